@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
 import type { Clock } from '../base/clock.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
+import { askPeers } from '../notify/wait.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
 import { SeededRandom } from '../base/testing/seeded-random.ts';
 import { ClusterMetrics } from '../cluster/cluster.metrics.ts';
@@ -108,7 +109,8 @@ class Replica {
     const isToNotify = (): boolean => (log.query(group)?.timestampMs ?? 0) < dueMs;
     await this.cluster.peers.settled(signal);
     const claim = this.cluster.peers.claim(group);
-    await claim.wait({ signal, isToNotify });
+    await claim.wait(signal);
+    await askPeers(claim, signal, isToNotify);
     if (!isToNotify() || !this.#lives()) return;
     claim.begin();
     sent.push(`${group} by ${this.#name}`);

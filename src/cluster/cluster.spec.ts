@@ -230,7 +230,7 @@ describe('a cluster', () => {
     ]);
   });
 
-  it('asks its members before it tells in a later peers, and answers them while it tells', async () => {
+  it('asks its peers before it sends from a later position, and answers them while it sends', async () => {
     const cluster = open();
     cluster.start();
     membership.come(foreignPeer('Z', 2));
@@ -239,8 +239,8 @@ describe('a cluster', () => {
       membership.broadcasts.map((part) => decodeClaim(decodePart(part).data));
     const claim = cluster.peers.claim('{g}');
     let isOurs = false;
-    const request = { isToNotify: () => true, signal: new AbortController().signal };
-    void claim.wait(request).then(() => (isOurs = true));
+    const { signal } = new AbortController();
+    void claim.wait(signal).then(async () => (isOurs = await claim.mayNotify(signal)));
     await clock.advance(15 * SECOND - 1);
     expect(says()).toEqual([]);
     await clock.advance(1);

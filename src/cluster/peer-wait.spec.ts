@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { Clock } from '../base/clock.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
+import { askPeers } from '../notify/wait.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
 import { PeerWait } from './peer-wait.ts';
 import { SendingClaims } from './sending-claims.ts';
@@ -61,9 +62,10 @@ async function secondsOfWait(
 ): Promise<number> {
   const begin = clock.monotonic();
   const signal = new AbortController().signal;
-  const waited = peers
-    .claim('{g}')
-    .wait({ signal, isToNotify })
+  const claim = peers.claim('{g}');
+  const waited = claim
+    .wait(signal)
+    .then(() => askPeers(claim, signal, isToNotify))
     .then(() => clock.monotonic() - begin);
   for (const [seconds, event] of Object.entries(events))
     clock.after(Number(seconds) * SECOND, event);
@@ -105,14 +107,20 @@ it('a replica that stood still while it asked who else sends reads what came mea
   peers = waitSpaced(2 * SECOND);
   known('a');
   peers.beat();
-  const request = { signal: new AbortController().signal, isToNotify: always };
-  const over = peers
-    .claim('{g}')
-    .again(request)
-    .then(() => clock.monotonic());
+  const { signal } = new AbortController();
+  const over = askPeers(peers.claim('{g}'), signal, always).then(() => clock.monotonic());
   const beganMs = clock.monotonic();
   await clock.advance(10 * SECOND);
   expect((await over) - beganMs).toBe(2 * SECOND + GRACE);
+});
+
+it('a replica that stood still is answered no, so that it looks at what came before it asks others', async () => {
+  known('a');
+  peers.beat();
+  await clock.advance(2 * SECOND);
+  const answer = peers.claim('{g}').mayNotify(new AbortController().signal);
+  await clock.advance(GRACE);
+  expect(await answer).toBe(false);
 });
 
 describe('the wait for earlier peers', () => {
@@ -153,7 +161,7 @@ describe('the wait for earlier peers', () => {
     });
     const waited = subject
       .claim('{g}')
-      .wait({ signal: new AbortController().signal, isToNotify: always })
+      .wait(new AbortController().signal)
       .then(() => clock.monotonic() - begin);
     await clock.advance(60 * SECOND);
     expect(await waited).toBe(16 * SECOND);
@@ -171,7 +179,7 @@ describe('the wait for earlier peers', () => {
     expect(await secondsOfWait({ 20: () => known('b') })).toBe(21);
   });
 
-  it('comes no sooner for a member that goes while another program is still to come: that keeps to its place', async () => {
+  it('comes no sooner for a member that goes while another program is still to come: that keeps to its position', async () => {
     foreignPeers('a', 'b');
     expect(await secondsOfWait({ 4: () => foreignPeers('b') })).toBe(30);
   });
@@ -220,7 +228,7 @@ describe('the wait for earlier peers', () => {
     expect(await secondsOfWait({ 3: ring, 4: () => known('a') })).toBeLessThanOrEqual(15);
   });
 
-  it('ends with a question, for which it leaves the time between turns; where nothing is to be notified, before that', async () => {
+  it('ends with a question, for which it leaves the time between positions; where nothing is to be notified, before that', async () => {
     peers = waitSpaced(700);
     known('a');
     expect(await secondsOfWait()).toBe(15.7);
@@ -234,7 +242,7 @@ describe('the wait for earlier peers', () => {
     const again = async (): Promise<number> => {
       const begin = clock.monotonic();
       const signal = new AbortController().signal;
-      const waited = peers.claim('{g}').again({ signal, isToNotify: always });
+      const waited = askPeers(peers.claim('{g}'), signal, always);
       const over = waited.then(() => clock.monotonic() - begin);
       await clock.advance(5 * SECOND);
       return over;
@@ -248,10 +256,10 @@ describe('the wait for earlier peers', () => {
   it('is not waited for by what has been given up', async () => {
     known('a');
     const gaveUp = new AbortController();
-    const waited = peers.claim('{g}').wait({ signal: gaveUp.signal, isToNotify: always });
+    const waited = peers.claim('{g}').wait(gaveUp.signal);
     gaveUp.abort();
     await waited;
     expect(clock.pendingCount).toBe(0);
-    await peers.claim('{g}').wait({ signal: gaveUp.signal, isToNotify: always });
+    await peers.claim('{g}').wait(gaveUp.signal);
   });
 });

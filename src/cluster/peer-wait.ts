@@ -1,6 +1,6 @@
 import { type Clock, sleep, type Timer } from '../base/clock.ts';
 import { LATE_MS } from './late.ts';
-import type { ClaimRequest, SendingClaim, SendingClaims } from './sending-claims.ts';
+import type { SendingClaim, SendingClaims } from './sending-claims.ts';
 import type { SendingOrder } from './sending-order.ts';
 import type { Settling } from './settling.ts';
 
@@ -9,7 +9,7 @@ const INFORMED_AFTER_MS = 300_000;
 
 /** How often `PeerWait.beat` is to be called. */
 export const BEAT_MS = 1000;
-/** One that stands still for so long may be dead to the others, who tell it nothing any more. */
+/** One that stands still for so long may be dead to the others, who send it nothing any more. */
 const GIVEN_UP_MS = 3000;
 /** How long their answer may take then. */
 const ANSWER_MS = 4000;
@@ -34,22 +34,19 @@ export interface PeerWaitOptions {
   readonly askAll: () => Promise<unknown>;
 }
 
-/** A claim to notify a group, by this replica's place in the order. */
-export interface PlacedClaim extends Pick<SendingClaim, 'begin' | 'end'> {
-  /**
-   * Resolves when the earlier members have had their time and nobody else notifies the group. Before the end of that
-   * time the others are asked, if there is something to notify by then.
-   */
-  wait(request: ClaimRequest): Promise<void>;
-  /** Resolves when another attempt may be made: nobody else notifies the group. */
-  again(request: ClaimRequest): Promise<void>;
+/** A claim to notify a group, by this replica's position in the order. */
+export interface PeerClaim extends Pick<SendingClaim, 'begin' | 'end'> {
+  /** Resolves when the earlier members have had their time, but for that which `mayNotify` takes to ask them. */
+  wait(signal: AbortSignal): Promise<void>;
+  /** True when nobody else notifies the group. False after a wait in which somebody may have. */
+  mayNotify(signal: AbortSignal): Promise<boolean>;
 }
 
 /** How long this replica waits for its peers before it notifies a group. */
 export class PeerWait {
   readonly #options: PeerWaitOptions;
   readonly #beganAt: number;
-  /** Our place by name before the members went that others may not know to be gone until then. */
+  /** Our position by name before the members went that others may not know to be gone until then. */
   #former = { position: 0, untilMs: -Infinity };
   /** Undefined: nobody says that the process goes on, so that nobody knows when it stood still. */
   #beatMs: number | undefined;
@@ -105,15 +102,15 @@ export class PeerWait {
   waitMs(groupKey: string): number {
     const { order, peerTimeoutMs, spacingMs } = this.#options;
     const isByName = order.followsForeign(groupKey);
-    const place = isByName ? this.#placeAmongStrangers() : order.positionFor(groupKey);
-    return place * (peerTimeoutMs + spacingMs);
+    const position = isByName ? this.#positionByName() : order.positionFor(groupKey);
+    return position * (peerTimeoutMs + spacingMs);
   }
 
   /**
-   * Another program takes its place as it knows it when a flush begins, and keeps to it. So one before us that has not
+   * Another program takes its position as it knows it when a flush begins, and keeps to it. So one before us that has not
    * heard yet of a member that we know to be gone waits as if that were still there, and we wait for that one.
    */
-  #placeAmongStrangers(): number {
+  #positionByName(): number {
     const { clock, order } = this.#options;
     const { position, untilMs } = this.#former;
     return clock.monotonic() < untilMs ? Math.max(position, order.position) : order.position;
@@ -128,24 +125,29 @@ export class PeerWait {
   }
 
   /** A claim to notify a group. */
-  claim(groupKey: string): PlacedClaim {
+  claim(groupKey: string): PeerClaim {
     const { claims, order } = this.#options;
     const claim = claims.claim(groupKey);
-    const take = async (request: ClaimRequest, isFirst: boolean): Promise<void> => {
-      const waitsLeft = await this.#read(request.signal, MOST_WAITS);
-      await (isFirst ? claim.yield(request) : claim.ask(request));
-      // It may have stood still just then.
-      await this.#read(request.signal, waitsLeft);
-    };
+    let hasWaited = false;
+    let waitsLeft = MOST_WAITS;
     return {
-      begin: () => claim.begin(),
-      end: () => claim.end(),
-      wait: async (request) => {
-        const isFirst = this.waitMs(groupKey) === 0;
-        if (!isFirst) await this.#giveTime(groupKey, request.signal);
-        await take(request, isFirst);
+      ...claim,
+      wait: async (signal) => {
+        hasWaited = this.waitMs(groupKey) > 0;
+        if (hasWaited) await this.#giveTime(groupKey, signal);
+        waitsLeft = await this.#read(signal, waitsLeft);
       },
-      again: (request) => take(request, order.positionFor(groupKey) === 0),
+      mayNotify: async (signal) => {
+        const waits = waitsLeft;
+        waitsLeft = await this.#read(signal, waits);
+        if (waitsLeft < waits) return false;
+        const isFirst = !hasWaited && order.positionFor(groupKey) === 0;
+        if (!(await claim.mayNotify(isFirst, signal))) return false;
+        // It may have stood still just then.
+        await this.#read(signal, waitsLeft);
+        waitsLeft = MOST_WAITS;
+        return true;
+      },
     };
   }
 

@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it } from '@jest/globals';
 import { fc } from '../base/testing/properties.ts';
 import type { Clock } from '../base/clock.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
+import { askPeers } from '../notify/wait.ts';
 import type { Claim } from './claim-message.ts';
 import { type SendingClaim, SendingClaims } from './sending-claims.ts';
 import { SendingOrder } from './sending-order.ts';
@@ -66,20 +67,21 @@ const never = new AbortController().signal;
 /** When the wait of this member ends that begins now, from the beginning. */
 function waitOf(
   claim: SendingClaim,
-  how: 'ask' | 'yield',
+  position: 'later' | 'first',
   isToNotify = (): boolean => true,
   signal = never,
 ): { readonly overMs: () => number | undefined } {
   let overMs: number | undefined;
-  void claim[how]({ isToNotify, signal }).then(() => (overMs = clock.monotonic()));
+  const mayNotify = (): Promise<boolean> => claim.mayNotify(position === 'first', signal);
+  void askPeers({ mayNotify }, signal, isToNotify).then(() => (overMs = clock.monotonic()));
   return { overMs: () => overMs };
 }
 
 describe('nothing is said', () => {
-  it('by the first in the order, who tells at once', async () => {
+  it('by the first in the order, who sends at once', async () => {
     meet('a', 'b');
     const claim = claimOf('a');
-    const wait = waitOf(claim, 'yield');
+    const wait = waitOf(claim, 'first');
     await clock.advance(0);
     expect(wait.overMs()).toBe(clock.monotonic());
     claim.begin();
@@ -89,8 +91,8 @@ describe('nothing is said', () => {
 
   it('by one who has nothing to notify when it has waited, or has given up', async () => {
     meet('a', 'b');
-    waitOf(claimOf('b'), 'ask', () => false);
-    waitOf(claimOf('b'), 'ask', () => true, AbortSignal.abort());
+    waitOf(claimOf('b'), 'later', () => false);
+    waitOf(claimOf('b'), 'later', () => true, AbortSignal.abort());
     await clock.advance(2 * HOLD);
     expect(said).toEqual([]);
     expect(clock.pendingCount).toBe(0);
@@ -101,7 +103,7 @@ describe('who asks', () => {
   it('goes on when nobody has answered for long enough, and says when it is done', async () => {
     meet('a', 'b');
     const claim = claimOf('b');
-    const wait = waitOf(claim, 'ask');
+    const wait = waitOf(claim, 'later');
     await clock.advance(ANSWER - 1);
     expect(wait.overMs()).toBeUndefined();
     await clock.advance(1);
@@ -115,13 +117,13 @@ describe('who asks', () => {
   it('leaves one that sends to it, and is through when that has sent', async () => {
     meet('a', 'b');
     let sent = false;
-    const telling = claimOf('a');
-    telling.begin();
-    const wait = waitOf(claimOf('b'), 'ask', () => !sent);
+    const sending = claimOf('a');
+    sending.begin();
+    const wait = waitOf(claimOf('b'), 'later', () => !sent);
     await clock.advance(3000);
     expect(wait.overMs()).toBeUndefined();
     sent = true;
-    telling.end();
+    sending.end();
     await clock.advance(LOOK);
     expect(wait.overMs()).toBeDefined();
     expect(said).toEqual(['b asks', 'a sends', 'a done']);
@@ -129,11 +131,11 @@ describe('who asks', () => {
 
   it('goes on a moment after an attempt that it has waited for has failed', async () => {
     meet('a', 'b');
-    const telling = claimOf('a');
-    telling.begin();
-    const wait = waitOf(claimOf('b'), 'ask');
+    const sending = claimOf('a');
+    sending.begin();
+    const wait = waitOf(claimOf('b'), 'later');
     await clock.advance(2000);
-    telling.end();
+    sending.end();
     // It could have sent: the word of that may be slower than that it is done.
     await clock.advance(ANSWER);
     expect(wait.overMs()).toBeUndefined();
@@ -145,7 +147,7 @@ describe('who asks', () => {
     meet('a', 'b');
     claimOf('a').begin();
     const begin = clock.monotonic();
-    const wait = waitOf(claimOf('b'), 'ask');
+    const wait = waitOf(claimOf('b'), 'later');
     await clock.advance(2 * HOLD);
     expect((wait.overMs() ?? NaN) - begin).toBeGreaterThanOrEqual(HOLD);
     expect((wait.overMs() ?? NaN) - begin).toBeLessThanOrEqual(HOLD + ANSWER + LOOK);
@@ -159,7 +161,7 @@ describe('who asks', () => {
       monotonic: () => clock.monotonic() + (clock.monotonic() >= begin + ANSWER ? 20_000 : 0),
       after: clock.after.bind(clock),
     };
-    const wait = waitOf(open('b', held).claim(GROUP), 'ask');
+    const wait = waitOf(open('b', held).claim(GROUP), 'later');
     await clock.advance(2 * ANSWER - 1);
     expect(wait.overMs()).toBeUndefined();
     await clock.advance(1);
@@ -168,9 +170,9 @@ describe('who asks', () => {
 
   it('asks only when it has waited for one that has asked before', async () => {
     meet('a', 'b', 'c');
-    waitOf(claimOf('c'), 'ask');
+    waitOf(claimOf('c'), 'later');
     await clock.advance(100);
-    const wait = waitOf(claimOf('b'), 'ask');
+    const wait = waitOf(claimOf('b'), 'later');
     await clock.advance(HOLD - 100);
     expect(said).toEqual(['c asks']);
     await clock.advance(100 + LOOK);
@@ -179,12 +181,12 @@ describe('who asks', () => {
     expect(wait.overMs()).toBeDefined();
   });
 
-  it('gives up when it is told to', async () => {
+  it('gives up when its signal aborts', async () => {
     meet('a', 'b');
     claimOf('a').begin();
     const over = new AbortController();
     const claim = claimOf('b');
-    const wait = waitOf(claim, 'ask', () => true, over.signal);
+    const wait = waitOf(claim, 'later', () => true, over.signal);
     await clock.advance(1000);
     over.abort();
     await clock.advance(0);
@@ -197,16 +199,16 @@ describe('who asks', () => {
 describe('of two who ask at once', () => {
   it('the earlier in the order goes on', async () => {
     meet('a', 'b', 'c');
-    const [b, c] = [waitOf(claimOf('b'), 'ask'), waitOf(claimOf('c'), 'ask')];
+    const [b, c] = [waitOf(claimOf('b'), 'later'), waitOf(claimOf('c'), 'later')];
     await clock.advance(ANSWER);
     expect([b.overMs(), c.overMs()]).toEqual([clock.monotonic(), undefined]);
   });
 
   it('the earlier does not overtake one that it has heard', async () => {
     meet('a', 'b', 'c');
-    const c = waitOf(claimOf('c'), 'ask');
+    const c = waitOf(claimOf('c'), 'later');
     await clock.advance(51);
-    const b = waitOf(claimOf('b'), 'ask');
+    const b = waitOf(claimOf('b'), 'later');
     await clock.advance(ANSWER);
     expect([b.overMs(), c.overMs() !== undefined]).toEqual([undefined, true]);
   });
@@ -216,10 +218,10 @@ describe('of two who ask at once', () => {
     claimOf('b').begin();
     claimOf('c').begin();
     // Asked by somebody, both answer; each waits for the other's attempt, which takes longer than that.
-    waitOf(claimOf('a'), 'ask');
+    waitOf(claimOf('a'), 'later');
     await clock.advance(200);
     const begin = clock.monotonic();
-    const [b, c] = [waitOf(claimOf('b'), 'ask'), waitOf(claimOf('c'), 'ask')];
+    const [b, c] = [waitOf(claimOf('b'), 'later'), waitOf(claimOf('c'), 'later')];
     await clock.advance(HOLD + ANSWER + LOOK);
     expect(b.overMs()).toBeDefined();
     expect(c.overMs()).toBeUndefined();
@@ -232,9 +234,9 @@ describe('the first in the order', () => {
   it('waits for one that has asked, until that has sent', async () => {
     meet('a', 'b');
     let sent = false;
-    waitOf(claimOf('b'), 'ask');
+    waitOf(claimOf('b'), 'later');
     await clock.advance(60);
-    const wait = waitOf(claimOf('a'), 'yield', () => !sent);
+    const wait = waitOf(claimOf('a'), 'first', () => !sent);
     await clock.advance(ANSWER);
     expect(wait.overMs()).toBeUndefined();
     sent = true;
@@ -242,30 +244,44 @@ describe('the first in the order', () => {
     expect(wait.overMs()).toBeDefined();
   });
 
+  it('asks like any other once it had to wait, and not before its next attempt', async () => {
+    meet('a', 'b');
+    const [first, later] = [claimOf('a'), claimOf('b')];
+    waitOf(later, 'later');
+    await clock.advance(60);
+    waitOf(first, 'first');
+    later.end();
+    await clock.advance(HOLD);
+    first.begin();
+    first.end();
+    expect(await first.mayNotify(true, never)).toBe(true);
+    expect(said).toEqual(['b asks', 'b done', 'a asks', 'a done']);
+  });
+
   it('goes on without one that is no member any more', async () => {
     meet('a', 'b');
-    waitOf(claimOf('b'), 'ask');
+    waitOf(claimOf('b'), 'later');
     await clock.advance(60);
     known('a');
-    const wait = waitOf(claimOf('a'), 'yield');
+    const wait = waitOf(claimOf('a'), 'first');
     await clock.advance(0);
     expect(wait.overMs()).toBeDefined();
   });
 
   it('does not wait for what was asked long ago', async () => {
     meet('a', 'b');
-    waitOf(claimOf('b'), 'ask');
+    waitOf(claimOf('b'), 'later');
     await clock.advance(2 * (ANSWER + HOLD) + 60);
-    const wait = waitOf(claimOf('a'), 'yield');
+    const wait = waitOf(claimOf('a'), 'first');
     await clock.advance(0);
     expect(wait.overMs()).toBeDefined();
   });
 
   it('does not wait because of another group', async () => {
     meet('a', 'b');
-    waitOf(claimOf('b', 'another'), 'ask');
+    waitOf(claimOf('b', 'another'), 'later');
     await clock.advance(60);
-    const wait = waitOf(claimOf('a'), 'yield');
+    const wait = waitOf(claimOf('a'), 'first');
     await clock.advance(0);
     expect(wait.overMs()).toBeDefined();
   });
@@ -274,8 +290,8 @@ describe('the first in the order', () => {
 it('a group is done when the last of its attempts is over and nobody asks for it any more', async () => {
   meet('a', 'b');
   const [one, other, third] = [claimOf('b'), claimOf('b'), claimOf('b')];
-  waitOf(one, 'ask');
-  waitOf(third, 'ask');
+  waitOf(one, 'later');
+  waitOf(third, 'later');
   await clock.advance(ANSWER);
   one.begin();
   other.begin();
@@ -320,22 +336,22 @@ describe('what is heard', () => {
 
   it('is kept of ten thousand groups', async () => {
     meet('a', 'b');
-    waitOf(claimOf('b'), 'ask');
+    waitOf(claimOf('b'), 'later');
     await clock.advance(60);
     for (let i = 0; i < 10_000; i++)
       members.get('a')?.hear(claim({ group: i.toString(16).padStart(32, '0'), number: 10 + i }));
-    const wait = waitOf(claimOf('a'), 'yield');
+    const wait = waitOf(claimOf('a'), 'first');
     await clock.advance(0);
     expect(wait.overMs()).toBeDefined();
   });
 });
 
 describe('whenever members have waited for their peers, and however long the words between them take', () => {
-  interface Peers {
+  interface Flush {
     readonly atMs: number;
     readonly takesMs: number;
   }
-  const peers: fc.Arbitrary<Peers> = fc.record({
+  const flush: fc.Arbitrary<Flush> = fc.record({
     atMs: fc.nat(3000),
     takesMs: fc.integer({ min: 1, max: HOLD - ANSWER - 2 * LOOK }),
   });
@@ -344,22 +360,22 @@ describe('whenever members have waited for their peers, and however long the wor
   it('one of them sends', async () => {
     await fc.assert(
       fc.asyncProperty(
-        fc.array(peers, { minLength: 2, maxLength: 4 }),
+        fc.array(flush, { minLength: 2, maxLength: 4 }),
         fc.infiniteStream(latency),
-        async (turns, latencies) => {
+        async (flushes, latencies) => {
           clock = new ManualClock();
           said = [];
           members = new Map();
           orders = new Map();
           latencyMs = () => latencies.next().value as number;
-          const names = turns.map((_, i) => `m${i}`);
+          const names = flushes.map((_, i) => `m${i}`);
           meet(...names);
           let sent = 0;
           const heardOf = new Set<string>();
-          const tell = async (name: string, place: number, takesMs: number): Promise<void> => {
+          const notify = async (name: string, position: number, takesMs: number): Promise<void> => {
             const claim = claimOf(name);
-            const request = { isToNotify: () => !heardOf.has(name), signal: never };
-            await (place === 0 ? claim.yield(request) : claim.ask(request));
+            const mayNotify = (): Promise<boolean> => claim.mayNotify(position === 0, never);
+            await askPeers({ mayNotify }, never, () => !heardOf.has(name));
             if (heardOf.has(name)) {
               claim.end();
               return;
@@ -373,8 +389,8 @@ describe('whenever members have waited for their peers, and however long the wor
               claim.end();
             });
           };
-          for (const [place, { atMs, takesMs }] of turns.entries())
-            clock.after(atMs, () => void tell(`m${place}`, place, takesMs));
+          for (const [position, { atMs, takesMs }] of flushes.entries())
+            clock.after(atMs, () => void notify(`m${position}`, position, takesMs));
           await clock.advance(60_000);
           expect(sent).toBe(1);
           expect(clock.pendingCount).toBe(0);

@@ -13,13 +13,13 @@ export interface SendingClaimsOptions {
   readonly self: string;
   readonly clock: Clock;
   readonly order: SendingOrder;
-  /** Tells all other members. */
+  /** Sends it to all other members. */
   readonly say: (claim: Claim) => void;
   /** How long an answer may take: from here to everybody and back. */
   readonly answerMs: number;
   /** How long one is waited for that has asked, or answered that it sends. */
   readonly holdMs: number;
-  /** How often it is looked whether that one is through. */
+  /** How long it takes to answer that another member is at it. */
   readonly lookMs: number;
 }
 
@@ -43,16 +43,8 @@ interface Own {
   isKnown: boolean;
 }
 
-/** What a claim is waited for with. */
-export interface ClaimRequest {
-  /** Whether there still is something to notify. */
-  readonly isToNotify: () => boolean;
-  /** Ends the wait. */
-  readonly signal: AbortSignal;
-}
-
-/** Those who are waited for. */
-interface Others extends ClaimRequest {
+/** The wait for other members before one attempt. */
+interface Others {
   readonly groupKey: string;
   readonly group: string;
   /**
@@ -64,12 +56,13 @@ interface Others extends ClaimRequest {
   askedAtMs: number;
 }
 
-/** A claim to notify a group: waited for, then bracketing an attempt, and both again. */
+/** A claim to notify a group: asked for, then bracketing an attempt, and both again. */
 export interface SendingClaim {
-  /** At once, unless others notify the group or have asked: before an attempt of the first in the order. */
-  yield(request: ClaimRequest): Promise<void>;
-  /** Asks whether others send, unless there is nothing to notify: before an attempt of one who is not the first. */
-  ask(request: ClaimRequest): Promise<void>;
+  /**
+   * True when no other member notifies the group; the first in the order need not ask them for that. False, after
+   * `lookMs`, while one does: whoever still has something to send then asks again. `signal` cuts it short.
+   */
+  mayNotify(isFirst: boolean, signal: AbortSignal): Promise<boolean>;
   /** An attempt begins. */
   begin(): void;
   /** It is over, or there is none after all: between two attempts others may. */
@@ -79,7 +72,7 @@ export interface SendingClaim {
 /**
  * Keeps two members from notifying a group at the same time. The waits for peers begin with a group's ticks, and these are
  * at the same instant on all members only while nothing has moved them: one that started later, or that forgot a group
- * earlier, counts from another instant. So a member's peers, come after the time that it gave the earlier ones, can come
+ * earlier, counts from another instant. So the time that a member gives the earlier ones can end
  * at the very instant of such an earlier one's next tick; and attempts that failed are tried again by all of them.
  *
  * Who has waited for its peers and has something to notify asks first. Who is notifying the group answers, and is left to
@@ -105,6 +98,7 @@ export class SendingClaims {
   claim(groupKey: string): SendingClaim {
     const group = groupOf(groupKey);
     let state: keyof Pick<Own, 'asking' | 'attempts'> | undefined;
+    let others: Others | undefined;
     const become = (next: typeof state): void => {
       if (state === next) return;
       const own = this.#ownOf(group);
@@ -113,31 +107,31 @@ export class SendingClaims {
       state = next;
       this.#rest(group);
     };
-    const ask = async (request: ClaimRequest): Promise<void> => {
-      const isOver = (): boolean => request.signal.aborted || !request.isToNotify();
-      if (isOver()) return;
-      const others: Others = {
-        ...request,
-        groupKey,
-        group,
-        untilMs: new Map(),
-        askedAtMs: Infinity,
-      };
-      await this.#yield(others);
-      if (isOver()) return;
-      become('asking');
-      others.askedAtMs = this.#options.clock.monotonic();
-      this.#say(group, 'asks');
-      await this.#answers(request.signal);
-      await this.#yield(others);
-    };
     return {
       begin: () => become('attempts'),
-      end: () => become(undefined),
-      yield: async (request) => {
-        if (this.#claimsBefore(groupKey, group, Infinity).length > 0) await ask(request);
+      end: () => {
+        others = undefined;
+        become(undefined);
       },
-      ask,
+      mayNotify: async (isFirst, signal) => {
+        const { clock, lookMs } = this.#options;
+        const mustAsk = !isFirst || others !== undefined;
+        const wait = (others ??= { groupKey, group, untilMs: new Map(), askedAtMs: Infinity });
+        let isTaken = this.#mustWait(wait);
+        if (!isTaken && mustAsk && wait.askedAtMs === Infinity) {
+          become('asking');
+          wait.askedAtMs = clock.monotonic();
+          this.#say(group, 'asks');
+          await this.#answers(signal);
+          isTaken = this.#mustWait(wait);
+        }
+        if (isTaken) {
+          await sleep(clock, lookMs, signal);
+          return false;
+        }
+        others = undefined;
+        return true;
+      },
     };
   }
 
@@ -190,12 +184,6 @@ export class SendingClaims {
     const dueMs = clock.monotonic() + answerMs;
     await sleep(clock, answerMs, signal);
     if (clock.monotonic() - dueMs > LATE_MS) await sleep(clock, answerMs, signal);
-  }
-
-  async #yield(others: Others): Promise<void> {
-    const { clock, lookMs } = this.#options;
-    while (!others.signal.aborted && this.#mustWait(others) && others.isToNotify())
-      await sleep(clock, lookMs, others.signal);
   }
 
   /** Whether one that claims the group before us still has time for it. */

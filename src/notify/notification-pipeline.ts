@@ -168,9 +168,7 @@ export class NotificationPipeline {
       else
         outcomes.push(this.#notifyOne({ ...share, flush, run, all, before: before.get(target) }));
     }
-    const [only] = outcomes;
-    const isOne = only !== undefined && outcomes.length === 1;
-    const integrations = isOne ? [await only] : await Promise.all(outcomes);
+    const integrations = await Promise.all(outcomes);
     this.#logFailures(flush, integrations, run);
     const success = integrations.every(
       ({ kind, reason }) => kind !== 'failed' && reason !== 'held',

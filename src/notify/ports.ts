@@ -29,19 +29,19 @@ export interface IntegrationLog {
   prolong(groupKey: string, expiryMs: number, nowMs: number): void;
 }
 
-/** Whom the memory is about. */
+/** Whom the log is about. */
 export interface IntegrationKey {
   readonly groupName: string;
   readonly integration: string;
   readonly index: number;
 }
 
-/** What the memory knows. */
+/** What the log knows. */
 export interface LoggedNotification extends LastNotification {
   readonly receiverData: ReceiverData;
 }
 
-/** What the memory keeps. */
+/** What the log keeps. */
 export interface NewLogEntry extends FlushHashes {
   /** See `LastNotification`. */
   readonly notifiedAtMs?: number;
@@ -49,20 +49,12 @@ export interface NewLogEntry extends FlushHashes {
   readonly expiryMs: number;
 }
 
-/** What is waited for peers with. */
-export interface WaitRequest {
-  /** Whether there still is something to send. */
-  readonly isToNotify: () => boolean;
-  /** Ends the wait. */
-  readonly signal: AbortSignal;
-}
-
-/** A claim to notify of a group: waited for, then bracketing an attempt, and both again. */
+/** A claim to notify of a group: asked for, then bracketing an attempt, and both again. A signal ends any wait. */
 export interface SendClaim {
-  /** Resolves when the earlier replicas have had their time and none is at it. */
-  wait(request: WaitRequest): Promise<void>;
-  /** Resolves when a further attempt may be made, as no other replica is at it. */
-  again(request: WaitRequest): Promise<void>;
+  /** Resolves when the earlier replicas have had their time. */
+  wait(signal: AbortSignal): Promise<void>;
+  /** "May I notify this group?" No comes after a wait in which a peer may have sent, and never for ever. */
+  mayNotify(signal: AbortSignal): Promise<boolean>;
   /** An attempt begins, which others leave alone. */
   begin(): void;
   /** It is over, or there is none after all. */
@@ -123,7 +115,7 @@ export interface PipelinePorts {
   readonly logger: Logger;
   readonly metrics: NotifyMetrics;
   readonly notificationLog: NotificationLogPort;
-  /** The identity of an alert in the memory. */
+  /** The identity of an alert in the log. */
   readonly hash: (labels: LabelSet) => bigint;
   /** Whether somebody has acknowledged an alert that fires. Absent where nobody can. */
   readonly acknowledged?: (alert: Alert, nowMs: number) => boolean;

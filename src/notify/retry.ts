@@ -18,6 +18,7 @@ import { unmuted } from './mute.ts';
 import { isUnwanted, muteActionOf, notificationOf, type Pending } from './pending.ts';
 import type { Attempt, PipelinePorts, QueuedNotification, SendClaim } from './ports.ts';
 import { isOverdue, isRefusal, isWorthAnother, RETRY } from './retry-rules.ts';
+import { askPeers } from './wait.ts';
 
 /** What came of sending. */
 export type SendOutcome =
@@ -119,10 +120,7 @@ class Sending {
       if (result !== undefined && !isWorthAnother(result)) return this.#failed(result);
       const attempt = await this.#queued.wait(this.#restMs(result));
       if (attempt === undefined) return this.#canceled();
-      await this.#claim?.again({
-        signal: run.retries,
-        isToNotify: () => this.#anew() !== undefined,
-      });
+      if (this.#claim) await askPeers(this.#claim, run.retries, () => this.#anew() !== undefined);
       const notification = this.#anew();
       if (notification === undefined || run.retriesAreOver) {
         attempt.withdraw();

@@ -226,7 +226,10 @@ describe('among replicas', () => {
 
 describe('claims the group among replicas', () => {
   /** What happened to claims, each with its number. */
-  const recording = (log: string[], again = (): Promise<void> => Promise.resolve()): Peers => {
+  const recording = (
+    log: string[],
+    answer: (claim: number) => Promise<boolean> = () => Promise.resolve(true),
+  ): Peers => {
     let claims = 0;
     return {
       ...lab.position(0),
@@ -234,9 +237,9 @@ describe('claims the group among replicas', () => {
         const number = ++claims;
         return {
           wait: async () => void log.push(`${number} waits`),
-          again: (request) => {
-            log.push(`${number} again: ${request.isToNotify() ? 'to send' : 'nothing'}`);
-            return again();
+          mayNotify: () => {
+            log.push(`${number} asks`);
+            return answer(number);
           },
           begin: () => log.push(`${number} begins`),
           end: () => log.push(`${number} ends`),
@@ -253,10 +256,10 @@ describe('claims the group among replicas', () => {
     const subject = lab.pipeline([integration(), second], {}, recording(log));
     const handled = subject.handle(lab.flush(lab.firing('1')));
     await lab.clock.advance(0);
-    expect(log).toEqual(['1 waits', '2 begins', '3 begins', '1 ends']);
+    expect(log).toEqual(['1 waits', '1 asks', '2 begins', '3 begins', '1 ends']);
     saved();
     await handled;
-    expect(log.slice(4)).toEqual(['2 ends', '3 ends']);
+    expect(log.slice(5)).toEqual(['2 ends', '3 ends']);
   });
 
   it('not between attempts, and no longer when it has failed', async () => {
@@ -267,41 +270,52 @@ describe('claims the group among replicas', () => {
       lab.flush(lab.firing('1')),
       10 * SECOND,
     );
-    expect(log.slice(1)).toEqual([
-      ...['2 begins', '1 ends', '2 ends', '2 again: to send', '2 begins', '2 ends', '2 ends'],
+    expect(log.slice(2)).toEqual([
+      ...['2 begins', '1 ends', '2 ends', '2 asks', '2 begins', '2 ends', '2 ends'],
     ]);
   });
 
   it('no longer when others have notified while it waited to try again', async () => {
     const log: string[] = [];
-    const position = recording(log, () => lab.sentElsewhere('1'));
+    const position = recording(log, async (claim) => {
+      if (claim === 2) await lab.sentElsewhere('1');
+      return true;
+    });
     const target = integration([failing(true), SENT]);
     await lab.handle(lab.pipeline([target], {}, position), lab.flush(lab.firing('1')), 10 * SECOND);
     expect(target.received).toHaveLength(1);
-    expect(log.slice(-2)).toEqual(['2 again: to send', '2 ends']);
+    expect(log.slice(-2)).toEqual(['2 asks', '2 ends']);
   });
 
-  it('while there is something to send, as of now', async () => {
-    const seen: boolean[] = [];
-    const position: Peers = {
-      ...lab.position(0),
-      claim: () => ({
-        ...lab.position(0).claim('{}:{}'),
-        wait: async ({ isToNotify }) => {
-          seen.push(isToNotify(), isToNotify());
-          await lab.sentElsewhere('1');
-          seen.push(isToNotify());
-          now = [lab.firing('1'), lab.firing('2')];
-          seen.push(isToNotify());
-          await lab.sentElsewhere('3');
-          seen.push(isToNotify());
-        },
-      }),
-    };
+  it('not where there is nothing to send', async () => {
+    const log: string[] = [];
+    await lab.sentElsewhere('1');
+    await lab.handle(lab.pipeline([integration()], {}, recording(log)), lab.flush(lab.firing('1')));
+    expect(log).toEqual(['1 waits', '1 ends']);
+  });
+
+  it.each([
+    ['until a peer has sent it', ['1'], 2, []],
+    [
+      'on for an alert that has joined what a peer has sent',
+      ['1', '2'],
+      3,
+      [['1:firing', '2:firing']],
+    ],
+  ])('again after a no, %s', async (_title, later, questions, sent) => {
     let now = [lab.firing('1')];
+    let asked = 0;
+    const position = recording([], async () => {
+      await new Promise<void>((resolve) => lab.clock.after(200, resolve));
+      if (++asked !== 2) return asked > 2;
+      now = later.map((instance) => lab.firing(instance));
+      await lab.sentElsewhere('1');
+      return false;
+    });
+    const target = integration();
     const flushed = { ...lab.flush(lab.firing('1')), alertsNow: () => now };
-    await lab.handle(lab.pipeline([integration()], {}, position), flushed);
-    // What joins is looked at when the log has changed.
-    expect(seen).toEqual([true, true, false, false, true]);
+    await lab.handle(lab.pipeline([target], {}, position), flushed, SECOND);
+    expect(asked).toBe(questions);
+    expect(target.received.map(instances)).toEqual(sent);
   });
 });

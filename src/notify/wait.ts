@@ -7,28 +7,30 @@ import type { Peers, SendClaim } from './ports.ts';
 /** A flush that has waited this long is looked at anew before anything is sent. */
 export const STALE_MS = 100;
 
-/**
- * Leaves the replicas before this one the time to notify. `isToNotify` says whether there is anything to send, as of then;
- * it is asked anew only when others have notified.
- */
+/** Leaves the replicas before this one the time to notify. `hasNews` is asked then, and anew when they have. */
 export async function waitForPeers(
   peers: Peers,
   { flush, run, targets }: { flush: Flush; run: FlushRun; targets: readonly Target[] },
-  isToNotify: () => boolean,
+  hasNews: () => boolean,
 ): Promise<SendClaim> {
-  let known: LastEntries | undefined;
-  let found = true;
   const claim = peers.claim(claimKeyOf(flush));
-  await claim.wait({
-    signal: run.wait,
-    isToNotify: () => {
-      const entries = lastEntries(targets, flush);
-      if (known === undefined || !sameEntries(known, entries)) found = isToNotify();
-      known = entries;
-      return found;
-    },
+  await claim.wait(run.wait);
+  let known: LastEntries | undefined;
+  await askPeers(claim, run.wait, () => {
+    const before = known;
+    known = lastEntries(targets, flush);
+    return (before !== undefined && sameEntries(before, known)) || hasNews();
   });
   return claim;
+}
+
+/** Asks "may I notify this group?" until the answer is yes, nothing is left to send, or `signal` aborts. */
+export async function askPeers(
+  claim: Pick<SendClaim, 'mayNotify'>,
+  signal: AbortSignal,
+  hasNews: () => boolean,
+): Promise<void> {
+  while (!signal.aborted && hasNews()) if (await claim.mayNotify(signal)) return;
 }
 
 /**

@@ -1,7 +1,8 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../base/testing/manual-clock.ts';
+import { askPeers } from '../notify/wait.ts';
 import type { Claim } from '../cluster/claim-message.ts';
-import type { PlacedClaim } from '../cluster/peer-wait.ts';
+import type { PeerClaim } from '../cluster/peer-wait.ts';
 import { type SendingClaim, SendingClaims } from '../cluster/sending-claims.ts';
 import { SendingOrder } from '../cluster/sending-order.ts';
 import { foreignPeer } from '../cluster/testing/fake-membership.ts';
@@ -14,8 +15,8 @@ let asked: number;
 let refreshMs: number;
 let peers: AskingPeers;
 /** What it does before it asks the others again. */
-let wait: PlacedClaim['wait'];
-let again: PlacedClaim['again'];
+let wait: PeerClaim['wait'];
+let mayNotify: PeerClaim['mayNotify'];
 const signal = new AbortController().signal;
 
 beforeEach(() => {
@@ -25,10 +26,10 @@ beforeEach(() => {
   refreshMs = 10;
   asked = 0;
   wait = () => Promise.resolve();
-  again = () => Promise.resolve();
-  const first: PlacedClaim = {
-    wait: (request) => wait(request),
-    again: (request) => again(request),
+  mayNotify = () => Promise.resolve(true);
+  const first: PeerClaim = {
+    wait: () => wait(signal),
+    mayNotify: () => mayNotify(signal),
     begin: () => undefined,
     end: () => undefined,
   };
@@ -55,9 +56,10 @@ beforeEach(() => {
 async function waited(): Promise<number> {
   const beganMs = clock.monotonic();
   let endedMs = Infinity;
-  void peers
-    .claim('g')
-    .wait({ signal, isToNotify: () => true })
+  const claim = peers.claim('g');
+  void claim
+    .wait(signal)
+    .then(() => askPeers(claim, signal, () => true))
     .then(() => (endedMs = clock.monotonic()));
   for (let i = 0; i < 300 && endedMs === Infinity; i++) await clock.advance(100);
   return Math.round(endedMs - beganMs);
@@ -71,7 +73,7 @@ describe('a replica that notifies', () => {
 
   it('asks once for all groups after a pause, and gives others a moment', async () => {
     await clock.advance(30_000);
-    const [one, two] = [waited(), peers.claim('h').wait({ signal, isToNotify: () => true })];
+    const [one, two] = [waited(), peers.claim('h').wait(signal)];
     expect(await one).toBeGreaterThan(1400);
     await two;
     expect(asked).toBe(1);
@@ -94,6 +96,12 @@ describe('a replica that notifies', () => {
     expect(asked).toBe(before);
   });
 
+  it('sends all the same when what it has asked for is too old each time that it may send', async () => {
+    mayNotify = () => new Promise((resolve) => clock.after(5000, () => resolve(true)));
+    expect(await waited()).toBeLessThan(20_000);
+    expect(asked).toBe(2);
+  });
+
   it('leaves the group to one that has begun to send while it asked what others have recorded', async () => {
     const claims = new Map<string, SendingClaims>();
     const claimOf = (self: string): SendingClaim => {
@@ -106,23 +114,23 @@ describe('a replica that notifies', () => {
       return claims.get(self)?.claim('g') as SendingClaim;
     };
     const [other, own] = [claimOf('a'), claimOf('b')];
-    wait = async (request) => {
-      await new Promise<void>((resolve) => clock.after(5000, resolve));
-      await own.ask(request);
-    };
-    again = (request) => own.ask(request);
+    // What it knows becomes too old while it waits for the answer.
+    wait = () => new Promise<void>((resolve) => clock.after(3500, resolve));
+    mayNotify = () => own.mayNotify(false, signal);
     refreshMs = 6000;
     asOfMs = clock.monotonic();
     let sentMs = Infinity;
     // The next flush of the first one, which waits for nobody longer than it has to.
-    clock.after(5500, () => {
-      void other.yield({ signal, isToNotify: () => true }).then(() => {
-        other.begin();
-        clock.after(4000, () => {
-          other.end();
-          sentMs = clock.monotonic();
-        });
-      });
+    clock.after(4000, () => {
+      void askPeers({ mayNotify: () => other.mayNotify(true, signal) }, signal, () => true).then(
+        () => {
+          other.begin();
+          clock.after(4000, () => {
+            other.end();
+            sentMs = clock.monotonic();
+          });
+        },
+      );
     });
     const beganMs = clock.monotonic() + (await waited());
     expect(beganMs).toBeGreaterThanOrEqual(sentMs);

@@ -1,5 +1,5 @@
 import { type Clock, sleep } from '../base/clock.ts';
-import type { PeerWait, PlacedClaim } from '../cluster/peer-wait.ts';
+import type { PeerClaim, PeerWait } from '../cluster/peer-wait.ts';
 
 /** What others have recorded is known within so long when all is well. */
 const CURRENT_MS = 4000;
@@ -12,8 +12,10 @@ const MOMENT_MS = 1500;
 /** When nobody answers they are not asked again for so long. */
 const GIVEN_UP_MS = 10_000;
 
-/** How long a flush may have to wait for it: before its place in the order comes, and after. */
-const ASKING_MS = 2 * (TRIES * TRY_MS + (TRIES - 1) * PAUSE_MS + MOMENT_MS);
+/** How often one attempt is put off for it. */
+const MOST_WAITS = 2;
+/** How long a flush may have to wait for it. */
+const ASKING_MS = MOST_WAITS * (TRIES * TRY_MS + (TRIES - 1) * PAUSE_MS + MOMENT_MS);
 
 /** What others have recorded, as far as it is known here. */
 export interface Knowledge {
@@ -23,13 +25,8 @@ export interface Knowledge {
   refresh(): Promise<void>;
 }
 
-/** What a claim is waited for with. */
-type ClaimRequest = Parameters<PlacedClaim['wait']>[0];
-
 /** What peers are to those that notify. */
-type PeerPosition = Pick<PeerWait, 'settled' | 'isInformed' | 'waitMs'> & {
-  claim(groupKey: string): PlacedClaim;
-};
+type PeerPosition = Pick<PeerWait, 'settled' | 'isInformed' | 'waitMs' | 'claim'>;
 
 /**
  * Has a replica that was held up, or cut off, ask what others have recorded before it sends. When nobody answers it sends: that may
@@ -61,25 +58,32 @@ export class AskingPeers implements PeerPosition {
     return this.#peers.waitMs(groupKey) + ASKING_MS;
   }
 
-  claim(groupKey: string): PlacedClaim {
+  claim(groupKey: string): PeerClaim {
     const claim = this.#peers.claim(groupKey);
-    const informed =
-      (wait: (request: ClaimRequest) => Promise<void>) =>
-      async (request: ClaimRequest): Promise<void> => {
-        await this.#inform(request);
-        await wait(request);
-        // Another one may have begun in those seconds.
-        if (await this.#inform(request)) await claim.again(request);
-      };
+    let waits = 0;
+    const hadToAsk = async (signal: AbortSignal): Promise<boolean> => {
+      if (waits === MOST_WAITS || !(await this.#inform(signal))) return false;
+      waits++;
+      return true;
+    };
     return {
       ...claim,
-      wait: informed((request) => claim.wait(request)),
-      again: informed((request) => claim.again(request)),
+      wait: async (signal) => {
+        await hadToAsk(signal);
+        await claim.wait(signal);
+        await hadToAsk(signal);
+      },
+      mayNotify: async (signal) => {
+        // In the seconds of asking another one may have begun.
+        if (!(await claim.mayNotify(signal)) || (await hadToAsk(signal))) return false;
+        waits = 0;
+        return true;
+      },
     };
   }
 
   /** Asks where that is needed; answers whether it was. All that wait at the same time ask once. */
-  async #inform({ signal }: ClaimRequest): Promise<boolean> {
+  async #inform(signal: AbortSignal): Promise<boolean> {
     if (signal.aborted || this.#isCurrent()) return false;
     if (this.#clock.monotonic() < this.#givenUpUntilMs) return false;
     this.#asking ??= this.#ask().finally(() => (this.#asking = undefined));

@@ -12,7 +12,7 @@ const alone: Peers = {
   isInformed: () => true,
   claim: () => ({
     wait: () => Promise.resolve(),
-    again: () => Promise.resolve(),
+    mayNotify: () => Promise.resolve(true),
     begin: () => undefined,
     end: () => undefined,
   }),

@@ -220,7 +220,7 @@ export const MUTATIONS: readonly Mutation[] = [
 /** The claim of one who heeds nobody. */
 const AT_ONCE: SendClaim = {
   wait: () => Promise.resolve(),
-  again: () => Promise.resolve(),
+  mayNotify: () => Promise.resolve(true),
   begin: () => undefined,
   end: () => undefined,
 };

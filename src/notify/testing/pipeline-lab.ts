@@ -159,8 +159,8 @@ export class PipelineLab {
     return {
       settled: (signal) => after(settledAfter, signal),
       claim: () => ({
-        wait: ({ signal }) => after(seconds, signal),
-        again: () => Promise.resolve(),
+        wait: (signal) => after(seconds, signal),
+        mayNotify: () => Promise.resolve(true),
         begin: () => undefined,
         end: () => undefined,
       }),
