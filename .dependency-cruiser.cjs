@@ -23,7 +23,16 @@ const rooms = {
   cluster: ['base', 'telemetry', 'replication'],
   state: ['base', 'telemetry', 'replication'],
   history: ['base', 'telemetry', 'labels', 'alerts', 'notify', 'state'],
-  replicas: ['base', 'replication', 'cluster'],
+  replicas: [
+    'base',
+    'replication',
+    'cluster',
+    'state',
+    'silences',
+    'notification-log',
+    'acknowledgements',
+    'history',
+  ],
   'event-recorder': [
     'base',
     'telemetry',

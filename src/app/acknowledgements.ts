@@ -13,11 +13,11 @@ import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { ReplacedFile } from '../base/node/replaced-file.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { DatabaseCluster } from './database-cluster.ts';
+import type { DatabaseCluster } from '../replicas/database-cluster.ts';
 import { JOURNALS } from './durable-state.module.ts';
 import type { Options } from './options.ts';
-import { countAcknowledgements } from './acknowledgements.metrics.ts';
-import { alsoShared } from './shared-records.ts';
+import { countAcknowledgements } from '../acknowledgements/acknowledgements.metrics.ts';
+import { alsoShared } from '../replicas/shared-records.ts';
 
 /** How often those of others are looked after, and what is over is forgotten, milliseconds. */
 const LOOK_EVERY_MS = 15_000;

@@ -20,8 +20,8 @@ import {
   storedOf,
 } from '../state/shared/shared-record.ts';
 import { StorageMetrics } from '../state/storage.metrics.ts';
-import { copyStoredHistory } from './copy-stored-history.ts';
-import { sharedAcknowledgement } from './shared-records.ts';
+import { copyStoredHistory } from '../history/copy-stored-history.ts';
+import { sharedAcknowledgement } from '../replicas/shared-records.ts';
 
 /** How many records go into a database at one stroke. */
 const PIECE = 500;

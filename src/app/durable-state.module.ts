@@ -5,7 +5,7 @@ import { CLOCK, LOGGER } from '../base/tokens.ts';
 import { NOTIFICATION_LOG_JOURNAL, SILENCE_JOURNAL } from '../replication/tokens.ts';
 import type { OpenState } from '../state/open-state.ts';
 import { OPEN_STATE, StateModule } from '../state/state.module.ts';
-import type { DatabaseCluster } from './database-cluster.ts';
+import type { DatabaseCluster } from '../replicas/database-cluster.ts';
 import { Journals } from './journals.ts';
 
 /** The token of `Journals`. */

@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { appendFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import type { Registry } from '@prometheus-io/client';
 import type { Alert } from '../alerts/alert.ts';
@@ -15,20 +14,13 @@ import type { Dispatcher } from '../dispatch/dispatcher.ts';
 import { EventRecorder } from '../event-recorder/event-recorder.ts';
 import { EventRecorderMetrics } from '../event-recorder/event-recorder.metrics.ts';
 import { FlushEvents } from '../event-recorder/flush-events.ts';
-import { LineOutput } from '../event-recorder/line-output.ts';
-import type { EventOutput } from '../event-recorder/output.ts';
+import { outputsOf } from '../event-recorder/open-outputs.ts';
 import { OutputProblems } from '../event-recorder/output-problems.ts';
-import type { KafkaThreadData } from '../event-recorder/kafka-messages.ts';
-import { KafkaOutput } from '../event-recorder/kafka-output.ts';
-import { KafkaWorker } from '../event-recorder/kafka-worker.ts';
-import type { EventKafka, EventRecorderConfig } from '../event-recorder/schema.ts';
-import { WebhookOutput } from '../event-recorder/webhook-output.ts';
+import type { EventRecorderConfig } from '../event-recorder/schema.ts';
 import type { Inhibitor } from '../inhibition/inhibitor.ts';
 import type { AlertHash } from '../labels/alert-hash.ts';
 import type { Integration } from '../notify/contract.ts';
-import { createHttpSender, type HttpSenderDeps } from '../receivers/http/create-http-sender.ts';
-import { DEFAULT_HTTP_CONFIG } from '../receivers/http/schema.ts';
-import { readTlsNow } from '../receivers/http/tls-material.ts';
+import type { HttpSenderDeps } from '../receivers/http/create-http-sender.ts';
 import type { Route } from '../routing/route.ts';
 import type { Silences } from '../silences/silences.ts';
 
@@ -131,49 +123,4 @@ function openRecorder(parts: RecordingParts): EventRecorder {
     outputs: (config) => outputsOf(config, parts, { metrics, problems }),
   });
   return recorder;
-}
-
-function outputsOf(
-  { files, webhooks, kafka, stdout }: EventRecorderConfig,
-  { clock, output, http }: RecordingParts,
-  shared: { readonly metrics: EventRecorderMetrics; readonly problems: OutputProblems },
-): readonly (() => EventOutput)[] {
-  return [
-    // Opened anew for each write: who rotates the file has to ask nobody.
-    ...files.map(
-      (path) => () => new LineOutput(`file:${path}`, (lines) => appendFile(path, lines)),
-    ),
-    ...webhooks.map((webhook) => () => {
-      const sender = createHttpSender(webhook.http ?? DEFAULT_HTTP_CONFIG, http);
-      return new WebhookOutput(webhook, { clock, sender, ...shared });
-    }),
-    ...kafka.map((config) => () => {
-      const client = new KafkaWorker(kafkaData(config, http.readTextNow));
-      return new KafkaOutput(config, { clock, random: http.random, client, ...shared });
-    }),
-    ...Array.from({ length: stdout }, () => () => new LineOutput('stdout', output.written)),
-  ];
-}
-
-const ACKS = { none: 0, leader: 1, all: -1 } as const;
-
-/** What the thread of a Kafka output has to know. @throws HttpError where a certificate cannot be read */
-function kafkaData(config: EventKafka, readNow: (path: string) => string): KafkaThreadData {
-  const { tls } = config;
-  return {
-    brokers: config.brokers,
-    topic: config.topic,
-    clientId: config.clientId ?? 'alertmanager',
-    key: hostname(),
-    isProtobuf: config.format === 'protobuf',
-    acks: ACKS[(config.acks ?? 'leader') as keyof typeof ACKS],
-    compression: config.compression ?? 'none',
-    tls: tls && {
-      ...readTlsNow(tls, readNow),
-      serverName: tls.serverName,
-      insecureSkipVerify: tls.insecureSkipVerify,
-      minVersion: tls.minVersion,
-      maxVersion: tls.maxVersion,
-    },
-  };
 }

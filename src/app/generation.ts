@@ -24,7 +24,7 @@ import { Inhibitor } from '../inhibition/inhibitor.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import { Pairs } from '../labels/pairs.ts';
 import type { Integration } from '../notify/contract.ts';
-import { closeAll, ReceiverTestPool } from './receiver-test-pool.ts';
+import { closeAll, ReceiverTestPool } from '../receivers/receiver-test-pool.ts';
 import type { Destinations } from '../delivery/destinations.ts';
 import type { AlertMuter, Flush, FlushPreview, Muters } from '../notify/flush.ts';
 import { unmuted } from '../notify/mute.ts';

@@ -1,12 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import { join } from 'node:path';
 import type { Registry } from '@prometheus-io/client';
 import type { Clock } from '../base/clock.ts';
 import type { Logger } from '../base/logger.ts';
 import { History } from '../history/history.ts';
 import type { HistoryLimits, HistoryStore } from '../history/history-store.ts';
 import { HistoryMetrics } from '../history/history.metrics.ts';
-import { SqliteHistory } from '../history/sqlite/sqlite-history.ts';
+import { SqliteHistory, historyFile } from '../history/sqlite/sqlite-history.ts';
 import type { Options } from './options.ts';
 
 const MIB = 1024 * 1024;
@@ -33,11 +32,6 @@ export async function createHistory(
   const own = logger.with({ component: 'history' });
   const store = await openStore(options, limits, { clock, logger: own });
   return new History({ store, limits, clock, logger: own, metrics: new HistoryMetrics(registry) });
-}
-
-/** Where the history is below `--storage.path`. */
-export function historyFile(storagePath: string): string {
-  return join(storagePath, 'tocsin', 'history.db');
 }
 
 async function openStore(

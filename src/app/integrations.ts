@@ -12,7 +12,7 @@ import { buildIntegrations } from '../receivers/registry.ts';
 import { NotificationTexts } from '../receivers/texts/notification-texts.ts';
 import { tracedIntegrations, tracedSender } from '../tracing/traced.ts';
 import type { IntegrationBuilder, SharedServices } from './generation.ts';
-import { largeOnesInTurns } from './large-notifications.ts';
+import { largeOnesInTurns } from '../receivers/large-notifications.ts';
 import type { Options } from './options.ts';
 import { outgoingHttp } from './outgoing-http.ts';
 

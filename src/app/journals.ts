@@ -6,6 +6,7 @@ import type { Logger } from '../base/logger.ts';
 import { type DispatchJournal, GroupJournal } from '../dispatch/durable/group-journal.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { LogJournal } from '../notification-log/notification-log.ts';
+import type { SharedJournal } from '../replicas/database-cluster.ts';
 import type { LogRecord, RecordJournal, SilenceRecord } from '../replication/records.ts';
 import { logRecordKey } from '../replication/wire/mesh-entry.ts';
 import type { Change } from '../state/change.ts';
@@ -19,14 +20,6 @@ export interface JournalsOptions {
   readonly logger: Logger;
   /** Where replicas share a database: it has all of silences and the notification log. */
   readonly shared?: SharedJournal;
-}
-
-/** What a database that replicas share hears. */
-export interface SharedJournal {
-  /** Resolves once all are durable there; rejects with the reason when they could not be written. */
-  save(changes: readonly Change[]): Promise<void>;
-  /** Writes what is in effect already, as soon as it can. */
-  keep(changes: readonly Change[]): void;
 }
 
 /** What rooms write to so that it outlives the process: all of it goes to the disk in one order. */

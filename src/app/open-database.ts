@@ -20,10 +20,10 @@ import type { Silences } from '../silences/silences.ts';
 import { SILENCES } from '../silences/tokens.ts';
 import { countedDatabase, showDatabase } from '../state/shared/counted-database.ts';
 import type { ProcessParts } from './app.module.ts';
-import { DatabaseCluster } from './database-cluster.ts';
+import { DatabaseCluster } from '../replicas/database-cluster.ts';
 import { openCluster } from './open-cluster.ts';
 import type { Options } from './options.ts';
-import { replicaAnswers, REPLICAS_PATH, replicaPost } from './replica-http.ts';
+import { replicaAnswers, REPLICAS_PATH, replicaPost } from '../replicas/replica-http.ts';
 
 /** What a process has of the other replicas. */
 export interface Sharing {

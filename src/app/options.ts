@@ -1,3 +1,4 @@
+import type { ListenAddress } from '../api/http/listeners.ts';
 import { CodedError } from '../base/errors.ts';
 import {
   type ClusterAddresses,
@@ -12,7 +13,7 @@ import { FLAGS } from './options/flag-table.ts';
 import type { FlagKey, FlagValues } from './options/flag-table.ts';
 import { readFlagValues } from './options/flag-values.ts';
 import { parseListenAddress, resolveExternalUrl, resolveRoutePrefix } from './urls.ts';
-import type { ExternalUrl, ListenAddress } from './urls.ts';
+import type { ExternalUrl } from './urls.ts';
 
 type ResolvedFlags =
   'storageUrl' | 'webListenAddresses' | 'webExternalUrl' | 'webRoutePrefix' | 'enableFeature';

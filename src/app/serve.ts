@@ -37,18 +37,19 @@ import {
 import { createLogger } from '../telemetry/logger.ts';
 import { createMetricsRegistry } from '../telemetry/registry.ts';
 import { NodeRandom } from '../base/node/node-random.ts';
+import { traceRequest } from '../tracing/trace-request.ts';
 import { AppModule, type ProcessParts } from './app.module.ts';
 import { JOURNALS } from './durable-state.module.ts';
 import type { Journals } from './journals.ts';
 import { createHistory } from './history.ts';
-import { closeServers, listenOn, systemdSockets } from './listeners.ts';
+import { closeServers, listenOn, systemdSockets } from '../api/http/listeners.ts';
 import { NestLog } from './nest-log.ts';
 import type { Options } from './options.ts';
 import { logOptionNotices } from './options/notices.ts';
 import { answeringReplicas, openSharing, type Sharing, takePart } from './open-database.ts';
 import type { Reloader } from './reloader.ts';
 import { outgoingHttp } from './outgoing-http.ts';
-import { createTracing, traceRequest } from './tracing.ts';
+import { createTracing } from './tracing.ts';
 import { wayIn } from './way-in.ts';
 import { webAccess } from './web-access.ts';
 

@@ -1,4 +1,3 @@
-import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createRequire } from 'node:module';
 import { ALERTMANAGER_VERSION, BUILD_INFO } from '../base/build-info.ts';
 import type { Clock } from '../base/clock.ts';
@@ -53,30 +52,4 @@ function headersOf(headers: Readonly<Record<string, HttpHeader>>): Record<string
   return Object.fromEntries(
     Object.entries(headers).map(([name, header]) => [name.toLowerCase(), first(header)]),
   );
-}
-
-/** Has an answered request be a span, which goes on with the trace of whoever asks. */
-export function traceRequest(
-  tracer: Tracing,
-  request: IncomingMessage,
-  response: ServerResponse,
-  answer: () => void,
-): void {
-  if (!tracer.isOn) {
-    answer();
-    return;
-  }
-  const { method = '', url = '' } = request;
-  // Whoever knows the address of a link may acknowledge.
-  const path = url.replace(/\?.*$/s, '').replace(/\/ack\/.*$/s, '/ack/{token}');
-  const attributes = { 'http.request.method': method, 'url.path': path };
-  const { headers: parent } = request;
-  tracer.start({ name: `${method} ${path}`, kind: 'server', attributes, parent }, (span) => {
-    response.once('close', () => {
-      span.set({ 'http.response.status_code': response.statusCode });
-      if (response.statusCode >= 500) span.fail('');
-      span.end();
-    });
-    answer();
-  });
 }

@@ -1,18 +1,11 @@
 import { CodedError } from '../base/errors.ts';
+import type { ListenAddress } from '../api/http/listeners.ts';
 
 /** Where Tocsin is reached from outside, in the form in which links begin: no slash at the end. */
 export interface ExternalUrl {
   readonly href: string;
   /** The path without escapes and without a slash at its end; empty when there is none. */
   readonly path: string;
-}
-
-/** An address to listen on; an empty host means every interface, port 0 any free port. */
-export interface ListenAddress {
-  readonly host: string;
-  readonly port: number;
-  /** As it was given, for messages. */
-  readonly text: string;
 }
 
 /**

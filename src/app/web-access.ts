@@ -8,7 +8,7 @@ import { WebConfigFile } from '../api/web-auth/web-config-file.ts';
 import { NodeWebFiles } from '../base/node/web-files.ts';
 import { givenToken } from '../sources/given-token.ts';
 import type { ProcessParts } from './app.module.ts';
-import type { Securing } from './secure-server.ts';
+import type { Securing } from '../api/http/secure-server.ts';
 
 /** What stands between the listening sockets and the API. */
 export interface WebAccess {

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { CodedError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
@@ -13,6 +14,11 @@ const THREAD = new URL(
   import.meta.url.endsWith('.ts') ? './history-thread.ts' : './history-thread.js',
   import.meta.url,
 );
+
+/** Where the history is below `--storage.path`. */
+export function historyFile(storagePath: string): string {
+  return join(storagePath, 'tocsin', 'history.db');
+}
 
 interface Waiting {
   readonly resolve: (result: never) => void;

@@ -1,7 +1,7 @@
 import type { Registry } from '@prometheus-io/client';
-import { DatabaseCluster } from '../../../src/app/database-cluster.ts';
+import { DatabaseCluster } from '../../../src/replicas/database-cluster.ts';
 import type { JournalFile } from '../../../src/acknowledgements/file-journal.ts';
-import type { SharedRooms } from '../../../src/app/shared-records.ts';
+import type { SharedRooms } from '../../../src/replicas/shared-records.ts';
 import type { Clock } from '../../../src/base/clock.ts';
 import type { Logger } from '../../../src/base/logger.ts';
 import { ClusterMetrics } from '../../../src/cluster/cluster.metrics.ts';

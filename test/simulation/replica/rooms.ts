@@ -1,9 +1,9 @@
 import type { Registry } from '@prometheus-io/client';
 import { Acknowledgements } from '../../../src/acknowledgements/acknowledgements.ts';
 import { FileJournal } from '../../../src/acknowledgements/file-journal.ts';
-import type { DatabaseCluster } from '../../../src/app/database-cluster.ts';
+import type { DatabaseCluster } from '../../../src/replicas/database-cluster.ts';
 import type { Journals } from '../../../src/app/journals.ts';
-import { alsoShared } from '../../../src/app/shared-records.ts';
+import { alsoShared } from '../../../src/replicas/shared-records.ts';
 import type { Clock } from '../../../src/base/clock.ts';
 import type { Logger } from '../../../src/base/logger.ts';
 import { isUtf8LabelName } from '../../../src/labels/label-name.ts';

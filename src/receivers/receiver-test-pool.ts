@@ -1,5 +1,5 @@
 import type { Integration } from '../notify/contract.ts';
-import type { ReceiverSource } from '../receivers/receiver-test.ts';
+import type { ReceiverSource } from './receiver-test.ts';
 
 /** The receivers of one configuration. */
 export interface PooledReceivers {

@@ -3,7 +3,7 @@ import { Registry } from '@prometheus-io/client';
 import { NodeClock } from '../base/node/node-clock.ts';
 import { TimeSlices } from '../base/time-slices.ts';
 import { LabelSet } from '../labels/label-set.ts';
-import type { IntegrationHealth } from '../dispatch/receiver-health.ts';
+import type { IntegrationHealth } from './receiver-health.ts';
 import { receiverHealthMetrics } from './receiver-health.metrics.ts';
 
 it('receivers that fail show in the metrics of the same moment, critical alerts apart', async () => {

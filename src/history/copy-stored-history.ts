@@ -1,8 +1,8 @@
 import { NodeClock } from '../base/node/node-clock.ts';
-import { type Copied, copyHistory, type HistoryTables } from '../history/copy-history.ts';
-import { FileTables } from '../history/sqlite/file-tables.ts';
+import { type Copied, copyHistory, type HistoryTables } from './copy-history.ts';
+import { FileTables } from './sqlite/file-tables.ts';
+import { historyFile } from './sqlite/sqlite-history.ts';
 import { parseDatabaseUrl } from '../state/postgres/database-url.ts';
-import { historyFile } from './history.ts';
 
 /** How often it is said how far it is. */
 const SAID_MS = 5000;
@@ -32,6 +32,6 @@ export async function copyStoredHistory(
 
 async function open(place: string): Promise<HistoryTables> {
   if (!place.includes('://')) return new FileTables(historyFile(place));
-  const { DatabaseTables } = await import('../history/postgres/database-tables.ts');
+  const { DatabaseTables } = await import('./postgres/database-tables.ts');
   return new DatabaseTables(parseDatabaseUrl(place));
 }

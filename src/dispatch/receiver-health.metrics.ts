@@ -1,16 +1,15 @@
 import { Gauge, type Registry } from '@prometheus-io/client';
 import { severityOf } from '../alerts/severity.ts';
-import type { TimeSlices } from '../base/time-slices.ts';
-import type { IntegrationHealth } from '../dispatch/receiver-health.ts';
+import type { Steps, TimeSlices } from '../base/time-slices.ts';
+import type { IntegrationHealth } from './receiver-health.ts';
 import type { Integration } from '../notify/contract.ts';
-import type { Reloader } from './reloader.ts';
 
 const LABELS = ['receiver', 'integration'];
 
 /** What `GET /api/ext/v1/receivers/health` says, as metrics; worked out when somebody asks for these. */
 export function receiverHealthMetrics(
   registry: Registry,
-  health: Pick<Reloader, 'receiverHealth'>,
+  health: { receiverHealth(): Steps<readonly IntegrationHealth[]> },
   slices: TimeSlices,
 ): void {
   const registers = [registry];

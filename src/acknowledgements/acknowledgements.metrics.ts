@@ -1,18 +1,25 @@
 import { Counter, Gauge, type Registry } from '@prometheus-io/client';
-import { isInEffect, type Way, WAYS } from '../acknowledgements/acknowledgement.ts';
-import type { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+import { isInEffect, type Way, WAYS } from './acknowledgement.ts';
+import type { Acknowledgements } from './acknowledgements.ts';
 import type { AlertStore } from '../alerts/alert-store.ts';
 import { severityOf } from '../alerts/severity.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Steps, TimeSlices } from '../base/time-slices.ts';
-import type { Dispatcher } from '../dispatch/dispatcher.ts';
+import type { LabelSet } from '../labels/label-set.ts';
+
+/** An aggregation group, as far as it counts here: its alerts are `active` once notified of, unless muted. */
+interface Group {
+  firingStates(
+    nowMs: number,
+  ): Iterable<readonly [LabelSet, 'active' | 'suppressed' | 'unprocessed']>;
+}
 
 /** What the metrics of alerts that nobody has acknowledged are worked out from. */
 export interface UnacknowledgedParts {
   readonly acknowledgements: Pick<Acknowledgements, 'all' | 'of'>;
   readonly store: Pick<AlertStore, 'get'>;
   /** The one in force. */
-  readonly dispatcher: () => Pick<Dispatcher, 'groups'>;
+  readonly dispatcher: () => { groups(): Iterable<Group> };
   readonly clock: Pick<Clock, 'now'>;
   readonly slices: TimeSlices;
 }

@@ -1,12 +1,11 @@
-import { formatEndpoint } from '../base/endpoint.ts';
+import { formatEndpoint } from '../../base/endpoint.ts';
 import { createServer, type RequestListener, type Server as HttpServer } from 'node:http';
 import type { Server } from 'node:net';
-import type { Clock } from '../base/clock.ts';
-import { CodedError } from '../base/errors.ts';
-import type { Logger } from '../base/logger.ts';
+import type { Clock } from '../../base/clock.ts';
+import { CodedError } from '../../base/errors.ts';
+import type { Logger } from '../../base/logger.ts';
 import { takeBareLineFeeds } from './line-feeds.ts';
 import type { Ending, Securing } from './secure-server.ts';
-import type { ListenAddress } from './urls.ts';
 
 /** How long a connection may stay open with nothing asked. Longer than any client's own limit, which then decides. */
 const KEEP_ALIVE_MS = 300_000;
@@ -25,6 +24,14 @@ const HTTP = {
 
 /** The first descriptor that systemd hands over, by its protocol. */
 const FIRST_DESCRIPTOR = 3;
+
+/** An address to listen on; an empty host means every interface, port 0 any free port. */
+export interface ListenAddress {
+  readonly host: string;
+  readonly port: number;
+  /** As it was given, for messages. */
+  readonly text: string;
+}
 
 /** Where to listen: an address, or a socket that is open already. */
 export type Place = ListenAddress | { readonly fd: number };

@@ -7,9 +7,9 @@ import type { Random } from '../base/random.ts';
 import { Cluster, type ClusterDelegate } from '../cluster/cluster.ts';
 import type { ClusterMetrics } from '../cluster/cluster.metrics.ts';
 import type { PlaceAmongReplicas } from '../history/history.ts';
-import { AskingPeers } from '../replicas/asking-peers.ts';
-import { endpointOf, Replicas } from '../replicas/replicas.ts';
-import { seal, unseal } from '../replicas/sealed.ts';
+import { AskingPeers } from './asking-peers.ts';
+import { endpointOf, Replicas } from './replicas.ts';
+import { seal, unseal } from './sealed.ts';
 import type { Change } from '../state/change.ts';
 import type { OwnReplica, ReplicaRow, SharedDatabase } from '../state/shared/shared-database.ts';
 import {
@@ -18,7 +18,6 @@ import {
   type SharedRecord,
 } from '../state/shared/shared-record.ts';
 import { SharedState } from '../state/shared/shared-state.ts';
-import type { SharedJournal } from './journals.ts';
 import { allShared, mergeShared, type SharedRooms } from './shared-records.ts';
 
 /** How long what is said takes to all and back, in parts of which the cluster counts its waits. */
@@ -51,6 +50,14 @@ export interface DatabaseClusterPorts {
   readonly heard?: (delegate: ClusterDelegate) => ClusterDelegate;
   /** How messages are sealed: as others do. A simulation of thousands of hours leaves it out. */
   readonly sealing?: typeof SEALING;
+}
+
+/** What a database that replicas share hears. */
+export interface SharedJournal {
+  /** Resolves once all are durable there; rejects with the reason when they could not be written. */
+  save(changes: readonly Change[]): Promise<void>;
+  /** Writes what is in effect already, as soon as it can. */
+  keep(changes: readonly Change[]): void;
 }
 
 const SEALING = { seal, unseal };

@@ -16,7 +16,7 @@ import {
   MemoryDatabase,
 } from '../state/shared/testing/memory-database.ts';
 import { DatabaseCluster } from './database-cluster.ts';
-import { shareState } from './share-state.ts';
+import { shareState } from '../app/share-state.ts';
 
 const GROUPS = ['one', 'two', 'three', 'four', 'five', 'six'];
 const RECEIVER = { groupName: 'team', integration: 'webhook', index: 0 };

@@ -3,7 +3,7 @@ import { Registry } from '@prometheus-io/client';
 import { NodeClock } from '../base/node/node-clock.ts';
 import { TimeSlices } from '../base/time-slices.ts';
 import { countAcknowledgements, unacknowledgedMetrics } from './acknowledgements.metrics.ts';
-import { Engine } from './testing/engine.ts';
+import { Engine } from '../app/testing/engine.ts';
 
 /** Two receivers have every alert. */
 const MAIN = `

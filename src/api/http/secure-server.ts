@@ -6,10 +6,10 @@ import {
   certificateDemand,
   certificateProblem,
   markUncertified,
-} from '../api/web-auth/client-certificate.ts';
-import type { TlsMaterial } from '../api/web-auth/tls-material.ts';
-import { messageOf } from '../base/errors.ts';
-import type { Logger } from '../base/logger.ts';
+} from '../web-auth/client-certificate.ts';
+import type { TlsMaterial } from '../web-auth/tls-material.ts';
+import { messageOf } from '../../base/errors.ts';
+import type { Logger } from '../../base/logger.ts';
 
 /** As many requests at a time over one connection, as Go has it. */
 const MAX_STREAMS = 250;
