@@ -201,10 +201,14 @@ class Reader {
 
 /** RE2 knows a little more and a little less; what only it knows, such as `(?i)`, is left to the server. */
 function isRegexp(pattern: string): boolean {
-  try {
-    new RegExp(pattern.replace(/^\(\?[imsU]+\)/, ''), 'u');
-    return true;
-  } catch {
-    return /\(\?[imsU-]+[:)]|\\[QEAzpPC]/.test(pattern);
-  }
+  if (/\(\?[imsU-]+[:)]|\(\?P<|\\[QEAzpPC]|\\x\{/.test(pattern)) return true;
+  // The strict grammar refuses `\-`, `{id}` and `[[:alpha:]]`, the other one ranges of emoji.
+  return ['u', ''].some((flags) => {
+    try {
+      new RegExp(pattern, flags);
+      return true;
+    } catch {
+      return false;
+    }
+  });
 }
