@@ -1,13 +1,6 @@
+import type { TimeDetail } from '../base/time-format.ts';
 import type { Pairs } from '../labels/pairs.ts';
 import type { LabelSet } from '../labels/label-set.ts';
-
-/** What a time stamp held beyond whole milliseconds in UTC; kept because webhooks repeat it to the nanosecond. */
-export interface TimeDetail {
-  /** Nanoseconds within the millisecond, 0 to 999,999. */
-  readonly nanos: number;
-  /** Minutes east of UTC. */
-  readonly offsetMinutes: number;
-}
 
 /** Go's zero time, 0001-01-01T00:00:00Z: "not set" wherever Alertmanager prints a time. */
 export const ZERO_TIME_MS = -62_135_596_800_000;

@@ -1,6 +1,6 @@
 import type { FastifyRequest } from 'fastify';
 import type { Acknowledgement } from '../acknowledgements/acknowledgement.ts';
-import { formatRfc3339Millis } from '../alerts/time-format.ts';
+import { formatRfc3339Millis } from '../base/time-format.ts';
 import type { Clock } from '../base/clock.ts';
 import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';

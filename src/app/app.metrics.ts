@@ -4,7 +4,7 @@ import { ALERTMANAGER_VERSION, type BuildInfo } from '../base/build-info.ts';
 import type { Runtime } from '../base/node/runtime.ts';
 
 /** What the metrics say about a configuration that was loaded. */
-export interface LoadedConfig {
+export interface ConfigFigures {
   /** A number that changes with the configuration: its hash cut to 48 bits, which a float holds. */
   readonly hash: number;
   /** Receivers that some route uses, and their integrations. */
@@ -47,7 +47,7 @@ export class AppMetrics {
   }
 
   /** A configuration was loaded and is now in use; `nowMs` is wall time. */
-  reloadSucceeded(config: LoadedConfig, nowMs: number): void {
+  reloadSucceeded(config: ConfigFigures, nowMs: number): void {
     this.#hash.set(config.hash);
     this.#receivers.set(config.receivers);
     this.#integrations.set(config.integrations);

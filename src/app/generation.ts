@@ -13,7 +13,7 @@ import type { ReceiverHealth } from '../dispatch/receiver-health.ts';
 import type { FollowUpPorts } from '../dispatch/follow-ups/ports.ts';
 import { SecondRoutes } from '../dispatch/follow-ups/second-routes.ts';
 import type { RenderRouteLabels } from '../dispatch/route-labels.ts';
-import type { LoadedConfig } from './load-config.ts';
+import type { ConfigWithTemplates } from './load-config.ts';
 import { withAckLink } from './ack-link.ts';
 import type { DispatchJournal } from '../dispatch/durable/group-journal.ts';
 import type { EventRecording } from './event-recording.ts';
@@ -131,7 +131,7 @@ export type IntegrationBuilder = (
 
 /** Builds a generation without touching what runs. @throws CodedError */
 export function buildGeneration(
-  { config, library }: Pick<LoadedConfig, 'config' | 'library'>,
+  { config, library }: Pick<ConfigWithTemplates, 'config' | 'library'>,
   shared: SharedServices,
   build: IntegrationBuilder,
 ): Generation {

@@ -12,7 +12,7 @@ import type { TimeSlices } from '../base/time-slices.ts';
 import type { MatcherMode } from '../labels/matcher-parser.ts';
 
 /** A configuration that was read and found good. */
-export interface LoadedConfig {
+export interface ConfigWithTemplates {
   readonly config: Config;
   /** One line each: what is accepted but does not do what a reader might think. */
   readonly warnings: readonly string[];
@@ -43,7 +43,7 @@ export async function loadConfigFiles(
   mode: MatcherMode,
   retentionMs: number,
   surroundings: TemplateSurroundings,
-): Promise<LoadedConfig> {
+): Promise<ConfigWithTemplates> {
   const text = await readFile(file);
   const extensions = second === '' ? undefined : { file: second, text: await readFile(second) };
   const { config, warnings } = await surroundings.slices.run(

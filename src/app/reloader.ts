@@ -15,7 +15,7 @@ import {
   type IntegrationBuilder,
   type SharedServices,
 } from './generation.ts';
-import type { LoadedConfig } from './load-config.ts';
+import type { ConfigWithTemplates } from './load-config.ts';
 
 /** What a reloader is built with. */
 export interface ReloaderOptions {
@@ -24,7 +24,7 @@ export interface ReloaderOptions {
   readonly shared: SharedServices;
   readonly metrics: AppMetrics;
   /** Reads and checks the configuration file. @throws CodedError */
-  readonly load: () => Promise<LoadedConfig>;
+  readonly load: () => Promise<ConfigWithTemplates>;
   readonly build: IntegrationBuilder;
   readonly slices: TimeSlices;
   /** What the last process left behind, for the first configuration. Its alerts are in the store already. */

@@ -1,3 +1,4 @@
+import { splitHostPort } from '../base/endpoint.ts';
 import { CodedError } from '../base/errors.ts';
 import type { ListenAddress } from '../api/http/listeners.ts';
 
@@ -13,7 +14,7 @@ export interface ExternalUrl {
  * @throws CodedError `bad_listen_address` with Go's text
  */
 export function parseListenAddress(text: string): ListenAddress {
-  const [host, portText] = splitHostPort(text);
+  const { host, port: portText } = splitHostPort(text, (message) => badListen(text, message));
   if (portText === '') return { host, port: 0, text };
   if (!/^\d+$/.test(portText)) {
     const named: number | undefined = NAMED_PORTS.get(portText.toLowerCase());
@@ -30,29 +31,6 @@ const NAMED_PORTS: ReadonlyMap<string, number> = new Map([
   ['http', 80],
   ['https', 443],
 ]);
-
-function splitHostPort(text: string): readonly [host: string, port: string] {
-  const complain = (what: string): CodedError => badListen(text, `address ${text}: ${what}`);
-  const colon = text.lastIndexOf(':');
-  if (colon < 0) throw complain('missing port in address');
-  let host = text.slice(0, colon);
-  if (text.startsWith('[')) {
-    const end = text.indexOf(']');
-    if (end < 0) throw complain("missing ']' in address");
-    if (end + 1 === text.length) throw complain('missing port in address');
-    if (end + 1 !== colon) {
-      throw complain(
-        text[end + 1] === ':' ? 'too many colons in address' : 'missing port in address',
-      );
-    }
-    host = text.slice(1, end);
-  } else if (host.includes(':')) {
-    throw complain('too many colons in address');
-  }
-  if (/[[\]]/.test(host))
-    throw complain(`unexpected '${host.includes('[') ? '[' : ']'}' in address`);
-  return [host, text.slice(colon + 1)];
-}
 
 function badListen(text: string, message: string): CodedError {
   return new CodedError('bad_listen_address', `--web.listen-address "${text}": ${message}`);

@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { isGoPrintable } from './go-printable.ts';
 
 const PRINTS_AS_IT_IS = /^[ !#-[\]-~]*$/;
@@ -14,7 +15,7 @@ const LETTERS: Readonly<Record<string, string>> = {
 };
 
 /** The characters that those letters stand for behind a backslash. */
-export const BY_LETTER: ReadonlyMap<string, string> = new Map(
+const BY_LETTER: ReadonlyMap<string, string> = new Map(
   Object.entries(LETTERS).map(([character, letter]) => [letter, character]),
 );
 
@@ -45,8 +46,67 @@ export function hex(code: number, digits: number): string {
   return code.toString(16).padStart(digits, '0');
 }
 
-const PIECE =
-  /([^\\"\n]+)|\\(?:([abfnrtv\\"])|x([0-9a-fA-F]{2})|([0-3][0-7]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8}))/y;
+/** Quotes as Go's `time` package does: controls and what is not ASCII as the bytes of their UTF-8. */
+export function goTimeQuote(text: string): string {
+  const inner = text.replace(/["\\]|[^ -\u007f]+/g, (found) =>
+    found === '"' || found === '\\'
+      ? `\\${found}`
+      : Array.from(Buffer.from(found), (byte) => `\\x${hex(byte, 2)}`).join(''),
+  );
+  return `"${inner}"`;
+}
+
+/** Go's `regexp.QuoteMeta`: a regular expression that matches the text itself. */
+export function quoteMeta(text: string): string {
+  return text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&');
+}
+
+const ESCAPE = /^\\(?:[abfnrtv\\'"]|x[\da-fA-F]{2}|[0-3][0-7]{2}|u[\da-fA-F]{4}|U[\da-fA-F]{8})/;
+
+/** What a backslash begins in a literal. */
+interface Escape {
+  readonly code: number;
+  /** `\x` and octal escapes are one byte, the others a character. */
+  readonly isByte: boolean;
+  /** As written. */
+  readonly length: number;
+}
+
+/** The escape that `text` begins with, between such quotes. Undefined: malformed. */
+export function readEscape(text: string, quote: '"' | "'"): Escape | undefined {
+  const written = ESCAPE.exec(text)?.[0];
+  if (written === undefined) return undefined;
+  const { length } = written;
+  const letter = written.charAt(1);
+  if (length === 2) {
+    if (`"'`.includes(letter) && letter !== quote) return undefined;
+    return { code: (BY_LETTER.get(letter) ?? letter).charCodeAt(0), isByte: false, length };
+  }
+  if (!'xuU'.includes(letter)) return { code: parseInt(written.slice(1), 8), isByte: true, length };
+  const code = parseInt(written.slice(2), 16);
+  if (code > 0x10ffff || (code >= 0xd800 && code <= 0xdfff)) return undefined;
+  return { code, isByte: letter === 'x', length };
+}
+
+/** The bytes that what is between double quotes stands for; `encode` makes those of a text. Undefined: malformed. */
+export function unescapedBytes(
+  body: string,
+  encode: (text: string) => Uint8Array,
+): Buffer | undefined {
+  const parts: Uint8Array[] = [];
+  for (let rest = body; ;) {
+    const at = rest.search(/["\\\n]/);
+    if (at < 0) return Buffer.concat([...parts, encode(rest)]);
+    const escape = readEscape(rest.slice(at), '"');
+    if (escape === undefined) return undefined;
+    const { code, isByte, length } = escape;
+    parts.push(
+      encode(rest.slice(0, at)),
+      isByte ? Uint8Array.of(code) : encode(String.fromCodePoint(code)),
+    );
+    rest = rest.slice(at + length);
+  }
+}
 
 /**
  * Go's `strconv.Unquote` for a double-quoted literal. Undefined where the literal is malformed, or where what it
@@ -56,38 +116,6 @@ export function goUnquote(literal: string): string | undefined {
   if (literal.length < 2 || !literal.startsWith('"') || !literal.endsWith('"')) return undefined;
   const body = literal.slice(1, -1);
   if (!/["\\\n]/.test(body)) return body.isWellFormed() ? body : undefined;
-  const bytes: number[] = [];
-  const pieces = new RegExp(PIECE);
-  while (pieces.lastIndex < body.length) {
-    const piece = pieces.exec(body);
-    const some = piece === null ? undefined : bytesOf(piece);
-    if (some === undefined) return undefined;
-    for (const byte of some) bytes.push(byte);
-  }
-  return decode(bytes);
-}
-
-function bytesOf(piece: RegExpExecArray): Iterable<number> | undefined {
-  const [, plain, letter, hexByte, octalByte, short, long] = piece;
-  if (hexByte !== undefined) return [parseInt(hexByte, 16)];
-  if (octalByte !== undefined) return [parseInt(octalByte, 8)];
-  const codePoint = short ?? long;
-  if (codePoint === undefined) return encode(plain ?? BY_LETTER.get(letter ?? '') ?? letter ?? '');
-  const code = parseInt(codePoint, 16);
-  if (code > 0x10ffff || (code >= 0xd800 && code <= 0xdfff)) return undefined;
-  return encode(String.fromCodePoint(code));
-}
-
-function encode(text: string): Uint8Array {
-  return new TextEncoder().encode(text);
-}
-
-function decode(bytes: readonly number[]): string | undefined {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(
-      Uint8Array.from(bytes),
-    );
-  } catch {
-    return undefined;
-  }
+  const bytes = unescapedBytes(body, (text) => Buffer.from(text));
+  return bytes !== undefined && isUtf8(bytes) ? bytes.toString() : undefined;
 }

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import type { Clock } from '../base/clock.ts';
+import { splitHostPort } from '../base/endpoint.ts';
 import { CodedError, messageOf } from '../base/errors.ts';
 import type { Endpoint } from './wire/messages.ts';
 
@@ -20,14 +21,10 @@ export interface HostPort {
  * @throws CodedError `usage` with Go's text
  */
 export function parseHostPort(text: string): HostPort {
-  const bad = (what: string): CodedError => new CodedError('usage', `address ${text}: ${what}`);
-  if (text.startsWith('[') && !text.includes(']')) throw bad("missing ']' in address");
-  const [, bracketed, plain, rest = ''] = /^(?:\[([^\]]*)\]|([^:[\]]*))(.*)$/s.exec(text) ?? [];
-  const host = bracketed ?? plain ?? '';
-  if (!rest.startsWith(':')) throw bad('missing port in address');
-  const port = rest.slice(1);
-  if (port.includes(':')) throw bad('too many colons in address');
-  if (!/^\d{1,5}$/.test(port) || Number(port) > 65535) throw bad(`invalid port: "${port}"`);
+  const bad = (message: string): CodedError => new CodedError('usage', message);
+  const { host, port } = splitHostPort(text, bad);
+  if (!/^\d{1,5}$/.test(port) || Number(port) > 65535)
+    throw bad(`address ${text}: invalid port: "${port}"`);
   return { host, port: Number(port) };
 }
 

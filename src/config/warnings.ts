@@ -1,5 +1,6 @@
 import { formatPromDuration } from '../base/duration.ts';
 import type { MatcherWarning } from '../labels/matcher-parser.ts';
+import { ROOT_DEFAULTS } from '../routing/route.ts';
 import type { RouteConfig } from '../routing/schema.ts';
 import type { Config } from './config.ts';
 import type { Remark } from './places.ts';
@@ -13,7 +14,7 @@ export function warningsOf(
   return [
     ...matchers.map(matcherWarning),
     ...endingServices(config),
-    ...intervalWarnings(config.route, ['route'], DEFAULT_INTERVALS, retentionMs ?? Infinity),
+    ...intervalWarnings(config.route, ['route'], ROOT_DEFAULTS, retentionMs ?? Infinity),
   ];
 }
 
@@ -45,9 +46,6 @@ interface Intervals {
   readonly groupIntervalMs: number;
   readonly repeatIntervalMs: number;
 }
-
-/** What the root route has where it says nothing. */
-const DEFAULT_INTERVALS: Intervals = { groupIntervalMs: 300_000, repeatIntervalMs: 14_400_000 };
 
 function intervalWarnings(
   route: RouteConfig,

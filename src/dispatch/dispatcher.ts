@@ -27,7 +27,7 @@ import {
   savedReport,
 } from './durable/saved-group.ts';
 import { groupingOf, matchRoutes, namesOfRoutes, routesByName } from './match-routes.ts';
-import { type Membership, membershipIn } from './membership.ts';
+import { type GroupMembership, membershipIn } from './membership.ts';
 import { hasTemplates } from './route-labels.ts';
 
 /** How many alerts are taken over between two looks at the time. */
@@ -38,7 +38,7 @@ export class Dispatcher {
   readonly #options: DispatcherOptions;
   readonly #index: GroupIndex<RunningGroup>;
   /** The groups an alert is in, so that a resend needs neither routing nor group labels. */
-  readonly #memberships = new Map<LabelSet, Membership<RunningGroup>>();
+  readonly #memberships = new Map<LabelSet, GroupMembership<RunningGroup>>();
   readonly #flusher: GroupFlusher;
   readonly #followUps: FollowUps<RunningGroup> | undefined;
   readonly #routeNames: ReadonlyMap<Route, string>;

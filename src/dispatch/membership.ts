@@ -2,7 +2,7 @@ import type { Route } from '../routing/route.ts';
 import type { AggregationGroup } from './aggregation-group.ts';
 
 /** The groups of an alert, in route order, and the receivers of these. */
-export interface Membership<G> {
+export interface GroupMembership<G> {
   readonly groups: readonly G[];
   readonly receivers: readonly string[];
 }
@@ -11,14 +11,14 @@ export interface Membership<G> {
 export interface Member<G> {
   readonly group: AggregationGroup;
   /** The membership of an alert that is in this group alone: one object for all of them. */
-  alone: Membership<G> | undefined;
+  alone: GroupMembership<G> | undefined;
 }
 
 /** The membership in the groups of these routes that `enter` answers. Nearly always it is one. */
 export function membershipIn<G extends Member<G>>(
   routes: readonly Route[],
   enter: (route: Route) => G,
-): Membership<G> {
+): GroupMembership<G> {
   const [only] = routes;
   if (routes.length !== 1 || only === undefined) return made(routes.map(enter));
   const entered = enter(only);
@@ -28,8 +28,8 @@ export function membershipIn<G extends Member<G>>(
 /** The same memberships with one more group, for many alerts. */
 export function joining<G extends Member<G>>(
   entered: G,
-): (known: Membership<G> | undefined) => Membership<G> {
-  const joined = new Map<Membership<G> | undefined, Membership<G>>();
+): (known: GroupMembership<G> | undefined) => GroupMembership<G> {
+  const joined = new Map<GroupMembership<G> | undefined, GroupMembership<G>>();
   return (known) => {
     const groups = known?.groups ?? [];
     if (known !== undefined && groups.includes(entered)) return known;
@@ -41,15 +41,15 @@ export function joining<G extends Member<G>>(
 
 /** The same membership without some of its groups. */
 export function without<G extends Member<G>>(
-  known: Membership<G>,
+  known: GroupMembership<G>,
   left: readonly G[],
-): Membership<G> {
+): GroupMembership<G> {
   const groups = known.groups.filter((group) => !left.includes(group));
   const [only] = groups;
   if (groups.length !== 1 || only === undefined) return made(groups);
   return (only.alone ??= made([only]));
 }
 
-function made<G extends Member<G>>(groups: readonly G[]): Membership<G> {
+function made<G extends Member<G>>(groups: readonly G[]): GroupMembership<G> {
   return { groups, receivers: groups.map(({ group }) => group.route.options.receiver) };
 }

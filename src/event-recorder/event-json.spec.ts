@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from '@jest/globals';
 import { readFileSync } from 'node:fs';
 import type { Alert } from '../alerts/alert.ts';
 import { AlertBuilder } from '../alerts/testing/builders.ts';
-import { parseAlertTime } from '../alerts/time-format.ts';
+import { parseAlertTime } from '../base/time-format.ts';
 import { finish } from '../base/time-slices.ts';
 import { createAlertHash } from '../labels/alert-hash.ts';
 import { createMatcher } from '../labels/matcher.ts';

@@ -2,7 +2,7 @@ import type { LabelSet } from '../labels/label-set.ts';
 import { ActiveSources } from './active-sources.ts';
 
 /** What one label set is under one rule. */
-export interface Place {
+export interface BucketPlace {
   readonly labels: LabelSet;
   readonly bucket: Bucket;
   readonly isSource: boolean;
@@ -25,7 +25,7 @@ export class Bucket {
   readonly #owner: Map<string, Bucket>;
   readonly #key: string;
   /** Undefined while there was none, as most buckets have none. */
-  #sources: Set<Place> | undefined;
+  #sources: Set<BucketPlace> | undefined;
   #places = 0;
   #span: Span | undefined;
 
@@ -36,19 +36,19 @@ export class Bucket {
   }
 
   /** A place that refers to this bucket until it is given to `leave`. */
-  enter(labels: LabelSet, isSource: boolean, isTarget: boolean): Place {
+  enter(labels: LabelSet, isSource: boolean, isTarget: boolean): BucketPlace {
     this.#places++;
     return { labels, bucket: this, isSource, isTarget, endsAtMs: -Infinity };
   }
 
   /** Forgets a place; with its last one the bucket leaves its owner. */
-  leave(place: Place): void {
+  leave(place: BucketPlace): void {
     if (this.#sources?.delete(place) === true) this.#span = undefined;
     if (--this.#places === 0) this.#owner.delete(this.#key);
   }
 
   /** A source starts, or its end changes: Infinity where it has none. */
-  put(place: Place, endsAtMs: number): void {
+  put(place: BucketPlace, endsAtMs: number): void {
     this.#sources ??= new Set();
     this.#sources.add(place);
     const formerEndMs = place.endsAtMs;
@@ -75,7 +75,7 @@ function sameSide({ sinceMs, untilMs }: Span, a: number, b: number): boolean {
   return (a <= sinceMs && b <= sinceMs) || (a >= untilMs && b >= untilMs);
 }
 
-function spanAt(sources: Iterable<Place>, nowMs: number): Span {
+function spanAt(sources: Iterable<BucketPlace>, nowMs: number): Span {
   const all: string[] = [];
   const oneSided: string[] = [];
   let sinceMs = -Infinity;

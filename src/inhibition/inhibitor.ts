@@ -2,12 +2,12 @@ import { type Alert, ZERO_TIME_MS } from '../alerts/alert.ts';
 import type { MuteDecision } from '../alerts/muting.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import { ActiveSources } from './active-sources.ts';
-import type { Place } from './bucket.ts';
+import type { BucketPlace } from './bucket.ts';
 import { Rule } from './rule.ts';
 import type { InhibitRuleConfig } from './schema.ts';
 
 /** Shared by the many label sets that no rule speaks of. */
-const NOWHERE: readonly Place[] = [];
+const NOWHERE: readonly BucketPlace[] = [];
 
 /**
  * Decides which alerts are inhibited, and by which. It must be given every alert that the store holds and every
@@ -17,7 +17,7 @@ const NOWHERE: readonly Place[] = [];
 export class Inhibitor {
   readonly #rules: readonly Rule[];
   /** What the rules make of each label set, worked out once. */
-  readonly #places = new Map<LabelSet, readonly Place[]>();
+  readonly #places = new Map<LabelSet, readonly BucketPlace[]>();
 
   constructor(rules: readonly InhibitRuleConfig[]) {
     this.#rules = rules.map((rule) => new Rule(rule));
@@ -57,11 +57,11 @@ export class Inhibitor {
     }
   }
 
-  #placesOf(labels: LabelSet): readonly Place[] {
+  #placesOf(labels: LabelSet): readonly BucketPlace[] {
     if (this.#rules.length === 0) return NOWHERE;
     const known = this.#places.get(labels);
     if (known !== undefined) return known;
-    const places: Place[] = [];
+    const places: BucketPlace[] = [];
     for (const rule of this.#rules) {
       const place = rule.placeOf(labels);
       if (place !== undefined) places.push(place);

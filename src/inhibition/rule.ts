@@ -1,7 +1,7 @@
 import type { LabelSet } from '../labels/label-set.ts';
 import { matchesAll } from '../labels/matcher.ts';
 import { ActiveSources } from './active-sources.ts';
-import { Bucket, type Place } from './bucket.ts';
+import { Bucket, type BucketPlace } from './bucket.ts';
 import type { InhibitRuleConfig } from './schema.ts';
 
 /** One rule and its sources, by the values of its equal labels. */
@@ -14,7 +14,7 @@ export class Rule {
   }
 
   /** What `labels` are under this rule; undefined where neither side matches. Whoever lets go of a place lets its bucket know. */
-  placeOf(labels: LabelSet): Place | undefined {
+  placeOf(labels: LabelSet): BucketPlace | undefined {
     const { sourceMatchers, targetMatchers } = this.config;
     const isSource = matchesAll(sourceMatchers, labels);
     const isTarget = matchesAll(targetMatchers, labels);

@@ -1,7 +1,6 @@
-/** What means something in a regular expression. */
-const SPECIAL = /[\\^$.*+?()[\]{}|/]/g;
+import { quoteMeta } from '../base/go-quote.ts';
 
 /** Finds a text wherever it stands, whatever the case. */
 export function textPattern(text: string): RegExp {
-  return new RegExp(text.replaceAll(SPECIAL, '\\$&'), 'iu');
+  return new RegExp(quoteMeta(text), 'iu');
 }

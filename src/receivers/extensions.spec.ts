@@ -20,12 +20,15 @@ function receiver(kind: ReceiverKind, item: Tree): Tree {
   return { name: word('team'), [listKey(kind)]: [item] };
 }
 
-describe.each(extensions)('items of %s', (kind) => {
-  const good = { webhook_url: word('https://x.example/hook') };
+it.each(extensions)(
+  'items of %s are unknown to the main file, as they are to Alertmanager',
+  (kind) => {
+    expect(messagesOf(false, receiver(kind, {}))).toEqual([`${kind}_configs: field not found`]);
+  },
+);
 
-  it('are unknown to the main file, as they are to Alertmanager', () => {
-    expect(messagesOf(false, receiver(kind, good))).toEqual([`${kind}_configs: field not found`]);
-  });
+describe.each(['wecom_robot', 'dingtalk', 'feishu'] as const)('items of the robot %s', (kind) => {
+  const good = { webhook_url: word('https://x.example/hook') };
 
   it('are read in a file of extensions', () => {
     expect(messagesOf(true, receiver(kind, good))).toEqual([]);

@@ -8,7 +8,7 @@ import type { RouteConfig } from './schema.ts';
 
 const SECOND_MS = 1000;
 /** What the root route has where it says nothing. */
-const ROOT_DEFAULTS = {
+export const ROOT_DEFAULTS = {
   groupWaitMs: 30 * SECOND_MS,
   groupIntervalMs: 300 * SECOND_MS,
   repeatIntervalMs: 4 * 3600 * SECOND_MS,

@@ -16,6 +16,7 @@ import type { Flush, FlushReport } from '../../src/notify/flush.ts';
 import { NotificationPipeline } from '../../src/notify/notification-pipeline.ts';
 import { NotifyMetrics } from '../../src/notify/notify.metrics.ts';
 import type { PipelinePorts } from '../../src/notify/ports.ts';
+import { INTEGRATION_KINDS } from '../../src/receivers/kinds.ts';
 import { buildIntegrations } from '../../src/receivers/registry.ts';
 import { receiverDeps } from '../../src/receivers/testing/samples.ts';
 import { NotificationTexts } from '../../src/receivers/texts/notification-texts.ts';
@@ -36,7 +37,7 @@ const hash = await createAlertHash();
 function configOf({ kind, item, extensions: more }: ServiceCase): Config {
   const route = { receiver: 'team' };
   const receiver = { name: 'team', [`${kind}_configs`]: [item] };
-  const isExtension = ['wecom_robot', 'dingtalk', 'feishu'].includes(kind);
+  const isExtension = !INTEGRATION_KINDS.some((each) => each === kind);
   const main = { route, receivers: [isExtension ? { name: 'team' } : receiver] };
   const second = { ...(isExtension && { receivers: [receiver] }), ...more };
   const extensions = { file: 'tocsin.yml', text: JSON.stringify(second) };

@@ -1,10 +1,11 @@
 import type { Clock } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
+import type { TimeDetail } from '../../base/time-format.ts';
 import type { LabelInterner } from '../../labels/interner.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { Change, Life, StoredState } from '../../state/change.ts';
-import { type Alert, isResolvedAt, type TimeDetail, ZERO_TIME_MS } from '../alert.ts';
+import { type Alert, isResolvedAt, ZERO_TIME_MS } from '../alert.ts';
 import type { AlertStore } from '../alert-store.ts';
 import { alertOf, alertRow } from './alert-rows.ts';
 

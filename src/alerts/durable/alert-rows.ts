@@ -1,7 +1,8 @@
+import type { TimeDetail } from '../../base/time-format.ts';
 import { parseTexts } from '../../labels/pairs-json.ts';
 import type { LabelInterner } from '../../labels/interner.ts';
 import type { AlertRow, AlertTimes, FoundAlert, Life } from '../../state/change.ts';
-import { type Alert, type TimeDetail, ZERO_TIME_MS } from '../alert.ts';
+import { type Alert, ZERO_TIME_MS } from '../alert.ts';
 import { endAfterStep } from '../end-after-step.ts';
 
 /** What is known of an alert beside it. */

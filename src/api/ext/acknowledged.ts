@@ -1,6 +1,6 @@
 import type { Acknowledgement } from '../../acknowledgements/acknowledgement.ts';
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
-import { formatRfc3339Millis } from '../../alerts/time-format.ts';
+import { formatRfc3339Millis } from '../../base/time-format.ts';
 import type { DedupReason } from '../../notify/flush.ts';
 import type { Acknowledged, AcknowledgedBy, Instant } from '../contract/common.ts';
 import type * as history from '../contract/history.ts';

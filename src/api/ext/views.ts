@@ -1,5 +1,5 @@
 import type { Alert } from '../../alerts/alert.ts';
-import { formatRfc3339Millis } from '../../alerts/time-format.ts';
+import { formatRfc3339Millis } from '../../base/time-format.ts';
 import type { MuteDecision } from '../../alerts/muting.ts';
 import type { Matcher } from '../../labels/matcher.ts';
 import type { IntegrationHealth } from '../../dispatch/receiver-health.ts';

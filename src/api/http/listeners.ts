@@ -34,7 +34,7 @@ export interface ListenAddress {
 }
 
 /** Where to listen: an address, or a socket that is open already. */
-export type Place = ListenAddress | { readonly fd: number };
+export type ListenTarget = ListenAddress | { readonly fd: number };
 
 /** A server that listens. */
 export type Listening = Server & { readonly ending: Ending };
@@ -51,7 +51,7 @@ export interface ListenOptions {
 export function systemdSockets(
   environment: Readonly<Record<string, string | undefined>>,
   pid: number,
-): readonly Place[] {
+): readonly ListenTarget[] {
   const count = Number(environment['LISTEN_FDS'] ?? 0);
   if (environment['LISTEN_PID'] !== String(pid) || !(count >= 1)) {
     throw new CodedError('usage', 'no socket activation file descriptors found');
@@ -61,7 +61,7 @@ export function systemdSockets(
 
 /** Listens everywhere with the same handler. @throws Error when one place cannot be had; none is listened on then */
 export async function listenOn(
-  places: readonly Place[],
+  places: readonly ListenTarget[],
   { handle, securing, logger }: ListenOptions,
 ): Promise<readonly Listening[]> {
   const servers: Listening[] = [];
@@ -124,7 +124,7 @@ export async function closeServers(
 }
 
 /** Without a host Node listens on every interface, on IPv6 too where there is any. */
-function listening(server: Server, place: Place): Promise<void> {
+function listening(server: Server, place: ListenTarget): Promise<void> {
   return new Promise((resolve, reject) => {
     server.once('error', reject);
     server.listen(target(place), () => {
@@ -134,7 +134,7 @@ function listening(server: Server, place: Place): Promise<void> {
   });
 }
 
-function target(place: Place): { fd: number } | { port: number; host?: string } {
+function target(place: ListenTarget): { fd: number } | { port: number; host?: string } {
   if ('fd' in place) return { fd: place.fd };
   const { host, port } = place;
   return host === '' ? { port } : { port, host };

@@ -1,5 +1,5 @@
 import type { Alert } from '../../alerts/alert.ts';
-import { TimeFormatter } from '../../alerts/time-format.ts';
+import { TimeFormatter } from '../../base/time-format.ts';
 import { JsonBytes } from '../../base/json-bytes.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import { writeJsonMap } from '../../labels/pairs-json.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { anyCharacter, fc } from '../../base/testing/properties.ts';
-import { parseAlertTime } from '../../alerts/time-format.ts';
+import { parseAlertTime } from '../../base/time-format.ts';
 import { dateProblem } from './date-problem.ts';
 
 // The words of an Alertmanager 0.34.

@@ -1,3 +1,5 @@
+import { goTimeQuote as quote } from '../../base/go-quote.ts';
+
 const LAYOUT = '2006-01-02';
 
 /**
@@ -16,16 +18,4 @@ export function dateProblem(text: string): string {
   if (!/^\d\d/.test(text.slice(8))) return bad(text.slice(8), '02');
   if (text.length > 10) return `parsing time ${quote(text)}: extra text: ${quote(text.slice(10))}`;
   return `parsing time ${quote(text)}: day out of range`;
-}
-
-/** Quotes as Go's `time` package does: controls and what is not ASCII as the bytes of their UTF-8. */
-function quote(text: string): string {
-  const quoted = text.replace(/["\\]|[^ -\u007f]+/g, (found) => {
-    if (found === '"' || found === '\\') return `\\${found}`;
-    return Array.from(
-      Buffer.from(found),
-      (byte) => `\\x${byte.toString(16).padStart(2, '0')}`,
-    ).join('');
-  });
-  return `"${quoted}"`;
 }

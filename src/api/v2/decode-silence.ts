@@ -1,4 +1,4 @@
-import { parseAlertTime } from '../../alerts/time-format.ts';
+import { parseAlertTime } from '../../base/time-format.ts';
 import { messageOf } from '../../base/errors.ts';
 import { type MatcherRecord, msToNs } from '../../replication/records.ts';
 import type { SilenceInput } from '../../silences/validate.ts';

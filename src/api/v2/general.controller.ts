@@ -1,5 +1,5 @@
 import { Controller, Get, Header, Inject, Query } from '@nestjs/common';
-import { TimeFormatter } from '../../alerts/time-format.ts';
+import { TimeFormatter } from '../../base/time-format.ts';
 import { ALERTMANAGER_VERSION } from '../../base/build-info.ts';
 import { type GoJson, goJson } from '../../base/go-json.ts';
 import { CLUSTER_VIEW, type ClusterView } from '../../cluster/cluster.module.ts';

@@ -1,4 +1,4 @@
-import { formatRfc3339Millis } from '../../alerts/time-format.ts';
+import { formatRfc3339Millis } from '../../base/time-format.ts';
 import { type GoJson, goJson } from '../../base/go-json.ts';
 import { type MatcherRecord, nsToMs } from '../../replication/records.ts';
 import type { SilenceView } from '../../silences/query.ts';

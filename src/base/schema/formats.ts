@@ -1,7 +1,7 @@
 import { fromNanoseconds, parseGoDuration, parsePromDuration } from '../duration.ts';
 import { CodedError, messageOf } from '../errors.ts';
 import { Secret, SECRET_TOKEN } from '../secret.ts';
-import { checkHttpUrl, splitHostPort } from './go-url.ts';
+import { checkHttpUrl, hostAndPort } from './go-url.ts';
 import { Scalar } from './scalar.ts';
 import { optional, reading, readWith, text, then } from './schema.ts';
 import type { Schema } from './schema.ts';
@@ -73,7 +73,7 @@ export function secretTemplateUrl(): Schema<Secret | undefined> {
 export function hostPort(): Schema<string | undefined> {
   return then(text(), (given) => {
     if (given === '') return undefined;
-    splitHostPort(given);
+    hostAndPort(given);
     return given;
   });
 }

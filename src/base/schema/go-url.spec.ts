@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { checkHttpUrl, parseGoUrl, splitHostPort } from './go-url.ts';
+import { checkHttpUrl, parseGoUrl, hostAndPort } from './go-url.ts';
 
 describe('a URL', () => {
   it.each<[url: string, scheme: string, host: string]>([
@@ -45,7 +45,7 @@ describe('an address', () => {
     ['[::1]:25', '::1', '25'],
     ['x:smtp', 'x', 'smtp'],
   ])('%j is a host and a port', (address, host, port) => {
-    expect(splitHostPort(address)).toEqual({ host, port });
+    expect(hostAndPort(address)).toEqual({ host, port });
   });
 
   it.each([
@@ -57,6 +57,6 @@ describe('an address', () => {
     ['[::1:25', "address [::1:25: missing ']' in address"],
     ['x]:25', "address x]:25: unexpected ']' in address"],
   ])('%j is none', (address, message) => {
-    expect(() => splitHostPort(address)).toThrow(message);
+    expect(() => hostAndPort(address)).toThrow(message);
   });
 });

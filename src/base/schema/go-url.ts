@@ -1,3 +1,4 @@
+import { splitHostPort } from '../endpoint.ts';
 import { CodedError } from '../errors.ts';
 
 /**
@@ -71,24 +72,12 @@ function escapeAt(part: string): string {
   return /%(?![0-9a-f]{2}).{0,2}/i.exec(part)?.[0] ?? /%.{0,2}/.exec(part)?.[0] ?? '%';
 }
 
-/** Splits `host:port` as Go's `net.SplitHostPort`; an empty port is refused. Throws `bad_address`. */
-export function splitHostPort(address: string): { readonly host: string; readonly port: string } {
-  const refuse = (why: string): CodedError =>
-    new CodedError('bad_address', `address ${address}: ${why}`);
-  const bracketed = /^\[([^[\]]*)\]:([^:[\]]*)$/.exec(address);
-  const [, host = '', port] = bracketed ?? /^([^:[\]]*):([^:[\]]*)$/.exec(address) ?? [];
-  if (port === '') {
-    throw new CodedError('bad_address', `address ${JSON.stringify(address)}: port cannot be empty`);
-  }
-  if (port !== undefined) return { host, port };
-  if (!address.includes(':') || /^\[[^\]]*\]$/.test(address)) {
-    throw refuse('missing port in address');
-  }
-  if (address.startsWith('[') && !address.includes(']')) throw refuse("missing ']' in address");
-  const plain = address.replace(/^\[[^\]]*\]/, '');
-  if (plain.split(':').length > 2) throw refuse('too many colons in address');
-  if (plain.includes('[')) throw refuse("unexpected '[' in address");
-  throw refuse(plain.includes(']') ? "unexpected ']' in address" : 'missing port in address');
+/** Splits a `host:port` of the configuration; an empty port is refused. Throws `bad_address`. */
+export function hostAndPort(address: string): { readonly host: string; readonly port: string } {
+  const refusal = (message: string): CodedError => new CodedError('bad_address', message);
+  const parts = splitHostPort(address, refusal);
+  if (parts.port === '') throw refusal(`address ${JSON.stringify(address)}: port cannot be empty`);
+  return parts;
 }
 
 function bad(message: string): CodedError {

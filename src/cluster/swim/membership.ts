@@ -21,7 +21,7 @@ export interface MembershipParts {
 }
 
 /** What becomes of what is said about members: who is believed, what is passed on, and how we defend ourselves. */
-export class Membership {
+export class SwimMembership {
   readonly #options: SwimOptions;
   readonly #members: MemberTable;
   readonly #broadcasts: Broadcasts;

@@ -5,7 +5,7 @@ import type { Awareness } from './awareness.ts';
 import type { Broadcasts } from './broadcasts.ts';
 import type { Effects } from './effects.ts';
 import { isGone, type MemberRecord, type MemberTable } from './member-table.ts';
-import type { Membership } from './membership.ts';
+import type { SwimMembership } from './membership.ts';
 import type { SwimOptions } from './options.ts';
 import { nextOnGrid, stagger } from './schedule.ts';
 import type { Sequence } from './sequence.ts';
@@ -19,7 +19,7 @@ export const CRC_VERSION = 5;
 export interface ProberParts {
   readonly options: SwimOptions;
   readonly members: MemberTable;
-  readonly membership: Membership;
+  readonly membership: SwimMembership;
   readonly broadcasts: Broadcasts;
   readonly awareness: Awareness;
   readonly sequence: Sequence;

@@ -7,7 +7,7 @@ import { Gossiper } from './gossiper.ts';
 import { type Handoff, Inbox } from './inbox.ts';
 import type { Member } from './member.ts';
 import { MemberTable } from './member-table.ts';
-import { Membership } from './membership.ts';
+import { SwimMembership } from './membership.ts';
 import type { SwimOptions } from './options.ts';
 import { Prober } from './prober.ts';
 import { incompatibility, PushPullSchedule } from './push-pull.ts';
@@ -32,7 +32,7 @@ export class Swim {
   readonly #members: MemberTable;
   readonly #awareness: Awareness;
   readonly #broadcasts: Broadcasts;
-  readonly #membership: Membership;
+  readonly #membership: SwimMembership;
   readonly #prober: Prober;
   readonly #relays: Relays;
   readonly #gossiper: Gossiper;
@@ -47,7 +47,7 @@ export class Swim {
     const members = new MemberTable(options.maxMembers, random);
     const awareness = new Awareness(options.awarenessMaxMultiplier);
     const broadcasts = new Broadcasts(options, members);
-    const membership = new Membership({ options, members, broadcasts, awareness, effects });
+    const membership = new SwimMembership({ options, members, broadcasts, awareness, effects });
     const sequence = new Sequence();
     const shared = {
       options,

@@ -8,7 +8,7 @@ import type { Flush } from '../../notify/flush.ts';
 import type { Step } from '../../notify/follow-up.ts';
 import type { Route } from '../../routing/route.ts';
 import type { AggregationGroup } from '../aggregation-group.ts';
-import { joining, type Member, type Membership } from '../membership.ts';
+import { joining, type Member, type GroupMembership } from '../membership.ts';
 import {
   ACKNOWLEDGED,
   dueAtMs,
@@ -114,7 +114,7 @@ export class FollowUps<G extends Followed & Member<G>> implements FollowUpsView 
    * begin anew, though its receivers may not have heard that it ended; and those who followed and have heard it are notified
    * again when it is due.
    */
-  stillIn(alert: Alert, known: Membership<G>): Membership<G> {
+  stillIn(alert: Alert, known: GroupMembership<G>): GroupMembership<G> {
     const { labels, startsAtMs, updatedAtMs } = alert;
     const isOver = isResolvedAt(alert, updatedAtMs);
     const isAnew = ({ group }: G): boolean => {
@@ -128,7 +128,11 @@ export class FollowUps<G extends Followed & Member<G>> implements FollowUpsView 
   }
 
   /** The groups that an alert has entered anew, with those of who follows and has yet to be notified of its end. */
-  stayIn(alert: Alert, known: Membership<G> | undefined, entered: Membership<G>): Membership<G> {
+  stayIn(
+    alert: Alert,
+    known: GroupMembership<G> | undefined,
+    entered: GroupMembership<G>,
+  ): GroupMembership<G> {
     return (known?.groups ?? [])
       .filter(({ group }) => group.has(alert.labels) && group.insert(alert))
       .reduce((all, each) => joining(each)(all), entered);

@@ -4,7 +4,7 @@ import type { Pairs } from '../../labels/pairs.ts';
 import type { Flush } from '../../notify/flush.ts';
 import type { Route } from '../../routing/route.ts';
 import type { AggregationGroup } from '../aggregation-group.ts';
-import type { Member, Membership } from '../membership.ts';
+import type { Member, GroupMembership } from '../membership.ts';
 import type { FollowUpClock } from './follow-up-clock.ts';
 
 export type FollowUpClocks = Map<LabelSet, FollowUpClock>;
@@ -32,7 +32,7 @@ export const notFollowed = (): Omit<Followed, 'group'> => ({
 
 /** The groups of a dispatcher. */
 export interface GroupsPort<G extends Followed & Member<G>> {
-  readonly memberships: Map<LabelSet, Membership<G>>;
+  readonly memberships: Map<LabelSet, GroupMembership<G>>;
   /** One that takes alerts, if there is one. */
   groupAt(route: Route, labels: Pairs): G | undefined;
   create(route: Route, labels: Pairs): G;

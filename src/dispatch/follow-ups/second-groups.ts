@@ -2,7 +2,7 @@ import type { Alert } from '../../alerts/alert.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import type { Route } from '../../routing/route.ts';
-import { joining, type Member, type Membership, without } from '../membership.ts';
+import { joining, type Member, type GroupMembership, without } from '../membership.ts';
 import type { Followed, GroupsPort } from './followed.ts';
 import type { FollowUpPorts } from './ports.ts';
 import type { SecondRoutes } from './second-routes.ts';
@@ -65,7 +65,7 @@ export class SecondGroups<G extends Followed & Member<G>> {
   }
 
   /** The groups of an alert without those of receivers that follow others and do not know that it fires. */
-  knowing(labels: LabelSet, known: Membership<G>): Membership<G> {
+  knowing(labels: LabelSet, known: GroupMembership<G>): GroupMembership<G> {
     const left = known.groups.filter(({ group: { route, key } }) => {
       if (this.#routes.second(route) === undefined) return false;
       return this.#known(route.options.receiver, key).count(labels) === 0;

@@ -1,5 +1,5 @@
 import { hostPort } from '../../base/schema/formats.ts';
-import { splitHostPort } from '../../base/schema/go-url.ts';
+import { hostAndPort } from '../../base/schema/go-url.ts';
 import { bool, filled, map, object, optional, secret, text } from '../../base/schema/schema.ts';
 import type { Fields, Report } from '../../base/schema/schema.ts';
 import type { ReceiverDefaults } from '../defaults-schema.ts';
@@ -126,7 +126,7 @@ function hasOwnCredentials(own: GivenEmail): boolean {
 }
 
 function smtpOf(complete: CompleteEmail, isInherited: boolean): SmtpConfig {
-  const { host, port } = splitHostPort(complete.smarthost ?? ':25');
+  const { host, port } = hostAndPort(complete.smarthost ?? ':25');
   return {
     host: host === '' ? 'localhost' : host,
     port,

@@ -76,7 +76,7 @@ const webhook: Buildable = {
 };
 
 async function sampleOf(kind: SendingKind): Promise<Buildable> {
-  const { sample } = (await import(`../${kind.replace('_', '-')}/testing/sample.ts`)) as {
+  const { sample } = (await import(`../${kind.replaceAll('_', '-')}/testing/sample.ts`)) as {
     readonly sample: Sample;
   };
   const http = sample.takesAuthorization === true ? AUTHORIZED : PLAIN;

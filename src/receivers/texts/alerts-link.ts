@@ -1,12 +1,10 @@
 import type { Pairs } from '../../labels/pairs.ts';
-import { goQuote } from '../../base/go-quote.ts';
-
-/** What Go's `regexp.QuoteMeta` puts a backslash before: the page takes the receiver as an expression. */
-const META = /[\\.+*?()|[\]{}^$]/g;
+import { goQuote, quoteMeta } from '../../base/go-quote.ts';
 
 /** The page with a receiver's alerts, or one of its groups'. `externalUrl` has no slash at the end. */
 export function alertsLink(externalUrl: string, receiver: string, groupLabels?: Pairs): string {
-  const link = `${externalUrl}/#/alerts?receiver=${encoded(receiver.replace(META, '\\$&'))}`;
+  // The page takes the receiver as a regular expression.
+  const link = `${externalUrl}/#/alerts?receiver=${encoded(quoteMeta(receiver))}`;
   if (groupLabels === undefined || groupLabels.size === 0) return link;
   const matchers = Array.from(
     groupLabels.entries(),

@@ -1,5 +1,6 @@
 import { ZERO_TIME_MS } from '../../alerts/alert.ts';
-import { formatRfc3339Nano, TimeFormatter } from '../../alerts/time-format.ts';
+import { formatRfc3339Nano, TimeFormatter } from '../../base/time-format.ts';
+import { quoteMeta } from '../../base/go-quote.ts';
 import { JsonBytes } from '../../base/json-bytes.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import { writeJsonMap } from '../../labels/pairs-json.ts';
@@ -92,9 +93,3 @@ export class WebhookPayload {
 }
 
 /** What Go's `regexp.QuoteMeta` puts a backslash before. */
-const META = /[\\.+*?()|[\]{}^$]/g;
-
-/** The receiver's name as a regular expression that matches it: links to the pages filter by it. */
-function quoteMeta(text: string): string {
-  return text.replace(META, '\\$&');
-}

@@ -1,5 +1,6 @@
 import type { ConnectionOptions } from 'node:tls';
 import pg from 'pg';
+import { formatEndpoint } from '../../base/endpoint.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import { SystemTrust } from '../../base/node/system-trust.ts';
 import type { DatabaseAddress, DatabaseHost } from './database-url.ts';
@@ -184,7 +185,7 @@ function end(client: pg.Client): void {
 }
 
 function nameOf({ host, port }: DatabaseHost): string {
-  return host.startsWith('/') ? host : `${host.includes(':') ? `[${host}]` : host}:${port}`;
+  return host.startsWith('/') ? host : formatEndpoint({ host, port });
 }
 
 function reasonOf(error: unknown): string {

@@ -1,5 +1,6 @@
 import { dayNumber } from '../../base/calendar.ts';
 import { CodedError } from '../../base/errors.ts';
+import { goTimeQuote as quote } from '../../base/go-quote.ts';
 import { GoTime } from './go-time.ts';
 import { readLayout } from './layout.ts';
 import type { Piece } from './layout.ts';
@@ -111,19 +112,4 @@ function cannotParse(layout: string, text: string, at: string, form: string): Co
 
 function failure(text: string, message: string): CodedError {
   return new CodedError('template.time', `parsing time ${quote(text)}${message}`);
-}
-
-/** How the `time` package quotes: everything beyond printable ASCII as its bytes. */
-function quote(text: string): string {
-  // eslint-disable-next-line no-control-regex -- control characters are what it looks for
-  const inner = text.replace(/["\\]|[\u0000-\u001f]|[\u0080-\u{10ffff}]+/gu, (found) =>
-    found === '"' || found === '\\' ? `\\${found}` : byteEscapes(found),
-  );
-  return `"${inner}"`;
-}
-
-function byteEscapes(text: string): string {
-  return [...new TextEncoder().encode(text)]
-    .map((byte) => `\\x${byte.toString(16).padStart(2, '0')}`)
-    .join('');
 }

@@ -1,5 +1,7 @@
 import { ZERO_TIME_MS } from '../../alerts/alert.ts';
-import type { Alert, TimeDetail } from '../../alerts/alert.ts';
+import type { Alert } from '../../alerts/alert.ts';
+import { quoteMeta } from '../../base/go-quote.ts';
+import type { TimeDetail } from '../../base/time-format.ts';
 import { commonPairs } from '../../labels/common-pairs.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import { BOOL, named, pointerTo, sliceOf, STRING, structOf } from '../engine/types.ts';
@@ -262,9 +264,3 @@ function dataType(alerts: SliceType): StructType {
 }
 
 /** What Go's `regexp.QuoteMeta` puts a backslash before. */
-const META = /[\\.+*?()|[\]{}^$]/g;
-
-/** Go's `regexp.QuoteMeta`: the receiver's name as an expression that matches it; links to the pages filter by it. */
-function quoteMeta(text: string): string {
-  return text.replace(META, '\\$&');
-}

@@ -5,7 +5,7 @@ import { GROUPS_PER_PAGE } from '../queries/alerts.ts';
 import { useShortcuts } from '../shell/shortcuts.ts';
 import { drift, type Gaze, type Layout } from './calm.ts';
 import type { Item } from './items.ts';
-import { type Place, places } from './places.ts';
+import { type ListPlace, places } from './places.ts';
 import type { Wanted } from './use-items.ts';
 
 /** What lays the lines out. */
@@ -63,7 +63,7 @@ export function useLayout(
 ): RefObject<Layout | undefined> {
   const layout = useRef<Layout>(undefined);
   const last = useRef<Shown>(undefined);
-  const place = useRef<Place>(undefined);
+  const place = useRef<ListPlace>(undefined);
   const keys = useMemo(() => shown.items.map(({ key }) => key), [shown.items]);
   const indexes = useMemo(() => new Map(keys.map((key, index) => [key, index])), [keys]);
   useLayoutEffect(() => {

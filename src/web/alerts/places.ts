@@ -1,7 +1,7 @@
 import type { VirtualItem } from '@tanstack/react-virtual';
 
 /** Where somebody is in a list. */
-export interface Place {
+export interface ListPlace {
   /** Pixels. */
   scrollTop: number;
   /** How high the lines were that have been in sight. */
@@ -12,10 +12,10 @@ export interface Place {
 
 /** Where somebody was in each list, by entry of the browser's history: Back leads to the same lines. */
 class Places {
-  readonly #byEntry = new Map<string, Place>();
+  readonly #byEntry = new Map<string, ListPlace>();
 
   /** Of the entry that is shown. */
-  current(): Place {
+  current(): ListPlace {
     const id = entryId(this.#byEntry.size);
     let place = this.#byEntry.get(id);
     if (place === undefined)

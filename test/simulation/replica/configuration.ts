@@ -1,4 +1,4 @@
-import type { LoadedConfig } from '../../../src/app/load-config.ts';
+import type { ConfigWithTemplates } from '../../../src/app/load-config.ts';
 import { loadConfig } from '../../../src/config/load.ts';
 import { ManualClock } from '../../../src/base/testing/manual-clock.ts';
 import { UTC } from '../../../src/base/zones/location.ts';
@@ -7,14 +7,14 @@ import type { AlertStory, Settings } from '../plan.ts';
 
 /** Configurations by their text: they are the same for many replicas, and never change. */
 export class Configurations {
-  readonly #loaded = new Map<string, LoadedConfig>();
+  readonly #loaded = new Map<string, ConfigWithTemplates>();
   readonly #library = new TemplateLibrary([], {
     clock: new ManualClock(),
     localZone: () => UTC,
     externalUrl: 'http://tocsin',
   });
 
-  load(text: string, extensions: string): LoadedConfig {
+  load(text: string, extensions: string): ConfigWithTemplates {
     const key = text + extensions;
     let loaded = this.#loaded.get(key);
     if (loaded === undefined) {

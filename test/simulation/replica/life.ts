@@ -15,7 +15,7 @@ import { takeOverStep } from '../../../src/app/clock-set.ts';
 import type { DatabaseCluster } from '../../../src/replicas/database-cluster.ts';
 import type { SharedRooms } from '../../../src/replicas/shared-records.ts';
 import { Journals } from '../../../src/app/journals.ts';
-import type { LoadedConfig } from '../../../src/app/load-config.ts';
+import type { ConfigWithTemplates } from '../../../src/app/load-config.ts';
 import { Reloader } from '../../../src/app/reloader.ts';
 import { BUILD_INFO } from '../../../src/base/build-info.ts';
 import type { Logger } from '../../../src/base/logger.ts';
@@ -75,7 +75,7 @@ export interface LifeOptions {
   readonly disk: MachineDisk;
   readonly pager: Pager;
   readonly hash: AlertHash;
-  readonly config: () => LoadedConfig;
+  readonly config: () => ConfigWithTemplates;
   readonly observer: ReplicaObserver;
   readonly tampering: Tampering;
   readonly verbose: boolean;

@@ -1,5 +1,5 @@
 import type { AlertHash } from '../../../src/labels/alert-hash.ts';
-import type { LoadedConfig } from '../../../src/app/load-config.ts';
+import type { ConfigWithTemplates } from '../../../src/app/load-config.ts';
 import type { MemoryNetwork } from '../../../src/cluster/transport/memory-network.ts';
 import type { Transport } from '../../../src/cluster/transport/transport.ts';
 import { MachineClock } from '../engine/machine-clock.ts';
@@ -44,7 +44,7 @@ export interface SharedWorld {
 export class Replica {
   readonly number: number;
   readonly name: string;
-  config: () => LoadedConfig;
+  config: () => ConfigWithTemplates;
   readonly #surroundings: Surroundings;
   readonly #random: SeededRandom;
   #disk = new MachineDisk();
@@ -61,7 +61,7 @@ export class Replica {
     number: number,
     surroundings: Surroundings,
     random: SeededRandom,
-    config: () => LoadedConfig,
+    config: () => ConfigWithTemplates,
   ) {
     this.number = number;
     this.name = `r${number}`;

@@ -1,5 +1,5 @@
 import { isGoPrintable } from '../../../base/go-printable.ts';
-import { BY_LETTER, goEscaped, hex } from '../../../base/go-quote.ts';
+import { goEscaped, hex, readEscape, unescapedBytes } from '../../../base/go-quote.ts';
 import { fromBytes, isEscapedByte, toBytes } from './bytes.ts';
 
 const PLAIN = /^[ !#-[\]-~]*$/;
@@ -31,9 +31,6 @@ function escapedIn(quote: string, character: string, ascii: boolean): string {
   return isByte ? '\\x' + hex(code - 0xdc00, 2) : goEscaped(character, quote, ascii);
 }
 
-const PIECE =
-  /([^\\\n]+?(?=[\\'"]|$)|[^\\\n])|\\(?:([abfnrtv\\'"])|x([0-9a-fA-F]{2})|([0-7]{3})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8}))/y;
-
 /** Go's `strconv.Unquote`: what a string literal, quoted or raw, stands for. Undefined: malformed. */
 export function goUnquoted(literal: string): string | undefined {
   const quote = literal.charAt(0);
@@ -42,7 +39,8 @@ export function goUnquoted(literal: string): string | undefined {
   if (quote === '`') return body.includes('`') ? undefined : body.replaceAll('\r', '');
   if (quote !== '"') return undefined;
   if (!/[\\"\n]/.test(body)) return body;
-  return unescaped(body, '"');
+  const bytes = unescapedBytes(body, toBytes);
+  return bytes && fromBytes(bytes);
 }
 
 /** A character constant with its quotes as a code point. Undefined: malformed. */
@@ -53,52 +51,9 @@ export function runeOf(literal: string): number | undefined | 'more than one' {
     if (first === undefined || first === "'") return undefined;
     return body === first ? first.codePointAt(0) : 'more than one';
   }
-  const pieces = new RegExp(PIECE);
-  const piece = pieces.exec(body);
-  const code = piece === null ? undefined : codeOf(piece, "'");
-  if (code === undefined) return undefined;
-  return pieces.lastIndex === body.length ? code.code : 'more than one';
-}
-
-function unescaped(body: string, quote: string): string | undefined {
-  const bytes: Uint8Array[] = [];
-  const pieces = new RegExp(PIECE);
-  while (pieces.lastIndex < body.length) {
-    const piece = pieces.exec(body);
-    if (piece === null) return undefined;
-    const plain = piece[1];
-    if (plain?.includes(quote) === true) return undefined;
-    const escape = plain === undefined ? codeOf(piece, quote) : undefined;
-    if (plain === undefined && escape === undefined) return undefined;
-    bytes.push(escape === undefined ? toBytes(plain ?? '') : escapeBytes(escape));
-  }
-  return fromBytes(Buffer.concat(bytes));
-}
-
-interface Escape {
-  readonly code: number;
-  /** `\x` and octal escapes are one byte, the others a character. */
-  readonly isByte: boolean;
-}
-
-function escapeBytes({ code, isByte }: Escape): Uint8Array {
-  return isByte ? Uint8Array.of(code) : toBytes(String.fromCodePoint(code));
-}
-
-function codeOf(piece: RegExpExecArray, quote: string): Escape | undefined {
-  const [, , letter, hexByte, octalByte, short, long] = piece;
-  if (letter !== undefined) {
-    if ((letter === '"' || letter === "'") && letter !== quote) return undefined;
-    return { code: (BY_LETTER.get(letter) ?? letter).charCodeAt(0), isByte: false };
-  }
-  if (hexByte !== undefined) return { code: parseInt(hexByte, 16), isByte: true };
-  if (octalByte !== undefined) {
-    const code = parseInt(octalByte, 8);
-    return code > 255 ? undefined : { code, isByte: true };
-  }
-  const code = parseInt(short ?? long ?? '', 16);
-  if (!(code <= 0x10ffff) || (code >= 0xd800 && code <= 0xdfff)) return undefined;
-  return { code, isByte: false };
+  const escape = readEscape(body, "'");
+  if (escape === undefined) return undefined;
+  return escape.length === body.length ? escape.code : 'more than one';
 }
 
 /** Go's `%#U`: `U+002B '+'`; what does not print stands without its character. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
-import { fc } from '../base/testing/properties.ts';
+import { fc } from './testing/properties.ts';
 import {
   formatRfc3339Millis,
   formatRfc3339Nano,

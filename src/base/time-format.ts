@@ -1,5 +1,12 @@
-import type { TimeDetail } from './alert.ts';
-import { civilDate, dayNumber } from '../base/calendar.ts';
+import { civilDate, dayNumber } from './calendar.ts';
+
+/** What a time stamp held beyond whole milliseconds in UTC; kept because webhooks repeat it to the nanosecond. */
+export interface TimeDetail {
+  /** Nanoseconds within the millisecond, 0 to 999,999. */
+  readonly nanos: number;
+  /** Minutes east of UTC. */
+  readonly offsetMinutes: number;
+}
 
 const MINUTE_MS = 60_000;
 const NANOS_PER_MS = 1_000_000;
