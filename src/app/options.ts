@@ -30,7 +30,7 @@ export interface Options extends Omit<FlagValues, ResolvedFlags> {
   readonly database: DatabaseFlags | undefined;
   /** Undefined where clustering is switched off, or goes by a database. */
   readonly cluster: ClusterAddresses | undefined;
-  /** The flags that were on the command line, for those that are accepted and not yet in effect. */
+  /** The flags that were on the command line, for those that are accepted and have no effect. */
   readonly given: ReadonlySet<FlagKey>;
 }
 

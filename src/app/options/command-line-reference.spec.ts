@@ -3,15 +3,9 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
 import { FEATURES } from './features.ts';
 import { flagEntries } from './flag-table.ts';
-import type { FlagEffect, FlagSpec } from './flag-spec.ts';
+import type { FlagSpec } from './flag-spec.ts';
 
 const PATH = fileURLToPath(new URL('../../../docs/command-line.md', import.meta.url));
-
-const EFFECT_WORD = {
-  now: 'now',
-  'later-harmless': 'later',
-  'later-refused': 'refused',
-} as const satisfies Record<FlagEffect, string>;
 
 function sectionOf(name: string): string {
   const [, section] = new RegExp(`<!-- ${name} -->\n(.*)<!-- /${name} -->`, 's').exec(read()) ?? [];
@@ -25,16 +19,14 @@ function read(): string {
 
 function rowOf(flag: FlagSpec): string {
   const fallback = flag.default === '' ? '' : `\`${flag.default}\``;
-  return `| \`--${flag.name}\` | ${fallback} | ${EFFECT_WORD[flag.effect]} | ${flag.help} |`;
+  return `| \`--${flag.name}\` | ${fallback} | ${flag.help} |`;
 }
 
 describe('docs/command-line.md', () => {
   // UPDATE_GOLDEN=1 writes the table anew.
-  it('lists the flags that the code has, with their defaults and effects, and no others', () => {
+  it('lists the flags that the code has, with their defaults, and no others', () => {
     const rows = flagEntries().map(([, flag]) => rowOf(flag));
-    const table = ['| Flag | Default | Effect | |', '| --- | --- | --- | --- |', ...rows, ''].join(
-      '\n',
-    );
+    const table = ['| Flag | Default | |', '| --- | --- | --- |', ...rows, ''].join('\n');
     if (process.env['UPDATE_GOLDEN'] === '1') {
       writeFileSync(
         PATH,

@@ -12,8 +12,8 @@ describe('the help', () => {
     }
   });
 
-  it('says of a flag that it does nothing yet', () => {
-    expect(helpText().replace(/\s+/g, ' ')).toContain('limit to set. (Not yet in effect.)');
+  it('says of a flag that it does nothing', () => {
+    expect(helpText().replace(/\s+/g, ' ')).toContain('there is no Go memory limit to set.');
   });
 });
 

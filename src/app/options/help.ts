@@ -27,7 +27,7 @@ Flags:
 export function helpText(): string {
   const rows = [
     row('  -h, --help', 'Show this help.'),
-    ...flagEntries().map(([, flag]) => row(`      ${usageOf(flag)}`, describe(flag))),
+    ...flagEntries().map(([, flag]) => row(`      ${usageOf(flag)}`, flag.help)),
     row('      --version', 'Show the version.'),
   ];
   return USAGE + rows.join('');
@@ -39,17 +39,6 @@ export function usageOf(flag: FlagSpec): string {
   const quoted = flag.kind === 'string' || flag.default === '';
   const value = quoted ? `"${flag.default}"` : flag.default;
   return `--${flag.name}=${value}${flag.kind === 'strings' ? ' ...' : ''}`;
-}
-
-function describe(flag: FlagSpec): string {
-  switch (flag.effect) {
-    case 'now':
-      return flag.help;
-    case 'later-harmless':
-      return `${flag.help} (Not yet in effect.)`;
-    case 'later-refused':
-      return `${flag.help} (Comes with a later version; refused until then.)`;
-  }
 }
 
 function row(left: string, text: string): string {

@@ -17,8 +17,8 @@ describe('the notices at the start', () => {
     expect(noticesOf('--cluster.listen-address=', '--cluster.label=x')).toEqual([]);
   });
 
-  it('name each flag that was given and does nothing yet', () => {
-    const line = 'Flag is accepted but not yet in effect';
+  it('name each flag that was given and does nothing', () => {
+    const line = 'Flag is accepted but has no effect';
     expect(
       noticesOf('--cluster.listen-address=', '--auto-gomemlimit.ratio=1', '--log.level=warn'),
     ).toEqual([['warn', line, '--auto-gomemlimit.ratio']]);
