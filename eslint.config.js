@@ -1,6 +1,7 @@
 import js from '@eslint/js';
 import reactHooks from 'eslint-plugin-react-hooks';
 import tseslint from 'typescript-eslint';
+import oldWords from './scripts/old-words.json' with { type: 'json' };
 
 const clock = 'take a Clock (src/base/clock.ts) instead, so that tests run on virtual time';
 const bannedGlobals = [
@@ -28,18 +29,23 @@ const bannedClock = [
   },
 ];
 
-/** What people read speaks Alertmanager's words: notify, send, position. Values without a space are an interface. */
+const OLD_WORDS = new RegExp(`\\b(?:${oldWords.join('|')})\\b`, 'i');
+
+/** Texts, titles of tests and exported names speak Alertmanager's words. `told` is a value of the API, and stays. */
 const fieldWords = {
   meta: { type: 'suggestion', schema: [] },
   create(context) {
     const check = (node, text) => {
-      const word = /\b(?:told|untold|tell|tells|telling)\b/i.exec(text)?.[0];
-      if (word !== undefined && text.trim().includes(' '))
-        context.report({ node, message: `"${word}": say notify, notification or send.` });
+      const word = OLD_WORDS.exec(text)?.[0];
+      if (word !== undefined && text !== 'told')
+        context.report({ node, message: `"${word}": see the words in CONTRIBUTING.md.` });
     };
+    const checkName = (node) => check(node, node.name.replace(/_|(?<=[a-z])(?=[A-Z])/g, ' '));
     return {
       Literal: (node) => typeof node.value === 'string' && check(node, node.value),
       TemplateElement: (node) => check(node, node.value.raw),
+      'ExportNamedDeclaration > * > Identifier.id': checkName,
+      'ExportNamedDeclaration > * > VariableDeclarator > Identifier.id': checkName,
       JSXText: (node) => check(node, node.value),
     };
   },
@@ -54,7 +60,9 @@ export default tseslint.config(
     languageOptions: {
       parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname },
     },
+    plugins: { house: { rules: { 'field-words': fieldWords } } },
     rules: {
+      'house/field-words': 'error',
       '@typescript-eslint/switch-exhaustiveness-check': 'error',
       '@typescript-eslint/explicit-module-boundary-types': 'error',
       '@typescript-eslint/consistent-type-imports': 'error',
@@ -99,9 +107,7 @@ export default tseslint.config(
   {
     files: ['src/**/*.{ts,tsx}'],
     ignores: ['src/**/*.spec.ts'],
-    plugins: { house: { rules: { 'field-words': fieldWords } } },
     rules: {
-      'house/field-words': 'error',
       'max-lines': ['error', { max: 400 }],
       'max-lines-per-function': ['error', { max: 65, skipComments: true, skipBlankLines: true }],
     },

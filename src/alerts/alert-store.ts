@@ -146,7 +146,7 @@ export class AlertStore {
     }
     if (bucket.admit(alert.labels, alert.endsAtMs, nowMs)) return true;
     metrics.limited(name);
-    logger.warn('alert dropped: its name is at the limit', {
+    logger.warn('alert dropped: per-alertname limit reached', {
       alertname: name,
       limit: perNameLimit,
     });

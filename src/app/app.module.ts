@@ -94,7 +94,7 @@ export interface ProcessParts {
   readonly shared: DatabaseCluster | undefined;
 }
 
-const LASTING = Symbol('SharedServices');
+const SHARED_SERVICES = Symbol('SharedServices');
 
 /** The whole program: the rooms' modules and what the application adds to tie them together. */
 @Module({})
@@ -171,7 +171,7 @@ function sharedServices(parts: ProcessParts): Provider {
   const random = new NodeRandom();
   const http = outgoingHttp({ clock, random, environment });
   return {
-    provide: LASTING,
+    provide: SHARED_SERVICES,
     useFactory: (
       notificationLog: NotificationLog,
       silences: Silences,
@@ -277,7 +277,7 @@ function reloader(parts: ProcessParts): Provider {
       unacknowledgedMetrics(registry, { acknowledgements: acks, store: rooms.store, dispatcher, clock, slices }); // prettier-ignore
       return made;
     },
-    inject: [LASTING, DURABLE_ROOMS, ACKNOWLEDGEMENTS],
+    inject: [SHARED_SERVICES, DURABLE_ROOMS, ACKNOWLEDGEMENTS],
   };
 }
 
@@ -285,7 +285,7 @@ function receiverTester({ clock, logger }: ProcessParts): Provider {
   return {
     provide: RECEIVER_TESTER,
     useFactory: (serving: Reloader): ReceiverTester =>
-      new ReceiverTester({ clock, logger, source: () => serving.generation.loans }),
+      new ReceiverTester({ clock, logger, source: () => serving.generation.testPool }),
     inject: [SERVING],
   };
 }

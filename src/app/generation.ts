@@ -113,7 +113,7 @@ export interface Generation {
   /** When it was built, wall-clock milliseconds. */
   readonly loadedAtMs: number;
   /** Integrations for what is no route. Retiring waits until they are back. */
-  readonly loans: ReceiverTestPool;
+  readonly testPool: ReceiverTestPool;
   /** The wall clock was set. */
   clockSet(step: ClockStep): void;
   /** Lets attempts under way end, without retries, and then goes of what it holds. */
@@ -158,7 +158,7 @@ export function buildGeneration(
     }),
     ...(shared.journal === undefined ? {} : { journal: shared.journal }),
   });
-  const loans = new ReceiverTestPool({
+  const testPool = new ReceiverTestPool({
     has: (name) => config.receivers.some((receiver) => receiver.name === name),
     inUse: (name) => integrations.get(name),
     make: (name) => build(config, new Set([name]), library).get(name) ?? [],
@@ -166,7 +166,7 @@ export function buildGeneration(
   const retire = async (): Promise<void> => {
     pipeline.retire();
     await dispatcher.idle();
-    await loans.idle();
+    await testPool.idle();
     await closeAll([...integrations.values()].flat());
   };
   return {
@@ -180,11 +180,11 @@ export function buildGeneration(
     planned: plannedOf(config, library.zones),
     preview: (flush, dedupAtMs) => pipeline.preview(flush, dedupAtMs),
     loadedAtMs: clock.now(),
-    loans,
+    testPool,
     clockSet: (step) => [dispatcher, pipeline].forEach((each) => each.clockSet(step)),
     retire,
     stop: async () => {
-      loans.abort();
+      testPool.abort();
       await stopSending(dispatcher, pipeline, clock);
       await retire();
     },

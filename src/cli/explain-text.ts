@@ -6,7 +6,7 @@ import type {
   FlushMute,
   FlushView,
   IntegrationOutcome,
-  TellReason,
+  NotifyReason,
 } from '../api/contract/history.ts';
 import { formatGoDuration } from '../base/duration.ts';
 import { printable } from './ask-server.ts';
@@ -21,8 +21,19 @@ const VERDICTS: Readonly<Record<Verdict, string>> = {
   told: 'notified; the next flush has nothing new to send',
 };
 
+const OUTCOMES: Readonly<Record<IntegrationOutcome['kind'], string>> = {
+  sent: 'sent',
+  failed: 'failed',
+  skipped: 'skipped',
+  'settled elsewhere': 'sent by peer',
+  unwanted: 'not sent, as send_resolved is off',
+};
+
 const HELD = 'waiting, as a peer notified about more firing alerts';
-const NEXT: Readonly<Partial<Record<TellReason, string>>> = { none: 'nothing to send', held: HELD };
+const NEXT: Readonly<Partial<Record<NotifyReason, string>>> = {
+  none: 'nothing to send',
+  held: HELD,
+};
 
 /** Where no alert has exactly the labels asked for: those that have them among others, one in a line. */
 export function othersText({ candidates, past = [] }: ExplainAnswer): string {
@@ -135,7 +146,7 @@ export function outcomeText({
 }: IntegrationOutcome): string {
   const known = acknowledged === true ? 'acknowledged' : reason;
   const why = known === 'none' ? '' : ` (${known === 'held' ? HELD : known})`;
-  return `${kind}[${index}] ${what}${why}${message === undefined ? '' : `: ${message}`}`;
+  return `${kind}[${index}] ${OUTCOMES[what]}${why}${message === undefined ? '' : `: ${message}`}`;
 }
 
 function time(ms: number): string {

@@ -65,7 +65,7 @@ describe('tocsin receivers test', () => {
     });
   });
 
-  it('says that nothing was sent where there is nobody to tell', async () => {
+  it('says that nothing was sent where there is nobody to notify', async () => {
     const { code, out } = await run(['test', 'x'], 200, { integrations: [] });
     expect([code, out]).toEqual([0, expect.stringContaining('nothing was sent')]);
   });

@@ -103,7 +103,7 @@ describe('tocsin template render', () => {
     });
   });
 
-  it('tells how it is used', async () => {
+  it('prints how it is used', async () => {
     const { code, out } = await ran('render', '--help');
     expect([code, out.split('\n')[0]]).toEqual([
       0,

@@ -209,7 +209,7 @@ describe('leaving', () => {
 });
 
 describe('a cluster', () => {
-  it('tells others of a record once it is shared, and not of one that harms them', () => {
+  it('gossips a record once it is shared, and not one that harms them', () => {
     const cluster = open();
     const tell = cluster.share(
       new RecordState<{ readonly text: string }>({

@@ -147,7 +147,7 @@ describe('joining', () => {
     );
   });
 
-  it('tells how many answered, and who did not', async () => {
+  it('reports how many answered, and who did not', async () => {
     await cluster(2);
     const late = replica(3);
     const joining = late.list.join([endpoint(1), endpoint(66), endpoint(2)]);
@@ -301,7 +301,7 @@ describe('a bad network', () => {
 });
 
 describe('leaving', () => {
-  it('is seen as such by everybody within a second, and is over when it was told', async () => {
+  it('is seen as such by everybody within a second, and is over when it was gossiped', async () => {
     const replicas = await cluster(5);
     let over = false;
     void last(replicas)
@@ -421,7 +421,7 @@ it('metadata goes around', async () => {
     expect(Buffer.from(member.meta)).toEqual(meta);
 });
 
-it('broadcasts that are sent, and members that are said to be alive, are told above', async () => {
+it('broadcasts that are sent, and members that are said to be alive, are reported above', async () => {
   const [a, b] = await cluster(3);
   a?.list.broadcast(Buffer.from('hello'));
   await clock.advance(2000);
@@ -429,7 +429,7 @@ it('broadcasts that are sent, and members that are said to be alive, are told ab
   expect([...(b?.notes.alive ?? [])].sort()).toEqual(['m1', 'm2', 'm3']);
 });
 
-it('pings are answered and told above', async () => {
+it('pings are answered and reported above', async () => {
   const replicas = await cluster(2);
   await clock.advance(10_000);
   for (const { notes } of replicas) expect(notes.pings).toBeGreaterThan(8);

@@ -55,7 +55,7 @@ describe('looking peers up', () => {
     expect(found.unresolved).toEqual([]);
   });
 
-  it('tells of names that have no address, and goes on to the next', async () => {
+  it('reports names that have no address, and goes on to the next', async () => {
     const found = await resolvePeers(
       [peer('nowhere'), peer('empty'), peer('10.0.0.9')],
       names,

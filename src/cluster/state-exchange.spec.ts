@@ -72,7 +72,7 @@ const update = (data: Uint8Array, key = 'k'): void =>
 const passedOn = (): string[][] =>
   membership.broadcasts.map((part) => textsIn(decodePart(part).data));
 
-describe('what another member tells', () => {
+describe('what another member gossips', () => {
   it('is taken in and passed on where it was news, once', () => {
     update(stream('x', 'y'));
     update(stream('y', 'x', 'z'));
@@ -82,7 +82,7 @@ describe('what another member tells', () => {
     expect(relayed).toBe(3);
   });
 
-  it('is passed on to others than the one that told it', () => {
+  it('is passed on to others than the one that sent it', () => {
     const from = { host: '10.0.0.9', port: 9094 };
     exchange.receiveUpdate(encodePart({ key: 'k', data: stream('x') }), from);
     update(stream('y'));
@@ -120,7 +120,7 @@ describe('what another member tells', () => {
     expect(passedOn()).toEqual([['x', 'y']]);
   });
 
-  it('is not passed on where it harms others, nor told to them as part of the whole', () => {
+  it('is not passed on where it harms others, nor sent to them as part of the whole', () => {
     update(stream('x', '-y'));
     update(stream('-z'));
     expect([...notes]).toEqual(['x', '-y', '-z']);

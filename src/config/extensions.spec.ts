@@ -244,7 +244,7 @@ describe('problems of a file of extensions', () => {
     expect(found[0]).toContain(expected);
   });
 
-  it('are all told at once', () => {
+  it('are all reported at once', () => {
     const text = 'receivers:\n  - name: a1\n  - name: b1\n    opsgenie_configs: [{}]\n';
     expect(problems(text)).toHaveLength(3);
   });

@@ -194,7 +194,7 @@ inhibit_rules: [{ source_match: { a: b }, equal: [c] }]
     ]);
   });
 
-  it('tells a reset group_by from an inherited one and from all labels', () => {
+  it('distinguishes a reset group_by from an inherited one and from all labels', () => {
     const [reset, all] = config.route.routes;
     expect([config.route.groupBy, config.route.groupByAll]).toEqual([['a', 'b'], false]);
     expect([reset?.groupBy, reset?.groupByAll, reset?.continue]).toEqual([[], false, true]);
@@ -326,7 +326,7 @@ ${RECEIVERS}`);
     expect(found).toEqual([]);
   });
 
-  it('tell of intervals that do not fit each other, inherited ones too', () => {
+  it('report intervals that do not fit each other, inherited ones too', () => {
     const text = `route:
   receiver: w
   repeat_interval: 7d
@@ -354,7 +354,7 @@ ${RECEIVERS}`;
     );
   });
 
-  it('tell of matchers that only the old grammar reads', () => {
+  it('report matchers that only the old grammar reads', () => {
     const [warning] = warnings(
       `route: { receiver: w, routes: [{ matchers: ["a=b c"] }] }\n${RECEIVERS}`,
     );

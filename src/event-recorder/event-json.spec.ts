@@ -231,7 +231,7 @@ describe('of a flush there are, as in Alertmanager,', () => {
     expect(lines()).toEqual([golden[9]]);
   });
 
-  it('the alerts whose end has been told', () => {
+  it('the alerts whose end has been notified', () => {
     open();
     record(flushOf([disk], at('02:23.450'), [disk]), { success: true });
     expect(lines()).toEqual([golden[8]]);

@@ -101,7 +101,7 @@ describe('the interner', () => {
     );
   });
 
-  it('tells apart names that join to the same text', () => {
+  it('distinguishes names that join to the same text', () => {
     const interner = new LabelInterner();
     expect(interner.intern({ 'a\u0000b': 'x' }).names).toEqual(['a\u0000b']);
     expect(interner.intern({ a: 'x', b: 'y' }).names).toEqual(['a', 'b']);

@@ -28,7 +28,7 @@ describe('warnings of the fallback', () => {
     ]);
   });
 
-  it('tell of two readings, and the suggestion is the classic one', () => {
+  it('report two readings, and the suggestion is the classic one', () => {
     expect(warningsOf('a="\\x41"')).toEqual([
       {
         kind: 'disagreement',

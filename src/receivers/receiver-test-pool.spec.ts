@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { Integration } from '../notify/contract.ts';
 import { ReceiverTestPool } from './receiver-test-pool.ts';
 
-function loans(): { readonly loans: ReceiverTestPool; readonly closed: string[] } {
+function testPool(): { readonly testPool: ReceiverTestPool; readonly closed: string[] } {
   const closed: string[] = [];
   const make = (receiver: string): readonly Integration[] => {
     if (receiver === 'broken') throw new Error('no certificate');
@@ -12,33 +12,33 @@ function loans(): { readonly loans: ReceiverTestPool; readonly closed: string[] 
   };
   const used = make('used');
   const receivers = {
-    has: (name: string) => name !== 'stranger',
+    has: (name: string) => name !== 'absent',
     inUse: (name: string) => (name === 'used' ? used : undefined),
     make,
   };
-  return { loans: new ReceiverTestPool(receivers), closed };
+  return { testPool: new ReceiverTestPool(receivers), closed };
 }
 
-describe('loans of integrations', () => {
+describe('the integrations that tests of receivers use', () => {
   it('are those in use, which stay open, or made ones, which are closed after', async () => {
-    const { loans: all, closed } = loans();
+    const { testPool: all, closed } = testPool();
     const use = (name: string): Promise<string | undefined> | undefined =>
       all.use(name, async ([first]) => first?.receiver);
     expect([await use('used'), closed]).toEqual(['used', []]);
     expect([await use('spare'), closed]).toEqual(['spare', ['spare']]);
-    expect(use('stranger')).toBeUndefined();
+    expect(use('absent')).toBeUndefined();
     await expect(use('broken')).rejects.toThrow('no certificate');
   });
 
   it('are closed and back also when their use fails', async () => {
-    const { loans: all, closed } = loans();
+    const { testPool: all, closed } = testPool();
     await expect(all.use('spare', () => Promise.reject(new Error('x')))).rejects.toThrow('x');
     expect(closed).toEqual(['spare']);
     await all.idle();
   });
 
   it('are waited for, and asked to end', async () => {
-    const { loans: all } = loans();
+    const { testPool: all } = testPool();
     const order: string[] = [];
     const lent = all.use('used', async (_, signal) => {
       await new Promise((resolve) => signal.addEventListener('abort', resolve));

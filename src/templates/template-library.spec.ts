@@ -107,7 +107,7 @@ describe('templates of files', () => {
     expect(text('{{ template "b.tmpl" }}', files)).toBe('whole');
   });
 
-  it('are told of by path and line where they are none', () => {
+  it('are reported by path and line where they are none', () => {
     expect(() => library({ '/t/a.tmpl': 'fine', '/t/b.tmpl': 'a\n{{ nope }}' })).toThrow(
       '/t/b.tmpl: template: b.tmpl:2: function "nope" not defined',
     );
@@ -154,7 +154,7 @@ describe('route labels', () => {
     bad: '{{ .Nope }}',
   });
 
-  it('are templates that may ask for each other; those that fail are left out and told of', () => {
+  it('are templates that may ask for each other; those that fail are left out and reported', () => {
     const { labels, failures } = library().renderRouteLabels(input({ routeLabels }));
     expect(labels.toRecord()).toEqual({
       both: 'sample/p/',
@@ -205,15 +205,15 @@ describe('the check at the start', () => {
       '{{ if false }}{{ template "x" }}{{ end }}',
       'template "x" is not defined',
     ],
-  ])('tells what %s', (_title, template, message) => {
+  ])('reports what %s', (_title, template, message) => {
     expect(check(template)).toEqual([{ place: 'here', message }]);
   });
 
-  it('tells what fails only when all is over', () => {
+  it('reports what fails only when all is over', () => {
     expect(check('{{ (index .Alerts.Firing 0).Status }}')).toHaveLength(1);
   });
 
-  it('tells what cannot be safe in HTML', () => {
+  it('reports what cannot be safe in HTML', () => {
     expect(check('<a href="{{ if .Status }}"{{ end }}>', {}, true)).toHaveLength(1);
   });
 

@@ -114,7 +114,7 @@ describe('POST /api/ext/v1/receivers/{name}/test', () => {
 
   it.each([
     ['nobody', 200, { receiver: 'nobody', integrations: [] }],
-    ['stranger', 404, { code: 404, message: 'there is no receiver "stranger"' }],
+    ['absent', 404, { code: 404, message: 'there is no receiver "absent"' }],
   ])('answers for %s with %i', async (name, status, body) => {
     const answer = await test(name);
     expect([answer.status, JSON.parse(answer.text)]).toEqual([status, body]);

@@ -21,7 +21,7 @@ export interface Tampering {
   readonly memory: (memory: NotificationLogPort, clock: Clock) => NotificationLogPort;
   readonly silences: (silences: AlertMuter) => AlertMuter;
   readonly notifier: (notifier: Notifier, clock: Clock) => Notifier;
-  readonly turn: (turn: PeerPosition, clock: Clock) => PeerPosition;
+  readonly peers: (peers: PeerPosition, clock: Clock) => PeerPosition;
   /** What takes in what another replica says. */
   readonly mergeSilence: (silences: Silences, record: SilenceRecord, nowMs: number) => boolean;
   readonly mergeEntry: (log: NotificationLog, record: LogRecord, nowNs: bigint) => boolean;
@@ -68,7 +68,7 @@ export const UNTOUCHED: Tampering = {
   memory: (memory) => memory,
   silences: (silences) => silences,
   notifier: (notifier) => notifier,
-  turn: (turn) => turn,
+  peers: (peers) => peers,
   mergeSilence: (silences, record, nowMs) => silences.merge(record, nowMs),
   mergeEntry: (log, record, nowNs) => log.merge(record, nowNs),
   gossipsEntries: true,
@@ -169,18 +169,18 @@ export const MUTATIONS: readonly Mutation[] = [
     fromSeed: 501,
   },
   clustered('nobody waits for the peers', ['notified once'], {
-    turn: (turn) => ({ ...asIs(turn), waitMs: () => 0, claim: () => AT_ONCE }),
+    peers: (peers) => ({ ...asIs(peers), waitMs: () => 0, claim: () => AT_ONCE }),
   }),
   clustered('nobody settles after a start', ['notified once'], {
-    turn: (turn) => ({ ...asIs(turn), settled: () => Promise.resolve() }),
+    peers: (peers) => ({ ...asIs(peers), settled: () => Promise.resolve() }),
   }),
   clustered('the notification log is read before the wait, not after', ['notified once'], {
     memory: remembering(lookedAtEarly),
   }),
   clustered('replicas disagree on their order', ['notified once'], {
-    turn: (turn, clock) => {
+    peers: (peers, clock) => {
       const isFirst = clock.monotonic() % 20 < 10;
-      return { ...asIs(turn), claim: (groupKey) => (isFirst ? AT_ONCE : turn.claim(groupKey)) };
+      return { ...asIs(peers), claim: (groupKey) => (isFirst ? AT_ONCE : peers.claim(groupKey)) };
     },
   }),
   clustered('failed sends are tried again without a look at the log', ['notified once'], {
@@ -225,12 +225,12 @@ const AT_ONCE: SendClaim = {
   end: () => undefined,
 };
 
-function asIs(turn: PeerPosition): PeerPosition {
+function asIs(peers: PeerPosition): PeerPosition {
   return {
-    settled: (signal) => turn.settled(signal),
-    waitMs: (groupKey) => turn.waitMs(groupKey),
-    claim: (groupKey) => turn.claim(groupKey),
-    isInformed: () => turn.isInformed(),
+    settled: (signal) => peers.settled(signal),
+    waitMs: (groupKey) => peers.waitMs(groupKey),
+    claim: (groupKey) => peers.claim(groupKey),
+    isInformed: () => peers.isInformed(),
   };
 }
 

@@ -1,6 +1,6 @@
 import type { StateCounts } from './alert-view.ts';
 import type { AcknowledgedBy, Instant, Labels, MuteView } from './common.ts';
-import type { FlushView, IntegrationOutcome, TellReason } from './history.ts';
+import type { FlushView, IntegrationOutcome, NotifyReason } from './history.ts';
 
 /** A group as notified: where it stands and what happens next. */
 export interface GroupStatus {
@@ -67,7 +67,7 @@ export interface IntegrationStatus {
    * What the next flush would do if nothing changed until then: notify for this reason, or `none` or `held`. Absent
    * where everything is muted.
    */
-  readonly next?: TellReason;
+  readonly next?: NotifyReason;
   /** The next flush would repeat the notification if not all that fires were acknowledged. */
   readonly acknowledged?: true;
 }

@@ -4,7 +4,7 @@ import type { Instant, Labels, MutedBy } from './common.ts';
  * Why an integration is notified. `none`: nothing to send; `held`: all is over that this replica knows, but peers notified
  * of more that fires, and it has come too lately (5 minutes) to know better: it waits for what senders repeat.
  */
-export type TellReason =
+export type NotifyReason =
   | 'first notification'
   | 'new alerts added'
   | 'some alerts resolved'
@@ -21,7 +21,7 @@ export type TellReason =
 export interface IntegrationOutcome {
   readonly integration: string;
   readonly index: number;
-  readonly reason: TellReason;
+  readonly reason: NotifyReason;
   readonly kind: 'skipped' | 'settled elsewhere' | 'sent' | 'unwanted' | 'failed';
   /** Nothing was repeated, as all that fires is acknowledged; the reason is `none`. */
   readonly acknowledged?: true;

@@ -21,7 +21,7 @@ function factsOf(labels: Texts, alerts: readonly (readonly [Texts, string])[]): 
 }
 
 describe('a group of alerts', () => {
-  it('knows what they share and in what they differ, by what tells them apart first', () => {
+  it('knows what they share and in what they differ, by what distinguishes them first', () => {
     const facts = factsOf({ alertname: 'A' }, [
       [{ job: 'x', uid: '1', pod: 'p1', node: 'n' }, 's'],
       [{ job: 'x', uid: '2', pod: 'p2', node: 'm' }, 's'],

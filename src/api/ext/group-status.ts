@@ -135,11 +135,11 @@ function failingView({
 
 /** The first flush, one each group_interval, that comes later than repeat_interval after the last word. */
 function repeatAtMs(
-  lastToldMs: number,
+  lastNotifiedMs: number,
   nextFlushAtMs: number,
   { repeatIntervalMs, groupIntervalMs }: { repeatIntervalMs: number; groupIntervalMs: number },
 ): number {
-  const dueMs = lastToldMs + repeatIntervalMs + 1;
+  const dueMs = lastNotifiedMs + repeatIntervalMs + 1;
   if (nextFlushAtMs >= dueMs) return nextFlushAtMs;
   return nextFlushAtMs + Math.ceil((dueMs - nextFlushAtMs) / groupIntervalMs) * groupIntervalMs;
 }

@@ -68,7 +68,7 @@ describe('a posted silence', () => {
     ]);
   });
 
-  it('of several wrong types the first that is written is told, of a bad time before all others', () => {
+  it('of several wrong types the first that is written is reported, of a bad time before all others', () => {
     const first = refusal('{"comment":5,"createdBy":6}');
     expect(first.message).toContain('Silence.comment');
     expect(refusal('{"comment":5,"endsAt":"x"}').message).toContain('parsing time "x"');

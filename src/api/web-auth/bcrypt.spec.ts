@@ -11,7 +11,7 @@ describe('bcrypt', () => {
   const verifier = new BcryptVerifier();
   afterAll(() => verifier.close());
 
-  it('tells right from wrong on a thread of its own, in the order asked', async () => {
+  it('knows right from wrong on a thread of its own, in the order asked', async () => {
     const answers = await Promise.all([
       verifier.verify('secret', OF_SECRET),
       verifier.verify('Secret', OF_SECRET),

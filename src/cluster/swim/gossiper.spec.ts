@@ -33,7 +33,7 @@ describe('a round of gossip', () => {
     expect(new Set(sent.map(({ at }) => at % 200))).toEqual(new Set([100]));
   });
 
-  it('stops when there is nothing left to tell', () => {
+  it('stops when there is nothing left to send', () => {
     const bench = gossiping(2);
     bench.step({ kind: 'broadcast', data: user(10) });
     bench.advance(10_000);
@@ -42,7 +42,7 @@ describe('a round of gossip', () => {
     expect(bench.swim.due).toBe(Infinity);
   });
 
-  it('leaves out who told it', () => {
+  it('leaves out who sent it', () => {
     const bench = gossiping(2);
     bench.step({ kind: 'broadcast', data: user(10), heardFrom: at(2) });
     bench.advance(10_000);
@@ -68,7 +68,7 @@ describe('a round of gossip', () => {
     expect(new Set(told).size).toBe(40);
   });
 
-  it('tells a storm of 2,000 to two others within five seconds, each three times', () => {
+  it('sends a storm of 2,000 to two others within five seconds, each three times', () => {
     const bench = gossiping(2);
     for (let i = 0; i < 2000; i += 1) bench.step({ kind: 'broadcast', data: user(250, i % 256) });
     bench.advance(5000);

@@ -85,7 +85,7 @@ describe('alive', () => {
     expect(bench.known('m1')).toEqual(listed(1, { incarnation: 5 }));
   });
 
-  it('a higher incarnation brings new metadata, which is told above', () => {
+  it('a higher incarnation brings new metadata, which is reported above', () => {
     bench.hear(aliveMember(1));
     const news = aliveMember(1, { incarnation: 2, meta: new Uint8Array([1]) });
     expect(bench.hear(news)).toMatchObject([{ kind: 'updated', member: { name: 'm1' } }]);
@@ -207,7 +207,7 @@ describe('suspect', () => {
   beforeEach(() => bench.meet(1));
 
   it.each([
-    ['a stranger', suspect(7)],
+    ['an unknown member', suspect(7)],
     ['an incarnation that is over', suspect(2, 1)],
   ])('%s is ignored', (_, said) => {
     bench.hear(aliveMember(2, { incarnation: 2 }));
@@ -228,7 +228,7 @@ describe('suspect', () => {
     expect(bench.known('m1')).toMatchObject({ state: 'dead', incarnation: 1 });
   });
 
-  it('after the time for a refutation the suspect is dead, and that is told from us', () => {
+  it('after the time for a refutation the suspect is dead, and that is gossiped in our name', () => {
     bench.hear(suspect(1, 3));
     bench.advance(3999);
     expect(bench.effects('left')).toEqual([]);
@@ -268,7 +268,7 @@ describe('dead', () => {
   beforeEach(() => bench.meet(2));
 
   it.each([
-    ['a stranger', dead(7)],
+    ['an unknown member', dead(7)],
     ['an incarnation that is over', dead(1, 0)],
   ])('%s is ignored', (_, said) => {
     bench.hear(said);
@@ -301,7 +301,7 @@ describe('dead', () => {
 });
 
 describe('leaving', () => {
-  it('tells the others as often as any news, and then says that it has', () => {
+  it('is gossiped as often as any news, and then reported as done', () => {
     bench.meet(2);
     bench.advance(2000);
     bench.take();
@@ -340,7 +340,7 @@ describe('the list of another member', () => {
     bench.step({ kind: 'state', members: members.map((member) => listed(...member)) });
   };
 
-  it('tells of the living, of who left, and makes suspects of its dead and suspects', () => {
+  it('reports the living, of who left, and makes suspects of its dead and suspects', () => {
     bench.meet(4);
     merge(
       [1, { incarnation: 2 }],

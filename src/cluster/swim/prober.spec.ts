@@ -43,7 +43,7 @@ describe('a probe', () => {
     expect(bench.sent('ping').map(({ at: time }) => time)).toEqual([500, 1500, 2500, 3500]);
   });
 
-  it('that is answered in time tells how long that took', () => {
+  it('that is answered in time reports how long that took', () => {
     bench.advance(500);
     bench.advance(30);
     bench.hear(ack(1));

@@ -76,8 +76,8 @@ describe('a ping for somebody else', () => {
   });
 
   it.each([
-    ['is told when it wants to know', true, 1],
-    ['is not told else', false, 0],
+    ['is answered when it wants to know', true, 1],
+    ['is not answered else', false, 0],
   ])('without an answer in half a second: the asker %s', (_, nack, expected) => {
     bench.silent.add('m3');
     bench.hear({ ...request, nack });

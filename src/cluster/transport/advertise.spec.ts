@@ -24,7 +24,7 @@ function advertised(
   return `${endpoint.host} ${endpoint.port}`;
 }
 
-describe('the address that others are told', () => {
+describe('the address that is advertised', () => {
   it('is the one that was given, whatever is listened on', () => {
     expect(advertised('0.0.0.0', ['10.0.0.1/8'], { advertise: '203.0.113.1' })).toBe(
       '203.0.113.1 1',

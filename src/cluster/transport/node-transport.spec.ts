@@ -107,7 +107,7 @@ describe('datagrams', () => {
     ['a port that is none', { host: '127.0.0.1', port: 0 }],
     ['a name', { host: 'localhost', port: 9094 }],
     ['an address of a kind that this socket does not speak', { host: '::1', port: 9094 }],
-  ])('to %s are given up, and that is told', async (_name, to) => {
+  ])('to %s are given up, and that is reported', async (_name, to) => {
     const { transport, observer } = await member();
     transport.send(to, Uint8Array.of(1));
     await observer.until(() => observer.failures.length > 0);

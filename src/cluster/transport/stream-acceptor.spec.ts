@@ -113,7 +113,7 @@ describe('incoming streams', () => {
     ['encrypted', Uint8Array.of(10, 0, 0), 'gossip-malformed'],
     ['broken', Uint8Array.of(9, 1), 'gossip-malformed'],
     ['larger than allowed', Uint8Array.of(9, 0x81, 0xa1, 65, 0xdb, 255, 0, 0, 0), 'gossip-limit'],
-  ])('that are %s are told so', async (_name, bytes, code) => {
+  ])('that are %s are answered with that', async (_name, bytes, code) => {
     const stream = open(acceptor());
     const answer = answerOn(stream);
     stream.write(bytes);

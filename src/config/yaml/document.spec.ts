@@ -76,7 +76,7 @@ describe('a YAML document', () => {
     expect(problemOf(text)).toContain(problem);
   });
 
-  it('tells where each part of it stands, behind aliases where that was written', () => {
+  it('reports where each part of it stands, behind aliases where that was written', () => {
     const text = 'a: &x\n  b: [c, {d: 1}]\ne: *x\nf:\n';
     const { tree, sources } = readYaml(text);
     const at = (path: readonly (string | number)[], atKey = false): string => {

@@ -44,7 +44,7 @@ const kinds = readdirSync(new URL('..', import.meta.url)).filter(
   (kind) => goldenOf(kind).length > 0,
 );
 
-describe.each(kinds)('the receiver %s sends what the original does', (kind) => {
+describe.each(kinds)('the receiver %s sends what Alertmanager does', (kind) => {
   it.each(goldenOf(kind).map((each) => [each.name, each] as const))('%s', async (_name, each) => {
     const answer = SAMPLES.get(kind)?.reply ?? { type: 'text/plain', body: '' };
     const server = opened.add(

@@ -78,7 +78,8 @@ export class Places {
     this.#lookAtMs = nowMs;
     const waiting = [...this.#waiting];
     this.#waiting.clear();
-    for (const end of waiting) end(refusal(OVERDUE, 'the process stood still before its turn'));
+    for (const end of waiting)
+      end(refusal(OVERDUE, 'the process stood still while the request was queued'));
   }
 
   #lookLater(): void {

@@ -5,7 +5,7 @@ import { parsedObject, textAt } from '../reply.ts';
 import type { SigV4Config } from './schema.ts';
 import { type Profile, readProfiles } from './shared-files.ts';
 import type { AwsKeys } from './signature.ts';
-import { assumeRole, assumeRoleWithToken, type LastingKeys, StsFailure } from './sts.ts';
+import { assumeRole, assumeRoleWithToken, type ExpiringKeys, StsFailure } from './sts.ts';
 
 /** Keys that end are asked for anew this long before. */
 const EARLY_MS = 5 * 60_000;
@@ -34,7 +34,7 @@ export interface AwsAccess {
 export class AwsCredentials {
   readonly #config: SigV4Config;
   readonly #deps: ReceiverDeps;
-  #kept: LastingKeys | undefined;
+  #kept: ExpiringKeys | undefined;
 
   constructor(config: SigV4Config, deps: ReceiverDeps) {
     this.#config = config;
@@ -64,14 +64,14 @@ export class AwsCredentials {
     return { region, keys: lasting.keys };
   }
 
-  async #find(search: Search): Promise<LastingKeys> {
+  async #find(search: Search): Promise<ExpiringKeys> {
     const own = await this.#own(search);
     const { roleArn, externalId } = this.#config;
     if (roleArn === undefined) return own;
     return assumeRole({ ...search, ...this.#sts(), keys: own.keys, roleArn, externalId });
   }
 
-  async #own(search: Search): Promise<LastingKeys> {
+  async #own(search: Search): Promise<ExpiringKeys> {
     const { accessKey, secretKey } = this.#config;
     if (accessKey !== undefined && secretKey !== undefined) {
       return forEver({ accessKeyId: accessKey, secretAccessKey: secretKey.reveal() });
@@ -80,7 +80,7 @@ export class AwsCredentials {
     if (search.named !== '' && !search.profiles.has(name)) {
       throw refusal(`there is no profile ${name}`);
     }
-    const profile = (): Promise<LastingKeys | undefined> =>
+    const profile = (): Promise<ExpiringKeys | undefined> =>
       this.#ofProfile(name, search, MAX_PROFILES);
     return (
       (this.#config.profile === '' ? undefined : await profile()) ??
@@ -92,25 +92,25 @@ export class AwsCredentials {
     );
   }
 
-  #ofEnvironment(): LastingKeys | undefined {
+  #ofEnvironment(): ExpiringKeys | undefined {
     const accessKeyId = this.#env('AWS_ACCESS_KEY_ID') || this.#env('AWS_ACCESS_KEY');
     const secretAccessKey = this.#env('AWS_SECRET_ACCESS_KEY') || this.#env('AWS_SECRET_KEY');
     if (accessKeyId === '' || secretAccessKey === '') return undefined;
     return forEver(withToken({ accessKeyId, secretAccessKey }, this.#env('AWS_SESSION_TOKEN')));
   }
 
-  async #ofWebToken(search: Search): Promise<LastingKeys | undefined> {
+  async #ofWebToken(search: Search): Promise<ExpiringKeys | undefined> {
     const [file, roleArn] = [this.#env('AWS_WEB_IDENTITY_TOKEN_FILE'), this.#env('AWS_ROLE_ARN')];
     if (file === '' || roleArn === '') return undefined;
     return this.#withToken(file, roleArn, search);
   }
 
-  async #withToken(file: string, roleArn: string, search: Search): Promise<LastingKeys> {
+  async #withToken(file: string, roleArn: string, search: Search): Promise<ExpiringKeys> {
     const token = (await this.#deps.readText(file)).trim();
     return assumeRoleWithToken({ ...search, ...this.#sts(), token, roleArn });
   }
 
-  async #ofProfile(name: string, search: Search, left: number): Promise<LastingKeys | undefined> {
+  async #ofProfile(name: string, search: Search, left: number): Promise<ExpiringKeys | undefined> {
     const profile = search.profiles.get(name);
     if (profile === undefined || left === 0) return undefined;
     const { role_arn: roleArn, source_profile: source, external_id: externalId } = profile;
@@ -130,7 +130,7 @@ export class AwsCredentials {
   }
 
   /** Where a profile's role is assumed from, by the names that the AWS tools have. */
-  async #ofSource(source: string, search: Search): Promise<LastingKeys | undefined> {
+  async #ofSource(source: string, search: Search): Promise<ExpiringKeys | undefined> {
     switch (source) {
       case 'Environment':
         return this.#ofEnvironment();
@@ -143,7 +143,7 @@ export class AwsCredentials {
     }
   }
 
-  async #ofContainer(access: AwsAccess): Promise<LastingKeys | undefined> {
+  async #ofContainer(access: AwsAccess): Promise<ExpiringKeys | undefined> {
     const path = this.#env('AWS_CONTAINER_CREDENTIALS_RELATIVE_URI');
     const url =
       path === '' ? this.#env('AWS_CONTAINER_CREDENTIALS_FULL_URI') : CONTAINER_HOST + path;
@@ -157,7 +157,7 @@ export class AwsCredentials {
     return keysOfJson(await ask(access, { method: 'GET', url, headers }));
   }
 
-  async #ofInstance(access: AwsAccess): Promise<LastingKeys> {
+  async #ofInstance(access: AwsAccess): Promise<ExpiringKeys> {
     if (this.#env('AWS_EC2_METADATA_DISABLED').toLowerCase() === 'true') {
       throw refusal('no AWS credentials found');
     }
@@ -188,7 +188,7 @@ interface Search extends AwsAccess {
   readonly named: string;
 }
 
-function forEver(keys: AwsKeys): LastingKeys {
+function forEver(keys: AwsKeys): ExpiringKeys {
   return { keys, endMs: Infinity };
 }
 
@@ -196,14 +196,14 @@ function withToken(keys: AwsKeys, sessionToken: string): AwsKeys {
   return sessionToken === '' ? keys : { ...keys, sessionToken };
 }
 
-function keysOf(profile: Profile): LastingKeys | undefined {
+function keysOf(profile: Profile): ExpiringKeys | undefined {
   const { aws_access_key_id: accessKeyId, aws_secret_access_key: secretAccessKey } = profile;
   if (accessKeyId === undefined || secretAccessKey === undefined) return undefined;
   return forEver(withToken({ accessKeyId, secretAccessKey }, profile['aws_session_token'] ?? ''));
 }
 
 /** The form in which containers and machines have it. */
-function keysOfJson(json: string): LastingKeys {
+function keysOfJson(json: string): ExpiringKeys {
   const reply = parsedObject(json) ?? {};
   const accessKeyId = textAt(reply, 'AccessKeyId');
   const secretAccessKey = textAt(reply, 'SecretAccessKey');

@@ -7,7 +7,7 @@ import { type AwsKeys, signed } from './signature.ts';
 import { elementText } from './xml.ts';
 
 /** Keys and when they end, wall-clock milliseconds; Infinity for never. */
-export interface LastingKeys {
+export interface ExpiringKeys {
   readonly keys: AwsKeys;
   readonly endMs: number;
 }
@@ -44,7 +44,7 @@ export async function assumeRole({
   externalId,
   keys,
   ...access
-}: Role): Promise<LastingKeys> {
+}: Role): Promise<ExpiringKeys> {
   const body = goQuery({
     Action: 'AssumeRole',
     Version: VERSION,
@@ -64,7 +64,7 @@ export async function assumeRoleWithToken({
   roleArn,
   token,
   ...access
-}: Access & { readonly roleArn: string; readonly token: string }): Promise<LastingKeys> {
+}: Access & { readonly roleArn: string; readonly token: string }): Promise<ExpiringKeys> {
   const body = goQuery({
     Action: 'AssumeRoleWithWebIdentity',
     Version: VERSION,
@@ -90,7 +90,7 @@ async function post({ sender, signal }: Access, request: StsRequest): Promise<Ht
   }
 }
 
-function keysOf({ status, body }: HttpResponse): LastingKeys {
+function keysOf({ status, body }: HttpResponse): ExpiringKeys {
   const accessKeyId = elementText(body, 'AccessKeyId');
   const secretAccessKey = elementText(body, 'SecretAccessKey');
   const sessionToken = elementText(body, 'SessionToken');

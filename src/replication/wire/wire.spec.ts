@@ -109,7 +109,7 @@ describe('a silence', () => {
     expect(() => decodeMeshSilence(bytes)).toThrow(expect.objectContaining({ code: WIRE_ERROR }));
   });
 
-  it('with a kind of matcher that is yet to come is told apart from bytes that are none', () => {
+  it('with a kind of matcher that is yet to come is distinguished from bytes that are none', () => {
     const type = message((it) => it.tag(1, WireType.Varint).int32(4));
     expect(() => silenceOf(field(2, type))).toThrow(
       expect.objectContaining({
@@ -171,7 +171,7 @@ describe('an entry of the notification log', () => {
     expect(() => decodeMeshEntry(field(1, text(1, 'key')))).toThrow('names no receiver');
   });
 
-  it('whose group key is no text is told apart from bytes that are none', () => {
+  it('whose group key is no text is distinguished from bytes that are none', () => {
     const odd = field(1, joined(field(1, Buffer.from([0xff])), field(2, NOTHING)));
     expect(() => decodeMeshEntry(odd)).toThrow(expect.objectContaining({ code: UNUSABLE_RECORD }));
   });

@@ -81,12 +81,12 @@ describe('a template set', () => {
     expect(render('{{x}} <% .a -%> !', { a: 'A' }, { delims: ['<%', '%>'] })).toBe('{{x}} A!');
   });
 
-  it('tells what is not there', () => {
+  it('reports what is not there', () => {
     const error = errorOf(() => new TemplateSet().execute('nope', {}));
     expect([error.code, error.message]).toEqual(['template.exec', 'template: no template "nope"']);
   });
 
-  it('runs trees that were changed in place, and leaves the original alone', () => {
+  it('runs trees that were changed in place, and leaves the set they came from alone', () => {
     const set = new TemplateSet().parse('t', '{{.a | print}}<b>{{.b}}');
     const tree = set.lookup('t');
     if (tree === undefined) throw new Error('no tree');

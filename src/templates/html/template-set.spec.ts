@@ -66,14 +66,14 @@ describe('a set of HTML templates', () => {
     expect(set.execute('page', '"a b"')).toBe(`<a href="/%22a%20b%22" title='&#34;a b&#34;'>`);
   });
 
-  it('tells of a template that could never be safe, each time it is executed', () => {
+  it('reports a template that could never be safe, each time it is executed', () => {
     const set = new HtmlTemplateSet().parse('page', '<a href="{{ . }}');
     const error = /^html\/template:page: ends in a non-text context: \{stateURL delimDoubleQuote /;
     expect(() => set.execute('page', '')).toThrow(error);
     expect(() => set.escape('page')).toThrow(error);
   });
 
-  it('tells of a template that there is not', () => {
+  it('reports a template that there is not', () => {
     const execute = (): string => new HtmlTemplateSet().execute('page', '');
     expect(execute).toThrow('html/template: "page" is undefined');
   });

@@ -10,7 +10,9 @@ const TELLING = ['pod', 'instance', 'node', 'device'];
 const MOST = 2;
 
 /** The names of the labels that tell some alerts apart, beyond name and place. */
-export function tellingLabels(alerts: readonly Pick<AlertView, 'labels'>[]): readonly string[] {
+export function distinguishingLabels(
+  alerts: readonly Pick<AlertView, 'labels'>[],
+): readonly string[] {
   const names = new Set(alerts.flatMap(({ labels }) => Object.keys(labels)));
   const [first] = alerts;
   const differing = [...names].filter((name) =>

@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import type { AlertView } from '../../api/contract/alert-view.ts';
 import { severityOf } from '../../api/contract/severity.ts';
 import { explainHref } from '../alerts/alerts-url.ts';
-import { AlertBrief, tellingLabels } from '../alerts/brief.tsx';
+import { AlertBrief, distinguishingLabels } from '../alerts/brief.tsx';
 import { useT } from '../i18n/i18n.tsx';
 
 /** The alerts that have the labels which were given, to choose the one that is meant. */
@@ -15,7 +15,7 @@ export function Candidates({
   readonly total: number | undefined;
 }): ReactElement {
   const t = useT();
-  const telling = tellingLabels(alerts);
+  const telling = distinguishingLabels(alerts);
   return (
     <section className="card candidates">
       <h2>{total === undefined ? t('explain.past') : t('explain.candidates', { n: total })}</h2>

@@ -302,7 +302,7 @@ export const en = {
   'flush.outcome': 'Result',
 
   'outcome.skipped': 'no change',
-  'outcome.settled elsewhere': 'sent by another replica',
+  'outcome.settled elsewhere': 'sent by peer',
   'outcome.sent': 'sent',
   'outcome.unwanted': 'not sent (send_resolved is off)',
   'outcome.failed': 'failed',

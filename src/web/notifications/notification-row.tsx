@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import type { FlushAlert, FlushView } from '../../api/contract/history.ts';
 import { severityOf } from '../../api/contract/severity.ts';
 import { alertHref, alertsWithHref } from '../alerts/alerts-url.ts';
-import { tellingLabels } from '../alerts/brief.tsx';
+import { distinguishingLabels } from '../alerts/brief.tsx';
 import { GroupHead } from '../alerts/group-head.tsx';
 import { useClick } from '../alerts/use-click.ts';
 import { visibleText } from '../base/safe-link.ts';
@@ -72,7 +72,7 @@ function Details({ of }: { readonly of: FlushView }): ReactElement {
   const t = useT();
   const counts = useFiringCounts();
   const { alerts, groupId, groupLabels, firing, resolved } = of;
-  const telling = tellingLabels(alerts);
+  const telling = distinguishingLabels(alerts);
   const nameOf = ({ labels }: FlushAlert): string => {
     const values = telling.map((name) => labels[name] ?? '').filter((value) => value !== '');
     return values.join(' · ') || (labels['alertname'] ?? t('alerts.noName'));

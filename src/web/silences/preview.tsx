@@ -1,7 +1,7 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { PreviewAnswer } from '../../api/contract/silences.ts';
-import { AlertBrief, tellingLabels } from '../alerts/brief.tsx';
+import { AlertBrief, distinguishingLabels } from '../alerts/brief.tsx';
 import type { Matcher } from '../base/matchers.ts';
 import { severityOf } from '../../api/contract/severity.ts';
 import { useT } from '../i18n/i18n.tsx';
@@ -30,7 +30,7 @@ export function Preview({
   const { data } = preview;
   if (data === undefined) return <Loading />;
   const { unseen = 0 } = data;
-  const telling = tellingLabels(data.page);
+  const telling = distinguishingLabels(data.page);
   return (
     <div className={isOld || preview.isPlaceholderData ? 'preview preview-old' : 'preview'}>
       <p aria-live="polite">

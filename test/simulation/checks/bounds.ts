@@ -35,7 +35,7 @@ export function flushDeadlinesMs(plan: Plan, tickMs: number): number[] {
  * its deadline ends: max(group_interval, 10 s) and the wait for its peers. The tick that waited for it flushes at once,
  * waits for its peers, and sends.
  */
-export function tellingBoundMs(plan: Plan): number {
+export function notifyingBoundMs(plan: Plan): number {
   const { groupWaitMs, groupIntervalMs } = plan.settings;
   const waitMs = longestWaitMs(plan);
   const nextTickMs = Math.max(groupWaitMs, groupIntervalMs);

@@ -1,6 +1,6 @@
 import { clockTime } from '../timeline.ts';
 import { type Audience, FOLLOWERS } from '../replica/configuration.ts';
-import { tellingBoundMs } from './bounds.ts';
+import { notifyingBoundMs } from './bounds.ts';
 import type { Violation } from './check.ts';
 import { type Stretch, without } from './spans.ts';
 import { endUnnotified, unnotified } from './notified.ts';
@@ -26,7 +26,7 @@ export function checkFollowed(view: View): Violation[] {
 function checkInTime(view: View, afterMs: number): Violation[] {
   const { plan, acknowledgements } = view.facts;
   // The first receiver's flush, the time, and the flush of the next one.
-  const boundMs = 2 * tellingBoundMs(plan) + afterMs + GRACE_MS;
+  const boundMs = 2 * notifyingBoundMs(plan) + afterMs + GRACE_MS;
   const acknowledged = acknowledgements.map(({ fromMs, toMs }): Stretch => [fromMs, toMs]);
   return plan.alerts.flatMap((story) => {
     const id = idOf(story);

@@ -2,7 +2,7 @@ import { nsToMs } from '../../../src/replication/records.ts';
 import { EPOCH_MS } from '../engine/machine-clock.ts';
 import { type Audience, groupOfKey } from '../replica/configuration.ts';
 import { clockTime } from '../timeline.ts';
-import { tellingBoundMs } from './bounds.ts';
+import { notifyingBoundMs } from './bounds.ts';
 import type { Violation } from './check.ts';
 import { overlapsAny } from './spans.ts';
 import type { View } from './view.ts';
@@ -45,7 +45,7 @@ function dueMs(
   const spells = ids.flatMap((id) => view.firingAt(replica, id));
   if (spells.length === 0 || spells.some(({ ended }) => ended !== 'by word')) return undefined;
   const overMs = Math.max(...spells.map(({ stretch }) => stretch[1])) + skewMs;
-  const byMs = Math.max(overMs, notifiedMs) + tellingBoundMs(facts.plan);
+  const byMs = Math.max(overMs, notifiedMs) + notifyingBoundMs(facts.plan);
   const fromMs = Math.min(...spells.map(({ stretch }) => stretch[0]));
   const life = facts.lives[replica]?.find((each) => each.fromMs <= fromMs && byMs <= each.toMs);
   if (life === undefined || byMs > facts.plan.endMs) return undefined;

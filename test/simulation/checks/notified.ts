@@ -2,7 +2,7 @@ import { type LogRecord, nsToMs } from '../../../src/replication/records.ts';
 import { EPOCH_MS } from '../engine/machine-clock.ts';
 import { type Audience, groupOfKey } from '../replica/configuration.ts';
 import { clockTime } from '../timeline.ts';
-import { tellingBoundMs } from './bounds.ts';
+import { notifyingBoundMs } from './bounds.ts';
 import type { Invariant, Violation } from './check.ts';
 import { overlapsAny, type Stretch, without } from './spans.ts';
 import { idOf, type View } from './view.ts';
@@ -65,7 +65,7 @@ export function unnotified(
   stretches: readonly Stretch[],
   believed: readonly Stretch[],
   { boundMs, invariant }: { readonly boundMs: number; readonly invariant: Invariant } = {
-    boundMs: tellingBoundMs(view.facts.plan),
+    boundMs: notifyingBoundMs(view.facts.plan),
     invariant: 'notified in time',
   },
 ): Violation[] {
@@ -88,7 +88,7 @@ export function endUnnotified(
 ): Violation[] {
   const { facts, skewMs } = view;
   const fromMs = endedMs + skewMs;
-  const byMs = fromMs + tellingBoundMs(facts.plan);
+  const byMs = fromMs + notifyingBoundMs(facts.plan);
   const life = facts.lives[replica]?.find((each) => each.fromMs <= endedMs && endedMs < each.toMs);
   if (life === undefined || life.toMs < byMs || byMs > facts.plan.endMs) return [];
   // What is muted when it ends is, as in Alertmanager, never notified to have ended.
@@ -128,7 +128,7 @@ function knewOf(
       `${each.record.receiver.groupName}/${each.record.receiver.index}` === audience.integration &&
       groupOfKey(each.record.groupKey) === audience.group,
   );
-  const lastsMs = atMs + tellingBoundMs(facts.plan) + view.skewMs;
+  const lastsMs = atMs + notifyingBoundMs(facts.plan) + view.skewMs;
   if (hash === undefined || last === undefined || expiryMs(last.record) < lastsMs) return false;
   return last.record.firing.includes(hash);
 }

@@ -1,5 +1,5 @@
 import { clockTime } from '../timeline.ts';
-import { SEND_MS, tellingBoundMs } from './bounds.ts';
+import { SEND_MS, notifyingBoundMs } from './bounds.ts';
 import type { Violation } from './check.ts';
 import { excuse, unheardOf } from './excuses.ts';
 import type { Delivery, View } from './view.ts';
@@ -92,7 +92,7 @@ function afterTheEnd(
 /** What may have been acknowledged when it was to be repeated is repeated when that is over. */
 function repeatedByMs(view: View, dueMs: number): number {
   const { plan, acknowledgements } = view.facts;
-  const afterMs = plan.settings.groupIntervalMs + tellingBoundMs(plan) + 2 * view.skewMs;
+  const afterMs = plan.settings.groupIntervalMs + notifyingBoundMs(plan) + 2 * view.skewMs;
   return acknowledgements
     .toSorted((a, b) => a.fromMs - b.fromMs)
     .reduce((ms, { fromMs, toMs }) => (fromMs <= ms ? Math.max(ms, toMs + afterMs) : ms), dueMs);
@@ -106,7 +106,7 @@ function repeatedByMs(view: View, dueMs: number): number {
 function checkRepeats(view: View, deliveries: readonly Delivery[]): Violation[] {
   const { plan } = view.facts;
   const { repeatIntervalMs, groupIntervalMs } = plan.settings;
-  const boundMs = repeatIntervalMs + groupIntervalMs + tellingBoundMs(plan) + 2 * view.skewMs;
+  const boundMs = repeatIntervalMs + groupIntervalMs + notifyingBoundMs(plan) + 2 * view.skewMs;
   return deliveries.flatMap((each, i): Violation[] => {
     const byMs = repeatedByMs(view, each.deliveredMs + boundMs);
     const next = deliveries[i + 1];

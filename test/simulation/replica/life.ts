@@ -163,7 +163,7 @@ export class Life {
       notBeforeMs: clock.monotonic(),
       ...(this.#cluster === undefined
         ? {}
-        : { peers: tampering.turn((this.#shared ?? this.#cluster).peers, clock) }),
+        : { peers: tampering.peers((this.#shared ?? this.#cluster).peers, clock) }),
     };
     const served = random.fork('served between slices');
     this.#reloader = new Reloader({
