@@ -1,8 +1,8 @@
 import type { AlertRow, Change } from '../change.ts';
 import { notificationValues, silenceValues, type Value } from './record-rows.ts';
 
-const put = (table: string, columns: number): string =>
-  `INSERT OR REPLACE INTO ${table} VALUES (${Array(columns).fill('?').join()})`;
+const put = (table: string, columns: number, known: 'REPLACE' | 'IGNORE' = 'REPLACE'): string =>
+  `INSERT OR ${known} INTO ${table} VALUES (${Array(columns).fill('?').join()})`;
 
 /** All that is ever written. */
 export const STATEMENTS = {
@@ -12,6 +12,7 @@ export const STATEMENTS = {
   notificationGone:
     'DELETE FROM notification WHERE group_key = ? AND receiver = ? AND integration = ? AND idx = ?',
   alert: put('alert', 12),
+  alertIfNew: put('alert', 12, 'IGNORE'),
   alertsResent: 'INSERT OR IGNORE INTO alert_resent SELECT value FROM json_each(?)',
   alertGone: 'DELETE FROM alert WHERE id = ?',
   group: put('alert_group', 6),
