@@ -13,3 +13,8 @@ it('pairs as a text of JSON are what they are as an object', () => {
   );
   expect(Pairs.of({ b: '"', a: 'ж' }).toText()).toBe('{"a":"ж","b":"\\""}');
 });
+
+it('a label named __proto__ is kept like any other', () => {
+  const text = '{"__proto__":"x","job":"api"}';
+  expect(Pairs.of(parseTexts(text)).toText()).toBe(text);
+});

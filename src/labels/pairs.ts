@@ -9,20 +9,12 @@ export class Shape {
   /** Of the key. */
   readonly hash: number;
   readonly #positions: ReadonlyMap<string, number>;
-  #textKeys: readonly string[] | undefined;
 
   constructor(sortedNames: readonly string[]) {
     this.names = sortedNames;
     this.key = JSON.stringify(sortedNames);
     this.hash = hashText(this.key);
     this.#positions = new Map(sortedNames.map((name, position) => [name, position]));
-  }
-
-  /** What stands before each value in a text of JSON, as `JSON.stringify` has it. */
-  get textKeys(): readonly string[] {
-    return (this.#textKeys ??= this.names.map(
-      (name, i) => `${i === 0 ? '{' : ','}${JSON.stringify(name)}:`,
-    ));
   }
 
   /** Where `name` stands, or -1. */
@@ -82,17 +74,17 @@ export class Pairs {
   }
 
   toRecord(): Record<string, string> {
-    return Object.fromEntries(this.entries());
+    // An assignment would lose this name; for all others it takes a fraction of the time.
+    if (this.has('__proto__')) return Object.fromEntries(this.entries());
+    const { names, values } = this;
+    const record: Record<string, string> = {};
+    for (let i = 0; i < values.length; i++) record[names[i] ?? ''] = values[i] ?? '';
+    return record;
   }
 
-  /** What `JSON.stringify` prints of them, in their order: for half of what an object costs on the way. */
+  /** A JSON object: the same text for the same pairs. */
   toText(): string {
-    const { values } = this;
-    const keys = this.shape.textKeys;
-    if (values.length === 0) return '{}';
-    let text = '';
-    for (let i = 0; i < values.length; i++) text += `${keys[i]}${JSON.stringify(values[i])}`;
-    return `${text}}`;
+    return JSON.stringify(this.toRecord());
   }
 
   toJSON(): Record<string, string> {

@@ -35,7 +35,7 @@ interface GroupProjection {
 }
 
 /** What a route is made of. */
-type RouteParts = Omit<Route, 'labels' | 'asList' | 'groupLabels' | 'groupKey'>;
+type RouteParts = Omit<Route, 'labels' | 'groupLabels' | 'groupKey'>;
 
 /** A node of the routing tree with all that it inherits resolved. */
 export class Route {
@@ -56,8 +56,6 @@ export class Route {
   readonly isRoot: boolean;
   /** Whether it stands beside the tree (see `secondRoute`). */
   readonly isSecond: boolean;
-  /** A list of this route, for all who need one. */
-  readonly asList: readonly Route[] = [this];
   readonly #projections = new Map<Shape, GroupProjection>();
 
   constructor({ key, id, options, ...own }: RouteParts) {
@@ -222,8 +220,7 @@ export class RouteTree {
   match(labels: Pairs): readonly Route[] {
     const matched: Route[] = [];
     this.#collect(0, this.#matching.find(labels), matched);
-    const [only] = matched;
-    return matched.length === 1 && only !== undefined ? only.asList : matched;
+    return matched;
   }
 
   /** Depth first: children in order until one matches without `continue`; the route itself if none did. */
