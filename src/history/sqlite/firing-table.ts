@@ -13,6 +13,7 @@ import { labelTest, labelTexts } from '../label-test.ts';
 
 /** How many rows SQLite goes through at a time: some milliseconds. */
 const STEP = 2000;
+const ORDER = 'ORDER BY starts DESC, id DESC';
 
 interface FiringRow {
   readonly id: number;
@@ -83,16 +84,30 @@ export class FiringTable {
     const only = fingerprint === undefined ? '' : 'AND fingerprint = :fingerprint';
     const { sql, values } = textConditions(conditions);
     const name = fingerprint === undefined ? {} : { fingerprint };
-    const below = `FROM firing WHERE (starts, id) < (:starts, :id) ${only}`;
-    const order = 'ORDER BY starts DESC, id DESC';
-    const floor = this.#db.prepare(`SELECT starts, id ${below} ${order} LIMIT 1 OFFSET ${STEP}`);
-    const select = this.#db.prepare(
-      `SELECT * ${below} AND (starts, id) >= (:fromStarts, :fromId) AND (ends IS NULL OR ends >= :since) ${sql} ${order}`,
+    const step = (below: string, from: string): Record<'floor' | 'select', StatementSync> => {
+      const within = `FROM firing WHERE ${below} ${only}`;
+      return {
+        floor: this.#db.prepare(`SELECT starts, id ${within} ${ORDER} LIMIT 1 OFFSET ${STEP}`),
+        select: this.#db.prepare(
+          `SELECT * ${within} AND ${from} AND (ends IS NULL OR ends >= :since) ${sql} ${ORDER}`,
+        ),
+      };
+    };
+    const overTime = step(
+      '(starts, id) < (:starts, :id)',
+      '(starts, id) >= (:fromStarts, :fromId)',
+    );
+    // SQLite seeks such a pair by its time alone, and the alerts of a rule all begin at the same instant.
+    const inInstant = step(
+      'starts = :starts AND id < :id',
+      'starts = :fromStarts AND id >= :fromId',
     );
     const rows: NotedFiring[] = [];
     let at = placeOf(before) ?? { starts: bounded(toMs), id: Number.MAX_SAFE_INTEGER };
     for (;;) {
-      const next = floor.get({ ...at, ...name }) as { starts: number; id: number } | undefined;
+      const near = inInstant.floor.get({ ...at, ...name });
+      const { select } = near === undefined ? overTime : inInstant;
+      const next = (near ?? overTime.floor.get({ ...at, ...name })) as typeof at | undefined;
       const { starts: fromStarts, id: fromId } = next ?? { starts: -LAST_MS, id: 0 };
       const range = { ...at, fromStarts, fromId, since: bounded(fromMs), ...name, ...values };
       for (const row of select.iterate(range) as Iterable<unknown>) {
