@@ -7,7 +7,8 @@ import type { Stage, StageContext } from './stages.ts';
 import { pour } from './wire.ts';
 
 const WARM_UP = 10_000;
-const MEASURED = 20_000;
+/** So many that they take seconds: alerts are written once a second, and that is to be part of the figure. */
+const MEASURED = 100_000;
 const FEW = 200;
 const MANY = 2_000;
 

@@ -5,9 +5,7 @@ import { ROUTES_ROWS } from './routes-stage.ts';
 export type Aim =
   | { readonly kind: 'times-as-many'; readonly factor: number }
   | { readonly kind: 'fraction'; readonly of: number }
-  | { readonly kind: 'at-most'; readonly value: number }
-  /** A figure that was set on a machine on which Alertmanager took `where`: elsewhere what counts is their ratio. */
-  | { readonly kind: 'at-most-where'; readonly value: number; readonly where: number };
+  | { readonly kind: 'at-most'; readonly value: number };
 
 export interface Row {
   readonly id: string;
@@ -69,6 +67,14 @@ export const ROWS: readonly Row[] = [
     unit: 'MiB',
     digits: 0,
     aim: { kind: 'fraction', of: 1 },
+  },
+  {
+    id: 'largeRss',
+    stage: 'memory',
+    title: 'RSS at 200,000 alerts',
+    unit: 'MiB',
+    digits: 0,
+    aim: { kind: 'fraction', of: 2 / 3 },
   },
   {
     id: 'bytesPerAlert',
@@ -205,7 +211,7 @@ export const ROWS: readonly Row[] = [
     title: 'Start-up until ready',
     unit: 'ms',
     digits: 0,
-    aim: { kind: 'at-most-where', value: 300, where: 50 },
+    aim: { kind: 'fraction', of: 6 },
   },
   {
     id: 'costSmall',
@@ -242,8 +248,6 @@ export function aimText(aim: Aim | undefined): string {
       return aim.of > 1 ? `≤ ${aim.of} times` : `≤ 1/${+(1 / aim.of).toFixed(1)}`;
     case 'at-most':
       return `≤ ${aim.value}`;
-    case 'at-most-where':
-      return `≤ ${aim.value} where it takes ${aim.where}`;
   }
 }
 
@@ -257,6 +261,5 @@ export function meets(
   if (aim.kind === 'at-most') return tocsin <= aim.value;
   if (alertmanager === undefined) return undefined;
   if (aim.kind === 'times-as-many') return tocsin >= aim.factor * alertmanager;
-  if (aim.kind === 'at-most-where') return tocsin / alertmanager <= aim.value / aim.where;
   return tocsin <= aim.of * alertmanager;
 }

@@ -105,22 +105,35 @@ async function restingBytes(server: BenchServer): Promise<number> {
   return bytes;
 }
 
+/** Resident bytes of a fresh server, and of the same when so many alerts have been firing for a while. */
+function memoryWith(context: StageContext, count: number): Promise<{ idle: number; full: number }> {
+  return withServer(context, QUIET, async (server) => {
+    await settled(server);
+    const idle = server.residentBytes();
+    // Prometheus sends them again every minute.
+    for (let time = 0; time < 4; time++) {
+      await pour(server.port, batches(benchAlerts(0, count)), CONNECTIONS);
+      await settled(server);
+    }
+    const full = await restingBytes(server);
+    await expectAlerts(server, benchAlerts(0, count));
+    return { idle, full };
+  });
+}
+
 export const memory: Stage = {
   id: 'memory',
-  run: (context) =>
-    withServer(context, QUIET, async (server) => {
-      const count = 50_000;
-      await settled(server);
-      const idle = server.residentBytes();
-      // Prometheus sends them again every minute.
-      for (let time = 0; time < 4; time++) {
-        await pour(server.port, batches(benchAlerts(0, count)), CONNECTIONS);
-        await settled(server);
-      }
-      const full = await restingBytes(server);
-      await expectAlerts(server, benchAlerts(0, count));
-      return { idleRss: idle / MIB, fullRss: full / MIB, bytesPerAlert: (full - idle) / count };
-    }),
+  run: async (context) => {
+    const count = 50_000;
+    const { idle, full } = await memoryWith(context, count);
+    const large = await memoryWith(context, 200_000);
+    return {
+      idleRss: idle / MIB,
+      fullRss: full / MIB,
+      largeRss: large.full / MIB,
+      bytesPerAlert: (full - idle) / count,
+    };
+  },
 };
 
 export const reads: Stage = {
