@@ -91,5 +91,3 @@ export class WebhookPayload {
     writeJsonMap(OUT, pairs);
   }
 }
-
-/** What Go's `regexp.QuoteMeta` puts a backslash before. */

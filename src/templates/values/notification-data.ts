@@ -262,5 +262,3 @@ function dataType(alerts: SliceType): StructType {
     ]),
   );
 }
-
-/** What Go's `regexp.QuoteMeta` puts a backslash before. */
