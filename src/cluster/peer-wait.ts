@@ -37,7 +37,7 @@ export interface PeerWaitOptions {
 /** A claim to notify a group, by this replica's position in the order. */
 export interface PeerClaim extends Pick<SendingClaim, 'begin' | 'end'> {
   /** Resolves when the earlier members have had their time, but for that which `mayNotify` takes to ask them. */
-  wait(signal: AbortSignal): Promise<void>;
+  wait(signal: AbortSignal): Promise<'first' | 'later'>;
   /** True when nobody else notifies the group. False after a wait in which somebody may have. */
   mayNotify(signal: AbortSignal): Promise<boolean>;
 }
@@ -136,6 +136,7 @@ export class PeerWait {
         hasWaited = this.waitMs(groupKey) > 0;
         if (hasWaited) await this.#giveTime(groupKey, signal);
         waitsLeft = await this.#read(signal, waitsLeft);
+        return hasWaited ? 'later' : 'first';
       },
       mayNotify: async (signal) => {
         const waits = waitsLeft;

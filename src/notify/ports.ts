@@ -51,8 +51,8 @@ export interface NewLogEntry extends FlushHashes {
 
 /** A claim to notify of a group: asked for, then bracketing an attempt, and both again. A signal ends any wait. */
 export interface SendClaim {
-  /** Resolves when the earlier replicas have had their time. */
-  wait(signal: AbortSignal): Promise<void>;
+  /** Resolves when the earlier replicas have had their time, with this one's position. */
+  wait(signal: AbortSignal): Promise<'first' | 'later'>;
   /** "May I notify this group?" No comes after a wait in which a peer may have sent, and never for ever. */
   mayNotify(signal: AbortSignal): Promise<boolean>;
   /** An attempt begins, which others leave alone. */

@@ -236,7 +236,10 @@ describe('claims the group among replicas', () => {
       claim: () => {
         const number = ++claims;
         return {
-          wait: async () => void log.push(`${number} waits`),
+          wait: async () => {
+            log.push(`${number} waits`);
+            return 'later';
+          },
           mayNotify: () => {
             log.push(`${number} asks`);
             return answer(number);
@@ -285,6 +288,18 @@ describe('claims the group among replicas', () => {
     await lab.handle(lab.pipeline([target], {}, position), lab.flush(lab.firing('1')), 10 * SECOND);
     expect(target.received).toHaveLength(1);
     expect(log.slice(-2)).toEqual(['2 asks', '2 ends']);
+  });
+
+  it('as the first without going through its alerts a second time', async () => {
+    let looks = 0;
+    const flush = lab.flush(lab.firing('1'));
+    const alertsNow = (): typeof flush.alerts => {
+      looks++;
+      return flush.alerts;
+    };
+    const target = integration();
+    await lab.handle(lab.pipeline([target], {}, lab.position(0)), { ...flush, alertsNow });
+    expect([target.received.length, looks]).toEqual([1, 0]);
   });
 
   it('not where there is nothing to send', async () => {

@@ -14,7 +14,8 @@ export async function waitForPeers(
   hasNews: () => boolean,
 ): Promise<SendClaim> {
   const claim = peers.claim(claimKeyOf(flush));
-  await claim.wait(run.wait);
+  // The first is answered without a word to its peers: that is cheaper than a look at all alerts of the group.
+  if ((await claim.wait(run.wait)) === 'first' && (await claim.mayNotify(run.wait))) return claim;
   let known: LastEntries | undefined;
   await askPeers(claim, run.wait, () => {
     const before = known;

@@ -25,7 +25,7 @@ beforeEach(() => {
   answers = true;
   refreshMs = 10;
   asked = 0;
-  wait = () => Promise.resolve();
+  wait = () => Promise.resolve('first');
   mayNotify = () => Promise.resolve(true);
   const first: PeerClaim = {
     wait: () => wait(signal),
@@ -98,8 +98,17 @@ describe('a replica that notifies', () => {
 
   it('sends all the same when what it has asked for is too old each time that it may send', async () => {
     mayNotify = () => new Promise((resolve) => clock.after(5000, () => resolve(true)));
-    expect(await waited()).toBeLessThan(20_000);
-    expect(asked).toBe(2);
+    expect(await waited()).toBeLessThan(12_000);
+    expect(asked).toBe(1);
+  });
+
+  it('learns what others have recorded before it claims the group for a further attempt', async () => {
+    await clock.advance(30_000);
+    const askedAtClaims: number[] = [];
+    mayNotify = async () => askedAtClaims.push(asked) > 0;
+    void askPeers(peers.claim('g'), signal, () => true);
+    await clock.advance(2000);
+    expect(askedAtClaims).toEqual([1]);
   });
 
   it('leaves the group to one that has begun to send while it asked what others have recorded', async () => {
@@ -115,7 +124,7 @@ describe('a replica that notifies', () => {
     };
     const [other, own] = [claimOf('a'), claimOf('b')];
     // What it knows becomes too old while it waits for the answer.
-    wait = () => new Promise<void>((resolve) => clock.after(3500, resolve));
+    wait = () => new Promise((resolve) => clock.after(3500, () => resolve('later')));
     mayNotify = () => own.mayNotify(false, signal);
     refreshMs = 6000;
     asOfMs = clock.monotonic();

@@ -12,10 +12,8 @@ const MOMENT_MS = 1500;
 /** When nobody answers they are not asked again for so long. */
 const GIVEN_UP_MS = 10_000;
 
-/** How often one attempt is put off for it. */
-const MOST_WAITS = 2;
-/** How long a flush may have to wait for it. */
-const ASKING_MS = MOST_WAITS * (TRIES * TRY_MS + (TRIES - 1) * PAUSE_MS + MOMENT_MS);
+/** How long an attempt may have to wait for it: before it waits for its peers, and after. */
+const ASKING_MS = 2 * (TRIES * TRY_MS + (TRIES - 1) * PAUSE_MS + MOMENT_MS);
 
 /** What others have recorded, as far as it is known here. */
 export interface Knowledge {
@@ -60,23 +58,27 @@ export class AskingPeers implements PeerPosition {
 
   claim(groupKey: string): PeerClaim {
     const claim = this.#peers.claim(groupKey);
-    let waits = 0;
-    const hadToAsk = async (signal: AbortSignal): Promise<boolean> => {
-      if (waits === MOST_WAITS || !(await this.#inform(signal))) return false;
-      waits++;
-      return true;
+    /** When this attempt asks next, should what is known be too old. */
+    let next: 'before' | 'after' | 'never' = 'before';
+    const hadToAsk = async (when: 'before' | 'after', signal: AbortSignal): Promise<boolean> => {
+      if (when !== next) return false;
+      const hasAsked = await this.#inform(signal);
+      next = hasAsked && when === 'after' ? 'never' : 'after';
+      return hasAsked;
     };
     return {
       ...claim,
       wait: async (signal) => {
-        await hadToAsk(signal);
-        await claim.wait(signal);
-        await hadToAsk(signal);
+        await hadToAsk('before', signal);
+        const position = await claim.wait(signal);
+        await hadToAsk('after', signal);
+        return position;
       },
       mayNotify: async (signal) => {
-        // In the seconds of asking another one may have begun.
-        if (!(await claim.mayNotify(signal)) || (await hadToAsk(signal))) return false;
-        waits = 0;
+        if ((await hadToAsk('before', signal)) || !(await claim.mayNotify(signal))) return false;
+        // Another one may have begun in those seconds.
+        if (await hadToAsk('after', signal)) return false;
+        next = 'before';
         return true;
       },
     };

@@ -219,7 +219,7 @@ export const MUTATIONS: readonly Mutation[] = [
 
 /** The claim of one who heeds nobody. */
 const AT_ONCE: SendClaim = {
-  wait: () => Promise.resolve(),
+  wait: () => Promise.resolve('first'),
   mayNotify: () => Promise.resolve(true),
   begin: () => undefined,
   end: () => undefined,

@@ -159,7 +159,7 @@ export class PipelineLab {
     return {
       settled: (signal) => after(settledAfter, signal),
       claim: () => ({
-        wait: (signal) => after(seconds, signal),
+        wait: (signal) => after(seconds, signal).then(() => (seconds > 0 ? 'later' : 'first')),
         mayNotify: () => Promise.resolve(true),
         begin: () => undefined,
         end: () => undefined,
