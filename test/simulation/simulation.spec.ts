@@ -80,6 +80,13 @@ describe('replicas that share a database', () => {
 });
 
 describe('the checks', () => {
+  it.each([
+    ['an entry is renewed in the last moment', 1596],
+    ['both sides of a partition notify after a clock was an hour ahead', 6138],
+  ])('find no fault when %s', async (_when, seed) => {
+    expect((await simulate(seed, shared)).violations).toEqual([]);
+  });
+
   it.each(MUTATIONS)(
     'see it when $name',
     async ({ tampering, seenBy, inClusters, fromSeed = 1 }) => {

@@ -35,8 +35,17 @@ export function checkConvergence(view: View): Violation[] {
 
 type Shared = LogRecord | SilenceRecord;
 
-function versionNs(record: Shared): bigint {
-  return 'timestampNs' in record ? record.timestampNs : record.updatedAtNs;
+/** When it was written, from the beginning. An entry that is renewed for an acknowledgement bears an earlier time. */
+function writtenMs(record: Shared, { logged }: View['facts']): number {
+  if (!('timestampNs' in record)) return nsToMs(record.updatedAtNs) - EPOCH_MS;
+  const { timestampNs, groupKey, receiver } = record;
+  const first = logged.find(
+    ({ record: each }) =>
+      each.timestampNs === timestampNs &&
+      each.groupKey === groupKey &&
+      isDeepStrictEqual(each.receiver, receiver),
+  );
+  return Math.max(nsToMs(timestampNs) - EPOCH_MS, first?.atMs ?? 0);
 }
 
 /** What has expired is forgotten by each at a time of its own, and is not taken over from others. */
@@ -50,8 +59,7 @@ function differences<T extends Shared>(
   const lasts = (record: T | undefined): boolean =>
     record !== undefined && nsToMs(record.expiresAtNs) - EPOCH_MS > plan.endMs + 2 * skewMs;
   const isUnderWay = (record: T | undefined): boolean =>
-    record !== undefined &&
-    nsToMs(versionNs(record)) - EPOCH_MS > plan.endMs - UNDER_WAY_MS - exchangesMs;
+    record !== undefined && writtenMs(record, facts) > plan.endMs - UNDER_WAY_MS - exchangesMs;
   const keys = new Set([...a.keys(), ...b.keys()]);
   return [...keys].filter((key) => {
     const [ofA, ofB] = [a.get(key), b.get(key)];

@@ -83,6 +83,8 @@ function knewOf(view: View, first: Delivery, second: Delivery): boolean {
   return view.facts.logged.some(
     ({ replica, atMs, record }) =>
       replica === second.sender.replica &&
+      // What it had before says nothing of the first, though a clock that was ahead gave it a later time.
+      atMs >= first.beganMs &&
       atMs < second.beganMs &&
       (record.timestampNs > recorded.timestampNs || isSame(record, recorded)) &&
       record.groupKey === first.groupKey &&
