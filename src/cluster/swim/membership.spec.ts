@@ -340,7 +340,7 @@ describe('the list of another member', () => {
     bench.step({ kind: 'state', members: members.map((member) => listed(...member)) });
   };
 
-  it('reports the living, of who left, and makes suspects of its dead and suspects', () => {
+  it('names the living and who left, and makes suspects of its dead and suspects', () => {
     bench.meet(4);
     merge(
       [1, { incarnation: 2 }],
