@@ -9,6 +9,8 @@ import { pour } from './wire.ts';
 const GROUPS = 300;
 const ALERTS_PER_GROUP = 100;
 const LIMIT_MS = 60_000;
+/** Long enough for the alerts and their history to be written before. */
+const GROUP_WAIT_MS = 25_000;
 
 /**
  * Milliseconds of CPU for each notification about a group of 100 alerts by the default templates: what a server uses
@@ -19,14 +21,16 @@ async function cpuPerNotification(
   integration: readonly string[],
   delivered: () => Promise<void>,
 ): Promise<number> {
-  const timing = { groupWait: '8s', groupBy: ['group'], integration };
+  const timing = { groupWait: `${GROUP_WAIT_MS}ms`, groupBy: ['group'], integration };
   return withServer(context, timing, async (server: BenchServer) => {
     const alerts = benchAlerts(0, GROUPS * ALERTS_PER_GROUP).map((alert, n) => ({
       ...alert,
       labels: { ...alert.labels, group: `group-${n % GROUPS}` },
     }));
+    const dueMs = performance.now() + GROUP_WAIT_MS;
     await pour(server.port, batches(alerts), CONNECTIONS);
     await settled(server);
+    if (performance.now() > dueMs) throw new Error('groups were due before the server was at rest');
     const before = server.cpuSeconds();
     await delivered();
     await settled(server);
