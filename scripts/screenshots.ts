@@ -37,8 +37,6 @@ async function openAlert(page: Page): Promise<void> {
 async function askToAcknowledge(page: Page): Promise<void> {
   await page.locator('.alert', { hasText: 'ClusterUnreachable' }).locator('[data-acknowledge]').click(); // prettier-ignore
   await page.getByRole('dialog').waitFor();
-  // Until it has come into sight.
-  await page.waitForTimeout(300);
 }
 
 function pictures(silence: string): readonly Picture[] {

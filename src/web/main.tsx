@@ -15,14 +15,7 @@ import './ui/ui.css';
 
 const queries = createQueryClient();
 
-const theme = createTheme({
-  cursorType: 'pointer',
-  defaultRadius: 'sm',
-  components: {
-    // Mantine would lock scrolling by a style element of its own; the page's body does not scroll anyway.
-    Modal: { defaultProps: { lockScroll: false, transitionProps: { duration: 120 } } },
-  },
-});
+const theme = createTheme({ cursorType: 'pointer', defaultRadius: 'sm' });
 
 /** The colours come as files (shell/mantine.css, shell/theme.css): the page's policy forbids style elements. */
 function Theme({ children }: { readonly children: ReactNode }): ReactElement {

@@ -78,4 +78,29 @@ describe('whoever is on it', () => {
     await eventually(async () => (await acknowledged()).length === 2, 'both are acknowledged');
     await page.close();
   });
+
+  it('has the focus in the dialog before another key can come, and gets it back however that closes', async () => {
+    const hand = await Hand.open(browser, world, '#/alerts?filter=alertname%3DHighErrorRate');
+    const { page } = hand;
+    const opener = hand.line('HighErrorRate').locator('[data-acknowledge]');
+    const dialog = page.getByRole('dialog');
+    for (const close of [
+      () => page.keyboard.press('Escape'),
+      () => dialog.getByRole('button', { name: 'Close' }).click(),
+      () => page.mouse.click(5, 500),
+    ]) {
+      // Keys come between tasks, and before timers: this looks within the task of the press.
+      const hasFocus = await opener.evaluate(async (button: HTMLElement) => {
+        button.focus();
+        button.click();
+        await Promise.resolve();
+        return document.activeElement?.matches('[data-autofocus]');
+      });
+      expect(hasFocus).toBe(true);
+      await close();
+      await dialog.waitFor({ state: 'detached' });
+      expect(await opener.evaluate((button) => button === document.activeElement)).toBe(true);
+    }
+    await page.close();
+  });
 });

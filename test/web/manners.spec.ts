@@ -66,7 +66,7 @@ const PLACES: Readonly<Record<string, Place>> = {
   },
   'what to group by': { hash: () => '#/alerts', press: ['[aria-label^="Group by"]'], ready: '.choices' }, // prettier-ignore
   'a view to be saved': { hash: () => '#/alerts?filter=cluster%3Deu', press: ['text=Save view'], ready: '.save-view' }, // prettier-ignore
-  'an acknowledgement to be made': { hash: () => '#/alerts', press: ['[data-acknowledge]'], ready: '[role=dialog] form' }, // prettier-ignore
+  'an acknowledgement to be made': { hash: () => '#/alerts', press: ['[data-acknowledge]'], ready: 'dialog form' }, // prettier-ignore
   'the help': { hash: () => '#/alerts', press: ['[aria-label^="Keyboard"]'], ready: '.keys' },
   'an alert': { hash: () => `#/alerts/${fingerprint}`, ready: '.alert-columns' },
   'an alert that nobody knows': { hash: () => '#/alerts/0000000000000000', ready: '.state-icon' },

@@ -220,6 +220,17 @@ describe('the list of silences', () => {
     await page.close();
   });
 
+  it('says in plain sight that a silence could not be expired', async () => {
+    await world.silence({ alertname: 'X' }, { comment: 'stays' });
+    const page = await open('#/silences');
+    await page.route('**/silences/expire', (route) => route.abort());
+    await row(page, 'stays').getByRole('button', { name: 'Expire' }).click();
+    await page.keyboard.press('Enter');
+    await page.locator('.toast-bad').getByRole('button', { name: 'Close' }).click();
+    expect(await stored('stays')).toBeDefined();
+    await page.close();
+  });
+
   it('expires several at once, and makes one anew', async () => {
     await world.silence({ alertname: 'X' }, { comment: 'many 1' });
     await world.silence({ alertname: 'X' }, { comment: 'many 2' });

@@ -5,7 +5,6 @@ import { AlertsPage } from '../alerts/alerts-page.tsx';
 import type { HashRoute } from '../base/hash-route.ts';
 import { ApiError } from '../base/http.ts';
 import type { TextKey } from '../i18n/i18n.tsx';
-import { loadDialogBox } from '../ui/dialog.tsx';
 
 const LOAD = {
   alert: async () => ({ default: (await import('../alerts/alert-page.tsx')).AlertPage }),
@@ -105,7 +104,7 @@ export function usePagesAhead(): void {
     const timer = window.setInterval(() => {
       if (client.isFetching() > 0) return;
       window.clearInterval(timer);
-      for (const load of [...Object.values(LOAD), loadDialogBox]) load().catch(() => undefined);
+      for (const load of Object.values(LOAD)) load().catch(() => undefined);
     }, IDLE_MS);
     return () => window.clearInterval(timer);
   }, [client]);

@@ -20,7 +20,8 @@ export function useShortcuts(shortcuts: Shortcuts): void {
     let before = { key: '', at: 0 };
     const pressed = (event: KeyboardEvent): void => {
       if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
-      if (isTyping(event.target) || document.querySelector('[role=dialog]') !== null) return;
+      if (isTyping(event.target) || document.querySelector('dialog, [role=dialog]') !== null)
+        return;
       const recent = event.timeStamp - before.at < SEQUENCE_MS;
       const acted = act(event, recent ? `${before.key} ${event.key}` : '');
       before = acted ? { key: '', at: 0 } : { key: event.key, at: event.timeStamp };

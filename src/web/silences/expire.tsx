@@ -23,11 +23,8 @@ export function ExpireButton({
   const [asking, setAsking] = useState(false);
   const { expire, isPending } = useExpiring((n) => t('expire.done', { n }));
   const ids = chosen.map(({ id }) => id);
-  const confirm = (): void =>
-    expire(ids, () => {
-      setAsking(false);
-      onDone?.();
-    });
+  // It closes after a failure too: the words about that are behind it.
+  const confirm = (): void => expire(ids, onDone, () => setAsking(false));
   return (
     <>
       <button

@@ -5,13 +5,13 @@ import { sayBriefly } from '../shell/toasts.tsx';
 /** Ends silences by their ids, and says what became of it: `done` words what went well. */
 export function useExpiring(done: (n: number) => string): {
   readonly isPending: boolean;
-  readonly expire: (ids: readonly string[], onDone?: () => void) => void;
+  readonly expire: (ids: readonly string[], onDone?: () => void, onSettled?: () => void) => void;
 } {
   const t = useT();
   const { isPending, mutate } = useExpireSilences();
   return {
     isPending,
-    expire: (ids, onDone) =>
+    expire: (ids, onDone, onSettled) =>
       mutate(ids, {
         onSuccess: ({ silences }) => {
           const failed = silences.filter(({ outcome }) => outcome !== 'expired');
@@ -22,6 +22,7 @@ export function useExpiring(done: (n: number) => string): {
           onDone?.();
         },
         onError: (error) => sayBriefly('bad', error.message),
+        onSettled: () => onSettled?.(),
       }),
   };
 }

@@ -1,22 +1,61 @@
-import { lazy, Suspense, useState } from 'react';
-import type { ReactElement } from 'react';
-import type { DialogBox, DialogProps } from './dialog-box.tsx';
+import { useId, useLayoutEffect, useRef } from 'react';
+import type { ReactElement, ReactNode } from 'react';
+import { createPortal } from 'react-dom';
+import { useT } from '../i18n/i18n.tsx';
+import { Icon } from './icons.tsx';
 
-/** Fetches what dialogs are made of. */
-export const loadDialogBox = async (): Promise<{ default: typeof DialogBox }> => ({
-  default: (await import('./dialog-box.tsx')).DialogBox,
-});
-const Box = lazy(loadDialogBox);
+interface DialogProps {
+  readonly opened: boolean;
+  readonly title: string;
+  readonly isWide?: boolean;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}
 
-/** A dialog over the page, which Escape closes. */
-export function Dialog(props: DialogProps): ReactElement | null {
-  const { opened } = props;
-  const [wasOpened, setWasOpened] = useState(opened);
-  if (opened && !wasOpened) setWasOpened(true);
-  // It stays when it closes: it gives the focus back.
-  return wasOpened ? (
-    <Suspense>
-      <Box {...props} />
-    </Suspense>
-  ) : null;
+/** A dialog over the page, which Escape or a press beside it closes. What has `data-autofocus` gets the focus. */
+export function Dialog({ opened, ...rest }: DialogProps): ReactElement | null {
+  return opened ? createPortal(<OpenDialog {...rest} />, document.body) : null;
+}
+
+/** The browser's own: Mantine's moves the focus by a timer, and a quick key comes before that. */
+function OpenDialog({
+  title,
+  isWide = false,
+  onClose,
+  children,
+}: Omit<DialogProps, 'opened'>): ReactElement {
+  const t = useT();
+  const titleId = useId();
+  const element = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    const dialog = element.current;
+    dialog?.showModal();
+    dialog?.querySelector<HTMLElement>('[data-autofocus]')?.focus({ preventScroll: true });
+    // Closing gives the focus back, removing does not.
+    return () => dialog?.close();
+  }, []);
+  return (
+    <dialog
+      ref={element}
+      className={isWide ? 'dialog dialog-wide' : 'dialog'}
+      aria-labelledby={titleId}
+      onCancel={onClose}
+      // Not a click: selecting a field's text may end beside the dialog.
+      onMouseDown={(event) => {
+        if (event.target !== event.currentTarget) return;
+        event.preventDefault();
+        onClose();
+      }}
+    >
+      <div className="dialog-box">
+        <div className="dialog-head">
+          <h2 id={titleId}>{title}</h2>
+          <button type="button" className="icon-button" aria-label={t('close')} onClick={onClose}>
+            <Icon name="close" />
+          </button>
+        </div>
+        {children}
+      </div>
+    </dialog>
+  );
 }
