@@ -39,6 +39,20 @@ export function covers(
   return alert.startsAtMs <= firedBeforeMs && isInEffect(acknowledgement, nowMs);
 }
 
+/** By how much clocks may differ that are merely inexact, milliseconds. */
+const SKEW_MS = 10_000;
+
+/**
+ * With the times that a replica goes by which learned of it at `learnedAtMs`. One that is dated later is from a clock that is
+ * or was ahead: as it stands it would last longer by as much, and cover alerts that fire anew meanwhile.
+ */
+export function byOwnClock(record: Acknowledgement, learnedAtMs: number): Acknowledgement {
+  const aheadMs = record.atMs - learnedAtMs;
+  if (aheadMs <= SKEW_MS) return record;
+  const until = record.untilMs === undefined ? {} : { untilMs: record.untilMs - aheadMs };
+  return { ...record, atMs: learnedAtMs, firedBeforeMs: record.firedBeforeMs - aheadMs, ...until };
+}
+
 /** What an acknowledgement of these alerts, which fire, is about. */
 export function aboutAlerts(
   alerts: readonly Alert[],

@@ -41,7 +41,7 @@ class Replica {
     const journal = new FileJournal({ read: () => this.text, write }, new MemoryLogger());
     const newId = (): string => `00000000-0000-0000-0000-${String(++ids).padStart(12, '0')}`;
     const all = new Acknowledgements({ journal, newId, retentionMs: 24 * HOUR });
-    all.restore(journal.restore());
+    all.restore(journal.restore(), clock.now());
     return all;
   }
 
@@ -119,6 +119,75 @@ describe('an acknowledgement', () => {
   });
 });
 
+describe.each<[string, (maker: Replica) => Replica]>([
+  [
+    'when that is set right',
+    (maker) => {
+      maker.all.clockSet({ beforeMs: clock.now() + 8 * HOUR, afterMs: clock.now() });
+      return maker;
+    },
+  ],
+  [
+    'after a restart with the right time',
+    (maker) => {
+      maker.restart();
+      return maker;
+    },
+  ],
+  [
+    'at a peer that has the right time',
+    (maker) => {
+      const peer = new Replica();
+      maker.said.forEach((each) => peer.shared.hear(each));
+      return peer;
+    },
+  ],
+])('an acknowledgement by a clock that was eight hours ahead, %s,', (_when, withRightTime) => {
+  let replica: Replica;
+  let made: Acknowledgement | undefined;
+  beforeEach(async () => {
+    const maker = new Replica();
+    made = await maker.all.add({ ...ANN, alerts: [alert('1')] }, clock.now() + 8 * HOUR);
+    replica = withRightTime(maker);
+  });
+
+  it('lasts as long as was asked for, and says so', async () => {
+    expect(replica.all.all).toMatchObject([
+      { atMs: clock.now(), untilMs: clock.now() + 12 * HOUR },
+    ]);
+    await clock.advance(12 * HOUR - 1);
+    expect(replica.covers(alert('1'))).toBe(true);
+    await clock.advance(1);
+    expect(replica.covers(alert('1'))).toBe(false);
+  });
+
+  it('does not cover an alert that fires anew', async () => {
+    await clock.advance(HOUR);
+    expect(replica.covers(alert('1', { startsAtMs: clock.now() }))).toBe(false);
+  });
+
+  it('is shared as it was made', async () => {
+    const peer = new Replica();
+    replica.said.splice(0);
+    await clock.advance(SAY_AGAIN_MS);
+    replica.shared.sayAgain();
+    replica.said.forEach((each) => peer.shared.hear(each));
+    expect([...peer.all.records()]).toEqual([made]);
+  });
+});
+
+it.each([8, -8])(
+  'an acknowledgement is as it was after the clock was wrong by %i hours',
+  async (hours) => {
+    const { all } = new Replica();
+    const [rightMs, wrongMs] = [clock.now(), clock.now() + hours * HOUR];
+    const made = await all.add({ ...ANN, alerts: [alert('1')] }, rightMs);
+    all.clockSet({ beforeMs: rightMs, afterMs: wrongMs });
+    all.clockSet({ beforeMs: wrongMs, afterMs: rightMs });
+    expect(all.of(alert('1'), rightMs)).toEqual(made);
+  },
+);
+
 describe('another replica', () => {
   it('knows of it, of any length, in whatever order it hears', async () => {
     const [one, other] = [new Replica(), new Replica()];
@@ -127,7 +196,7 @@ describe('another replica', () => {
     expect(Math.max(...one.said.map(({ length }) => length))).toBeLessThan(700);
     const news = [...one.said].reverse().map((each) => other.shared.hear(each));
     expect(news.every(Boolean)).toBe(true);
-    expect(other.all.get(made?.id ?? '')).toEqual(made);
+    expect(other.all.record(made?.id ?? '')).toEqual(made);
     expect(one.said.map((each) => other.shared.hear(each)).some(Boolean)).toBe(false);
   });
 

@@ -1,15 +1,17 @@
 import type { Alert } from '../alerts/alert.ts';
 import { compareBytewise } from '../base/compare.ts';
+import type { ClockStep } from '../base/watched-clock.ts';
 import { msToNs, type RecordJournal } from '../replication/records.ts';
 import { ReplicatedMap } from '../replication/replicated-map.ts';
 import {
   aboutAlerts,
   type Acknowledgement,
+  byOwnClock,
   covers,
+  encodeAcknowledgement,
   isInEffect,
   type Way,
 } from './acknowledgement.ts';
-import { encodeAcknowledgement } from './acknowledgement.ts';
 
 /** Where they outlive the process. */
 export type AcknowledgementJournal = Pick<RecordJournal<Acknowledgement>, 'save' | 'remove'>;
@@ -35,10 +37,21 @@ export interface Acknowledging extends Pick<Acknowledgement, 'by' | 'via' | 'com
 const textOf = (acknowledgement: Acknowledgement): string =>
   Buffer.from(encodeAcknowledgement(acknowledgement)).toString('latin1');
 
+/** What this process makes of a record. */
+interface Learned {
+  /** When it first knew of it, by the wall clock as if that had never been set. */
+  readonly sinceMs: number;
+  /** See `byOwnClock`. */
+  readonly acknowledgement: Acknowledgement;
+}
+
 /** The acknowledgements of all replicas. */
 export class Acknowledgements {
   readonly #ports: AcknowledgementPorts;
   readonly #records: ReplicatedMap<Acknowledgement>;
+  readonly #learned = new Map<string, Learned>();
+  /** By how much the wall clock has been set ahead in all. */
+  #stepsMs = 0;
   /** The ids of those that name an alert, by its fingerprint. */
   readonly #byAlert = new Map<string, Set<string>>();
   #version = 0;
@@ -56,7 +69,13 @@ export class Acknowledgements {
     });
   }
 
+  /** With their times by this replica's clock. */
   get all(): Iterable<Acknowledgement> {
+    return Array.from(this.#learned.values(), ({ acknowledgement }) => acknowledgement);
+  }
+
+  /** As they are kept and shared: the same at every replica, whatever its clock says. */
+  records(): Iterable<Acknowledgement> {
     return this.#records.values();
   }
 
@@ -69,7 +88,8 @@ export class Acknowledgements {
     return this.#version;
   }
 
-  get(id: string): Acknowledgement | undefined {
+  /** One of `records`. */
+  record(id: string): Acknowledgement | undefined {
     return this.#records.get(id);
   }
 
@@ -87,7 +107,7 @@ export class Acknowledgements {
     const until = forMs === 0 ? {} : { untilMs: nowMs + forMs };
     const id = this.#ports.newId();
     const times = { atMs: nowMs, ...until, changedAtMs: nowMs };
-    const made = await this.#change({ id, ...about, by, via, comment, ...times });
+    const made = await this.#change({ id, ...about, by, via, comment, ...times }, nowMs);
     this.#ports.counted?.(via);
     return made;
   }
@@ -97,7 +117,7 @@ export class Acknowledgements {
     const known = this.#records.get(id);
     if (known === undefined || !isInEffect(known, nowMs)) return undefined;
     const changedAtMs = Math.max(nowMs, known.changedAtMs + 1);
-    return this.#change({ ...known, endedAtMs: nowMs, changedAtMs });
+    return this.#change({ ...known, endedAtMs: nowMs, changedAtMs }, nowMs);
   }
 
   /** The acknowledgement of an alert that fires: of several, the one that lasts longest. */
@@ -112,7 +132,7 @@ export class Acknowledgements {
   *allOf(alert: Alert, nowMs: number): Iterable<Acknowledgement> {
     if (this.#byAlert.size === 0) return;
     for (const id of this.#byAlert.get(alert.labels.fingerprint) ?? []) {
-      const each = this.#records.get(id);
+      const each = this.#learned.get(id)?.acknowledgement;
       if (each !== undefined && covers(each, alert, nowMs)) yield each;
     }
   }
@@ -122,14 +142,22 @@ export class Acknowledgements {
     const known = this.#records.get(acknowledgement.id);
     if (!this.#records.merge(acknowledgement, msToNs(nowMs))) return false;
     this.#index(acknowledgement, known);
+    this.#learn(acknowledgement, nowMs - this.#stepsMs);
     // It is said again, and is no loss: one notification too many.
     this.#ports.journal.save([acknowledgement]).catch(() => undefined);
     return true;
   }
 
   /** Takes in what the journal has kept. */
-  restore(acknowledgements: Iterable<Acknowledgement>): void {
-    for (const each of acknowledgements) this.#set(each);
+  restore(acknowledgements: Iterable<Acknowledgement>, nowMs: number): void {
+    for (const each of acknowledgements) this.#set(each, nowMs - this.#stepsMs);
+  }
+
+  /** The wall clock was set: none lasts longer for it. */
+  clockSet({ beforeMs, afterMs }: ClockStep): void {
+    this.#stepsMs += afterMs - beforeMs;
+    for (const each of this.#records.values()) this.#learn(each, afterMs - this.#stepsMs);
+    this.#version++;
   }
 
   /** Forgets those that ended long ago; of those without an end, those of which no alert is held any more. */
@@ -148,6 +176,7 @@ export class Acknowledgements {
     for (const each of gone) {
       this.#unindex(each);
       this.#records.delete(each.id);
+      this.#learned.delete(each.id);
     }
     this.#version++;
     this.#ports.journal.remove(gone.map(({ id }) => id));
@@ -158,17 +187,26 @@ export class Acknowledgements {
     return overMs === undefined ? undefined : overMs + this.#ports.retentionMs;
   }
 
-  async #change(acknowledgement: Acknowledgement): Promise<Acknowledgement> {
+  async #change(acknowledgement: Acknowledgement, nowMs: number): Promise<Acknowledgement> {
+    // The clock may be set while it is written.
+    const sinceMs = nowMs - this.#stepsMs;
     await this.#ports.journal.save([acknowledgement]);
-    this.#set(acknowledgement);
+    this.#set(acknowledgement, sinceMs);
     this.#changed(acknowledgement);
     return acknowledgement;
   }
 
-  #set(acknowledgement: Acknowledgement): void {
+  #set(acknowledgement: Acknowledgement, sinceMs: number): void {
     const known = this.#records.get(acknowledgement.id);
     this.#records.set(acknowledgement);
     this.#index(acknowledgement, known);
+    this.#learn(acknowledgement, sinceMs);
+  }
+
+  #learn(record: Acknowledgement, ifNewSinceMs: number): void {
+    const sinceMs = this.#learned.get(record.id)?.sinceMs ?? ifNewSinceMs;
+    const acknowledgement = byOwnClock(record, sinceMs + this.#stepsMs);
+    this.#learned.set(record.id, { sinceMs, acknowledgement });
   }
 
   #index({ id, alerts }: Acknowledgement, former: Acknowledgement | undefined): void {

@@ -40,7 +40,7 @@ export class SharedAcknowledgements {
   /** Another replica says something; answers whether it is news. @throws CodedError on what cannot be read */
   hear(data: Uint8Array): boolean {
     const piece = readPiece(data);
-    const known = this.#acknowledgements.get(piece.id);
+    const known = this.#acknowledgements.record(piece.id);
     const nowMs = this.#clock.monotonic();
     if (known !== undefined && known.changedAtMs > piece.version) {
       // Who says so was away when it changed.
@@ -59,7 +59,7 @@ export class SharedAcknowledgements {
   sayAgain(): void {
     const nowMs = this.#clock.monotonic();
     const kept = new Set<string>();
-    for (const each of this.#acknowledgements.all) {
+    for (const each of this.#acknowledgements.records()) {
       const isRecent = this.#clock.now() - each.changedAtMs < 10 * SAY_AGAIN_MS;
       if (!isRecent && !isInEffect(each, this.#clock.now())) continue;
       kept.add(each.id);

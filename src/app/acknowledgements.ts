@@ -46,7 +46,7 @@ export function acknowledgements(parts: Parts): Provider {
         retentionMs,
         counted: countAcknowledgements(registry),
       });
-      all.restore(journal.restore());
+      all.restore(journal.restore(), clock.now());
       const shared = new SharedAcknowledgements(all, clock);
       const say = cluster?.converse(ACKNOWLEDGEMENTS_KEY, (data) => shared.hear(data));
       if (say !== undefined) shared.shareBy(say);

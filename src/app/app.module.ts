@@ -330,10 +330,11 @@ function maintenance({ options, clock, logger }: ProcessParts): Provider {
       silences: Silences,
       silencesMetrics: SilencesMetrics,
       reloader: Reloader,
+      acks: Acknowledgements,
     ): true => {
       const rooms = { store, interner, log, silences, reloader, clock, logger };
       scheduleMaintenance(scheduler, { ...rooms, logMetrics, silencesMetrics }, options);
-      clock.onStep((step) => takeOverStep(rooms, step));
+      clock.onStep((step) => takeOverStep({ ...rooms, acknowledgements: acks }, step));
       return true;
     },
     inject: [
@@ -345,6 +346,7 @@ function maintenance({ options, clock, logger }: ProcessParts): Provider {
       SILENCES,
       SILENCES_METRICS,
       SERVING,
+      ACKNOWLEDGEMENTS,
     ],
   };
 }

@@ -1,3 +1,4 @@
+import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
 import { TimeSlices } from '../base/time-slices.ts';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { fc } from '../base/testing/properties.ts';
@@ -51,6 +52,11 @@ class Engine {
   readonly sent: string[] = [];
   readonly logger = new MemoryLogger();
   readonly silences = openSilences().silences;
+  readonly #acknowledgements = new Acknowledgements({
+    journal: { save: async () => undefined, remove: () => undefined },
+    newId: () => 'the only one',
+    retentionMs: 100 * HOUR,
+  });
   readonly #builder = new AlertBuilder(this.machine.now());
   readonly #store: AlertStore;
   readonly #log: NotificationLog;
@@ -89,6 +95,7 @@ class Engine {
         notifyMetrics: new NotifyMetrics(registry, [], false),
         notificationLog: this.#log,
         silences,
+        acknowledgements: this.#acknowledgements,
         destinations: new Destinations({ clock, random: new FixedRandom() }),
         hash,
         notBeforeMs: clock.monotonic(),
@@ -104,6 +111,7 @@ class Engine {
       interner: this.#builder.interner,
       log: this.#log,
       silences: this.silences,
+      acknowledgements: this.#acknowledgements,
       reloader: this.#reloader,
       logger: this.logger,
     };
@@ -151,6 +159,12 @@ class Engine {
   end(alertname: string): void {
     this.clock.look();
     this.post(alertname, { endsAtMs: this.clock.now(), timeout: false });
+  }
+
+  async acknowledgeAll(forMs: number): Promise<void> {
+    const who = { by: 'ann', via: 'api', comment: '' } as const;
+    const alerts = [...this.#store.values()];
+    await this.#acknowledgements.add({ ...who, alerts, forMs }, this.clock.now());
   }
 
   nextFlushes(): number[] {
@@ -334,4 +348,15 @@ describe('whatever the clock is set to, and whenever', () => {
       { numRuns: 100, seed: 17 },
     );
   }, 60_000);
+});
+
+it('what is acknowledged for 20 minutes is repeated after them, though the clock is set back', async () => {
+  const engine = await new Engine().start();
+  const nowMs = engine.clock.now();
+  engine.post('A', { startsAtMs: nowMs - HOUR, endsAtMs: nowMs + HOUR, timeout: false });
+  await engine.machine.advance(MINUTE);
+  await engine.acknowledgeAll(20 * MINUTE);
+  engine.machine.step(-HOUR);
+  await engine.machine.advance(25 * MINUTE);
+  expect(engine.sent).toEqual(['0s A:firing', '1260s A:firing']);
 });

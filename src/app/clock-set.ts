@@ -1,3 +1,4 @@
+import type { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
 import type { Alert } from '../alerts/alert.ts';
 import type { ClockStep } from '../base/watched-clock.ts';
 import type { Dispatcher } from '../dispatch/dispatcher.ts';
@@ -7,14 +8,14 @@ import { collectAlerts, type Swept } from './maintenance.ts';
 export type ClockSetRooms = Pick<
   Swept,
   'store' | 'interner' | 'log' | 'silences' | 'reloader' | 'logger'
->;
+> & { readonly acknowledgements: Acknowledgements };
 
 /**
  * Has every room take over that the wall clock was set: what is to happen in a while happens after that while, what has
  * ended has ended, what was said so long ago was said so long ago. Silences and time intervals go by the new time.
  */
 export function takeOverStep(rooms: ClockSetRooms, step: ClockStep): void {
-  const { store, log, silences, reloader, logger } = rooms;
+  const { store, log, silences, acknowledgements, reloader, logger } = rooms;
   const { beforeMs, afterMs } = step;
   logger.warn('The clock was set', {
     from: new Date(beforeMs).toISOString(),
@@ -27,6 +28,7 @@ export function takeOverStep(rooms: ClockSetRooms, step: ClockStep): void {
   generation.clockSet(step);
   log.clockSet(step);
   silences.clockSet();
+  acknowledgements.clockSet(step);
 }
 
 function* heldBy(dispatcher: Dispatcher): Generator<Alert> {

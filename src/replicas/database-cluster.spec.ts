@@ -92,7 +92,11 @@ class Replica {
     shareState(this.cluster.cluster, {
       ...{ silences, log, clock, logger, silencesMetrics: unseen, logMetrics: unseen },
     });
-    this.cluster.start({ silences, log, acknowledgements: { merge: () => false, all: [] } });
+    this.cluster.start({
+      silences,
+      log,
+      acknowledgements: { merge: () => false, records: () => [] },
+    });
   }
 
   kill(): void {

@@ -27,7 +27,7 @@ import type { SharedState } from '../state/shared/shared-state.ts';
 export interface SharedRooms {
   readonly silences: Pick<Silences, 'merge' | 'records'>;
   readonly log: Pick<NotificationLog, 'merge' | 'entries'>;
-  readonly acknowledgements: Pick<Acknowledgements, 'merge' | 'all'>;
+  readonly acknowledgements: Pick<Acknowledgements, 'merge' | 'records'>;
 }
 
 /** Takes in what other replicas have written. What cannot be read is left out, and stays in the database. */
@@ -57,7 +57,7 @@ export function* allShared({
 }: SharedRooms): Iterable<SharedRecord> {
   for (const record of silences.records()) yield sharedSilence(record);
   for (const entry of log.entries()) yield sharedNotification(entry);
-  for (const each of acknowledgements.all) yield sharedAcknowledgement(each);
+  for (const each of acknowledgements.records()) yield sharedAcknowledgement(each);
 }
 
 /** Has acknowledgements that are kept here written to the database, too, for replicas that come later. */

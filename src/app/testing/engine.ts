@@ -260,7 +260,7 @@ export class Engine {
       newId: () => `a${kept.size + 1}`,
       retentionMs: DAY_MS,
     });
-    opened.restore(kept.values());
+    opened.restore(kept.values(), this.clock.now());
     return opened;
   }
 

@@ -341,6 +341,7 @@ export class Life {
       log: this.log,
       silences: this.silences,
       reloader: this.#reloader,
+      acknowledgements: this.acknowledgements,
       logger: this.#logger,
     };
     clock.onStep((step) => takeOverStep(rooms, step));

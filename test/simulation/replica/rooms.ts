@@ -71,7 +71,7 @@ export function openSilences(parts: Parts): Silences {
 export function openAcknowledgements(
   disk: { acknowledgements: string | undefined },
   shared: DatabaseCluster | undefined,
-  { random, logger }: Pick<Parts, 'random' | 'logger'>,
+  { clock, random, logger }: Pick<Parts, 'clock' | 'random' | 'logger'>,
 ): Acknowledgements {
   const write = (text: string): Promise<void> => {
     disk.acknowledgements = text;
@@ -81,7 +81,7 @@ export function openAcknowledgements(
   const kept = shared === undefined ? journal : alsoShared(journal, shared.state);
   const newId = (): string => random.uuid();
   const opened = new Acknowledgements({ journal: kept, newId, retentionMs: RETENTION_MS });
-  opened.restore(journal.restore());
+  opened.restore(journal.restore(), clock.now());
   return opened;
 }
 
