@@ -11,6 +11,8 @@ export interface Span {
 
 /** When an acknowledgement lasted at the most. */
 export interface AcknowledgedSpan extends Span {
+  /** By how much the clock that dated it was ahead. */
+  readonly aheadMs: number;
   /** When somebody wanted to withdraw it. */
   readonly withdrawnMs: number;
   /** The alerts that it covers, unless they fire anew. */

@@ -213,6 +213,7 @@ class World {
         this.facts.acknowledgements.push({
           fromMs: this.schedule.nowMs,
           toMs: atMs + forMs,
+          aheadMs: made === undefined ? 0 : Math.max(made.atMs - EPOCH_MS - atMs, 0),
           withdrawnMs: withdrawnAtMs ?? Infinity,
           ids: known.flatMap(([alert, print]) => (made?.alerts.includes(print) ? [alert] : [])),
         });

@@ -102,7 +102,7 @@ function isSame(a: LogRecord, b: LogRecord): boolean {
 }
 
 /** Whether what a replica learned was on its disk when the process that learned it ended, if it did. */
-function survived(view: View, replica: number, learnedMs: number, untilMs: number): boolean {
+export function survived(view: View, replica: number, learnedMs: number, untilMs: number): boolean {
   const life = lifeAt(view, replica, learnedMs);
   if (life === undefined || life.toMs > untilMs) return true;
   return life.end === 'stop' || life.toMs > learnedMs + COMMIT_MS;

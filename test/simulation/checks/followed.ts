@@ -2,7 +2,7 @@ import { clockTime } from '../timeline.ts';
 import { type Audience, FOLLOWERS } from '../replica/configuration.ts';
 import { notifyingBoundMs } from './bounds.ts';
 import type { Violation } from './check.ts';
-import { type Stretch, without } from './spans.ts';
+import { without } from './spans.ts';
 import { endUnnotified, unnotified } from './notified.ts';
 import { type Delivery, idOf, type View } from './view.ts';
 
@@ -24,10 +24,10 @@ export function checkFollowed(view: View): Violation[] {
 }
 
 function checkInTime(view: View, afterMs: number): Violation[] {
-  const { plan, acknowledgements } = view.facts;
+  const { plan } = view.facts;
   // The first receiver's flush, the time, and the flush of the next one.
   const boundMs = 2 * notifyingBoundMs(plan) + afterMs + GRACE_MS;
-  const acknowledged = acknowledgements.map(({ fromMs, toMs }): Stretch => [fromMs, toMs]);
+  const acknowledged = view.acknowledged();
   return plan.alerts.flatMap((story) => {
     const id = idOf(story);
     const team = view.audiences.get(id)?.find(({ integration }) => integration === 'team/0');

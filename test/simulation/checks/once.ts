@@ -91,11 +91,11 @@ function afterTheEnd(
 
 /** What may have been acknowledged when it was to be repeated is repeated when that is over. */
 function repeatedByMs(view: View, dueMs: number): number {
-  const { plan, acknowledgements } = view.facts;
+  const { plan } = view.facts;
   const afterMs = plan.settings.groupIntervalMs + notifyingBoundMs(plan) + 2 * view.skewMs;
-  return acknowledgements
-    .toSorted((a, b) => a.fromMs - b.fromMs)
-    .reduce((ms, { fromMs, toMs }) => (fromMs <= ms ? Math.max(ms, toMs + afterMs) : ms), dueMs);
+  return view
+    .acknowledged()
+    .reduce((ms, [fromMs, toMs]) => (fromMs <= ms ? Math.max(ms, toMs + afterMs) : ms), dueMs);
 }
 
 /**

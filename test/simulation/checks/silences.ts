@@ -1,5 +1,6 @@
 import { clockTime } from '../timeline.ts';
 import type { Violation } from './check.ts';
+import { survived } from './excuses.ts';
 import { overlapsAny } from './spans.ts';
 import { activeTime, silences, type View } from './view.ts';
 
@@ -28,6 +29,8 @@ export function checkSilenced(view: View): Violation[] {
         ({ atMs }) => atMs >= tickMs - marginMs && atMs <= beganMs + marginMs,
       );
       if (before === undefined || story === undefined) return false;
+      // What was answered for is another promise: see `checkAcknowledgedSilences`.
+      if (!survived(view, replica, before.atMs, tickMs)) return false;
       return [before, ...around].every(({ record }) => {
         const [startsMs, endsMs] = activeTime(record);
         return silences(record, story) && startsMs < tickMs - skewMs && endsMs > beganMs + skewMs;

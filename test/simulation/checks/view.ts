@@ -131,6 +131,19 @@ export class View {
     );
   }
 
+  /**
+   * When alerts may be acknowledged, in the order of time. A process that finds an acknowledgement dated after its start
+   * cannot know how much of it is over.
+   */
+  acknowledged(): Stretch[] {
+    const { acknowledgements, lives } = this.facts;
+    const lastStartMs = Math.max(...lives.flat().map(({ fromMs }) => fromMs));
+    return acknowledgements.map(({ fromMs, toMs, aheadMs }) => {
+      const unknownMs = Math.min(aheadMs, Math.max(lastStartMs - fromMs, 0));
+      return [fromMs, toMs + unknownMs];
+    });
+  }
+
   /** When any replica may keep an alert from being notified. */
   muted(id: string): Stretch[] {
     const story = this.stories.get(id);
