@@ -1,3 +1,5 @@
+import { seedOfRun } from '../support/seeded.ts';
+
 /** How long a crash run is and what makes it repeatable as far as the machine's timing lets it be. */
 export interface CrashPlan {
   readonly seed: number;
@@ -13,6 +15,6 @@ export interface CrashPlan {
 export function crashPlan(env: NodeJS.ProcessEnv): CrashPlan {
   const full = env['npm_lifecycle_event'] === 'test:crash';
   const rounds = Number(env['TOCSIN_CRASH_ROUNDS'] ?? (full ? 200 : 12));
-  const seed = Number(env['TOCSIN_CRASH_SEED'] ?? Date.now() % 2 ** 31);
+  const seed = seedOfRun(env['TOCSIN_CRASH_SEED'], full);
   return { seed, rounds, settleEvery: 4 };
 }

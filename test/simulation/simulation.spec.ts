@@ -3,12 +3,7 @@ import { createAlertHash } from '../../src/labels/alert-hash.ts';
 import { MUTATIONS, UNTOUCHED } from './mutations.ts';
 import { Configurations } from './replica/configuration.ts';
 import { type RunOptions, type Shared, simulate } from './simulation.ts';
-import { clockTime, printTimeline } from './timeline.ts';
 
-/** The first of the seeds; TOCSIN_SIMULATION_SEED repeats a run. */
-const BASE_SEED = Number(process.env['TOCSIN_SIMULATION_SEED'] ?? Date.now() % 1_000_000);
-const SEEDS = 150;
-const SEEDS_PER_TEST = 50;
 /** Where a mutation is looked for. */
 const MUTATION_SEEDS = 150;
 
@@ -19,34 +14,37 @@ beforeAll(async () => {
   shared = { hash: await createAlertHash(), configurations: new Configurations() };
 });
 
-/** The first of some seeds with a violation, as people read it. */
+/** The first of some seeds with a violation: what was violated, and the command that shows how. */
 async function firstFailure(from: number, count: number, options: RunOptions = {}) {
   for (let seed = from; seed < from + count; seed++) {
-    const { violations, timeline } = await simulate(seed, shared, options);
-    if (violations.length === 0) continue;
-    const lines = violations.map(
-      ({ atMs, invariant, message }) => `${clockTime(atMs)} ${invariant}: ${message}`,
-    );
-    return { seed, violations, story: [printTimeline(timeline.happenings), ...lines].join('\n') };
+    const { violations } = await simulate(seed, shared, options);
+    if (violations.length > 0) return { command: commandOf(seed, options), violations };
   }
   return undefined;
 }
 
-describe(`replicas that are alone, from seed ${BASE_SEED}`, () => {
-  const starts = Array.from({ length: SEEDS / SEEDS_PER_TEST }, (_, i) => i * SEEDS_PER_TEST);
-  it.each(starts)(
-    `keep every promise in ${SEEDS_PER_TEST} seeds from the base + %i`,
-    async (start) => {
-      const failure = await firstFailure(BASE_SEED + start, SEEDS_PER_TEST, { replicas: 1 });
-      if (failure === undefined) return;
-      throw new Error(`npm run simulate -- --seed ${failure.seed} --timeline\n${failure.story}`);
-    },
-  );
+function commandOf(seed: number, { replicas, database, faultClasses }: RunOptions): string {
+  return [
+    `npm run simulate -- --timeline --seed ${seed}`,
+    ...(replicas === undefined ? [] : [`--replicas ${replicas}`]),
+    ...(database === true ? ['--database'] : []),
+    ...(faultClasses === undefined ? [] : [`--faults ${faultClasses.join(',')}`]),
+  ].join(' ');
+}
+
+describe('replicas that are alone', () => {
+  it.each([1, 51, 101])('keep every promise in 50 seeds from %i', async (from) => {
+    expect(await firstFailure(from, 50, { replicas: 1 })).toBeUndefined();
+  });
+
+  it('keep every promise when somebody acknowledges while the clock is ahead', async () => {
+    expect(await firstFailure(804_837, 1, { replicas: 1 })).toBeUndefined();
+  });
 
   it('do the same for the same seed', async () => {
-    const first = await simulate(BASE_SEED, shared, { replicas: 3 });
-    const second = await simulate(BASE_SEED, shared, { replicas: 3 });
-    const other = await simulate(BASE_SEED + 1, shared);
+    const first = await simulate(1, shared, { replicas: 3 });
+    const second = await simulate(1, shared, { replicas: 3 });
+    const other = await simulate(2, shared);
     expect(second.hash).toBe(first.hash);
     expect(other.hash).not.toBe(first.hash);
   });
@@ -54,22 +52,18 @@ describe(`replicas that are alone, from seed ${BASE_SEED}`, () => {
 
 describe('clusters of three to seven replicas', () => {
   it.each([1, 21])('keep every promise in 20 seeds from %i', async (from) => {
-    const failure = await firstFailure(from, 20);
-    if (failure === undefined) return;
-    throw new Error(`npm run simulate -- --seed ${failure.seed} --timeline\n${failure.story}`);
+    expect(await firstFailure(from, 20)).toBeUndefined();
   });
 });
 
 describe('replicas that share a database', () => {
   it.each([
     ['whatever is wrong', undefined],
-    ['when it is away, slow or of an earlier state, and replicas die', ['database', 'crash']],
+    ['when it is away, slow or of an earlier state, and replicas die', ['crash', 'database']],
   ] as const)('keep every promise in 12 seeds %s', async (_when, faultClasses) => {
     const faults = faultClasses === undefined ? {} : { faultClasses };
     const failure = await firstFailure(1, 12, { replicas: 3, database: true, ...faults });
-    if (failure === undefined) return;
-    const command = `npm run simulate -- --database --replicas 3 --seed ${failure.seed} --timeline`;
-    throw new Error(`${command}\n${failure.story}`);
+    expect(failure).toBeUndefined();
   });
 
   it('notify twice where nobody takes in what others have written', async () => {
@@ -80,11 +74,14 @@ describe('replicas that share a database', () => {
 });
 
 describe('the checks', () => {
+  const alone: RunOptions = { replicas: 1, faultClasses: ['crash', 'clock'] };
   it.each([
-    ['an entry is renewed in the last moment', 1596],
-    ['both sides of a partition notify after a clock was an hour ahead', 6138],
-  ])('find no fault when %s', async (_when, seed) => {
-    expect((await simulate(seed, shared)).violations).toEqual([]);
+    ['an entry is renewed in the last moment', 1596, {}],
+    ['both sides of a partition notify after a clock was an hour ahead', 6138, {}],
+    ['a process dies before a silence is answered for', 101_175, alone],
+    ['an acknowledgement that is dated ahead counts anew after a restart', 102_418, alone],
+  ])('find no fault when %s', async (_when, seed, options) => {
+    expect(await firstFailure(seed, 1, options)).toBeUndefined();
   });
 
   it.each(MUTATIONS)(

@@ -8,3 +8,11 @@ export function seeded(seed: number): () => number {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   };
 }
+
+/**
+ * The seed of a run, unless one is `given`. Full runs look for new faults, each with a seed of its own; the short ones of CI
+ * always have the same, so that a commit fails for its own faults alone.
+ */
+export function seedOfRun(given: string | undefined, isFull: boolean): number {
+  return Number(given ?? (isFull ? Date.now() % 2 ** 31 : 1));
+}

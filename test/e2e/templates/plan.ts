@@ -1,3 +1,5 @@
+import { seedOfRun } from '../../support/seeded.ts';
+
 /** How many generated templates a run compares, from which seed, and with which amtool. */
 export interface TemplatePlan {
   readonly seed: number;
@@ -11,6 +13,6 @@ export interface TemplatePlan {
 export function templatePlan(env: NodeJS.ProcessEnv): TemplatePlan {
   const full = env['npm_lifecycle_event'] === 'test:templates';
   const share = full ? 1 : 0.05;
-  const seed = Number(env['TOCSIN_TEMPLATES_SEED'] ?? Date.now() % 2 ** 31);
+  const seed = seedOfRun(env['TOCSIN_TEMPLATES_SEED'], full);
   return { seed, text: 6000 * share, html: 3000 * share };
 }
