@@ -32,8 +32,8 @@ export function threadCpuSeconds(pid: number, name: string): number {
     }, 0);
 }
 
-/** Current or peak resident memory, as named in /proc/PID/status. */
-export type MemoryField = 'VmRSS' | 'VmHWM';
+/** Current, peak or anonymous resident memory, as named in /proc/PID/status. */
+export type MemoryField = 'VmRSS' | 'VmHWM' | 'RssAnon';
 
 /** Resident memory of process `pid`, bytes. */
 export function residentBytes(pid: number, field: MemoryField = 'VmRSS'): number {

@@ -1,0 +1,71 @@
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { residentBytes } from '../bench/proc.ts';
+import { timeUntil } from '../network/replicas.ts';
+import type { Server } from '../support/servers.ts';
+import { ALERTS_PER_MINUTE } from './churn.ts';
+
+const MIB = 1024 * 1024;
+/** Covers the life of a group, `--data.retention` and the maintenance interval. */
+const WARM_UP_MINUTES = 12;
+/** One cycle of receiver outages, so that both windows see the same conditions. */
+const WINDOW_MINUTES = 4;
+export const MIN_MINUTES = WARM_UP_MINUTES + 2 * WINDOW_MINUTES;
+
+/** No flag shortens the retention of resolved alerts' tombstones, so they accumulate until then. */
+const TOMBSTONES_UNTIL_MINUTE = 64;
+const TOMBSTONE_BYTES = 300;
+const TOLERANCE_BYTES = { heap: 1 * MIB, anonymous: 10 * MIB };
+
+/** Only the heap after a full garbage collection shows whether objects leak. */
+const HEAP_PROBE = `
+import { renameSync, writeFileSync } from 'node:fs';
+process.on('SIGUSR2', () => {
+  gc();
+  writeFileSync('heap.tmp', String(process.memoryUsage().heapUsed));
+  renameSync('heap.tmp', 'heap');
+});`;
+const PROBE_TIMEOUT_MS = 30_000;
+
+/** The `NODE_OPTIONS` that `measureMemory` requires. */
+export const PROBE_OPTIONS = `--expose-gc --import=data:text/javascript,${encodeURIComponent(HEAP_PROBE)}`;
+
+/** Bytes used by one replica: the main thread's live heap, and anonymous resident memory. */
+export type Memory = Readonly<Record<keyof typeof TOLERANCE_BYTES, number>>;
+
+export async function measureMemory({ program, configFile }: Server): Promise<Memory> {
+  const anonymous = residentBytes(program.pid, 'RssAnon');
+  const file = join(dirname(configFile), 'heap');
+  rmSync(file, { force: true });
+  program.signal('SIGUSR2');
+  await timeUntil('heap probe', () => Promise.resolve(existsSync(file)), PROBE_TIMEOUT_MS);
+  return { heap: Number(readFileSync(file, 'utf8')), anonymous };
+}
+
+export interface Growth {
+  readonly kind: keyof Memory;
+  readonly bytes: number;
+  readonly limitBytes: number;
+}
+
+/** Compares the first window after the warm-up with the last. `samples` has one entry per minute. */
+export function growthAfterWarmUp(samples: readonly Memory[]): Growth[] {
+  const first = samples.slice(WARM_UP_MINUTES, WARM_UP_MINUTES + WINDOW_MINUTES);
+  const last = samples.slice(-WINDOW_MINUTES);
+  const minutes =
+    Math.min(samples.length - WINDOW_MINUTES, TOMBSTONES_UNTIL_MINUTE) - WARM_UP_MINUTES;
+  const tombstoneBytes = minutes * ALERTS_PER_MINUTE * TOMBSTONE_BYTES;
+  return (['heap', 'anonymous'] as const).map((kind) => {
+    const lowest = (window: readonly Memory[]): number =>
+      Math.min(...window.map((sample) => sample[kind]));
+    return {
+      kind,
+      bytes: lowest(last) - lowest(first),
+      limitBytes: TOLERANCE_BYTES[kind] + tombstoneBytes,
+    };
+  });
+}
+
+export function mebibytes(bytes: number): string {
+  return (bytes / MIB).toFixed(1);
+}
