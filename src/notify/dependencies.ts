@@ -133,6 +133,8 @@ export interface AttemptResult {
   readonly result: SendResult | undefined;
   /** Number of groups in the message. */
   readonly groups: number;
+  /** Set if the flush ended while another flush was still sending the digest. */
+  readonly late?: Promise<AttemptResult>;
 }
 
 /** The services that the pipeline uses. They survive configuration reloads. */

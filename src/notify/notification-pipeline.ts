@@ -13,6 +13,7 @@ import {
 } from './flush.ts';
 import { FlushDeadline, FlushRun } from './flush-run.ts';
 import type { LogEvidence } from './flush-trace.ts';
+import { LateResponses } from './late-responses.ts';
 import { logEvidence } from './log-evidence.ts';
 import { type NotifiedFiring, notifiedFiring } from './notified-firing.ts';
 import { type LoggedState, loggedState } from './logged-state.ts';
@@ -28,7 +29,8 @@ import {
 } from './pending-notification.ts';
 import type { LoggedNotification, PipelineDependencies, Peers } from './dependencies.ts';
 import { record, renew } from './record.ts';
-import { canceled, RetryStage } from './retry.ts';
+import { reapplyMuting, refreshPending } from './refresh-pending.ts';
+import { canceled, RetryStage, type SentOutcome } from './retry.ts';
 import { settled } from './settle.ts';
 import { stillUndelivered } from './undelivered.ts';
 import { refreshFlush, lastEntries, STALE_MS, waitForPeers, withoutEndedBefore } from './wait.ts';
@@ -47,6 +49,7 @@ export class NotificationPipeline {
   readonly #dedup: DedupStage;
   readonly #retry: RetryStage;
   readonly #failures: FailureTracker;
+  readonly #lateResponses: LateResponses;
   readonly #runs = new Set<FlushRun>();
   #retired = false;
 
@@ -60,11 +63,16 @@ export class NotificationPipeline {
     this.#deps = deps;
     this.#dedup = new DedupStage(deps);
     this.#failures = new FailureTracker(deps.clock);
+    this.#lateResponses = new LateResponses(deps.clock);
     this.#retry = new RetryStage({
       pipeline: deps,
       muters,
       dedup: this.#dedup,
       failures: this.#failures,
+      onLate: (pending, late) => {
+        const recorded = late.then((outcome) => outcome && this.#record(outcome));
+        this.#lateResponses.add(pending, recorded);
+      },
     });
     this.#targets = new Map(
       Array.from(integrations, ([receiver, items]) => [
@@ -228,15 +236,29 @@ export class NotificationPipeline {
   }
 
   /** Runs the dedup, retry and record stages for one integration. */
-  async #notifyIntegration(muteResult: PendingNotification): Promise<IntegrationOutcome> {
-    const { target, flush } = muteResult;
+  async #notifyIntegration(selected: PendingNotification): Promise<IntegrationOutcome> {
+    const { target, flush } = selected;
+    const lateResponse = this.#lateResponses.wait(selected);
+    const current =
+      lateResponse === undefined ? selected : await this.#refreshAfter(lateResponse, selected);
     const before = target.log.query(flush.groupKey);
-    const pending = this.#dedup.withoutOutdated(muteResult);
+    const pending = this.#dedup.withoutOutdated(current);
     const outcome = await this.#runStages(pending);
     if (outcome.kind !== 'sent') this.#traceUnsent(pending, outcome, before);
     if (outcome.kind !== 'failed') this.#failures.clear(target.name, flush.groupKey);
     else target.metrics.failed(outcome.failure);
     return outcome;
+  }
+
+  async #refreshAfter(
+    wait: Promise<void>,
+    pending: PendingNotification,
+  ): Promise<PendingNotification> {
+    await wait;
+    this.#traceLog(pending);
+    const deps = { muters: this.#muters, dedup: this.#dedup };
+    const nowMs = this.#deps.clock.now();
+    return reapplyMuting(refreshPending(pending, deps, nowMs), deps, nowMs);
   }
 
   /** Adds to the trace what the attempts do not show: a peer's notification, or a timeout in the queue. */
@@ -245,16 +267,20 @@ export class NotificationPipeline {
     outcome: IntegrationOutcome,
     before: LoggedNotification | undefined,
   ): void {
-    const { clock, hash } = this.#deps;
+    const { clock } = this.#deps;
     const { integration, log } = pending.target;
     const { trace, groupKey } = pending.flush;
     if (trace === undefined) return;
-    const entry = log.query(groupKey);
-    if (entry !== undefined && entry !== before && outcome.kind !== 'unwanted')
-      trace.evidence.push(logEvidence(integration, entry, hash));
+    if (log.query(groupKey) !== before && outcome.kind !== 'unwanted') this.#traceLog(pending);
     if (outcome.kind !== 'failed' || outcome.failure === 'contextCanceled') return;
     const { alerts } = notificationOf(pending, 'unknown', new Map());
     trace.timedOut(integration, alerts, outcome.message, clock.now());
+  }
+
+  #traceLog({ target, flush }: PendingNotification): void {
+    const entry = target.log.query(flush.groupKey);
+    if (entry !== undefined)
+      flush.trace?.evidence.push(logEvidence(target.integration, entry, this.#deps.hash));
   }
 
   async #runStages(pending: PendingNotification): Promise<IntegrationOutcome> {
@@ -273,18 +299,23 @@ export class NotificationPipeline {
     const outcome = await this.#retry.send(pending, { reason, receiverData, last });
     if (outcome.kind !== 'sent') return { ...base, ...outcome };
     const finishedAtMs = clock.now();
-    const { sent, attempts, groups, warning, claim, overlap, unknownAttempts } = outcome;
-    if (sent.isClosing === true) this.#deps.metrics.resolvedAfterMute();
-    await record(sent, outcome.receiverData, this.#deps);
-    if (overlap !== undefined)
-      await target.log.markUnconfirmed(pending.flush.groupKey, overlap, clock.now());
-    claim?.end();
+    const { attempts, groups, warning, unknownAttempts } = outcome;
+    await this.#record(outcome);
     const details = {
       ...(groups > 1 && { digest: groups }),
       ...(warning && { warning }),
       ...(unknownAttempts !== undefined && { unknownAttempts }),
     };
     return { ...base, kind: 'sent', attempts, finishedAtMs, ...details };
+  }
+
+  async #record({ sent, receiverData, overlap, claim }: SentOutcome): Promise<void> {
+    const { clock, metrics } = this.#deps;
+    if (sent.isClosing === true) metrics.resolvedAfterMute();
+    await record(sent, receiverData, this.#deps);
+    if (overlap !== undefined)
+      await sent.target.log.markUnconfirmed(sent.flush.groupKey, overlap, clock.now());
+    claim?.end();
   }
 
   #targetsOf({ route }: Flush): readonly Target[] {

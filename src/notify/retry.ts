@@ -24,6 +24,7 @@ import {
 } from './pending-notification.ts';
 import type {
   Attempt,
+  AttemptResult,
   LoggedNotification,
   PipelineDependencies,
   QueuedNotification,
@@ -34,25 +35,29 @@ import { isOverdue, isRateLimited, isRetryable, RETRY_BACKOFF } from './retry-ru
 /** A notification that is delayed for longer is sent with the current status of its alerts. */
 const MAX_SNAPSHOT_AGE_MS = 2000;
 
+type SendSuccess = Extract<SendResult, { kind: 'sent' }>;
+
 export type SendOutcome = Pick<IntegrationOutcome, 'unknownAttempts'> & RetryResult;
 
+export interface SentOutcome {
+  readonly kind: 'sent';
+  readonly attempts: number;
+  /** The final content, which may have changed between attempts. */
+  readonly sent: PendingNotification;
+  /** The data to store in the notification log. */
+  readonly receiverData: ReceiverData;
+  /** Non-fatal problem, such as a rejected recipient. */
+  readonly warning: string | undefined;
+  /** Number of groups in the message. */
+  readonly groups: number;
+  /** Set if another notification overlapped this one. The caller must note it after recording. */
+  readonly overlap: UnconfirmedAttempt | undefined;
+  /** The caller must end the claim after recording the notification. */
+  readonly claim: AttemptClaim | undefined;
+}
+
 type RetryResult =
-  | {
-      readonly kind: 'sent';
-      readonly attempts: number;
-      /** The final content, which may have changed between attempts. */
-      readonly sent: PendingNotification;
-      /** The data to store in the notification log. */
-      readonly receiverData: ReceiverData;
-      /** Non-fatal problem, such as a rejected recipient. */
-      readonly warning: string | undefined;
-      /** Number of groups in the message. */
-      readonly groups: number;
-      /** Set if a peer's notification overlapped this one. The caller must note it after recording. */
-      readonly overlap: UnconfirmedAttempt | undefined;
-      /** The caller must end the claim after recording the notification. */
-      readonly claim: AttemptClaim | undefined;
-    }
+  | SentOutcome
   /** The notification stopped being due after the first attempt. */
   | { readonly kind: 'skipped'; readonly reason: DedupReason }
   /** Another replica has sent it. */
@@ -74,6 +79,8 @@ export interface RetryDependencies {
   readonly muters: Muters;
   readonly dedup: DedupStage;
   readonly failures: FailureTracker;
+  /** Receives the outcome of a digest that outlives the flush: undefined if the group was not sent. */
+  readonly onLate: (pending: PendingNotification, late: Promise<SentOutcome | undefined>) => void;
 }
 
 export type NotifyDecision = Decision & { readonly reason: NotificationReason };
@@ -111,7 +118,7 @@ class RetryLoop {
   readonly #decision: NotifyDecision;
   readonly #startMs: number;
   readonly #queued: QueuedNotification;
-  readonly #claim: AttemptClaim | undefined;
+  #claim: AttemptClaim | undefined;
   readonly #backoff: Backoff;
   readonly #warnings = new Set<string>();
   /** The group's alerts as of the flush, or as of the last change of a status. */
@@ -233,7 +240,9 @@ class RetryLoop {
     this.#attemptedAtMs = this.#deps.pipeline.clock.now();
     const description = this.#describe(notification);
     this.#claim?.begin(description);
-    const { result, groups } = await attempt.send(notification, (each) => this.#request(each));
+    const { result, groups, late } = await attempt.send(notification, (each) =>
+      this.#request(each),
+    );
     this.#groups = groups;
     const { clock } = this.#deps.pipeline;
     if (result !== undefined)
@@ -244,8 +253,20 @@ class RetryLoop {
       this.unknownAttempts++;
       await target.log.markUnconfirmed(flush.groupKey, description, clock.now());
     }
+    if (late !== undefined) this.#deps.onLate(this.#initial, this.#lateOutcome(late));
     if (result?.kind !== 'sent') this.#claim?.end();
     return result;
+  }
+
+  /** Takes over the claim, so that peers keep waiting for the response after the flush has ended. */
+  async #lateOutcome(late: Promise<AttemptResult>): Promise<SentOutcome | undefined> {
+    const claim = this.#claim;
+    this.#claim = undefined;
+    const { result } = await late;
+    if (result?.kind === 'sent')
+      return { ...this.#sentOutcome(result), claim, overlap: this.#overlap() };
+    claim?.end();
+    return undefined;
   }
 
   async #request(notification: Notification): Promise<SendResult> {
@@ -284,32 +305,35 @@ class RetryLoop {
     return failure === undefined || isRateLimited(failure) ? 0 : this.#backoff.nextMs();
   }
 
-  #succeeded({ receiverData, warning }: Extract<SendResult, { kind: 'sent' }>): RetryResult {
+  #succeeded(result: SendSuccess): SentOutcome {
     this.#queued.leave(false);
     const attempts = this.#attempts;
     if (attempts > 1) this.#logger.info('Notify success', { attempts });
     else if (this.#deps.pipeline.logger.debugEnabled)
       this.#logger.debug('Notify success', { attempts });
+    const claim = this.#claim;
+    return { ...this.#sentOutcome(result), claim, overlap: claim && this.#overlap() };
+  }
+
+  #sentOutcome({ receiverData, warning }: SendSuccess): Omit<SentOutcome, 'claim' | 'overlap'> {
     const warnings = [...this.#warnings, ...(warning === undefined ? [] : [warning])];
     return {
       kind: 'sent',
-      attempts,
+      attempts: this.#attempts,
       groups: this.#groups,
       sent: this.#current,
       receiverData: receiverData ?? this.#currentDecision.receiverData,
       warning: warnings.join('; ') || undefined,
-      overlap: this.#overlap(),
-      claim: this.#claim,
     };
   }
 
   /**
-   * A peer that stops waiting for a slow request sends too, and the receiver may process either one
-   * last. If the two differ, the log must not suppress the next notification.
+   * A peer or a later flush that stops waiting for a slow request sends too, and the receiver may
+   * process either one last. If the two differ, the log must not suppress the next notification.
    */
   #overlap(): UnconfirmedAttempt | undefined {
     const { target, flush } = this.#initial;
-    const entry = this.#claim && target.log.query(flush.groupKey);
+    const entry = target.log.query(flush.groupKey);
     if (entry === undefined || entry.timestampMs <= this.#attemptedAtMs) return undefined;
     // Empty content matches no notification, so the next one gets a new idempotency key.
     return {

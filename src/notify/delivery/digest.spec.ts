@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { MuteDecision } from '../../alerts/muting.ts';
+import { sleep } from '../../base/clock.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import type { Destination, Notification, Notifier, SendResult } from '../notifier.ts';
 import { LimitedService, type Limits } from './testing/limited-service.ts';
@@ -141,5 +142,50 @@ describe('a chat service limited to one message per second, in bursts of five', 
     await clock.advance(600 * SECOND);
     expect(service.taken.length - before).toBeLessThan(2);
     expect(storm.reports.filter(({ success }) => !success)).toEqual([]);
+  });
+});
+
+describe('a digest whose response arrives after the flush of a group has timed out', () => {
+  const rateLimit = { burst: 1, everyMs: 50 * SECOND };
+  const slow: Limits = { ...CHAT, answerMs: 20 * SECOND, destination: { ...PEOPLE, rateLimit } };
+
+  /** The digest starts at 50 s. The flushes of the early groups time out at 60 s, the late one's at 100 s. */
+  async function startStorm(notifiers: readonly Notifier[]): Promise<Storm> {
+    const storm = new Storm(clock, { r: notifiers }, { intervalMs: 60 * SECOND });
+    storm.begin('r', groups(4));
+    await clock.advance(40 * SECOND);
+    storm.begin('r', ['late']);
+    return storm;
+  }
+
+  it('is not sent again', async () => {
+    const service = new LimitedService(clock, slow);
+    await startStorm([service]);
+    await clock.advance(600 * SECOND);
+    expect(sizes(service)).toEqual([undefined, 4]);
+  });
+
+  it('does not delay the end of the flush', async () => {
+    const storm = await startStorm([new LimitedService(clock, slow)]);
+    await clock.advance(20 * SECOND);
+    expect(storm.reports.map(({ success }) => success)).toEqual([true, false, false, false]);
+  });
+
+  it('is sent again if it fails', async () => {
+    const service = new LimitedService(clock, slow);
+    let hasFailed = false;
+    const flaky: Notifier = {
+      destinationOf: () => slow.destination,
+      notify: async (notification, signal) => {
+        if (hasFailed || notification.digest === undefined)
+          return service.notify(notification, signal);
+        hasFailed = true;
+        await sleep(clock, slow.answerMs, signal);
+        return { kind: 'failed', retry: true, reason: 'serverError', message: '503' };
+      },
+    };
+    await startStorm([flaky]);
+    await clock.advance(600 * SECOND);
+    expect(named(service).sort()).toEqual([...groups(4), 'late']);
   });
 });

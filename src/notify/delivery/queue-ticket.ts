@@ -66,7 +66,7 @@ export class QueueTicket implements QueuedNotification {
     const outcome =
       permit.digest === undefined
         ? unlessOverdue({ result: await send(notification), groups: 1 })
-        : await this.#sendInDigest(notification, permit.digest, send);
+        : await this.#untilDeadline(this.#sendInDigest(notification, permit.digest, send));
     this.#recordFailure(outcome.result);
     return outcome;
   }
@@ -83,8 +83,7 @@ export class QueueTicket implements QueuedNotification {
     digest: Digest,
     send: Send,
   ): Promise<AttemptResult> {
-    const joined = await this.#untilDeadline(digest.join(notification, send));
-    const { result, groups } = unlessOverdue(joined);
+    const { result, groups } = unlessOverdue(await digest.join(notification, send));
     this.#entry.wasOmitted = result === undefined;
     if (groups === 1 || result === undefined) return { result, groups };
     if (result.kind === 'sent') {
@@ -99,12 +98,12 @@ export class QueueTicket implements QueuedNotification {
   }
 
   /** The digest may be sent by another flush with a later deadline. */
-  #untilDeadline(joined: Promise<AttemptResult>): Promise<AttemptResult> {
+  #untilDeadline(sending: Promise<AttemptResult>): Promise<AttemptResult> {
     const { signal } = this.#run;
     return new Promise((resolve) => {
-      const onAbort = (): void => resolve(DEADLINE_EXCEEDED);
+      const onAbort = (): void => resolve({ ...DEADLINE_EXCEEDED, late: sending });
       signal.addEventListener('abort', onAbort, { once: true });
-      void joined.then((result) => {
+      void sending.then((result) => {
         signal.removeEventListener('abort', onAbort);
         resolve(result);
       });

@@ -1,0 +1,42 @@
+import { type Clock, sleep } from '../base/clock.ts';
+import type { PendingNotification } from './pending-notification.ts';
+
+/** A digest that hangs must not hold back the group's next notification for longer. */
+const MAX_WAIT_MS = 30_000;
+
+/**
+ * Digests that are still in flight after the flush of one of their groups has timed out. The group's next flush waits
+ * for the response, for that integration only; otherwise it would send a duplicate.
+ */
+export class LateResponses {
+  readonly #clock: Clock;
+  /** By integration and group. The signal aborts when the response has been recorded. */
+  readonly #awaited = new Map<string, { recorded: AbortSignal; untilMs: number }>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  add(pending: PendingNotification, recorded: Promise<unknown>): void {
+    const key = keyOf(pending);
+    const controller = new AbortController();
+    const entry = { recorded: controller.signal, untilMs: this.#clock.monotonic() + MAX_WAIT_MS };
+    this.#awaited.set(key, entry);
+    void recorded.finally(() => {
+      if (this.#awaited.get(key) === entry) this.#awaited.delete(key);
+      controller.abort();
+    });
+  }
+
+  /** Undefined if there is nothing to wait for, so that the caller can continue synchronously. */
+  wait(pending: PendingNotification): Promise<void> | undefined {
+    const entry = this.#awaited.size > 0 ? this.#awaited.get(keyOf(pending)) : undefined;
+    if (entry === undefined) return undefined;
+    const leftMs = Math.max(0, Math.ceil(entry.untilMs - this.#clock.monotonic()));
+    return sleep(this.#clock, leftMs, AbortSignal.any([entry.recorded, pending.run.wait]));
+  }
+}
+
+function keyOf({ target, flush }: PendingNotification): string {
+  return `${target.name}\n${flush.groupKey}`;
+}
