@@ -230,12 +230,11 @@ export function staleFiringCause(
 
 /** Why a replica sent a snapshot from before a resolution that it had received. */
 function staleSnapshotCause(view: TraceView, second: Delivery): string | undefined {
-  const { replica } = second.sender;
-  const freezes = view.trace.freezes[replica] ?? [];
-  if (freezes.some(({ fromMs, toMs }) => fromMs < second.beganMs && second.beganMs < toMs + 1000))
-    return 'process pause';
-  const flush: Interval = [second.tickMs - 1000, second.beganMs];
-  return overlapsAny(flush, view.receiverFaults(replica)) ? 'retry' : undefined;
+  const freezes = view.trace.freezes[second.sender.replica] ?? [];
+  const wasPaused = freezes.some(
+    ({ fromMs, toMs }) => fromMs < second.beganMs && second.beganMs < toMs + 1000,
+  );
+  return wasPaused ? 'process pause' : undefined;
 }
 
 function processAt(view: TraceView, replica: number, atMs: number) {

@@ -2,7 +2,7 @@ import type { Timeline, TimelineEvent } from '../../../../src/api/contract/timel
 import { LabelSet } from '../../../../src/labels/label-set.ts';
 import { EPOCH_MS } from '../../engine/machine-clock.ts';
 import { alertId } from '../../world/pager.ts';
-import type { Delivery, Observations } from '../observations.ts';
+import type { Delivery, Downtime, Observations } from '../observations.ts';
 import type { Finding } from './finding.ts';
 
 /** Timestamps are whole milliseconds, and an event omits the end of a run that is shorter than a second. */
@@ -89,7 +89,7 @@ function denial(
       (nextStartsAt === undefined || virtualMs(nextStartsAt) > fromMs),
   );
   if (candidates.length === 0)
-    return losesDisks(observations) ? [] : finding('belongs to no timeline');
+    return isDiskLostAfter(observations, atMs) ? [] : finding('belongs to no timeline');
   const kind = respondedMs === undefined ? 'unknown' : 'sent';
   const listing = candidates.find(({ events }) =>
     events.some(
@@ -114,20 +114,17 @@ function denial(
 
 /** A timeline that always reported gaps would pass the other checks. */
 function falseGaps({ labels, gaps }: Timeline, observations: Observations): Finding[] {
-  const { downtimes, posts } = observations;
+  const { downtimes, plan } = observations;
   return gaps
     .filter(({ reason, to }) => {
       const toMs = virtualMs(to);
       const restart = downtimes.find((each) => each.fromMs <= toMs && toMs <= each.toMs);
       if (reason === 'crash') return restart?.kind !== 'crash';
       // The store is created by its first write. A process cannot tell one that never existed from a deleted one.
-      if (reason === 'lost')
-        return (
-          restart === undefined ||
-          posts.some(({ sentMs }) => sentMs < restart.fromMs - FIRST_WRITE_MS)
-        );
+      if (reason === 'lost') return restart === undefined || hasWritten(observations, restart);
       const isFirstStart = toMs < PRECISION_MS;
-      return reason !== 'new' || !(isFirstStart || (restart && losesDisks(observations)));
+      const isEmptyStart = !plan.database && restart?.emptyStartMs !== undefined;
+      return reason !== 'new' || !(isFirstStart || isEmptyStart);
     })
     .map(({ reason, to }) => ({
       kind: 'timeline invents a gap',
@@ -140,8 +137,19 @@ function alertIdOf(labels: Timeline['labels']): string {
   return alertId(LabelSet.of(labels));
 }
 
-function losesDisks({ plan }: Observations): boolean {
-  return plan.disruptions.some(({ losesDisk }) => losesDisk);
+/** With gossip, a replica's history is lost with its disk. */
+function isDiskLostAfter({ plan, downtimes }: Observations, atMs: number): boolean {
+  return !plan.database && downtimes.some(({ emptyStartMs = -Infinity }) => emptyStartMs > atMs);
+}
+
+/** Whether a replica must have written history to its current disk before `restart`. */
+function hasWritten({ posts, downtimes }: Observations, restart: Downtime): boolean {
+  const byMs = restart.fromMs - FIRST_WRITE_MS;
+  const isDiskTooNew = downtimes.some(
+    ({ replica, emptyStartMs = -Infinity }) =>
+      replica === restart.replica && byMs < emptyStartMs && emptyStartMs < restart.fromMs,
+  );
+  return !isDiskTooNew && posts.some(({ sentMs }) => sentMs < byMs);
 }
 
 function hasGapAt({ gaps }: Timeline, atMs: number): boolean {
