@@ -11,6 +11,7 @@ import { emulateArm64 } from './arm64.ts';
 import { BareDebian } from './bare-debian.ts';
 import { Image } from './image.ts';
 import { doMainJob } from './main-job.ts';
+import { installFromGit, installGlobally } from './npm.ts';
 
 jest.setTimeout(600_000);
 
@@ -31,6 +32,8 @@ const debians = new Map(
   ['bookworm', 'trixie'].map((name) => [name, BareDebian.install(name)] as const),
 );
 for (const debian of debians.values()) debian.catch(() => undefined);
+const installedFromGit = installFromGit(join(scratch, 'git'), ROOT);
+installedFromGit.catch(() => undefined);
 
 beforeAll(async () => {
   await promisify(execFile)(process.execPath, ['scripts/release/release.ts'], { cwd: ROOT });
@@ -38,6 +41,7 @@ beforeAll(async () => {
 afterAll(async () => {
   for (const each of await Promise.allSettled(debians.values()))
     if (each.status === 'fulfilled') each.value.remove();
+  await Promise.allSettled([installedFromGit]);
   rmSync(scratch, { recursive: true });
 });
 
@@ -157,25 +161,23 @@ describe.each([...debians])(
     });
 
     it('the npm package passes the smoke test with its bundled Node', async () => {
-      await doJobAs('nobody', `${debian.bring(installedByNpm())}/bin/tocsin`);
+      await doJobAs('nobody', `${debian.bring(await installedByNpm())}/bin/tocsin`);
     });
   },
 );
 
-let npmPrefix: string | undefined;
+describe('a global npm installation from Git', () => {
+  it('passes the smoke test', async () => {
+    const command = join(await installedFromGit, 'bin/tocsin');
+    const folder = mkdtempSync(join(scratch, 'git-job-'));
+    await doMainJob({ start: (args) => ({ command, args }), folder, folderInside: folder, uid: 0 });
+  });
+});
+
+let npmPrefix: Promise<string> | undefined;
 
 /** Installs the npm package on first use and returns its location. */
-function installedByNpm(): string {
-  if (npmPrefix !== undefined) return npmPrefix;
-  const prefix = join(scratch, 'npm');
-  // With the machine's npm: without the pinned Node, which npm puts first.
-  const path = (process.env['PATH'] ?? '')
-    .split(':')
-    .filter((folder) => !folder.includes('node_modules'))
-    .join(':');
-  const file = join(RELEASE, `tocsin-${version}.tgz`);
-  const install = ['install', '--global', `--prefix=${prefix}`, '--loglevel=error', file];
-  execFileSync('npm', install, { env: { ...process.env, PATH: path }, stdio: 'pipe' });
-  npmPrefix = prefix;
-  return prefix;
+function installedByNpm(): Promise<string> {
+  npmPrefix ??= installGlobally(join(scratch, 'npm'), [join(RELEASE, `tocsin-${version}.tgz`)]);
+  return npmPrefix;
 }
