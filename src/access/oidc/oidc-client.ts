@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
-import { createRequire } from 'node:module';
 import type { ClientAuth, Configuration } from 'openid-client';
+import { loadLazyModule } from '../../base/node/lazy-module.ts';
 import type { Secret } from '../../base/secret.ts';
 import type { HttpClients } from '../../http-client/http-clients.ts';
 import type { HttpSender } from '../../http-client/http-sender.ts';
@@ -113,9 +113,10 @@ function clientAuth(secret: Secret): ClientAuth {
   };
 }
 
-/** The path is a variable so that the bundler keeps the library out of the server bundle (scripts/bundle.ts). */
-async function loadSdk(): Promise<typeof OidcSdk> {
-  const isSource = import.meta.url.endsWith('.ts');
-  const path = isSource ? './oidc-sdk.ts' : './oidc-sdk.cjs';
-  return (isSource ? await import(path) : createRequire(import.meta.url)(path)) as typeof OidcSdk;
+function loadSdk(): Promise<typeof OidcSdk> {
+  return loadLazyModule({
+    from: import.meta.url,
+    source: './oidc-sdk.ts',
+    bundle: './oidc-sdk.cjs',
+  });
 }

@@ -1,4 +1,4 @@
-import { createRequire } from 'node:module';
+import { loadLazyModule } from '../../base/node/lazy-module.ts';
 import type { ReceiverDeps } from '../deps.ts';
 import type { HttpSender } from '../../http-client/http-sender.ts';
 import { orAborted, withTimeout } from '../../http-client/timeout.ts';
@@ -63,9 +63,6 @@ export class AwsIdentityCache {
   }
 }
 
-/** The path is a variable so that the bundler keeps the SDK out of the server bundle (scripts/bundle.ts). */
-async function loadSdk(): Promise<typeof AwsSdk> {
-  const isSource = import.meta.url.endsWith('.ts');
-  const path = isSource ? './aws-sdk.ts' : './aws-sdk.cjs';
-  return (isSource ? await import(path) : createRequire(import.meta.url)(path)) as typeof AwsSdk;
+function loadSdk(): Promise<typeof AwsSdk> {
+  return loadLazyModule({ from: import.meta.url, source: './aws-sdk.ts', bundle: './aws-sdk.cjs' });
 }

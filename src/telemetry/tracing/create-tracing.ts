@@ -1,7 +1,7 @@
-import { createRequire } from 'node:module';
 import { ALERTMANAGER_VERSION, BUILD_INFO } from '../../base/build-info.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Logger } from '../../base/logger.ts';
+import { loadLazyModule } from '../../base/node/lazy-module.ts';
 import { nodeRuntime } from '../../base/node/runtime.ts';
 import { readTextFileSync } from '../../base/node/text-file.ts';
 import { DEFAULT_TLS, type HttpHeader } from '../../http-client/schema.ts';
@@ -9,7 +9,7 @@ import { readTlsNow, tlsOptions, trustsSystem } from '../../http-client/tls-mate
 import type * as Sdk from './sdk.ts';
 import { type OpenTracing, Tracing } from './tracing.ts';
 
-/** The tracing of the process. `trustSystem` has TLS trust the machine's authorities. */
+/** `trustSystem` loads the system CA certificates; it is called before the first TLS connection that needs them. */
 export function createTracing(
   clock: Clock,
   processLogger: Logger,
@@ -17,7 +17,7 @@ export function createTracing(
 ): Tracing {
   const logger = processLogger.with({ component: 'tracing' });
   const open: OpenTracing = async (config) => {
-    const { openSdk } = loadSdk();
+    const { openSdk } = await loadSdk();
     const tls = config.tls ?? DEFAULT_TLS;
     const beforeTls = trustsSystem(tls) ? trustSystem : (): void => undefined;
     const { version, os, arch } = nodeRuntime();
@@ -32,20 +32,17 @@ export function createTracing(
       clock,
       failed: (err) => logger.error('failed to export spans', { err }),
     });
-    logger.info('Tracing is on', { endpoint: config.endpoint });
-    return Promise.resolve(tracer);
+    logger.info('Tracing enabled', { endpoint: config.endpoint });
+    return tracer;
   };
   return new Tracing(open, logger);
 }
 
-/** In the sources a TypeScript file, in the program one that the bundler made of it: most never load it. */
-function loadSdk(): typeof Sdk {
-  const isSource = import.meta.url.endsWith('.ts');
-  const path = isSource ? './sdk.ts' : './tracing-sdk.cjs';
-  return createRequire(import.meta.url)(path) as typeof Sdk;
+function loadSdk(): Promise<typeof Sdk> {
+  return loadLazyModule({ from: import.meta.url, source: './sdk.ts', bundle: './tracing-sdk.cjs' });
 }
 
-/** The first value of each, as in Alertmanager. */
+/** Uses only the first value of each header, as in Alertmanager. */
 function headersOf(headers: Readonly<Record<string, HttpHeader>>): Record<string, string> {
   const first = ({ values, secrets, files: [file] }: HttpHeader): string =>
     values[0] ?? secrets[0]?.reveal() ?? (file === undefined ? '' : readTextFileSync(file).trim());
