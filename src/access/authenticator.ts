@@ -1,6 +1,6 @@
-import { isUtf8 } from 'node:buffer';
 import { hash } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
+import { headerText } from '../base/header-text.ts';
 import { type Identity, namedIdentity } from './identity.ts';
 import { networkFilter } from './networks.ts';
 import type { ProxyConfig } from './schema.ts';
@@ -72,10 +72,4 @@ export class Authenticator {
       ? { kind: 'invalid', problem: 'invalid bearer token' }
       : { kind: 'identified', identity };
   }
-}
-
-/** Node decodes headers as Latin-1, but most proxies send names as UTF-8. */
-function headerText(value: string | readonly string[] = ''): string {
-  const bytes = Buffer.from(String(value), 'latin1');
-  return isUtf8(bytes) ? bytes.toString() : String(value);
 }

@@ -1,4 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
+import { headerText } from '../../base/header-text.ts';
 
 /** In characters. */
 const MAX_LENGTH = 100;
@@ -8,8 +9,7 @@ const MAX_LENGTH = 100;
  * percent-encoded.
  */
 export function authorOf(headers: IncomingHttpHeaders): string {
-  // Node.js decodes headers as Latin-1.
-  const text = Buffer.from(String(headers['x-tocsin-author'] ?? ''), 'latin1').toString('utf8');
+  const text = headerText(headers['x-tocsin-author']);
   return percentDecoded(text).trim().slice(0, MAX_LENGTH).toWellFormed();
 }
 
