@@ -1,6 +1,6 @@
 import type { SignInFailure } from '../../access/oidc/oidc-sign-in.ts';
+import { htmlDocument } from '../ack/layout.ts';
 import { type Markup, markup } from '../ack/markup.ts';
-import { ACK_STYLE } from '../ack/style.ts';
 import type { Language } from '../ack/texts.ts';
 
 export type SignInError = SignInFailure | 'passwordRequired';
@@ -58,20 +58,6 @@ export function signInErrorPage(view: SignInErrorView): string {
     ...(hasOidc ? [link(loginUrl, texts.withOidc)] : []),
     ...(hasPasswords ? [link(`${loginUrl}&with=password`, texts.withPassword)] : []),
   ];
-  return markup`<!doctype html>
-<html lang="${language}">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${texts.title}</title>
-<style>${ACK_STYLE}</style>
-</head>
-<body>
-<main>
-<h1>${texts.title}</h1>
-<p class="error" role="alert">${texts[error]}</p>
-${links}</main>
-</body>
-</html>
-`.text;
+  const content = markup`<p class="error" role="alert">${texts[error]}</p>\n${links}`;
+  return htmlDocument(language, texts.title, content);
 }

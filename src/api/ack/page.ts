@@ -4,8 +4,8 @@ import { runbookLink } from '../../alerts/message-links.ts';
 import { severityOf } from '../../alerts/severity.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import { type FormValues, MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from './form.ts';
+import { htmlDocument } from './layout.ts';
 import { type Markup, markup } from './markup.ts';
-import { ACK_STYLE } from './style.ts';
 import { type AckTexts, type Language, formatDuration, TEXTS, type AckError } from './texts.ts';
 
 /** Further alerts share one checkbox. */
@@ -50,27 +50,10 @@ export interface AckSubject {
   readonly values: FormValues;
 }
 
-/** Renders the page without scripts or external resources, for small screens. */
 export function ackPage({ language, nowMs, notice, about }: AckView): string {
   const texts = TEXTS[language];
-  const page = markup`<!doctype html>
-<html lang="${language}">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark">
-<meta name="robots" content="noindex">
-<title>${texts.title}</title>
-<style>${ACK_STYLE}</style>
-</head>
-<body>
-<main>
-<h1>${texts.title}</h1>
-${notice && noticeOf(notice, texts)}${about && subject(about, texts, nowMs)}</main>
-</body>
-</html>
-`;
-  return page.text;
+  const content = markup`${notice && noticeOf(notice, texts)}${about && subject(about, texts, nowMs)}`;
+  return htmlDocument(language, texts.title, content);
 }
 
 function noticeOf(notice: Notice, texts: AckTexts): Markup {
