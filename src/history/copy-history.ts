@@ -1,3 +1,5 @@
+import type { Marker } from './history-store.ts';
+
 /** A stored flush, by column name. Times are Unix milliseconds. */
 export interface FlushRow {
   readonly id: number;
@@ -66,6 +68,9 @@ export interface HistoryTables {
     table: Table,
     rows: readonly HistoryRows[Table][],
   ): Promise<Added<HistoryRows[Table]>>;
+  readMarkers(): Promise<readonly Marker[]>;
+  /** An existing marker keeps the later of the two times. */
+  addMarkers(markers: readonly Marker[]): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -95,6 +100,9 @@ export async function copyHistory(
       rows = await from.read(table, last);
     }
   };
+  // First, so that an interrupted copy does not show flushes without their gaps. Markers are not counted as entries.
+  const markers = await from.readMarkers();
+  if (markers.length > 0) await to.addMarkers(markers);
   await copy('audit', 'audit', ({ at }) => at);
   // Before flushes, which look up their alerts' labels in this table.
   await copy('firing', 'alerts', ({ starts }) => starts);

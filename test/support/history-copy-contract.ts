@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { type Copied, copyHistory } from '../../src/history/copy-history.ts';
-import type { HistoryEvent } from '../../src/history/history-event.ts';
+import type { HistoryEvent, MarkerEvent } from '../../src/history/history-event.ts';
+import { gapMarker, routeMarker } from '../../src/history/markers.ts';
 import type { Engine, TestStore } from '../../src/history/testing/engines.ts';
 import {
   did,
@@ -71,6 +72,21 @@ export function copyContract(name: string, openSource: Engine, openTarget: Engin
       expect((await to.store.size()).flushes).toBe(3);
       expect(await copy()).toEqual({ found: 7, copied: 0 });
       expect(await seen(to)).toEqual(await seen(from));
+    });
+
+    it('includes the markers, each with the later of its two times', async () => {
+      const gap = gapMarker({ reason: 'crash', fromMs: t, toMs: t + 5 });
+      const route = (id: string, untilMs: number): MarkerEvent =>
+        routeMarker({ id, key: id, groupBy: [] }, untilMs);
+      await note(from, flushed('a', t), gap, route('a', t + 9), route('b', t + 1));
+      await note(to, route('a', t + 2), route('b', t + 7));
+      expect(await copy()).toEqual({ found: 1, copied: 1 });
+      const markers = (await to.store.markers(0)).toSorted((a, b) => a.atMs - b.atMs);
+      expect(markers.map((marker) => ({ kind: 'marker', ...marker }))).toEqual([
+        gap,
+        route('b', t + 7),
+        route('a', t + 9),
+      ]);
     });
 
     it('is complete for a large history', async () => {

@@ -2,7 +2,9 @@ import { Connection } from '../../state/postgres/connection.ts';
 import type { DatabaseAddress } from '../../state/postgres/database-url.ts';
 import { migrator } from '../../state/postgres/migrations.ts';
 import type { Added, HistoryRows, HistoryTables } from '../copy-history.ts';
+import type { Marker } from '../history-store.ts';
 import { replaceNul } from './insert-events.ts';
+import { selectMarkers, upsertMarkers } from './markers.ts';
 import { MIGRATIONS } from './schema.ts';
 
 /** Statements for copying one table. */
@@ -144,9 +146,9 @@ export class DatabaseTables implements HistoryTables {
     const names = Object.keys(columns);
     const arrays = Object.values(columns).map((type, at) => `$${at + 1}::${type}[]`);
     const text = `
-WITH given AS (SELECT * FROM unnest(${arrays.join()}) WITH ORDINALITY AS g(${names.join()}, place)),
+WITH given AS (SELECT * FROM unnest(${arrays.join()}) WITH ORDINALITY AS g(${names.join()}, ordinal)),
 found AS MATERIALIZED (${find}),${write}
-SELECT place::int, is_new, size FROM found WHERE is_new OR NOT is_same`;
+SELECT ordinal::int, is_new, size FROM found WHERE is_new OR NOT is_same`;
     return this.#connection.transaction(async (run) => {
       await run(LOCK);
       const values = names.map((name) => rows.map((row) => valueOf(row[name as keyof typeof row])));
@@ -155,8 +157,19 @@ SELECT place::int, is_new, size FROM found WHERE is_new OR NOT is_same`;
       const bytes = added.reduce((sum, { size }) => sum + Number(size), 0);
       const lastId = Math.max(...rows.map(({ id }) => id));
       await run(GROW, [table === 'flush' ? added.length : 0, bytes, lastId]);
-      const isRefused = new Set(results.map((each) => each['is_new'] === false && each['place']));
+      const isRefused = new Set(results.map((each) => each['is_new'] === false && each['ordinal']));
       return { count: added.length, refused: rows.filter((_, at) => isRefused.has(at + 1)) };
+    });
+  }
+
+  readMarkers(): Promise<readonly Marker[]> {
+    return selectMarkers(this.#connection, Number.MIN_SAFE_INTEGER);
+  }
+
+  addMarkers(markers: readonly Marker[]): Promise<void> {
+    return this.#connection.transaction(async (run) => {
+      await run(LOCK);
+      await run(...upsertMarkers(markers));
     });
   }
 

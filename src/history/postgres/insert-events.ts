@@ -7,6 +7,7 @@ import type {
   HistoryEvent,
   MarkerEvent,
 } from '../history-event.ts';
+import { upsertMarkers } from './markers.ts';
 
 /** Subquery for the latest row of an alert or group. A statement has at most one event for each. */
 const last = (table: string, key: string, order: string): string =>
@@ -70,10 +71,6 @@ WITH added AS (
   WHERE NOT EXISTS (SELECT FROM tocsin.audit a
     WHERE a.target = e.target AND (a.at, a.who, a.action, a.detail) = (e.at, e.who, e.action, e.detail)) RETURNING size)
 SELECT 0 AS flushes, coalesce(sum(size), 0) AS bytes FROM added`;
-
-const MARKER = `
-INSERT INTO tocsin.marker AS m SELECT * FROM unnest($1::text[], $2::bigint[], $3::text[])
-ON CONFLICT (key) DO UPDATE SET at = greatest(m.at, excluded.at)`;
 
 /** Rows and bytes added by a write. */
 export interface Growth {
@@ -161,15 +158,7 @@ function* statementsOf(
       ],
     ];
   const markers = events.filter((each): each is MarkerEvent => each.kind === 'marker');
-  if (markers.length > 0)
-    yield [
-      MARKER,
-      [
-        markers.map(({ key }) => key),
-        markers.map(({ atMs }) => Math.ceil(atMs)),
-        markers.map(({ detail }) => detail),
-      ],
-    ];
+  if (markers.length > 0) yield upsertMarkers(markers);
   const audit = events.filter((each): each is AuditEvent => each.kind === 'audit');
   if (audit.length > 0)
     yield [

@@ -25,6 +25,7 @@ import { findAlertFlushes } from './alert-flushes.ts';
 import { findFirings } from './firings.ts';
 import { findFlushes } from './flushes.ts';
 import { insertEvents, replaceNul } from './insert-events.ts';
+import { selectMarkers } from './markers.ts';
 import { prune } from './pruning.ts';
 import { MIGRATIONS } from './schema.ts';
 
@@ -45,8 +46,6 @@ SELECT id, at, who, action, target, detail FROM tocsin.audit
 WHERE id < $1::bigint AND at >= $2::bigint AND at <= $3::bigint
   AND ($4::text IS NULL OR who = $4) AND ($5::text IS NULL OR target = $5) AND ($6::text[] IS NULL OR action = ANY($6))
 ORDER BY id DESC LIMIT $7`;
-
-const MARKERS = 'SELECT key, at, detail FROM tocsin.marker WHERE at >= $1::bigint';
 
 const SIZE = `
 SELECT flushes, bytes, (SELECT at FROM tocsin.flush ORDER BY id LIMIT 1) AS oldest FROM tocsin.history`;
@@ -121,13 +120,8 @@ export class PostgresHistory implements HistoryStore {
     return this.#reading.transaction((run) => findAlertFlushes(run, query));
   }
 
-  async markers(fromMs: number): Promise<readonly Marker[]> {
-    const rows = await this.#reading.run(MARKERS, [clampTime(fromMs)]);
-    return rows.map(({ key, at, detail }) => ({
-      key: String(key),
-      atMs: Number(at),
-      detail: String(detail),
-    }));
+  markers(fromMs: number): Promise<readonly Marker[]> {
+    return selectMarkers(this.#reading, clampTime(fromMs));
   }
 
   firings(query: FiringQuery): Promise<Page<RecordedFiring, string>> {

@@ -3,7 +3,9 @@ import { DatabaseSync, type StatementSync } from 'node:sqlite';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import { freeBytes } from '../../state/free-bytes.ts';
 import type { Added, HistoryRows, HistoryTables } from '../copy-history.ts';
+import type { Marker } from '../history-store.ts';
 import { RESERVE_BYTES } from './history-file.ts';
+import { MarkerTable } from './marker-table.ts';
 import { createSchema, VERSION } from './schema.ts';
 
 /** How long to wait for a running server's lock. */
@@ -85,15 +87,10 @@ export class FileTables implements HistoryTables {
     table: Table,
     rows: readonly HistoryRows[Table][],
   ): Promise<Added<HistoryRows[Table]>> {
-    return this.#use((db) => {
-      if (freeBytes(this.#path) < RESERVE_BYTES)
-        throw new Error('low disk space; the remainder is reserved for alerts and silences');
-      if (versionOf(db) === 0) createSchema(db);
+    return this.#write((db) => {
       const { find, insert, update } = SQL[table];
       const refused: HistoryRows[Table][] = [];
       let count = 0;
-      // Rows lost to a power failure are restored by copying again.
-      db.exec('PRAGMA synchronous = NORMAL; BEGIN IMMEDIATE');
       for (const row of rows) {
         const same = this.#prepared(db, find).get({ ...row })?.['same'];
         if (same === 0) refused.push(row);
@@ -102,8 +99,21 @@ export class FileTables implements HistoryTables {
         for (const sql of insert) this.#prepared(db, sql).run({ ...row });
         count++;
       }
-      db.exec('COMMIT');
       return { count, refused };
+    });
+  }
+
+  readMarkers(): Promise<readonly Marker[]> {
+    if (!existsSync(this.#path)) return Promise.resolve([]);
+    return this.#use((db) =>
+      MarkerTable.exists(db) ? new MarkerTable(db).since(Number.MIN_SAFE_INTEGER) : [],
+    );
+  }
+
+  addMarkers(markers: readonly Marker[]): Promise<void> {
+    return this.#write((db) => {
+      const table = new MarkerTable(db);
+      for (const marker of markers) table.put(marker);
     });
   }
 
@@ -120,6 +130,19 @@ export class FileTables implements HistoryTables {
       this.#statements.set(sql, statement);
     }
     return statement;
+  }
+
+  #write<T>(transaction: (db: DatabaseSync) => T): Promise<T> {
+    return this.#use((db) => {
+      if (freeBytes(this.#path) < RESERVE_BYTES)
+        throw new Error('low disk space; the remainder is reserved for alerts and silences');
+      if (versionOf(db) === 0) createSchema(db);
+      // Rows lost to a power failure are restored by copying again.
+      db.exec('PRAGMA synchronous = NORMAL; BEGIN IMMEDIATE');
+      const result = transaction(db);
+      db.exec('COMMIT');
+      return result;
+    });
   }
 
   #use<T>(work: (db: DatabaseSync) => T): Promise<T> {

@@ -19,6 +19,11 @@ export class MarkerTable {
     this.#prune = db.prepare('DELETE FROM marker WHERE at < ?');
   }
 
+  /** The file of an earlier release has no such table. */
+  static exists(db: DatabaseSync): boolean {
+    return db.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'marker'").get() !== undefined;
+  }
+
   put({ key, atMs, detail }: Marker): void {
     this.#put.run(key, Math.ceil(atMs), detail);
   }
