@@ -147,8 +147,7 @@ export class AlertFacts {
     const { dispatcher } = this.#options.router.generation;
     const matched = dispatcher.routes.match(labels);
     const escalations = dispatcher.allRoutes.filter(
-      ({ isEscalation, id }) =>
-        isEscalation && matched.some((each) => id.startsWith(`${each.id} > `)),
+      ({ source }) => source !== undefined && matched.includes(source),
     );
     return [...matched, ...escalations];
   }

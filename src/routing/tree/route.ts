@@ -34,7 +34,7 @@ interface GroupProjection {
   readonly shape: Shape;
 }
 
-type RouteParts = Omit<Route, 'labels' | 'groupLabels' | 'groupKey'>;
+type RouteParts = Omit<Route, 'labels' | 'isEscalation' | 'groupLabels' | 'groupKey'>;
 
 /** A node of the routing tree, with inherited options resolved. */
 export class Route {
@@ -53,13 +53,15 @@ export class Route {
   readonly continue: boolean;
   readonly routes: readonly Route[];
   readonly isRoot: boolean;
-  /** Whether the route is outside the tree; see `escalationRoute`. */
+  /** For an escalation route, the route of the tree whose alerts it receives; see `escalationRoute`. */
+  readonly source: Route | undefined;
   readonly isEscalation: boolean;
   readonly #projections = new Map<Shape, GroupProjection>();
 
   constructor({ key, id, options, ...own }: RouteParts) {
     this.isRoot = own.isRoot;
-    this.isEscalation = own.isEscalation;
+    this.source = own.source;
+    this.isEscalation = own.source !== undefined;
     this.key = key;
     this.id = id;
     this.options = options;
@@ -121,7 +123,7 @@ function buildRoute(
   const route = new Route({
     ...head,
     isRoot: parent === undefined,
-    isEscalation: false,
+    source: undefined,
     matchers,
     muteTimeIntervals,
     activeTimeIntervals,
@@ -144,10 +146,8 @@ export interface EscalationRouteOptions {
 }
 
 /** A route outside the tree whose groups have the same keys and labels as the source route's. */
-export function escalationRoute(
-  { key, id, options, matchers }: Route,
-  overrides: EscalationRouteOptions,
-): Route {
+export function escalationRoute(source: Route, overrides: EscalationRouteOptions): Route {
+  const { key, id, options, matchers } = source;
   const { receiver, repeatIntervalMs = options.repeatIntervalMs } = overrides;
   return new Route({
     key,
@@ -157,7 +157,7 @@ export function escalationRoute(
     continue: false,
     routes: [],
     isRoot: false,
-    isEscalation: true,
+    source,
     muteTimeIntervals: overrides.muteTimeIntervals,
     activeTimeIntervals: overrides.activeTimeIntervals,
     index: overrides.index,
