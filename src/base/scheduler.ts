@@ -2,7 +2,15 @@ import type { Clock, Timer } from './clock.ts';
 import { messageOf } from './errors.ts';
 import type { Logger } from './logger.ts';
 
-export interface PeriodicTask {
+export interface TaskOptions {
+  /**
+   * Whether omitting the task changes no notification, as long as the configuration stays the same. Only
+   * `tocsin config test` omits such tasks. Called at `start`.
+   */
+  readonly isOptional?: () => boolean;
+}
+
+export interface PeriodicTask extends TaskOptions {
   readonly name: string;
   readonly intervalMs: number;
   /** Never throws. */
@@ -20,7 +28,7 @@ export abstract class Scheduler {
   }
 
   /** A task that fails is logged and runs again at its next interval. */
-  every(name: string, intervalMs: number, task: () => unknown): void {
+  every(name: string, intervalMs: number, task: () => unknown, options: TaskOptions = {}): void {
     const run = async (): Promise<void> => {
       try {
         await task();
@@ -28,7 +36,7 @@ export abstract class Scheduler {
         this.#logger.error('periodic task failed', { task: name, err: messageOf(error) });
       }
     };
-    this.#tasks.push({ name, intervalMs, run: () => void run() });
+    this.#tasks.push({ ...options, name, intervalMs, run: () => void run() });
   }
 
   start(): void {

@@ -45,7 +45,9 @@ const HEARTBEAT_TTL_MS = 15_000;
         });
         expected.onHeartbeat((heartbeat) => channel?.broadcast(encodeHeartbeat(heartbeat)));
         expected.onMissing((heartbeat) => channel?.broadcast(encodeHeartbeat(heartbeat)));
-        scheduler.every('expected alerts', CHECK_INTERVAL_MS, () => expected.check());
+        scheduler.every('expected alerts', CHECK_INTERVAL_MS, () => expected.check(), {
+          isOptional: () => expected.all.length === 0,
+        });
         return expected;
       },
     ),

@@ -13,7 +13,7 @@ import { DISCARDING_LOGGER, flagsOf } from '../virtual/virtual-app.ts';
 import { FIRING_MS, VirtualServer } from '../virtual/virtual-server.ts';
 import { isFiredByServer } from './checks.ts';
 import type { SentNotification } from './compare.ts';
-import { FastScheduler, idleTasks } from './fast-scheduler.ts';
+import { FastScheduler } from './fast-scheduler.ts';
 import {
   MAX_ALERT_EVALUATIONS,
   MAX_FAILING_FLUSHES,
@@ -86,7 +86,7 @@ export class Scenario {
     const server = await VirtualServer.start(clock, {
       flags: flagsOf(...args, ...(isExplainable ? [] : ['--history.max-flushes=0'])),
       config: { load: async () => loaded },
-      scheduler: new FastScheduler(clock, DISCARDING_LOGGER, idleTasks(loaded.config)),
+      scheduler: new FastScheduler(clock, DISCARDING_LOGGER),
       notifiers: receivers,
       hasApi: isExplainable,
       ...(isExplainable && { history: memoryHistory(clock) }),

@@ -10,6 +10,8 @@ export interface RecordSet<T> {
   collect(nowMs: number): void;
   /** Default: `--data.maintenance-interval`. */
   readonly collectIntervalMs?: number;
+  /** Set if `collect` only drops records that no longer affect notifications; see `TaskOptions.isOptional`. */
+  readonly isCollectOptional?: boolean;
   /** For a kind with a gossip key: whether the record is safe to send. Default: all are. */
   mayGossip?(record: T): boolean;
   /** For a kind with a gossip key: counts the records relayed for other members. */

@@ -48,8 +48,11 @@ export class Records {
   constructor(options: RecordsOptions) {
     this.#options = options;
     options.queue.remember(() => this.#allChanges());
-    options.scheduler.every('record synchronization', SYNC_INTERVAL_MS, () => {
+    const synchronize = (): void => {
       for (const replicator of this.#replicators) replicator.syncWithAll();
+    };
+    options.scheduler.every('record synchronization', SYNC_INTERVAL_MS, synchronize, {
+      isOptional: () => options.connection.cluster === undefined,
     });
   }
 
@@ -72,9 +75,10 @@ export class Records {
     if (this.#registrations.has(kind.name))
       throw new Error(`record kind "${kind.name}" is already registered`);
     this.#registrations.set(kind.name, { kind, set });
-    scheduler.every(`${kind.name} expiry`, set.collectIntervalMs ?? collectIntervalMs, () =>
-      set.collect(clock.now()),
-    );
+    const intervalMs = set.collectIntervalMs ?? collectIntervalMs;
+    scheduler.every(`${kind.name} expiry`, intervalMs, () => set.collect(clock.now()), {
+      isOptional: () => set.isCollectOptional === true,
+    });
     return (record) => this.#publishers.get(kind.name)?.(record);
   }
 

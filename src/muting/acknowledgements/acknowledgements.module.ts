@@ -40,6 +40,7 @@ const COLLECT_INTERVAL_MS = 15_000;
           merge: (record, nowMs) => acknowledgements.merge(record, nowMs),
           collect: (nowMs) => acknowledgements.collect(nowMs, store.values()),
           collectIntervalMs: COLLECT_INTERVAL_MS,
+          isCollectOptional: true,
         });
         acknowledgements.onChange(publish);
         clock.onStep((step) => acknowledgements.clockSet(step));

@@ -29,7 +29,10 @@ const PLAN_INTERVAL_MS = 60_000;
       [Planner, AlertStore, Scheduler, TimeSlices, Clock],
       (planner, store, scheduler, slices, clock) => {
         const planning = new Planning(planner, store, slices, clock);
-        scheduler.every('planned silences', PLAN_INTERVAL_MS, () => planning.run());
+        scheduler.every('planned silences', PLAN_INTERVAL_MS, () => planning.run(), {
+          // Config tests cannot create the until-resolved silences that this task also extends.
+          isOptional: () => planner.isEmpty,
+        });
         return planning;
       },
     ),

@@ -147,6 +147,10 @@ export class Planner {
     return false;
   }
 
+  get isEmpty(): boolean {
+    return this.#all().length === 0;
+  }
+
   #all(): readonly PlannedSilence[] {
     const named = this.named.all().filter(({ name }) => !this.isInFile(name));
     return [...(this.#planned ?? NO_PLANS).silences, ...named];
