@@ -163,6 +163,7 @@ it('audit entries are persisted before the response and shown with each silence'
     false,
     loaded?.before?.hash,
   ]);
+  expect(server.program.output).toMatch(/msg="configuration reload rejected" .* after=.*error/);
   expect(await audit('by=Zoë')).toHaveLength(1);
   expect(server.program.output).toMatch(
     /msg="silence expired" by="" unverified=true address=127.0.0.1 target=\S+ before=.*endsAt.* after=.*endsAt/,

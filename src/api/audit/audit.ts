@@ -9,7 +9,7 @@ import type { History } from '../../history/history.ts';
 import type { Acknowledgement } from '../../muting/acknowledgements/acknowledgement.ts';
 import type { SilenceChange, SilenceListener } from '../../muting/silences/silences.ts';
 import { nsToMs, type SilenceRecord } from '../../state/records/records.ts';
-import type { AuditAction } from '../contract/audit-actions.ts';
+import { type AuditAction, describeAction } from '../contract/audit-actions.ts';
 import type { AuditedState, AuditEntry } from '../contract/audit.ts';
 import type { AuthenticatedUsers } from '../web-auth/authenticated-users.ts';
 import { authorOf } from './author-header.ts';
@@ -129,7 +129,13 @@ export class Audit {
     from: Pick<AuditEntry, 'unverified' | 'subject' | 'address'>,
   ): Promise<void> {
     const { history, clock, logger } = this.#options;
-    logger.info(action, { by, ...from, target, before: forLog(before), after: forLog(after) });
+    logger.info(describeAction(action, after?.error), {
+      by,
+      ...from,
+      target,
+      before: forLog(before),
+      after: forLog(after),
+    });
     const detail: AuditDetail = {
       ...from,
       ...(before === undefined ? {} : { before }),

@@ -11,3 +11,10 @@ export const AUDIT_ACTIONS = [
   'alert resolved',
 ] as const;
 export type AuditAction = (typeof AUDIT_ACTIONS)[number];
+
+/** The action as shown to people. In JSON and CSV, a rejected reload is `configuration reloaded` with an error. */
+export function describeAction(action: AuditAction, error: string | undefined): string {
+  return action === 'configuration reloaded' && error !== undefined
+    ? 'configuration reload rejected'
+    : action;
+}

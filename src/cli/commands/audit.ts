@@ -1,4 +1,4 @@
-import { AUDIT_ACTIONS } from '../../api/contract/audit-actions.ts';
+import { AUDIT_ACTIONS, describeAction } from '../../api/contract/audit-actions.ts';
 import type { AuditResponse, AuditedState, AuditEntry } from '../../api/contract/audit.ts';
 import { CLIENT_FLAGS, withClient } from '../api-client.ts';
 import { defineCommand } from '../command.ts';
@@ -56,7 +56,7 @@ function formatEntry(entry: AuditEntry): string {
   const caveat = unverified === true && by !== '' ? ' (not signed in)' : '';
   const from = address === undefined ? '' : ` from ${address}`;
   const lines = formatChanges(before, after).map((line) => `    ${printable(line)}\n`);
-  return `${localTime(at)}  ${action}  by ${user}${caveat}${from}: ${printable(target)}\n${lines.join('')}`;
+  return `${localTime(at)}  ${describeAction(action, after?.error)}  by ${user}${caveat}${from}: ${printable(target)}\n${lines.join('')}`;
 }
 
 function formatChanges(before: AuditedState = {}, after: AuditedState = {}): readonly string[] {

@@ -205,6 +205,19 @@ describe('tocsin audit', () => {
     );
   });
 
+  it('does not report a rejected reload as reloaded', async () => {
+    const reload = { ...entry, action: 'configuration reloaded', before: { hash: '1' } } as const;
+    const entries = [
+      { ...reload, after: { hash: '1', error: 'invalid YAML' } },
+      { ...reload, after: { hash: '2' } },
+    ];
+    const { out } = await run('audit', [], [{ entries }]);
+    expect(out.match(/configuration [a-z ]+?(?= {2}by)/g)).toEqual([
+      'configuration reload rejected',
+      'configuration reloaded',
+    ]);
+  });
+
   it('prints one CSV row per entry', async () => {
     const { out } = await run('audit', ['--format=csv'], [response]);
     expect(out.split('\r\n')[1]).toMatch(
