@@ -12,6 +12,7 @@ import {
   webhook,
   zabbix,
 } from '../../src/alerts/sources/testing/messages.ts';
+import type { Timeline } from '../../src/api/contract/timeline.ts';
 import { ask, getJson, postJson } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 
@@ -97,8 +98,16 @@ it('keeps an alert that a user resolved until its source sends it again', async 
       },
     ],
   });
+  const resolutions = async (): Promise<unknown> => {
+    const url = `${second.url}/api/ext/v1/alerts/${fingerprint}/timeline`;
+    const { events } = (await getJson(url)) as Timeline;
+    return events.filter(({ kind }) => kind === 'resolved').map(({ by, comment }) => [by, comment]);
+  };
+  expect(await resolutions()).toEqual([['张三', 'host was removed']]);
   await send(second, 'zabbix', zabbix({ event_id: '9' }));
   expect(await firing(second)).toEqual([fingerprint]);
+  await send(second, 'zabbix', zabbix({ event_id: '9', event_value: '0' }));
+  expect(await resolutions()).toEqual([[undefined, undefined]]);
 });
 
 it('resolves the alerts that release ac3e5e2 stored, even if they were edited since', async () => {

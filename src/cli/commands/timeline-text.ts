@@ -80,17 +80,19 @@ export function formatTimeline({ events, gaps }: Timeline): string {
 function formatEvent(event: TimelineEvent): string {
   const { kind, muted, receivers = [], receiver = '', escalation, by, comment, until } = event;
   const user = by === undefined ? '' : ` by ${by}`;
+  const remark = comment === undefined ? '' : `: ${comment}`;
   switch (kind) {
     case 'fired':
-    case 'resolved':
       return kind;
+    case 'resolved':
+      return `resolved${user}${remark}`;
     case 'muted':
       return `${muted === undefined ? kind : formatMute(muted)} for ${receivers.join(', ')}`;
     case 'escalated':
       return `escalated to ${receiver}${escalation === undefined ? '' : ` ${formatEscalationCause(escalation)}`}`;
     case 'acknowledged': {
       const end = until === undefined ? '' : ` until ${localRfc3339(until)}`;
-      return `acknowledged${user}${end}${comment === undefined ? '' : `: ${comment}`}`;
+      return `acknowledged${user}${end}${remark}`;
     }
     case 'unacknowledged':
       return `unacknowledged${user}`;

@@ -46,6 +46,7 @@ export const timelineTexts = {
   'timeline.next': 'Next firing',
   'timeline.fired': 'Started firing',
   'timeline.resolved': 'Resolved',
+  'timeline.resolved.by': 'Resolved by {who}',
   'timeline.muted': 'Not sent to {receivers}:',
   'timeline.escalated': 'Escalated to {receiver}',
   'timeline.sent': 'Sent to {receiver}',

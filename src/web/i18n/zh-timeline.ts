@@ -48,6 +48,7 @@ export const timelineTexts: Readonly<Record<keyof typeof english, string>> = {
   'timeline.next': '下一次触发',
   'timeline.fired': '开始触发',
   'timeline.resolved': '已恢复',
+  'timeline.resolved.by': '{who} 已标记为恢复',
   'timeline.muted': '未发送给 {receivers}：',
   'timeline.escalated': '升级至 {receiver}',
   'timeline.sent': '已发送给 {receiver}',

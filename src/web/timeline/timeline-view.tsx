@@ -71,7 +71,6 @@ function Title({ of }: { readonly of: TimelineEvent }): ReactElement {
   const receiver = visibleText(of.receiver ?? '');
   switch (kind) {
     case 'fired':
-    case 'resolved':
     case 'escalated':
       return <strong>{t(`timeline.${kind}`, { receiver })}</strong>;
     case 'muted':
@@ -83,6 +82,7 @@ function Title({ of }: { readonly of: TimelineEvent }): ReactElement {
       );
     case 'acknowledged':
     case 'unacknowledged':
+    case 'resolved':
       return (
         <strong>
           {by === undefined

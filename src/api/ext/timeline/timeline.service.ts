@@ -60,10 +60,13 @@ export class TimelineService {
     if (firing === undefined) return undefined;
     const { startsMs, endsMs, isFiring, previous, next } = firing;
     const span = { fromMs: startsMs, toMs: (next?.startsMs ?? Infinity) - 1 };
-    const [{ facts, unavailablePeers, ...found }, acknowledgements] = await Promise.all([
-      this.#facts.read(labels, span),
-      this.#acknowledgementEvents(labels.fingerprint, span),
-    ]);
+    const [{ facts, unavailablePeers, ...found }, acknowledgements, resolution] = await Promise.all(
+      [
+        this.#facts.read(labels, span),
+        this.#acknowledgementEvents(labels.fingerprint, span),
+        endsMs === undefined ? undefined : this.#resolvedEvent(labels.fingerprint, endsMs, span),
+      ],
+    );
     const flushes = facts
       .filter((fact) => fact.kind === 'flushed')
       .filter((fact) => fact.lastAtMs >= span.fromMs && fact.atMs <= span.toMs)
@@ -94,7 +97,7 @@ export class TimelineService {
       ...escalationEvents(flushes),
       ...attemptEvents(attempts),
       ...acknowledgements,
-      ...(endsMs === undefined ? [] : [{ kind: 'resolved', at: toTimestamp(endsMs) } as const]),
+      ...(resolution === undefined ? [] : [resolution]),
     ]);
     const named = this.#history.muterNamer();
     const withNames = async <T extends Pick<TimelineEvent, 'muted'>>(each: T): Promise<T> =>
@@ -136,6 +139,22 @@ export class TimelineService {
     const audit = await this.#history.auditEntries({ ...span, actions }, MAX_AUDIT_ENTRIES);
     const records = this.#acknowledgements.naming(fingerprint);
     return acknowledgementEvents(fingerprint, records, audit, span);
+  }
+
+  /** A manual resolution is audited just after the alert has ended. */
+  async #resolvedEvent(
+    fingerprint: string,
+    endsMs: number,
+    { toMs }: Span,
+  ): Promise<TimelineEvent> {
+    const query = { fromMs: endsMs, toMs, target: fingerprint, actions: ['alert resolved'] };
+    const [entry] = await this.#history.auditEntries(query, 1);
+    return {
+      kind: 'resolved',
+      at: toTimestamp(endsMs),
+      ...(entry?.by && { by: entry.by }),
+      ...(entry?.after?.comment && { comment: entry.after.comment }),
+    };
   }
 
   /** Groups and escalations belong to the latest firing only. */
