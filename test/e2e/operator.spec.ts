@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { parse } from 'yaml';
+import type { ExplainResponse } from '../../src/api/contract/explain.ts';
 import { eventually } from '../support/eventually.ts';
 import { ask, getJson, postJson } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
@@ -13,6 +14,8 @@ import { WebhookSink } from '../support/webhook-sink.ts';
 jest.setTimeout(180_000);
 
 const LIMIT_MS = 60_000;
+/** Shorter than the default of 15 s, because the test waits for the last replica's turn twice. */
+const PEER_TIMEOUT = '5s';
 
 /** The parts of the kube-prometheus-stack values that reach the container. */
 interface Values {
@@ -64,7 +67,7 @@ function operatorArgs({ name, webPort, gossipPort }: Pod, pods: readonly Pod[]):
   ];
 }
 
-it("three replicas with the operator's arguments form a cluster, notify and reload", async () => {
+it("three replicas with the operator's arguments form a cluster, notify once and reload", async () => {
   const sink = await WebhookSink.start();
   cleanup.defer(() => sink.close());
   const config = `
@@ -80,7 +83,11 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]`;
   const tocsin = tocsinProgram();
   const urls = await Promise.all(
     pods.map(async (pod) => {
-      const args = [...tocsin.args, ...operatorArgs(pod, pods)];
+      const args = [
+        ...tocsin.args,
+        ...operatorArgs(pod, pods),
+        `--cluster.peer-timeout=${PEER_TIMEOUT}`,
+      ];
       const program = new ChildProgram({ ...tocsin, args });
       cleanup.defer(async () => {
         await program.stop();
@@ -97,10 +104,14 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]`;
   const labels = { alertname: '磁盘已满', namespace: 'shop' };
   await post({ labels });
   await sink.waitUntil(({ length }) => length >= 1, LIMIT_MS);
+  // Each replica must have had its turn, or a duplicate could still follow.
+  for (const url of urls) await eventually(() => hasFlushed(url), `${url} flushes`, LIMIT_MS);
   for (const url of urls)
     expect((await ask(`${url}/-/reload`, { method: 'POST' })).status).toBe(200);
   await post({ labels, endsAt: new Date().toISOString() });
   await sink.waitUntil((all) => all.some(({ payload }) => payload.status === 'resolved'), LIMIT_MS);
+  for (const url of urls)
+    await eventually(() => hasNoGroups(url), `${url} deletes the group`, LIMIT_MS);
   expect(sink.deliveries.map(({ payload }) => payload.status)).toEqual(['firing', 'resolved']);
 });
 
@@ -109,4 +120,18 @@ async function hasSettled(url: string): Promise<boolean> {
     readonly cluster: { readonly status: string; readonly peers: readonly unknown[] };
   };
   return cluster.status === 'ready' && cluster.peers.length === 3;
+}
+
+async function hasFlushed(url: string): Promise<boolean> {
+  const query = new URLSearchParams([
+    ['label', 'alertname=磁盘已满'],
+    ['label', 'namespace=shop'],
+  ]);
+  const { routes } = (await getJson(`${url}/api/ext/v1/explain?${query}`)) as ExplainResponse;
+  return routes[0]?.group?.integrations[0]?.lastOutcome !== undefined;
+}
+
+/** A group is deleted once the flush of its last resolved alert has ended. */
+async function hasNoGroups(url: string): Promise<boolean> {
+  return /^alertmanager_dispatcher_aggregation_groups 0$/m.test((await ask(`${url}/metrics`)).text);
 }

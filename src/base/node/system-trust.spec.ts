@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { getCACertificates } from 'node:tls';
 import { afterAll, expect, it } from '@jest/globals';
+import { fixture } from '../../receivers/testing/certificates.ts';
 
 /** Node.js reads its environment at startup, so each case needs a process. */
 const PROGRAM = `
@@ -17,8 +18,9 @@ console.log(JSON.stringify(getCACertificates('default')));
 const directory = mkdtempSync(join(tmpdir(), 'tocsin-trust-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-const bundled = getCACertificates('bundled');
-const [first = '', second = ''] = bundled;
+// Neither is among the bundled certificates, so a result that lacks one differs.
+const system = fixture('ca');
+const extra = fixture('other-ca');
 
 function fingerprints(certificates: readonly string[]): Set<string> {
   return new Set(certificates.map((pem) => new X509Certificate(pem).fingerprint256));
@@ -37,9 +39,10 @@ function trustedWith(pems: { readonly system: string; readonly extra: string }):
 }
 
 it('trusts the system CA certificates and NODE_EXTRA_CA_CERTS', () => {
-  expect(trustedWith({ system: first, extra: second })).toEqual(fingerprints([first, second]));
+  expect(trustedWith({ system, extra })).toEqual(fingerprints([system, extra]));
 });
 
-it('falls back to the bundled CA certificates if the system has none', () => {
-  expect(trustedWith({ system: '', extra: second })).toEqual(fingerprints(bundled));
+it('falls back to the bundled CA certificates and NODE_EXTRA_CA_CERTS if the system has none', () => {
+  const expected = fingerprints([...getCACertificates('bundled'), extra]);
+  expect(trustedWith({ system: '', extra })).toEqual(expected);
 });

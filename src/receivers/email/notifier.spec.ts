@@ -199,9 +199,10 @@ describe('an email digest', () => {
       aNotification({ groupKey: job, groupLabels: Pairs.of({ job }) }),
     );
     const { server, notifier } = await world({ templating: realTemplating() });
-    expect(await notifier.notify(aNotification({ digest }), signal)).toEqual({ kind: 'sent' });
+    const notification = aNotification({ digest, alerts: digest.flatMap(({ alerts }) => alerts) });
+    expect(await notifier.notify(notification, signal)).toEqual({ kind: 'sent' });
     const parsed = await simpleParser(server.mails[0]?.data ?? '');
-    expect(parsed.subject).toBe('[FIRING] 2 alert groups: 1 firing');
+    expect(parsed.subject).toBe('[FIRING] 2 alert groups: 2 firing');
     expect(parsed.html).toContain(
       '• firing: Down api: it is down<br>\n• firing: Down db: it is down',
     );
