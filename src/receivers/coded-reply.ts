@@ -3,6 +3,7 @@ import type { Attempt } from './attempt.ts';
 import type { HttpResponse } from '../http-client/http-sender.ts';
 import { parsedObject, textAt } from './reply.ts';
 import { truncateDetails } from './retry.ts';
+import { formatWarning } from './warnings.ts';
 
 /** Describes a service that reports the outcome as a numeric code in the response body. 0 means success. */
 export interface ReplyCodes {
@@ -34,7 +35,7 @@ function interpretReply({ body }: HttpResponse, codes: ReplyCodes): SendResult {
     // A proxy or relay accepted the message; a retry would duplicate it.
     return {
       kind: 'sent',
-      warning: `unrecognized response: ${truncateDetails(body)}`,
+      warning: formatWarning('unrecognized_response', truncateDetails(body)),
     };
   }
   if (code === 0) return { kind: 'sent' };

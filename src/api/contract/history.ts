@@ -36,6 +36,26 @@ export const escalationCauseSchema = model(
 );
 export type EscalationCause = Infer<typeof escalationCauseSchema>;
 
+export const notificationWarningSchema = model(
+  'NotificationWarning',
+  'A non-fatal problem of a notification.',
+  () => ({
+    code: oneOf([
+      'alerts_omitted',
+      'values_truncated',
+      'template_failed',
+      'unrecognized_response',
+      'sent_as_plain_text',
+      'recipients_not_reached',
+      'chat_migrated',
+      'update_failed',
+      'thread_copy_failed',
+      'other',
+    ]),
+    detail: string('The variable part, such as a count or an error. For `other`, the whole text.'),
+  }),
+);
+
 export const integrationOutcomeSchema = model(
   'IntegrationOutcome',
   'The result of a flush at one integration.',
@@ -56,6 +76,10 @@ export const integrationOutcomeSchema = model(
     sentAt: optional(timestamp()),
     digest: optional(integer(), 'Number of groups, if the message combined several.'),
     warning: optional(string(), 'Non-fatal problem, such as a rejected recipient.'),
+    warnings: optional(
+      array(notificationWarningSchema),
+      'The parts of `warning`, for translation.',
+    ),
     failure: optional(string(), 'The class of the failure.'),
     message: optional(string(), 'The error, without secrets.'),
   }),

@@ -44,18 +44,8 @@ describe('a Rocket.Chat response', () => {
       200,
       { ...failed, message: 'channel "#a": error response from Rocketchat: bad token <redacted>' },
     ],
-    [
-      'no success field',
-      '{}',
-      200,
-      { kind: 'sent', warning: 'unrecognized response from Rocket.Chat: {}' },
-    ],
-    [
-      'no JSON',
-      'oops',
-      200,
-      { kind: 'sent', warning: 'unrecognized response from Rocket.Chat: oops' },
-    ],
+    ['no success field', '{}', 200, { kind: 'sent', warning: 'unrecognized response: {}' }],
+    ['no JSON', 'oops', 200, { kind: 'sent', warning: 'unrecognized response: oops' }],
     [
       'a bad status',
       'no own-id',

@@ -7,6 +7,7 @@ import type { SendFunction } from '../http-notifier.ts';
 import { parsedObject, textAt } from '../reply.ts';
 import { truncateDetails } from '../retry.ts';
 import { extendUrl, withSlash } from '../../http-client/url-parts.ts';
+import { formatWarning } from '../warnings.ts';
 import { rocketchatPayload } from './payload.ts';
 import type { RocketchatConfig } from './schema.ts';
 
@@ -37,7 +38,7 @@ function interpret({ body }: HttpResponse): SendResult {
   if (reply?.['success'] === undefined) {
     return {
       kind: 'sent',
-      warning: `unrecognized response from Rocket.Chat: ${truncateDetails(body)}`,
+      warning: formatWarning('unrecognized_response', truncateDetails(body)),
     };
   }
   const message = `error response from Rocketchat: ${textAt(reply, 'error')}`;

@@ -61,7 +61,7 @@ describe('a Slack response with status 200', () => {
     [
       'another word',
       respondWith('text/html', 'no_service at /secret-path'),
-      { kind: 'sent', warning: 'unrecognized response from Slack: no_service at <redacted>' },
+      { kind: 'sent', warning: 'unrecognized response: no_service at <redacted>' },
     ],
     [
       'an error in JSON',

@@ -8,6 +8,7 @@ import type { SendFunction } from '../http-notifier.ts';
 import { parsedObject, textAt } from '../reply.ts';
 import { truncateDetails } from '../retry.ts';
 import { withIntegrationTimeout } from '../../http-client/timeout.ts';
+import { formatWarning, type WarningCode } from '../warnings.ts';
 import type { Posted, SlackBody, Target } from './payload.ts';
 import { slackPayload } from './payload.ts';
 import type { SlackConfig } from './schema.ts';
@@ -114,9 +115,7 @@ async function postFirstMessage(request: Request, config: SlackConfig): Promise<
   // Updates overwrite the first message, so its thread starts with a copy. Retrying a failed copy would duplicate
   // the first message.
   const { result: copy } = await sendTo(request, { ...first, action: 'reply' });
-  return copy.kind === 'sent'
-    ? result
-    : withWarning(result, 'copy the message to its thread', copy);
+  return copy.kind === 'sent' ? result : withWarning(result, 'thread_copy_failed', copy);
 }
 
 /** Updates the first message, replies to it, or both. Undefined if a new message is needed. */
@@ -134,7 +133,7 @@ async function followUp(
   const { result, isTargetUnusable } = await sendTo(request, { ...first, action: 'reply' });
   if (isTargetUnusable) return undefined;
   if (result.kind === 'failed' || failedUpdate === undefined) return result;
-  return withWarning(result, 'update the first message', failedUpdate);
+  return withWarning(result, 'update_failed', failedUpdate);
 }
 
 interface TargetResult {
@@ -163,10 +162,10 @@ async function sendTo(request: Request, target: Target): Promise<TargetResult> {
   return { result, isTargetUnusable };
 }
 
-function withWarning(result: Sent, step: string, { message, pauseMs }: SendFailure): Sent {
+function withWarning(result: Sent, code: WarningCode, { message, pauseMs }: SendFailure): Sent {
   return {
     ...result,
-    warning: `failed to ${step}: ${message}`,
+    warning: formatWarning(code, message),
     ...(pauseMs !== undefined && { pauseMs }),
   };
 }
@@ -212,7 +211,7 @@ function interpretResponse({ headers, body }: HttpResponse): SendResult {
   const reply = isJson ? parsedObject(body) : undefined;
   if (body === 'ok' || reply?.['ok'] === true) return { kind: 'sent' };
   if (reply?.['ok'] !== false) {
-    return { kind: 'sent', warning: `unrecognized response from Slack: ${truncateDetails(body)}` };
+    return { kind: 'sent', warning: formatWarning('unrecognized_response', truncateDetails(body)) };
   }
   const error = textAt(reply, 'error');
   return {

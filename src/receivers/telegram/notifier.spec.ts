@@ -88,12 +88,7 @@ describe('a Telegram response', () => {
         message: 'telegram: Forbidden for <redacted> (403)',
       },
     ],
-    [
-      'invalid JSON',
-      '<html>',
-      200,
-      { kind: 'sent', warning: 'unrecognized response from Telegram: <html>' },
-    ],
+    ['invalid JSON', '<html>', 200, { kind: 'sent', warning: 'unrecognized response: <html>' }],
   ])('is interpreted by its body: %s', async (_name, body, status, expected) => {
     expect(await notify(await startTestServer(body, status))).toMatchObject(expected);
   });

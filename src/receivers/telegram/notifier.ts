@@ -10,6 +10,7 @@ import type { SendFunction } from '../http-notifier.ts';
 import { pauseInBody } from '../pause.ts';
 import { objectAt, parsedObject, textAt } from '../reply.ts';
 import { reasonOfStatus, truncateDetails } from '../retry.ts';
+import { formatWarning } from '../warnings.ts';
 import { telegramPayload, telegramText, withoutMarkup } from './payload.ts';
 import type { TelegramConfig } from './schema.ts';
 
@@ -65,9 +66,9 @@ export function createTelegramSend(config: TelegramConfig, deps: ReceiverDeps): 
       if (left > 1 && seen.movedTo !== undefined && seen.movedTo !== chatId) {
         chatId = seen.movedTo;
         moved.set(configured, chatId);
-        warnings.push(`group migrated to a supergroup; update chat_id to ${chatId}`);
+        warnings.push(formatWarning('chat_migrated', String(chatId)));
       } else if (left > 1 && seen.isMarkup === true && message.parseMode !== '') {
-        warnings.push(`sent as plain text: ${result.message}`);
+        warnings.push(formatWarning('sent_as_plain_text', result.message));
         message = withoutMarkup(message);
       } else return { ...result, retry: true };
     }
@@ -103,7 +104,7 @@ function interpret({ body }: HttpResponse): SendResult {
   if (reply?.['ok'] === undefined) {
     return {
       kind: 'sent',
-      warning: `unrecognized response from Telegram: ${truncateDetails(body)}`,
+      warning: formatWarning('unrecognized_response', truncateDetails(body)),
     };
   }
   const code = Number(reply['error_code'] ?? 0);

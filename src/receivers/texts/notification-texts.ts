@@ -3,6 +3,7 @@ import { CodedError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { Notification } from '../../notify/notifier.ts';
 import type { Templating, TextProfile, Texts } from '../templating.ts';
+import { formatWarning } from '../warnings.ts';
 import { compactTexts } from './compact-texts.ts';
 import { DigestTexts } from './digest-texts.ts';
 import { fallbackTexts } from './fallback-texts.ts';
@@ -89,7 +90,7 @@ export class NotificationTexts implements Templating {
     outcome: 'plain' | 'unsent',
     message: string,
   ): void {
-    remark?.(`template failed: ${error.message}`);
+    remark?.(formatWarning('template_failed', error.message));
     const { logger, failures } = this.#options;
     failures.inc({ receiver, outcome });
     const err = error.message;
@@ -97,14 +98,14 @@ export class NotificationTexts implements Templating {
   }
 
   #reportTruncation({ receiver, groupKey, remark }: Notification): void {
-    const message = 'Message exceeds the size limit; long labels and annotations truncated';
+    const message = formatWarning('values_truncated');
     remark?.(message);
     this.#options.logger.info(message, { component: 'templates', receiver, aggrGroup: groupKey });
   }
 
   #reportOmitted({ receiver, groupKey, remark }: Notification, alerts: number): void {
     const message = 'Message exceeds the size limit; alerts omitted';
-    remark?.(`${message} (${alerts})`);
+    remark?.(formatWarning('alerts_omitted', String(alerts)));
     const { logger, leftOut } = this.#options;
     leftOut.inc({ receiver }, alerts);
     const fields = { component: 'templates', receiver, aggrGroup: groupKey, num_left_out: alerts };

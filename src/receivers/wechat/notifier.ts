@@ -7,6 +7,7 @@ import type { SendFunction } from '../http-notifier.ts';
 import { parsedObject, type Reply, textAt } from '../reply.ts';
 import { truncateDetails } from '../retry.ts';
 import { extendUrl } from '../../http-client/url-parts.ts';
+import { formatWarning } from '../warnings.ts';
 import { AccessToken } from './access-token.ts';
 import { wechatMessage } from './payload.ts';
 import type { WechatConfig } from './schema.ts';
@@ -98,7 +99,7 @@ const INVALID_RECIPIENT_FIELDS = {
 function interpret({ body }: HttpResponse, dropToken: () => void): SendResult {
   const reply = parsedObject(body);
   if (reply === undefined) {
-    return { kind: 'sent', warning: `unrecognized response from WeCom: ${truncateDetails(body)}` };
+    return { kind: 'sent', warning: formatWarning('unrecognized_response', truncateDetails(body)) };
   }
   const code = reply['errcode'] ?? 0;
   if (code === 0) return { kind: 'sent', ...invalidRecipientsWarning(reply) };
@@ -120,5 +121,7 @@ function invalidRecipientsWarning(reply: Reply): { readonly warning?: string } {
     const names = textAt(reply, key);
     return names === '' ? [] : [`${what} ${names}`];
   });
-  return all.length === 0 ? {} : { warning: `not reached: ${all.join(', ')}` };
+  return all.length === 0
+    ? {}
+    : { warning: formatWarning('recipients_not_reached', all.join(', ')) };
 }

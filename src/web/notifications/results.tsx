@@ -84,9 +84,7 @@ function Outcome({
       <span className="sr-only">{t(`outcome.${kind}`)}, </span>
       {reasonText(reason, escalation)}
       {kind !== 'sent' && ` (${t(`outcome.${kind}`)})`}
-      {warning !== undefined && (
-        <span className="bad"> {visibleText(warningText(warning, t))}</span>
-      )}
+      {warning !== undefined && <span className="bad"> {visibleText(warningText(of, t))}</span>}
     </Line>
   );
 }

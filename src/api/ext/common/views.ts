@@ -5,6 +5,7 @@ import type { Matcher } from '../../../labels/matcher.ts';
 import type { HealthSummary } from '../../../routing/cluster-receiver-health.ts';
 import { MAX_SHOWN } from '../../../history/flush-event.ts';
 import type { IntegrationOutcome } from '../../../notify/flush.ts';
+import { parseWarnings } from '../../../receivers/warnings.ts';
 import { nsToMs } from '../../../state/records/records.ts';
 import type { SilenceView as StoredSilence } from '../../../muting/silences/query.ts';
 import type { AlertView } from '../../contract/alert-view.ts';
@@ -94,7 +95,10 @@ export function outcomeView(outcome: IntegrationOutcome): history.IntegrationOut
       return { ...base, attempts: outcome.attempts };
     case 'sent': {
       const { attempts, finishedAtMs, digest, warning } = outcome;
-      const extra = { ...(digest && { digest }), ...(warning && { warning }) };
+      const extra = {
+        ...(digest && { digest }),
+        ...(warning && { warning, warnings: parseWarnings(warning) }),
+      };
       return { ...base, attempts, sentAt: toTimestamp(finishedAtMs), ...extra };
     }
     case 'failed': {
