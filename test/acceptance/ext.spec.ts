@@ -3,6 +3,7 @@ import type { AlertsResponse, LabelsResponse } from '../../src/api/contract/aler
 import type { ExplainResponse } from '../../src/api/contract/explain.ts';
 import type { HistoryResponse } from '../../src/api/contract/history.ts';
 import type { ChangesResponse } from '../../src/api/contract/status.ts';
+import { eventually } from '../support/eventually.ts';
 import { ask, getJson, type HttpAnswer, postJson } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
@@ -42,9 +43,10 @@ beforeAll(async () => {
     annotations: { s: 'x' },
   }));
   await postJson(`${server.url}/api/v2/alerts`, alerts);
-  const end = Date.now() + 10_000;
-  while (((await get('/history?outcome=sent')) as HistoryResponse).flushes.length === 0)
-    if (Date.now() > end) throw new Error('nothing was sent');
+  await eventually(
+    async () => ((await get('/history?outcome=sent')) as HistoryResponse).flushes.length > 0,
+    'a notification',
+  );
 });
 afterAll(async () => {
   await server.stop();

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { eventually } from '../support/eventually.ts';
 import { ask, type HttpAnswer, type HttpQuestion } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 
@@ -155,26 +156,25 @@ describe('a cross-origin page', () => {
 });
 
 describe('a change to the web configuration', () => {
-  const until = async (wanted: number, headers: Record<string, string>): Promise<void> => {
-    const end = Date.now() + SEEN_MS;
-    while ((await to('/metrics', { headers })).status !== wanted) {
-      if (Date.now() > end) throw new Error(`not ${wanted} within ${SEEN_MS} ms`);
-      await wait(20);
-    }
-  };
+  const untilStatus = (status: number, headers: Record<string, string>): Promise<void> =>
+    eventually(
+      async () => (await to('/metrics', { headers })).status === status,
+      `status ${status}`,
+      SEEN_MS,
+    );
 
   it('takes effect without a restart, unless it is invalid', async () => {
     await writeFile(webFile, WEB.replace('alice', 'carol'));
-    await until(401, ALICE);
-    await until(200, as('carol', 'secret'));
+    await untilStatus(401, ALICE);
+    await untilStatus(200, as('carol', 'secret'));
     await writeFile(webFile, 'nonsense: 1');
     await wait(300);
     expect((await to('/metrics', { headers: as('carol', 'secret') })).status).toBe(200);
     await writeFile(webFile, `${WEB}rate_limit: { interval: 1h, burst: 1 }\n`);
-    await until(429, ALICE);
+    await untilStatus(429, ALICE);
     expect((await to('/-/healthy')).status).toBe(200);
     await writeFile(webFile, WEB);
-    await until(200, ALICE);
+    await untilStatus(200, ALICE);
   });
 });
 

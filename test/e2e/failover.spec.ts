@@ -4,7 +4,8 @@ import { expect, it } from '@jest/globals';
 import { simpleParser } from 'mailparser';
 import { type SmtpServer, startSmtpServer } from '../../src/receivers/testing/smtp-server.ts';
 import { InteropCluster } from '../interop/cluster.ts';
-import { type Replica, until } from '../interop/replica.ts';
+import { type Replica, WAIT_MS } from '../interop/replica.ts';
+import { eventually } from '../support/eventually.ts';
 import { getJson } from '../support/http.ts';
 import { Prometheus, prometheusProgram } from './prometheus.ts';
 import { describeWithProgram } from '../support/prerequisites.ts';
@@ -121,10 +122,14 @@ describeWithProgram('three replicas fed by a real Prometheus', 'prometheus', com
           (program) => program.stop(),
         );
         const notified = (status: string, names: readonly string[]): Promise<void> =>
-          until(`${status}: ${names.join(', ')}`, async () => {
-            const stories = await deliveries(cluster, smtp);
-            return keysOf(names).every((key) => stories[key]?.includes(status));
-          });
+          eventually(
+            async () => {
+              const stories = await deliveries(cluster, smtp);
+              return keysOf(names).every((key) => stories[key]?.includes(status));
+            },
+            `${status}: ${names.join(', ')}`,
+            WAIT_MS,
+          );
         const [before, brief, after] = [volumes('before'), volumes('brief'), volumes('after')];
 
         before.forEach((name) => full.add(name));
@@ -132,12 +137,17 @@ describeWithProgram('three replicas fed by a real Prometheus', 'prometheus', com
 
         // These alerts are due while the dead replica still has its place in the sending order.
         brief.forEach((name) => full.add(name));
-        await until(
-          'the brief alerts',
+        await eventually(
           async () => (await prometheus.alerts()).length === full.size,
+          'the brief alerts',
+          WAIT_MS,
         );
         await cluster.kill(victim);
-        await until('their first flush', async () => briefGroupsFlushed(survivor) === GROUPS);
+        await eventually(
+          async () => briefGroupsFlushed(survivor) === GROUPS,
+          'their first flush',
+          WAIT_MS,
+        );
         full.clear();
         await notified('resolved', [...before, ...brief]);
 

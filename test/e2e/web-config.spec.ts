@@ -2,8 +2,8 @@ import { execFile, execFileSync } from 'node:child_process';
 import { copyFile, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import { eventually } from '../support/eventually.ts';
 import { freePort } from '../support/ports.ts';
 import { ChildProgram } from '../support/process.ts';
 import { findOnPath, tocsinProgram } from '../support/servers.ts';
@@ -127,11 +127,7 @@ async function start(web: string, ...more: readonly string[]): Promise<string> {
   });
   running = { url, program };
   // A server that requires a client certificate is up once it rejects the connection.
-  const end = Date.now() + LIMIT_MS;
-  while ((await curl(`${url}/-/healthy`)) === 'error 7') {
-    if (Date.now() > end) throw new Error(`not up within ${LIMIT_MS} ms`);
-    await wait(50);
-  }
+  await eventually(async () => (await curl(`${url}/-/healthy`)) !== 'error 7', 'startup', LIMIT_MS);
   return url;
 }
 
@@ -243,11 +239,11 @@ describe('curl over TLS', () => {
       expect(await subject()).toContain('subject: CN=server');
       for (const kind of ['crt', 'key'])
         await copyFile(join(folder, `newer.${kind}`), join(folder, `live.${kind}`));
-      const end = Date.now() + LIMIT_MS;
-      while (!(await subject()).includes('subject: CN=newer')) {
-        if (Date.now() > end) throw new Error('still the former certificate');
-        await wait(50);
-      }
+      await eventually(
+        async () => (await subject()).includes('subject: CN=newer'),
+        'the new certificate',
+        LIMIT_MS,
+      );
     },
     LIMIT_MS,
   );
@@ -320,12 +316,12 @@ alerting:
       const rules = 'groups: [{ name: g, rules: [{ alert: Always, expr: vector(1) }] }]\n';
       const sender = await Prometheus.start(prometheus ?? '', config, rules);
       try {
-        const end = Date.now() + LIMIT_MS;
         const args = ['-s', '--cacert', 'ca.crt', '-u', 'alice:secret', `${url}/api/v2/alerts`];
-        while (!(await run('curl', args)).out.includes('"alertname":"Always"')) {
-          if (Date.now() > end) throw new Error('no alert came');
-          await wait(100);
-        }
+        await eventually(
+          async () => (await run('curl', args)).out.includes('"alertname":"Always"'),
+          'the alert',
+          LIMIT_MS,
+        );
       } finally {
         await sender.stop();
       }

@@ -3,9 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from '@jest/globals';
 import { setTimeout as wait } from 'node:timers/promises';
+import { eventually } from '../support/eventually.ts';
 import { ask } from '../support/http.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
-import { type Kind, Replica, type ReplicaOptions, until, untilTogether } from './replica.ts';
+import { type Kind, Replica, type ReplicaOptions, WAIT_MS, untilTogether } from './replica.ts';
 
 const config = (url: string): string => `
 route: { receiver: hook, group_by: [alertname], group_wait: 1s, group_interval: 10s, repeat_interval: 1h }
@@ -114,10 +115,14 @@ export class InteropCluster {
   async allHave(state: string, ids: readonly string[]): Promise<void> {
     for (const replica of this.replicas) {
       const what = `${ids.length} silences ${state} at ${replica.kind} ${replica.gossip}`;
-      await until(what, async () => {
-        const seen = await replica.silences(state);
-        return ids.every((id) => seen.includes(id));
-      });
+      await eventually(
+        async () => {
+          const seen = await replica.silences(state);
+          return ids.every((id) => seen.includes(id));
+        },
+        what,
+        WAIT_MS,
+      );
     }
   }
 

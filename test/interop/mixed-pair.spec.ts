@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { setTimeout as wait } from 'node:timers/promises';
+import { eventually } from '../support/eventually.ts';
 import { ask } from '../support/http.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
-import { type Kind, Replica, until, untilTogether } from './replica.ts';
+import { type Kind, Replica, WAIT_MS, untilTogether } from './replica.ts';
 
 const SUITE_MS = 120_000;
 const config = (url: string): string => `
@@ -56,10 +57,18 @@ describe.each<[first: Kind, second: Kind]>([
         [b, a],
       ] as const) {
         const id = await from.silence('team', 'x', comment);
-        await until('the silence', async () => (await to.silences('active')).includes(id));
+        await eventually(
+          async () => (await to.silences('active')).includes(id),
+          'the silence',
+          WAIT_MS,
+        );
         const gone = await ask(`${to.server.url}/api/v2/silence/${id}`, { method: 'DELETE' });
         expect(gone.status).toBe(200);
-        await until('its end', async () => (await from.silences('expired')).includes(id));
+        await eventually(
+          async () => (await from.silences('expired')).includes(id),
+          'its end',
+          WAIT_MS,
+        );
       }
     },
     SUITE_MS,

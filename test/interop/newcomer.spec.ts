@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
+import { eventually } from '../support/eventually.ts';
 import { InteropCluster } from './cluster.ts';
-import { type Kind, until } from './replica.ts';
+import { type Kind, WAIT_MS } from './replica.ts';
 
 const LIMIT_MS = 150_000;
 const SILENCES = 5000;
@@ -19,9 +20,13 @@ describe(`a replica that joins one with ${SILENCES} silences`, () => {
         const ids = await first.silenceMany(SILENCES);
         const startedAt = performance.now();
         const late = await cluster.start(newcomer);
-        await until(`${SILENCES} silences`, async () => {
-          return (await late.silences('active')).length === SILENCES;
-        });
+        await eventually(
+          async () => {
+            return (await late.silences('active')).length === SILENCES;
+          },
+          `${SILENCES} silences`,
+          WAIT_MS,
+        );
         expect(performance.now() - startedAt).toBeLessThan(SYNC_LIMIT_MS);
         expect(await late.silences('active')).toEqual([...ids].sort());
         // In the other direction, Alertmanager queues a new silence behind the gossip of the existing 5,000.

@@ -1,4 +1,4 @@
-import { setTimeout as wait } from 'node:timers/promises';
+import { eventually } from '../support/eventually.ts';
 import { getJson, postJson } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import {
@@ -35,7 +35,8 @@ interface Status {
 }
 
 /** Timeout for a replica's operations, with slack for a busy machine. */
-const LIMIT_MS = 30_000;
+/** Timeout for polling a replica. */
+export const WAIT_MS = 30_000;
 
 /** The program of this kind; the real Alertmanager has to be installed. */
 function programOf(kind: Kind): ServerProgram {
@@ -132,23 +133,18 @@ export class Replica {
   }
 }
 
-/** Polls until `look` returns true. On timeout, fails with `what`. */
-export async function until(what: string, look: () => Promise<boolean>): Promise<void> {
-  const deadline = Date.now() + LIMIT_MS;
-  while (!(await look())) {
-    if (Date.now() > deadline) throw new Error(`not within ${LIMIT_MS} ms: ${what}`);
-    await wait(50);
-  }
-}
-
 /** Waits until every replica is ready and lists exactly these members. */
 export async function untilTogether(replicas: readonly Replica[]): Promise<void> {
   const wanted = replicas.map(({ gossip }) => gossip).sort();
   for (const replica of replicas) {
-    await until(`${replica.kind} ${replica.gossip} in a cluster of ${wanted.length}`, async () => {
-      const { status, peers } = await replica.cluster();
-      const addresses = peers.map(({ address }) => address).sort();
-      return status === 'ready' && addresses.join() === wanted.join();
-    });
+    await eventually(
+      async () => {
+        const { status, peers } = await replica.cluster();
+        const addresses = peers.map(({ address }) => address).sort();
+        return status === 'ready' && addresses.join() === wanted.join();
+      },
+      `${replica.kind} ${replica.gossip} in a cluster of ${wanted.length}`,
+      WAIT_MS,
+    );
   }
 }

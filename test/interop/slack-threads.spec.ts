@@ -2,9 +2,10 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from '@jest/globals';
 import { startServer } from '../../src/receivers/testing/test-server.ts';
+import { eventually } from '../support/eventually.ts';
 import { getJson, postJson } from '../support/http.ts';
 import { InteropCluster } from './cluster.ts';
-import { type Replica, until } from './replica.ts';
+import { type Replica, WAIT_MS } from './replica.ts';
 
 interface SlackRequest {
   readonly thread_ts?: string;
@@ -43,8 +44,10 @@ it('keeps a Slack thread, and a manually resolved alert, through a failover and 
   const requests = (): SlackRequest[] =>
     slack.received.map(({ body }) => JSON.parse(body) as SlackRequest);
   const untilPosted = (title: string): Promise<void> =>
-    until(`Slack has "${title}"`, () =>
-      Promise.resolve(requests().at(-1)?.attachments[0].title === title),
+    eventually(
+      () => Promise.resolve(requests().at(-1)?.attachments[0].title === title),
+      `Slack has "${title}"`,
+      WAIT_MS,
     );
 
   await InteropCluster.with(async (cluster) => {
@@ -68,9 +71,10 @@ it('keeps a Slack thread, and a manually resolved alert, through a failover and 
       postJson(url('sources/grafana'), { alerts: [{ labels: { alertname: 'Down', instance } }] });
     const untilFiring = async (count: number): Promise<void> => {
       for (const replica of cluster.replicas)
-        await until(
-          `${count} alerts fire`,
+        await eventually(
           async () => (await fingerprints(replica)).length === count,
+          `${count} alerts fire`,
+          WAIT_MS,
         );
     };
     const resolveOne = async (): Promise<void> => {

@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { eventually } from '../support/eventually.ts';
 import { ask, getJson, postJson } from '../support/http.ts';
 import { Postgres } from '../support/postgres.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
@@ -10,19 +11,7 @@ const FIGURES = process.env['FIGURES'] === '1';
 jest.setTimeout(FIGURES ? 600_000 : 120_000);
 
 const SECOND = 1000;
-
-/** Polls until the response is as expected, or times out. */
-async function until(
-  isSo: () => Promise<boolean>,
-  what: string,
-  limitMs = 20 * SECOND,
-): Promise<void> {
-  const deadline = Date.now() + limitMs;
-  while (!(await isSo())) {
-    if (Date.now() > deadline) throw new Error(`not within ${limitMs} ms: ${what}`);
-    await wait(100);
-  }
-}
+const WAIT_MS = 20 * SECOND;
 
 withPostgres(() => {
   let postgres: Postgres;
@@ -65,12 +54,16 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
   beforeAll(async () => {
     [postgres, sink] = await Promise.all([Postgres.start(), WebhookSink.start()]);
     servers = await Promise.all([start(), start(), start()]);
-    await until(async () => {
-      const { cluster } = (await getJson(`${first()}/api/v2/status`)) as {
-        cluster: { status: string; peers: unknown[] };
-      };
-      return cluster.status === 'ready' && cluster.peers.length === 3;
-    }, 'the replicas find each other');
+    await eventually(
+      async () => {
+        const { cluster } = (await getJson(`${first()}/api/v2/status`)) as {
+          cluster: { status: string; peers: unknown[] };
+        };
+        return cluster.status === 'ready' && cluster.peers.length === 3;
+      },
+      'the replicas find each other',
+      WAIT_MS,
+    );
   });
   beforeEach(() => void sink.deliveries.splice(0));
   afterAll(async () => {
@@ -81,7 +74,11 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
   describe('three replicas with --storage.url', () => {
     it('notify once and share silences', async () => {
       expect((await silence(first(), 'quiet')).status).toBe(200);
-      await until(async () => (await silencesAt(last())).includes('quiet'), 'the silence');
+      await eventually(
+        async () => (await silencesAt(last())).includes('quiet'),
+        'the silence',
+        WAIT_MS,
+      );
       await fire('quiet');
       await fire('loud');
       await sink.waitUntil(() => notifiedOf('loud') > 0, 20 * SECOND);
@@ -106,7 +103,11 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
             ({ replica, integrations }) => `${integrations[0]?.reason} ${replica}`,
           );
         };
-        await until(async () => (await historyAt(newcomer.url)).length === 2, 'the notifications');
+        await eventually(
+          async () => (await historyAt(newcomer.url)).length === 2,
+          'the notifications',
+          WAIT_MS,
+        );
         const known = await historyAt(newcomer.url);
         expect(known.join()).toMatch(/^all alerts resolved \w{26},first notification \w{26}$/);
         expect(await historyAt(first())).toEqual(known);
@@ -133,7 +134,7 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
         'postgres',
       );
       const locks = `SELECT count(*) FROM pg_locks WHERE mode = 'AccessExclusiveLock' AND granted`;
-      await until(() => Promise.resolve(postgres.sql(locks) !== '0'), 'the lock');
+      await eventually(() => Promise.resolve(postgres.sql(locks) !== '0'), 'the lock', WAIT_MS);
       const beganMs = Date.now();
       expect(await getJson(`${first()}/api/ext/v1/status`)).toMatchObject({
         history: { flushes: 0, error: 'history query timed out' },
@@ -202,10 +203,14 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
       await postgres.kill();
       await fire('away');
       await sink.waitUntil(() => notifiedOf('away') > 0, 20 * SECOND);
-      await until(async () => {
-        const { status, text } = await silence(first(), 'refused');
-        return status === 500 && /cannot write to the database: .*ECONNREFUSED/.test(text);
-      }, 'a silence is refused with the reason');
+      await eventually(
+        async () => {
+          const { status, text } = await silence(first(), 'refused');
+          return status === 500 && /cannot write to the database: .*ECONNREFUSED/.test(text);
+        },
+        'a silence is refused with the reason',
+        WAIT_MS,
+      );
       expect(await ask(`${first()}/-/ready`)).toMatchObject({
         status: 200,
         text: expect.stringContaining('the database has been unreachable since'),
@@ -217,12 +222,25 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
       // A replica that starts now gets the state from its peers.
       servers.push(await start());
       await postgres.resume();
-      await until(async () => (await ask(`${last()}/-/ready`)).text === 'OK', 'it is back');
-      await until(async () => (await silence(last(), 'again')).status === 200, 'a silence');
-      await until(async () => (await silencesAt(last())).length === 3, 'all silences');
-      await until(
+      await eventually(
+        async () => (await ask(`${last()}/-/ready`)).text === 'OK',
+        'it is back',
+        WAIT_MS,
+      );
+      await eventually(
+        async () => (await silence(last(), 'again')).status === 200,
+        'a silence',
+        WAIT_MS,
+      );
+      await eventually(
+        async () => (await silencesAt(last())).length === 3,
+        'all silences',
+        WAIT_MS,
+      );
+      await eventually(
         () => Promise.resolve(stored() > before),
         'the database has what was sent meanwhile',
+        WAIT_MS,
       );
       expect(notifiedOf('away')).toBe(1);
     });

@@ -1,14 +1,14 @@
 import { setTimeout as wait } from 'node:timers/promises';
 
-/** Polls until `check` passes. On timeout, fails with its last result. */
+/** Polls until `check` returns true. */
 export async function eventually(
-  check: () => Promise<boolean>,
-  what: string,
-  limitMs = 10_000,
+  check: () => boolean | Promise<boolean>,
+  description: string,
+  timeoutMs = 10_000,
 ): Promise<void> {
-  const end = Date.now() + limitMs;
+  const deadline = Date.now() + timeoutMs;
   while (!(await check())) {
-    if (Date.now() > end) throw new Error(`not within ${limitMs} ms: ${what}`);
+    if (Date.now() > deadline) throw new Error(`timed out after ${timeoutMs} ms: ${description}`);
     await wait(50);
   }
 }

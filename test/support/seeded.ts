@@ -1,12 +1,9 @@
-/** A seeded random number generator (mulberry32), with values in [0, 1). */
+import { SeededRandom } from '../../src/base/testing/seeded-random.ts';
+
+/** `SeededRandom` as a function, with values in [0, 1). */
 export function seeded(seed: number): () => number {
-  let state = seed >>> 0;
-  return () => {
-    state = (state + 0x6d2b79f5) >>> 0;
-    let mixed = Math.imul(state ^ (state >>> 15), state | 1);
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
-  };
+  const random = new SeededRandom(seed);
+  return () => random.next();
 }
 
 /**

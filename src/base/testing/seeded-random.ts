@@ -1,10 +1,11 @@
-import type { Random } from '../random.ts';
+import { TestRandom } from './test-random.ts';
 
 /** A deterministic generator (mulberry32). */
-export class SeededRandom implements Random {
+export class SeededRandom extends TestRandom {
   #state: number;
 
   constructor(seed: number) {
+    super();
     this.#state = seed >>> 0;
   }
 

@@ -6,6 +6,7 @@ import { createMatcher, type Matcher } from '../../labels/matcher.ts';
 import { allMatchers } from '../../labels/schema.ts';
 import { type Route, RouteTree } from '../../routing/tree/route.ts';
 import type { GivenRoute } from '../../routing/tree/schema.ts';
+import { aRoute } from '../../routing/tree/testing/builders.ts';
 import type { Path } from '../problem-locator.ts';
 import { unreachableRoutes } from './unreachable-routes.ts';
 
@@ -54,21 +55,8 @@ function routeOf(
   continues = false,
 ): GivenRoute {
   const given = { match: {}, matchRe: {}, matchers: [], groupBy: undefined, ...matchers };
-  return {
-    receiver: 'team',
-    groupBy: undefined,
-    groupByAll: false,
-    groupWaitMs: undefined,
-    groupIntervalMs: undefined,
-    repeatIntervalMs: undefined,
-    labels: {},
-    matchers: allMatchers(given),
-    muteTimeIntervals: [],
-    activeTimeIntervals: [],
-    continue: continues,
-    routes,
-    given,
-  };
+  const options = aRoute({ receiver: 'team', continue: continues });
+  return { ...options, matchers: allMatchers(given), routes, given };
 }
 
 function subtreeAt(root: Route, path: Path): readonly Route[] {

@@ -1,6 +1,6 @@
 // Generates scenarios whose outcome does not depend on small delays. Times are in ticks: events happen at whole ticks,
 // and every flush and escalation is due halfway between two, so a real server may be almost half a tick late.
-import { seeded } from '../../support/seeded.ts';
+import { SeededRandom } from '../../../src/base/testing/seeded-random.ts';
 
 export const UNTIL_TICKS = 8;
 
@@ -28,84 +28,68 @@ export interface Scenario {
   readonly escalation: { readonly unless: string; readonly after: number } | undefined;
 }
 
-class Dice {
-  readonly #next: () => number;
-
-  constructor(seed: number) {
-    this.#next = seeded(seed);
-  }
-
-  /** Inclusive. */
-  between(min: number, max: number): number {
-    return min + Math.floor(this.#next() * (max - min + 1));
-  }
-
-  chance(probability: number): boolean {
-    return this.#next() < probability;
-  }
-}
-
 export function generateScenarios(seed: number, count: number): Scenario[] {
-  const dice = new Dice(seed);
+  const random = new SeededRandom(seed);
   return Array.from({ length: count }, (_, n) => {
     const name = `s${n}`;
-    return n % 4 === 3 ? outageScenario(name, dice, n % 8 === 3) : mixedScenario(name, dice);
+    return n % 4 === 3 ? outageScenario(name, random, n % 8 === 3) : mixedScenario(name, random);
   });
 }
 
-function mixedScenario(name: string, dice: Dice): Scenario {
-  const ids = ['a', 'b', 'c', 'd'].slice(0, dice.between(2, 4));
+function mixedScenario(name: string, random: SeededRandom): Scenario {
+  const ids = ['a', 'b', 'c', 'd'].slice(0, random.integer(2, 4));
   const alerts = ids.map((id, n) => {
-    const isCritical = n === 0 || (n > 1 && dice.chance(0.3));
+    const isCritical = n === 0 || (n > 1 && random.chance(0.3));
     const labels = {
-      alertname: dice.chance(0.5) ? 'DiskFull' : 'HighLatency',
+      alertname: random.chance(0.5) ? 'DiskFull' : 'HighLatency',
       scenario: name,
       id,
       severity: isCritical ? 'critical' : 'warning',
-      service: dice.chance(0.7) ? '数据库' : 'checkout',
+      service: random.chance(0.7) ? '数据库' : 'checkout',
     };
     return [id, labels] as const;
   });
-  const escalates = dice.chance(0.4);
-  const groupBy = [['scenario'], ['alertname'], ['service']][dice.between(0, 2)] ?? [];
+  const escalates = random.chance(0.4);
+  const groupBy = [['scenario'], ['alertname'], ['service']][random.integer(0, 2)] ?? [];
   return {
     name,
     alerts: Object.fromEntries(alerts),
-    events: ids.flatMap((id) => lifeOf(id, dice)).sort((a, b) => a.at - b.at),
+    events: ids.flatMap((id) => lifeOf(id, random)).sort((a, b) => a.at - b.at),
     // The escalation of a group's second alert would be due together with a flush, in an order that a server leaves open.
     groupBy: escalates ? ['...'] : groupBy,
-    groupWait: dice.between(0, 1) + 0.5,
-    groupInterval: dice.between(1, 2),
-    repeatInterval: dice.between(2, 5) + 0.5,
-    continues: dice.chance(0.5),
-    pagerSendsResolved: dice.chance(0.5),
-    inhibits: dice.chance(0.5),
-    escalation: escalates ? { unless: 'acknowledged', after: dice.between(1, 3) } : undefined,
+    groupWait: random.integer(0, 1) + 0.5,
+    groupInterval: random.integer(1, 2),
+    repeatInterval: random.integer(2, 5) + 0.5,
+    continues: random.chance(0.5),
+    pagerSendsResolved: random.chance(0.5),
+    inhibits: random.chance(0.5),
+    escalation: escalates ? { unless: 'acknowledged', after: random.integer(1, 3) } : undefined,
   };
 }
 
-function lifeOf(alert: string, dice: Dice): ScenarioEvent[] {
-  const firesAt = dice.between(0, 2);
-  const resolvesAt = dice.between(firesAt + 2, UNTIL_TICKS + 1);
-  const whileFiring = (): number => dice.between(firesAt, Math.min(resolvesAt, UNTIL_TICKS) - 1);
+function lifeOf(alert: string, random: SeededRandom): ScenarioEvent[] {
+  const firesAt = random.integer(0, 2);
+  const resolvesAt = random.integer(firesAt + 2, UNTIL_TICKS + 1);
+  const whileFiring = (): number => random.integer(firesAt, Math.min(resolvesAt, UNTIL_TICKS) - 1);
   const events: ScenarioEvent[] = [{ at: firesAt, kind: 'fire', alert }];
-  if (dice.chance(0.3))
-    events.push({ at: whileFiring(), kind: 'silence', alert, ticks: dice.between(1, 3) });
-  if (dice.chance(0.3)) events.push({ at: whileFiring(), kind: 'acknowledge', alert });
+  if (random.chance(0.3))
+    events.push({ at: whileFiring(), kind: 'silence', alert, ticks: random.integer(1, 3) });
+  if (random.chance(0.3)) events.push({ at: whileFiring(), kind: 'acknowledge', alert });
   events.push({ at: resolvesAt, kind: 'resolve', alert });
-  if (dice.chance(0.3)) events.push({ at: resolvesAt + dice.between(1, 2), kind: 'fire', alert });
+  if (random.chance(0.3))
+    events.push({ at: resolvesAt + random.integer(1, 2), kind: 'fire', alert });
   return events.filter(({ at }) => at < UNTIL_TICKS);
 }
 
 /** Retries have jitter, so nothing changes after the recovery: only the time of the notification varies. */
-function outageScenario(name: string, dice: Dice, recovers: boolean): Scenario {
+function outageScenario(name: string, random: SeededRandom, recovers: boolean): Scenario {
   const labelsOf = (id: string, severity: string) => ({ scenario: name, id, severity });
   const receiver = `${name}-team`;
   const last: ScenarioEvent = recovers
-    ? { at: dice.between(2, 3), kind: 'recover', receiver }
-    : { at: dice.between(1, 3), kind: 'acknowledge', alert: 'b' };
+    ? { at: random.integer(2, 3), kind: 'recover', receiver }
+    : { at: random.integer(1, 3), kind: 'acknowledge', alert: 'b' };
   return {
-    ...mixedScenario(name, dice),
+    ...mixedScenario(name, random),
     alerts: { a: labelsOf('a', 'critical'), b: labelsOf('b', 'warning') },
     events: [
       { at: 0, kind: 'fail', receiver },

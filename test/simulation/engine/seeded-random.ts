@@ -1,10 +1,10 @@
-import type { Random } from '../../../src/base/random.ts';
+import { TestRandom } from '../../../src/base/testing/test-random.ts';
 
 /**
  * xoshiro128** (Blackman and Vigna), seeded by splitmix32. Each component uses a separate stream,
  * so that a change in one does not affect the others.
  */
-export class SeededRandom implements Random {
+export class SeededRandom extends TestRandom {
   #a: number;
   #b: number;
   #c: number;
@@ -12,6 +12,7 @@ export class SeededRandom implements Random {
   readonly #seed: number;
 
   constructor(seed: number, stream = '') {
+    super();
     let state = seed >>> 0;
     for (const character of stream) state = Math.imul(state ^ character.charCodeAt(0), 0x01000193);
     this.#seed = state;
@@ -50,33 +51,6 @@ export class SeededRandom implements Random {
 
   bytes(count: number): Uint8Array {
     return Uint8Array.from({ length: count }, () => this.#word() & 255);
-  }
-
-  /** A number in [from, to). */
-  between(from: number, to: number): number {
-    return from + (to - from) * this.next();
-  }
-
-  /** An integer in [from, to]. */
-  integer(from: number, to: number): number {
-    return from + Math.floor(this.next() * (to - from + 1));
-  }
-
-  chance(probability: number): boolean {
-    return this.next() < probability;
-  }
-
-  pick<T>(items: readonly T[]): T {
-    const item = items[Math.floor(this.next() * items.length)];
-    if (item === undefined) throw new Error('cannot pick from an empty list');
-    return item;
-  }
-
-  shuffled<T>(items: readonly T[]): T[] {
-    const left = [...items];
-    const shuffled: T[] = [];
-    while (left.length > 0) shuffled.push(...left.splice(Math.floor(this.next() * left.length), 1));
-    return shuffled;
   }
 
   /** A v4 UUID. */
