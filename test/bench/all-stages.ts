@@ -1,11 +1,23 @@
 import { configTest } from './config-test-stage.ts';
 import { durability } from './durability-stage.ts';
-import { inhibition, silences } from './muting-stages.ts';
+import { inhibition, silenceCreation, silences } from './muting-stages.ts';
 import { readers } from './readers-stage.ts';
 import { reload } from './reload-stage.ts';
 import { mail, slack } from './render-stages.ts';
 import { routing } from './routes-stage.ts';
-import { ingest, memory, reads, scaling, startUp, storm, together, trickle } from './stages.ts';
+import { scrape } from './scrape-stage.ts';
+import { small } from './small-stage.ts';
+import {
+  burst,
+  ingest,
+  memory,
+  reads,
+  scaling,
+  startUp,
+  storm,
+  together,
+  trickle,
+} from './stages.ts';
 import type { Stage } from './stages.ts';
 import { timeline } from './timeline-stage.ts';
 import { token } from './token-stage.ts';
@@ -16,11 +28,15 @@ export const STAGES: readonly Stage[] = [
   token,
   routing,
   durability,
+  small,
+  burst,
   memory,
   reads,
   readers,
+  scrape,
   reload,
   timeline,
+  silenceCreation,
   silences,
   inhibition,
   trickle,

@@ -26,6 +26,8 @@ export interface Timing {
   readonly flags?: readonly string[];
   /** The cores that the server may use. Defaults to one. */
   readonly cores?: string;
+  /** A command that execs the server's command line. */
+  readonly wrapper?: readonly string[];
   /** Writes to the data directory before the server starts. */
   readonly prepareStorage?: (path: string) => void;
 }
@@ -71,6 +73,7 @@ export class BenchServer {
       [
         '-c',
         timing.cores ?? SERVER_CORES,
+        ...(timing.wrapper ?? []),
         program.command,
         ...program.args,
         ...flags(folder, port),
@@ -117,7 +120,7 @@ export class BenchServer {
 
   async stop(): Promise<void> {
     const exited = new Promise((resolve) => this.#child.once('close', resolve));
-    if (this.#child.exitCode !== null)
+    if (this.#child.exitCode !== null || this.#child.signalCode !== null)
       throw new Error(`the server ended by itself\n${this.#output()}`);
     this.#child.kill('SIGTERM');
     const force = setTimeout(() => this.#child.kill('SIGKILL'), 20_000);

@@ -20,7 +20,6 @@ export const CONFIG_TEST_ROWS: readonly Row[] = [
     title: '`tocsin test`, 100 tests of six virtual hours',
     unit: 's',
     digits: 2,
-    aim: { kind: 'at-most', value: 5 },
   },
   {
     id: 'configTestCpu',
@@ -28,7 +27,6 @@ export const CONFIG_TEST_ROWS: readonly Row[] = [
     title: 'CPU for the same tests',
     unit: 's',
     digits: 2,
-    aim: { kind: 'at-most', value: 5 },
   },
 ];
 

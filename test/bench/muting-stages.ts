@@ -13,7 +13,7 @@ const HOUR_MS = 3_600_000;
 
 type MatcherJson = Readonly<{ name: string; value: string; isRegex: boolean }>;
 
-function silenceRequest(matcher: MatcherJson): Buffer {
+export function silenceRequest(matcher: MatcherJson): Buffer {
   const now = Date.now();
   return postRequest(
     SILENCES_PATH,
@@ -34,23 +34,34 @@ async function countOf(server: BenchServer, path: string): Promise<number> {
   return (JSON.parse(body.toString('utf8')) as readonly unknown[]).length;
 }
 
-/** Measures the silence creation rate, and the effect of silences on alert queries. */
+/** Silences a tenth of the alerts, with one silence each. Returns the elapsed milliseconds. */
+function createSilences(server: BenchServer): Promise<number> {
+  const requests = Array.from({ length: SILENCES }, (_, n) => silenceRequest(only(`s${n * 10}`)));
+  return pour(server.port, requests, 16 * CONNECTIONS);
+}
+
+export const silenceCreation: Stage = {
+  id: 'silence-creation',
+  run: (context) =>
+    withServer(context, QUIET, async (server) => {
+      const elapsedMs = await createSilences(server);
+      expectEqual('silences', await countOf(server, SILENCES_PATH), SILENCES);
+      return { silencesPerSecond: (SILENCES / elapsedMs) * 1000 };
+    }),
+};
+
+/** Measures the effect of silences on alert queries. */
 export const silences: Stage = {
   id: 'silences',
   run: (context) =>
     withServer(context, QUIET, async (server) => {
       await pour(server.port, batches(benchAlerts(0, TARGETS)), CONNECTIONS);
       await settled(server);
-      // Silences a tenth of the alerts, with one silence each.
-      const requests = Array.from({ length: SILENCES }, (_, n) =>
-        silenceRequest(only(`s${n * 10}`)),
-      );
-      const madeMs = await pour(server.port, requests, 16 * CONNECTIONS);
+      await createSilences(server);
       await settled(server);
       const unsilenced = '/api/v2/alerts?silenced=false';
       const get = await timedGets(server, unsilenced, 5);
       expectEqual('alerts not silenced', await countOf(server, unsilenced), TARGETS - SILENCES);
-      expectEqual('silences', await countOf(server, SILENCES_PATH), SILENCES);
 
       const connection = await Connection.open(server.port);
       const all = { name: 'severity', value: 'critical|warning', isRegex: true };
@@ -60,7 +71,6 @@ export const silences: Stage = {
       const seen = await server.get(unsilenced);
       expectEqual('alerts not silenced', seen.body.toString('utf8').trim(), '[]');
       return {
-        silencesPerSecond: (SILENCES / madeMs) * 1000,
         getUnsilenced: get.ms,
         silenceVisible: seen.doneAt - posted.sentAt,
       };

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { ROWS } from './rows.ts';
+import { ROWS, SUMMARY_ROWS } from './rows.ts';
 
 export type ServerName = 'tocsin' | 'alertmanager';
 
@@ -17,6 +17,7 @@ export interface BenchOptions {
 }
 
 export const USAGE = `npm run bench -- [options]
+  --all                  every row (about 15 minutes per round) instead of the summary (about 3 minutes)
   --only=NAME[,NAME]     only these servers (tocsin, alertmanager), stages (${[...new Set(ROWS.map((row) => row.stage))].join(', ')})
                          or rows (${ROWS.map((row) => row.id).join(', ')})
   --rounds=N             how often each is measured; the table shows medians (3)
@@ -32,6 +33,7 @@ export function benchOptions(args: readonly string[]): BenchOptions {
   const { values } = parseArgs({
     args: [...args],
     options: {
+      all: { type: 'boolean', default: false },
       only: { type: 'string', multiple: true, default: [] },
       rounds: { type: 'string', default: '3' },
       out: { type: 'string', default: 'table' },
@@ -47,8 +49,9 @@ export function benchOptions(args: readonly string[]): BenchOptions {
   const parts = names.filter((name) => !SERVERS.some((server) => server === name));
   const unknown = parts.find((name) => !ROWS.some((row) => row.id === name || row.stage === name));
   if (unknown !== undefined) throw new Error(`--only=${unknown}: no such row, stage or server`);
+  const wanted = parts.length > 0 ? parts : SUMMARY_ROWS;
   const rows = ROWS.filter(
-    (row) => parts.length === 0 || parts.includes(row.id) || parts.includes(row.stage),
+    (row) => values.all || wanted.includes(row.id) || wanted.includes(row.stage),
   );
   return {
     servers: servers.length === 0 ? SERVERS : servers,

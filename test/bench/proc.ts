@@ -43,6 +43,10 @@ export function residentBytes(pid: number, field: MemoryField = 'VmRSS'): number
   return Number(kib[1]) * 1024;
 }
 
+export function processName(pid: number): string {
+  return readFileSync(`/proc/${pid}/comm`, 'utf8').trim();
+}
+
 /** Pins all threads of this process to one core. */
 export function pinSelf(core: number): void {
   execFileSync('taskset', ['-a', '-p', '-c', String(core), String(process.pid)], {

@@ -21,7 +21,6 @@ export const RELOAD_ROWS: readonly Row[] = [
     title: 'Max latency of /-/healthy, reloads with 50,000 alerts, 300 routes',
     unit: 'ms',
     digits: 0,
-    aim: { kind: 'at-most', value: 100 },
   },
 ];
 

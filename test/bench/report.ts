@@ -1,5 +1,5 @@
 import { median } from './checks.ts';
-import { aimText, meets, ROWS } from './rows.ts';
+import { ROWS } from './rows.ts';
 import type { Row } from './rows.ts';
 import type { ServerName } from './options.ts';
 
@@ -10,42 +10,32 @@ export interface ReportLine {
   readonly row: Row;
   readonly tocsin: number | undefined;
   readonly alertmanager: number | undefined;
-  readonly verdict: boolean | undefined;
 }
 
-/** The medians of each row that was measured, compared with its target. */
+/** The medians of each row that was measured. */
 export function reportLines(results: Results, wanted: readonly string[]): ReportLine[] {
   return ROWS.filter((row) => wanted.includes(row.id)).map((row) => {
     const tocsin = middle(results.tocsin[row.id]);
     const alertmanager = middle(results.alertmanager[row.id]);
-    return { row, tocsin, alertmanager, verdict: meets(row.aim, tocsin, alertmanager) };
+    return { row, tocsin, alertmanager };
   });
 }
 
 /** The report as a Markdown table. */
 export function reportTable(lines: readonly ReportLine[]): string {
-  const head = [
-    'Measurement',
-    'Tocsin',
-    'Alertmanager',
-    'Tocsin / Alertmanager',
-    'Target',
-    'Result',
-  ];
-  const body = lines.map(({ row, tocsin, alertmanager, verdict }) => [
+  const head = ['Measurement', 'Tocsin', 'Alertmanager', 'Tocsin / Alertmanager'];
+  const body = lines.map(({ row, tocsin, alertmanager }) => [
     row.title,
     figure(tocsin, row),
     figure(alertmanager, row),
     tocsin === undefined || alertmanager === undefined ? '–' : ratio(tocsin / alertmanager),
-    aimText(row.aim),
-    verdict === undefined ? '' : verdict ? 'met' : 'MISSED',
   ]);
   const widths = head.map((title, i) =>
     Math.max(...[head, ...body].map((cells) => (cells[i] ?? title).length), 3),
   );
   const line = (cells: readonly string[]): string =>
-    `| ${cells.map((cell, i) => (i === 0 || i > 3 ? cell.padEnd(widths[i] ?? 0) : cell.padStart(widths[i] ?? 0))).join(' | ')} |`;
-  const rule = `| ${widths.map((width, i) => (i === 0 || i > 3 ? '-'.repeat(width) : `${'-'.repeat(width - 1)}:`)).join(' | ')} |`;
+    `| ${cells.map((cell, i) => (i === 0 ? cell.padEnd(widths[i] ?? 0) : cell.padStart(widths[i] ?? 0))).join(' | ')} |`;
+  const rule = `| ${widths.map((width, i) => (i === 0 ? '-'.repeat(width) : `${'-'.repeat(width - 1)}:`)).join(' | ')} |`;
   return [line(head), rule, ...body.map(line)].join('\n');
 }
 

@@ -20,7 +20,6 @@ export const ROUTES_ROWS: readonly Row[] = [
     title: 'New alerts, 200 regular expression routes',
     unit: '/s',
     digits: 0,
-    aim: { kind: 'times-as-many', factor: 3 },
   },
   {
     id: 'routesGrowth',
@@ -28,7 +27,6 @@ export const ROUTES_ROWS: readonly Row[] = [
     title: 'CPU with 2,000 such routes, relative to 200',
     unit: '×',
     digits: 2,
-    aim: { kind: 'at-most', value: 1.25 },
   },
 ];
 

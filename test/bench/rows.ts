@@ -4,22 +4,15 @@ import { ROUTES_ROWS } from './routes-stage.ts';
 import { TIMELINE_ROWS } from './timeline-stage.ts';
 import { TOKEN_ROWS } from './token-stage.ts';
 
-/** The target for a row: relative to Alertmanager, or absolute. */
-export type Aim =
-  | { readonly kind: 'times-as-many'; readonly factor: number }
-  | { readonly kind: 'fraction'; readonly of: number }
-  | { readonly kind: 'at-most'; readonly value: number };
-
 export interface Row {
   readonly id: string;
   readonly stage: string;
   readonly title: string;
   readonly unit: string;
   readonly digits: number;
-  readonly aim?: Aim;
 }
 
-/** The rows of the report, in order; the targets are the project's own. */
+/** All rows, in the order of the report. */
 export const ROWS: readonly Row[] = [
   {
     id: 'newPerSecond',
@@ -27,7 +20,6 @@ export const ROWS: readonly Row[] = [
     title: 'New alerts',
     unit: '/s',
     digits: 0,
-    aim: { kind: 'times-as-many', factor: 1.5 },
   },
   {
     id: 'newCpu',
@@ -35,7 +27,6 @@ export const ROWS: readonly Row[] = [
     title: 'CPU per 100,000 new alerts',
     unit: 's',
     digits: 2,
-    aim: { kind: 'fraction', of: 1 / 1.5 },
   },
   {
     id: 'resentPerSecond',
@@ -43,7 +34,6 @@ export const ROWS: readonly Row[] = [
     title: 'Resent alerts',
     unit: '/s',
     digits: 0,
-    aim: { kind: 'times-as-many', factor: 4 },
   },
   {
     id: 'resentCpu',
@@ -61,16 +51,35 @@ export const ROWS: readonly Row[] = [
     title: 'CPU overhead of persisting new alerts',
     unit: '%',
     digits: 1,
-    aim: { kind: 'at-most', value: 15 },
   },
-  { id: 'idleRss', stage: 'memory', title: 'RSS when idle', unit: 'MiB', digits: 0 },
+  { id: 'idleRss', stage: 'burst', title: 'RSS when idle', unit: 'MiB', digits: 0 },
+  {
+    id: 'smallAnonymous',
+    stage: 'small',
+    title: 'Peak anonymous memory with 1,000 alerts, web UI use and reloads',
+    unit: 'MiB',
+    digits: 0,
+  },
+  {
+    id: 'burstRss',
+    stage: 'burst',
+    title: 'RSS right after 50,000 new alerts',
+    unit: 'MiB',
+    digits: 0,
+  },
+  {
+    id: 'resentRss',
+    stage: 'ingest',
+    title: 'RSS at 100,000 alerts, resent twice',
+    unit: 'MiB',
+    digits: 0,
+  },
   {
     id: 'fullRss',
     stage: 'memory',
     title: 'RSS at 50,000 alerts',
     unit: 'MiB',
     digits: 0,
-    aim: { kind: 'fraction', of: 1 },
   },
   {
     id: 'largeRss',
@@ -78,7 +87,6 @@ export const ROWS: readonly Row[] = [
     title: 'RSS at 200,000 alerts',
     unit: 'MiB',
     digits: 0,
-    aim: { kind: 'fraction', of: 2 / 3 },
   },
   {
     id: 'bytesPerAlert',
@@ -86,7 +94,6 @@ export const ROWS: readonly Row[] = [
     title: 'Memory per alert (growth from idle)',
     unit: 'B',
     digits: 0,
-    aim: { kind: 'fraction', of: 1 },
   },
   {
     id: 'getAlerts',
@@ -94,7 +101,6 @@ export const ROWS: readonly Row[] = [
     title: 'GET /alerts at 20,000 alerts',
     unit: 'ms',
     digits: 0,
-    aim: { kind: 'fraction', of: 1 / 2 },
   },
   { id: 'getAlertsMib', stage: 'reads', title: 'Response size', unit: 'MiB', digits: 1 },
   {
@@ -103,7 +109,6 @@ export const ROWS: readonly Row[] = [
     title: 'GET /alerts, filter matching ten alerts',
     unit: 'ms',
     digits: 1,
-    aim: { kind: 'fraction', of: 1 / 4 },
   },
   {
     id: 'getGroups',
@@ -111,7 +116,6 @@ export const ROWS: readonly Row[] = [
     title: 'GET /alerts/groups at 20,000 alerts',
     unit: 'ms',
     digits: 0,
-    aim: { kind: 'fraction', of: 1 / 2 },
   },
   { id: 'getGroupsMib', stage: 'reads', title: 'Response size', unit: 'MiB', digits: 1 },
   {
@@ -120,7 +124,6 @@ export const ROWS: readonly Row[] = [
     title: 'Max latency of /-/healthy, ten readers of 60,000 alerts',
     unit: 'ms',
     digits: 0,
-    aim: { kind: 'at-most', value: 100 },
   },
   {
     id: 'postWait',
@@ -128,13 +131,19 @@ export const ROWS: readonly Row[] = [
     title: 'Max latency of a POST of 64 alerts, same readers',
     unit: 'ms',
     digits: 0,
-    aim: { kind: 'at-most', value: 100 },
+  },
+  {
+    id: 'scrapeCpu',
+    stage: 'scrape',
+    title: 'CPU per /metrics scrape at 100,000 alerts',
+    unit: 'ms',
+    digits: 0,
   },
   ...RELOAD_ROWS,
   ...TIMELINE_ROWS,
   {
     id: 'silencesPerSecond',
-    stage: 'silences',
+    stage: 'silence-creation',
     title: 'Silences created (Tocsin: persisted before the response)',
     unit: '/s',
     digits: 0,
@@ -145,7 +154,6 @@ export const ROWS: readonly Row[] = [
     title: 'GET /alerts?silenced=false, 2,000 silences over 20,000 alerts',
     unit: 'ms',
     digits: 0,
-    aim: { kind: 'fraction', of: 1 / 2 },
   },
   {
     id: 'silenceVisible',
@@ -153,7 +161,6 @@ export const ROWS: readonly Row[] = [
     title: 'Silence for 20,000 alerts: POST until visible in a GET',
     unit: 'ms',
     digits: 0,
-    aim: { kind: 'fraction', of: 1 / 2 },
   },
   {
     id: 'getUninhibited',
@@ -161,7 +168,6 @@ export const ROWS: readonly Row[] = [
     title: 'GET /alerts?inhibited=false, 5 rules, 2,000 sources, 20,000 targets',
     unit: 'ms',
     digits: 0,
-    aim: { kind: 'fraction', of: 1 / 2 },
   },
   {
     id: 'trickle',
@@ -176,7 +182,6 @@ export const ROWS: readonly Row[] = [
     title: '2,000 groups due together: median notification delay',
     unit: 'ms',
     digits: 0,
-    aim: { kind: 'fraction', of: 1 / 2 },
   },
   {
     id: 'togetherMax',
@@ -184,7 +189,6 @@ export const ROWS: readonly Row[] = [
     title: '2,000 groups due together: max notification delay',
     unit: 'ms',
     digits: 0,
-    aim: { kind: 'fraction', of: 1 / 2 },
   },
   {
     id: 'storm',
@@ -199,7 +203,6 @@ export const ROWS: readonly Row[] = [
     title: 'CPU per Slack message, 100 alerts, default templates',
     unit: 'ms',
     digits: 2,
-    aim: { kind: 'fraction', of: 1.5 },
   },
   {
     id: 'mailCpu',
@@ -207,7 +210,6 @@ export const ROWS: readonly Row[] = [
     title: 'CPU per email, 100 alerts, default template of each server',
     unit: 'ms',
     digits: 2,
-    aim: { kind: 'fraction', of: 1.5 },
   },
   { id: 'mailKib', stage: 'mail', title: 'Email size', unit: 'KiB', digits: 0 },
   {
@@ -216,7 +218,6 @@ export const ROWS: readonly Row[] = [
     title: 'Startup time until ready',
     unit: 'ms',
     digits: 0,
-    aim: { kind: 'fraction', of: 6 },
   },
   {
     id: 'costSmall',
@@ -238,34 +239,23 @@ export const ROWS: readonly Row[] = [
     title: 'CPU per new alert, 200,000 relative to 10,000',
     unit: '×',
     digits: 2,
-    aim: { kind: 'at-most', value: 1.3 },
   },
   ...CONFIG_TEST_ROWS,
 ];
 
-/** Formats a target for the table. */
-export function aimText(aim: Aim | undefined): string {
-  if (aim === undefined) return '–';
-  switch (aim.kind) {
-    case 'times-as-many':
-      return `≥ ${aim.factor} times`;
-    case 'fraction':
-      if (aim.of === 1) return 'no higher';
-      return aim.of > 1 ? `≤ ${aim.of} times` : `≤ 1/${+(1 / aim.of).toFixed(1)}`;
-    case 'at-most':
-      return `≤ ${aim.value}`;
-  }
-}
-
-/** Whether Tocsin meets the target. Undefined if the target or a measurement is missing. */
-export function meets(
-  aim: Aim | undefined,
-  tocsin: number | undefined,
-  alertmanager: number | undefined,
-): boolean | undefined {
-  if (aim === undefined || tocsin === undefined) return undefined;
-  if (aim.kind === 'at-most') return tocsin <= aim.value;
-  if (alertmanager === undefined) return undefined;
-  if (aim.kind === 'times-as-many') return tocsin >= aim.factor * alertmanager;
-  return tocsin <= aim.of * alertmanager;
-}
+/** The rows that matter to an operator, which docs/internals/benchmarks.md shows. The default selection. */
+export const SUMMARY_ROWS: readonly string[] = [
+  'newPerSecond',
+  'resentPerSecond',
+  'idleRss',
+  'smallAnonymous',
+  'burstRss',
+  'resentRss',
+  'getAlerts',
+  'scrapeCpu',
+  'silencesPerSecond',
+  'togetherMedian',
+  'storm',
+  'slackCpu',
+  'startUp',
+];

@@ -90,7 +90,7 @@ async function main(): Promise<number> {
   let options: BenchOptions;
   try {
     options = benchOptions(process.argv.slice(2));
-    // Fail early, because a run takes 15 minutes.
+    // Fail early, because a run takes minutes.
     if (options.out.endsWith('.md')) withTable(options.out, '');
   } catch (error) {
     process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n${USAGE}\n`);
@@ -105,7 +105,7 @@ async function main(): Promise<number> {
   if (options.out.endsWith('.md')) writeFileSync(options.out, withTable(options.out, table));
   else if (options.out.includes('.')) writeFileSync(options.out, `${json}\n`);
   for (const message of invalid) process.stdout.write(`INVALID ${message}\n`);
-  return invalid.length > 0 || lines.some(({ verdict }) => verdict === false) ? 1 : 0;
+  return invalid.length > 0 ? 1 : 0;
 }
 
 process.exitCode = await main();

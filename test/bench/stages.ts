@@ -6,6 +6,7 @@ import { BenchServer } from './bench-server.ts';
 import type { Timing } from './bench-server.ts';
 import { expectAlerts, expectEqual, expectGroups, expectNotifications, median } from './checks.ts';
 import type { FastSink } from './fast-sink.ts';
+import { processName } from './proc.ts';
 import { Connection, pour } from './wire.ts';
 
 /** What a stage needs: a program to measure and a sink for its notifications. */
@@ -23,7 +24,9 @@ export interface Stage {
 }
 
 export const CONNECTIONS = 4;
-const MIB = 1024 * 1024;
+export const MIB = 1024 * 1024;
+/** The query for the alerts 10,000 to 10,009. */
+const TEN_ALERTS = `?filter=${encodeURIComponent('series=~"s1000[0-9]"')}`;
 /** Groups that never become due during a measurement. */
 export const QUIET: Timing = { groupWait: '1h', groupBy: ['alertname', 'cluster'] };
 
@@ -60,13 +63,21 @@ async function post(
   return { seconds, cpu: server.cpuSeconds() - before, loadBusy };
 }
 
-/** Waits up to a minute until the server has been idle for longer than the history defers writes during a storm. */
+/** Tocsin defers history writes for up to three seconds after a storm. Alertmanager defers nothing. */
+const IDLE_MS = { tocsin: 3300, other: 750 };
+const IDLE_POLL_MS = 150;
+
+/** Waits up to a minute until the server is idle. */
 export async function settled(server: BenchServer): Promise<void> {
-  for (let i = 0, last = server.cpuSeconds(); i < 27; i++) {
-    await wait(2250);
+  // By the process name, because `--alertmanager` may be another build of Tocsin.
+  const idleMs = processName(server.pid) === 'tocsin' ? IDLE_MS.tocsin : IDLE_MS.other;
+  const window = idleMs / IDLE_POLL_MS;
+  const samples: number[] = [];
+  while (samples.length * IDLE_POLL_MS < 60_000) {
     const now = server.cpuSeconds();
-    if (now - last < 0.03) return;
-    last = now;
+    if (now - (samples.at(-window) ?? -Infinity) < 0.03) return;
+    samples.push(now);
+    await wait(IDLE_POLL_MS);
   }
 }
 
@@ -79,8 +90,8 @@ export const ingest: Stage = {
       const first = await post(server, fresh);
       // Prometheus resends each firing alert every minute, so the first resend is not typical.
       await post(server, benchAlerts(0, count));
-      await settled(server);
       const again = await post(server, benchAlerts(0, count));
+      const resentRss = server.residentBytes() / MIB;
       await expectAlerts(server, fresh);
       expectEqual('notifications before group_wait', context.sink.arrivals.length, 0);
       return {
@@ -88,8 +99,24 @@ export const ingest: Stage = {
         newCpu: first.cpu,
         resentPerSecond: count / again.seconds,
         resentCpu: again.cpu,
+        resentRss,
         loadBusy: Math.max(first.loadBusy, again.loadBusy),
       };
+    }),
+};
+
+/** Memory before an alert storm, and as soon as the server has finished the storm's work. */
+export const burst: Stage = {
+  id: 'burst',
+  run: (context) =>
+    withServer(context, QUIET, async (server) => {
+      await settled(server);
+      const idleRss = server.residentBytes() / MIB;
+      const alerts = benchAlerts(0, 50_000);
+      await post(server, alerts);
+      const burstRss = server.residentBytes() / MIB;
+      await expectAlerts(server, alerts.slice(10_000, 10_010), TEN_ALERTS);
+      return { idleRss, burstRss };
     }),
 };
 
@@ -128,7 +155,6 @@ export const memory: Stage = {
     const { idle, full } = await memoryWith(context, count);
     const large = await memoryWith(context, 200_000);
     return {
-      idleRss: idle / MIB,
       fullRss: full / MIB,
       largeRss: large.full / MIB,
       bytesPerAlert: (full - idle) / count,
@@ -143,12 +169,11 @@ export const reads: Stage = {
       const alerts = benchAlerts(0, 20_000);
       await pour(server.port, batches(alerts), CONNECTIONS);
       await settled(server);
-      const ten = encodeURIComponent('series=~"s1000[0-9]"');
       const all = await timedGets(server, '/api/v2/alerts', 5);
-      const filtered = await timedGets(server, `/api/v2/alerts?filter=${ten}`, 11);
+      const filtered = await timedGets(server, `/api/v2/alerts${TEN_ALERTS}`, 11);
       const groups = await timedGets(server, '/api/v2/alerts/groups', 5);
       await expectAlerts(server, alerts);
-      await expectAlerts(server, alerts.slice(10_000, 10_010), `?filter=${ten}`);
+      await expectAlerts(server, alerts.slice(10_000, 10_010), TEN_ALERTS);
       await expectGroups(server, alerts, 100);
       return {
         getAlerts: all.ms,

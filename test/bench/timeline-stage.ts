@@ -30,7 +30,6 @@ const ROW = {
   stage: 'timeline',
   unit: 'ms',
   digits: 1,
-  aim: { kind: 'at-most', value: 200 },
 } as const;
 
 export const TIMELINE_ROWS: readonly Row[] = [

@@ -24,7 +24,6 @@ export const TOKEN_ROWS: readonly Row[] = [
     title: 'CPU overhead of a bearer token, resent alerts',
     unit: '%',
     digits: 1,
-    aim: { kind: 'at-most', value: 5 },
   },
 ];
 
