@@ -11,22 +11,25 @@ import { resolveAlertRequest, type ResolveAlertRequest } from '../../contract/so
 import { ApiError } from '../../http/api-error.ts';
 import { EXT_BODY } from '../../http/body-limits.ts';
 import { Endpoint } from '../../http/endpoint.ts';
+import { AlertsService } from '../alerts/alerts.service.ts';
 import { ExtController } from '../common/ext-controller.ts';
-import { fingerprintFilter } from '../common/fingerprint-filter.ts';
 
 @ExtController('alerts')
 export class SourceAlertsController {
+  readonly #alerts: AlertsService;
   readonly #store: AlertStore;
   readonly #intake: SourceIntake;
   readonly #audit: Audit;
   readonly #clock: Clock;
 
   constructor(
+    @Inject(AlertsService) alerts: AlertsService,
     @Inject(AlertStore) store: AlertStore,
     @Inject(SourceIntake) intake: SourceIntake,
     @Inject(Audit) audit: Audit,
     @Inject(Clock) clock: Clock,
   ) {
+    this.#alerts = alerts;
     this.#store = store;
     this.#intake = intake;
     this.#audit = audit;
@@ -51,7 +54,9 @@ export class SourceAlertsController {
     @Body({ schema: resolveAlertRequest }) { by = '', comment = '' }: ResolveAlertRequest,
     @Req() request: AuthorizedRequest,
   ): Promise<void> {
-    const alert = this.#findSourceAlert(fingerprint);
+    const found = await this.#alerts.find(fingerprint);
+    // The source may have updated the alert during the search.
+    const alert = this.#checkResolvable(found && this.#store.get(found.labels));
     request.caller.checkAlerts([alert]);
     try {
       await this.#intake.resolve(alert);
@@ -68,8 +73,7 @@ export class SourceAlertsController {
     }
   }
 
-  #findSourceAlert(fingerprint: string): Alert {
-    const alert = Array.from(this.#store.values()).find(fingerprintFilter([fingerprint]));
+  #checkResolvable(alert: Alert | undefined): Alert {
     if (alert === undefined || isResolvedAt(alert, this.#clock.now()))
       throw ApiError.withCode(404, 'firing alert not found');
     if (storedIdentity(alert) === '')

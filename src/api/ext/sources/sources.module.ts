@@ -4,11 +4,19 @@ import { SourcesModule } from '../../../alerts/sources/sources.module.ts';
 import { LabelsModule } from '../../../labels/labels.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
 import { AuthenticatedUsersModule } from '../../web-auth/authenticated-users.module.ts';
+import { AlertsApiModule } from '../alerts/alerts.module.ts';
 import { SourceAlertsController } from './source-alerts.controller.ts';
 import { SourcesController } from './sources.controller.ts';
 
 @Module({
-  imports: [AlertsModule, AuditModule, AuthenticatedUsersModule, LabelsModule, SourcesModule],
+  imports: [
+    AlertsApiModule,
+    AlertsModule,
+    AuditModule,
+    AuthenticatedUsersModule,
+    LabelsModule,
+    SourcesModule,
+  ],
   controllers: [SourceAlertsController, SourcesController],
 })
 export class SourcesApiModule {}
