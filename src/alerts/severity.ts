@@ -18,5 +18,5 @@ const WORDS: ReadonlyMap<string, Severity> = new Map(
 /** Normalizes the common values of the `severity` or `priority` label. */
 export function severityOf(labels: Pairs): Severity {
   const word = labels.get('severity') || labels.get('priority');
-  return WORDS.get(word.toLowerCase()) ?? 'none';
+  return WORDS.get(word) ?? WORDS.get(word.toLowerCase()) ?? 'none';
 }

@@ -61,8 +61,18 @@ export class LabelSet extends Pairs {
   }
 }
 
+/** A lookup is several times faster than `toString(16)`. */
+const HEX_BYTES = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+
 function hex(half: number): string {
-  return (half >>> 0).toString(16).padStart(8, '0');
+  let text = '';
+  for (let shift = 24; shift >= 0; shift -= 8) text += HEX_BYTES[(half >>> shift) & 0xff] ?? '';
+  return text;
+}
+
+/** The `fingerprintLow` of a hexadecimal fingerprint. Comparing it avoids formatting the fingerprint of every alert. */
+export function lowHalfOf(fingerprint: string): number {
+  return Number.parseInt(fingerprint.slice(8), 16) | 0;
 }
 
 /** Orders label sets like their hexadecimal fingerprints. */

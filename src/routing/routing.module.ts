@@ -98,7 +98,6 @@ import { RoutingJournal } from './routing-journal.ts';
 export class RoutingModule {
   constructor(
     @Inject(Router) router: Router,
-    @Inject(AlertStore) store: AlertStore,
     @Inject(Acknowledgements) acknowledgements: Acknowledgements,
     @Inject(ClockRecords) clockRecords: ClockRecords,
     @Inject(DispatchMetrics) metrics: DispatchMetrics,
@@ -110,7 +109,7 @@ export class RoutingModule {
   ) {
     const dispatcher = (): Dispatcher => router.generation.dispatcher;
     metrics.countAlertsBy(() => slices.run(dispatcher().alertCounts()));
-    unacknowledgedMetrics(registry, { acknowledgements, store, dispatcher, clock, slices });
+    unacknowledgedMetrics(registry, { acknowledgements, dispatcher, clock, slices });
     clockRecords.onMerge((recordKey) => dispatcher().onClocksMerged(recordKey));
     clock.onStep((step) => router.clockSet(step));
     scheduler.every('alerts', flags.alertsGcIntervalMs, () => router.collectAlerts(clock.now()));

@@ -13,7 +13,7 @@ receivers: [{ name: chat, webhook_configs: [{ url: http://a }] }, { name: phone,
 
 it('reports the count and age of unacknowledged alerts, split by critical severity', async () => {
   const engine = await Engine.start({ main: MAIN, extensions: '' }, '2026-03-02T02:00:00Z');
-  const { reloader, router, store, clock } = engine;
+  const { reloader, router, clock } = engine;
   const registry = new Registry();
   unacknowledgedMetrics(registry, {
     acknowledgements: {
@@ -21,7 +21,6 @@ it('reports the count and age of unacknowledged alerts, split by critical severi
       of: (...asked) => reloader.current.acknowledgements?.of(...asked),
     },
     dispatcher: () => router.generation.dispatcher,
-    store,
     clock,
     slices: new TimeSlices(new NodeClock()),
   });

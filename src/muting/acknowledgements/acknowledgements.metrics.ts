@@ -1,8 +1,7 @@
-import { firingSinceOf } from '../../alerts/alert.ts';
+import { type Alert, firingSinceOf } from '../../alerts/alert.ts';
 import { Counter, Gauge, type Registry } from '@prometheus-io/client';
 import { isInEffect, type Way, WAYS } from './acknowledgement.ts';
 import type { Acknowledgements } from './acknowledgements.ts';
-import type { AlertStore } from '../../alerts/alert-store.ts';
 import { severityOf } from '../../alerts/severity.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Steps, TimeSlices } from '../../base/time-slices.ts';
@@ -10,16 +9,19 @@ import type { LabelSet } from '../../labels/label-set.ts';
 
 /** The part of an aggregation group that the metrics need. An alert is `active` once notified, unless muted. */
 interface Group {
-  firingStates(
+  forEachFiring(
     nowMs: number,
-  ): Iterable<readonly [LabelSet, 'active' | 'suppressed' | 'unprocessed']>;
+    visit: (alert: Alert, state: 'active' | 'suppressed' | 'unprocessed') => void,
+  ): void;
 }
 
 export interface UnacknowledgedMetricsSources {
   readonly acknowledgements: Pick<Acknowledgements, 'all' | 'of'>;
-  readonly store: Pick<AlertStore, 'get'>;
   /** Returns the current dispatcher, which a reload replaces. */
-  readonly dispatcher: () => { groups(): Iterable<Group> };
+  readonly dispatcher: () => {
+    groups(): Iterable<Group>;
+    mayBeInSeveralGroups(): (labels: LabelSet) => boolean;
+  };
   readonly clock: Pick<Clock, 'now'>;
   readonly slices: TimeSlices;
 }
@@ -91,28 +93,30 @@ interface Totals {
 
 function* unacknowledged({
   acknowledgements,
-  store,
   dispatcher,
   clock,
 }: UnacknowledgedMetricsSources): Steps<readonly Totals[]> {
   const nowMs = clock.now();
-  const byCritical = { true: { alerts: 0, oldestMs: 0 }, false: { alerts: 0, oldestMs: 0 } };
+  const critical = { alerts: 0, oldestMs: 0 };
+  const other = { alerts: 0, oldestMs: 0 };
+  const isShared = dispatcher().mayBeInSeveralGroups();
   // An alert in several groups counts once.
-  const counted = new Set<unknown>();
-  let visited = 0;
-  for (const group of dispatcher().groups())
-    for (const [labels, state] of group.firingStates(nowMs)) {
-      if (visited++ % 100 === 0) yield;
-      if (state !== 'active' || counted.has(labels)) continue;
-      const alert = store.get(labels);
-      if (alert === undefined || acknowledgements.of(alert, nowMs) !== undefined) continue;
-      counted.add(labels);
-      const total = byCritical[severityOf(labels) === 'critical' ? 'true' : 'false'];
+  const counted = new Set<LabelSet>();
+  for (const group of dispatcher().groups()) {
+    group.forEachFiring(nowMs, (alert, state) => {
+      if (state !== 'active' || acknowledgements.of(alert, nowMs) !== undefined) return;
+      if (isShared(alert.labels)) {
+        if (counted.has(alert.labels)) return;
+        counted.add(alert.labels);
+      }
+      const total = severityOf(alert.labels) === 'critical' ? critical : other;
       total.alerts++;
       total.oldestMs = Math.max(total.oldestMs, nowMs - firingSinceOf(alert));
-    }
+    });
+    yield;
+  }
   return [
-    { critical: 'true', ...byCritical.true },
-    { critical: 'false', ...byCritical.false },
+    { critical: 'true', ...critical },
+    { critical: 'false', ...other },
   ];
 }

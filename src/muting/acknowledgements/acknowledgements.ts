@@ -10,6 +10,7 @@ import {
   isInEffect,
   type Way,
 } from './acknowledgement.ts';
+import { AcknowledgementIndex } from './acknowledgement-index.ts';
 import { ACKNOWLEDGEMENT_KIND } from './acknowledgement-kind.ts';
 import { checkCapacity, toEvict } from './capacity.ts';
 
@@ -44,8 +45,7 @@ export class Acknowledgements {
   readonly #localViews = new Map<string, LocalView>();
   /** Sum of all wall-clock steps. Positive is forward. */
   #stepsMs = 0;
-  /** Acknowledgement IDs by alert fingerprint. */
-  readonly #byAlert = new Map<string, Set<string>>();
+  readonly #byAlert = new AcknowledgementIndex();
   /** New acknowledgements that are being saved; they count towards the limits. */
   readonly #saving = new Set<Acknowledgement>();
   #version = 0;
@@ -119,6 +119,8 @@ export class Acknowledgements {
 
   /** The longest-lasting acknowledgement that covers a firing alert. */
   of(alert: Alert, nowMs: number): Acknowledgement | undefined {
+    // Scrapes and flushes ask about every alert, and few are acknowledged.
+    if (!this.#byAlert.mayHave(alert.labels)) return undefined;
     let found: Acknowledgement | undefined;
     for (const each of this.allOf(alert, nowMs))
       if (found === undefined || expiryMs(each) > expiryMs(found)) found = each;
@@ -127,8 +129,8 @@ export class Acknowledgements {
 
   /** All acknowledgements that cover a firing alert. */
   *allOf(alert: Alert, nowMs: number): Iterable<Acknowledgement> {
-    if (this.#byAlert.size === 0) return;
-    for (const id of this.#byAlert.get(alert.labels.fingerprint) ?? []) {
+    if (!this.#byAlert.mayHave(alert.labels)) return;
+    for (const id of this.#byAlert.get(alert.labels.fingerprint)) {
       const each = this.#localViews.get(id)?.acknowledgement;
       if (each !== undefined && covers(each, alert, nowMs)) yield each;
     }
@@ -136,7 +138,7 @@ export class Acknowledgements {
 
   /** All stored acknowledgements that name an alert, including ended ones and those of earlier firings. */
   naming(fingerprint: string): readonly Acknowledgement[] {
-    const ids = [...(this.#byAlert.get(fingerprint) ?? [])];
+    const ids = [...this.#byAlert.get(fingerprint)];
     return ids.flatMap((id) => this.#localViews.get(id)?.acknowledgement ?? []);
   }
 
@@ -270,19 +272,11 @@ export class Acknowledgements {
   #index({ id, alerts }: Acknowledgement, previous: Acknowledgement | undefined): void {
     this.#version++;
     if (previous !== undefined) this.#unindex(previous);
-    for (const alert of alerts) {
-      const ids = this.#byAlert.get(alert);
-      if (ids === undefined) this.#byAlert.set(alert, new Set([id]));
-      else ids.add(id);
-    }
+    for (const alert of alerts) this.#byAlert.add(alert, id);
   }
 
   #unindex({ id, alerts }: Acknowledgement): void {
-    for (const alert of alerts) {
-      const ids = this.#byAlert.get(alert);
-      ids?.delete(id);
-      if (ids?.size === 0) this.#byAlert.delete(alert);
-    }
+    for (const alert of alerts) this.#byAlert.delete(alert, id);
   }
 }
 

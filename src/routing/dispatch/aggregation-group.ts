@@ -230,18 +230,19 @@ export class AggregationGroup {
     if (this.#alerts.size === 0 && this.#state === 'idle') this.#state = 'destroyed';
   }
 
-  /** The firing alerts, with their state as of the last flush. */
-  *firingStates(nowMs: number): IterableIterator<readonly [LabelSet, AlertState]> {
+  /** Visits the firing alerts with their state as of the last flush. Not an iterator, which would dominate a scrape's cost. */
+  forEachFiring(nowMs: number, visit: (alert: Alert, state: AlertState) => void): void {
     const muted = this.#lastReport?.muted ?? [];
     const allMuted = muted.some(({ labels }) => labels === undefined);
     const mutedLabels = new Set(muted.map(({ labels }) => labels));
+    const processed = this.#lastReport === undefined ? 0 : this.#processed;
     let position = 0;
     for (const alert of this.#alerts.values()) {
-      const processed = position++ < this.#processed && this.#lastReport !== undefined;
+      const isProcessed = position++ < processed;
       if (isResolvedAt(alert, nowMs)) continue;
-      if (!processed) yield [alert.labels, 'unprocessed'];
-      else
-        yield [alert.labels, allMuted || mutedLabels.has(alert.labels) ? 'suppressed' : 'active'];
+      const isMuted = allMuted || (muted.length > 0 && mutedLabels.has(alert.labels));
+      if (isProcessed) visit(alert, isMuted ? 'suppressed' : 'active');
+      else visit(alert, 'unprocessed');
     }
   }
 }

@@ -1,4 +1,5 @@
-import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
+import type { Alert } from '../../alerts/alert.ts';
+import type { Steps } from '../../base/time-slices.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { AggregationGroup, AlertState } from './aggregation-group.ts';
 import type { AlertCounts } from './dispatch.metrics.ts';
@@ -7,8 +8,7 @@ const WEIGHT: Readonly<Record<AlertState, number>> = { unprocessed: 0, active: 1
 
 interface Groups {
   groups(): Iterable<AggregationGroup>;
-  /** One entry per group that holds the alert. */
-  receiversOf(labels: LabelSet): readonly string[];
+  mayBeInSeveralGroups(): (labels: LabelSet) => boolean;
 }
 
 /**
@@ -18,25 +18,26 @@ export function* countOnce(dispatcher: Groups, nowMs: number): Steps<AlertCounts
   const counts = { active: 0, suppressed: 0, unprocessed: 0 };
   // Only for the few alerts in several groups: a map of 200,000 would slow down every scrape.
   const states = new Map<LabelSet, AlertState>();
-  yield* forEachInSteps(statesOf(dispatcher, nowMs), ([labels, state]) => {
-    if (dispatcher.receiversOf(labels).length === 1) {
+  const isShared = dispatcher.mayBeInSeveralGroups();
+  const count = ({ labels }: Alert, state: AlertState): void => {
+    if (!isShared(labels)) {
       counts[state]++;
       return;
     }
     const known = states.get(labels);
     if (known === undefined || WEIGHT[state] > WEIGHT[known]) states.set(labels, state);
-  });
+  };
+  for (const group of dispatcher.groups()) {
+    group.forEachFiring(nowMs, count);
+    yield;
+  }
   for (const state of states.values()) counts[state]++;
   return counts;
-}
-
-function* statesOf(dispatcher: Groups, nowMs: number): Iterable<readonly [LabelSet, AlertState]> {
-  for (const group of dispatcher.groups()) yield* group.firingStates(nowMs);
 }
 
 /** Counts the firing alerts of one group by state. */
 export function countGroup(group: AggregationGroup, nowMs: number): AlertCounts {
   const counts = { active: 0, suppressed: 0, unprocessed: 0 };
-  for (const [, state] of group.firingStates(nowMs)) counts[state]++;
+  group.forEachFiring(nowMs, (_, state) => counts[state]++);
   return counts;
 }

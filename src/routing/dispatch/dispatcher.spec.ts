@@ -252,6 +252,20 @@ describe('alert states', () => {
     dispatcher.accept([alert('2')]);
     expect(counts()).toEqual({ active: 1, suppressed: 0, unprocessed: 1 });
   });
+
+  it('count an alert once if it is in several groups', async () => {
+    const { dispatcher } = stage({
+      ...ROUTE,
+      routes: [
+        { receiver: 'a', match: ['alertname="A"'], continue: true },
+        { receiver: 'b', match: ['instance="1"'] },
+      ],
+    });
+    dispatcher.accept([alert('1'), alert('2')]);
+    await clock.advance(31 * SECOND);
+    const counts = finish(dispatcher.alertCounts())[0]?.[1];
+    expect(counts).toEqual({ active: 2, suppressed: 0, unprocessed: 0 });
+  });
 });
 
 describe('cleanup', () => {

@@ -134,6 +134,18 @@ export class Dispatcher {
     return this.#registry.memberships.has(labels) || this.#previous?.holds(labels) === true;
   }
 
+  /**
+   * Returns a test for the alerts that `groups` may yield more than once. Usually there are none, which the sizes show
+   * without a lookup per alert.
+   */
+  mayBeInSeveralGroups(): (labels: LabelSet) => boolean {
+    if (this.#previous !== undefined) return () => true;
+    let held = 0;
+    for (const { group } of this.#registry.index.values()) held += group.size;
+    if (held === this.#registry.memberships.size) return () => false;
+    return (labels) => this.#registry.groupsOf(labels).length > 1;
+  }
+
   /** The non-empty groups. */
   *groups(): IterableIterator<AggregationGroup> {
     for (const { group } of this.liveGroups()) yield group;

@@ -1,6 +1,7 @@
 import { type Alert, displayedStartOf } from '../../../alerts/alert.ts';
 import { forEachInSteps, type Steps } from '../../../base/time-slices.ts';
 import { shouldNotify } from '../../../notify/flush.ts';
+import type { AlertState } from '../../../routing/dispatch/aggregation-group.ts';
 import { failureOf } from '../../../routing/dispatch/group-failures.ts';
 import type { LiveGroup } from '../../../routing/dispatch/live-group.ts';
 import type { LabelSet } from '../../../labels/label-set.ts';
@@ -65,14 +66,16 @@ function* receiverOf(
   const isUnknown = evidence.some(({ isUnconfirmed }) => isUnconfirmed);
   const unsent: Alert[] = [];
   const sent: Alert[] = [];
-  yield* forEachInSteps([...group.firingStates(nowMs)], ([labels, alertState]) => {
-    const isDecided = unsent.length > 0 && sent.length > 0;
-    const alert = !isDecided && wanted.has(labels) ? group.get(labels) : undefined;
-    if (alert === undefined) return;
+  const firing = new Map<Alert, AlertState>();
+  group.forEachFiring(nowMs, (alert, alertState) => {
+    if (wanted.has(alert.labels)) firing.set(alert, alertState);
+  });
+  yield* forEachInSteps(firing, ([alert, alertState]) => {
+    if (unsent.length > 0 && sent.length > 0) return;
     // Only a flush decides whether the notification of an earlier firing still counts.
     const sinceMs = alertState === 'active' ? -Infinity : displayedStartOf(alert);
     const notified = evidence.filter(
-      (each) => each.atMs >= sinceMs && each.statusOf(labels) === 'firing',
+      (each) => each.atMs >= sinceMs && each.statusOf(alert.labels) === 'firing',
     );
     if (notified.length > 0) sent.push(alert);
     if (notified.length < integrations.length) unsent.push(alert);

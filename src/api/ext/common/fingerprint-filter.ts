@@ -1,8 +1,9 @@
 import type { Alert } from '../../../alerts/alert.ts';
+import { lowHalfOf } from '../../../labels/label-set.ts';
 
-/** Selects alerts by fingerprint. Compares the low 32 bits first, to avoid formatting the fingerprint of every alert. */
+/** Selects alerts by fingerprint. */
 export function fingerprintFilter(fingerprints: readonly string[]): (alert: Alert) => boolean {
-  const lowHalves = new Set(fingerprints.map((each) => Number.parseInt(each.slice(8), 16) | 0));
+  const lowHalves = new Set(fingerprints.map(lowHalfOf));
   const wanted = new Set(fingerprints);
   return ({ labels }) => lowHalves.has(labels.fingerprintLow) && wanted.has(labels.fingerprint);
 }
