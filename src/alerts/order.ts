@@ -8,6 +8,8 @@ export function compareForNotification(a: LabelSet, b: LabelSet): number {
 }
 
 function compareLabel(name: string, a: LabelSet, b: LabelSet): number {
-  if (a.has(name) && b.has(name)) return compareBytewise(a.get(name), b.get(name));
-  return Number(b.has(name)) - Number(a.has(name));
+  const inA = a.shape.position(name);
+  const inB = a.shape === b.shape ? inA : b.shape.position(name);
+  if (inA < 0 || inB < 0) return Number(inB >= 0) - Number(inA >= 0);
+  return compareBytewise(a.values[inA] ?? '', b.values[inB] ?? '');
 }

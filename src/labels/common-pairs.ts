@@ -6,7 +6,8 @@ import { Pairs } from './pairs.ts';
  */
 export function commonPairs([first, ...others]: readonly Pairs[]): Pairs {
   if (first === undefined) return Pairs.empty;
-  let common = [...first.entries()];
-  for (const other of others) common = common.filter(([name, value]) => other.get(name) === value);
+  const common = [...first.entries()].filter(([name, value]) =>
+    others.every((other) => other.get(name) === value),
+  );
   return common.length === first.size ? first : Pairs.of(Object.fromEntries(common));
 }

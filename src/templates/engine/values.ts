@@ -68,16 +68,24 @@ export class Scalar {
   }
 }
 
+type MapEntries = ReadonlyMap<Primitive, Value>;
+
 export class GoMap {
   readonly tag = 'map';
   readonly type: MapType;
-  /** Keyed by the primitive value (a string for `model.LabelName`). Undefined for a nil map. */
-  readonly entries: ReadonlyMap<Primitive, Value> | undefined;
+  #entries: MapEntries | (() => MapEntries) | undefined;
   #sorted: readonly Primitive[] | undefined;
 
-  constructor(type: MapType, entries: ReadonlyMap<Primitive, Value> | undefined) {
+  /** A function builds the entries on first use. */
+  constructor(type: MapType, entries: MapEntries | (() => MapEntries) | undefined) {
     this.type = type;
-    this.entries = entries;
+    this.#entries = entries;
+  }
+
+  /** Keyed by the primitive value (a string for `model.LabelName`). Undefined for a nil map. */
+  get entries(): MapEntries | undefined {
+    if (typeof this.#entries === 'function') this.#entries = this.#entries();
+    return this.#entries;
   }
 
   get size(): number {

@@ -86,11 +86,6 @@ export class DataBuilder {
   readonly #alert: StructType;
   readonly #alerts: SliceType;
   readonly #data: StructType;
-  /**
-   * Labels are interned and annotations live as long as their alert, so most are reused at the next
-   * flush.
-   */
-  readonly #maps = new WeakMap<Pairs, GoMap>();
 
   constructor(times: TimeValues, externalUrl: string) {
     this.#times = times;
@@ -119,10 +114,10 @@ export class DataBuilder {
         alerts.map((each) => this.#ofAlert(each)),
       ),
       NotificationReason: input.reason,
-      GroupLabels: this.#mapOf(input.groupLabels),
-      CommonLabels: this.#mapOf(commonPairs(alerts.map(({ alert }) => alert.labels))),
-      CommonAnnotations: this.#mapOf(commonPairs(alerts.map(({ alert }) => alert.annotations))),
-      RouteLabels: this.#mapOf(input.routeLabels),
+      GroupLabels: pairsMap(input.groupLabels),
+      CommonLabels: pairsMap(commonPairs(alerts.map(({ alert }) => alert.labels))),
+      CommonAnnotations: pairsMap(commonPairs(alerts.map(({ alert }) => alert.annotations))),
+      RouteLabels: pairsMap(input.routeLabels),
       ExternalURL: this.#externalUrl,
     });
     return new GoPointer(pointerTo(this.#data), data);
@@ -196,8 +191,8 @@ export class DataBuilder {
     const ended = status === 'resolved';
     return new GoStruct(this.#alert, {
       Status: status,
-      Labels: this.#mapOf(alert.labels),
-      Annotations: this.#mapOf(alert.annotations),
+      Labels: pairsMap(alert.labels),
+      Annotations: pairsMap(alert.annotations),
       StartsAt: this.#times.of(timeOfAlert(alert.startsAtMs, alert.startsAtDetail)),
       EndsAt: this.#times.of(ended ? timeOfAlert(alert.endsAtMs, alert.endsAtDetail) : GoTime.zero),
       GeneratorURL: alert.generatorUrl.toWellFormed(),
@@ -216,20 +211,16 @@ export class DataBuilder {
       Fingerprint: alert.fingerprint,
     });
   }
-
-  #mapOf(pairs: Pairs): GoMap {
-    const known = this.#maps.get(pairs);
-    if (known !== undefined) return known;
-    const map = labelMap(wellFormed(pairs));
-    this.#maps.set(pairs, map);
-    return map;
-  }
 }
 
-function* wellFormed(pairs: Pairs): Iterable<readonly [string, string]> {
-  for (const [name, value] of pairs.entries()) {
-    yield [name.toWellFormed(), value.toWellFormed()];
-  }
+/** Lazy, because most templates read few of the maps, and the default title and fallback none of an alert's. */
+function pairsMap({ names, values }: Pairs): GoMap {
+  return new GoMap(KV, () => {
+    const entries = new Map<string, string>();
+    for (let i = 0; i < values.length; i++)
+      entries.set((names[i] ?? '').toWellFormed(), (values[i] ?? '').toWellFormed());
+    return entries;
+  });
 }
 
 function labelMapOf(labels: PlainLabels): Value {
