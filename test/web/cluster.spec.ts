@@ -1,5 +1,6 @@
 import { afterAll, afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { until } from '../interop/replica.ts';
+import { WAIT_MS } from '../interop/replica.ts';
+import { eventually } from '../support/eventually.ts';
 import { getJson } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { TestBrowser } from './browser.ts';
@@ -28,10 +29,14 @@ async function startPair(peerFlags: readonly string[] = []): Promise<[World, Wor
     '--cluster.peer-name=replica-2',
     ...peerFlags,
   ]);
-  await until('the peer has joined', async () => {
-    const { cluster } = (await getJson(`${world.server.url}/api/v2/status`)) as Status;
-    return cluster.peers.length === 2;
-  });
+  await eventually(
+    async () => {
+      const { cluster } = (await getJson(`${world.server.url}/api/v2/status`)) as Status;
+      return cluster.peers.length === 2;
+    },
+    'the peer has joined',
+    WAIT_MS,
+  );
   return [world, peer];
 }
 
