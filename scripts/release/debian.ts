@@ -27,23 +27,23 @@ export function makeDebianPackage(
 ): void {
   const root = `${tarball}.deb`;
   rmSync(root, { recursive: true, force: true });
-  const place = (path: string): string => {
+  const targetPath = (path: string): string => {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     return join(root, path);
   };
   for (const part of ['dist', 'lib', 'package.json'])
-    cpSync(join(tarball, part), place(`usr/lib/tocsin/${part}`), { recursive: true });
-  cpSync(join(tarball, 'schema'), place('usr/share/tocsin/schema'), { recursive: true });
-  symlinkSync('../lib/tocsin/dist/tocsin', place('usr/bin/tocsin'));
-  copyFileSync(join(tarball, 'tocsin.yml'), place('etc/tocsin/tocsin.yml'));
-  copyFileSync('deploy/debian/defaults', place('etc/default/tocsin'));
-  copyFileSync(join(tarball, 'tocsin.service'), place('usr/lib/systemd/system/tocsin.service'));
+    cpSync(join(tarball, part), targetPath(`usr/lib/tocsin/${part}`), { recursive: true });
+  cpSync(join(tarball, 'schema'), targetPath('usr/share/tocsin/schema'), { recursive: true });
+  symlinkSync('../lib/tocsin/dist/tocsin', targetPath('usr/bin/tocsin'));
+  copyFileSync(join(tarball, 'tocsin.yml'), targetPath('etc/tocsin/tocsin.yml'));
+  copyFileSync('deploy/debian/defaults', targetPath('etc/default/tocsin'));
+  copyFileSync(join(tarball, 'tocsin.service'), targetPath('usr/lib/systemd/system/tocsin.service'));
   const manual = gzipSync(readFileSync(join(tarball, 'tocsin.1')), { level: 9 });
-  writeFileSync(place('usr/share/man/man1/tocsin.1.gz'), manual);
+  writeFileSync(targetPath('usr/share/man/man1/tocsin.1.gz'), manual);
   const licences = ['LICENSE', 'THIRD-PARTY-LICENSES.txt'].map((name) =>
     readFileSync(join(tarball, name), 'utf8'),
   );
-  writeFileSync(place('usr/share/doc/tocsin/copyright'), licences.join('\n'));
+  writeFileSync(targetPath('usr/share/doc/tocsin/copyright'), licences.join('\n'));
   writeControl(root, { release, platform });
   openToAll(root);
   build(root, file, release.date);

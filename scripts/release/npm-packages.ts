@@ -19,9 +19,9 @@ export function readManifest(folder: string): Manifest {
 
 /** Directory of an exact package version: from node_modules if installed, otherwise downloaded. */
 export function packageFor(name: string, version: string): string {
-  const places = [`node_modules/node/node_modules/${name}`, `node_modules/${name}`];
-  const installed = places.find(
-    (place) => existsSync(join(place, 'package.json')) && readManifest(place).version === version,
+  const paths = [`node_modules/node/node_modules/${name}`, `node_modules/${name}`];
+  const installed = paths.find(
+    (path) => existsSync(join(path, 'package.json')) && readManifest(path).version === version,
   );
   return installed ?? download(name, version);
 }

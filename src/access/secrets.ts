@@ -30,35 +30,41 @@ export async function readAccessSecrets(
   const tokens = new Map<string, readonly Secret[]>();
   const owners = new Map<string, string>();
   for (const [i, { name, tokenFile }] of configs.entries()) {
-    const place = `${file}: access.tokens[${i}].token_file`;
-    const secrets = await readKeyFile(tokenFile, place, read);
+    const location = `${file}: access.tokens[${i}].token_file`;
+    const secrets = await readKeyFile(tokenFile, location, read);
     for (const token of secrets.map((secret) => secret.reveal())) {
       const owner = owners.get(token) ?? name;
       if (owner !== name)
-        throw invalid(place, `same token as ${JSON.stringify(owner)}: expected a separate token`);
+        throw invalid(
+          location,
+          `same token as ${JSON.stringify(owner)}: expected a separate token`,
+        );
       if (!/^[!-~]+$/.test(token))
-        throw invalid(place, 'invalid token: expected printable ASCII characters without spaces');
+        throw invalid(
+          location,
+          'invalid token: expected printable ASCII characters without spaces',
+        );
       owners.set(token, name);
     }
     tokens.set(name, secrets);
   }
   if (oidc === undefined) return { ...NO_SECRETS, tokens };
-  const place = `${file}: access.oidc`;
+  const location = `${file}: access.oidc`;
   return {
     tokens,
-    sessionKeys: await readKeyFile(oidc.sessionKeyFile, `${place}.session_key_file`, read),
-    clientSecret: await readSecret(oidc.clientSecretFile, `${place}.client_secret_file`, read),
+    sessionKeys: await readKeyFile(oidc.sessionKeyFile, `${location}.session_key_file`, read),
+    clientSecret: await readSecret(oidc.clientSecretFile, `${location}.client_secret_file`, read),
   };
 }
 
-async function readSecret(path: string, place: string, read: ReadText): Promise<Secret> {
+async function readSecret(path: string, location: string, read: ReadText): Promise<Secret> {
   const text = await read(path).catch((error: unknown) => {
-    throw invalid(place, messageOf(error));
+    throw invalid(location, messageOf(error));
   });
-  if (text.trim() === '') throw invalid(place, `${path} is empty`);
+  if (text.trim() === '') throw invalid(location, `${path} is empty`);
   return new Secret(text.trim());
 }
 
-function invalid(place: string, problem: string): CodedError {
-  return new CodedError('access-secret', `${place}: ${problem}`);
+function invalid(location: string, problem: string): CodedError {
+  return new CodedError('access-secret', `${location}: ${problem}`);
 }

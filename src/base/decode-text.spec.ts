@@ -18,8 +18,8 @@ describe('decodeText', () => {
     ['a: 1\r\nb: [x, Süd]\r\n', 'a.yml:2:9'],
     ['a: 1\rbü\r', 'a.yml:2:2'],
     ['ü', 'a.yml:1:1'],
-  ])('rejects Windows-1252 with line and column: %j', (text, place) => {
-    expect(() => read(latin1(text))).toThrow(`${place}: ${GUESS}; save the file as UTF-8`);
+  ])('rejects Windows-1252 with line and column: %j', (text, location) => {
+    expect(() => read(latin1(text))).toThrow(`${location}: ${GUESS}; save the file as UTF-8`);
   });
 
   it('accepts U+FFFD but rejects invalid bytes after it', () => {

@@ -13,30 +13,30 @@ export async function readKeyFile(
   setting: string,
   read: (path: string) => Promise<string>,
 ): Promise<readonly Secret[]> {
-  const place = `${setting}: ${path}`;
+  const location = `${setting}: ${path}`;
   const text = await read(path).catch((error: unknown) => {
-    throw keyError(`${place}: ${messageOf(error)}: ${HINT}`);
+    throw keyError(`${location}: ${messageOf(error)}: ${HINT}`);
   });
-  return parseKeys(text, place);
+  return parseKeys(text, location);
 }
 
 /**
- * Parses one key per line: the current key, optionally followed by the previous one. `place` names the setting and
+ * Parses one key per line: the current key, optionally followed by the previous one. `location` names the setting and
  * file in errors, which never include a key.
  * @throws CodedError if the file is empty or invalid
  */
-export function parseKeys(text: string, place: string): readonly Secret[] {
+export function parseKeys(text: string, location: string): readonly Secret[] {
   const lines = text.split(/\r\n?|\n/).map((line) => line.trim());
   const keys = lines.filter((line) => line !== '');
-  if (keys.length === 0) throw keyError(`${place} is empty: ${HINT}`);
+  if (keys.length === 0) throw keyError(`${location} is empty: ${HINT}`);
   if (keys.length > MAX_KEYS)
     throw keyError(
-      `${place} has ${keys.length} lines: expected one key, optionally followed by the previous key`,
+      `${location} has ${keys.length} lines: expected one key, optionally followed by the previous key`,
     );
   const short = lines.findIndex((line) => line !== '' && line.length < MIN_KEY_LENGTH);
   if (short >= 0)
     throw keyError(
-      `${place}:${short + 1}: the key is shorter than ${MIN_KEY_LENGTH} characters: ${HINT}`,
+      `${location}:${short + 1}: the key is shorter than ${MIN_KEY_LENGTH} characters: ${HINT}`,
     );
   return keys.map((key) => new Secret(key));
 }

@@ -23,8 +23,8 @@ describe('with Tocsin members only', () => {
   it('gives each member a distinct position for every group', () => {
     fc.assert(
       fc.property(names, fc.string(), (all, groupKey) => {
-        const places = all.map((each) => positionOf(each, all, groupKey));
-        expect(places.sort()).toEqual(all.map((_, i) => i));
+        const positions = all.map((each) => positionOf(each, all, groupKey));
+        expect(positions.sort()).toEqual(all.map((_, i) => i));
       }),
       { numRuns: 15 },
     );
@@ -34,11 +34,11 @@ describe('with Tocsin members only', () => {
     fc.assert(
       fc.property(names, fc.string(), fc.nat(), (all, groupKey, without) => {
         const fewer = all.filter((_, i) => i !== without % all.length);
-        const byPlace = (known: readonly string[]): string[] =>
+        const byPosition = (known: readonly string[]): string[] =>
           [...known].sort(
             (a, b) => positionOf(a, known, groupKey) - positionOf(b, known, groupKey),
           );
-        expect(byPlace(fewer)).toEqual(byPlace(all).filter((each) => fewer.includes(each)));
+        expect(byPosition(fewer)).toEqual(byPosition(all).filter((each) => fewer.includes(each)));
       }),
       { numRuns: 10 },
     );

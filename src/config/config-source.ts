@@ -36,7 +36,7 @@ export interface LoadedConfig extends SecretFiles {
   readonly library: TemplateLibrary;
   readonly sources: readonly Source[];
   /** Returns the configuration path of a template, for error messages. */
-  readonly placeOfTemplate: (receiver: string, text: string) => string;
+  readonly locateTemplate: (receiver: string, text: string) => string;
 }
 
 /** Where the configuration comes from: files on a server, text in tests. */
@@ -48,12 +48,12 @@ export abstract class ConfigSource {
 /** Adds what is derived from the configuration and its templates. @throws CodedError */
 export function completeConfig<T extends Pick<LoadedConfig, 'config' | 'library'>>(
   loaded: T,
-): T & Pick<LoadedConfig, 'sources' | 'placeOfTemplate'> {
+): T & Pick<LoadedConfig, 'sources' | 'locateTemplate'> {
   const { config, library } = loaded;
   return {
     ...loaded,
     sources: buildSources(config, library),
-    placeOfTemplate: templateLocator(config),
+    locateTemplate: templateLocator(config),
   };
 }
 
@@ -95,7 +95,7 @@ export async function loadConfigFiles(
   templates: TemplateOptions,
 ): Promise<LoadedConfig> {
   const options = { mode, retentionMs, skipUndefinedReferences: true, readFile };
-  const { config, warnings, texts, library, sources, placeOfTemplate } = await loadWithoutSecrets(
+  const { config, warnings, texts, library, sources, locateTemplate } = await loadWithoutSecrets(
     files,
     options,
     templates,
@@ -107,7 +107,7 @@ export async function loadConfigFiles(
     texts,
     library,
     sources,
-    placeOfTemplate,
+    locateTemplate,
     ...(await readSecretFiles(config)),
   };
 }

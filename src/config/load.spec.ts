@@ -38,9 +38,9 @@ describe('problems', () => {
     ['route:\n  receiver: a\u3000\n', '2:13', 'an ideographic space at column 14'],
     ['```yaml\nroute: { receiver: a }\n```\n', '1:1', 'this line is a Markdown code fence'],
     ['route:\n\treceiver: a\n', '2:1', 'Tabs are not allowed as indentation'],
-  ])('name an invisible cause: %j', (text, place, cause) => {
+  ])('name an invisible cause: %j', (text, location, cause) => {
     const [problem] = problems(text);
-    expect(`${problem?.line}:${problem?.column}`).toBe(place);
+    expect(`${problem?.line}:${problem?.column}`).toBe(location);
     expect(problem?.message).toContain(cause);
   });
 

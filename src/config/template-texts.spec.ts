@@ -22,7 +22,7 @@ receivers:
 const config = loadConfig({ text, file: 'x.yml', mode: 'fallback' }).config;
 
 describe('the path of a template in the configuration', () => {
-  const placeOf = templateLocator(config);
+  const locateTemplate = templateLocator(config);
 
   it.each([
     ['{{ .Two }}', 'receivers[1].slack_configs[0].fields[0].title'],
@@ -31,12 +31,12 @@ describe('the path of a template in the configuration', () => {
     ['{{ .Four }}', 'receivers[1].opsgenie_configs[0].api_key'],
     ['{{ template "opsgenie.default.message" . }}', 'receivers[1].opsgenie_configs[0].message'],
     ['{{ .Unknown }}', ''],
-  ])('of %s is %s', (template, place) => {
-    expect(placeOf('team', template)).toBe(place);
+  ])('of %s is %s', (template, location) => {
+    expect(locateTemplate('team', template)).toBe(location);
   });
 
   it('is looked up per receiver', () => {
-    expect(placeOf('other', '{{ .Two }}')).toBe('');
+    expect(locateTemplate('other', '{{ .Two }}')).toBe('');
   });
 });
 

@@ -34,15 +34,15 @@ export function templateLocator(config: Config): (receiver: string, text: string
     settings: (each) => (each.kind === 'webhook' ? each.config : each.complete),
     reveal: (secret) => secret.reveal(),
   };
-  const places = new Map<string, Map<string, string[]>>();
+  const locations = new Map<string, Map<string, string[]>>();
   for (const { receiver, text } of textsOf(config, extractor)) {
-    const known = places.get(receiver) ?? new Map<string, string[]>();
-    places.set(receiver, known);
-    known.set(text.text, [...(known.get(text.text) ?? []), text.place]);
+    const known = locations.get(receiver) ?? new Map<string, string[]>();
+    locations.set(receiver, known);
+    known.set(text.text, [...(known.get(text.text) ?? []), text.location]);
   }
   return (receiver, text) => {
-    const [place = '', ...more] = places.get(receiver)?.get(text) ?? [];
-    return more.length === 0 ? place : `${place} and ${more.length} more`;
+    const [location = '', ...more] = locations.get(receiver)?.get(text) ?? [];
+    return more.length === 0 ? location : `${location} and ${more.length} more`;
   };
 }
 
@@ -87,7 +87,7 @@ function textsOfReceivers(
         )
         .map((found) => ({
           receiver: receiver.name,
-          text: { ...found, file, place: prefix + formatPath(found.path) },
+          text: { ...found, file, location: prefix + formatPath(found.path) },
         }));
     }),
   );
@@ -110,7 +110,7 @@ function templatesIn(
   path: Path,
   html: boolean,
   extractor: Extractor,
-): Omit<InlineTemplate, 'file' | 'place'>[] {
+): Omit<InlineTemplate, 'file' | 'location'>[] {
   const text = value instanceof Secret ? extractor.reveal(value) : value;
   if (typeof text === 'string') return text.includes('{{') ? [{ path, text, isHtml: html }] : [];
   if (typeof text !== 'object' || text === null) return [];

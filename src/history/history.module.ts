@@ -43,7 +43,7 @@ import { AlertFacts } from './timeline/alert-facts.ts';
           clock,
           logger: logger.with({ component: 'history' }),
         });
-        history.follow(alerts, (labels) => alerts.get(interner.intern(labels)), database?.place);
+        history.follow(alerts, (labels) => alerts.get(interner.intern(labels)), database?.position);
         router.onFlush((flush, report, { dispatcher }) => {
           history.recordRoutes(dispatcher.allRoutes);
           history.record(flush, report, clock.now());

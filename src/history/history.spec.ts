@@ -52,7 +52,7 @@ it('records at startup only the resolutions lost in a crash', async () => {
 });
 
 describe('with a store shared by replicas', () => {
-  const place = { name: 'B', isFirst: (key: string) => key === 'own', isInformed: () => false };
+  const position = { name: 'B', isFirst: (key: string) => key === 'own', isInformed: () => false };
   const integration = { integration: 'mail', index: 0 };
   const sent: IntegrationOutcome = {
     ...integration,
@@ -82,7 +82,7 @@ describe('with a store shared by replicas', () => {
   };
 
   it('records its own notifications, and uneventful flushes only if it is first in order', async () => {
-    history.follow(STORE, () => undefined, place);
+    history.follow(STORE, () => undefined, position);
     const quiet = { ...integration, kind: 'skipped', reason: 'none' } as const;
     record('own', quiet);
     record('other', quiet);
@@ -97,7 +97,7 @@ describe('with a store shared by replicas', () => {
   it('waits for resends after startup before recording alerts as resolved', async () => {
     const now = clock.now();
     await opened.store.append([[fires(1, now - 500)]]);
-    history.follow(STORE, () => undefined, place);
+    history.follow(STORE, () => undefined, position);
     await history.endMissed(now);
     const end = async (): Promise<number | undefined> =>
       (await history.firings(EVERY_FIRING)).rows[0]?.endsMs;

@@ -18,7 +18,7 @@ import {
   shapeOf,
 } from './markers.ts';
 import { PendingStarts } from './pending-starts.ts';
-import type { PlaceAmongReplicas } from '../cluster/database/database-cluster.ts';
+import type { ReplicaPosition } from '../cluster/database/database-cluster.ts';
 import { EventQueue } from './event-queue.ts';
 import { flushEvent } from './flush-event.ts';
 import type { AuditEvent, FiringEvent } from './history-event.ts';
@@ -85,7 +85,7 @@ export class History {
   /** Incremented when the store has lost events. Label sets marked with an older epoch are recorded again. */
   #epoch = 1;
   #findAlert: HeldAlert = () => undefined;
-  #place: PlaceAmongReplicas | undefined;
+  #position: ReplicaPosition | undefined;
   #endMissedTimer: Timer | undefined;
   readonly #startedAtMs: number;
   #hasPreviousProcess = false;
@@ -120,20 +120,20 @@ export class History {
 
   /** Whether an alert that this process has not received can be assumed to be resolved. */
   get knowsWhatFires(): boolean {
-    return this.#place?.isInformed() ?? true;
+    return this.#position?.isInformed() ?? true;
   }
 
   /**
-   * Starts recording when alerts fire and resolve. A resend costs only two time comparisons. `place` is set if other
+   * Starts recording when alerts fire and resolve. A resend costs only two time comparisons. `position` is set if other
    * replicas share the store.
    */
   follow(
     store: Pick<AlertStore, 'subscribe' | 'onCollected'>,
     held: HeldAlert,
-    place?: PlaceAmongReplicas,
+    position?: ReplicaPosition,
   ): void {
     this.#findAlert = held;
-    this.#place = place;
+    this.#position = position;
     store.subscribe('history', (alerts, replaced) => {
       const nowMs = this.#options.clock.now();
       for (let i = 0; i < alerts.length; i++) {
@@ -160,7 +160,7 @@ export class History {
    * yet.
    */
   async endMissed(atMs: number): Promise<void> {
-    if (this.#place === undefined) await this.#endMissed(atMs, Infinity);
+    if (this.#position === undefined) await this.#endMissed(atMs, Infinity);
     else
       this.#endMissedTimer ??= this.#options.clock.after(RESEND_WINDOW_MS, () => {
         this.#endMissedTimer = undefined;
@@ -177,9 +177,9 @@ export class History {
       this.#recordStart(alert);
       if (status === 'resolved') this.#recordEnd(alert);
     }
-    const event = flushEvent(flush, report, endedAtMs, this.#place?.name);
+    const event = flushEvent(flush, report, endedAtMs, this.#position?.name);
     // Every replica flushes the group. Only the first records uneventful flushes, so that they do not bury sent ones.
-    if (event.alike !== undefined && this.#place?.isFirst(claimKeyOf(flush)) === false) return;
+    if (event.alike !== undefined && this.#position?.isFirst(claimKeyOf(flush)) === false) return;
     this.#queue.add(1, FLUSH_BYTES + event.alerts.length, () => [event]);
   }
 

@@ -29,8 +29,8 @@ class Fixture {
         return socket;
       },
     };
-    const place = { host: 'a.example', port: 1, timeoutMs: 10_000 };
-    return dial(place, ports, this.controller.signal).catch(messageOf);
+    const target = { host: 'a.example', port: 1, timeoutMs: 10_000 };
+    return dial(target, ports, this.controller.signal).catch(messageOf);
   }
 
   get tried(): readonly string[] {

@@ -84,8 +84,8 @@ async function connectTo(
   options: RouteOptions,
   signal: AbortSignal,
 ): Promise<Duplex> {
-  const place = { host: hostOf(url), port: portOf(url), timeoutMs: CONNECT_TIMEOUT_MS };
-  return upgradeToTls(url, await dial(place, options, signal), protocols, options, signal);
+  const target = { host: hostOf(url), port: portOf(url), timeoutMs: CONNECT_TIMEOUT_MS };
+  return upgradeToTls(url, await dial(target, options, signal), protocols, options, signal);
 }
 
 /** Adds TLS if the URL's scheme requires it. */

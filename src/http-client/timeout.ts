@@ -1,7 +1,7 @@
 import type { Clock } from '../base/clock.ts';
 import { formatGoDuration } from '../base/duration.ts';
 
-/** Calls `run` with a signal that aborts when `signal` does, or after `timeoutMs` with the message `why`. */
+/** Calls `run` with a signal that aborts when `signal` does, or after `timeoutMs` with `message`. */
 export async function withTimeout<T>(
   clock: Clock,
   timeoutMs: number,

@@ -96,7 +96,10 @@ export async function readTls(config: TlsConfig, files: FileTexts): Promise<TlsT
  */
 export function tlsOptions(config: TlsConfig, texts: TlsTexts, beforeTls: () => void): TlsOptions {
   if (texts.ca !== undefined && !texts.ca.includes('-----BEGIN CERTIFICATE-----')) {
-    throw requestError('http_tls', `unable to use specified CA cert ${place(config.caFile)}`);
+    throw requestError(
+      'http_tls',
+      `unable to use specified CA cert ${describeSource(config.caFile)}`,
+    );
   }
   const isOld = config.minVersion === 'TLS10' || config.minVersion === 'TLS11';
   const context: SecureContextOptions = {
@@ -127,7 +130,7 @@ function secureContext(config: TlsConfig, context: SecureContextOptions): Secure
   try {
     return createSecureContext(context);
   } catch (error) {
-    const where = `(${place(config.certFile)}) & key (${place(config.keyFile)})`;
+    const where = `(${describeSource(config.certFile)}) & key (${describeSource(config.keyFile)})`;
     throw requestError(
       'http_tls',
       `unable to use specified client cert ${where}: ${messageOf(error)}`,
@@ -146,6 +149,6 @@ function unreadable(what: string, why: string): HttpError {
   return requestError('http_tls', `unable to read ${what}: ${why}`);
 }
 
-function place(file: string | undefined): string {
+function describeSource(file: string | undefined): string {
   return file === undefined ? 'inline' : `file ${file}`;
 }

@@ -21,8 +21,8 @@ it('integrations with the same identifying parts share a destination', () => {
 
 it('recipients under one rate limit share a destination', () => {
   const of = (user: string) => {
-    const place = { parts: ['token'], readers: [user], readBy: 'people' } as const;
-    return destinationsOf('pushover', place, plainTemplating)(aNotification());
+    const destination = { parts: ['token'], readers: [user], readBy: 'people' } as const;
+    return destinationsOf('pushover', destination, plainTemplating)(aNotification());
   };
   const [a, b] = [of('{{ template "a" . }}'), of('{{ template "b" . }}')];
   expect(a.key).toBe(b.key);

@@ -18,12 +18,12 @@ export interface ReceiversConfig {
   readonly config: { readonly receivers: readonly ReceiverConfig[]; readonly tracing: unknown };
   readonly library: TemplateLibrary;
   /** Where a template's text stands in the configuration, for error messages. */
-  readonly placeOfTemplate: TextOptions['placeOf'];
+  readonly locateTemplate: TextOptions['locateTemplate'];
 }
 
 export interface IntegrationBuilderOptions {
   readonly deps: Omit<ReceiverDeps, 'templating'>;
-  readonly texts: Omit<TextOptions, 'library' | 'placeOf'>;
+  readonly texts: Omit<TextOptions, 'library' | 'locateTemplate'>;
   readonly links: AckLinks;
   readonly tracing: Tracing;
   readonly adapter: NotifierAdapter;
@@ -42,7 +42,7 @@ export class IntegrationBuilder {
    * @throws CodedError if one cannot be built
    */
   build(
-    { config, library, placeOfTemplate }: ReceiversConfig,
+    { config, library, locateTemplate }: ReceiversConfig,
     names: ReadonlySet<string>,
   ): ReadonlyMap<string, readonly Integration[]> {
     const { deps, texts, links, tracing, adapter } = this.#options;
@@ -51,7 +51,7 @@ export class IntegrationBuilder {
       config.receivers.filter(({ name }) => names.has(name)),
       {
         ...deps,
-        templating: new NotificationTexts({ ...texts, library, placeOf: placeOfTemplate }),
+        templating: new NotificationTexts({ ...texts, library, locateTemplate }),
         createHttpSender: (httpConfig) => {
           const sender = deps.createHttpSender(httpConfig);
           return isTraced ? tracedSender(tracing, sender) : sender;

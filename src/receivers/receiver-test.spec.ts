@@ -49,12 +49,12 @@ describe('a receiver test', () => {
       integration(async () => failed),
       integration(async () => ({ kind: 'sent', response: () => '200: ok' }), 1),
     );
-    const place = { kind: 'webhook', latencyMs: 0 };
+    const common = { kind: 'webhook', latencyMs: 0 };
     expect(await tests.test('team')).toEqual({
       receiver: 'team',
       integrations: [
-        { ...place, index: 0, status: 'failed', message: 'no', response: '' },
-        { ...place, index: 1, status: 'sent', message: '', response: '200: ok' },
+        { ...common, index: 0, status: 'failed', message: 'no', response: '' },
+        { ...common, index: 1, status: 'sent', message: '', response: '200: ok' },
       ],
     });
   });

@@ -133,8 +133,8 @@ export class ReceiverTester {
         ? [[...remarks, result.warning ?? []].flat().join('\n'), result.response?.() ?? '']
         : [result.message, ''];
     const outcome = { kind, index, status: result.kind, latencyMs, message, response };
-    const place = { receiver, integration: `${kind}[${index}]`, status: result.kind };
-    this.#logger.info('Sent a test notification', { ...place, err: message });
+    const fields = { receiver, integration: `${kind}[${index}]`, status: result.kind };
+    this.#logger.info('Sent a test notification', { ...fields, err: message });
     return outcome;
   }
 }

@@ -67,7 +67,7 @@ function integrationOf(
     const createReal = (): Notifier => definition.build(config.config as never, deps);
     return { ...integration, notifier: adapter.notifierOf(integration, createReal) };
   } catch (error) {
-    const place = `receiver ${JSON.stringify(receiver)}: ${listKey(kind)}[${index}]`;
-    throw new CodedError('receiver-unusable', `${place}: ${messageOf(error)}`, { cause: error });
+    const location = `receiver ${JSON.stringify(receiver)}: ${listKey(kind)}[${index}]`;
+    throw new CodedError('receiver-unusable', `${location}: ${messageOf(error)}`, { cause: error });
   }
 }

@@ -57,10 +57,10 @@ export function webhookNotifier<Config extends WebhookAddress & { readonly http:
     const url = query === undefined ? given : withQuery(given, query);
     return attempt(sender, { url, body, signal, ...options });
   };
-  const place: DestinationParts = {
+  const destination: DestinationParts = {
     parts: [webhookUrl, webhookUrlFile],
     readBy: 'people',
     ...(rateLimit && { rateLimit }),
   };
-  return new HttpNotifier(http, deps, notify, destinationsOf(kind, place, templating));
+  return new HttpNotifier(http, deps, notify, destinationsOf(kind, destination, templating));
 }

@@ -185,7 +185,7 @@ describe('the check at load time', () => {
     files: Files = {},
     isHtml: boolean = false,
   ): readonly unknown[] =>
-    library(files).check([{ place: 'here', text: template, isHtml }], samples);
+    library(files).check([{ location: 'here', text: template, isHtml }], samples);
 
   it('reports nothing for valid templates', () => {
     expect(check('{{ template "slack.default.title" . }}')).toEqual([]);
@@ -206,7 +206,7 @@ describe('the check at load time', () => {
       'template "x" is not defined',
     ],
   ])('reports what %s', (_title, template, message) => {
-    expect(check(template)).toEqual([{ place: 'here', message }]);
+    expect(check(template)).toEqual([{ location: 'here', message }]);
   });
 
   it('reports templates that fail only for resolved notifications', () => {
@@ -220,7 +220,7 @@ describe('the check at load time', () => {
   it('names the place in a file', () => {
     const files = { '/t/a.tmpl': '{{ define "a" }}\n  {{ template "b" . }}{{ end }}' };
     expect(check('x', files)).toEqual([
-      { place: '/t/a.tmpl:2:15', message: 'template "b" is not defined' },
+      { location: '/t/a.tmpl:2:15', message: 'template "b" is not defined' },
     ]);
   });
 });

@@ -33,7 +33,7 @@ export interface LibraryOptions {
 /** A templated setting to check when the configuration is loaded. */
 export interface TextToCheck {
   /** Its path in the configuration: `receivers[0].slack_configs[0].title`. */
-  readonly place: string;
+  readonly location: string;
   readonly text: string;
   readonly isHtml: boolean;
 }
@@ -41,7 +41,7 @@ export interface TextToCheck {
 /** A template that will or may fail. */
 export interface TemplateWarning {
   /** The path of the setting, or `path:line:column` in a template file. */
-  readonly place: string;
+  readonly location: string;
   readonly message: string;
 }
 
@@ -184,9 +184,9 @@ export class TemplateLibrary {
     samples: readonly TemplateInput[],
   ): readonly TemplateWarning[] {
     const data = samples.map((sample) => this.data(sample));
-    const failures = texts.flatMap(({ place, text, isHtml }) => {
+    const failures = texts.flatMap(({ location, text, isHtml }) => {
       const message = this.#checkText(text, isHtml, data);
-      return message === undefined ? [] : [{ place, message }];
+      return message === undefined ? [] : [{ location, message }];
     });
     return [...this.#checkFiles(), ...failures];
   }
@@ -215,7 +215,7 @@ export class TemplateLibrary {
       if (tree === undefined || path === undefined) return [];
       const references = undefinedReferences(tree, (other) => isDefined(this.#set, other));
       return references.map((missing) => ({
-        place: `${path}:${missing.line}:${missing.column}`,
+        location: `${path}:${missing.line}:${missing.column}`,
         message: `template ${goQuote(missing.name)} is not defined`,
       }));
     });

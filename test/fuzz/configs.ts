@@ -172,7 +172,7 @@ const WORDS = [
 ];
 
 const word = fc.oneof(fc.constantFrom(...WORDS), fc.string({ maxLength: 12, unit: 'binary' }));
-const place = fc.nat(10_000);
+const position = fc.nat(10_000);
 
 /** A text mutation. Positions are taken modulo the text's length. */
 type Mutation = (text: string) => string;
@@ -186,39 +186,39 @@ function ofLines(change: (lines: string[]) => void): Mutation {
 }
 
 const mutation: fc.Arbitrary<Mutation> = fc.oneof(
-  place.map((n) => ofLines((lines) => void lines.splice(n % lines.length, 1))),
+  position.map((n) => ofLines((lines) => void lines.splice(n % lines.length, 1))),
   fc
-    .tuple(place, place)
+    .tuple(position, position)
     .map(([from, to]) =>
       ofLines((lines) => lines.splice(to % lines.length, 0, lines[from % lines.length] ?? '')),
     ),
-  fc.tuple(place, fc.nat(8)).map(([n, indent]) =>
+  fc.tuple(position, fc.nat(8)).map(([n, indent]) =>
     ofLines((lines) => {
       const at = n % lines.length;
       lines[at] = ' '.repeat(indent) + (lines[at] ?? '').trimStart();
     }),
   ),
-  fc.tuple(place, word).map(([n, value]) =>
+  fc.tuple(position, word).map(([n, value]) =>
     ofLines((lines) => {
       const at = n % lines.length;
       lines[at] = (lines[at] ?? '').replace(/(: *|- *)[^ ].*$/, (_, mark: string) => mark + value);
     }),
   ),
-  fc.tuple(place, word).map(([n, key]) =>
+  fc.tuple(position, word).map(([n, key]) =>
     ofLines((lines) => {
       const at = n % lines.length;
       lines[at] = (lines[at] ?? '').replace(/[a-z_]+:/, `${key}:`);
     }),
   ),
-  fc.tuple(place, word).map(([n, extra]): Mutation => (text) => {
+  fc.tuple(position, word).map(([n, extra]): Mutation => (text) => {
     const at = n % (text.length + 1);
     return text.slice(0, at) + extra + text.slice(at);
   }),
-  fc.tuple(place, fc.nat(30)).map(([n, length]): Mutation => (text) => {
+  fc.tuple(position, fc.nat(30)).map(([n, length]): Mutation => (text) => {
     const at = n % (text.length + 1);
     return text.slice(0, at) + text.slice(at + length);
   }),
-  place.map(
+  position.map(
     (n): Mutation =>
       (text) =>
         text.slice(0, n % (text.length + 1)),

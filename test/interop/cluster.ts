@@ -105,9 +105,9 @@ export class InteropCluster {
   }
 
   /** Creates a silence on the replica at this index. */
-  async silenceFrom(place: number): Promise<string> {
-    const replica = this.replicas[place];
-    if (replica === undefined) throw new Error(`there is no replica ${place}`);
+  async silenceFrom(position: number): Promise<string> {
+    const replica = this.replicas[position];
+    if (replica === undefined) throw new Error(`there is no replica ${position}`);
     return replica.silence('team', 'x');
   }
 

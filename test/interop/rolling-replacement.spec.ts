@@ -35,19 +35,19 @@ function keepFiring(cluster: InteropCluster, alertnames: readonly string[]): () 
 interface Step {
   readonly from: Kind;
   readonly to: Kind;
-  readonly place: number;
+  readonly position: number;
 }
 
-const PLACES = [0, 1, 2];
-const THERE = PLACES.map((place): Step => ({ from: 'alertmanager', to: 'tocsin', place }));
-const BACK = PLACES.map((place): Step => ({ from: 'tocsin', to: 'alertmanager', place }));
+const POSITIONS = [0, 1, 2];
+const THERE = POSITIONS.map((position): Step => ({ from: 'alertmanager', to: 'tocsin', position }));
+const BACK = POSITIONS.map((position): Step => ({ from: 'tocsin', to: 'alertmanager', position }));
 
 /** Replaces the oldest replica with the other program, on the same data directory. */
-async function replaceOldest(cluster: InteropCluster, { from, to, place }: Step): Promise<void> {
+async function replaceOldest(cluster: InteropCluster, { from, to, position }: Step): Promise<void> {
   const [oldest] = cluster.replicas;
   if (oldest === undefined) throw new Error('there is none');
   expect(oldest.kind).toBe(from);
-  const storage = cluster.storage(String(place));
+  const storage = cluster.storage(String(position));
   await cluster.stop(oldest);
   if (from === 'tocsin') await exportState(storage);
   await cluster.start(to, { gossip: oldest.gossip, storage });
@@ -64,8 +64,8 @@ async function replaceAll(
   const stopFiring = keepFiring(cluster, fired);
   try {
     for (const step of steps) {
-      silences.push(await cluster.silenceFrom(step.place));
-      fired.push(`${step.from} ${step.place} goes`);
+      silences.push(await cluster.silenceFrom(step.position));
+      fired.push(`${step.from} ${step.position} goes`);
       await cluster.post(fired);
       await replaceOldest(cluster, step);
       await cluster.allHave('active', silences);
@@ -79,8 +79,8 @@ it(
   'replaces three Alertmanagers by Tocsin one by one, and back, while alerts fire: every group notified once',
   () =>
     InteropCluster.with(async (cluster) => {
-      for (const place of PLACES)
-        await cluster.start('alertmanager', { storage: cluster.storage(String(place)) });
+      for (const position of POSITIONS)
+        await cluster.start('alertmanager', { storage: cluster.storage(String(position)) });
       await cluster.together();
       const there = ['before all'];
       await replaceAll(cluster, THERE, there);

@@ -193,8 +193,8 @@ withPostgres(() => {
       const standby = await Postgres.start();
       standby.sql('ALTER SYSTEM SET default_transaction_read_only = on');
       standby.sql('SELECT pg_reload_conf()');
-      const places = `127.0.0.1:1,127.0.0.1:${standby.port},${host}`;
-      const database = open(`postgres://postgres@${places}/${name}`);
+      const hosts = `127.0.0.1:1,127.0.0.1:${standby.port},${host}`;
+      const database = open(`postgres://postgres@${hosts}/${name}`);
       await database.write({ replica: replica('a'), beat: 1, ...nothing });
       expect(postgres.sql('SELECT count(*) FROM tocsin.replica', name)).toBe('1');
       const none = open(`postgres://postgres@127.0.0.1:${standby.port}/postgres`);

@@ -58,9 +58,9 @@ export class BareDebian {
 
   /** Copies a file or folder into its /opt. */
   bring(path: string): string {
-    const place = `/opt/${basename(path)}`;
-    cpSync(path, join(this.root, place), { recursive: true, verbatimSymlinks: true });
-    return place;
+    const targetPath = `/opt/${basename(path)}`;
+    cpSync(path, join(this.root, targetPath), { recursive: true, verbatimSymlinks: true });
+    return targetPath;
   }
 
   /** The command that runs a program as an unprivileged user on a read-only root. */

@@ -47,7 +47,7 @@ export function discord(nowMs: () => number): Service {
       descriptions.some((description) => charactersIn(description) > 4096) ||
       charactersIn([...titles, ...descriptions].join('')) > 6000;
     if (isTooLong) return json(400, { message: 'Invalid Form Body', code: 50035 });
-    show({ place: url.pathname, text });
+    show({ destination: url.pathname, text });
     return url.searchParams.get('wait') === 'true'
       ? json(200, { id: '1', content })
       : plain(204, '');
@@ -74,7 +74,10 @@ export function teamsConnector(nowMs: () => number): Service {
       return plain(400, 'Summary or Text is required.');
     }
     if (Buffer.byteLength(body) > 24_000) return failed(413);
-    show({ place: url.pathname, text: joined([textOf(card, 'title'), textOf(card, 'text')]) });
+    show({
+      destination: url.pathname,
+      text: joined([textOf(card, 'title'), textOf(card, 'text')]),
+    });
     return plain(200, '1');
   });
 }
@@ -90,7 +93,7 @@ export function teamsWorkflow(): Service {
     const text = joined(objectsOf(card, 'body').map((block) => textOf(block, 'text')));
     const isCard = textOf(attachment, 'contentType') === 'application/vnd.microsoft.card.adaptive';
     if (isCard && text !== '' && Buffer.byteLength(body) < 24_000)
-      show({ place: url.pathname, text });
+      show({ destination: url.pathname, text });
     return plain(202, '');
   });
 }
@@ -111,7 +114,7 @@ export function webex(nowMs: () => number): Service {
     if (Buffer.byteLength(markdown) > 7439) {
       return json(400, { message: 'Message length limited to 7439 bytes' });
     }
-    show({ place: roomId, text: markdown });
+    show({ destination: roomId, text: markdown });
     return json(200, { id: '1', roomId });
   });
 }
@@ -135,7 +138,7 @@ export function mattermost(): Service {
       ]),
     ]);
     if (text === '') return json(400, { message: 'Unable to parse incoming data, no text' });
-    show({ place: textOf(message, 'channel') || url.pathname, text });
+    show({ destination: textOf(message, 'channel') || url.pathname, text });
     return plain(200, 'ok');
   });
 }
@@ -175,7 +178,7 @@ export function rocketchat(nowMs: () => number): Service {
       return json(400, { success: false, error: 'error-message-size-exceeded' }, limits);
     }
     show({
-      place: channel,
+      destination: channel,
       text: joined([...attachments.map((e) => textOf(e, 'title')), ...texts]),
     });
     return json(200, { success: true, channel }, limits);

@@ -60,7 +60,7 @@ export function templatingOf(clock: ManualClock, logger = new MemoryLogger()): N
   return new NotificationTexts({
     library,
     externalUrl: EXTERNAL_URL,
-    placeOf: () => '',
+    locateTemplate: () => '',
     logger,
     failures: NOTHING_COUNTED,
     leftOut: NOTHING_COUNTED,

@@ -26,7 +26,7 @@ function lab(to: string, ports: { readonly peers?: Peers } = {}): Lab {
 
 /** The recipients of each email, in order. */
 function recipients({ service }: Lab): readonly string[] {
-  return service.shown.map(({ place }) => place);
+  return service.shown.map(({ destination }) => destination);
 }
 
 describe.each([

@@ -20,7 +20,7 @@ export function mail(): Service {
     if (body.split('\r\n').some((line) => Buffer.byteLength(line) > LINE_BYTES)) {
       return refused('maximum allowed line length is 998 octets');
     }
-    show({ place: headers['to'] ?? '', text: readable(body) });
+    show({ destination: headers['to'] ?? '', text: readable(body) });
     return plain(200, 'queued');
   });
 }

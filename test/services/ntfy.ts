@@ -13,7 +13,7 @@ export function ntfy(nowMs: () => number): Service {
       return json(400, { code: 40014, error: 'attachments not allowed' });
     const actions = request?.['actions'] as readonly { readonly url: string }[];
     const lines = [textOf(request, 'title'), message, actions.map(({ url }) => url).join(' ')];
-    show({ place: textOf(request, 'topic'), text: lines.join('\n') });
+    show({ destination: textOf(request, 'topic'), text: lines.join('\n') });
     return json(200, { event: 'message' });
   });
 }

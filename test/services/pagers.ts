@@ -18,7 +18,7 @@ type Reply = Readonly<Record<string, unknown>>;
 function byKey(handle: (show: (shown: Shown) => void) => Service['respond']): Service {
   const incidents = new Map<string, Shown>();
   return {
-    respond: handle((shown) => incidents.set(shown.place, shown)),
+    respond: handle((shown) => incidents.set(shown.destination, shown)),
     get shown() {
       return [...incidents.values()];
     },
@@ -53,7 +53,7 @@ export function pagerduty(nowMs: () => number): Service {
       return json(400, { status: 'invalid event', message: 'Event object is invalid', errors });
     }
     show({
-      place: textOf(event, 'dedup_key'),
+      destination: textOf(event, 'dedup_key'),
       text: `${textOf(payload, 'summary')}\n${JSON.stringify(payload['custom_details'] ?? {})}`,
       state: action === 'resolve' ? 'resolved' : 'firing',
     });
@@ -73,7 +73,7 @@ export function opsgenie(nowMs: () => number): Service {
     if (bucket.take() > 0) return json(429, { message: 'You are making too many requests!' });
     const closing = /\/v2\/alerts\/([^/]+)\/close$/.exec(url.pathname)?.[1];
     if (closing !== undefined) {
-      show({ place: closing, text: 'closed', state: 'resolved' });
+      show({ destination: closing, text: 'closed', state: 'resolved' });
       return json(202, { result: 'Request will be processed' });
     }
     const alert = jsonObject(body);
@@ -99,7 +99,7 @@ export function opsgenie(nowMs: () => number): Service {
     if (isWrong)
       return json(422, { message: `Request body is not processable: ${tooLong.join()}` });
     show({
-      place: textOf(alert, 'alias'),
+      destination: textOf(alert, 'alias'),
       text: `${textOf(alert, 'message')}\n${textOf(alert, 'description')}`,
       state: 'firing',
     });
@@ -118,7 +118,7 @@ export function victorops(): Service {
     const text = textOf(event, 'state_message');
     if (charactersIn(text) > 20_480) return json(400, { result: 'failure', message: 'too long' });
     show({
-      place: textOf(event, 'entity_id'),
+      destination: textOf(event, 'entity_id'),
       text: `${textOf(event, 'entity_display_name')}\n${text}`,
       state: type === 'RECOVERY' ? 'resolved' : 'firing',
     });
@@ -148,7 +148,7 @@ export function pushover(): Service {
     if (get('priority') === '2' && (Number(get('retry')) < 30 || Number(get('expire')) > 10_800)) {
       return refused('retry must be at least 30 seconds, expire at most 10800');
     }
-    show({ place: get('user'), text: `${get('title')}\n${get('message')}` });
+    show({ destination: get('user'), text: `${get('title')}\n${get('message')}` });
     return json(200, { status: 1, request: 'r' });
   });
 }
@@ -162,7 +162,7 @@ export function incidentio(): Service {
     const message = jsonObject(body);
     if (objectsOf(message, 'alerts').length === 0) return json(422, { message: 'no alerts' });
     const state = textOf(message, 'status') === 'resolved' ? 'resolved' : 'firing';
-    show({ place: textOf(message, 'groupKey'), text: body, state });
+    show({ destination: textOf(message, 'groupKey'), text: body, state });
     return json(202, { status: 'success' });
   });
 }

@@ -40,7 +40,7 @@ export function wecomRobot(nowMs: () => number): Service {
       return refused(40058, `${type}.content exceed max length`);
     }
     if (/<@@/.test(content)) return refused(40031, 'invalid userid list');
-    show({ place: url.search, text: content });
+    show({ destination: url.search, text: content });
     return refused(0, 'ok');
   });
 }
@@ -68,7 +68,7 @@ export function dingtalk(nowMs: () => number): Service {
       text.includes(`@${name}`),
     );
     show({
-      place: url.search,
+      destination: url.search,
       text: `${textOf(part, 'title')}\n${text}${called.map((name) => ` [called ${name}]`).join('')}`,
     });
     return refused(0, 'ok');
@@ -87,7 +87,7 @@ export function feishu(nowMs: () => number): Service {
         : JSON.stringify(objectOf(message, 'card'));
     if (text === '' || text === '{}') return json(200, { code: 9499, msg: 'Bad Request' });
     if (Buffer.byteLength(body) > 20 * 1024) return json(200, { code: 9499, msg: 'Bad Request' });
-    show({ place: url.pathname, text });
+    show({ destination: url.pathname, text });
     return json(200, { code: 0, msg: 'success', data: {} });
   });
 }
@@ -111,7 +111,7 @@ export function wechat(): Service {
     if (unknown.length === people.length) return refused(81013, 'user & party & tag all invalid');
     if (content === '') return refused(44004, 'empty content');
     if (Buffer.byteLength(content) > 2048) return refused(40058, 'content exceed max length');
-    show({ place: people.join('|'), text: content });
+    show({ destination: people.join('|'), text: content });
     return json(200, { errcode: 0, errmsg: 'ok', invaliduser: unknown.join('|') });
   });
 }
@@ -122,7 +122,7 @@ export function webhook(): Service {
     const message = jsonObject(body);
     if (message === undefined) return plain(400, 'no JSON');
     show({
-      place: url.pathname,
+      destination: url.pathname,
       text: body,
       state: textOf(message, 'status') === 'resolved' ? 'resolved' : 'firing',
     });

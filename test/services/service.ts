@@ -18,7 +18,7 @@ export interface ServiceResponse {
 /** A message or incident as the recipient sees it. */
 export interface Shown {
   /** The channel, chat, room or address; for incident services, the incident key. */
-  readonly place: string;
+  readonly destination: string;
   /** The full text, including markup. */
   readonly text: string;
   /** Set if the service tracks the state. */

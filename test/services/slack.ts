@@ -24,9 +24,9 @@ export function slack(nowMs: () => number): Service {
   const buckets = new Map<string, TokenBucket>();
   let count = 0;
 
-  const waitMs = (place: string): number => {
-    const bucket = buckets.get(place) ?? new TokenBucket(5, 1000, nowMs);
-    buckets.set(place, bucket);
+  const waitMs = (destination: string): number => {
+    const bucket = buckets.get(destination) ?? new TokenBucket(5, 1000, nowMs);
+    buckets.set(destination, bucket);
     return bucket.take();
   };
 
@@ -42,8 +42,8 @@ export function slack(nowMs: () => number): Service {
     }
     const channel = textOf(message, 'channel');
     if (isApi && channel === '') return refused(400, 'channel_not_found');
-    const place = isApi ? channel : url.pathname;
-    const wait = waitMs(place);
+    const destination = isApi ? channel : url.pathname;
+    const wait = waitMs(destination);
     if (wait > 0) {
       const retry = { 'retry-after': String(Math.ceil(wait / 1000)) };
       return isApi
@@ -63,7 +63,7 @@ export function slack(nowMs: () => number): Service {
       .filter((part) => part !== '')
       .join('\n');
     if (text === '') return refused(400, 'no_text');
-    const shown = { place: channel || place, text: cut(text) };
+    const shown = { destination: channel || destination, text: cut(text) };
     const ts = url.pathname.endsWith('chat.update') ? textOf(message, 'ts') : `${++count}.000100`;
     if (url.pathname.endsWith('chat.update') && !messages.has(`${channel} ${ts}`)) {
       return refused(404, 'message_not_found');

@@ -44,7 +44,7 @@ export function telegram(nowMs: () => number): Service {
       }
       if (parsed.trim() === '') return refused(400, 'Bad Request: message text is empty');
       if (charactersIn(parsed) > 4096) return refused(400, 'Bad Request: message is too long');
-      shown.push({ place: chat, text: parsed });
+      shown.push({ destination: chat, text: parsed });
       return json(200, { ok: true, result: { message_id: shown.length } });
     },
   };

@@ -57,7 +57,9 @@ export function jiraCloud(nowMs: () => number): Service {
       const text = `${summary}\n${JSON.stringify(fields['description'] ?? '')}`;
       if (textOf(fields, 'description').length > 32_767)
         return wrong({ description: 'The entered text is too long.' });
-      const changed = issues.findIndex(({ place }) => url.pathname.endsWith(`/${place}`));
+      const changed = issues.findIndex(({ destination }) =>
+        url.pathname.endsWith(`/${destination}`),
+      );
       const known = issues[changed];
       if (method === 'PUT') {
         if (known === undefined) return json(404, { errorMessages: ['Issue does not exist'] });
@@ -65,7 +67,7 @@ export function jiraCloud(nowMs: () => number): Service {
         return plain(204, '');
       }
       const id = issues.length + 1;
-      issues.push({ id, labels, createdAtMs: nowMs(), place: `OPS-${id}`, text });
+      issues.push({ id, labels, createdAtMs: nowMs(), destination: `OPS-${id}`, text });
       return json(201, { id: `${id}`, key: `OPS-${id}` });
     },
   };
@@ -106,7 +108,7 @@ export function sns(nowMs: () => number): Service {
       if (nowMs() - last < 300_000) return plain(200, '<PublishResponse/>');
       seen.set(id, nowMs());
     }
-    show({ place: get('TopicArn'), text: `${subject ?? ''}\n${get('Message')}` });
+    show({ destination: get('TopicArn'), text: `${subject ?? ''}\n${get('Message')}` });
     return plain(
       200,
       '<PublishResponse><PublishResult><MessageId>1</MessageId></PublishResult></PublishResponse>',

@@ -15,8 +15,8 @@ export interface KubeAlert {
 export function kubeAlert(of: KubeAlert): PostedAlert {
   const { name, pod, severity = 'warning', team = 'search', cluster = 'eu-central-1' } = of;
   // Each pod has a node and an address of its own.
-  const place = Buffer.from(pod).reduce((sum, byte) => (sum * 31 + byte) % 64_000, 7);
-  const [row, column] = [Math.floor(place / 250), place % 250];
+  const hash = Buffer.from(pod).reduce((sum, byte) => (sum * 31 + byte) % 64_000, 7);
+  const [row, column] = [Math.floor(hash / 250), hash % 250];
   const service = pod.replace(/-[a-z\d]+-[a-z\d]+$/, '');
   return {
     labels: {

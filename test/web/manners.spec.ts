@@ -51,7 +51,7 @@ async function problems(page: Page, rules = ALL_RULES): Promise<readonly string[
   );
 }
 
-interface Place {
+interface View {
   readonly hash: () => string;
   /** A selector that matches once the page is ready. */
   readonly ready: string;
@@ -59,7 +59,7 @@ interface Place {
   readonly press?: readonly string[];
 }
 
-const PLACES: Readonly<Record<string, Place>> = {
+const VIEWS: Readonly<Record<string, View>> = {
   alerts: { hash: () => '#/alerts?silenced=true&inhibited=true&muted=true', ready: '.alert' },
   'an opened alert': {
     hash: () => '#/alerts',
@@ -148,7 +148,7 @@ describe('every page', () => {
     );
   }
 
-  it.each(Object.entries(PLACES))(
+  it.each(Object.entries(VIEWS))(
     '%s: axe-core finds nothing in the light, on a phone and in the dark, and nothing sticks out',
     async (_, { hash, ready, press = [] }) => {
       await page.goto(world.at(hash()));

@@ -138,8 +138,10 @@ export class Source {
         render(template);
       } catch (error) {
         if (!(error instanceof CodedError) || error.code !== 'template.parse') continue;
-        const place = `source ${JSON.stringify(this.config.name)}: ${field}`;
-        throw new CodedError('source.template', `${place}: ${messageOf(error)}`, { cause: error });
+        const location = `source ${JSON.stringify(this.config.name)}: ${field}`;
+        throw new CodedError('source.template', `${location}: ${messageOf(error)}`, {
+          cause: error,
+        });
       }
     }
   }

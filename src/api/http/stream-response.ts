@@ -67,7 +67,7 @@ function* nextChunk(chunks: ResponseChunks, isClosed: () => boolean): Steps<Chun
   return undefined;
 }
 
-/** Resolves when the memory of `part` may be used again, or when the connection has ended. */
+/** Resolves when the memory of `chunk` may be used again, or when the connection has ended. */
 function write(raw: ServerResponse, chunk: Buffer): Promise<void> {
   return new Promise((resolve) => {
     // HTTP/2 may still use the buffer after the write callback.

@@ -32,13 +32,13 @@ export function mergeValues(earlier: Tree, later: Tree, sources: SourceMap): Tre
     [DUPLICATE_KEYS]: duplicates,
     [LAST_MAP]: later[LAST_MAP] ?? later,
   });
-  sources.placeKeys(map, offsets);
+  sources.setKeyOffsets(map, offsets);
   return withOffsetOf(map, later, sources);
 }
 
 function withOffsetOf(tree: Tree, original: Tree, sources: SourceMap): Tree {
   const offset = sources.offsetOf(original);
-  if (offset !== undefined) sources.place(tree, offset);
+  if (offset !== undefined) sources.setOffset(tree, offset);
   return tree;
 }
 

@@ -75,7 +75,7 @@ export class SourceMap {
     return this.#substituted.get(tree);
   }
 
-  place(tree: Tree, offset: number): void {
+  setOffset(tree: Tree, offset: number): void {
     this.#offsets.set(tree, offset);
   }
 
@@ -83,7 +83,7 @@ export class SourceMap {
     return this.#offsets.get(tree);
   }
 
-  placeKeys(map: TreeMap, offsets: ReadonlyMap<string, number>): void {
+  setKeyOffsets(map: TreeMap, offsets: ReadonlyMap<string, number>): void {
     this.#keys.set(map, offsets);
   }
 

@@ -56,7 +56,7 @@ export class TreeReader {
     const anchor = node.anchor;
     if (anchor !== undefined) this.#anchors.set(anchor, 'unfinished');
     const tree = this.#content(node, isKey);
-    this.sources.place(tree, offsetOf(node));
+    this.sources.setOffset(tree, offsetOf(node));
     if (anchor !== undefined)
       this.#anchors.set(anchor, { tree, nodeCount: this.#nodeCount - before });
     return tree;
@@ -134,7 +134,7 @@ export class TreeReader {
   #map(node: YAMLMap): TreeMap {
     const builder = new MapBuilder(this.sources);
     for (const pair of node.items as Pair<Node | null, Node | null>[]) this.#pair(pair, builder);
-    this.sources.placeKeys(builder.entries, builder.offsets);
+    this.sources.setKeyOffsets(builder.entries, builder.offsets);
     return builder.entries;
   }
 

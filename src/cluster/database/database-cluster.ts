@@ -23,7 +23,7 @@ const CACHED_PEER_LEASE_MS = 10_000;
 const CLOSE_TIMEOUT_MS = 3000;
 
 /** This replica's role among the replicas that write to the same history. */
-export interface PlaceAmongReplicas {
+export interface ReplicaPosition {
   readonly name: string;
   /** Whether it is the first to notify the group with this claim key. */
   isFirst(groupKey: string): boolean;
@@ -149,7 +149,7 @@ export class DatabaseCluster {
   }
 
   /** Identifies this replica to the history. */
-  get place(): PlaceAmongReplicas {
+  get position(): ReplicaPosition {
     const { cluster, peers } = this;
     return {
       name: this.#name,

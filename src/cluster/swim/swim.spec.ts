@@ -24,12 +24,12 @@ const updates: fc.Arbitrary<PacketMessage> = fc.oneof(
     .record({
       who,
       incarnation,
-      place: fc.integer({ min: 0, max: 7 }),
+      addressIndex: fc.integer({ min: 0, max: 7 }),
       meta: fc.uint8Array({ maxLength: 3 }),
     })
-    .map(({ who: n, incarnation: i, place, meta }) =>
+    .map(({ who: n, incarnation: i, addressIndex, meta }) =>
       // Occasionally a member claims another address.
-      aliveMember(n, { incarnation: i, meta, endpoint: place === 7 ? at(77) : at(n) }),
+      aliveMember(n, { incarnation: i, meta, endpoint: addressIndex === 7 ? at(77) : at(n) }),
     ),
   fc.record({ who, incarnation, from: who }).map(({ who: n, incarnation: i, from }) => ({
     kind: 'suspect' as const,
@@ -248,8 +248,8 @@ describe('the state of a member', () => {
               from: end === 'left' ? 'm1' : 'm2',
             });
           const order = message
-            .map((message, i) => ({ message, place: chance[i] ?? 0 }))
-            .sort((a, b) => a.place - b.place);
+            .map((message, i) => ({ message, addressIndex: chance[i] ?? 0 }))
+            .sort((a, b) => a.addressIndex - b.addressIndex);
           const harness = new SwimHarness();
           harness.addMembers(3);
           for (const { message } of order) harness.receive(message);

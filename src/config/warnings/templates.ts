@@ -13,14 +13,14 @@ export function templateWarnings(
 ): readonly ConfigWarning[] {
   const code = 'template_may_fail';
   const templates = inlineTemplates(config);
-  const byPlace = new Map(templates.map((template) => [template.place, template]));
+  const byLocation = new Map(templates.map((template) => [template.location, template]));
   return library.check(templates, sampleNotifications('sample', nowMs)).map((failure) => {
     const message = `a template may fail: ${failure.message}; test it with tocsin template render`;
-    const inline = byPlace.get(failure.place);
+    const inline = byLocation.get(failure.location);
     if (inline !== undefined)
       return (locators[inline.file] ?? locators.main).warning({ code, message, path: inline.path });
-    const [, file = failure.place, line = 1, column = 1] =
-      /^(.*):(\d+):(\d+)$/s.exec(failure.place) ?? [];
+    const [, file = failure.location, line = 1, column = 1] =
+      /^(.*):(\d+):(\d+)$/s.exec(failure.location) ?? [];
     return { code, message, file, line: Number(line), column: Number(column), path: '' };
   });
 }

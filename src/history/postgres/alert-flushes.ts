@@ -6,7 +6,7 @@ import type { AlertFlush, AlertFlushQuery } from '../history-store.ts';
 /** $1: group IDs; $2: fingerprint; $3, $4: time range; $5: limit per group. */
 const FIND = `
 SELECT found.* FROM unnest($1::text[]) AS wanted(group_id), LATERAL (
-  SELECT f.group_id, f.at, f.last, f.ended, f.receiver, b.firing, b.detail, position($2::bytea IN b.alerts) AS place
+  SELECT f.group_id, f.at, f.last, f.ended, f.receiver, b.firing, b.detail, position($2::bytea IN b.alerts) AS byte_offset
   FROM tocsin.flush f JOIN tocsin.flush_body b ON b.id = f.body
   WHERE f.group_id = wanted.group_id AND greatest(f.last, f.ended) >= $3::bigint AND f.at <= $4::bigint
     AND (position($2::bytea IN b.alerts) > 0 OR octet_length(b.alerts) >= ${MAX_LISTED_ALERTS * FINGERPRINT_BYTES})
@@ -26,6 +26,6 @@ export async function findAlertFlushes(
     receiver: String(row['receiver']),
     firing: Number(row['firing']),
     detail: String(row['detail']),
-    position: positionOf(Number(row['place'])),
+    position: positionOf(Number(row['byte_offset'])),
   }));
 }

@@ -21,10 +21,10 @@ SELECT min(time) AS time FROM (
  * $6: added flushes and bytes; $7: cutoff for markers.
  */
 const PRUNE = `
-WITH oldest AS (SELECT id, last, row_number() OVER (ORDER BY id) AS place
+WITH oldest AS (SELECT id, last, row_number() OVER (ORDER BY id) AS ordinal
   FROM (SELECT id, last FROM tocsin.flush ORDER BY id LIMIT $1) first),
 flushes AS (DELETE FROM tocsin.flush f USING oldest o
-  WHERE f.id = o.id AND (o.last < $2 OR o.place <= $4) RETURNING f.body, f.size, f.last),
+  WHERE f.id = o.id AND (o.last < $2 OR o.ordinal <= $4) RETURNING f.body, f.size, f.last),
 noted AS (INSERT INTO tocsin.marker AS m SELECT '${PRUNED_KEY}', max(last), '{}' FROM flushes HAVING count(*) > 0
   ON CONFLICT (key) DO UPDATE SET at = greatest(m.at, excluded.at)),
 markers AS (DELETE FROM tocsin.marker WHERE at < $7 AND key <> '${PRUNED_KEY}'),

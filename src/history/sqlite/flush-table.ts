@@ -26,10 +26,10 @@ const SCAN_ROWS = 2000;
 
 const OF_ALERT = `
 SELECT f.group_id AS groupId, f.at AS atMs, f.last AS lastAtMs, f.ended AS endedAtMs, f.receiver, b.firing, b.detail,
-  instr(b.alerts, :wanted) AS place
+  instr(b.alerts, :wanted) AS byteOffset
 FROM flush f JOIN flush_body b ON b.id = f.body
 WHERE f.group_id = :group AND max(f.last, f.ended) >= :from AND f.at <= :to
-  AND (place > 0 OR length(b.alerts) >= ${MAX_LISTED_ALERTS * FINGERPRINT_BYTES})
+  AND (byteOffset > 0 OR length(b.alerts) >= ${MAX_LISTED_ALERTS * FINGERPRINT_BYTES})
 ORDER BY f.id DESC LIMIT :limit`;
 
 /** A row of `flush`, without its body. */
@@ -136,9 +136,9 @@ export class FlushTable {
     const values = { wanted, from: clampTime(fromMs), to: clampTime(toMs), limit };
     return groups
       .flatMap((group) => select.all({ ...values, group }))
-      .map(({ place, ...row }) => ({
+      .map(({ byteOffset, ...row }) => ({
         ...(row as unknown as Omit<AlertFlush, 'position'>),
-        position: positionOf(Number(place)),
+        position: positionOf(Number(byteOffset)),
       }));
   }
 

@@ -15,7 +15,7 @@ export const dingtalk: ReceiverDefinition<DingtalkConfig> = {
   isExtension: true,
   schema: dingtalkSchema,
   build: (config, deps) => {
-    const place = {
+    const destination = {
       parts: [
         config.accessToken.value,
         config.accessToken.file,
@@ -25,7 +25,7 @@ export const dingtalk: ReceiverDefinition<DingtalkConfig> = {
       readBy: 'people',
       rateLimit: RATE_LIMIT,
     } as const;
-    const destinations = destinationsOf('dingtalk', place, deps.templating);
+    const destinations = destinationsOf('dingtalk', destination, deps.templating);
     return new HttpNotifier(config.http, deps, createDingtalkSend(config, deps), destinations);
   },
 };

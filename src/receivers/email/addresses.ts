@@ -124,8 +124,8 @@ class AddressList {
     const rest = this.#text.slice(at).trimStart();
     if (rest === '') throw addressError(`${what} at the end`);
     const shown = rest.length > EXCERPT_LENGTH ? `${rest.slice(0, EXCERPT_LENGTH)}…` : rest;
-    const place = this.#text.length - rest.length + 1;
-    throw addressError(`${what} at character ${place}: ${JSON.stringify(shown)}`);
+    const position = this.#text.length - rest.length + 1;
+    throw addressError(`${what} at character ${position}: ${JSON.stringify(shown)}`);
   }
 }
 

@@ -9,11 +9,11 @@ export const feishu: ReceiverDefinition<FeishuConfig> = {
   isExtension: true,
   schema: feishuSchema,
   build: (config, deps) => {
-    const place = {
+    const destination = {
       parts: [config.webhookUrl.value, config.webhookUrl.file],
       readBy: 'people',
     } as const;
-    const destinations = destinationsOf('feishu', place, deps.templating);
+    const destinations = destinationsOf('feishu', destination, deps.templating);
     return new HttpNotifier(config.http, deps, createFeishuSend(config, deps), destinations);
   },
 };

@@ -8,11 +8,11 @@ export const incidentio: ReceiverDefinition<IncidentioConfig> = {
   name: 'incidentio',
   schema: incidentioSchema,
   build: (config, deps) => {
-    const place = {
+    const destination = {
       parts: [config.url, config.urlFile, accountOf(config.http)],
       readBy: 'machines',
     } as const;
-    const destinations = destinationsOf('incidentio', place, deps.templating);
+    const destinations = destinationsOf('incidentio', destination, deps.templating);
     return new HttpNotifier(config.http, deps, createIncidentioSend(config, deps), destinations);
   },
 };

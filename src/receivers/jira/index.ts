@@ -8,8 +8,11 @@ export const jira: ReceiverDefinition<JiraConfig> = {
   name: 'jira',
   schema: jiraSchema,
   build: (config, deps) => {
-    const place = { parts: [config.apiUrl, accountOf(config.http)], readBy: 'machines' } as const;
-    const destinations = destinationsOf('jira', place, deps.templating);
+    const destination = {
+      parts: [config.apiUrl, accountOf(config.http)],
+      readBy: 'machines',
+    } as const;
+    const destinations = destinationsOf('jira', destination, deps.templating);
     return new HttpNotifier(config.http, deps, createJiraSend(config, deps), destinations);
   },
 };

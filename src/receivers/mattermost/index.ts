@@ -9,8 +9,8 @@ export const mattermost: ReceiverDefinition<MattermostConfig> = {
   schema: mattermostSchema,
   build: (config, deps) => {
     const parts = [config.webhookUrl, config.webhookUrlFile];
-    const place = { parts, readBy: 'people', readers: [config.message.channel] } as const;
-    const destinations = destinationsOf('mattermost', place, deps.templating);
+    const destination = { parts, readBy: 'people', readers: [config.message.channel] } as const;
+    const destinations = destinationsOf('mattermost', destination, deps.templating);
     return new HttpNotifier(config.http, deps, createMattermostSend(config, deps), destinations);
   },
 };

@@ -8,11 +8,11 @@ export const opsgenie: ReceiverDefinition<OpsgenieConfig> = {
   name: 'opsgenie',
   schema: opsgenieSchema,
   build: (config, deps) => {
-    const place = {
+    const destination = {
       parts: [config.apiUrl, config.apiKey ?? templateFile(config.apiKeyFile, deps.readText)],
       readBy: 'machines',
     } as const;
-    const destinations = destinationsOf('opsgenie', place, deps.templating);
+    const destinations = destinationsOf('opsgenie', destination, deps.templating);
     return new HttpNotifier(config.http, deps, createOpsgenieSend(config, deps), destinations);
   },
 };

@@ -9,8 +9,8 @@ export const pagerduty: ReceiverDefinition<PagerdutyConfig> = {
   schema: pagerdutySchema,
   build: (config, deps) => {
     const key = config.key ?? templateFile(config.keyFile, deps.readText);
-    const place = { parts: [config.url, key], readBy: 'machines' } as const;
-    const destinations = destinationsOf('pagerduty', place, deps.templating);
+    const destination = { parts: [config.url, key], readBy: 'machines' } as const;
+    const destinations = destinationsOf('pagerduty', destination, deps.templating);
     return new HttpNotifier(config.http, deps, createPagerdutySend(config, deps), destinations);
   },
 };

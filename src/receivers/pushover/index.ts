@@ -11,13 +11,13 @@ export const pushover: ReceiverDefinition<PushoverConfig> = {
   name: 'pushover',
   schema: pushoverSchema,
   build: (config, deps) => {
-    const place = {
+    const destination = {
       parts: [config.token ?? templateFile(config.tokenFile, deps.readText)],
       readBy: 'people',
       readers: [config.userKey ?? templateFile(config.userKeyFile, deps.readText), config.device],
       rateLimit: RATE_LIMIT,
     } as const;
-    const destinations = destinationsOf('pushover', place, deps.templating);
+    const destinations = destinationsOf('pushover', destination, deps.templating);
     return new HttpNotifier(config.http, deps, createPushoverSend(config, deps), destinations);
   },
 };

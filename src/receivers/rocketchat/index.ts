@@ -10,8 +10,8 @@ export const rocketchat: ReceiverDefinition<RocketchatConfig> = {
   build: (config, deps) => {
     // Rocket.Chat rate limits per user.
     const parts = [config.apiUrl, config.tokenId, config.tokenIdFile];
-    const place = { parts, readBy: 'people', readers: [config.channel] } as const;
-    const destinations = destinationsOf('rocketchat', place, deps.templating);
+    const destination = { parts, readBy: 'people', readers: [config.channel] } as const;
+    const destinations = destinationsOf('rocketchat', destination, deps.templating);
     return new HttpNotifier(config.http, deps, createRocketchatSend(config, deps), destinations);
   },
 };

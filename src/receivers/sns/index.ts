@@ -10,7 +10,7 @@ export const sns: ReceiverDefinition<SnsConfig> = {
   name: 'sns',
   schema: snsSchema,
   build: (config, deps) => {
-    const place = {
+    const destination = {
       parts: [
         config.apiUrl,
         config.sigv4.region,
@@ -20,7 +20,7 @@ export const sns: ReceiverDefinition<SnsConfig> = {
       ],
       readBy: 'machines',
     } as const;
-    const destinations = destinationsOf('sns', place, deps.templating);
+    const destinations = destinationsOf('sns', destination, deps.templating);
     return new HttpNotifier(
       withBundle(config.http, deps.environment),
       deps,

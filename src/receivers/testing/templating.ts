@@ -57,7 +57,7 @@ export function realTemplating(file?: string): Templating {
   return new NotificationTexts({
     library: new TemplateLibrary(sources, options),
     externalUrl,
-    placeOf: () => '',
+    locateTemplate: () => '',
     logger: new MemoryLogger(),
     failures: uncounted,
     leftOut: uncounted,

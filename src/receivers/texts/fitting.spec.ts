@@ -26,7 +26,7 @@ function renderWith(
       externalUrl: 'http://tocsin.example',
     }),
     externalUrl: 'http://tocsin.example',
-    placeOf: () => '',
+    locateTemplate: () => '',
     logger,
     failures: { inc: () => undefined },
     leftOut: { inc: (_labels: unknown, count?: number) => void (omitted += count ?? 1) },

@@ -65,12 +65,12 @@ async function making(
     localZone: () => UTC,
     externalUrl: 'http://alerts.example',
   });
-  const placeOf = (receiver: string, template: string): string =>
+  const locateTemplate = (receiver: string, template: string): string =>
     receiver === 'team' && template === BROKEN ? LOCATION : '';
   const texts = new NotificationTexts({
     library,
     externalUrl: 'http://alerts.example',
-    placeOf,
+    locateTemplate,
     logger,
     failures,
     leftOut: { inc: () => undefined },

@@ -21,7 +21,7 @@ export interface TemplateContext {
   /** The external URL, without a trailing slash. */
   readonly externalUrl: string;
   /** The location of a receiver's template in the configuration; empty if unknown. */
-  readonly placeOf: (receiver: string, template: string) => string;
+  readonly locateTemplate: (receiver: string, template: string) => string;
 }
 
 /** Runs a template as text or as HTML. */
@@ -159,11 +159,11 @@ export class TemplateTexts implements Texts {
   }
 
   #run(template: string, engine: Engine, data: Value): string {
-    const { library, placeOf } = this.#context;
+    const { library, locateTemplate } = this.#context;
     try {
       return engine(library, template, data);
     } catch (error) {
-      const where = [placeOf(this.#notification.receiver, template), messageOf(error)];
+      const where = [locateTemplate(this.#notification.receiver, template), messageOf(error)];
       const message = where.filter((part) => part !== '').join(': ');
       throw new CodedError('template', message, { cause: error });
     }

@@ -8,11 +8,11 @@ export const victorops: ReceiverDefinition<VictoropsConfig> = {
   name: 'victorops',
   schema: victoropsSchema,
   build: (config, deps) => {
-    const place = {
+    const destination = {
       parts: [config.apiUrl, config.apiKey, config.apiKeyFile, config.routingKey],
       readBy: 'machines',
     } as const;
-    const destinations = destinationsOf('victorops', place, deps.templating);
+    const destinations = destinationsOf('victorops', destination, deps.templating);
     return new HttpNotifier(config.http, deps, createVictoropsSend(config, deps), destinations);
   },
 };

@@ -8,7 +8,7 @@ export const wechat: ReceiverDefinition<WechatConfig> = {
   name: 'wechat',
   schema: wechatSchema,
   build: (config, deps) => {
-    const place = {
+    const destination = {
       parts: [
         config.apiUrl,
         config.corpId,
@@ -18,7 +18,7 @@ export const wechat: ReceiverDefinition<WechatConfig> = {
       readBy: 'people',
       readers: [config.toUser, config.toParty, config.toTag],
     } as const;
-    const destinations = destinationsOf('wechat', place, deps.templating);
+    const destinations = destinationsOf('wechat', destination, deps.templating);
     return new HttpNotifier(config.http, deps, createWechatSend(config, deps), destinations);
   },
 };

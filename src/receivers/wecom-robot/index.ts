@@ -9,11 +9,11 @@ export const wecomRobot: ReceiverDefinition<WecomRobotConfig> = {
   isExtension: true,
   schema: wecomRobotSchema,
   build: (config, deps) => {
-    const place = {
+    const destination = {
       parts: [config.key.value, config.key.file, config.webhookUrl.value, config.webhookUrl.file],
       readBy: 'people',
     } as const;
-    const destinations = destinationsOf('wecom_robot', place, deps.templating);
+    const destinations = destinationsOf('wecom_robot', destination, deps.templating);
     return new HttpNotifier(config.http, deps, createWecomRobotSend(config, deps), destinations);
   },
 };

@@ -1,5 +1,5 @@
 import type { Frame } from './frame.ts';
-import { segmentPlace } from './keys.ts';
+import { segmentPosition } from './keys.ts';
 
 /** The contents of a store when it was opened. */
 export interface FoundState {
@@ -54,7 +54,7 @@ function numberOf(payload: Buffer): number {
  */
 function foundJournal(frames: readonly Frame[], sealed: number, salvaged: boolean): Uint8Array[] {
   return frames
-    .map(({ key, payload }) => ({ ...segmentPlace(key), payload }))
+    .map(({ key, payload }) => ({ ...segmentPosition(key), payload }))
     .sort((a, b) => a.epoch - b.epoch || a.index - b.index)
     .filter(({ epoch }) => epoch === sealed || (epoch > sealed && (salvaged || epoch % 2 === 0)))
     .map(({ payload }) => payload);

@@ -29,14 +29,14 @@ function prefixOf(kind: FrameKind, name: string): Buffer {
 }
 
 /** The position of a segment in its journal. */
-export interface SegmentPlace {
+export interface SegmentPosition {
   /** Even for appended segments, odd for rewritten ones; see `foundJournal`. */
   readonly epoch: number;
   readonly index: number;
 }
 
 /** Decodes a segment's key. */
-export function segmentPlace(key: Buffer): SegmentPlace {
+export function segmentPosition(key: Buffer): SegmentPosition {
   return key.length === 8
     ? { epoch: key.readUInt32BE(0), index: key.readUInt32BE(4) }
     : { epoch: 0, index: 0 };

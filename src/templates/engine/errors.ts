@@ -7,7 +7,7 @@ import { CodedError } from '../../base/errors.ts';
 export type TemplateErrorCode = 'template.parse' | 'template.exec' | 'template.limit';
 
 /** The position of an error, as in Go's message. */
-export interface ErrorPlace {
+export interface ErrorLocation {
   /** The name passed to `parse`. */
   readonly templateName: string;
   /** 1-based. */
@@ -19,16 +19,16 @@ export interface ErrorPlace {
 /** A template error with Go's message, including the position. */
 export class TemplateError extends CodedError {
   declare readonly code: TemplateErrorCode;
-  readonly place: ErrorPlace | undefined;
+  readonly location: ErrorLocation | undefined;
 
   constructor(
     code: TemplateErrorCode,
     message: string,
-    place?: ErrorPlace,
+    location?: ErrorLocation,
     options?: ErrorOptions,
   ) {
     super(code, message, options);
     this.name = 'TemplateError';
-    this.place = place;
+    this.location = location;
   }
 }

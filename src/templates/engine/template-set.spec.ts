@@ -107,7 +107,7 @@ describe('an error', () => {
     const error = errorOf(() => render('\n{{if}}'));
     expect(error.message).toBe('template: t:2: missing value for if');
     expect(error.code).toBe('template.parse');
-    expect(error.place).toEqual({ templateName: 't', line: 2 });
+    expect(error.location).toEqual({ templateName: 't', line: 2 });
   });
 
   it('of running has its code, line, column in bytes, and cause', () => {
@@ -120,7 +120,7 @@ describe('an error', () => {
     const error = errorOf(() => set.parse('t', 'a\né{{fail}}').execute('t', {}));
     expect(error.message).toBe('template: t:2:4: executing "t" at <fail>: error calling fail: no');
     expect(error.code).toBe('template.exec');
-    expect(error.place).toEqual({ templateName: 't', line: 2, column: 4 });
+    expect(error.location).toEqual({ templateName: 't', line: 2, column: 4 });
     expect(error.cause).toBe(cause);
   });
 });

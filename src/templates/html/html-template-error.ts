@@ -10,12 +10,12 @@ export class HtmlTemplateError extends CodedError {
 
   /** `name` is the executed template, used for errors without a location. */
   constructor(problem: EscapeProblem, name: string) {
-    super(problem.code, `html/template:${placeOf(problem, name)} ${problem.description}`);
+    super(problem.code, `html/template:${formatLocation(problem, name)} ${problem.description}`);
     this.name = 'HtmlTemplateError';
   }
 }
 
-function placeOf(problem: EscapeProblem, name: string): string {
+function formatLocation(problem: EscapeProblem, name: string): string {
   if (problem.location !== undefined) return `${problem.location}:`;
   if ((problem.line ?? 0) !== 0) return `${name}:${String(problem.line)}:`;
   return name === '' ? '' : `${name}:`;

@@ -39,7 +39,7 @@ function rewritten(
   end: number,
 ): string | undefined {
   const piece = text.slice(start, end);
-  if (isComment(c.state) && c.delim === 'None') return inPlaceOfComment(c, piece);
+  if (isComment(c.state) && c.delim === 'None') return commentReplacement(c, piece);
   if (isInScriptLiteral(c.state) && SCRIPT_TAG.test(piece))
     return piece.replace(SCRIPT_TAGS, '\\x3C$1');
   const startsComment = next.state !== c.state && isComment(next.state) && next.delim === 'None';
@@ -62,7 +62,7 @@ const SCRIPT_TAG = /<(script|\/script|!--)/iu;
 const SCRIPT_TAGS = /<(script|\/script|!--)/giu;
 
 /** A JavaScript block comment acts as a space, or as a newline if it contains one. */
-function inPlaceOfComment(c: Context, comment: string): string {
+function commentReplacement(c: Context, comment: string): string {
   if (c.state === 'JSBlockCmt') return /[\n\r\u2028\u2029]/.test(comment) ? '\n' : ' ';
   return c.state === 'CSSBlockCmt' ? ' ' : '';
 }

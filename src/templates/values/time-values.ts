@@ -183,11 +183,11 @@ function transformations(type: StructType): Readonly<Record<string, Method>> {
     In: {
       params: [LOCATION_POINTER],
       result: type,
-      call: (self: Value, place: Value) => {
-        if (!(place instanceof LocationValue)) {
+      call: (self: Value, zone: Value) => {
+        if (!(zone instanceof LocationValue)) {
           throw new Error('time: missing Location in call to Time.In');
         }
-        return value(timeOf(self).in(place.location));
+        return value(timeOf(self).in(zone.location));
       },
     },
     Round: byDuration((time, ns) => time.round(ns)),

@@ -25,7 +25,7 @@ export function GroupHead({
   const t = useT();
   const count = useCount();
   const title = visibleText(titleOf(group)) || t('alerts.noGroupLabels');
-  const place = visibleText(groupLocation(group, common));
+  const where = visibleText(groupLocation(group, common));
   return (
     <span className="alert-head">
       <button
@@ -45,7 +45,7 @@ export function GroupHead({
         </span>
       )}
       {children}
-      <span className="alert-place">{place}</span>
+      <span className="alert-location">{where}</span>
     </span>
   );
 }

@@ -15,20 +15,21 @@ class ListStateStore {
 
   current(): ListState {
     const id = entryId(this.#byEntry.size);
-    let place = this.#byEntry.get(id);
-    if (place === undefined)
-      this.#byEntry.set(id, (place = { scrollTop: 0, sizes: [], opened: new Set() }));
-    return place;
+    let state = this.#byEntry.get(id);
+    if (state === undefined)
+      this.#byEntry.set(id, (state = { scrollTop: 0, sizes: [], opened: new Set() }));
+    return state;
   }
 }
 
 /** History entries have no ID, so assign one on first use. */
 function entryId(count: number): string {
   const state: unknown = window.history.state;
-  if (typeof state === 'object' && state !== null && 'place' in state) return String(state.place);
-  const place = `${performance.timeOrigin} ${count}`;
-  window.history.replaceState({ place }, '');
-  return place;
+  if (typeof state === 'object' && state !== null && 'entryId' in state)
+    return String(state.entryId);
+  const id = `${performance.timeOrigin} ${count}`;
+  window.history.replaceState({ entryId: id }, '');
+  return id;
 }
 
 /** Kept in memory until the tab is reloaded. */

@@ -22,13 +22,13 @@ export function Shell(): ReactElement {
   const route = parseHash(useHash());
   const [help, setHelp] = useState(false);
   const { zone } = usePreferences();
-  const place = route.segments.join('/');
+  const path = route.segments.join('/');
   const { kind } = useConnection();
   const isOld = kind === 'late' || kind === 'lost';
   useStartView(route);
   usePreloadPages();
   useTabStatus(route);
-  useFocusOnPage(place);
+  useFocusOnPage(path);
   useShortcuts({
     '?': () => setHelp(true),
     'g a': () => goTo('#/alerts'),
@@ -46,7 +46,7 @@ export function Shell(): ReactElement {
       <FailingReceivers />
       <DatabaseBanner />
       <main className={isOld ? 'main main-old' : 'main'} id="main" tabIndex={-1}>
-        <ErrorBoundary key={place}>
+        <ErrorBoundary key={path}>
           <Suspense fallback={<Loading />}>
             <Page route={route} />
           </Suspense>
@@ -73,12 +73,12 @@ function useStartView({ segments, params }: HashRoute): void {
  * Focuses the main element after navigation, for keyboard and screen reader users, unless it
  * already contains the focus.
  */
-function useFocusOnPage(place: string): void {
-  const before = useRef(place);
+function useFocusOnPage(path: string): void {
+  const before = useRef(path);
   useEffect(() => {
-    if (before.current === place) return;
-    before.current = place;
+    if (before.current === path) return;
+    before.current = path;
     const main = document.getElementById('main');
     if (main?.contains(document.activeElement) === false) main.focus({ preventScroll: true });
-  }, [place]);
+  }, [path]);
 }

@@ -80,8 +80,8 @@ export class Frame {
     const { line, column } = locate(this.node);
     const { name } = this.node.source;
     const where = `${name}:${line}:${column}: executing ${goQuoted(this.templateName)} at <${nodeText(this.node)}>`;
-    const place = { templateName: name, line, column };
-    return new TemplateError(code, `template: ${where}: ${message}`, place, options);
+    const location = { templateName: name, line, column };
+    return new TemplateError(code, `template: ${where}: ${message}`, location, options);
   }
 }
 

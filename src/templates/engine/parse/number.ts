@@ -71,7 +71,7 @@ const INTEGER =
 /** Go's `ParseInt` and `ParseUint` with base 0. */
 function integerForms(text: string): NumberForms {
   const parts = INTEGER.exec(text);
-  if (parts === null || !areUnderscoresWellPlaced(text)) return {};
+  if (parts === null || !hasValidUnderscores(text)) return {};
   const [, sign, hexadecimal, binary, octal, oldOctal, decimal] = parts;
   const size = BigInt(
     digits('0x', hexadecimal) ??
@@ -92,7 +92,7 @@ function digits(prefix: string, written: string | undefined): string | undefined
 }
 
 /** Underscores stand between digits, or between a base prefix and a digit. */
-function areUnderscoresWellPlaced(text: string): boolean {
+function hasValidUnderscores(text: string): boolean {
   if (!text.includes('_')) return true;
   const digit = /^[+-]?0[xX]/.test(text) ? '[\\da-fA-F]' : '\\d';
   const body = text.replace(/^[+-]?(?:0[xXbBoO])?/, (prefix) => (prefix.length > 1 ? '0' : ''));
@@ -104,7 +104,7 @@ const HEX = /^([+-]?)0[xX]([\da-fA-F_]*)(?:\.([\da-fA-F_]*))?[pP]([+-]?\d[\d_]*)
 
 /** Go's `ParseFloat` for literals. Returns undefined if malformed or too large. */
 export function parseFloat64(text: string): number | undefined {
-  if (!areUnderscoresWellPlaced(text)) return undefined;
+  if (!hasValidUnderscores(text)) return undefined;
   const hexadecimal = HEX.exec(text);
   const value = hexadecimal === null ? parseDecimal(text) : parseHexFloat(hexadecimal);
   return value !== undefined && Number.isFinite(value) ? value : undefined;

@@ -2,6 +2,10 @@ import { TemplateError } from '../errors.ts';
 import type { Source } from '../nodes.ts';
 
 export function parseError(source: Source, line: number, message: string): TemplateError {
-  const place = { templateName: source.name, line };
-  return new TemplateError('template.parse', `template: ${source.name}:${line}: ${message}`, place);
+  const location = { templateName: source.name, line };
+  return new TemplateError(
+    'template.parse',
+    `template: ${source.name}:${line}: ${message}`,
+    location,
+  );
 }
