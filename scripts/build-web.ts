@@ -2,7 +2,7 @@
 import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
-import { notePackages } from './release/package-folder.ts';
+import { notePackages } from './release/package-directory.ts';
 
 const OUT = 'dist/web';
 const SOURCES = [

@@ -3,7 +3,7 @@ import { chmodSync, copyFileSync, globSync, rmSync } from 'node:fs';
 import { basename } from 'node:path';
 import { build } from 'esbuild';
 import type { BuildOptions, Metafile, Plugin } from 'esbuild';
-import { notePackages } from './release/package-folder.ts';
+import { notePackages } from './release/package-directory.ts';
 import { sourceInfo } from './release/source-info.ts';
 
 /** Optional dependencies of libraries. Never bundled, even if installed. */

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 
 /** Archives a directory, including its name. The same files and `date` (ISO 8601) give the same bytes. */
-export function packFolder(folder: string, into: string, date: string): void {
+export function packDirectory(directory: string, into: string, date: string): void {
   execFileSync('tar', [
     '--create',
     `--file=${into}`,
@@ -15,8 +15,8 @@ export function packFolder(folder: string, into: string, date: string): void {
     '--owner=0',
     '--group=0',
     '--numeric-owner',
-    `--directory=${dirname(folder)}`,
-    basename(folder),
+    `--directory=${dirname(directory)}`,
+    basename(directory),
   ]);
 }
 

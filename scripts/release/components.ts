@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readPackages } from './package-folder.ts';
+import { readPackages } from './package-directory.ts';
 import { ownPlatform } from './platforms.ts';
 import { nodePackage, nodeVersion } from './runtime.ts';
 
@@ -10,7 +10,7 @@ export interface Component {
   readonly version: string;
   /** SPDX license identifier or expression. */
   readonly licence: string;
-  /** The licence's text and notices, as they came with it. */
+  /** The licence text and notices that the component ships. */
   readonly text: string;
   /** Identifier in vulnerability databases; empty if there is none. */
   readonly purl: string;
@@ -26,8 +26,8 @@ interface PackageManifest {
 
 /** Components of the bundle in dist/ and of the runtime, sorted by name. */
 export function allComponents(): readonly Component[] {
-  const folders = ['dist/packages.json', 'dist/web-packages.json'].flatMap(readPackages);
-  const packages = folders.map(npmComponent);
+  const directories = ['dist/packages.json', 'dist/web-packages.json'].flatMap(readPackages);
+  const packages = directories.map(npmComponent);
   const each = [...packages, nodeComponent(), libatomicComponent()];
   const byKey = new Map(
     each.map((component) => [`${component.name} ${component.version}`, component]),
@@ -37,25 +37,25 @@ export function allComponents(): readonly Component[] {
     .map(([, component]) => component);
 }
 
-function npmComponent(folder: string): Component {
+function npmComponent(directory: string): Component {
   const manifest = JSON.parse(
-    readFileSync(join(folder, 'package.json'), 'utf8'),
+    readFileSync(join(directory, 'package.json'), 'utf8'),
   ) as PackageManifest;
   const { name, version, license, licenses = [], author } = manifest;
   const licence = license ?? licenses.map(({ type }) => type).join(' OR ');
-  if (licence === '') throw new Error(`${folder} names no licence`);
+  if (licence === '') throw new Error(`${directory} names no licence`);
   const by = typeof author === 'object' ? author.name : author;
   const text =
-    textsIn(folder) || `${licence}; the package has no text of it. Author: ${by ?? name}`;
+    textsIn(directory) || `${licence}; the package has no text of it. Author: ${by ?? name}`;
   const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`;
   return { name, version, licence, text, purl };
 }
 
-function textsIn(folder: string): string {
-  return readdirSync(folder)
+function textsIn(directory: string): string {
+  return readdirSync(directory)
     .filter((name) => /^(licen[cs]e|copying|copyright|notice)/i.test(name))
     .sort()
-    .map((name) => readFileSync(join(folder, name), 'utf8').trim())
+    .map((name) => readFileSync(join(directory, name), 'utf8').trim())
     .join('\n\n');
 }
 

@@ -54,8 +54,8 @@ function writeControl(
   root: string,
   { release, platform }: { readonly release: Release; readonly platform: Platform },
 ): void {
-  const folder = join(root, 'DEBIAN');
-  mkdirSync(folder);
+  const directory = join(root, 'DEBIAN');
+  mkdirSync(directory);
   const files = globSync(`${root}/{etc,usr}/**`, { withFileTypes: true }).filter((e) => e.isFile());
   const bytes = files.reduce((sum, { parentPath, name }) => {
     return sum + readFileSync(join(parentPath, name)).length;
@@ -73,11 +73,11 @@ Description: notification router for alerts
  webhook, chat and paging services. Compatible with Prometheus Alertmanager:
  the same configuration file, flags, API and gossip between replicas.
 `;
-  writeFileSync(join(folder, 'control'), control);
-  writeFileSync(join(folder, 'conffiles'), `${SETTINGS.join('\n')}\n`);
+  writeFileSync(join(directory, 'control'), control);
+  writeFileSync(join(directory, 'conffiles'), `${SETTINGS.join('\n')}\n`);
   for (const script of ['postinst', 'prerm', 'postrm']) {
-    copyFileSync(join('deploy/debian', script), join(folder, script));
-    chmodSync(join(folder, script), 0o755);
+    copyFileSync(join('deploy/debian', script), join(directory, script));
+    chmodSync(join(directory, script), 0o755);
   }
 }
 

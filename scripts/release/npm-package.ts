@@ -9,10 +9,10 @@ import { addLibatomic, nodeVersion } from './runtime.ts';
  * Writes the npm package directory. Node comes from one optional dependency per platform, so no install script is
  * needed.
  */
-export function gatherNpmPackage(folder: string, platforms: readonly Platform[]): void {
-  mkdirSync(folder, { recursive: true });
-  addBuild(folder);
-  for (const platform of platforms) addLibatomic(folder, platform);
+export function gatherNpmPackage(directory: string, platforms: readonly Platform[]): void {
+  mkdirSync(directory, { recursive: true });
+  addBuild(directory);
+  for (const platform of platforms) addLibatomic(directory, platform);
   const { name, version, description, license } = readManifest('.');
   const manifest = {
     name,
@@ -29,6 +29,6 @@ export function gatherNpmPackage(folder: string, platforms: readonly Platform[])
       platforms.map(({ npm }) => [`node-${npm}`, nodeVersion()]),
     ),
   };
-  writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
-  openToAll(folder);
+  writeFileSync(join(directory, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
+  openToAll(directory);
 }

@@ -3,7 +3,7 @@
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { checksums, packFolder } from './archive.ts';
+import { checksums, packDirectory } from './archive.ts';
 import { loadCommands } from '../../src/cli/command-table.ts';
 import { allComponents, licenceTexts } from './components.ts';
 import { makeDebianPackage } from './debian.ts';
@@ -49,27 +49,27 @@ for (const file of files) {
 
 function makePlatform(platform: Platform): void {
   const name = `tocsin-${version}.${platform.name}`;
-  const folder = join(WORK, name);
-  gatherProgram(folder, platform);
-  copyFileSync('deploy/systemd/tocsin.service', join(folder, 'tocsin.service'));
-  writeFileSync(join(folder, 'tocsin.1'), manPage(release, commands));
-  addLists(folder);
-  packFolder(folder, join(INTO, `${name}.tar.gz`), date);
+  const directory = join(WORK, name);
+  gatherProgram(directory, platform);
+  copyFileSync('deploy/systemd/tocsin.service', join(directory, 'tocsin.service'));
+  writeFileSync(join(directory, 'tocsin.1'), manPage(release, commands));
+  addLists(directory);
+  packDirectory(directory, join(INTO, `${name}.tar.gz`), date);
   const file = join(INTO, `tocsin_${version}_${platform.debian}.deb`);
-  makeDebianPackage(folder, file, { release, platform });
+  makeDebianPackage(directory, file, { release, platform });
 }
 
 function makeNpmPackage(): void {
   // npm requires this directory name in its tarballs.
-  const folder = join(WORK, 'package');
-  gatherNpmPackage(folder, platforms);
-  addLists(folder);
-  packFolder(folder, join(INTO, `tocsin-${version}.tgz`), date);
+  const directory = join(WORK, 'package');
+  gatherNpmPackage(directory, platforms);
+  addLists(directory);
+  packDirectory(directory, join(INTO, `tocsin-${version}.tgz`), date);
 }
 
 /** Writes the SBOM and the third-party licenses. */
-function addLists(folder: string): void {
-  writeFileSync(join(folder, 'THIRD-PARTY-LICENSES.txt'), licences);
-  writeFileSync(join(folder, 'components.cdx.json'), bill);
-  openToAll(folder);
+function addLists(directory: string): void {
+  writeFileSync(join(directory, 'THIRD-PARTY-LICENSES.txt'), licences);
+  writeFileSync(join(directory, 'components.cdx.json'), bill);
+  openToAll(directory);
 }

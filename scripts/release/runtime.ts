@@ -57,12 +57,12 @@ function ownLibatomic(): string {
 /** Extracts libatomic from Debian's cross-compilation package; no compiler is needed. */
 function copyFromDebian({ debian }: Platform, into: string): void {
   const name = `libatomic1-${debian}-cross`;
-  const folder = mkdtempSync(join(tmpdir(), 'tocsin-libatomic-'));
+  const directory = mkdtempSync(join(tmpdir(), 'tocsin-libatomic-'));
   try {
-    execFileSync('apt-get', ['download', '-qq', name], { cwd: folder, stdio: 'pipe' });
-    const [file = ''] = globSync(`${folder}/*.deb`);
-    execFileSync('dpkg-deb', ['-x', file, folder]);
-    const [library = ''] = globSync(`${folder}/usr/*/lib/${LIBATOMIC}`);
+    execFileSync('apt-get', ['download', '-qq', name], { cwd: directory, stdio: 'pipe' });
+    const [file = ''] = globSync(`${directory}/*.deb`);
+    execFileSync('dpkg-deb', ['-x', file, directory]);
+    const [library = ''] = globSync(`${directory}/usr/*/lib/${LIBATOMIC}`);
     if (!existsSync(library)) throw new Error(`${name} has no ${LIBATOMIC}`);
     copyFileSync(realpathSync(library), into);
   } catch (error) {
@@ -71,6 +71,6 @@ function copyFromDebian({ debian }: Platform, into: string): void {
       { cause: error },
     );
   } finally {
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 }

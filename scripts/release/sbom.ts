@@ -5,7 +5,7 @@ import type { Component } from './components.ts';
 export interface Release {
   readonly version: string;
   readonly revision: string;
-  /** When its source was committed, ISO 8601. */
+  /** The commit time, in ISO 8601. */
   readonly date: string;
 }
 

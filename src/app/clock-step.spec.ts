@@ -31,7 +31,7 @@ inhibit_rules: [{ source_matchers: ['alertname="Source"'], target_matchers: ['al
 class Engine {
   readonly machine = new ManualClock();
   readonly clock = new WatchedClock(this.machine);
-  /** Seconds since the start, and `name:status` of each alert, one line a notification. */
+  /** One line per notification: elapsed seconds, and `name:status` of each alert. */
   readonly sent: string[] = [];
   readonly logger = new MemoryLogger();
   readonly #latencyMs: number;
@@ -70,13 +70,14 @@ class Engine {
     await Promise.all([work, this.machine.advance(0)]);
   }
 
-  #notifier(takesMs: number): Notifier {
+  #notifier(durationMs: number): Notifier {
     const notify: Notifier['notify'] = async ({ alerts }) => {
       const states = alerts.map(
         ({ alert, status }) => `${alert.labels.get('alertname')}:${status}`,
       );
       this.sent.push(`${this.machine.monotonic() / SECOND}s ${states.join(' ')}`);
-      if (takesMs > 0) await new Promise<void>((resolve) => this.machine.after(takesMs, resolve));
+      if (durationMs > 0)
+        await new Promise<void>((resolve) => this.machine.after(durationMs, resolve));
       return { kind: 'sent' };
     };
     return { notify };
@@ -270,7 +271,7 @@ describe('with arbitrary clock jumps', () => {
       fc.integer({ min: SECOND, max: 3 * HOUR }),
       fc.integer({ min: -3 * HOUR, max: -SECOND }),
     ),
-    /** How long before the event the clock is set. */
+    /** How long before the event the clock jumps. */
     earlierMs: fc.integer({ min: 0, max: 3 * MINUTE }),
   });
 
@@ -279,10 +280,10 @@ describe('with arbitrary clock jumps', () => {
       fc.asyncProperty(
         fc.array(event, { maxLength: 15 }),
         fc.constantFrom(0, 300, 20 * SECOND),
-        async (events, takesMs) => {
+        async (events, durationMs) => {
           const sent = await Promise.all(
             [false, true].map(async (isSet) => {
-              const engine = await new Engine(takesMs).start(false);
+              const engine = await new Engine(durationMs).start(false);
               for (const { afterMs, name, what, stepMs, earlierMs } of events) {
                 const beforeMs = Math.max(0, afterMs - earlierMs);
                 await engine.machine.advance(beforeMs);

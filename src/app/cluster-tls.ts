@@ -47,7 +47,7 @@ export function loadClusterTls(source: ClusterTlsSource): ClusterTls {
   const options = new ByContent(clientFiles, read, () => clientOptions(client, source));
   return {
     demand: clientCertificateOptions(materials.current()),
-    refusal: (socket) => certificateProblem(server, socket),
+    rejectionReason: (socket) => certificateProblem(server, socket),
     server: async () => materials.current().context,
     client: async () => options.current(),
   };

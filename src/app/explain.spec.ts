@@ -22,7 +22,7 @@ import { configOf, createTestApp } from './testing/test-app.ts';
 const START_MS = Date.parse('2026-03-02T09:59:00.500Z');
 const SECOND = 1000;
 
-interface Scene {
+interface Fixture {
   readonly routes: readonly string[];
   readonly rules: readonly string[];
   readonly silences: readonly {
@@ -68,7 +68,7 @@ function routesBelow(depth: number): fc.Arbitrary<readonly string[]> {
   return fc.array(route, { maxLength: 3 });
 }
 
-const scenes: fc.Arbitrary<Scene> = fc.record({
+const scenes: fc.Arbitrary<Fixture> = fc.record({
   routes: routesBelow(3),
   rules: fc.array(
     fc
@@ -98,7 +98,7 @@ const scenes: fc.Arbitrary<Scene> = fc.record({
   ),
 });
 
-function configText({ routes, rules }: Scene): string {
+function configText({ routes, rules }: Fixture): string {
   return `
 route: { receiver: one, group_wait: 10s, group_interval: 20s, repeat_interval: 70s, routes: [${routes.join(', ')}] }
 receivers:
@@ -157,12 +157,12 @@ class Engine {
     };
   }
 
-  async start(scene: Scene): Promise<void> {
+  async start(fixture: Fixture): Promise<void> {
     const { clock } = this;
-    const { silences, alerts } = scene;
+    const { silences, alerts } = fixture;
     this.#app = await createTestApp({
       clock: new WatchedClock(clock),
-      config: { load: async () => configOf(clock, configText(scene)) },
+      config: { load: async () => configOf(clock, configText(fixture)) },
       notifiers: { notifierOf: ({ receiver }) => this.#notifier(receiver) },
     });
     await this.settle(startApplication(this.app));
@@ -275,9 +275,9 @@ describe('an explanation', () => {
   it('predicts the next flush for arbitrary routes, silences, inhibition rules and time intervals', async () => {
     const seen = new Map<string, number>();
     await fc.assert(
-      fc.asyncProperty(scenes, async (scene) => {
+      fc.asyncProperty(scenes, async (fixture) => {
         const engine = new Engine();
-        await engine.start(scene);
+        await engine.start(fixture);
         for (let round = 0; round < 40; round++) {
           const atMs = engine.nextFlushAtMs();
           if (atMs === Infinity) {
@@ -323,14 +323,14 @@ describe('an explanation', () => {
   }, 60_000);
 
   it('shows the routes of labels that are not firing', async () => {
-    const scene: Scene = {
+    const fixture: Fixture = {
       routes: [`{ receiver: two, matchers: ['a="x"'], group_by: [a] }`],
       rules: [],
       silences: [],
       alerts: [],
     };
     const engine = new Engine();
-    await engine.start(scene);
+    await engine.start(fixture);
     const labels = engine.app.get(LabelInterner).intern({ a: 'x', b: 'q' });
     const answer = resultOf(
       explain(labels, {

@@ -16,7 +16,7 @@ import { countedDatabase, showDatabase } from '../state/shared/counted-database.
 import { DatabaseCluster } from '../cluster/database/database-cluster.ts';
 import { openCluster, openGossipAddress } from './open-cluster.ts';
 import type { Options } from './options.ts';
-import { replicaAnswers, REPLICAS_PATH, replicaPost } from '../cluster/database/replica-http.ts';
+import { replicaHandler, REPLICAS_PATH, replicaPost } from '../cluster/database/replica-http.ts';
 
 /** Connects to the other replicas as configured by the flags: through a database, by gossip, or not at all. */
 export async function openClusterConnection(
@@ -45,7 +45,7 @@ export function withReplicaRequests(
   next: RequestListener,
 ): RequestListener {
   if (database === undefined) return next;
-  return replicaAnswers(replicasPath(options), (bytes) => database.hear(bytes), logger, next);
+  return replicaHandler(replicasPath(options), (bytes) => database.receive(bytes), logger, next);
 }
 
 /** The HTTP path of the peer link. */

@@ -40,7 +40,7 @@ export type ServeRequest =
  */
 export function parseServeArgs(args: readonly string[], hostname: () => string): ServeRequest {
   const line = readCommandLine(args);
-  if (line.ask !== 'run') return { kind: line.ask };
+  if (line.action !== 'run') return { kind: line.action };
   const {
     storageUrl,
     webListenAddresses,

@@ -20,9 +20,9 @@ let store: AlertStore;
 let app: Application;
 let reloader: ConfigReloader;
 let builder: AlertBuilder;
-/** By what the groups of the next configuration are formed. */
+/** The `group_by` label of the next configuration. */
 let groupBy: string;
-/** Seconds since the start, `by` of the configuration, and how many alerts; one line a notification. */
+/** One line per notification: elapsed seconds, the configuration's `by`, and the number of alerts. */
 let sent: string[];
 beforeEach(async () => {
   clock = new ManualClock();
@@ -60,7 +60,7 @@ const notifier = (by: string): Notifier => ({
   },
 });
 
-/** Has alerts fire, by instance. */
+/** Fires one alert per instance. */
 function fire(alertname: string, count: number, startsAtMs = clock.now()): void {
   const alerts = Array.from({ length: count }, (_, i) =>
     builder.alert({
@@ -72,7 +72,7 @@ function fire(alertname: string, count: number, startsAtMs = clock.now()): void 
   store.put(alerts, clock.now());
 }
 
-/** Reloads until groups change hands and their flushes wait; answers how to wait for the rest. */
+/** Reloads until the groups are being handed over and their flushes wait. Returns a way to await the rest. */
 async function reloadHalfway(): Promise<() => Promise<void>> {
   const router = app.get(Router);
   const { generation } = router;

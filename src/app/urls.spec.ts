@@ -35,7 +35,7 @@ describe('the external URL', () => {
   const resolve = (text: string): ReturnType<typeof resolveExternalUrl> =>
     resolveExternalUrl(text, listen, () => 'box');
 
-  // Each as 0.34 logs it at its start.
+  // As Alertmanager 0.34 logs them at startup.
   it.each<[text: string, href: string, path: string]>([
     ['', 'http://box:9093', ''],
     ['http://', 'http:', ''],

@@ -8,7 +8,7 @@ import { WebAuthMetrics } from '../api/web-auth/web-auth.metrics.ts';
 import { PasswordCheck } from '../api/web-auth/password-check.ts';
 import { WebConfigFile } from '../api/web-auth/web-config-file.ts';
 import { NodeWebFiles } from '../base/node/web-files.ts';
-import { givenToken } from '../alerts/sources/given-token.ts';
+import { requestToken } from '../alerts/sources/request-token.ts';
 import { Sources } from '../alerts/sources/sources.ts';
 import { AuthenticatedUsers } from '../api/web-auth/authenticated-users.ts';
 import { Clock } from '../base/clock.ts';
@@ -55,7 +55,7 @@ export function webAccess(app: Application, file: WebConfigFile, options: Option
     users: app.get(AuthenticatedUsers),
     access: app.get(AccessControl),
     sourceOf: (path, { headers, url = '' }) =>
-      sources.admits(path, givenToken(headers.authorization, url)) ? basename(path) : undefined,
+      sources.admits(path, requestToken(headers.authorization, url)) ? basename(path) : undefined,
     routes: app.get(RouteTable),
     trusted: { own: originOf(options.externalUrl.href), others: new Set(options.webAllowOrigins) },
     clock,

@@ -8,7 +8,7 @@ interface PendingTimer {
   readonly run: () => void;
 }
 
-/** A clock that advances only when it is told to. Timers that are due at the same time run in creation order. */
+/** A clock that advances only on request. Timers that are due at the same time run in creation order. */
 export class VirtualClock implements Clock {
   readonly #startMs: number;
   readonly #settle: () => Promise<void>;

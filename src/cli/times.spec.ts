@@ -1,7 +1,7 @@
 import { describe, expect, it, jest } from '@jest/globals';
 import { localRfc3339, localTime, parseTimeRange } from './times.ts';
 
-/** Nine in the morning, wherever this runs. */
+/** 09:00 in the local time zone. */
 const NOW = new Date(2026, 2, 2, 9, 0);
 const at = (...time: [number, number, number, number]): string =>
   new Date(2026, ...time).toISOString();

@@ -3,7 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import { loadConfig } from './load.ts';
 import { ConfigError } from './problem.ts';
 
-const FOLDER = new URL('../../test/conformance/config/', import.meta.url);
+const DIRECTORY = new URL('../../test/conformance/config/', import.meta.url);
 
 interface Row {
   readonly text: string;
@@ -12,7 +12,7 @@ interface Row {
   readonly differs?: string;
 }
 
-const rows = readFileSync(new URL('verdicts.jsonl', FOLDER), 'utf8')
+const rows = readFileSync(new URL('verdicts.jsonl', DIRECTORY), 'utf8')
   .trimEnd()
   .split('\n')
   .map((line) => JSON.parse(line) as Row);
@@ -57,11 +57,11 @@ describe('small files', () => {
 });
 
 describe('the printed configuration', () => {
-  const names = readdirSync(new URL('marshalled/', FOLDER))
+  const names = readdirSync(new URL('marshalled/', DIRECTORY))
     .filter((name) => name.endsWith('.given'))
     .map((name) => name.slice(0, -'.given'.length));
   const read = (name: string): string =>
-    readFileSync(new URL(`marshalled/${name}`, FOLDER), 'utf8');
+    readFileSync(new URL(`marshalled/${name}`, DIRECTORY), 'utf8');
 
   it.each(names)('is Alertmanager’s, byte for byte, for %s', (name) => {
     const file = `/etc/am/${name}.yml`;

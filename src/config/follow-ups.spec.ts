@@ -32,7 +32,7 @@ function problems(text: string): readonly string[] {
   }
 }
 
-/** A receiver with these items of `follow_ups`, one a line. */
+/** A receiver with these `follow_ups` items, one per line. */
 const receiver = (name: string, ...items: readonly string[]): string =>
   [`  - name: ${name}`, '    follow_ups:', ...items.map((item) => `      - ${item}`), ''].join(
     '\n',

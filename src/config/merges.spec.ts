@@ -13,7 +13,7 @@ function matchers(routes: string): readonly string[] {
   return route.routes.map((each) => each.matchers.map(String).join(','));
 }
 
-/** The settings of the second of two mail integrations. */
+/** The settings of the second of two email integrations. */
 function second(kind: string, first: string, own: string): unknown {
   const text = `
 global: { smtp_smarthost: 'a:25', smtp_from: a@b, opsgenie_api_key: k, jira_api_url: 'http://a' }

@@ -1,4 +1,4 @@
-// The part of a recorded flush that says what happened to each of its alerts.
+// The part of a recorded flush that holds the outcome for each of its alerts.
 import type { MutedBy } from '../alerts/muting.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { MutedRecord } from '../notify/flush.ts';

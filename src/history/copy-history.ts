@@ -53,7 +53,7 @@ export interface Added<Row> {
   /** Number of new rows. */
   readonly count: number;
   /** Rows whose ID belongs to a different row. */
-  readonly refused: readonly Row[];
+  readonly rejected: readonly Row[];
 }
 
 /** Row-level access to a history for copying. Running replicas may write to it concurrently. */
@@ -119,14 +119,14 @@ async function addAll<Table extends keyof HistoryRows>(
   table: Table,
   rows: readonly HistoryRows[Table][],
 ): Promise<number> {
-  let { count, refused } = await to.add(table, rows);
-  for (let step = 1; refused.length > 0; step *= 2) {
+  let { count, rejected } = await to.add(table, rows);
+  for (let step = 1; rejected.length > 0; step *= 2) {
     const added = await to.add(
       table,
-      refused.map((row) => movedBy(row, step)),
+      rejected.map((row) => movedBy(row, step)),
     );
     count += added.count;
-    refused = added.refused;
+    rejected = added.rejected;
   }
   return count;
 }

@@ -1,15 +1,15 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { Secret } from '../base/secret.ts';
 import { aSender, post } from '../receivers/testing/senders.ts';
-import { type Answer, startServer, type TestServer } from '../receivers/testing/test-server.ts';
+import { type Responder, startServer, type TestServer } from '../receivers/testing/test-server.ts';
 import { Opened, turns } from '../receivers/testing/using.ts';
 import { HttpError, RESPONSE_BODY_LIMIT, type HttpSender } from './http-sender.ts';
 
 const opened = new Opened();
 afterEach(() => opened.closeAll());
 
-async function startTestServer(answer?: Answer): Promise<TestServer> {
-  return opened.add(await startServer(answer === undefined ? {} : { answer }));
+async function startTestServer(respond?: Responder): Promise<TestServer> {
+  return opened.add(await startServer(respond === undefined ? {} : { respond }));
 }
 
 function createSender(...parts: Parameters<typeof aSender>): HttpSender {

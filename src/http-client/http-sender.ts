@@ -14,7 +14,7 @@ export interface HttpRequest {
   readonly body: RequestBody;
   readonly signal: AbortSignal;
   /** Makes a truncated response an error. Set it for queries, but not for notifications. */
-  readonly needsWholeAnswer?: boolean;
+  readonly needsFullBody?: boolean;
 }
 
 /** The final response after redirects. */

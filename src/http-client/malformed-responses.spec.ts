@@ -1,7 +1,7 @@
 import { createServer } from 'node:net';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { aSender, post } from '../receivers/testing/senders.ts';
-import { type Answer, listen, startServer } from '../receivers/testing/test-server.ts';
+import { type Responder, listen, startServer } from '../receivers/testing/test-server.ts';
 import { Opened, turns } from '../receivers/testing/using.ts';
 
 const opened = new Opened();
@@ -59,15 +59,15 @@ describe('a 200 response counts as success', () => {
     ['that is truncated within its headers', '', [`${OK}Content-Le`]],
   ])('%s', async (_name, body, parts) => {
     const sender = opened.add(aSender());
-    const answer = await sender.send(post(await startRawServer(...parts)));
-    expect({ status: answer.status, body: answer.body }).toEqual({ status: 200, body });
+    const received = await sender.send(post(await startRawServer(...parts)));
+    expect({ status: received.status, body: received.body }).toEqual({ status: 200, body });
   });
 
   it.each([false, true])('if the connection drops (HTTP/2: %p)', async (http2) => {
-    const answer: Answer = ({ socket }, response) => {
+    const respond: Responder = ({ socket }, response) => {
       response.writeHead(200).write('ok', () => setImmediate(() => socket.destroy()));
     };
-    const server = opened.add(await startServer({ answer, tls: { http2 } }));
+    const server = opened.add(await startServer({ respond, tls: { http2 } }));
     const sender = opened.add(aSender({ tls: { insecureSkipVerify: true } }));
     expect(await sender.send(post(server.origin))).toMatchObject({ status: 200, body: 'ok' });
   });
@@ -76,10 +76,10 @@ describe('a 200 response counts as success', () => {
     'if the body never ends, after the timeout (HTTP/2: %p)',
     async (http2) => {
       const controller = new AbortController();
-      const answer: Answer = (_request, response) => {
+      const respond: Responder = (_request, response) => {
         response.writeHead(200).write('ok', () => void turns(10).then(() => controller.abort()));
       };
-      const server = opened.add(await startServer({ answer, tls: { http2 } }));
+      const server = opened.add(await startServer({ respond, tls: { http2 } }));
       const sender = opened.add(aSender({ tls: { insecureSkipVerify: true } }));
       const { signal } = controller;
       expect((await sender.send(post(server.origin, { signal }))).status).toBe(200);
@@ -89,7 +89,7 @@ describe('a 200 response counts as success', () => {
 
 it('unless it is truncated and the request needs the whole response', async () => {
   const query = post(await startRawServer(`${OK}Content-Length: 9\r\n\r\nok`), {
-    needsWholeAnswer: true,
+    needsFullBody: true,
   });
   await expect(opened.add(aSender()).send(query)).rejects.toThrow('incomplete response');
 });

@@ -35,7 +35,7 @@ export class NodeHttpSender implements HttpSender {
     try {
       request.signal.throwIfAborted();
       const response = await this.#follow(request);
-      if (response.isPartial === true && request.needsWholeAnswer === true)
+      if (response.isPartial === true && request.needsFullBody === true)
         throw requestError('http_answer', 'incomplete response');
       return response;
     } catch (error) {

@@ -55,7 +55,7 @@ export async function fetchToken(
   const headers: Record<string, string> = { ...FORM };
   if (!assertion) addClient(config.clientId, credential, clientInBody, form, headers);
   const request = { method: 'POST', url: config.tokenUrl, headers, body: form.toString(), signal };
-  const response = await ports.sender.send({ ...request, needsWholeAnswer: true });
+  const response = await ports.sender.send({ ...request, needsFullBody: true });
   return readToken(response, ports.clock.monotonic());
 }
 

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it } from '@jest/globals';
 import { Secret } from '../base/secret.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { aSender, post } from '../receivers/testing/senders.ts';
-import { type Answer, startServer, type TestServer } from '../receivers/testing/test-server.ts';
+import { type Responder, startServer, type TestServer } from '../receivers/testing/test-server.ts';
 import { Opened } from '../receivers/testing/using.ts';
 import type { HttpSenderDeps } from './create-http-sender.ts';
 import type { HttpSender } from './http-sender.ts';
@@ -12,8 +12,8 @@ import { DEFAULT_HTTP_CONFIG, type OAuth2 } from './schema.ts';
 const opened = new Opened();
 afterEach(() => opened.closeAll());
 
-async function startTestServer(answer?: Answer): Promise<TestServer> {
-  return opened.add(await startServer(answer === undefined ? {} : { answer }));
+async function startTestServer(respond?: Responder): Promise<TestServer> {
+  return opened.add(await startServer(respond === undefined ? {} : { respond }));
 }
 
 /** Issues the tokens t1, t2, … */
@@ -162,7 +162,7 @@ describe('client credentials', () => {
     expect(headers(server)).toEqual(['MAC f orm']);
   });
 
-  it.each<[string, Answer, string]>([
+  it.each<[string, Responder, string]>([
     [
       'a rejection with an error code',
       (_r, response) =>
@@ -194,8 +194,8 @@ describe('client credentials', () => {
       (_r, response) => response.end('{"access_token":{"a":1}}'),
       'oauth2: cannot parse the token response',
     ],
-  ])('fail the request on %s, without quoting the response', async (_name, answer, message) => {
-    const [tokens, server] = [await startTestServer(answer), await startTestServer()];
+  ])('fail the request on %s, without quoting the response', async (_name, respond, message) => {
+    const [tokens, server] = [await startTestServer(respond), await startTestServer()];
     await expect(sending(config(tokens)).send(post(server.origin))).rejects.toThrow(
       new Error(`Post "<redacted>": ${message}`),
     );

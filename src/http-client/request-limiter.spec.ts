@@ -2,18 +2,18 @@ import { describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { RequestLimiter } from './request-limiter.ts';
 
-/** Requests whose answers a test gives by hand. */
+/** Requests that the test completes manually. */
 class Fixture {
   readonly clock = new ManualClock();
   readonly begun: number[] = [];
   readonly #limiter = new RequestLimiter(this.clock);
-  readonly #answers: (() => void)[] = [];
+  readonly #responses: (() => void)[] = [];
 
   send(count: number, signal = new AbortController().signal): Promise<unknown> {
     return Promise.all(
       Array.from({ length: count }, () => {
-        const n = this.#answers.length;
-        const answered = new Promise<void>((resolve) => this.#answers.push(resolve));
+        const n = this.#responses.length;
+        const answered = new Promise<void>((resolve) => this.#responses.push(resolve));
         return this.#limiter.run(signal, () => {
           this.begun.push(n);
           return answered;
@@ -22,8 +22,8 @@ class Fixture {
     );
   }
 
-  async answer(n: number): Promise<void> {
-    this.#answers[n]?.();
+  async respond(n: number): Promise<void> {
+    this.#responses[n]?.();
     await this.clock.advance(0);
   }
 }
@@ -33,8 +33,8 @@ describe('RequestLimiter', () => {
     const fixture = new Fixture();
     void fixture.send(40);
     expect(fixture.begun).toHaveLength(32);
-    await fixture.answer(5);
-    await fixture.answer(3);
+    await fixture.respond(5);
+    await fixture.respond(3);
     expect(fixture.begun.slice(32)).toEqual([32, 33]);
   });
 
@@ -54,7 +54,7 @@ describe('RequestLimiter', () => {
     const fixture = new Fixture();
     void fixture.send(1000);
     for (let i = 0; i < 960; i++) {
-      await fixture.answer(i);
+      await fixture.respond(i);
       if (i % 32 === 31) await fixture.clock.advance(10);
     }
     expect(fixture.begun).toHaveLength(960 + 32);
@@ -87,7 +87,7 @@ describe('RequestLimiter', () => {
     const late = fixture.send(1, controller.signal);
     controller.abort(new Error('enough'));
     await expect(late).rejects.toThrow('enough');
-    await fixture.answer(0);
+    await fixture.respond(0);
     expect(fixture.begun).toHaveLength(32);
   });
 

@@ -10,7 +10,7 @@ export function senderFetch(sender: HttpSender): typeof fetch {
       headers: Object.fromEntries(new Headers(headers)),
       body: typeof body === 'string' || body instanceof URLSearchParams ? body.toString() : '',
       signal: signal ?? new AbortController().signal,
-      needsWholeAnswer: true,
+      needsFullBody: true,
     });
     if (response.isPartial === true) throw new CodedError('too_long', 'response body too large');
     return new Response(response.body === '' ? null : response.body, {

@@ -5,7 +5,7 @@ import { Secret } from '../base/secret.ts';
 import { fixture, fixturePath } from '../receivers/testing/certificates.ts';
 import { aSender, post } from '../receivers/testing/senders.ts';
 import {
-  type Answer,
+  type Responder,
   listen,
   type ServerOptions,
   startServer,
@@ -128,11 +128,11 @@ describe('TLS', () => {
 
   it('reloads changed certificate files', async () => {
     const names: unknown[] = [];
-    const answer: Answer = (_request, response) => {
+    const respond: Responder = (_request, response) => {
       names.push(peerName(server, names.length));
       response.end();
     };
-    const server = opened.add(await startServer({ tls: { clientCa: fixture('ca') }, answer }));
+    const server = opened.add(await startServer({ tls: { clientCa: fixture('ca') }, respond }));
     let client = 'client-a';
     const files: Record<string, () => string> = {
       '/cert': () => fixture(client),
@@ -157,18 +157,18 @@ describe('TLS', () => {
     ['nothing', {}, true],
     ['only a version', { minVersion: 'TLS12' }, true],
   ])('with %s uses the system CA store: %p', async (_name, tls, expected) => {
-    let asked = false;
+    let isLoaded = false;
     const server = await startTestServer();
-    const sender = sending(tls, {}, { trustSystem: () => (asked = true) });
+    const sender = sending(tls, {}, { trustSystem: () => (isLoaded = true) });
     await sender.send(post(server.origin)).catch(() => undefined);
-    expect(asked).toBe(expected);
+    expect(isLoaded).toBe(expected);
   });
 
   it('does not load the system CA store for plain HTTP', async () => {
-    let asked = false;
+    let isLoaded = false;
     const server = opened.add(await startServer());
-    await sending({}, {}, { trustSystem: () => (asked = true) }).send(post(server.origin));
-    expect(asked).toBe(false);
+    await sending({}, {}, { trustSystem: () => (isLoaded = true) }).send(post(server.origin));
+    expect(isLoaded).toBe(false);
   });
 
   it.each<[string, Partial<TlsConfig>, RegExp]>([
@@ -193,7 +193,7 @@ describe('HTTP/2', () => {
     const server = opened.add(
       await startServer({
         tls: { http2: true, settings: { maxConcurrentStreams: 2 } },
-        answer: ({ url }, response) => {
+        respond: ({ url }, response) => {
           if (url !== '/hang') response.end();
         },
       }),
@@ -218,10 +218,10 @@ describe('HTTP/2', () => {
     async (enableHttp2, http2, version) => {
       const server = await startTestServer({ http2 });
       const sender = sending(trusting, { enableHttp2 });
-      const answers = await Promise.all(
+      const responses = await Promise.all(
         [1, 2, 3].map(() => sender.send(post(`${server.origin}/p?q`, { body: 'ü' }))),
       );
-      expect(answers.map(({ status }) => status)).toEqual([200, 200, 200]);
+      expect(responses.map(({ status }) => status)).toEqual([200, 200, 200]);
       expect(server.received.map((request) => request.version)).toEqual([
         version,
         version,

@@ -1,4 +1,4 @@
-/** Labels that say where an alert fires, in display order. */
+/** Labels that locate an alert, in display order. */
 const LOCATION_LABELS = [
   'cluster',
   'namespace',
@@ -24,7 +24,7 @@ export function locationFirst(names: readonly string[]): readonly string[] {
   return [...LOCATION_LABELS.filter((name) => names.includes(name)), ...others];
 }
 
-/** The few names that best say where an alert with these labels fires. */
+/** The few label names that best locate an alert with these labels. */
 export function locationNames(names: readonly string[]): readonly string[] {
   return locationFirst(names).slice(0, MAX_LOCATION_LABELS);
 }

@@ -1,7 +1,7 @@
 import type { Matcher } from '../labels/matcher.ts';
 
 /**
- * What prevents an escalation: the alert was `acknowledged`, or it was `delivered` to every
+ * The condition that prevents an escalation: the alert was `acknowledged`, or it was `delivered` to every
  * integration of the previous receiver.
  */
 export const ESCALATION_CONDITIONS = ['acknowledged', 'delivered'] as const;

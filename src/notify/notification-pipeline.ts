@@ -120,7 +120,7 @@ export class NotificationPipeline {
     return notifiedFiring(this.#targets.get(receiver) ?? [], groupKey, this.#deps.hash);
   }
 
-  /** What each integration of a receiver was last told about one alert of a group. */
+  /** The last notified status of one alert of a group, for each integration of a receiver. */
   logged(receiver: string, groupKey: string, labels: LabelSet): (LoggedState | undefined)[] {
     const { clock, hash } = this.#deps;
     const targets = this.#targets.get(receiver) ?? [];

@@ -36,7 +36,7 @@ export interface Notification {
   /** Data stored with the group's previous notification. Empty for a first notification. */
   readonly receiverData?: ReceiverData;
   /** Reports a non-fatal problem, such as a failed template or omitted alerts. */
-  readonly remark?: (message: string) => void;
+  readonly addWarning?: (message: string) => void;
   /**
    * Set if several groups are combined into one message; `alerts` then holds the alerts of all of
    * them. Used only for destinations that people read.
@@ -110,7 +110,7 @@ export interface RateLimit {
 }
 
 /**
- * What happens when alerts are muted after an integration was notified of them.
+ * The behavior when alerts are muted after an integration was notified of them.
  * - `ignore`: no further notification.
  * - `send_resolved_when_muted`: send a resolved notification once the whole group has resolved,
  *   including its muted alerts.

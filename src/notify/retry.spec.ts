@@ -161,8 +161,8 @@ describe('retrying', () => {
 describe('a notification sent with a warning', () => {
   it('is logged, counted and reported once, including omitted content', async () => {
     const warned: SendResult = { kind: 'sent', warning: 'not reached: b@example.org' };
-    const notify = async ({ remark }: Notification): Promise<SendResult> => {
-      remark?.('no room for 3 alerts');
+    const notify = async ({ addWarning }: Notification): Promise<SendResult> => {
+      addWarning?.('no room for 3 alerts');
       return warned;
     };
     const subject = lab.pipeline([{ ...integration(), notifier: { notify } }]);

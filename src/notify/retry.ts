@@ -218,10 +218,10 @@ class RetryLoop {
   }
 
   #notificationOf(pending: PendingNotification, reason: NotificationReason): Notification {
-    const remark = (message: string): void => void this.#warnings.add(message);
+    const addWarning = (message: string): void => void this.#warnings.add(message);
     const notification = notificationOf(pending, reason, this.#currentDecision.receiverData);
     const { key } = identifyAttempt(pending, notification.alerts);
-    return { ...notification, idempotencyKey: key, remark };
+    return { ...notification, idempotencyKey: key, addWarning };
   }
 
   /** What the log must note if the outcome of sending `notification` is unknown. */

@@ -27,7 +27,7 @@ export interface Attempt {
   /** Context prepended to the error message. Must not contain secrets. */
   readonly prefix?: string;
   /** See `HttpRequest`. */
-  readonly needsWholeAnswer?: boolean;
+  readonly needsFullBody?: boolean;
   /** Detects a rate-limit response with an error status other than 429. */
   readonly isRateLimited?: (response: HttpResponse) => boolean;
   /** The pause after a rate-limit response that specifies none. */
@@ -42,9 +42,9 @@ export interface Attempt {
 export async function attempt(sender: HttpSender, request: Attempt): Promise<SendResult> {
   const { url, body, signal, method = 'POST', headers = JSON_HEADERS, retryCodes } = request;
   try {
-    const { needsWholeAnswer = false } = request;
-    const asked = { method, url, headers, body, signal, needsWholeAnswer };
-    const response = await sender.send(asked);
+    const { needsFullBody = false } = request;
+    const outgoing = { method, url, headers, body, signal, needsFullBody };
+    const response = await sender.send(outgoing);
     // Redact before truncating, or part of a secret could remain.
     const safe = (): HttpResponse => ({
       ...response,

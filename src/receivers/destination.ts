@@ -7,7 +7,7 @@ import type { Templating } from './templating.ts';
 
 /** A destination before its templates are rendered. */
 export interface DestinationParts extends Omit<Destination, 'key' | 'readers'> {
-  /** What identifies it within its receiver type: URLs, tokens, token files, rooms. Each may be a template. */
+  /** The values that identify the destination within its integration type: URLs, tokens, token files, rooms. Each may be a template. */
   readonly parts: readonly Part[];
   /** The recipients, if the service applies one rate limit to several of them. */
   readonly readers?: readonly Part[];

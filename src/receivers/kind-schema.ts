@@ -11,7 +11,7 @@ export interface InheritedHttp {
   readonly effective: HttpConfig;
 }
 
-/** What an integration inherits from `global`. */
+/** The settings that an integration inherits from `global`. */
 export interface Inherited {
   readonly defaults: ReceiverDefaults;
   readonly http: InheritedHttp;

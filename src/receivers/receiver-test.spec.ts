@@ -61,8 +61,8 @@ describe('a receiver test', () => {
 
   it('reports warnings of a successful send', async () => {
     const { tests } = tester(
-      integration(async ({ remark }) => {
-        remark?.('template failed: x.tmpl:1');
+      integration(async ({ addWarning }) => {
+        addWarning?.('template failed: x.tmpl:1');
         return { kind: 'sent', warning: 'not reached: b@example.org' };
       }),
     );

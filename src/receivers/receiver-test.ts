@@ -122,8 +122,8 @@ export class ReceiverTester {
   ): Promise<IntegrationTest> {
     const { clock } = this.#options;
     const remarks: string[] = [];
-    const remark = (message: string): void => void remarks.push(message);
-    const notification = { ...testNotification(receiver, clock.now()), remark };
+    const addWarning = (message: string): void => void remarks.push(message);
+    const notification = { ...testNotification(receiver, clock.now()), addWarning };
     const begin = clock.monotonic();
     const sent = notifier.notify(notification, signal).catch(failure);
     const result = await withinGrace(sent, signal, clock);

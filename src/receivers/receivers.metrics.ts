@@ -2,7 +2,7 @@ import { Counter, type Registry } from '@prometheus-io/client';
 
 export interface RenderingMetrics {
   readonly failures: Counter<'receiver' | 'outcome'>;
-  readonly leftOut: Counter<'receiver'>;
+  readonly omittedAlerts: Counter<'receiver'>;
 }
 
 export function renderingMetrics(registry: Registry): RenderingMetrics {
@@ -13,7 +13,7 @@ export function renderingMetrics(registry: Registry): RenderingMetrics {
       labelNames: ['receiver', 'outcome'],
       registers: [registry],
     }),
-    leftOut: new Counter({
+    omittedAlerts: new Counter({
       name: 'tocsin_notification_alerts_left_out_total',
       help: 'Number of alerts omitted from messages because of a size limit.',
       labelNames: ['receiver'],

@@ -13,7 +13,7 @@ import { configOf } from './testing/configs.ts';
 import { aNotification } from './testing/notifications.ts';
 import { receiverDeps } from './testing/samples.ts';
 import { failingTemplating } from './testing/templating.ts';
-import { type Answer, startServer } from './testing/test-server.ts';
+import { type Responder, startServer } from './testing/test-server.ts';
 import { Opened } from './testing/using.ts';
 
 const opened = new Opened();
@@ -74,8 +74,8 @@ it('is reported as missing if the Mattermost URL file is empty', async () => {
 });
 
 it('includes the channel in the error if Mattermost rejects a message', async () => {
-  const answer: Answer = (_request, response) => response.writeHead(400).end('no');
-  const { origin } = opened.add(await startServer({ answer }));
+  const respond: Responder = (_request, response) => response.writeHead(400).end('no');
+  const { origin } = opened.add(await startServer({ respond }));
   const notifier = builders.mattermost(receiverDeps({ readText: () => Promise.resolve(origin) }));
   opened.add({ close: async () => notifier.close?.() });
   expect(await notifier.notify(aNotification(), new AbortController().signal)).toMatchObject({

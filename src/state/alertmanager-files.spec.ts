@@ -46,7 +46,7 @@ describe.each(['25', '34'] as const)('the data directory of Alertmanager 0.%s', 
     expect(found?.silences.length).toBeGreaterThan(0);
     expect(found?.log.length).toBeGreaterThan(0);
     expect(importOnce({ directory, isDone: true, lastAliveMs: undefined }, logger)).toBeUndefined();
-    // Written since: an Alertmanager has run over them.
+    // Alertmanager has rewritten the files since the import.
     expect(importOnce({ directory, isDone: true, lastAliveMs: 1000 }, logger)).toEqual(found);
 
     const { store } = openTestState(directory);

@@ -6,7 +6,7 @@ import { ChangeQueue, type ChangeSource } from './change-queue.ts';
 import { aNotification, anAlert, aSilence } from './testing/changes.ts';
 import { MemoryDisk, MemoryStore } from './testing/memory-store.ts';
 
-/** Alerts that came and are not on disk. */
+/** Received alerts that are not on disk yet. */
 class Alerts implements ChangeSource {
   #new: Change[] = [];
   #taken: Change[] = [];
@@ -137,7 +137,7 @@ describe('a pending change', () => {
 
 describe('a corrupt store', () => {
   it('is rewritten from memory without overwriting newer changes', async () => {
-    // What is saved is in effect, and so in memory, once it is on disk.
+    // A saved change takes effect in memory once it is on disk.
     queue.remember(() => [
       { kind: 'silence', record: aSilence('a', { comment: 'former' }) },
       { kind: 'notification', record: aNotification('g') },

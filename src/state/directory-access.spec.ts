@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { remedyFor, expectWritable, prepareDirectory } from './directory-access.ts';
 
-/** Any that is not root, who may write everywhere. */
+/** Any user except root, which bypasses permissions. */
 const SOMEBODY = 65534;
 const self = process.geteuid?.() ?? 0;
 const user = self === 0 ? SOMEBODY : self;

@@ -39,10 +39,10 @@ export function expectWritable(files: readonly string[]): void {
 }
 
 function noAccess(path: string, error: unknown): CodedError {
-  const refused = resolve(nearestExisting(path));
-  const owner = statSync(refused, { throwIfNoEntry: false })?.uid;
-  const remedy = remedyFor(codeOf(error), refused, { owner, user: processUser() });
-  return new CodedError(OPEN_FAILED, `cannot write to ${refused}: ${remedy ?? messageOf(error)}`);
+  const denied = resolve(nearestExisting(path));
+  const owner = statSync(denied, { throwIfNoEntry: false })?.uid;
+  const remedy = remedyFor(codeOf(error), denied, { owner, user: processUser() });
+  return new CodedError(OPEN_FAILED, `cannot write to ${denied}: ${remedy ?? messageOf(error)}`);
 }
 
 /** The cause and fix of a file system error; undefined if unknown. */

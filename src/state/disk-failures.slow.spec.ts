@@ -20,7 +20,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
-/** Lets a victim write until it is killed; answers the last number that it was told is on disk. */
+/** Kills a writer process, and returns the last number that it reported as durable. */
 async function killedWriter(afterMs: number): Promise<number> {
   const victim = spawn(process.execPath, [VICTIM, directory, 'write'], {
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -56,7 +56,7 @@ it('confirmed commits survive a kill at any moment', async () => {
   }
 }, 60_000);
 
-/** Starts a victim that can write no file beyond so many KiB, until it has said something and is told to go on. */
+/** Starts a writer process with a file size limit in KiB. The limit lasts until it has printed a line and is resumed. */
 async function fullDisk(mode: string, kib: number): Promise<string> {
   const limited = `ulimit -S -f ${kib}; exec "$0" "$@"`;
   const args = ['-c', limited, process.execPath, VICTIM, directory, mode];

@@ -5,7 +5,7 @@ import { encodeMeshEntry } from './records/wire/mesh-entry.ts';
 import { encodeMeshSilence } from './records/wire/mesh-silence.ts';
 import { writeAlertmanagerFiles } from './alertmanager-files.ts';
 import { NOTHING_STORED, type StoredRecords, type StoredState } from './change.ts';
-import { readFormerStore } from './lmdb/former-store.ts';
+import { readLegacyStore } from './lmdb/legacy-store.ts';
 import { lmdbStateFile, stateFile } from './open-state.ts';
 import { isCorruption, loadRecords } from './sqlite/load.ts';
 import { versionOf } from './sqlite/schema.ts';
@@ -50,7 +50,7 @@ export function readRecords(
   const path = stateFile(directory);
   const lmdbPath = lmdbStateFile(directory);
   if (!existsSync(path) && existsSync(lmdbPath))
-    return readFormerStore(readFileSync(lmdbPath), unread).stored;
+    return readLegacyStore(readFileSync(lmdbPath), unread).stored;
   if (!existsSync(path)) throw new CodedError('export-nothing', `state store not found: ${path}`);
   const db = new DatabaseSync(path, { timeout: BUSY_TIMEOUT_MS });
   try {

@@ -59,7 +59,7 @@ async function opened(logger = new MemoryLogger()): Promise<All & { readonly how
 
 const byText = (a: string, b: string): number => (a < b ? -1 : 1);
 
-/** Alerts and silences as the API shows them, but for what changes with time. */
+/** Alerts and silences as the API returns them, without time-dependent fields. */
 function shownOf({ alerts, silences }: Shown): readonly string[][] {
   return [
     alerts
@@ -140,7 +140,7 @@ it('completes an interrupted import at the next startup', async () => {
   writeFileSync(`${stateFile(directory)}.new`, 'half a store');
   const taken = await opened();
   expect(taken.silences).toHaveLength(12);
-  // Cut short between the two files' new names: what came since stays.
+  // Interrupted between the two renames: data written since then is kept.
   renameSync(`${former}.imported`, former);
   const { store } = openTestState(directory);
   await store.commit([[{ kind: 'silence', record: aSilence('new') }]]);

@@ -8,7 +8,7 @@ import { NOTHING_STORED, type StoredState } from './change.ts';
 import { type DirectoryLock, lockDirectory } from './directory-lock.ts';
 import { expectWritable, OPEN_FAILED, prepareDirectory } from './directory-access.ts';
 import { copyFromReadOnlyDisk } from './read-only-disk.ts';
-import { readFormerStore } from './lmdb/former-store.ts';
+import { readLegacyStore } from './lmdb/legacy-store.ts';
 import { mergeStored } from './merge-stored.ts';
 import { AUXILIARY_SUFFIXES, buildStore, replaceStored, sync } from './sqlite/build.ts';
 import { isCorruption, load } from './sqlite/load.ts';
@@ -201,7 +201,7 @@ function importLmdb(
 ): 'taken-over' | 'salvaged' | undefined {
   if (!existsSync(lmdbPath)) return undefined;
   const { logger } = options;
-  const { stored, damage, aliveMs } = readFormerStore(readFileSync(lmdbPath), (what) =>
+  const { stored, damage, aliveMs } = readLegacyStore(readFileSync(lmdbPath), (what) =>
     logger.error('skipping unreadable entry in state.mdb', { what }),
   );
   const known = read(path, options);

@@ -22,7 +22,7 @@ function fieldsOf(fields: LogFields): string {
 }
 
 describe('a text in logfmt', () => {
-  // Each right side was printed by Go's log/slog.
+  // The expected values were printed by Go's log/slog.
   it.each([
     ['plain', 'plain'],
     ['', '""'],

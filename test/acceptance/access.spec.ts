@@ -1,4 +1,4 @@
-import { request as httpRequest } from 'node:http';
+import { request as nodeRequest } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { ApiModule } from '../../src/api/api.module.ts';
 import type { AcknowledgementView } from '../../src/api/contract/acknowledgements.ts';
@@ -15,7 +15,7 @@ import {
   type TestMatcher,
 } from '../support/access.ts';
 import { eventually } from '../support/eventually.ts';
-import { ask, type HttpAnswer } from '../support/http.ts';
+import { httpRequest, type HttpResponse } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 
@@ -71,7 +71,7 @@ const DISK = equal('alertname', 'DiskFull');
 const DB = [DISK, equal('team', 'db')];
 
 // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- responses are untyped
-function json<T>({ status, text }: HttpAnswer): T {
+function json<T>({ status, text }: HttpResponse): T {
   if (status >= 300) throw new Error(`unexpected response: ${status} ${text}`);
   return JSON.parse(text) as T;
 }
@@ -140,7 +140,7 @@ describe('every route', () => {
       const outcomes = [];
       for (const client of CLIENTS) {
         const type = consumes === 'form' ? 'application/x-www-form-urlencoded' : 'application/json';
-        const { status } = await ask(server.url + path.replaceAll(/\{\w+\}/g, 'x'), {
+        const { status } = await httpRequest(server.url + path.replaceAll(/\{\w+\}/g, 'x'), {
           method,
           headers: { 'content-type': type, ...(client !== 'anonymous' && bearer(client)) },
           ...(method !== 'GET' && { body: '{}' }),
@@ -163,7 +163,7 @@ describe('authentication', () => {
     ['the wrong role', bearer('viewer'), 403],
   ])('rejects a request with %s before reading its body', async (_, credentials, expected) => {
     const headers = { ...credentials, 'content-type': 'application/json', 'content-length': 30e6 };
-    const request = httpRequest(`${server.url}/api/v2/alerts`, { method: 'POST', headers });
+    const request = nodeRequest(`${server.url}/api/v2/alerts`, { method: 'POST', headers });
     const status = await new Promise((resolve, reject) => {
       request.on('response', ({ statusCode }) => resolve(statusCode)).on('error', reject);
       request.write('[');
@@ -184,7 +184,7 @@ describe('authentication', () => {
   it('ignores proxy headers from an untrusted address, whatever X-Forwarded-For says', async () => {
     const headers = { ...DBA, 'x-forwarded-for': '127.0.0.1' };
     const status = await new Promise((resolve, reject) => {
-      httpRequest(`${server.url}${EXT}/me`, { headers, localAddress: '127.0.0.2', agent: false })
+      nodeRequest(`${server.url}${EXT}/me`, { headers, localAddress: '127.0.0.2', agent: false })
         .on('response', (response) => resolve(response.resume().statusCode))
         .on('error', reject)
         .end();

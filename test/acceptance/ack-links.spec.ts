@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { AcknowledgementsResponse } from '../../src/api/contract/acknowledgements.ts';
-import { ask, type HttpAnswer } from '../support/http.ts';
+import { httpRequest, type HttpResponse } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 import { type Delivery, WebhookSink } from '../support/webhook-sink.ts';
 
@@ -16,16 +16,19 @@ const [KEY, FORMER] = ['k'.repeat(32), 'f'.repeat(32)];
 const EXTERNAL = 'https://tocsin.example.com/behind/a%20proxy';
 
 let sink: WebhookSink;
-let folder: string;
+let directory: string;
 let server: Server;
 
 beforeAll(async () => {
   sink = await WebhookSink.start();
-  folder = await mkdtemp(join(tmpdir(), 'tocsin-links-'));
+  directory = await mkdtemp(join(tmpdir(), 'tocsin-links-'));
   // Saved on Windows.
-  await writeFile(join(folder, 'link.key'), `\ufeff${FORMER}\r\n`);
-  await writeFile(join(folder, 'tocsin.yml'), 'acknowledge: { for: 4h, link_key_file: link.key }');
-  await writeFile(join(folder, 'web.yml'), `basic_auth_users: { alice: ${HASH} }`);
+  await writeFile(join(directory, 'link.key'), `\ufeff${FORMER}\r\n`);
+  await writeFile(
+    join(directory, 'tocsin.yml'),
+    'acknowledge: { for: 4h, link_key_file: link.key }',
+  );
+  await writeFile(join(directory, 'web.yml'), `basic_auth_users: { alice: ${HASH} }`);
   server = await startServer({
     program: tocsinProgram(),
     config: `
@@ -34,8 +37,8 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url()}' }] }]
 `,
     prefix: '/x',
     flags: [
-      `--config.extensions=${join(folder, 'tocsin.yml')}`,
-      `--web.config.file=${join(folder, 'web.yml')}`,
+      `--config.extensions=${join(directory, 'tocsin.yml')}`,
+      `--web.config.file=${join(directory, 'web.yml')}`,
       `--web.external-url=${EXTERNAL}/`,
       '--web.route-prefix=/x',
     ],
@@ -44,14 +47,14 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url()}' }] }]
 afterAll(async () => {
   await server.stop();
   await sink.close();
-  await rm(folder, { recursive: true, force: true });
+  await rm(directory, { recursive: true, force: true });
 });
 
 /** Fires a team's alerts and returns the link path from the next message that lists them all. */
 async function linkOf(team: string, ...names: readonly string[]): Promise<string> {
   const alerts = names.map((alertname) => ({ labels: { alertname, team } }));
   const headers = { ...ALICE, 'content-type': 'application/json' };
-  await ask(`${server.url}/api/v2/alerts`, {
+  await httpRequest(`${server.url}/api/v2/alerts`, {
     method: 'POST',
     headers,
     body: JSON.stringify(alerts),
@@ -67,10 +70,11 @@ async function linkOf(team: string, ...names: readonly string[]): Promise<string
   return routeLabels.ack_url.slice(EXTERNAL.length);
 }
 
-const open = (path: string, headers = {}, method = 'GET'): Promise<HttpAnswer> =>
-  ask(server.url + path, { headers, method });
+const open = (path: string, headers = {}, method = 'GET'): Promise<HttpResponse> =>
+  httpRequest(server.url + path, { headers, method });
 
-const follow = ({ headers }: HttpAnswer): Promise<HttpAnswer> => open(`/ack/${headers.location}`);
+const follow = ({ headers }: HttpResponse): Promise<HttpResponse> =>
+  open(`/ack/${headers.location}`);
 
 /** Submits a page's form as a browser would, with optional overrides. */
 function send(
@@ -78,7 +82,7 @@ function send(
   page: string,
   filledIn: Readonly<Record<string, string>>,
   headers: Readonly<Record<string, string>> = {},
-): Promise<HttpAnswer> {
+): Promise<HttpResponse> {
   const form = new URLSearchParams();
   for (const [input] of page.matchAll(/<input [^>]*>/g)) {
     const of = (name: string): string => new RegExp(` ${name}="([^"]*)"`).exec(input)?.[1] ?? '';
@@ -87,12 +91,14 @@ function send(
   for (const [name, value] of Object.entries(filledIn)) form.append(name, value);
   const type = { 'content-type': 'application/x-www-form-urlencoded' };
   const body = form.toString();
-  return ask(server.url + path, { method: 'POST', headers: { ...type, ...headers }, body });
+  return httpRequest(server.url + path, { method: 'POST', headers: { ...type, ...headers }, body });
 }
 
 /** The acknowledgements of a team's alerts, with their authors. */
 async function acknowledged(team: string): Promise<readonly string[]> {
-  const { text } = await ask(`${server.url}/api/ext/v1/acknowledgements`, { headers: ALICE });
+  const { text } = await httpRequest(`${server.url}/api/ext/v1/acknowledgements`, {
+    headers: ALICE,
+  });
   return (JSON.parse(text) as AcknowledgementsResponse).acknowledgements
     .filter(({ page }) => page.some(({ labels }) => labels['team'] === team))
     .map(({ by, via, page }) =>
@@ -117,7 +123,7 @@ describe('an acknowledgement link', () => {
     expect(await acknowledged('scanned')).toEqual([]);
     expect((await send(path, page.text, { by: 'ann' })).status).toBe(303);
     expect(await acknowledged('scanned')).toEqual(['ann link A']);
-    const { text } = await ask(`${server.url}/api/ext/v1/audit`, { headers: ALICE });
+    const { text } = await httpRequest(`${server.url}/api/ext/v1/audit`, { headers: ALICE });
     const entry = { action: 'alerts acknowledged', by: 'ann', unverified: true };
     expect(JSON.parse(text)).toMatchObject({ entries: [{ ...entry, after: { via: 'link' } }] });
   });
@@ -158,7 +164,9 @@ describe('an acknowledgement link', () => {
     const result = await follow(await send(path, text, { undo }));
     expect(result.text).toMatch(/Acknowledgement undone[^]*1 alert firing/);
     expect(await acknowledged('undone')).toEqual([]);
-    const audit = await ask(`${server.url}/api/ext/v1/audit?target=${undo}`, { headers: ALICE });
+    const audit = await httpRequest(`${server.url}/api/ext/v1/audit?target=${undo}`, {
+      headers: ALICE,
+    });
     expect(JSON.parse(audit.text)).toMatchObject({
       entries: [{ action: 'acknowledgement withdrawn', by: 'ann' }, { by: 'ann' }],
     });
@@ -215,8 +223,8 @@ describe('an acknowledgement link', () => {
     const body = 'by=ann&seen=x&alert=0123456789abcdef;';
     const type = 'application/x-www-form-urlencoded';
     const post = async (contentType: string, text: string): Promise<number> => {
-      const question = { method: 'POST', headers: { 'content-type': contentType }, body: text };
-      return (await ask(server.url + path, question)).status;
+      const options = { method: 'POST', headers: { 'content-type': contentType }, body: text };
+      return (await httpRequest(server.url + path, options)).status;
     };
     expect(await post(type, body)).toBe(400);
     expect(await post(type, 'x'.repeat(600_000))).toBe(413);
@@ -227,8 +235,8 @@ describe('an acknowledgement link', () => {
 
   it('stays valid after key rotation while the previous key is on the second line', async () => {
     const path = await linkOf('keys', 'A');
-    const reload = async (keys: string): Promise<HttpAnswer> => {
-      await writeFile(join(folder, 'link.key'), keys);
+    const reload = async (keys: string): Promise<HttpResponse> => {
+      await writeFile(join(directory, 'link.key'), keys);
       return open('/-/reload', ALICE, 'POST');
     };
     expect((await reload(`${KEY}\n${FORMER}\n`)).status).toBe(200);

@@ -8,7 +8,7 @@ import type { ErrorResponse } from '../../src/api/contract/common.ts';
 import type { ExplainResponse } from '../../src/api/contract/explain.ts';
 import { type CliResult, runTestCli } from '../../src/cli/testing/run-cli.ts';
 import { eventually } from '../support/eventually.ts';
-import { ask, getJson, postJson } from '../support/http.ts';
+import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 
@@ -111,15 +111,15 @@ it('an acknowledgement stops repeats until it ends, survives a restart, and lets
 it('rejects resolved or unknown alerts and a missing author with a clear error', async () => {
   const url = `${server.url}/api/ext/v1/acknowledgements`;
   const alerts = ['0123456789abcdef'];
-  const answers = await Promise.all([
+  const responses = await Promise.all([
     postJson(url, { alerts, by: 'ann' }),
     postJson(url, { alerts }),
     postJson(url, { by: 'ann' }),
     postJson(url, { group: 'x', by: 'ann' }),
-    ask(`${url}/none`, { method: 'DELETE' }),
+    httpRequest(`${url}/none`, { method: 'DELETE' }),
   ]);
   expect(
-    answers.map(({ status, text }) => [status, (JSON.parse(text) as ErrorResponse).message]),
+    responses.map(({ status, text }) => [status, (JSON.parse(text) as ErrorResponse).message]),
   ).toEqual([
     [409, 'none of these alerts is firing'],
     [400, 'missing required field "by"'],

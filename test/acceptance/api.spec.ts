@@ -1,7 +1,7 @@
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { ask, getJson, postJson } from '../support/http.ts';
+import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { startServer, subjectProgram } from '../support/servers.ts';
 import type { Server } from '../support/servers.ts';
 import { receiver, rootRoute } from './configs.ts';
@@ -39,7 +39,7 @@ async function names(server: Server, query = ''): Promise<readonly (string | und
 
 /** The value of a metric without labels, or with exactly the text `series` before its value. */
 async function metric(server: Server, series: string): Promise<number> {
-  const { text } = await ask(`${server.url}/metrics`);
+  const { text } = await httpRequest(`${server.url}/metrics`);
   const line = text.split('\n').find((each) => each.startsWith(`${series} `));
   return Number(line?.slice(series.length + 1));
 }
@@ -51,13 +51,13 @@ describe('POST /api/v2/alerts', () => {
   });
 
   it('accepts the valid alerts of a body and reports the invalid ones', async () => {
-    const answer = await postJson(`${server.url}/api/v2/alerts`, [
+    const response = await postJson(`${server.url}/api/v2/alerts`, [
       { labels: { alertname: 'good-1' }, endsAt: END },
       { labels: { alertname: '' } },
       { labels: { alertname: 'good-2' }, endsAt: END },
     ]);
-    expect(answer.status).toBe(400);
-    expect(answer.text).toBe('"at least one label pair required"\n');
+    expect(response.status).toBe(400);
+    expect(response.text).toBe('"at least one label pair required"\n');
     expect(await names(server, '?filter=alertname%3D~%22good-.%22')).toEqual(['good-1', 'good-2']);
   });
 
@@ -75,8 +75,12 @@ describe('POST /api/v2/alerts', () => {
     const body = 'x'.repeat(3_500_000);
     const headers = { 'content-type': 'text/plain' };
     for (let i = 0; i < 30; i++) {
-      const answer = await ask(`${server.url}/api/v2/alerts`, { method: 'POST', headers, body });
-      expect(answer.status).toBe(415);
+      const response = await httpRequest(`${server.url}/api/v2/alerts`, {
+        method: 'POST',
+        headers,
+        body,
+      });
+      expect(response.status).toBe(415);
     }
   });
 
@@ -109,7 +113,7 @@ describe('POST /api/v2/alerts', () => {
   });
 
   testSince034('forbids caches to keep an answer', async () => {
-    const { headers } = await ask(`${server.url}/api/v2/alerts`);
+    const { headers } = await httpRequest(`${server.url}/api/v2/alerts`);
     expect(headers['cache-control']).toBe('no-store');
   });
 
@@ -147,7 +151,7 @@ describe('GET /api/v2/status', () => {
     expect(status.config.original).not.toContain('verysecret');
     expect(status.config.original).toContain('group_wait: 1h');
     await server.writeConfig(status.config.original);
-    const reload = await ask(`${server.url}/-/reload`, { method: 'POST' });
+    const reload = await httpRequest(`${server.url}/-/reload`, { method: 'POST' });
     expect(`${reload.status} ${reload.text}`).toBe('200 ');
   });
 });
@@ -189,7 +193,7 @@ describe('limits', () => {
       await postJson(`${server.url}/api/v2/alerts`, many.slice(at, at + 1_000));
     }
     const slow = await startedReading(server);
-    const refused = await ask(`${server.url}/api/v2/status`);
+    const refused = await httpRequest(`${server.url}/api/v2/status`);
     expect(refused.status).toBe(503);
     expect(refused.text).toMatch(
       /^Limit of concurrent GET requests reached \(1\), try again later\.\n?/,
@@ -198,13 +202,13 @@ describe('limits', () => {
     // Alertmanager counts probes against the limit.
     if (subjectProgram().name === 'tocsin') {
       for (const probe of ['/-/healthy', '/-/ready'])
-        expect((await ask(server.url + probe)).status).toBe(200);
+        expect((await httpRequest(server.url + probe)).status).toBe(200);
     }
     slow.destroy();
     const deadline = Date.now() + 5_000;
     let status = 503;
     while (status === 503 && Date.now() < deadline) {
-      status = (await ask(`${server.url}/api/v2/status`)).status;
+      status = (await httpRequest(`${server.url}/api/v2/status`)).status;
     }
     expect(status).toBe(200);
     const series = 'alertmanager_http_concurrency_limit_exceeded_total{method="get"}';
@@ -237,18 +241,18 @@ describe('--web.route-prefix', () => {
   it('applies to every path', async () => {
     await postJson(`${server.url}/api/v2/alerts`, [{ labels: { alertname: 'a' }, endsAt: END }]);
     expect(await names(server)).toEqual(['a']);
-    expect((await ask(`${server.url}/metrics`)).status).toBe(200);
-    expect((await ask(`${server.url}/-/reload`, { method: 'POST' })).status).toBe(200);
-    expect((await ask(`${server.url}/api/v2/nope`)).status).toBe(404);
+    expect((await httpRequest(`${server.url}/metrics`)).status).toBe(200);
+    expect((await httpRequest(`${server.url}/-/reload`, { method: 'POST' })).status).toBe(200);
+    expect((await httpRequest(`${server.url}/api/v2/nope`)).status).toBe(404);
   });
 
   it('redirects / to the prefix and serves nothing outside it', async () => {
     const root = new URL('/', server.url).toString();
-    const answer = await ask(root);
-    expect(answer.status).toBe(302);
-    expect(answer.headers.location).toBe('/foo');
-    expect((await ask(`${root}api/v2/alerts`)).status).toBe(404);
-    expect((await ask(`${root}-/ready`)).status).toBe(404);
+    const response = await httpRequest(root);
+    expect(response.status).toBe(302);
+    expect(response.headers.location).toBe('/foo');
+    expect((await httpRequest(`${root}api/v2/alerts`)).status).toBe(404);
+    expect((await httpRequest(`${root}-/ready`)).status).toBe(404);
   });
 });
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { ask } from '../support/http.ts';
-import type { HttpAnswer } from '../support/http.ts';
+import { httpRequest } from '../support/http.ts';
+import type { HttpResponse } from '../support/http.ts';
 import {
   alertmanagerProgram,
   openToPages,
@@ -31,14 +31,14 @@ const pending: Server[] = [];
 
 afterAll(() => Promise.all(pending.map((server) => server.stop())));
 
-async function answers(program: ServerProgram): Promise<Map<string, HttpAnswer>> {
+async function responses(program: ServerProgram): Promise<Map<string, HttpResponse>> {
   const server = await startServer({ program, config: CONFIG, flags: openToPages(program) });
   pending.push(server);
-  const all = new Map<string, HttpAnswer>();
-  for (const { name, path, question } of EXCHANGES) {
+  const all = new Map<string, HttpResponse>();
+  for (const { name, path, options } of EXCHANGES) {
     // Alertmanager panics on some requests and closes the connection. That result is compared too.
     const hungUp = { status: 0, headers: {}, text: '' };
-    all.set(name, await ask(`${server.url}${path}`, question).catch(() => hungUp));
+    all.set(name, await httpRequest(`${server.url}${path}`, options).catch(() => hungUp));
   }
   return all;
 }
@@ -47,14 +47,14 @@ if (original === undefined) {
   reportMissingProgram('comparison with Alertmanager', 'prometheus-alertmanager');
 } else {
   describe('the same request to Tocsin and to the real Alertmanager', () => {
-    let ours = new Map<string, HttpAnswer>();
-    let theirs = new Map<string, HttpAnswer>();
+    let ours = new Map<string, HttpResponse>();
+    let theirs = new Map<string, HttpResponse>();
 
     beforeAll(async () => {
-      [ours, theirs] = await Promise.all([answers(subjectProgram()), answers(original)]);
+      [ours, theirs] = await Promise.all([responses(subjectProgram()), responses(original)]);
     });
 
-    function pair(name: string): readonly [HttpAnswer, HttpAnswer] {
+    function pair(name: string): readonly [HttpResponse, HttpResponse] {
       const [a, b] = [ours.get(name), theirs.get(name)];
       if (a === undefined || b === undefined) throw new Error(`${name} was not asked`);
       return [a, b];

@@ -252,7 +252,7 @@ describe('routes and receivers', () => {
     });
     t.at(0.1).push(...['1', '2', '3'].map((n) => alert('a').with({ n }).active(0.1)));
     t.hook('hook').want(between(0.5, 1.5), alert('a').with({ n: '1' }).active(0.1));
-    t.hook('hook').answer = (_, { payload }) => (payload.truncatedAlerts === 2 ? 200 : 500);
+    t.hook('hook').respond = (_, { payload }) => (payload.truncatedAlerts === 2 ? 200 : 500);
     await t.run();
   });
 });
@@ -264,7 +264,7 @@ describe('a webhook that fails', () => {
         simple(rootRoute({ group_wait: '500ms', group_interval: '20s' }), url('hook')),
     });
     let attempts = 0;
-    t.hook('hook').answer = () => (++attempts < 3 ? 500 : 200);
+    t.hook('hook').respond = () => (++attempts < 3 ? 500 : 200);
     t.at(0.1).push(alert('a').active(0.1));
     t.hook('hook').want(between(0.5, 1.5), alert('a').active(0.1));
     // Backoff is 500 ms and 750 ms, each ±50%.
@@ -278,7 +278,7 @@ describe('a webhook that fails', () => {
       config: (url) =>
         simple(rootRoute({ group_wait: '500ms', group_interval: '3s' }), url('hook')),
     });
-    t.hook('hook').answer = (at) => (at < 2 ? 400 : 200);
+    t.hook('hook').respond = (at) => (at < 2 ? 400 : 200);
     t.at(0.1).push(alert('a').active(0.1));
     t.hook('hook').want(between(0.5, 1.5), alert('a').active(0.1));
     t.hook('hook').want(between(3.5, 4.6), alert('a').active(0.1));
@@ -291,7 +291,7 @@ describe('a webhook that fails', () => {
         `${rootRoute({ group_wait: '500ms', group_interval: '1s' })}receivers:\n` +
         receiver('default', [url('good'), url('bad')]),
     });
-    t.hook('bad').answer = (at) => (at < 2 ? 400 : 200);
+    t.hook('bad').respond = (at) => (at < 2 ? 400 : 200);
     t.at(0.1).push(alert('a').active(0.1));
     t.hook('good').want(between(0.5, 1.4), alert('a').active(0.1));
     t.hook('bad').want(between(0.5, 1.4), alert('a').active(0.1));

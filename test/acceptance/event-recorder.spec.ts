@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { ask, postJson } from '../support/http.ts';
+import { httpRequest, postJson } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { type Server, startServer, subjectProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
@@ -18,14 +18,14 @@ interface RecordedEvent {
   readonly data: Readonly<Record<string, unknown>>;
 }
 
-let folder: string;
+let directory: string;
 let sink: WebhookSink;
 let server: Server;
 const cleanup = new AsyncDisposableStack();
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'tocsin-events-'));
-  cleanup.defer(() => rm(folder, { recursive: true, force: true }));
+  directory = await mkdtemp(join(tmpdir(), 'tocsin-events-'));
+  cleanup.defer(() => rm(directory, { recursive: true, force: true }));
   sink = await WebhookSink.start();
   cleanup.defer(() => sink.close());
   server = await startServer({
@@ -50,7 +50,7 @@ beforeAll(async () => {
 afterAll(() => cleanup.disposeAsync());
 
 function fileOf(name: string): string {
-  return join(folder, `${name}.jsonl`);
+  return join(directory, `${name}.jsonl`);
 }
 
 function eventsIn(name: string): readonly RecordedEvent[] {
@@ -90,7 +90,7 @@ testSince034('the life of an alert is in the file and comes to the webhook', asy
   await sink.waitUntil(() => kindsOf(posted()).includes('alertResolved'), 10_000);
   expect(kindsOf(posted()).toSorted()).toEqual(all.toSorted());
 
-  const { text: metrics } = await ask(`${server.url}/metrics`);
+  const { text: metrics } = await httpRequest(`${server.url}/metrics`);
   expect(metrics).toContain(
     `alertmanager_events_recorded_total{event_type="notification",output="file:${fileOf('events')}",result="success"} 2`,
   );

@@ -1,4 +1,4 @@
-import type { HttpAnswer, HttpQuestion } from '../support/http.ts';
+import type { HttpResponse, HttpRequestOptions } from '../support/http.ts';
 
 /** The response recorded from Alertmanager 0.34, if Debian's 0.25 responds differently. */
 export interface Since {
@@ -11,7 +11,7 @@ export interface Since {
 export interface Exchange {
   readonly name: string;
   readonly path: string;
-  readonly question?: HttpQuestion;
+  readonly options?: HttpRequestOptions;
   readonly since?: Since;
   /** An intended difference, and what is still compared: the status, or the text up to "because". */
   readonly alike?: 'status' | 'until because';
@@ -39,26 +39,26 @@ const NEWER_FIELDS: readonly RegExp[] = [
 /** The part of a response that is compared for `exchange`. */
 export function compared(
   exchange: Exchange,
-  answer: HttpAnswer,
+  response: HttpResponse,
 ): Readonly<Record<string, unknown>> {
-  if (exchange.alike === 'status') return { status: answer.status };
-  if (exchange.alike === undefined) return comparable(answer);
-  return comparable({ ...answer, text: answer.text.replace(/because .*/s, 'because …') });
+  if (exchange.alike === 'status') return { status: response.status };
+  if (exchange.alike === undefined) return comparable(response);
+  return comparable({ ...response, text: response.text.replace(/because .*/s, 'because …') });
 }
 
 /** Removes nondeterministic parts of a response: server-assigned times and Go map order. */
-export function comparable(answer: HttpAnswer): Readonly<Record<string, unknown>> {
+export function comparable(response: HttpResponse): Readonly<Record<string, unknown>> {
   const sorted = (list: string): string => list.split(/, */).sort().join(',');
   const shown = (name: string, value: string): string =>
     `${name}: ${name === 'allow' ? sorted(value) : value}`;
-  const headers = HEADERS.filter((name) => answer.headers[name] !== undefined);
-  const text = answer.text
+  const headers = HEADERS.filter((name) => response.headers[name] !== undefined);
+  const text = response.text
     .replace(/but \[([A-Z,]+)\] are/, (_, list: string) => `but [${sorted(list)}] are`)
     .replace(/"updatedAt":"[^"]*"/g, '"updatedAt":"…"')
     .replace(/"(startsAt|endsAt)":"20(2[2-9]|[3-9]\d)-[^"]*"/g, '"$1":"about now"');
   return {
-    status: answer.status,
-    headers: headers.map((name) => shown(name, String(answer.headers[name]))),
+    status: response.status,
+    headers: headers.map((name) => shown(name, String(response.headers[name]))),
     // Split up, so that a failure shows which part differs.
     text: NEWER_FIELDS.reduce((left, field) => left.replace(field, ''), text).split(/(?<=\},)/),
   };

@@ -12,7 +12,7 @@ function post(name: string, body: string): Exchange {
   return {
     name: `POST: ${name}`,
     path: ALERTS,
-    question: { method: 'POST', headers: JSON_TYPE, body },
+    options: { method: 'POST', headers: JSON_TYPE, body },
   };
 }
 
@@ -27,8 +27,8 @@ function send(
   body?: string,
 ): Exchange {
   const shown = Object.entries(headers).map(([name, value]) => ` ${name}: ${value}`);
-  const question = { method, headers, ...(body === undefined ? {} : { body }) };
-  return { name: `${method} ${path}${shown.join('')}`, path, question };
+  const options = { method, headers, ...(body === undefined ? {} : { body }) };
+  return { name: `${method} ${path}${shown.join('')}`, path, options };
 }
 
 function get(path: string): Exchange {

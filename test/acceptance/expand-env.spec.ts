@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { ask } from '../support/http.ts';
+import { httpRequest } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 
 const configWith = (timeout: string): string => `
@@ -30,9 +30,9 @@ afterAll(() => server.stop());
 describe('--config.expand-env', () => {
   it('expands variables, and keeps a secret out of the status, reload errors and the log', async () => {
     await server.writeConfig(configWith('${BOT_TOKEN}'));
-    const reload = await ask(`${server.url}/-/reload`, { method: 'POST' });
+    const reload = await httpRequest(`${server.url}/-/reload`, { method: 'POST' });
     expect(reload.text).toContain('invalid value after expanding ${BOT_TOKEN}');
-    const status = await ask(`${server.url}/api/v2/status`);
+    const status = await httpRequest(`${server.url}/api/v2/status`);
     expect(status.text).toContain('chat_id: -1001');
     expect(reload.text + status.text + server.program.output).not.toContain('hunter');
   });

@@ -4,7 +4,7 @@ import type { ExplainResponse } from '../../src/api/contract/explain.ts';
 import type { HistoryResponse } from '../../src/api/contract/history.ts';
 import type { ChangesResponse } from '../../src/api/contract/status.ts';
 import { eventually } from '../support/eventually.ts';
-import { ask, getJson, type HttpAnswer, postJson } from '../support/http.ts';
+import { httpRequest, getJson, type HttpResponse, postJson } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 
@@ -31,8 +31,8 @@ time_intervals:
 }
 
 const get = (path: string): Promise<unknown> => getJson(`${server.url}/api/ext/v1${path}`);
-const asked = (path: string, headers: Record<string, string> = {}): Promise<HttpAnswer> =>
-  ask(`${server.url}/api/ext/v1${path}`, { headers });
+const asked = (path: string, headers: Record<string, string> = {}): Promise<HttpResponse> =>
+  httpRequest(`${server.url}/api/ext/v1${path}`, { headers });
 
 beforeAll(async () => {
   sink = await WebhookSink.start();
@@ -273,7 +273,7 @@ describe('invalid requests', () => {
     ['/silences/expire', '{"ids":"x"}'],
     ['/silences/expire', '['],
   ])('%s rejects %s', async (path, body) => {
-    const { status, text } = await ask(`${server.url}/api/ext/v1${path}`, {
+    const { status, text } = await httpRequest(`${server.url}/api/ext/v1${path}`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body,

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ask, getJson, postJson } from '../support/http.ts';
+import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { startServer, tocsinProgram } from '../support/servers.ts';
 import type { Server } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
@@ -11,18 +11,18 @@ import { rootRoute, simple } from './configs.ts';
 jest.setTimeout(60_000);
 
 let sink: WebhookSink;
-let folder: string;
+let directory: string;
 let file: string;
 
 beforeEach(async () => {
   sink = await WebhookSink.start();
-  folder = await mkdtemp(join(tmpdir(), 'tocsin-test-'));
-  file = join(folder, 'tocsin.yml');
+  directory = await mkdtemp(join(tmpdir(), 'tocsin-test-'));
+  file = join(directory, 'tocsin.yml');
 });
 
 afterEach(async () => {
   await sink.close();
-  await rm(folder, { recursive: true, force: true });
+  await rm(directory, { recursive: true, force: true });
 });
 
 function start(): Promise<Server> {
@@ -61,11 +61,11 @@ it('the extensions file adds integrations, which are reloaded and omitted from t
   try {
     await notifiedOf(server, 'first', '/main', '/more', '/more-feishu');
     expect(await getJson(`${server.url}/api/v2/receivers`)).toMatchObject([{ name: 'default' }]);
-    const { text } = await ask(`${server.url}/api/v2/status`);
+    const { text } = await httpRequest(`${server.url}/api/v2/status`);
     expect(text).not.toMatch(/more|feishu/);
 
     await writeFile(file, extensions('/other'));
-    expect((await ask(`${server.url}/-/reload`, { method: 'POST' })).status).toBe(200);
+    expect((await httpRequest(`${server.url}/-/reload`, { method: 'POST' })).status).toBe(200);
     await notifiedOf(server, 'second', '/main', '/other', '/other-feishu');
     const late = sink.deliveries.filter(({ path, text: said }) => {
       return path.startsWith('/more') && said.includes('second');
@@ -81,7 +81,7 @@ it('an invalid extensions file is rejected with its error, and the previous conf
   const server = await start();
   try {
     await writeFile(file, 'receivers:\n  - name: default\n    digets: false\n');
-    const { status, text } = await ask(`${server.url}/-/reload`, { method: 'POST' });
+    const { status, text } = await httpRequest(`${server.url}/-/reload`, { method: 'POST' });
     expect(status).toBe(500);
     expect(text).toContain(
       'tocsin.yml:3:5: receivers[0].digets: field digets not found, did you mean digest?',

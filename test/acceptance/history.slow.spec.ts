@@ -8,7 +8,7 @@ import type { ExplainResponse } from '../../src/api/contract/explain.ts';
 import type { HistoryResponse, PastAlertsResponse } from '../../src/api/contract/history.ts';
 import type { SilenceDetail } from '../../src/api/contract/silences.ts';
 import { eventually } from '../support/eventually.ts';
-import { ask, getJson, postJson } from '../support/http.ts';
+import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { ChildProgram } from '../support/process.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
@@ -116,8 +116,8 @@ it('lists alerts that started around a given time first, and every firing of an 
   await post(old, alertOf('Again', {}, ago(HOUR_MS / 2)));
   await post({ ...alertOf('Again'), startsAt: ago(1000) });
   const names = async (query: string): Promise<readonly string[]> => {
-    const answer = await getJson(`${server.url}/api/ext/v1/history/alerts?${query}`);
-    return (answer as PastAlertsResponse).alerts.map(
+    const response = await getJson(`${server.url}/api/ext/v1/history/alerts?${query}`);
+    return (response as PastAlertsResponse).alerts.map(
       ({ labels, endsAt }) =>
         `${labels['alertname']} ${endsAt === undefined ? 'fires' : 'is over'}`,
     );
@@ -141,11 +141,11 @@ it('audit entries are persisted before the response and shown with each silence'
   server.program.signal('SIGKILL');
   await server.stop();
   server = await start();
-  await ask(`${server.url}/api/v2/silence/${silenceID}`, { method: 'DELETE' });
-  await ask(`${server.url}/-/reload`, { method: 'POST' });
+  await httpRequest(`${server.url}/api/v2/silence/${silenceID}`, { method: 'DELETE' });
+  await httpRequest(`${server.url}/-/reload`, { method: 'POST' });
   await server.writeConfig('nonsense');
-  await ask(`${server.url}/-/reload`, { method: 'POST' });
-  await ask(`${server.url}/api/ext/v1/receivers/hook/test`, { method: 'POST' });
+  await httpRequest(`${server.url}/-/reload`, { method: 'POST' });
+  await httpRequest(`${server.url}/api/ext/v1/receivers/hook/test`, { method: 'POST' });
   const audit = async (query: string): Promise<readonly AuditEntry[]> =>
     ((await getJson(`${server.url}/api/ext/v1/audit?${query}`)) as AuditResponse).entries;
   expect((await audit('')).map(({ action, by, address }) => [action, by, address])).toEqual([

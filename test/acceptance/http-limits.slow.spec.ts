@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ApiModule } from '../../src/api/api.module.ts';
 import { routesOfModule } from '../../src/api/http/routes.ts';
-import { ask, getJson, type HttpAnswer, postJson } from '../support/http.ts';
+import { httpRequest, getJson, type HttpResponse, postJson } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 
@@ -74,8 +74,8 @@ function send(
   pattern: string,
   body: string | Uint8Array,
   contentType: string = pattern.startsWith('/ack/') ? FORM_TYPE : JSON_TYPE,
-): Promise<HttpAnswer> {
-  return ask(server.url + pattern.replaceAll(/\{\w+\}/g, 'example'), {
+): Promise<HttpResponse> {
+  return httpRequest(server.url + pattern.replaceAll(/\{\w+\}/g, 'example'), {
     method: pattern.includes('/named/') ? 'PUT' : 'POST',
     headers: { 'content-type': contentType },
     body,
@@ -84,13 +84,13 @@ function send(
 }
 
 async function expectRejection(
-  request: Promise<HttpAnswer>,
+  request: Promise<HttpResponse>,
   status: number,
   message: string,
 ): Promise<void> {
   const response = await request;
   expect([response.status, response.text]).toEqual([status, expect.stringContaining(message)]);
-  expect((await ask(`${server.url}/-/healthy`)).status).toBe(200);
+  expect((await httpRequest(`${server.url}/-/healthy`)).status).toBe(200);
 }
 
 // The server does not start with a POST or PUT route that declares no limits.
@@ -223,13 +223,13 @@ describe('input that is expensive although its body is within the limits', () =>
     'ext/v1/matchers?text',
   ])('is rejected in %s', (query) => {
     const value = encodeURIComponent(`a=~"${pattern}${pattern}"`);
-    return expectRejection(ask(`${server.url}/api/${query}=${value}`), 400, TOO_LONG);
+    return expectRejection(httpRequest(`${server.url}/api/${query}=${value}`), 400, TOO_LONG);
   });
 });
 
 it('accepts long names in paths', async () => {
   const path = `/api/ext/v1/receivers/${encodeURIComponent(LONG_NAME)}/test`;
-  expect((await ask(server.url + path, { method: 'POST' })).status).toBe(200);
+  expect((await httpRequest(server.url + path, { method: 'POST' })).status).toBe(200);
   const named = `/api/ext/v1/silences/named/${encodeURIComponent(LONG_NAME)}`;
   expect((await send(named, '{"matchers":["a=b"]}')).status).toBe(200);
 });
@@ -248,7 +248,7 @@ describe('April 31', () => {
     'is rejected in %s',
     (query) =>
       expectRejection(
-        ask(`${server.url}/api/ext/v1/${query}=${APRIL_31}`),
+        httpRequest(`${server.url}/api/ext/v1/${query}=${APRIL_31}`),
         400,
         'expected an existing date in RFC 3339',
       ),

@@ -37,8 +37,8 @@ interface Listed {
 
 /** Expects every alert, once and with all of its text, in a list of alerts or of groups. */
 function expectAll(body: string): void {
-  const answer = JSON.parse(body) as readonly (Listed | { readonly alerts: readonly Listed[] })[];
-  const alerts = answer.flatMap((each) => ('alerts' in each ? each.alerts : [each]));
+  const response = JSON.parse(body) as readonly (Listed | { readonly alerts: readonly Listed[] })[];
+  const alerts = response.flatMap((each) => ('alerts' in each ? each.alerts : [each]));
   expect(alerts).toHaveLength(COUNT);
   expect(new Set(alerts.map(({ labels }) => labels.number)).size).toBe(COUNT);
   for (const { labels, annotations } of alerts)

@@ -3,7 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { RECEIVER_KINDS } from '../../src/receivers/kinds.ts';
-import { ask, postJson } from '../support/http.ts';
+import { httpRequest, postJson } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { startServer, tocsinProgram } from '../support/servers.ts';
 import type { Server } from '../support/servers.ts';
@@ -45,7 +45,7 @@ async function clusterAddress(): Promise<string> {
 async function metricsWith({ url }: Server, series: string): Promise<string> {
   const deadline = Date.now() + 5000;
   for (;;) {
-    const { text } = await ask(`${url}/metrics`);
+    const { text } = await httpRequest(`${url}/metrics`);
     if (text.includes(series) || Date.now() > deadline) return text;
     await wait(50);
   }
@@ -78,8 +78,8 @@ describe('docs/reference/metrics.md', () => {
   it('lists the metrics that the server has, and no others', async () => {
     if (server === undefined) throw new Error('server not started');
     await postJson(`${server.url}/api/v2/alerts`, [{ labels: { alertname: 'a' } }]);
-    await ask(`${server.url}/api/v2/status`);
-    await ask(`${server.url}/metrics`);
+    await httpRequest(`${server.url}/api/v2/status`);
+    await httpRequest(`${server.url}/metrics`);
     const text = await metricsWith(server, 'alertmanager_cluster_pings_seconds_count{');
     const documented = documentedMetrics();
     const types = [...text.matchAll(/^# TYPE ((?:alertmanager|tocsin)_\S+) (\S+)$/gm)];
@@ -94,7 +94,7 @@ describe('docs/reference/metrics.md', () => {
 
   it('has counters that start at 0 for every kind of receiver, so that a first failure shows', async () => {
     if (server === undefined) throw new Error('server not started');
-    const lines = (await ask(`${server.url}/metrics`)).text.split('\n');
+    const lines = (await httpRequest(`${server.url}/metrics`)).text.split('\n');
     for (const kind of RECEIVER_KINDS) {
       expect(lines).toContain(`alertmanager_notifications_total{integration="${kind}"} 0`);
       expect(lines).toContain(

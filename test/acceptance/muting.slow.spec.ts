@@ -1,5 +1,5 @@
 import { describe, expect, it, jest } from '@jest/globals';
-import { ask, getJson } from '../support/http.ts';
+import { httpRequest, getJson } from '../support/http.ts';
 import type { Server } from '../support/servers.ts';
 import { alert, type TimedAlert } from '../support/timed-alert.ts';
 import { between, Timetable } from '../support/timetable.ts';
@@ -65,7 +65,7 @@ function mutedByOf(groups: readonly ShownGroup[]): readonly string[] {
 
 async function reload(server: Server, config: string): Promise<void> {
   await server.writeConfig(config);
-  const { status, text } = await ask(`${server.url}/-/reload`, { method: 'POST' });
+  const { status, text } = await httpRequest(`${server.url}/-/reload`, { method: 'POST' });
   expect(`${status} ${text}`).toBe('200 ');
 }
 

@@ -8,7 +8,7 @@ import type { AlertsResponse } from '../../src/api/contract/alerts.ts';
 import type { HistoryResponse } from '../../src/api/contract/history.ts';
 import type { JsonSchema, OpenApiDocument } from '../../src/api/ext/openapi/openapi-document.ts';
 import { eventually } from '../support/eventually.ts';
-import { ask, getJson, postJson } from '../support/http.ts';
+import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 
@@ -65,7 +65,7 @@ async function call<T>(
   const [method = '', path = ''] = route.split(' ');
   const operation = document.paths[path]?.[method.toLowerCase()];
   called.add(route);
-  const response = await ask(`${server.url}/api/ext/v1${target ?? path}`, {
+  const response = await httpRequest(`${server.url}/api/ext/v1${target ?? path}`, {
     method,
     ...(body && { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }),
   });

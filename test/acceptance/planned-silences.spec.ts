@@ -7,49 +7,49 @@ import type {
   PlannedSilenceView,
 } from '../../src/api/contract/planned-silences.ts';
 import type { SilencesResponse } from '../../src/api/contract/silences.ts';
-import { ask, getJson, type HttpAnswer, postJson } from '../support/http.ts';
+import { httpRequest, getJson, type HttpResponse, postJson } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 
 jest.setTimeout(60_000);
 
-let folder: string;
+let directory: string;
 let server: Server;
 
 const start = (): Promise<Server> =>
   startServer({
     program: tocsinProgram(),
-    storage: join(folder, 'data'),
+    storage: join(directory, 'data'),
     config: `
 route: { receiver: nobody }
 receivers: [{ name: nobody }]
 time_intervals:
   - { name: first-of-month, time_intervals: [{ days_of_month: ['1'] }] }
 `,
-    flags: [`--config.extensions=${join(folder, 'tocsin.yml')}`],
+    flags: [`--config.extensions=${join(directory, 'tocsin.yml')}`],
   });
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'tocsin-planned-'));
+  directory = await mkdtemp(join(tmpdir(), 'tocsin-planned-'));
   const text = `silences: [{ name: filed, matchers: ['a="file"'] }]`;
-  await writeFile(join(folder, 'tocsin.yml'), text);
+  await writeFile(join(directory, 'tocsin.yml'), text);
   server = await start();
 });
 afterAll(async () => {
   await server.stop();
-  await rm(folder, { recursive: true, force: true });
+  await rm(directory, { recursive: true, force: true });
 });
 
 const API = '/api/ext/v1/silences';
 
-function put(name: string, body: object): Promise<HttpAnswer> {
+function put(name: string, body: object): Promise<HttpResponse> {
   const headers = { 'content-type': 'application/json' };
   const url = `${server.url}${API}/named/${encodeURIComponent(name)}`;
-  return ask(url, { method: 'PUT', headers, body: JSON.stringify(body) });
+  return httpRequest(url, { method: 'PUT', headers, body: JSON.stringify(body) });
 }
 
 async function planned(name: string): Promise<PlannedSilenceView | undefined> {
-  const answer = (await getJson(`${server.url}${API}/planned`)) as PlannedSilencesResponse;
-  return answer.planned.find((each) => each.name === name);
+  const response = (await getJson(`${server.url}${API}/planned`)) as PlannedSilencesResponse;
+  return response.planned.find((each) => each.name === name);
 }
 
 /** The states of the silences with a matcher `a="value"`. */
@@ -78,8 +78,8 @@ it('a named silence takes effect immediately, PUT is idempotent, and DELETE expi
   expect([await silences('x'), await silences('y')]).toEqual([['expired'], ['active']]);
 
   const url = `${server.url}${API}/named/of%2Fx`;
-  expect((await ask(url, { method: 'DELETE' })).status).toBe(204);
-  expect((await ask(url, { method: 'DELETE' })).status).toBe(404);
+  expect((await httpRequest(url, { method: 'DELETE' })).status).toBe(204);
+  expect((await httpRequest(url, { method: 'DELETE' })).status).toBe(404);
   expect([await silences('y'), await planned('of/x')]).toEqual([['expired'], undefined]);
   await put('of/x', { ...body, matchers: ['a="y"'] });
   expect((await silences('y')).toSorted()).toEqual(['active', 'expired']);
@@ -129,8 +129,8 @@ it('the API rejects invalid input with the same errors as the extensions file', 
     ['x'.repeat(1025), { matchers: ['a="x"'] }, 400, 'expected at most 1024 characters'],
   ];
   for (const [name, body, status, message] of cases) {
-    const answer = await put(name, body);
-    expect([answer.status, answer.text]).toEqual([
+    const response = await put(name, body);
+    expect([response.status, response.text]).toEqual([
       status,
       expect.stringContaining(JSON.stringify(message).slice(1, -1)),
     ]);
@@ -142,11 +142,11 @@ it('a restart with a changed file expires removed silences and skips undefined r
   await put('kept', { matchers: ['a="kept"'] });
   await server.stop();
   const text = `silences: [{ name: gone, matchers: ['a="gone"'], time_intervals: [gone] }]`;
-  await writeFile(join(folder, 'tocsin.yml'), text);
+  await writeFile(join(directory, 'tocsin.yml'), text);
   server = await start();
   expect(await silences('file')).toEqual(['expired']);
   expect(await silences('kept')).toEqual(['active']);
   expect(await silences('gone')).toEqual([]);
-  const metrics = await ask(`${server.url}/metrics`);
+  const metrics = await httpRequest(`${server.url}/metrics`);
   expect(metrics.text).toContain('\ntocsin_config_skipped_references 1\n');
 });

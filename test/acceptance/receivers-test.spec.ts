@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { spawn } from 'node:child_process';
-import { ask, getJson } from '../support/http.ts';
-import type { HttpAnswer } from '../support/http.ts';
+import { httpRequest, getJson } from '../support/http.ts';
+import type { HttpResponse } from '../support/http.ts';
 import { startServer, tocsinProgram } from '../support/servers.ts';
 import type { Server } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
@@ -44,9 +44,9 @@ beforeAll(async () => {
 
 afterAll(() => cleanup.disposeAsync());
 
-function test(name: string): Promise<HttpAnswer> {
+function test(name: string): Promise<HttpResponse> {
   const url = `${server.url}/api/ext/v1/receivers/${encodeURIComponent(name)}/test`;
-  return ask(url, { method: 'POST' });
+  return httpRequest(url, { method: 'POST' });
 }
 
 /** Runs the built program until it exits. */
@@ -96,7 +96,7 @@ describe('POST /api/ext/v1/receivers/{name}/test', () => {
     await test('default');
     expect(await getJson(`${server.url}/api/v2/alerts`)).toEqual([]);
     expect(await getJson(`${server.url}/api/v2/alerts/groups`)).toEqual([]);
-    const { text } = await ask(`${server.url}/metrics`);
+    const { text } = await httpRequest(`${server.url}/metrics`);
     expect(text).toMatch(/^alertmanager_notifications_total\{integration="webhook"[^}]*\} 0$/m);
   });
 
@@ -116,13 +116,13 @@ describe('POST /api/ext/v1/receivers/{name}/test', () => {
     ['nobody', 200, { receiver: 'nobody', integrations: [] }],
     ['absent', 404, { code: 404, message: 'unknown receiver "absent"' }],
   ])('responds to %s with %i', async (name, status, body) => {
-    const answer = await test(name);
-    expect([answer.status, JSON.parse(answer.text)]).toEqual([status, body]);
+    const response = await test(name);
+    expect([response.status, JSON.parse(response.text)]).toEqual([status, body]);
   });
 
   it('rejects other methods', async () => {
-    const answer = await ask(`${server.url}/api/ext/v1/receivers/default/test`);
-    expect([answer.status, answer.headers.allow]).toEqual([405, 'POST']);
+    const response = await httpRequest(`${server.url}/api/ext/v1/receivers/default/test`);
+    expect([response.status, response.headers.allow]).toEqual([405, 'POST']);
   });
 });
 

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { describe, expect, it, jest } from '@jest/globals';
-import { ask, getJson } from '../support/http.ts';
+import { httpRequest, getJson } from '../support/http.ts';
 import type { Server } from '../support/servers.ts';
 import { alert } from '../support/timed-alert.ts';
 import { between, Timetable } from '../support/timetable.ts';
@@ -12,7 +12,7 @@ jest.setTimeout(60_000);
 type Reload = (server: Server) => Promise<void>;
 
 const byHttp: Reload = async (server) => {
-  const { status, text } = await ask(`${server.url}/-/reload`, { method: 'POST' });
+  const { status, text } = await httpRequest(`${server.url}/-/reload`, { method: 'POST' });
   expect(`${status} ${text}`).toBe('200 ');
 };
 
@@ -24,7 +24,7 @@ const bySignal: Reload = async (server) => {
 
 /** The reload metrics: whether the last reload succeeded, and the time of the last success. */
 async function reloads(server: Server): Promise<string> {
-  const { text } = await ask(`${server.url}/metrics`);
+  const { text } = await httpRequest(`${server.url}/metrics`);
   const lines = text
     .split('\n')
     .filter((line) => line.startsWith('alertmanager_config_last_reload'));
@@ -95,7 +95,7 @@ it.concurrent(
     });
     t.at(0.1).run(async (server) => {
       await server.writeConfig('route:\n  receiver: nobody\nreceivers: []\n');
-      const { status, text } = await ask(`${server.url}/-/reload`, { method: 'POST' });
+      const { status, text } = await httpRequest(`${server.url}/-/reload`, { method: 'POST' });
       expect(status).toBe(500);
       expect(text).toMatch(/^failed to reload config: .*undefined receiver "nobody" used in route/);
       expect(await reloads(server)).toContain('alertmanager_config_last_reload_successful 0');
@@ -115,7 +115,7 @@ it.concurrent(
 it.concurrent('GET on /-/reload is not allowed', async () => {
   const t = await Timetable.start({ config: (url) => simple(rootRoute(), url('hook')) });
   t.at(0).run(async (server) => {
-    expect((await ask(`${server.url}/-/reload`)).status).toBe(405);
+    expect((await httpRequest(`${server.url}/-/reload`)).status).toBe(405);
   });
   await t.run();
 });

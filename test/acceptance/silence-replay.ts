@@ -1,9 +1,9 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { ask, type HttpAnswer } from '../support/http.ts';
+import { httpRequest, type HttpResponse } from '../support/http.ts';
 import type { SilenceExchange } from './silence-exchange.ts';
 
 /** A response with IDs and times replaced by placeholders, so that it is the same in every run. */
-export interface RecordedAnswer {
+export interface RecordedResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly text: string;
@@ -32,15 +32,15 @@ const TIME = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z/g;
 export async function replay(
   url: string,
   exchanges: readonly SilenceExchange[],
-): Promise<ReadonlyMap<string, RecordedAnswer>> {
+): Promise<ReadonlyMap<string, RecordedResponse>> {
   const run = new Run();
-  const answers = new Map<string, RecordedAnswer>();
+  const responses = new Map<string, RecordedResponse>();
   for (const exchange of exchanges) {
-    if (answers.has(exchange.name)) throw new Error(`two exchanges are called ${exchange.name}`);
-    answers.set(exchange.name, await run.ask(url, exchange));
+    if (responses.has(exchange.name)) throw new Error(`two exchanges are called ${exchange.name}`);
+    responses.set(exchange.name, await run.httpRequest(url, exchange));
     await wait(PAUSE_MS);
   }
-  return answers;
+  return responses;
 }
 
 class Run {
@@ -48,13 +48,13 @@ class Run {
   readonly #ids = new Map<string, string>();
   readonly #instants = new Map<string, string>();
 
-  async ask(url: string, exchange: SilenceExchange): Promise<RecordedAnswer> {
+  async httpRequest(url: string, exchange: SilenceExchange): Promise<RecordedResponse> {
     const { method, path, headers, body, keep } = exchange;
-    const question = { method, headers, ...(body === undefined ? {} : { body: this.#fill(body) }) };
-    const hungUp: HttpAnswer = { status: 0, headers: {}, text: '' };
-    const answer = await ask(url + this.#fill(path), question).catch(() => hungUp);
-    if (keep !== undefined) this.#keep(keep, answer.text);
-    return this.#recorded(answer);
+    const options = { method, headers, ...(body === undefined ? {} : { body: this.#fill(body) }) };
+    const hungUp: HttpResponse = { status: 0, headers: {}, text: '' };
+    const response = await httpRequest(url + this.#fill(path), options).catch(() => hungUp);
+    if (keep !== undefined) this.#keep(keep, response.text);
+    return this.#recorded(response);
   }
 
   #keep(name: string, text: string): void {
@@ -79,7 +79,7 @@ class Run {
       });
   }
 
-  #recorded({ status, headers, text }: HttpAnswer): RecordedAnswer {
+  #recorded({ status, headers, text }: HttpResponse): RecordedResponse {
     const shown = HEADERS.flatMap((name) => {
       const value = headers[name];
       if (value === undefined) return [];

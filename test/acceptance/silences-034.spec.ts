@@ -5,7 +5,7 @@ import { openToPages, startServer, subjectProgram } from '../support/servers.ts'
 import type { Server } from '../support/servers.ts';
 import { receiver, rootRoute } from './configs.ts';
 import { SILENCE_EXCHANGES } from './silence-exchanges.ts';
-import { type RecordedAnswer, replay } from './silence-replay.ts';
+import { type RecordedResponse, replay } from './silence-replay.ts';
 
 jest.setTimeout(60_000);
 
@@ -23,20 +23,20 @@ const CONFIG = [
 
 describe('silence requests recorded from Alertmanager 0.34', () => {
   let server: Server | undefined;
-  let answers: ReadonlyMap<string, RecordedAnswer> = new Map();
+  let responses: ReadonlyMap<string, RecordedResponse> = new Map();
 
   beforeAll(async () => {
     const program = subjectProgram();
     server = await startServer({ program, config: CONFIG, flags: openToPages(program) });
-    answers = await replay(server.url, SILENCE_EXCHANGES);
+    responses = await replay(server.url, SILENCE_EXCHANGES);
     if (process.env['UPDATE_GOLDEN'] === '1') {
-      writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(answers), null, 2)}\n`);
+      writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(responses), null, 2)}\n`);
     }
   });
 
   afterAll(() => server?.stop());
 
-  const recorded = JSON.parse(readFileSync(FILE, 'utf8')) as Record<string, RecordedAnswer>;
+  const recorded = JSON.parse(readFileSync(FILE, 'utf8')) as Record<string, RecordedResponse>;
 
   it('the recording has exactly one response per request', () => {
     expect(Object.keys(recorded)).toEqual(SILENCE_EXCHANGES.map(({ name }) => name));
@@ -44,22 +44,22 @@ describe('silence requests recorded from Alertmanager 0.34', () => {
 
   const alike = SILENCE_EXCHANGES.filter(({ differs }) => differs === undefined);
   it.each(alike.map(({ name }) => [name]))('%s: same response', (name) => {
-    expect(inPieces(answers.get(name))).toEqual(inPieces(recorded[name]));
+    expect(inPieces(responses.get(name))).toEqual(inPieces(recorded[name]));
   });
 
   const own = SILENCE_EXCHANGES.flatMap(({ name, differs }) =>
     differs === undefined ? [] : [[name, differs.reason, differs] as const],
   );
   it.each(own)('%s: intended difference; %s', (name, _, differs) => {
-    const answer = answers.get(name);
-    expect(answer?.status).toBe(differs.status);
-    if (typeof differs.text === 'string') expect(answer?.text).toBe(differs.text);
-    else expect(answer?.text).toMatch(differs.text);
-    expect(answer).not.toEqual(recorded[name]);
+    const response = responses.get(name);
+    expect(response?.status).toBe(differs.status);
+    if (typeof differs.text === 'string') expect(response?.text).toBe(differs.text);
+    else expect(response?.text).toMatch(differs.text);
+    expect(response).not.toEqual(recorded[name]);
   });
 });
 
 /** So that a failure shows which part differs. */
-function inPieces(answer: RecordedAnswer | undefined): unknown {
-  return { ...answer, text: answer?.text.split(/(?<=\},)/) };
+function inPieces(response: RecordedResponse | undefined): unknown {
+  return { ...response, text: response?.text.split(/(?<=\},)/) };
 }

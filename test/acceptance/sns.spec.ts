@@ -11,7 +11,7 @@ it('loads the AWS SDK bundle and publishes with an assumed role', async () => {
   await using cleanup = new AsyncDisposableStack();
   const published = Promise.withResolvers<string | undefined>();
   const aws = await startMock({
-    answer: ({ body, headers }, response) => {
+    respond: ({ body, headers }, response) => {
       const isPublish = body.includes('Action=Publish');
       response.end(isPublish ? '' : ASSUMED_ROLE);
       if (isPublish) published.resolve(headers.authorization);

@@ -13,7 +13,7 @@ import {
   zabbix,
 } from '../../src/alerts/sources/testing/messages.ts';
 import type { Timeline } from '../../src/api/contract/timeline.ts';
-import { ask, getJson, postJson } from '../support/http.ts';
+import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 
 jest.setTimeout(60_000);
@@ -45,7 +45,7 @@ async function start(): Promise<Server> {
 }
 
 async function send(server: Server, name: string, body: unknown): Promise<void> {
-  const response = await ask(`${server.url}/api/ext/v1/sources/${name}`, {
+  const response = await httpRequest(`${server.url}/api/ext/v1/sources/${name}`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: typeof body === 'string' ? body : JSON.stringify(body),
@@ -141,6 +141,8 @@ it('resolves the alerts that release ac3e5e2 stored, even if they were edited si
 
 it('challenges a request without the token when there are no web users', async () => {
   const { url } = await start();
-  const { status, headers } = await ask(`${url}/api/ext/v1/sources/private`, { method: 'POST' });
+  const { status, headers } = await httpRequest(`${url}/api/ext/v1/sources/private`, {
+    method: 'POST',
+  });
   expect([status, headers['www-authenticate']]).toEqual([401, 'Basic realm="Tocsin"']);
 });

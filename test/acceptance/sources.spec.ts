@@ -2,8 +2,8 @@ import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ask } from '../support/http.ts';
-import type { HttpAnswer } from '../support/http.ts';
+import { httpRequest } from '../support/http.ts';
+import type { HttpResponse } from '../support/http.ts';
 import { startServer, tocsinProgram } from '../support/servers.ts';
 import type { Server } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
@@ -22,11 +22,11 @@ const USERS =
 beforeAll(async () => {
   sink = await WebhookSink.start();
   cleanup.defer(() => sink.close());
-  const folder = await mkdtemp(join(tmpdir(), 'tocsin-test-'));
-  cleanup.defer(() => rm(folder, { recursive: true, force: true }));
-  await writeFile(join(folder, 'web.yml'), USERS);
+  const directory = await mkdtemp(join(tmpdir(), 'tocsin-test-'));
+  cleanup.defer(() => rm(directory, { recursive: true, force: true }));
+  await writeFile(join(directory, 'web.yml'), USERS);
   await writeFile(
-    join(folder, 'more.yml'),
+    join(directory, 'more.yml'),
     [
       'sources:',
       '  - { name: grafana, kind: grafana, token: t1, labels: { env: prod } }',
@@ -47,8 +47,8 @@ beforeAll(async () => {
     program: tocsinProgram(),
     config: simple(rootRoute({ group_wait: '100ms', group_interval: '100ms' }), sink.url('/main')),
     flags: [
-      `--config.extensions=${join(folder, 'more.yml')}`,
-      `--web.config.file=${join(folder, 'web.yml')}`,
+      `--config.extensions=${join(directory, 'more.yml')}`,
+      `--web.config.file=${join(directory, 'web.yml')}`,
     ],
   });
   cleanup.defer(() => server.stop());
@@ -56,8 +56,8 @@ beforeAll(async () => {
 
 afterAll(() => cleanup.disposeAsync());
 
-function send(name: string, token: string, body: unknown): Promise<HttpAnswer> {
-  return ask(`${server.url}/api/ext/v1/sources/${name}`, {
+function send(name: string, token: string, body: unknown): Promise<HttpResponse> {
+  return httpRequest(`${server.url}/api/ext/v1/sources/${name}`, {
     method: 'POST',
     headers: { authorization: `Bearer ${token}`, 'content-type': 'text/plain' },
     body: JSON.stringify(body),
@@ -112,7 +112,7 @@ describe('a source', () => {
 
   it('accepts PUT and UTF-16', async () => {
     const body = { alerts: [{ labels: { alertname: '磁盘' } }] };
-    const response = await ask(`${server.url}/api/ext/v1/sources/grafana?token=t1`, {
+    const response = await httpRequest(`${server.url}/api/ext/v1/sources/grafana?token=t1`, {
       method: 'PUT',
       headers: { 'content-type': 'application/json' },
       body: Buffer.from(`\ufeff${JSON.stringify(body)}`, 'utf16le'),
@@ -136,8 +136,8 @@ describe('a source', () => {
     ['a name that is none', 'nobody', 't1', {}, 401, 'Unauthorized'],
     ['a body of another form', 'builds', 't2', { jobs: [] }, 400, 'missing required field'],
   ])('rejects %s', async (_, name, token, body, status, text) => {
-    const answer = await send(name, token, body);
-    expect([answer.status, answer.text]).toEqual([status, expect.stringContaining(text)]);
+    const response = await send(name, token, body);
+    expect([response.status, response.text]).toEqual([status, expect.stringContaining(text)]);
   });
 });
 
@@ -147,15 +147,15 @@ describe('with web users, a 401', () => {
     ['wrong credentials', { authorization: `Basic ${btoa('x:wrong')}` }],
   ])('names a realm at a source, as Amazon SNS requires: %s', async (_, headers) => {
     const url = `${server.url}/api/ext/v1/sources/aws`;
-    const response = await ask(url, { method: 'POST', headers, body: '{}' });
+    const response = await httpRequest(url, { method: 'POST', headers, body: '{}' });
     expect(response.status).toBe(401);
     expect(response.headers['www-authenticate']).toBe('Basic realm="Tocsin"');
   });
 });
 
 describe('the relay', () => {
-  const relay = (query: string, body = ''): Promise<HttpAnswer> =>
-    ask(`${server.url}/gateway/webhook?${query}`, {
+  const relay = (query: string, body = ''): Promise<HttpResponse> =>
+    httpRequest(`${server.url}/gateway/webhook?${query}`, {
       method: 'POST',
       headers: { authorization: `Basic ${Buffer.from('ada:secret').toString('base64')}` },
       body,

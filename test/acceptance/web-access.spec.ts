@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { eventually } from '../support/eventually.ts';
-import { ask, type HttpAnswer, type HttpQuestion } from '../support/http.ts';
+import { httpRequest, type HttpResponse, type HttpRequestOptions } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 
 const CONFIG = 'route: { receiver: nobody }\nreceivers: [{ name: nobody }]\n';
@@ -15,13 +15,13 @@ const ALERT = '[{"labels":{"alertname":"a"}}]';
 /** The time within which a configuration change takes effect. Requests are retried until then. */
 const SEEN_MS = 5000;
 
-let folder: string;
+let directory: string;
 let webFile: string;
 let server: Server;
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'tocsin-web-'));
-  webFile = join(folder, 'web.yml');
+  directory = await mkdtemp(join(tmpdir(), 'tocsin-web-'));
+  webFile = join(directory, 'web.yml');
   await writeFile(webFile, WEB);
   server = await startServer({
     program: tocsinProgram(),
@@ -36,7 +36,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await server.stop();
-  await rm(folder, { recursive: true });
+  await rm(directory, { recursive: true });
 });
 
 function as(user: string, password: string): Record<string, string> {
@@ -45,11 +45,11 @@ function as(user: string, password: string): Record<string, string> {
 
 const ALICE = as('alice', 'secret');
 
-function to(path: string, question: HttpQuestion = {}): Promise<HttpAnswer> {
-  return ask(server.url + path, question);
+function to(path: string, options: HttpRequestOptions = {}): Promise<HttpResponse> {
+  return httpRequest(server.url + path, options);
 }
 
-function post(path: string, headers: Record<string, string>, body?: string): Promise<HttpAnswer> {
+function post(path: string, headers: Record<string, string>, body?: string): Promise<HttpResponse> {
   const type: Record<string, string> =
     body === undefined ? {} : { 'content-type': 'application/json' };
   return to(path, {
@@ -88,7 +88,7 @@ describe('with users', () => {
   it('paths outside the route prefix require authentication', async () => {
     const { origin } = new URL(server.url);
     for (const path of ['/', '/-/healthy', '/api/v2/alerts'])
-      expect((await ask(origin + path)).status).toBe(401);
+      expect((await httpRequest(origin + path)).status).toBe(401);
   });
 
   it.each([
@@ -135,8 +135,8 @@ describe('a cross-origin page', () => {
 
   it('can still read', async () => {
     const headers = { ...ALICE, origin: 'https://evil.example' };
-    const answer = await to('/api/v2/alerts', { headers });
-    expect([answer.status, answer.headers['access-control-allow-origin']]).toEqual([200, '*']);
+    const response = await to('/api/v2/alerts', { headers });
+    expect([response.status, response.headers['access-control-allow-origin']]).toEqual([200, '*']);
   });
 
   it('can make changes if --web.allow-origin allows it', async () => {
@@ -191,7 +191,7 @@ describe('repeated failed logins', () => {
 
 describe('an invalid web configuration', () => {
   it('fails startup and names the location', async () => {
-    const file = join(folder, 'wrong.yml');
+    const file = join(directory, 'wrong.yml');
     await writeFile(file, 'basic_auth_users:\n  alice: hunter2\n');
     const start = startServer({
       program: tocsinProgram(),

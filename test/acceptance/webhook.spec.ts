@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import { ask, postJson } from '../support/http.ts';
+import { httpRequest, postJson } from '../support/http.ts';
 import { startServer, subjectProgram } from '../support/servers.ts';
 import type { Server } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
@@ -85,7 +85,7 @@ it('a webhook is a POST of JSON to the whole URL, with the credentials it was gi
 });
 
 it('a sent notification is counted under its integration', async () => {
-  const { text } = await ask(`${server.url}/metrics`);
+  const { text } = await httpRequest(`${server.url}/metrics`);
   expect(text).toMatch(/^alertmanager_notifications_total\{integration="webhook"[^}]*\} 1$/m);
   expect(text).toMatch(/^alertmanager_notifications_total\{integration="email"[^}]*\} 0$/m);
   expect(text).toMatch(

@@ -24,7 +24,7 @@ import {
 } from './checks.ts';
 import { Load } from './load.ts';
 import { Model } from './model.ts';
-import { auditFaults, type FormerLife, historyFaults } from './past.ts';
+import { auditFaults, type PreviousProcess, historyFaults } from './past.ts';
 import { crashPlan } from './plan.ts';
 import { Victim } from './victim.ts';
 
@@ -64,7 +64,7 @@ describe(`a server killed at random moments (${rounds} rounds, TOCSIN_CRASH_SEED
   const pace = new Pace();
   /** The times of the most recent kills. */
   let killsMs: readonly number[] = [];
-  let former: FormerLife = { bornAtMs: Date.now(), killedAtMs: 0, deliveries: [] };
+  let former: PreviousProcess = { bornAtMs: Date.now(), killedAtMs: 0, deliveries: [] };
   const cleanup = new AsyncDisposableStack();
   let sink: WebhookSink;
   let victim: Victim;
@@ -78,9 +78,9 @@ describe(`a server killed at random moments (${rounds} rounds, TOCSIN_CRASH_SEED
     hash = await createAlertHash();
     sink = await WebhookSink.start();
     cleanup.defer(() => sink.close());
-    const folder = await mkdtemp(join(tmpdir(), 'tocsin-crash-'));
-    cleanup.defer(() => rm(folder, { recursive: true, force: true }));
-    victim = new Victim(folder);
+    const directory = await mkdtemp(join(tmpdir(), 'tocsin-crash-'));
+    cleanup.defer(() => rm(directory, { recursive: true, force: true }));
+    victim = new Victim(directory);
   });
   // A failed round must not fail the following ones.
   afterEach(() => victim.kill());

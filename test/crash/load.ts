@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { ask, postJson } from '../support/http.ts';
-import type { HttpAnswer } from '../support/http.ts';
+import { httpRequest, postJson } from '../support/http.ts';
+import type { HttpResponse } from '../support/http.ts';
 import type { AlertState, Model } from './model.ts';
 
 const GROUPS = 6;
@@ -56,8 +56,8 @@ export class Load {
         this.#model.alertAsked(name, labels, state);
         return alert(labels, state, now);
       });
-      const answer = await this.#say(postJson(`${this.#url}/api/v2/alerts`, body));
-      if (answer?.status === 200)
+      const response = await this.#say(postJson(`${this.#url}/api/v2/alerts`, body));
+      if (response?.status === 200)
         for (const name of batch.keys()) this.#model.alertAnswered(name, Date.now());
       await wait(this.#random() * 30);
     }
@@ -77,8 +77,8 @@ export class Load {
           : ([...oldest, 'resolved'] as const);
       this.#model.alertAsked(name, labels, state);
       const body = [alert(labels, state, Date.now())];
-      const answer = await this.#say(postJson(`${this.#url}/api/v2/alerts`, body));
-      if (answer?.status === 200) this.#model.alertAnswered(name, Date.now());
+      const response = await this.#say(postJson(`${this.#url}/api/v2/alerts`, body));
+      if (response?.status === 200) this.#model.alertAnswered(name, Date.now());
       await wait(this.#random() * 200);
     }
   }
@@ -110,9 +110,9 @@ export class Load {
 
   /** Creates a silence and fires a matching alert, which must never notify. */
   async #createSilence(victim: string): Promise<string | undefined> {
-    const answer = await this.#say(this.#postSilence(undefined, victim, 'created'));
-    if (answer?.status !== 200) return undefined;
-    const { silenceID: id } = JSON.parse(answer.text) as { silenceID: string };
+    const response = await this.#say(this.#postSilence(undefined, victim, 'created'));
+    if (response?.status !== 200) return undefined;
+    const { silenceID: id } = JSON.parse(response.text) as { silenceID: string };
     this.#model.silences.set(id, {
       createdAtMs: Date.now(),
       comment: 'created',
@@ -127,16 +127,16 @@ export class Load {
 
   async #updateSilence(id: string, comment: string): Promise<void> {
     const known = this.#model.silences.get(id);
-    const found = await this.#say(ask(`${this.#url}/api/v2/silence/${id}`));
+    const found = await this.#say(httpRequest(`${this.#url}/api/v2/silence/${id}`));
     if (known === undefined || found?.status !== 200) return;
     const silence = JSON.parse(found.text) as Record<string, unknown>;
     known.doubtfulComment = comment;
-    const answer = await this.#say(
+    const response = await this.#say(
       postJson(`${this.#url}/api/v2/silences`, { ...silence, comment }),
     );
-    if (answer?.status !== 200) return;
-    const { silenceID } = JSON.parse(answer.text) as { silenceID: string };
-    if (silenceID !== id) throw new Error(`an update in place changed the id: ${answer.text}`);
+    if (response?.status !== 200) return;
+    const { silenceID } = JSON.parse(response.text) as { silenceID: string };
+    if (silenceID !== id) throw new Error(`an update in place changed the id: ${response.text}`);
     known.comment = comment;
     known.doubtfulComment = undefined;
     this.#model.done.push(`silence changed ${id}`);
@@ -146,13 +146,15 @@ export class Load {
     const known = this.#model.silences.get(id);
     if (known === undefined) return;
     known.expiry = 'asked';
-    const answer = await this.#say(ask(`${this.#url}/api/v2/silence/${id}`, { method: 'DELETE' }));
-    if (answer?.status !== 200) return;
+    const response = await this.#say(
+      httpRequest(`${this.#url}/api/v2/silence/${id}`, { method: 'DELETE' }),
+    );
+    if (response?.status !== 200) return;
     known.expiry = 'answered';
     this.#model.done.push(`silence expired ${id}`);
   }
 
-  #postSilence(id: string | undefined, victim: string, comment: string): Promise<HttpAnswer> {
+  #postSilence(id: string | undefined, victim: string, comment: string): Promise<HttpResponse> {
     const now = Date.now();
     return postJson(`${this.#url}/api/v2/silences`, {
       ...(id === undefined ? {} : { id }),
@@ -169,11 +171,11 @@ export class Load {
   }
 
   /** Returns the response, or undefined if the server has died, which ends the load. */
-  async #say(exchange: Promise<HttpAnswer>): Promise<HttpAnswer | undefined> {
+  async #say(exchange: Promise<HttpResponse>): Promise<HttpResponse | undefined> {
     try {
-      const answer = await exchange;
-      if (answer.status >= 400) throw new Refused(`${answer.status} ${answer.text}`);
-      return answer;
+      const response = await exchange;
+      if (response.status >= 400) throw new Refused(`${response.status} ${response.text}`);
+      return response;
     } catch (error) {
       if (error instanceof Refused) throw error;
       this.#ended = true;

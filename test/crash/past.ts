@@ -8,7 +8,7 @@ import type { Model } from './model.ts';
 const NOTED_MS = 2500;
 
 /** A finished run of the server. */
-export interface FormerLife {
+export interface PreviousProcess {
   readonly bornAtMs: number;
   readonly killedAtMs: number;
   readonly deliveries: readonly Delivery[];
@@ -18,12 +18,12 @@ export interface FormerLife {
 export async function auditFaults(
   url: string,
   model: Model,
-  { bornAtMs }: FormerLife,
+  { bornAtMs }: PreviousProcess,
 ): Promise<readonly string[]> {
   const done = model.done.splice(0);
   const noted = new Set<string>();
-  await eachPage(`${url}/api/ext/v1/audit`, `from=${instant(bornAtMs)}`, (answer) => {
-    const { entries, next } = answer as AuditResponse;
+  await eachPage(`${url}/api/ext/v1/audit`, `from=${instant(bornAtMs)}`, (response) => {
+    const { entries, next } = response as AuditResponse;
     for (const { action, target } of entries) noted.add(`${action} ${target}`);
     return next;
   });
@@ -33,15 +33,15 @@ export async function auditFaults(
 /** Describes the deliveries that are missing from the history. */
 export async function historyFaults(
   url: string,
-  { bornAtMs, killedAtMs, deliveries }: FormerLife,
+  { bornAtMs, killedAtMs, deliveries }: PreviousProcess,
 ): Promise<readonly string[]> {
   const missing = new Map<string, number>();
   for (const { payload, atMs } of deliveries)
     if (atMs < killedAtMs - NOTED_MS)
       missing.set(payload.groupKey, (missing.get(payload.groupKey) ?? 0) + 1);
   const query = `outcome=sent&from=${instant(bornAtMs)}`;
-  await eachPage(`${url}/api/ext/v1/history`, query, (answer) => {
-    const { flushes, next } = answer as HistoryResponse;
+  await eachPage(`${url}/api/ext/v1/history`, query, (response) => {
+    const { flushes, next } = response as HistoryResponse;
     for (const { groupKey } of flushes) missing.set(groupKey, (missing.get(groupKey) ?? 0) - 1);
     return next;
   });
@@ -53,7 +53,7 @@ export async function historyFaults(
 async function eachPage(
   url: string,
   query: string,
-  read: (answer: unknown) => number | undefined,
+  read: (response: unknown) => number | undefined,
 ): Promise<void> {
   let before = '';
   for (;;) {

@@ -7,12 +7,12 @@ import { type ServerProgram, startServer, tocsinProgram } from '../support/serve
 import { WebhookSink } from '../support/webhook-sink.ts';
 
 /** The program in a separate mount namespace, in which a directory is mounted read-only. */
-function withReadOnly(folder: string, { name, command, args }: ServerProgram): ServerProgram {
+function withReadOnly(directory: string, { name, command, args }: ServerProgram): ServerProgram {
   const mount = 'mount --bind "$0" "$0" && mount -o remount,bind,ro "$0" && exec "$@"';
   return {
     name,
     command: 'unshare',
-    args: ['--map-root-user', '--mount', 'sh', '-c', mount, folder, command, ...args],
+    args: ['--map-root-user', '--mount', 'sh', '-c', mount, directory, command, ...args],
   };
 }
 

@@ -20,8 +20,8 @@ const WORK_MS = 1000;
 const LIMIT_MS = 60_000;
 
 /** Waits until the server has begun to build the new store. */
-async function building(folder: string, child: ChildProgram): Promise<void> {
-  while (child.running && !existsSync(join(folder, 'state.db.new'))) await wait(1);
+async function building(directory: string, child: ChildProgram): Promise<void> {
+  while (child.running && !existsSync(join(directory, 'state.db.new'))) await wait(1);
 }
 
 it(`imports a large legacy store completely after ${KILLS} killed starts (TOCSIN_CRASH_SEED=${seed})`, async () => {
@@ -32,17 +32,17 @@ it(`imports a large legacy store completely after ${KILLS} killed starts (TOCSIN
   cleanup.defer(() => rm(root, { recursive: true, force: true }));
   const victim = new Victim(root);
   cleanup.defer(() => victim.kill());
-  const folder = join(victim.dataFolder, 'tocsin');
-  await mkdir(folder, { recursive: true });
+  const directory = join(victim.dataDirectory, 'tocsin');
+  await mkdir(directory, { recursive: true });
   const fixture = new URL('./fixtures/former.mdb.br', import.meta.url);
-  await writeFile(join(folder, 'state.mdb'), brotliDecompressSync(readFileSync(fixture)));
+  await writeFile(join(directory, 'state.mdb'), brotliDecompressSync(readFileSync(fixture)));
   const config = `
 route: {receiver: r, group_by: [alertname], group_wait: 1s, group_interval: 5s, repeat_interval: 200000h, routes: [{matchers: ['alertname!=A1'], group_wait: 2m}]}
 receivers: [{name: r, webhook_configs: [{url: '${sink.url()}'}]}]
 `;
   const random = seeded(seed);
-  for (let kill = 0; kill < KILLS && existsSync(join(folder, 'state.mdb')); kill++) {
-    await building(folder, await victim.begin(config));
+  for (let kill = 0; kill < KILLS && existsSync(join(directory, 'state.mdb')); kill++) {
+    await building(directory, await victim.begin(config));
     await wait(random() * WORK_MS);
     await victim.kill();
   }
@@ -50,7 +50,7 @@ receivers: [{name: r, webhook_configs: [{url: '${sink.url()}'}]}]
   const count = async (what: string): Promise<number> =>
     ((await getJson(`${victim.url}/api/v2/${what}`)) as readonly unknown[]).length;
   expect([await count('alerts'), await count('silences')]).toEqual([50_000, 2000]);
-  expect(existsSync(join(folder, 'state.mdb.imported'))).toBe(true);
+  expect(existsSync(join(directory, 'state.mdb.imported'))).toBe(true);
   // Pending notifications are sent, and those already sent are not repeated.
   await sink.waitUntil(({ length }) => length >= 19, LIMIT_MS);
   const groups = sink.deliveries.map(({ payload }) => payload.groupLabels['alertname']);

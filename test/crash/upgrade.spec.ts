@@ -24,7 +24,7 @@ it(`opens the state of ac3e5e2 whole after ${KILLS} killed starts (TOCSIN_CRASH_
   cleanup.defer(() => rm(root, { recursive: true, force: true }));
   const victim = new Victim(root, flagsOf(root));
   cleanup.defer(() => victim.kill());
-  const directory = join(victim.dataFolder, 'tocsin');
+  const directory = join(victim.dataDirectory, 'tocsin');
   const snapshot = unpack('sqlite', directory);
   const legacyFile = join(directory, 'acknowledgements');
   const legacyText = readFileSync(legacyFile, 'utf8');

@@ -11,14 +11,14 @@ const READY_LIMIT_MS = 180_000;
 
 /** A Tocsin process that is repeatedly killed and restarted on one data directory. */
 export class Victim {
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #flags: readonly string[];
   #child: ChildProgram | undefined;
   #url = '';
 
-  constructor(folder: string, flags: readonly string[] = []) {
+  constructor(directory: string, flags: readonly string[] = []) {
     this.#flags = flags;
-    this.#folder = folder;
+    this.#directory = directory;
   }
 
   get url(): string {
@@ -33,7 +33,7 @@ export class Victim {
 
   /** Starts the server without waiting. */
   async begin(config: string): Promise<ChildProgram> {
-    const file = join(this.#folder, 'tocsin.yml');
+    const file = join(this.#directory, 'tocsin.yml');
     await writeFile(file, config);
     const port = await freePort();
     const { name, command, args } = tocsinProgram();
@@ -44,7 +44,7 @@ export class Victim {
       args: [
         ...args,
         `--config.file=${file}`,
-        `--storage.path=${this.dataFolder}`,
+        `--storage.path=${this.dataDirectory}`,
         `--web.listen-address=127.0.0.1:${port}`,
         '--cluster.listen-address=',
         ...this.#flags,
@@ -67,18 +67,18 @@ export class Victim {
 
   /** The stored notification log, in Alertmanager's format. Empty if the server died before writing. */
   async exportLog(): Promise<Uint8Array> {
-    if (!existsSync(join(this.dataFolder, 'tocsin', 'state.db'))) return new Uint8Array();
-    const output = join(this.#folder, 'export');
+    if (!existsSync(join(this.dataDirectory, 'tocsin', 'state.db'))) return new Uint8Array();
+    const output = join(this.#directory, 'export');
     await mkdir(output, { recursive: true });
     const { command, args } = tocsinProgram();
-    const flags = [`--storage.path=${this.dataFolder}`, `--output=${output}`, '--force'];
+    const flags = [`--storage.path=${this.dataDirectory}`, `--output=${output}`, '--force'];
     const run = spawnSync(command, [...args, 'export', ...flags], { encoding: 'utf8' });
     if (run.status !== 0) throw new Error(`tocsin export failed\n${run.stdout}${run.stderr}`);
     return readFile(join(output, 'nflog'));
   }
 
   /** Its `--storage.path`. */
-  get dataFolder(): string {
-    return join(this.#folder, 'data');
+  get dataDirectory(): string {
+    return join(this.#directory, 'data');
   }
 }

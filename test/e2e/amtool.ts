@@ -37,17 +37,17 @@ const MINUTE_BEGINS_MS = 5_000;
 export class AmtoolSession {
   readonly #command: string;
   readonly #url: string;
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #beginMs = Date.now();
   /** Ids by the names that the steps give them. */
   readonly #kept = new Map<string, string>();
   /** The placeholder of each ID, in order of appearance. */
   readonly #names = new Map<string, string>();
 
-  private constructor(command: string, url: string, folder: string) {
+  private constructor(command: string, url: string, directory: string) {
     this.#command = command;
     this.#url = url;
-    this.#folder = folder;
+    this.#directory = directory;
   }
 
   static async open(
@@ -55,21 +55,21 @@ export class AmtoolSession {
     url: string,
     files: Readonly<Record<string, string>>,
   ): Promise<AmtoolSession> {
-    const folder = await mkdtemp(join(tmpdir(), 'tocsin-amtool-'));
-    for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text);
-    return new AmtoolSession(command, url, folder);
+    const directory = await mkdtemp(join(tmpdir(), 'tocsin-amtool-'));
+    for (const [name, text] of Object.entries(files)) await writeFile(join(directory, name), text);
+    return new AmtoolSession(command, url, directory);
   }
 
   async close(): Promise<void> {
-    await rm(this.#folder, { recursive: true, force: true });
+    await rm(this.#directory, { recursive: true, force: true });
   }
 
   async take({ args, keep, into, from }: AmtoolStep): Promise<AmtoolOutcome> {
-    const input = from === undefined ? '' : await readFile(join(this.#folder, from), 'utf8');
+    const input = from === undefined ? '' : await readFile(join(this.#directory, from), 'utf8');
     const filled = args.map((arg) => this.#fill(arg));
     const checks = args.includes('--version-check') ? [] : ['--no-version-check'];
     const raw = await this.#run([`--alertmanager.url=${this.#url}`, ...checks, ...filled], input);
-    if (into !== undefined) await writeFile(join(this.#folder, into), raw.out);
+    if (into !== undefined) await writeFile(join(this.#directory, into), raw.out);
     if (keep !== undefined) this.#keep(keep, raw);
     return { code: raw.code, out: this.#named(raw.out), err: this.#named(raw.err) };
   }
@@ -77,9 +77,9 @@ export class AmtoolSession {
   #run(args: readonly string[], input: string): Promise<RawOutcome> {
     return new Promise((resolve, reject) => {
       const child = spawn(this.#command, [...args], {
-        cwd: this.#folder,
+        cwd: this.#directory,
         // A separate HOME keeps amtool from reading the developer's configuration file.
-        env: { PATH: process.env['PATH'], HOME: this.#folder, USER: 'tester', TZ: 'UTC' },
+        env: { PATH: process.env['PATH'], HOME: this.#directory, USER: 'tester', TZ: 'UTC' },
         timeout: LIMIT_MS,
         killSignal: 'SIGKILL',
       });
@@ -120,7 +120,7 @@ export class AmtoolSession {
       text
         .replaceAll(this.#url, '<url>')
         .replaceAll(new URL(this.#url).host, '<host>')
-        .replaceAll(this.#folder, '<folder>')
+        .replaceAll(this.#directory, '<folder>')
         .replace(ID, (id) => this.#nameOf(id))
         .replace(TIME, (time) => this.#nameOfTime(time))
         .replace(/"versionInfo":\{[^}]*\}/, '"versionInfo":{…}')

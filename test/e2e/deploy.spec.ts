@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { parse } from 'yaml';
-import { ask } from '../support/http.ts';
+import { httpRequest } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { ChildProgram, untilReady } from '../support/process.ts';
 import { type Manifest, problemsOf, readManifests } from './manifests.ts';
@@ -79,46 +79,46 @@ describe('the mixin', () => {
         expr: expr.replaceAll('$__rate_interval', '5m'),
       }));
     expect(rules.length).toBeGreaterThan(20);
-    const folder = mkdtempSync(join(tmpdir(), 'tocsin-mixin-'));
+    const directory = mkdtempSync(join(tmpdir(), 'tocsin-mixin-'));
     try {
-      const file = join(folder, 'panels.yml');
+      const file = join(directory, 'panels.yml');
       writeFileSync(file, JSON.stringify({ groups: [{ name: 'panels', rules }] }));
       expect(run('promtool', 'check', 'rules', file)).toContain(`${rules.length} rules found`);
     } finally {
-      rmSync(folder, { recursive: true });
+      rmSync(directory, { recursive: true });
     }
   });
 });
 
 describe('the systemd unit', () => {
   it('is accepted by systemd', () => {
-    const folder = mkdtempSync(join(tmpdir(), 'tocsin-unit-'));
+    const directory = mkdtempSync(join(tmpdir(), 'tocsin-unit-'));
     try {
-      const file = join(folder, 'tocsin.service');
+      const file = join(directory, 'tocsin.service');
       // The unit's command is not installed on the test machine.
       writeFileSync(file, read('systemd/tocsin.service').replace('=tocsin --', '=/bin/true --'));
       expect(run('systemd-analyze', 'verify', '--man=no', file)).toBe('');
     } finally {
-      rmSync(folder, { recursive: true });
+      rmSync(directory, { recursive: true });
     }
   });
 });
 
 describe('the image', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'tocsin-image-'));
+  const directory = mkdtempSync(join(tmpdir(), 'tocsin-image-'));
   beforeAll(() => {
-    execFileSync(NODE, ['scripts/image-files.ts', folder], { cwd: ROOT });
+    execFileSync(NODE, ['scripts/image-files.ts', directory], { cwd: ROOT });
   });
-  afterAll(() => rmSync(folder, { recursive: true }));
+  afterAll(() => rmSync(directory, { recursive: true }));
 
   it('runs with only its own files, and its health check reports its state', async () => {
     const storage = mkdtempSync(join(tmpdir(), 'tocsin-data-'));
     const port = await freePort();
     const program = new ChildProgram({
       name: 'the image',
-      command: join(folder, 'tocsin'),
+      command: join(directory, 'tocsin'),
       args: [
-        `--config.file=${join(folder, 'tocsin.yml')}`,
+        `--config.file=${join(directory, 'tocsin.yml')}`,
         `--storage.path=${storage}`,
         `--web.listen-address=127.0.0.1:${port}`,
         '--cluster.listen-address=',
@@ -129,12 +129,12 @@ describe('the image', () => {
       new ChildProgram({
         name: 'the health check',
         command: NODE,
-        args: [join(folder, 'dist/healthcheck.js')],
+        args: [join(directory, 'dist/healthcheck.js')],
         env: { TOCSIN_HEALTH_URL: `http://127.0.0.1:${port}${path}` },
       });
     try {
       await untilReady(program, `http://127.0.0.1:${port}/-/ready`);
-      expect((await ask(`http://127.0.0.1:${port}/api/v2/alerts`)).status).toBe(200);
+      expect((await httpRequest(`http://127.0.0.1:${port}/api/v2/alerts`)).status).toBe(200);
       expect((await health('/-/healthy').exited).code).toBe(0);
       expect((await health('/no-such-path').exited).code).toBe(1);
       await program.stop();

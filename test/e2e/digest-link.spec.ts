@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startServer as startChat } from '../../src/receivers/testing/test-server.ts';
-import { ask, postJson } from '../support/http.ts';
+import { httpRequest, postJson } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 
 jest.setTimeout(120_000);
@@ -20,7 +20,7 @@ function nodesIn(text: string): ReadonlySet<string> {
 it("opens exactly a digest's groups with its acknowledgement link, after a restart", async () => {
   const digest = Promise.withResolvers<string>();
   const chat = await startChat({
-    answer: ({ body }, response) => {
+    respond: ({ body }, response) => {
       if (nodesIn(body).size > 1) digest.resolve(body);
       response.end('{"errcode":0}');
     },
@@ -59,7 +59,7 @@ it("opens exactly a digest's groups with its acknowledgement link, after a resta
 
   const restarted = await start();
   const [path = ''] = /\/ack\/\w+/.exec(message) ?? [];
-  const page = await ask(restarted.url + path);
+  const page = await httpRequest(restarted.url + path);
   expect(nodesIn(message).size).toBeLessThan(alerts.length);
   expect(nodesIn(page.text)).toEqual(nodesIn(message));
 });

@@ -15,11 +15,11 @@ const ROOT = join(import.meta.dirname, '../..');
 const PROGRAM = join(ROOT, 'test/e2e/manifests.checked.ts');
 
 /** The objects in a directory's YAML files, recursively, except kustomizations. */
-export function readManifests(folder: string): Manifest[] {
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+export function readManifests(directory: string): Manifest[] {
+  return readdirSync(directory, { recursive: true, encoding: 'utf8' })
     .filter((path) => path.endsWith('.yaml') && !path.endsWith('kustomization.yaml'))
     .sort()
-    .flatMap((path) => parseAllDocuments(readFileSync(join(folder, path), 'utf8')))
+    .flatMap((path) => parseAllDocuments(readFileSync(join(directory, path), 'utf8')))
     .map((document) => document.toJS() as Manifest);
 }
 

@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { ask, getJson, postJson } from '../support/http.ts';
+import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { ChildProgram, untilReady } from '../support/process.ts';
 import { alertmanagerProgram, type ServerProgram, tocsinProgram } from '../support/servers.ts';
@@ -39,19 +39,19 @@ if (original === undefined) {
   describe('migration from Alertmanager to Tocsin, and rollback', () => {
     const cleanup = new AsyncDisposableStack();
     let sink: WebhookSink;
-    let folder: string;
+    let directory: string;
     let shownBefore: Shown;
 
     beforeAll(async () => {
       sink = await WebhookSink.start();
       cleanup.defer(() => sink.close());
-      folder = await mkdtemp(join(tmpdir(), 'tocsin-migration-'));
-      cleanup.defer(() => rm(folder, { recursive: true, force: true }));
-      await writeFile(join(folder, 'config.yml'), config(sink));
+      directory = await mkdtemp(join(tmpdir(), 'tocsin-migration-'));
+      cleanup.defer(() => rm(directory, { recursive: true, force: true }));
+      await writeFile(join(directory, 'config.yml'), config(sink));
       await serving(original, 'theirs', async (url) => {
         await silence(url, 'muted', 'stays');
         const id = await silence(url, 'gone', 'ends');
-        await ask(`${url}/api/v2/silence/${id}`, { method: 'DELETE' });
+        await httpRequest(`${url}/api/v2/silence/${id}`, { method: 'DELETE' });
         await fire(url, 'muted');
         await fire(url, 'told');
         await sink.waitUntil(({ length }) => length === 1, LIMIT_MS);
@@ -73,8 +73,8 @@ if (original === undefined) {
         command: program.command,
         args: [
           ...program.args,
-          `--config.file=${join(folder, 'config.yml')}`,
-          `--storage.path=${join(folder, data)}`,
+          `--config.file=${join(directory, 'config.yml')}`,
+          `--storage.path=${join(directory, data)}`,
           `--web.listen-address=127.0.0.1:${port}`,
           '--cluster.listen-address=',
         ],
@@ -99,7 +99,7 @@ if (original === undefined) {
     }
 
     it('imports silences and the notification log', async () => {
-      cpSync(join(folder, 'theirs'), join(folder, 'ours'), { recursive: true });
+      cpSync(join(directory, 'theirs'), join(directory, 'ours'), { recursive: true });
       await serving(tocsinProgram(), 'ours', async (url) => {
         expect(await silencesOf(url)).toEqual(shownBefore);
         await expectNothingRepeated(url, 'first news');
@@ -109,7 +109,7 @@ if (original === undefined) {
 
     it('exports them for a rollback, including later changes', async () => {
       const { command, args } = tocsinProgram();
-      const [from, to] = [join(folder, 'ours'), join(folder, 'back')];
+      const [from, to] = [join(directory, 'ours'), join(directory, 'back')];
       const flags = ['export', `--storage.path=${from}`, `--output=${to}`];
       const run = spawnSync(command, [...args, ...flags], { encoding: 'utf8' });
       expect([run.status, run.stderr]).toEqual([0, '']);
@@ -124,7 +124,7 @@ if (original === undefined) {
 
     it('imports the changes made after the rollback', async () => {
       for (const file of ['silences', 'nflog'])
-        cpSync(join(folder, 'back', file), join(folder, 'ours', file), { force: true });
+        cpSync(join(directory, 'back', file), join(directory, 'ours', file), { force: true });
       await serving(tocsinProgram(), 'ours', async (url) => {
         const comments = Object.values(await silencesOf(url)).map(([, comment]) => comment);
         expect(comments).toEqual(expect.arrayContaining(['made here', 'made there']));

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import { ask, postJson } from '../support/http.ts';
+import { httpRequest, postJson } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { describeWithProgram } from '../support/prerequisites.ts';
 import { ChildProgram, untilReady } from '../support/process.ts';
@@ -112,7 +112,7 @@ describeWithProgram('a real ntfy server', 'ntfy', command, () => {
     const poll = async (): Promise<boolean> => {
       // Each poll counts as another visitor, so that it does not use up Tocsin's rate limit.
       const headers = { 'x-forwarded-for': `10.0.${++polls >> 8}.${polls % 256}` };
-      const { status, text } = await ask(`${topicUrl}/json?poll=1`, { headers });
+      const { status, text } = await httpRequest(`${topicUrl}/json?poll=1`, { headers });
       // ntfy sometimes fails a poll that coincides with a publication.
       if (status === 500) return false;
       messages = text
@@ -139,7 +139,7 @@ describeWithProgram('a real ntfy server', 'ntfy', command, () => {
       actions: [{ label: 'Acknowledge' }, { label: 'Runbook' }, { label: 'Silence' }],
     });
     const { pathname } = new URL(firing?.actions?.[0]?.url ?? '');
-    expect((await ask(tocsin.url + pathname)).text).toContain('1 alert firing');
+    expect((await httpRequest(tocsin.url + pathname)).text).toContain('1 alert firing');
 
     await post([{ ...alert, endsAt: new Date().toISOString() }]);
     const [, resolved] = await messagesOf(`${protectedUrl}/db`, ({ length }) => length > 1);

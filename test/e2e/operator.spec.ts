@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { parse } from 'yaml';
 import type { ExplainResponse } from '../../src/api/contract/explain.ts';
 import { eventually } from '../support/eventually.ts';
-import { ask, getJson, postJson } from '../support/http.ts';
+import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { ChildProgram, untilReady } from '../support/process.ts';
 import { tocsinProgram } from '../support/servers.ts';
@@ -107,7 +107,7 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]`;
   // Each replica must have had its turn, or a duplicate could still follow.
   for (const url of urls) await eventually(() => hasFlushed(url), `${url} flushes`, LIMIT_MS);
   for (const url of urls)
-    expect((await ask(`${url}/-/reload`, { method: 'POST' })).status).toBe(200);
+    expect((await httpRequest(`${url}/-/reload`, { method: 'POST' })).status).toBe(200);
   await post({ labels, endsAt: new Date().toISOString() });
   await sink.waitUntil((all) => all.some(({ payload }) => payload.status === 'resolved'), LIMIT_MS);
   for (const url of urls)
@@ -133,5 +133,7 @@ async function hasFlushed(url: string): Promise<boolean> {
 
 /** A group is deleted once the flush of its last resolved alert has ended. */
 async function hasNoGroups(url: string): Promise<boolean> {
-  return /^alertmanager_dispatcher_aggregation_groups 0$/m.test((await ask(`${url}/metrics`)).text);
+  return /^alertmanager_dispatcher_aggregation_groups 0$/m.test(
+    (await httpRequest(`${url}/metrics`)).text,
+  );
 }

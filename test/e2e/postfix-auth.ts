@@ -41,9 +41,9 @@ export async function startPostfixAuth(user: string, password: string): Promise<
         const talk = talks.get(id);
         if ((command !== 'AUTH' && command !== 'CONT') || talk === undefined) continue;
         const given = command === 'CONT' ? rest[0] : /\tresp=(\S*)/.exec(line)?.[1];
-        const answer = talk.answer(id, given);
-        if (answer.startsWith('OK')) logins.push(talk.method);
-        socket.write(`${answer}\n`);
+        const response = talk.respond(id, given);
+        if (response.startsWith('OK')) logins.push(talk.method);
+        socket.write(`${response}\n`);
       }
     });
   });
@@ -73,7 +73,7 @@ class Talk {
   }
 
   /** The next response for the client `id`. `given` is its last message, in base64. */
-  answer(id: string, given: string | undefined): string {
+  respond(id: string, given: string | undefined): string {
     if (given !== undefined) this.#given.push(Buffer.from(given, 'base64').toString('utf8'));
     const questions = { PLAIN: [''], LOGIN: ['Username:', 'Password:'], 'CRAM-MD5': [CHALLENGE] };
     const asked = questions[this.method as keyof typeof questions][this.#given.length];

@@ -13,7 +13,7 @@ const LIFETIME_S = 120;
 /** The owner of delivered emails: the user `nobody`. */
 const NOBODY = 65534;
 /** The queue directories that Postfix owns. Those accessible to other users come last. */
-const QUEUE_FOLDERS =
+const QUEUE_DIRECTORIES =
   'active bounce corrupt defer deferred flush hold incoming private saved trace'.split(' ');
 
 /** Why Postfix cannot run on this machine; undefined if it can. */
@@ -33,27 +33,27 @@ export class Postfix {
   /** The port for implicit TLS. */
   readonly tlsPort: number;
   readonly #program: ChildProgram;
-  readonly #folder: string;
+  readonly #directory: string;
 
-  private constructor(ports: readonly [number, number], program: ChildProgram, folder: string) {
+  private constructor(ports: readonly [number, number], program: ChildProgram, directory: string) {
     [this.port, this.tlsPort] = ports;
     this.#program = program;
-    this.#folder = folder;
+    this.#directory = directory;
   }
 
   /** `authPort` is the port of the Dovecot-protocol authentication server. */
   static async start(authPort: number): Promise<Postfix> {
-    const folder = await mkdtemp(join(tmpdir(), 'tocsin-postfix-'));
-    await makeFolders(folder);
+    const directory = await mkdtemp(join(tmpdir(), 'tocsin-postfix-'));
+    await makeDirectories(directory);
     const ports = [await freePort(), await freePort()] as const;
-    await writeFile(join(folder, 'conf/main.cf'), mainConfig(folder, authPort));
-    await writeFile(join(folder, 'conf/master.cf'), masterConfig(...ports));
+    await writeFile(join(directory, 'conf/main.cf'), mainConfig(directory, authPort));
+    await writeFile(join(directory, 'conf/master.cf'), masterConfig(...ports));
     const program = new ChildProgram({
       name: 'postfix',
       command: join(DAEMONS, 'master'),
-      args: ['-d', '-e', String(LIFETIME_S), '-c', join(folder, 'conf')],
+      args: ['-d', '-e', String(LIFETIME_S), '-c', join(directory, 'conf')],
     });
-    const postfix = new Postfix(ports, program, folder);
+    const postfix = new Postfix(ports, program, directory);
     for (let tries = 0; !(await postfix.log()).includes('daemon started'); tries++) {
       if (tries > 200 || !program.running) {
         const said = `${program.output}${await postfix.log()}`;
@@ -67,12 +67,12 @@ export class Postfix {
 
   /** The Postfix log. */
   log(): Promise<string> {
-    return readFile(join(this.#folder, 'log'), 'utf8').catch(() => '');
+    return readFile(join(this.#directory, 'log'), 'utf8').catch(() => '');
   }
 
   /** The emails delivered to `user`, sorted by file name. */
   async mails(user: string): Promise<readonly string[]> {
-    const box = join(this.#folder, 'mail', user, 'new');
+    const box = join(this.#directory, 'mail', user, 'new');
     const names = await readdir(box).catch((): string[] => []);
     return Promise.all(names.sort().map((name) => readFile(join(box, name), 'utf8')));
   }
@@ -81,30 +81,30 @@ export class Postfix {
     try {
       await this.#program.stop();
     } finally {
-      await rm(this.#folder, { recursive: true, force: true });
+      await rm(this.#directory, { recursive: true, force: true });
     }
   }
 }
 
-async function makeFolders(folder: string): Promise<void> {
+async function makeDirectories(directory: string): Promise<void> {
   const [user, group] = [
     await idOf('/etc/passwd', 'postfix'),
     await idOf('/etc/group', 'postdrop'),
   ];
-  await chmod(folder, 0o755);
-  for (const name of ['conf', 'queue', 'queue/pid']) await mkdir(join(folder, name));
+  await chmod(directory, 0o755);
+  for (const name of ['conf', 'queue', 'queue/pid']) await mkdir(join(directory, name));
   const own = async (name: string, mode: number, groupId = 0): Promise<void> => {
-    const path = join(folder, name);
+    const path = join(directory, name);
     await mkdir(path);
     await chmod(path, mode);
     await chown(path, user, groupId);
   };
-  for (const name of ['data', ...QUEUE_FOLDERS.map((each) => `queue/${each}`)])
+  for (const name of ['data', ...QUEUE_DIRECTORIES.map((each) => `queue/${each}`)])
     await own(name, 0o700);
   await own('queue/public', 0o710, group);
   await own('queue/maildrop', 0o730, group);
-  await mkdir(join(folder, 'mail'));
-  await chown(join(folder, 'mail'), NOBODY, NOBODY);
+  await mkdir(join(directory, 'mail'));
+  await chown(join(directory, 'mail'), NOBODY, NOBODY);
 }
 
 /** Reads a user or group ID from `file`. */
@@ -115,16 +115,16 @@ async function idOf(file: string, name: string): Promise<number> {
   return Number(id);
 }
 
-function mainConfig(folder: string, authPort: number): string {
+function mainConfig(directory: string, authPort: number): string {
   return `
 compatibility_level = 3.6
-queue_directory = ${folder}/queue
-data_directory = ${folder}/data
+queue_directory = ${directory}/queue
+data_directory = ${directory}/data
 daemon_directory = ${DAEMONS}
 mail_owner = postfix
 setgid_group = postdrop
-maillog_file = ${folder}/log
-maillog_file_prefixes = ${folder}
+maillog_file = ${directory}/log
+maillog_file_prefixes = ${directory}
 inet_interfaces = 127.0.0.1
 inet_protocols = ipv4
 myhostname = mail.example.org
@@ -132,7 +132,7 @@ mydestination =
 mynetworks =
 alias_maps =
 virtual_mailbox_domains = example.org
-virtual_mailbox_base = ${folder}/mail
+virtual_mailbox_base = ${directory}/mail
 virtual_mailbox_maps = inline:{a@example.org=a/ b@example.org=b/}
 virtual_minimum_uid = 1
 virtual_uid_maps = static:${NOBODY}

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { ask, getJson } from '../support/http.ts';
+import { httpRequest, getJson } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { startServer, subjectProgram } from '../support/servers.ts';
 import type { Server } from '../support/servers.ts';
@@ -171,7 +171,7 @@ if (command === undefined) {
 
 /** Reads a counter from Prometheus' own `/metrics`, summed over its labels. */
 async function sentTotal(prometheus: Prometheus, metric: string): Promise<number> {
-  const { text } = await ask(`${prometheus.url}/metrics`);
+  const { text } = await httpRequest(`${prometheus.url}/metrics`);
   const values = text
     .split('\n')
     .filter((line) => line.startsWith(metric))

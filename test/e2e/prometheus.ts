@@ -30,12 +30,12 @@ interface Reply<T> {
 export class Prometheus {
   readonly url: string;
   readonly #program: ChildProgram;
-  readonly #folder: string;
+  readonly #directory: string;
 
-  private constructor(url: string, program: ChildProgram, folder: string) {
+  private constructor(url: string, program: ChildProgram, directory: string) {
     this.url = url;
     this.#program = program;
-    this.#folder = folder;
+    this.#directory = directory;
   }
 
   /** Starts `command` with the text of prometheus.yml and of the rules it names as rules.yml. */
@@ -45,22 +45,22 @@ export class Prometheus {
     rules: string,
     resendDelay = '1s',
   ): Promise<Prometheus> {
-    const folder = await mkdtemp(join(tmpdir(), 'tocsin-prometheus-'));
-    await writeFile(join(folder, 'prometheus.yml'), config);
-    await writeFile(join(folder, 'rules.yml'), rules);
+    const directory = await mkdtemp(join(tmpdir(), 'tocsin-prometheus-'));
+    await writeFile(join(directory, 'prometheus.yml'), config);
+    await writeFile(join(directory, 'rules.yml'), rules);
     const port = await freePort();
     const program = new ChildProgram({
       name: 'prometheus',
       command,
       args: [
         '--config.file=prometheus.yml',
-        `--storage.tsdb.path=${join(folder, 'data')}`,
+        `--storage.tsdb.path=${join(directory, 'data')}`,
         `--web.listen-address=127.0.0.1:${port}`,
         `--rules.alert.resend-delay=${resendDelay}`,
       ],
-      cwd: folder,
+      cwd: directory,
     });
-    const prometheus = new Prometheus(`http://127.0.0.1:${port}`, program, folder);
+    const prometheus = new Prometheus(`http://127.0.0.1:${port}`, program, directory);
     try {
       await untilReady(program, `${prometheus.url}/-/ready`, 60_000);
     } catch (error) {
@@ -101,7 +101,7 @@ export class Prometheus {
     try {
       await this.#program.stop();
     } finally {
-      await rm(this.#folder, { recursive: true, force: true });
+      await rm(this.#directory, { recursive: true, force: true });
     }
   }
 }

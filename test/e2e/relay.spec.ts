@@ -16,9 +16,9 @@ describeWithProgram('the relay', 'prometheus-alertmanager', alertmanagerProgram(
     await using cleanup = new AsyncDisposableStack();
     const robot = await WebhookSink.start();
     cleanup.defer(() => robot.close());
-    const folder = await mkdtemp(join(tmpdir(), 'tocsin-test-'));
-    cleanup.defer(() => rm(folder, { recursive: true, force: true }));
-    const extensions = join(folder, 'more.yml');
+    const directory = await mkdtemp(join(tmpdir(), 'tocsin-test-'));
+    cleanup.defer(() => rm(directory, { recursive: true, force: true }));
+    const extensions = join(directory, 'more.yml');
     await writeFile(extensions, `relay: { robot_url: "${robot.url('/send')}" }\n`);
     const relay = await startServer({
       program: tocsinProgram(),

@@ -15,13 +15,13 @@ const HASH = '$2b$06$qPlNvhDv12A2PU6JGm8vnuczCTyQHl0cbeT2Vsz93Y73YOiDd6gaa';
 const TLS = 'tls_server_config: { cert_file: server.crt, key_file: server.key';
 const LIMIT_MS = 30_000;
 
-let folder: string;
+let directory: string;
 
 /** Creates a CA, a server certificate, a client certificate and a self-signed certificate. */
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'tocsin-tls-'));
+  directory = await mkdtemp(join(tmpdir(), 'tocsin-tls-'));
   const openssl = (...args: readonly string[]): void => {
-    execFileSync('openssl', args, { cwd: folder, stdio: ['ignore', 'ignore', 'pipe'] });
+    execFileSync('openssl', args, { cwd: directory, stdio: ['ignore', 'ignore', 'pipe'] });
   };
   const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes'];
   const own = (name: string): void =>
@@ -39,7 +39,7 @@ beforeAll(async () => {
       `/CN=${name}`,
     );
   const signed = async (name: string, names: string, usage: string): Promise<void> => {
-    await writeFile(join(folder, 'ext'), `subjectAltName=${names}\nextendedKeyUsage=${usage}\n`);
+    await writeFile(join(directory, 'ext'), `subjectAltName=${names}\nextendedKeyUsage=${usage}\n`);
     openssl('req', ...key, '-keyout', `${name}.key`, '-out', `${name}.csr`, '-subj', `/CN=${name}`);
     openssl(
       'x509',
@@ -65,11 +65,11 @@ beforeAll(async () => {
   await signed('newer', 'DNS:localhost,IP:127.0.0.1', 'serverAuth');
   await signed('client', 'DNS:client.example,URI:spiffe://a/b', 'clientAuth');
   await writeFile(
-    join(folder, 'am.yml'),
+    join(directory, 'am.yml'),
     'route: { receiver: nobody }\nreceivers: [{ name: nobody }]\n',
   );
 }, LIMIT_MS);
-afterAll(() => rm(folder, { recursive: true }));
+afterAll(() => rm(directory, { recursive: true }));
 
 interface Outcome {
   readonly code: number;
@@ -78,7 +78,7 @@ interface Outcome {
 
 function run(command: string, args: readonly string[]): Promise<Outcome> {
   return new Promise((resolve) => {
-    execFile(command, args, { cwd: folder, timeout: LIMIT_MS }, (error, stdout, stderr) => {
+    execFile(command, args, { cwd: directory, timeout: LIMIT_MS }, (error, stdout, stderr) => {
       const code = error === null ? 0 : Number(error.code ?? -1);
       resolve({ code, out: stdout + stderr });
     });
@@ -107,7 +107,7 @@ afterEach(async () => {
 });
 
 async function start(web: string, ...more: readonly string[]): Promise<string> {
-  await writeFile(join(folder, 'web.yml'), web);
+  await writeFile(join(directory, 'web.yml'), web);
   const { command, args } = tocsinProgram();
   const port = await freePort();
   const url = `https://localhost:${port}`;
@@ -123,7 +123,7 @@ async function start(web: string, ...more: readonly string[]): Promise<string> {
     name: 'tocsin',
     command,
     args: [...args, ...flags],
-    cwd: folder,
+    cwd: directory,
   });
   running = { url, program };
   // A server that requires a client certificate is up once it rejects the connection.
@@ -211,8 +211,8 @@ describe('curl over TLS', () => {
   it(
     'has people open links in messages without a certificate, and nothing else',
     async () => {
-      await writeFile(join(folder, 'link.key'), 'k'.repeat(32));
-      await writeFile(join(folder, 'tocsin.yml'), 'acknowledge: { link_key_file: link.key }');
+      await writeFile(join(directory, 'link.key'), 'k'.repeat(32));
+      await writeFile(join(directory, 'tocsin.yml'), 'acknowledge: { link_key_file: link.key }');
       const policy = 'client_auth_type: RequireAndVerifyClientCert, client_ca_file: ca.crt';
       const url = await start(`${TLS}, ${policy} }\n`, '--config.extensions=tocsin.yml');
       for (const http of ['--http2', '--http1.1']) {
@@ -232,13 +232,13 @@ describe('curl over TLS', () => {
     'sees a new certificate without a restart',
     async () => {
       for (const kind of ['crt', 'key'])
-        await copyFile(join(folder, `server.${kind}`), join(folder, `live.${kind}`));
+        await copyFile(join(directory, `server.${kind}`), join(directory, `live.${kind}`));
       const url = await start('tls_server_config: { cert_file: live.crt, key_file: live.key }\n');
       const subject = async (): Promise<string> =>
         (await run('curl', ['-sv', '--cacert', 'ca.crt', `${url}/-/healthy`])).out;
       expect(await subject()).toContain('subject: CN=server');
       for (const kind of ['crt', 'key'])
-        await copyFile(join(folder, `newer.${kind}`), join(folder, `live.${kind}`));
+        await copyFile(join(directory, `newer.${kind}`), join(directory, `live.${kind}`));
       await eventually(
         async () => (await subject()).includes('subject: CN=newer'),
         'the new certificate',
@@ -271,7 +271,7 @@ describeWithProgram('amtool', 'amtool', amtool, () => {
   it('works over TLS with a user and a password', async () => {
     const url = await start(`${TLS} }\nbasic_auth_users: { alice: ${HASH} }\n`);
     await writeFile(
-      join(folder, 'client.yml'),
+      join(directory, 'client.yml'),
       'basic_auth: { username: alice, password: secret }\ntls_config: { ca_file: ca.crt }\n',
     );
     const call = (...args: readonly string[]): Promise<Outcome> =>
@@ -310,7 +310,7 @@ alerting:
   alertmanagers:
     - scheme: https
       basic_auth: { username: alice, password: secret }
-      tls_config: { ca_file: ${join(folder, 'ca.crt')} }
+      tls_config: { ca_file: ${join(directory, 'ca.crt')} }
       static_configs: [{ targets: ['${host}'] }]
 `;
       const rules = 'groups: [{ name: g, rules: [{ alert: Always, expr: vector(1) }] }]\n';

@@ -67,7 +67,7 @@ const path = fc.oneof(
 /** A query to the extension API. */
 export const extGet: fc.Arbitrary<FuzzRequest> = fc.tuple(path, query).map(([where, asked]) => ({
   path: `/api/ext/v1/${where}?${asked}`,
-  question: { method: 'GET' },
+  options: { method: 'GET' },
 }));
 
 const junk = fc.jsonValue({ maxDepth: 3 });

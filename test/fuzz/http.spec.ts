@@ -1,7 +1,7 @@
 import { Agent } from 'node:http';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { fc } from '../../src/base/testing/properties.ts';
-import { ask, getJson, postJson } from '../support/http.ts';
+import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { startServer, subjectProgram } from '../support/servers.ts';
 import type { Server } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
@@ -45,10 +45,10 @@ beforeAll(async () => {
 afterAll(() => cleanup.disposeAsync());
 
 /** Sends a request and asserts a timely response that is not a server error. */
-async function answered({ path, question }: FuzzRequest): Promise<number> {
+async function answered({ path, options }: FuzzRequest): Promise<number> {
   const url = new URL(server.url);
-  const { status, text } = await ask(`${url.origin}${path}`, {
-    ...question,
+  const { status, text } = await httpRequest(`${url.origin}${path}`, {
+    ...options,
     agent,
     timeoutMs: LIMIT_MS,
   });
@@ -129,7 +129,10 @@ async function endSilences(): Promise<void> {
   const held = (await getJson(silences)) as readonly { readonly id: string }[];
   expect(held.length).toBeGreaterThan(bodies / 40);
   for (const { id } of held) {
-    const { status } = await ask(`${server.url}/api/v2/silence/${id}`, { method: 'DELETE', agent });
+    const { status } = await httpRequest(`${server.url}/api/v2/silence/${id}`, {
+      method: 'DELETE',
+      agent,
+    });
     expect(status).toBe(200);
   }
   expect(await getJson(silences)).toEqual([]);

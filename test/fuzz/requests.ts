@@ -1,10 +1,10 @@
 import { fc } from '../../src/base/testing/properties.ts';
-import type { HttpQuestion } from '../support/http.ts';
+import type { HttpRequestOptions } from '../support/http.ts';
 
 /** A request of a fuzz run. */
 export interface FuzzRequest {
   readonly path: string;
-  readonly question: HttpQuestion;
+  readonly options: HttpRequestOptions;
 }
 
 const NAMES = [
@@ -170,7 +170,7 @@ const contentType = fc.oneof(
 export const postOf = (where: string, good: fc.Arbitrary<string>): fc.Arbitrary<FuzzRequest> =>
   fc.tuple(bodyOf(good), contentType).map(([content, type]) => ({
     path: where,
-    question: {
+    options: {
       method: 'POST',
       headers: type === '' ? {} : { 'Content-Type': type },
       body: content,
@@ -339,5 +339,5 @@ export const otherRequest: fc.Arbitrary<FuzzRequest> = fc
   .tuple(path, query, method, headers)
   .map(([where, asked, verb, extra]) => ({
     path: asked === '' ? where : `${where}?${asked}`,
-    question: { method: verb, headers: extra },
+    options: { method: verb, headers: extra },
   }));

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from '@jest/globals';
 import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/eventually.ts';
-import { ask } from '../support/http.ts';
+import { httpRequest } from '../support/http.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 import { type Kind, Replica, type ReplicaOptions, WAIT_MS, untilTogether } from './replica.ts';
 
@@ -32,25 +32,25 @@ export class InteropCluster {
   /** Replicas that were stopped or killed. */
   readonly #gone: Replica[] = [];
   readonly sink: WebhookSink;
-  readonly folder: string;
+  readonly directory: string;
   /** Settings shared by all replicas. */
   flags: readonly string[] = FLAGS;
 
-  private constructor(sink: WebhookSink, folder: string) {
+  private constructor(sink: WebhookSink, directory: string) {
     this.sink = sink;
-    this.folder = folder;
+    this.directory = directory;
   }
 
   /** Calls `use` with an empty cluster, and stops all replicas afterwards. */
   static async with(use: (cluster: InteropCluster) => Promise<void>): Promise<void> {
-    const folder = await mkdtemp(join(tmpdir(), 'tocsin-interop-'));
-    const cluster = new InteropCluster(await WebhookSink.start(), folder);
+    const directory = await mkdtemp(join(tmpdir(), 'tocsin-interop-'));
+    const cluster = new InteropCluster(await WebhookSink.start(), directory);
     try {
       await use(cluster);
     } finally {
       await Promise.allSettled(cluster.replicas.map((replica) => replica.stop()));
       await cluster.sink.close();
-      await rm(folder, { recursive: true, force: true });
+      await rm(directory, { recursive: true, force: true });
     }
   }
 
@@ -70,7 +70,7 @@ export class InteropCluster {
 
   /** A data directory that outlives a replica. */
   storage(name: string): string {
-    return join(this.folder, name);
+    return join(this.directory, name);
   }
 
   stop(replica: Replica): Promise<void> {
@@ -98,7 +98,7 @@ export class InteropCluster {
       ids.map(async (id, made) => {
         const other = this.replicas[(made + 1) % this.replicas.length];
         const url = `${other?.server.url ?? ''}/api/v2/silence/${id}`;
-        expect((await ask(url, { method: 'DELETE' })).status).toBe(200);
+        expect((await httpRequest(url, { method: 'DELETE' })).status).toBe(200);
       }),
     );
     await this.allHave('expired', ids);

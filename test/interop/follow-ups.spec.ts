@@ -26,8 +26,8 @@ it.each<readonly [Kind, Kind, Kind]>([
   'in a cluster of %s, %s and %s one replica follows up what nobody has acknowledged, and all heed who has',
   async (...kinds) => {
     const sink = await WebhookSink.start();
-    const folder = await mkdtemp(join(tmpdir(), 'tocsin-interop-'));
-    const extensions = join(folder, 'tocsin.yml');
+    const directory = await mkdtemp(join(tmpdir(), 'tocsin-interop-'));
+    const extensions = join(directory, 'tocsin.yml');
     await writeFile(extensions, EXTENSIONS);
     const hook = `webhook_configs: [{ url: '${sink.url()}' }]`;
     const config = `
@@ -82,7 +82,7 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]
     } finally {
       await Promise.all(replicas.map((replica) => replica.stop()));
       await sink.close();
-      await rm(folder, { recursive: true, force: true });
+      await rm(directory, { recursive: true, force: true });
     }
   },
   180_000,

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/eventually.ts';
-import { ask } from '../support/http.ts';
+import { httpRequest } from '../support/http.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 import { type Kind, Replica, WAIT_MS, untilTogether } from './replica.ts';
 
@@ -62,7 +62,9 @@ describe.each<[first: Kind, second: Kind]>([
           'the silence',
           WAIT_MS,
         );
-        const gone = await ask(`${to.server.url}/api/v2/silence/${id}`, { method: 'DELETE' });
+        const gone = await httpRequest(`${to.server.url}/api/v2/silence/${id}`, {
+          method: 'DELETE',
+        });
         expect(gone.status).toBe(200);
         await eventually(
           async () => (await from.silences('expired')).includes(id),

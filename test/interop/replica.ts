@@ -95,15 +95,15 @@ export class Replica {
   /** Creates a one-hour silence and returns its ID. */
   async silence(name: string, value: string, comment = 'interop'): Promise<string> {
     const now = Date.now();
-    const answer = await postJson(`${this.server.url}/api/v2/silences`, {
+    const response = await postJson(`${this.server.url}/api/v2/silences`, {
       matchers: [{ name, value, isRegex: false, isEqual: true }],
       startsAt: new Date(now).toISOString(),
       endsAt: new Date(now + 3_600_000).toISOString(),
       createdBy: this.kind,
       comment,
     });
-    if (answer.status !== 200) throw new Error(`${answer.status} ${answer.text}`);
-    return (JSON.parse(answer.text) as { readonly silenceID: string }).silenceID;
+    if (response.status !== 200) throw new Error(`${response.status} ${response.text}`);
+    return (JSON.parse(response.text) as { readonly silenceID: string }).silenceID;
   }
 
   /** Creates the given number of silences, four at a time, and returns their IDs. */

@@ -34,7 +34,7 @@ async function fingerprints({ server }: Replica): Promise<readonly string[]> {
 it('keeps a Slack thread, and a manually resolved alert, through a failover and a restart of all replicas', async () => {
   let posted = 0;
   const slack = await startServer({
-    answer: (_request, response) => {
+    respond: (_request, response) => {
       const body = JSON.stringify({ ok: true, channel: 'C1', ts: `${++posted}.0` });
       response.setHeader('content-type', 'application/json').end(body);
     },
@@ -51,7 +51,7 @@ it('keeps a Slack thread, and a manually resolved alert, through a failover and 
     );
 
   await InteropCluster.with(async (cluster) => {
-    const extensions = join(cluster.folder, 'extensions.yml');
+    const extensions = join(cluster.directory, 'extensions.yml');
     await writeFile(extensions, 'sources: [{ name: grafana, kind: grafana }]');
     const names = new Map<Replica, string>();
     const start = async (name: string): Promise<void> => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { ask } from '../support/http.ts';
+import { httpRequest } from '../support/http.ts';
 import { writeTlsConfig } from './certificates.ts';
 import { InteropCluster } from './cluster.ts';
 import { type Kind, Replica } from './replica.ts';
@@ -22,7 +22,7 @@ describe('over mutual TLS', () => {
     '%s and %s know each other, share silences short and long, and notify once',
     (first, second) =>
       InteropCluster.with(async (cluster) => {
-        const file = await writeTlsConfig(cluster.folder);
+        const file = await writeTlsConfig(cluster.directory);
         cluster.flags = [...cluster.flags, `--cluster.tls-config=${file}`];
         await cluster.start(first);
         const stranger = await outsider(cluster);
@@ -32,7 +32,7 @@ describe('over mutual TLS', () => {
         await cluster.exchangeSilences('x'.repeat(900));
         await cluster.notifyOnce(['A', 'B', 'C']);
         for (const { server } of cluster.replicas)
-          expect((await ask(`${server.url}/metrics`)).text).toMatch(SENT);
+          expect((await httpRequest(`${server.url}/metrics`)).text).toMatch(SENT);
         expect((await stranger.cluster()).peers).toHaveLength(1);
         await stranger.stop();
         await cluster.stop(late);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { cpuSeconds, type MemoryField, residentBytes } from '../bench/proc.ts';
-import { ask, getJson, postJson } from '../support/http.ts';
+import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { ChildProgram, untilReady } from '../support/process.ts';
 import type { ServerProgram } from '../support/servers.ts';
 import type { NetworkLab } from './lab.ts';
@@ -118,12 +118,12 @@ export class Replicas {
   }
 
   async expire(host: number, id: string): Promise<void> {
-    await ask(`${this.url(host)}/api/v2/silence/${id}`, { method: 'DELETE' });
+    await httpRequest(`${this.url(host)}/api/v2/silence/${id}`, { method: 'DELETE' });
   }
 
   /** The state of a silence on a replica, or undefined if it is unknown there. */
   async silenceState(host: number, id: string): Promise<string | undefined> {
-    const { status, text } = await ask(`${this.url(host)}/api/v2/silence/${id}`);
+    const { status, text } = await httpRequest(`${this.url(host)}/api/v2/silence/${id}`);
     if (status !== 200) return undefined;
     return (JSON.parse(text) as { status: { state: string } }).status.state;
   }
@@ -154,7 +154,7 @@ export class Replicas {
   async metric(name: string): Promise<number> {
     let sum = 0;
     for (const host of this.#running.keys()) {
-      const { text } = await ask(`${this.url(host)}/metrics`);
+      const { text } = await httpRequest(`${this.url(host)}/metrics`);
       for (const [, value] of text.matchAll(new RegExp(`^${name}(?:{.*})? (\\S+)$`, 'gm')))
         sum += Number(value);
     }

@@ -8,7 +8,7 @@ import { Agent } from 'node:http';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { BATCH } from '../bench/alerts.ts';
-import { ask } from '../support/http.ts';
+import { httpRequest } from '../support/http.ts';
 import type { ServerProgram } from '../support/servers.ts';
 import { ALERT_NAME, volumeLabels } from './alerts.ts';
 import { insideNetwork, programNamed } from './inside.ts';
@@ -86,7 +86,7 @@ class Sender {
   }
 
   async #post(url: string, body: string): Promise<void> {
-    const { status, text } = await ask(`${url}/api/v2/alerts`, {
+    const { status, text } = await httpRequest(`${url}/api/v2/alerts`, {
       method: 'POST',
       headers: { 'Content-Type': 'application/json' },
       body,

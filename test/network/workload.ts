@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Prometheus, prometheusProgram } from '../e2e/prometheus.ts';
-import { ask, postJson } from '../support/http.ts';
+import { httpRequest, postJson } from '../support/http.ts';
 import { ALERT_NAME, volumeLabels } from './alerts.ts';
 import { type Ledger, SOURCE } from './ledger.ts';
 
@@ -79,7 +79,7 @@ export class Workload {
 
   /** How many alerts Prometheus has failed to send. It does not retry them before the next resend. */
   async droppedAlerts(): Promise<number> {
-    const { text } = await ask(`${this.#prometheus?.url ?? ''}/metrics`);
+    const { text } = await httpRequest(`${this.#prometheus?.url ?? ''}/metrics`);
     return Number(/^prometheus_notifications_dropped_total (\S+)$/m.exec(text)?.[1]);
   }
 

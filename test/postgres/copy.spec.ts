@@ -30,8 +30,8 @@ const ACKNOWLEDGEMENT: Acknowledgement = {
 
 withPostgres(() => {
   let postgres: Postgres;
-  let folder: string;
-  const path = (name: string): string => join(folder, name);
+  let directory: string;
+  const path = (name: string): string => join(directory, name);
 
   const historyOf = (name: string): SqliteHistory =>
     new SqliteHistory(
@@ -43,7 +43,7 @@ withPostgres(() => {
     );
 
   beforeAll(async () => {
-    folder = mkdtempSync(join(tmpdir(), 'tocsin-copy-'));
+    directory = mkdtempSync(join(tmpdir(), 'tocsin-copy-'));
     postgres = await Postgres.start();
     const { store } = openTestState(path('old'));
     const silences = Array.from({ length: 1200 }, (_, i) => aSilence(`s${i}`));
@@ -59,7 +59,7 @@ withPostgres(() => {
   });
   afterAll(async () => {
     await postgres.stop();
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   });
 
   const copy = async (from: string, to: string): Promise<string> => {

@@ -2,7 +2,7 @@
 import { Trial, type TrialOptions } from './trial.ts';
 
 const [groups = '2000', only, wanted] = process.argv.slice(2);
-const options = { groups: Number(groups), pauseMs: 30_000, awayMs: 60_000, limitMs: 150_000 };
+const options = { groups: Number(groups), pauseMs: 30_000, downtimeMs: 60_000, limitMs: 150_000 };
 
 for (const by of ['gossip', 'database'] satisfies TrialOptions['by'][]) {
   if (only !== undefined && only !== by) continue;

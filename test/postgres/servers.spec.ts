@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { eventually } from '../support/eventually.ts';
-import { ask, getJson, postJson } from '../support/http.ts';
+import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { Postgres } from '../support/postgres.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 import { type Delivery, WebhookSink } from '../support/webhook-sink.ts';
@@ -166,7 +166,7 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
         Number(postgres.sql(`SELECT pg_current_wal_lsn() - '0/0'::pg_lsn`));
       const records = async (): Promise<string | undefined> =>
         /^tocsin_database_records_written_total .*$/m.exec(
-          (await ask(`${first()}/metrics`)).text,
+          (await httpRequest(`${first()}/metrics`)).text,
         )?.[0];
       await send();
       // A peer may flush a group before it has all of its alerts; the rest follows in a second notification.
@@ -211,19 +211,19 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
         'a silence is refused with the reason',
         WAIT_MS,
       );
-      expect(await ask(`${first()}/-/ready`)).toMatchObject({
+      expect(await httpRequest(`${first()}/-/ready`)).toMatchObject({
         status: 200,
         text: expect.stringContaining('the database has been unreachable since'),
       });
       expect(await getJson(`${first()}/api/ext/v1/status`)).toMatchObject({
         database: { status: 'away', error: expect.stringContaining('ECONNREFUSED') },
       });
-      expect((await ask(`${first()}/metrics`)).text).toContain('\ntocsin_database_up 0\n');
+      expect((await httpRequest(`${first()}/metrics`)).text).toContain('\ntocsin_database_up 0\n');
       // A replica that starts now gets the state from its peers.
       servers.push(await start());
       await postgres.resume();
       await eventually(
-        async () => (await ask(`${last()}/-/ready`)).text === 'OK',
+        async () => (await httpRequest(`${last()}/-/ready`)).text === 'OK',
         'it is back',
         WAIT_MS,
       );

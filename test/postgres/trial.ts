@@ -21,7 +21,7 @@ export interface TrialOptions {
   readonly by: 'gossip' | 'database';
   readonly groups: number;
   readonly pauseMs: number;
-  readonly awayMs: number;
+  readonly downtimeMs: number;
   /** Timeout for all notifications to be sent. */
   readonly limitMs: number;
 }
@@ -99,7 +99,7 @@ export class Trial {
   readonly #receiver: Receiver;
   readonly #postgres: Postgres | undefined;
   readonly #gossip: readonly number[];
-  readonly #folder = mkdtempSync(join(tmpdir(), 'tocsin-trial-'));
+  readonly #directory = mkdtempSync(join(tmpdir(), 'tocsin-trial-'));
   readonly #servers: (Server | undefined)[] = [];
   /** Replicas with a request still in flight. */
   readonly #busy = new Set<Server>();
@@ -130,14 +130,14 @@ export class Trial {
 
   /** Creates the groups, then injects each fault in turn, or only those whose name contains `wanted`. */
   async *run(wanted = ''): AsyncGenerator<Outcome> {
-    const { pauseMs, awayMs } = this.#options;
+    const { pauseMs, downtimeMs } = this.#options;
     const nothing = (): Promise<void> => Promise.resolve();
     yield await this.#round('nothing, and the groups are new', nothing);
     if ('nothing'.includes(wanted)) yield await this.#round('nothing', nothing);
     if ('killed'.includes(wanted)) yield await this.#killed();
     if ('paused'.includes(wanted)) yield await this.#paused(pauseMs);
     if (this.#postgres !== undefined && 'database'.includes(wanted))
-      yield* this.#databaseRounds(this.#postgres, awayMs);
+      yield* this.#databaseRounds(this.#postgres, downtimeMs);
   }
 
   async #killed(): Promise<Outcome> {
@@ -162,10 +162,10 @@ export class Trial {
     });
   }
 
-  async *#databaseRounds(postgres: Postgres, awayMs: number): AsyncGenerator<Outcome> {
-    yield await this.#round(`the database is stopped for ${awayMs / SECOND} s`, async () => {
+  async *#databaseRounds(postgres: Postgres, downtimeMs: number): AsyncGenerator<Outcome> {
+    yield await this.#round(`the database is stopped for ${downtimeMs / SECOND} s`, async () => {
       await postgres.kill();
-      await wait(awayMs);
+      await wait(downtimeMs);
       await postgres.resume();
     });
     await postgres.kill();
@@ -186,7 +186,7 @@ export class Trial {
     for (const server of this.#servers) await server?.stop();
     await this.#postgres?.stop();
     this.#receiver.close();
-    rmSync(this.#folder, { recursive: true, force: true });
+    rmSync(this.#directory, { recursive: true, force: true });
   }
 
   /** Posts an alert to each group, then injects a fault. */
@@ -238,7 +238,7 @@ receivers: [{ name: all, webhook_configs: [{ url: '${this.#receiver.url}', send_
       ...(this.#postgres === undefined
         ? {
             flags: [`--cluster.listen-address=${addresses[i] ?? ''}`, ...peers],
-            storage: join(this.#folder, String(i)),
+            storage: join(this.#directory, String(i)),
           }
         : { flags: [`--storage.url=${this.#postgres.url()}`] }),
     });

@@ -9,14 +9,14 @@ const LIBRARIES = ['libc6', 'libgcc-s1', 'libstdc++6'].map((name) => `${name}-ar
 /** Unpacks the arm64 tarball and returns the command that runs it under QEMU. */
 export function emulateArm64(
   tarball: string,
-  folder: string,
+  directory: string,
 ): (args: readonly string[]) => Pick<ProcessSpec, 'command' | 'args'> {
-  const system = join(folder, 'system');
+  const system = join(directory, 'system');
   mkdirSync(system);
   execFileSync('apt-get', ['download', '-qq', ...LIBRARIES], { cwd: system, stdio: 'pipe' });
   for (const file of globSync(`${system}/*.deb`)) execFileSync('dpkg-deb', ['-x', file, system]);
-  execFileSync('tar', ['-xzf', tarball, '-C', folder]);
-  const [program = 'no program'] = globSync(`${folder}/tocsin-*`);
+  execFileSync('tar', ['-xzf', tarball, '-C', directory]);
+  const [program = 'no program'] = globSync(`${directory}/tocsin-*`);
   const lib = join(program, 'lib/aarch64');
   // Mirrors src/cli/launcher.sh, which would detect the host's architecture.
   const start = [`${lib}/node`, `${program}/dist/main.js`];

@@ -29,7 +29,7 @@ export class BareDebian {
   constructor(root: string) {
     this.root = root;
     mkdirSync(join(root, 'work'), { recursive: true });
-    for (const folder of [root, this.work]) chmodSync(folder, 0o755);
+    for (const directory of [root, this.work]) chmodSync(directory, 0o755);
   }
 
   /** Installs a release of Debian by its name (`trixie`) in a folder. Needs root, debootstrap, and a minute. */
@@ -70,7 +70,7 @@ export class BareDebian {
   }
 
   remove(): void {
-    for (const folder of [this.root, this.work]) rmSync(folder, { recursive: true, force: true });
+    for (const directory of [this.root, this.work]) rmSync(directory, { recursive: true, force: true });
   }
 }
 

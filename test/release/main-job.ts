@@ -1,7 +1,7 @@
 import { chownSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@jest/globals';
-import { ask, getJson, postJson } from '../support/http.ts';
+import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { ChildProgram, type ProcessSpec, untilReady } from '../support/process.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
@@ -15,8 +15,8 @@ export interface Installation {
   /** Returns the command that starts it with these arguments. */
   readonly start: (args: readonly string[]) => Pick<ProcessSpec, 'command' | 'args'>;
   /** A directory for configuration and state, and its path as seen by the program. */
-  readonly folder: string;
-  readonly folderInside: string;
+  readonly directory: string;
+  readonly innerDirectory: string;
   /** The user that it runs as. */
   readonly uid: number;
   /** The receiver, which the test closes. Defaults to plain HTTP. */
@@ -27,19 +27,19 @@ export interface Installation {
 
 /** The smoke test: an alert triggers a webhook, the web UI is served, and the state survives a restart. */
 export async function doMainJob(installation: Installation): Promise<void> {
-  const { folder, folderInside, uid, start } = installation;
+  const { directory, innerDirectory, uid, start } = installation;
   const sink = installation.sink ?? (await WebhookSink.start());
-  mkdirSync(join(folder, 'data'), { recursive: true });
-  chownSync(join(folder, 'data'), uid, uid);
-  writeFileSync(join(folder, 'tocsin.yml'), configuration(sink.url()));
+  mkdirSync(join(directory, 'data'), { recursive: true });
+  chownSync(join(directory, 'data'), uid, uid);
+  writeFileSync(join(directory, 'tocsin.yml'), configuration(sink.url()));
   const port = await freePort();
   const url = `http://127.0.0.1:${port}`;
   const run = async (use: () => Promise<void>): Promise<void> => {
     const program = new ChildProgram({
       name: 'tocsin',
       ...start([
-        `--config.file=${join(folderInside, 'tocsin.yml')}`,
-        `--storage.path=${join(folderInside, 'data')}`,
+        `--config.file=${join(innerDirectory, 'tocsin.yml')}`,
+        `--storage.path=${join(innerDirectory, 'data')}`,
         `--web.listen-address=127.0.0.1:${port}`,
         '--cluster.listen-address=',
       ]),
@@ -88,19 +88,19 @@ function nameOf({ payload }: WebhookSink['deliveries'][number]): string | undefi
 
 async function fire(url: string, alertname: string): Promise<void> {
   const endsAt = new Date(Date.now() + HOUR_MS).toISOString();
-  const answer = await postJson(`${url}/api/v2/alerts`, [{ labels: { alertname }, endsAt }]);
-  expect(answer.status).toBe(200);
+  const response = await postJson(`${url}/api/v2/alerts`, [{ labels: { alertname }, endsAt }]);
+  expect(response.status).toBe(200);
 }
 
 async function silence(url: string): Promise<void> {
-  const answer = await postJson(`${url}/api/v2/silences`, {
+  const response = await postJson(`${url}/api/v2/silences`, {
     matchers: [{ name: 'alertname', value: 'Other', isRegex: false, isEqual: true }],
     startsAt: new Date().toISOString(),
     endsAt: new Date(Date.now() + HOUR_MS).toISOString(),
     createdBy: 'test',
     comment: 'kept',
   });
-  expect(answer.status).toBe(200);
+  expect(response.status).toBe(200);
 }
 
 async function namesOf(url: string): Promise<readonly (string | undefined)[]> {
@@ -112,8 +112,8 @@ async function namesOf(url: string): Promise<readonly (string | undefined)[]> {
 
 /** Checks the web UI and its entry script. */
 async function expectPage(url: string): Promise<void> {
-  const page = await ask(`${url}/`);
+  const page = await httpRequest(`${url}/`);
   expect(page.status).toBe(200);
   const [, script = 'no script'] = /src="\.\/([^"]+\.js)"/.exec(page.text) ?? [];
-  expect((await ask(`${url}/${script}`)).status).toBe(200);
+  expect((await httpRequest(`${url}/${script}`)).status).toBe(200);
 }

@@ -64,9 +64,9 @@ describe('a release', () => {
   });
 
   it('passes the smoke test on arm64', async () => {
-    const folder = mkdtempSync(join(scratch, 'arm64-'));
-    const start = emulateArm64(join(RELEASE, `tocsin-${version}.linux-arm64.tar.gz`), folder);
-    await doMainJob({ start, folder, folderInside: folder, uid: 0 });
+    const directory = mkdtempSync(join(scratch, 'arm64-'));
+    const start = emulateArm64(join(RELEASE, `tocsin-${version}.linux-arm64.tar.gz`), directory);
+    await doMainJob({ start, directory, innerDirectory: directory, uid: 0 });
   });
 });
 
@@ -108,12 +108,12 @@ describe('the image', () => {
       cert: readFileSync(join(scratch, 'replica.pem')),
       key: readFileSync(join(scratch, 'replica-key.pem')),
     });
-    const folder = mkdtempSync(join(container.work, 'job-'));
-    chmodSync(folder, 0o755);
+    const directory = mkdtempSync(join(container.work, 'job-'));
+    chmodSync(directory, 0o755);
     await doMainJob({
       start: (args) => container.unprivileged('nobody', [...image.config.Entrypoint, ...args]),
-      folder,
-      folderInside: folder.replace(container.work, '/work'),
+      directory,
+      innerDirectory: directory.replace(container.work, '/work'),
       uid: 65534,
       sink,
       check: (url) => {
@@ -134,12 +134,12 @@ describe.each([...debians])(
     });
 
     const doJobAs = async (user: string, program: string): Promise<void> => {
-      const folder = mkdtempSync(join(debian.work, 'job-'));
-      execFileSync('chmod', ['755', folder]);
+      const directory = mkdtempSync(join(debian.work, 'job-'));
+      execFileSync('chmod', ['755', directory]);
       await doMainJob({
         start: (args) => debian.unprivileged(user, [program, ...args]),
-        folder,
-        folderInside: folder.replace(debian.work, '/work'),
+        directory,
+        innerDirectory: directory.replace(debian.work, '/work'),
         uid: Number(debian.run('id', '-u', user)),
       });
     };
@@ -169,8 +169,8 @@ describe.each([...debians])(
 describe('a global npm installation from Git', () => {
   it('passes the smoke test', async () => {
     const command = join(await installedFromGit, 'bin/tocsin');
-    const folder = mkdtempSync(join(scratch, 'git-job-'));
-    await doMainJob({ start: (args) => ({ command, args }), folder, folderInside: folder, uid: 0 });
+    const directory = mkdtempSync(join(scratch, 'git-job-'));
+    await doMainJob({ start: (args) => ({ command, args }), directory, innerDirectory: directory, uid: 0 });
   });
 });
 

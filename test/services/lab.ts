@@ -63,7 +63,7 @@ export function templatingOf(clock: ManualClock, logger = new MemoryLogger()): N
     locateTemplate: () => '',
     logger,
     failures: NOTHING_COUNTED,
-    leftOut: NOTHING_COUNTED,
+    omittedAlerts: NOTHING_COUNTED,
     fallback: true,
   });
 }

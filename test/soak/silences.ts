@@ -1,5 +1,5 @@
 import { volumeLabels } from '../network/alerts.ts';
-import { ask, postJson } from '../support/http.ts';
+import { httpRequest, postJson } from '../support/http.ts';
 import type { Delivery } from '../support/webhook-sink.ts';
 import { GROUPS_PER_SECOND } from './churn.ts';
 
@@ -42,7 +42,7 @@ export class Silences {
       if (endsAtMs > Date.now()) continue;
       this.#byVolume.delete(volume);
       const url = `${this.#url}/api/v2/silence/${id}`;
-      const { status, text } = await ask(url, { method: 'DELETE' });
+      const { status, text } = await httpRequest(url, { method: 'DELETE' });
       if (status !== 200) throw new Error(`expiring a silence failed: ${status} ${text}`);
     }
   }

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { OutgoingHttpHeaders } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ask, type HttpAnswer } from './http.ts';
+import { httpRequest, type HttpResponse } from './http.ts';
 
 /** The bcrypt hash of `secret`. */
 const HASH = '$2b$06$qPlNvhDv12A2PU6JGm8vnuczCTyQHl0cbeT2Vsz93Y73YOiDd6gaa';
@@ -52,12 +52,12 @@ export class AccessFiles {
   }
 }
 
-export type ApiCall = (method: string, path: string, body?: unknown) => Promise<HttpAnswer>;
+export type ApiCall = (method: string, path: string, body?: unknown) => Promise<HttpResponse>;
 
 /** Sends JSON requests with fixed credentials. */
 export function clientOf(url: string, credentials: OutgoingHttpHeaders): ApiCall {
   return (method, path, body) =>
-    ask(url + path, {
+    httpRequest(url + path, {
       method,
       headers: {
         ...credentials,

@@ -47,12 +47,12 @@ export function historyContract(name: string, open: Engine): void {
     };
     /** Fetches all pages in sequence. */
     const all = async <Row, Cursor>(
-      ask: (before: Cursor | undefined) => Promise<Page<Row, Cursor>>,
+      httpRequest: (before: Cursor | undefined) => Promise<Page<Row, Cursor>>,
     ): Promise<readonly Row[]> => {
       const rows: Row[] = [];
       let before: Cursor | undefined;
       do {
-        const page = await ask(before);
+        const page = await httpRequest(before);
         rows.push(...page.rows);
         before = page.next;
       } while (before !== undefined);

@@ -1,13 +1,13 @@
 import { request as nodeRequest } from 'node:http';
 import type { IncomingHttpHeaders, OutgoingHttpHeaders, Agent } from 'node:http';
 
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly text: string;
 }
 
-export interface HttpQuestion {
+export interface HttpRequestOptions {
   readonly method?: string;
   readonly headers?: OutgoingHttpHeaders;
   readonly body?: string | Uint8Array;
@@ -18,8 +18,11 @@ export interface HttpQuestion {
 }
 
 /** Sends a request exactly as given, adding only the Host, Connection and Content-Length headers. */
-export function ask(url: string, question: HttpQuestion = {}): Promise<HttpAnswer> {
-  const { method = 'GET', headers = {}, body, timeoutMs = 10_000, agent } = question;
+export function httpRequest(
+  url: string,
+  requestOptions: HttpRequestOptions = {},
+): Promise<HttpResponse> {
+  const { method = 'GET', headers = {}, body, timeoutMs = 10_000, agent } = requestOptions;
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => {
       outgoing.destroy(new Error(`${method} ${url}: no answer within ${timeoutMs} ms`));
@@ -46,8 +49,8 @@ export function ask(url: string, question: HttpQuestion = {}): Promise<HttpAnswe
 }
 
 /** POSTs `value` as JSON. */
-export function postJson(url: string, value: unknown): Promise<HttpAnswer> {
-  return ask(url, {
+export function postJson(url: string, value: unknown): Promise<HttpResponse> {
+  return httpRequest(url, {
     method: 'POST',
     headers: { 'Content-Type': 'application/json' },
     body: JSON.stringify(value),
@@ -56,7 +59,7 @@ export function postJson(url: string, value: unknown): Promise<HttpAnswer> {
 
 /** Returns the JSON body of a 200 response. Any other status throws an error that includes the response. */
 export async function getJson(url: string): Promise<unknown> {
-  const answer = await ask(url);
-  if (answer.status !== 200) throw new Error(`GET ${url}: ${answer.status} ${answer.text}`);
-  return JSON.parse(answer.text) as unknown;
+  const response = await httpRequest(url);
+  if (response.status !== 200) throw new Error(`GET ${url}: ${response.status} ${response.text}`);
+  return JSON.parse(response.text) as unknown;
 }

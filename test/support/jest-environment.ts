@@ -4,8 +4,8 @@ import { TestEnvironment } from 'jest-environment-node';
 import { startAwsSandbox } from './aws-sandbox.ts';
 
 /**
- * Jest's environment for Node, with a global object as quick as Node's. Jest's own is a proxy behind interceptors: each
- * `Math` or `Map` in a spec, and in what it tests, takes some 30 times as long to find.
+ * Jest's Node environment with a fast global object. Jest's own is a proxy with interceptors, which makes each lookup of
+ * a global such as `Math` or `Map` about 30 times slower.
  *
  * The fake timers and mocks of `jest` stay with the other global object; Tocsin's specs use none.
  */
@@ -15,7 +15,7 @@ export default class PlainEnvironment extends TestEnvironment {
   constructor(...args: ConstructorParameters<typeof TestEnvironment>) {
     super(...args);
     const plain = createContext(constants.DONT_CONTEXTIFY) as typeof this.global;
-    // Node's own classes make these, so specs have to know them as the same.
+    // Node's built-in classes create these, so specs must see the same constructors.
     const shared: readonly PropertyKey[] = ['ArrayBuffer', 'Uint8Array'];
     for (const name of Reflect.ownKeys(this.global)) {
       if (name in plain && !shared.includes(name)) continue;
@@ -25,7 +25,7 @@ export default class PlainEnvironment extends TestEnvironment {
       Object.defineProperty(plain, name, isLazy ? passedOn : { ...property });
     }
     plain.global = plain;
-    // As Jest has it: a failure shows the line of the spec, however deep below it is.
+    // As in Jest: the stack trace must reach the spec's line, however deep the failure is.
     plain.Error.stackTraceLimit = 100;
     this.global = plain;
     this.context = plain;

@@ -11,20 +11,20 @@ export const BOUNCER = globSync('/usr/sbin/pgbouncer').at(0);
 
 /** A PgBouncer in transaction pooling mode, in front of a test PostgreSQL server. */
 export class Bouncer {
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #program: ChildProgram;
   readonly #port: number;
 
-  private constructor(folder: string, program: ChildProgram, port: number) {
-    this.#folder = folder;
+  private constructor(directory: string, program: ChildProgram, port: number) {
+    this.#directory = directory;
     this.#program = program;
     this.#port = port;
   }
 
   static async start({ port: serverPort }: Postgres): Promise<Bouncer> {
-    const folder = mkdtempSync(join(tmpdir(), 'tocsin-pgbouncer-'));
+    const directory = mkdtempSync(join(tmpdir(), 'tocsin-pgbouncer-'));
     const port = await freePort();
-    const file = join(folder, 'pgbouncer.ini');
+    const file = join(directory, 'pgbouncer.ini');
     const settings = [
       '[databases]',
       // All clients connect as this user.
@@ -37,11 +37,11 @@ export class Bouncer {
       'pool_mode = transaction',
       'default_pool_size = 4',
     ];
-    // With \`any\` everybody is the user that the database is opened with.
+    // With \`any\`, every client connects as the user configured for the database.
     writeFileSync(file, `${settings.join('\n')}\n`);
     const owner = ownerOf();
     if (owner !== undefined)
-      for (const path of [folder, file]) chownSync(path, owner.uid, owner.gid);
+      for (const path of [directory, file]) chownSync(path, owner.uid, owner.gid);
     const command = [BOUNCER ?? 'pgbouncer', file];
     const program = new ChildProgram({
       name: 'pgbouncer',
@@ -49,7 +49,7 @@ export class Bouncer {
         ? { command: command[0] ?? '', args: command.slice(1) }
         : { command: 'setpriv', args: [...asUser(owner), ...command] }),
     });
-    return new Bouncer(folder, program, port);
+    return new Bouncer(directory, program, port);
   }
 
   /** The URL of a database through PgBouncer. */
@@ -60,6 +60,6 @@ export class Bouncer {
   async stop(): Promise<void> {
     this.#program.signal('SIGINT');
     await this.#program.stop();
-    await rm(this.#folder, { recursive: true, force: true });
+    await rm(this.#directory, { recursive: true, force: true });
   }
 }

@@ -17,22 +17,32 @@ export const USER = 'postgres';
 /** A private PostgreSQL server on loopback. PostgreSQL cannot run as root, so root runs it as the package's user. */
 export class Postgres {
   readonly port: number;
-  readonly #folder: string;
+  readonly #directory: string;
   #program: ChildProgram | undefined;
 
-  private constructor(folder: string, port: number) {
-    this.#folder = folder;
+  private constructor(directory: string, port: number) {
+    this.#directory = directory;
     this.port = port;
   }
 
   static async start(): Promise<Postgres> {
-    const folder = mkdtempSync(join(tmpdir(), 'tocsin-postgres-'));
+    const directory = mkdtempSync(join(tmpdir(), 'tocsin-postgres-'));
     const owner = ownerOf();
-    if (owner !== undefined) chownSync(folder, owner.uid, owner.gid);
-    const options = { ...owner, cwd: folder, stdio: 'pipe' } as const;
-    const args = ['-D', join(folder, 'data'), '-U', USER, '-A', 'trust', '--no-sync', '-E', 'UTF8'];
+    if (owner !== undefined) chownSync(directory, owner.uid, owner.gid);
+    const options = { ...owner, cwd: directory, stdio: 'pipe' } as const;
+    const args = [
+      '-D',
+      join(directory, 'data'),
+      '-U',
+      USER,
+      '-A',
+      'trust',
+      '--no-sync',
+      '-E',
+      'UTF8',
+    ];
     execFileSync(join(BIN ?? '', 'initdb'), [...args, '--locale=C.UTF-8'], options);
-    const started = new Postgres(folder, await freePort());
+    const started = new Postgres(directory, await freePort());
     await started.resume();
     return started;
   }
@@ -45,7 +55,7 @@ export class Postgres {
 
   /** A URL for the Unix socket, which other network namespaces can reach too. */
   get socketUrl(): string {
-    return `postgres://${USER}@localhost:${this.port}/postgres?host=${this.#folder}`;
+    return `postgres://${USER}@localhost:${this.port}/postgres?host=${this.#directory}`;
   }
 
   /** Runs SQL and returns the result, one row per line. */
@@ -71,8 +81,8 @@ export class Postgres {
   /** Starts the server with its existing data. */
   async resume(): Promise<void> {
     const owner = ownerOf();
-    const args = ['-D', join(this.#folder, 'data'), '-p', String(this.port), '-h', '127.0.0.1'];
-    const settings = ['-k', this.#folder, '-c', 'fsync=off', '-c', 'max_connections=50'];
+    const args = ['-D', join(this.#directory, 'data'), '-p', String(this.port), '-h', '127.0.0.1'];
+    const settings = ['-k', this.#directory, '-c', 'fsync=off', '-c', 'max_connections=50'];
     // Disables housekeeping, which starts after a minute and would distort measurements of writes.
     settings.push('-c', 'autovacuum=off', '-c', 'checkpoint_timeout=1h');
     const command = [join(BIN ?? '', 'postgres'), ...args, ...settings];
@@ -91,20 +101,20 @@ export class Postgres {
 
   /** Backs up the data directory. The server must be stopped. */
   async save(): Promise<void> {
-    await rm(join(this.#folder, 'saved'), { recursive: true, force: true });
+    await rm(join(this.#directory, 'saved'), { recursive: true, force: true });
     await this.#copy('data', 'saved');
   }
 
   /** Restores the backup. The server must be stopped. */
   async restore(): Promise<void> {
-    await rm(join(this.#folder, 'data'), { recursive: true });
+    await rm(join(this.#directory, 'data'), { recursive: true });
     await this.#copy('saved', 'data');
   }
 
   async stop(): Promise<void> {
     this.#program?.signal('SIGINT');
     await this.#program?.exited;
-    await rm(this.#folder, { recursive: true, force: true });
+    await rm(this.#directory, { recursive: true, force: true });
   }
 
   #psql(text: string, database: string): string[] {
@@ -113,7 +123,7 @@ export class Postgres {
   }
 
   async #copy(from: string, to: string): Promise<void> {
-    const [source, target] = [join(this.#folder, from), join(this.#folder, to)];
+    const [source, target] = [join(this.#directory, from), join(this.#directory, to)];
     await cp(source, target, { recursive: true, preserveTimestamps: true });
     const owner = ownerOf();
     if (owner !== undefined) execFileSync('chown', ['-R', `${owner.uid}:${owner.gid}`, target]);

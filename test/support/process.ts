@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { setTimeout as wait } from 'node:timers/promises';
-import { ask } from './http.ts';
+import { httpRequest } from './http.ts';
 
 export interface ProcessSpec {
   /** The name used in error messages. */
@@ -97,8 +97,8 @@ export async function untilReady(
       const { code, signal } = await program.exited;
       throw new Error(`${program.name} ended early (${code ?? signal})\n${program.output}`);
     }
-    const status = await ask(url, { timeoutMs: 2_000 }).then(
-      (answer) => answer.status,
+    const status = await httpRequest(url, { timeoutMs: 2_000 }).then(
+      (response) => response.status,
       () => 0,
     );
     if (status === 200) return;

@@ -47,8 +47,8 @@ export function openToPages({ name }: ServerProgram): readonly string[] {
 
 /** The first of `names` that is an executable on the PATH or in a system binary directory. */
 export function findOnPath(names: readonly string[]): string | undefined {
-  const folders = [...(process.env['PATH'] ?? '').split(':'), '/usr/bin', '/usr/local/bin'];
-  const candidates = names.flatMap((name) => folders.map((folder) => join(folder, name)));
+  const directories = [...(process.env['PATH'] ?? '').split(':'), '/usr/bin', '/usr/local/bin'];
+  const candidates = names.flatMap((name) => directories.map((directory) => join(directory, name)));
   return candidates.find((path) => existsSync(path));
 }
 
@@ -77,13 +77,13 @@ export class Server {
   readonly url: string;
   readonly configFile: string;
   readonly program: ChildProgram;
-  readonly #folder: string;
+  readonly #directory: string;
 
-  constructor(url: string, configFile: string, program: ChildProgram, folder: string) {
+  constructor(url: string, configFile: string, program: ChildProgram, directory: string) {
     this.url = url;
     this.configFile = configFile;
     this.program = program;
-    this.#folder = folder;
+    this.#directory = directory;
   }
 
   /** Replaces the configuration file's text; the server reads it at its next reload. */
@@ -95,7 +95,7 @@ export class Server {
     try {
       await this.program.stop();
     } finally {
-      await rm(this.#folder, { recursive: true, force: true });
+      await rm(this.#directory, { recursive: true, force: true });
     }
   }
 }
@@ -103,8 +103,8 @@ export class Server {
 /** Starts a server on a free loopback port and waits until it is ready. Clustering is off unless a flag enables it. */
 export async function startServer(options: ServerOptions): Promise<Server> {
   const { program, config, flags = [], prefix = '' } = options;
-  const folder = await mkdtemp(join(tmpdir(), 'tocsin-test-'));
-  const configFile = join(folder, 'alertmanager.yml');
+  const directory = await mkdtemp(join(tmpdir(), 'tocsin-test-'));
+  const configFile = join(directory, 'alertmanager.yml');
   await writeFile(configFile, config);
   const port = options.port ?? (await freePort());
   const child = new ChildProgram({
@@ -113,15 +113,15 @@ export async function startServer(options: ServerOptions): Promise<Server> {
     args: [
       ...program.args,
       `--config.file=${configFile}`,
-      `--storage.path=${options.storage ?? join(folder, 'data')}`,
+      `--storage.path=${options.storage ?? join(directory, 'data')}`,
       `--web.listen-address=127.0.0.1:${port}`,
       ...(flags.some((flag) => flag.startsWith(CLUSTER_LISTEN)) ? [] : [CLUSTER_LISTEN]),
       ...flags,
     ],
-    cwd: folder,
+    cwd: directory,
     ...(options.env === undefined ? {} : { env: options.env }),
   });
-  const server = new Server(`http://127.0.0.1:${port}${prefix}`, configFile, child, folder);
+  const server = new Server(`http://127.0.0.1:${port}${prefix}`, configFile, child, directory);
   try {
     await untilReady(child, `${server.url}/-/ready`, options.readyMs);
   } catch (error) {

@@ -31,7 +31,7 @@ interface Action {
 export class Hook {
   readonly wants: Want[] = [];
   /** Returns the status code for a delivery, given the seconds since the start of the timetable. */
-  answer: (at: number, attempt: Parameters<Responder>[0]) => number = () => 200;
+  respond: (at: number, attempt: Parameters<Responder>[0]) => number = () => 200;
 
   /** Expects one notification with exactly these alerts within `window`. Any unexpected notification fails the test. */
   want(window: Window, ...alerts: readonly ExpectedAlert[]): void {
@@ -119,7 +119,7 @@ export class Timetable {
     const last = Math.max(0, ...ends, ...this.#actions.map(({ at }) => at)) + AFTERMATH;
     this.#startMs = Date.now();
     this.#sink.respond = (attempt) =>
-      this.#hooks.get(attempt.path.slice(1))?.answer(this.#seconds(attempt.atMs), attempt) ?? 200;
+      this.#hooks.get(attempt.path.slice(1))?.respond(this.#seconds(attempt.atMs), attempt) ?? 200;
     try {
       await Promise.all([
         this.#until(last),

@@ -110,7 +110,7 @@ export class WebhookSink {
     try {
       for await (const chunk of request) chunks.push(chunk as Buffer);
     } catch {
-      return; // The sender is gone before it had said all.
+      return; // The sender disconnected before the end of the body.
     }
     const text = Buffer.concat(chunks).toString('utf8');
     const attempt = {

@@ -43,7 +43,7 @@ afterAll(async () => {
 
 describe('the acknowledgement page on a phone', () => {
   it('shows the button without scrolling, survives a reload, and undoes', async () => {
-    const { page, complaints } = await browser.open(link, { phone: true });
+    const { page, pageErrors } = await browser.open(link, { phone: true });
     const button = page.getByRole('button', { name: 'Acknowledge' });
     const { bottom, overflow } = await button.evaluate((element) => ({
       bottom: element.getBoundingClientRect().bottom,
@@ -60,7 +60,7 @@ describe('the acknowledgement page on a phone', () => {
     await page.getByRole('button', { name: 'Undo' }).click();
     await page.getByText('Acknowledgement undone.').waitFor();
     await page.getByRole('heading', { name: '50 alerts firing' }).waitFor();
-    expect(complaints).toEqual([]);
+    expect(pageErrors).toEqual([]);
     await page.close();
   });
 

@@ -21,8 +21,8 @@ afterAll(async () => {
 });
 
 async function acknowledged(): Promise<readonly unknown[]> {
-  const answer = await getJson(`${world.server.url}/api/ext/v1/acknowledgements`);
-  return (answer as { readonly acknowledgements: readonly unknown[] }).acknowledgements;
+  const response = await getJson(`${world.server.url}/api/ext/v1/acknowledgements`);
+  return (response as { readonly acknowledgements: readonly unknown[] }).acknowledgements;
 }
 
 describe('an on-call user', () => {

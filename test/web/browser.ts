@@ -31,7 +31,7 @@ export interface Looks {
 /** A page and its console errors, including Content Security Policy violations. */
 export interface OpenPage {
   readonly page: Page;
-  readonly complaints: readonly string[];
+  readonly pageErrors: readonly string[];
 }
 
 /** Debian's Chromium. Pages with the same settings share a browser context; others are isolated. */
@@ -41,14 +41,14 @@ export class TestBrowser {
 
   async open(url: string, looks: Looks = {}): Promise<OpenPage> {
     const page = await (await this.#contextFor(looks)).newPage();
-    const complaints: string[] = [];
+    const pageErrors: string[] = [];
     page.on('console', (message) => {
-      if (message.type() === 'error') complaints.push(message.text());
+      if (message.type() === 'error') pageErrors.push(message.text());
     });
-    page.on('pageerror', (error) => complaints.push(error.message));
+    page.on('pageerror', (error) => pageErrors.push(error.message));
     page.setDefaultTimeout(10_000);
     await page.goto(url);
-    return { page, complaints };
+    return { page, pageErrors };
   }
 
   async #contextFor(looks: Looks): Promise<BrowserContext> {

@@ -56,10 +56,10 @@ describe('the web UI of a cluster', () => {
   it('shows that load balancing is safe when all members share alerts', async () => {
     const [world] = await startPair();
 
-    const { page, complaints } = await browser.open(world.at('#/status'));
+    const { page, pageErrors } = await browser.open(world.at('#/status'));
 
     await page.getByText('Load balancing is safe').waitFor();
-    expect(complaints).toEqual([]);
+    expect(pageErrors).toEqual([]);
     await page.close();
   });
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { ask } from '../support/http.ts';
+import { httpRequest } from '../support/http.ts';
 import { TestBrowser } from './browser.ts';
 import { World } from './world.ts';
 
@@ -21,7 +21,7 @@ const MISTAKEN = configWith(
 
 async function reload(config: string): Promise<void> {
   await world.server.writeConfig(config);
-  expect((await ask(`${world.server.url}/-/reload`, { method: 'POST' })).status).toBe(200);
+  expect((await httpRequest(`${world.server.url}/-/reload`, { method: 'POST' })).status).toBe(200);
 }
 
 beforeAll(async () => {
@@ -36,7 +36,7 @@ afterAll(async () => {
 describe('configuration warnings on the Routes page', () => {
   it('have a location, code and remedy, and follow reloads', async () => {
     await reload(MISTAKEN);
-    const { page, complaints } = await browser.open(world.at('#/routes'));
+    const { page, pageErrors } = await browser.open(world.at('#/routes'));
     const panel = page.locator('.config-warnings');
     await panel.getByText('2 configuration warnings').waitFor();
     const [unreachable, suspect] = await panel.getByRole('listitem').allInnerTexts();
@@ -54,7 +54,7 @@ describe('configuration warnings on the Routes page', () => {
     await page.reload();
     await page.getByRole('region', { name: 'Route tree' }).waitFor();
     expect(await panel.count()).toBe(0);
-    expect(complaints).toEqual([]);
+    expect(pageErrors).toEqual([]);
     await page.close();
   });
 

@@ -14,12 +14,12 @@ const FILE = `page:
 `;
 
 jest.setTimeout(30_000);
-const folder = mkdtempSync(join(tmpdir(), 'tocsin-page-'));
+const directory = mkdtempSync(join(tmpdir(), 'tocsin-page-'));
 const browser = new TestBrowser();
 let world: World;
 
 beforeAll(async () => {
-  const file = join(folder, 'tocsin.yml');
+  const file = join(directory, 'tocsin.yml');
   writeFileSync(file, FILE);
   world = await World.start({ flags: [`--config.extensions=${file}`] });
   await world.post(SOME_ALERTS);
@@ -28,7 +28,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await browser.close();
   await world.stop();
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
 describe('a browser without saved preferences', () => {

@@ -60,7 +60,7 @@ describe('untrusted text in alerts and silences', () => {
     ['status', '#/status', '.config'],
     ['settings', '#/settings', '.settings'],
   ])('is inert in %s, and causes no Content Security Policy violation', async (_, hash, ready) => {
-    const { page, complaints } = await browser.open(world.at(hash));
+    const { page, pageErrors } = await browser.open(world.at(hash));
     await page.locator(ready).first().waitFor();
     // The only alert of a list is open.
     if (ready === '.alert') await page.locator('.group-status').waitFor();
@@ -80,7 +80,7 @@ describe('untrusted text in alerts and silences', () => {
     await page.keyboard.press('?');
     await page.getByRole('dialog').waitFor();
     expect(await page.evaluate(() => 'hacked' in window)).toBe(false);
-    expect(complaints).toEqual([]);
+    expect(pageErrors).toEqual([]);
     await page.close();
   });
 
@@ -91,10 +91,10 @@ describe('untrusted text in alerts and silences', () => {
   });
 
   it('does not prevent opening a silence', async () => {
-    const { page, complaints } = await browser.open(world.at(`#/silences/${silence}`));
+    const { page, pageErrors } = await browser.open(world.at(`#/silences/${silence}`));
     await page.locator('.preview-list').waitFor();
     expect(await page.evaluate(() => 'hacked' in window)).toBe(false);
-    expect(complaints).toEqual([]);
+    expect(pageErrors).toEqual([]);
     await page.close();
   });
 });

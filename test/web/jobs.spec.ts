@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { ask, getJson } from '../support/http.ts';
+import { httpRequest, getJson } from '../support/http.ts';
 import { type Looks, TestBrowser } from './browser.ts';
 import { demoAlerts, demoConfig } from './demo-alerts.ts';
 import { Hand } from './hand.ts';
@@ -116,7 +116,7 @@ describe('an on-call user', () => {
       { alertname: 'ReplicaLagging' },
       { comment: 'known', createdBy: 'ada' },
     );
-    await ask(`${world.server.url}/api/v2/silence/${id}`, { method: 'DELETE' });
+    await httpRequest(`${world.server.url}/api/v2/silence/${id}`, { method: 'DELETE' });
     const hand = await open('#/silences');
     await hand.page.getByRole('searchbox').fill('ReplicaLagging');
     await hand.press(hand.page.getByRole('button', { name: /^Expired/ }));

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { CDPSession, Page } from 'playwright-core';
-import { ask } from '../support/http.ts';
+import { httpRequest } from '../support/http.ts';
 import { TestBrowser } from './browser.ts';
 import { eventually } from '../support/eventually.ts';
 import { type PostedAlert, World } from './world.ts';
@@ -8,7 +8,7 @@ import { type PostedAlert, World } from './world.ts';
 const ALERTS = 20_000;
 const BATCH = 2000;
 const FIRST_LIST_MS = 1500;
-const FILTER_ANSWER_MS = 150;
+const FILTER_RESPONSE_MS = 150;
 const FRAME_MS = 100;
 /** Timings on a shared machine are unreliable, so the limits apply only with `TOCSIN_TIMED=1`. */
 const IS_TIMED = process.env['TOCSIN_TIMED'] === '1';
@@ -46,7 +46,9 @@ beforeAll(async () => {
   }, 60_000);
   await eventually(
     async () =>
-      (await ask(`${world.server.url}/metrics`)).text.includes('tocsin_history_events_waiting 0'),
+      (await httpRequest(`${world.server.url}/metrics`)).text.includes(
+        'tocsin_history_events_waiting 0',
+      ),
     'the storm is over',
     30_000,
   );
@@ -107,16 +109,16 @@ describe('20,000 alerts', () => {
 
   it('are filtered within 150 ms on the server', async () => {
     const url = `${world.server.url}/api/ext/v1/alerts?filter=${encodeURIComponent('instance=~"node-1.*5.example:9100"')}&limit=40&alerts=10`;
-    await ask(url);
+    await httpRequest(url);
     const times: number[] = [];
     for (let i = 0; i < 5; i++) {
       const started = performance.now();
-      const { status } = await ask(`${url}&receiver=team${'|x'.repeat(i)}`);
+      const { status } = await httpRequest(`${url}&receiver=team${'|x'.repeat(i)}`);
       times.push(performance.now() - started);
       expect(status).toBe(200);
     }
     times.sort((a, b) => a - b);
-    report('a filter answer, median', times[2] ?? Infinity, FILTER_ANSWER_MS);
+    report('a filter answer, median', times[2] ?? Infinity, FILTER_RESPONSE_MS);
   });
 
   it('scroll without a frame over 100 ms, and load the rows that become visible', async () => {

@@ -18,12 +18,12 @@ silences:
 `;
 
 jest.setTimeout(40_000);
-const folder = mkdtempSync(join(tmpdir(), 'tocsin-page-'));
+const directory = mkdtempSync(join(tmpdir(), 'tocsin-page-'));
 const browser = new TestBrowser();
 let world: World;
 
 beforeAll(async () => {
-  const file = join(folder, 'tocsin.yml');
+  const file = join(directory, 'tocsin.yml');
   writeFileSync(file, FILE);
   world = await World.start({ flags: [`--config.extensions=${file}`] });
   await world.post(SOME_ALERTS);
@@ -32,7 +32,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await browser.close();
   await world.stop();
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
 describe('upcoming events', () => {

@@ -15,12 +15,12 @@ const FILE = `expected_alerts:
 `;
 
 jest.setTimeout(60_000);
-const folder = mkdtempSync(join(tmpdir(), 'tocsin-page-'));
+const directory = mkdtempSync(join(tmpdir(), 'tocsin-page-'));
 const browser = new TestBrowser();
 let world: World;
 
 beforeAll(async () => {
-  const file = join(folder, 'tocsin.yml');
+  const file = join(directory, 'tocsin.yml');
   writeFileSync(file, FILE);
   // Nothing listens on this port.
   const database = `postgres://tocsin@127.0.0.1:${await freePort()}/tocsin`;
@@ -33,7 +33,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await browser.close();
   await world.stop();
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
 describe('the web UI shows', () => {

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { ask, getJson } from '../support/http.ts';
+import { httpRequest, getJson } from '../support/http.ts';
 import { TestBrowser } from './browser.ts';
 import { KUBE_ALERTS, startKubeWorld } from './kube-world.ts';
 import type { World } from './world.ts';
@@ -131,7 +131,7 @@ describe('a silence', () => {
 describe('an expired silence', () => {
   it('is recreated for two hours, with the current user as its author', async () => {
     const id = await world.silence({ team: 'none' }, { comment: 'again', createdBy: 'linus' });
-    await ask(`${world.server.url}/api/v2/silence/${id}`, { method: 'DELETE' });
+    await httpRequest(`${world.server.url}/api/v2/silence/${id}`, { method: 'DELETE' });
     const page = await open('#/silences?state=expired');
     await page
       .locator('.silence', { hasText: 'again' })

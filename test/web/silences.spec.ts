@@ -58,8 +58,8 @@ async function fillText(page: Page, comment: string): Promise<void> {
 
 describe('with users', () => {
   it('suggests the authenticated user as the creator', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'tocsin-users-'));
-    const file = join(folder, 'web.yml');
+    const directory = mkdtempSync(join(tmpdir(), 'tocsin-users-'));
+    const file = join(directory, 'web.yml');
     writeFileSync(file, `basic_auth_users: { alice: ${HASH} }\n`);
     const guarded = await World.start({ flags: [`--web.config.file=${file}`] });
     try {
@@ -69,7 +69,7 @@ describe('with users', () => {
       await page.close();
     } finally {
       await guarded.stop();
-      rmSync(folder, { recursive: true });
+      rmSync(directory, { recursive: true });
     }
   });
 });

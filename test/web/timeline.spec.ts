@@ -66,7 +66,7 @@ async function expectDeliveries(deliveries: Locator): Promise<void> {
 
 describe('the timeline of an alert', () => {
   it('shows on the alert page what each receiver got, and who acknowledged', async () => {
-    const { page, complaints } = await browser.open(alertPage);
+    const { page, pageErrors } = await browser.open(alertPage);
     await expectDeliveries(page.locator('.delivery'));
     const events = page.locator('.timeline-event');
     await shows(events, /Sent to chat webhook\[0\]First notification/);
@@ -77,7 +77,7 @@ describe('the timeline of an alert', () => {
     expect(await events.first().innerText()).toContain('Started firing');
     const chat = page.locator('.group-status', { hasText: 'chat was notified' });
     expect(await chat.innerText()).toContain('Repeats paused: acknowledged');
-    expect(complaints).toEqual([]);
+    expect(pageErrors).toEqual([]);
     await page.close();
   });
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { ask } from '../support/http.ts';
+import { httpRequest } from '../support/http.ts';
 import { TestBrowser } from './browser.ts';
 import { SOME_ALERTS, World } from './world.ts';
 
@@ -151,11 +151,11 @@ describe('the status page', () => {
     const page = await open('#/status');
     await page.getByRole('heading', { name: 'Server' }).waitFor();
     await world.server.writeConfig('route:\n  receiver: nobody\n');
-    await ask(`${world.server.url}/-/reload`, { method: 'POST' });
+    await httpRequest(`${world.server.url}/-/reload`, { method: 'POST' });
     await page.getByText('Last reload failed').waitFor({ timeout: 20_000 });
     expect(await page.getByRole('alert').innerText()).toMatch(/nobody/);
     await world.server.writeConfig(`${good}route:\n  receiver: team\nreceivers:\n  - name: team\n`);
-    await ask(`${world.server.url}/-/reload`, { method: 'POST' });
+    await httpRequest(`${world.server.url}/-/reload`, { method: 'POST' });
     await page.getByText('Last reload failed').waitFor({ state: 'detached', timeout: 20_000 });
     await page.close();
   });

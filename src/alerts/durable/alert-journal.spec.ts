@@ -68,10 +68,10 @@ class Process {
     this.#journal.released(labels);
   }
 
-  /** Crashes, and starts the next process `awayMs` later. */
-  async crash(awayMs = 0): Promise<Process> {
+  /** Crashes, and starts the next process `downtimeMs` later. */
+  async crash(downtimeMs = 0): Promise<Process> {
     this.onDisk.crash();
-    await clock.advance(awayMs);
+    await clock.advance(downtimeMs);
     return new Process(this.disk);
   }
 

@@ -97,7 +97,7 @@ export class AlertReplicator {
       this.#channel.broadcast(this.#encode({ summaries: chunk }));
   }
 
-  /** Sends alerts to every peer without being asked. Resolves once one peer has all of them; rejects if none does. */
+  /** Pushes alerts to every peer. Resolves once one peer has all of them; rejects if none does. */
   async push(keys: readonly number[]): Promise<void> {
     const pages: Payload[] = [];
     for (let at = 0; at < keys.length;) {

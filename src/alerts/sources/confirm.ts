@@ -1,12 +1,12 @@
 import { CodedError } from '../../base/errors.ts';
 
-/** Asks for an address; resolves with the status of the answer. */
+/** Sends a GET request and resolves with the response status. */
 export type Visit = (url: string) => Promise<number>;
 
 /**
- * Confirms a subscription by asking for the address that came with it, which anybody could have sent: only over HTTPS, and
- * only at `hosts`.
- * @throws CodedError `source.confirm` that says how to confirm by hand
+ * Confirms a subscription by requesting its confirmation URL. That URL is untrusted input, so it must use HTTPS and
+ * be on one of `hosts`.
+ * @throws CodedError `source.confirm` with instructions for confirming manually
  */
 export async function confirmSubscription(
   url: string,

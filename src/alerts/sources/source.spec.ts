@@ -23,7 +23,7 @@ function sourceOf(format: SourceFormat, over: Partial<SourceConfig> = {}): Sourc
     confirmHosts: [],
     ...over,
   };
-  // What a template engine does is its own matter: here `$a.b` stands for a field.
+  // A stub template engine, in which `$a.b` stands for a field.
   const fieldAt = (data: unknown, path: string): string => {
     const found = path
       .split('.')

@@ -1,9 +1,9 @@
 import { Counter, type Registry } from '@prometheus-io/client';
 
-/** Counts what comes from each source. */
+/** Counts the alerts and invalid requests of each source. */
 export class SourcesMetrics {
   readonly #alerts: Counter<string>;
-  readonly #refused: Counter<string>;
+  readonly #rejected: Counter<string>;
 
   constructor(registry: Registry) {
     const registers = [registry];
@@ -13,7 +13,7 @@ export class SourcesMetrics {
       labelNames: ['source', 'status'],
       registers,
     });
-    this.#refused = new Counter({
+    this.#rejected = new Counter({
       name: 'tocsin_source_refused_total',
       help: 'Number of invalid request bodies received from each source.',
       labelNames: ['source'],
@@ -25,10 +25,10 @@ export class SourcesMetrics {
   taken(source: string, firing: number, resolved: number): void {
     this.#alerts.inc({ source, status: 'firing' }, firing);
     this.#alerts.inc({ source, status: 'resolved' }, resolved);
-    this.#refused.inc({ source }, 0);
+    this.#rejected.inc({ source }, 0);
   }
 
-  refused(source: string): void {
-    this.#refused.inc({ source });
+  rejected(source: string): void {
+    this.#rejected.inc({ source });
   }
 }

@@ -29,7 +29,7 @@ export class Sources implements Reloadable<SourcesConfig> {
     return this.#byName.get(name);
   }
 
-  /** Whether a request to `path` (below the route prefix) shows the token of the source that it is for. */
+  /** Whether a request to `path` (below the route prefix) has the token of the source that it addresses. */
   admits(path: string, token: string | undefined): boolean {
     const [, name] = /^\/api\/ext\/v1\/sources\/([\w.-]+)\/?$/.exec(path) ?? [];
     return name !== undefined && this.get(name)?.admits(token) === true;

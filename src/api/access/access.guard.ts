@@ -40,7 +40,7 @@ export class AccessGuard implements CanActivate {
     const permissions = this.#access.permissionsOf(identity);
     const reject = (status: number, message: string): ApiError => {
       if (status !== 400)
-        this.#metrics.refused(status === 401 ? 'unauthorized' : 'forbidden', endpoint);
+        this.#metrics.rejected(status === 401 ? 'unauthorized' : 'forbidden', endpoint);
       // The clients of API v2 decode errors as JSON strings.
       return url.includes(`${V2_PREFIX}/`)
         ? ApiError.plain(status, message)

@@ -68,7 +68,7 @@ export class SignInController {
     summary: 'Ask the browser for a password, if `access` is configured without OIDC',
     isEnabled: (resolve) => hasAccess(resolve) && !hasOidc(resolve),
   })
-  askForPassword(
+  requestPassword(
     @Query() query: QueryValues,
     @Req() request: SignInRequest,
     @Res() reply: FastifyReply,

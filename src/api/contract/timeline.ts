@@ -91,7 +91,7 @@ export const integrationDeliverySchema = model(
     ),
     notifiedAt: optional(
       timestamp(),
-      'The first notification. Precedes `startsAt` if the integration was never told that an earlier firing had resolved.',
+      'The first notification. Precedes `startsAt` if the resolution of an earlier firing was never sent.',
     ),
     error: optional(string(), 'Set if the last attempt failed, even after an earlier success.'),
   }),

@@ -25,7 +25,7 @@ afterEach(() => {
   server.close();
 });
 
-/** Sends the parts one after the other and answers the first lines of what comes back before the connection ends. */
+/** Sends the parts in order, and returns the first lines of the responses received before the connection closes. */
 function ask(...parts: readonly string[]): Promise<readonly string[]> {
   return new Promise((resolve, reject) => {
     let text = '';

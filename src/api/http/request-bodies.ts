@@ -44,7 +44,7 @@ export class BodyLimitGuard implements CanActivate {
     const reply = http.getResponse<FastifyReply>();
     if (request.method !== 'GET' && request.method !== 'HEAD')
       request.body = await this.#read(request, reply);
-    // The client has been told that the request failed, so it must have no effect.
+    // The client has received an error response, so the request must have no effect.
     if (reply.sent) throw ApiError.withCode(503, 'request timed out');
     return true;
   }

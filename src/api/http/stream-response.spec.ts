@@ -27,7 +27,7 @@ async function asked(printing: () => ResponseChunks): Promise<IncomingMessage> {
   return response;
 }
 
-/** Prints parts of one letter each, all in the same memory. */
+/** Yields chunks of one repeated letter each, reusing one buffer. */
 function* letters(count: number, printed: { parts: number }): ResponseChunks {
   const memory = Buffer.alloc(PART);
   for (let i = 0; i < count; i++) {
@@ -38,7 +38,7 @@ function* letters(count: number, printed: { parts: number }): ResponseChunks {
   return Buffer.from('.');
 }
 
-/** Lets the server do what it can without its reader. */
+/** Lets the server run until it blocks on the client. */
 async function idle(): Promise<void> {
   for (let i = 0; i < 1000; i++) await new Promise(setImmediate);
 }
@@ -69,7 +69,7 @@ it('respects backpressure and stops when the client disconnects', async () => {
   const response = await asked(() => letters(10_000, printed));
   await once(response, 'readable');
   let before = -1;
-  // What the system takes by itself is some megabytes.
+  // The kernel's socket buffers hold a few megabytes.
   while (before !== printed.parts) {
     before = printed.parts;
     await idle();
@@ -92,7 +92,7 @@ it('sends all chunks over HTTP/2', async () => {
   const slices = new TimeSlices(new NodeClock());
   const plain = fastify({ http2: true });
   plain.get('/', async (_request, reply) => {
-    // Its replies are those of HTTP/1 as far as this goes.
+    // For this test, its replies behave like HTTP/1 replies.
     const known = reply as unknown as FastifyReply;
     await streamResponse(known, slices, letters(50, { parts: 0 }));
   });

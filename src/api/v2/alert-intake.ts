@@ -48,7 +48,7 @@ export class AlertIntake {
     this.#rejectInvalid(problems);
   }
 
-  /** @throws ApiError if there are any */
+  /** @throws ApiError if any alert is invalid */
   #rejectInvalid(problems: readonly string[]): void {
     if (problems.length === 0) return;
     const { metrics, logger } = this.#options;

@@ -22,7 +22,7 @@ function decide(muter: AlertMuter | undefined, labels: LabelSet, nowMs: number):
   return decision?.kind === 'muted' ? decision.ids : [];
 }
 
-/** Whether a query asks for alerts in this state. */
+/** Whether a query selects alerts in this state. */
 export function wantsStatus(query: AlertQuery, { silencedBy, inhibitedBy }: AlertStatus): boolean {
   if (silencedBy.length + inhibitedBy.length === 0) return query.active;
   return (

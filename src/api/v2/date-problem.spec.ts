@@ -3,7 +3,7 @@ import { anyCharacter, fc } from '../../base/testing/properties.ts';
 import { parseAlertTime } from '../../base/time-format.ts';
 import { dateProblem } from './date-problem.ts';
 
-// The words of an Alertmanager 0.34.
+// Error messages recorded from Alertmanager 0.34.
 describe('timestamp errors', () => {
   it.each([
     ['yesterday', 'parsing time "yesterday" as "2006-01-02": cannot parse "yesterday" as "2006"'],

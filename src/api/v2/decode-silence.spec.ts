@@ -26,7 +26,7 @@ function refusal(body: string): ApiError {
   throw new Error('was accepted');
 }
 
-// What else is refused, and how, is recorded from a real 0.34 in test/acceptance/silence-exchanges.ts.
+// test/acceptance/silence-exchanges.ts has the other rejections, recorded from Alertmanager 0.34.
 describe('a posted silence', () => {
   it('is decoded with nanosecond precision', () => {
     expect(

@@ -17,7 +17,7 @@ export function readJson(body: string): unknown {
   }
 }
 
-/** Escapes can spell surrogates without a partner; Go reads such a one as U+FFFD. */
+/** JSON escapes can encode unpaired surrogates, which Go decodes as U+FFFD. */
 function parse(body: string): unknown {
   return /\\ud[89a-f]/i.test(body) ? wellFormed(JSON.parse(body)) : JSON.parse(body);
 }

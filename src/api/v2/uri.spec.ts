@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { isUri } from './uri.ts';
 
-// The verdicts of Go's url.ParseRequestURI.
+// Expected results from Go's url.ParseRequestURI.
 describe('a generator URL', () => {
   it.each([
     ['http://p:9090/graph?g0.expr=a%3Eb&g0.tab=1', true],

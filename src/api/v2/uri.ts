@@ -7,7 +7,7 @@ const BAD_ESCAPE = /%(?![0-9a-fA-F]{2})/;
 const HOST_FORBIDDEN = /[ "<>^`{|}\\]/;
 
 /**
- * What go-openapi accepts as `format: uri`: Go's `url.ParseRequestURI`, that is an absolute URL or an absolute path.
+ * go-openapi's `format: uri`, which is Go's `url.ParseRequestURI`: an absolute URL or an absolute path.
  * Go is lenient: only control characters, broken escapes in the path, invalid hosts and ports are rejected.
  */
 export function isUri(text: string): boolean {
@@ -17,7 +17,7 @@ export function isUri(text: string): boolean {
   const scheme = SCHEME.exec(text);
   if (scheme === null) return text === '*';
   const rest = text.slice(scheme[0].length);
-  // An opaque one such as mailto:x.
+  // An opaque URL, such as mailto:x.
   if (!rest.startsWith('/')) return true;
   if (!rest.startsWith('//')) return !BAD_ESCAPE.test(pathOf(rest));
   const [, authority = '', path = ''] = /^\/\/([^/?]*)(.*)$/s.exec(rest) ?? [];

@@ -3,7 +3,7 @@ import { isUuid } from './uuid.ts';
 
 const ID = '11111111-2222-3333-4444-abcdefABCDEF';
 
-// The verdicts of an Alertmanager 0.34.
+// Expected results from Alertmanager 0.34.
 describe('the id of a silence', () => {
   it.each([
     [ID, true],

@@ -14,18 +14,18 @@ export type RejectionReason = (typeof REASONS)[number];
 
 /** Counts requests that authentication or authorization rejects. */
 export class WebAuthMetrics {
-  readonly #refused: Counter<string>;
-  readonly #refusedSenders: Counter<string>;
+  readonly #rejected: Counter<string>;
+  readonly #rejectedSenders: Counter<string>;
 
   constructor(registry: Registry) {
-    this.#refused = new Counter({
+    this.#rejected = new Counter({
       name: 'tocsin_web_refused_total',
       help: 'Total number of rejected requests, by reason: missing or invalid credentials, insufficient permissions, too many failed logins, the rate limit, a cross-origin request or a missing client certificate.',
       labelNames: ['reason'],
       registers: [registry],
     });
-    for (const reason of REASONS) this.#refused.inc({ reason }, 0);
-    this.#refusedSenders = new Counter({
+    for (const reason of REASONS) this.#rejected.inc({ reason }, 0);
+    this.#rejectedSenders = new Counter({
       name: 'tocsin_web_refused_senders_total',
       help: 'Total number of rejected requests to routes of the sender role, such as posting alerts.',
       registers: [registry],
@@ -33,8 +33,8 @@ export class WebAuthMetrics {
   }
 
   /** `route` is undefined if the request matches none. */
-  refused(reason: RejectionReason, route: Pick<EndpointOptions, 'role'> | undefined): void {
-    this.#refused.inc({ reason });
-    if (route?.role === 'sender') this.#refusedSenders.inc();
+  rejected(reason: RejectionReason, route: Pick<EndpointOptions, 'role'> | undefined): void {
+    this.#rejected.inc({ reason });
+    if (route?.role === 'sender') this.#rejectedSenders.inc();
   }
 }

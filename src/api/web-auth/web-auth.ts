@@ -221,7 +221,7 @@ export class WebAuth {
     { status, reason, text, headers = {} }: Rejection,
   ): void {
     if (reason !== undefined)
-      this.#options.metrics.refused(reason, resource?.routes.get(request.method ?? ''));
+      this.#options.metrics.rejected(reason, resource?.routes.get(request.method ?? ''));
     if (response.headersSent || response.destroyed) return;
     response.writeHead(status, {
       'content-type': 'text/plain; charset=utf-8',

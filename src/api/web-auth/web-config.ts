@@ -59,7 +59,7 @@ const HEADERS: ReadonlyMap<string, readonly string[]> = new Map([
 
 /**
  * Reads `--web.config.file` in the format of Prometheus' exporter-toolkit, and the certificates it names.
- * @throws ConfigError with every problem found at its line
+ * @throws ConfigError that lists every problem with its line number
  */
 export function loadWebConfig({ text: raw, file, read }: WebConfigSource): LoadedWebConfig {
   const document = readYaml(raw);

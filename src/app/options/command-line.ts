@@ -7,7 +7,7 @@ import { didYouMean } from '../../cli/suggestion.ts';
 /** The raw values of each given flag, in order, and the requested action. */
 export interface CommandLine {
   readonly values: ReadonlyMap<FlagKey, readonly string[]>;
-  readonly ask: 'run' | 'help' | 'version';
+  readonly action: 'run' | 'help' | 'version';
 }
 
 /**
@@ -17,14 +17,14 @@ export interface CommandLine {
  */
 export function readCommandLine(args: readonly string[]): CommandLine {
   const values = new Map<FlagKey, string[]>();
-  let ask: CommandLine['ask'] = 'run';
+  let action: CommandLine['action'] = 'run';
   for (let at = 0; at < args.length; at++) {
     const arg = args[at] ?? '';
-    if (arg === '-h' || arg === '--help') ask = 'help';
-    else if (arg === '--version') ask = ask === 'help' ? ask : 'version';
+    if (arg === '-h' || arg === '--help') action = 'help';
+    else if (arg === '--version') action = action === 'help' ? action : 'version';
     else at += readFlag(arg, args[at + 1], values);
   }
-  return { values, ask };
+  return { values, action };
 }
 
 /** Parses one flag into `values` and returns the number of extra arguments consumed. */

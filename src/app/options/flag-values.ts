@@ -6,7 +6,7 @@ import type { FlagSpec } from '../../base/flags/flag-spec.ts';
 import type { FlagValues } from '../../base/flags/flag-table.ts';
 
 /**
- * The value of every flag, given or default, read after its kind and held to its rule.
+ * Parses and validates every flag, with defaults applied.
  * @throws CodedError `usage`, naming the flag
  */
 export function readFlagValues(line: CommandLine): FlagValues {
@@ -33,14 +33,14 @@ function readValue(flag: FlagSpec, texts: readonly string[]): unknown {
     case 'boolean':
       return text === 'true';
     case 'integer':
-      // Alertmanager reads a whole number as a float and cuts it off, so 1e3 and 1.5 are taken.
+      // Alertmanager parses an integer as a float and truncates it, so 1e3 and 1.5 are accepted.
       return Math.trunc(readNumber(flag, text));
     case 'number':
       return readNumber(flag, text);
     case 'duration':
       return readDuration(flag, text);
     case 'choice':
-      if (!flag.choices.includes(text)) throw bad(flag, `${flag.complaint} ${text}`);
+      if (!flag.choices.includes(text)) throw bad(flag, `${flag.errorPrefix} ${text}`);
       return text;
   }
 }

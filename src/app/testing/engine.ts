@@ -154,7 +154,7 @@ export class Engine {
     return this.#machine.notified;
   }
 
-  /** The same, as the integrations got it. */
+  /** The same notifications, as the integrations received them. */
   get notifications(): readonly Notification[] {
     return this.#machine.notifications;
   }
@@ -240,12 +240,12 @@ export class Engine {
     await this.settle(this.reloader.reload());
   }
 
-  /** Kills the process and starts the next one `awayMs` later, optionally on another disk. */
-  async crash(awayMs = 0, disk = this.#machine.disk): Promise<Engine> {
+  /** Kills the process and starts the next one `downtimeMs` later, optionally on another disk. */
+  async crash(downtimeMs = 0, disk = this.#machine.disk): Promise<Engine> {
     this.#isDead = true;
     this.#server.kill();
     this.#onDisk.crash();
-    await this.clock.advance(awayMs);
+    await this.clock.advance(downtimeMs);
     const next = new Engine(this.#files, { ...this.#machine, disk });
     for (const [name, atMs] of this.#startedAtMs) next.#startedAtMs.set(name, atMs);
     await next.#begin();

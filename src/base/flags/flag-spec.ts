@@ -15,7 +15,7 @@ export interface ChoiceFlag extends FlagCommon {
   readonly kind: 'choice';
   readonly choices: readonly string[];
   /** The prefix of the error for an invalid value. */
-  readonly complaint: string;
+  readonly errorPrefix: string;
 }
 
 /** A flag that accepts any value of its type. */

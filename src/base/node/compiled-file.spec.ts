@@ -15,9 +15,9 @@ const SOURCE = `(function (exports, require, module, __filename, __dirname) {
 let file: string;
 let kept: string;
 beforeEach(() => {
-  const folder = mkdtempSync(join(root, 'program-'));
-  file = join(folder, 'program.cjs');
-  kept = join(folder, 'kept');
+  const directory = mkdtempSync(join(root, 'program-'));
+  file = join(directory, 'program.cjs');
+  kept = join(directory, 'kept');
   writeFileSync(file, SOURCE);
 });
 

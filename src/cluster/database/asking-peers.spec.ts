@@ -53,7 +53,7 @@ beforeEach(() => {
   peers = new AskingPeers(inner, knowledge, clock);
 });
 
-/** How long a claim waits, milliseconds. */
+/** How long a claim waits, in milliseconds. */
 async function waited(): Promise<number> {
   const beganMs = clock.monotonic();
   let endedMs = Infinity;

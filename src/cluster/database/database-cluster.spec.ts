@@ -148,7 +148,7 @@ class Replica {
     await new Promise<void>((resolve) => clock.after(5, resolve));
     const other = replicas.get(to);
     if (cut.has(to) || cut.has(this.#name) || other === undefined) throw new Error('unreachable');
-    return other.cluster.hear(bytes);
+    return other.cluster.receive(bytes);
   }
 }
 

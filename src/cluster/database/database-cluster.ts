@@ -159,7 +159,7 @@ export class DatabaseCluster {
   }
 
   /** Handles an encrypted peer request and returns the encrypted response. @throws CodedError if it is invalid */
-  hear(sealed: Uint8Array): Uint8Array {
+  receive(sealed: Uint8Array): Uint8Array {
     const [key, replicas] = [this.#key, this.#replicas];
     if (key === undefined || replicas === undefined) throw missingKeyError();
     let message: Uint8Array;

@@ -49,8 +49,8 @@ export function encodeLinkMessage({ parts, ...rest }: LinkMessage): Uint8Array {
 export function decodeLinkMessage(bytes: Uint8Array): LinkMessage {
   const [first, ...parts] = Array.from(readStream(bytes), ({ message }) => message);
   try {
-    const { all, ...read } = head.parse(JSON.parse(new TextDecoder().decode(first)));
-    return { ...read, parts, ...(all !== undefined && { all }) };
+    const { all, ...fields } = head.parse(JSON.parse(new TextDecoder().decode(first)));
+    return { ...fields, parts, ...(all !== undefined && { all }) };
   } catch {
     throw new CodedError('replica-message', 'invalid replica message: expected a JSON head');
   }

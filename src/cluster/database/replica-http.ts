@@ -65,7 +65,7 @@ function post(
  * Serves the endpoint between replicas and passes all other requests to `next`. It runs before basic authentication,
  * because the shared key authenticates replicas.
  */
-export function replicaAnswers(
+export function replicaHandler(
   path: string,
   handle: (bytes: Uint8Array) => Uint8Array,
   logger: Logger,

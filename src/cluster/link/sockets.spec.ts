@@ -9,7 +9,7 @@ import { SeededRandom } from '../../base/testing/seeded-random.ts';
 import { fixture } from '../../receivers/testing/certificates.ts';
 import { Cluster, type ClusterDelegate } from '../cluster.ts';
 import { ClusterMetrics } from '../cluster.metrics.ts';
-import { replicaAnswers, replicaPost } from '../database/replica-http.ts';
+import { replicaHandler, replicaPost } from '../database/replica-http.ts';
 import { Replicas } from '../database/replicas.ts';
 import { seal, unseal } from '../database/sealed.ts';
 import { Memberlist } from '../memberlist.ts';
@@ -34,7 +34,7 @@ const credentials = (name: string) => () =>
   Promise.resolve({ cert: fixture(name), key: fixture(`${name}-key`), ca: fixture('ca') });
 const TLS: ClusterTls = {
   demand: { requestCert: true, rejectUnauthorized: true },
-  refusal: () => undefined,
+  rejectionReason: () => undefined,
   server: credentials('server'),
   client: credentials('client-a'),
 };
@@ -89,7 +89,7 @@ const http: Listen = async (name, seed) => {
         seal(KEY, replicas.receive(unseal(KEY, bytes)), random);
       server.on(
         'request',
-        replicaAnswers('/', handle, logger, () => undefined),
+        replicaHandler('/', handle, logger, () => undefined),
       );
       if (seed !== undefined) {
         const row = { name: 'a', address: `http://${HOST}:${seed.port}/`, leaseMs: 60_000 };

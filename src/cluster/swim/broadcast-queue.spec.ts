@@ -52,7 +52,7 @@ describe('transmit order', () => {
     const queue = new BroadcastQueue(100);
     for (const length of [50, 40, 30, 6, 5, 4])
       queue.add({ bytes: bytes(length, length), name: undefined });
-    // Of 58, 50 + 2 leave 6: 4 + 2. Then 40 + 2 leave 16, 6 + 2 leave 8: 5 + 2.
+    // Each message costs its size + 2 of the 58 bytes: the first packet fits 50 and 4, the second 40, 6 and 5.
     expect(marks(queue.take(2, 58, 4))).toEqual([50, 4]);
     expect(marks(queue.take(2, 58, 4))).toEqual([40, 6, 5]);
   });

@@ -55,7 +55,7 @@ describe('streams', () => {
         expect(read).toBeUndefined();
         read = decoder.push(bytes.subarray(at, at + 1_000));
       }
-      // Jest's own comparison takes seconds for so many bytes.
+      // `toEqual` takes seconds on a buffer of this size.
       expect(isDeepStrictEqual(read, message)).toBe(true);
     }
   });

@@ -2,7 +2,7 @@ import type { Config } from '../config.ts';
 import type { UnlocatedWarning } from '../problem-locator.ts';
 import type { RoutesByReceiver } from './routes.ts';
 
-/** Names which say that the receiver is meant to discard alerts. */
+/** Names that suggest that the receiver is meant to discard alerts. */
 const DISCARDING_NAME =
   /null|black.?hole|(?<![a-z])(?:discard|drop|dummy|empty|ignore|no.?op|no.?receiver|none|void)/i;
 

@@ -16,13 +16,13 @@ import type { EventData, EventGroup } from './event.ts';
 import { eventJson, type EventOrigin } from './event-json.ts';
 import { FlushEvents } from './flush-events.ts';
 
-/** What an Alertmanager 0.34 wrote, its time stamps cut to milliseconds. */
+/** Events recorded from Alertmanager 0.34, with timestamps truncated to milliseconds. */
 const golden = readFileSync(new URL('events-golden.jsonl', import.meta.url), 'utf8')
   .trim()
   .split('\n')
   .map((line) => JSON.parse(line) as unknown);
 
-/** A time of that day, without its hour where that is 19. */
+/** A time on the day of the recording. The hour defaults to 19. */
 function at(time: string): number {
   return Date.parse(`2026-12-19T${time.length < 10 ? `19:${time}` : time}Z`);
 }
@@ -144,7 +144,7 @@ const webhook: Integration = {
   notifier: { notify: () => Promise.resolve({ kind: 'sent' }) },
 };
 
-/** A flush of alerts that have ended where `resolved` names them. */
+/** A flush in which the alerts named in `resolved` are resolved. */
 function flushOf(alerts: readonly Alert[], nowMs: number, resolved: readonly Alert[] = []): Flush {
   const [first = noise] = alerts;
   const { route, labels } = groupOf(first);

@@ -10,7 +10,7 @@ import type { EventOutput } from './output.ts';
 import { OutputProblems } from './output-problems.ts';
 import type { EventRecorderConfig } from './schema.ts';
 
-/** A file in memory, which can be slow, full, or not there. */
+/** An in-memory file that can be slow, full or missing. */
 class MemoryFile {
   text = '';
   isFull = false;

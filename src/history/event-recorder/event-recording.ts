@@ -129,7 +129,7 @@ export class EnabledEventRecording implements EventRecording {
     });
   }
 
-  /** Writes what there is, with the end of the process as the last event. */
+  /** Writes the remaining events, ending with the shutdown event. */
   async stop(): Promise<void> {
     this.#recorder.record({ kind: 'alertmanager_shutdown_event' });
     await this.#recorder.stop();

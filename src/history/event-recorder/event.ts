@@ -17,7 +17,7 @@ export interface SentNotification {
   readonly group: EventGroup;
   /** Changes when the group is recreated. */
   readonly groupUuid: string;
-  /** The flushes of the group are counted from 1. */
+  /** The number of the flush within its group, starting at 1. */
   readonly flush: number;
   readonly reason: NotificationReason;
   readonly integration: string;

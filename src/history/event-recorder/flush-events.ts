@@ -12,7 +12,7 @@ import type { Route } from '../../routing/tree/route.ts';
 import type { EventData, EventGroup } from './event.ts';
 
 /** Dependencies of {@link FlushEvents}, valid for one configuration. */
-export interface FlushSurroundings {
+export interface FlushContext {
   readonly routes: readonly Route[];
   /** Keyed by the name of the receiver. */
   readonly integrations: ReadonlyMap<string, readonly Integration[]>;
@@ -32,11 +32,11 @@ interface GroupState {
 
 /** Derives events from flushes: muted alerts, sent notifications and resolved alerts. */
 export class FlushEvents {
-  readonly #deps: FlushSurroundings;
+  readonly #deps: FlushContext;
   readonly #routes: ReadonlyMap<string, Route>;
   readonly #groups = new Map<string, GroupState>();
 
-  constructor(deps: FlushSurroundings) {
+  constructor(deps: FlushContext) {
     this.#deps = deps;
     this.#routes = new Map(deps.routes.map((route) => [route.id, route]));
   }

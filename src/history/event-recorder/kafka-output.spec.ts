@@ -16,11 +16,11 @@ beforeEach(() => {
   failures = [];
 });
 
-/** An output whose brokers answer with these failures first; `hang`: not at all. */
-function open(bufferSize: number, ...answers: (KafkaFailure | 'hang')[]): KafkaOutput {
+/** An output whose brokers first return these failures. With `hang`, they never respond. */
+function open(bufferSize: number, ...responses: (KafkaFailure | 'hang')[]): KafkaOutput {
   const send = (events: readonly string[]): Promise<KafkaReply> => {
     sent.push(events);
-    const failure = answers.shift();
+    const failure = responses.shift();
     if (failure === 'hang') return new Promise(() => undefined);
     const reply: KafkaReply =
       failure === undefined ? { kind: 'sent' } : { kind: 'failed', failure, message: failure };

@@ -3,7 +3,7 @@ import { type EncodedEvent, type EventOutput, linesOf } from './output.ts';
 /** Writes whole lines; resolves when they are written. */
 export type WriteLines = (lines: string) => Promise<void>;
 
-/** Events as lines of JSON, in a file or to standard output. */
+/** Writes events as JSON lines to a file or to standard output. */
 export class LineOutput implements EventOutput {
   readonly name: string;
   readonly isLines = true;

@@ -29,8 +29,8 @@ beforeEach(() => {
   dropped = 0;
 });
 
-function open(config: Partial<EventWebhook>, ...answers: readonly Scripted[]): WebhookOutput {
-  sender = new ScriptedSender(...answers);
+function open(config: Partial<EventWebhook>, ...responses: readonly Scripted[]): WebhookOutput {
+  sender = new ScriptedSender(...responses);
   return new WebhookOutput(
     { ...CONFIG, ...config },
     {
@@ -47,7 +47,7 @@ function send(output: WebhookOutput, ...events: readonly string[]): void {
 }
 
 function bodies(): readonly string[] {
-  return sender.asked.map(({ body }) => body);
+  return sender.requests.map(({ body }) => body);
 }
 
 it('its name has no secrets', () => {
@@ -61,7 +61,7 @@ it('uses the configured name instead of the URL', () => {
 it('each event is a POST', async () => {
   send(open({}, '', ''), '{"a":1}', '{"b":1}');
   await clock.advance(0);
-  expect(sender.asked).toMatchObject([
+  expect(sender.requests).toMatchObject([
     { method: 'POST', url: CONFIG.url?.reveal(), body: '{"a":1}' },
     { headers: { 'content-type': 'application/json' }, body: '{"b":1}' },
   ]);

@@ -144,8 +144,8 @@ export class WebhookOutput implements EventOutput {
     if (this.#aborted.signal.aborted) abort();
     const { signal } = request;
     try {
-      const asked = { method: 'POST', url: this.#url, headers: JSON_HEADERS, body, signal };
-      const { status } = await sender.send(asked);
+      const outgoing = { method: 'POST', url: this.#url, headers: JSON_HEADERS, body, signal };
+      const { status } = await sender.send(outgoing);
       return status >= 200 && status < 300 ? undefined : `unexpected status code ${status}`;
     } catch (error) {
       return messageOf(error);
@@ -170,7 +170,7 @@ function limitsOf(config: EventWebhook): Limits {
   return Object.fromEntries(chosen) as Limits;
 }
 
-/** A URL without its user part, its query and its fragment. */
+/** A URL without credentials, query and fragment. */
 function withoutSecrets(url: string): string {
   return url.replace(/[?#].*$/s, '').replace(/^([^/]*\/\/)[^/]*@/, '$1');
 }

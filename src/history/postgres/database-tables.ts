@@ -157,8 +157,10 @@ SELECT ordinal::int, is_new, size FROM found WHERE is_new OR NOT is_same`;
       const bytes = added.reduce((sum, { size }) => sum + Number(size), 0);
       const lastId = Math.max(...rows.map(({ id }) => id));
       await run(GROW, [table === 'flush' ? added.length : 0, bytes, lastId]);
-      const isRefused = new Set(results.map((each) => each['is_new'] === false && each['ordinal']));
-      return { count: added.length, refused: rows.filter((_, at) => isRefused.has(at + 1)) };
+      const isRejected = new Set(
+        results.map((each) => each['is_new'] === false && each['ordinal']),
+      );
+      return { count: added.length, rejected: rows.filter((_, at) => isRejected.has(at + 1)) };
     });
   }
 

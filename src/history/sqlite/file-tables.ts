@@ -89,17 +89,17 @@ export class FileTables implements HistoryTables {
   ): Promise<Added<HistoryRows[Table]>> {
     return this.#write((db) => {
       const { find, insert, update } = SQL[table];
-      const refused: HistoryRows[Table][] = [];
+      const rejected: HistoryRows[Table][] = [];
       let count = 0;
       for (const row of rows) {
         const same = this.#prepared(db, find).get({ ...row })?.['same'];
-        if (same === 0) refused.push(row);
+        if (same === 0) rejected.push(row);
         else if (same === 1 && update !== undefined) this.#prepared(db, update).run({ ...row });
         if (same !== null) continue;
         for (const sql of insert) this.#prepared(db, sql).run({ ...row });
         count++;
       }
-      return { count, refused };
+      return { count, rejected };
     });
   }
 

@@ -27,7 +27,7 @@ interface Week {
   readonly changes: readonly (readonly number[])[];
 }
 
-/** Made with Alertmanager 0.34's package `timeinterval` and Go's zone database. */
+/** Generated with Alertmanager 0.34's `timeinterval` package and Go's zone database. */
 const golden = JSON.parse(readFileSync(new URL('dst-weeks.json', import.meta.url), 'utf8')) as {
   readonly intervals: readonly Written[];
   readonly weeks: readonly Week[];

@@ -15,9 +15,9 @@ const MACHINES: Destination = { key: 'https://hooks/1', readBy: 'machines' };
 const WEBHOOK: Limits = {
   burst: 5,
   everyMs: SECOND,
-  answerMs: 80,
+  responseMs: 80,
   destination: MACHINES,
-  saysWhen: true,
+  sendsRetryAfter: true,
 };
 
 let clock: ManualClock;
@@ -50,14 +50,14 @@ const never = (signal: AbortSignal): Promise<SendResult> =>
 describe('a service limited to one message per second, in bursts of five', () => {
   it.each([true, false])(
     'gets 100 groups that fall due at once within 110 s, each once (says when to come back: %s)',
-    async (saysWhen) => {
-      const service = new LimitedService(clock, { ...WEBHOOK, saysWhen });
+    async (sendsRetryAfter) => {
+      const service = new LimitedService(clock, { ...WEBHOOK, sendsRetryAfter });
       new Storm(clock, { r: [service] }).begin('r', groups(100));
       await clock.advance(110 * SECOND);
       const named = service.taken.map(({ notification }) => groupOf(notification));
       expect(named.sort()).toEqual(groups(100).sort());
       // The initial concurrent requests, then about one in ten while the queue probes for the limit.
-      expect(service.refused).toBeLessThan(95 + 20);
+      expect(service.rejected).toBeLessThan(95 + 20);
     },
   );
 
@@ -95,10 +95,10 @@ describe('a service limited to one message per second, in bursts of five', () =>
     const storm = new Storm(clock, { r: [service], other: [service] });
     storm.begin('r', groups(20));
     await clock.advance(2 * SECOND);
-    const { refused } = service;
+    const { rejected } = service;
     storm.begin('other', groups(10, 'o'));
     await clock.advance(SECOND);
-    expect(service.refused).toBe(refused);
+    expect(service.rejected).toBe(rejected);
   });
 });
 
@@ -285,9 +285,9 @@ it.each(Array.from({ length: 30 }, (_, seed) => seed))(
     const service = new LimitedService(clock, {
       burst: pick(1, 30),
       everyMs: pick(50, 2000),
-      answerMs: pick(1, 3000),
+      responseMs: pick(1, 3000),
       destination: MACHINES,
-      saysWhen: chance.next() < 0.5,
+      sendsRetryAfter: chance.next() < 0.5,
     });
     const upAtMs = pick(0, 60) * SECOND;
     const moody: Notifier = {

@@ -12,9 +12,9 @@ const PEOPLE: Destination = { key: 'https://hooks/chat', readBy: 'people' };
 const CHAT: Limits = {
   burst: 5,
   everyMs: SECOND,
-  answerMs: 80,
+  responseMs: 80,
   destination: PEOPLE,
-  saysWhen: true,
+  sendsRetryAfter: true,
 };
 const GONE: SendResult = { kind: 'failed', retry: false, reason: 'clientError', message: '400' };
 
@@ -124,7 +124,7 @@ describe('a chat service limited to one message per second, in bursts of five', 
     new Storm(clock, { r: [service] }).begin('r', groups(500));
     await clock.advance(60 * SECOND);
     expect(named(service).sort()).toEqual(groups(500).sort());
-    expect(service.refused).toBe(0);
+    expect(service.rejected).toBe(0);
   });
 
   it('does not receive alerts that were silenced while queued', async () => {
@@ -147,7 +147,7 @@ describe('a chat service limited to one message per second, in bursts of five', 
 
 describe('a digest whose response arrives after the flush of a group has timed out', () => {
   const rateLimit = { burst: 1, everyMs: 50 * SECOND };
-  const slow: Limits = { ...CHAT, answerMs: 20 * SECOND, destination: { ...PEOPLE, rateLimit } };
+  const slow: Limits = { ...CHAT, responseMs: 20 * SECOND, destination: { ...PEOPLE, rateLimit } };
 
   /** The digest starts at 50 s. The flushes of the early groups time out at 60 s, the late one's at 100 s. */
   async function startStorm(notifiers: readonly Notifier[]): Promise<Storm> {
@@ -180,7 +180,7 @@ describe('a digest whose response arrives after the flush of a group has timed o
         if (hasFailed || notification.digest === undefined)
           return service.notify(notification, signal);
         hasFailed = true;
-        await sleep(clock, slow.answerMs, signal);
+        await sleep(clock, slow.responseMs, signal);
         return { kind: 'failed', retry: true, reason: 'serverError', message: '503' };
       },
     };

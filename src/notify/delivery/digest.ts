@@ -90,7 +90,7 @@ function digestOf(
     reason: reasons.size === 1 ? reason : 'unknown',
     alerts: alertsOf(digest),
     nowMs: digest.reduce((last, { nowMs }) => Math.max(last, nowMs), 0),
-    remark: (message) => digest.forEach(({ remark }) => remark?.(message)),
+    addWarning: (message) => digest.forEach(({ addWarning }) => addWarning?.(message)),
     digest,
     named,
   };

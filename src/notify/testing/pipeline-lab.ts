@@ -97,7 +97,7 @@ export class PipelineLab {
   readonly logger = new MemoryLogger();
   /** The acknowledged instances. */
   readonly acknowledged = new Set<string>();
-  /** A second pipeline needs another one. */
+  /** A second pipeline needs its own. */
   registry = new Registry();
   readonly #builder: AlertBuilder;
 

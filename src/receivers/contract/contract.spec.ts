@@ -6,7 +6,7 @@ import { RECEIVERS } from '../kinds.ts';
 import { fixturePath } from '../testing/certificates.ts';
 import { aFlushedAlert, aNotification } from '../testing/notifications.ts';
 import { receiverDeps, SAMPLES } from '../testing/samples.ts';
-import { type Answer, listen, startServer, type TestServer } from '../testing/test-server.ts';
+import { type Responder, listen, startServer, type TestServer } from '../testing/test-server.ts';
 import { Opened } from '../testing/using.ts';
 
 const opened = new Opened();
@@ -22,13 +22,13 @@ function depsTrusting(authority: string): ReceiverDeps {
 const kinds = [...SAMPLES];
 
 describe.each(kinds)('the receiver %s', (kind, sample) => {
-  const good: Answer = (_request, response) => {
+  const good: Responder = (_request, response) => {
     const { type, body } = sample.reply ?? { type: 'text/plain', body: '' };
     response.setHeader('content-type', type).end(body);
   };
 
-  async function startTestServer(answer: Answer = good): Promise<TestServer> {
-    return opened.add(await startServer({ answer }));
+  async function startTestServer(respond: Responder = good): Promise<TestServer> {
+    return opened.add(await startServer({ respond }));
   }
 
   function buildNotifier(origin: string): Notifier {
@@ -87,7 +87,7 @@ describe.each(kinds)('the receiver %s', (kind, sample) => {
   });
 
   it('notifies over TLS', async () => {
-    const server = opened.add(await startServer({ tls: {}, answer: good }));
+    const server = opened.add(await startServer({ tls: {}, respond: good }));
     const notifier = sample.build(server.origin, depsTrusting('ca'));
     opened.add({ close: async () => notifier.close?.() });
     const { signal } = new AbortController();
@@ -97,7 +97,7 @@ describe.each(kinds)('the receiver %s', (kind, sample) => {
   });
 
   it('sends nothing to a server with an untrusted certificate', async () => {
-    const server = opened.add(await startServer({ tls: {}, answer: good }));
+    const server = opened.add(await startServer({ tls: {}, respond: good }));
     const result = await notify(server.origin);
     expect(result).toMatchObject({ kind: 'failed', retry: true });
     expect(server.received).toEqual([]);
@@ -175,9 +175,9 @@ describe.each(kinds)('the receiver %s', (kind, sample) => {
     ['a deadline', 'TimeoutError', 'contextDeadlineExceeded'],
     ['a stop', 'AbortError', 'contextCanceled'],
   ])('stops promptly after %s if the server hangs', async (_name, name, reason) => {
-    let asked = (): void => undefined;
-    const hanging = new Promise<void>((resolve) => (asked = resolve));
-    const origin = await broken(() => asked());
+    let onRequest = (): void => undefined;
+    const hanging = new Promise<void>((resolve) => (onRequest = resolve));
+    const origin = await broken(() => onRequest());
     const controller = new AbortController();
     const outcome = notify(origin, controller.signal);
     await hanging;

@@ -12,7 +12,7 @@ import { buildIntegrations } from '../registry.ts';
 import { fixturePath } from '../testing/certificates.ts';
 import { receiverDeps } from '../testing/samples.ts';
 import { senderDeps } from '../testing/senders.ts';
-import { type Answer, startServer } from '../testing/test-server.ts';
+import { type Responder, startServer } from '../testing/test-server.ts';
 import { Opened } from '../testing/using.ts';
 
 interface Request {
@@ -32,7 +32,7 @@ interface Exchange {
   readonly receiver: string;
   readonly status: FlushedAlert['status'];
   /** Status and body, keyed by a substring of the method and path. */
-  readonly answers: Readonly<Record<string, readonly [number, string]>>;
+  readonly responses: Readonly<Record<string, readonly [number, string]>>;
   readonly requests: readonly Request[];
 }
 
@@ -52,9 +52,11 @@ function expanded(text: string): string {
 }
 
 /** Replays the recorded responses. */
-function replayResponses({ answers }: Exchange): Answer {
+function replayResponses({ responses }: Exchange): Responder {
   return ({ method, url }, response) => {
-    const matching = Object.entries(answers).filter(([part]) => `${method} ${url}`.includes(part));
+    const matching = Object.entries(responses).filter(([part]) =>
+      `${method} ${url}`.includes(part),
+    );
     const [status, body] = matching.at(-1)?.[1] ?? [200, '{}'];
     response.writeHead(status).end(body);
   };
@@ -114,7 +116,7 @@ describe.each(kinds)('the receiver %s sends the same requests as Alertmanager', 
   it.each(exchangesOf(kind).map((each) => [each.name, each.status, each] as const))(
     '%s, %s',
     async (_name, _status, each) => {
-      const server = opened.add(await startServer({ tls: {}, answer: replayResponses(each) }));
+      const server = opened.add(await startServer({ tls: {}, respond: replayResponses(each) }));
       const text = expanded(
         JSON.stringify({
           global: each.global,

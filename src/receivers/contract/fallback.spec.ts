@@ -30,7 +30,7 @@ describe.each(samples)('the plain-text fallback of %s', (_kind, sample) => {
     const notifier = sample.build('https://service.example', deps);
     const { signal } = new AbortController();
     expect(await notifier.notify(aNotification(), signal)).toMatchObject({ kind: 'sent' });
-    const notified = sender.asked.map(({ url, body }) => url + body).join('\n');
+    const notified = sender.requests.map(({ url, body }) => url + body).join('\n');
     expect(notified).toMatch(/a[ +]template[ +]failed/);
     expect(notified).not.toContain('{{');
     expect(notified).not.toContain('%7B%7B');
@@ -43,7 +43,7 @@ describe.each(samples)('the plain-text fallback of %s', (_kind, sample) => {
     const result = await notifier.notify(aNotification(), new AbortController().signal);
     const message = 'template: x:1:2: it failed';
     expect(result).toEqual({ kind: 'failed', retry: false, reason: 'other', message });
-    expect(sender.asked).toEqual([]);
+    expect(sender.requests).toEqual([]);
   });
 });
 
@@ -52,7 +52,7 @@ it('keeps a Jira summary on one line', async () => {
   const deps = { ...receiverDeps({}, templating), createHttpSender: () => sender };
   const notifier = SAMPLES.get('jira')?.build('https://service.example', deps);
   await notifier?.notify(aNotification(), new AbortController().signal);
-  expect(JSON.parse(sender.asked[1]?.body ?? '')).toMatchObject({
+  expect(JSON.parse(sender.requests[1]?.body ?? '')).toMatchObject({
     fields: { summary: '[FIRING] Down' },
   });
 });

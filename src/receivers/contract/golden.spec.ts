@@ -46,12 +46,12 @@ const kinds = readdirSync(new URL('..', import.meta.url)).filter(
 
 describe.each(kinds)('the receiver %s sends the same payload as Alertmanager', (kind) => {
   it.each(goldenOf(kind).map((each) => [each.name, each] as const))('%s', async (_name, each) => {
-    const answer = SAMPLES.get(kind)?.reply ?? { type: 'text/plain', body: '' };
+    const reply = SAMPLES.get(kind)?.reply ?? { type: 'text/plain', body: '' };
     const server = opened.add(
       await startServer({
         tls: {},
-        answer: (_request, response) =>
-          void response.setHeader('content-type', answer.type).end(answer.body),
+        respond: (_request, response) =>
+          void response.setHeader('content-type', reply.type).end(reply.body),
       }),
     );
     const tls_config = { ca_file: fixturePath('ca') };

@@ -20,10 +20,10 @@ function createNotifier(sender: ScriptedSender, settings: GivenSettings): Promis
   return notifier.notify(aNotification(), new AbortController().signal);
 }
 
-async function asked(settings: GivenSettings): Promise<ScriptedSender['asked'][number]> {
+async function sentRequest(settings: GivenSettings): Promise<ScriptedSender['requests'][number]> {
   const sender = new ScriptedSender(OK);
   expect(await createNotifier(sender, settings)).toMatchObject({ kind: 'sent' });
-  const [request] = sender.asked;
+  const [request] = sender.requests;
   if (request === undefined) throw new Error('nothing was asked');
   return request;
 }
@@ -48,11 +48,11 @@ describe('dingtalk', () => {
   ])('posts using %s', async (_name, settings, url) => {
     // Computed independently: base64(HMAC-SHA256("SECxyz", "1700000000000\nSECxyz")).
     const sign = encodeURIComponent('0PUR1j8g85Xg3vlFV/UrEcxXfF5HpCAGzcjrNfyJoyg=');
-    expect((await asked(settings)).url).toBe(url.replace('SIGN', sign));
+    expect((await sentRequest(settings)).url).toBe(url.replace('SIGN', sign));
   });
 
   it('sends text with mentions', async () => {
-    const { body } = await asked({ message: 'down', at_mobiles: ['138'], at_all: true });
+    const { body } = await sentRequest({ message: 'down', at_mobiles: ['138'], at_all: true });
     expect(body).toBe(
       '{"msgtype":"text","text":{"content":"down\\n@138"},"at":{"atMobiles":["138"],"atUserIds":[],"isAtAll":true}}\n',
     );
@@ -60,7 +60,7 @@ describe('dingtalk', () => {
 
   it('sends Markdown with mentions in the text', async () => {
     const settings = { message_type: 'markdown', title: 'T', message: '# down' };
-    const { body } = await asked({ ...settings, at_mobiles: ['138'], at_user_ids: ['u'] });
+    const { body } = await sentRequest({ ...settings, at_mobiles: ['138'], at_user_ids: ['u'] });
     expect(body).toBe(
       '{"msgtype":"markdown","markdown":{"title":"T","text":"# down\\n\\n@138 @u"},"at":{"atMobiles":["138"],"atUserIds":["u"],"isAtAll":false}}\n',
     );
@@ -68,7 +68,12 @@ describe('dingtalk', () => {
 
   it.each(['text', 'markdown'])('truncates %s to a 20,000-byte body', async (type) => {
     const message = '"警\n'.repeat(10_000);
-    const { body } = await asked({ message_type: type, title: 'T', message, at_mobiles: ['138'] });
+    const { body } = await sentRequest({
+      message_type: type,
+      title: 'T',
+      message,
+      at_mobiles: ['138'],
+    });
     expect(Buffer.byteLength(body)).toBeLessThanOrEqual(20_000);
     expect(body).toContain('…');
   });
@@ -77,8 +82,8 @@ describe('dingtalk', () => {
     ['too many messages', 130101, true, 'rateLimited'],
     ['an invalid signature', 310000, false, 'clientError'],
   ])('fails on %s', async (_name, errcode, retry, reason) => {
-    const answer = JSON.stringify({ errcode, errmsg: 'no' });
+    const reply = JSON.stringify({ errcode, errmsg: 'no' });
     const failed = { kind: 'failed', retry, reason, message: `errcode ${errcode}: no` };
-    expect(await createNotifier(new ScriptedSender(answer), {})).toMatchObject(failed);
+    expect(await createNotifier(new ScriptedSender(reply), {})).toMatchObject(failed);
   });
 });

@@ -36,13 +36,13 @@ function attempt({ contents = [CONTENT], to = TO, deferred = [], rejected = [] }
 } {
   const batches = deliveries.pendingBatches(contents, to);
   const all = batches.flatMap((batch) => {
-    const refused = batch.to
+    const rejections = batch.to
       .filter((address) => deferred.includes(address) || rejected.includes(address))
       .map((address) => ({ address, temporary: deferred.includes(address), reason: 'no' }));
-    deliveries.recordAttempt(batch, { refused });
-    return refused;
+    deliveries.recordAttempt(batch, { rejections });
+    return rejections;
   });
-  const temporary = all.filter((refusal) => refusal.temporary);
+  const temporary = all.filter((rejection) => rejection.temporary);
   return { batches, reach: deliveries.status(contents, temporary) };
 }
 
@@ -51,11 +51,11 @@ describe('a partially delivered notification', () => {
     const to = ['a', 'b', 'c', 'a'];
     expect(attempt({ to, deferred: ['b'], rejected: ['c'] })).toMatchObject({
       batches: [{ to: ['a', 'b', 'c'] }],
-      reach: { kind: 'waiting', refused: [{ address: 'b' }] },
+      reach: { kind: 'waiting', rejections: [{ address: 'b' }] },
     });
     expect(attempt({ to })).toMatchObject({
       batches: [{ to: ['b'] }],
-      reach: { kind: 'sent', refused: [{ address: 'c' }] },
+      reach: { kind: 'sent', rejections: [{ address: 'c' }] },
     });
   });
 
@@ -79,7 +79,7 @@ describe('a partially delivered notification', () => {
       { contents: [h, i], to: ['a'] },
       { contents: [g, h, i], to: ['b', 'c'] },
     ]);
-    expect(reach).toEqual({ kind: 'sent', refused: [] });
+    expect(reach).toEqual({ kind: 'sent', rejections: [] });
   });
 
   it('is forgotten once fully delivered, so that it can be repeated', () => {
@@ -99,7 +99,7 @@ describe('a partially delivered notification', () => {
       expect(attempt({ deferred: ['b'] }).reach.kind).toBe('waiting');
       await clock.advance(MINUTE_MS);
     }
-    const sent = { kind: 'sent', refused: [{ address: 'b', temporary: true }] };
+    const sent = { kind: 'sent', rejections: [{ address: 'b', temporary: true }] };
     expect(attempt({ deferred: ['b'] }).reach).toMatchObject(sent);
     const next = { ...CONTENT, groupKey: 'h' };
     expect(attempt({ contents: [next], deferred: ['b'] }).reach).toMatchObject(sent);
@@ -115,7 +115,7 @@ describe('a partially delivered notification', () => {
   });
 
   it('fails if every recipient is permanently rejected', () => {
-    expect(attempt({ rejected: TO }).reach).toMatchObject({ kind: 'refused' });
+    expect(attempt({ rejected: TO }).reach).toMatchObject({ kind: 'rejected' });
   });
 });
 

@@ -32,9 +32,9 @@ interface Progress {
 
 /** The overall delivery status of a notification. */
 export interface DeliveryStatus {
-  readonly kind: 'sent' | 'refused' | 'waiting';
+  readonly kind: 'sent' | 'rejected' | 'waiting';
   /** Recipients that were not reached. */
-  readonly refused: readonly Rejection[];
+  readonly rejections: readonly Rejection[];
 }
 
 /**
@@ -75,10 +75,10 @@ export class Deliveries {
   }
 
   /** Records the result of sending a batch. */
-  recordAttempt({ contents, to }: Batch, { refused }: Delivery): void {
-    const missing = new Set(refused.map(({ address }) => address));
+  recordAttempt({ contents, to }: Batch, { rejections }: Delivery): void {
+    const missing = new Set(rejections.map(({ address }) => address));
     const reached = to.filter((address) => !missing.has(address));
-    const lost = refused.filter(({ temporary }) => !temporary);
+    const lost = rejections.filter(({ temporary }) => !temporary);
     for (const address of reached) this.#deferredSince.delete(address);
     for (const each of contents) {
       const { alerts, received, rejected } = this.#progress(each);
@@ -87,7 +87,7 @@ export class Deliveries {
         received: new Set([...received, ...reached]),
         rejected: new Map([
           ...rejected,
-          ...lost.map((refusal) => [refusal.address, refusal] as const),
+          ...lost.map((rejection) => [rejection.address, rejection] as const),
         ]),
       });
     }
@@ -101,12 +101,12 @@ export class Deliveries {
       .includes(true);
     const isUndelivered = known.some(({ received }) => received.size === 0);
     if (deferred.length > 0 && (isWithinRetryWindow || isUndelivered))
-      return { kind: 'waiting', refused: deferred };
+      return { kind: 'waiting', rejections: deferred };
     for (const each of contents) this.#unfinished.delete(keyOf(each));
     const rejected = new Map(known.flatMap((each) => [...each.rejected]));
     return {
-      kind: isUndelivered ? 'refused' : 'sent',
-      refused: [...rejected.values(), ...deferred],
+      kind: isUndelivered ? 'rejected' : 'sent',
+      rejections: [...rejected.values(), ...deferred],
     };
   }
 

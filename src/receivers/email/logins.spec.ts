@@ -45,8 +45,8 @@ describe('a rejected login', () => {
   it('includes a rejection for too many attempts', async () => {
     const tooMany = '454 4.7.0 Too many login attempts, please try again later.';
     const error = new SmtpError(tooMany, { retry: true, replyCode: 454 });
-    const refused = logins.run('a', signal, () => Promise.reject(error));
-    await expect(refused).rejects.toMatchObject({ pauseMs: MINUTE_MS });
+    const rejections = logins.run('a', signal, () => Promise.reject(error));
+    await expect(rejections).rejects.toMatchObject({ pauseMs: MINUTE_MS });
   });
 
   it('does not affect another account or password', async () => {

@@ -164,7 +164,7 @@ describe('an email that exceeds the size limit of the server', () => {
     [
       'a rejection',
       {
-        answer: (line, { lines }) =>
+        respond: (line, { lines }) =>
           line === 'mail' && lines.filter((each) => each === 'DATA').length < 4
             ? '552 5.3.4 message too big for system'
             : undefined,
@@ -225,9 +225,9 @@ describe('rejected recipients', () => {
   /** The results of repeated attempts to send one notification. */
   async function attempts(
     count: number,
-    answer: NonNullable<SmtpOptions['answer']>,
+    respond: NonNullable<SmtpOptions['respond']>,
   ): Promise<World & { readonly results: readonly SendResult[] }> {
-    const made = await world({ server: { answer } });
+    const made = await world({ server: { respond } });
     const results: SendResult[] = [];
     for (let i = 0; i < count; i++) {
       results.push(await made.notifier.notify(aNotification(), signal));
@@ -236,9 +236,9 @@ describe('rejected recipients', () => {
   }
 
   it('are the only ones retried after a temporary rejection', async () => {
-    let asked = 0;
+    let requests = 0;
     const { server, results } = await attempts(2, (line) =>
-      line.startsWith('RCPT TO:<b@') && asked++ === 0 ? '450 4.2.0 come back' : undefined,
+      line.startsWith('RCPT TO:<b@') && requests++ === 0 ? '450 4.2.0 come back' : undefined,
     );
     expect(results).toEqual([
       {
@@ -257,7 +257,7 @@ describe('rejected recipients', () => {
   it('are remembered across a reload', async () => {
     let isLater = true;
     const { server, notifier, reloaded } = await world({
-      server: { answer: (line) => (isLater && line.includes('<b@') ? '450 later' : undefined) },
+      server: { respond: (line) => (isLater && line.includes('<b@') ? '450 later' : undefined) },
     });
     await notifier.notify(aNotification(), signal);
     isLater = false;
@@ -293,7 +293,7 @@ describe('the notifier contract for email', () => {
     const controller = new AbortController();
     const { notifier } = await world({
       server: {
-        answer: (line) => {
+        respond: (line) => {
           if (line !== 'mail') return undefined;
           controller.abort(Object.assign(new Error('over'), { name }));
           return null;
@@ -324,9 +324,9 @@ describe('the notifier contract for email', () => {
     ['mail', '454 Throttling failure: Maximum sending rate exceeded.', 'rateLimited'],
     ['MAIL', '451 4.3.0 queue file write error', 'other'],
   ])('fails if the server responds to %s with %s, with reason %s', async (stage, reply, reason) => {
-    const answer = (line: string): string | undefined =>
+    const respond = (line: string): string | undefined =>
       line.startsWith(stage) ? reply : undefined;
-    const { notifier } = await world({ server: { answer } });
+    const { notifier } = await world({ server: { respond } });
     const result = await notifier.notify(aNotification(), signal);
     expect(result).toMatchObject({ kind: 'failed', retry: true, reason });
   });
@@ -343,7 +343,7 @@ describe('the notifier contract for email', () => {
       const repeated = 'pass AHVzZXIAcGFzcw== '.repeat(1000);
       const { notifier } = await world({
         server: {
-          answer: (line) => (line.startsWith(stage) ? `554 no: ${repeated}` : undefined),
+          respond: (line) => (line.startsWith(stage) ? `554 no: ${repeated}` : undefined),
         },
       });
       const result = await notifier.notify(aNotification(), signal);

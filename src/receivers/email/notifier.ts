@@ -75,7 +75,7 @@ export class EmailNotifier implements Notifier {
           ? this.#send(notification, batch, signal, mail)
           : this.#send(partOf(notification, batch), batch, signal));
         this.#deliveries.recordAttempt(batch, delivery);
-        deferred.push(...delivery.refused.filter(({ temporary }) => temporary));
+        deferred.push(...delivery.rejections.filter(({ temporary }) => temporary));
       }
       return resultOf(this.#deliveries.status(contents, deferred));
     } catch (error) {
@@ -175,14 +175,14 @@ function partOf(notification: Notification, { contents }: Batch): Notification {
 }
 
 /** A rejected recipient must neither block the others nor cause duplicates for them. */
-function resultOf({ kind, refused }: DeliveryStatus): SendResult {
-  const message = `send RCPT command: ${refused.map(formatRejection).join('; ')}`;
+function resultOf({ kind, rejections }: DeliveryStatus): SendResult {
+  const message = `send RCPT command: ${rejections.map(formatRejection).join('; ')}`;
   switch (kind) {
     case 'sent':
-      return refused.length === 0 ? { kind } : { kind, warning: message };
+      return rejections.length === 0 ? { kind } : { kind, warning: message };
     case 'waiting':
       return { kind: 'failed', retry: true, reason: 'other', message };
-    case 'refused':
+    case 'rejected':
       return finalFailure(message);
   }
 }

@@ -28,7 +28,7 @@ describe('sending an email', () => {
     const server = await startTestServer();
     const sender = createSender(server.port, { hello: 'alerts.example.org' });
     const mail = aMail({ to: ['a@example.org', 'b@example.org'] });
-    expect(await sender.send(mail, signal)).toEqual({ refused: [] });
+    expect(await sender.send(mail, signal)).toEqual({ rejections: [] });
     expect(server.mails).toEqual([
       {
         from: 'am@example.org',
@@ -56,7 +56,7 @@ describe('sending an email', () => {
 
   it('falls back to HELO if EHLO is unsupported', async () => {
     const server = await startTestServer({
-      answer: (line) => (line.startsWith('EHLO') ? '502 unknown' : undefined),
+      respond: (line) => (line.startsWith('EHLO') ? '502 unknown' : undefined),
     });
     await createSender(server.port, { auth: aLogin() }).send(aMail(), signal);
     expect(server.conversations[0]?.lines.slice(0, 3)).toEqual([
@@ -79,7 +79,7 @@ describe('rejections', () => {
     ['message', 'mail', '554-spam\r\n554 really', 'delivery failure: 554-spam 554 really'],
   ])('of the %s are retryable', async (_stage, start, reply, message) => {
     const server = await startTestServer({
-      answer: (line) => (line.startsWith(start) ? reply : undefined),
+      respond: (line) => (line.startsWith(start) ? reply : undefined),
     });
     const outcome = createSender(server.port).send(aMail(), signal);
     await expect(outcome).rejects.toMatchObject({ retry: true, message });
@@ -91,14 +91,14 @@ describe('rejections', () => {
     async (announces) => {
       const server = await startTestServer({
         announces,
-        answer: (line) => {
+        respond: (line) => {
           if (line.includes('<gone@')) return '550 5.1.1 no such user';
           return line.includes('<grey@') ? '450 4.2.0 come back' : undefined;
         },
       });
       const to = ['gone@example.org', 'a@example.org', 'grey@example.org'];
       expect(await createSender(server.port).send(aMail({ to }), signal)).toEqual({
-        refused: [
+        rejections: [
           { address: 'gone@example.org', temporary: false, reason: '550 5.1.1 no such user' },
           { address: 'grey@example.org', temporary: true, reason: '450 4.2.0 come back' },
         ],
@@ -109,17 +109,17 @@ describe('rejections', () => {
 
   it('of all recipients mean that nothing is sent', async () => {
     const server = await startTestServer({
-      answer: (line) => (line.startsWith('RCPT') ? '550 no' : undefined),
+      respond: (line) => (line.startsWith('RCPT') ? '550 no' : undefined),
     });
     expect(await createSender(server.port).send(aMail(), signal)).toEqual({
-      refused: [{ address: 'a@example.org', temporary: false, reason: '550 no' }],
+      rejections: [{ address: 'a@example.org', temporary: false, reason: '550 no' }],
     });
     expect(server.mails).toHaveLength(0);
   });
 
   it('are truncated', async () => {
     const server = await startTestServer({
-      answer: (line) => (line.startsWith('MAIL') ? `550 ${'x'.repeat(50_000)}` : undefined),
+      respond: (line) => (line.startsWith('MAIL') ? `550 ${'x'.repeat(50_000)}` : undefined),
     });
     const outcome = createSender(server.port).send(aMail(), signal);
     await expect(outcome).rejects.toMatchObject({
@@ -132,7 +132,7 @@ describe('connections', () => {
   it('are reused, even after a rejection', async () => {
     let refuse = false;
     const server = await startTestServer({
-      answer: (line) => (refuse && line === 'mail' ? '554 no' : undefined),
+      respond: (line) => (refuse && line === 'mail' ? '554 no' : undefined),
     });
     const sender = createSender(server.port);
     await sender.send(aMail(), signal);
@@ -171,7 +171,7 @@ describe('connections', () => {
     const clock = new ManualClock();
     const server: SmtpServer = await startTestServer({
       auth: 'PLAIN',
-      answer: (line, conversation) =>
+      respond: (line, conversation) =>
         line.startsWith(stage) && server.conversations.indexOf(conversation) >= 2
           ? reply
           : undefined,
@@ -183,7 +183,7 @@ describe('connections', () => {
   });
 
   it('fail if the server rejects even a single one', async () => {
-    const server = await startTestServer({ answer: () => '421 too many connections' });
+    const server = await startTestServer({ respond: () => '421 too many connections' });
     const sender = createSender(server.port);
     const results = await Promise.allSettled([1, 2, 3].map(() => sender.send(aMail(), signal)));
     expect(results.map(({ status }) => status)).toEqual(['rejected', 'rejected', 'rejected']);
@@ -215,7 +215,7 @@ describe('connections', () => {
     const clock = new ManualClock();
     const deps = { clock, pools: new SmtpPools(clock) };
     const server = await startTestServer({
-      answer: (line) => (line.includes('<hanging@') ? null : undefined),
+      respond: (line) => (line.includes('<hanging@') ? null : undefined),
     });
     const sender = createSender(server.port, {}, deps);
     const controller = new AbortController();
@@ -226,7 +226,7 @@ describe('connections', () => {
     const healthy = sender.send(aMail(), signal);
     await createSender(server.port, { auth: aLogin() }, deps).send(aMail(), signal);
     await clock.advance(500);
-    expect(await healthy).toEqual({ refused: [] });
+    expect(await healthy).toEqual({ rejections: [] });
     controller.abort();
     await hanging;
   });
@@ -251,7 +251,7 @@ describe('connections', () => {
       const clock = new ManualClock();
       let refusals = 0;
       const server = await startTestServer({
-        answer: (line, { mails, socket }) => {
+        respond: (line, { mails, socket }) => {
           if (!line.startsWith(stage) || mails.length < 2) return undefined;
           refusals++;
           if (reply !== 'a close') return reply;
@@ -261,7 +261,7 @@ describe('connections', () => {
       });
       const sender = createSender(server.port, {}, { clock });
       for (let i = 0; i < 7; i++) {
-        expect(await sender.send(aMail(), signal)).toEqual({ refused: [] });
+        expect(await sender.send(aMail(), signal)).toEqual({ rejections: [] });
       }
       expect(server.conversations.map(({ mails }) => mails.length)).toEqual([2, 2, 2, 1]);
       expect(refusals).toBe(1);
@@ -272,7 +272,7 @@ describe('connections', () => {
     'that end with %s right after an accepted email do not cause a duplicate',
     async (end) => {
       const server = await startTestServer({
-        answer: (line, { mails, socket }) => {
+        respond: (line, { mails, socket }) => {
           if (line !== 'mail' || mails.length === 0) return undefined;
           if (end === 'a close') socket.end('250 ok\r\n');
           return end === 'a close' ? '250' : `250 ok\r\n${end}`;
@@ -280,7 +280,7 @@ describe('connections', () => {
       });
       const sender = createSender(server.port);
       for (let i = 0; i < 4; i++) {
-        expect(await sender.send(aMail(), signal)).toEqual({ refused: [] });
+        expect(await sender.send(aMail(), signal)).toEqual({ rejections: [] });
       }
       expect(server.mails).toHaveLength(4);
     },
@@ -289,7 +289,7 @@ describe('connections', () => {
   it('learn no message limit if a new connection is rejected too', async () => {
     let isFull = false;
     const server = await startTestServer({
-      answer: (line) => (isFull && line.startsWith('MAIL') ? '452 4.3.1 no room' : undefined),
+      respond: (line) => (isFull && line.startsWith('MAIL') ? '452 4.3.1 no room' : undefined),
     });
     const sender = createSender(server.port);
     await sender.send(aMail(), signal);
@@ -305,7 +305,7 @@ describe('connections', () => {
     const clock = new ManualClock();
     let isRestarting = false;
     const server = await startTestServer({
-      answer: (line, { mails }) =>
+      respond: (line, { mails }) =>
         isRestarting && mails.length > 0 && line.startsWith('MAIL') ? '421 restarting' : undefined,
     });
     const sender = createSender(server.port, {}, { clock });
@@ -345,7 +345,7 @@ describe('connections', () => {
     );
     const sent = sender.send(aMail(), signal);
     await clock.advance(20_000);
-    expect(await sent).toEqual({ refused: [] });
+    expect(await sent).toEqual({ rejections: [] });
     expect(dialled).toEqual(['2001:db8::1', '192.0.2.1']);
   });
 
@@ -364,21 +364,21 @@ describe('connections', () => {
     const sender = createSender(server.port);
     await sender.send(aMail(), signal);
     server.conversations[0]?.socket.destroy();
-    expect(await sender.send(aMail(), signal)).toEqual({ refused: [] });
+    expect(await sender.send(aMail(), signal)).toEqual({ rejections: [] });
     expect(server.connections()).toBe(2);
   });
 
   it('that stop responding are not reused', async () => {
     const clock = new ManualClock();
     const server = await startTestServer({
-      answer: (line) => (line === 'RSET' ? null : undefined),
+      respond: (line) => (line === 'RSET' ? null : undefined),
     });
     const sender = createSender(server.port, {}, { clock });
     await sender.send(aMail(), signal);
     const outcome = sender.send(aMail(), signal);
     while (server.conversations[0]?.lines.at(-1) !== 'RSET') await turns(1);
     await clock.advance(2000);
-    expect(await outcome).toEqual({ refused: [] });
+    expect(await outcome).toEqual({ rejections: [] });
     expect(server.connections()).toBe(2);
   });
 
@@ -394,7 +394,7 @@ describe('connections', () => {
   it('are closed even if the server ignores QUIT', async () => {
     const clock = new ManualClock();
     const server = await startTestServer({
-      answer: (line) => (line === 'QUIT' ? null : undefined),
+      respond: (line) => (line === 'QUIT' ? null : undefined),
     });
     const sender = createSender(server.port, {}, { clock });
     await sender.send(aMail(), signal);
@@ -428,7 +428,7 @@ describe('a broken server', () => {
     async (stage) => {
       const server = await startTestServer({
         auth: 'PLAIN',
-        answer: (line, { socket }) => {
+        respond: (line, { socket }) => {
           if (!line.startsWith(stage)) return undefined;
           socket.destroy();
           return null;
@@ -454,13 +454,13 @@ describe('aborting', () => {
   it.each(['greeting', 'EHLO', 'AUTH', 'MAIL', 'RCPT', 'DATA', 'mail'])(
     'ends an attempt that hangs at %s',
     async (stage) => {
-      let asked = (): void => undefined;
-      const hanging = new Promise<void>((resolve) => (asked = resolve));
+      let onRequest = (): void => undefined;
+      const hanging = new Promise<void>((resolve) => (onRequest = resolve));
       const server = await startTestServer({
         auth: 'PLAIN',
-        answer: (line) => {
+        respond: (line) => {
           if (!line.startsWith(stage)) return undefined;
-          asked();
+          onRequest();
           return null;
         },
       });
@@ -479,7 +479,7 @@ describe('aborting', () => {
 
   it('ends the wait for a connection', async () => {
     const server = await startTestServer({
-      answer: (line) => (line === 'greeting' ? null : undefined),
+      respond: (line) => (line === 'greeting' ? null : undefined),
     });
     const sender = createSender(server.port);
     const controller = new AbortController();

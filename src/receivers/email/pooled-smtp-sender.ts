@@ -122,7 +122,7 @@ export class PooledSmtpSender implements SmtpSender {
     }
   }
 
-  /** Certificates are read for every mail, as in Alertmanager; changed ones mean new connections. */
+  /** Certificates are read for every email, as in Alertmanager. Changed certificates require new connections. */
   async #currentSettings(): Promise<ConnectionSettings> {
     const { tls, implicitTls, requireTls } = this.#config;
     if (!implicitTls && !requireTls) return this.#settings;
@@ -162,7 +162,7 @@ async function unlessSpent(
 ): Promise<Delivery | undefined> {
   try {
     const delivery = await sending;
-    const isAccepted = delivery.refused.length < mail.to.length;
+    const isAccepted = delivery.rejections.length < mail.to.length;
     return isAccepted || !session.isSpent ? delivery : undefined;
   } catch (error) {
     if (signal.aborted || !session.isSpent || isConnectionLimit(error)) throw error;

@@ -110,7 +110,7 @@ describe('logging in', () => {
   it('redacts secrets that the server echoes', async () => {
     const server = await startTestServer({
       auth: 'PLAIN',
-      answer: (line) => (line.startsWith('AUTH') ? `535 not ${line}, pass, cGFzcw==` : undefined),
+      respond: (line) => (line.startsWith('AUTH') ? `535 not ${line}, pass, cGFzcw==` : undefined),
     });
     const outcome = sending(server.port, { auth: aLogin() }).send(aMail(), signal);
     await expect(outcome).rejects.toThrow(
@@ -125,7 +125,7 @@ describe('logging in with a token', () => {
     let count = 0;
     const { origin } = opened.add(
       await startServer({
-        answer: (_request, response) => {
+        respond: (_request, response) => {
           response.writeHead(status, { 'content-type': 'application/json' });
           response.end(JSON.stringify({ access_token: `t${++count}`, expires_in: 3600 }));
         },
@@ -160,8 +160,8 @@ describe('logging in with a token', () => {
         return line === response('t1') ? '235 welcome' : undefined;
       },
     ],
-  ])('sends the token %s, in preference to a password', async (_when, answer) => {
-    const server = await startTestServer({ auth: 'LOGIN XOAUTH2', answer });
+  ])('sends the token %s, in preference to a password', async (_when, respond) => {
+    const server = await startTestServer({ auth: 'LOGIN XOAUTH2', respond });
     const auth = aLogin({ oauth2: await tokenServer() });
     await sending(server.port, { auth }).send(aMail(), signal);
     expect(server.conversations[0]?.lines).toContain(`AUTH XOAUTH2 ${response('t1')}`);
@@ -173,7 +173,7 @@ describe('logging in with a token', () => {
     const reason = '{"status":"400","schemes":"Bearer","scope":"https://mail.google.com/"}';
     const server = await startTestServer({
       auth: 'XOAUTH2',
-      answer: (line) => {
+      respond: (line) => {
         if (line === `AUTH XOAUTH2 ${response('t2')}`) return '235 welcome';
         if (line.startsWith('AUTH')) return `334 ${Buffer.from(reason).toString('base64')}`;
         return line === '' ? '535 5.7.8 not t1' : undefined;
@@ -186,7 +186,7 @@ describe('logging in with a token', () => {
       pauseMs: 60_000,
     });
     await clock.advance(60_000);
-    expect(await sender.send(aMail(), signal)).toEqual({ refused: [] });
+    expect(await sender.send(aMail(), signal)).toEqual({ rejections: [] });
   });
 
   it('backs off per OAuth2 client, although each token is new', async () => {
@@ -194,7 +194,7 @@ describe('logging in with a token', () => {
     let attempts = 0;
     const server = await startTestServer({
       auth: 'XOAUTH2',
-      answer: (line) => (line.startsWith('AUTH') ? `535 5.7.3 rejected ${++attempts}` : undefined),
+      respond: (line) => (line.startsWith('AUTH') ? `535 5.7.3 rejected ${++attempts}` : undefined),
     });
     const oauth2 = await tokenServer();
     const deps = { clock, logins: new Logins(clock) };
@@ -254,7 +254,7 @@ describe('TLS', () => {
     const server = await startTestServer({ tls: mode });
     const config = { host, implicitTls: mode === 'implicit', requireTls: true, tls };
     const outcome = sending(server.port, config).send(aMail(), signal);
-    if (isGood) expect(await outcome).toEqual({ refused: [] });
+    if (isGood) expect(await outcome).toEqual({ rejections: [] });
     else await expect(outcome).rejects.toMatchObject({ retry: true });
     expect(server.mails).toHaveLength(isGood ? 1 : 0);
   });

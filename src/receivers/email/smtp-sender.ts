@@ -54,7 +54,7 @@ export interface Rejection {
 
 /** If every recipient was rejected, nothing was sent. */
 export interface Delivery {
-  readonly refused: readonly Rejection[];
+  readonly rejections: readonly Rejection[];
 }
 
 export interface SmtpSender {

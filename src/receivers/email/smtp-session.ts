@@ -116,12 +116,14 @@ export class SmtpSession {
     const envelope = { from, to: [...to], size: message.length };
     return this.#run<Delivery>(SEND_STEP, signal, (done) =>
       this.#connection.send(envelope, message, (error, info) => {
-        const refused = error === null ? info.rejectedErrors : error.rejectedErrors;
-        this.#isFull = error !== null && mayBeFull(error, refused);
+        const rejections = error === null ? info.rejectedErrors : error.rejectedErrors;
+        this.#isFull = error !== null && mayBeFull(error, rejections);
         // nodemailer fails when all recipients are rejected; here that is an ordinary result.
-        if (error !== null && refused === undefined) done(error);
+        if (error !== null && rejections === undefined) done(error);
         else
-          done(null, { refused: (refused ?? []).map((each) => rejectionOf(each, this.#secrets)) });
+          done(null, {
+            rejections: (rejections ?? []).map((each) => rejectionOf(each, this.#secrets)),
+          });
       }),
     );
   }
@@ -230,10 +232,10 @@ export class SmtpSession {
  */
 function mayBeFull(
   { responseCode = 0 }: SMTPConnection.SMTPError,
-  refused: readonly SMTPConnection.SMTPError[] | undefined,
+  rejections: readonly SMTPConnection.SMTPError[] | undefined,
 ): boolean {
-  if (refused === undefined) return responseCode >= 400 && responseCode < 500;
-  return refused.every((each) => each.responseCode === 421 || each.responseCode === 452);
+  if (rejections === undefined) return responseCode >= 400 && responseCode < 500;
+  return rejections.every((each) => each.responseCode === 421 || each.responseCode === 452);
 }
 
 /** A 421 explains why the server closed the connection, but the close can be reported before the response. */

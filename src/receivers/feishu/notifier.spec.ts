@@ -24,8 +24,8 @@ function createNotifier(sender: ScriptedSender, settings: GivenSettings): Promis
 async function bodyOf(settings: GivenSettings): Promise<string> {
   const sender = new ScriptedSender(OK);
   expect(await createNotifier(sender, settings)).toMatchObject({ kind: 'sent' });
-  expect(sender.asked[0]).toMatchObject({ method: 'POST', url: URL_TEXT });
-  return sender.asked[0]?.body ?? '';
+  expect(sender.requests[0]).toMatchObject({ method: 'POST', url: URL_TEXT });
+  return sender.requests[0]?.body ?? '';
 }
 
 describe('feishu', () => {
@@ -62,8 +62,8 @@ describe('feishu', () => {
     ['too many messages', 11232, true, 'rateLimited'],
     ['an invalid signature', 19021, false, 'clientError'],
   ])('fails on %s', async (_name, code, retry, reason) => {
-    const answer = JSON.stringify({ code, msg: 'no' });
+    const reply = JSON.stringify({ code, msg: 'no' });
     const failed = { kind: 'failed', retry, reason, message: `code ${code}: no` };
-    expect(await createNotifier(new ScriptedSender(answer), {})).toMatchObject(failed);
+    expect(await createNotifier(new ScriptedSender(reply), {})).toMatchObject(failed);
   });
 });

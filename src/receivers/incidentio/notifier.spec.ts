@@ -12,7 +12,7 @@ const opened = new Opened();
 afterEach(() => opened.closeAll());
 
 async function bodyWith(metadata: Readonly<Record<string, string>>): Promise<unknown> {
-  const server = opened.add(await startServer({ answer: (_, response) => response.end('{}') }));
+  const server = opened.add(await startServer({ respond: (_, response) => response.end('{}') }));
   const config = configOf(incidentioSchema, { url: server.origin, metadata });
   const notifier = incidentio.build(config, receiverDeps({}, realTemplating()));
   opened.add({ close: async () => notifier.close?.() });

@@ -31,7 +31,7 @@ async function createNotifier(
 }
 
 function lines(sender: ScriptedSender): readonly string[] {
-  return sender.asked.map(({ method, url }) => `${method} ${new URL(url).pathname}`);
+  return sender.requests.map(({ method, url }) => `${method} ${new URL(url).pathname}`);
 }
 
 describe('jira', () => {
@@ -53,7 +53,7 @@ describe('jira', () => {
       ...(id === undefined ? [] : moved),
     ]);
     if (id !== undefined) {
-      expect(JSON.parse(sender.asked.at(-1)?.body ?? '')).toEqual({ transition: { id } });
+      expect(JSON.parse(sender.requests.at(-1)?.body ?? '')).toEqual({ transition: { id } });
     }
   });
 
@@ -83,7 +83,7 @@ describe('jira', () => {
       description: ' plain ',
     });
     const content = [{ type: 'paragraph', content: [{ type: 'text', text: 'plain' }] }];
-    expect(JSON.parse(sender.asked[1]?.body ?? '')).toMatchObject({
+    expect(JSON.parse(sender.requests[1]?.body ?? '')).toMatchObject({
       fields: { description: { version: 1, type: 'doc', content } },
     });
   });
@@ -91,7 +91,7 @@ describe('jira', () => {
   it('truncates the summary and description', async () => {
     const sender = new ScriptedSender(NO_ISSUES, '{}');
     await createNotifier(sender, { summary: 's'.repeat(300), description: 'd'.repeat(40_000) });
-    const { fields } = JSON.parse(sender.asked[1]?.body ?? '') as {
+    const { fields } = JSON.parse(sender.requests[1]?.body ?? '') as {
       readonly fields: Readonly<Record<string, string>>;
     };
     expect(fields['summary']).toBe(`${'s'.repeat(254)}…`);
@@ -129,8 +129,8 @@ describe('jira', () => {
       false,
       "can't find transition Open for issue OPS-7",
     ],
-  ])('fails on %s', async (_name, answers, retry, message) => {
-    const result = await createNotifier(new ScriptedSender(...answers), {
+  ])('fails on %s', async (_name, responses, retry, message) => {
+    const result = await createNotifier(new ScriptedSender(...responses), {
       reopen_transition: 'Open',
     });
     expect(result).toMatchObject({ kind: 'failed', retry, message });

@@ -27,7 +27,7 @@ type Step<T> =
   | { readonly kind: 'done'; readonly value: T }
   | { readonly kind: 'failed'; readonly result: SendResult };
 
-type Request = Pick<Attempt, 'url' | 'method' | 'body' | 'needsWholeAnswer'>;
+type Request = Pick<Attempt, 'url' | 'method' | 'body' | 'needsFullBody'>;
 
 /** Finds the group's issue, creates or updates it, and applies the configured transition. */
 export function createJiraSend(config: JiraConfig, deps: ReceiverDeps): SendFunction {
@@ -70,9 +70,9 @@ class JiraClient {
 
   async find(body: string): Promise<Step<FoundIssue | undefined>> {
     const url = searchUrl(this.#config);
-    const answer = await this.#requestJson('failed to look up existing issues', { url, body });
-    if (answer.kind === 'failed') return answer;
-    const [first] = objectsAt(answer.value, 'issues');
+    const reply = await this.#requestJson('failed to look up existing issues', { url, body });
+    if (reply.kind === 'failed') return reply;
+    const [first] = objectsAt(reply.value, 'issues');
     if (first === undefined) return { kind: 'done', value: undefined };
     const status = objectAt(objectAt(first, 'fields') ?? {}, 'status');
     const category = status === undefined ? undefined : objectAt(status, 'statusCategory');
@@ -84,8 +84,8 @@ class JiraClient {
   async create(body: string, data: ReceiverData = new Map()): Promise<SendResult> {
     let id = '';
     const request = { url: apiUrl(this.#config, 'issue'), body };
-    const result = await this.#send('failed to create the issue', request, (answer) => {
-      id = textAt(parsedObject(answer) ?? {}, 'id');
+    const result = await this.#send('failed to create the issue', request, (reply) => {
+      id = textAt(parsedObject(reply) ?? {}, 'id');
     });
     if (result.kind === 'failed' || !/^\d+$/.test(id)) return result;
     return { ...result, receiverData: new Map([...data, [ISSUE_ID_KEY, id]]) };
@@ -103,9 +103,9 @@ class JiraClient {
     if (key === '' || isDone !== isFiring || name === '') return { kind: 'sent' };
     const url = apiUrl(this.#config, `issue/${key}/transitions`);
     const what = 'failed to transition the issue';
-    const answer = await this.#requestJson(what, { url, method: 'GET', body: '' });
-    if (answer.kind === 'failed') return answer.result;
-    const transition = objectsAt(answer.value, 'transitions').find(
+    const reply = await this.#requestJson(what, { url, method: 'GET', body: '' });
+    if (reply.kind === 'failed') return reply.result;
+    const transition = objectsAt(reply.value, 'transitions').find(
       (each) => textAt(each, 'name') === name,
     );
     if (transition === undefined) {
@@ -118,7 +118,7 @@ class JiraClient {
   /** Sends a request that returns a JSON object. */
   async #requestJson(what: string, request: Request): Promise<Step<Reply>> {
     let reply: Reply | undefined;
-    const question = { ...request, needsWholeAnswer: true };
+    const question = { ...request, needsFullBody: true };
     const result = await this.#send(what, question, (body) => (reply = parsedObject(body)));
     if (result.kind === 'failed') return { kind: 'failed', result };
     if (reply !== undefined) return { kind: 'done', value: reply };

@@ -48,9 +48,9 @@ export function jiraIssue(
   ]);
   const priority = texts.detail(config.priority);
   const value = (template: string): string => texts.detail(template);
-  const own: Fields = new Map(
-    Object.entries(config.fields).map(([name, given]) => {
-      return [name, renderData(given, { key: value, value, readYaml })] as const;
+  const custom: Fields = new Map(
+    Object.entries(config.fields).map(([name, configured]) => {
+      return [name, renderData(configured, { key: value, value, readYaml })] as const;
     }),
   );
   const withTexts = (hasSummary: boolean, hasDescription: boolean): Fields =>
@@ -60,7 +60,7 @@ export function jiraIssue(
       ...present('description', hasDescription ? description : undefined),
       ...present('priority', priority === '' ? undefined : named(priority)),
       // Dedicated settings override `fields`.
-      ...own,
+      ...custom,
     ]);
   return {
     project,

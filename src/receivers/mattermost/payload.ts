@@ -102,8 +102,8 @@ function mentionText(template: string | undefined, texts: Texts): string | undef
 /** Keeps only combinations that Mattermost accepts. An invalid priority becomes `standard`, which allows no options. */
 function priorityOf({ priority: given }: MattermostMessage, texts: Texts): GoJson | undefined {
   if (given === undefined || (given.priority ?? '') === '') return undefined;
-  const asked = texts.attribute(given.priority ?? '', 'important').toLowerCase();
-  const priority = asked === 'urgent' || asked === 'important' ? asked : 'standard';
+  const requested = texts.attribute(given.priority ?? '', 'important').toLowerCase();
+  const priority = requested === 'urgent' || requested === 'important' ? requested : 'standard';
   return {
     priority,
     requested_ack: (given.requested_ack === true && priority !== 'standard') || undefined,

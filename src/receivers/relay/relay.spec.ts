@@ -19,15 +19,15 @@ const { config } = loadConfig({
 /** A mock WeCom API. */
 class WeCom implements HttpSender {
   readonly requests: HttpRequest[] = [];
-  answer: Readonly<Record<string, unknown>> = { errcode: 0, errmsg: 'ok' };
+  reply: Readonly<Record<string, unknown>> = { errcode: 0, errmsg: 'ok' };
   /** The only access token that is accepted. */
   token = 'T';
 
   send(request: HttpRequest): Promise<HttpResponse> {
     this.requests.push(request);
     const given = new URL(request.url).searchParams.get('access_token') ?? this.token;
-    const answer = given === this.token ? this.answer : { errcode: 42001 };
-    const body = request.url.includes('gettoken') ? { access_token: this.token } : answer;
+    const reply = given === this.token ? this.reply : { errcode: 42001 };
+    const body = request.url.includes('gettoken') ? { access_token: this.token } : reply;
     return Promise.resolve({ status: 200, headers: {}, body: JSON.stringify(body) });
   }
 
@@ -107,13 +107,13 @@ describe('a message', () => {
     });
 
     it('is resent only once', async () => {
-      service.answer = { errcode: 40014 };
+      service.reply = { errcode: 40014 };
       expect(await send(query)).toMatchObject({ kind: 'failed', retry: true });
       expect(paths()).toEqual([SEND, TOKEN, SEND]);
     });
 
     it('is not resent after other failures', async () => {
-      service.answer = { errcode: 45009 };
+      service.reply = { errcode: 45009 };
       expect(await send(query)).toMatchObject({ kind: 'failed', retry: true });
       expect(paths()).toEqual([SEND]);
     });
@@ -126,7 +126,7 @@ describe('a message', () => {
   });
 
   it('is retryable after a temporary error', async () => {
-    service.answer = { errcode: 45009, errmsg: 'api freq out of limit' };
+    service.reply = { errcode: 45009, errmsg: 'api freq out of limit' };
     const result = await send({ sender_type: 'rtx_group', sender: 'K', message: 'x' });
     expect(result).toMatchObject({ kind: 'failed', retry: true });
   });

@@ -16,7 +16,7 @@ afterEach(() => opened.closeAll());
 
 async function startTestServer(body: string, status = 200): Promise<TestServer> {
   return opened.add(
-    await startServer({ answer: (_request, response) => response.writeHead(status).end(body) }),
+    await startServer({ respond: (_request, response) => response.writeHead(status).end(body) }),
   );
 }
 

@@ -9,7 +9,7 @@ import { configOf } from '../testing/configs.ts';
 import { aNotification } from '../testing/notifications.ts';
 import { receiverDeps } from '../testing/samples.ts';
 import { failingTemplating } from '../testing/templating.ts';
-import { type Answer, startServer, type TestServer } from '../testing/test-server.ts';
+import { type Responder, startServer, type TestServer } from '../testing/test-server.ts';
 import { Opened, turns } from '../testing/using.ts';
 import { slack } from './index.ts';
 import { slackPayload } from './payload.ts';
@@ -21,7 +21,7 @@ afterEach(() => opened.closeAll());
 const { signal } = new AbortController();
 
 /** Responds with `bodies` in order, repeating the last one. */
-function respondWith(type: string, ...bodies: readonly unknown[]): Answer {
+function respondWith(type: string, ...bodies: readonly unknown[]): Responder {
   const left = bodies.map((body) => (typeof body === 'string' ? body : JSON.stringify(body)));
   return (_request, response) => {
     const body = left.length > 1 ? left.shift() : left[0];
@@ -29,11 +29,11 @@ function respondWith(type: string, ...bodies: readonly unknown[]): Answer {
   };
 }
 
-const json = (...bodies: readonly unknown[]): Answer =>
+const json = (...bodies: readonly unknown[]): Responder =>
   respondWith('application/json; charset=utf-8', ...bodies);
 
-async function startTestServer(answer: Answer): Promise<TestServer> {
-  return opened.add(await startServer({ answer }));
+async function startTestServer(respond: Responder): Promise<TestServer> {
+  return opened.add(await startServer({ respond }));
 }
 
 function building(settings: GivenSettings, deps = receiverDeps()): Notifier {
@@ -48,14 +48,14 @@ function updating({ origin }: TestServer): Notifier {
   return building({ ...app, channel: '#a', update_message: true });
 }
 
-async function outcome(answer: Answer, channel = '#a'): Promise<SendResult> {
-  const { origin } = await startTestServer(answer);
+async function outcome(respond: Responder, channel = '#a'): Promise<SendResult> {
+  const { origin } = await startTestServer(respond);
   const notifier = building({ api_url: new Secret(`${origin}/secret-path`), channel });
   return notifier.notify(aNotification(), signal);
 }
 
 describe('a Slack response with status 200', () => {
-  it.each<[string, Answer, SendResult | Partial<SendResult>]>([
+  it.each<[string, Responder, SendResult | Partial<SendResult>]>([
     ['ok', respondWith('text/html', 'ok'), { kind: 'sent' }],
     ['ok in JSON', json({ ok: true }), { kind: 'sent' }],
     [
@@ -85,8 +85,8 @@ describe('a Slack response with status 200', () => {
     ],
     ['invalid JSON with a JSON content type', json('{'), { kind: 'sent' }],
     ['JSON that is no object', json('[]'), { kind: 'sent' }],
-  ])('is interpreted by its body: %s', async (_name, answer, expected) => {
-    expect(await outcome(answer)).toMatchObject(expected);
+  ])('is interpreted by its body: %s', async (_name, respond, expected) => {
+    expect(await outcome(respond)).toMatchObject(expected);
   });
 
   it('is truncated in the result', async () => {

@@ -97,12 +97,12 @@ function actionOf(action: SlackAction, texts: Texts): readonly GoJson[] {
     return url === undefined ? [] : [{ ...appearance, url, style }];
   }
   const { confirm } = action;
-  const question = confirm && {
+  const dialog = confirm && {
     text: detail(confirm.text),
     title: detail(confirm.title),
     ok_text: detail(confirm.ok_text),
     dismiss_text: detail(confirm.dismiss_text),
   };
   const [name, value] = [detail(action.name), detail(action.value)];
-  return [{ ...appearance, style, name, value, confirm: question }];
+  return [{ ...appearance, style, name, value, confirm: dialog }];
 }

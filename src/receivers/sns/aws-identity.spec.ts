@@ -12,7 +12,7 @@ import { configOf } from '../testing/configs.ts';
 import { aNotification } from '../testing/notifications.ts';
 import { receiverDeps } from '../testing/samples.ts';
 import {
-  type Answer,
+  type Responder,
   type Received,
   startServer,
   type TestServer,
@@ -32,13 +32,13 @@ let aws: TestServer;
 let clock: ManualClock;
 let home: string;
 /** Replaces the mock's STS response. */
-let stsOverride: Answer | undefined;
+let stsOverride: Responder | undefined;
 
 beforeEach(async () => {
   clock = new ManualClock(Date.now());
   home = mkdtempSync(join(tmpdir(), 'tocsin-aws-'));
   stsOverride = undefined;
-  aws = opened.add(await startServer({ answer: mockAws }));
+  aws = opened.add(await startServer({ respond: mockAws }));
   setEnv({
     HOME: home,
     AWS_REGION: 'eu-west-1',
@@ -72,7 +72,7 @@ function keysProfile(name: string, id: string): string {
 }
 
 /** SNS, STS, SSO and the container and instance metadata endpoints. Credentials last an hour. */
-const mockAws: Answer = (request, response) => {
+const mockAws: Responder = (request, response) => {
   const action = formOf(request)['Action'] ?? '';
   const expiration = new Date(clock.now() + 60 * MINUTE_MS);
   const json = (body: object): void => void response.end(JSON.stringify(body));
@@ -91,7 +91,7 @@ const mockAws: Answer = (request, response) => {
   else response.end(request.url.endsWith('/security-credentials/') ? 'instance-role' : 'ok');
 };
 
-function stsError(status: number, code: string): Answer {
+function stsError(status: number, code: string): Responder {
   const body = `<ErrorResponse><Error><Code>${code}</Code><Message>token t</Message></Error></ErrorResponse>`;
   return (_request, response) => void response.writeHead(status).end(body);
 }
@@ -253,7 +253,7 @@ describe('role_arn', () => {
   });
 
   it('applies the TLS settings of http_config to STS', async () => {
-    aws = opened.add(await startServer({ answer: mockAws, tls: {} }));
+    aws = opened.add(await startServer({ respond: mockAws, tls: {} }));
     setEnv({ AWS_ENDPOINT_URL: aws.origin });
     expect(await notify(build(sigv4))).toMatchObject({ kind: 'failed' });
     const tls = { insecureSkipVerify: false, ca: fixture('ca') };
@@ -262,7 +262,7 @@ describe('role_arn', () => {
 
   it('applies the proxy settings of http_config to STS', async () => {
     const target = aws;
-    aws = opened.add(await startServer({ answer: mockAws }));
+    aws = opened.add(await startServer({ respond: mockAws }));
     const proxy = { ...DEFAULT_HTTP_CONFIG.proxy, proxyUrl: aws.origin };
     expect(await publish(build(sigv4, { ...DEFAULT_HTTP_CONFIG, proxy }))).toBe('ROLE1 eu-west-1');
     expect(target.received).toEqual([]);

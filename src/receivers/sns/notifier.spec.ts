@@ -25,7 +25,7 @@ async function deduplicationId(
 ): Promise<string | null> {
   const sender = new ScriptedSender('{}');
   await notify(sender, 'eu-west-1', { topicArn, notification: { ...aNotification(), ...fields } });
-  return new URLSearchParams(sender.asked[0]?.body).get('MessageDeduplicationId');
+  return new URLSearchParams(sender.requests[0]?.body).get('MessageDeduplicationId');
 }
 
 describe('sns', () => {
@@ -44,12 +44,12 @@ describe('sns', () => {
   it('publishes to the regional endpoint', async () => {
     const sender = new ScriptedSender('{}');
     await notify(sender, 'cn-north-1');
-    expect(sender.asked[0]?.url).toBe('https://sns.cn-north-1.amazonaws.com.cn/');
+    expect(sender.requests[0]?.url).toBe('https://sns.cn-north-1.amazonaws.com.cn/');
   });
 
   it('retries throttling, which AWS reports with status 400', async () => {
-    const answer = '<E><Error><Code>Throttling</Code><Message>Rate &lt;x&gt;</Message></Error></E>';
-    const sender = new ScriptedSender([400, answer]);
+    const reply = '<E><Error><Code>Throttling</Code><Message>Rate &lt;x&gt;</Message></Error></E>';
+    const sender = new ScriptedSender([400, reply]);
     expect(await notify(sender, 'eu-west-1')).toEqual({
       kind: 'failed',
       retry: true,

@@ -23,13 +23,13 @@ export function snsPublication(
   const given = attributesOf(config, texts);
   const maxBytes =
     config.phoneNumber === undefined ? LIMITS.message - sizeOf([...given, TRUNCATED]) : LIMITS.sms;
-  const refused: string[] = [];
+  const rejected: string[] = [];
   const message = texts.message(config.message, (text) => {
     const fits = Buffer.byteLength(text) <= maxBytes;
-    if (!fits) refused.push(text);
+    if (!fits) rejected.push(text);
     return fits;
   });
-  const attributes = refused.length > 0 ? [...given, TRUNCATED] : given;
+  const attributes = rejected.length > 0 ? [...given, TRUNCATED] : given;
   const isFifo = topicArn.endsWith('.fifo');
   const subject =
     config.subject === '' ? '' : subjectOf(texts.detail(config.subject, 'Alertmanager'));

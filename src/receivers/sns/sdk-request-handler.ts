@@ -32,7 +32,7 @@ export class SdkRequestHandler {
       REQUEST_TIMEOUT_MS,
       'request timeout',
       this.#signal,
-      (signal) => this.#sender.send({ method, url, headers, body, signal, needsWholeAnswer: true }),
+      (signal) => this.#sender.send({ method, url, headers, body, signal, needsFullBody: true }),
     );
     return {
       response: new HttpResponse({

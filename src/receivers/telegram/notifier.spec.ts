@@ -21,7 +21,7 @@ const OK = { ok: true, result: { message_id: 1 } };
 async function startTestServer(body: unknown, status = 200): Promise<TestServer> {
   const text = typeof body === 'string' ? body : JSON.stringify(body);
   return opened.add(
-    await startServer({ answer: (_request, response) => response.writeHead(status).end(text) }),
+    await startServer({ respond: (_request, response) => response.writeHead(status).end(text) }),
   );
 }
 
@@ -148,7 +148,7 @@ it('fails permanently if the message template fails', async () => {
 
 it('fails with a retry when a request exceeds the timeout', async () => {
   const clock = new ManualClock(0);
-  const unresponsive = opened.add(await startServer({ answer: () => void clock.advance(5000) }));
+  const unresponsive = opened.add(await startServer({ respond: () => void clock.advance(5000) }));
   const settings = { bot_token: new Secret('12:ab'), chat_id: 7, timeout: 5000 };
   expect(await notify(unresponsive, settings, receiverDeps({ clock }))).toMatchObject({
     kind: 'failed',

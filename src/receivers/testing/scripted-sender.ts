@@ -12,25 +12,25 @@ export type Scripted = string | readonly [status: number, body: string] | Error;
 
 /** A sender that returns scripted responses in order, and fails when they run out. */
 export class ScriptedSender implements HttpSender {
-  readonly asked: RecordedRequest[] = [];
-  readonly #answers: Scripted[];
+  readonly requests: RecordedRequest[] = [];
+  readonly #responses: Scripted[];
 
-  constructor(...answers: readonly Scripted[]) {
-    this.#answers = [...answers];
+  constructor(...responses: readonly Scripted[]) {
+    this.#responses = [...responses];
   }
 
   /** The number of unused responses. */
   get remaining(): number {
-    return this.#answers.length;
+    return this.#responses.length;
   }
 
   send({ method, url, headers, body }: HttpRequest): Promise<HttpResponse> {
     const text = typeof body === 'string' ? body : body().toString('utf8');
-    this.asked.push({ method, url, headers, body: text });
-    const next = this.#answers.shift() ?? new Error(`nothing to answer to ${method} ${url}`);
+    this.requests.push({ method, url, headers, body: text });
+    const next = this.#responses.shift() ?? new Error(`no scripted response for ${method} ${url}`);
     if (next instanceof Error) return Promise.reject(next);
-    const [status, answer] = typeof next === 'string' ? [200, next] : next;
-    return Promise.resolve({ status, headers: {}, body: answer });
+    const [status, reply] = typeof next === 'string' ? [200, next] : next;
+    return Promise.resolve({ status, headers: {}, body: reply });
   }
 
   redact(text: string): string {

@@ -34,7 +34,7 @@ export interface SmtpOptions {
    * Overrides the response to a line; `null` sends nothing. `line` is `mail` at the end of a message, and `greeting`
    * for a new connection.
    */
-  readonly answer?: (line: string, conversation: SmtpConversation) => string | null | undefined;
+  readonly respond?: (line: string, conversation: SmtpConversation) => string | null | undefined;
 }
 
 /** A loopback SMTP server that records what it receives. */
@@ -47,7 +47,7 @@ export interface SmtpServer extends Pick<TestServer, 'port' | 'connections' | 'c
 const CERTIFICATE = { cert: fixture('server'), key: fixture('server-key') };
 const CHALLENGE = '<1.2@test>';
 
-/** Starts an SMTP server that accepts everything unless `answer` overrides it. */
+/** Starts an SMTP server that accepts everything unless `respond` overrides it. */
 export async function startSmtpServer(options: SmtpOptions = {}): Promise<SmtpServer> {
   const conversations: SmtpConversation[] = [];
   const mails: ReceivedMail[] = [];
@@ -104,8 +104,8 @@ class ServerSession {
 
   /** The test's override for `line`; an empty string sends nothing. */
   #override(line: string): string | undefined {
-    const answer = this.#options.answer?.(line, this.#conversation);
-    return answer === null ? '' : answer;
+    const reply = this.#options.respond?.(line, this.#conversation);
+    return reply === null ? '' : reply;
   }
 
   #line(line: string): void {

@@ -60,7 +60,7 @@ export function realTemplating(file?: string): Templating {
     locateTemplate: () => '',
     logger: new MemoryLogger(),
     failures: uncounted,
-    leftOut: uncounted,
+    omittedAlerts: uncounted,
     fallback: true,
   });
 }

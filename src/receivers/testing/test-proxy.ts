@@ -35,9 +35,9 @@ export async function startProxy(
     const { pathname, search, port } = new URL(request.url ?? '');
     const { method, headers } = request;
     const target = { host: '127.0.0.1', port, path: pathname + search, method, headers };
-    const onward = httpRequest(target, (answer) => {
-      response.writeHead(answer.statusCode ?? 500, answer.headers);
-      answer.pipe(response);
+    const onward = httpRequest(target, (upstream) => {
+      response.writeHead(upstream.statusCode ?? 500, upstream.headers);
+      upstream.pipe(response);
     });
     onward.on('error', () => response.destroy());
     request.pipe(onward);

@@ -19,7 +19,7 @@ export interface Received {
   readonly socket: Socket;
 }
 
-export type Answer = (request: Received, response: ServerResponse) => void;
+export type Responder = (request: Received, response: ServerResponse) => void;
 
 /** A loopback server that records its requests. */
 export interface TestServer {
@@ -33,7 +33,7 @@ export interface TestServer {
 }
 
 export interface ServerOptions {
-  readonly answer?: Answer;
+  readonly respond?: Responder;
   readonly tls?: {
     /** The certificate and key default to the `server` fixture. */
     readonly cert?: string;
@@ -47,9 +47,9 @@ export interface ServerOptions {
   readonly onConnect?: (request: IncomingMessage, socket: Socket, head: Buffer) => void;
 }
 
-const ok: Answer = (_request, response) => void response.end();
+const ok: Responder = (_request, response) => void response.end();
 
-/** Starts a server that responds with 200 unless `answer` is given. */
+/** Starts a server that responds with 200 unless `respond` is given. */
 export async function startServer(options: ServerOptions = {}): Promise<TestServer> {
   const received: Received[] = [];
   const server = makeServer(options, (request, response) => {
@@ -60,7 +60,7 @@ export async function startServer(options: ServerOptions = {}): Promise<TestServ
       const body = Buffer.concat(chunks).toString('utf8');
       const whole = { method, url, version, headers, rawHeaders, body, socket };
       received.push(whole);
-      (options.answer ?? ok)(whole, response);
+      (options.respond ?? ok)(whole, response);
     });
   });
   if (options.onConnect !== undefined) server.on('connect', options.onConnect);

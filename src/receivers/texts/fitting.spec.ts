@@ -29,7 +29,7 @@ function renderWith(
     locateTemplate: () => '',
     logger,
     failures: { inc: () => undefined },
-    leftOut: { inc: (_labels: unknown, count?: number) => void (omitted += count ?? 1) },
+    omittedAlerts: { inc: (_labels: unknown, count?: number) => void (omitted += count ?? 1) },
     fallback: true,
   });
   const text = templating.render(notification, build);

@@ -73,7 +73,7 @@ async function making(
     locateTemplate,
     logger,
     failures,
-    leftOut: { inc: () => undefined },
+    omittedAlerts: { inc: () => undefined },
     fallback,
   });
   const notification = aNotification({

@@ -17,7 +17,7 @@ export interface NotificationTextsOptions extends TemplateContext {
   /** Counts notifications with a template error, by `receiver` and `outcome` (`plain` or `unsent`). */
   readonly failures: Pick<Counter<string>, 'inc'>;
   /** Counts alerts omitted because of a size limit, by `receiver`. */
-  readonly leftOut: Pick<Counter<string>, 'inc'>;
+  readonly omittedAlerts: Pick<Counter<string>, 'inc'>;
   /** Whether to fall back to plain text on template errors (`--templates.fallback`). */
   readonly fallback: boolean;
 }
@@ -85,29 +85,29 @@ export class NotificationTexts implements Templating {
   }
 
   #reportFailure(
-    { receiver, groupKey, remark }: Notification,
+    { receiver, groupKey, addWarning }: Notification,
     error: Error,
     outcome: 'plain' | 'unsent',
     message: string,
   ): void {
-    remark?.(formatWarning('template_failed', error.message));
+    addWarning?.(formatWarning('template_failed', error.message));
     const { logger, failures } = this.#options;
     failures.inc({ receiver, outcome });
     const err = error.message;
     logger.error(message, { component: 'templates', receiver, aggrGroup: groupKey, err });
   }
 
-  #reportTruncation({ receiver, groupKey, remark }: Notification): void {
+  #reportTruncation({ receiver, groupKey, addWarning }: Notification): void {
     const message = formatWarning('values_truncated');
-    remark?.(message);
+    addWarning?.(message);
     this.#options.logger.info(message, { component: 'templates', receiver, aggrGroup: groupKey });
   }
 
-  #reportOmitted({ receiver, groupKey, remark }: Notification, alerts: number): void {
+  #reportOmitted({ receiver, groupKey, addWarning }: Notification, alerts: number): void {
     const message = 'Message exceeds the size limit; alerts omitted';
-    remark?.(formatWarning('alerts_omitted', String(alerts)));
-    const { logger, leftOut } = this.#options;
-    leftOut.inc({ receiver }, alerts);
+    addWarning?.(formatWarning('alerts_omitted', String(alerts)));
+    const { logger, omittedAlerts } = this.#options;
+    omittedAlerts.inc({ receiver }, alerts);
     const fields = { component: 'templates', receiver, aggrGroup: groupKey, num_left_out: alerts };
     logger.info(message, fields);
   }

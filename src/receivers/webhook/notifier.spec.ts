@@ -8,7 +8,7 @@ import { type Templating, uniformTexts } from '../templating.ts';
 import { aFlushedAlert, aNotification } from '../testing/notifications.ts';
 import { receiverDeps } from '../testing/samples.ts';
 import { failingTemplating, plainTemplating } from '../testing/templating.ts';
-import { type Answer, startServer, type TestServer } from '../testing/test-server.ts';
+import { type Responder, startServer, type TestServer } from '../testing/test-server.ts';
 import { Opened, turns } from '../testing/using.ts';
 import { WebhookNotifier } from './notifier.ts';
 import type { WebhookConfig } from './schema.ts';
@@ -16,8 +16,8 @@ import type { WebhookConfig } from './schema.ts';
 const opened = new Opened();
 afterEach(() => opened.closeAll());
 
-async function startTestServer(answer?: Answer): Promise<TestServer> {
-  return opened.add(await startServer(answer === undefined ? {} : { answer }));
+async function startTestServer(respond?: Responder): Promise<TestServer> {
+  return opened.add(await startServer(respond === undefined ? {} : { respond }));
 }
 
 function building(

@@ -27,7 +27,7 @@ function notify(notifier: Notifier): Promise<SendResult> {
 }
 
 function tokensUsed(sender: ScriptedSender): readonly (string | null)[] {
-  return sender.asked.map(({ url }) => new URL(url).searchParams.get('access_token'));
+  return sender.requests.map(({ url }) => new URL(url).searchParams.get('access_token'));
 }
 
 describe('wechat', () => {
@@ -56,8 +56,8 @@ describe('wechat', () => {
   it.each([
     ['an unknown user', '{"errcode":40003,"errmsg":"invalid userid"}', false],
     ['a busy system', '{"errcode":-1,"errmsg":"system busy"}', true],
-  ])('fails on %s', async (_name, answer, retry) => {
-    const sender = new ScriptedSender(tokenOf('token-one'), answer);
+  ])('fails on %s', async (_name, reply, retry) => {
+    const sender = new ScriptedSender(tokenOf('token-one'), reply);
     expect(await notify(building(sender))).toMatchObject({ kind: 'failed', retry });
   });
 
@@ -70,7 +70,7 @@ describe('wechat', () => {
   it('sends markdown', async () => {
     const sender = new ScriptedSender(tokenOf('token-one'), SENT);
     await notify(building(sender, new ManualClock(), 'markdown'));
-    expect(JSON.parse(sender.asked[1]?.body ?? '')).toMatchObject({
+    expect(JSON.parse(sender.requests[1]?.body ?? '')).toMatchObject({
       msgtype: 'markdown',
       text: { content: '' },
       markdown: { content: 'wechat.default.message (firing)' },

@@ -78,7 +78,7 @@ function fetchToken(
   };
   return attempt(sender, {
     method: 'GET',
-    needsWholeAnswer: true,
+    needsFullBody: true,
     url,
     body: '',
     headers: NO_HEADERS,

@@ -22,7 +22,7 @@ function createNotifier(sender: ScriptedSender, settings: GivenSettings): Promis
 async function bodyOf(settings: GivenSettings): Promise<string> {
   const sender = new ScriptedSender(OK);
   expect(await createNotifier(sender, settings)).toMatchObject({ kind: 'sent' });
-  return sender.asked[0]?.body ?? '';
+  return sender.requests[0]?.body ?? '';
 }
 
 describe('wecom_robot', () => {
@@ -41,7 +41,7 @@ describe('wecom_robot', () => {
   ])('posts using %s', async (_name, settings, url) => {
     const sender = new ScriptedSender(OK);
     await createNotifier(sender, settings);
-    expect(sender.asked[0]).toMatchObject({ method: 'POST', url });
+    expect(sender.requests[0]).toMatchObject({ method: 'POST', url });
   });
 
   it('sends text with mentions', async () => {
@@ -76,8 +76,8 @@ describe('wecom_robot', () => {
     ['a busy system', -1, true, 'clientError'],
     ['an unknown key', 93000, false, 'clientError'],
   ])('fails on %s', async (_name, errcode, retry, reason) => {
-    const answer = JSON.stringify({ errcode, errmsg: 'no, robot-key' });
-    expect(await createNotifier(new ScriptedSender(answer), {})).toMatchObject({
+    const reply = JSON.stringify({ errcode, errmsg: 'no, robot-key' });
+    expect(await createNotifier(new ScriptedSender(reply), {})).toMatchObject({
       kind: 'failed',
       retry,
       reason,

@@ -15,7 +15,7 @@ import type { RenderRouteLabels } from './route-labels.ts';
 /** Runs a flush through the notification pipeline. Never rejects. */
 export type FlushHandler = (flush: Flush) => Promise<FlushReport>;
 
-/** What it takes to find out whether a restored alert resolved while this replica was down. */
+/** The dependencies for finding out whether a restored alert resolved while this replica was down. */
 export interface ReconcilePorts {
   logged(
     receiver: string,

@@ -4,23 +4,28 @@ import type { AlertBuilder, AlertOverrides } from '../../alerts/testing/builders
 import { finish } from '../../base/time-slices.ts';
 import type { ManualClock } from '../../base/testing/manual-clock.ts';
 import type { RouteOverrides } from '../tree/testing/builders.ts';
-import { type Outcomes, ROUTE, Scene, type Staged } from './testing/scene.ts';
+import {
+  type Outcomes,
+  ROUTE,
+  DispatcherFixture,
+  type TestDispatcher,
+} from './testing/dispatcher-fixture.ts';
 
 const SECOND = 1000;
 
-let scene: Scene;
+let fixture: DispatcherFixture;
 let clock: ManualClock;
 let builder: AlertBuilder;
 let start: number;
 beforeEach(() => {
-  scene = new Scene();
-  ({ clock, builder, startMs: start } = scene);
+  fixture = new DispatcherFixture();
+  ({ clock, builder, startMs: start } = fixture);
 });
 
-const stage = (route: RouteOverrides, outcomes?: Outcomes): Staged =>
-  scene.dispatcher(route, outcomes);
-const alert = (instance: string, rest?: AlertOverrides): Alert => scene.alert(instance, rest);
-const resolved = (instance: string): Alert => scene.resolved(instance);
+const stage = (route: RouteOverrides, outcomes?: Outcomes): TestDispatcher =>
+  fixture.dispatcher(route, outcomes);
+const alert = (instance: string, rest?: AlertOverrides): Alert => fixture.alert(instance, rest);
+const resolved = (instance: string): Alert => fixture.resolved(instance);
 
 describe('flush timing', () => {
   it('waits group_wait from its creation, then group_interval from each flush', async () => {
@@ -78,7 +83,7 @@ describe('flush timing', () => {
   });
 
   it('defers a tick until the flush in progress ends', async () => {
-    const { dispatcher, flushed } = stage(ROUTE, { takesMs: 70 * SECOND });
+    const { dispatcher, flushed } = stage(ROUTE, { durationMs: 70 * SECOND });
     dispatcher.accept([alert('1')]);
     await clock.advance(240 * SECOND);
     expect(flushed.map((line) => line.split(' ')[0])).toEqual(['30s', '100s', '170s', '240s']);
@@ -156,7 +161,7 @@ describe('a flush', () => {
   });
 
   it('keeps an alert that fires again while its resolution is being sent', async () => {
-    const { dispatcher, flushed } = stage(ROUTE, { takesMs: 5 * SECOND });
+    const { dispatcher, flushed } = stage(ROUTE, { durationMs: 5 * SECOND });
     dispatcher.accept([alert('1', { endsAtMs: start + 10 * SECOND })]);
     await clock.advance(32 * SECOND);
     dispatcher.accept([alert('1')]);

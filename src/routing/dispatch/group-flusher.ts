@@ -33,7 +33,7 @@ export interface RunningGroup
   ended: boolean;
 }
 
-/** What flushes need from the dispatcher, which knows all groups of an alert. */
+/** The dispatcher operations that flushes need. Only the dispatcher knows all groups of an alert. */
 export interface FlushHooks {
   /** Runs before the group's alerts are read: when it is due, and again after the peer wait. */
   beforeSnapshot(running: RunningGroup): void;

@@ -4,7 +4,7 @@ import type { LoggedState } from '../../notify/logged-state.ts';
 /** An alert that expires this soon comes from a sender that resends it, as Prometheus does. */
 const MAX_RESENT_LIFETIME_MS = 3_600_000;
 
-/** What is known about a restored alert now. */
+/** The current state of a restored alert. */
 export interface Evidence {
   /** From the notification log, one for each integration of each of the alert's groups. */
   readonly logged: readonly (LoggedState | undefined)[];

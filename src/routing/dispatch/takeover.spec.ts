@@ -4,28 +4,33 @@ import type { AlertOverrides } from '../../alerts/testing/builders.ts';
 import type { ManualClock } from '../../base/testing/manual-clock.ts';
 import { finish } from '../../base/time-slices.ts';
 import type { RouteOverrides } from '../tree/testing/builders.ts';
-import { type Outcomes, ROUTE, Scene, type Staged } from './testing/scene.ts';
+import {
+  type Outcomes,
+  ROUTE,
+  DispatcherFixture,
+  type TestDispatcher,
+} from './testing/dispatcher-fixture.ts';
 
 const SECOND = 1000;
 
-let scene: Scene;
+let fixture: DispatcherFixture;
 let clock: ManualClock;
 let start: number;
 beforeEach(() => {
-  scene = new Scene();
-  ({ clock, startMs: start } = scene);
+  fixture = new DispatcherFixture();
+  ({ clock, startMs: start } = fixture);
 });
 
-const staged = (route: RouteOverrides, outcomes?: Outcomes): Staged =>
-  scene.dispatcher(route, outcomes);
-const alert = (instance: string, rest?: AlertOverrides): Alert => scene.alert(instance, rest);
+const staged = (route: RouteOverrides, outcomes?: Outcomes): TestDispatcher =>
+  fixture.dispatcher(route, outcomes);
+const alert = (instance: string, rest?: AlertOverrides): Alert => fixture.alert(instance, rest);
 
 const handOver = (
-  former: Staged,
+  former: TestDispatcher,
   route: RouteOverrides,
   stored: Alert[],
   outcomes?: Outcomes,
-): Staged => {
+): TestDispatcher => {
   const next = staged(route, outcomes);
   finish(next.dispatcher.takeOver(former.dispatcher, stored));
   return next;
@@ -99,7 +104,7 @@ describe('a reload', () => {
   });
 
   it('completes a flush in progress and keeps its group', async () => {
-    const former = staged(ROUTE, { takesMs: 20 * SECOND });
+    const former = staged(ROUTE, { durationMs: 20 * SECOND });
     const stored = [alert('1')];
     former.dispatcher.accept(stored);
     await clock.advance(35 * SECOND);
@@ -150,7 +155,7 @@ describe('a reload that changes the routing', () => {
   });
 
   it('makes a recreated group wait for the flush of its predecessor', async () => {
-    const former = staged(ROUTE, { takesMs: 10 * SECOND });
+    const former = staged(ROUTE, { durationMs: 10 * SECOND });
     const stored = [alert('1')];
     former.dispatcher.accept(stored);
     await clock.advance(35 * SECOND);
@@ -162,7 +167,7 @@ describe('a reload that changes the routing', () => {
   });
 
   it('keeps it waiting across a second reload', async () => {
-    const former = staged(ROUTE, { takesMs: 10 * SECOND });
+    const former = staged(ROUTE, { durationMs: 10 * SECOND });
     const stored = [alert('1')];
     former.dispatcher.accept(stored);
     await clock.advance(35 * SECOND);
@@ -174,7 +179,7 @@ describe('a reload that changes the routing', () => {
   });
 
   it('immediately resends what the previous configuration failed to send', async () => {
-    const former = staged(ROUTE, { takesMs: 10 * SECOND, succeed: () => false });
+    const former = staged(ROUTE, { durationMs: 10 * SECOND, succeed: () => false });
     const stored = [alert('1')];
     former.dispatcher.accept(stored);
     await clock.advance(35 * SECOND);
@@ -200,7 +205,7 @@ describe('events during a reload', () => {
   const names = Array.from({ length: 40 }, (_, i) => `${i + 1}`);
 
   interface Middle {
-    readonly next: Staged;
+    readonly next: TestDispatcher;
     readonly put: (...alerts: Alert[]) => void;
     readonly old: (alertname: string, instance: string, rest?: AlertOverrides) => Alert;
   }
@@ -215,8 +220,8 @@ describe('events during a reload', () => {
   ): Promise<string[][]> {
     const seen = new Map<string, string[]>();
     for (let before = 0; ; before++) {
-      scene = new Scene();
-      ({ clock, startMs: start } = scene);
+      fixture = new DispatcherFixture();
+      ({ clock, startMs: start } = fixture);
       const old = (alertname: string, instance: string, rest?: AlertOverrides): Alert =>
         alert(instance, {
           labels: { alertname, instance },
@@ -289,7 +294,7 @@ describe('events during a reload', () => {
         put(old('A', '41'));
         await clock.advance(10 * SECOND);
       },
-      { takesMs: 58 * SECOND },
+      { durationMs: 58 * SECOND },
     );
     expect(outcomes.map((lines) => lines.at(-1))).toEqual([
       `65s {}:{alertname="A"} ${firing(...[...without('2', '5'), '41'].sort())}`,
@@ -298,7 +303,7 @@ describe('events during a reload', () => {
 
   it('resends a failed flush of the previous configuration afterwards', async () => {
     const outcomes = await outcomesOf(() => clock.advance(3 * SECOND), {
-      takesMs: 57 * SECOND,
+      durationMs: 57 * SECOND,
       succeed: () => false,
     });
     const states = without('2').map((name) => `${name}:${name === '5' ? 'resolved' : 'firing'}`);

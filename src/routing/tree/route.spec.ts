@@ -124,7 +124,7 @@ describe('route to the matching sibling: %d', () => {
 });
 
 function ignore(): void {
-  // Only what is found matters.
+  // Only the matching routes matter.
 }
 
 function naive(route: Route, labels: LabelSet): Route[] {

@@ -23,7 +23,7 @@ const segment = z.object({
 });
 
 /** Replays the segments of the group journal, in order. */
-export class FormerGroups {
+export class LegacyGroups {
   readonly #groups = new Map<number, GroupRow>();
   readonly #parts = new Map<string, PartRow>();
 

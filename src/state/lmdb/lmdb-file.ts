@@ -140,15 +140,15 @@ class Walk {
     const { pageBytes } = this.#meta;
     const lower = this.#file.readUInt16LE(at + 20);
     const upper = this.#file.readUInt16LE(at + 22);
-    const room = pageBytes - PAGE_HEADER_BYTES;
-    if (lower > upper || upper > room || lower % 2 !== 0)
+    const usableBytes = pageBytes - PAGE_HEADER_BYTES;
+    if (lower > upper || upper > usableBytes || lower % 2 !== 0)
       throw damaged(`page ${page} (at byte ${at}) has invalid bounds`);
     // Bounds and pointers count from the end of the page's header.
     const base = at + PAGE_HEADER_BYTES;
     const nodes: number[] = [];
     for (let pointer = base; pointer < base + lower; pointer += 2) {
       const offset = this.#file.readUInt16LE(pointer);
-      if (offset < upper || offset + NODE_HEADER_BYTES > room)
+      if (offset < upper || offset + NODE_HEADER_BYTES > usableBytes)
         throw damaged(`page ${page} (at byte ${at}) has a node pointer out of bounds`);
       nodes.push(base + offset);
     }

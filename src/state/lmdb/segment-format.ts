@@ -23,10 +23,10 @@ export const VERSION = 2;
 export const HEADER_BYTES = 13;
 
 /** The kinds of rows. */
-export const ROWS = { shape: 1, former: 2, times: 3, removed: 4, woke: 5, alert: 6 } as const;
+export const ROWS = { shape: 1, legacy: 2, times: 3, removed: 4, woke: 5, alert: 6 } as const;
 
 /** The bits of a row's flags. */
-export const FLAGS = { timeout: 1, told: 2, startsAtDetail: 4, endsAtDetail: 8 } as const;
+export const FLAGS = { timeout: 1, wasNotified: 2, startsAtDetail: 4, endsAtDetail: 8 } as const;
 
 /** Multiplier of a slot's high part. */
 export const HIGH_FACTOR = 2 ** 32;

@@ -20,7 +20,7 @@ export interface TimesRow {
   readonly updatedAtMs: number;
   readonly timeout: boolean;
   /** Whether the alert had been removed from all groups. */
-  readonly told: boolean;
+  readonly wasNotified: boolean;
 }
 
 /** Label names in order, with their values in a parallel array. */
@@ -101,7 +101,7 @@ class SegmentReader {
         return undefined;
       case ROWS.alert:
         return this.#alert(slot, () => Buffer.from(this.#text(), 'latin1').toString());
-      case ROWS.former:
+      case ROWS.legacy:
         return this.#alert(slot, () => printed(this.#pairs()));
       case ROWS.times:
         return { kind: 'times', slot, times: this.#times() };
@@ -137,7 +137,7 @@ class SegmentReader {
       startsAtDetail: (flags & FLAGS.startsAtDetail) === 0 ? undefined : this.#detail(),
       endsAtDetail: (flags & FLAGS.endsAtDetail) === 0 ? undefined : this.#detail(),
       timeout: (flags & FLAGS.timeout) !== 0,
-      told: (flags & FLAGS.told) !== 0,
+      wasNotified: (flags & FLAGS.wasNotified) !== 0,
     };
   }
 

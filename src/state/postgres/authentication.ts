@@ -4,7 +4,7 @@ import { invalidParameter, oneOf, type ParameterValues } from './parameters.ts';
 const METHODS = ['none', 'password', 'md5', 'scram-sha-256', 'gss', 'sspi', 'oauth'] as const;
 type AuthMethod = (typeof METHODS)[number];
 
-/** What `channel_binding` and `require_auth` demand of the server. */
+/** The requirements that `channel_binding` and `require_auth` place on the server. */
 export interface AuthPolicy {
   readonly channelBinding: 'disable' | 'prefer' | 'require';
   readonly methods: readonly AuthMethod[];

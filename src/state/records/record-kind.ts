@@ -16,7 +16,7 @@ export interface RecordFormat<T, Id = string> extends Omit<ReplicatedRules<T>, '
 /** A type of record that survives restarts and is shared by all replicas. */
 export interface RecordKind<T, Id = string> extends RecordFormat<T, Id>, ReplicatedRules<T> {
   /**
-   * What `RecordJournal.save` waits for; the other store is written in the background.
+   * The store that `RecordJournal.save` waits for; the other one is written in the background.
    * - `disk`: the local disk, so that saving works during a database outage.
    * - `database`: the database of `--storage.url`, or the local disk without one.
    */

@@ -39,7 +39,7 @@ export interface LogReceiverRecord {
   readonly index: number;
 }
 
-/** What an integration last sent about a group (`MeshEntry` upstream). Times are nanoseconds since the Unix epoch. */
+/** An integration's last notification for a group (`MeshEntry` upstream). Times are nanoseconds since the Unix epoch. */
 export interface LogRecord {
   readonly groupKey: string;
   readonly receiver: LogReceiverRecord;

@@ -172,7 +172,7 @@ export class MemoryStore implements StateStore {
     this.#isDamaged = true;
   }
 
-  /** Nothing more reaches the disk. */
+  /** Simulates a crash: no further write reaches the disk. */
   crash(): void {
     this.#isCrashed = true;
   }

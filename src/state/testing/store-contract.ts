@@ -51,7 +51,7 @@ export function storeContract(name: string, begin: () => Promise<Engine>): void 
   });
 }
 
-/** `again` is what the next process finds. */
+/** `again` is the state that the next process reads. */
 type Check = (
   commit: (...pages: readonly (readonly Change[])[]) => Promise<void>,
   again: () => Promise<Kept>,

@@ -1,9 +1,9 @@
 /**
- * A process for tests to treat badly: `node store-victim.ts DIRECTORY write|fill|read`.
+ * A process that tests kill or deprive of disk space: `node store-victim.ts DIRECTORY write|fill|read`.
  *
- * `write` counts up for ever, in a number and in alerts; it prints each number that is on disk. `fill` writes until the
- * store refuses, prints why, waits for its input, and writes once more. `read` prints how many alerts there are and why no
- * silence can be written, waits, and writes one.
+ * `write` stores an increasing counter and alerts, and prints each durable value. `fill` writes until the store fails,
+ * prints the error, waits for input, and writes once more. `read` prints the number of alerts and the error from saving a
+ * silence, waits for input, and saves one.
  */
 import { once } from 'node:events';
 import { messageOf } from '../../base/errors.ts';

@@ -16,11 +16,11 @@ import { tracedSender } from '../../notify/traced.ts';
 import { inSpan } from './tracer.ts';
 import type { OpenTracer } from './tracing.ts';
 
-/** A request as a collector of OpenTelemetry gets it. */
+/** A request as an OpenTelemetry collector receives it. */
 interface Export {
   readonly path: string | undefined;
   readonly key: unknown;
-  /** The spans' protobuf messages, in which texts stand as they are. */
+  /** The encoded spans. Protobuf stores strings verbatim, so they can be searched. */
   readonly text: string;
 }
 
@@ -161,11 +161,11 @@ it('requests carry the trace they belong to, and their spans no URL', async () =
     Promise.all([send('https://x.example/secret'), send('https://y.example/')]),
   );
   await tracer.close();
-  const ids = sender.asked.map(({ headers }) => headers['traceparent']?.split('-'));
+  const ids = sender.requests.map(({ headers }) => headers['traceparent']?.split('-'));
   expect(ids[0]?.[1]).toMatch(/^[0-9a-f]{32}$/);
   expect(ids[1]?.[1]).toBe(ids[0]?.[1]);
   expect(ids[1]?.[2]).not.toBe(ids[0]?.[2]);
-  expect(sender.asked[0]?.headers).toMatchObject({ a: 'b' });
+  expect(sender.requests[0]?.headers).toMatchObject({ a: 'b' });
   expect(exports[0]?.text).toContain('x.example');
   expect(exports[0]?.text).not.toContain('secret');
 });

@@ -6,10 +6,10 @@ export function traceRequest(
   tracer: Tracing,
   request: IncomingMessage,
   response: ServerResponse,
-  answer: () => void,
+  respond: () => void,
 ): void {
   if (!tracer.isOn) {
-    answer();
+    respond();
     return;
   }
   const { method = '', url = '' } = request;
@@ -23,6 +23,6 @@ export function traceRequest(
       if (response.statusCode >= 500) span.fail('');
       span.end();
     });
-    answer();
+    respond();
   });
 }

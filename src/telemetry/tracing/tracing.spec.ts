@@ -4,7 +4,7 @@ import type { TracingConfig } from './schema.ts';
 import { inSpan, NO_SPAN, type Span } from './tracer.ts';
 import { type OpenTracer, Tracing } from './tracing.ts';
 
-/** Notes what is opened, begun, failed and closed. */
+/** Records tracers being opened and closed, and spans starting and failing. */
 class Notes {
   readonly lines: string[] = [];
 

@@ -13,10 +13,10 @@ interface Row {
   readonly err?: string;
 }
 
-const folder = new URL('../../../test/conformance/templates/engine/', import.meta.url);
+const directory = new URL('../../../test/conformance/templates/engine/', import.meta.url);
 
 function rowsOf(name: string): readonly Row[] {
-  const lines = readFileSync(new URL(name, folder), 'utf8').trimEnd().split('\n');
+  const lines = readFileSync(new URL(name, directory), 'utf8').trimEnd().split('\n');
   return lines.map((line) => JSON.parse(line) as Row);
 }
 

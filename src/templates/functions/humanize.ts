@@ -46,8 +46,8 @@ function humanizeSeconds(seconds: number): string {
   if (seconds === 0) return `${generalNumber(seconds)}s`;
   if (Math.abs(seconds) < 1) return formatSubSecond(seconds);
   const sign = seconds < 0 ? '-' : '';
-  const size = Math.abs(seconds);
-  const whole = toInt64(size);
+  const magnitude = Math.abs(seconds);
+  const whole = toInt64(magnitude);
   const days = whole / 86_400n;
   const hours = (whole / 3600n) % 24n;
   const minutes = (whole / 60n) % 60n;
@@ -55,7 +55,7 @@ function humanizeSeconds(seconds: number): string {
   if (days !== 0n) return `${sign}${days}d ${hours}h ${minutes}m ${rest}`;
   if (hours !== 0n) return `${sign}${hours}h ${minutes}m ${rest}`;
   if (minutes !== 0n) return `${sign}${minutes}m ${rest}`;
-  return `${sign}${generalNumber(size)}s`;
+  return `${sign}${generalNumber(magnitude)}s`;
 }
 
 const TWO_TO_63 = 2 ** 63;
@@ -90,8 +90,8 @@ function generalNumber(value: number): string {
   if (exponent >= -4 && exponent < DIGITS) {
     return sign + trimZeros(Math.abs(value).toFixed(DIGITS - 1 - exponent));
   }
-  const size = String(Math.abs(exponent)).padStart(2, '0');
-  return `${sign}${trimZeros(mantissa)}e${exponent < 0 ? '-' : '+'}${size}`;
+  const magnitude = String(Math.abs(exponent)).padStart(2, '0');
+  return `${sign}${trimZeros(mantissa)}e${exponent < 0 ? '-' : '+'}${magnitude}`;
 }
 
 function trimZeros(text: string): string {

@@ -41,7 +41,7 @@ export type Delimiter = 'None' | 'DoubleQuote' | 'SingleQuote' | 'SpaceOrTagEnd'
 /** The current part of a URL; each part is escaped differently. */
 export type UrlPart = 'None' | 'PreQuery' | 'QueryOrFrag' | 'Unknown';
 
-/** What a slash would start in JavaScript; unknown where branches disagree. */
+/** Whether a slash in JavaScript starts a regular expression or a division; unknown if branches disagree. */
 export type SlashMeaning = 'Regexp' | 'DivOp' | 'Unknown';
 
 /** Attributes whose values are not plain text. */

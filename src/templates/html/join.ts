@@ -9,7 +9,7 @@ export function errorAt(node: Node, code: EscapeErrorCode, description: string):
 }
 
 /**
- * The context of an action at this point: `<a href=` starts a value; `<a` and `<a b` start an
+ * Go's `nudge`: the context of an action at this point. `<a href=` starts a value; `<a` and `<a b` start an
  * attribute name.
  */
 export function nudge(c: Context): Context {

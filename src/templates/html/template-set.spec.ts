@@ -145,7 +145,7 @@ describe('a set of HTML templates', () => {
         const page = set.execute('page', value);
         expect(page.startsWith(before) && page.endsWith(after)).toBe(true);
         const inside = page.slice(before.length, page.length - after.length);
-        // Pairs of backslashes are one that is escaped; a browser reads entities before it reads a style.
+        // Two backslashes are one escaped backslash. A browser decodes entities before it parses a style.
         const read = before.includes('style') ? unescapeHtml(inside) : inside;
         expect(read.replaceAll('\\\\', '')).not.toMatch(never);
       }),

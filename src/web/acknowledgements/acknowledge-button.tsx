@@ -4,7 +4,7 @@ import type { AlertView } from '../../api/contract/alert-view.ts';
 import type { Acknowledged } from '../../api/contract/common.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { useWithdraw } from '../queries/acknowledgements.ts';
+import { useUnacknowledge } from '../queries/acknowledgements.ts';
 import { showToast } from '../shell/toasts.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { useClockText } from '../ui/time.tsx';
@@ -66,7 +66,7 @@ export function WithdrawButton({
   readonly name: string;
 }): ReactElement {
   const t = useT();
-  const withdraw = useWithdraw();
+  const withdraw = useUnacknowledge();
   return (
     <ActionButton
       on={{ alerts }}

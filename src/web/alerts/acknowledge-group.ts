@@ -13,7 +13,7 @@ import { ListContext } from './view-context.ts';
  */
 export function useAcknowledgeGroup(group: AlertGroup): {
   readonly left: number;
-  readonly ask: () => void;
+  readonly openDialog: () => void;
 } {
   const t = useT();
   const { listing } = useContext(ListContext);
@@ -35,6 +35,6 @@ export function useAcknowledgeGroup(group: AlertGroup): {
     if (found.flat().length === 0) throw new Error(t('access.alertOutside', { scope: scopeText }));
     return [...new Set(found.flat())];
   };
-  const ask = (): void => setAcknowledgeTarget({ name, count: left, alerts });
-  return { left, ask };
+  const openDialog = (): void => setAcknowledgeTarget({ name, count: left, alerts });
+  return { left, openDialog };
 }

@@ -88,7 +88,7 @@ function GroupTools({ item }: { readonly item: Extract<Item, { kind: 'group' }> 
     labels: scopeOf(group),
     receiver: group.notified?.receiver,
   });
-  const { left, ask } = useAcknowledgeGroup(group);
+  const { left, openDialog } = useAcknowledgeGroup(group);
   return (
     <span className="alert-tools">
       {left > 0 && (
@@ -97,7 +97,7 @@ function GroupTools({ item }: { readonly item: Extract<Item, { kind: 'group' }> 
           data-acknowledge
           title={t('alerts.acknowledge')}
           aria-label={`${t('alerts.acknowledge')}: ${name}`}
-          onClick={ask}
+          onClick={openDialog}
         >
           <Icon name="user-check" />
         </ActionButton>

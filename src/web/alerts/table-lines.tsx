@@ -40,7 +40,7 @@ export function ColumnsLine({ group }: { readonly group: AlertGroup }): ReactEle
   const t = useT();
   const { view } = useContext(ListContext);
   const [first] = group.alerts;
-  const { left, ask } = useAcknowledgeGroup(group);
+  const { left, openDialog } = useAcknowledgeGroup(group);
   const silence = silenceGroupHref(view, {
     labels: scopeOf(group),
     receiver: group.notified?.receiver,
@@ -53,7 +53,7 @@ export function ColumnsLine({ group }: { readonly group: AlertGroup }): ReactEle
           {t('alerts.silenceThisGroup')}
         </ActionLink>
         {left > 0 && (
-          <ActionButton className="button button-small" onClick={ask}>
+          <ActionButton className="button button-small" onClick={openDialog}>
             <Icon name="user-check" size={14} />
             {t('alerts.acknowledgeAll', { n: left })}
           </ActionButton>

@@ -11,14 +11,14 @@ const COLLAPSE_THRESHOLD = 4;
 /** The steps of route evaluation, in order. */
 export function Steps({ response }: { readonly response: ExplainResponse }): ReactElement {
   const t = useT();
-  const refused = response.steps.filter(({ result }) => result === 'refused');
-  if (refused.length <= COLLAPSE_THRESHOLD) return <StepList of={response.steps} />;
+  const unmatched = response.steps.filter(({ result }) => result === 'refused');
+  if (unmatched.length <= COLLAPSE_THRESHOLD) return <StepList of={response.steps} />;
   return (
     <div>
       <StepList of={response.steps.filter(({ result }) => result !== 'refused')} />
       <details className="refused">
-        <summary>{t('explain.refused', { n: refused.length })}</summary>
-        <StepList of={refused} />
+        <summary>{t('explain.refused', { n: unmatched.length })}</summary>
+        <StepList of={unmatched} />
       </details>
     </div>
   );

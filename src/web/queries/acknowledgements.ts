@@ -25,14 +25,18 @@ export function useAcknowledgements(
 }
 
 /** `alerts` is resolved on submit, so the acknowledgement covers the alerts firing at that time. */
-interface Acknowledging extends Pick<AcknowledgeRequest, 'by' | 'comment' | 'forMs'> {
+interface AcknowledgeVariables extends Pick<AcknowledgeRequest, 'by' | 'comment' | 'forMs'> {
   readonly alerts: () => Promise<readonly string[]>;
 }
 
-export function useAcknowledge(): UseMutationResult<AcknowledgementView, Error, Acknowledging> {
+export function useAcknowledge(): UseMutationResult<
+  AcknowledgementView,
+  Error,
+  AcknowledgeVariables
+> {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: async ({ alerts, ...rest }: Acknowledging) => {
+    mutationFn: async ({ alerts, ...rest }: AcknowledgeVariables) => {
       const body = { ...rest, alerts: await alerts(), via: 'page' };
       return postJson<AcknowledgementView>(`${EXT}/acknowledgements`, body);
     },
@@ -40,8 +44,8 @@ export function useAcknowledge(): UseMutationResult<AcknowledgementView, Error, 
   });
 }
 
-/** Withdraws acknowledgements by ID. */
-export function useWithdraw(): UseMutationResult<void, Error, readonly string[]> {
+/** Deletes acknowledgements by ID. */
+export function useUnacknowledge(): UseMutationResult<void, Error, readonly string[]> {
   const client = useQueryClient();
   return useMutation({
     mutationFn: async (ids: readonly string[]) => {

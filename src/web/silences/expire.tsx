@@ -21,29 +21,29 @@ export function ExpireButton({
   readonly onDone?: () => void;
 }): ReactElement {
   const t = useT();
-  const [asking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const { expire, isPending } = useExpiring((n) => t('expire.done', { n }));
   const ids = chosen.map(({ id }) => id);
   // Also close on failure, because the dialog would cover the error toast.
-  const confirm = (): void => expire(ids, onDone, () => setAsking(false));
+  const confirm = (): void => expire(ids, onDone, () => setConfirming(false));
   return (
     <>
       <ActionButton
         on={{ matcherSets: chosen.flatMap(({ matcherSets }) => matcherSets) }}
         className={single ? 'button button-small' : 'button'}
         disabled={ids.length === 0}
-        onClick={() => setAsking(true)}
+        onClick={() => setConfirming(true)}
       >
         <Icon name="trash" size={14} />
         {single ? t('expire.one') : t('expire.many', { n: ids.length })}
       </ActionButton>
       <ConfirmDialog
-        opened={asking}
+        opened={isConfirming}
         title={t('expire.title', { n: ids.length })}
         confirmLabel={t('expire.confirm')}
         isPending={isPending}
         onConfirm={confirm}
-        onClose={() => setAsking(false)}
+        onClose={() => setConfirming(false)}
       >
         <WhatExpires silences={chosen} />
       </ConfirmDialog>

@@ -12,7 +12,7 @@ interface ConfirmDialogProps {
   readonly children: ReactNode;
 }
 
-/** Asks before an action that cannot be undone. */
+/** Requests confirmation of an action that cannot be undone. */
 export function ConfirmDialog(props: ConfirmDialogProps): ReactElement {
   const { opened, title, confirmLabel, isPending, onConfirm, onClose, children } = props;
   const t = useT();

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { LabelSet } from '../../../src/labels/label-set.ts';
-import { ask, postJson } from '../../support/http.ts';
+import { httpRequest, postJson } from '../../support/http.ts';
 import type { WebhookSink } from '../../support/webhook-sink.ts';
 import { type Scenario, type ScenarioEvent, UNTIL_TICKS } from './scenarios.ts';
 
@@ -48,7 +48,7 @@ export class RealRun {
     while (Date.now() < this.#timeOf(UNTIL_TICKS)) {
       const dueMs = Date.now() + PROBE_INTERVAL_MS;
       await wait(PROBE_INTERVAL_MS);
-      await ask(`${this.#url}/-/healthy`);
+      await httpRequest(`${this.#url}/-/healthy`);
       this.#recordDelay(dueMs);
     }
   }

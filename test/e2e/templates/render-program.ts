@@ -31,13 +31,13 @@ const LIMIT_MS = 10_000;
 export class RenderProgram {
   readonly #command: string;
   readonly #dataFile: string;
-  readonly #folder: string;
+  readonly #directory: string;
   #calls = 0;
 
-  private constructor(command: string, dataFile: string, folder: string) {
+  private constructor(command: string, dataFile: string, directory: string) {
     this.#command = command;
     this.#dataFile = dataFile;
-    this.#folder = folder;
+    this.#directory = directory;
   }
 
   static async open(command: string, dataFile: string): Promise<RenderProgram> {
@@ -45,7 +45,7 @@ export class RenderProgram {
   }
 
   async close(): Promise<void> {
-    await rm(this.#folder, { recursive: true, force: true });
+    await rm(this.#directory, { recursive: true, force: true });
   }
 
   /** The optional features that this version supports. */
@@ -91,7 +91,7 @@ export class RenderProgram {
   }
 
   async #call(file: string, text: string, type: Generated['type']): Promise<Rendered> {
-    const path = join(this.#folder, `${this.#calls++}.tmpl`);
+    const path = join(this.#directory, `${this.#calls++}.tmpl`);
     await writeFile(path, file);
     const flags = [`--template.glob=${path}`, `--template.text=${text}`];
     flags.push(`--template.type=${type}`, `--template.data=${this.#dataFile}`);

@@ -133,7 +133,7 @@ export class ReplicaProcess {
     observeJournals(app.get(Records), observer);
     applyOverrides(app, overrides);
     await startApplication(app);
-    database?.listen((bytes) => cluster.database?.hear(bytes) ?? bytes);
+    database?.listen((bytes) => cluster.database?.receive(bytes) ?? bytes);
   }
 
   /** Acknowledges all alerts that fire on this replica. */

@@ -1,6 +1,6 @@
 import type { SourceFormat } from '../schema.ts';
 
-/** A body as a service's documentation shows it, shortened, and the alerts that it becomes at 2026-03-01T10:00:00Z. */
+/** A shortened request body from a service's documentation, and the alerts that it maps to at 2026-03-01T10:00:00Z. */
 export interface Body {
   readonly title: string;
   readonly format: SourceFormat;
@@ -125,7 +125,7 @@ const ZABBIX_ALERT = {
   },
 };
 
-/** One for each form there is, firing and resolved. */
+/** One sample per format, both firing and resolved. */
 export const BODIES: readonly Body[] = [
   {
     title: 'Grafana, firing',

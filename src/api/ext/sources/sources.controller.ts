@@ -1,7 +1,7 @@
 import { Body, HttpCode, Inject, Param, Post, Put, Req, Res } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { confirmSubscription } from '../../../alerts/sources/confirm.ts';
-import { givenToken } from '../../../alerts/sources/given-token.ts';
+import { requestToken } from '../../../alerts/sources/request-token.ts';
 import { SOURCE_BODY_LIMITS } from '../../../alerts/sources/read-body.ts';
 import type { Decoded } from '../../../alerts/sources/source-alert.ts';
 import { SourceIntake } from '../../../alerts/sources/source-intake.ts';
@@ -98,7 +98,7 @@ export class SourcesController {
       this.#sources.metrics.taken(name, decoded.alerts.length - resolved, resolved);
       return { alerts: decoded.alerts.length, remarks };
     } catch (error) {
-      this.#sources.metrics.refused(name);
+      this.#sources.metrics.rejected(name);
       this.#logger.warn('request rejected', { source: name, err: messageOf(error) });
       if (!(error instanceof CodedError)) throw error;
       throw ApiError.withCode(RETRYABLE.get(error.code) ?? 400, messageOf(error));
@@ -112,7 +112,7 @@ export class SourcesController {
     const isAllowed =
       !source.hasToken ||
       this.#users.userOf(request.raw) !== undefined ||
-      source.admits(givenToken(request.headers.authorization, request.url));
+      source.admits(requestToken(request.headers.authorization, request.url));
     if (isAllowed) return source;
     // SNS sends the password in its URL only after a challenge that names a realm.
     void reply.header('www-authenticate', 'Basic realm="Tocsin"');

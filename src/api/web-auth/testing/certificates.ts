@@ -1,4 +1,4 @@
-/** A certificate for localhost that signed itself, and its key. For tests; they are worth nothing. */
+/** A self-signed certificate for localhost, and its key. For tests only. */
 export const CERTIFICATE = `-----BEGIN CERTIFICATE-----
 MIIBljCCATugAwIBAgIUJmxobkAsIakwJIlONCsJfOQZb4AwCgYIKoZIzj0EAwIw
 FDESMBAGA1UEAwwJbG9jYWxob3N0MCAXDTI2MTEyOTAxNDI0MFoYDzIxMjYxMTA1

@@ -358,11 +358,11 @@ describe('a received claim', () => {
 describe('for any timing of waits and messages', () => {
   interface Flush {
     readonly atMs: number;
-    readonly takesMs: number;
+    readonly durationMs: number;
   }
   const flush: fc.Arbitrary<Flush> = fc.record({
     atMs: fc.nat(3000),
-    takesMs: fc.integer({ min: 1, max: HOLD - ANSWER - 2 * LOOK }),
+    durationMs: fc.integer({ min: 1, max: HOLD - ANSWER - 2 * LOOK }),
   });
   const latency = fc.integer({ min: 1, max: ANSWER / 2 - LOOK / 2 });
 
@@ -381,7 +381,11 @@ describe('for any timing of waits and messages', () => {
           meet(...names);
           let sent = 0;
           const heardOf = new Set<string>();
-          const notify = async (name: string, position: number, takesMs: number): Promise<void> => {
+          const notify = async (
+            name: string,
+            position: number,
+            durationMs: number,
+          ): Promise<void> => {
             const claim = claimOf(name);
             const mayNotify = (): Promise<boolean> => claim.mayNotify(position === 0, never);
             await awaitPermission({ mayNotify }, never, () => !heardOf.has(name));
@@ -390,7 +394,7 @@ describe('for any timing of waits and messages', () => {
               return;
             }
             claim.begin();
-            clock.after(takesMs, () => {
+            clock.after(durationMs, () => {
               sent++;
               heardOf.add(name);
               for (const to of names)
@@ -398,8 +402,8 @@ describe('for any timing of waits and messages', () => {
               claim.end();
             });
           };
-          for (const [position, { atMs, takesMs }] of flushes.entries())
-            clock.after(atMs, () => void notify(`m${position}`, position, takesMs));
+          for (const [position, { atMs, durationMs }] of flushes.entries())
+            clock.after(atMs, () => void notify(`m${position}`, position, durationMs));
           await clock.advance(60_000);
           expect(sent).toBe(1);
           expect(clock.pendingCount).toBe(0);

@@ -5,7 +5,7 @@ export interface ClusterTls {
   /** Client certificate policy, as Node TLS options. */
   readonly demand: { readonly requestCert: boolean; readonly rejectUnauthorized: boolean };
   /** Returns the reason to reject a connection after its handshake, if there is one. */
-  refusal(socket: TLSSocket): string | undefined;
+  rejectionReason(socket: TLSSocket): string | undefined;
   /**
    * Server certificates. Like `client`, it is called before every handshake, returns the same object while the
    * certificates are unchanged, and rejects if they cannot be read.

@@ -108,10 +108,10 @@ export class TlsAcceptor {
   #onSecureConnection(socket: TLSSocket): void {
     const from = endpointOf(socket.remoteAddress, socket.remotePort);
     socket.on('error', (error) => this.#failed(from, error));
-    const refusal = this.#options.tls.refusal(socket);
-    if (refusal === undefined) this.#read(socket, from);
+    const rejectionReason = this.#options.tls.rejectionReason(socket);
+    if (rejectionReason === undefined) this.#read(socket, from);
     else {
-      this.#failed(from, transportError('gossip-unauthorized', refusal));
+      this.#failed(from, transportError('gossip-unauthorized', rejectionReason));
       socket.destroy();
     }
   }

@@ -31,7 +31,7 @@ afterEach(() => cleanup.disposeAsync());
 function secured(more: Partial<ClusterTls> = {}): ClusterTls {
   return {
     demand: { requestCert: true, rejectUnauthorized: true },
-    refusal: () => undefined,
+    rejectionReason: () => undefined,
     server: () => Promise.resolve(server),
     client: () => Promise.resolve(client()),
     ...more,
@@ -254,11 +254,11 @@ describe('incoming data', () => {
 describe('certificates', () => {
   it('that are rejected close the connection', async () => {
     const names: unknown[] = [];
-    const refusal = (socket: TLSSocket): string => {
+    const rejectionReason = (socket: TLSSocket): string => {
       names.push(socket.getPeerCertificate().subject.CN);
       return 'not that one';
     };
-    const to = await member(secured({ refusal }));
+    const to = await member(secured({ rejectionReason }));
     const socket = await connection(to);
     socket.resume();
     if (!socket.destroyed) await once(socket, 'close');

@@ -24,7 +24,7 @@ export function aSilence(over: Partial<SilenceInput> = {}): SilenceInput {
   };
 }
 
-/** A record of a silence from 1 s to 2 s, kept until 3 s. */
+/** A silence record that lasts from 1 s to 2 s and is retained until 3 s. */
 export function aRecord(over: Partial<SilenceRecord> = {}): SilenceRecord {
   return { ...aSilence(), id: 'x', updatedAtNs: msToNs(1000), expiresAtNs: msToNs(3000), ...over };
 }

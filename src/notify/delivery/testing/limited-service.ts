@@ -7,16 +7,16 @@ export interface Limits {
   readonly burst: number;
   readonly everyMs: number;
   /** Response latency. */
-  readonly answerMs: number;
+  readonly responseMs: number;
   readonly destination: Destination;
   /** Whether a rejection includes a retry delay, in whole seconds like `Retry-After`. */
-  readonly saysWhen: boolean;
+  readonly sendsRetryAfter: boolean;
 }
 
 /** A fake service that rejects requests above its rate limit. */
 export class LimitedService implements Notifier {
   readonly taken: { readonly notification: Notification; readonly atMs: number }[] = [];
-  refused = 0;
+  rejected = 0;
   readonly #clock: Clock;
   readonly #limits: Limits;
   #left: number;
@@ -34,15 +34,15 @@ export class LimitedService implements Notifier {
   }
 
   async notify(notification: Notification, signal: AbortSignal): Promise<SendResult> {
-    const { answerMs } = this.#limits;
-    await sleep(this.#clock, answerMs / 2, signal);
+    const { responseMs } = this.#limits;
+    await sleep(this.#clock, responseMs / 2, signal);
     const result = this.#take(notification);
-    await sleep(this.#clock, answerMs / 2, signal);
+    await sleep(this.#clock, responseMs / 2, signal);
     return result;
   }
 
   #take(notification: Notification): SendResult {
-    const { burst, everyMs, saysWhen } = this.#limits;
+    const { burst, everyMs, sendsRetryAfter } = this.#limits;
     const atMs = this.#clock.monotonic();
     this.#left = Math.min(burst, this.#left + (atMs - this.#seenMs) / everyMs);
     this.#seenMs = atMs;
@@ -51,14 +51,14 @@ export class LimitedService implements Notifier {
       this.taken.push({ notification, atMs });
       return { kind: 'sent' };
     }
-    this.refused++;
+    this.rejected++;
     const pauseMs = Math.ceil(((1 - this.#left) * everyMs) / 1000) * 1000;
     return {
       kind: 'failed',
-      retry: !saysWhen,
+      retry: !sendsRetryAfter,
       reason: 'rateLimited',
       message: 'unexpected status code 429',
-      ...(saysWhen ? { pauseMs } : {}),
+      ...(sendsRetryAfter ? { pauseMs } : {}),
     };
   }
 }

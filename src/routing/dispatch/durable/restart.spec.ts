@@ -40,7 +40,7 @@ const ROUTE: RouteOverrides = {
 
 let clock: ManualClock;
 let start: number;
-/** Seconds since the start, integration, and `name:status` of each alert, one line a notification. */
+/** One line per notification: elapsed seconds, the integration, and `name:status` of each alert. */
 let notified: string[];
 /** The entries of `notified` whose flush completed before its process crashed. */
 let recorded: Set<string>;
@@ -152,7 +152,7 @@ class Life {
     });
   }
 
-  #integration(index: number, takesMs: number): Integration {
+  #integration(index: number, durationMs: number): Integration {
     return {
       name: 'webhook',
       index,
@@ -160,9 +160,9 @@ class Life {
       sendResolved: true,
       notifier: {
         notify: async ({ alerts }) => {
-          if (takesMs > 0) {
+          if (durationMs > 0) {
             await new Promise<void>((resolve) => {
-              clock.after(takesMs, resolve);
+              clock.after(durationMs, resolve);
             });
           }
           const states = alerts.map(({ alert, status }) => `${nameOf(alert)}:${status}`);
@@ -203,10 +203,10 @@ class Life {
     this.#onDisk.damage();
   }
 
-  /** Crashes, and starts the next process `awayMs` later, optionally with other options. */
-  async crash(awayMs = 0, options: LifeOptions = this.#options): Promise<Life> {
+  /** Crashes, and starts the next process `downtimeMs` later, optionally with other options. */
+  async crash(downtimeMs = 0, options: LifeOptions = this.#options): Promise<Life> {
     const disk = this.#die();
-    await clock.advance(awayMs);
+    await clock.advance(downtimeMs);
     return new Life(options, disk);
   }
 
@@ -491,7 +491,10 @@ describe('random operation sequences', () => {
     fc.record({ kind: fc.constant('wait' as const), ms: fc.integer({ min: 0, max: 9000 }) }),
     fc.record({ kind: fc.constant('wait' as const), ms: fc.integer({ min: 0, max: 400 }) }),
     fc.record({ kind: fc.constant('collect' as const) }),
-    fc.record({ kind: fc.constant('crash' as const), awayMs: fc.integer({ min: 0, max: 9000 }) }),
+    fc.record({
+      kind: fc.constant('crash' as const),
+      downtimeMs: fc.integer({ min: 0, max: 9000 }),
+    }),
   );
   // Each alert has its own group, so its notifications must alternate between firing and resolved.
   const options: LifeOptions = {
@@ -517,7 +520,7 @@ describe('random operation sequences', () => {
           if (each.kind === 'put') life.put(each.name, each.endsInMs);
           else if (each.kind === 'wait') await clock.advance(each.ms);
           else if (each.kind === 'collect') life.store.collect(clock.now());
-          else life = await life.crash(each.awayMs);
+          else life = await life.crash(each.downtimeMs);
         }
         await clock.advance(10 * MINUTE);
         for (const name of NAMES) {

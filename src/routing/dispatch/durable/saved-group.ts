@@ -36,7 +36,7 @@ export interface SavedClock {
 /** The persistent part of the last `FlushReport`. */
 export interface SavedReport {
   readonly nowMs: number;
-  /** What muted the whole flush. */
+  /** The reason why the whole flush was muted. */
   readonly muted: { readonly by: MutedBy; readonly ids: readonly string[] } | undefined;
   /** See `FlushReport.undelivered`. */
   readonly undelivered?: SavedUndelivered;

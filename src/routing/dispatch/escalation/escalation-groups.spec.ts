@@ -7,7 +7,7 @@ import { RouteTree } from '../../tree/route.ts';
 import { aRoute } from '../../tree/testing/builders.ts';
 import { DispatchMetrics } from '../dispatch.metrics.ts';
 import { Dispatcher } from '../dispatcher.ts';
-import { ROUTE, Scene } from '../testing/scene.ts';
+import { ROUTE, DispatcherFixture } from '../testing/dispatcher-fixture.ts';
 import { EscalationRoutes } from './escalation-routes.ts';
 
 const MINUTE = 60_000;
@@ -22,8 +22,8 @@ const PHONE: EscalationRule = {
 };
 
 it('includes the alerts that a peer escalated during the peer wait', async () => {
-  const scene = new Scene();
-  const { clock } = scene;
+  const fixture = new DispatcherFixture();
+  const { clock } = fixture;
   const tree = new RouteTree(aRoute(ROUTE));
   const notified = new Set<string>();
   const flushes: Flush[] = [];
@@ -53,9 +53,9 @@ it('includes the alerts that a peer escalated during the peer wait', async () =>
       },
     },
   });
-  dispatcher.accept([scene.alert('1')]);
+  dispatcher.accept([fixture.alert('1')]);
   await clock.advance(4 * MINUTE);
-  dispatcher.accept([scene.alert('2')]);
+  dispatcher.accept([fixture.alert('2')]);
   await clock.advance(2 * MINUTE);
   const [flush] = flushes;
   const instances = (): unknown =>

@@ -129,7 +129,7 @@ export function readEnvelope(bytes: Uint8Array, what: string): Envelope {
   return { message, expiresAtNs, unknown };
 }
 
-/** Encodes an envelope around what `write` writes. */
+/** Encodes an envelope around the message that `write` produces. */
 export function encodeEnvelope(
   write: (writer: BinaryWriter) => void,
   expiresAtNs: bigint,

@@ -46,7 +46,7 @@ function failure(offset: number, what: string): CodedError {
   return new CodedError(WIRE_ERROR, `at byte ${offset}: ${what}`);
 }
 
-/** Puts messages into one stream. */
+/** Concatenates messages, each prefixed with its length. */
 export function writeStream(messages: Iterable<Uint8Array>): Uint8Array {
   const writer = new BinaryWriter();
   for (const message of messages) writer.bytes(message);

@@ -23,7 +23,7 @@ interface Replica extends OwnReplica {
   readonly untilMs: number;
 }
 
-/** All that a database holds. */
+/** The contents of the database. */
 export interface DatabaseState {
   readonly rows: ReadonlyMap<string, Row>;
   readonly replicas: ReadonlyMap<string, Replica>;
@@ -31,8 +31,8 @@ export interface DatabaseState {
 }
 
 /**
- * A database in memory, with the rules of the real one: transactions get their numbers when they begin and commit in whatever
- * order they end in. `clock` is its own.
+ * An in-memory database with PostgreSQL's ordering: transactions are numbered when they begin, and may commit in any
+ * order. `clock` is the database server's clock.
  */
 export class MemoryDatabase {
   readonly clock: Clock;
@@ -40,7 +40,7 @@ export class MemoryDatabase {
   #replicas = new Map<string, Replica>();
   #next = 1;
   readonly #open = new Set<number>();
-  /** Counts what was really written. */
+  /** Counts the records that were actually written. */
   written = 0;
 
   constructor(clock: Clock) {
@@ -114,7 +114,7 @@ export class MemoryDatabase {
 export interface Reach {
   /** By the clock of the replica. */
   readonly clock: Clock;
-  /** How long one way takes, milliseconds. Infinity: nothing arrives. */
+  /** One-way latency in milliseconds. With Infinity, nothing arrives. */
   readonly delayMs: () => number;
   /** The connection error, if any. */
   readonly refusal: (what: 'read' | 'write') => string | undefined;
@@ -171,7 +171,7 @@ export class MemoryConnection implements SharedDatabase {
     return Promise.resolve();
   }
 
-  /** Each step a while after the one before, by the clock of the database, and the answer after the last. */
+  /** Runs the steps with a delay between them on the database's clock, and responds after the last. */
   #ask(what: 'read' | 'write', steps: readonly (() => void)[]): Promise<void> {
     const { clock, delayMs, refusal } = this.#reach;
     return new Promise((resolve, reject) => {

@@ -11,7 +11,7 @@ interface Former {
 }
 
 /** Replays the segments of the alert journal, in order. */
-export class FormerAlerts {
+export class LegacyAlerts {
   readonly #alerts = new Map<number, Former>();
   #lastAliveMs: number | undefined;
 
@@ -69,13 +69,13 @@ export class FormerAlerts {
   #wake(nowMs: number): void {
     const lastAliveMs = this.#lastAliveMs;
     if (lastAliveMs === undefined || lastAliveMs >= nowMs) return;
-    for (const former of this.#alerts.values())
-      if (former.endsAtMs > lastAliveMs) former.endsAtMs += nowMs - lastAliveMs;
+    for (const legacy of this.#alerts.values())
+      if (legacy.endsAtMs > lastAliveMs) legacy.endsAtMs += nowMs - lastAliveMs;
   }
 }
 
 function timesOf(times: TimesRow, ends: number): AlertTimes {
-  const { startsAtMs, startsAtDetail, endsAtDetail, updatedAtMs, timeout, told } = times;
+  const { startsAtMs, startsAtDetail, endsAtDetail, updatedAtMs, timeout, wasNotified } = times;
   const hasDetail = startsAtDetail !== undefined || endsAtDetail !== undefined;
   return {
     starts: startsAtMs,
@@ -83,7 +83,7 @@ function timesOf(times: TimesRow, ends: number): AlertTimes {
     updated: updatedAtMs,
     timeout,
     resent: false,
-    notified: told,
+    notified: wasNotified,
     detail: hasDetail ? JSON.stringify([startsAtDetail ?? null, endsAtDetail ?? null]) : null,
   };
 }

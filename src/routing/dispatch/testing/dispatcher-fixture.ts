@@ -19,8 +19,8 @@ export const ROUTE: RouteOverrides = {
   groupIntervalMs: 60 * SECOND,
 };
 
-/** A dispatcher and what it flushed. */
-export interface Staged {
+/** A dispatcher and its recorded flushes. */
+export interface TestDispatcher {
   readonly dispatcher: Dispatcher;
   /** One line per flush: elapsed seconds, group key, and `instance:status` of each alert. */
   readonly flushed: string[];
@@ -33,12 +33,12 @@ export interface Outcomes {
   /** The instances whose resolution is still awaited. */
   readonly awaitedResolved?: Set<Alert['labels']>;
   /** How long each flush takes. */
-  readonly takesMs?: number;
+  readonly durationMs?: number;
   readonly notBeforeMs?: number;
 }
 
 /** Builds dispatchers and alerts on a shared virtual clock. */
-export class Scene {
+export class DispatcherFixture {
   readonly clock = new ManualClock();
   readonly startMs = this.clock.now();
   readonly builder = new AlertBuilder(this.startMs);
@@ -49,10 +49,10 @@ export class Scene {
     {
       succeed = () => true,
       awaitedResolved = new Set(),
-      takesMs = 0,
+      durationMs = 0,
       notBeforeMs = 0,
     }: Outcomes = {},
-  ): Staged {
+  ): TestDispatcher {
     const { clock } = this;
     const flushed: string[] = [];
     const flushes: Flush[] = [];
@@ -64,7 +64,7 @@ export class Scene {
       const seconds = (clock.now() - this.startMs) / SECOND;
       flushed.push(`${seconds}s ${flush.groupKey} ${alerts.join(' ')}`);
       const success = succeed(flush.route.receiver);
-      if (takesMs > 0) await new Promise<void>((resolve) => clock.after(takesMs, resolve));
+      if (durationMs > 0) await new Promise<void>((resolve) => clock.after(durationMs, resolve));
       return { nowMs: flush.nowMs, success, muted: [], integrations: [], awaitedResolved };
     };
     const dispatcher = new Dispatcher({

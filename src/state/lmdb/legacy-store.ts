@@ -2,19 +2,19 @@ import { CodedError, messageOf } from '../../base/errors.ts';
 import { decodeMeshEntry } from '../records/wire/mesh-entry.ts';
 import { decodeMeshSilence } from '../records/wire/mesh-silence.ts';
 import type { FoundAlert, StoredState } from '../change.ts';
-import { FormerAlerts } from './former-alerts.ts';
+import { LegacyAlerts } from './legacy-alerts.ts';
 import { foundState, type FoundState } from './found-state.ts';
 import { decodeFrame, type Frame, scanFrames } from './frame.ts';
-import { FormerGroups } from './group-segment.ts';
+import { LegacyGroups } from './group-segment.ts';
 import { storeKey } from './keys.ts';
 import { readLmdbFile } from './lmdb-file.ts';
 import { DAMAGED } from './lmdb-meta.ts';
 
 /** The `ProcessRun.id` assigned to the process that wrote the LMDB store. */
-const FORMER_LIFE = 1;
+const PREVIOUS_PROCESS = 1;
 
 /** The contents of a `state.mdb` file. */
-export interface FormerStore {
+export interface LegacyStore {
   readonly stored: StoredState & { readonly alerts: readonly FoundAlert[] };
   /** Describes the corruption, if any. `stored` has the readable data. */
   readonly damage: string | undefined;
@@ -26,7 +26,7 @@ export interface FormerStore {
 export type Unread = (what: string) => void;
 
 /** Reads a store of the first releases, which kept their state in LMDB. */
-export function readFormerStore(file: Buffer, unread: Unread): FormerStore {
+export function readLegacyStore(file: Buffer, unread: Unread): LegacyStore {
   let damage: string | undefined;
   let found: FoundState;
   try {
@@ -54,7 +54,7 @@ function framesOf(file: Buffer): Frame[] {
 function storedState(
   { tables, journals, meta }: FoundState,
   unread: Unread,
-): FormerStore['stored'] {
+): LegacyStore['stored'] {
   const each = <T>(what: string, parts: Iterable<Uint8Array>, read: (part: Uint8Array) => T): T[] =>
     [...parts].flatMap((part, number) => {
       try {
@@ -64,9 +64,9 @@ function storedState(
         return [];
       }
     });
-  const alerts = new FormerAlerts();
+  const alerts = new LegacyAlerts();
   each('alerts', journals.get('alerts') ?? [], (bytes) => alerts.add(bytes));
-  const groups = new FormerGroups();
+  const groups = new LegacyGroups();
   each('groups', journals.get('groups') ?? [], (bytes) => groups.add(bytes));
   const records = (name: string): Iterable<Uint8Array> => tables.get(name)?.values() ?? [];
   const aliveMs = alerts.lastAliveMs ?? meta.get('alive');
@@ -80,13 +80,13 @@ function storedState(
       decodeMeshEntry(new Uint8Array(bytes)),
     ),
     records: [],
-    alerts: alerts.alerts(FORMER_LIFE),
+    alerts: alerts.alerts(PREVIOUS_PROCESS),
     groups: groups.groups,
     parts: groups.parts,
     numbers: new Map(imported === undefined ? [] : [['imported', imported]]),
     lives:
       aliveMs === undefined
         ? []
-        : [{ id: FORMER_LIFE, beganMs: aliveMs, aliveMs, isClosed: false }],
+        : [{ id: PREVIOUS_PROCESS, beganMs: aliveMs, aliveMs, isClosed: false }],
   };
 }

@@ -1,8 +1,8 @@
 /**
- * The token that a request shows: `Authorization: Bearer …`, the password of Basic (for services that take only a URL with
- * a user in it), or `?token=…`.
+ * The token of a request: `Authorization: Bearer …`, the Basic password (for services that accept only a URL with
+ * credentials), or `?token=…`.
  */
-export function givenToken(authorization: string | undefined, url: string): string | undefined {
+export function requestToken(authorization: string | undefined, url: string): string | undefined {
   const [, scheme = '', value = ''] = /^(\w+) +(\S+)$/.exec(authorization ?? '') ?? [];
   if (scheme.toLowerCase() === 'bearer') return value;
   if (scheme.toLowerCase() === 'basic') {
