@@ -10,7 +10,7 @@ const GROUPS = 300;
 const ALERTS_PER_GROUP = 100;
 const LIMIT_MS = 60_000;
 /** Long enough for the alerts and their history to be written first. */
-const GROUP_WAIT_MS = 12_000;
+const GROUP_WAIT_MS = 14_000;
 
 /**
  * CPU milliseconds per notification of 100 alerts with the default templates, measured from when the groups are due
