@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { deferFullGc } from '../base/node/collector.ts';
+import { enableStartupGc } from '../base/node/collector.ts';
 import { type CompiledFile, runCompiled } from '../base/node/compiled-file.ts';
 import { processEnvironment } from '../base/node/runtime.ts';
 import type * as Server from './server.ts';
@@ -10,7 +10,7 @@ declare const TOCSIN_SERVER: string | undefined;
 /** Loads `tocsin serve`, from V8's code cache where possible. */
 export async function loadServer(): Promise<ReturnType<typeof Server.serverCommand>> {
   if (typeof TOCSIN_SERVER === 'undefined') return (await import('./server.ts')).serverCommand();
-  deferFullGc();
+  enableStartupGc();
   const { exports, saveCache } = runBundle(TOCSIN_SERVER);
   // The same variable disables Node.js's own cache.
   const isWanted = processEnvironment()['NODE_DISABLE_COMPILE_CACHE'] === undefined;

@@ -41,9 +41,9 @@ describe('the notices at the start', () => {
 
   it('name a memory limit that is too low', () => {
     const logger = new MemoryLogger();
-    for (const limit of [undefined, 100 * 2 ** 20, 200 * 2 ** 20]) logLowMemoryLimit(limit, logger);
+    for (const limit of [undefined, 100 * 2 ** 20, 128 * 2 ** 20]) logLowMemoryLimit(limit, logger);
     expect(logger.lines.map(({ fields }) => fields)).toEqual([
-      { limit_mib: 100, minimum_mib: 200 },
+      { limit_mib: 100, minimum_mib: 128 },
     ]);
   });
 

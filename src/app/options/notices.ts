@@ -4,8 +4,8 @@ import { FEATURES } from '../../base/flags/features.ts';
 import { flagEntries, FLAGS } from '../../base/flags/flag-table.ts';
 
 const MIB = 1024 * 1024;
-/** Enough for a few thousand alerts. Documented in docs/getting-started/installation.md. */
-const MIN_MEMORY_LIMIT_MIB = 200;
+/** Enough for 1,000 alerts and the pages of Node.js itself. Documented in docs/getting-started/installation.md. */
+const MIN_MEMORY_LIMIT_MIB = 128;
 
 /** Logs the enabled features, and each given flag that has no effect. */
 export function logOptionNotices(options: Options, logger: Logger): void {
@@ -21,11 +21,14 @@ export function logOptionNotices(options: Options, logger: Logger): void {
     });
 }
 
-/** Warns if the container is likely to be killed for exceeding its memory limit. */
+/** Warns if the container is likely to thrash, or to be killed for exceeding its memory limit. */
 export function logLowMemoryLimit(limitBytes: number | undefined, logger: Logger): void {
   if (limitBytes === undefined || limitBytes >= MIN_MEMORY_LIMIT_MIB * MIB) return;
-  logger.warn('Memory limit is too low; the process may be killed during an alert storm', {
-    limit_mib: Math.round(limitBytes / MIB),
-    minimum_mib: MIN_MEMORY_LIMIT_MIB,
-  });
+  logger.warn(
+    'Memory limit is too low; the process may be slow, or be killed during an alert storm',
+    {
+      limit_mib: Math.round(limitBytes / MIB),
+      minimum_mib: MIN_MEMORY_LIMIT_MIB,
+    },
+  );
 }

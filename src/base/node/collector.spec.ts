@@ -1,12 +1,15 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from '@jest/globals';
+import { heapPolicy } from './collector.ts';
+
+const MIB = 2 ** 20;
 
 /** Allocates for three seconds, retaining some objects, then prints the young generation size. */
 const PROGRAM = `
 import { getHeapSpaceStatistics } from 'node:v8';
-import { enableSteadyStateGc } from ${JSON.stringify(join(import.meta.dirname, 'collector.ts'))};
-enableSteadyStateGc();
+import { enableSteadyStateGc, heapPolicy } from ${JSON.stringify(join(import.meta.dirname, 'collector.ts'))};
+enableSteadyStateGc(heapPolicy(undefined, ''));
 const held = new Array(200_000);
 let made = 0;
 const endMs = performance.now() + 3000;
@@ -25,3 +28,19 @@ it('grows the young generation under load, up to a limit', () => {
   expect(mebibytes).toBeGreaterThanOrEqual(4);
   expect(mebibytes).toBeLessThan(32);
 });
+
+it.each([
+  ['no limit', undefined, { maxYoungBytes: 8 * MIB, savesMemory: false }],
+  ['512 MiB', 512 * MIB, { maxYoungBytes: 8 * MIB, savesMemory: false }],
+  ['256 MiB', 256 * MIB, { maxYoungBytes: 2 * MIB, savesMemory: true }],
+  ['128 MiB', 128 * MIB, { maxYoungBytes: MIB, savesMemory: true }],
+])('sizes the heap for a container with %s', (_, limitBytes, policy) => {
+  expect(heapPolicy(limitBytes, '--max-old-space-size=2048')).toEqual(policy);
+});
+
+it.each(['--max-semi-space-size=32', '--trace-gc --min_semi_space_size=16'])(
+  'leaves the young generation to a user who sets %s',
+  (nodeOptions) => {
+    expect(heapPolicy(128 * MIB, nodeOptions).maxYoungBytes).toBeUndefined();
+  },
+);

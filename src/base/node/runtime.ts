@@ -29,6 +29,11 @@ export function memoryLimitBytes(): number | undefined {
   return bytes > 0 && bytes < Number.MAX_SAFE_INTEGER ? bytes : undefined;
 }
 
+/** The options of Node.js itself, from `NODE_OPTIONS` and its command line. */
+export function nodeOptions(): string {
+  return [process.env['NODE_OPTIONS'] ?? '', ...process.execArgv].join(' ');
+}
+
 export function processId(): number {
   return process.pid;
 }
