@@ -7,7 +7,10 @@ import { WatchedClock } from '../../src/base/watched-clock.ts';
 import { ClusterMetrics, type ObservedCluster } from '../../src/cluster/cluster.metrics.ts';
 import { tlsTransportMetrics } from '../../src/cluster/transport/tls/tls-transport.metrics.ts';
 import { NotifierAdapter } from '../../src/receivers/notifier-adapter.ts';
-import { countedDatabase, showDatabase } from '../../src/state/shared/counted-database.ts';
+import {
+  countedDatabase,
+  registerDatabaseMetrics,
+} from '../../src/state/shared/counted-database.ts';
 import type { SharedDatabase } from '../../src/state/shared/shared-database.ts';
 import type { SharedState } from '../../src/state/shared/shared-state.ts';
 import { StorageMetrics } from '../../src/state/storage.metrics.ts';
@@ -55,7 +58,7 @@ export async function renderMetricTables(): Promise<string> {
     section(
       'Database metrics',
       'Present with `--storage.url`.',
-      metricsOf(registerDatabaseMetrics),
+      metricsOf(registerSharedDatabaseMetrics),
     ),
     section(
       'Event recorder metrics',
@@ -100,9 +103,9 @@ function registerClusterMetrics(registry: Registry): void {
   metrics.link.watch({ peers: [], queuedBytes: 0 });
 }
 
-function registerDatabaseMetrics(registry: Registry): void {
+function registerSharedDatabaseMetrics(registry: Registry): void {
   countedDatabase({} as SharedDatabase, registry);
-  showDatabase({} as SharedState, registry);
+  registerDatabaseMetrics({} as SharedState, registry);
 }
 
 function metricsOf(register: (registry: Registry) => unknown): Metric[] {

@@ -121,13 +121,17 @@ describe('client verification', () => {
   const none: ConnectionOptions = { ca: fixture('ca') };
   const good = { ...none, cert: fixture('client-a'), key: fixture('client-a-key') };
 
-  async function member(tls: ClusterTls, heard: (byte: number) => void): Promise<Transport> {
+  async function member(tls: ClusterTls, received: (byte: number) => void): Promise<Transport> {
     const listen = { host: '127.0.0.1', port: 0 };
     const options = { listen, label: '', compress: true, timeoutMs: 10_000 };
-    const observer = { packet: () => undefined, stream: () => undefined, failed: () => heard(-1) };
+    const observer = {
+      packet: () => undefined,
+      stream: () => undefined,
+      failed: () => received(-1),
+    };
     const transport = await openTlsTransport(options, tls, { clock: new NodeClock(), observer });
     cleanup.defer(() => transport.close());
-    transport.start({ packet: (bytes) => heard(bytes[0] ?? -1), request: () => undefined });
+    transport.start({ packet: (bytes) => received(bytes[0] ?? -1), request: () => undefined });
     return transport;
   }
 
@@ -141,7 +145,7 @@ describe('client verification', () => {
   ])('%s: without a certificate %s, with a good one %s', async (policy, without, withGood) => {
     const ca = policy === 'NoClientCert' ? '' : ', client_ca_file: ca.pem';
     const tls = load(`${SERVER}${ca}, client_auth_type: ${policy}}`);
-    const isHeard = async (options: ConnectionOptions): Promise<boolean> => {
+    const isAccepted = async (options: ConnectionOptions): Promise<boolean> => {
       const result = Promise.withResolvers<boolean>();
       const transport = await member(tls, (byte) => result.resolve(byte === 7));
       const socket = connect({ ...options, ...transport.bound });
@@ -153,8 +157,8 @@ describe('client verification', () => {
       socket.destroy();
       return isIn;
     };
-    expect(await isHeard(none)).toBe(without);
-    expect(await isHeard(good)).toBe(withGood);
+    expect(await isAccepted(none)).toBe(without);
+    expect(await isAccepted(good)).toBe(withGood);
   });
 });
 

@@ -332,15 +332,15 @@ describe('an explanation', () => {
     const engine = new Engine();
     await engine.start(fixture);
     const labels = engine.app.get(LabelInterner).intern({ a: 'x', b: 'q' });
-    const answer = resultOf(
+    const result = resultOf(
       explain(labels, {
         state: engine.config,
         nowMs: START_MS,
         alert: undefined,
       }),
     );
-    expect(answer.fires).toBe(false);
-    expect(answer.routes).toMatchObject([
+    expect(result.fires).toBe(false);
+    expect(result.routes).toMatchObject([
       { receiver: 'two', groupLabels: { a: 'x' }, held: false, verdict: 'not firing' },
     ]);
     await engine.settle(stopApplication(engine.app));

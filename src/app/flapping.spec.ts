@@ -65,7 +65,7 @@ describe('an alert that resolves and fires again between two flushes', () => {
     engine.fire('A');
     await engine.until('02:01:00');
     await engine.acknowledge('A');
-    engine.refuse('chat');
+    engine.rejectNotifications('chat');
     await flap(engine, '02:05:00', '02:06:00');
     await engine.until('02:25:00');
     expect(engine.notified).toEqual(['02:00:30 chat A', '02:18:00 phone A']);

@@ -170,7 +170,7 @@ const CASES: Readonly<Record<string, Case>> = {
   'notifies the fallback if the primary receiver fails permanently': {
     files: files({ chat: [fallback('mail')] }),
     run: async (engine) => {
-      engine.refuse('chat');
+      engine.rejectNotifications('chat');
       engine.fire('A');
     },
     notified: ['02:03:30 mail A'],

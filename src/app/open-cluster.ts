@@ -24,7 +24,7 @@ import type { Endpoint } from '../cluster/wire/messages.ts';
 import { loadClusterTls, verifiesClients } from './cluster-tls.ts';
 import type { Options } from './options.ts';
 
-export interface ClusterParts {
+export interface OpenClusterDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly registry: Registry;
@@ -39,7 +39,7 @@ const LEAST_GOSSIP_NODES = 3;
  */
 export async function openCluster(
   options: Options,
-  { clock, logger, registry }: ClusterParts,
+  { clock, logger, registry }: OpenClusterDeps,
 ): Promise<Cluster | undefined> {
   if (options.cluster === undefined) return undefined;
   const log = logger.with({ component: 'cluster' });
@@ -70,7 +70,7 @@ export function openGossipAddress({
 async function bound(
   options: Options,
   listen: Endpoint,
-  { clock, logger, registry }: ClusterParts,
+  { clock, logger, registry }: OpenClusterDeps,
 ): Promise<Transport> {
   const { clusterLabel: label, clusterTcpTimeoutMs: timeoutMs } = options;
   try {
@@ -123,7 +123,7 @@ function both(first: TransportObserver, second: TransportObserver): TransportObs
 function clusterOver(
   transport: Transport,
   options: Options,
-  { clock, logger, registry }: ClusterParts,
+  { clock, logger, registry }: OpenClusterDeps,
 ): Cluster {
   const random = new NodeRandom();
   const name = options.clusterPeerName || makeUlid(clock, random);

@@ -12,7 +12,7 @@ import { ClusterMetrics } from '../cluster/cluster.metrics.ts';
 import { advertisedEndpoint } from '../cluster/transport/advertise.ts';
 import { makeUlid } from '../cluster/transport/ulid.ts';
 import type { Endpoint } from '../cluster/wire/messages.ts';
-import { countedDatabase, showDatabase } from '../state/shared/counted-database.ts';
+import { countedDatabase, registerDatabaseMetrics } from '../state/shared/counted-database.ts';
 import { DatabaseCluster } from '../cluster/database/database-cluster.ts';
 import { openCluster, openGossipAddress } from './open-cluster.ts';
 import type { Options } from './options.ts';
@@ -21,15 +21,15 @@ import { replicaHandler, REPLICAS_PATH, replicaPost } from '../cluster/database/
 /** Connects to the other replicas as configured by the flags: through a database, by gossip, or not at all. */
 export async function openClusterConnection(
   options: Options,
-  parts: Parts,
+  deps: Deps,
 ): Promise<ClusterConnection> {
-  const database = await openDatabase(options, parts);
+  const database = await openDatabase(options, deps);
   if (database !== undefined) return new ClusterConnection(database.cluster, database);
-  const cluster = await openCluster(options, parts);
+  const cluster = await openCluster(options, deps);
   return new ClusterConnection(cluster, undefined, cluster && openGossipAddress(options));
 }
 
-interface Parts {
+interface Deps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly registry: Registry;
@@ -59,7 +59,7 @@ function replicasPath({ routePrefix }: Pick<Options, 'routePrefix'>): string {
  */
 async function openDatabase(
   options: Options,
-  { clock, logger, registry, isSecure }: Parts,
+  { clock, logger, registry, isSecure }: Deps,
 ): Promise<DatabaseCluster | undefined> {
   if (options.database === undefined) return undefined;
   // Most installations never load the PostgreSQL client.
@@ -89,7 +89,7 @@ async function openDatabase(
       file: new ReplacedFile(join(options.storagePath, 'tocsin', 'replicas')),
     },
   );
-  showDatabase(cluster.state, registry);
+  registerDatabaseMetrics(cluster.state, registry);
   await cluster.load();
   return cluster;
 }

@@ -81,7 +81,7 @@ describe('an alert that fires and resolves while its receiver is down', () => {
 
   it('is given up when the receiver rejects it, so that it cannot block the group', async () => {
     const engine = await missAlert();
-    engine.refuse('chat');
+    engine.rejectNotifications('chat');
     await engine.until('02:31:00');
     expect(await recover(engine)).toEqual([]);
   });

@@ -201,7 +201,7 @@ describe('the timeline of an alert', () => {
     await engine.until('02:01:00');
     engine.resolve('A');
     await engine.until('03:00:00');
-    engine.refuse('pager');
+    engine.rejectNotifications('pager');
     engine.fire('A');
     await engine.until('03:01:00');
     const latest = await timelineOf(engine, 'A');
@@ -246,7 +246,7 @@ describe('the timeline of an alert', () => {
 describe('after a crash', () => {
   it('keeps the timeline, the list rows and the receiver health', async () => {
     const before = await start(`receiver: chat, ${SIBLINGS}`);
-    before.refuse('pager');
+    before.rejectNotifications('pager');
     before.fire('A');
     await before.until('02:07:00');
     const { events } = await timelineOf(before, 'A');
@@ -329,10 +329,10 @@ describe('a resolved alert', () => {
 describe('a list row', () => {
   it('does not deny an earlier delivery when a later notification fails', async () => {
     const engine = await start(`receiver: chat, ${SIBLINGS}`);
-    engine.refuse('pager');
+    engine.rejectNotifications('pager');
     engine.fire('A');
     await engine.until('02:01:00');
-    engine.refuse('chat');
+    engine.rejectNotifications('chat');
     await engine.until('03:06:00');
     expect(await rowStates(engine)).toEqual(['pager failed', 'chat failed partly sent']);
   });

@@ -211,7 +211,7 @@ describe('leaving', () => {
 describe('Cluster', () => {
   it('gossips a shared record, unless it is unsafe for peers', () => {
     const cluster = open();
-    const tell = cluster.share(
+    const publish = cluster.share(
       new RecordState<{ readonly text: string }>({
         key: 'k',
         records: () => [],
@@ -223,8 +223,8 @@ describe('Cluster', () => {
         logger,
       }),
     );
-    tell({ text: 'x' });
-    tell({ text: 'harm' });
+    publish({ text: 'x' });
+    publish({ text: 'harm' });
     expect(membership.broadcasts.map((part) => Buffer.from(part).toString('hex'))).toEqual([
       '0a016b12020178',
     ]);
@@ -235,29 +235,29 @@ describe('Cluster', () => {
     cluster.start();
     membership.addMember(foreignPeer('Z', 2));
     membership.addMember(member('b', 3));
-    const says = (): Claim[] =>
+    const sentClaims = (): Claim[] =>
       membership.broadcasts.map((part) => decodeClaim(decodePart(part).data));
     const claim = cluster.peers.claim('{g}');
     let isOurs = false;
     const { signal } = new AbortController();
     void claim.wait(signal).then(async () => (isOurs = await claim.mayNotify(signal)));
     await clock.advance(15 * SECOND - 1);
-    expect(says()).toEqual([]);
+    expect(sentClaims()).toEqual([]);
     await clock.advance(1);
-    const group = says()[0]?.group ?? '';
-    expect(says()).toEqual([{ group, by: 'a', number: 1, kind: 'asks' }]);
+    const group = sentClaims()[0]?.group ?? '';
+    expect(sentClaims()).toEqual([{ group, by: 'a', number: 1, kind: 'asks' }]);
     await clock.advance(699);
     expect(isOurs).toBe(false);
     await clock.advance(1);
     expect(isOurs).toBe(true);
     claim.begin();
     membership.broadcasts.length = 0;
-    const heard = { group, by: 'b', number: 1, kind: 'asks' } as const;
-    const data = encodePart({ key: CLAIMS_KEY, data: encodeClaim(heard) });
+    const received = { group, by: 'b', number: 1, kind: 'asks' } as const;
+    const data = encodePart({ key: CLAIMS_KEY, data: encodeClaim(received) });
     membership.delegate?.message(data, member('b', 3).endpoint);
     membership.delegate?.message(data);
     // It responds, and relays the received claim once.
-    expect(says()).toEqual([{ group, by: 'a', number: 2, kind: 'sends' }, heard]);
+    expect(sentClaims()).toEqual([{ group, by: 'a', number: 2, kind: 'sends' }, received]);
     expect(membership.receivedFrom.slice(-1)).toEqual([member('b', 3).endpoint]);
     const all = membership.delegate?.localState(false) ?? new Uint8Array();
     expect(decodeFullState(all)).toEqual([]);

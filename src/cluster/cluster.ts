@@ -70,7 +70,7 @@ export interface ClusterDelegate {
   conflict(known: ClusterMember, other: ClusterMember): void;
 }
 
-export interface ClusterPorts {
+export interface ClusterDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: ClusterMetrics;
@@ -95,7 +95,7 @@ export class Cluster {
   readonly leases: Leases;
   readonly catchUp: CatchUp;
   readonly #options: ClusterOptions;
-  readonly #ports: ClusterPorts;
+  readonly #deps: ClusterDeps;
   readonly #membership: Membership;
   readonly #exchange: StateExchange;
   readonly #failed = new FailedPeers();
@@ -106,13 +106,13 @@ export class Cluster {
   #leaving = false;
   #closed = false;
 
-  constructor(options: ClusterOptions, ports: ClusterPorts) {
-    const { clock, logger, metrics } = ports;
+  constructor(options: ClusterOptions, deps: ClusterDeps) {
+    const { clock, logger, metrics } = deps;
     const { name, gossipIntervalMs, peerTimeoutMs, settleTimeoutMs } = options;
     this.#options = options;
-    this.#ports = ports;
+    this.#deps = deps;
     this.#exchange = new StateExchange(metrics, logger);
-    this.#membership = ports.membership(this.#createDelegate());
+    this.#membership = deps.membership(this.#createDelegate());
     this.link = new PeerLink({
       self: name,
       transport: this.#membership,
@@ -155,7 +155,7 @@ export class Cluster {
 
   /** Registers replicated state; call it before `start`. Returns a function that broadcasts one record. */
   share<T extends object>(state: RecordState<T>): (record: T) => void {
-    const { clock, logger, metrics } = this.#ports;
+    const { clock, logger, metrics } = this.#deps;
     const channel = new StateChannel({
       key: state.key,
       self: this.#options.name,
@@ -195,7 +195,7 @@ export class Cluster {
     this.#tasks.every('heartbeat', HEARTBEAT_INTERVAL_MS, () => this.#pauses.heartbeat());
     const connector = new PeerConnector({
       ...this.#options,
-      ...this.#ports,
+      ...this.#deps,
       self: this.#options.endpoint,
       membership: this.#membership,
       failed: this.#failed,
@@ -221,7 +221,7 @@ export class Cluster {
    * already.
    */
   async leave(timeoutMs: number): Promise<void> {
-    const { clock, logger } = this.#ports;
+    const { clock, logger } = this.#deps;
     if (this.#leaving) return;
     this.#leaving = true;
     logger.debug('leaving cluster');
@@ -254,7 +254,7 @@ export class Cluster {
   }
 
   #createLegacyClaims(responseMs: number): SendingClaims {
-    const { clock } = this.#ports;
+    const { clock } = this.#deps;
     const { name, peerTimeoutMs, gossipIntervalMs } = this.#options;
     const broadcast = this.gossipChannel(CLAIMS_KEY, (data) => claims.receive(decodeClaim(data)));
     const claims = new SendingClaims({
@@ -271,7 +271,7 @@ export class Cluster {
 
   /** The latest notification log entries are what keeps another replica from sending duplicates. */
   async #drainQueues(timeoutMs: number): Promise<void> {
-    const { clock } = this.#ports;
+    const { clock } = this.#deps;
     const endMs = clock.monotonic() + timeoutMs;
     const never = new AbortController().signal;
     while (
@@ -284,7 +284,7 @@ export class Cluster {
   }
 
   #prune(): void {
-    const { logger, metrics } = this.#ports;
+    const { logger, metrics } = this.#deps;
     const { queued } = this.#membership;
     if (queued <= MAX_QUEUED) return;
     logger.warn('dropping messages because too many are queued', {
@@ -296,7 +296,7 @@ export class Cluster {
   }
 
   #createDelegate(): ClusterDelegate {
-    const { clock, logger, metrics } = this.#ports;
+    const { clock, logger, metrics } = this.#deps;
     const log = (event: string, { name, endpoint }: ClusterMember): void =>
       logger.debug(event, { peer: name, addr: formatEndpoint(endpoint) });
     return {
@@ -346,7 +346,7 @@ export class Cluster {
     const membership = this.#membership;
     const { order } = this;
     const failed = this.#failed;
-    this.#ports.metrics.watch({
+    this.#deps.metrics.watch({
       get size() {
         return membership.members().length;
       },

@@ -94,8 +94,8 @@ function replica(n: number, options: Partial<MemberlistOptions> = {}, seed = n):
   const logger = new MemoryLogger();
   const transport = network.transport(endpoint(n));
   const identity = { name: `m${n}`, endpoint: endpoint(n), meta: new Uint8Array(), label: '' };
-  const ports = { transport, clock, random: new SeededRandom(seed), logger, delegate: recorder };
-  const list = new Memberlist({ ...identity, ...options }, ports);
+  const deps = { transport, clock, random: new SeededRandom(seed), logger, delegate: recorder };
+  const list = new Memberlist({ ...identity, ...options }, deps);
   list.start();
   return { list, recorder, logger, transport };
 }
@@ -367,10 +367,10 @@ describe('user messages', () => {
     expect(first(replicas).list.queued).toBe(1);
     await clock.advance(1000);
     expect(first(replicas).list.queued).toBe(0);
-    const heard = replicas.map(({ recorder }) => recorder.messages);
-    expect(heard.flat()).toEqual(['hello', 'hello', 'hello']);
-    expect(heard[1]).toContain('hello');
-    expect(heard[2]).toContain('hello');
+    const received = replicas.map(({ recorder }) => recorder.messages);
+    expect(received.flat()).toEqual(['hello', 'hello', 'hello']);
+    expect(received[1]).toContain('hello');
+    expect(received[2]).toContain('hello');
   });
 
   it('are delivered immediately on a stream, or rejected', async () => {
@@ -414,8 +414,8 @@ it('reach all five members when each relays once and skips those that have the m
     await clock.advance(100);
   }
   await clock.advance(5000);
-  const heard = replicas.map(({ recorder }) => new Set(recorder.messages));
-  const missed = heard.flatMap((messages, n) =>
+  const received = replicas.map(({ recorder }) => new Set(recorder.messages));
+  const missed = received.flatMap((messages, n) =>
     Array.from({ length: count }, (_, i) => i).filter(
       (i) => i % 5 !== n && !messages.has(`news ${i}`),
     ),

@@ -51,7 +51,7 @@ export interface MemberlistDelegate {
   conflict(known: Member, other: Member): void;
 }
 
-export interface MemberlistPorts {
+export interface MemberlistDeps {
   readonly transport: Transport;
   readonly clock: Clock;
   readonly random: Random;
@@ -69,7 +69,7 @@ export interface JoinResult {
 /** Runs the `Swim` state machine: feeds it packets and ticks, and performs its effects. */
 export class Memberlist {
   readonly #options: SwimOptions;
-  readonly #ports: MemberlistPorts;
+  readonly #deps: MemberlistDeps;
   readonly #swim: Swim;
   #timer: Timer | undefined;
   #timerDue = Infinity;
@@ -77,16 +77,16 @@ export class Memberlist {
   #leaving: Promise<void> | undefined;
   #onLeaveSent: (() => void) | undefined;
 
-  constructor(options: MemberlistOptions, ports: MemberlistPorts) {
-    const bindPort = ports.transport.bound.port;
+  constructor(options: MemberlistOptions, deps: MemberlistDeps) {
+    const bindPort = deps.transport.bound.port;
     this.#options = { ...ALERTMANAGER_DEFAULTS, ...options, bindPort };
-    this.#ports = ports;
-    this.#swim = new Swim(this.#options, ports.random);
+    this.#deps = deps;
+    this.#swim = new Swim(this.#options, deps.random);
   }
 
   /** Starts as a cluster of one, until `join` succeeds or another member joins. */
   start(): void {
-    this.#ports.transport.start({
+    this.#deps.transport.start({
       packet: (bytes, from) => this.#receive(bytes, from),
       request: (message) => this.#handleRequest(message),
     });
@@ -143,13 +143,13 @@ export class Memberlist {
   /** Sends a user message on a stream; rejects with a CodedError if it cannot be written. */
   async sendReliable(member: Member, data: Uint8Array): Promise<void> {
     const { streamTimeoutMs } = this.#options;
-    await this.#ports.transport.request(member.endpoint, { kind: 'user', data }, streamTimeoutMs);
+    await this.#deps.transport.request(member.endpoint, { kind: 'user', data }, streamTimeoutMs);
   }
 
   /** Sends a user message on a stream and reads the response, which only Tocsin sends. */
   async exchange(member: Member, data: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
     const request = { kind: 'user', data, expectsResponse: true } as const;
-    const response = await this.#ports.transport.request(member.endpoint, request, timeoutMs);
+    const response = await this.#deps.transport.request(member.endpoint, request, timeoutMs);
     if (response?.kind !== 'user')
       throw new CodedError('gossip-answer', 'invalid response: expected a user message');
     return response.data;
@@ -166,12 +166,12 @@ export class Memberlist {
     this.#stopped = true;
     this.#timer?.cancel();
     this.#onLeaveSent?.();
-    await this.#ports.transport.close();
+    await this.#deps.transport.close();
   }
 
   async #leave(timeoutMs: number): Promise<void> {
     if (this.#stopped) return;
-    const { clock, logger } = this.#ports;
+    const { clock, logger } = this.#deps;
     await new Promise<void>((resolve) => {
       const timer = clock.after(timeoutMs, () => {
         logger.warn('timed out announcing the leave; some peers will detect a failure instead', {
@@ -194,7 +194,7 @@ export class Memberlist {
 
   #step(input: SwimInput): void {
     if (this.#stopped) return;
-    const now = this.#ports.clock.monotonic();
+    const now = this.#deps.clock.monotonic();
     for (const effect of this.#swim.step(input, now)) this.#perform(effect);
     this.#scheduleTick(now);
   }
@@ -207,12 +207,12 @@ export class Memberlist {
     this.#timerDue = due;
     if (due === Infinity) return;
     // Rounded up: a timer that fires slightly early would find nothing due and be set again.
-    this.#timer = this.#ports.clock.after(Math.ceil(due - now), () => this.#onTimer(due));
+    this.#timer = this.#deps.clock.after(Math.ceil(due - now), () => this.#onTimer(due));
   }
 
   #onTimer(due: number): void {
     this.#timerDue = Infinity;
-    const { clock } = this.#ports;
+    const { clock } = this.#deps;
     if (!wasPaused(clock, due)) this.#step({ kind: 'tick' });
     else this.#timer = clock.after(0, () => this.#step({ kind: 'tick' }));
   }
@@ -224,7 +224,7 @@ export class Memberlist {
       for (const message of messages)
         if (message.kind === 'alive') this.#aliveReceived(message.node);
     } catch (error) {
-      this.#ports.logger.debug('dropping invalid packet', { from: formatEndpoint(from), error });
+      this.#deps.logger.debug('dropping invalid packet', { from: formatEndpoint(from), error });
     }
   }
 
@@ -236,7 +236,7 @@ export class Memberlist {
         return { kind: 'ack', seqNo: message.seqNo, payload: EMPTY };
       case 'push/pull': {
         const response = this.#localState(message.join);
-        this.#ports.clock.after(0, () => this.#mergeOrWarn(message));
+        this.#deps.clock.after(0, () => this.#mergeOrWarn(message));
         return response;
       }
       case 'user':
@@ -260,12 +260,12 @@ export class Memberlist {
     try {
       this.#merge(message, message.join);
     } catch (error) {
-      this.#ports.logger.warn('failed to merge push/pull', { error });
+      this.#deps.logger.warn('failed to merge push/pull', { error });
     }
   }
 
   async #exchangeState(to: Endpoint, join: boolean): Promise<void> {
-    const { transport } = this.#ports;
+    const { transport } = this.#deps;
     const { streamTimeoutMs } = this.#options;
     const response = await transport.request(to, this.#localState(join), streamTimeoutMs);
     if (response?.kind === 'error') throw new CodedError('gossip-remote', response.error);
@@ -321,7 +321,7 @@ export class Memberlist {
         this.#onLeaveSent?.();
         break;
       case 'log':
-        this.#ports.logger[effect.level](effect.message, effect.fields);
+        this.#deps.logger[effect.level](effect.message, effect.fields);
         break;
     }
   }
@@ -335,7 +335,7 @@ export class Memberlist {
       this.#callDelegate((delegate) => delegate.sentBroadcasts(broadcasts.length, bytes));
     }
     for (const packet of encodePacket(parts, { label, compress, crc }))
-      this.#ports.transport.send(to, packet);
+      this.#deps.transport.send(to, packet);
   }
 
   #aliveReceived(name: string): void {
@@ -344,11 +344,11 @@ export class Memberlist {
 
   async #streamPing(to: Endpoint, ping: Ping, timeoutMs: number): Promise<void> {
     try {
-      const response = await this.#ports.transport.request(to, ping, timeoutMs);
+      const response = await this.#deps.transport.request(to, ping, timeoutMs);
       if (response?.kind === 'ack' && response.seqNo === ping.seqNo)
         this.#step({ kind: 'stream ack', seqNo: ping.seqNo });
     } catch (error) {
-      this.#ports.logger.debug('stream ping failed', {
+      this.#deps.logger.debug('stream ping failed', {
         to: formatEndpoint(to),
         error,
       });
@@ -359,7 +359,7 @@ export class Memberlist {
     try {
       await this.#exchangeState(endpoint, false);
     } catch (error) {
-      this.#ports.logger.warn('push/pull failed', {
+      this.#deps.logger.warn('push/pull failed', {
         member: name,
         to: formatEndpoint(endpoint),
         error,
@@ -370,9 +370,9 @@ export class Memberlist {
   /** An exception in the delegate is a bug, but no reason to leave the cluster. */
   #callDelegate<T>(run: (delegate: MemberlistDelegate) => T): T | undefined {
     try {
-      return run(this.#ports.delegate);
+      return run(this.#deps.delegate);
     } catch (error) {
-      this.#ports.logger.error('unexpected error handling cluster event', { error });
+      this.#deps.logger.error('unexpected error handling cluster event', { error });
       return undefined;
     }
   }

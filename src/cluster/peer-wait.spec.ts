@@ -141,9 +141,9 @@ it('after a pause, mayNotify returns false so that the log is read again', async
   known('a');
   pauses.heartbeat();
   await clock.advance(2 * SECOND);
-  const answer = peers.claim('{g}').mayNotify(new AbortController().signal);
+  const result = peers.claim('{g}').mayNotify(new AbortController().signal);
   await clock.advance(GRACE);
-  expect(await answer).toBe(false);
+  expect(await result).toBe(false);
 });
 
 describe('the wait for earlier peers', () => {

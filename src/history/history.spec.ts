@@ -104,8 +104,8 @@ describe('with a store shared by replicas', () => {
     await clock.advance(300_000);
     expect(await end()).toBeUndefined();
     await clock.advance(300_000);
-    const asked = await opened.store.firings(EVERY_FIRING);
-    expect(asked.rows).toHaveLength(1);
+    const result = await opened.store.firings(EVERY_FIRING);
+    expect(result.rows).toHaveLength(1);
     expect(await end()).toBe(now);
   });
 });

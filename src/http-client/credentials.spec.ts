@@ -114,7 +114,7 @@ describe('credentials', () => {
       aSender({ basicAuth: { username: 'u', passwordFile: '/password' } }, { readText }),
     );
     await sender.send(post(server.origin));
-    const said = `you sent ${String(server.received[0]?.headers.authorization)} with lovelace`;
-    expect(sender.redact(said)).toBe('you sent <secret> with <secret>');
+    const text = `you sent ${String(server.received[0]?.headers.authorization)} with lovelace`;
+    expect(sender.redact(text)).toBe('you sent <secret> with <secret>');
   });
 });

@@ -17,7 +17,7 @@ class Fixture {
 
   /** Resolves with the socket or the error message. */
   dial(): Promise<unknown> {
-    const ports = {
+    const deps = {
       clock: this.clock,
       addresses: () =>
         Promise.resolve(
@@ -30,7 +30,7 @@ class Fixture {
       },
     };
     const target = { host: 'a.example', port: 1, timeoutMs: 10_000 };
-    return dial(target, ports, this.controller.signal).catch(messageOf);
+    return dial(target, deps, this.controller.signal).catch(messageOf);
   }
 
   get tried(): readonly string[] {

@@ -19,7 +19,7 @@ interface HostAddress {
   readonly family: number;
 }
 
-export interface DialPorts {
+export interface DialDeps {
   readonly clock: Clock;
   /** Resolves a host, preferred address first. Defaults to the system resolver. */
   readonly addresses?: (host: string) => Promise<readonly HostAddress[]>;
@@ -32,7 +32,7 @@ export interface DialPorts {
  */
 export function dial(
   { host, port, timeoutMs }: DialTarget,
-  { clock, addresses = resolved, connect: open = opened }: DialPorts,
+  { clock, addresses = resolved, connect: open = opened }: DialDeps,
   signal: AbortSignal,
 ): Promise<Socket> {
   const timeoutMessage = `connection timeout after ${timeoutMs / 1000}s`;

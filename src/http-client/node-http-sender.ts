@@ -12,7 +12,7 @@ import type { Transport } from './transport.ts';
 /** Maximum requests in a redirect chain. Same as in Go. */
 const MAX_REQUESTS = 10;
 
-export interface SenderParts {
+export interface SenderDeps {
   readonly targets: Targets;
   readonly transports: TlsTransports;
   readonly credentials: Credentials;
@@ -23,12 +23,12 @@ export interface SenderParts {
 
 /** An `HttpSender` built on Node's HTTP clients; see `createHttpSender`. */
 export class NodeHttpSender implements HttpSender {
-  readonly #parts: SenderParts;
+  readonly #deps: SenderDeps;
   /** Caches the flattened form of each headers object. */
   readonly #flat = new WeakMap<object, FlatHeaders>();
 
-  constructor(parts: SenderParts) {
-    this.#parts = parts;
+  constructor(deps: SenderDeps) {
+    this.#deps = deps;
   }
 
   async send(request: HttpRequest): Promise<HttpResponse> {
@@ -44,7 +44,7 @@ export class NodeHttpSender implements HttpSender {
   }
 
   redact(text: string): string {
-    const { credentials, extraHeaders } = this.#parts;
+    const { credentials, extraHeaders } = this.#deps;
     const secrets = [...credentials.secrets, ...extraHeaders.secrets].filter(
       (secret) => secret !== '',
     );
@@ -54,8 +54,8 @@ export class NodeHttpSender implements HttpSender {
   }
 
   async close(): Promise<void> {
-    this.#parts.transports.close();
-    await this.#parts.credentials.close();
+    this.#deps.transports.close();
+    await this.#deps.credentials.close();
   }
 
   async #follow(request: HttpRequest): Promise<HttpResponse> {
@@ -70,7 +70,7 @@ export class NodeHttpSender implements HttpSender {
       const response = await (configured === undefined
         ? this.#sendOnce(hop, request, undefined)
         : this.#sendAuthorized(hop, request, configured));
-      const next = this.#parts.followRedirects ? nextHop(hop, request.url, response) : undefined;
+      const next = this.#deps.followRedirects ? nextHop(hop, request.url, response) : undefined;
       if (next === undefined) return response;
       if (requestCount >= MAX_REQUESTS)
         throw requestError('http_redirect', `stopped after ${MAX_REQUESTS} redirects`);
@@ -87,7 +87,7 @@ export class NodeHttpSender implements HttpSender {
     const configured = await authorization;
     const response = await this.#sendOnce(hop, request, configured);
     if (response.status !== 401 || configured === undefined) return response;
-    if (!this.#parts.credentials.invalidate(configured)) return response;
+    if (!this.#deps.credentials.invalidate(configured)) return response;
     const renewed = await this.#configuredAuthorization(hop, request);
     return renewed === configured ? response : this.#sendOnce(hop, request, renewed);
   }
@@ -97,14 +97,14 @@ export class NodeHttpSender implements HttpSender {
     request: HttpRequest,
   ): string | undefined | Promise<string | undefined> {
     if (hop.leftHost || 'authorization' in request.headers) return undefined;
-    if (this.#parts.targets.of(hop.url).authorization !== undefined) return undefined;
-    return this.#parts.credentials.header(request.signal);
+    if (this.#deps.targets.of(hop.url).authorization !== undefined) return undefined;
+    return this.#deps.credentials.header(request.signal);
   }
 
   /** Stays synchronous in the common case, in which no file or token has to be loaded. */
   #sendOnce(hop: Hop, request: HttpRequest, configured: string | undefined): Promise<HttpResponse> {
     const headers = this.#headers(request.headers);
-    const transport = this.#parts.transports.current();
+    const transport = this.#deps.transports.current();
     if (headers instanceof Promise || transport instanceof Promise) {
       return Promise.all([headers, transport]).then(([flat, via]) =>
         this.#run(hop, request, configured, flat, via),
@@ -120,7 +120,7 @@ export class NodeHttpSender implements HttpSender {
     flat: FlatHeaders,
     transport: Transport,
   ): Promise<HttpResponse> {
-    const target = this.#parts.targets.of(hop.url);
+    const target = this.#deps.targets.of(hop.url);
     const own = 'authorization' in request.headers;
     const authorization = own ? undefined : (configured ?? target.authorization);
     let headers = headersFor(hop, request.method, flat);
@@ -133,7 +133,7 @@ export class NodeHttpSender implements HttpSender {
   #headers(own: Readonly<Record<string, string>>): FlatHeaders | Promise<FlatHeaders> {
     const known = this.#flat.get(own);
     if (known !== undefined) return known;
-    const { extraHeaders, userAgent } = this.#parts;
+    const { extraHeaders, userAgent } = this.#deps;
     const flat = Object.entries(own).flatMap(([name, value]) => [
       canonicalHeader(name),
       encodeHeaderValue(value),

@@ -1,7 +1,7 @@
 import type { Credentials } from './credentials.ts';
 import { type FileTexts, textOf } from './file-texts.ts';
 import { orAborted, withTimeout } from './timeout.ts';
-import { fetchToken, type Token, type TokenRequestPorts } from './oauth2-token.ts';
+import { fetchToken, type Token, type TokenRequestDeps } from './oauth2-token.ts';
 import { encodeHeaderValue } from './header-values.ts';
 import type { OAuth2 } from './schema.ts';
 
@@ -17,7 +17,7 @@ const FETCH_TIMEOUT_MS = 60_000;
 export class OAuth2Credentials implements Credentials {
   readonly #config: OAuth2;
   readonly #files: FileTexts;
-  readonly #ports: TokenRequestPorts;
+  readonly #deps: TokenRequestDeps;
   readonly #closing = new AbortController();
   #token: Token | undefined;
   #fetching: Promise<Token> | undefined;
@@ -25,10 +25,10 @@ export class OAuth2Credentials implements Credentials {
   /** Whether the token endpoint expects the client credentials in the body; undefined until detected. */
   #clientInBody: boolean | undefined;
 
-  constructor(config: OAuth2, files: FileTexts, ports: TokenRequestPorts) {
+  constructor(config: OAuth2, files: FileTexts, deps: TokenRequestDeps) {
     this.#config = config;
     this.#files = files;
-    this.#ports = ports;
+    this.#deps = deps;
   }
 
   async header(signal: AbortSignal): Promise<string> {
@@ -58,7 +58,7 @@ export class OAuth2Credentials implements Credentials {
 
   async close(): Promise<void> {
     this.#closing.abort(new Error('closed'));
-    await this.#ports.sender.close();
+    await this.#deps.sender.close();
   }
 
   #read(): string | Promise<string> | undefined {
@@ -72,7 +72,7 @@ export class OAuth2Credentials implements Credentials {
   #isExpired(token: Token): boolean {
     return (
       token.expiresAtMs !== undefined &&
-      this.#ports.clock.monotonic() >= token.expiresAtMs - EXPIRY_MARGIN_MS
+      this.#deps.clock.monotonic() >= token.expiresAtMs - EXPIRY_MARGIN_MS
     );
   }
 
@@ -89,7 +89,7 @@ export class OAuth2Credentials implements Credentials {
 
   async #fetch(credential: string): Promise<Token> {
     const why = 'oauth2: timeout fetching token';
-    const { clock } = this.#ports;
+    const { clock } = this.#deps;
     return withTimeout(clock, FETCH_TIMEOUT_MS, why, this.#closing.signal, async (signal) => {
       const token = await this.#detectAuthStyle(credential, signal);
       const ready = { ...token, header: encodeHeaderValue(token.header) };
@@ -101,7 +101,7 @@ export class OAuth2Credentials implements Credentials {
   /** RFC 6749 puts client credentials in the header, but some servers require the body. The result is remembered. */
   async #detectAuthStyle(credential: string, signal: AbortSignal): Promise<Token> {
     const attempt = (inBody: boolean): Promise<Token> =>
-      fetchToken(this.#config, credential, inBody, this.#ports, signal);
+      fetchToken(this.#config, credential, inBody, this.#deps, signal);
     if (this.#clientInBody !== undefined || this.#config.grantType !== 'client_credentials') {
       return attempt(this.#clientInBody ?? false);
     }

@@ -15,7 +15,7 @@ export interface Token {
   readonly expiresAtMs: number | undefined;
 }
 
-export interface TokenRequestPorts {
+export interface TokenRequestDeps {
   readonly sender: HttpSender;
   readonly clock: Clock;
   readonly random: Random;
@@ -39,12 +39,12 @@ export async function fetchToken(
   config: OAuth2,
   credential: string,
   clientInBody: boolean,
-  ports: TokenRequestPorts,
+  deps: TokenRequestDeps,
   signal: AbortSignal,
 ): Promise<Token> {
   const assertion = config.grantType !== 'client_credentials';
   const form = new URLSearchParams({ grant_type: config.grantType });
-  if (assertion) form.set('assertion', signAssertion(config, credential, ports));
+  if (assertion) form.set('assertion', signAssertion(config, credential, deps));
   if (config.scopes.length > 0) form.set('scope', config.scopes.join(' '));
   for (const [name, value] of Object.entries(config.endpointParams)) {
     if (form.has(name) && name !== 'grant_type') {
@@ -55,8 +55,8 @@ export async function fetchToken(
   const headers: Record<string, string> = { ...FORM };
   if (!assertion) addClient(config.clientId, credential, clientInBody, form, headers);
   const request = { method: 'POST', url: config.tokenUrl, headers, body: form.toString(), signal };
-  const response = await ports.sender.send({ ...request, needsFullBody: true });
-  return readToken(response, ports.clock.monotonic());
+  const response = await deps.sender.send({ ...request, needsFullBody: true });
+  return readToken(response, deps.clock.monotonic());
 }
 
 function addClient(
@@ -82,7 +82,7 @@ function formEncoded(text: string): string {
 function signAssertion(
   config: OAuth2,
   keyPem: string,
-  { clock, random }: TokenRequestPorts,
+  { clock, random }: TokenRequestDeps,
 ): string {
   const nowSeconds = Math.floor(clock.now() / 1000);
   const claims = {

@@ -100,7 +100,7 @@ describe('a SOCKS proxy', () => {
 
 describe('proxies', () => {
   it('that reject the tunnel fail the request without revealing the URL or password', async () => {
-    const proxy = await proxying({ refuse: 407 });
+    const proxy = await proxying({ rejectStatus: 407 });
     const sender = sending({ proxyUrl: `http://user:pass@127.0.0.1:${proxy.port}` });
     await expect(sender.send(post('https://secret.test/path'))).rejects.toThrow(
       new Error('Post "<redacted>": proxyconnect: proxy returned status 407'),

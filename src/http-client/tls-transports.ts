@@ -6,7 +6,7 @@ import type { HttpConfig } from './schema.ts';
 import { readTls, tlsOptions, type TlsTexts, trustsSystem, usesTlsFiles } from './tls-material.ts';
 import { Transport } from './transport.ts';
 
-export interface TransportPorts {
+export interface TransportDeps {
   readonly clock: Clock;
   /** Loads the system CA store; called before the first connection that needs it. */
   readonly trustSystem: () => void;
@@ -16,7 +16,7 @@ export interface TransportPorts {
 export class TlsTransports {
   readonly #config: HttpConfig;
   readonly #files: FileTexts;
-  readonly #ports: TransportPorts;
+  readonly #deps: TransportDeps;
   readonly #usesFiles: boolean;
   #texts: TlsTexts;
   #transport: Transport;
@@ -25,10 +25,10 @@ export class TlsTransports {
    * `texts` are the initial certificates.
    * @throws HttpError if they are invalid
    */
-  constructor(config: HttpConfig, texts: TlsTexts, files: FileTexts, ports: TransportPorts) {
+  constructor(config: HttpConfig, texts: TlsTexts, files: FileTexts, deps: TransportDeps) {
     this.#config = config;
     this.#files = files;
-    this.#ports = ports;
+    this.#deps = deps;
     this.#usesFiles = usesTlsFiles(config.tls);
     this.#texts = texts;
     this.#transport = this.#createTransport(texts);
@@ -56,7 +56,7 @@ export class TlsTransports {
 
   #createTransport(texts: TlsTexts): Transport {
     const { tls, enableHttp2: allowHttp2, proxy } = this.#config;
-    const { clock, trustSystem } = this.#ports;
+    const { clock, trustSystem } = this.#deps;
     const beforeTls = trustsSystem(tls) ? trustSystem : (): void => undefined;
     const connectHeaders = Object.entries(proxy.proxyConnectHeader).flatMap(([name, values]) =>
       values.flatMap((value) => [canonicalHeader(name), encodeHeaderValue(value.reveal())]),

@@ -17,7 +17,7 @@ export class LabelSet extends Pairs {
    * Position of the alert on disk, or -1. Set only by `AlertJournal`; stored here to avoid a table
    * lookup.
    */
-  journalPlace = -1;
+  journalSlot = -1;
   /** Tracks whether the history has stored this alert's strings. Set only by `History`. */
   historyEpoch = 0;
   /** The fingerprint, computed lazily: most alerts are ingested and re-sent without needing it. */
@@ -52,7 +52,7 @@ export class LabelSet extends Pairs {
 
   /** Whether an alert with these labels is stored and persisted. */
   get isKnown(): boolean {
-    return this.journalPlace >= 0;
+    return this.journalSlot >= 0;
   }
 
   /** Sixteen hexadecimal digits, as the API prints it. */

@@ -39,7 +39,7 @@ function outcome(parse: () => readonly Matcher[]): Result {
   }
 }
 
-function heard(warning: MatcherWarning | undefined): Warning {
+function toWarning(warning: MatcherWarning | undefined): Warning {
   if (warning === undefined) return null;
   return warning.kind === 'disagreement'
     ? ['disagreement']
@@ -56,7 +56,7 @@ function parsers(mode: MatcherMode): {
   return {
     one: (input) => [parser.parseMatcher(input, 'test')],
     list: (input) => parser.parseMatchers(input, 'test'),
-    last: () => heard(last),
+    last: () => toWarning(last),
   };
 }
 

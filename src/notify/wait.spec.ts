@@ -343,10 +343,10 @@ describe('the send claim', () => {
     ],
   ])('is requested again after a denial, %s', async (_title, later, questions, sent) => {
     let now = [lab.firing('1')];
-    let asked = 0;
+    let calls = 0;
     const position = recording([], async () => {
       await new Promise<void>((resolve) => lab.clock.after(200, resolve));
-      if (++asked !== 2) return asked > 2;
+      if (++calls !== 2) return calls > 2;
       now = later.map((instance) => lab.firing(instance));
       await lab.sentElsewhere('1');
       return false;
@@ -354,7 +354,7 @@ describe('the send claim', () => {
     const target = integration();
     const flushed = { ...lab.flush(lab.firing('1')), alertsNow: () => now };
     await lab.handle(lab.pipeline([target], {}, position), flushed, SECOND);
-    expect(asked).toBe(questions);
+    expect(calls).toBe(questions);
     expect(target.received.map(instances)).toEqual(sent);
   });
 });

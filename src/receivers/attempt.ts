@@ -62,7 +62,7 @@ export async function attempt(sender: HttpSender, request: Attempt): Promise<Sen
     const isInterpreted = response.isPartial !== true;
     const interpreted = isInterpreted ? request.interpret?.(response) : undefined;
     const result = withPause(interpreted ?? SENT, request, response);
-    if (result.kind === 'sent') return redactResult(answered(result, safe), sender, request);
+    if (result.kind === 'sent') return redactResult(withResponse(result, safe), sender, request);
     const message = truncateDetails(redactSecrets(result.message, sender, request));
     return prefixed({ ...result, message }, request);
   } catch (error) {
@@ -79,7 +79,7 @@ function withPause(result: SendResult, request: Attempt, response: HttpResponse)
   return pauseMs === undefined ? result : { ...result, pauseMs };
 }
 
-function answered(
+function withResponse(
   result: Extract<SendResult, { kind: 'sent' }>,
   safe: () => HttpResponse,
 ): Extract<SendResult, { kind: 'sent' }> {

@@ -11,7 +11,7 @@ export function withinBytes(limit: number): Fits {
   return (text) => Buffer.byteLength(text) <= limit;
 }
 
-/** For services that limit the whole request body. `print` builds the body from a text. */
-export function withinBody(limit: number, print: (text: string) => string): Fits {
-  return (text) => Buffer.byteLength(text) <= limit && Buffer.byteLength(print(text)) <= limit;
+/** For services that limit the whole request body. `serialize` builds the body from a text. */
+export function withinBody(limit: number, serialize: (text: string) => string): Fits {
+  return (text) => Buffer.byteLength(text) <= limit && Buffer.byteLength(serialize(text)) <= limit;
 }

@@ -8,7 +8,7 @@ import { applyMuters } from '../notify/mute.ts';
 import type { NotificationPipeline } from '../notify/notification-pipeline.ts';
 import type { TemplateLibrary } from '../templates/template-library.ts';
 import type { DispatchMetrics } from './dispatch/dispatch.metrics.ts';
-import type { FlushHandler, ReconcilePorts } from './dispatch/dispatcher-options.ts';
+import type { FlushHandler, ReconcileDeps } from './dispatch/dispatcher-options.ts';
 import { Dispatcher } from './dispatch/dispatcher.ts';
 import type { DispatchJournal } from './dispatch/durable/group-journal.ts';
 import type { ClockRecords } from './dispatch/escalation/clock-records.ts';
@@ -32,7 +32,7 @@ export interface DispatcherBuilderOptions {
 }
 
 /** The parts of a generation that its dispatcher works with. */
-export interface DispatcherParts {
+export interface DispatcherDeps {
   readonly tree: RouteTree;
   /** The tree's routes and those of escalations. */
   readonly routes: EscalationRoutes;
@@ -50,9 +50,9 @@ export class DispatcherBuilder {
     this.#options = options;
   }
 
-  build(parts: DispatcherParts): Dispatcher {
+  build(deps: DispatcherDeps): Dispatcher {
     const { journal, peers, metrics, notBeforeMs, clock, logger } = this.#options;
-    const { tree, routes, library, handle } = parts;
+    const { tree, routes, library, handle } = deps;
     const hasEscalations = routes.all.length > tree.routes.length;
     return new Dispatcher({
       routes: tree,
@@ -64,12 +64,12 @@ export class DispatcherBuilder {
       logger: logger.with({ component: 'dispatcher' }),
       peerWaitMs: (groupKey) => peers?.waitMs(groupKey) ?? 0,
       routeLabels: routeLabelRenderer(library, logger),
-      ...(hasEscalations && { escalation: { routes, ports: this.#escalationPorts(parts) } }),
-      ...(peers !== undefined && { reconcile: this.#reconcilePorts(parts, peers) }),
+      ...(hasEscalations && { escalation: { routes, ports: this.#escalationPorts(deps) } }),
+      ...(peers !== undefined && { reconcile: this.#reconcileDeps(deps, peers) }),
     });
   }
 
-  #escalationPorts({ pipeline, muters }: DispatcherParts): EscalationPorts {
+  #escalationPorts({ pipeline, muters }: DispatcherDeps): EscalationPorts {
     const { acknowledgements, clockRecords, peers, metrics } = this.#options;
     return {
       clockRecords: clockRecords.isEnabled ? clockRecords : undefined,
@@ -81,7 +81,7 @@ export class DispatcherBuilder {
     };
   }
 
-  #reconcilePorts({ pipeline, muters }: DispatcherParts, peers: PeerPosition): ReconcilePorts {
+  #reconcileDeps({ pipeline, muters }: DispatcherDeps, peers: PeerPosition): ReconcileDeps {
     const { store, clock } = this.#options;
     return {
       logged: (receiver, groupKey, labels) => pipeline.logged(receiver, groupKey, labels),

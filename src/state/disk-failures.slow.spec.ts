@@ -25,11 +25,11 @@ async function killedWriter(afterMs: number): Promise<number> {
   const victim = spawn(process.execPath, [VICTIM, directory, 'write'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
-  let said = '';
+  let output = '';
   const ended = new Promise((resolve) => victim.once('close', resolve));
   await new Promise<void>((resolve) => {
     victim.stdout.on('data', (text: Buffer) => {
-      said += text.toString();
+      output += text.toString();
       resolve();
     });
     victim.once('exit', () => resolve());
@@ -37,7 +37,7 @@ async function killedWriter(afterMs: number): Promise<number> {
   await wait(afterMs);
   victim.kill('SIGKILL');
   await ended;
-  return Number(said.trim().split('\n').at(-1));
+  return Number(output.trim().split('\n').at(-1));
 }
 
 it('confirmed commits survive a kill at any moment', async () => {
@@ -62,12 +62,12 @@ async function fullDisk(mode: string, kib: number): Promise<string> {
   const args = ['-c', limited, process.execPath, VICTIM, directory, mode];
   const victim = spawn('bash', args, { stdio: ['pipe', 'pipe', 'ignore'] });
   const ended = once(victim, 'exit');
-  const [said] = (await Promise.race([once(victim.stdout, 'data'), ended])) as [Buffer];
+  const [output] = (await Promise.race([once(victim.stdout, 'data'), ended])) as [Buffer];
   expect(victim.exitCode).toBeNull();
   execFileSync('prlimit', ['--pid', String(victim.pid), '--fsize=unlimited:']);
   victim.stdin.write('go on\n');
   expect(await ended).toEqual([0, null]);
-  return said.toString();
+  return output.toString();
 }
 
 it('a full disk rejects writes, keeps existing data and recovers', async () => {
@@ -80,9 +80,9 @@ it('a full disk rejects writes, keeps existing data and recovers', async () => {
 }, 30_000);
 
 it('startup on a full disk loads everything, and writes resume once there is space', async () => {
-  const former = openTestState(directory);
-  await former.store.commit([[anAlert(1), anAlert(2)]]);
-  await former.store.close();
+  const previous = openTestState(directory);
+  await previous.store.commit([[anAlert(1), anAlert(2)]]);
+  await previous.store.close();
   expect(await fullDisk('read', 16)).toMatch(/^2 alerts; cannot write to /);
   const { opening, store } = openTestState(directory);
   const { silences, alerts } = takeAll(opening);

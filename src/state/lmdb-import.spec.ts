@@ -42,10 +42,10 @@ const fixture = (name: string): Buffer =>
   gunzipSync(readFileSync(new URL(`./lmdb/fixtures/${name}.gz`, import.meta.url)));
 
 let directory: string;
-let former: string;
+let legacyFile: string;
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), 'tocsin-former-'));
-  former = lmdbStateFile(directory);
+  legacyFile = lmdbStateFile(directory);
   mkdirSync(join(directory, 'tocsin'));
 });
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
@@ -105,7 +105,7 @@ function sorted(record: Readonly<Record<string, string>>): readonly (readonly [s
 it.each(['clean', 'killed'])(
   'imports a %s LMDB store completely and keeps the file',
   async (name) => {
-    writeFileSync(former, fixture(`${name}.mdb`));
+    writeFileSync(legacyFile, fixture(`${name}.mdb`));
     const logger = new MemoryLogger();
     const taken = await opened(logger);
     expect(taken.how).toBe('taken-over');
@@ -115,8 +115,8 @@ it.each(['clean', 'killed'])(
     expect(taken.notifications.map(({ receiver }) => receiver.groupName)).toContain('other');
     expect(taken.parts).toMatchObject([{ routes: [expect.stringContaining('part')] }]);
     expect(logger.lines.map(({ level }) => level)).toEqual(['info']);
-    expect(existsSync(former)).toBe(false);
-    expect(readFileSync(`${former}.imported`).equals(fixture(`${name}.mdb`))).toBe(true);
+    expect(existsSync(legacyFile)).toBe(false);
+    expect(readFileSync(`${legacyFile}.imported`).equals(fixture(`${name}.mdb`))).toBe(true);
     const { how, ...again } = await opened();
     expect(how).toBe('unclean');
     expect(storedOf(again)).toEqual(storedOf(taken));
@@ -126,7 +126,7 @@ it.each(['clean', 'killed'])(
 it('imports the readable data of a corrupt store', async () => {
   const damaged = fixture('clean.mdb');
   damaged.fill(0xee, 0, 8192);
-  writeFileSync(former, damaged);
+  writeFileSync(legacyFile, damaged);
   const logger = new MemoryLogger();
   const taken = await opened(logger);
   expect(taken.how).toBe('salvaged');
@@ -136,40 +136,40 @@ it('imports the readable data of a corrupt store', async () => {
 });
 
 it('completes an interrupted import at the next startup', async () => {
-  writeFileSync(former, fixture('clean.mdb'));
+  writeFileSync(legacyFile, fixture('clean.mdb'));
   writeFileSync(`${stateFile(directory)}.new`, 'half a store');
   const taken = await opened();
   expect(taken.silences).toHaveLength(12);
   // Interrupted between the two renames: data written since then is kept.
-  renameSync(`${former}.imported`, former);
+  renameSync(`${legacyFile}.imported`, legacyFile);
   const { store } = openTestState(directory);
   await store.commit([[{ kind: 'silence', record: aSilence('new') }]]);
   await store.close();
-  renameSync(`${former}.imported`, former);
+  renameSync(`${legacyFile}.imported`, legacyFile);
   expect((await opened()).silences).toHaveLength(13);
 });
 
 it('merges changes made during a rollback', async () => {
-  writeFileSync(former, fixture('clean.mdb'));
+  writeFileSync(legacyFile, fixture('clean.mdb'));
   await opened();
-  writeFileSync(former, fixture('killed.mdb'));
+  writeFileSync(legacyFile, fixture('killed.mdb'));
   const both = await opened();
   expect(both.silences).toHaveLength(24);
   expect(both.alerts).toHaveLength(61);
-  expect(readFileSync(`${former}.imported`).equals(fixture('killed.mdb'))).toBe(true);
+  expect(readFileSync(`${legacyFile}.imported`).equals(fixture('killed.mdb'))).toBe(true);
 });
 
 it('completes an interrupted second import', async () => {
-  writeFileSync(former, fixture('clean.mdb'));
+  writeFileSync(legacyFile, fixture('clean.mdb'));
   await opened();
-  const kept = `${former}.imported`;
+  const kept = `${legacyFile}.imported`;
   linkSync(kept, `${kept}-${statSync(kept).mtime.toISOString()}`);
-  writeFileSync(former, fixture('killed.mdb'));
+  writeFileSync(legacyFile, fixture('killed.mdb'));
   expect((await opened()).silences).toHaveLength(24);
 });
 
 it('exports a store that was never imported', () => {
-  writeFileSync(former, fixture('killed.mdb'));
+  writeFileSync(legacyFile, fixture('killed.mdb'));
   const to = mkdtempSync(join(directory, 'out-'));
   const unread = (what: string): never => {
     throw new Error(what);
@@ -177,5 +177,5 @@ it('exports a store that was never imported', () => {
   const { silences, log } = exportState({ from: directory, to, force: false, unread });
   expect(silences).toBe(12);
   expect(log).toBeGreaterThan(7);
-  expect(existsSync(former)).toBe(true);
+  expect(existsSync(legacyFile)).toBe(true);
 });

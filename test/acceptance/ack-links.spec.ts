@@ -12,7 +12,7 @@ jest.setTimeout(60_000);
 /** The bcrypt hash of `secret`. */
 const HASH = '$2b$06$qPlNvhDv12A2PU6JGm8vnuczCTyQHl0cbeT2Vsz93Y73YOiDd6gaa';
 const ALICE = { authorization: `Basic ${Buffer.from('alice:secret').toString('base64')}` };
-const [KEY, FORMER] = ['k'.repeat(32), 'f'.repeat(32)];
+const [KEY, PREVIOUS] = ['k'.repeat(32), 'f'.repeat(32)];
 const EXTERNAL = 'https://tocsin.example.com/behind/a%20proxy';
 
 let sink: WebhookSink;
@@ -23,7 +23,7 @@ beforeAll(async () => {
   sink = await WebhookSink.start();
   directory = await mkdtemp(join(tmpdir(), 'tocsin-links-'));
   // Saved on Windows.
-  await writeFile(join(directory, 'link.key'), `\ufeff${FORMER}\r\n`);
+  await writeFile(join(directory, 'link.key'), `\ufeff${PREVIOUS}\r\n`);
   await writeFile(
     join(directory, 'tocsin.yml'),
     'acknowledge: { for: 4h, link_key_file: link.key }',
@@ -239,7 +239,7 @@ describe('an acknowledgement link', () => {
       await writeFile(join(directory, 'link.key'), keys);
       return open('/-/reload', ALICE, 'POST');
     };
-    expect((await reload(`${KEY}\n${FORMER}\n`)).status).toBe(200);
+    expect((await reload(`${KEY}\n${PREVIOUS}\n`)).status).toBe(200);
     expect((await open(path)).status).toBe(200);
     const short = await reload('short\n');
     expect(short.text).toMatch(/tocsin\.yml: acknowledge\.link_key_file: .*link\.key:1: .*openssl/);

@@ -193,9 +193,9 @@ describe('limits', () => {
       await postJson(`${server.url}/api/v2/alerts`, many.slice(at, at + 1_000));
     }
     const slow = await startedReading(server);
-    const refused = await httpRequest(`${server.url}/api/v2/status`);
-    expect(refused.status).toBe(503);
-    expect(refused.text).toMatch(
+    const rejected = await httpRequest(`${server.url}/api/v2/status`);
+    expect(rejected.status).toBe(503);
+    expect(rejected.text).toMatch(
       /^Limit of concurrent GET requests reached \(1\), try again later\.\n?/,
     );
     expect((await postJson(`${server.url}/api/v2/alerts`, [])).status).toBe(200);

@@ -31,7 +31,7 @@ time_intervals:
 }
 
 const get = (path: string): Promise<unknown> => getJson(`${server.url}/api/ext/v1${path}`);
-const asked = (path: string, headers: Record<string, string> = {}): Promise<HttpResponse> =>
+const request = (path: string, headers: Record<string, string> = {}): Promise<HttpResponse> =>
   httpRequest(`${server.url}/api/ext/v1${path}`, { headers });
 
 beforeAll(async () => {
@@ -113,13 +113,13 @@ describe('alerts for the web UI', () => {
   });
 
   it('are not sent again if nothing has changed', async () => {
-    const first = await asked('/alerts?state=active');
+    const first = await request('/alerts?state=active');
     const etag = String(first.headers.etag);
-    expect(await asked('/alerts?state=active', { 'if-none-match': etag })).toMatchObject({
+    expect(await request('/alerts?state=active', { 'if-none-match': etag })).toMatchObject({
       status: 304,
       text: '',
     });
-    expect((await asked('/alerts?state=muted', { 'if-none-match': etag })).status).toBe(200);
+    expect((await request('/alerts?state=muted', { 'if-none-match': etag })).status).toBe(200);
   });
 
   it('provide label completion', async () => {
@@ -255,7 +255,7 @@ describe('invalid requests', () => {
     ['/matchers?text=foo', 400],
     ['/none', 404],
   ])('%s returns %i', async (path, code) => {
-    const { status, text } = await asked(path);
+    const { status, text } = await request(path);
     expect(status).toBe(code);
     expect(JSON.parse(text)).toMatchObject({ code, message: expect.stringMatching(/./) });
   });

@@ -158,8 +158,8 @@ it('audit entries are persisted before the response and shown with each silence'
   const page = (await getJson(`${server.url}/api/ext/v1/audit?limit=2`)) as AuditResponse;
   const others = await audit(`before=${page.next}`);
   expect([...page.entries, ...others]).toEqual(await audit(''));
-  const [refused, loaded] = await audit('action=configuration%20reloaded');
-  expect([refused?.after?.error === undefined, loaded?.after?.hash]).toEqual([
+  const [rejected, loaded] = await audit('action=configuration%20reloaded');
+  expect([rejected?.after?.error === undefined, loaded?.after?.hash]).toEqual([
     false,
     loaded?.before?.hash,
   ]);
@@ -176,7 +176,7 @@ it('audit entries are persisted before the response and shown with each silence'
 });
 
 /** Runs a CLI command against the server and returns its output. */
-async function said(...args: readonly string[]): Promise<string> {
+async function runCommand(...args: readonly string[]): Promise<string> {
   const program = tocsinProgram();
   const flag = `--alertmanager.url=${server.url}`;
   const child = new ChildProgram({ ...program, args: [...program.args, ...args, flag] });
@@ -197,20 +197,20 @@ it('explains a missing page after the server crashed and the alert resolved', as
   await server.stop();
   server = await start();
 
-  const asked = await said('explain', 'alertname=DiskFull');
-  const [fingerprint = ''] = /--fingerprint=\w{16}/.exec(asked) ?? [];
-  const explained = await said('explain', fingerprint);
+  const result = await runCommand('explain', 'alertname=DiskFull');
+  const [fingerprint = ''] = /--fingerprint=\w{16}/.exec(result) ?? [];
+  const explained = await runCommand('explain', fingerprint);
   expect(explained).toContain('The alert is resolved: it fired from ');
   expect(explained).toMatch(
     / {2}last flushes:\n {4}.*: 1 muted by silence [-\w]{36} \(Zoë: moving disks\)/,
   );
 
-  const listed = await said('history', '--from=10m', '--outcome=muted', 'DiskFull');
+  const listed = await runCommand('history', '--from=10m', '--outcome=muted', 'DiskFull');
   expect(listed).toMatch(
     / {2}hook {2}\{team="db"\}: 1 firing, 0 resolved\n {2}1 muted by silence [-\w]{36} \(Zoë: moving disks\)/,
   );
   expect(listed).toContain('firing DiskFull {severity="critical", team="db"}: DiskFull: 磁盘已满');
-  expect(await said('audit', '--by=Zoë')).toMatch(
+  expect(await runCommand('audit', '--by=Zoë')).toMatch(
     /silence created {2}by Zoë \(not signed in\) from 127\.0\.0\.1: [-\w]{36}\n/,
   );
 });

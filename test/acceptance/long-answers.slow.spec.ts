@@ -47,7 +47,7 @@ function expectAll(body: string): void {
     );
 }
 
-function asked(path: string): Promise<IncomingMessage> {
+function request(path: string): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
     get(`${server.url}${path}`, { agent: false }, resolve).once('error', reject);
   });
@@ -61,10 +61,10 @@ async function read(response: IncomingMessage): Promise<string> {
 
 it('are complete for both fast and slow readers', async () => {
   // These are read last, so most of their data stays buffered in the server.
-  const late = await Promise.all([...PATHS, ...PATHS].map(asked));
+  const late = await Promise.all([...PATHS, ...PATHS].map(request));
   for (let round = 0; round < 2; round++)
     for (const body of await Promise.all(
-      [...PATHS, ...PATHS].map(async (path) => read(await asked(path))),
+      [...PATHS, ...PATHS].map(async (path) => read(await request(path))),
     ))
       expectAll(body);
   for (const response of late) expectAll(await read(response));
@@ -72,9 +72,9 @@ it('are complete for both fast and slow readers', async () => {
 
 it('are complete while other responses are aborted', async () => {
   const broken = await Promise.all(
-    Array.from({ length: 8 }, (_, i) => asked(PATHS[i % 2] ?? PATHS[0])),
+    Array.from({ length: 8 }, (_, i) => request(PATHS[i % 2] ?? PATHS[0])),
   );
-  const whole = PATHS.map(asked);
+  const whole = PATHS.map(request);
   for (const response of broken) {
     response.once('data', () => response.destroy());
     response.on('error', () => undefined);

@@ -89,12 +89,12 @@ if (!existsSync(CORPUS)) {
     });
 
     it('are rejected with a position and the recorded reason', () => {
-      const refused = results.filter(({ verdict }) => verdict === 'reject');
-      const misplaced = refused.filter(({ file, why }) =>
+      const rejected = results.filter(({ verdict }) => verdict === 'reject');
+      const misplaced = rejected.filter(({ file, why }) =>
         why.split('\n').some((line) => !/^:\d+:\d+: /.test(line.slice(file.length))),
       );
       expect(misplaced.map(({ file }) => file)).toEqual([]);
-      const otherwise = refused.filter(
+      const otherwise = rejected.filter(
         ({ note, why }) =>
           !REWORDED.test(note) && !recordedReasons(note).some((reason) => why.includes(reason)),
       );

@@ -64,7 +64,7 @@ describe(`a server killed at random moments (${rounds} rounds, TOCSIN_CRASH_SEED
   const pace = new Pace();
   /** The times of the most recent kills. */
   let killsMs: readonly number[] = [];
-  let former: PreviousProcess = { bornAtMs: Date.now(), killedAtMs: 0, deliveries: [] };
+  let previous: PreviousProcess = { bornAtMs: Date.now(), killedAtMs: 0, deliveries: [] };
   const cleanup = new AsyncDisposableStack();
   let sink: WebhookSink;
   let victim: Victim;
@@ -120,8 +120,8 @@ describe(`a server killed at random moments (${rounds} rounds, TOCSIN_CRASH_SEED
     model.born(Date.now());
     expect(await silenceFaults(victim.url, model)).toEqual([]);
     expect(await alertFaults(victim.url, model)).toEqual([]);
-    expect(await auditFaults(victim.url, model, former)).toEqual([]);
-    expect(await historyFaults(victim.url, former)).toEqual([]);
+    expect(await auditFaults(victim.url, model, previous)).toEqual([]);
+    expect(await historyFaults(victim.url, previous)).toEqual([]);
     if (round % settleEvery === 0) await settle();
     const killedAtMs = await live();
     const after = sink.deliveries.splice(0);
@@ -135,7 +135,7 @@ describe(`a server killed at random moments (${rounds} rounds, TOCSIN_CRASH_SEED
     ];
     // Even if this round failed, the next one must start from its notifications.
     killsMs = [...killsMs, killedAtMs].slice(-10);
-    former = { bornAtMs: model.bornAtMs, killedAtMs, deliveries: after };
+    previous = { bornAtMs: model.bornAtMs, killedAtMs, deliveries: after };
     const entries = readStream(await victim.exportLog());
     const log = Array.from(entries, ({ message }) => decodeMeshEntry(message));
     notified['by the log'] = notifiedByLog(log);

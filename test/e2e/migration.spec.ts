@@ -94,8 +94,10 @@ if (original === undefined) {
       await fire(url, 'muted');
       await fire(url, news);
       const deliveries = await sink.waitUntil(({ length }) => length > before, LIMIT_MS);
-      const heard = deliveries.slice(before).map(({ payload }) => payload.groupLabels['alertname']);
-      expect(heard).toEqual([news]);
+      const received = deliveries
+        .slice(before)
+        .map(({ payload }) => payload.groupLabels['alertname']);
+      expect(received).toEqual([news]);
     }
 
     it('imports silences and the notification log', async () => {

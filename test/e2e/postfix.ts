@@ -56,9 +56,9 @@ export class Postfix {
     const postfix = new Postfix(ports, program, directory);
     for (let tries = 0; !(await postfix.log()).includes('daemon started'); tries++) {
       if (tries > 200 || !program.running) {
-        const said = `${program.output}${await postfix.log()}`;
+        const output = `${program.output}${await postfix.log()}`;
         await postfix.stop();
-        throw new Error(`postfix did not start: ${said}`);
+        throw new Error(`postfix did not start: ${output}`);
       }
       await wait(50);
     }

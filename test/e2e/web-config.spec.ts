@@ -286,14 +286,14 @@ describeWithProgram('amtool', 'amtool', amtool, () => {
     expect((await call('alert', 'query')).out).toMatch(/^a /m);
     const { code, out } = await call('silence', 'add', '-a', 'me', '-c', 'quiet', 'x=y');
     expect([code, out]).toEqual([0, expect.stringMatching(/^[0-9a-f-]{36}\n$/)]);
-    const refused = await run(amtool ?? '', [
+    const rejected = await run(amtool ?? '', [
       '--alertmanager.url',
       url,
       '--tls.insecure.skip.verify',
       'alert',
       'query',
     ]);
-    expect(refused.code).not.toBe(0);
+    expect(rejected.code).not.toBe(0);
   });
 });
 

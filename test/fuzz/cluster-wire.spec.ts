@@ -80,8 +80,8 @@ function report(count: number, grown: number, outcome: Outcome): void {
   const mib = (bytes: number): string => `${(bytes / 2 ** 20).toFixed(1)} MiB`;
   const slowest = `slowest ${slowestMs.toFixed(1)} ms`;
   const memory = `held afterwards ${mib(grown)} more, at most ${mib(greatestBytes)} in between`;
-  const refused = [...codes].map(([code, times]) => `${code} ${times}`).join(', ');
-  process.stderr.write(`${count}: taken ${accepted}; ${refused}; ${slowest}; ${memory}\n`);
+  const rejected = [...codes].map(([code, times]) => `${code} ${times}`).join(', ');
+  process.stderr.write(`${count}: taken ${accepted}; ${rejected}; ${slowest}; ${memory}\n`);
 }
 
 it(`decodes arbitrary packets or throws a CodedError, ${packets} packets (seed ${seed})`, () => {

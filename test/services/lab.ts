@@ -80,7 +80,7 @@ export class Lab {
   readonly #pipeline: NotificationPipeline;
 
   /** With `peers`, acts as one replica of a cluster. */
-  constructor(each: ServiceCase, ports: Pick<PipelineDependencies, 'peers'> = {}) {
+  constructor(each: ServiceCase, overrides: Pick<PipelineDependencies, 'peers'> = {}) {
     this.clock = each.kind === 'email' ? new StreamClock() : new ManualClock();
     this.service = each.service(() => this.clock.now());
     const config = configOf(each);
@@ -119,7 +119,7 @@ export class Lab {
         metrics: new NotifyMetrics(registry, false),
         notificationLog,
         hash,
-        ...ports,
+        ...overrides,
       },
     );
   }

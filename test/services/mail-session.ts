@@ -1,7 +1,7 @@
 import { Duplex } from 'node:stream';
 import type { ServiceResponse, ServiceRequest } from './service.ts';
 
-export interface MailPorts {
+export interface MailSessionDeps {
   /** The required XOAUTH2 token; undefined disables authentication. */
   readonly token: string | undefined;
   /** Whether the rate limit allows another email. */
@@ -27,7 +27,7 @@ const AUTH_BYTES = 12_288;
  * Exchange Online: "Authenticate an IMAP, POP or SMTP connection using OAuth" in Microsoft's documentation.
  */
 export class MailSession extends Duplex {
-  readonly #ports: MailPorts;
+  readonly #deps: MailSessionDeps;
   #unread = '';
   #mails = 0;
   #from: string | undefined;
@@ -35,9 +35,9 @@ export class MailSession extends Duplex {
   #isData = false;
   #isAuthenticated = false;
 
-  constructor(ports: MailPorts) {
+  constructor(deps: MailSessionDeps) {
     super();
-    this.#ports = ports;
+    this.#deps = deps;
     process.nextTick(() => {
       this.emit('connect');
       this.#reply('220 mail.test ESMTP');
@@ -86,7 +86,7 @@ export class MailSession extends Duplex {
     }
     try {
       const url = new URL('smtp://mail.test');
-      this.#reply(replyOf(await this.#ports.deliver({ method: 'POST', url, headers, body })));
+      this.#reply(replyOf(await this.#deps.deliver({ method: 'POST', url, headers, body })));
     } catch {
       this.destroy();
     }
@@ -101,7 +101,7 @@ export class MailSession extends Duplex {
         return [
           '250-mail.test',
           '250-PIPELINING',
-          ...(this.#ports.token === undefined ? [] : ['250-AUTH LOGIN XOAUTH2']),
+          ...(this.#deps.token === undefined ? [] : ['250-AUTH LOGIN XOAUTH2']),
           `250 SIZE ${MAX_MESSAGE_BYTES}`,
         ].join('\r\n');
       case 'AUTH':
@@ -135,21 +135,21 @@ export class MailSession extends Duplex {
     const fields = Buffer.from(response, 'base64').toString('utf8').split('\x01');
     const [user = '', token = '', ...end] = fields;
     const isWhole = /^user=./.test(user) && end.join() === ',';
-    this.#isAuthenticated = isWhole && token === `auth=Bearer ${this.#ports.token ?? ''}`;
+    this.#isAuthenticated = isWhole && token === `auth=Bearer ${this.#deps.token ?? ''}`;
     return this.#isAuthenticated
       ? '235 2.7.0 Authentication successful'
       : '535 5.7.3 Authentication unsuccessful';
   }
 
   #sender(argument: string): string {
-    if (this.#ports.token !== undefined && !this.#isAuthenticated) {
+    if (this.#deps.token !== undefined && !this.#isAuthenticated) {
       return '530 5.7.57 Client not authenticated to send mail.';
     }
     const [, from, size = '0'] = /^FROM:<([^<>]*)>(?: SIZE=(\d+))?$/i.exec(argument) ?? [];
     if (from === undefined) return '501 5.1.7 bad sender address syntax';
     if (this.#from !== undefined) return '503 5.5.1 nested MAIL command';
     if (Number(size) > MAX_MESSAGE_BYTES) return '552 5.3.4 message size exceeds fixed limit';
-    if (!this.#ports.isWithinRateLimit()) return '450 4.7.1 Error: too much mail from 192.0.2.2';
+    if (!this.#deps.isWithinRateLimit()) return '450 4.7.1 Error: too much mail from 192.0.2.2';
     this.#from = from;
     this.#to = [];
     return '250 2.1.0 ok';
@@ -159,7 +159,7 @@ export class MailSession extends Duplex {
     const [, to] = /^TO:<((?:"[^"<>]+"|[^\s"<>@]+)@[^\s"<>@]+)>$/i.exec(argument) ?? [];
     if (this.#from === undefined) return '503 5.5.1 need MAIL command';
     if (to === undefined) return '501 5.1.3 bad recipient address syntax';
-    const rejectRecipient = this.#ports.rejectRecipient(to);
+    const rejectRecipient = this.#deps.rejectRecipient(to);
     if (rejectRecipient !== undefined) return rejectRecipient;
     this.#to.push(to);
     return '250 2.1.5 ok';

@@ -8,17 +8,18 @@ const LINE_BYTES = 998;
  * `From` are required) and 2.3 (no bare CR or LF); Exim's `message_linelength_limit` rejects longer lines.
  */
 export function mail(): Service {
-  const refused = (why: string): ServiceResponse => plain(400, why);
+  const errorResponse = (why: string): ServiceResponse => plain(400, why);
   return posting(({ headers, body }, show) => {
     const [head = ''] = body.split('\r\n\r\n', 1);
     const fields = head.replace(/\r\n[ \t]/g, ' ').split('\r\n');
     const names = fields.map((field) => /^([!-9;-~]+): /.exec(field)?.[1]?.toLowerCase());
-    if (names.includes(undefined)) return refused('a line among the headers is none');
-    if (names.filter((name) => name === 'from').length !== 1) return refused('one From, please');
-    if (!names.includes('date')) return refused('no Date');
-    if (/[\r\n]/.test(body.replaceAll('\r\n', ''))) return refused('a line feed by itself');
+    if (names.includes(undefined)) return errorResponse('a line among the headers is none');
+    if (names.filter((name) => name === 'from').length !== 1)
+      return errorResponse('one From, please');
+    if (!names.includes('date')) return errorResponse('no Date');
+    if (/[\r\n]/.test(body.replaceAll('\r\n', ''))) return errorResponse('a line feed by itself');
     if (body.split('\r\n').some((line) => Buffer.byteLength(line) > LINE_BYTES)) {
-      return refused('maximum allowed line length is 998 octets');
+      return errorResponse('maximum allowed line length is 998 octets');
     }
     show({ destination: headers['to'] ?? '', text: readable(body) });
     return plain(200, 'queued');

@@ -132,21 +132,23 @@ export function victorops(): Service {
  * rejects request lines over 8 KB.
  */
 export function pushover(): Service {
-  const refused = (error: string): ServiceResponse => json(400, { status: 0, errors: [error] });
+  const errorResponse = (error: string): ServiceResponse =>
+    json(400, { status: 0, errors: [error] });
   return posting(({ url, headers, body }, show) => {
     if (url.href.length > 8000) return plain(414, 'Request-URI Too Large');
     const isForm = headers['content-type'] === 'application/x-www-form-urlencoded';
     const form = new URLSearchParams(isForm ? body : url.search);
     const get = (name: string): string => form.get(name) ?? '';
-    if (get('token') === '' || get('user') === '') return refused('application token is invalid');
-    if (get('message') === '') return refused('message cannot be blank');
+    if (get('token') === '' || get('user') === '')
+      return errorResponse('application token is invalid');
+    if (get('message') === '') return errorResponse('message cannot be blank');
     const limits = { message: 1024, title: 250, url: 512, url_title: 100 };
     for (const [name, most] of Object.entries(limits)) {
-      if (charactersIn(get(name)) > most) return refused(`${name} is too long`);
+      if (charactersIn(get(name)) > most) return errorResponse(`${name} is too long`);
     }
-    if (!/^-?[0-2]$/.test(get('priority'))) return refused('priority is invalid');
+    if (!/^-?[0-2]$/.test(get('priority'))) return errorResponse('priority is invalid');
     if (get('priority') === '2' && (Number(get('retry')) < 30 || Number(get('expire')) > 10_800)) {
-      return refused('retry must be at least 30 seconds, expire at most 10800');
+      return errorResponse('retry must be at least 30 seconds, expire at most 10800');
     }
     show({ destination: get('user'), text: `${get('title')}\n${get('message')}` });
     return json(200, { status: 1, request: 'r' });

@@ -9,7 +9,7 @@ import {
   TokenBucket,
 } from './service.ts';
 
-const refused = (errcode: number, errmsg: string): ServiceResponse =>
+const errorResponse = (errcode: number, errmsg: string): ServiceResponse =>
   json(200, { errcode, errmsg });
 
 /** A JSON object at a key. */
@@ -31,17 +31,17 @@ function textsOf(object: Readonly<Record<string, unknown>>, key: string): readon
 export function wecomRobot(nowMs: () => number): Service {
   const bucket = new TokenBucket(20, 3000, nowMs);
   return posting(({ url, body }, show) => {
-    if (bucket.take() > 0) return refused(45009, 'api freq out of limit');
+    if (bucket.take() > 0) return errorResponse(45009, 'api freq out of limit');
     const message = jsonObject(body);
     const type = textOf(message, 'msgtype');
     const content = textOf(objectOf(message, type), 'content');
-    if (content === '') return refused(44004, 'empty content');
+    if (content === '') return errorResponse(44004, 'empty content');
     if (Buffer.byteLength(content) > (type === 'text' ? 2048 : 4096)) {
-      return refused(40058, `${type}.content exceed max length`);
+      return errorResponse(40058, `${type}.content exceed max length`);
     }
-    if (/<@@/.test(content)) return refused(40031, 'invalid userid list');
+    if (/<@@/.test(content)) return errorResponse(40031, 'invalid userid list');
     show({ destination: url.search, text: content });
-    return refused(0, 'ok');
+    return errorResponse(0, 'ok');
   });
 }
 
@@ -55,15 +55,15 @@ export function dingtalk(nowMs: () => number): Service {
   return posting(({ url, body }, show) => {
     if (nowMs() < blockedUntilMs || bucket.take() > 0) {
       blockedUntilMs = nowMs() + 600_000;
-      return refused(130101, 'send too fast, exceed 20 times per minute');
+      return errorResponse(130101, 'send too fast, exceed 20 times per minute');
     }
     const message = jsonObject(body);
     const type = textOf(message, 'msgtype');
     const part = objectOf(message, type);
     const text = textOf(part, type === 'text' ? 'content' : 'text');
-    if (text === '') return refused(40035, '缺少参数 content');
+    if (text === '') return errorResponse(40035, '缺少参数 content');
     if (Buffer.byteLength(body) > 20_000)
-      return refused(460101, 'message too long, exceed 20000 bytes');
+      return errorResponse(460101, 'message too long, exceed 20000 bytes');
     const called = textsOf(objectOf(message, 'at'), 'atMobiles').filter((name) =>
       text.includes(`@${name}`),
     );
@@ -71,7 +71,7 @@ export function dingtalk(nowMs: () => number): Service {
       destination: url.search,
       text: `${textOf(part, 'title')}\n${text}${called.map((name) => ` [called ${name}]`).join('')}`,
     });
-    return refused(0, 'ok');
+    return errorResponse(0, 'ok');
   });
 }
 
@@ -102,15 +102,16 @@ export function wechat(): Service {
       return json(200, { errcode: 0, errmsg: 'ok', access_token: 'token', expires_in: 7200 });
     }
     if (url.searchParams.get('access_token') !== 'token')
-      return refused(40014, 'invalid access_token');
+      return errorResponse(40014, 'invalid access_token');
     const message = jsonObject(body);
     const people = textOf(message, 'touser').split('|');
     const unknown = people.filter((name) => name.startsWith('left-'));
     const type = textOf(message, 'msgtype');
     const content = textOf(objectOf(message, type), 'content');
-    if (unknown.length === people.length) return refused(81013, 'user & party & tag all invalid');
-    if (content === '') return refused(44004, 'empty content');
-    if (Buffer.byteLength(content) > 2048) return refused(40058, 'content exceed max length');
+    if (unknown.length === people.length)
+      return errorResponse(81013, 'user & party & tag all invalid');
+    if (content === '') return errorResponse(44004, 'empty content');
+    if (Buffer.byteLength(content) > 2048) return errorResponse(40058, 'content exceed max length');
     show({ destination: people.join('|'), text: content });
     return json(200, { errcode: 0, errmsg: 'ok', invaliduser: unknown.join('|') });
   });

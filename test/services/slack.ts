@@ -32,16 +32,16 @@ export function slack(nowMs: () => number): Service {
 
   const respond = ({ method, url, headers, body }: ServiceRequest): ServiceResponse => {
     const isApi = url.pathname.startsWith('/api/');
-    const refused = (status: number, error: string): ServiceResponse =>
+    const errorResponse = (status: number, error: string): ServiceResponse =>
       isApi ? json(200, { ok: false, error }) : plain(status, error);
-    if (method !== 'POST') return refused(405, 'invalid_method');
+    if (method !== 'POST') return errorResponse(405, 'invalid_method');
     const message = jsonObject(body);
-    if (message === undefined) return refused(400, 'invalid_payload');
+    if (message === undefined) return errorResponse(400, 'invalid_payload');
     if (isApi && !/^Bearer \S+$/.test(headers['authorization'] ?? '')) {
-      return refused(401, 'not_authed');
+      return errorResponse(401, 'not_authed');
     }
     const channel = textOf(message, 'channel');
-    if (isApi && channel === '') return refused(400, 'channel_not_found');
+    if (isApi && channel === '') return errorResponse(400, 'channel_not_found');
     const destination = isApi ? channel : url.pathname;
     const wait = waitMs(destination);
     if (wait > 0) {
@@ -51,7 +51,7 @@ export function slack(nowMs: () => number): Service {
         : plain(429, 'rate_limited', retry);
     }
     const attachments = objectsOf(message, 'attachments');
-    if (attachments.length > 100) return refused(400, 'too_many_attachments');
+    if (attachments.length > 100) return errorResponse(400, 'too_many_attachments');
     const text = [
       textOf(message, 'text'),
       ...attachments.flatMap((each) => [
@@ -62,11 +62,11 @@ export function slack(nowMs: () => number): Service {
     ]
       .filter((part) => part !== '')
       .join('\n');
-    if (text === '') return refused(400, 'no_text');
+    if (text === '') return errorResponse(400, 'no_text');
     const shown = { destination: channel || destination, text: cut(text) };
     const ts = url.pathname.endsWith('chat.update') ? textOf(message, 'ts') : `${++count}.000100`;
     if (url.pathname.endsWith('chat.update') && !messages.has(`${channel} ${ts}`)) {
-      return refused(404, 'message_not_found');
+      return errorResponse(404, 'message_not_found');
     }
     messages.set(`${channel} ${ts}`, shown);
     return isApi ? json(200, { ok: true, channel, ts, message }) : plain(200, 'ok');

@@ -20,30 +20,34 @@ const MOVED: ReadonlyMap<string, number> = new Map([['-42', -1000042]]);
 export function telegram(nowMs: () => number): Service {
   const shown: Shown[] = [];
   const bucket = new TokenBucket(20, 3000, nowMs);
-  const refused = (code: number, description: string, parameters?: object): ServiceResponse =>
+  const errorResponse = (code: number, description: string, parameters?: object): ServiceResponse =>
     json(code, { ok: false, error_code: code, description, parameters });
   return {
     shown,
     respond: ({ url, body }) => {
-      if (!/^\/bot[^/]+\/sendMessage$/.test(url.pathname)) return refused(404, 'Not Found');
+      if (!/^\/bot[^/]+\/sendMessage$/.test(url.pathname)) return errorResponse(404, 'Not Found');
       const waitMs = bucket.take();
       if (waitMs > 0) {
         const retry_after = Math.ceil(waitMs / 1000);
-        return refused(429, `Too Many Requests: retry after ${retry_after}`, { retry_after });
+        return errorResponse(429, `Too Many Requests: retry after ${retry_after}`, { retry_after });
       }
       const message = jsonObject(body);
       const chat = textOf(message, 'chat_id');
       const movedTo = MOVED.get(chat);
       if (movedTo !== undefined) {
         const description = 'Bad Request: group chat was upgraded to a supergroup chat';
-        return refused(400, description, { migrate_to_chat_id: movedTo });
+        return errorResponse(400, description, { migrate_to_chat_id: movedTo });
       }
       const parsed = parse(textOf(message, 'text'), textOf(message, 'parse_mode'));
       if (parsed === undefined) {
-        return refused(400, "Bad Request: can't parse entities: Can't find end of the entity");
+        return errorResponse(
+          400,
+          "Bad Request: can't parse entities: Can't find end of the entity",
+        );
       }
-      if (parsed.trim() === '') return refused(400, 'Bad Request: message text is empty');
-      if (charactersIn(parsed) > 4096) return refused(400, 'Bad Request: message is too long');
+      if (parsed.trim() === '') return errorResponse(400, 'Bad Request: message text is empty');
+      if (charactersIn(parsed) > 4096)
+        return errorResponse(400, 'Bad Request: message is too long');
       shown.push({ destination: chat, text: parsed });
       return json(200, { ok: true, result: { message_id: shown.length } });
     },

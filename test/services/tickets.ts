@@ -80,7 +80,7 @@ export function jiraCloud(nowMs: () => number): Service {
  */
 export function sns(nowMs: () => number): Service {
   const seen = new Map<string, number>();
-  const refused = (message: string): ServiceResponse =>
+  const errorResponse = (message: string): ServiceResponse =>
     plain(
       400,
       `<ErrorResponse><Error><Code>InvalidParameter</Code><Message>${message}</Message></Error></ErrorResponse>`,
@@ -90,21 +90,21 @@ export function sns(nowMs: () => number): Service {
     const get = (name: string): string => form.get(name) ?? '';
     const attributes = [...form].filter(([name]) => name.startsWith('MessageAttributes.'));
     if (attributes.some(([, value]) => value === ''))
-      return refused('message attribute value must not be empty');
+      return errorResponse('message attribute value must not be empty');
     const subject = form.get('Subject');
     if (
       subject !== null &&
       (subject === '' || charactersIn(subject) >= 100 || /\p{Cc}/u.test(subject))
     ) {
-      return refused('Subject');
+      return errorResponse('Subject');
     }
     const size = [get('Message'), ...attributes.map(([, value]) => value)].join('');
     if (get('Message') === '' || Buffer.byteLength(size) > 262_144)
-      return refused('Message too long');
+      return errorResponse('Message too long');
     if (get('TopicArn').endsWith('.fifo')) {
       const id = get('MessageDeduplicationId');
       const last = seen.get(id) ?? -Infinity;
-      if (id === '' || get('MessageGroupId') === '') return refused('MessageGroupId');
+      if (id === '' || get('MessageGroupId') === '') return errorResponse('MessageGroupId');
       if (nowMs() - last < 300_000) return plain(200, '<PublishResponse/>');
       seen.set(id, nowMs());
     }

@@ -155,11 +155,11 @@ describe('alerts after a crash', () => {
     before.put('A');
     await clock.advance(SECOND);
     const after = new Process(before.disk);
-    const heard: Alert[] = [];
-    after.store.subscribe('test', (alerts) => heard.push(...alerts));
+    const received: Alert[] = [];
+    after.store.subscribe('test', (alerts) => received.push(...alerts));
     await clock.advance(0);
     expect(after.store.size).toBe(1);
-    expect(heard).toEqual([]);
+    expect(received).toEqual([]);
   });
 
   it('count against the per-alertname limit', async () => {

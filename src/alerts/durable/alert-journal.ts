@@ -114,7 +114,7 @@ export class AlertJournal {
       const isOpen = !notified || !isResolvedAt(alert, nowMs);
       // A lowered per-alertname limit can keep an alert out of the store.
       const isStored = store.get(alert.labels) !== undefined;
-      if (isOpen || isStored) alert.labels.journalPlace = slotOf(id, resent);
+      if (isOpen || isStored) alert.labels.journalSlot = slotOf(id, resent);
       else this.#pending.deleted.push(id);
       if (resent) this.#nextEndMs = Math.min(this.#nextEndMs, alert.endsAtMs);
       if (isOpen && !isStored) this.#collected.set(alert.labels, alert);
@@ -174,12 +174,12 @@ export class AlertJournal {
 
   #onPut(alert: Alert, previous: Alert | undefined): void {
     const { labels } = alert;
-    const slot = labels.journalPlace;
+    const slot = labels.journalSlot;
     if (slot === NO_SLOT || previous === undefined || !isResend(alert, previous)) {
-      if (slot !== NO_SLOT) labels.journalPlace = slotOf(idOf(slot), false);
+      if (slot !== NO_SLOT) labels.journalSlot = slotOf(idOf(slot), false);
       this.#pending.changed.add(labels);
     } else if (!isResent(slot) && alert.endsAtMs !== previous.endsAtMs) {
-      labels.journalPlace = slotOf(idOf(slot), true);
+      labels.journalSlot = slotOf(idOf(slot), true);
       this.#nextEndMs = Math.min(this.#nextEndMs, alert.endsAtMs);
       this.#pending.resent.add(labels);
     }
@@ -194,12 +194,12 @@ export class AlertJournal {
     if (nowMs < this.#nextEndMs) return;
     this.#nextEndMs = Infinity;
     for (const { labels, endsAtMs } of this.#store?.values() ?? []) {
-      if (!isResent(labels.journalPlace) || endsAtMs === ZERO_TIME_MS) continue;
+      if (!isResent(labels.journalSlot) || endsAtMs === ZERO_TIME_MS) continue;
       if (endsAtMs > nowMs) {
         this.#nextEndMs = Math.min(this.#nextEndMs, endsAtMs);
         continue;
       }
-      labels.journalPlace = slotOf(idOf(labels.journalPlace), false);
+      labels.journalSlot = slotOf(idOf(labels.journalSlot), false);
       this.#pending.changed.add(labels);
     }
   }
@@ -213,7 +213,7 @@ export class AlertJournal {
       yield page;
       page = [];
     }
-    const ids = Array.from(pending.resent, (labels) => labels.journalPlace)
+    const ids = Array.from(pending.resent, (labels) => labels.journalSlot)
       .filter(isResent)
       .map(idOf);
     if (ids.length > 0) page.push({ kind: 'alerts-resent', ids });
@@ -228,17 +228,17 @@ export class AlertJournal {
     const stored = this.#store?.get(labels);
     if (stored !== undefined || !isHeld) this.#collected.delete(labels);
     const alert = stored ?? this.#collected.get(labels);
-    const slot = labels.journalPlace;
+    const slot = labels.journalSlot;
     if (alert === undefined) {
       if (slot === NO_SLOT) return undefined;
-      labels.journalPlace = NO_SLOT;
+      labels.journalSlot = NO_SLOT;
       deleted.push(idOf(slot));
       return { kind: 'alert-gone', id: idOf(slot) };
     }
     const id = slot === NO_SLOT ? this.#nextId++ : idOf(slot);
     const isResolved = isResolvedAt(alert, this.#options.clock.now());
     const resent = isResent(slot) && !isResolved;
-    labels.journalPlace = slotOf(id, resent);
+    labels.journalSlot = slotOf(id, resent);
     return { kind: 'alert', row: alertRow(id, alert, { resent, notified: isResolved && !isHeld }) };
   }
 }

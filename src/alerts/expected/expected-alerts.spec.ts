@@ -35,7 +35,7 @@ class Replica {
   readonly logger = new MemoryLogger();
   readonly store: AlertStore;
   readonly expected: ExpectedAlerts;
-  readonly said: Heartbeat[] = [];
+  readonly sent: Heartbeat[] = [];
   readonly published: Sender[] = [];
   readonly senders = new RecordCollection(
     SENDER_KIND,
@@ -59,8 +59,8 @@ class Replica {
       logger: this.logger,
     });
     this.store.subscribe('expected', (alerts) => this.expected.received(alerts));
-    this.expected.onMissing((each) => this.said.push(decodeHeartbeat(encodeHeartbeat(each))));
-    this.expected.onHeartbeat((each) => this.said.push(decodeHeartbeat(encodeHeartbeat(each))));
+    this.expected.onMissing((each) => this.sent.push(decodeHeartbeat(encodeHeartbeat(each))));
+    this.expected.onHeartbeat((each) => this.sent.push(decodeHeartbeat(encodeHeartbeat(each))));
   }
 
   /** The scraped value of a gauge. */
@@ -211,7 +211,7 @@ describe('an expected alert', () => {
   it('is shared on receipt, because the replica may stop before the next check', () => {
     replica.watchdog('eu');
     replica.watchdog('eu');
-    expect(replica.said).toEqual([{ expected: 'prom', labels: { cluster: 'eu' }, agoMs: 0 }]);
+    expect(replica.sent).toEqual([{ expected: 'prom', labels: { cluster: 'eu' }, agoMs: 0 }]);
   });
 
   it("ignores a peer's report that it is missing if it has a recent heartbeat", async () => {
@@ -220,8 +220,8 @@ describe('an expected alert', () => {
     const other = new Replica(replica.clock);
     other.expected.replace(expectations());
     other.watchdog('eu');
-    expect(replica.said.at(-1)?.missingSinceMs).toBeDefined();
-    for (const each of replica.said.slice(-1)) other.expected.mergeHeartbeat(each);
+    expect(replica.sent.at(-1)?.missingSinceMs).toBeDefined();
+    for (const each of replica.sent.slice(-1)) other.expected.mergeHeartbeat(each);
     expect(other.missing).toEqual([]);
   });
 
@@ -244,7 +244,7 @@ describe('an expected alert', () => {
     await replica.minutes(30, () => {
       replica.watchdog('eu');
       other.expected.check();
-      replica.said.splice(0).forEach((heard) => other.expected.mergeHeartbeat(heard));
+      replica.sent.splice(0).forEach((received) => other.expected.mergeHeartbeat(received));
     });
     expect(Array.from(other.expected.all[0]?.sources ?? [], ({ labels }) => labels)).toEqual([
       { cluster: 'eu' },

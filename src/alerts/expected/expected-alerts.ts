@@ -18,7 +18,7 @@ export const MISSING_ALERT_NAME = 'ExpectedAlertMissing';
 /** Lifetime of that alert without a refresh. Long enough to survive a few missed checks. */
 const ALERT_LIFETIME_MS = 300_000;
 
-export interface ExpectedPorts {
+export interface ExpectedDeps {
   readonly store: Pick<AlertStore, 'put' | 'values'>;
   readonly senders: Senders;
   readonly interner: LabelInterner;
@@ -35,7 +35,7 @@ interface ExpectedAlertsConfig {
 
 /** Heartbeat monitoring: fires an alert for each source that stops sending its expected alert. */
 export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
-  readonly #ports: ExpectedPorts;
+  readonly #deps: ExpectedDeps;
   #all: readonly ExpectedAlert[] = [];
   readonly #listeners: ((heartbeat: Heartbeat) => void)[] = [];
   readonly #missingListeners: ((heartbeat: Heartbeat) => void)[] = [];
@@ -44,9 +44,9 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
   /** The source limit is logged once per expectation and configuration load. */
   readonly #limitLogged = new WeakSet<ExpectedAlert>();
 
-  constructor(ports: ExpectedPorts) {
-    this.#ports = ports;
-    ports.senders.onMerge((sender) => this.#applySender(sender));
+  constructor(deps: ExpectedDeps) {
+    this.#deps = deps;
+    deps.senders.onMerge((sender) => this.#applySender(sender));
   }
 
   get all(): readonly ExpectedAlert[] {
@@ -71,7 +71,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
    * Applies a configuration. Also restores sources from the stored senders and alerts.
    */
   replace(expectations: readonly Expectation[]): void {
-    const { store, senders, clock, metrics } = this.#ports;
+    const { store, senders, clock, metrics } = this.#deps;
     metrics.reset();
     const previous = new Map(this.#all.map((each) => [each.expectation.name, each]));
     this.#all = expectations.map((expectation) => {
@@ -86,7 +86,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
 
   /** Only firing alerts are heartbeats: Prometheus resends a resolved alert for 15 minutes. */
   received(alerts: readonly Alert[]): void {
-    const { senders, clock } = this.#ports;
+    const { senders, clock } = this.#deps;
     const nowMs = clock.monotonic();
     for (const expected of this.#all)
       for (const alert of alerts) {
@@ -102,7 +102,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
 
   /** Merges a heartbeat reported by a peer. Returns whether it was new. */
   mergeHeartbeat({ expected: name, labels, agoMs, missingSinceMs }: Heartbeat): boolean {
-    const { senders, clock } = this.#ports;
+    const { senders, clock } = this.#deps;
     const expected = this.#all.find(({ expectation }) => expectation.name === name);
     if (expected === undefined || !matchesGroupBy(labels, expected.expectation)) return false;
     const sender = senders.get(name, labels);
@@ -129,7 +129,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
    * resolve it, and need the same start for an acknowledgement to cover it.
    */
   #mergeMissing(expected: ExpectedAlert, source: Source, missingSinceMs: number): boolean {
-    const { clock } = this.#ports;
+    const { clock } = this.#deps;
     if (!expected.isOverdue(source, clock.monotonic())) return false;
     if (missingSinceMs >= (source.missingSinceMs ?? Infinity)) return false;
     source.missingSinceMs = Math.min(missingSinceMs, clock.now());
@@ -139,7 +139,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
 
   /** The state of each source, for a peer that has just joined. */
   *latestHeartbeats(): Iterable<Heartbeat> {
-    const nowMs = this.#ports.clock.monotonic();
+    const nowMs = this.#deps.clock.monotonic();
     for (const { expectation, sources } of this.#all)
       for (const source of sources) {
         const { labels, lastSeenAtMs = -Infinity, missingSinceMs } = source;
@@ -151,7 +151,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
 
   /** Fires and resolves the missing-heartbeat alerts. Call every few seconds. */
   check(): void {
-    const { senders, clock, metrics } = this.#ports;
+    const { senders, clock, metrics } = this.#deps;
     const nowMs = clock.monotonic();
     for (const expected of this.#all) {
       let missing = 0;
@@ -185,7 +185,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
   forget(name: string, labels: Labels): boolean {
     const expected = this.#all.find(({ expectation }) => expectation.name === name);
     if (expected?.find(labels) === undefined) return false;
-    this.#ports.senders.delete(name, labels);
+    this.#deps.senders.delete(name, labels);
     this.#remove(expected, labels);
     return true;
   }
@@ -196,7 +196,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
   }
 
   #applySender({ expected: name, labels, isDeleted, changedAtMs }: Sender): void {
-    const { senders, clock } = this.#ports;
+    const { senders, clock } = this.#deps;
     const expected = this.#all.find(({ expectation }) => expectation.name === name);
     if (expected === undefined || !matchesGroupBy(labels, expected.expectation)) return;
     if (!isDeleted) {
@@ -212,7 +212,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
   #learn(expected: ExpectedAlert, labels: Labels): Source | undefined {
     const source = expected.learn(labels);
     if (source !== undefined) return source;
-    const { metrics, logger } = this.#ports;
+    const { metrics, logger } = this.#deps;
     const { name } = expected.expectation;
     metrics.ignored(name);
     if (!this.#limitLogged.has(expected))
@@ -228,13 +228,13 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
   #discoverSources(alert: Alert): void {
     const { labels, startsAtMs } = alert;
     // The store may still hold a resolved alert, whose source has recovered.
-    const isResolved = isResolvedAt(alert, this.#ports.clock.now());
+    const isResolved = isResolvedAt(alert, this.#deps.clock.now());
     const isMissing = !isResolved && labels.get('alertname') === MISSING_ALERT_NAME;
     for (const expected of this.#all) {
       const isOwnAlert = isMissing && labels.get('expected') === expected.expectation.name;
       if (!isOwnAlert && !expected.expects(labels)) continue;
       const sourceLabels = expected.sourceOf(labels);
-      if (this.#ports.senders.get(expected.expectation.name, sourceLabels)?.isDeleted === true)
+      if (this.#deps.senders.get(expected.expectation.name, sourceLabels)?.isDeleted === true)
         continue;
       const source = this.#learn(expected, sourceLabels);
       if (isOwnAlert && source !== undefined) source.missingSinceMs ??= startsAtMs;
@@ -257,12 +257,12 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
   }
 
   #resolve(expected: ExpectedAlert, source: Source): void {
-    this.#put(expected, source, this.#ports.clock.now());
+    this.#put(expected, source, this.#deps.clock.now());
     source.missingSinceMs = undefined;
   }
 
   #put({ expectation }: ExpectedAlert, source: Source, endsAtMs: number): void {
-    const { store, interner, clock } = this.#ports;
+    const { store, interner, clock } = this.#deps;
     const { name, labels, forMs } = expectation;
     const nowMs = clock.now();
     const sourceText = Object.entries(source.labels)

@@ -1,6 +1,6 @@
 import type { CodedError } from '../../base/errors.ts';
 import type { ParsedTime } from '../../base/time-format.ts';
-import { invalidBody, invalidValue, type Texts } from './source-alert.ts';
+import { invalidBody, invalidValue, type StringMap } from './source-alert.ts';
 import { parseTimestamp } from './timestamp.ts';
 
 /** Limit on labels, annotations, tags or dimensions in one field. */
@@ -66,11 +66,11 @@ export class Fields {
   }
 
   /** An object of strings or numbers, without its empty values. */
-  texts(name: string): Texts {
+  texts(name: string): StringMap {
     const fields = this.object(name);
     const keys = Object.keys(fields.#values);
     checkCount(this.#pathOf(name), keys.length, MAX_ENTRIES);
-    return filled(Object.fromEntries(keys.map((key) => [key, fields.text(key)])));
+    return withoutEmpty(Object.fromEntries(keys.map((key) => [key, fields.text(key)])));
   }
 
   #pathOf(name: string): string {
@@ -93,6 +93,6 @@ function wrongType(path: string, value: unknown, expected: string): CodedError {
 }
 
 /** The entries that are not empty. */
-export function filled(texts: Texts): Texts {
+export function withoutEmpty(texts: StringMap): StringMap {
   return Object.fromEntries(Object.entries(texts).filter(([, text]) => text !== ''));
 }

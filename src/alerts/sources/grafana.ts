@@ -1,6 +1,6 @@
 import type { Steps } from '../../base/time-slices.ts';
 import { alertmanagerAlerts } from './alertmanager.ts';
-import { Fields, filled } from './fields.ts';
+import { Fields, withoutEmpty } from './fields.ts';
 import { overrideLabels } from './labels.ts';
 import {
   type Decoded,
@@ -38,7 +38,7 @@ function unifiedAlert(alert: SourceAlert, item: Fields, org: string): SourceAler
     annotations: {
       // `__name__` annotations are internal to Grafana; the links carry the same information.
       ...Object.fromEntries(Object.entries(annotations).filter(([name]) => !/^__.*__$/.test(name))),
-      ...filled({
+      ...withoutEmpty({
         dashboard_url: item.text('dashboardURL'),
         panel_url: item.text('panelURL'),
         values: item.has('values') ? values.join(', ') : item.text('valueString'),
@@ -67,8 +67,11 @@ function legacyAlert(fields: Fields): SourceAlert {
   return {
     id: ruleId,
     keyLabels: [{ grafana_rule: ruleId }],
-    labels: overrideLabels(fields.texts('tags'), filled({ alertname: name, grafana_rule: ruleId })),
-    annotations: filled({
+    labels: overrideLabels(
+      fields.texts('tags'),
+      withoutEmpty({ alertname: name, grafana_rule: ruleId }),
+    ),
+    annotations: withoutEmpty({
       summary: fields.text('title'),
       description: fields.text('message'),
       values: matches.join(', '),

@@ -1,11 +1,11 @@
-import { filled } from './fields.ts';
-import type { Texts } from './source-alert.ts';
+import { withoutEmpty } from './fields.ts';
+import type { StringMap } from './source-alert.ts';
 
 /**
  * Applies `overrides` to the sender's labels. As in Prometheus, a conflicting label is kept as `exported_<name>`, so that
  * alerts that differ only in it stay distinct. An empty override removes the label.
  */
-export function overrideLabels(own: Texts, overrides: Texts): Texts {
+export function overrideLabels(own: StringMap, overrides: StringMap): StringMap {
   const labels = new Map(Object.entries({ ...own, ...overrides }));
   for (const [name, value] of Object.entries(own)) {
     if (labels.get(name) === value || labels.get(name) === '') continue;
@@ -13,14 +13,14 @@ export function overrideLabels(own: Texts, overrides: Texts): Texts {
     while (labels.has(exported)) exported = `exported_${exported}`;
     labels.set(exported, value);
   }
-  return filled(Object.fromEntries(labels));
+  return withoutEmpty(Object.fromEntries(labels));
 }
 
 /**
  * Converts tags to labels. A tag without a value becomes `name="true"`. A repeated tag keeps its last value, and
  * `<name>_values` lists all of them.
  */
-export function tagLabels(tags: readonly (readonly [name: string, value: string])[]): Texts {
+export function tagLabels(tags: readonly (readonly [name: string, value: string])[]): StringMap {
   const labels = new Map<string, string>();
   for (const [name, group] of Map.groupBy(tags, ([tag]) => tag)) {
     if (name === '') continue;
@@ -33,6 +33,6 @@ export function tagLabels(tags: readonly (readonly [name: string, value: string]
 }
 
 /** A string that is equal for equal label sets. */
-export function labelsKey(labels: Texts): string {
+export function labelsKey(labels: StringMap): string {
   return JSON.stringify(Object.entries(labels).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

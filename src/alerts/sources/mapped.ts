@@ -1,7 +1,7 @@
 import { messageOf } from '../../base/errors.ts';
 import type { ParsedTime } from '../../base/time-format.ts';
 import type { Steps } from '../../base/time-slices.ts';
-import { checkCount, filled } from './fields.ts';
+import { checkCount, withoutEmpty } from './fields.ts';
 import type { Mapping } from './mapping-schema.ts';
 import {
   type Decoded,
@@ -9,7 +9,7 @@ import {
   invalidValue,
   MAX_ALERTS_PER_BODY,
   type SourceAlert,
-  type Texts,
+  type StringMap,
 } from './source-alert.ts';
 import { parseTimestamp } from './timestamp.ts';
 
@@ -78,7 +78,11 @@ function alertOf(item: unknown, mapping: Mapping, renderer: JsonRenderer): Sourc
 }
 
 /** Earlier releases rounded long integers to floats. A template that fails on a float stored no alert then. */
-function roundedLabels(item: unknown, mapping: Mapping, renderer: JsonRenderer): Texts | undefined {
+function roundedLabels(
+  item: unknown,
+  mapping: Mapping,
+  renderer: JsonRenderer,
+): StringMap | undefined {
   try {
     return new RenderedFields(renderer(withIntegers(item, Number))).texts('labels', mapping.labels);
   } catch {
@@ -103,11 +107,11 @@ class RenderedFields {
     }
   }
 
-  texts(field: string, templates: Texts): Texts {
+  texts(field: string, templates: StringMap): StringMap {
     const entries = Object.entries(templates).map(
       ([name, template]) => [name, this.text(`${field}.${name}`, template)] as const,
     );
-    return filled(Object.fromEntries(entries));
+    return withoutEmpty(Object.fromEntries(entries));
   }
 
   time(field: string, template: string): ParsedTime | undefined {

@@ -1,6 +1,6 @@
 import { nonEmptyText, map, object, text, transform } from '../../base/schema/schema.ts';
 import type { Report, Schema } from '../../base/schema/schema.ts';
-import type { Texts } from './source-alert.ts';
+import type { StringMap } from './source-alert.ts';
 
 /** Extracts alerts from arbitrary JSON. All fields except `list` are templates, evaluated for each list item. */
 export interface Mapping {
@@ -8,8 +8,8 @@ export interface Mapping {
   readonly list: string;
   /** Renders to the sender's own ID of the alert; if empty, the labels identify it. */
   readonly id: string;
-  readonly labels: Texts;
-  readonly annotations: Texts;
+  readonly labels: StringMap;
+  readonly annotations: StringMap;
   /** Renders to `firing` or `resolved`. */
   readonly status: string;
   /** `startsAt` and `endsAt` render to a timestamp (see `timestamp.ts`) or an empty string. */

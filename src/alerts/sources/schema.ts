@@ -15,7 +15,7 @@ import type { Fields, Report, Schema } from '../../base/schema/schema.ts';
 import type { Secret } from '../../base/secret.ts';
 import { type Mapping, mappingSchema } from './mapping-schema.ts';
 import { type Service, SERVICES } from './services.ts';
-import type { Texts } from './source-alert.ts';
+import type { StringMap } from './source-alert.ts';
 
 const KINDS = ['grafana', 'alertmanager', 'json'] as const;
 
@@ -30,7 +30,7 @@ export interface SourceConfig {
   readonly name: string;
   readonly format: SourceFormat;
   /** Added to every alert. An empty value removes the label. */
-  readonly labels: Texts;
+  readonly labels: StringMap;
   /** Authenticates a request without a web server user. */
   readonly token: Secret | undefined;
   readonly tokenFile: string | undefined;

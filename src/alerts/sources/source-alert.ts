@@ -2,7 +2,7 @@ import { CodedError } from '../../base/errors.ts';
 import type { ParsedTime } from '../../base/time-format.ts';
 
 /** Labels or annotations. */
-export type Texts = Readonly<Record<string, string>>;
+export type StringMap = Readonly<Record<string, string>>;
 
 /** Senders never resolve their test messages. This outlasts the default `group_wait`, so the test is notified. */
 export const TEST_ALERT_TTL_MS = 5 * 60_000;
@@ -17,11 +17,11 @@ export interface SourceAlert {
   /** Distinguishes alerts with equal labels, such as those of two Grafana organizations. */
   readonly scope?: string;
   /** Label subsets that find the stored alert if it or this message has no `id`, most specific first. */
-  readonly keyLabels?: readonly Texts[];
-  readonly labels: Texts;
+  readonly keyLabels?: readonly StringMap[];
+  readonly labels: StringMap;
   /** The labels that earlier releases derived from the same message, if different. Alerts they stored have these. */
-  readonly legacyLabels?: Texts | undefined;
-  readonly annotations: Texts;
+  readonly legacyLabels?: StringMap | undefined;
+  readonly annotations: StringMap;
   /** `updated` changes the labels of a firing alert and never starts one. */
   readonly status: 'firing' | 'resolved' | 'updated';
   readonly startsAt?: ParsedTime | undefined;

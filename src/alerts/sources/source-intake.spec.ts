@@ -7,7 +7,7 @@ import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import { LabelInterner } from '../../labels/interner.ts';
-import type { Texts } from './source-alert.ts';
+import type { StringMap } from './source-alert.ts';
 import { SourceAlertIndex } from '../source-alert-index.ts';
 import { SourceIntake } from './source-intake.ts';
 import {
@@ -63,7 +63,7 @@ async function send(name: string, body: unknown, extensions?: string): Promise<v
   ]);
 }
 
-function firing(): readonly Texts[] {
+function firing(): readonly StringMap[] {
   return store
     .snapshot()
     .filter((alert) => !isResolvedAt(alert, clock.now()))

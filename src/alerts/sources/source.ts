@@ -2,7 +2,7 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import { alertmanagerAlerts } from './alertmanager.ts';
-import { filled } from './fields.ts';
+import { withoutEmpty } from './fields.ts';
 import { grafanaAlerts } from './grafana.ts';
 import { identityOf } from './identity.ts';
 import { overrideLabels } from './labels.ts';
@@ -11,7 +11,7 @@ import type { Mapping } from './mapping-schema.ts';
 import { readBody } from './read-body.ts';
 import type { SourceConfig } from './schema.ts';
 import { SERVICE_MAPPINGS } from './services.ts';
-import { type Decoded, invalidBody, type SourceAlert, type Texts } from './source-alert.ts';
+import { type Decoded, invalidBody, type SourceAlert, type StringMap } from './source-alert.ts';
 
 /** Dependencies of a `Source`. */
 export interface SourceDeps {
@@ -24,7 +24,7 @@ export interface SourceDeps {
 export interface IncomingAlert extends SourceAlert {
   /** See `ID_ANNOTATION`. */
   readonly identity: string;
-  readonly legacyLabels: Texts;
+  readonly legacyLabels: StringMap;
   readonly ttlMs: number;
   readonly generatorUrl: string;
 }
@@ -102,7 +102,7 @@ export class Source {
       ...alert,
       identity: identityOf(name, alert),
       labels: sanitize(overrideLabels(alert.labels, labels), isValidName),
-      legacyLabels: filled({ ...(alert.legacyLabels ?? alert.labels), ...labels }),
+      legacyLabels: withoutEmpty({ ...(alert.legacyLabels ?? alert.labels), ...labels }),
       annotations: sanitize(alert.annotations, isValidName),
       ttlMs: Math.min(alert.ttlMs ?? Infinity, resolveTimeoutMs),
       generatorUrl: URL.canParse(generatorUrl) ? generatorUrl.toWellFormed() : '',
@@ -152,7 +152,7 @@ function digest(text: string): Buffer {
 }
 
 /** Senders cannot know which names are valid here (see `classic-mode`), and a tag's name must not lose an alert. */
-function sanitize(texts: Texts, isValidName: NameCheck): Texts {
+function sanitize(texts: StringMap, isValidName: NameCheck): StringMap {
   return Object.fromEntries(
     Object.entries(texts).map(([name, value]) => [
       isValidName(name) ? name : name.replaceAll(/^(?=\d|$)|\W/gu, '_'),

@@ -5,7 +5,7 @@ import { HttpMetrics } from './http.metrics.ts';
 it('observes duration by handler, method and code, and size by handler and method', async () => {
   const registry = new Registry();
   const metrics = new HttpMetrics(registry);
-  const answers = [
+  const responses = [
     ['/a', 'post', 200],
     ['/a', 'post', 200],
     ['/a', 'post', 400],
@@ -13,7 +13,8 @@ it('observes duration by handler, method and code, and size by handler and metho
     ['/b', 'get', 200],
     ['/a', 'post', 200],
   ] as const;
-  for (const [handler, method, status] of answers) metrics.observe(handler, method, status, 0.2, 5);
+  for (const [handler, method, status] of responses)
+    metrics.observe(handler, method, status, 0.2, 5);
   const counts = (await registry.metrics()).split('\n').filter((line) => line.includes('_count'));
   const duration = 'alertmanager_http_request_duration_seconds_count';
   const size = 'alertmanager_http_response_size_bytes_count';

@@ -26,7 +26,7 @@ afterEach(() => {
 });
 
 /** Sends the parts in order, and returns the first lines of the responses received before the connection closes. */
-function ask(...parts: readonly string[]): Promise<readonly string[]> {
+function send(...parts: readonly string[]): Promise<readonly string[]> {
   return new Promise((resolve, reject) => {
     let text = '';
     const socket = connect((server.address() as AddressInfo).port, '127.0.0.1', () => {
@@ -58,7 +58,7 @@ describe('requests whose lines end in LF', () => {
       'POST /a \n\xfc\r\n\n\n 127.0.0.1',
     ],
   ])('%s get a response, then the connection closes', async (_name, parts, expected) => {
-    expect(await ask(...parts)).toEqual([OK]);
+    expect(await send(...parts)).toEqual([OK]);
     expect(served).toEqual([expected]);
   });
 });
@@ -73,13 +73,13 @@ describe('rejected requests', () => {
     ],
     ['a head without end', `GET /a HTTP/1.1\nHost: a\n${'x: y\n'.repeat(20_000)}`],
   ])('is %s', async (_name, text) => {
-    expect(await ask(text)).toEqual([BAD]);
+    expect(await send(text)).toEqual([BAD]);
     expect(served).toEqual([]);
   });
 
   it('include a bare-LF request after another request, which is not handled twice', async () => {
     const first = 'POST /a HTTP/1.1\r\nHost: a\r\nContent-Length: 0\r\n\r\n';
-    await ask(`${first}POST /b HTTP/1.1\nHost: a\nContent-Length: 0\n\n`);
+    await send(`${first}POST /b HTTP/1.1\nHost: a\nContent-Length: 0\n\n`);
     expect(served.map((each) => each.split(' ')[1])).toEqual(['/a']);
   });
 });

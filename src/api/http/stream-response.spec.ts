@@ -14,7 +14,7 @@ let server: FastifyInstance | undefined;
 let counted: unknown;
 afterEach(() => server?.close());
 
-async function asked(printing: () => ResponseChunks): Promise<IncomingMessage> {
+async function request(printing: () => ResponseChunks): Promise<IncomingMessage> {
   const slices = new TimeSlices(new NodeClock());
   server = fastify({ forceCloseConnections: true });
   server.get('/', async (_request, reply) => {
@@ -50,7 +50,7 @@ async function bodyOf(response: IncomingMessage): Promise<string> {
 }
 
 it('sends all chunks unchanged, with the response headers', async () => {
-  const response = await asked(() => letters(200, { parts: 0 }));
+  const response = await request(() => letters(200, { parts: 0 }));
   expect(response.headers).toMatchObject({ 'x-own': 'kept', 'transfer-encoding': 'chunked' });
   await idle();
   const expected = Array.from({ length: 200 }, (_, i) => String.fromCharCode(65 + (i % 26)));
@@ -59,14 +59,14 @@ it('sends all chunks unchanged, with the response headers', async () => {
 });
 
 it('sets Content-Length on a short response', async () => {
-  const response = await asked(() => letters(0, { parts: 0 }));
+  const response = await request(() => letters(0, { parts: 0 }));
   expect(response.headers).toMatchObject({ 'content-length': '1', 'x-own': 'kept' });
   expect(await bodyOf(response)).toBe('.');
 });
 
 it('respects backpressure and stops when the client disconnects', async () => {
   const printed = { parts: 0 };
-  const response = await asked(() => letters(10_000, printed));
+  const response = await request(() => letters(10_000, printed));
   await once(response, 'readable');
   let before = -1;
   // The kernel's socket buffers hold a few megabytes.
@@ -81,7 +81,7 @@ it('respects backpressure and stops when the client disconnects', async () => {
 });
 
 it('aborts the connection if serialization fails', async () => {
-  const response = await asked(function* () {
+  const response = await request(function* () {
     yield Buffer.from('[1,');
     throw new Error('no');
   });

@@ -56,9 +56,9 @@ describe('the web UI', () => {
   it('has a new nonce each time', () => {
     let count = 0;
     const page = new Page(FILES, { nonce: () => `n${++count}`, config: () => undefined });
-    const ask = (): string | undefined =>
+    const query = (): string | undefined =>
       page.respond({ method: 'GET', path: '/', acceptEncoding: '' })?.body.toString();
-    expect(ask()).not.toBe(ask());
+    expect(query()).not.toBe(query());
   });
 
   it.each([

@@ -40,7 +40,7 @@ const alerts = (change: Readonly<Record<number, unknown>> = {}): unknown[] =>
       change[i] ?? { labels: { alertname: 'a', i: String(i) }, annotations: { of: `${i}` } },
   );
 
-function refusal(body: string): Pick<ApiError, 'status' | 'body'> {
+function rejection(body: string): Pick<ApiError, 'status' | 'body'> {
   try {
     resultOf(intake.acceptInSteps(body, RESOLVE_TIMEOUT_MS));
   } catch (error) {
@@ -58,20 +58,20 @@ describe('a long body', () => {
   });
 
   it('stores nothing if its last alert is malformed', () => {
-    const { status, body } = refusal(JSON.stringify(alerts({ [COUNT - 1]: { labels: 1 } })));
+    const { status, body } = rejection(JSON.stringify(alerts({ [COUNT - 1]: { labels: 1 } })));
     expect([status, body]).toEqual([400, expect.stringContaining('cannot unmarshal number')]);
     expect(store.size).toBe(0);
   });
 
   it('reports which alert has no labels', () => {
-    const { status, body } = refusal(JSON.stringify(alerts({ [COUNT - 5]: {} })));
+    const { status, body } = rejection(JSON.stringify(alerts({ [COUNT - 5]: {} })));
     expect([status, body]).toEqual([422, expect.stringContaining(`${COUNT - 5}.labels in body`)]);
     expect(store.size).toBe(0);
   });
 
   it('stores valid alerts and reports each invalid one', async () => {
     const bad = { labels: { 'no-name': 'x' } };
-    const { status, body } = refusal(JSON.stringify(alerts({ 1: bad, [COUNT - 1]: bad })));
+    const { status, body } = rejection(JSON.stringify(alerts({ 1: bad, [COUNT - 1]: bad })));
     expect(status).toBe(400);
     expect(body.match(/invalid name/g)).toHaveLength(2);
     expect(store.size).toBe(COUNT - 2);

@@ -22,7 +22,7 @@ const one = (fields: object): Alert => {
   if (alert === undefined) throw new Error('not valid');
   return alert;
 };
-const refusal = (body: string): ApiError => {
+const rejection = (body: string): ApiError => {
   try {
     decode(body);
   } catch (error) {
@@ -201,7 +201,7 @@ describe('a rejected body', () => {
       'parsing alerts body from "" failed, because json: cannot unmarshal number into Go struct field .startsAt of type string',
     ],
   ])('%s', (_name, body, status, code, message) => {
-    const error = refusal(body);
+    const error = rejection(body);
     expect(error.status).toBe(status);
     expect(JSON.parse(error.body)).toEqual({ code, message });
   });

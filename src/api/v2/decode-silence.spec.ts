@@ -16,7 +16,7 @@ const GOOD = {
 const HOUR_NS = 3_600_000_000_000n;
 const NOON_NS = BigInt(NOW) * 1_000_000n;
 
-function refusal(body: string): ApiError {
+function rejection(body: string): ApiError {
   try {
     decodeSilence(body, NOW);
   } catch (error) {
@@ -69,10 +69,10 @@ describe('a posted silence', () => {
   });
 
   it('reports an invalid time first, and otherwise the first wrong type', () => {
-    const first = refusal('{"comment":5,"createdBy":6}');
+    const first = rejection('{"comment":5,"createdBy":6}');
     expect(first.message).toContain('Silence.comment');
-    expect(refusal('{"comment":5,"endsAt":"x"}').message).toContain('parsing time "x"');
-    expect(refusal('{"comment":5,"id":6}').message).toContain('.id of type string');
+    expect(rejection('{"comment":5,"endsAt":"x"}').message).toContain('parsing time "x"');
+    expect(rejection('{"comment":5,"id":6}').message).toContain('.id of type string');
   });
 
   it.each([
@@ -82,7 +82,8 @@ describe('a posted silence', () => {
     const matchers = [1, 2].map((n) => ({ name: `n${n}`, value: 'a'.repeat(32_769), isRegex }));
     const body = JSON.stringify({ ...GOOD, matchers });
     if (status === undefined) expect(decodeSilence(body, NOW).matcherSets[0]).toHaveLength(2);
-    else expect(refusal(body)).toMatchObject({ status, message: expect.stringContaining('65536') });
+    else
+      expect(rejection(body)).toMatchObject({ status, message: expect.stringContaining('65536') });
   });
 
   it('is always either decoded or rejected with a reason', () => {

@@ -75,8 +75,8 @@ class Reply {
   }
 }
 
-async function refusal(answer: Promise<unknown>): Promise<ApiError> {
-  return answer.then(
+async function rejection(response: Promise<unknown>): Promise<ApiError> {
+  return response.then(
     () => {
       throw new Error('was accepted');
     },
@@ -88,19 +88,19 @@ describe('POST of a silence', () => {
   it('responds once the silence is on disk', async () => {
     const { controller, journal } = open();
     journal.hold();
-    let answered = false;
-    const answer = controller.post(BODY, REQUEST).finally(() => (answered = true));
+    let hasResponded = false;
+    const response = controller.post(BODY, REQUEST).finally(() => (hasResponded = true));
     await new Promise(setImmediate);
-    expect(answered).toBe(false);
+    expect(hasResponded).toBe(false);
     journal.release();
-    expect((await answer).toString()).toBe('{"silenceID":"s1"}\n');
+    expect((await response).toString()).toBe('{"silenceID":"s1"}\n');
     expect(journal.records.has('s1')).toBe(true);
   });
 
   it('returns 500 with the reason when the disk is full', async () => {
     const { controller, journal, logger } = open();
     journal.error = new Error('ENOSPC: no space left on device');
-    const { status, body } = await refusal(controller.post(BODY, REQUEST));
+    const { status, body } = await rejection(controller.post(BODY, REQUEST));
     expect(status).toBe(500);
     expect(body).toBe('"silence could not be stored: ENOSPC: no space left on device"\n');
     expect(logger.lines).toMatchObject([{ level: 'error', message: 'Failed to create silence' }]);
@@ -116,7 +116,7 @@ describe('POST of a silence', () => {
   ])('returns 400 if %s', async (_, over, message) => {
     const { controller } = open(over);
     await controller.post(BODY, REQUEST);
-    const { status, body } = await refusal(controller.post(BODY.replace('"c"', '"cc"'), REQUEST));
+    const { status, body } = await rejection(controller.post(BODY.replace('"c"', '"cc"'), REQUEST));
     expect([status, body]).toEqual([400, `${JSON.stringify(message)}\n`]);
   });
 });
@@ -128,7 +128,7 @@ describe('the log', () => {
     ['not JSON', 0],
   ])('for a rejection of %s has %d lines', async (body, lines) => {
     const { controller, logger } = open();
-    await refusal(controller.post(body, REQUEST));
+    await rejection(controller.post(body, REQUEST));
     expect(logger.lines).toHaveLength(lines);
   });
 });
@@ -139,7 +139,7 @@ describe('DELETE of a silence', () => {
     await controller.post(BODY, REQUEST);
     journal.error = new Error('full');
     const reply = new Reply();
-    expect(await refusal(controller.expire('s1', REQUEST, reply.asReply))).toMatchObject({
+    expect(await rejection(controller.expire('s1', REQUEST, reply.asReply))).toMatchObject({
       status: 500,
     });
     expect(silences.get('s1', NOW)?.state).toBe('active');

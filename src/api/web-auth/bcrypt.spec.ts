@@ -12,14 +12,14 @@ describe('bcrypt', () => {
   afterAll(() => verifier.close());
 
   it('verifies passwords on a worker thread, in order', async () => {
-    const answers = await Promise.all([
+    const results = await Promise.all([
       verifier.verify('secret', OF_SECRET),
       verifier.verify('Secret', OF_SECRET),
       verifier.verify('fakepassword', OF_FAKE),
       verifier.verify('', OF_SECRET),
       verifier.verify('secret', decoyOf([OF_SECRET])),
     ]);
-    expect(answers).toEqual([true, false, true, false, false]);
+    expect(results).toEqual([true, false, true, false, false]);
   });
 
   it('recovers after its thread exits', async () => {

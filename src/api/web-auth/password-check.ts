@@ -3,7 +3,7 @@ import type { Clock } from '../../base/clock.ts';
 import { FailureThrottle } from './failure-throttle.ts';
 
 /** Per cache. Successes and failures are cached separately, so that guessing cannot evict valid credentials. */
-const MAX_KNOWN = 1000;
+const MAX_CACHED = 1000;
 /** At bcrypt cost 10, a full queue drains within seconds. */
 const MAX_PENDING = 32;
 
@@ -23,8 +23,8 @@ export interface Credentials {
 
 /** `wait`: the address is throttled or the queue is full; retry after `ms`. */
 export type CheckResult =
-  | { readonly kind: 'right' }
-  | { readonly kind: 'wrong' }
+  | { readonly kind: 'valid' }
+  | { readonly kind: 'invalid' }
   | { readonly kind: 'wait'; readonly ms: number };
 
 export interface PasswordCheckOptions {
@@ -40,8 +40,8 @@ export interface PasswordCheckOptions {
  */
 export class PasswordCheck {
   readonly #options: PasswordCheckOptions;
-  readonly #right = new Set<string>();
-  readonly #wrong = new Set<string>();
+  readonly #valid = new Set<string>();
+  readonly #invalid = new Set<string>();
   readonly #pending = new Map<string, Promise<CheckResult>>();
   readonly #throttle = new FailureThrottle();
 
@@ -50,10 +50,10 @@ export class PasswordCheck {
   }
 
   /** The cached result, if any. */
-  known(credentials: Credentials): CheckResult | undefined {
+  cached(credentials: Credentials): CheckResult | undefined {
     const key = this.#key(credentials);
-    if (this.#right.has(key)) return { kind: 'right' };
-    return this.#wrong.has(key) ? { kind: 'wrong' } : undefined;
+    if (this.#valid.has(key)) return { kind: 'valid' };
+    return this.#invalid.has(key) ? { kind: 'invalid' } : undefined;
   }
 
   /** Verifies uncached credentials. Rejects if the verifier fails. */
@@ -77,10 +77,10 @@ export class PasswordCheck {
     const { verifier, clock } = this.#options;
     const { password, hash, exists } = credentials;
     // The decoy is verified too, so that timing does not reveal which users exist.
-    const isRight = (await verifier.verify(password, hash)) && exists;
-    remember(isRight ? this.#right : this.#wrong, key);
-    if (isRight) this.#throttle.refund(address, clock.monotonic());
-    return { kind: isRight ? 'right' : 'wrong' };
+    const isValid = (await verifier.verify(password, hash)) && exists;
+    remember(isValid ? this.#valid : this.#invalid, key);
+    if (isValid) this.#throttle.refund(address, clock.monotonic());
+    return { kind: isValid ? 'valid' : 'invalid' };
   }
 
   #key({ user, password, hash, exists }: Credentials): string {
@@ -89,11 +89,11 @@ export class PasswordCheck {
   }
 }
 
-function remember(known: Set<string>, key: string): void {
-  known.add(key);
-  if (known.size <= MAX_KNOWN) return;
-  for (const oldest of known) {
-    known.delete(oldest);
+function remember(cached: Set<string>, key: string): void {
+  cached.add(key);
+  if (cached.size <= MAX_CACHED) return;
+  for (const oldest of cached) {
+    cached.delete(oldest);
     return;
   }
 }

@@ -144,8 +144,8 @@ export class WebAuth {
     if (authentication.kind === 'identified') return authentication.identity;
     const basicAuth = readBasicAuth(request.headers.authorization);
     if (authentication.kind !== 'password' || basicAuth === undefined) return undefined;
-    const known = this.#options.passwords.known(this.#credentials(settings, basicAuth));
-    return known?.kind === 'right' ? namedIdentity('basic', basicAuth.user) : undefined;
+    const cached = this.#options.passwords.cached(this.#credentials(settings, basicAuth));
+    return cached?.kind === 'valid' ? namedIdentity('basic', basicAuth.user) : undefined;
   }
 
   #authenticate(settings: WebConfig, exchange: Exchange): void {
@@ -184,9 +184,9 @@ export class WebAuth {
       if (rejection === undefined) this.#admit(exchange, namedIdentity('basic', basicAuth.user));
       else this.#reject(exchange, rejection);
     };
-    const known = passwords.known(credentials);
-    if (known !== undefined) {
-      onResult(known);
+    const cached = passwords.cached(credentials);
+    if (cached !== undefined) {
+      onResult(cached);
       return;
     }
     passwords
@@ -234,9 +234,9 @@ export class WebAuth {
 
 function rejectionOf(result: CheckResult, unauthorized: Rejection): Rejection | undefined {
   switch (result.kind) {
-    case 'right':
+    case 'valid':
       return undefined;
-    case 'wrong':
+    case 'invalid':
       return unauthorized;
     case 'wait': {
       const headers = { 'retry-after': String(Math.ceil(result.ms / 1000)) };

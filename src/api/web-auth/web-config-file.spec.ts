@@ -67,10 +67,10 @@ describe('the active web settings', () => {
 
   it('use a new certificate once its key matches', async () => {
     const file = open();
-    const former = file.current.tls;
+    const previous = file.current.tls;
     texts.set('/k', OTHER_KEY);
     await clock.advance(250);
-    expect(file.current.tls).toBe(former);
+    expect(file.current.tls).toBe(previous);
     texts.set('/k', `${KEY}\n`);
     await clock.advance(250);
     expect(file.current.tls?.context.key).toBe(`${KEY}\n`);

@@ -23,7 +23,7 @@ function load(text: string): LoadedWebConfig {
   return loadWebConfig({ text, file: '/etc/web/web.yml', read });
 }
 
-function refusalOf(text: string): string {
+function rejectionOf(text: string): string {
   try {
     load(text);
   } catch (error) {
@@ -167,13 +167,13 @@ describe('a web configuration file', () => {
     ],
     ['rate_limit: { interval: 1x }', 'rate_limit.interval: '],
   ])('is rejected for %j', (text, said) => {
-    const refusal = refusalOf(text);
-    expect(refusal).toContain(said);
-    expect(refusal).toMatch(/^\/etc\/web\/web\.yml:\d+:\d+: /);
+    const rejection = rejectionOf(text);
+    expect(rejection).toContain(said);
+    expect(rejection).toMatch(/^\/etc\/web\/web\.yml:\d+:\d+: /);
   });
 
   it('does not reveal an invalid hash', () => {
-    expect(refusalOf('basic_auth_users: { a: hunter2 }')).not.toContain('hunter2');
+    expect(rejectionOf('basic_auth_users: { a: hunter2 }')).not.toContain('hunter2');
   });
 
   it('needs no HTTP/2 cipher if HTTP/2 is off', () => {
@@ -189,7 +189,7 @@ describe('a web configuration file', () => {
         fc.string(),
         fc.constantFrom('', TLS, 'basic_auth_users:\n  a: '),
         (text, before) => {
-          expect(typeof refusalOf(before + text)).toBe('string');
+          expect(typeof rejectionOf(before + text)).toBe('string');
         },
       ),
     );

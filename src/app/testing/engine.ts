@@ -226,7 +226,7 @@ export class Engine {
   }
 
   /** Makes a receiver reject every notification permanently. */
-  refuse(receiver: string): void {
+  rejectNotifications(receiver: string): void {
     this.#machine.broken.set(receiver, 'no such channel');
   }
 

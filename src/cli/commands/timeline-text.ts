@@ -80,19 +80,19 @@ export function formatTimeline({ events, gaps }: Timeline): string {
 function formatEvent(event: TimelineEvent): string {
   const { kind, muted, receivers = [], receiver = '', escalation, by, comment, until } = event;
   const user = by === undefined ? '' : ` by ${by}`;
-  const remark = comment === undefined ? '' : `: ${comment}`;
+  const suffix = comment === undefined ? '' : `: ${comment}`;
   switch (kind) {
     case 'fired':
       return kind;
     case 'resolved':
-      return `resolved${user}${remark}`;
+      return `resolved${user}${suffix}`;
     case 'muted':
       return `${muted === undefined ? kind : formatMute(muted)} for ${receivers.join(', ')}`;
     case 'escalated':
       return `escalated to ${receiver}${escalation === undefined ? '' : ` ${formatEscalationCause(escalation)}`}`;
     case 'acknowledged': {
       const end = until === undefined ? '' : ` until ${localRfc3339(until)}`;
-      return `acknowledged${user}${end}${remark}`;
+      return `acknowledged${user}${end}${suffix}`;
     }
     case 'unacknowledged':
       return `unacknowledged${user}`;

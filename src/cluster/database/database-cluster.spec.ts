@@ -125,8 +125,8 @@ class Replica {
     claim.begin();
     sent.push(`${group} by ${this.#name}`);
     await new Promise<void>((resolve) => clock.after(50, resolve));
-    const said = { firing: [1n], resolved: [], receiverData: new Map(), expiryMs: 0 };
-    if (this.#lives()) await log.record(group, said, clock.now());
+    const entry = { firing: [1n], resolved: [], receiverData: new Map(), expiryMs: 0 };
+    if (this.#lives()) await log.record(group, entry, clock.now());
     claim.end();
   }
 

@@ -6,7 +6,7 @@ import type { Logger } from '../../base/logger.ts';
 import type { Random } from '../../base/random.ts';
 import { Cluster, type ClusterDelegate } from '../cluster.ts';
 import type { ClusterMetrics } from '../cluster.metrics.ts';
-import { AskingPeers } from './asking-peers.ts';
+import { RefreshingPeers } from './refreshing-peers.ts';
 import { endpointOf, Replicas } from './replicas.ts';
 import { seal, unseal } from './sealed.ts';
 import type { OwnReplica, ReplicaRow, SharedDatabase } from '../../state/shared/shared-database.ts';
@@ -36,7 +36,7 @@ export interface DatabaseClusterOptions extends OwnReplica {
   readonly settleTimeoutMs: number;
 }
 
-export interface DatabaseClusterPorts {
+export interface DatabaseClusterDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -47,7 +47,7 @@ export interface DatabaseClusterPorts {
   /** The peer cache, which lets a restarted replica find its peers while the database is unreachable. */
   readonly file: Pick<ReplacedFile, 'read' | 'write'>;
   /** Wraps the delegate that handles messages from peers. */
-  readonly heard?: (delegate: ClusterDelegate) => ClusterDelegate;
+  readonly wrapDelegate?: (delegate: ClusterDelegate) => ClusterDelegate;
   /** Overrides message encryption, which long simulations skip for speed. */
   readonly sealing?: typeof SEALING;
 }
@@ -74,10 +74,10 @@ const peerCacheSchema = z.object({
  */
 export class DatabaseCluster {
   readonly cluster: Cluster;
-  readonly peers: AskingPeers;
+  readonly peers: RefreshingPeers;
   readonly state: SharedState;
   readonly #name: string;
-  readonly #ports: DatabaseClusterPorts;
+  readonly #deps: DatabaseClusterDeps;
   #replicas: Replicas | undefined;
   /** The key that encrypts peer messages. Undefined until it is read from the database or the peer cache. */
   #key: Uint8Array | undefined;
@@ -85,11 +85,11 @@ export class DatabaseCluster {
   #savedPeerCache = '';
   #loadedRecords: readonly EncodedRecord[] = [];
 
-  constructor(options: DatabaseClusterOptions, ports: DatabaseClusterPorts) {
-    const { clock, random, logger, database, metrics } = ports;
+  constructor(options: DatabaseClusterOptions, deps: DatabaseClusterDeps) {
+    const { clock, random, logger, database, metrics } = deps;
     const { name, address, peerTimeoutMs, settleTimeoutMs } = options;
     this.#name = name;
-    this.#ports = ports;
+    this.#deps = deps;
     const replica = { name, address };
     this.state = new SharedState({
       database,
@@ -118,7 +118,7 @@ export class DatabaseCluster {
         membership: (delegate) => (this.#replicas = this.#openReplicas(replica, delegate)),
       },
     );
-    this.peers = new AskingPeers(this.cluster.peers, this.#knowledge(), clock);
+    this.peers = new RefreshingPeers(this.cluster.peers, this.#sharedLog(), clock);
   }
 
   /**
@@ -145,7 +145,7 @@ export class DatabaseCluster {
   /** Finishes pending writes and releases the lease. */
   async close(): Promise<void> {
     const never = new AbortController().signal;
-    await Promise.race([this.state.stop(), sleep(this.#ports.clock, CLOSE_TIMEOUT_MS, never)]);
+    await Promise.race([this.state.stop(), sleep(this.#deps.clock, CLOSE_TIMEOUT_MS, never)]);
   }
 
   /** Identifies this replica to the history. */
@@ -170,19 +170,25 @@ export class DatabaseCluster {
       this.#mustReloadKey = true;
       throw error;
     }
-    return this.#sealing.seal(key, replicas.receive(message), this.#ports.random);
+    return this.#sealing.seal(key, replicas.receive(message), this.#deps.random);
   }
 
   get #sealing(): typeof SEALING {
-    return this.#ports.sealing ?? SEALING;
+    return this.#deps.sealing ?? SEALING;
   }
 
   #openReplicas(replica: OwnReplica, delegate: ClusterDelegate): Replicas {
-    const { clock, random, logger, post, heard = (each: ClusterDelegate) => each } = this.#ports;
+    const {
+      clock,
+      random,
+      logger,
+      post,
+      wrapDelegate = (each: ClusterDelegate) => each,
+    } = this.#deps;
     return new Replicas(replica, {
       clock,
       logger,
-      delegate: heard(delegate),
+      delegate: wrapDelegate(delegate),
       isInformed: () => this.state.readAtMs > -Infinity,
       post: async (address, message) => {
         const key = this.#key;
@@ -202,7 +208,7 @@ export class DatabaseCluster {
   }
 
   async #loadKey(): Promise<void> {
-    const { database, logger } = this.#ports;
+    const { database, logger } = this.#deps;
     try {
       this.#key = await database.key();
       this.#mustReloadKey = false;
@@ -214,7 +220,7 @@ export class DatabaseCluster {
 
   /** Writes the peer cache if it has changed. */
   #savePeerCache(): void {
-    const { file, logger } = this.#ports;
+    const { file, logger } = this.#deps;
     if (this.#key === undefined) return;
     const key = Buffer.from(this.#key).toString('base64');
     const text = JSON.stringify({ key, others: this.#replicas?.others ?? [] });
@@ -227,7 +233,7 @@ export class DatabaseCluster {
 
   /** Restores the key and the peers from the peer cache. */
   #loadPeerCache(): void {
-    const { file, clock, logger } = this.#ports;
+    const { file, clock, logger } = this.#deps;
     try {
       const text = file.read();
       if (text === undefined) return;
@@ -241,7 +247,7 @@ export class DatabaseCluster {
   }
 
   /** Tracks how current this replica's view is, through either the database or HTTP. */
-  #knowledge(): ConstructorParameters<typeof AskingPeers>[1] {
+  #sharedLog(): ConstructorParameters<typeof RefreshingPeers>[1] {
     const { state } = this;
     const syncedAtMs = (): number => this.#replicas?.syncedAtMs ?? -Infinity;
     return {

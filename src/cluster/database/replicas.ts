@@ -43,7 +43,7 @@ export interface ReplicasOptions {
   readonly address: string;
 }
 
-export interface ReplicasPorts {
+export interface ReplicasDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   /** Posts a message and returns the response body. Rejects within seconds if there is no response. */
@@ -81,7 +81,7 @@ export class Replicas implements Membership {
   readonly healthScore = 0;
   readonly #self: ClusterMember;
   readonly #options: ReplicasOptions;
-  readonly #ports: ReplicasPorts;
+  readonly #deps: ReplicasDeps;
   readonly #remotes = new Map<string, Remote>();
   /** Replicas that announced their leave. Their lease may outlast it. */
   readonly #left = new Set<string>();
@@ -91,11 +91,11 @@ export class Replicas implements Membership {
   #timer: Timer | undefined;
   #isStopped = false;
 
-  constructor(options: ReplicasOptions, ports: ReplicasPorts) {
+  constructor(options: ReplicasOptions, deps: ReplicasDeps) {
     this.#options = options;
-    this.#ports = ports;
+    this.#deps = deps;
     this.#self = memberOf(options, PROTOCOL_VERSION);
-    this.#checkedAtMs = ports.clock.monotonic();
+    this.#checkedAtMs = deps.clock.monotonic();
   }
 
   get queued(): number {
@@ -105,8 +105,8 @@ export class Replicas implements Membership {
   /** Monotonic time up to which all broadcasts have been received; -Infinity while the members are unknown. */
   get syncedAtMs(): number {
     const alive = this.#alive();
-    if (alive.length === 0 && !this.#ports.isInformed()) return -Infinity;
-    return Math.min(this.#ports.clock.monotonic(), ...alive.map(({ syncedAtMs }) => syncedAtMs));
+    if (alive.length === 0 && !this.#deps.isInformed()) return -Infinity;
+    return Math.min(this.#deps.clock.monotonic(), ...alive.map(({ syncedAtMs }) => syncedAtMs));
   }
 
   get discovered(): Promise<void> {
@@ -118,7 +118,7 @@ export class Replicas implements Membership {
   }
 
   start(): void {
-    this.#ports.delegate.joined(this.#self);
+    this.#deps.delegate.joined(this.#self);
     this.#scheduleHeartbeats();
     for (const remote of this.#alive()) this.#heartbeat(remote);
   }
@@ -148,7 +148,7 @@ export class Replicas implements Membership {
     data: Uint8Array,
     timeoutMs: number,
   ): Promise<Uint8Array> {
-    const { clock, post } = this.#ports;
+    const { clock, post } = this.#deps;
     const remote = this.#remotes.get(name);
     if (remote === undefined) throw new CodedError('replica-unknown', `unknown replica ${name}`);
     const request = this.#encode({ isLinkBatch: true, parts: slices(data) });
@@ -172,7 +172,7 @@ export class Replicas implements Membership {
 
   /** Applies the rows of the replicas table, read at the monotonic time `atMs`. */
   listed(replicas: readonly ListedReplica[], atMs: number): void {
-    const sinceMs = this.#ports.clock.monotonic() - atMs;
+    const sinceMs = this.#deps.clock.monotonic() - atMs;
     const listed = new Map(replicas.map((each) => [each.name, each]));
     for (const [name, remote] of this.#remotes)
       if (!listed.has(name)) remote.leaseUntilMs = -Infinity;
@@ -203,7 +203,7 @@ export class Replicas implements Membership {
       this.#checkLiveness();
     }
     for (const each of message.others) this.#register(each);
-    const { delegate } = this.#ports;
+    const { delegate } = this.#deps;
     if (message.isLinkBatch === true) {
       const receipt = delegate.linkBatch(Buffer.concat(message.parts));
       return this.#encode({ isLinkBatch: true, parts: [receipt] });
@@ -223,7 +223,7 @@ export class Replicas implements Membership {
   }
 
   async leave(timeoutMs: number): Promise<void> {
-    const { clock, post } = this.#ports;
+    const { clock, post } = this.#deps;
     this.#stopHeartbeats();
     const announcement = this.#encode({ isLeaving: true });
     const requests = this.#alive().map(({ address }) => post(address, announcement));
@@ -231,7 +231,7 @@ export class Replicas implements Membership {
       Promise.allSettled(requests),
       new Promise<void>((resolve) => clock.after(timeoutMs, resolve)),
     ]);
-    this.#ports.delegate.left(this.#self);
+    this.#deps.delegate.left(this.#self);
   }
 
   stop(): Promise<void> {
@@ -246,7 +246,7 @@ export class Replicas implements Membership {
   }
 
   #scheduleHeartbeats(): void {
-    this.#timer = this.#ports.clock.after(HEARTBEAT_INTERVAL_MS, () => {
+    this.#timer = this.#deps.clock.after(HEARTBEAT_INTERVAL_MS, () => {
       this.#checkLiveness();
       for (const remote of this.#remotes.values()) this.#heartbeat(remote);
       if (!this.#isStopped) this.#scheduleHeartbeats();
@@ -263,7 +263,7 @@ export class Replicas implements Membership {
     if (remote.protocol === protocol) return;
     remote.protocol = protocol;
     remote.member = { ...remote.member, meta: tocsinMeta(protocol) };
-    if (remote.isAlive) this.#ports.delegate.updated(remote.member);
+    if (remote.isAlive) this.#deps.delegate.updated(remote.member);
   }
 
   #alive(): Remote[] {
@@ -276,7 +276,7 @@ export class Replicas implements Membership {
 
   /** Liveness uses a clock that skips process pauses, so that a paused replica does not declare the others dead. */
   #checkLiveness(): void {
-    const { clock, delegate } = this.#ports;
+    const { clock, delegate } = this.#deps;
     const nowMs = clock.monotonic();
     this.#uptimeMs += Math.min(nowMs - this.#checkedAtMs, 2 * HEARTBEAT_INTERVAL_MS);
     this.#checkedAtMs = nowMs;
@@ -299,7 +299,7 @@ export class Replicas implements Membership {
     const remote = this.#remotes.get(name);
     this.#left.add(name);
     this.#remotes.delete(name);
-    if (remote?.isAlive === true) this.#ports.delegate.left(remote.member);
+    if (remote?.isAlive === true) this.#deps.delegate.left(remote.member);
   }
 
   /** Returns undefined for this replica and for one that has left. */
@@ -318,7 +318,7 @@ export class Replicas implements Membership {
       syncedAtMs: -Infinity,
       link: new ReplicaLink({
         ...BROADCAST_QUEUE,
-        clock: this.#ports.clock,
+        clock: this.#deps.clock,
         transmit: (batch) =>
           this.#sendBroadcasts(
             remote,
@@ -331,7 +331,7 @@ export class Replicas implements Membership {
   }
 
   async #sendBroadcasts(remote: Remote, parts: LinkMessage['parts']): Promise<void> {
-    const { clock, post, logger, delegate, isInformed } = this.#ports;
+    const { clock, post, logger, delegate, isInformed } = this.#deps;
     const { address, member, link } = remote;
     const stateRequest = isInformed() || remote.hasSentState ? {} : ({ all: 'wants' } as const);
     const startedAtMs = clock.monotonic();

@@ -15,7 +15,7 @@ export const QUEUES = {
 
 export type QueuedFrame = Frame & QueuedMessage;
 
-export interface PeerPorts {
+export interface PeerDeps {
   readonly clock: Clock;
   readonly transmit: (priority: Priority, frames: readonly Frame[]) => Promise<void>;
   /** Called for every dropped frame, immediately. */
@@ -28,15 +28,15 @@ export interface PeerPorts {
 export class Peer {
   member: ClusterMember;
   session = UNKNOWN_SESSION;
-  readonly #ports: PeerPorts;
+  readonly #deps: PeerDeps;
   readonly #queues: Readonly<Record<Priority, ReplicaLink<QueuedFrame>>>;
   /** Completion callbacks by the sequence number of the request. */
   readonly #requests = new Map<number, (result: Uint8Array | CodedError) => void>();
   #isClosed = false;
 
-  constructor(member: ClusterMember, ports: PeerPorts) {
+  constructor(member: ClusterMember, deps: PeerDeps) {
     this.member = member;
-    this.#ports = ports;
+    this.#deps = deps;
     this.#queues = { high: this.#createQueue('high'), bulk: this.#createQueue('bulk') };
   }
 
@@ -61,7 +61,7 @@ export class Peer {
   }
 
   request(priority: Priority, frame: Frame, timeoutMs: number): Promise<Uint8Array> {
-    const { clock } = this.#ports;
+    const { clock } = this.#deps;
     return new Promise((resolve, reject) => {
       const timer = clock.after(timeoutMs, () => {
         const message = `${frame.channel} request to peer ${this.name} timed out after ${timeoutMs}ms`;
@@ -94,7 +94,7 @@ export class Peer {
   }
 
   #createQueue(priority: Priority): ReplicaLink<QueuedFrame> {
-    const { clock, transmit, onOverflow, onRecovered } = this.#ports;
+    const { clock, transmit, onOverflow, onRecovered } = this.#deps;
     const overflowedChannels = new Set<string>();
     const queue: ReplicaLink<QueuedFrame> = new ReplicaLink({
       ...QUEUES[priority],

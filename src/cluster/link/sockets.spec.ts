@@ -57,10 +57,10 @@ function gossip(tls?: ClusterTls, observer = new RecordingObserver()): Listen {
       compress: true,
       timeoutMs: 10_000,
     };
-    const ports = { clock, observer };
+    const deps = { clock, observer };
     const transport = await (tls === undefined
-      ? openNodeTransport(options, ports)
-      : openTlsTransport(options, tls, ports));
+      ? openNodeTransport(options, deps)
+      : openTlsTransport(options, tls, deps));
     const identity = { name, endpoint: transport.bound, meta: OWN_META, label: LABEL };
     return {
       endpoint: transport.bound,

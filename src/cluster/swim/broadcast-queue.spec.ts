@@ -112,14 +112,14 @@ describe('a broadcast that came from the receiver', () => {
     queue.add({ bytes: bytes(10, 3), name: undefined, receivedFrom: 'b' });
     return queue;
   };
-  const told = (queue: BroadcastQueue, address: string, others: number): number[] =>
+  const transmitted = (queue: BroadcastQueue, address: string, others: number): number[] =>
     marks(queue.take(0, 1000, 2, { address, others }));
 
   it('is skipped without counting as a transmission', () => {
     const queue = queued();
-    expect(told(queue, 'a', 3)).toEqual([2, 3]);
-    expect(told(queue, 'b', 3)).toEqual([1, 2]);
-    expect(told(queue, 'c', 3)).toEqual([1, 3]);
+    expect(transmitted(queue, 'a', 3)).toEqual([2, 3]);
+    expect(transmitted(queue, 'b', 3)).toEqual([1, 2]);
+    expect(transmitted(queue, 'c', 3)).toEqual([1, 3]);
     expect(queue.length).toBe(0);
   });
 
@@ -127,20 +127,20 @@ describe('a broadcast that came from the receiver', () => {
     const queue = queued();
     queue.markKnown(bytes(20, 2), 'a');
     queue.markKnown(bytes(20, 9), 'a');
-    expect(told(queue, 'a', 3)).toEqual([3]);
+    expect(transmitted(queue, 'a', 3)).toEqual([3]);
     queue.markKnown(bytes(20, 2), 'b');
-    expect(told(queue, 'b', 3)).toEqual([1]);
-    expect(told(queue, 'c', 3)).toEqual([2, 1, 3]);
-    expect(told(queue, 'c', 3)).toEqual([2]);
+    expect(transmitted(queue, 'b', 3)).toEqual([1]);
+    expect(transmitted(queue, 'c', 3)).toEqual([2, 1, 3]);
+    expect(transmitted(queue, 'c', 3)).toEqual([2]);
     expect(queue.length).toBe(0);
   });
 
   it('is removed once every other member has sent it', () => {
     const queue = queued();
     for (const address of ['b', 'c']) queue.markKnown(bytes(30, 1), address);
-    expect(told(queue, 'a', 3)).toEqual([2, 3]);
-    expect(told(queue, 'b', 3)).toEqual([2]);
-    expect(told(queue, 'c', 3)).toEqual([3]);
+    expect(transmitted(queue, 'a', 3)).toEqual([2, 3]);
+    expect(transmitted(queue, 'b', 3)).toEqual([2]);
+    expect(transmitted(queue, 'c', 3)).toEqual([3]);
     expect(queue.length).toBe(0);
   });
 

@@ -67,8 +67,8 @@ describe('a gossip round', () => {
     harness.advance(200);
     const sent = harness.effects('send');
     expect(sent).toHaveLength(2 * 4);
-    const told = sent.flatMap(({ parts }) => parts.map((part) => part[1]));
-    expect(new Set(told).size).toBe(40);
+    const transmitted = sent.flatMap(({ parts }) => parts.map((part) => part[1]));
+    expect(new Set(transmitted).size).toBe(40);
   });
 
   it('sends a burst of 2,000 to two members within five seconds, three times each', () => {
@@ -111,19 +111,19 @@ describe('a gossip round', () => {
     harness.receive({ kind: 'dead', incarnation: 1, node: 'm2', from: 'm2' });
     harness.advance(29_000);
     harness.take();
-    const told = (kind: 'alive' | 'user'): string[] =>
+    const transmitted = (kind: 'alive' | 'user'): string[] =>
       [...new Set(harness.sent(kind).map(({ to }) => to))].sort();
     harness.receive(aliveMember(3));
     harness.step({ kind: 'broadcast', data: user(10) });
     harness.advance(900);
-    expect(told('alive')).toEqual(['10.0.0.1', '10.0.0.3']);
-    expect(told('user')).toEqual(['10.0.0.3']);
+    expect(transmitted('alive')).toEqual(['10.0.0.1', '10.0.0.3']);
+    expect(transmitted('user')).toEqual(['10.0.0.3']);
     expect(harness.sent('user')).toHaveLength(3);
     harness.advance(1000);
     harness.take();
     harness.receive(aliveMember(3, { incarnation: 2 }));
     harness.advance(1000);
-    expect(told('alive')).toEqual(['10.0.0.3']);
+    expect(transmitted('alive')).toEqual(['10.0.0.3']);
   });
 
   it('adds checksums for members that support them', () => {

@@ -6,7 +6,7 @@ import type { SwimOptions } from './options.ts';
 import { CRC_VERSION, supportsVersion } from './prober.ts';
 import { nextOnGrid, stagger } from './schedule.ts';
 
-export interface GossiperParts {
+export interface GossiperDeps {
   readonly options: SwimOptions;
   readonly members: MemberTable;
   readonly broadcasts: Broadcasts;
@@ -16,23 +16,23 @@ export interface GossiperParts {
 
 /** Sends queued broadcasts to a few random members at a fixed interval. Sleeps while the queue or cluster is empty. */
 export class Gossiper {
-  readonly #parts: GossiperParts;
+  readonly #deps: GossiperDeps;
   #nextAt = Infinity;
   #asleep = true;
 
-  constructor(parts: GossiperParts) {
-    this.#parts = parts;
+  constructor(deps: GossiperDeps) {
+    this.#deps = deps;
   }
 
   start(now: number): void {
-    const { gossipIntervalMs, gossipNodes } = this.#parts.options;
+    const { gossipIntervalMs, gossipNodes } = this.#deps.options;
     if (gossipIntervalMs > 0 && gossipNodes > 0)
-      this.#nextAt = now + stagger(gossipIntervalMs, this.#parts.random);
+      this.#nextAt = now + stagger(gossipIntervalMs, this.#deps.random);
   }
 
   /** Time of the next round. Call it after every step, so that rounds missed while asleep are skipped. */
   due(now: number): number {
-    if (this.#parts.broadcasts.empty || this.#parts.members.size < 2) {
+    if (this.#deps.broadcasts.empty || this.#deps.members.size < 2) {
       this.#asleep = true;
       return Infinity;
     }
@@ -46,7 +46,7 @@ export class Gossiper {
   tick(now: number): void {
     if (this.#asleep || now < this.#nextAt) return;
     this.#skipTo(now);
-    const { members, options } = this.#parts;
+    const { members, options } = this.#deps;
     const receivers = members.pick(options.gossipNodes, (member) => this.#isRecipient(member, now));
     for (let packet = 0; packet < options.gossipPackets; packet += 1) {
       const isMoreLeft = this.#sendRound(receivers);
@@ -56,7 +56,7 @@ export class Gossiper {
 
   /** Sends one packet to each receiver. Returns whether the last one had more pending than fit. */
   #sendRound(receivers: readonly MemberRecord[]): boolean {
-    const { broadcasts, effects } = this.#parts;
+    const { broadcasts, effects } = this.#deps;
     let isMoreLeft = false;
     for (const receiver of receivers) {
       if (broadcasts.empty) return false;
@@ -75,12 +75,12 @@ export class Gossiper {
 
   #skipTo(now: number): void {
     if (this.#nextAt === Infinity) return;
-    this.#nextAt = nextOnGrid(this.#nextAt, this.#parts.options.gossipIntervalMs, now);
+    this.#nextAt = nextOnGrid(this.#nextAt, this.#deps.options.gossipIntervalMs, now);
   }
 
   /** Includes recently dead members, so that one wrongly declared dead can refute it. */
   #isRecipient({ name, state, changedAt }: MemberRecord, now: number): boolean {
-    const { options } = this.#parts;
+    const { options } = this.#deps;
     if (name === options.name || state === 'left') return false;
     return state !== 'dead' || now - changedAt <= options.gossipToTheDeadMs;
   }

@@ -10,7 +10,7 @@ import { Suspicion, suspicionTimeouts } from './suspicion.ts';
 
 const MAX_INCARNATION = 2 ** 32 - 1;
 
-export interface MembershipParts {
+export interface MembershipDeps {
   readonly options: SwimOptions;
   readonly members: MemberTable;
   readonly broadcasts: Broadcasts;
@@ -33,12 +33,12 @@ export class SwimMembership {
   #leaving = false;
   #hasLoggedFull = false;
 
-  constructor(parts: MembershipParts) {
-    this.#options = parts.options;
-    this.#members = parts.members;
-    this.#broadcasts = parts.broadcasts;
-    this.#awareness = parts.awareness;
-    this.#effects = parts.effects;
+  constructor(deps: MembershipDeps) {
+    this.#options = deps.options;
+    this.#members = deps.members;
+    this.#broadcasts = deps.broadcasts;
+    this.#awareness = deps.awareness;
+    this.#effects = deps.effects;
   }
 
   /** Earliest suspicion deadline. */

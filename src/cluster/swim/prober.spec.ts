@@ -141,11 +141,11 @@ describe('indirect pings', () => {
     harness = quiet(6);
     harness.receive({ kind: 'suspect', incarnation: 1, node: 'm6', from: 'm9' });
     harness.advance(1000);
-    const asked = harness.sent('indirect ping');
+    const requests = harness.sent('indirect ping');
     const target = harness.sent('ping')[0];
-    expect(asked).toHaveLength(3);
-    expect(new Set(asked.map(({ to }) => to)).size).toBe(3);
-    for (const { to, message } of asked) {
+    expect(requests).toHaveLength(3);
+    expect(new Set(requests.map(({ to }) => to)).size).toBe(3);
+    for (const { to, message } of requests) {
       expect(['10.0.0.0', '10.0.0.6', target?.to]).not.toContain(to);
       expect(message).toMatchObject({ seqNo: 1, nack: true, target: { host: target?.to } });
     }

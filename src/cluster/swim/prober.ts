@@ -15,7 +15,7 @@ const STREAM_PING_VERSION = 3;
 const NACK_VERSION = 4;
 export const CRC_VERSION = 5;
 
-export interface ProberParts {
+export interface ProberDeps {
   readonly options: SwimOptions;
   readonly members: MemberTable;
   readonly membership: SwimMembership;
@@ -46,13 +46,13 @@ interface Probe {
  * do not respond.
  */
 export class Prober {
-  readonly #parts: ProberParts;
+  readonly #deps: ProberDeps;
   #probe: Probe | undefined;
   #index = 0;
   #nextAt = Infinity;
 
-  constructor(parts: ProberParts) {
-    this.#parts = parts;
+  constructor(deps: ProberDeps) {
+    this.#deps = deps;
   }
 
   get due(): number {
@@ -62,8 +62,8 @@ export class Prober {
   }
 
   start(now: number): void {
-    const { probeIntervalMs } = this.#parts.options;
-    if (probeIntervalMs > 0) this.#nextAt = now + stagger(probeIntervalMs, this.#parts.random);
+    const { probeIntervalMs } = this.#deps.options;
+    if (probeIntervalMs > 0) this.#nextAt = now + stagger(probeIntervalMs, this.#deps.random);
   }
 
   tick(now: number): void {
@@ -72,7 +72,7 @@ export class Prober {
       this.#pingIndirectly(probe, now);
     if (this.#probe !== undefined && now >= this.#probe.deadline) this.#conclude(this.#probe, now);
     if (this.#probe !== undefined || now < this.#nextAt) return;
-    this.#nextAt = nextOnGrid(this.#nextAt, this.#parts.options.probeIntervalMs, now);
+    this.#nextAt = nextOnGrid(this.#nextAt, this.#deps.options.probeIntervalMs, now);
     const target = this.#nextTarget(now);
     if (target !== undefined) this.#begin(target, now);
   }
@@ -82,8 +82,8 @@ export class Prober {
     const probe = this.#probe;
     if (probe?.ping.seqNo !== seqNo) return false;
     if (!probe.sentIndirectPings) {
-      const member = this.#parts.members.get(probe.target.name) ?? probe.target;
-      this.#parts.effects.push({ kind: 'pinged', member, roundTripMs: now - probe.sentAt });
+      const member = this.#deps.members.get(probe.target.name) ?? probe.target;
+      this.#deps.effects.push({ kind: 'pinged', member, roundTripMs: now - probe.sentAt });
     }
     this.#succeed();
     return true;
@@ -101,7 +101,7 @@ export class Prober {
 
   /** Next live member in probe order. Each wrap-around reaps long-dead members and shuffles the order. */
   #nextTarget(now: number): MemberRecord | undefined {
-    const { members, options } = this.#parts;
+    const { members, options } = this.#deps;
     let checked = 0;
     while (checked < members.size) {
       const name = members.nameAt(this.#index);
@@ -119,12 +119,12 @@ export class Prober {
   }
 
   #isReapable(record: MemberRecord, now: number): boolean {
-    const { name, gossipToTheDeadMs } = this.#parts.options;
+    const { name, gossipToTheDeadMs } = this.#deps.options;
     return isGone(record) && record.name !== name && now - record.changedAt > gossipToTheDeadMs;
   }
 
   #begin(target: MemberRecord, now: number): void {
-    const { options, awareness, sequence, broadcasts, effects } = this.#parts;
+    const { options, awareness, sequence, broadcasts, effects } = this.#deps;
     const { name: node, endpoint } = target;
     const source = { ...options.endpoint, node: options.name };
     const ping: Ping = { kind: 'ping', seqNo: sequence.next(), node, source };
@@ -152,7 +152,7 @@ export class Prober {
   }
 
   #pingIndirectly(probe: Probe, now: number): void {
-    const { options, members, broadcasts, effects } = this.#parts;
+    const { options, members, broadcasts, effects } = this.#deps;
     const { target, ping } = probe;
     effects.log('debug', 'ping timed out; trying indirect pings', { member: target.name });
     const helpers = members.pick(
@@ -186,7 +186,7 @@ export class Prober {
   }
 
   #conclude(probe: Probe, now: number): void {
-    const { awareness, members, membership, effects, options } = this.#parts;
+    const { awareness, members, membership, effects, options } = this.#deps;
     const { name: node, incarnation } = probe.target;
     if (probe.streamAcked) {
       effects.log(
@@ -207,7 +207,7 @@ export class Prober {
 
   #succeed(): void {
     this.#probe = undefined;
-    this.#parts.awareness.apply(-1);
+    this.#deps.awareness.apply(-1);
   }
 }
 

@@ -15,7 +15,7 @@ export function pushPullDelayMs(intervalMs: number, n: number): number {
   return intervalMs * (Math.ceil(Math.log2(n) - Math.log2(SCALE_FROM)) + 1);
 }
 
-export interface PushPullParts {
+export interface PushPullDeps {
   readonly options: SwimOptions;
   readonly members: MemberTable;
   readonly effects: Effects;
@@ -24,11 +24,11 @@ export interface PushPullParts {
 
 /** Periodically requests a push/pull with a random member. */
 export class PushPullSchedule {
-  readonly #parts: PushPullParts;
+  readonly #deps: PushPullDeps;
   #nextAt = Infinity;
 
-  constructor(parts: PushPullParts) {
-    this.#parts = parts;
+  constructor(deps: PushPullDeps) {
+    this.#deps = deps;
   }
 
   get due(): number {
@@ -36,14 +36,13 @@ export class PushPullSchedule {
   }
 
   start(now: number): void {
-    const { pushPullIntervalMs } = this.#parts.options;
-    if (pushPullIntervalMs > 0)
-      this.#nextAt = now + stagger(pushPullIntervalMs, this.#parts.random);
+    const { pushPullIntervalMs } = this.#deps.options;
+    if (pushPullIntervalMs > 0) this.#nextAt = now + stagger(pushPullIntervalMs, this.#deps.random);
   }
 
   tick(now: number): void {
     if (now < this.#nextAt) return;
-    const { options, members, effects } = this.#parts;
+    const { options, members, effects } = this.#deps;
     this.#nextAt = now + pushPullDelayMs(options.pushPullIntervalMs, members.size);
     const [member] = members.pick(
       1,

@@ -13,7 +13,7 @@ interface Relay {
   readonly deadline: number;
 }
 
-export interface RelayParts {
+export interface RelayDeps {
   readonly options: SwimOptions;
   readonly broadcasts: Broadcasts;
   readonly sequence: Sequence;
@@ -22,12 +22,12 @@ export interface RelayParts {
 
 /** Acknowledges pings and performs indirect pings for other members. */
 export class Relays {
-  readonly #parts: RelayParts;
+  readonly #deps: RelayDeps;
   /** Keyed by our sequence number. All have the same timeout, so insertion order is deadline order. */
   readonly #pending = new Map<number, Relay>();
 
-  constructor(parts: RelayParts) {
-    this.#parts = parts;
+  constructor(deps: RelayDeps) {
+    this.#deps = deps;
   }
 
   /** Earliest deadline. */
@@ -37,7 +37,7 @@ export class Relays {
   }
 
   acknowledge(ping: Ping, from: Endpoint): void {
-    const { name } = this.#parts.options;
+    const { name } = this.#deps.options;
     if (ping.node !== '' && ping.node !== name) return;
     const ack = { kind: 'ack', seqNo: ping.seqNo, payload: EMPTY } as const;
     this.#send(replyAddress(ping, from), ack);
@@ -45,7 +45,7 @@ export class Relays {
 
   /** Performs an indirect ping, unless `maxPendingRelays` is reached. */
   relay(request: IndirectPing, from: Endpoint, now: number): void {
-    const { options, sequence } = this.#parts;
+    const { options, sequence } = this.#deps;
     if (this.#pending.size >= options.maxPendingRelays) return;
     const seqNo = sequence.next();
     this.#pending.set(seqNo, {
@@ -78,8 +78,8 @@ export class Relays {
   }
 
   #send(to: Endpoint, message: PacketMessage): void {
-    const parts = this.#parts.broadcasts.piggyback(message, to);
-    this.#parts.effects.push({ kind: 'send', to, parts, crc: false });
+    const parts = this.#deps.broadcasts.piggyback(message, to);
+    this.#deps.effects.push({ kind: 'send', to, parts, crc: false });
   }
 }
 

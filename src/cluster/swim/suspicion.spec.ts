@@ -43,8 +43,8 @@ describe('a suspicion', () => {
 
   it('counts one confirmation per member, up to the expected number', () => {
     const suspicion = new Suspicion('accuser', suspicionTimeouts(5, ALERTMANAGER_DEFAULTS), 0);
-    const heard = ['accuser', 'b', 'b', 'c', 'd'].map((from) => suspicion.confirm(from));
-    expect(heard).toEqual([false, true, false, true, false]);
+    const received = ['accuser', 'b', 'b', 'c', 'd'].map((from) => suspicion.confirm(from));
+    expect(received).toEqual([false, true, false, true, false]);
     expect(suspicion.confirmations).toBe(2);
   });
 });

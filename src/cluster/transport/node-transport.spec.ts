@@ -129,14 +129,14 @@ describe('streams', () => {
   it.each(['127.0.0.1', '::1'])('carry requests and responses over %s', async (host) => {
     const a = await member({ host, port: 0 }, { label: 'prod' });
     const b = await member({ host, port: 0 }, { label: 'prod' });
-    const ask = (message: StreamMessage): Promise<StreamMessage | undefined> =>
+    const send = (message: StreamMessage): Promise<StreamMessage | undefined> =>
       a.transport.request(b.transport.bound, message, 10_000);
-    expect(await ask(ping)).toEqual(ack);
-    const answer = await ask(pushPull);
+    expect(await send(ping)).toEqual(ack);
+    const response = await send(pushPull);
     expect(
-      answer?.kind === 'push/pull' && Buffer.compare(answer.userState, pushPull.userState),
+      response?.kind === 'push/pull' && Buffer.compare(response.userState, pushPull.userState),
     ).toBe(0);
-    expect(await ask({ kind: 'user', data: new Uint8Array(100_000) })).toBeUndefined();
+    expect(await send({ kind: 'user', data: new Uint8Array(100_000) })).toBeUndefined();
     await b.observer.until(() => b.requests.length === 3);
     expect(b.requests.map(({ kind }) => kind)).toEqual(['ping', 'push/pull', 'user']);
     expect(a.observer.streams.outbound).toBe(3);
@@ -181,17 +181,17 @@ describe('streams', () => {
   it('time out without a response', async () => {
     const clock = new ManualClock();
     const a = await member(LOOPBACK, { clock });
-    const isAsked = Promise.withResolvers<undefined>();
+    const requestArrived = Promise.withResolvers<undefined>();
     const silent = await foreignPeer((socket) => {
       socket.on('error', () => undefined);
-      socket.once('data', () => isAsked.resolve(undefined));
+      socket.once('data', () => requestArrived.resolve(undefined));
     });
-    const answer = expect(a.transport.request(silent, ping, 500)).rejects.toEqual(
+    const response = expect(a.transport.request(silent, ping, 500)).rejects.toEqual(
       coded('gossip-timeout'),
     );
-    await isAsked.promise;
+    await requestArrived.promise;
     await clock.advance(500);
-    await answer;
+    await response;
     expect(clock.pendingCount).toBe(0);
   });
 

@@ -23,7 +23,7 @@ export interface NodeTransportOptions {
   readonly timeoutMs: number;
 }
 
-interface Ports {
+interface Deps {
   readonly clock: Clock;
   readonly observer: TransportObserver;
 }
@@ -31,9 +31,9 @@ interface Ports {
 /** Binds UDP and TCP on one port. Rejects with a CodedError. */
 export async function openNodeTransport(
   options: NodeTransportOptions,
-  ports: Ports,
+  deps: Deps,
 ): Promise<Transport> {
-  return new NodeTransport(await bindSockets(options.listen), options, ports);
+  return new NodeTransport(await bindSockets(options.listen), options, deps);
 }
 
 class NodeTransport implements Transport {
@@ -50,7 +50,7 @@ class NodeTransport implements Transport {
   constructor(
     { bound, datagrams, server }: BoundSockets,
     options: NodeTransportOptions,
-    { clock, observer }: Ports,
+    { clock, observer }: Deps,
   ) {
     this.bound = bound;
     this.#datagrams = datagrams;

@@ -21,12 +21,12 @@ const pushPull: PushPull = {
 
 let clock: ManualClock;
 let observer: RecordingObserver;
-let heard: StreamMessage[];
+let received: StreamMessage[];
 
 beforeEach(() => {
   clock = new ManualClock();
   observer = new RecordingObserver();
-  heard = [];
+  received = [];
 });
 
 function acceptor(label = '', maxBufferedBytes?: number): StreamAcceptor {
@@ -35,7 +35,7 @@ function acceptor(label = '', maxBufferedBytes?: number): StreamAcceptor {
   made.start({
     packet: () => undefined,
     request: (message) => {
-      heard.push(message);
+      received.push(message);
       if (message.kind === 'error') throw new TypeError('a bug');
       return { 'push/pull': pushPull, ping: ack, user: undefined, ack: undefined }[message.kind];
     },
@@ -53,50 +53,50 @@ function open(to: StreamAcceptor): Duplex {
 /** Reads until the peer closes the stream. */
 async function readResponse(stream: Duplex): Promise<StreamMessage | undefined> {
   const decoder = new StreamDecoder();
-  let answer: StreamMessage | undefined;
-  stream.on('data', (chunk: Uint8Array) => (answer ??= decoder.push(chunk)));
+  let response: StreamMessage | undefined;
+  stream.on('data', (chunk: Uint8Array) => (response ??= decoder.push(chunk)));
   await new Promise<void>((resolve) => stream.once('end', resolve).once('close', resolve));
-  return answer;
+  return response;
 }
 
 describe('incoming streams', () => {
   it('get one response and are closed', async () => {
     const to = acceptor();
     const stream = open(to);
-    const answer = readResponse(stream);
+    const response = readResponse(stream);
     stream.write(encodeStream(ping, plain));
-    expect(await answer).toEqual(ack);
+    expect(await response).toEqual(ack);
     const second = open(to);
     const state = readResponse(second);
     second.write(encodeStream(pushPull, plain));
     expect(await state).toEqual(pushPull);
-    expect(heard).toEqual([ping, pushPull]);
+    expect(received).toEqual([ping, pushPull]);
     expect(observer.failures).toEqual([]);
   });
 
   it('are closed without a response if the message kind has none', async () => {
     const stream = open(acceptor());
-    const answer = readResponse(stream);
+    const response = readResponse(stream);
     stream.end(encodeStream({ kind: 'user', data: Uint8Array.of(1) }, plain));
-    expect(await answer).toBeUndefined();
-    expect(heard).toHaveLength(1);
+    expect(await response).toBeUndefined();
+    expect(received).toHaveLength(1);
   });
 
   it('may arrive in chunks, including the label, and get an unlabeled response', async () => {
     const stream = open(acceptor('prod'));
-    const answer = readResponse(stream);
+    const response = readResponse(stream);
     for (const byte of [...labelHeader('prod'), ...encodeStream(ping, plain)])
       stream.write(Uint8Array.of(byte));
-    expect(await answer).toEqual(ack);
+    expect(await response).toEqual(ack);
   });
 
   it('continue after bytes that were already read', async () => {
     const [ours, theirs] = duplexPair();
     const bytes = encodeStream(ping, plain);
-    const answer = readResponse(ours);
+    const response = readResponse(ours);
     acceptor().accept(theirs, FROM, bytes.subarray(0, 5));
     ours.write(bytes.subarray(5));
-    expect(await answer).toEqual(ack);
+    expect(await response).toEqual(ack);
   });
 
   it.each<[string, Uint8Array, string]>([
@@ -104,11 +104,11 @@ describe('incoming streams', () => {
     ['of an unknown kind', Uint8Array.of(99), 'gossip-unknown-kind'],
   ])('%s are closed without a response', async (_name, bytes, code) => {
     const stream = open(acceptor(code === 'gossip-label' ? 'a' : ''));
-    const answer = readResponse(stream);
+    const response = readResponse(stream);
     stream.write(bytes);
-    expect(await answer).toBeUndefined();
+    expect(await response).toBeUndefined();
     expect(observer.failures).toEqual([`inbound stream: ${code}`]);
-    expect(heard).toEqual([]);
+    expect(received).toEqual([]);
   });
 
   it.each<[string, Uint8Array, string]>([
@@ -117,18 +117,18 @@ describe('incoming streams', () => {
     ['larger than allowed', Uint8Array.of(9, 0x81, 0xa1, 65, 0xdb, 255, 0, 0, 0), 'gossip-limit'],
   ])('that are %s get an error response', async (_name, bytes, code) => {
     const stream = open(acceptor());
-    const answer = readResponse(stream);
+    const response = readResponse(stream);
     stream.write(bytes);
-    expect(await answer).toMatchObject({ kind: 'error' });
+    expect(await response).toMatchObject({ kind: 'error' });
     expect(observer.failures).toEqual([`inbound stream: ${code}`]);
   });
 
   it('are closed if they end early or are reset', async () => {
     const to = acceptor();
     const ending = open(to);
-    const answer = readResponse(ending);
+    const response = readResponse(ending);
     ending.end(encodeStream(ping, plain).subarray(0, 5));
-    expect(await answer).toBeUndefined();
+    expect(await response).toBeUndefined();
     const breaking = open(to);
     breaking.destroy();
     await observer.until(() => observer.failures.length === 2);
@@ -157,8 +157,8 @@ describe('incoming streams', () => {
   it('beyond 128 concurrent ones are closed immediately', async () => {
     const to = acceptor();
     const many = Array.from({ length: 128 }, () => open(to));
-    const answer = readResponse(open(to));
-    expect(await answer).toBeUndefined();
+    const response = readResponse(open(to));
+    expect(await response).toBeUndefined();
     expect(observer.failures).toEqual(['inbound stream: gossip-busy']);
     const freed = many[5];
     freed?.destroy();
@@ -175,23 +175,23 @@ describe('incoming streams', () => {
     const first = open(to);
     first.write(state.subarray(0, 6_000));
     const second = open(to);
-    const answer = readResponse(second);
+    const response = readResponse(second);
     second.write(state.subarray(0, 6_000));
-    expect(await answer).toBeUndefined();
+    expect(await response).toBeUndefined();
     expect(observer.failures).toEqual(['inbound stream: gossip-busy']);
     first.end(state.subarray(6_000));
     expect(await readResponse(first)).toBeUndefined();
     const third = open(to);
     third.end(state);
     await readResponse(third);
-    expect(heard).toHaveLength(2);
+    expect(received).toHaveLength(2);
   });
 
   it('survive a handler that throws', async () => {
     const stream = open(acceptor());
-    const answer = readResponse(stream);
+    const response = readResponse(stream);
     stream.write(encodeStream({ kind: 'error', error: 'x' }, plain));
-    expect(await answer).toEqual({ kind: 'error', error: 'a bug' });
+    expect(await response).toEqual({ kind: 'error', error: 'a bug' });
     expect(observer.failures).toEqual(['inbound stream: gossip-internal']);
   });
 

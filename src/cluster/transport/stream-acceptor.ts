@@ -30,18 +30,18 @@ export interface AcceptorOptions {
  */
 export class StreamAcceptor {
   readonly #options: AcceptorOptions;
-  readonly #ports: { readonly clock: Clock; readonly observer: TransportObserver };
+  readonly #deps: { readonly clock: Clock; readonly observer: TransportObserver };
   readonly #budget: ByteBudget;
   readonly #open = new Set<Duplex>();
   #handler: TransportHandler | undefined;
 
   constructor(
     options: AcceptorOptions,
-    ports: { readonly clock: Clock; readonly observer: TransportObserver },
+    deps: { readonly clock: Clock; readonly observer: TransportObserver },
     maxBufferedBytes = MAX_BUFFERED_BYTES,
   ) {
     this.#options = options;
-    this.#ports = ports;
+    this.#deps = deps;
     this.#budget = new ByteBudget(maxBufferedBytes);
   }
 
@@ -51,7 +51,7 @@ export class StreamAcceptor {
 
   /** `head`: bytes that the caller has already read from the socket. */
   accept(socket: Duplex, from: Endpoint, head?: Uint8Array): void {
-    const { clock, observer } = this.#ports;
+    const { clock, observer } = this.#deps;
     // A socket error is followed by `close`, which reports an incomplete request.
     socket.on('error', () => undefined);
     const handler = this.#handler;
@@ -80,7 +80,7 @@ export class StreamAcceptor {
   }
 }
 
-interface StreamPorts {
+interface StreamDeps {
   readonly clock: Clock;
   readonly budget: ByteBudget;
   readonly handle: (message: StreamMessage) => StreamMessage | undefined;
@@ -90,17 +90,17 @@ interface StreamPorts {
 class AcceptedStream {
   readonly #socket: Duplex;
   readonly #options: AcceptorOptions;
-  readonly #ports: StreamPorts;
+  readonly #deps: StreamDeps;
   #decoder: StreamDecoder;
   #timer: Timer | undefined;
   #bufferedBytes = 0;
   /** `idle`: between two requests, where closing is not an error. `done`: the socket may still be flushing. */
   #state: 'reading' | 'idle' | 'done' = 'reading';
 
-  constructor(socket: Duplex, options: AcceptorOptions, ports: StreamPorts) {
+  constructor(socket: Duplex, options: AcceptorOptions, deps: StreamDeps) {
     this.#socket = socket;
     this.#options = options;
-    this.#ports = ports;
+    this.#deps = deps;
     this.#decoder = new StreamDecoder({ label: options.label });
   }
 
@@ -124,7 +124,7 @@ class AcceptedStream {
 
   #restartTimeout(): void {
     this.#timer?.cancel();
-    this.#timer = this.#ports.clock.after(this.#options.timeoutMs, () => {
+    this.#timer = this.#deps.clock.after(this.#options.timeoutMs, () => {
       this.#fail(transportError('gossip-timeout', 'stream timed out'));
       this.#socket.destroy();
     });
@@ -134,14 +134,14 @@ class AcceptedStream {
     if (this.#state === 'done') return;
     if (this.#state === 'idle') this.#restartTimeout();
     this.#state = 'reading';
-    if (!this.#ports.budget.reserve(chunk.length)) {
+    if (!this.#deps.budget.reserve(chunk.length)) {
       this.#fail(transportError('gossip-busy', 'buffer limit for incoming streams exceeded'));
       return void this.#socket.destroy();
     }
     this.#bufferedBytes += chunk.length;
     try {
       const message = this.#decoder.push(chunk);
-      if (message !== undefined) this.#respond(this.#ports.handle(message));
+      if (message !== undefined) this.#respond(this.#deps.handle(message));
     } catch (error) {
       this.#reject(error instanceof CodedError ? error : internalError(error));
     }
@@ -173,11 +173,11 @@ class AcceptedStream {
     const wasReading = this.#state === 'reading';
     this.#state = 'done';
     this.#releaseBuffer();
-    if (wasReading) this.#ports.onError(error);
+    if (wasReading) this.#deps.onError(error);
   }
 
   #releaseBuffer(): void {
-    this.#ports.budget.release(this.#bufferedBytes);
+    this.#deps.budget.release(this.#bufferedBytes);
     this.#bufferedBytes = 0;
   }
 }

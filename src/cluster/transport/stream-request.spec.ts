@@ -15,7 +15,7 @@ it('writes nothing before the preamble is flushed', async () => {
   const requester = new StreamRequester(options, new ManualClock());
   const read: Buffer[] = [];
   theirs.on('data', (chunk: Buffer) => read.push(chunk));
-  const answer = requester.request(
+  const response = requester.request(
     { to: TO, message: user, timeoutMs: 1_000 },
     () => ours,
     () => first.promise,
@@ -23,7 +23,7 @@ it('writes nothing before the preamble is flushed', async () => {
   await new Promise((resolve) => setImmediate(resolve));
   expect(read).toEqual([]);
   first.resolve(undefined);
-  await answer;
+  await response;
   expect(Buffer.concat(read)).toEqual(Buffer.from(encodeStream(user, options)));
 });
 

@@ -17,7 +17,7 @@ const RELOAD_GRACE_MS = 30_000;
 const STOP_GRACE_MS = 5000;
 
 /** Dependencies of {@link EventRecorder}. */
-export interface EventRecorderPorts {
+export interface EventRecorderDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly slices: TimeSlices;
@@ -34,14 +34,14 @@ export interface EventRecorderPorts {
  * Writes events to the `event_recorder` outputs asynchronously. When the queue is full, events are dropped and counted.
  */
 export class EventRecorder {
-  readonly #ports: EventRecorderPorts;
+  readonly #deps: EventRecorderDeps;
   /** Undefined until the first configuration is applied; earlier events stay queued. */
   #outputs: readonly EventOutput[] | undefined;
   #queue: RecordedEvent[] = [];
   #writing: Promise<void> | undefined;
 
-  constructor(ports: EventRecorderPorts) {
-    this.#ports = ports;
+  constructor(deps: EventRecorderDeps) {
+    this.#deps = deps;
   }
 
   /** Whether events are recorded. */
@@ -54,13 +54,13 @@ export class EventRecorder {
   }
 
   /** Queues an event. */
-  record(data: EventData, atMs = this.#ports.clock.now()): void {
+  record(data: EventData, atMs = this.#deps.clock.now()): void {
     if (!this.isOn) return;
     if (this.#queue.length >= MAX_QUEUE_LENGTH) {
-      this.#ports.metrics.dropped(data.kind);
+      this.#deps.metrics.dropped(data.kind);
       return;
     }
-    this.#queue.push({ atMs, clusterPosition: this.#ports.clusterPosition(), data });
+    this.#queue.push({ atMs, clusterPosition: this.#deps.clusterPosition(), data });
     this.#write();
   }
 
@@ -68,13 +68,13 @@ export class EventRecorder {
   apply(config: EventRecorderConfig | undefined): void {
     const opened: EventOutput[] = [];
     let hasFailed = false;
-    for (const open of config === undefined ? [] : this.#ports.outputs(config)) {
+    for (const open of config === undefined ? [] : this.#deps.outputs(config)) {
       try {
         opened.push(open());
       } catch (error) {
         hasFailed = true;
         const err = messageOf(error);
-        this.#ports.logger.error('Failed to create event recorder output', { err });
+        this.#deps.logger.error('Failed to create event recorder output', { err });
       }
     }
     const previous = this.#outputs ?? [];
@@ -93,7 +93,7 @@ export class EventRecorder {
       this.#outputs = [];
       await this.#close(outputs, STOP_GRACE_MS);
     })().finally(() => deadline.abort());
-    await Promise.race([done, sleep(this.#ports.clock, 2 * STOP_GRACE_MS, deadline.signal)]);
+    await Promise.race([done, sleep(this.#deps.clock, 2 * STOP_GRACE_MS, deadline.signal)]);
   }
 
   #write(): void {
@@ -107,9 +107,9 @@ export class EventRecorder {
 
   async #writeAll(): Promise<void> {
     // Defers encoding, so that the caller of `record` does not pay for it.
-    await new Promise<void>((resolve) => this.#ports.clock.after(0, resolve));
+    await new Promise<void>((resolve) => this.#deps.clock.after(0, resolve));
     while (this.#queue.length > 0) {
-      const events = await this.#ports.slices.run(this.#encode(this.#queue.splice(0, BATCH_SIZE)));
+      const events = await this.#deps.slices.run(this.#encode(this.#queue.splice(0, BATCH_SIZE)));
       await Promise.all((this.#outputs ?? []).map((output) => this.#send(output, events)));
     }
   }
@@ -119,10 +119,10 @@ export class EventRecorder {
     for (const event of events) {
       const { kind } = event.data;
       try {
-        encoded.push({ kind, json: yield* eventJson(event, this.#ports.origin) });
+        encoded.push({ kind, json: yield* eventJson(event, this.#deps.origin) });
       } catch (error) {
-        this.#ports.metrics.serializeFailed(kind);
-        this.#ports.problems.note(kind, messageOf(error));
+        this.#deps.metrics.serializeFailed(kind);
+        this.#deps.problems.note(kind, messageOf(error));
       }
       yield;
     }
@@ -130,7 +130,7 @@ export class EventRecorder {
   }
 
   async #send(output: EventOutput, events: readonly EncodedEvent[]): Promise<void> {
-    const { metrics, problems } = this.#ports;
+    const { metrics, problems } = this.#deps;
     const { name, isLines } = output;
     try {
       await output.send(events);
@@ -145,7 +145,7 @@ export class EventRecorder {
 
   async #close(outputs: readonly EventOutput[], graceMs: number): Promise<void> {
     const deadline = new AbortController();
-    const timer = this.#ports.clock.after(graceMs, () => deadline.abort());
+    const timer = this.#deps.clock.after(graceMs, () => deadline.abort());
     await Promise.allSettled(outputs.map((output) => output.close(deadline.signal)));
     timer.cancel();
   }

@@ -24,7 +24,7 @@ import type { AlertHash } from '../../labels/alert-hash.ts';
 import type { HttpSenderDeps } from '../../http-client/create-http-sender.ts';
 import type { Silences } from '../../muting/silences/silences.ts';
 
-export interface RecordingParts {
+export interface RecordingDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly registry: Registry;
@@ -70,24 +70,24 @@ export class DisabledEventRecording implements EventRecording {
 }
 
 export class EnabledEventRecording implements EventRecording {
-  readonly #parts: RecordingParts;
+  readonly #deps: RecordingDeps;
   readonly #recorder: EventRecorder;
   readonly #flushEvents = new WeakMap<Generation, FlushEvents>();
   #unsubscribe: () => void = () => undefined;
 
-  constructor(parts: RecordingParts) {
-    this.#parts = parts;
-    this.#recorder = openRecorder(parts);
+  constructor(deps: RecordingDeps) {
+    this.#deps = deps;
+    this.#recorder = openRecorder(deps);
     const { version, os, arch } = nodeRuntime();
     this.#recorder.record({
       kind: 'alertmanager_startup_event',
       version: ALERTMANAGER_VERSION,
       buildContext: `(node=${version.slice(4)}, platform=${os}/${arch}, tocsin=${BUILD_INFO.version})`,
     });
-    parts.router.onFlush((flush, report, generation) =>
+    deps.router.onFlush((flush, report, generation) =>
       this.#flushEventsOf(generation).record(flush, report),
     );
-    parts.silences.onChange((silence, change) => {
+    deps.silences.onChange((silence, change) => {
       if (change === 'create silence') this.#recorder.record({ kind: 'silence_created', silence });
       if (change === 'update silence') this.#recorder.record({ kind: 'silence_updated', silence });
     });
@@ -102,13 +102,10 @@ export class EnabledEventRecording implements EventRecording {
     this.#unsubscribe();
     if (!this.#recorder.isOn) return;
     // After the dispatcher, which then knows the routes of each alert.
-    this.#unsubscribe = this.#parts.store.subscribe(
-      'event-recorder',
-      (alerts, replaced, origin) => {
-        if (origin !== 'peer')
-          this.#recordAlerts(alerts, replaced, this.#parts.router.generation.dispatcher);
-      },
-    );
+    this.#unsubscribe = this.#deps.store.subscribe('event-recorder', (alerts, replaced, origin) => {
+      if (origin !== 'peer')
+        this.#recordAlerts(alerts, replaced, this.#deps.router.generation.dispatcher);
+    });
   }
 
   #flushEventsOf(generation: Generation): FlushEvents {
@@ -118,7 +115,7 @@ export class EnabledEventRecording implements EventRecording {
   }
 
   #createFlushEvents({ dispatcher, integrations, inhibitor }: Generation): FlushEvents {
-    const { clock, silences } = this.#parts;
+    const { clock, silences } = this.#deps;
     return new FlushEvents({
       routes: dispatcher.allRoutes,
       integrations,
@@ -150,20 +147,20 @@ export class EnabledEventRecording implements EventRecording {
   }
 }
 
-function openRecorder(parts: RecordingParts): EventRecorder {
-  const { clock, registry, hash, cluster } = parts;
-  const logger = parts.logger.with({ component: 'eventrecorder' });
+function openRecorder(deps: RecordingDeps): EventRecorder {
+  const { clock, registry, hash, cluster } = deps;
+  const logger = deps.logger.with({ component: 'eventrecorder' });
   const problems = new OutputProblems(clock, logger);
   const metrics = new EventRecorderMetrics(registry, () => recorder.queueLength);
   const recorder: EventRecorder = new EventRecorder({
     clock,
     logger,
-    slices: parts.slices,
+    slices: deps.slices,
     metrics,
     problems,
     origin: { instance: hostname(), hash },
     clusterPosition: () => cluster?.order.position ?? 0,
-    outputs: (config) => outputsOf(config, parts, { metrics, problems }),
+    outputs: (config) => outputsOf(config, deps, { metrics, problems }),
   });
   return recorder;
 }

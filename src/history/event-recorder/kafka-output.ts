@@ -22,7 +22,7 @@ export interface KafkaClient {
 }
 
 /** Dependencies of {@link KafkaOutput}. */
-export interface KafkaPorts {
+export interface KafkaDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly metrics: Pick<EventRecorderMetrics, 'outputDropped' | 'kafkaFailed'>;
@@ -34,16 +34,16 @@ export interface KafkaPorts {
 export class KafkaOutput implements EventOutput {
   readonly name: string;
   readonly isLines = false;
-  readonly #ports: KafkaPorts;
+  readonly #deps: KafkaDeps;
   readonly #waiting: WaitingEvents;
   readonly #aborted = new AbortController();
   #sending: Promise<void> | undefined;
 
-  constructor({ name, brokers, topic, bufferSize }: EventKafka, ports: KafkaPorts) {
+  constructor({ name, brokers, topic, bufferSize }: EventKafka, deps: KafkaDeps) {
     this.name = `kafka:${name ?? `${[...brokers].sort().join(',')}/${topic}`}`;
-    this.#ports = ports;
+    this.#deps = deps;
     this.#waiting = new WaitingEvents(bufferSize > 0 ? bufferSize : DEFAULT_BUFFER_SIZE);
-    ports.metrics.outputDropped(this.name, 0);
+    deps.metrics.outputDropped(this.name, 0);
   }
 
   /** Queues the events and resolves immediately. */
@@ -60,7 +60,7 @@ export class KafkaOutput implements EventOutput {
     signal.addEventListener('abort', abort, { once: true });
     await this.#sending;
     signal.removeEventListener('abort', abort);
-    await this.#ports.client.close();
+    await this.#deps.client.close();
   }
 
   async #sendAll(): Promise<void> {
@@ -79,7 +79,7 @@ export class KafkaOutput implements EventOutput {
   }
 
   async #deliver(events: readonly string[]): Promise<void> {
-    const { clock, random, client, metrics, problems } = this.#ports;
+    const { clock, random, client, metrics, problems } = this.#deps;
     const backoff = new Backoff(RETRY, random);
     const { signal } = this.#aborted;
     while (!signal.aborted) {
@@ -95,8 +95,8 @@ export class KafkaOutput implements EventOutput {
   }
 
   #drop(count: number, reason: string): void {
-    this.#ports.metrics.outputDropped(this.name, count);
-    this.#ports.problems.note(this.name, reason);
+    this.#deps.metrics.outputDropped(this.name, count);
+    this.#deps.problems.note(this.name, reason);
   }
 }
 

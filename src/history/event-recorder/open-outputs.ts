@@ -18,7 +18,7 @@ import { readTlsNow } from '../../http-client/tls-material.ts';
 export const KAFKA_DEFAULTS = { clientId: 'alertmanager', acks: 'leader', compression: 'none' };
 
 /** Dependencies of the outputs. */
-interface OutputParts {
+interface OutputDeps {
   readonly clock: Clock;
   readonly output: Pick<StandardOutput, 'written'>;
   readonly http: HttpSenderDeps;
@@ -27,7 +27,7 @@ interface OutputParts {
 /** Returns one opener per configured output. */
 export function outputsOf(
   { files, webhooks, kafka, stdout }: EventRecorderConfig,
-  { clock, output, http }: OutputParts,
+  { clock, output, http }: OutputDeps,
   shared: { readonly metrics: EventRecorderMetrics; readonly problems: OutputProblems },
 ): readonly (() => EventOutput)[] {
   return [

@@ -35,7 +35,7 @@ const MAX_BACKOFF_MS = 30_000;
 const JSON_HEADERS = { 'content-type': 'application/json' };
 
 /** Dependencies of {@link WebhookOutput}. */
-export interface WebhookPorts {
+export interface WebhookDeps {
   readonly clock: Clock;
   readonly metrics: Pick<EventRecorderMetrics, 'outputDropped'>;
   readonly problems: Pick<OutputProblems, 'note'>;
@@ -49,7 +49,7 @@ export class WebhookOutput implements EventOutput {
   readonly #url: string;
   readonly #isBatch: boolean;
   readonly #limits: Limits;
-  readonly #ports: WebhookPorts;
+  readonly #deps: WebhookDeps;
   readonly #aborted = new AbortController();
   readonly #requests = new Set<Promise<void>>();
   readonly #waiting = new WaitingEvents();
@@ -57,13 +57,13 @@ export class WebhookOutput implements EventOutput {
   #flush: Timer | undefined;
   #isClosing = false;
 
-  constructor(config: EventWebhook, ports: WebhookPorts) {
+  constructor(config: EventWebhook, deps: WebhookDeps) {
     this.#url = config.url?.reveal() ?? '';
     this.name = `webhook:${config.name ?? withoutSecrets(this.#url)}`;
     this.#isBatch = config.batch;
     this.#limits = limitsOf(config);
-    this.#ports = ports;
-    ports.metrics.outputDropped(this.name, 0);
+    this.#deps = deps;
+    deps.metrics.outputDropped(this.name, 0);
   }
 
   /** Queues the events and resolves immediately. */
@@ -83,7 +83,7 @@ export class WebhookOutput implements EventOutput {
     while (this.#requests.size > 0) await Promise.all(this.#requests);
     this.#flush?.cancel();
     signal.removeEventListener('abort', abort);
-    await this.#ports.sender.close();
+    await this.#deps.sender.close();
   }
 
   /** Starts requests while a batch is ready and the concurrency limit allows. */
@@ -112,7 +112,7 @@ export class WebhookOutput implements EventOutput {
     }
     if (isDue || count === batchMaxEvents || bytes >= batchMaxBytes) return count;
     if (count > 0)
-      this.#flush ??= this.#ports.clock.after(batchFlushIntervalMs, () => {
+      this.#flush ??= this.#deps.clock.after(batchFlushIntervalMs, () => {
         this.#flush = undefined;
         this.#next(true);
       });
@@ -125,18 +125,18 @@ export class WebhookOutput implements EventOutput {
     for (let attempt = 0; attempt < maxRetries && !this.#aborted.signal.aborted; attempt++) {
       if (attempt > 0) {
         const backoffMs = Math.min(retryBackoffMs * 2 ** (attempt - 1), MAX_BACKOFF_MS);
-        await sleep(this.#ports.clock, backoffMs, this.#aborted.signal);
+        await sleep(this.#deps.clock, backoffMs, this.#aborted.signal);
       }
       const problem = await this.#post(body);
       if (problem === undefined) return;
-      this.#ports.problems.note(this.name, problem);
+      this.#deps.problems.note(this.name, problem);
     }
     this.#drop(events.length, 'delivery to the webhook failed; dropping events');
   }
 
   /** Makes one attempt and returns its error, if any. */
   async #post(body: string): Promise<string | undefined> {
-    const { clock, sender } = this.#ports;
+    const { clock, sender } = this.#deps;
     const request = new AbortController();
     const abort = (): void => request.abort();
     const timer = clock.after(this.#limits.timeoutMs, abort);
@@ -156,8 +156,8 @@ export class WebhookOutput implements EventOutput {
   }
 
   #drop(count: number, reason: string): void {
-    this.#ports.metrics.outputDropped(this.name, count);
-    this.#ports.problems.note(this.name, reason);
+    this.#deps.metrics.outputDropped(this.name, count);
+    this.#deps.problems.note(this.name, reason);
   }
 }
 

@@ -27,7 +27,7 @@ export interface UnacknowledgedMetricsSources {
 }
 
 /** Registers the counter of local acknowledgements and returns a function that increments it. */
-export function countAcknowledgements(registry: Registry): (via: Way) => void {
+export function acknowledgementMetrics(registry: Registry): (via: Way) => void {
   const counter = new Counter({
     name: 'tocsin_acknowledgements_total',
     help: 'Number of acknowledgements made on this replica, by channel.',

@@ -9,7 +9,7 @@ import { WatchedClock } from '../../base/watched-clock.ts';
 import { ClusterModule } from '../../cluster/cluster.module.ts';
 import { Records } from '../../cluster/records/records.ts';
 import { ACKNOWLEDGEMENT_KIND } from './acknowledgement-kind.ts';
-import { countAcknowledgements } from './acknowledgements.metrics.ts';
+import { acknowledgementMetrics } from './acknowledgements.metrics.ts';
 import { Acknowledgements } from './acknowledgements.ts';
 import { DIGEST_GROUPS_KIND, DigestGroups } from './digest-groups.ts';
 import { AckLinks } from './links.ts';
@@ -32,7 +32,7 @@ const COLLECT_INTERVAL_MS = 15_000;
           journal: records.journal(ACKNOWLEDGEMENT_KIND),
           newId: () => uuidOf(random),
           retentionMs: flags.dataRetentionMs,
-          counted: countAcknowledgements(registry),
+          counted: acknowledgementMetrics(registry),
         });
         const publish = records.register(ACKNOWLEDGEMENT_KIND, {
           values: () => acknowledgements.records(),

@@ -33,7 +33,7 @@ function tokenOf(made: AckLinks): string {
 }
 
 describe('an acknowledgement link', () => {
-  const [own, former, other] = KEYS;
+  const [own, previous, other] = KEYS;
 
   it('is valid for seven days on every replica with the key', () => {
     const token = tokenOf(links(own));
@@ -41,12 +41,12 @@ describe('an acknowledgement link', () => {
     expect(links(own).read(token, NOW_MS + 7 * DAY_MS)).toEqual(good);
     expect(links(own).read(token, NOW_MS + 7 * DAY_MS + 1000)).toEqual({ kind: 'expired' });
     expect(links(other, own).read(token, NOW_MS)).toEqual(good);
-    expect(tokenOf(links(own, former))).toBe(token);
+    expect(tokenOf(links(own, previous))).toBe(token);
   });
 
   it('is rejected with another key or if any digit is changed', () => {
     const token = tokenOf(links(own));
-    expect(links(other, former).read(token, NOW_MS)).toEqual({ kind: 'unknown' });
+    expect(links(other, previous).read(token, NOW_MS)).toEqual({ kind: 'unknown' });
     for (let at = 0; at < token.length; at++) {
       const digit = token[at] === '0' ? '1' : '0';
       const changed = token.slice(0, at) + digit + token.slice(at + 1);

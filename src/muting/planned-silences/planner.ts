@@ -19,7 +19,7 @@ const PEER_GRACE_MS = 30_000;
 
 const floorHour = (ms: number): number => Math.floor(ms / HOUR_MS) * HOUR_MS;
 
-export interface PlannerPorts {
+export interface PlannerDeps {
   readonly silences: Pick<
     Silences,
     'get' | 'merge' | 'onMerge' | 'make' | 'amend' | 'records' | 'keepEnded'
@@ -39,7 +39,7 @@ export interface Planned {
 
 /** Creates the silences that are planned and retracts those that no longer are. */
 export class Planner {
-  readonly #ports: PlannerPorts;
+  readonly #deps: PlannerDeps;
   /** The plans defined through the API. */
   readonly named: NamedSilences;
   #planned: Planned | undefined;
@@ -51,10 +51,10 @@ export class Planner {
   /** The `planKey` of each plan that a reload added, until the next `write`. */
   #added: ReadonlySet<string> = new Set();
 
-  constructor(ports: PlannerPorts) {
-    this.#ports = ports;
-    this.named = new NamedSilences(ports.silences);
-    ports.silences.onMerge((record, nowMs) => {
+  constructor(deps: PlannerDeps) {
+    this.#deps = deps;
+    this.named = new NamedSilences(deps.silences);
+    deps.silences.onMerge((record, nowMs) => {
       if (this.#isStillPlanned(record.id)) this.#reinstate(record.id, nowMs);
     });
   }
@@ -98,7 +98,7 @@ export class Planner {
     this.#written = wanted;
     this.#added = new Set();
     this.#auditElapsedGrace(nowMs);
-    for (const record of Array.from(this.#ports.silences.records())) {
+    for (const record of Array.from(this.#deps.silences.records())) {
       if (wanted.has(record.id) || !isDerivedUuid(record.id) || isPlanRecord(record)) continue;
       // One that arrived since startup may come from a peer with a newer file.
       const isFromPeer = previous !== undefined && !previous.has(record.id);
@@ -109,7 +109,7 @@ export class Planner {
   /** All plans with their next occurrences, those from the extensions file first. */
   *upcoming(nowMs: number): Steps<readonly Upcoming[]> {
     const { recurrence } = this.#planned ?? NO_PLANS;
-    const { silences } = this.#ports;
+    const { silences } = this.#deps;
     const all: Upcoming[] = [];
     for (const silence of this.#all()) {
       const next = yield* nextOf(silence, recurrence, nowMs);
@@ -129,7 +129,7 @@ export class Planner {
    * the occurrence exists. Rejects with a CodedError `storage`.
    */
   async skip(id: string, upcoming: readonly Upcoming[], nowMs: number): Promise<boolean> {
-    const { silences, retentionMs } = this.#ports;
+    const { silences, retentionMs } = this.#deps;
     for (const { silence, next } of upcoming) {
       const found = next.find((each) => each.id === id);
       if (found === undefined) continue;
@@ -158,13 +158,13 @@ export class Planner {
 
   /** Extends the silences that last until their alerts resolve. Call every minute. */
   extendUntilResolved(alerts: Iterable<Alert>, nowMs: number): Steps<void> {
-    const { silences, retentionMs } = this.#ports;
+    const { silences, retentionMs } = this.#deps;
     const { maxDurationMs } = this.#planned ?? NO_PLANS;
     return extendUntilResolved(silences, alerts, { nowMs, retentionMs, maxDurationMs });
   }
 
   #write(silence: PlannedSilence, occurrence: Occurrence, nowMs: number): string {
-    const { silences, retentionMs } = this.#ports;
+    const { silences, retentionMs } = this.#deps;
     const id = plannedId(silence, occurrence);
     this.#reinstate(id, nowMs);
     const existing = silences.get(id, nowMs);
@@ -187,7 +187,7 @@ export class Planner {
    * end means that a user expired it.
    */
   #extendOpenEnded(silence: PlannedSilence, plan: OpenPlan, nowMs: number): string {
-    const { silences, retentionMs } = this.#ports;
+    const { silences, retentionMs } = this.#deps;
     const id = openId(silence, plan);
     if (plan.endsAtMs !== undefined && plan.endsAtMs <= nowMs) return id;
     this.#reinstate(id, nowMs);
@@ -228,14 +228,14 @@ export class Planner {
   #keepExpired({ record }: SilenceView, nowMs: number): void {
     const updatedAtNs = msToNs(floorHour(nowMs));
     if (record.updatedAtNs >= updatedAtNs) return;
-    const expiresAtNs = updatedAtNs + msToNs(this.#ports.retentionMs);
+    const expiresAtNs = updatedAtNs + msToNs(this.#deps.retentionMs);
     const isLater = expiresAtNs > record.expiresAtNs;
     const kept = { ...record, updatedAtNs, ...(isLater && { expiresAtNs }) };
-    this.#ports.silences.merge(kept, nowMs);
+    this.#deps.silences.merge(kept, nowMs);
   }
 
   #retract(record: SilenceRecord, nowMs: number, graceMs: number): void {
-    const { silences, retentionMs } = this.#ports;
+    const { silences, retentionMs } = this.#deps;
     const endsAtMs = nowMs + graceMs;
     if (record.endsAtNs <= msToNs(endsAtMs)) return;
     if (graceMs > 0) this.#inGrace.push(record);
@@ -248,7 +248,7 @@ export class Planner {
 
   /** A retraction with a grace period is audited only once it has taken effect: a peer may undo it every minute. */
   #auditElapsedGrace(nowMs: number): void {
-    const { silences, retentionMs } = this.#ports;
+    const { silences, retentionMs } = this.#deps;
     this.#inGrace = this.#inGrace.filter((previous) => {
       const existing = silences.get(previous.id, nowMs);
       if (existing === undefined || reinstated(existing.record, retentionMs) === undefined)
@@ -261,7 +261,7 @@ export class Planner {
 
   /** Undoes a retraction, by this replica or a peer. A user's expiry is never undone. */
   #reinstate(id: string, nowMs: number): void {
-    const { silences, retentionMs, logger } = this.#ports;
+    const { silences, retentionMs, logger } = this.#deps;
     const existing = silences.get(id, nowMs);
     const record = existing && reinstated(existing.record, retentionMs);
     if (record === undefined) return;

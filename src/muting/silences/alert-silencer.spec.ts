@@ -82,11 +82,11 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc
     .tuple(id, fc.option(matcherSets), span, fc.nat(20))
     .map(([known, sets, [from, length], ahead]): Step => (silences, nowMs) => {
-      const former = silences.get(known, nowMs)?.record;
+      const previous = silences.get(known, nowMs)?.record;
       silences.merge(
         aRecord({
           id: known,
-          matcherSets: sets ?? former?.matcherSets ?? [],
+          matcherSets: sets ?? previous?.matcherSets ?? [],
           startsAtNs: msToNs(nowMs + from - 10) + 1n,
           endsAtNs: msToNs(nowMs + from + length - 10) + 1n,
           updatedAtNs: msToNs(nowMs + ahead),
@@ -137,12 +137,14 @@ describe('AlertSilencer', () => {
           // Skip some label sets, so that they miss changes.
           const known = LABELS.slice(from);
           const fresh = LABELS.slice(0, 6).map((labels) => LabelSet.of(labels.toRecord()));
-          const asked = [...known, ...fresh];
-          const decided = asked.map((labels) => {
+          const queried = [...known, ...fresh];
+          const decided = queried.map((labels) => {
             const decision = silences.decide(labels, nowMs);
             return decision.kind === 'muted' ? decision.ids : [];
           });
-          expect(decided).toEqual(asked.map((labels) => naive(silences.records(), labels, nowMs)));
+          expect(decided).toEqual(
+            queried.map((labels) => naive(silences.records(), labels, nowMs)),
+          );
         }
       }),
       { numRuns: 200 },

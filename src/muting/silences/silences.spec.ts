@@ -212,13 +212,13 @@ describe('concurrent changes to one silence', () => {
     const id = await silences.set(aSilence(), NOW);
     journal.hold();
     const change = aSilence({ id, startsAtNs: NOW_NS });
-    const answers = Promise.all([
+    const results = Promise.all([
       silences.set({ ...change, comment: 'one' }, NOW),
       silences.expire(id, NOW),
       silences.set({ ...change, comment: 'two' }, NOW),
     ]);
     journal.release();
-    expect(await answers).toEqual([id, undefined, 's2']);
+    expect(await results).toEqual([id, undefined, 's2']);
     expect(silences.get(id, NOW)).toMatchObject({ state: 'expired', record: { comment: 'one' } });
     expect(journal.records.get(id)).toBe(silences.get(id, NOW)?.record);
     expect(silences.get('s2', NOW)).toMatchObject({ state: 'active', record: { comment: 'two' } });
@@ -227,11 +227,11 @@ describe('concurrent changes to one silence', () => {
   it('continue after a failure', async () => {
     const { silences, journal } = openSilences();
     const id = await silences.set(aSilence(), NOW);
-    const refused = silences.set(aSilence({ id: 'x' }), NOW);
+    const rejected = silences.set(aSilence({ id: 'x' }), NOW);
     journal.error = new Error('disk full');
     const failed = silences.expire(id, NOW);
     await expect(failed).rejects.toMatchObject({ code: 'storage' });
-    await expect(refused).rejects.toMatchObject({ code: 'not_found' });
+    await expect(rejected).rejects.toMatchObject({ code: 'not_found' });
     await silences.expire(id, NOW);
     expect(silences.get(id, NOW)?.state).toBe('expired');
   });
@@ -366,9 +366,9 @@ describe('reading and observing silences', () => {
     put('pending early', 1700, 1900, [equal('a', '1')]);
     put('active late', 0, 3000, [equal('a', '1'), equal('b', '2')]);
     put('active early', 0, 2000, [{ ...equal('a', '1'), operator: '=~' }]);
-    const ask = (states: SilenceState[], filter: MatcherRecord[] = []): string[] =>
+    const query = (states: SilenceState[], filter: MatcherRecord[] = []): string[] =>
       silences.query({ states: new Set(states), filter }, NOW).map(({ record }) => record.id);
-    expect(ask(['active', 'pending', 'expired'])).toEqual([
+    expect(query(['active', 'pending', 'expired'])).toEqual([
       'active early',
       'active late',
       'pending early',
@@ -376,10 +376,10 @@ describe('reading and observing silences', () => {
       'expired late',
       'expired early',
     ]);
-    expect(ask(['pending'])).toEqual(['pending early', 'pending late']);
-    expect(ask(['active'], [equal('a', '1')])).toEqual(['active late']);
-    expect(ask(['active'], [equal('b', '2'), equal('a', '1')])).toEqual(['active late']);
-    expect(ask(['active'], [equal('other', '1'), equal('a', '1')])).toEqual([]);
+    expect(query(['pending'])).toEqual(['pending early', 'pending late']);
+    expect(query(['active'], [equal('a', '1')])).toEqual(['active late']);
+    expect(query(['active'], [equal('b', '2'), equal('a', '1')])).toEqual(['active late']);
+    expect(query(['active'], [equal('other', '1'), equal('a', '1')])).toEqual([]);
     expect(silences.countByState(NOW)).toEqual({ active: 2, pending: 2, expired: 2 });
   });
 

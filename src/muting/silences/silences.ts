@@ -41,7 +41,7 @@ export interface SilencesOptions {
   readonly isLabelName: (name: string) => boolean;
 }
 
-export interface SilencesPorts {
+export interface SilencesDeps {
   /** Saves are atomic and applied in call order. */
   readonly journal: RecordJournal<SilenceRecord>;
   /** The size of the protobuf message `MeshSilence`. */
@@ -61,7 +61,7 @@ const NO_LISTENER: SilenceListener = () => undefined;
  */
 export class Silences {
   readonly #options: SilencesOptions;
-  readonly #ports: SilencesPorts;
+  readonly #deps: SilencesDeps;
   readonly #retentionNs: bigint;
   readonly #records = new ReplicatedMap(SILENCE_KIND);
   readonly #silences = new Map<string, Silence>();
@@ -72,11 +72,11 @@ export class Silences {
   /** New silences that are being saved and are not in `#records` yet. */
   #creating = 0;
 
-  constructor(options: SilencesOptions, ports: SilencesPorts) {
+  constructor(options: SilencesOptions, deps: SilencesDeps) {
     this.#options = options;
-    this.#ports = ports;
+    this.#deps = deps;
     this.#retentionNs = msToNs(options.retentionMs);
-    this.#silencer = new AlertSilencer(ports.metrics);
+    this.#silencer = new AlertSilencer(deps.metrics);
   }
 
   get size(): number {
@@ -102,18 +102,18 @@ export class Silences {
   decide(labels: LabelSet, nowMs: number): MuteDecision {
     // A flush may carry a time from before the clock was set back. Silences expired at that time
     // would be dropped from the cache for good.
-    return this.#silencer.decide(labels, Math.min(nowMs, this.#ports.clock.now()));
+    return this.#silencer.decide(labels, Math.min(nowMs, this.#deps.clock.now()));
   }
 
   get(id: string, nowMs: number): SilenceView | undefined {
     const silence = this.#silences.get(id);
-    this.#ports.metrics.queried(silence === undefined ? 0 : 1, 0);
+    this.#deps.metrics.queried(silence === undefined ? 0 : 1, 0);
     return silence && { record: silence.record, state: silence.stateAt(nowMs) };
   }
 
   /** The matching silences, in the order of `GET /api/v2/silences`. */
   query(query: SilenceQuery, nowMs: number): SilenceView[] {
-    const { clock, metrics } = this.#ports;
+    const { clock, metrics } = this.#deps;
     const startedAt = clock.monotonic();
     const found = querySilences(this.#silences.values(), query, nowMs);
     metrics.queried(this.#silences.size, 0);
@@ -219,7 +219,7 @@ export class Silences {
     if (ids.length === 0) return 0;
     for (const id of ids) this.#silences.delete(id);
     this.#silencer.remove(ids);
-    this.#ports.journal.remove(ids);
+    this.#deps.journal.remove(ids);
     return ids.length;
   }
 
@@ -249,7 +249,7 @@ export class Silences {
   ): Promise<string> {
     this.#checkLimit();
     const startsAtNs = wanted.startsAtNs < nowNs ? nowNs : wanted.startsAtNs;
-    const id = this.#ports.newId();
+    const id = this.#deps.newId();
     const record = this.#recordOf({ ...wanted, id, startsAtNs }, undefined, nowNs);
     const silence = this.#storable(record);
     const ended = previous && expiredRecord(previous, nowNs, this.#retentionNs);
@@ -327,7 +327,7 @@ export class Silences {
     const ownLimit = maxSizeBytes > 0 ? maxSizeBytes : Infinity;
     const limit = Math.min(ownLimit, maxGossipBytes);
     if (limit === Infinity) return silence;
-    const size = this.#ports.sizeOf(record);
+    const size = this.#deps.sizeOf(record);
     if (size <= limit) return silence;
     // A silence too large to gossip would mute alerts here while the peers notify them.
     const hint =
@@ -342,7 +342,7 @@ export class Silences {
 
   async #save(records: readonly SilenceRecord[]): Promise<void> {
     try {
-      await this.#ports.journal.save(records);
+      await this.#deps.journal.save(records);
     } catch (error) {
       throw new CodedError('storage', `silence could not be stored: ${messageOf(error)}`, {
         cause: error,
@@ -353,8 +353,8 @@ export class Silences {
   #saveAsync(id: string): void {
     const record = this.#records.get(id);
     if (record === undefined) return;
-    this.#ports.journal.keep(record).catch((error: unknown) => {
-      this.#ports.logger.error('failed to save silence; will retry', {
+    this.#deps.journal.keep(record).catch((error: unknown) => {
+      this.#deps.logger.error('failed to save silence; will retry', {
         silence_id: id,
         err: error,
       });
@@ -381,8 +381,8 @@ export class Silences {
     this.#silencer.put(silence);
     const { problem } = silence;
     if (problem === undefined || problem === previous?.problem) return;
-    this.#ports.metrics.compileFailed(stage);
-    this.#ports.logger.error('Failed to compile silence matchers', {
+    this.#deps.metrics.compileFailed(stage);
+    this.#deps.logger.error('Failed to compile silence matchers', {
       silence_id: silence.id,
       err: problem,
     });
@@ -394,7 +394,7 @@ export class Silences {
     previous: SilenceRecord | undefined,
     listener: SilenceListener,
   ): void {
-    if (this.#options.logChanges) this.#ports.logger.info(change, silenceLogFields(record));
+    if (this.#options.logChanges) this.#deps.logger.info(change, silenceLogFields(record));
     for (const each of [...this.#listeners, listener]) each(record, change, previous);
   }
 }

@@ -25,17 +25,17 @@ beforeEach(() => {
   clock = new ManualClock();
 });
 
-/** A notifier that returns the result of `answer`, and records each call and its time. */
+/** A notifier that returns the result of `respond`, and records each call and its time. */
 function answering(
-  answer: (notification: Notification, signal: AbortSignal) => SendResult | Promise<SendResult>,
+  respond: (notification: Notification, signal: AbortSignal) => SendResult | Promise<SendResult>,
   destination?: Destination,
-): Notifier & { readonly asked: { readonly group: string; readonly atMs: number }[] } {
-  const asked: { group: string; atMs: number }[] = [];
+): Notifier & { readonly calls: { readonly group: string; readonly atMs: number }[] } {
+  const calls: { group: string; atMs: number }[] = [];
   return {
-    asked,
+    calls,
     notify: async (notification, signal) => {
-      asked.push({ group: groupOf(notification), atMs: clock.monotonic() });
-      return answer(notification, signal);
+      calls.push({ group: groupOf(notification), atMs: clock.monotonic() });
+      return respond(notification, signal);
     },
     ...(destination === undefined ? {} : { destinationOf: () => destination }),
   };
@@ -106,7 +106,7 @@ describe('a service without a rate limit', () => {
   it('receives all requests immediately', async () => {
     const quick = answering(() => SENT, MACHINES);
     new Storm(clock, { r: [quick] }).begin('r', groups(900));
-    expect(quick.asked).toHaveLength(900);
+    expect(quick.calls).toHaveLength(900);
   });
 
   it('is not delayed by another that is rate limited, failing or unresponsive', async () => {
@@ -123,7 +123,7 @@ describe('a service without a rate limit', () => {
     for (const receiver of ['limited', 'down', 'silent']) storm.begin(receiver, groups(2000));
     await clock.advance(10 * SECOND);
     storm.begin('quick', groups(50));
-    expect(quick.asked).toHaveLength(50);
+    expect(quick.calls).toHaveLength(50);
   });
 });
 
@@ -135,16 +135,16 @@ describe('a destination that fails', () => {
     await clock.advance(20 * SECOND);
     const waits = [500, 750, 1125, 1687.5, 2531.25, 3796.875, 5695.3125];
     const due = waits.map((_, i) => waits.slice(0, i + 1).reduce((sum, each) => sum + each));
-    expect(down.asked.map(({ atMs }) => Math.round(atMs))).toEqual([0, ...due].map(Math.round));
+    expect(down.calls.map(({ atMs }) => Math.round(atMs))).toEqual([0, ...due].map(Math.round));
   });
 
   it('gets one attempt per group, then only a few retries, in turn', async () => {
     const down = answering(() => DOWN);
     new Storm(clock, { r: [down] }).begin('r', groups(5000));
     await clock.advance(0);
-    const first = down.asked.length;
+    const first = down.calls.length;
     await clock.advance(300 * SECOND - 1);
-    const tried = down.asked.slice(first).map(({ group }) => group);
+    const tried = down.calls.slice(first).map(({ group }) => group);
     expect(first).toBe(5000);
     expect(tried.length).toBeGreaterThan(50);
     expect(tried.length).toBeLessThan(130);
@@ -158,9 +158,9 @@ describe('a destination that fails', () => {
     storm.begin('r', groups(500));
     await clock.advance(60 * SECOND);
     isUp = true;
-    const before = service.asked.length;
+    const before = service.calls.length;
     await clock.advance(15 * SECOND);
-    const [first, ...others] = service.asked.slice(before);
+    const [first, ...others] = service.calls.slice(before);
     expect(others).toHaveLength(499);
     expect((others.at(-1)?.atMs ?? 0) - (first?.atMs ?? 0)).toBe(0);
   });
@@ -169,7 +169,7 @@ describe('a destination that fails', () => {
     const down = answering(() => DOWN);
     new Storm(clock, { r: [down] }, { intervalMs: 60 * SECOND }).begin('r', groups(500));
     await clock.advance(301 * SECOND);
-    const retried = down.asked.slice(500).map(({ group }) => group);
+    const retried = down.calls.slice(500).map(({ group }) => group);
     expect(new Set(retried).size).toBe(500);
     expect(retried.length).toBeLessThan(700);
   });
@@ -183,7 +183,7 @@ describe('a destination that fails', () => {
       storm.begin('r', [group]);
     }
     // Alertmanager's backoff makes about 12 attempts per group in this time.
-    expect(picky.asked.length).toBeLessThan(100 + 50 * 15);
+    expect(picky.calls.length).toBeLessThan(100 + 50 * 15);
   });
 
   it('for one group only is not down for the others', async () => {
@@ -193,7 +193,7 @@ describe('a destination that fails', () => {
     await clock.advance(60 * SECOND);
     storm.begin('r', groups(100));
     await clock.advance(0);
-    expect(picky.asked.filter(({ group }) => group !== 'bad')).toHaveLength(100);
+    expect(picky.calls.filter(({ group }) => group !== 'bad')).toHaveLength(100);
   });
 
   it('reports its last error for a group that was throttled for a whole flush', async () => {
@@ -219,7 +219,7 @@ it('overdue notifications are re-evaluated immediately after a process pause, an
   const storm = new Storm(clock, { r: [service] });
   storm.begin('r', groups(100));
   await clock.advance(10);
-  expect(service.asked).toHaveLength(200);
+  expect(service.calls).toHaveLength(200);
   expect(storm.logger.lines.filter(({ level }) => level === 'warn')).toEqual([]);
   const metrics = await storm.registry.metrics();
   expect(metrics).toMatch(/notification_requests_total\{[^}]*\} 100\n/);
@@ -241,7 +241,7 @@ describe('a documented rate limit', () => {
     );
     new Storm(clock, { r: [service] }).begin('r', groups(6));
     await clock.advance(20 * SECOND);
-    expect(service.asked.map(({ atMs }) => atMs)).toEqual([0, 0, 500, 2000, 4000, 6000]);
+    expect(service.calls.map(({ atMs }) => atMs)).toEqual([0, 0, 500, 2000, 4000, 6000]);
     expect(Math.max(...most)).toBe(2);
   });
 });
@@ -253,8 +253,8 @@ describe('a documented rate limit of 20 a minute', () => {
     for (let i = 0; i < replicas; i++)
       new Storm(clock, { r: [service] }, { replicas }).begin('r', groups(100));
     await clock.advance(60 * SECOND - 1);
-    expect(service.asked.length).toBeGreaterThan(10);
-    expect(service.asked.length).toBeLessThanOrEqual(20);
+    expect(service.calls.length).toBeGreaterThan(10);
+    expect(service.calls.length).toBeLessThanOrEqual(20);
   });
 });
 

@@ -128,11 +128,11 @@ describe('the notification log', () => {
   it('calls listeners synchronously for local entries only', async () => {
     const log = open();
     journal.slow = true;
-    const heard: LogRecord[] = [];
-    log.onRecord((record) => heard.push(record));
+    const received: LogRecord[] = [];
+    log.onRecord((record) => received.push(record));
     log.merge(aRecord({ groupKey: 'h' }), msToNs(NOW));
     void record(log.of(RECEIVER), NOW);
-    expect(heard).toEqual([log.of(RECEIVER).query('g')]);
+    expect(received).toEqual([log.of(RECEIVER).query('g')]);
   });
 
   it('orders two entries of the same millisecond, also on peers', async () => {

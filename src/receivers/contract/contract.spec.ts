@@ -123,9 +123,9 @@ describe.each(kinds)('the receiver %s', (kind, sample) => {
       response.end(JSON.stringify([url, headers, server.received.at(-1)?.body]));
     });
     const result = await notify(server.origin);
-    const said = result.kind === 'sent' ? result.response?.() : result.message;
-    expect(said).not.toBe('');
-    expectNoSecret(String(said));
+    const text = result.kind === 'sent' ? result.response?.() : result.message;
+    expect(text).not.toBe('');
+    expectNoSecret(String(text));
   });
 
   it('truncates long responses in its messages', async () => {

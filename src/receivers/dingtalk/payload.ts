@@ -18,7 +18,7 @@ export function dingtalkMessage(config: DingtalkConfig, texts: Texts): string {
   const all = [...mobiles, ...users].map((name) => `@${name}`).join(' ');
   // The title appears only in the push notification and the chat list.
   const title = texts.preview(config.title);
-  const print = (text: string): string => {
+  const serialize = (text: string): string => {
     if (config.messageType === 'text') {
       const content = all === '' ? text : `${text}\n${all}`;
       return printed({ msgtype: 'text', text: { content }, at });
@@ -27,7 +27,7 @@ export function dingtalkMessage(config: DingtalkConfig, texts: Texts): string {
     return printed({ msgtype: 'markdown', markdown: { title, text: text + calls }, at });
   };
   const layout = { markup: MARKUP[config.messageType] };
-  return print(texts.message(config.message, withinBody(BODY_LIMIT, print), layout));
+  return serialize(texts.message(config.message, withinBody(BODY_LIMIT, serialize), layout));
 }
 
 function printed(message: Parameters<typeof goJson>[0]): string {

@@ -21,9 +21,9 @@ import {
   SmtpError,
   type SmtpSender,
 } from './smtp-sender.ts';
-import { type SessionPorts, SmtpSession } from './smtp-session.ts';
+import { type SessionDeps, SmtpSession } from './smtp-session.ts';
 
-export interface SmtpSenderDeps extends Omit<SessionPorts, 'logins' | 'tokens'> {
+export interface SmtpSenderDeps extends Omit<SessionDeps, 'logins' | 'tokens'> {
   /** Loads the system CA store; called before the first connection that needs it. */
   readonly trustSystem: () => void;
   /** @throws CodedError when a certificate cannot be used */
@@ -45,7 +45,7 @@ interface ConnectionSettings {
 /** Sends mail over the pooled connections of its server and account. */
 export class PooledSmtpSender implements SmtpSender {
   readonly #config: SmtpConfig;
-  readonly #deps: SmtpSenderDeps & SessionPorts;
+  readonly #deps: SmtpSenderDeps & SessionDeps;
   readonly #files: FileTexts;
   readonly #tokens: Credentials | undefined;
   readonly #pools: SmtpPools;

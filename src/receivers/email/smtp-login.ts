@@ -21,7 +21,7 @@ export function announcedMechanisms(ehlo: string): readonly string[] | undefined
     .filter((name) => name !== '');
 }
 
-export interface LoginPorts {
+export interface LoginDeps {
   readonly readText: ReadText;
   /** Supplies an XOAUTH2 token, if OAuth2 is configured. */
   readonly token: (() => Promise<string>) | undefined;
@@ -35,7 +35,7 @@ export interface LoginPorts {
 export async function chooseLogin(
   mechanisms: readonly string[],
   auth: SmtpAuth,
-  { readText, token }: LoginPorts,
+  { readText, token }: LoginDeps,
 ): Promise<Login> {
   const problems: string[] = [];
   if (token !== undefined) {

@@ -3,7 +3,7 @@ import SMTPConnection from 'nodemailer/lib/smtp-connection';
 import type { Credentials } from '../../http-client/credentials.ts';
 import type { ReadText } from '../../http-client/file-texts.ts';
 import type { TlsOptions } from '../../http-client/tls-material.ts';
-import { dial, type DialPorts } from '../../http-client/dial.ts';
+import { dial, type DialDeps } from '../../http-client/dial.ts';
 import { fingerprint } from './fingerprint.ts';
 import type { Logins } from './logins.ts';
 import { abortedError, rejectionOf, SEND_STEP, smtpError } from './smtp-error.ts';
@@ -26,7 +26,7 @@ const RESPONSE_TIMEOUT_MS = 5 * 60_000;
 const SHORT_TIMEOUT_MS = 2000;
 const MAX_RESPONSE_BYTES = 64 * 1024;
 
-export interface SessionPorts extends DialPorts {
+export interface SessionDeps extends DialDeps {
   readonly readText: ReadText;
   readonly logins: Logins;
   /** For XOAUTH2. */
@@ -38,7 +38,7 @@ type Done<T> = (error?: Error | null, result?: T) => void;
 /** An authenticated SMTP connection. Runs one command at a time. */
 export class SmtpSession {
   readonly #config: SmtpConfig;
-  readonly #ports: SessionPorts;
+  readonly #deps: SessionDeps;
   readonly #connection: SMTPConnection;
   #secrets: readonly string[] = [];
   #ended = false;
@@ -47,9 +47,9 @@ export class SmtpSession {
   /** Rejects the command in progress. */
   #fail: (error: Error) => void = () => undefined;
 
-  private constructor(config: SmtpConfig, tls: TlsOptions, socket: Socket, ports: SessionPorts) {
+  private constructor(config: SmtpConfig, tls: TlsOptions, socket: Socket, deps: SessionDeps) {
     this.#config = config;
-    this.#ports = ports;
+    this.#deps = deps;
     this.#connection = new SMTPConnection({
       connection: socket,
       host: config.host,
@@ -77,7 +77,7 @@ export class SmtpSession {
   static async open(
     config: SmtpConfig,
     tls: TlsOptions,
-    ports: SessionPorts,
+    deps: SessionDeps,
     signal: AbortSignal,
   ): Promise<SmtpSession> {
     const step = `establish ${config.implicitTls ? 'TLS ' : ''}connection to server`;
@@ -85,11 +85,11 @@ export class SmtpSession {
     try {
       const { host, port } = config;
       const target = { host, port: Number(port), timeoutMs: CONNECT_TIMEOUT_MS };
-      socket = await dial(target, ports, signal);
+      socket = await dial(target, deps, signal);
     } catch (error) {
       throw isAborted(signal) ? abortedError(step, signal) : smtpError(error, step, []);
     }
-    const session = new SmtpSession(config, tls, socket, ports);
+    const session = new SmtpSession(config, tls, socket, deps);
     try {
       await session.#run(step, signal, (done) => session.#connection.connect(done));
       await session.#login(signal);
@@ -131,7 +131,7 @@ export class SmtpSession {
   /** Checks with RSET that the connection is still usable. */
   async isReady(signal: AbortSignal): Promise<boolean> {
     if (this.#ended) return false;
-    const timer = this.#ports.clock.after(SHORT_TIMEOUT_MS, () => this.end());
+    const timer = this.#deps.clock.after(SHORT_TIMEOUT_MS, () => this.end());
     try {
       await this.#run('send RSET command', signal, (done) => this.#connection.reset(done));
       return true;
@@ -147,7 +147,7 @@ export class SmtpSession {
   async quit(): Promise<void> {
     if (this.#ended) return;
     await new Promise<void>((resolve) => {
-      const timer = this.#ports.clock.after(SHORT_TIMEOUT_MS, () => this.end());
+      const timer = this.#deps.clock.after(SHORT_TIMEOUT_MS, () => this.end());
       this.#connection.once('end', () => {
         timer.cancel();
         resolve();
@@ -178,13 +178,13 @@ export class SmtpSession {
     const credential = method === 'XOAUTH2' ? auth.oauth2 : secret;
     const key = fingerprint([host, port, method, auth.identity, auth.username, credential]);
     try {
-      await this.#ports.logins.run(key, signal, () =>
+      await this.#deps.logins.run(key, signal, () =>
         this.#run(`${method} auth`, signal, (done) =>
           this.#connection.login({ method: handler, ...credentials, credentials }, done),
         ),
       );
     } catch (error) {
-      if (method === 'XOAUTH2') this.#ports.tokens?.invalidate(`Bearer ${secret}`);
+      if (method === 'XOAUTH2') this.#deps.tokens?.invalidate(`Bearer ${secret}`);
       throw error;
     }
   }
@@ -194,7 +194,7 @@ export class SmtpSession {
     auth: SmtpAuth,
     signal: AbortSignal,
   ): Promise<Login> {
-    const { readText, tokens } = this.#ports;
+    const { readText, tokens } = this.#deps;
     const token =
       tokens && (async () => ((await tokens.header(signal)) ?? '').replace(/^\w+ /, ''));
     try {

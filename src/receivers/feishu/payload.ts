@@ -34,14 +34,15 @@ export function feishuContent(
   const title = texts.title(config.title);
   // A placeholder: the real signature is added later and has the same length.
   const signature = feishuSignature('', notification.nowMs);
-  const print = (text: string): string => feishuMessage(config, { title, text, color }, signature);
+  const serialize = (text: string): string =>
+    feishuMessage(config, { title, text, color }, signature);
   const layout =
     config.messageType === 'text'
       ? { markup: { ...TAGGED_TEXT, mentions: MENTIONS } }
       : { markup: { ...BASIC_MARKDOWN, mentions: MENTIONS }, title: config.title };
   return {
     title,
-    text: texts.message(config.message, withinBody(BODY_LIMIT, print), layout),
+    text: texts.message(config.message, withinBody(BODY_LIMIT, serialize), layout),
     color,
   };
 }

@@ -22,7 +22,7 @@ export function createIncidentioSend(config: IncidentioConfig, deps: ReceiverDep
     const url = await readSecret('url', given, urlFile, readText);
     const metadata =
       templates.length === 0 ? undefined : templating.render(notification, renderMetadata);
-    const body = (): Buffer => payload.print(notification, metadata);
+    const body = (): Buffer => payload.serialize(notification, metadata);
     return withIntegrationTimeout(clock, { kind: 'incident.io', timeoutMs }, signal, (limited) =>
       attempt(sender, {
         url,

@@ -24,7 +24,7 @@ export class IncidentioPayload {
   }
 
   /** Metadata that would take more than half of the body is omitted, so that it cannot displace the alerts. */
-  print(notification: Notification, metadata?: Metadata): Buffer {
+  serialize(notification: Notification, metadata?: Metadata): Buffer {
     const field = Buffer.from(metadata === undefined ? '' : `,"metadata":${goJson(metadata)}`);
     if (field.length === 0 || field.length > BODY_LIMIT / 2)
       return this.#within(BODY_LIMIT, notification);
@@ -34,11 +34,11 @@ export class IncidentioPayload {
 
   /** An oversized payload lists as many alerts as fit, most severe first, and always at least one. */
   #within(limit: number, notification: Notification): Buffer {
-    const body = this.#payload.print(notification);
+    const body = this.#payload.serialize(notification);
     if (body.length <= limit) return body;
     const { alerts } = notification;
     const sorted = { ...notification, alerts: worstFirst(alerts).flatMap((i) => alerts[i] ?? []) };
-    const shorter = (shown: number): Buffer => this.#payload.print(sorted, shown);
+    const shorter = (shown: number): Buffer => this.#payload.serialize(sorted, shown);
     const fits = ({ length }: Buffer): boolean => length <= limit;
     return (
       mostThatFit(alerts.length, shorter, fits)?.value ??
@@ -48,7 +48,7 @@ export class IncidentioPayload {
 
   /** Lists only the first alert, with truncated annotations. Labels are kept, because they identify the alert. */
   #truncated(limit: number, notification: Notification, maxLength: number): Buffer {
-    const print = (truncate: TruncateValue): string => {
+    const serialize = (truncate: TruncateValue): string => {
       const alerts = notification.alerts.map(({ alert, status }) => {
         const entries = Array.from(
           alert.annotations.entries(),
@@ -56,9 +56,9 @@ export class IncidentioPayload {
         );
         return { alert: { ...alert, annotations: Pairs.of(Object.fromEntries(entries)) }, status };
       });
-      return this.#payload.print({ ...notification, alerts }, 1).toString();
+      return this.#payload.serialize({ ...notification, alerts }, 1).toString();
     };
-    const body = withValuesThatFit(maxLength, print, withinBytes(limit));
-    return body === undefined ? this.#payload.print(notification, 1) : Buffer.from(body);
+    const body = withValuesThatFit(maxLength, serialize, withinBytes(limit));
+    return body === undefined ? this.#payload.serialize(notification, 1) : Buffer.from(body);
   }
 }

@@ -46,18 +46,18 @@ export function mattermostPayload(message: MattermostMessage, texts: Texts): Mat
     text: mentionText(each.text, texts),
   }));
   const only = own.length === 0 ? attachmentOf(message, texts) : undefined;
-  const print = (text: string): string => {
+  const serialize = (text: string): string => {
     const payload =
       only === undefined
         ? { text: unlessEmpty(text), ...appearance, attachments, ...rest }
         : { ...appearance, attachments: [{ ...only, text: unlessEmpty(text) }], ...rest };
     return `${goJson(payload)}\n`;
   };
-  const fitsBody = withinBody(BODY_LIMIT, print);
+  const fitsBody = withinBody(BODY_LIMIT, serialize);
   const fitsText = withinCharacters(TEXT_LIMIT);
   const fits: Fits = (text) => (only !== undefined || fitsText(text)) && fitsBody(text);
   const layout = { markup: MARKUP, title: only === undefined ? '' : (message.title ?? '') };
-  return { channel, body: print(texts.message(message.text ?? '', fits, layout)) };
+  return { channel, body: serialize(texts.message(message.text ?? '', fits, layout)) };
 }
 
 /** Renders everything but the text, which keeps its position among the keys. */

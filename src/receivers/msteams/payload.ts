@@ -18,7 +18,7 @@ const COLORS = { firing: '8C1A1A', resolved: '2DC72D' };
 export const msteamsPayload: PayloadOf<MsteamsConfig> = (config, notification, texts) => {
   const title = texts.title(config.title, TEAMS_MARKUP);
   const summary = texts.preview(config.summary, TEAMS_MARKUP);
-  const print = (text: string): string => {
+  const serialize = (text: string): string => {
     const card = {
       '@context': 'http://schema.org/extensions',
       type: 'MessageCard',
@@ -30,5 +30,5 @@ export const msteamsPayload: PayloadOf<MsteamsConfig> = (config, notification, t
     return `${goJson(card)}\n`;
   };
   const layout = { markup: TEAMS_MARKUP, title: config.title };
-  return print(texts.message(config.text, withinBody(TEAMS_LIMIT, print), layout));
+  return serialize(texts.message(config.text, withinBody(TEAMS_LIMIT, serialize), layout));
 };

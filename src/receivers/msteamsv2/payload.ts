@@ -18,7 +18,7 @@ export const msteamsv2Payload: PayloadOf<Msteamsv2Config> = (config, notificatio
     style: 'heading',
     color: COLORS[statusOf(notification)],
   };
-  const print = (text: string): string => {
+  const serialize = (text: string): string => {
     const card = {
       $schema: 'http://adaptivecards.io/schemas/adaptive-card.json',
       type: 'AdaptiveCard',
@@ -34,5 +34,5 @@ export const msteamsv2Payload: PayloadOf<Msteamsv2Config> = (config, notificatio
     return `${goJson(message)}\n`;
   };
   const layout = { markup: TEAMS_MARKUP, title: config.title };
-  return print(texts.message(config.text, withinBody(TEAMS_LIMIT, print), layout));
+  return serialize(texts.message(config.text, withinBody(TEAMS_LIMIT, serialize), layout));
 };

@@ -57,11 +57,11 @@ export function ntfyPayload(
       .map(({ text, url }) => ({ action: 'view', label: text, url })),
   };
   // ntfy replaces an empty message with "triggered", even for resolved alerts.
-  const print = (text: string): string =>
+  const serialize = (text: string): string =>
     JSON.stringify({ ...fields, message: text.trim() || '(no details)' });
-  const bodyFits = withinBody(MAX_BODY_BYTES, print);
+  const bodyFits = withinBody(MAX_BODY_BYTES, serialize);
   const layout = { markup: PLAIN_TEXT, title: config.title, hasLinkButtons: true } as const;
-  return print(
+  return serialize(
     texts.message(config.message, (text) => MESSAGE_FITS(text) && bodyFits(text), layout),
   );
 }

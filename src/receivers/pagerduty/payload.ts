@@ -43,12 +43,12 @@ export function pagerdutyEvent(parts: EventParts): PagerdutyEvent {
   const key = texts.required(parts.key);
   const corrections: string[] = [];
   const event = config.version === 1 ? eventV1(parts, key) : eventV2(parts, key, corrections);
-  const print = (details: Details): string => `${goJson(event(details))}\n`;
+  const serialize = (details: Details): string => `${goJson(event(details))}\n`;
   const details = wholeDetails(parts);
-  const body = details && print(details);
+  const body = details && serialize(details);
   if (body !== undefined && Buffer.byteLength(body) <= EVENT_LIMIT)
     return { key, body, corrections };
-  return { key, body: print(detailsThatFit(parts)), corrections };
+  return { key, body: serialize(detailsThatFit(parts)), corrections };
 }
 
 /** Undefined if the details cannot fit. Skips parsing them, which is slow with thousands of alerts. */

@@ -390,7 +390,7 @@ describe('a Slack notification', () => {
         { type: 'button', text: 'stay', url: 'http://x' },
       ],
     });
-    expect(JSON.parse(slackPayload(config.message, texts).print())).toEqual({
+    expect(JSON.parse(slackPayload(config.message, texts).serialize())).toEqual({
       channel: '#a',
       attachments: [
         {

@@ -95,7 +95,7 @@ function post(request: Request, interpret: Interpret = interpretResponse): Promi
   const prefix = `channel ${JSON.stringify(body.channel)}`;
   return attempt(sender, {
     url,
-    body: body.print(),
+    body: body.serialize(),
     signal,
     notificationSignal,
     prefix,
@@ -146,7 +146,7 @@ async function sendTo(request: Request, target: Target): Promise<TargetResult> {
   let isTargetUnusable = false;
   const result = await attempt(sender, {
     url: target.action === 'update' ? new URL('chat.update', url).href : url,
-    body: body.print(target),
+    body: body.serialize(target),
     signal,
     notificationSignal,
     prefix: `channel ${JSON.stringify(target.channel)}`,

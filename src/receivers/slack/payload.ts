@@ -27,7 +27,7 @@ export interface Target extends Posted {
 /** A rendered message that can be posted, replace an earlier one, or reply to it. */
 export interface SlackBody {
   readonly channel: string;
-  print(target?: Target): string;
+  serialize(target?: Target): string;
 }
 
 /** A message with one attachment, in Slack's legacy format. */
@@ -45,12 +45,12 @@ export function slackPayload(message: SlackMessage, texts: Texts): SlackBody {
     text,
     attachments,
   };
-  const print = (target?: Target): string => {
+  const serialize = (target?: Target): string => {
     const to = unlessEmpty(target?.channel ?? channel);
     const timestampKey = target?.action === 'reply' ? 'thread_ts' : 'ts';
     return `${goJson({ channel: to, [timestampKey]: target?.timestamp, ...rest })}\n`;
   };
-  return { channel, print };
+  return { channel, serialize };
 }
 
 function attachmentOf(message: SlackMessage, texts: Texts): GoJson {

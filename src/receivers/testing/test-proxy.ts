@@ -14,9 +14,9 @@ export interface TestProxy extends Pick<TestServer, 'port' | 'close'> {
   }[];
 }
 
-/** Starts a forwarding and CONNECT proxy. `refuse` is the status with which to reject CONNECT. */
+/** Starts a forwarding and CONNECT proxy. `rejectStatus` is the status with which to reject CONNECT. */
 export async function startProxy(
-  options: { readonly tls?: boolean; readonly refuse?: number } = {},
+  options: { readonly tls?: boolean; readonly rejectStatus?: number } = {},
 ): Promise<TestProxy> {
   const requests: { line: string; headers: IncomingMessage['headers'] }[] = [];
   const server: Server =
@@ -27,8 +27,8 @@ export async function startProxy(
     void requests.push({ line: `${method} ${url}`, headers });
   server.on('connect', (request: IncomingMessage, socket: Socket) => {
     keep(request);
-    if (options.refuse === undefined) tunnel(request.url ?? '', socket);
-    else socket.end(`HTTP/1.1 ${options.refuse} No\r\ncontent-length: 0\r\n\r\n`);
+    if (options.rejectStatus === undefined) tunnel(request.url ?? '', socket);
+    else socket.end(`HTTP/1.1 ${options.rejectStatus} No\r\ncontent-length: 0\r\n\r\n`);
   });
   server.on('request', (request: IncomingMessage, response) => {
     keep(request);

@@ -142,7 +142,8 @@ describe('the fallback omits', () => {
   it.each([
     [
       'slack',
-      (texts: Texts) => slackPayload(configOf(slackSchema, WITH_CHANNEL).message, texts).print(),
+      (texts: Texts) =>
+        slackPayload(configOf(slackSchema, WITH_CHANNEL).message, texts).serialize(),
     ],
     [
       'mattermost',

@@ -82,7 +82,7 @@ export class WebhookNotifier implements Notifier {
   /** The default payload is built lazily, when a connection is ready. */
   #bodyOf(notification: Notification): () => Buffer {
     const { payload } = this.#config;
-    if (payload === undefined) return () => this.#payload.print(notification);
+    if (payload === undefined) return () => this.#payload.serialize(notification);
     const body = Buffer.from(
       this.#render('render custom payload', notification, (texts) => {
         const rendered = renderData(payload, {

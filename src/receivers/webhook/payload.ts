@@ -35,7 +35,7 @@ export class WebhookPayload {
    * `maxAlerts` applies first, so the status and common labels describe the remaining alerts. Only the first `shown` of
    * those are listed.
    */
-  print(notification: Notification, shown = Infinity): Buffer {
+  serialize(notification: Notification, shown = Infinity): Buffer {
     const { externalUrl, version = '4' } = this.#options;
     const all = notification.alerts;
     const { alerts } = this.limited(notification);

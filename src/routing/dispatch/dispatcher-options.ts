@@ -16,7 +16,7 @@ import type { RenderRouteLabels } from './route-labels.ts';
 export type FlushHandler = (flush: Flush) => Promise<FlushReport>;
 
 /** The dependencies for finding out whether a restored alert resolved while this replica was down. */
-export interface ReconcilePorts {
+export interface ReconcileDeps {
   logged(
     receiver: string,
     groupKey: string,
@@ -41,7 +41,7 @@ export interface DispatcherOptions {
   /** Absent if state is not persisted. */
   readonly journal?: DispatchJournal;
   /** Absent without a cluster. */
-  readonly reconcile?: ReconcilePorts;
+  readonly reconcile?: ReconcileDeps;
   /** Absent if no receiver has escalation rules. */
   readonly escalation?: { readonly routes: EscalationRoutes; readonly ports: EscalationPorts };
   /** If absent, route labels are used without template expansion. */

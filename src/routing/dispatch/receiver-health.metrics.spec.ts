@@ -20,11 +20,11 @@ it('reports failing integrations at scrape time, counting critical alerts separa
     ]),
   };
   let all: readonly IntegrationHealth[] = [failing];
-  let asked = 0;
+  let calls = 0;
   const health = {
     // eslint-disable-next-line require-yield -- a short answer has no steps
     *receiverHealth() {
-      asked++;
+      calls++;
       return all;
     },
   };
@@ -36,7 +36,7 @@ it('reports failing integrations at scrape time, counting critical alerts separa
     'tocsin_integration_undelivered_alerts{receiver="ops",integration="slack",critical="true"} 1',
     'tocsin_integration_undelivered_alerts{receiver="ops",integration="slack",critical="false"} 2',
   ]);
-  expect(asked).toBe(1);
+  expect(calls).toBe(1);
   all = [];
   expect(await lines()).toEqual([]);
 });

@@ -31,7 +31,7 @@ beforeAll(async () => {
 class Stage {
   readonly clock = new ManualClock();
   readonly health = new ReceiverHealth(hash);
-  readonly answers: Record<string, SendResult> = {};
+  readonly results: Record<string, SendResult> = {};
   readonly silenced = new Set<LabelSet>();
   readonly #builder = new AlertBuilder(this.clock.now());
   readonly #integrations = new Map([['team', [this.#one('pager'), this.#one('chat')]]]);
@@ -120,7 +120,7 @@ class Stage {
   }
 
   #one(name: string): Integration {
-    const notify = async (): Promise<SendResult> => this.answers[name] ?? { kind: 'sent' };
+    const notify = async (): Promise<SendResult> => this.results[name] ?? { kind: 'sent' };
     return { name, index: 0, receiver: 'team', sendResolved: true, notifier: { notify } };
   }
 }
@@ -147,7 +147,7 @@ beforeEach(() => {
 
 describe('a failing integration', () => {
   it('is reported after two minutes of retries, before the flush ends', async () => {
-    stage.answers['pager'] = DOWN;
+    stage.results['pager'] = DOWN;
     stage.fire('A', '1');
     stage.fire('A', '2');
     await stage.clock.advance(1.9 * MINUTE);
@@ -158,13 +158,13 @@ describe('a failing integration', () => {
   });
 
   it('is reported after two failed flushes, until the next success', async () => {
-    stage.answers['chat'] = REFUSED;
+    stage.results['chat'] = REFUSED;
     stage.fire('A', '1');
     await stage.clock.advance(1000);
     expect(stage.failing('chat')).toBeUndefined();
     await stage.clock.advance(INTERVAL_MS);
     expect(stage.failing('chat')).toEqual([5, 1]);
-    delete stage.answers['chat'];
+    delete stage.results['chat'];
     await stage.clock.advance(INTERVAL_MS);
     expect(stage.failing('chat')).toBeUndefined();
   });
@@ -172,17 +172,17 @@ describe('a failing integration', () => {
   it('lists only new alerts as undelivered', async () => {
     stage.fire('A', '1');
     await stage.clock.advance(1000);
-    stage.answers['pager'] = REFUSED;
+    stage.results['pager'] = REFUSED;
     stage.fire('A', '2');
     await stage.clock.advance(2 * INTERVAL_MS);
     expect(stage.failing('pager')).toEqual([5, 1]);
   });
 
   it('is tracked per group', async () => {
-    stage.answers['pager'] = REFUSED;
+    stage.results['pager'] = REFUSED;
     stage.fire('A', '1');
     await stage.clock.advance(INTERVAL_MS - 1000);
-    delete stage.answers['pager'];
+    delete stage.results['pager'];
     stage.fire('B', '1');
     await stage.clock.advance(100);
     expect(stage.failing('pager')).toEqual([5, 1]);
@@ -191,7 +191,7 @@ describe('a failing integration', () => {
   });
 
   it('does not list resolved or silenced alerts', async () => {
-    stage.answers['pager'] = REFUSED;
+    stage.results['pager'] = REFUSED;
     const first = stage.fire('A', '1');
     const second = stage.fire('A', '2');
     await stage.clock.advance(2 * MINUTE);

@@ -21,34 +21,34 @@ beforeEach(() => {
   ({ clock, startMs: start } = fixture);
 });
 
-const staged = (route: RouteOverrides, outcomes?: Outcomes): TestDispatcher =>
+const createDispatcher = (route: RouteOverrides, outcomes?: Outcomes): TestDispatcher =>
   fixture.dispatcher(route, outcomes);
 const alert = (instance: string, rest?: AlertOverrides): Alert => fixture.alert(instance, rest);
 
 const handOver = (
-  former: TestDispatcher,
+  previous: TestDispatcher,
   route: RouteOverrides,
   stored: Alert[],
   outcomes?: Outcomes,
 ): TestDispatcher => {
-  const next = staged(route, outcomes);
-  finish(next.dispatcher.takeOver(former.dispatcher, stored));
+  const next = createDispatcher(route, outcomes);
+  finish(next.dispatcher.takeOver(previous.dispatcher, stored));
   return next;
 };
 
 describe('a reload', () => {
   it('keeps the timer of a group whose route is unchanged', async () => {
-    const former = staged(ROUTE);
+    const previous = createDispatcher(ROUTE);
     const stored = [alert('1')];
-    former.dispatcher.accept(stored);
+    previous.dispatcher.accept(stored);
     await clock.advance(20 * SECOND);
     const next = handOver(
-      former,
+      previous,
       { ...ROUTE, repeatIntervalMs: 5, routes: [{ match: ['x="y"'], receiver: 'other' }] },
       stored,
     );
     await clock.advance(70 * SECOND);
-    expect(former.flushed).toEqual([]);
+    expect(previous.flushed).toEqual([]);
     expect(next.flushed).toEqual([
       '30s {}:{alertname="A"} 1:firing',
       '90s {}:{alertname="A"} 1:firing',
@@ -56,22 +56,22 @@ describe('a reload', () => {
   });
 
   it('recreates a group if its grouping changed, and flushes old alerts immediately', async () => {
-    const former = staged(ROUTE);
+    const previous = createDispatcher(ROUTE);
     const stored = [alert('1')];
-    former.dispatcher.accept(stored);
+    previous.dispatcher.accept(stored);
     await clock.advance(40 * SECOND);
-    const next = handOver(former, { ...ROUTE, groupBy: ['instance'] }, stored);
+    const next = handOver(previous, { ...ROUTE, groupBy: ['instance'] }, stored);
     await clock.advance(0);
     expect(next.flushed).toEqual(['40s {}:{instance="1"} 1:firing']);
     await clock.advance(100 * SECOND);
-    expect(former.flushed).toHaveLength(1);
+    expect(previous.flushed).toHaveLength(1);
   });
 
   it('does not dispatch a stored alert that was already notified as resolved', async () => {
-    const former = staged(ROUTE);
-    former.dispatcher.accept([alert('1', { endsAtMs: start + SECOND }), alert('2')]);
+    const previous = createDispatcher(ROUTE);
+    previous.dispatcher.accept([alert('1', { endsAtMs: start + SECOND }), alert('2')]);
     await clock.advance(40 * SECOND);
-    const next = handOver(former, ROUTE, [
+    const next = handOver(previous, ROUTE, [
       alert('1', { startsAtMs: start, endsAtMs: start + SECOND }),
       alert('2'),
     ]);
@@ -82,11 +82,11 @@ describe('a reload', () => {
   it('does not repeat a resolution to one receiver while another fails', async () => {
     const both = { ...ROUTE, routes: [{ receiver: 'a', continue: true }, { receiver: 'b' }] };
     const outcomes = { succeed: (receiver: string) => receiver === 'a' };
-    const former = staged(both, outcomes);
+    const previous = createDispatcher(both, outcomes);
     const stored = [alert('1', { endsAtMs: start + SECOND }), alert('2')];
-    former.dispatcher.accept(stored);
+    previous.dispatcher.accept(stored);
     await clock.advance(40 * SECOND);
-    const next = handOver(former, both, stored, outcomes);
+    const next = handOver(previous, both, stored, outcomes);
     await clock.advance(60 * SECOND);
     expect(next.flushes.map(({ route, alerts }) => [route.receiver, alerts.length])).toEqual([
       ['a', 1],
@@ -95,36 +95,40 @@ describe('a reload', () => {
   });
 
   it('keeps an unnotified resolved alert, even if the store collected it', async () => {
-    const former = staged(ROUTE);
-    former.dispatcher.accept([alert('1', { endsAtMs: start + SECOND })]);
+    const previous = createDispatcher(ROUTE);
+    previous.dispatcher.accept([alert('1', { endsAtMs: start + SECOND })]);
     await clock.advance(10 * SECOND);
-    const next = handOver(former, { ...ROUTE, groupBy: ['instance'], groupWaitMs: 5 * SECOND }, []);
+    const next = handOver(
+      previous,
+      { ...ROUTE, groupBy: ['instance'], groupWaitMs: 5 * SECOND },
+      [],
+    );
     await clock.advance(10 * SECOND);
     expect(next.flushed).toEqual(['10s {}:{instance="1"} 1:resolved']);
   });
 
   it('completes a flush in progress and keeps its group', async () => {
-    const former = staged(ROUTE, { durationMs: 20 * SECOND });
+    const previous = createDispatcher(ROUTE, { durationMs: 20 * SECOND });
     const stored = [alert('1')];
-    former.dispatcher.accept(stored);
+    previous.dispatcher.accept(stored);
     await clock.advance(35 * SECOND);
-    const next = handOver(former, ROUTE, stored);
-    const idle = former.dispatcher.idle();
+    const next = handOver(previous, ROUTE, stored);
+    const idle = previous.dispatcher.idle();
     await clock.advance(60 * SECOND);
     await idle;
-    expect(former.flushed).toEqual(['30s {}:{alertname="A"} 1:firing']);
+    expect(previous.flushed).toEqual(['30s {}:{alertname="A"} 1:firing']);
     expect(next.flushed).toEqual(['90s {}:{alertname="A"} 1:firing']);
   });
 });
 
 describe('a reload that changes the routing', () => {
   it('removes an alert from a group whose route no longer matches', async () => {
-    const former = staged(ROUTE);
+    const previous = createDispatcher(ROUTE);
     const stored = [alert('1', { endsAtMs: start + 40 * SECOND }), alert('2')];
-    former.dispatcher.accept(stored);
+    previous.dispatcher.accept(stored);
     await clock.advance(31 * SECOND);
     const next = handOver(
-      former,
+      previous,
       { ...ROUTE, routes: [{ receiver: 'other', match: ['instance="1"'] }] },
       stored,
     );
@@ -138,12 +142,12 @@ describe('a reload that changes the routing', () => {
   });
 
   it('deletes a group that becomes empty', async () => {
-    const former = staged(ROUTE);
+    const previous = createDispatcher(ROUTE);
     const stored = [alert('1')];
-    former.dispatcher.accept(stored);
+    previous.dispatcher.accept(stored);
     await clock.advance(31 * SECOND);
     const next = handOver(
-      former,
+      previous,
       { ...ROUTE, routes: [{ receiver: 'other', match: ['instance="1"'] }] },
       stored,
     );
@@ -155,11 +159,11 @@ describe('a reload that changes the routing', () => {
   });
 
   it('makes a recreated group wait for the flush of its predecessor', async () => {
-    const former = staged(ROUTE, { durationMs: 10 * SECOND });
+    const previous = createDispatcher(ROUTE, { durationMs: 10 * SECOND });
     const stored = [alert('1')];
-    former.dispatcher.accept(stored);
+    previous.dispatcher.accept(stored);
     await clock.advance(35 * SECOND);
-    const next = handOver(former, { ...ROUTE, groupWaitMs: 5 * SECOND }, stored);
+    const next = handOver(previous, { ...ROUTE, groupWaitMs: 5 * SECOND }, stored);
     await clock.advance(4 * SECOND);
     expect(next.flushed).toEqual([]);
     await clock.advance(2 * SECOND);
@@ -167,11 +171,11 @@ describe('a reload that changes the routing', () => {
   });
 
   it('keeps it waiting across a second reload', async () => {
-    const former = staged(ROUTE, { durationMs: 10 * SECOND });
+    const previous = createDispatcher(ROUTE, { durationMs: 10 * SECOND });
     const stored = [alert('1')];
-    former.dispatcher.accept(stored);
+    previous.dispatcher.accept(stored);
     await clock.advance(35 * SECOND);
-    const between = handOver(former, { ...ROUTE, groupWaitMs: 60 * SECOND }, stored);
+    const between = handOver(previous, { ...ROUTE, groupWaitMs: 60 * SECOND }, stored);
     await clock.advance(1 * SECOND);
     const next = handOver(between, { ...ROUTE, groupWaitMs: 5 * SECOND }, stored);
     await clock.advance(10 * SECOND);
@@ -179,18 +183,18 @@ describe('a reload that changes the routing', () => {
   });
 
   it('immediately resends what the previous configuration failed to send', async () => {
-    const former = staged(ROUTE, { durationMs: 10 * SECOND, succeed: () => false });
+    const previous = createDispatcher(ROUTE, { durationMs: 10 * SECOND, succeed: () => false });
     const stored = [alert('1')];
-    former.dispatcher.accept(stored);
+    previous.dispatcher.accept(stored);
     await clock.advance(35 * SECOND);
-    const next = handOver(former, ROUTE, stored);
+    const next = handOver(previous, ROUTE, stored);
     await clock.advance(10 * SECOND);
     expect(next.flushed).toEqual(['40s {}:{alertname="A"} 1:firing']);
   });
 });
 
 describe('events during a reload', () => {
-  const FORMER: RouteOverrides = {
+  const PREVIOUS: RouteOverrides = {
     ...ROUTE,
     routes: [{ receiver: 'b', match: ['alertname="B"'] }],
   };
@@ -228,9 +232,9 @@ describe('events during a reload', () => {
           startsAtMs: start - 3600 * SECOND,
           ...rest,
         });
-      const former = staged(FORMER, outcomes);
+      const previous = createDispatcher(PREVIOUS, outcomes);
       const store = new Map<Alert['labels'], Alert>();
-      let { dispatcher } = former;
+      let { dispatcher } = previous;
       const put = (...alerts: Alert[]): void => {
         for (const each of alerts) store.set(each.labels, each);
         dispatcher.accept(alerts);
@@ -240,7 +244,7 @@ describe('events during a reload', () => {
       put(...names.map((name) => old('A', name, name === '5' ? ends : {})));
       put(old('B', '1'), old('B', '3'));
       await clock.advance(55 * SECOND);
-      const next = staged(NEXT);
+      const next = createDispatcher(NEXT);
       const steps = next.dispatcher.takeOver(dispatcher, store.values());
       ({ dispatcher } = next);
       for (let i = 0; i < before; i++) if (steps.next().done === true) return [...seen.values()];

@@ -34,7 +34,7 @@ interface GroupProjection {
   readonly shape: Shape;
 }
 
-type RouteParts = Omit<Route, 'labels' | 'isEscalation' | 'groupLabels' | 'groupKey'>;
+type RouteFields = Omit<Route, 'labels' | 'isEscalation' | 'groupLabels' | 'groupKey'>;
 
 /** A node of the routing tree, with inherited options resolved. */
 export class Route {
@@ -58,7 +58,7 @@ export class Route {
   readonly isEscalation: boolean;
   readonly #projections = new Map<Shape, GroupProjection>();
 
-  constructor({ key, id, options, ...own }: RouteParts) {
+  constructor({ key, id, options, ...own }: RouteFields) {
     this.isRoot = own.isRoot;
     this.source = own.source;
     this.isEscalation = own.source !== undefined;

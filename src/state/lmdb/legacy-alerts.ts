@@ -1,7 +1,7 @@
 import type { AlertTimes, FoundAlert } from '../change.ts';
 import { readSegment, type Row, type TimesRow } from './segment-reader.ts';
 
-interface Former {
+interface LegacyAlert {
   readonly labels: string;
   readonly annotations: string;
   readonly url: string;
@@ -12,7 +12,7 @@ interface Former {
 
 /** Replays the segments of the alert journal, in order. */
 export class LegacyAlerts {
-  readonly #alerts = new Map<number, Former>();
+  readonly #alerts = new Map<number, LegacyAlert>();
   #lastAliveMs: number | undefined;
 
   /** When the last segment was written. Undefined if there is none. */

@@ -166,8 +166,8 @@ class SegmentReader {
   }
 
   #text(): string {
-    const said = this.#length();
-    return said % 2 === 0 ? this.#texts.take(said / 2) : this.#texts.again((said - 1) / 2);
+    const header = this.#length();
+    return header % 2 === 0 ? this.#texts.take(header / 2) : this.#texts.again((header - 1) / 2);
   }
 
   #length(): number {

@@ -44,7 +44,10 @@ export function countedDatabase(database: SharedDatabase, registry: Registry): S
   };
 }
 
-export function showDatabase(state: Pick<SharedState, 'status'>, registry: Registry): void {
+export function registerDatabaseMetrics(
+  state: Pick<SharedState, 'status'>,
+  registry: Registry,
+): void {
   new Gauge({
     name: 'tocsin_database_up',
     help: 'Whether the shared database is reachable and accepts writes.',

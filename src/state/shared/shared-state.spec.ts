@@ -17,7 +17,7 @@ const put = (record: EncodedRecord): SharedChange => ({ kind: 'put', record });
 class Replica {
   readonly state: SharedState;
   readonly logger = new MemoryLogger();
-  readonly heard: string[] = [];
+  readonly received: string[] = [];
   readonly #records = new Map<string, EncodedRecord>();
   others: readonly string[] = [];
   delayMs = 1;
@@ -43,7 +43,7 @@ class Replica {
     this.state.start({
       merge: (records) => {
         for (const record of records) {
-          this.heard.push(record.id);
+          this.received.push(record.id);
           const known = this.#records.get(record.id);
           if (known === undefined || known.version < record.version)
             this.#records.set(record.id, record);
@@ -176,8 +176,8 @@ describe('while the database is unreachable', () => {
   });
 
   it('a write fails immediately with the reason', async () => {
-    const refused = a.save(silence('new'));
-    await expect(ends(refused, 0)).rejects.toThrow(
+    const rejected = a.save(silence('new'));
+    await expect(ends(rejected, 0)).rejects.toThrow(
       'cannot write to the database: connect ECONNREFUSED 127.0.0.1:5432',
     );
     expect(a.state.status).toMatchObject({ kind: 'away', reason: a.refusal });
@@ -268,11 +268,11 @@ describe('an unconfirmed commit', () => {
 describe('a database restored from a backup', () => {
   it('is resynchronized without an outage', async () => {
     await ends(a.save(silence('early')), 2000);
-    const former = database.state;
+    const previous = database.state;
     await ends(a.save(silence('lost')), 10);
     await ends(b.save(silence('lost-too')), 2000);
     await ends(a.save(silence('early', 9n)), 2000);
-    database.restore(former);
+    database.restore(previous);
     await ends(a.save(silence('after')), 10);
     await clock.advance(15_000);
     expect(stored()).toEqual(['after', 'early', 'lost', 'lost-too']);

@@ -19,14 +19,14 @@ export function useTabStatus(route: HashRoute): void {
   const health = useReceiversHealth();
   const { kind } = useConnection();
   const fails = health.data?.integrations.some((one) => one.failingSince !== undefined) === true;
-  const isWrong = kind === 'lost' || kind === 'late' || fails;
+  const hasProblem = kind === 'lost' || kind === 'late' || fails;
   const page = named === undefined ? t(titleOf(route)) : visibleText(named);
   const count = critical === 0 ? '' : `(${critical}) `;
   useEffect(() => {
     document.title = `${count}${page} · Tocsin`;
   }, [count, page]);
-  const sign = isWrong ? '!' : critical > 99 ? '99' : critical === 0 ? '' : String(critical);
-  useEffect(() => drawIcon(sign, isWrong ? '#b45309' : '#cf2a31'), [sign, isWrong]);
+  const sign = hasProblem ? '!' : critical > 99 ? '99' : critical === 0 ? '' : String(critical);
+  useEffect(() => drawIcon(sign, hasProblem ? '#b45309' : '#cf2a31'), [sign, hasProblem]);
 }
 
 const SIZE = 64;

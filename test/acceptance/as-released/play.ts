@@ -35,7 +35,7 @@ export async function play(seed: number): Promise<Recorded> {
   const { notified, notifications } = engine;
   return {
     notified: notifications.map(({ reason }, i) => `${notified[i] ?? ''}: ${reason}`).sort(),
-    bodies: hashOf(notifications.map((each) => payload.print(each).toString())),
+    bodies: hashOf(notifications.map((each) => payload.serialize(each).toString())),
     entries: hashOf(entries),
   };
 }

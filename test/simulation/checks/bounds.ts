@@ -10,8 +10,8 @@ export const SETTLE_MS = 60_000;
 /** Added to the peer timeout for each position (`SPACING_ROUNDS` in src/cluster/cluster.ts). */
 const SPACING_MS = 700;
 
-/** Added to the flush timeout with a database (`ASKING_MS` in src/cluster/database/asking-peers.ts). */
-const ASKING_MS = 21_800;
+/** Added to the flush timeout with a database (`MAX_REFRESH_MS` in src/cluster/database/refreshing-peers.ts). */
+const MAX_REFRESH_MS = 21_800;
 
 /** The peer wait of the last position. */
 export function longestWaitMs({ replicas, settings }: Plan): number {
@@ -22,7 +22,7 @@ export function longestWaitMs({ replicas, settings }: Plan): number {
 export function flushDeadlinesMs(plan: Plan, tickMs: number): number[] {
   const { groupIntervalMs, peerTimeoutMs } = plan.settings;
   const firstMs =
-    tickMs + Math.max(groupIntervalMs, MIN_FLUSH_MS) + (plan.database ? ASKING_MS : 0);
+    tickMs + Math.max(groupIntervalMs, MIN_FLUSH_MS) + (plan.database ? MAX_REFRESH_MS : 0);
   return Array.from(
     { length: plan.replicas },
     (_, place) => firstMs + place * (peerTimeoutMs + SPACING_MS),

@@ -49,7 +49,7 @@ export function openDatabaseCluster(
       metrics: new ClusterMetrics(registry, name),
       post: (address, bytes) => post(numberOf({ host: new URL(address).hostname, port }), bytes),
       sealing: { seal: (_key, message) => message, unseal: (_key, message) => message },
-      heard: (delegate) => (overrides.receivesClaims ? delegate : withoutClaims(delegate)),
+      wrapDelegate: (delegate) => (overrides.receivesClaims ? delegate : withoutClaims(delegate)),
     },
   );
 }

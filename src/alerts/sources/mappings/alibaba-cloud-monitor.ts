@@ -1,6 +1,6 @@
-import { checkCount, Fields, filled, MAX_ENTRIES } from '../fields.ts';
+import { checkCount, Fields, withoutEmpty, MAX_ENTRIES } from '../fields.ts';
 import { labelsKey, overrideLabels } from '../labels.ts';
-import type { Decoded, Texts } from '../source-alert.ts';
+import type { Decoded, StringMap } from '../source-alert.ts';
 
 const SEVERITIES = new Map([
   ['CRITICAL', 'critical'],
@@ -18,8 +18,8 @@ export function alibabaCloudMonitorAlerts(body: unknown): Decoded {
   if (state === 'INSUFFICIENT_DATA') return { alerts: [] };
   const name = fields.required('alertName');
   const dimensions = dimensionsOf(fields.text('dimensions'));
-  const rule = filled({ rule_id: fields.text('ruleId'), metric: fields.text('metricName') });
-  const display = filled({
+  const rule = withoutEmpty({ rule_id: fields.text('ruleId'), metric: fields.text('metricName') });
+  const display = withoutEmpty({
     alertname: name,
     instance: fields.text('instanceName'),
     namespace: fields.text('namespace') || fields.text('metricProject'),
@@ -32,7 +32,7 @@ export function alibabaCloudMonitorAlerts(body: unknown): Decoded {
         keyLabels: hasId ? [{ ...dimensions, ...rule }] : [],
         labels: overrideLabels(dimensions, { ...display, ...rule }),
         legacyLabels: { ...dimensions, ...display, ...rule },
-        annotations: filled({
+        annotations: withoutEmpty({
           summary: `${name}: ${fields.text('expression')}`,
           value: fields.text('curValue'),
           level: SEVERITIES.get(fields.text('triggerLevel')) ?? '',
@@ -44,12 +44,12 @@ export function alibabaCloudMonitorAlerts(body: unknown): Decoded {
 }
 
 /** Parses `{userId=12, instanceId=i-12}`, or the same as JSON. */
-function dimensionsOf(text: string): Texts {
+function dimensionsOf(text: string): StringMap {
   const dimensions: (readonly [string, string])[] = [];
   // The lookbehind keeps this linear: a failed match is not retried from every character of a long word.
   for (const [, name = '', value = ''] of text.matchAll(
     /(?<![\w.])([\w.]+)"?\s*[=:]\s*"?([^",{}]*)/g,
   ))
     checkCount('dimensions', dimensions.push([name, value.trim()]), MAX_ENTRIES);
-  return filled(Object.fromEntries(dimensions));
+  return withoutEmpty(Object.fromEntries(dimensions));
 }

@@ -1,4 +1,4 @@
-import { Fields, filled } from '../fields.ts';
+import { Fields, withoutEmpty } from '../fields.ts';
 import { overrideLabels } from '../labels.ts';
 import { parseJson } from '../read-body.ts';
 import { type Decoded, excerpt, invalidValue, type SourceAlert } from '../source-alert.ts';
@@ -27,7 +27,7 @@ function alarmAlerts(notification: Fields): readonly SourceAlert[] {
     throw invalidValue('Message', message, 'a CloudWatch alarm');
   const alarm = new Fields(parseJson(message, 'Message'), 'Message');
   // The parts of the alarm's ARN. Alarms cannot be renamed, but their metric and dimensions can be edited.
-  const key = filled({
+  const key = withoutEmpty({
     account: alarm.text('AWSAccountId'),
     region: alarm.text('Region'),
     alertname: alarm.required('AlarmName'),
@@ -40,7 +40,7 @@ function alarmAlerts(notification: Fields): readonly SourceAlert[] {
     .objects('Dimensions')
     .map((dimension) => [dimension.text('name'), dimension.text('value')] as const)
     .filter(([name, value]) => name !== '' && value !== '');
-  const metric = filled({
+  const metric = withoutEmpty({
     namespace: trigger.text('Namespace'),
     metric: trigger.text('MetricName'),
   });
@@ -49,7 +49,7 @@ function alarmAlerts(notification: Fields): readonly SourceAlert[] {
       id: Object.values(key).join('/'),
       keyLabels: [key],
       labels: overrideLabels(Object.fromEntries(dimensions), { ...metric, ...key }),
-      annotations: filled({
+      annotations: withoutEmpty({
         summary: notification.text('Subject'),
         description: alarm.text('AlarmDescription'),
         reason: alarm.text('NewStateReason'),

@@ -1,4 +1,4 @@
-import { Fields, filled } from '../fields.ts';
+import { Fields, withoutEmpty } from '../fields.ts';
 import { labelsKey, overrideLabels } from '../labels.ts';
 import { type Decoded, TEST_ALERT_TTL_MS } from '../source-alert.ts';
 
@@ -20,13 +20,13 @@ export function graylogAlerts(body: unknown): Decoded {
           definitionId === '' ? undefined : JSON.stringify([definitionId, key, labelsKey(groupBy)]),
         labels: overrideLabels(
           groupBy,
-          filled({
+          withoutEmpty({
             alertname: fields.required('event_definition_title'),
             severity: SEVERITIES[Number(event.text('priority'))] ?? '',
             event_key: key,
           }),
         ),
-        annotations: filled({
+        annotations: withoutEmpty({
           ...event.texts('fields'),
           summary: event.text('message'),
           description: fields.text('event_definition_description'),

@@ -1,11 +1,11 @@
-import { Fields, filled } from '../fields.ts';
+import { Fields, withoutEmpty } from '../fields.ts';
 import { overrideLabels, tagLabels } from '../labels.ts';
 import {
   type Decoded,
   excerpt,
   invalidValue,
   type SourceAlert,
-  type Texts,
+  type StringMap,
 } from '../source-alert.ts';
 
 const DOWN = '0';
@@ -52,7 +52,7 @@ function monitorAlerts(fields: Fields): readonly SourceAlert[] {
   const id = monitor.text('id');
   const url = monitor.text('url');
   const tags = monitor.objects('tags').map((tag) => [tag.text('name'), tag.text('value')] as const);
-  const own = filled({
+  const own = withoutEmpty({
     alertname: 'MonitorDown',
     monitor: monitor.required('name'),
     monitor_id: id,
@@ -63,7 +63,7 @@ function monitorAlerts(fields: Fields): readonly SourceAlert[] {
       keyLabels: [{ monitor_id: id }],
       labels: overrideLabels(tagLabels(tags), own),
       legacyLabels: { ...Object.fromEntries(tags), ...own },
-      annotations: filled({
+      annotations: withoutEmpty({
         summary: fields.text('msg'),
         description: heartbeat.text('msg'),
         // The default URL of monitors that have none.
@@ -87,12 +87,17 @@ function resendTtlMs(monitor: Fields): number | undefined {
 }
 
 /** Certificate and domain warnings are plain text, without the monitor's ID or tags. */
-function expiryLabels(message: string): Texts | undefined {
+function expiryLabels(message: string): StringMap | undefined {
   if (message.length > MAX_WARNING_LENGTH || !EXPIRY.test(message)) return undefined;
   const subject = message.replace(EXPIRY, '');
   const [, domain] = DOMAIN.exec(subject) ?? [];
   if (domain !== undefined) return { alertname: 'DomainExpiring', severity: 'warning', domain };
   const [, monitor, certificate = ''] = CERTIFICATE.exec(subject) ?? [];
   if (monitor === undefined) return undefined;
-  return filled({ alertname: 'CertificateExpiring', severity: 'warning', monitor, certificate });
+  return withoutEmpty({
+    alertname: 'CertificateExpiring',
+    severity: 'warning',
+    monitor,
+    certificate,
+  });
 }

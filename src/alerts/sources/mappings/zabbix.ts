@@ -1,4 +1,4 @@
-import { Fields, filled } from '../fields.ts';
+import { Fields, withoutEmpty } from '../fields.ts';
 import { overrideLabels, tagLabels } from '../labels.ts';
 import { parseJson } from '../read-body.ts';
 import { type Decoded, type SourceAlert, TEST_ALERT_TTL_MS } from '../source-alert.ts';
@@ -24,7 +24,7 @@ export function zabbixAlerts(body: unknown): Decoded {
   const triggerId = fields.text('trigger_id');
   const name = fields.required('event_name');
   const tags = tagsOf(fields);
-  const own = filled({
+  const own = withoutEmpty({
     alertname: name,
     host: fields.text('host_name'),
     trigger_id: triggerId,
@@ -44,7 +44,7 @@ export function zabbixAlerts(body: unknown): Decoded {
         keyLabels: isMacro(triggerId) ? [] : keyLabels,
         labels: overrideLabels(tagLabels(tags), own),
         legacyLabels: { ...Object.fromEntries(tags), ...own },
-        annotations: filled({
+        annotations: withoutEmpty({
           summary: fields.text('alert_subject'),
           description: fields.text('alert_message'),
           value: fields.text('event_opdata'),

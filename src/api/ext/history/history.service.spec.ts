@@ -7,19 +7,19 @@ const LIMITS = { retentionMs: 1000, maxBytes: 2000, maxFlushes: 3000 };
 
 describe('the history size in the status response', () => {
   let clock: ManualClock;
-  let answers: ((size: Promise<HistorySize>) => void)[];
+  let resolvers: ((size: Promise<HistorySize>) => void)[];
   let view: HistoryService;
   beforeEach(() => {
     clock = new ManualClock();
-    answers = [];
-    const size = (): Promise<HistorySize> => new Promise((resolve) => answers.push(resolve));
+    resolvers = [];
+    const size = (): Promise<HistorySize> => new Promise((resolve) => resolvers.push(resolve));
     const history = { limits: LIMITS, size };
     view = new HistoryService({ history, clock } as unknown as HistorySources);
   });
 
   it('is reported when available', async () => {
     const kept = view.sizeIfAvailable();
-    answers[0]?.(Promise.resolve({ flushes: 5, oldestAtMs: 0, bytes: 6 }));
+    resolvers[0]?.(Promise.resolve({ flushes: 5, oldestAtMs: 0, bytes: 6 }));
     expect(await kept).toEqual({
       ...LIMITS,
       flushes: 5,
@@ -36,9 +36,9 @@ describe('the history size in the status response', () => {
       await clock.advance(300);
       expect(await kept).toEqual({ ...unknown, error });
     }
-    expect(answers).toHaveLength(1);
+    expect(resolvers).toHaveLength(1);
     const last = view.sizeIfAvailable();
-    answers[0]?.(Promise.reject(new Error('it is locked')));
+    resolvers[0]?.(Promise.reject(new Error('it is locked')));
     expect(await last).toEqual({ ...unknown, error: 'it is locked' });
   });
 });

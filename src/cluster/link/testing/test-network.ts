@@ -80,12 +80,12 @@ export class TestNetwork {
     return `http://${this.#endpoint(name).host}:${PORT}/`;
   }
 
-  #createMemberlist(name: string, meta: Uint8Array, ports: SharedPorts): Membership {
+  #createMemberlist(name: string, meta: Uint8Array, deps: SharedDeps): Membership {
     const endpoint = this.#endpoint(name);
     return new Memberlist(
       { name, endpoint, meta, label: '' },
       {
-        ...ports,
+        ...deps,
         clock: this.clock,
         random: new SeededRandom(this.#names.indexOf(name)),
         transport: this.#gossip.transport(endpoint),
@@ -93,7 +93,7 @@ export class TestNetwork {
     );
   }
 
-  #createReplicas(name: string, ports: SharedPorts): Membership {
+  #createReplicas(name: string, deps: SharedDeps): Membership {
     const { clock } = this;
     const post = async (address: string, bytes: Uint8Array): Promise<Uint8Array> => {
       await delay(clock, 1);
@@ -106,7 +106,7 @@ export class TestNetwork {
     const address = this.#address(name);
     const replicas = new Replicas(
       { name, address },
-      { ...ports, clock, post, isInformed: () => true },
+      { ...deps, clock, post, isInformed: () => true },
     );
     const pollDatabase = (): void => {
       if (this.#httpServers.get(name) !== replicas) return;
@@ -168,7 +168,7 @@ export function clusterOptions(
   };
 }
 
-interface SharedPorts {
+interface SharedDeps {
   readonly delegate: ClusterDelegate;
   readonly logger: MemoryLogger;
 }

@@ -10,7 +10,7 @@ interface QueuedFrame {
   readonly bytes: number;
 }
 
-interface PacketConnectionPorts {
+interface PacketConnectionDeps {
   readonly written: (bytes: number) => void;
   readonly lost: (error: CodedError) => void;
   readonly closed: () => void;
@@ -22,20 +22,20 @@ interface PacketConnectionPorts {
  */
 export class PacketConnection {
   readonly #queue: QueuedFrame[] = [];
-  readonly #ports: PacketConnectionPorts;
+  readonly #deps: PacketConnectionDeps;
   #socket: Duplex | undefined;
   #isWriting = false;
   #isClosed = false;
 
-  constructor(dial: () => Promise<Duplex>, ports: PacketConnectionPorts) {
-    this.#ports = ports;
+  constructor(dial: () => Promise<Duplex>, deps: PacketConnectionDeps) {
+    this.#deps = deps;
     void this.#open(dial);
   }
 
   /** `bytes`: payload size, for metrics. */
   send(frame: Uint8Array, bytes: number): void {
     if (this.#isClosed || this.#queue.length >= MAX_QUEUED_FRAMES) {
-      this.#ports.lost(transportError('gossip-busy', 'packet queue full'));
+      this.#deps.lost(transportError('gossip-busy', 'packet queue full'));
       return;
     }
     this.#queue.push({ frame, bytes });
@@ -46,8 +46,8 @@ export class PacketConnection {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#socket?.destroy();
-    for (let left = this.#queue.splice(0).length; left > 0; left--) this.#ports.lost(error);
-    this.#ports.closed();
+    for (let left = this.#queue.splice(0).length; left > 0; left--) this.#deps.lost(error);
+    this.#deps.closed();
   }
 
   async #open(dial: () => Promise<Duplex>): Promise<void> {
@@ -78,10 +78,10 @@ export class PacketConnection {
     this.#socket.write(next.frame, (error) => {
       this.#isWriting = false;
       if (error) {
-        this.#ports.lost(transportError('gossip-unreachable', messageOf(error), { cause: error }));
+        this.#deps.lost(transportError('gossip-unreachable', messageOf(error), { cause: error }));
         return;
       }
-      this.#ports.written(next.bytes);
+      this.#deps.written(next.bytes);
       this.#write();
     });
   }

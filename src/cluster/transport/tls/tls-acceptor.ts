@@ -29,7 +29,7 @@ interface TlsAcceptorOptions {
   readonly timeoutMs: number;
 }
 
-interface TlsAcceptorPorts {
+interface TlsAcceptorDeps {
   readonly clock: Clock;
   readonly observer: TransportObserver;
   readonly streams: StreamAcceptor;
@@ -38,7 +38,7 @@ interface TlsAcceptorPorts {
 /** Accepts TLS connections, and passes packets to the handler and streams to the `StreamAcceptor`. */
 export class TlsAcceptor {
   readonly #options: TlsAcceptorOptions;
-  readonly #ports: TlsAcceptorPorts;
+  readonly #deps: TlsAcceptorDeps;
   readonly #server: Server;
   readonly #tlsServer: TlsServer;
   readonly #open = new Set<Socket>();
@@ -50,10 +50,10 @@ export class TlsAcceptor {
     server: Server,
     context: SecureContextOptions,
     options: TlsAcceptorOptions,
-    ports: TlsAcceptorPorts,
+    deps: TlsAcceptorDeps,
   ) {
     this.#options = options;
-    this.#ports = ports;
+    this.#deps = deps;
     this.#server = server;
     this.#context = context;
     this.#tlsServer = createServer({
@@ -118,7 +118,7 @@ export class TlsAcceptor {
 
   #read(socket: TLSSocket, from: Endpoint): void {
     const reader = new FrameReader();
-    const timer = this.#ports.clock.after(this.#options.timeoutMs, () => socket.destroy());
+    const timer = this.#deps.clock.after(this.#options.timeoutMs, () => socket.destroy());
     const onData = (chunk: Uint8Array): void => {
       try {
         reader.push(chunk);
@@ -128,7 +128,7 @@ export class TlsAcceptor {
           else {
             socket.off('data', onData);
             socket.off('end', onEnd);
-            this.#ports.streams.accept(socket, from, reader.rest);
+            this.#deps.streams.accept(socket, from, reader.rest);
             return;
           }
         }
@@ -144,7 +144,7 @@ export class TlsAcceptor {
   }
 
   #packet(bytes: Uint8Array, from: Endpoint): void {
-    this.#ports.observer.packet('inbound', bytes.length);
+    this.#deps.observer.packet('inbound', bytes.length);
     this.#handler?.packet(bytes, from);
   }
 
@@ -154,6 +154,6 @@ export class TlsAcceptor {
         ? error
         : transportError('gossip-broken-off', messageOf(error), { cause: error });
     const peer = from === undefined ? '' : formatEndpoint(from);
-    this.#ports.observer.failed('inbound', 'packet', peer, coded);
+    this.#deps.observer.failed('inbound', 'packet', peer, coded);
   }
 }

@@ -97,8 +97,8 @@ describe('the TLS transport', () => {
     expect(await a.transport.request(to, ping, 10_000)).toEqual(ack);
     const state = { kind: 'push/pull', join: true, members: [] } as const;
     const pushPull = { ...state, userState: new Uint8Array(300_000).fill(1) };
-    const answer = await a.transport.request(to, pushPull, 10_000);
-    expect(answer?.kind === 'push/pull' && answer.userState.length).toBe(300_000);
+    const response = await a.transport.request(to, pushPull, 10_000);
+    expect(response?.kind === 'push/pull' && response.userState.length).toBe(300_000);
     await a.transport.request(to, { kind: 'user', data: Uint8Array.of(1) }, 10_000);
     await b.observer.until(() => b.requests.length === 3);
     expect(b.observer.streams.inbound).toBe(3);

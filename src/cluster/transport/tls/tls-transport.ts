@@ -19,7 +19,7 @@ import { encodeFrame } from './frame.ts';
 import { PacketConnection } from './packet-connection.ts';
 import { TlsAcceptor } from './tls-acceptor.ts';
 
-interface Ports {
+interface Deps {
   readonly clock: Clock;
   readonly observer: TransportObserver;
 }
@@ -31,15 +31,15 @@ interface Ports {
 export async function openTlsTransport(
   options: NodeTransportOptions,
   tls: ClusterTls,
-  { clock, observer }: Ports,
+  { clock, observer }: Deps,
 ): Promise<Transport> {
   const context = await tls.server();
   const { bound, server } = await bindServer(options.listen);
   const streams = new StreamAcceptor(options, { clock, observer });
   const { timeoutMs } = options;
   try {
-    const ports = { clock, observer, streams };
-    const acceptor = new TlsAcceptor(server, context, { tls, timeoutMs }, ports);
+    const deps = { clock, observer, streams };
+    const acceptor = new TlsAcceptor(server, context, { tls, timeoutMs }, deps);
     const requester = new StreamRequester(options, clock);
     return new TlsTransport(bound, {
       tls,
@@ -58,7 +58,7 @@ export async function openTlsTransport(
   }
 }
 
-interface Parts extends Ports {
+interface Parts extends Deps {
   readonly tls: ClusterTls;
   readonly timeoutMs: number;
   readonly acceptor: TlsAcceptor;

@@ -22,8 +22,8 @@ export function aMailSender(
     ...changes,
   };
   const http = senderDeps(deps);
-  const ports = { ...http, tokensOf: (each: OAuth2) => tokensOf(each, http), ...deps };
-  return new PooledSmtpSender(config, ports);
+  const overrides = { ...http, tokensOf: (each: OAuth2) => tokensOf(each, http), ...deps };
+  return new PooledSmtpSender(config, overrides);
 }
 
 /** The credentials that the test SMTP server accepts. */

@@ -12,7 +12,7 @@ const GRACE_MS = 1500;
 const COOLDOWN_MS = 10_000;
 
 /** Worst case for one attempt: a refresh before the peer wait and one after it. */
-const ASKING_MS =
+const MAX_REFRESH_MS =
   2 * (MAX_ATTEMPTS * ATTEMPT_TIMEOUT_MS + (MAX_ATTEMPTS - 1) * RETRY_DELAY_MS + GRACE_MS);
 
 /** This replica's view of the entries that peers have recorded. */
@@ -29,7 +29,7 @@ type PeerPosition = Pick<PeerWait, 'settled' | 'isInformed' | 'hasPeers' | 'wait
  * Refreshes the notification log before sending, if a pause or partition has left it stale. If the refresh fails, the
  * replica sends anyway: late and perhaps as a duplicate, but never lost.
  */
-export class AskingPeers implements PeerPosition {
+export class RefreshingPeers implements PeerPosition {
   readonly #peers: PeerPosition;
   readonly #log: SharedLog;
   readonly #clock: Clock;
@@ -56,7 +56,7 @@ export class AskingPeers implements PeerPosition {
 
   /** Includes the time for refreshes; otherwise a flush could time out before sending. */
   waitMs(groupKey: string): number {
-    return this.#peers.waitMs(groupKey) + ASKING_MS;
+    return this.#peers.waitMs(groupKey) + MAX_REFRESH_MS;
   }
 
   claim(groupKey: string): PeerClaim {

@@ -6,14 +6,14 @@ import type { PeerClaim } from '../peer-wait.ts';
 import { type SendingClaim, SendingClaims } from '../claims/legacy/sending-claims.ts';
 import { SendingOrder } from '../sending-order.ts';
 import { foreignPeer } from '../testing/fake-membership.ts';
-import { AskingPeers } from './asking-peers.ts';
+import { RefreshingPeers } from './refreshing-peers.ts';
 
 let clock: ManualClock;
 let asOfMs: number;
-let answers: boolean;
-let asked: number;
+let responds: boolean;
+let refreshes: number;
 let refreshMs: number;
-let peers: AskingPeers;
+let peers: RefreshingPeers;
 /** The wrapped claim's methods. */
 let wait: PeerClaim['wait'];
 let mayNotify: PeerClaim['mayNotify'];
@@ -22,9 +22,9 @@ const signal = new AbortController().signal;
 beforeEach(() => {
   clock = new ManualClock();
   asOfMs = 0;
-  answers = true;
+  responds = true;
   refreshMs = 10;
-  asked = 0;
+  refreshes = 0;
   wait = () => Promise.resolve('first');
   mayNotify = () => Promise.resolve(true);
   const first: PeerClaim = {
@@ -40,17 +40,17 @@ beforeEach(() => {
     waitMs: () => 0,
     claim: () => first,
   };
-  const knowledge = {
+  const log = {
     get asOfMs() {
       return asOfMs;
     },
     refresh: async (): Promise<void> => {
-      asked++;
-      await new Promise<void>((resolve) => clock.after(answers ? refreshMs : 3000, resolve));
-      if (answers) asOfMs = clock.monotonic();
+      refreshes++;
+      await new Promise<void>((resolve) => clock.after(responds ? refreshMs : 3000, resolve));
+      if (responds) asOfMs = clock.monotonic();
     },
   };
-  peers = new AskingPeers(inner, knowledge, clock);
+  peers = new RefreshingPeers(inner, log, clock);
 });
 
 /** How long a claim waits, in milliseconds. */
@@ -69,7 +69,7 @@ async function waited(): Promise<number> {
 describe('a replica that notifies', () => {
   it('does not refresh a current log', async () => {
     expect(await waited()).toBeLessThanOrEqual(100);
-    expect(asked).toBe(0);
+    expect(refreshes).toBe(0);
   });
 
   it('refreshes once for all groups after a pause, then waits a grace period', async () => {
@@ -77,7 +77,7 @@ describe('a replica that notifies', () => {
     const [one, two] = [waited(), peers.claim('h').wait(signal)];
     expect(await one).toBeGreaterThan(1400);
     await two;
-    expect(asked).toBe(1);
+    expect(refreshes).toBe(1);
   });
 
   it('has time for a failed refresh within its flush timeout', async () => {
@@ -90,26 +90,26 @@ describe('a replica that notifies', () => {
 
   it('sends if the refresh fails, and does not repeat it for each group', async () => {
     await clock.advance(30_000);
-    answers = false;
+    responds = false;
     expect(await waited()).toBeLessThan(10_000);
-    const before = asked;
+    const before = refreshes;
     expect(await waited()).toBeLessThanOrEqual(100);
-    expect(asked).toBe(before);
+    expect(refreshes).toBe(before);
   });
 
   it('sends even if the log is stale again after every claim', async () => {
     mayNotify = () => new Promise((resolve) => clock.after(5000, () => resolve(true)));
     expect(await waited()).toBeLessThan(12_000);
-    expect(asked).toBe(1);
+    expect(refreshes).toBe(1);
   });
 
   it('refreshes the log before it claims the group for a retry', async () => {
     await clock.advance(30_000);
-    const askedAtClaims: number[] = [];
-    mayNotify = async () => askedAtClaims.push(asked) > 0;
+    const refreshesAtClaims: number[] = [];
+    mayNotify = async () => refreshesAtClaims.push(refreshes) > 0;
     void awaitPermission(peers.claim('g'), signal, () => true);
     await clock.advance(2000);
-    expect(askedAtClaims).toEqual([1]);
+    expect(refreshesAtClaims).toEqual([1]);
   });
 
   it('yields to a peer that started to send during the refresh', async () => {
