@@ -51,6 +51,9 @@ export class GroupRegistry {
 
   /** Adds an empty group without a timer. It takes the index entry of any existing group. */
   create(route: Route, labels: Pairs, flusher: GroupFlusher): RunningGroup {
+    // A group outlives its registry across reloads, so `saved` must not capture `this`. Each registry holds
+    // groups of the one before it, so none would ever be freed.
+    const { clock } = this.#options;
     const created: RunningGroup = {
       group: new AggregationGroup(route, labels),
       routeName: this.#routeNames.get(route) ?? '',
@@ -63,7 +66,7 @@ export class GroupRegistry {
       ended: false,
       soleMembership: undefined,
       ...initialEscalationState(),
-      saved: () => savedGroup(created, this.#options.clock),
+      saved: () => savedGroup(created, clock),
     };
     this.index.set(route.index, labels, created);
     return created;
