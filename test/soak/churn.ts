@@ -1,7 +1,7 @@
 import { ALERT_NAME, volumeLabels } from '../network/alerts.ts';
 import type { Ledger } from '../network/ledger.ts';
 
-export const GROUPS_PER_SECOND = 5;
+export const GROUPS_PER_SECOND = 4;
 /** The alerts of a group start one after another, so that groups are also notified of partial changes. */
 const ALERT_OFFSETS_SECONDS = [0, 20, 40];
 export const ALERTS_PER_MINUTE = 60 * GROUPS_PER_SECOND * ALERT_OFFSETS_SECONDS.length;
