@@ -32,8 +32,6 @@ const debians = new Map(
   ['bookworm', 'trixie'].map((name) => [name, BareDebian.install(name)] as const),
 );
 for (const debian of debians.values()) debian.catch(() => undefined);
-const installedFromGit = installFromGit(join(scratch, 'git'), ROOT);
-installedFromGit.catch(() => undefined);
 
 beforeAll(async () => {
   await promisify(execFile)(process.execPath, ['scripts/release/release.ts'], { cwd: ROOT });
@@ -41,7 +39,6 @@ beforeAll(async () => {
 afterAll(async () => {
   for (const each of await Promise.allSettled(debians.values()))
     if (each.status === 'fulfilled') each.value.remove();
-  await Promise.allSettled([installedFromGit]);
   rmSync(scratch, { recursive: true });
 });
 
@@ -168,7 +165,7 @@ describe.each([...debians])(
 
 describe('a global npm installation from Git', () => {
   it('passes the smoke test', async () => {
-    const command = join(await installedFromGit, 'bin/tocsin');
+    const command = join(await installFromGit(join(scratch, 'git'), ROOT), 'bin/tocsin');
     const directory = mkdtempSync(join(scratch, 'git-job-'));
     await doMainJob({ start: (args) => ({ command, args }), directory, innerDirectory: directory, uid: 0 });
   });
