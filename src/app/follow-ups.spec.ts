@@ -327,6 +327,19 @@ const CASES: Readonly<Record<string, Case>> = {
       '02:55:00 phone -A',
     ],
   },
+  'starts the whole chain over if an alert fires again after a muted resolution': {
+    files: files({ chat: [next('phone', '17m')], phone: [next('lead', '30m')] }),
+    run: async (engine) => {
+      engine.fire('A');
+      await engine.until('02:20:00');
+      await engine.silence('alertname', 'A', 10 * MINUTE);
+      engine.resolve('A');
+      await engine.until('02:33:00');
+      engine.fire('A');
+    },
+    // `chat` and `phone` still show the alert as firing.
+    notified: ['02:00:30 chat A', '02:17:30 phone A', '03:20:00 lead A'],
+  },
   'applies new receivers and delays on reload, and keeps the timers': {
     files: CHAIN,
     run: async (engine) => {

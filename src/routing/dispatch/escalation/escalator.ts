@@ -108,6 +108,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
       if (!eligible.has(flushed)) return clock && mutedClock(clock, atMs);
       if (clock !== undefined) return runningClock(clock, atMs);
       const elapsedMs = this.#initialElapsedMs(alert, flush, log, route);
+      if (elapsedMs === undefined) return undefined;
       if (elapsedMs === 0) return startedClock(atMs, atMs);
       return { ...startedClock(atMs - elapsedMs, atMs), origin: 'estimate' };
     };
@@ -124,22 +125,27 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
 
   /**
    * The initial value of a clock without a record. If a peer that shares no clocks notified the
-   * alert first, the true value is unknown; the estimate errs toward escalating early.
+   * alert first, the true value is unknown; the estimate errs toward escalating early. Undefined if
+   * an alert has fired again and the chain has not reached this receiver yet.
    */
   #initialElapsedMs(
     alert: Alert,
     { nowMs }: Flush,
     log: ReturnType<EscalationPorts['notifiedFiring']>,
     route: Route,
-  ): number {
+  ): number | undefined {
     if (log.sinceMs === undefined || log.count(alert.labels) === 0) return 0;
-    // The log lists only an earlier firing, and this one was muted at the previous flush.
     const firingSinceMs = firingSinceOf(alert);
-    if (log.sinceMs < firingSinceMs && firingSinceMs < nowMs - route.options.groupIntervalMs)
-      return 0;
+    const sinceDueMs = nowMs - firingSinceMs - (this.#routes.originOf(route)?.afterMs ?? 0);
+    if (log.sinceMs < firingSinceMs) {
+      // The log lists only an earlier firing.
+      if (sinceDueMs < 0 && route.isEscalation) return undefined;
+      // This one was muted at the previous flush.
+      if (sinceDueMs > route.options.groupIntervalMs) return 0;
+    }
     const isRecent = log.sinceMs >= nowMs - route.options.groupIntervalMs;
     if (isRecent && this.#ports.isInformed()) return 0;
-    return Math.max(nowMs - firingSinceMs - (this.#routes.originOf(route)?.afterMs ?? 0), 0);
+    return Math.max(sinceDueMs, 0);
   }
 
   /** Re-arms a group after a restart or reload. Overdue rules fire after the grace period. */
@@ -236,6 +242,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     const eligible = this.#actionable({ ...flush, alerts }, clocks, nowMs);
     for (const each of targets) {
       const due = eligible.filter(({ labels }) => isDue(labels, clocks.get(labels), each, nowMs));
+      this.#startNextClocks(source.group, each, due);
       const escalated = this.#needingEscalation(source.group, each, due);
       if (escalated.length === 0) continue;
       this.#ports.escalated(each.rule.unless);
@@ -245,6 +252,18 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
       this.#dispatcher.flushSoon(entered);
     }
     this.#setClocks(source, clocks);
+  }
+
+  /** The target may still hold an alert from an earlier firing. A flush starts its clock for the next step. */
+  #startNextClocks(
+    { labels }: AggregationGroup,
+    { route }: EscalationTarget,
+    due: readonly Alert[],
+  ): void {
+    const target = this.#dispatcher.groupAt(route, labels);
+    if (target === undefined || this.#routes.targetsOf(route).length === 0) return;
+    if (due.some((each) => target.group.has(each.labels) && !target.clocks.has(each.labels)))
+      this.#dispatcher.flushSoon(target);
   }
 
   /** Returns the alerts that are neither acknowledged nor muted, and stops the other clocks. */
