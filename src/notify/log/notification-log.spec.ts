@@ -283,6 +283,32 @@ describe('merging records from peers', () => {
     expect(results[0]).toEqual(results[1]);
   });
 
+  it.each([
+    ['other alerts at the same time, across a partition', 2n, 2, 20_000, true],
+    ['the same alerts at the same time, across a partition', 1n, 2, 20_000, false],
+    ['other alerts much later, across a partition', 2n, 3000, 20_000, false],
+    ['other alerts directly afterwards, without a partition', 2n, 2, 200, false],
+  ])(
+    'knows whether the receiver state is certain if a peer sent %s',
+    (_name, hash, afterMs, delayMs, isUnconfirmed) => {
+      const expiresAtNs = msToNs(NOW + 60_000);
+      const timestampNs = held.timestampNs + msToNs(afterMs);
+      const first = aRecord({ expiresAtNs });
+      const second = aRecord({ expiresAtNs, timestampNs, firing: BigUint64Array.of(hash) });
+      for (const order of [
+        [first, second],
+        [second, first],
+      ]) {
+        registry = new Registry();
+        const log = open();
+        for (const record of order) log.merge(record, timestampNs + msToNs(delayMs));
+        const entry = log.of(RECEIVER).query('g');
+        expect(entry?.firing).toEqual(second.firing);
+        expect(entry?.unconfirmed !== undefined).toBe(isUnconfirmed);
+      }
+    },
+  );
+
   it('saves the record', async () => {
     open().merge(held, msToNs(NOW));
     await new Promise((resolve) => setImmediate(resolve));

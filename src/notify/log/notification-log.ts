@@ -12,6 +12,7 @@ import {
 } from '../../state/records/records.ts';
 import { ReplicatedMap } from '../../state/records/replicated-map.ts';
 import { compareLogContent } from './compare-content.ts';
+import { concurrentAttempt } from './concurrent-entries.ts';
 import type { NotificationLogMetrics } from './notification-log.metrics.ts';
 import { OrphanedAlerts } from './orphaned-alerts.ts';
 import {
@@ -232,10 +233,17 @@ export class ReceiverLog {
     const isAccepted = this.#entries.merge(entry, nowNs);
     if (isAccepted) void this.#save(entry);
     if (existing !== undefined && existing.timestampNs !== entry.timestampNs) {
-      if (isAccepted) this.#orphans.merged(entry, existing);
-      else if (entry.timestampNs < existing.timestampNs) this.#orphans.merged(existing, entry);
+      if (isAccepted) this.#reconcile(entry, existing, nowNs);
+      else if (entry.timestampNs < existing.timestampNs) this.#reconcile(existing, entry, nowNs);
     }
     return isAccepted;
+  }
+
+  /** Keeps what the discarded entry reveals about the receiver's state. */
+  #reconcile(winner: LogEntry, loser: LogEntry, nowNs: bigint): void {
+    this.#orphans.merged(winner, loser);
+    const attempt = winner.unconfirmed ? undefined : concurrentAttempt(winner, loser, nowNs);
+    if (attempt !== undefined) void this.markUnconfirmed(winner.groupKey, attempt, nsToMs(nowNs));
   }
 
   /** Loads a record from the journal. */
