@@ -1,8 +1,9 @@
 // Alerts that were due at a flush and resolved before an integration was notified of them. The
 // notification log records only successful sends, so deduplication alone would drop these.
+import { firingSinceOf } from '../alerts/alert.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { FlushedAlert } from './notifier.ts';
-import { wasFiring } from './dedup-reason.ts';
+import { wasFiring, wasResolved } from './dedup-reason.ts';
 import type { Flush, IntegrationOutcome, LastNotification } from './flush.ts';
 import type { MuteResult } from './mute.ts';
 import type { PendingNotification } from './pending-notification.ts';
@@ -88,12 +89,17 @@ export function stillUndelivered(
   return [...firing, ...undeliveredResolved(pending, last, hash)].map(({ alert }) => alert.labels);
 }
 
-/** Whether some replica has notified a now resolved alert: as firing, or at any time after its end. */
+/**
+ * Whether some replica has notified a now resolved alert: as firing, as resolved, or at any time after
+ * its end. A second sender's resolution can move the end past the resolved notification.
+ */
 function wasNotified(
   { alert }: FlushedAlert,
   last: LastNotification | undefined,
   hash: Hash,
 ): boolean {
   if (last === undefined) return false;
-  return last.timestampMs >= alert.endsAtMs || wasFiring(last, hash(alert.labels));
+  if (last.timestampMs >= alert.endsAtMs) return true;
+  const id = hash(alert.labels);
+  return wasFiring(last, id) || (wasResolved(last, id) && last.timestampMs >= firingSinceOf(alert));
 }
