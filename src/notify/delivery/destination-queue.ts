@@ -199,8 +199,7 @@ export class DestinationQueue {
   }
 
   #start(entry: QueueEntry): void {
-    const isBacklogged = entry.wasOmitted || this.#waitList.readyCount > this.#digestThreshold();
-    const members = isBacklogged ? this.#waitList.digestMembers(entry) : [entry];
+    const members = this.#isBacklogged(entry) ? this.#waitList.digestMembers(entry) : [entry];
     const permit = this.#issuePermit(entry);
     if (members.length < 2) {
       entry.start?.(permit);
@@ -210,12 +209,16 @@ export class DestinationQueue {
     for (const member of members) member.start?.({ ...permit, digest });
   }
 
-  #digestThreshold(): number {
+  #isBacklogged({ wasOmitted, addedMs }: QueueEntry): boolean {
+    if (wasOmitted) return true;
     const nowMs = this.#clock.monotonic();
-    return Math.min(
+    // Peers compete for the same quota, so a backlog can last longer than this queue's length predicts.
+    if (this.#adaptiveLimiter.isLimited(nowMs) && nowMs - addedMs >= DIGEST_AFTER_MS) return true;
+    const capacity = Math.min(
       this.#staticLimiter?.capacity(nowMs, DIGEST_AFTER_MS) ?? Infinity,
       this.#adaptiveLimiter.capacity(nowMs, DIGEST_AFTER_MS),
     );
+    return this.#waitList.readyCount > capacity;
   }
 
   /** Infinity means until an in-flight attempt ends. */

@@ -35,6 +35,8 @@ export interface QueueEntry {
   /** Whether the destination's recovery may cut the backoff short. */
   canSkipBackoff: boolean;
   sequence: number;
+  /** Monotonic. */
+  readonly addedMs: number;
   /** When the entry was added or last failed; monotonic. */
   enqueuedMs: number;
   /** Undefined if the notification must be sent on its own. */
@@ -121,6 +123,7 @@ export class WaitList {
       group,
       ...current,
       ...this.#backPosition(),
+      addedMs: this.#clock.monotonic(),
       hasFailed: false,
       canSkipBackoff: true,
       start: undefined,
