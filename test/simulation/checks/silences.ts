@@ -17,7 +17,7 @@ export function checkSilenced(view: TraceView): Violation[] {
   const ids = new Set(trace.silenced.map(({ record }) => record.id));
   return trace.attempts.flatMap((attempt) => {
     const { tickMs, beganMs, sender } = attempt;
-    if (overlapsAny([tickMs, tickMs], view.brokenClocks(sender.replica))) return [];
+    if (overlapsAny([tickMs, beganMs], view.brokenClocks(sender.replica))) return [];
     const running = replicasAt(view, tickMs);
     const isKnownAndActive = (replica: number, id: string, alert: string): boolean => {
       const spec = view.specs.get(alert);

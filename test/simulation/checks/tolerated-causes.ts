@@ -216,6 +216,9 @@ export function staleFiringCause(
   const process = processAt(view, replica, second.beganMs);
   const heard = lastPost?.firing === false && lastPost.atMs >= (process?.fromMs ?? 0);
   if (heard) return staleSnapshotCause(view, second);
+  // As between Alertmanagers: replica 0 poses as one, so no peer shares the resolution that it missed.
+  if (view.trace.plan.order === 'sorted' && replica === 0 && missedPosts(view, first, second))
+    return 'member without alert sharing';
   const since: Interval = [first.tickMs - view.trace.plan.settings.groupIntervalMs, second.beganMs];
   if (overlapsAny(since, isolations(view))) return 'partition';
   const comes = view.trace.arrivals.some(
@@ -226,6 +229,17 @@ export function staleFiringCause(
       each.atMs < second.beganMs + POST_MS,
   );
   return comes ? 'resolution in flight' : undefined;
+}
+
+/** Whether posts to the sender of `second` were lost within one resend interval before `first`. */
+function missedPosts(view: TraceView, first: Delivery, second: Delivery): boolean {
+  const since: Interval = [first.tickMs - view.trace.plan.settings.resendMs, second.beganMs];
+  return view
+    .faults('posts are lost')
+    .some(
+      ({ fault, interval }) =>
+        'replica' in fault && fault.replica === second.sender.replica && overlaps(since, interval),
+    );
 }
 
 /** Why a replica sent a snapshot from before a resolution that it had received. */

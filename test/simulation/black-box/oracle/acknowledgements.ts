@@ -73,9 +73,9 @@ function longestTimerMs({ conditions }: Evidence, alert: AlertHistory, atMs: num
     ]),
   );
   const [startMs] = containing(episodes, atMs) ?? [atMs];
-  // The timer notices a silence at the next flush.
+  // The timer notices a silence at the next flush that contains the alert.
   const paused = alert.silenced.certainly.map(([fromMs, toMs]): Interval => [
-    fromMs + conditions.flushDelayMs,
+    Math.max(fromMs, startMs) + conditions.flushDelayMs,
     toMs,
   ]);
   return without([startMs, atMs], union(paused)).reduce((sum, [from, to]) => sum + to - from, 0);
