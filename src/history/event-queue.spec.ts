@@ -81,6 +81,21 @@ describe('EventQueue', () => {
     expect(await lost()).toBe(2);
   });
 
+  it('stops only once the write in progress has ended', async () => {
+    const write = Promise.withResolvers<{ isNew: boolean }>();
+    const store = { append: () => write.promise };
+    const metrics = new HistoryMetrics(new Registry());
+    queue = new EventQueue({ store, clock, logger, metrics, isIncomplete: () => undefined });
+    enqueue(100);
+    await clock.advance(1000);
+    let hasStopped = false;
+    const stopping = queue.stop().then(() => (hasStopped = true));
+    await clock.advance(1000);
+    expect([queue.size, hasStopped]).toEqual([0, false]);
+    write.resolve({ isNew: false });
+    await stopping;
+  });
+
   it('keeps all events through an outage', async () => {
     failure = () => new Error('connection refused');
     enqueue(100);

@@ -93,9 +93,9 @@ export class EventQueue {
     });
   }
 
-  /** Resolves when the queue is empty or the store is failing. */
+  /** Resolves when all events are written or the store is failing. */
   async flush(): Promise<void> {
-    while (this.#size > 0 && !this.#isBackingOff()) {
+    while ((this.#size > 0 || this.#running !== undefined) && !this.#isBackingOff()) {
       this.#running ??= this.#write().finally(() => (this.#running = undefined));
       await this.#running;
     }
