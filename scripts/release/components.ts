@@ -43,7 +43,7 @@ function npmComponent(directory: string): Component {
   ) as PackageManifest;
   const { name, version, license, licenses = [], author } = manifest;
   const licence = license ?? licenses.map(({ type }) => type).join(' OR ');
-  if (licence === '') throw new Error(`${directory} names no licence`);
+  if (licence === '') throw new Error(`missing licence in ${directory}/package.json`);
   const by = typeof author === 'object' ? author.name : author;
   const text =
     textsIn(directory) || `${licence}; the package has no text of it. Author: ${by ?? name}`;

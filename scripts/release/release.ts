@@ -24,7 +24,7 @@ const platforms = values.platform?.map(platformNamed) ?? PLATFORMS;
 const { version, revision, buildDate: date } = sourceInfo();
 const release: Release = { version, revision, date };
 if (revision.endsWith('-modified'))
-  console.error('Files differ from the last commit: this is a release to try, not to give away.');
+  console.error('The working tree has uncommitted changes; do not publish this build.');
 
 rmSync(INTO, { recursive: true, force: true });
 mkdirSync(WORK, { recursive: true });

@@ -57,7 +57,7 @@ tls_client_config:
   min_version: TLS12
   max_version: TLS13
 `);
-    expect(tls.demand).toEqual({ requestCert: true, rejectUnauthorized: true });
+    expect(tls.clientAuth).toEqual({ requestCert: true, rejectUnauthorized: true });
     expect(await tls.server()).toMatchObject({ minVersion: 'TLSv1.2', ca: fixture('ca') });
     expect(await tls.client()).toMatchObject({ servername: 'webhook.test' });
   });

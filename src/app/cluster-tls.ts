@@ -46,7 +46,7 @@ export function loadClusterTls(source: ClusterTlsSource): ClusterTls {
   const materials = new ByContent(serverFiles, read, () => serverMaterial(server, read));
   const options = new ByContent(clientFiles, read, () => clientOptions(client, source));
   return {
-    demand: clientCertificateOptions(materials.current()),
+    clientAuth: clientCertificateOptions(materials.current()),
     rejectionReason: (socket) => certificateProblem(server, socket),
     server: async () => materials.current().context,
     client: async () => options.current(),

@@ -55,7 +55,9 @@ export function webAccess(app: Application, file: WebConfigFile, options: Option
     users: app.get(AuthenticatedUsers),
     access: app.get(AccessControl),
     sourceOf: (path, { headers, url = '' }) =>
-      sources.admits(path, requestToken(headers.authorization, url)) ? basename(path) : undefined,
+      sources.acceptsToken(path, requestToken(headers.authorization, url))
+        ? basename(path)
+        : undefined,
     routes: app.get(RouteTable),
     trusted: { own: originOf(options.externalUrl.href), others: new Set(options.webAllowOrigins) },
     clock,

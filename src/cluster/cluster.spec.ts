@@ -218,7 +218,7 @@ describe('Cluster', () => {
         merge: () => true,
         encode: ({ text }) => Buffer.from(text),
         decode: (bytes) => ({ text: Buffer.from(bytes).toString() }),
-        mayBePassedOn: ({ text }) => text !== 'harm',
+        mayGossip: ({ text }) => text !== 'harm',
         relayed: () => undefined,
         logger,
       }),

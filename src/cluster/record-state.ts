@@ -31,7 +31,7 @@ export interface RecordStateOptions<T> {
   /** Throws a CodedError. With the code `UNUSABLE_RECORD`, only that record is skipped. */
   readonly decode: (bytes: Uint8Array) => T;
   /** Whether the record is safe to send to peers, including older releases. */
-  readonly mayBePassedOn: (record: T) => boolean;
+  readonly mayGossip: (record: T) => boolean;
   readonly relayed: (count: number) => void;
   readonly logger: Logger;
 }
@@ -51,15 +51,15 @@ export class RecordState<T extends object> implements ReplicatedState {
   }
 
   encode(): readonly Uint8Array[] {
-    const { records, mayBePassedOn } = this.#options;
+    const { records, mayGossip } = this.#options;
     const pieces: Uint8Array[] = [];
-    for (const record of records()) if (mayBePassedOn(record)) pieces.push(this.#encode(record));
+    for (const record of records()) if (mayGossip(record)) pieces.push(this.#encode(record));
     return pieces;
   }
 
   /** Encodes one record for a broadcast. Returns undefined if it is not safe to send. */
   encodeOne(record: T): Uint8Array | undefined {
-    return this.#options.mayBePassedOn(record) ? this.#encode(record) : undefined;
+    return this.#options.mayGossip(record) ? this.#encode(record) : undefined;
   }
 
   /**

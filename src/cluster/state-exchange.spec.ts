@@ -52,7 +52,7 @@ beforeEach(() => {
     },
     encode,
     decode,
-    mayBePassedOn: ({ text }) => !text.startsWith('-'),
+    mayGossip: ({ text }) => !text.startsWith('-'),
     relayed: (count) => (relayed += count),
     logger,
   });

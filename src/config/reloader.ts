@@ -91,7 +91,7 @@ export class ConfigReloader {
         if (this.#isStopped) return;
         await commit();
       }
-      this.#succeeded(loaded);
+      this.#onSuccess(loaded);
       logger.info('Completed loading of configuration file');
     } catch (error) {
       metrics.reloadFailed();
@@ -101,7 +101,7 @@ export class ConfigReloader {
     }
   }
 
-  #succeeded({ config, texts }: LoadedConfig): void {
+  #onSuccess({ config, texts }: LoadedConfig): void {
     const { router, metrics, clock } = this.#options;
     const { integrations } = router.generation;
     this.#hashes = hashesOf(texts);

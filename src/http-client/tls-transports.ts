@@ -36,14 +36,14 @@ export class TlsTransports {
 
   /** Synchronous if no certificate comes from a file. */
   current(): Transport | Promise<Transport> {
-    return this.#usesFiles ? this.#reloaded() : this.#transport;
+    return this.#usesFiles ? this.#reload() : this.#transport;
   }
 
   close(): void {
     this.#transport.close();
   }
 
-  async #reloaded(): Promise<Transport> {
+  async #reload(): Promise<Transport> {
     const texts = await readTls(this.#config.tls, this.#files);
     const { ca, cert, key } = this.#texts;
     if (texts.ca === ca && texts.cert === cert && texts.key === key) return this.#transport;

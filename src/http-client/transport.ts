@@ -118,7 +118,7 @@ class Connections extends Agent {
   ): undefined {
     const spare = this.#spare;
     this.#spare = undefined;
-    const opening = spare?.writable === true ? Promise.resolve(spare) : this.#opened(['http/1.1']);
+    const opening = spare?.writable === true ? Promise.resolve(spare) : this.#connect(['http/1.1']);
     opening.then(
       (socket) => callback?.(null, socket),
       (error: unknown) => callback?.(error as Error, undefined as never),
@@ -140,7 +140,7 @@ class Connections extends Agent {
     for (const session of this.#streams.keys()) session.destroy();
   }
 
-  #opened(protocols: string[]): Promise<Duplex> {
+  #connect(protocols: string[]): Promise<Duplex> {
     return connectRoute(this.#route, protocols, this.#options, this.#closing.signal);
   }
 
@@ -178,7 +178,7 @@ class Connections extends Agent {
   }
 
   async #openSession(origin: string): Promise<ClientHttp2Session | undefined> {
-    const socket = await this.#opened(['h2', 'http/1.1']);
+    const socket = await this.#connect(['h2', 'http/1.1']);
     if (!(socket instanceof TLSSocket) || socket.alpnProtocol !== 'h2') {
       this.#http2Origin = undefined;
       this.#spare = socket;

@@ -62,12 +62,12 @@ function filterNotifiedFiring(
   last: LoggedNotification,
   hash: (labels: LabelSet) => bigint,
 ): readonly FlushedAlert[] {
-  const wasNotified = notifiedFiringTest(last);
+  const wasNotified = notifiedFiringPredicate(last);
   return alerts.filter(({ alert }) => wasNotified(hash(alert.labels)));
 }
 
 /** Returns a test for alerts that were notified as firing, including ones muted since. */
-export function notifiedFiringTest(last: LoggedNotification): (hash: bigint) => boolean {
+export function notifiedFiringPredicate(last: LoggedNotification): (hash: bigint) => boolean {
   const mutedFiring = mutedFiringOf(last);
   return (hash) => wasFiring(last, hash) || mutedFiring.has(hash);
 }

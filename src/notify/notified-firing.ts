@@ -1,5 +1,5 @@
 import type { LabelSet } from '../labels/label-set.ts';
-import { notifiedFiringTest } from './mute-action.ts';
+import { notifiedFiringPredicate } from './mute-action.ts';
 import type { Target } from './pending-notification.ts';
 import type { PipelineDependencies } from './dependencies.ts';
 
@@ -22,7 +22,7 @@ export function notifiedFiring(
     const last = log.query(groupKey);
     return last === undefined || last.firing.length === 0 ? [] : [last];
   });
-  const tests = entries.map(notifiedFiringTest);
+  const tests = entries.map(notifiedFiringPredicate);
   const times = entries.map(({ timestampMs }) => timestampMs);
   return {
     integrations: targets.length,

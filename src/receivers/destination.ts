@@ -30,7 +30,7 @@ export function destinationsOf(
   if ([...parts, ...readers].some((part) => typeof part === 'function' || isTemplate(part))) {
     return (notification) =>
       build((part) =>
-        isTemplate(part) ? templating.alone(notification, textOf(part)) : textOf(part),
+        isTemplate(part) ? templating.renderOne(notification, textOf(part)) : textOf(part),
       );
   }
   const destination = build(textOf);

@@ -43,7 +43,7 @@ function withProfile(
     ...deps,
     templating: {
       render: (notification, build) => templating.render(notification, build, profile),
-      alone: (notification, template) => templating.alone(notification, template),
+      renderOne: (notification, template) => templating.renderOne(notification, template),
     },
   };
 }

@@ -11,7 +11,7 @@ export interface Templating {
    */
   render<T>(notification: Notification, build: (texts: Texts) => T, profile?: TextProfile): T;
   /** Renders one template to identify a destination. Never throws: on error it returns the unrendered template. */
-  alone(notification: Notification, template: string): string;
+  renderOne(notification: Notification, template: string): string;
 }
 
 /** An integration's part in choosing its texts. Without one, every template counts as custom. */

@@ -227,13 +227,13 @@ export class ChangeQueue {
     } catch (error) {
       for (const source of sources) source.settled(false);
       if (error instanceof CodedError && error.code === 'storage-salvaged') this.#lost();
-      if (sources.length > 0) this.#failed(error);
+      if (sources.length > 0) this.#onFailure(error);
       return error instanceof Error ? error : new Error(messageOf(error));
     }
     for (const source of sources) source.settled(true);
     if (all) this.#needsRewrite = false;
     this.#lastCommitMs = clock.monotonic();
-    if (sources.length > 0) this.#succeeded();
+    if (sources.length > 0) this.#onSuccess();
     return undefined;
   }
 
@@ -242,7 +242,7 @@ export class ChangeQueue {
     for (const source of this.#sources) source.lost();
   }
 
-  #failed(error: unknown): void {
+  #onFailure(error: unknown): void {
     const { clock, logger } = this.#options;
     const waitMs = Math.min(FIRST_RETRY_MS * 2 ** this.#failures, MAX_RETRY_MS);
     this.#failures++;
@@ -253,7 +253,7 @@ export class ChangeQueue {
     });
   }
 
-  #succeeded(): void {
+  #onSuccess(): void {
     if (this.#failures > 0) this.#options.logger.info('state writes have recovered');
     this.#failures = 0;
     this.#retryAtMs = 0;

@@ -217,7 +217,7 @@ describe('the check at load time', () => {
     expect(check('<a href="{{ if .Status }}"{{ end }}>', {}, true)).toHaveLength(1);
   });
 
-  it('names the place in a file', () => {
+  it('reports the location in a file', () => {
     const files = { '/t/a.tmpl': '{{ define "a" }}\n  {{ template "b" . }}{{ end }}' };
     expect(check('x', files)).toEqual([
       { location: '/t/a.tmpl:2:15', message: 'template "b" is not defined' },

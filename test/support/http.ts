@@ -25,7 +25,7 @@ export function httpRequest(
   const { method = 'GET', headers = {}, body, timeoutMs = 10_000, agent } = requestOptions;
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => {
-      outgoing.destroy(new Error(`${method} ${url}: no answer within ${timeoutMs} ms`));
+      outgoing.destroy(new Error(`${method} ${url}: no response within ${timeoutMs} ms`));
     }, timeoutMs);
     const fail = (error: Error): void => {
       clearTimeout(timer);

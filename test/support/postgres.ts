@@ -94,7 +94,7 @@ export class Postgres {
     const deadline = Date.now() + 30_000;
     while (!this.#answers()) {
       if (Date.now() > deadline || !this.#program.running)
-        throw new Error(`PostgreSQL does not answer\n${this.#program.output}`);
+        throw new Error(`PostgreSQL does not respond\n${this.#program.output}`);
       await wait(50);
     }
   }

@@ -188,13 +188,15 @@ describe('labels', () => {
 describe('the token of a source', () => {
   it('is compared whole, and may stand in a file', () => {
     const own = sourceOf({ kind: 'grafana' }, { token: new Secret('secret') });
-    expect(['secret', 'secre', '', undefined].map((given) => own.admits(given))).toEqual([
+    expect(['secret', 'secre', '', undefined].map((given) => own.acceptsToken(given))).toEqual([
       true,
       false,
       false,
       false,
     ]);
-    expect(sourceOf({ kind: 'grafana' }, { tokenFile: 'f' }).admits('from a file')).toBe(true);
-    expect(sourceOf({ kind: 'grafana' }).admits('')).toBe(false);
+    expect(sourceOf({ kind: 'grafana' }, { tokenFile: 'f' }).acceptsToken('from a file')).toBe(
+      true,
+    );
+    expect(sourceOf({ kind: 'grafana' }).acceptsToken('')).toBe(false);
   });
 });

@@ -53,7 +53,7 @@ export class Source {
   }
 
   /** Whether `given` is its token. An unreadable token file rejects every request. */
-  admits(given: string | undefined): boolean {
+  acceptsToken(given: string | undefined): boolean {
     if (given === undefined || given === '') return false;
     const token = this.#token();
     return token !== '' && timingSafeEqual(digest(token), digest(given));

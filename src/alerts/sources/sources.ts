@@ -30,8 +30,8 @@ export class Sources implements Reloadable<SourcesConfig> {
   }
 
   /** Whether a request to `path` (below the route prefix) has the token of the source that it addresses. */
-  admits(path: string, token: string | undefined): boolean {
+  acceptsToken(path: string, token: string | undefined): boolean {
     const [, name] = /^\/api\/ext\/v1\/sources\/([\w.-]+)\/?$/.exec(path) ?? [];
-    return name !== undefined && this.get(name)?.admits(token) === true;
+    return name !== undefined && this.get(name)?.acceptsToken(token) === true;
   }
 }

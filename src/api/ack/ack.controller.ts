@@ -104,7 +104,7 @@ export class AckController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Buffer> {
     const exchange = { request, reply };
-    const linked = await this.#linked(token);
+    const linked = await this.#linkedAlerts(token);
     if (typeof linked === 'string') return this.#render(exchange, errorNotice(linked));
     const by = this.#users.userOf(request.raw) ?? rememberedName(request.headers.cookie);
     const [changedId] = parseQueryString(request.url.split('?')[1] ?? '')['changed'] ?? [];
@@ -127,7 +127,7 @@ export class AckController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Buffer> {
     const exchange = { request, reply };
-    const linked = await this.#linked(token);
+    const linked = await this.#linkedAlerts(token);
     if (typeof linked === 'string') return this.#render(exchange, errorNotice(linked));
     const form = readForm(body ?? '', (claimed) => request.caller.author(claimed));
     const outcome = await this.#submit(linked, form, request);
@@ -140,7 +140,7 @@ export class AckController {
   }
 
   /** Returns the alerts of a link, or why the link is invalid. */
-  async #linked(token: string): Promise<LinkedAlerts | 'unknown' | 'expired'> {
+  async #linkedAlerts(token: string): Promise<LinkedAlerts | 'unknown' | 'expired'> {
     const nowMs = this.#clock.now();
     const link = this.#links.read(token, nowMs);
     if (link.kind !== 'good') return link.kind;

@@ -71,7 +71,7 @@ export class Page {
     if (plain === undefined || type === undefined || name === 'index.html') return undefined;
     const isHashed = path.startsWith(ASSETS);
     return {
-      ...this.#encoded(name, plain, acceptEncoding ?? '', {
+      ...this.#encode(name, plain, acceptEncoding ?? '', {
         'content-type': type,
         'cache-control': isHashed ? 'public, max-age=31536000, immutable' : 'public, max-age=86400',
         'x-content-type-options': 'nosniff',
@@ -81,7 +81,7 @@ export class Page {
     };
   }
 
-  #encoded(
+  #encode(
     name: string,
     plain: Buffer,
     accepted: string,

@@ -157,7 +157,7 @@ export class Scenario {
   #fire(name: string): void {
     const nowMs = this.clock.now();
     const startsAtMs = this.#firing(name)?.startsAtMs ?? nowMs;
-    this.#server.post({ ...this.#declared(name), startsAtMs, endsAtMs: nowMs + FIRING_MS });
+    this.#server.post({ ...this.#declaredAlert(name), startsAtMs, endsAtMs: nowMs + FIRING_MS });
     const { labels } = this.#requireFiring(name);
     if (this.app.get(ExpectedAlerts).all.some((expected) => expected.expects(labels)))
       this.#heartbeats.add(name);
@@ -165,7 +165,7 @@ export class Scenario {
 
   #resolve(name: string): void {
     const { startsAtMs } = this.#requireFiring(name);
-    this.#server.post({ ...this.#declared(name), startsAtMs, endsAtMs: this.clock.now() });
+    this.#server.post({ ...this.#declaredAlert(name), startsAtMs, endsAtMs: this.clock.now() });
     this.#heartbeats.delete(name);
   }
 
@@ -177,14 +177,14 @@ export class Scenario {
     });
   }
 
-  #declared(name: string): TestAlert {
+  #declaredAlert(name: string): TestAlert {
     const alert = this.#test.alerts.get(name);
     if (alert === undefined) throw new Error(`unknown alert ${JSON.stringify(name)}`);
     return alert;
   }
 
   #firing(name: string): Alert | undefined {
-    const alert = this.#server.find(this.#declared(name).labels);
+    const alert = this.#server.find(this.#declaredAlert(name).labels);
     return alert === undefined || isResolvedAt(alert, this.clock.now()) ? undefined : alert;
   }
 

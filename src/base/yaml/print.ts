@@ -150,19 +150,19 @@ class Printer {
 
   #plain(text: string, mayFold: boolean): void {
     if (!this.#whitespace) this.#put(' ');
-    this.#folded(text, mayFold);
+    this.#writeFolded(text, mayFold);
     this.#endScalar();
   }
 
   #single(text: string, mayFold: boolean): void {
     this.#indicator("'", { needsSpace: true });
-    this.#folded(text.replaceAll("'", "''"), mayFold);
+    this.#writeFolded(text.replaceAll("'", "''"), mayFold);
     this.#indicator("'", { needsSpace: false });
     this.#endScalar();
   }
 
   /** Writes a single-line string, folding it at single spaces if it is too long. */
-  #folded(text: string, mayFold: boolean): void {
+  #writeFolded(text: string, mayFold: boolean): void {
     if (!mayFold || this.#column + text.length <= WIDTH || !text.includes(' ')) {
       this.#put(text);
       return;

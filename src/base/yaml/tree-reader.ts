@@ -87,7 +87,7 @@ export class TreeReader {
 
   #value(node: YamlScalar): Scalar {
     const written = textOf(node);
-    const text = this.#substituted(written, offsetOf(node));
+    const text = this.#expandVariables(written, offsetOf(node));
     const typed = this.#scalar(node, text);
     if (text === written) return typed;
     // A password that happens to be `null` or `~` must not vanish.
@@ -96,7 +96,7 @@ export class TreeReader {
     return scalar;
   }
 
-  #substituted(text: string, offset: number): string {
+  #expandVariables(text: string, offset: number): string {
     try {
       return this.#substitute?.(text) ?? text;
     } catch (error) {

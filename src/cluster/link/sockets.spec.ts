@@ -33,7 +33,7 @@ const logger = new MemoryLogger();
 const credentials = (name: string) => () =>
   Promise.resolve({ cert: fixture(name), key: fixture(`${name}-key`), ca: fixture('ca') });
 const TLS: ClusterTls = {
-  demand: { requestCert: true, rejectUnauthorized: true },
+  clientAuth: { requestCert: true, rejectUnauthorized: true },
   rejectionReason: () => undefined,
   server: credentials('server'),
   client: credentials('client-a'),

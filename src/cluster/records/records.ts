@@ -129,7 +129,7 @@ export class Records {
           merge: (record) => set.merge(record, clock.now()),
           encode: (record) => kind.encode(record),
           decode: (bytes) => kind.decode(bytes),
-          mayBePassedOn: (record) => set.mayGossip?.(record) ?? true,
+          mayGossip: (record) => set.mayGossip?.(record) ?? true,
           relayed: (count) => set.onRelayed?.(count),
           logger,
         }),

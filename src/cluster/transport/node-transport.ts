@@ -60,11 +60,11 @@ class NodeTransport implements Transport {
     this.#acceptor = new StreamAcceptor(options, { clock, observer });
     this.#requester = new StreamRequester(options, clock);
     datagrams.on('message', (bytes, { address, port }) => this.#packet(bytes, address, port));
-    datagrams.on('error', (error) => this.#failed('inbound', 'packet', '', socketError(error)));
+    datagrams.on('error', (error) => this.#onFailure('inbound', 'packet', '', socketError(error)));
     server.on('connection', (socket) => {
       this.#acceptor.accept(socket, endpointOf(socket.remoteAddress, socket.remotePort));
     });
-    server.on('error', (error) => this.#failed('inbound', 'stream', '', socketError(error)));
+    server.on('error', (error) => this.#onFailure('inbound', 'stream', '', socketError(error)));
   }
 
   start(handler: TransportHandler): void {
@@ -75,7 +75,7 @@ class NodeTransport implements Transport {
   send(to: Endpoint, bytes: Uint8Array): void {
     if (this.#isClosed) return;
     const failed = (error: unknown): void =>
-      this.#failed('outbound', 'packet', formatEndpoint(to), socketError(error));
+      this.#onFailure('outbound', 'packet', formatEndpoint(to), socketError(error));
     const host = this.#isIPv6 ? asIPv6(to.host) : to.host;
     try {
       checkAddress(to);
@@ -119,11 +119,11 @@ class NodeTransport implements Transport {
     try {
       this.#handler.packet(bytes, from);
     } catch (error) {
-      this.#failed('inbound', 'packet', formatEndpoint(from), socketError(error));
+      this.#onFailure('inbound', 'packet', formatEndpoint(from), socketError(error));
     }
   }
 
-  #failed(
+  #onFailure(
     direction: 'inbound' | 'outbound',
     what: 'packet' | 'stream',
     peer: string,

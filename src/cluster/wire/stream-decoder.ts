@@ -47,14 +47,13 @@ export class StreamDecoder {
   #read(bytes: Uint8Array): StreamMessage {
     this.#start ??= labelLength(bytes, this.#label);
     if (bytes.length === this.#start) throw new Truncated(this.#start + 1);
-    if (bytes[this.#start] === MESSAGE_TYPE.compress)
-      return readComplete(this.#decompressed(bytes));
+    if (bytes[this.#start] === MESSAGE_TYPE.compress) return readComplete(this.#decompress(bytes));
     this.#measure ??= new StreamMeasure(this.#start);
     this.#measure.check(bytes);
     return readStreamMessage(bytes.subarray(this.#start));
   }
 
-  #decompressed(bytes: Uint8Array): Uint8Array {
+  #decompress(bytes: Uint8Array): Uint8Array {
     return decompressed(new MsgpackReader(bytes, (this.#start ?? 0) + 1), MAX_STREAM_BYTES);
   }
 }

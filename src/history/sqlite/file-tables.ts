@@ -78,7 +78,7 @@ export class FileTables implements HistoryTables {
     if (!existsSync(this.#path)) return Promise.resolve([]);
     return this.#use((db) => {
       if (versionOf(db) === 0) return [];
-      const rows = this.#prepared(db, SQL[table].read).all({ ...(after ?? FIRST) });
+      const rows = this.#prepare(db, SQL[table].read).all({ ...(after ?? FIRST) });
       return rows as unknown as readonly HistoryRows[Table][];
     });
   }
@@ -92,11 +92,11 @@ export class FileTables implements HistoryTables {
       const rejected: HistoryRows[Table][] = [];
       let count = 0;
       for (const row of rows) {
-        const same = this.#prepared(db, find).get({ ...row })?.['same'];
+        const same = this.#prepare(db, find).get({ ...row })?.['same'];
         if (same === 0) rejected.push(row);
-        else if (same === 1 && update !== undefined) this.#prepared(db, update).run({ ...row });
+        else if (same === 1 && update !== undefined) this.#prepare(db, update).run({ ...row });
         if (same !== null) continue;
-        for (const sql of insert) this.#prepared(db, sql).run({ ...row });
+        for (const sql of insert) this.#prepare(db, sql).run({ ...row });
         count++;
       }
       return { count, rejected };
@@ -122,7 +122,7 @@ export class FileTables implements HistoryTables {
     return Promise.resolve();
   }
 
-  #prepared(db: DatabaseSync, sql: string): StatementSync {
+  #prepare(db: DatabaseSync, sql: string): StatementSync {
     let statement = this.#statements.get(sql);
     if (statement === undefined) {
       statement = db.prepare(sql);

@@ -69,7 +69,8 @@ export class AlertFacts {
         name: 'history/alert-facts',
         querySchema,
         resultSchema,
-        run: ({ labels, ...span }) => this.#local(interner.intern(labels), span, !isStoreShared),
+        run: ({ labels, ...span }) =>
+          this.#localFacts(interner.intern(labels), span, !isStoreShared),
         clock,
         logger,
       });
@@ -83,17 +84,17 @@ export class AlertFacts {
     const { results = [], unavailablePeers = [] } = cluster ?? {};
     const parts = results.map(({ result }) => result);
     if (cluster === undefined || this.#options.isStoreShared)
-      parts.push(await this.#local(labels, span, true));
+      parts.push(await this.#localFacts(labels, span, true));
     // An empty disk hides earlier flushes only if it may have replaced another replica's.
     const isAlone = this.#options.isStoreShared || results.length + unavailablePeers.length <= 1;
     return {
-      facts: [...parts.flatMap(({ facts }) => facts), ...this.#logged(labels)],
+      facts: [...parts.flatMap(({ facts }) => facts), ...this.#loggedFacts(labels)],
       gaps: parts.flatMap(({ gaps }) => gaps).filter(({ reason }) => !isAlone || reason !== 'new'),
       unavailablePeers,
     };
   }
 
-  async #local(labels: LabelSet, span: Span, withStore: boolean): Promise<ReplicaFacts> {
+  async #localFacts(labels: LabelSet, span: Span, withStore: boolean): Promise<ReplicaFacts> {
     const { router, clock } = this.#options;
     // Read first, so that a flush that ends in between is found twice instead of never.
     const running = [...router.flushesInProgress]
@@ -101,11 +102,11 @@ export class AlertFacts {
         [...groupLabels.entries()].every(([name, value]) => labels.get(name) === value),
       )
       .flatMap((flush) => runningFacts(flush, labels, clock.now()));
-    const { facts = [], gaps = [] } = withStore ? await this.#stored(labels, span) : {};
+    const { facts = [], gaps = [] } = withStore ? await this.#storedFacts(labels, span) : {};
     return { facts: [...facts, ...running], gaps };
   }
 
-  async #stored(labels: LabelSet, span: Span): Promise<ReplicaFacts> {
+  async #storedFacts(labels: LabelSet, span: Span): Promise<ReplicaFacts> {
     const { history, clock, logger } = this.#options;
     try {
       const routes = this.#routesOf(labels).map(shapeOf);
@@ -127,7 +128,7 @@ export class AlertFacts {
   }
 
   /** The log is replicated, so it also covers a sender that is down or is an Alertmanager. */
-  #logged(labels: LabelSet): readonly AlertFact[] {
+  #loggedFacts(labels: LabelSet): readonly AlertFact[] {
     const { router, clock } = this.#options;
     return this.#routesOf(labels).flatMap((route) => {
       const { receiver } = route.options;

@@ -63,7 +63,7 @@ import { Silences } from './silences.ts';
             silences.collect(nowMs);
             metrics.maintained((clock.monotonic() - startMs) / 1000);
           },
-          mayGossip: (record) => silences.mayBePassedOn(record),
+          mayGossip: (record) => silences.mayGossip(record),
           onRelayed: (count) => metrics.propagated(count),
         });
         silences.onChange(publish);

@@ -130,7 +130,7 @@ export class Silences {
    * Whether a silence is safe to gossip. In older Alertmanagers, a pattern that is not RE2 breaks
    * all silences, and a silence without matchers mutes every alert.
    */
-  mayBePassedOn({ id }: SilenceRecord): boolean {
+  mayGossip({ id }: SilenceRecord): boolean {
     const silence = this.#silences.get(id);
     return silence !== undefined && silence.matcherSets.length > 0;
   }
@@ -169,7 +169,7 @@ export class Silences {
    */
   merge(record: SilenceRecord, nowMs: number): boolean {
     if (!this.#records.merge(record, msToNs(nowMs))) return false;
-    this.#updateIndex(this.#compiled(record), 'index');
+    this.#updateIndex(this.#compile(record), 'index');
     if (!this.#writes.overtake(record.id)) this.#saveAsync(record.id);
     for (const listener of this.#mergeListeners) listener(record, nowMs);
     return true;
@@ -205,7 +205,7 @@ export class Silences {
 
   /** Loads the journal's records and deletes those past retention. */
   restore(records: Iterable<SilenceRecord>, nowMs: number): void {
-    for (const record of records) this.#applyIfNewer(this.#compiled(record), 'load_snapshot');
+    for (const record of records) this.#applyIfNewer(this.#compile(record), 'load_snapshot');
     this.collect(nowMs);
   }
 
@@ -261,7 +261,7 @@ export class Silences {
     }
     this.#applyIfNewer(silence, 'index');
     if (ended !== undefined) {
-      if (this.#applyIfNewer(this.#compiled(ended), 'index'))
+      if (this.#applyIfNewer(this.#compile(ended), 'index'))
         this.#emitChange('expire silence', ended, previous, listener);
       else await this.#expire(ended.id, nowNs, listener);
     }
@@ -275,7 +275,7 @@ export class Silences {
       const ended = expiredRecord(existing, nowNs, this.#retentionNs);
       if (ended === undefined) return;
       await this.#save([ended]);
-      if (!this.#applyIfNewer(this.#compiled(ended), 'index')) continue; // A peer's change won: expire that version too.
+      if (!this.#applyIfNewer(this.#compile(ended), 'index')) continue; // A peer's change won: expire that version too.
       this.#emitChange('expire silence', ended, existing, listener);
       return;
     }
@@ -320,7 +320,7 @@ export class Silences {
 
   /** Compiles a user's silence. Throws if it is invalid or too large. */
   #storable(record: SilenceRecord): Silence {
-    const silence = this.#compiled(record);
+    const silence = this.#compile(record);
     const { problem } = silence;
     if (problem !== undefined) throw new CodedError('invalid', `invalid silence: ${problem}`);
     const { maxSizeBytes, maxGossipBytes = Infinity } = this.#options;
@@ -361,7 +361,7 @@ export class Silences {
     });
   }
 
-  #compiled(record: SilenceRecord): Silence {
+  #compile(record: SilenceRecord): Silence {
     return Silence.of(record, this.#silences.get(record.id));
   }
 

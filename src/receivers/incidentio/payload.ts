@@ -41,13 +41,12 @@ export class IncidentioPayload {
     const shorter = (shown: number): Buffer => this.#payload.serialize(sorted, shown);
     const fits = ({ length }: Buffer): boolean => length <= limit;
     return (
-      mostThatFit(alerts.length, shorter, fits)?.value ??
-      this.#truncated(limit, sorted, body.length)
+      mostThatFit(alerts.length, shorter, fits)?.value ?? this.#truncate(limit, sorted, body.length)
     );
   }
 
   /** Lists only the first alert, with truncated annotations. Labels are kept, because they identify the alert. */
-  #truncated(limit: number, notification: Notification, maxLength: number): Buffer {
+  #truncate(limit: number, notification: Notification, maxLength: number): Buffer {
     const serialize = (truncate: TruncateValue): string => {
       const alerts = notification.alerts.map(({ alert, status }) => {
         const entries = Array.from(

@@ -3,7 +3,7 @@ import { type Fits, type Templating, uniformTexts } from '../templating.ts';
 /** Treats relayed text as literal, never as a template. Oversized text is truncated with an ellipsis. */
 export const literally: Templating = {
   render: (_notification, build) => build(TEXTS),
-  alone: (_notification, text) => text,
+  renderOne: (_notification, text) => text,
 };
 
 const TEXTS = uniformTexts({

@@ -34,7 +34,7 @@ export function plainTexts(notification: Notification): Texts {
 /** Renders with `plainTexts`. */
 export const plainTemplating: Templating = {
   render: (notification, build) => build(plainTexts(notification)),
-  alone: (notification, template) => plainTexts(notification).detail(template),
+  renderOne: (notification, template) => plainTexts(notification).detail(template),
 };
 
 /** Fails for every template. */
@@ -45,7 +45,7 @@ export const failingTemplating: Templating = {
     };
     return build(uniformTexts({ required: fail, message: fail, htmlMessage: fail, detail: fail }));
   },
-  alone: (_notification, template) => template,
+  renderOne: (_notification, template) => template,
 };
 
 /** The real engine with the default templates, and optionally the content of a template file. */

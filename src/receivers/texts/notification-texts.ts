@@ -57,7 +57,7 @@ export class NotificationTexts implements Templating {
     }
   }
 
-  alone(notification: Notification, template: string): string {
+  renderOne(notification: Notification, template: string): string {
     try {
       return new TemplateTexts(notification, this.#options).detail(template);
     } catch {

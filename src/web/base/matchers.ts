@@ -147,13 +147,13 @@ class Parser {
   }
 
   #word(plain: RegExp, problem: MatcherProblem): string {
-    if (this.#text[this.#at] === '"') return this.#quoted();
+    if (this.#text[this.#at] === '"') return this.#readQuoted();
     const found = this.#match(plain);
     if (found === undefined) throw new MatcherSyntaxError(problem, this.#at);
     return found;
   }
 
-  #quoted(): string {
+  #readQuoted(): string {
     const from = this.#at;
     let value = '';
     for (this.#at++; this.#at < this.#text.length; this.#at++) {
@@ -162,7 +162,7 @@ class Parser {
         this.#at++;
         return value;
       }
-      if (character === '\\' && !this.#isRawEnd()) value += this.#escaped();
+      if (character === '\\' && !this.#isRawEnd()) value += this.#readEscaped();
       else value += character ?? '';
     }
     throw new MatcherSyntaxError('quote', from);
@@ -173,7 +173,7 @@ class Parser {
   }
 
   /** Unknown escapes keep their backslash, as in pasted regular expressions. */
-  #escaped(): string {
+  #readEscaped(): string {
     this.#at++;
     const character = this.#text[this.#at] ?? '';
     if (character === 'n') return '\n';

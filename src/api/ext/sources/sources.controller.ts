@@ -112,7 +112,7 @@ export class SourcesController {
     const isAllowed =
       !source.hasToken ||
       this.#users.userOf(request.raw) !== undefined ||
-      source.admits(requestToken(request.headers.authorization, request.url));
+      source.acceptsToken(requestToken(request.headers.authorization, request.url));
     if (isAllowed) return source;
     // SNS sends the password in its URL only after a challenge that names a realm.
     void reply.header('www-authenticate', 'Basic realm="Tocsin"');

@@ -22,7 +22,7 @@ export function acknowledgementEvents(
     if (endedAtMs !== undefined)
       events.set(`${id} ended`, { kind: 'unacknowledged', at: toTimestamp(endedAtMs) });
   }
-  // The log is newest first. Oldest first, an extension updates the entry that it extends.
+  // Replay the log oldest first, so that extending an acknowledgement updates its original event.
   for (const { action, target: id, at, by, before, after } of audit.toReversed()) {
     if (!ids.has(id) && (after ?? before)?.fingerprints?.includes(fingerprint) !== true) continue;
     if (action === 'acknowledgement withdrawn')

@@ -89,9 +89,9 @@ export class MemoryNetwork {
     counts.sent++;
     counts.bytes += bytes.length;
     if (link.cut) counts.cut++;
-    else if (this.#happens(link.loss)) counts.lost++;
+    else if (this.#chance(link.loss)) counts.lost++;
     else {
-      const copies = this.#happens(link.duplication) ? 2 : 1;
+      const copies = this.#chance(link.duplication) ? 2 : 1;
       counts.duplicated += copies - 1;
       for (let i = 0; i < copies; i++) this.#deliver(link, from, to, bytes.slice());
     }
@@ -99,7 +99,7 @@ export class MemoryNetwork {
 
   #deliver(link: LinkConditions, from: Endpoint, to: Endpoint, bytes: Uint8Array): void {
     let delayMs = this.#delay(link);
-    if (this.#happens(link.reordering)) {
+    if (this.#chance(link.reordering)) {
       this.counts.reordered++;
       delayMs += 2 * link.delayMs[1];
     }
@@ -115,7 +115,7 @@ export class MemoryNetwork {
     const link = this.link(from, to);
     let delayMs = this.#delay(link);
     if (link.loss >= 1) return;
-    for (let wait = RETRANSMIT_MS; this.#happens(link.loss); wait *= 2) delayMs += wait;
+    for (let wait = RETRANSMIT_MS; this.#chance(link.loss); wait *= 2) delayMs += wait;
     this.#clock.after(delayMs, () => {
       if (!this.link(from, to).cut) arrive();
     });
@@ -126,8 +126,8 @@ export class MemoryNetwork {
   }
 
   /** Draws no random number for a probability of 0, so that a fault-free network consumes none. */
-  #happens(share: number): boolean {
-    return share > 0 && this.#random.next() < share;
+  #chance(probability: number): boolean {
+    return probability > 0 && this.#random.next() < probability;
   }
 }
 

@@ -3,7 +3,7 @@ import type { ConnectionOptions, SecureContextOptions, TLSSocket } from 'node:tl
 /** TLS configuration for connections between members. */
 export interface ClusterTls {
   /** Client certificate policy, as Node TLS options. */
-  readonly demand: { readonly requestCert: boolean; readonly rejectUnauthorized: boolean };
+  readonly clientAuth: { readonly requestCert: boolean; readonly rejectUnauthorized: boolean };
   /** Returns the reason to reject a connection after its handshake, if there is one. */
   rejectionReason(socket: TLSSocket): string | undefined;
   /**

@@ -59,16 +59,16 @@ export class TlsAcceptor {
     this.#tlsServer = createServer({
       ...context,
       allowHalfOpen: true,
-      ...options.tls.demand,
+      ...options.tls.clientAuth,
       handshakeTimeout: options.timeoutMs,
     });
     this.#tlsServer.on('secureConnection', (socket) => this.#onSecureConnection(socket));
     this.#tlsServer.on('tlsClientError', (error, socket) => {
-      this.#failed(endpointOf(socket.remoteAddress, socket.remotePort), error);
+      this.#onFailure(endpointOf(socket.remoteAddress, socket.remotePort), error);
       socket.destroy();
     });
     server.on('connection', (socket) => void this.#onConnection(socket));
-    server.on('error', (error) => this.#failed(undefined, error));
+    server.on('error', (error) => this.#onFailure(undefined, error));
   }
 
   start(handler: TransportHandler): void {
@@ -88,7 +88,7 @@ export class TlsAcceptor {
     if (this.#handler === undefined || this.#open.size >= MAX_CONNECTIONS) {
       socket.destroy();
       if (this.#handler !== undefined)
-        this.#failed(from, transportError('gossip-busy', 'too many connections'));
+        this.#onFailure(from, transportError('gossip-busy', 'too many connections'));
       return;
     }
     this.#open.add(socket);
@@ -100,18 +100,18 @@ export class TlsAcceptor {
       this.#context = context;
     } catch (error) {
       // Keep using the previous certificates.
-      this.#failed(undefined, error);
+      this.#onFailure(undefined, error);
     }
     if (!socket.destroyed) this.#tlsServer.emit('connection', socket);
   }
 
   #onSecureConnection(socket: TLSSocket): void {
     const from = endpointOf(socket.remoteAddress, socket.remotePort);
-    socket.on('error', (error) => this.#failed(from, error));
+    socket.on('error', (error) => this.#onFailure(from, error));
     const rejectionReason = this.#options.tls.rejectionReason(socket);
     if (rejectionReason === undefined) this.#read(socket, from);
     else {
-      this.#failed(from, transportError('gossip-unauthorized', rejectionReason));
+      this.#onFailure(from, transportError('gossip-unauthorized', rejectionReason));
       socket.destroy();
     }
   }
@@ -124,7 +124,7 @@ export class TlsAcceptor {
         reader.push(chunk);
         for (let frame = reader.next(); frame !== undefined; frame = reader.next()) {
           timer.cancel();
-          if (frame.kind === 'packet') this.#packet(frame.bytes, packetSource(frame.from, from));
+          if (frame.kind === 'packet') this.#onPacket(frame.bytes, packetSource(frame.from, from));
           else {
             socket.off('data', onData);
             socket.off('end', onEnd);
@@ -133,7 +133,7 @@ export class TlsAcceptor {
           }
         }
       } catch (error) {
-        this.#failed(from, error);
+        this.#onFailure(from, error);
         socket.destroy();
       }
     };
@@ -143,12 +143,12 @@ export class TlsAcceptor {
     socket.once('close', () => timer.cancel());
   }
 
-  #packet(bytes: Uint8Array, from: Endpoint): void {
+  #onPacket(bytes: Uint8Array, from: Endpoint): void {
     this.#deps.observer.packet('inbound', bytes.length);
     this.#handler?.packet(bytes, from);
   }
 
-  #failed(from: Endpoint | undefined, error: unknown): void {
+  #onFailure(from: Endpoint | undefined, error: unknown): void {
     const coded =
       error instanceof CodedError
         ? error

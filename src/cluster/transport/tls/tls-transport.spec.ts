@@ -30,7 +30,7 @@ afterEach(() => cleanup.disposeAsync());
 
 function secured(more: Partial<ClusterTls> = {}): ClusterTls {
   return {
-    demand: { requestCert: true, rejectUnauthorized: true },
+    clientAuth: { requestCert: true, rejectUnauthorized: true },
     rejectionReason: () => undefined,
     server: () => Promise.resolve(server),
     client: () => Promise.resolve(client()),

@@ -52,7 +52,7 @@ export class Caller {
       isBuiltin && name === 'call'
         ? (): Value => call(calleeName(args, final), values[0], values.slice(1))
         : (): Value => this.#invoke(fun, values);
-    return this.#guarded(callee, run);
+    return this.#callGuarded(callee, run);
   }
 
   #invoke(fun: GoFunc, values: readonly Value[]): Value {
@@ -66,7 +66,7 @@ export class Caller {
       : asDeclaredType(fun.type.result, result);
   }
 
-  #guarded({ name, node }: Callee, run: () => Value): Value {
+  #callGuarded({ name, node }: Callee, run: () => Value): Value {
     let result: Value;
     try {
       result = run();

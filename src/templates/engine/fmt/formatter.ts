@@ -72,12 +72,12 @@ export class Formatter {
   }
 
   string(text: string): void {
-    this.pad(this.#truncated(text));
+    this.pad(this.#truncate(text));
   }
 
   /** `%q`. */
   quoted(text: string): void {
-    const shown = this.#truncated(text);
+    const shown = this.#truncate(text);
     if (this.directive.sharp && canBackquote(shown)) this.pad('`' + shown + '`');
     else this.pad(goQuoted(shown, this.directive.plus));
   }
@@ -166,7 +166,7 @@ export class Formatter {
     } else this.pad(text);
   }
 
-  #truncated(text: string): string {
+  #truncate(text: string): string {
     const { precision } = this.directive;
     if (precision === undefined || text.length <= precision) return text;
     return Array.from(text).slice(0, precision).join('');

@@ -110,8 +110,8 @@ export class Lexer {
     const character = this.#peek();
     if (character === '') return this.#error('unclosed action');
     if (SPACE.includes(character)) return this.#space();
-    if (character === '"') return this.#quoted('"', 'string', 'unterminated quoted string');
-    if (character === "'") return this.#quoted("'", 'rune', 'unterminated character constant');
+    if (character === '"') return this.#readQuoted('"', 'string', 'unterminated quoted string');
+    if (character === "'") return this.#readQuoted("'", 'rune', 'unterminated character constant');
     if (character === '`') return this.#rawString();
     if (character === '.' && this.#isFieldAt(this.#at + 1)) return this.#fieldOrVariable('field');
     if (character === '$') return this.#fieldOrVariable('variable');
@@ -239,7 +239,7 @@ export class Lexer {
     return false;
   }
 
-  #quoted(quote: string, kind: TokenKind, errorMessage: string): Token {
+  #readQuoted(quote: string, kind: TokenKind, errorMessage: string): Token {
     for (let i = this.#at + 1; i < this.#text.length; i++) {
       if (this.#text[i] === '\\') i++;
       else if (this.#text[i] === quote) {

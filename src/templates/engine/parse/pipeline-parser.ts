@@ -181,7 +181,7 @@ export class PipelineParser {
     if (kind === 'dot' || kind === 'nil') return { kind, ...at };
     if (kind === 'identifier') return this.#functionName(token);
     if (kind === 'string' || kind === 'rawString')
-      return { kind: 'string', ...at, quoted: text, text: this.#unquoted(token) };
+      return { kind: 'string', ...at, quoted: text, text: this.#unquote(token) };
     if (kind === 'leftParen')
       return this.withNesting(() => this.parse('parenthesized pipeline', 'rightParen'));
     if (kind === 'bool') return { kind, ...at, value: text === 'true' };
@@ -213,7 +213,7 @@ export class PipelineParser {
     return { kind: 'number', ...this.#at(offset), ...forms, text };
   }
 
-  #unquoted(token: Token): string {
+  #unquote(token: Token): string {
     const text = goUnquoted(token.text);
     if (text === undefined) throw this.#error('invalid syntax');
     return text;
