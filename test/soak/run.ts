@@ -12,7 +12,7 @@ import { startHaproxy } from '../network/haproxy.ts';
 import { Ledger, LEDGER_FIGURES } from '../network/ledger.ts';
 import { timeUntil } from '../network/replicas.ts';
 import { markdownTable } from '../network/table.ts';
-import { httpRequest, getJson, postJson } from '../support/http.ts';
+import { getJson } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { Postgres } from '../support/postgres.ts';
 import { type Server, startServer } from '../support/servers.ts';
@@ -26,6 +26,7 @@ import {
   MIN_MINUTES,
   PROBE_OPTIONS,
 } from './memory.ts';
+import { request } from './request.ts';
 import { Silences } from './silences.ts';
 
 const LAUNCHER = join(import.meta.dirname, '../../dist/tocsin');
@@ -126,14 +127,9 @@ async function startReplicas(cleanup: AsyncDisposableStack, webhookUrl: string):
   return replicas;
 }
 
-async function expectOk(request: ReturnType<typeof httpRequest>): Promise<void> {
-  const { status, text } = await request;
-  if (status !== 200) throw new Error(`unexpected response: ${status} ${text}`);
-}
-
 async function reload(replica: Server, text: string): Promise<void> {
   await replica.writeConfig(text);
-  await expectOk(httpRequest(`${replica.url}/-/reload`, { method: 'POST' }));
+  await request('POST', `${replica.url}/-/reload`);
 }
 
 async function printMemory(replicas: readonly Server[], label: string): Promise<Memory[]> {
@@ -194,11 +190,10 @@ async function soak(): Promise<boolean> {
     sink.respond = () => (isOutage && second < churnSeconds + GROUP_SECONDS / 2 ? 503 : 200);
 
     const alerts = churn.due(second);
-    if (alerts.length > 0) await expectOk(postJson(`${url}/api/v2/alerts`, alerts));
+    if (alerts.length > 0) await request('POST', `${url}/api/v2/alerts`, alerts);
     if (isChurning && second % 5 === 0) await silences.silenceUpcomingGroup(second);
     await silences.expireDue();
-    if (second % 20 === 10)
-      for (const path of POLLED_PATHS) await expectOk(httpRequest(url + path));
+    if (second % 20 === 10) for (const path of POLLED_PATHS) await request('GET', url + path);
     if (second % 60 === 30)
       for (const replica of replicas) await reload(replica, config(sink.url(), second));
     if (isChurning && second % 60 === 59)

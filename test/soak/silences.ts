@@ -1,7 +1,7 @@
 import { volumeLabels } from '../network/alerts.ts';
-import { httpRequest, postJson } from '../support/http.ts';
 import type { Delivery } from '../support/webhook-sink.ts';
 import { GROUPS_PER_SECOND } from './churn.ts';
+import { request } from './request.ts';
 
 /** A silence is created this long before its group starts, so that it has reached every replica. */
 const LEAD_SECONDS = 20;
@@ -25,14 +25,13 @@ export class Silences {
 
   async silenceUpcomingGroup(second: number): Promise<void> {
     const { volume = '' } = volumeLabels((second + LEAD_SECONDS) * GROUPS_PER_SECOND);
-    const { status, text } = await postJson(`${this.#url}/api/v2/silences`, {
+    const text = await request('POST', `${this.#url}/api/v2/silences`, {
       matchers: [{ name: 'volume', value: `${volume}(-副本)?`, isRegex: true, isEqual: true }],
       startsAt: new Date().toISOString(),
       endsAt: new Date(Date.now() + 3_600_000).toISOString(),
       createdBy: 'soak',
       comment: '存储扩容',
     });
-    if (status !== 200) throw new Error(`creating a silence failed: ${status} ${text}`);
     const { silenceID } = JSON.parse(text) as { readonly silenceID: string };
     this.#byVolume.set(volume, { id: silenceID, endsAtMs: Date.now() + DURATION_MS });
   }
@@ -41,9 +40,7 @@ export class Silences {
     for (const [volume, { id, endsAtMs }] of this.#byVolume) {
       if (endsAtMs > Date.now()) continue;
       this.#byVolume.delete(volume);
-      const url = `${this.#url}/api/v2/silence/${id}`;
-      const { status, text } = await httpRequest(url, { method: 'DELETE' });
-      if (status !== 200) throw new Error(`expiring a silence failed: ${status} ${text}`);
+      await request('DELETE', `${this.#url}/api/v2/silence/${id}`);
     }
   }
 
