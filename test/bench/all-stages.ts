@@ -10,6 +10,7 @@ import { small } from './small-stage.ts';
 import {
   burst,
   ingest,
+  list,
   memory,
   reads,
   scaling,
@@ -31,6 +32,7 @@ export const STAGES: readonly Stage[] = [
   small,
   burst,
   memory,
+  list,
   reads,
   readers,
   scrape,

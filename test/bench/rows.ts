@@ -97,12 +97,12 @@ export const ROWS: readonly Row[] = [
   },
   {
     id: 'getAlerts',
-    stage: 'reads',
+    stage: 'list',
     title: 'GET /alerts at 20,000 alerts',
     unit: 'ms',
     digits: 0,
   },
-  { id: 'getAlertsMib', stage: 'reads', title: 'Response size', unit: 'MiB', digits: 1 },
+  { id: 'getAlertsMib', stage: 'list', title: 'Response size', unit: 'MiB', digits: 1 },
   {
     id: 'getFiltered',
     stage: 'reads',

@@ -3,13 +3,14 @@ import { batches, benchAlerts } from './alerts.ts';
 import type { BenchServer } from './bench-server.ts';
 import { expectEqual } from './checks.ts';
 import { silenceRequest } from './muting-stages.ts';
-import { CONNECTIONS, settled, withServer } from './stages.ts';
+import { settled, withServer } from './stages.ts';
 import type { Stage } from './stages.ts';
 import { pour } from './wire.ts';
 
 const ALERTS = 100_000;
 const GROUPS = 100;
 const SILENCED_GROUPS = 10;
+const GROUP_WAIT_MS = 2_000;
 const SCRAPES = 20;
 
 /** The value of `alertmanager_alerts` for a state. */
@@ -26,18 +27,18 @@ export const scrape: Stage = {
     withServer(
       context,
       // Without an integration, a flush only evaluates silences, which keeps the setup short.
-      { groupWait: '1s', groupBy: ['alertname'], integration: [] },
+      { groupWait: `${GROUP_WAIT_MS}ms`, groupBy: ['alertname'], integration: [] },
       async (server) => {
         const silenced = { name: 'cluster', value: 'production-eu-0', isRegex: false };
         await pour(server.port, [silenceRequest(silenced)], 1);
-        // One group after another, so that each is complete before its only flush.
+        // One request per group, so that each is complete before its only flush.
         const alerts = Map.groupBy(benchAlerts(0, ALERTS), ({ labels }) => labels['alertname']);
         for (const group of alerts.values()) {
           const startsAt = new Date().toISOString();
           const starting = group.map((alert) => ({ ...alert, startsAt }));
-          await pour(server.port, batches(starting), CONNECTIONS);
+          await pour(server.port, batches(starting, starting.length), 1);
         }
-        await wait(1_000);
+        await wait(GROUP_WAIT_MS);
         await settled(server);
         const suppressed = (ALERTS / GROUPS) * SILENCED_GROUPS;
         expectEqual('suppressed alerts', await alertsIn(server, 'suppressed'), suppressed);

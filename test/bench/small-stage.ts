@@ -20,8 +20,8 @@ const CYCLES = 10;
 const PAUSE_MS = 300;
 const SAMPLE_INTERVAL_MS = 10;
 
-/** The requests of each server's web UI for its alert, silence and status pages. */
-const ALERTMANAGER_UI = ['/', '/api/v2/alerts/groups', '/api/v2/silences', '/api/v2/status'];
+/** The requests of each server's web UI for its alert, silence and status pages. Alertmanager may be built without assets. */
+const ALERTMANAGER_UI = ['/api/v2/alerts/groups', '/api/v2/silences', '/api/v2/status'];
 const TOCSIN_UI = [
   '/',
   ...[

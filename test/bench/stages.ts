@@ -162,26 +162,37 @@ export const memory: Stage = {
   },
 };
 
+/** Runs `read` against a server that holds 20,000 alerts. */
+function withAlertsToRead(
+  context: StageContext,
+  read: (server: BenchServer, alerts: readonly BenchAlert[]) => Promise<Figures>,
+): Promise<Figures> {
+  return withServer(context, QUIET, async (server) => {
+    const alerts = benchAlerts(0, 20_000);
+    await post(server, alerts);
+    return read(server, alerts);
+  });
+}
+
+export const list: Stage = {
+  id: 'list',
+  run: (context) =>
+    withAlertsToRead(context, async (server, alerts) => {
+      const all = await timedGets(server, '/api/v2/alerts', 5);
+      await expectAlerts(server, alerts);
+      return { getAlerts: all.ms, getAlertsMib: all.bytes / MIB };
+    }),
+};
+
 export const reads: Stage = {
   id: 'reads',
   run: (context) =>
-    withServer(context, QUIET, async (server) => {
-      const alerts = benchAlerts(0, 20_000);
-      await pour(server.port, batches(alerts), CONNECTIONS);
-      await settled(server);
-      const all = await timedGets(server, '/api/v2/alerts', 5);
+    withAlertsToRead(context, async (server, alerts) => {
       const filtered = await timedGets(server, `/api/v2/alerts${TEN_ALERTS}`, 11);
       const groups = await timedGets(server, '/api/v2/alerts/groups', 5);
-      await expectAlerts(server, alerts);
       await expectAlerts(server, alerts.slice(10_000, 10_010), TEN_ALERTS);
       await expectGroups(server, alerts, 100);
-      return {
-        getAlerts: all.ms,
-        getAlertsMib: all.bytes / MIB,
-        getFiltered: filtered.ms,
-        getGroups: groups.ms,
-        getGroupsMib: groups.bytes / MIB,
-      };
+      return { getFiltered: filtered.ms, getGroups: groups.ms, getGroupsMib: groups.bytes / MIB };
     }),
 };
 
