@@ -140,7 +140,7 @@ export class AlertStore {
    * the alerts in aggregation groups, which the store may have collected. For a backward step,
    * collect resolved alerts first: those that no group holds would otherwise fire again.
    */
-  clockSet(step: ClockStep, held: Iterable<Alert>): void {
+  onClockStep(step: ClockStep, held: Iterable<Alert>): void {
     const changed = new Map<LabelSet, Alert>();
     const adjust = (alert: Alert): void => {
       const endsAtMs = endAfterStep(alert, step);

@@ -144,7 +144,7 @@ export class EventQueue {
         return;
       }
       this.#requeue(next.map(unawaited));
-      this.#failed(error);
+      this.#onFailure(error);
     }
     for (const { tried } of next) tried?.();
   }
@@ -211,7 +211,7 @@ export class EventQueue {
     this.#options.metrics.lost(size - this.size);
   }
 
-  #failed(error: unknown): void {
+  #onFailure(error: unknown): void {
     const { clock, logger, metrics } = this.#options;
     metrics.failed();
     this.#retryAtMs =

@@ -48,7 +48,7 @@ export class FlushRun {
     return this.#nowMs;
   }
 
-  clockSet(stepMs: number): void {
+  onClockStep(stepMs: number): void {
     this.#nowMs += stepMs;
   }
 

@@ -150,8 +150,8 @@ export class NotificationPipeline {
     for (const run of this.#runs) run.endWait();
   }
 
-  clockSet({ beforeMs, afterMs }: ClockStep): void {
-    for (const run of this.#runs) run.clockSet(afterMs - beforeMs);
+  onClockStep({ beforeMs, afterMs }: ClockStep): void {
+    for (const run of this.#runs) run.onClockStep(afterMs - beforeMs);
   }
 
   /** Aborts all flushes in progress. */

@@ -12,7 +12,7 @@ import type { FlushHandler, ReconcileDeps } from './dispatch/dispatcher-options.
 import { Dispatcher } from './dispatch/dispatcher.ts';
 import type { DispatchJournal } from './dispatch/durable/group-journal.ts';
 import type { ClockRecords } from './dispatch/escalation/clock-records.ts';
-import type { EscalationPorts } from './dispatch/escalation/ports.ts';
+import type { EscalationDeps } from './dispatch/escalation/deps.ts';
 import type { EscalationRoutes } from './dispatch/escalation/escalation-routes.ts';
 import type { RenderRouteLabels } from './dispatch/route-labels.ts';
 import type { RouteTree } from './tree/route.ts';
@@ -64,12 +64,12 @@ export class DispatcherBuilder {
       logger: logger.with({ component: 'dispatcher' }),
       peerWaitMs: (groupKey) => peers?.waitMs(groupKey) ?? 0,
       routeLabels: routeLabelRenderer(library, logger),
-      ...(hasEscalations && { escalation: { routes, ports: this.#escalationPorts(deps) } }),
+      ...(hasEscalations && { escalation: { routes, deps: this.#escalationDeps(deps) } }),
       ...(peers !== undefined && { reconcile: this.#reconcileDeps(deps, peers) }),
     });
   }
 
-  #escalationPorts({ pipeline, muters }: DispatcherDeps): EscalationPorts {
+  #escalationDeps({ pipeline, muters }: DispatcherDeps): EscalationDeps {
     const { acknowledgements, clockRecords, peers, metrics } = this.#options;
     return {
       clockRecords: clockRecords.isEnabled ? clockRecords : undefined,

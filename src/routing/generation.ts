@@ -26,8 +26,8 @@ export interface Generation {
 }
 
 export function applyClockStep({ dispatcher, pipeline }: Generation, step: ClockStep): void {
-  dispatcher.clockSet(step);
-  pipeline.clockSet(step);
+  dispatcher.onClockStep(step);
+  pipeline.onClockStep(step);
 }
 
 /** Lets attempts in flight finish without retries, then closes the generation's connections. */

@@ -85,9 +85,9 @@ export class Router implements Reloadable<RoutingConfig> {
   }
 
   /** The wall clock was set: delays keep their length, and resolved alerts stay resolved. */
-  clockSet(step: ClockStep): void {
+  onClockStep(step: ClockStep): void {
     if (step.afterMs < step.beforeMs) this.#options.store.collect(step.beforeMs);
-    this.#options.store.clockSet(step, alertsOf(this.generation.dispatcher));
+    this.#options.store.onClockStep(step, alertsOf(this.generation.dispatcher));
     applyClockStep(this.generation, step);
   }
 

@@ -111,7 +111,7 @@ export class RoutingModule {
     metrics.countAlertsBy(() => slices.run(dispatcher().alertCounts()));
     unacknowledgedMetrics(registry, { acknowledgements, dispatcher, clock, slices });
     clockRecords.onMerge((recordKey) => dispatcher().onClocksMerged(recordKey));
-    clock.onStep((step) => router.clockSet(step));
+    clock.onStep((step) => router.onClockStep(step));
     scheduler.every('alerts', flags.alertsGcIntervalMs, () => router.collectAlerts(clock.now()));
     scheduler.every('aggregation groups', flags.dispatchMaintenanceIntervalMs, () =>
       dispatcher().sweep(),

@@ -43,7 +43,7 @@ const COLLECT_INTERVAL_MS = 15_000;
           isCollectOptional: true,
         });
         acknowledgements.onChange(publish);
-        clock.onStep((step) => acknowledgements.clockSet(step));
+        clock.onStep((step) => acknowledgements.onClockStep(step));
         return acknowledgements;
       },
     ),

@@ -116,7 +116,7 @@ describe.each<[string, (maker: Replica) => Replica]>([
   [
     'when that is set right',
     (maker) => {
-      maker.all.clockSet({ beforeMs: clock.now() + 8 * HOUR, afterMs: clock.now() });
+      maker.all.onClockStep({ beforeMs: clock.now() + 8 * HOUR, afterMs: clock.now() });
       return maker;
     },
   ],
@@ -172,8 +172,8 @@ it.each([8, -8])(
     const { all } = new Replica();
     const [rightMs, wrongMs] = [clock.now(), clock.now() + hours * HOUR];
     const made = await all.add({ ...ANN, alerts: [alert('1')] }, rightMs);
-    all.clockSet({ beforeMs: rightMs, afterMs: wrongMs });
-    all.clockSet({ beforeMs: wrongMs, afterMs: rightMs });
+    all.onClockStep({ beforeMs: rightMs, afterMs: wrongMs });
+    all.onClockStep({ beforeMs: wrongMs, afterMs: rightMs });
     expect(all.of(alert('1'), rightMs)).toEqual(made);
   },
 );

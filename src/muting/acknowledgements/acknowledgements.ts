@@ -159,7 +159,7 @@ export class Acknowledgements {
   }
 
   /** Handles a wall-clock step, which must not extend any acknowledgement. */
-  clockSet({ beforeMs, afterMs }: ClockStep): void {
+  onClockStep({ beforeMs, afterMs }: ClockStep): void {
     this.#stepsMs += afterMs - beforeMs;
     for (const each of this.#records.values()) this.#updateLocalView(each, afterMs - this.#stepsMs);
     this.#version++;

@@ -53,7 +53,7 @@ import { Silences } from './silences.ts';
           },
         );
         metrics.watch(registry, silences, clock);
-        clock.onStep(() => silences.clockSet());
+        clock.onStep(() => silences.onClockStep());
         const publish = records.register(SILENCE_KIND, {
           values: () => silences.records(),
           restore: (stored, nowMs) => silences.restore(stored, nowMs),

@@ -299,7 +299,7 @@ describe('merged and restored silences', () => {
   it('are active again after the clock is set back, even for a flush with the earlier clock', () => {
     const { silences } = openSilences({}, () => NOW);
     silences.merge(aRecord(), NOW);
-    silences.clockSet();
+    silences.onClockStep();
     silences.decide(LABELS, NOW + 3_600_000);
     expect(silences.decide(LABELS, NOW)).toEqual(silencedBy('x'));
   });

@@ -209,7 +209,7 @@ export class Silences {
     this.collect(nowMs);
   }
 
-  clockSet(): void {
+  onClockStep(): void {
     this.#silencer.clearCache();
   }
 

@@ -20,7 +20,7 @@ const DIGEST_AFTER_MS = 30_000;
  */
 const HEAD_OF_LINE_MS = 15_000;
 
-export interface QueuePorts {
+export interface QueueDeps {
   readonly clock: Clock;
   readonly random: Random;
   /** Number of replicas; absent without a cluster. */
@@ -49,7 +49,7 @@ export class DestinationQueue {
   #inFlight = 0;
   #timer: Timer | undefined;
 
-  constructor({ clock, random, replicas = () => 1 }: QueuePorts, limit: RateLimit | undefined) {
+  constructor({ clock, random, replicas = () => 1 }: QueueDeps, limit: RateLimit | undefined) {
     this.#clock = clock;
     this.#random = random;
     this.#waitList = new WaitList(clock);

@@ -7,7 +7,7 @@ import {
 } from '../notifier.ts';
 import type { FlushRun } from '../flush-run.ts';
 import type { DestinationQueues } from '../dependencies.ts';
-import { DestinationQueue, type QueuePorts } from './destination-queue.ts';
+import { DestinationQueue, type QueueDeps } from './destination-queue.ts';
 import { QueueTicket } from './queue-ticket.ts';
 
 /** Above this number, unused queues are evicted even if they hold rate-limit or failure state. */
@@ -17,12 +17,12 @@ const EVICTION_CHECKS = 2;
 
 /** The queues of all destinations. They survive configuration reloads. */
 export class Destinations implements DestinationQueues {
-  readonly #ports: QueuePorts;
+  readonly #deps: QueueDeps;
   /** Least recently used or checked first. */
   readonly #queues = new Map<string | Notifier, DestinationQueue>();
 
-  constructor(ports: QueuePorts) {
-    this.#ports = ports;
+  constructor(deps: QueueDeps) {
+    this.#deps = deps;
   }
 
   get size(): number {
@@ -44,7 +44,7 @@ export class Destinations implements DestinationQueues {
     const existing = this.#queues.get(key);
     if (existing !== undefined) this.#queues.delete(key);
     else this.#evict();
-    const queue = existing ?? new DestinationQueue(this.#ports, rateLimit);
+    const queue = existing ?? new DestinationQueue(this.#deps, rateLimit);
     this.#queues.set(key, queue);
     return queue;
   }

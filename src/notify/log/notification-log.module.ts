@@ -28,7 +28,7 @@ import { NotificationLog } from './notification-log.ts';
           metrics,
           logger: logger.with({ component: 'nflog' }),
         });
-        clock.onStep((step) => log.clockSet(step));
+        clock.onStep((step) => log.onClockStep(step));
         const publish = records.register(NOTIFICATION_KIND, {
           values: () => log.entries(),
           restore: (stored, nowMs) => log.restore(stored, nowMs),

@@ -255,7 +255,7 @@ export class ReceiverLog {
   }
 
   /** Preserves the age of each entry across a clock step, and never shortens its lifetime. */
-  clockSet(stepMs: number): void {
+  onClockStep(stepMs: number): void {
     for (const entry of this.#entries.values()) {
       const timestampMs = entry.timestampMs + stepMs;
       const expiresAtMs = entry.expiresAtMs + Math.max(0, stepMs);
@@ -357,8 +357,8 @@ export class NotificationLog {
     for (const record of records) this.of(record.receiver).restore(record, nowMs);
   }
 
-  clockSet({ beforeMs, afterMs }: ClockStep): void {
-    for (const log of this.#receivers.values()) log.clockSet(afterMs - beforeMs);
+  onClockStep({ beforeMs, afterMs }: ClockStep): void {
+    for (const log of this.#receivers.values()) log.onClockStep(afterMs - beforeMs);
   }
 
   /** Returns whether the record was accepted. See `ReceiverLog.merge`. */

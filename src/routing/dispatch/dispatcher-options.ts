@@ -8,7 +8,7 @@ import type { LoggedState } from '../../notify/logged-state.ts';
 import type { RouteTree } from '../tree/route.ts';
 import type { DispatchMetrics } from './dispatch.metrics.ts';
 import type { DispatchJournal } from './durable/group-journal.ts';
-import type { EscalationPorts } from './escalation/ports.ts';
+import type { EscalationDeps } from './escalation/deps.ts';
 import type { EscalationRoutes } from './escalation/escalation-routes.ts';
 import type { RenderRouteLabels } from './route-labels.ts';
 
@@ -43,7 +43,7 @@ export interface DispatcherOptions {
   /** Absent without a cluster. */
   readonly reconcile?: ReconcileDeps;
   /** Absent if no receiver has escalation rules. */
-  readonly escalation?: { readonly routes: EscalationRoutes; readonly ports: EscalationPorts };
+  readonly escalation?: { readonly routes: EscalationRoutes; readonly deps: EscalationDeps };
   /** If absent, route labels are used without template expansion. */
   readonly routeLabels?: RenderRouteLabels;
 }

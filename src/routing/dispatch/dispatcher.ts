@@ -250,7 +250,7 @@ export class Dispatcher {
   }
 
   /** Timers are monotonic, so a clock step shifts only their reported wall-clock times. */
-  clockSet({ beforeMs, afterMs }: ClockStep): void {
+  onClockStep({ beforeMs, afterMs }: ClockStep): void {
     const stepMs = afterMs - beforeMs;
     for (const running of this.#registry.index.values()) {
       running.nextFlushAtMs += stepMs;
@@ -287,7 +287,7 @@ export class Dispatcher {
   #createEscalator(): Escalator<RunningGroup> | undefined {
     const { clock, escalation, journal } = this.#options;
     if (escalation === undefined) return undefined;
-    return new Escalator(escalation.routes, clock, escalation.ports, {
+    return new Escalator(escalation.routes, clock, escalation.deps, {
       memberships: this.#registry.memberships,
       groupAt: (route, labels) => {
         const running = this.#registry.index.get(route.index, labels);

@@ -74,7 +74,7 @@ export class ReplicaProcess {
     this.#options = options;
     this.#clock = new WatchedClock(options.overrides.clock(options.clock));
     this.#virtualTime = new VirtualTimeConverter(options.clock, this.#clock);
-    this.#clock.onStep(() => this.#virtualTime.clockSet());
+    this.#clock.onStep(() => this.#virtualTime.onClockStep());
     if (!options.overrides.handlesClockSteps) this.#clock.onStep = () => undefined;
   }
 

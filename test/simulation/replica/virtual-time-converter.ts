@@ -15,10 +15,10 @@ export class VirtualTimeConverter {
   constructor(machine: Clock, clock: Clock) {
     this.#machine = machine;
     this.#clock = clock;
-    this.clockSet();
+    this.onClockStep();
   }
 
-  clockSet(): void {
+  onClockStep(): void {
     const sinceMs = this.#machine.monotonic();
     this.#leads.push({ sinceMs, aheadMs: this.#clock.now() - EPOCH_MS - sinceMs });
   }

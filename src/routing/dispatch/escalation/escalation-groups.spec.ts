@@ -40,7 +40,7 @@ it('includes the alerts that a peer escalated during the peer wait', async () =>
     peerWaitMs: () => 0,
     escalation: {
       routes: new EscalationRoutes(tree, new Map([['r', [PHONE]]])),
-      ports: {
+      deps: {
         unmuted: ({ alerts }) => alerts,
         acknowledged: () => false,
         notifiedFiring: (receiver) => ({

@@ -4,18 +4,18 @@ import type { Pairs } from '../../../labels/pairs.ts';
 import type { Route } from '../../tree/route.ts';
 import { joinerFor, type MemberGroup, type GroupMembership, withoutGroups } from '../membership.ts';
 import type { EscalationState, GroupOperations } from './escalation-state.ts';
-import type { EscalationPorts } from './ports.ts';
+import type { EscalationDeps } from './deps.ts';
 import type { EscalationRoutes } from './escalation-routes.ts';
 
 /** Keeps the alerts of escalation groups consistent with their source groups and the log. */
 export class EscalationGroups<G extends EscalationState & MemberGroup<G>> {
   readonly #routes: EscalationRoutes;
-  readonly #notifiedFiring: EscalationPorts['notifiedFiring'];
+  readonly #notifiedFiring: EscalationDeps['notifiedFiring'];
   readonly #dispatcher: GroupOperations<G>;
 
   constructor(
     routes: EscalationRoutes,
-    known: EscalationPorts['notifiedFiring'],
+    known: EscalationDeps['notifiedFiring'],
     groups: GroupOperations<G>,
   ) {
     this.#routes = routes;

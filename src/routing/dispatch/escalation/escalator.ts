@@ -32,7 +32,7 @@ import {
   NO_CLOCKS,
   initialEscalationState,
 } from './escalation-state.ts';
-import type { EscalationPorts } from './ports.ts';
+import type { EscalationDeps } from './deps.ts';
 import { EscalationGroups } from './escalation-groups.ts';
 import type { EscalationTarget, EscalationRoutes } from './escalation-routes.ts';
 import { type EscalationView, type UpcomingEscalation, upcomingOf } from './upcoming.ts';
@@ -45,7 +45,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
   readonly escalationGroups: EscalationGroups<G>;
   readonly #routes: EscalationRoutes;
   readonly #clock: Clock;
-  readonly #ports: EscalationPorts;
+  readonly #deps: EscalationDeps;
   readonly #dispatcher: GroupOperations<G>;
   readonly #sync: ClockSync<G> | undefined;
   /** The step that most recently added alerts to each escalation group. */
@@ -54,19 +54,19 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
   constructor(
     routes: EscalationRoutes,
     clock: Clock,
-    ports: EscalationPorts,
+    deps: EscalationDeps,
     groups: GroupOperations<G>,
   ) {
     this.escalationGroups = new EscalationGroups(
       routes,
-      (...from) => ports.notifiedFiring(...from),
+      (...from) => deps.notifiedFiring(...from),
       groups,
     );
     this.#routes = routes;
     this.#clock = clock;
-    this.#ports = ports;
+    this.#deps = deps;
     this.#dispatcher = groups;
-    this.#sync = ports.clockRecords && new ClockSync(ports.clockRecords, clock);
+    this.#sync = deps.clockRecords && new ClockSync(deps.clockRecords, clock);
   }
 
   get rules(): EscalationRules {
@@ -77,7 +77,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
   beforeFlush(running: G, nowMs: number): void {
     this.escalationGroups.syncFromLog(running);
     this.escalationGroups.dropAcknowledged(running, (alert) =>
-      this.#ports.acknowledged(alert, nowMs),
+      this.#deps.acknowledged(alert, nowMs),
     );
     // If the group is now empty, no flush follows that would end these clocks.
     if (running.group.destroyed && running.clocks.size > 0) this.#setClocks(running, new Map());
@@ -96,15 +96,15 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     const { route, key } = source.group;
     if (this.#routes.targetsOf(route).length === 0) return;
     const { nowMs } = flush;
-    const eligible = new Set(this.#ports.unmuted(flush));
-    const log = this.#ports.notifiedFiring(route.options.receiver, key);
+    const eligible = new Set(this.#deps.unmuted(flush));
+    const log = this.#deps.notifiedFiring(route.options.receiver, key);
     const clocks: EscalationClocks = new Map();
     const atMs = this.#clock.monotonic();
     const recordedClockOf = this.#sync?.recordedClocks(source);
     const clockOf = (flushed: FlushedAlert): EscalationClock | undefined => {
       const { alert } = flushed;
       const clock = source.clocks.get(alert.labels) ?? recordedClockOf?.(alert);
-      if (this.#ports.acknowledged(alert, nowMs)) return acknowledgedClock(clock);
+      if (this.#deps.acknowledged(alert, nowMs)) return acknowledgedClock(clock);
       if (!eligible.has(flushed)) return clock && mutedClock(clock, atMs);
       if (clock !== undefined) return runningClock(clock, atMs);
       const elapsedMs = this.#initialElapsedMs(alert, flush, log, route);
@@ -131,7 +131,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
   #initialElapsedMs(
     alert: Alert,
     { nowMs }: Flush,
-    log: ReturnType<EscalationPorts['notifiedFiring']>,
+    log: ReturnType<EscalationDeps['notifiedFiring']>,
     route: Route,
   ): number | undefined {
     if (log.sinceMs === undefined || log.count(alert.labels) === 0) return 0;
@@ -144,7 +144,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
       if (sinceDueMs > route.options.groupIntervalMs) return 0;
     }
     const isRecent = log.sinceMs >= nowMs - route.options.groupIntervalMs;
-    if (isRecent && this.#ports.isInformed()) return 0;
+    if (isRecent && this.#deps.isInformed()) return 0;
     return Math.max(sinceDueMs, 0);
   }
 
@@ -245,7 +245,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
       this.#startNextClocks(source.group, each, due);
       const escalated = this.#needingEscalation(source.group, each, due);
       if (escalated.length === 0) continue;
-      this.#ports.escalated(each.rule.unless);
+      this.#deps.escalated(each.rule.unless);
       const { labels, route } = source.group;
       const entered = this.escalationGroups.enter(labels, each.route, escalated);
       this.#reasons.set(entered.group, { from: route.options.receiver, rule: each.rule });
@@ -268,12 +268,12 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
 
   /** Returns the alerts that are neither acknowledged nor muted, and stops the other clocks. */
   #actionable(flush: Flush, clocks: EscalationClocks, nowMs: number): readonly Alert[] {
-    const unmuted = new Set(this.#ports.unmuted(flush));
+    const unmuted = new Set(this.#deps.unmuted(flush));
     const eligible: Alert[] = [];
     for (const flushed of flush.alerts) {
       const { alert } = flushed;
       const clock = clocks.get(alert.labels);
-      if (this.#ports.acknowledged(alert, flush.nowMs))
+      if (this.#deps.acknowledged(alert, flush.nowMs))
         clocks.set(alert.labels, acknowledgedClock(clock));
       else if (unmuted.has(flushed)) eligible.push(alert);
       else if (clock !== undefined) clocks.set(alert.labels, mutedClock(clock, nowMs));
@@ -291,7 +291,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
       ({ labels }) => !this.escalationGroups.hasAlert(labels, group.key, route),
     );
     if (rule.unless !== 'delivered' || remaining.length === 0) return remaining;
-    const log = this.#ports.notifiedFiring(group.route.options.receiver, group.key);
+    const log = this.#deps.notifiedFiring(group.route.options.receiver, group.key);
     return remaining.filter(({ labels }) => log.count(labels) < log.integrations);
   }
 
@@ -315,7 +315,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
       (alert) =>
         isWanted(alert.labels) &&
         !isResolvedAt(alert, nowMs) &&
-        !this.#ports.acknowledged(alert, nowMs),
+        !this.#deps.acknowledged(alert, nowMs),
     );
     return this.#routes
       .targetsOf(group.route)

@@ -5,7 +5,7 @@ import type { EscalationCondition } from '../../../notify/escalation-rule.ts';
 import type { NotifiedFiring } from '../../../notify/notified-firing.ts';
 import type { ClockRecords } from './clock-records.ts';
 
-export interface EscalationPorts {
+export interface EscalationDeps {
   /** Undefined without a cluster. */
   readonly clockRecords?: ClockRecords | undefined;
   /** The alerts of a flush that remain after muting. */
