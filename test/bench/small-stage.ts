@@ -68,8 +68,10 @@ async function peakAnonymousBytes(pid: number, work: () => Promise<void>): Promi
   let peak = 0;
   let isRunning = true;
   const sample = async (): Promise<void> => {
-    for (; isRunning; await wait(SAMPLE_INTERVAL_MS))
+    while (isRunning) {
       peak = Math.max(peak, residentBytes(pid, 'RssAnon'));
+      await wait(SAMPLE_INTERVAL_MS);
+    }
   };
   await Promise.all([sample(), work().finally(() => (isRunning = false))]);
   return peak;
