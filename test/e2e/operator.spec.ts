@@ -127,7 +127,9 @@ async function hasFlushed(url: string): Promise<boolean> {
     ['label', 'alertname=磁盘已满'],
     ['label', 'namespace=shop'],
   ]);
-  const { routes } = (await getJson(`${url}/api/ext/v1/explain?${query}`)) as ExplainResponse;
+  const { routes } = (await getJson(
+    `${url}/api/ext/v1/explain?${query.toString()}`,
+  )) as ExplainResponse;
   return routes[0]?.group?.integrations[0]?.lastOutcome !== undefined;
 }
 

@@ -66,7 +66,7 @@ export function createTelegramSend(config: TelegramConfig, deps: ReceiverDeps): 
       if (left > 1 && seen.movedTo !== undefined && seen.movedTo !== chatId) {
         chatId = seen.movedTo;
         moved.set(configured, chatId);
-        warnings.push(formatWarning('chat_migrated', String(chatId)));
+        warnings.push(formatWarning('chat_migrated', chatId));
       } else if (left > 1 && seen.isMarkup === true && message.parseMode !== '') {
         warnings.push(formatWarning('sent_as_plain_text', result.message));
         message = withoutMarkup(message);
