@@ -3,6 +3,7 @@ import { firingSinceOf } from '../alerts/alert.ts';
 import { AlertSharing } from '../alerts/sharing/alert-sharing.ts';
 import { cloudWatch, zabbix } from '../alerts/sources/testing/messages.ts';
 import { SeededRandom } from '../base/testing/seeded-random.ts';
+import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
 import { Router } from '../routing/router.ts';
 import { stopApplication } from './lifecycle.ts';
@@ -120,6 +121,20 @@ describe('the replacement of all replicas', () => {
     }
     await cluster.advance(2 * MINUTE);
     expect(cluster.notified).toEqual(['Disk firing', 'Disk resolved']);
+  });
+});
+
+describe('a new replica', () => {
+  it.each([
+    ['at once if a peer has run for five minutes', 5 * MINUTE, [], true],
+    ['later if its peers are new too', 0, [], false],
+    ['later if a peer does not share its alerts', 5 * MINUTE, ['--no-cluster.share-alerts'], false],
+  ])('trusts that it has all alerts %s', async (_, uptimeMs, flags, isInformed) => {
+    await startCluster('gossip', { flags });
+    await cluster.advance(uptimeMs);
+    const { parts } = await cluster.start('d');
+    await cluster.advance(15_000);
+    expect(parts.app.get(ClusterConnection).cluster?.peers.isInformed()).toBe(isInformed);
   });
 });
 

@@ -36,14 +36,15 @@ export interface PeerClaim extends Omit<GroupClaim, 'mayNotify'> {
 /** Decides how long this replica waits for its peers before it notifies a group. */
 export class PeerWait {
   readonly #options: PeerWaitOptions;
-  readonly #startedAtMs: number;
+  /** Monotonic. */
+  #informedAtMs: number;
   /** The position by name before recent departures, which other members may not know of until `untilMs`. */
   #previous = { position: 0, untilMs: -Infinity };
 
   constructor(options: PeerWaitOptions) {
     const { clock, order } = options;
     this.#options = options;
-    this.#startedAtMs = clock.monotonic();
+    this.#informedAtMs = clock.monotonic() + INFORMED_AFTER_MS;
     let position = order.position;
     order.onChange(() => {
       if (order.position < position) this.#movedUp(position);
@@ -51,9 +52,14 @@ export class PeerWait {
     });
   }
 
-  /** Whether this replica has been up long enough to have received every alert that its peers have. */
+  /** Whether this replica has every alert that its peers have: it has fetched them, or has been up long enough. */
   isInformed(): boolean {
-    return this.#options.clock.monotonic() - this.#startedAtMs >= INFORMED_AFTER_MS;
+    return this.#options.clock.monotonic() >= this.#informedAtMs;
+  }
+
+  /** Call it once this replica has fetched all alerts of an informed peer. */
+  markInformed(): void {
+    this.#informedAtMs = -Infinity;
   }
 
   hasPeers(): boolean {

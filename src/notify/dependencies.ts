@@ -88,9 +88,7 @@ export interface Peers {
   settled(signal: AbortSignal): Promise<void>;
   /** Creates an idle claim. A flush uses one for the peer wait and one per integration. */
   claim(groupKey: string): SendClaim;
-  /**
-   * Whether this replica has been up long enough to have received every alert that its peers have.
-   */
+  /** False while a new replica may lack alerts that its peers have. */
   isInformed(): boolean;
 }
 

@@ -32,6 +32,8 @@ const COPIES_PER_MESSAGE_CHARS = 512 * 1024;
 export interface AlertReplicatorOptions {
   readonly alerts: SharedAlerts;
   readonly link: Pick<PeerLink, 'channel' | 'peers'>;
+  /** Whether this replica has every alert that its peers have. */
+  readonly isInformed: () => boolean;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -51,6 +53,7 @@ export class AlertReplicator {
   /** Peers whose announcements this replica may have missed. */
   readonly #outOfSync = new Set<string>();
   readonly #disabledPeers = new Set<string>();
+  #hasPulledFromInformedPeer = false;
 
   constructor(options: AlertReplicatorOptions) {
     this.#options = options;
@@ -73,6 +76,12 @@ export class AlertReplicator {
   /** Peers that run with sharing turned off. */
   get disabledPeers(): ReadonlySet<string> {
     return this.#disabledPeers;
+  }
+
+  /** Whether this replica has fetched all alerts of an informed peer, and no fetch has failed since. */
+  get isInSyncWithInformedPeer(): boolean {
+    const isSettled = this.#outOfSync.size + this.#syncing.size === 0;
+    return this.#hasPulledFromInformedPeer && isSettled;
   }
 
   announce(key: number): void {
@@ -159,14 +168,17 @@ export class AlertReplicator {
 
   async #pull(peer: string): Promise<void> {
     let pages: number | undefined;
+    let isPeerInformed = true;
     for (let page = 0; page < (pages ?? 1); page++) {
       const response = await this.#request(peer, { page, pages });
       this.#disabledPeers.delete(peer);
       pages ??= response.pages;
+      isPeerInformed &&= response.isInformed === true;
       await this.#fetchDifferences(peer, response, this.#options.clock.now());
     }
     // Some of this peer's alerts may be on their way from other peers.
     await Promise.allSettled(this.#fetches);
+    this.#hasPulledFromInformedPeer ||= isPeerInformed;
   }
 
   #receive(message: Message, peer: string): void {
@@ -192,7 +204,7 @@ export class AlertReplicator {
     const keys = [...this.#options.alerts.keys()];
     const pages = request.pages ?? Math.max(1, Math.ceil(keys.length / SUMMARIES_PER_MESSAGE));
     const summaries = this.#summariesOf(keys.filter((key) => key % pages === request.page));
-    return { summaries, pages };
+    return { summaries, pages, isInformed: this.#options.isInformed() };
   }
 
   async #fetchDifferences(

@@ -72,7 +72,7 @@ export interface AlertSharingOptions {
   readonly store: AlertStore;
   readonly index: SourceAlertIndex;
   readonly interner: LabelInterner;
-  readonly cluster: Pick<Cluster, 'link' | 'catchUp'>;
+  readonly cluster: Pick<Cluster, 'link' | 'catchUp' | 'peers'>;
   readonly records: RecordCollection<SourceAlertRecord>;
   /** Resolves once the database has the records. Undefined without `--storage.url`. */
   readonly saveToDatabase: ((records: readonly SourceAlertRecord[]) => Promise<void>) | undefined;
@@ -89,11 +89,12 @@ export class EnabledAlertSharing implements AlertSharing {
   readonly #outdatedRecords = new Set<number>();
 
   constructor(options: AlertSharingOptions) {
-    const { link, catchUp } = options.cluster;
+    const { link, catchUp, peers } = options.cluster;
+    const isInformed = (): boolean => peers.isInformed();
     const alerts = new SharedAlerts(options);
     this.#options = options;
     this.#alerts = alerts;
-    this.#replicator = new AlertReplicator({ ...options, alerts, link });
+    this.#replicator = new AlertReplicator({ ...options, alerts, link, isInformed });
     this.#sourceRecords = new SourceAlertRecords({ ...options, alerts });
     catchUp.add('alerts', (peer) => this.#replicator.sync(peer));
   }
@@ -121,6 +122,8 @@ export class EnabledAlertSharing implements AlertSharing {
   tick(): void {
     this.#replicator.tick();
     this.#updateRecords();
+    if (this.#replicator.isInSyncWithInformedPeer && this.obstacles.length === 0)
+      this.#options.cluster.peers.markInformed();
   }
 
   handOver(): Promise<void> {

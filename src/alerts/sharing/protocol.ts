@@ -78,6 +78,8 @@ const payloadSchema = z.object({
   page: z.optional(key),
   /** Omitted in the request for page 0, whose response sets it. */
   pages: z.optional(z.int().check(z.gte(1), z.lte(10_000))),
+  /** Response to `page`: whether the sender has every alert that the cluster has. */
+  isInformed: z.optional(z.boolean()),
 });
 
 const messageSchema = z.extend(payloadSchema, {
