@@ -55,12 +55,7 @@ export class DedupStage {
     return targets.map((target) => {
       const action = muteResult.isSentBySibling ? 'ignore' : muteActionOf(target);
       const last = action === 'ignore' ? undefined : target.log.query(groupKey);
-      const restored = withUnnotifiedFiring(
-        muteResult,
-        flush,
-        () => target.log.query(groupKey),
-        hash,
-      );
+      const restored = withUnnotifiedFiring(muteResult, flush, target, hash);
       const selection = selectAlerts(restored, action, last, { hash, nowMs });
       const isAll = selection.alerts === muteResult.alerts;
       return {

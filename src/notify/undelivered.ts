@@ -6,7 +6,7 @@ import type { FlushedAlert } from './notifier.ts';
 import { wasFiring, wasResolved } from './dedup-reason.ts';
 import type { Flush, IntegrationOutcome, LastNotification } from './flush.ts';
 import type { MuteResult } from './mute.ts';
-import type { PendingNotification } from './pending-notification.ts';
+import type { PendingNotification, Target } from './pending-notification.ts';
 import type { PipelineDependencies } from './dependencies.ts';
 
 type Hash = PipelineDependencies['hash'];
@@ -30,16 +30,18 @@ export function resolvedSince(
 
 /**
  * Restores to firing the alerts that resolved during the peer wait and that no peer has notified.
- * Alertmanager sends them as firing too; the next flush sends the resolution.
+ * Alertmanager sends them as firing too; the next flush sends the resolution. After an attempt with an
+ * unknown outcome they stay resolved, because the receiver may already have the resolution.
  */
 export function withUnnotifiedFiring(
   muteResult: MuteResult,
-  { resolvedDuringWait }: Flush,
-  lastEntry: () => LastNotification | undefined,
+  { resolvedDuringWait, groupKey }: Flush,
+  { log, integration }: Target,
   hash: Hash,
 ): MuteResult {
   if (resolvedDuringWait === undefined || resolvedDuringWait.size === 0) return muteResult;
-  const last = lastEntry();
+  const last = log.query(groupKey);
+  if (last?.unconfirmed !== undefined && integration.sendResolved) return muteResult;
   const restore = (current: FlushedAlert): FlushedAlert => {
     const due = resolvedDuringWait.get(current.alert.labels);
     return due === undefined || wasNotified(current, last, hash) ? current : due;

@@ -79,6 +79,7 @@ describe('the checks', () => {
     ['a log entry is renewed just before the end', 1596, {}],
     ['both sides of a partition notify after a clock was an hour ahead', 6138, {}],
     ['a second sender resolves an alert that a failing receiver missed', 101_291, {}],
+    ['an alert resolves while responses are lost', 201_449, { database: true }],
     ['a process crashes before it confirms a silence', 101_175, alone],
     ['a restart prolongs a future-dated acknowledgement', 102_418, alone],
   ])('report no violation when %s', async (_when, seed, options) => {
