@@ -14,7 +14,7 @@ import {
 import { FlushDeadline, FlushRun } from './flush-run.ts';
 import type { LogEvidence } from './flush-trace.ts';
 import { LateResponses } from './late-responses.ts';
-import { logEvidence } from './log-evidence.ts';
+import { logEvidence, traceLogEntry } from './log-evidence.ts';
 import { type NotifiedFiring, notifiedFiring } from './notified-firing.ts';
 import { type LoggedState, loggedState } from './logged-state.ts';
 import { countMuted, type MuteResult, applyMuters } from './mute.ts';
@@ -255,7 +255,7 @@ export class NotificationPipeline {
     pending: PendingNotification,
   ): Promise<PendingNotification> {
     await wait;
-    this.#traceLog(pending);
+    traceLogEntry(pending, this.#deps.hash);
     const deps = { muters: this.#muters, dedup: this.#dedup };
     const nowMs = this.#deps.clock.now();
     return reapplyMuting(refreshPending(pending, deps, nowMs), deps, nowMs);
@@ -271,16 +271,11 @@ export class NotificationPipeline {
     const { integration, log } = pending.target;
     const { trace, groupKey } = pending.flush;
     if (trace === undefined) return;
-    if (log.query(groupKey) !== before && outcome.kind !== 'unwanted') this.#traceLog(pending);
+    if (log.query(groupKey) !== before && outcome.kind !== 'unwanted')
+      traceLogEntry(pending, this.#deps.hash);
     if (outcome.kind !== 'failed' || outcome.failure === 'contextCanceled') return;
     const { alerts } = notificationOf(pending, 'unknown', new Map());
     trace.timedOut(integration, alerts, outcome.message, clock.now());
-  }
-
-  #traceLog({ target, flush }: PendingNotification): void {
-    const entry = target.log.query(flush.groupKey);
-    if (entry !== undefined)
-      flush.trace?.evidence.push(logEvidence(target.integration, entry, this.#deps.hash));
   }
 
   async #runStages(pending: PendingNotification): Promise<IntegrationOutcome> {

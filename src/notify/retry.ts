@@ -15,6 +15,7 @@ import type { FailureTracker } from './failure-tracker.ts';
 import { type DedupReason, type IntegrationOutcome, shouldNotify, type Muters } from './flush.ts';
 import { FlushDeadline } from './flush-run.ts';
 import { identifyAttempt } from './idempotency.ts';
+import { traceLogEntry } from './log-evidence.ts';
 import { firingDigest, type UnconfirmedAttempt } from './log/unconfirmed.ts';
 import {
   expiryMsOf,
@@ -236,6 +237,9 @@ class RetryLoop {
 
   async #attempt(attempt: Attempt, notification: Notification): Promise<SendResult | undefined> {
     const { target, flush, run } = this.#initial;
+    // A peer's lease may have lapsed during the wait. A successful attempt replaces the only note of that.
+    if (this.#attempts === 0 && target.log.query(flush.groupKey) !== this.#initialEntry)
+      traceLogEntry(this.#initial, this.#deps.pipeline.hash);
     this.#attempts++;
     this.#attemptedAtMs = this.#deps.pipeline.clock.now();
     const description = this.#describe(notification);

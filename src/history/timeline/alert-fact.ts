@@ -43,7 +43,12 @@ const attemptedFact = z.object({
 const loggedFact = z.object({ kind: z.literal('logged'), ...integration, ...times, status });
 
 /** The notification log noted an attempt with an unknown outcome, which may have contained the alert. */
-const unconfirmedFact = z.object({ kind: z.literal('unconfirmed'), ...integration, ...times });
+const unconfirmedFact = z.object({
+  kind: z.literal('unconfirmed'),
+  ...integration,
+  ...times,
+  status,
+});
 
 export const alertFactSchema = z.discriminatedUnion('kind', [
   flushedFact,

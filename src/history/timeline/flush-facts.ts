@@ -83,8 +83,12 @@ function factsOf(
     const target = { receiver, integration, index, lastAtMs: flushed.lastAtMs };
     const status = statusIn(each, position);
     if (status !== undefined) facts.push({ kind: 'logged', ...target, atMs, status });
-    if (each.isUnconfirmed === true && status === undefined)
-      facts.push({ kind: 'unconfirmed', ...target, atMs: flushed.atMs });
+    if (each.isUnconfirmed !== true) continue;
+    // The attempt may have carried the status that the entry lacks.
+    const unconfirmed = { kind: 'unconfirmed', ...target, atMs: flushed.atMs } as const;
+    if (status === undefined) facts.push({ ...unconfirmed, status: 'firing' });
+    else if (status === 'firing' && flushed.status === 'resolved')
+      facts.push({ ...unconfirmed, status: 'resolved' });
   }
   return facts;
 }

@@ -24,11 +24,14 @@ describe('a cluster behind a load balancer', () => {
     },
   );
 
-  it.each([33, 34, 35])('behaves like one server with a database, seed %i', async (seed) => {
-    const { violations, observations } = await simulateBlackBox(seed, shared, { database: true });
-    expect(violations).toEqual([]);
-    expect(observations.deliveries).not.toEqual([]);
-  });
+  it.each([33, 34, 35, 201909])(
+    'behaves like one server with a database, seed %i',
+    async (seed) => {
+      const { violations, observations } = await simulateBlackBox(seed, shared, { database: true });
+      expect(violations).toEqual([]);
+      expect(observations.deliveries).not.toEqual([]);
+    },
+  );
 
   it.each([
     ['failed', 'sent', 4, ['receiver-outages'], 'timeline claims a delivery'],

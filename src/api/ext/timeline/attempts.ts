@@ -47,12 +47,17 @@ function withLoggedAttempts(facts: readonly AlertFact[]): readonly AttemptedFact
     if (!isKnown)
       all.push({ ...fact, kind: 'attempted', lastAtMs: fact.atMs, outcome: 'sent', count: 1 });
   }
-  const [unconfirmed] = facts
+  const unconfirmed = facts
     .filter((fact) => fact.kind === 'unconfirmed')
     .sort((a, b) => a.atMs - b.atMs);
-  if (unconfirmed !== undefined && all.every(({ outcome }) => outcome !== 'unknown')) {
-    const unknown = { kind: 'attempted', outcome: 'unknown', status: 'firing', count: 0 } as const;
-    all.push({ ...unconfirmed, ...unknown, lastAtMs: unconfirmed.atMs });
+  for (const fact of unconfirmed) {
+    // Any recorded attempt explains the note, unless only the resolution can be missing.
+    const isKnown = all.some(
+      ({ outcome, status }) =>
+        outcome === 'unknown' && (fact.status === 'firing' || status === 'resolved'),
+    );
+    if (!isKnown)
+      all.push({ ...fact, kind: 'attempted', outcome: 'unknown', count: 0, lastAtMs: fact.atMs });
   }
   return all;
 }
