@@ -30,7 +30,8 @@ import {
 import type { LoggedNotification, PipelineDependencies, Peers } from './dependencies.ts';
 import { record, renew } from './record.ts';
 import { reapplyMuting, refreshPending } from './refresh-pending.ts';
-import { canceled, RetryStage, type SentOutcome } from './retry.ts';
+import { RetryStage } from './retry.ts';
+import { canceled, type SentOutcome } from './send-outcome.ts';
 import { settled } from './settle.ts';
 import { stillUndelivered } from './undelivered.ts';
 import { refreshFlush, lastEntries, STALE_MS, waitForPeers, withoutEndedBefore } from './wait.ts';

@@ -1,19 +1,11 @@
 import { Backoff } from '../base/backoff.ts';
 import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
-import type {
-  FailureReason,
-  Notification,
-  NotificationReason,
-  ReceiverData,
-  SendFailure,
-  SendResult,
-} from './notifier.ts';
+import type { Notification, NotificationReason, SendFailure, SendResult } from './notifier.ts';
 import { AttemptClaim } from './attempt-claim.ts';
 import type { Decision, DedupStage } from './dedup.ts';
 import type { FailureTracker } from './failure-tracker.ts';
-import { type DedupReason, type IntegrationOutcome, shouldNotify, type Muters } from './flush.ts';
-import { FlushDeadline } from './flush-run.ts';
+import { shouldNotify, type Muters } from './flush.ts';
 import { identifyAttempt } from './idempotency.ts';
 import { traceLogEntry } from './log-evidence.ts';
 import { firingDigest, type UnconfirmedAttempt } from './log/unconfirmed.ts';
@@ -32,47 +24,12 @@ import type {
 } from './dependencies.ts';
 import { reapplyMuting, refreshPending } from './refresh-pending.ts';
 import { isOverdue, isRateLimited, isRetryable, RETRY_BACKOFF } from './retry-rules.ts';
+import { canceled, type RetryResult, type SendOutcome, type SentOutcome } from './send-outcome.ts';
 
 /** A notification that is delayed for longer is sent with the current status of its alerts. */
 const MAX_SNAPSHOT_AGE_MS = 2000;
 
 type SendSuccess = Extract<SendResult, { kind: 'sent' }>;
-
-export type SendOutcome = Pick<IntegrationOutcome, 'unknownAttempts'> & RetryResult;
-
-export interface SentOutcome {
-  readonly kind: 'sent';
-  readonly attempts: number;
-  /** The final content, which may have changed between attempts. */
-  readonly sent: PendingNotification;
-  /** The data to store in the notification log. */
-  readonly receiverData: ReceiverData;
-  /** Non-fatal problem, such as a rejected recipient. */
-  readonly warning: string | undefined;
-  /** Number of groups in the message. */
-  readonly groups: number;
-  /** Set if another notification overlapped this one. The caller must note it after recording. */
-  readonly overlap: UnconfirmedAttempt | undefined;
-  /** The caller must end the claim after recording the notification. */
-  readonly claim: AttemptClaim | undefined;
-}
-
-type RetryResult =
-  | SentOutcome
-  /** The notification stopped being due after the first attempt. */
-  | { readonly kind: 'skipped'; readonly reason: DedupReason }
-  /** Another replica has sent it. */
-  | { readonly kind: 'settled elsewhere'; readonly attempts: number }
-  | FailedOutcome;
-
-/** The notification failed permanently, or its flush ended first. */
-export interface FailedOutcome {
-  readonly kind: 'failed';
-  readonly attempts: number;
-  readonly failure: FailureReason;
-  readonly message: string;
-  readonly isPermanent?: true;
-}
 
 /** Muting and deduplication are evaluated again before each retry. */
 export interface RetryDependencies {
@@ -385,17 +342,4 @@ class RetryLoop {
       aggrGroup: flush.groupKey,
     });
   }
-}
-
-/** The outcome of a notification whose flush timed out or was canceled. */
-export function canceled(
-  { target, run }: Pick<PendingNotification, 'target' | 'run'>,
-  attempts = 0,
-  last?: SendFailure,
-): FailedOutcome {
-  const byDeadline = run.reason instanceof FlushDeadline;
-  const failure = last?.reason ?? (byDeadline ? 'contextDeadlineExceeded' : 'contextCanceled');
-  const cause = last?.message ?? (byDeadline ? 'context deadline exceeded' : 'context canceled');
-  const message = `${target.name}: notify retry canceled after ${attempts} attempts: ${cause}`;
-  return { kind: 'failed', attempts, failure, message };
 }
