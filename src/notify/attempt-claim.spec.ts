@@ -180,6 +180,32 @@ describe.each(TRANSPORTS)('leases over %s', (transport) => {
     ]);
   });
 
+  it('let only one replica take over from a request that hangs', async () => {
+    first.latencyMs = 200 * SECOND;
+    second.latencyMs = 3 * SECOND;
+    void flush(first, [lab.firing('1')]);
+    void flush(second, [lab.firing('1')], { timeoutMs: 42 * SECOND });
+    void flush(third, [lab.firing('1')], { timeoutMs: 44 * SECOND });
+    await advance(50);
+    expect(senders()).toEqual([
+      [0, 0],
+      [1, 37],
+    ]);
+  });
+
+  it('let the third replica send if the requests of two replicas hang', async () => {
+    first.latencyMs = second.latencyMs = 200 * SECOND;
+    void flush(first, [lab.firing('1')]);
+    void flush(second, [lab.firing('1')], { timeoutMs: 42 * SECOND });
+    void flush(third, [lab.firing('1')], { timeoutMs: 44 * SECOND });
+    await advance(50);
+    expect(senders()).toEqual([
+      [0, 0],
+      [1, 37],
+      [2, 42],
+    ]);
+  });
+
   it('do not delay the other integrations of the receiver', async () => {
     second.latencyMs = 200 * SECOND;
     void flush(second, [lab.firing('1')]);

@@ -17,7 +17,8 @@ export interface Lease {
   isUncontested(): boolean;
   /**
    * Joins the queue for the lease and merges the peers' log entries. Resolves to false if a peer
-   * goes first, unless `maxWaitMs` has elapsed since the first call.
+   * goes first, unless `maxWaitMs` has elapsed since the first call. An attempt that a peer began
+   * within that time extends it by up to 5 seconds.
    */
   acquire(maxWaitMs: number, signal: AbortSignal): Promise<boolean>;
   /** Resolves when no peer goes first any more, the wait has reached its limit, or `signal` aborts. */

@@ -10,6 +10,8 @@ import { LEASE_MS, PeerLeases } from './peer-leases.ts';
 const RENEW_INTERVAL_MS = 1000;
 /** Limits renewals and waits, so that a replica with broken egress cannot block the healthy ones. */
 const MAX_HOLD_MS = 60_000;
+/** A peer's request is not presumed to hang before it is this old, even if the wait has reached its limit. */
+const MIN_ATTEMPT_MS = 5000;
 const RESPONSE_TIMEOUT_MS = 3000;
 /** For a peer that missed a response and has been silent since, so that it does not slow every send. */
 const SILENT_PEER_TIMEOUT_MS = 700;
@@ -132,8 +134,8 @@ export class Leases {
     holder.onChange = () => {
       if (!this.#mustWait(holder)) turn.abort();
     };
-    holder.renewUntilMs = holder.waitUntilMs;
-    const leftMs = Math.ceil(holder.waitUntilMs - clock.monotonic());
+    holder.renewUntilMs = this.#waitEndMs(holder);
+    const leftMs = Math.ceil(holder.renewUntilMs - clock.monotonic());
     await sleep(clock, leftMs, AbortSignal.any([signal, turn.signal]));
     holder.onChange = undefined;
     // A holder that is stuck in its destination queue must not keep its place.
@@ -147,9 +149,19 @@ export class Leases {
     return Math.max(0, ...tickets) + 1;
   }
 
-  #mustWait({ key, groupKey, message: own, waitUntilMs }: Holder): boolean {
+  /** The limit of the wait, extended for an attempt that a peer began shortly before it. */
+  #waitEndMs({ key, waitUntilMs }: Holder): number {
+    const attemptEndsMs = this.#peerLeases
+      .of(key)
+      .filter(({ message, sinceMs }) => message.state === 'sending' && sinceMs < waitUntilMs)
+      .map(({ sinceMs }) => sinceMs + MIN_ATTEMPT_MS);
+    return Math.max(waitUntilMs, ...attemptEndsMs);
+  }
+
+  #mustWait(holder: Holder): boolean {
     const { clock, order } = this.#options;
-    if (own?.state !== 'waiting' || clock.monotonic() >= waitUntilMs) return false;
+    const { key, groupKey, message: own } = holder;
+    if (own?.state !== 'waiting' || clock.monotonic() >= this.#waitEndMs(holder)) return false;
     return this.#peerLeases.of(key).some(({ peer, message }) => {
       if (message.state === 'sending') return true;
       return message.ticket === own.ticket

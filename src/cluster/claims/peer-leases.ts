@@ -10,6 +10,8 @@ const MAX_RECENT = 100_000;
 export interface PeerLease {
   readonly peer: string;
   readonly message: Exclude<LeaseMessage, { state: 'released' }>;
+  /** When the lease entered the state of `message`. Renewals do not change it. */
+  readonly sinceMs: number;
   readonly expiresAtMs: number;
 }
 
@@ -60,7 +62,10 @@ export class PeerLeases {
     }
     if (message.state === 'sending') this.#noteAttempt(key);
     const byPeer = this.#leases.get(key) ?? new Map<string, PeerLease>();
-    byPeer.set(peer, { peer, message, expiresAtMs: this.#clock.monotonic() + LEASE_MS });
+    const nowMs = this.#clock.monotonic();
+    const previous = byPeer.get(peer);
+    const sinceMs = previous?.message.state === message.state ? previous.sinceMs : nowMs;
+    byPeer.set(peer, { peer, message, sinceMs, expiresAtMs: nowMs + LEASE_MS });
     this.#leases.set(key, byPeer);
     this.#listener.changed(key);
   }
