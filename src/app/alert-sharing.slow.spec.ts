@@ -280,6 +280,41 @@ describe('a stale copy', () => {
   });
 });
 
+describe.each(TRANSPORTS)(
+  'a resolution that one side of a partition missed, over %s',
+  (transport) => {
+    it.each(['a', 'b'])('starts a new firing if %s is isolated', async (isolated) => {
+      await startCluster(transport);
+      await postToSource(a, PROBLEM);
+      let resolvedAtMs = 0;
+      await partition(isolated, async () => {
+        resolvedAtMs = now();
+        await postToSource(a, RECOVERY);
+        await cluster.advance(MINUTE);
+        await postToSource(b, PROBLEM);
+      });
+      expect([a, b, c].flatMap((each) => each.firing.map(firingSinceOf))).toEqual(
+        Array<number>(3).fill(resolvedAtMs),
+      );
+    });
+  },
+);
+
+describe('a sender that fires again with its old start', () => {
+  it('keeps that start on the replicas that it does not post to', async () => {
+    await startCluster();
+    send([a], 'Disk', HOUR);
+    await cluster.advance(10_000);
+    send([a], 'Disk', 0);
+    await cluster.advance(MINUTE);
+    send([a], 'Disk', HOUR);
+    await cluster.advance(2000);
+    expect([a, b, c].flatMap((each) => each.firing.map(firingSinceOf))).toEqual(
+      Array<number>(3).fill(startsAtMs),
+    );
+  });
+});
+
 describe.each([HOUR, -HOUR])('a replica whose clock is off by %d ms', (skewMs) => {
   it('neither resolves nor prolongs the alerts of the others', async () => {
     await startCluster('database', { skewMs });

@@ -1,8 +1,11 @@
 // Converts between stored alerts and the copies that replicas exchange.
 import type { LabelInterner } from '../../labels/interner.ts';
-import { type Alert, firingSinceOf } from '../alert.ts';
-import type { AlertSummary } from './alert-summary.ts';
+import { type Alert, firingSinceOf, versionOf } from '../alert.ts';
+import { type AlertSummary, isSameTime } from './alert-summary.ts';
 import type { AlertBody } from './protocol.ts';
+
+/** An alert that fires again sooner than this after its resolution has only flapped. */
+const MIN_INTERRUPTION_MS = 5000;
 
 export function bodyOf(alert: Alert, previousEndMs: number | undefined): AlertBody {
   return {
@@ -74,6 +77,25 @@ export function startingCopy(newer: Alert, older: Alert, previousEndMs: number):
   const isCurrent = (alert: Alert): boolean => alert.startsAtMs >= previousEndMs;
   if (!isCurrent(older)) return newer;
   return isCurrent(newer) && firingSinceOf(newer) <= firingSinceOf(older) ? newer : older;
+}
+
+/**
+ * A replica that missed a resolution takes the next firing for a continuation, which an old acknowledgement still
+ * covers. This moves the start of such a copy to `end`. `knownEndMs` is the last end that its replica knew.
+ */
+export function afterMissedEnd(firing: Alert, end: AlertSummary, knownEndMs = -Infinity): Alert {
+  const isMissed = knownEndMs < end.endsAtMs && !isSameTime(knownEndMs, end.endsAtMs);
+  const wasInterrupted =
+    end.status === 'resolved' &&
+    firing.startsAtMs < end.endsAtMs &&
+    versionOf(firing) - end.version > MIN_INTERRUPTION_MS;
+  if (!isMissed || !wasInterrupted) return firing;
+  return {
+    ...firing,
+    startsAtMs: end.endsAtMs,
+    startsAtDetail: undefined,
+    firingSinceMs: undefined,
+  };
 }
 
 export function withStartOf(alert: Alert, start: Alert): Alert {

@@ -3,7 +3,14 @@ import type { LabelInterner } from '../../labels/interner.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { type Alert, isResolvedAt, versionOf } from '../alert.ts';
 import type { AlertOrigin, AlertStore } from '../alert-store.ts';
-import { alertOfCopy, bodyOf, endedAlert, startingCopy, withStartOf } from './alert-copy.ts';
+import {
+  afterMissedEnd,
+  alertOfCopy,
+  bodyOf,
+  endedAlert,
+  startingCopy,
+  withStartOf,
+} from './alert-copy.ts';
 import {
   type AlertSummary,
   isSameTime,
@@ -115,7 +122,8 @@ export class SharedAlerts {
     const isSameStart = isSameTime(theirs.firingSinceMs, ours.firingSinceMs);
     if (supersedes(theirs, ours)) return !isSameEnd || !isSameStart;
     if (!isSameEnd && supersedes(ours, theirs)) this.#announce(ours.key);
-    return ours.status === 'firing' && !isSameStart && theirs.firingSinceMs < ours.firingSinceMs;
+    // A later start wins if the peer knows of an end in between, which only the body tells.
+    return ours.status === 'firing' && !isSameStart;
   }
 
   /** Merges a copy from a peer whose clock is `skewMs` behind. */
@@ -152,8 +160,12 @@ export class SharedAlerts {
       const start = skewMs === 0 ? startingCopy(newer, older, previousEndMs) : held;
       const merged = withStartOf(newer, start);
       if (merged !== held) store.putFromPeer(merged, nowMs);
-    } else if (ours === undefined || supersedes(theirs, ours)) {
+    } else if (ours === undefined) {
       store.putFromPeer(copy, nowMs);
+    } else if (supersedes(theirs, ours)) {
+      const merged = skewMs === 0 ? afterMissedEnd(copy, ours, body?.previousEndMs) : copy;
+      store.putFromPeer(merged, nowMs);
+      if (merged !== copy) this.#announce(key);
     } else {
       this.#announce(key);
     }
@@ -165,7 +177,11 @@ export class SharedAlerts {
     const held = this.held(end.key);
     if (held !== undefined && this.#isEndedBy(end))
       store.putFromPeer(endedAlert(held, end), clock.now());
-    else if (this.summary(end.key)?.status === 'firing') this.#announce(end.key);
+    else if (held !== undefined && this.summary(end.key)?.status === 'firing') {
+      const merged = afterMissedEnd(held, end, this.#tombstones.get(end.key)?.endsAtMs);
+      if (merged !== held) store.putFromPeer(merged, clock.now());
+      this.#announce(end.key);
+    }
     // An older copy that expired on a peer does not mean that the firing was interrupted.
     if (end.status === 'resolved' || this.summary(end.key)?.status !== 'firing')
       this.#tombstones.add(end, retainUntilMs);
