@@ -13,6 +13,7 @@ import { awaitedResolvedOf, type AlertSelection, selectAlerts } from './mute-act
 import type { MuteResult } from './mute.ts';
 import { muteActionOf, type PendingNotification, type Target } from './pending-notification.ts';
 import type { LoggedNotification, PipelineDependencies } from './dependencies.ts';
+import { SeenResolutions } from './seen-resolutions.ts';
 import { undeliveredResolved, withUnnotifiedFiring } from './undelivered.ts';
 
 const NO_DATA: ReceiverData = new Map();
@@ -37,9 +38,11 @@ type DedupDependencies = Pick<PipelineDependencies, 'hash' | 'peers' | 'acknowle
 
 /** Compares a flush with the notification log. */
 export class DedupStage {
+  readonly seenResolutions: SeenResolutions;
   readonly #deps: DedupDependencies;
 
   constructor(deps: DedupDependencies) {
+    this.seenResolutions = new SeenResolutions(deps);
     this.#deps = deps;
   }
 
@@ -99,7 +102,10 @@ export class DedupStage {
     if (decision.reason !== 'all alerts resolved' || peers === undefined) return decision;
     if (peers.isInformed() && pending.hasOmittedOutdated !== true) return decision;
     const known = new Set(pending.all.map(({ alert }) => hash(alert.labels)));
-    const hasAllAlerts = decision.last?.firing.every((each) => known.has(each)) ?? true;
+    const { last } = decision;
+    const hasAllAlerts =
+      last?.firing.every((each) => known.has(each) || this.seenResolutions.hasSince(each, last)) ??
+      true;
     return hasAllAlerts ? decision : { ...decision, reason: 'held' };
   }
 

@@ -204,6 +204,7 @@ export class NotificationPipeline {
     const selections = this.#dedup.select(this.#targetsOf(flush), flush, muteResult);
     const isMuted = muteResult.alerts.length === 0;
     countMuted(muted, this.#deps.metrics);
+    this.#dedup.seenResolutions.add(flush);
     flush.trace?.evidence.push(...this.evidence(flush.route.receiver, flush.groupKey));
     const candidates: PendingNotification[] = [];
     for (const selection of selections) {

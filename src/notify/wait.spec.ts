@@ -165,6 +165,37 @@ describe('in a cluster', () => {
     expect(target.received.map(instances)).toEqual([['1:resolved'], ['1:resolved']]);
   });
 
+  describe('on a new replica that saw an alert resolve while it was silenced', () => {
+    let target: ReturnType<typeof integration>;
+    let subject: ReturnType<typeof lab.pipeline>;
+
+    beforeEach(async () => {
+      const silences = {
+        decide: (labels: LabelSet): MuteDecision =>
+          labels.get('instance') === '2' && target.received.length > 0
+            ? { kind: 'muted', by: 'silence', ids: ['s'] }
+            : { kind: 'active' },
+      };
+      target = integration();
+      subject = lab.pipeline([target], { silences }, lab.position(0, 0, false));
+      await lab.handle(subject, lab.flush(lab.firing('1'), lab.firing('2')));
+      await lab.clock.advance(SECOND);
+      await lab.handle(subject, lab.flush(lab.firing('1'), lab.resolved('2')));
+      await lab.clock.advance(SECOND);
+    });
+
+    it('resolves the group', async () => {
+      await lab.handle(subject, lab.flush(lab.resolved('1')));
+      expect(target.received.map(instances)).toEqual([['1:firing', '2:firing'], ['1:resolved']]);
+    });
+
+    it('holds the resolution if a peer has notified that alert again', async () => {
+      await lab.sentElsewhere('2');
+      const report = await lab.handle(subject, lab.flush(lab.resolved('1')));
+      expect(report.integrations).toMatchObject([{ reason: 'held' }]);
+    });
+  });
+
   it('keeps a resolved alert for the next flush if a peer notifies more firing alerts', async () => {
     await lab.sentElsewhere('1');
     const target = integration([failing(true), SENT]);
