@@ -32,6 +32,8 @@ export interface Delivery {
   readonly atMs: number;
   /** When the response reached the replica. Undefined if it did not. */
   readonly respondedMs: number | undefined;
+  /** When the request ended, with or without a response. Undefined if the replica crashed. */
+  readonly closedMs: number | undefined;
   readonly firing: readonly string[];
   readonly resolved: readonly string[];
 }

@@ -100,8 +100,7 @@ async function readTimelines({ replicas, schedule, pager }: Testbed): Promise<Ti
 }
 
 function deliveryOf(attempt: Attempt): Delivery[] {
-  const { number, integration, groupKey, sender, deliveredMs, respondedMs, firing, resolved } =
-    attempt;
+  const { number, integration, groupKey, sender, deliveredMs, firing, resolved } = attempt;
   if (deliveredMs === undefined) return [];
   return [
     {
@@ -110,7 +109,8 @@ function deliveryOf(attempt: Attempt): Delivery[] {
       groupKey,
       replica: sender.replica,
       atMs: deliveredMs,
-      respondedMs: respondedMs,
+      respondedMs: attempt.respondedMs,
+      closedMs: attempt.closedMs,
       firing,
       resolved,
     },

@@ -34,6 +34,8 @@ export interface Attempt {
   deliveredMs: number | undefined;
   /** When the sender got a successful response. */
   respondedMs: number | undefined;
+  /** When the request ended, with or without a response. Undefined if its sender crashed. */
+  closedMs: number | undefined;
   /** When the sender wrote the log entry `recorded`. */
   recordedMs: number | undefined;
   recorded: LogRecord | undefined;
@@ -122,6 +124,7 @@ export class Pager {
       const end = (result: SendResult): void => {
         signal.removeEventListener('abort', onAbort);
         timer.cancel();
+        for (const each of attempts) each.closedMs = this.#schedule.nowMs;
         const what = result.kind === 'sent' ? 'send ok' : 'send failed';
         this.#timeline.add(name, what, attempts.map(({ number }) => `#${number}`).join(' '));
         resolve(result);
@@ -161,6 +164,7 @@ export class Pager {
       resolved: named('resolved'),
       deliveredMs: undefined,
       respondedMs: undefined,
+      closedMs: undefined,
       recordedMs: undefined,
       recorded: undefined,
     };

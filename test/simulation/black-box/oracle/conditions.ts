@@ -1,6 +1,14 @@
 import { longestWaitMs, notifyingBoundMs } from '../../checks/bounds.ts';
-import { containing, overlaps, overlapsAny, type Interval, union } from '../../checks/intervals.ts';
+import {
+  containing,
+  overlaps,
+  overlapsAny,
+  type Interval,
+  union,
+  without,
+} from '../../checks/intervals.ts';
 import type { Fault } from '../../world/faults.ts';
+import type { ReceiverFault } from '../../world/pager.ts';
 import type { Downtime, Observations } from '../observations.ts';
 import type { BlackBoxPlan } from '../plan.ts';
 
@@ -122,13 +130,21 @@ export class Conditions {
     ];
   }
 
-  /** When an integration rejects requests from every replica. Digests get a chat past its rate limit. */
+  /**
+   * When an integration rejects requests from every replica. Digests get a chat past its rate limit, unless every
+   * response is lost, so that no replica can learn of the limit.
+   */
   receiverOutages(integration: string): Interval[] {
-    return faultPeriods(
-      this.#plan,
-      (fault) =>
-        (fault.kind === 'receiver fails' && fault.replica === undefined) ||
-        (fault.kind === 'receiver is rate limited' && !integration.endsWith('/0')),
-    );
+    const limited = faultPeriods(this.#plan, ({ kind }) => kind === 'receiver is rate limited');
+    const responsive = without([0, Infinity], this.#forAllReplicas('receiver responses are lost'));
+    const isChat = integration.endsWith('/0');
+    return [
+      ...this.#forAllReplicas('receiver fails'),
+      ...(isChat ? limited.flatMap((period) => without(period, responsive)) : limited),
+    ].sort(([aMs], [bMs]) => aMs - bMs);
+  }
+
+  #forAllReplicas(kind: ReceiverFault['kind']): Interval[] {
+    return faultPeriods(this.#plan, (fault) => fault.kind === kind && fault.replica === undefined);
   }
 }

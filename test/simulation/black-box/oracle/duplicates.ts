@@ -92,9 +92,9 @@ function causeOf(
 /** Whether a replica sent after it had waited in vain for the response to a peer's request. */
 function overtakes(delivery: Delivery, pending: Delivery | undefined): boolean {
   return (
-    pending?.respondedMs !== undefined &&
+    pending?.closedMs !== undefined &&
     pending.replica !== delivery.replica &&
     delivery.atMs - pending.atMs >= MIN_LEASE_WAIT_MS - LATENCY_MS &&
-    pending.respondedMs > delivery.atMs - LATENCY_MS
+    pending.closedMs > delivery.atMs - LATENCY_MS
   );
 }

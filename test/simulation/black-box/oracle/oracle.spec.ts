@@ -31,6 +31,7 @@ function delivery(integration: string, atSeconds: number, status: 'firing' | 're
     replica: 1,
     atMs,
     respondedMs: atMs + 10,
+    closedMs: atMs + 10,
     ...alerts,
   };
 }
@@ -130,11 +131,35 @@ describe('the oracle', () => {
   ])(
     "judges a peer's duplicate at %i s of a request answered at %i s",
     (at, responded, expected) => {
-      const slow = { ...FIRING, respondedMs: responded * SECOND };
+      const slow = { ...FIRING, respondedMs: responded * SECOND, closedMs: responded * SECOND };
       const duplicate = { ...delivery('team/0', at, 'firing'), replica: 2 };
       expect(findings([...omit(FIRING), slow, duplicate])).toEqual([expected]);
     },
   );
+
+  it.each([
+    [111, 'duplicate'],
+    [120, 'duplicate (slow response)'],
+  ])('judges a resend after a takeover from a request that was aborted at %i s', (at, expected) => {
+    const aborted = { ...FIRING, replica: 0, respondedMs: undefined, closedMs: at * SECOND };
+    const later = [116, 121].map((seconds) => delivery('team/0', seconds, 'firing'));
+    expect(findings([...omit(FIRING), aborted, ...later])).toEqual([
+      'duplicate (lost response)',
+      expected,
+    ]);
+  });
+
+  it('expects a digest from a rate-limited chat only while responses reach the replicas', () => {
+    const period = { atMs: 90 * SECOND, forMs: 80 * SECOND };
+    const limit: Fault = { kind: 'receiver is rate limited', everyMs: 5000, ...period };
+    const lost: Fault = { kind: 'receiver responses are lost', replica: undefined, ...period };
+    const sentAt = (seconds: number): Delivery[] =>
+      CORRECT.map((each) => (each === FIRING ? delivery('team/0', seconds, 'firing') : each));
+    expect(findings(sentAt(180), { faults: [limit] })).toContain('late');
+    expect(findings(sentAt(180), { faults: [lost] })).toContain('late');
+    expect(findings(sentAt(180), { faults: [limit, lost] })).toEqual([]);
+    expect(findings(sentAt(300), { faults: [limit, lost] })).toContain('late');
+  });
 
   it('tolerates a duplicate during a database outage only after a start with an empty disk', () => {
     const faults: Fault[] = [
