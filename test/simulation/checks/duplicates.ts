@@ -1,6 +1,7 @@
 import { clockTime } from '../timeline.ts';
 import { SEND_MS, notifyingBoundMs } from './bounds.ts';
 import type { Violation } from './check.ts';
+import type { Interval } from './intervals.ts';
 import { duplicateCause, staleFiringCause } from './tolerated-causes.ts';
 import type { Delivery, TraceView } from './trace-view.ts';
 
@@ -48,6 +49,9 @@ function isNew(view: TraceView, first: Delivery, second: Delivery): boolean {
     second.firing.some((id) => !first.firing.includes(id) || firedBetween(view, id, first, second))
   )
     return true;
+  // An alert that fires and resolves during a receiver outage is sent once, as resolved.
+  if (second.resolved.some((id) => firedAgain(view, id, [first.deliveredMs, second.beganMs])))
+    return true;
   if (second.firing.length === 0) return first.firing.length > 0;
   if (second.resolved.some((id) => !first.resolved.includes(id))) return true;
   // The repeat interval counts from the send, on a clock that is truncated to milliseconds.
@@ -60,14 +64,18 @@ function isNew(view: TraceView, first: Delivery, second: Delivery): boolean {
  */
 function firedBetween(view: TraceView, id: string, first: Delivery, second: Delivery): boolean {
   const sinceMs = first.beganMs - view.evaluationMs;
-  const firing = view.specs.get(id)?.firing ?? [];
-  if (firing.some(([fromMs]) => fromMs > sinceMs && fromMs < second.deliveredMs)) return true;
+  if (firedAgain(view, id, [sinceMs, second.deliveredMs])) return true;
   return view.firingAt(second.sender.replica, id).some(({ ended, expiresMs }, i, all) => {
     const nextMs = all[i + 1]?.interval[0] ?? Infinity;
     // The next process restores alerts that have not expired.
     if (ended === 'process exit' && nextMs < expiresMs) return false;
     return nextMs > sinceMs && nextMs < second.deliveredMs;
   });
+}
+
+function firedAgain(view: TraceView, id: string, [sinceMs, untilMs]: Interval): boolean {
+  const firing = view.specs.get(id)?.firing ?? [];
+  return firing.some(([fromMs]) => sinceMs < fromMs && fromMs < untilMs);
 }
 
 function duplicate(view: TraceView, earlier: readonly Delivery[], second: Delivery): Violation[] {
