@@ -189,7 +189,7 @@ export class DatabaseCluster {
       clock,
       logger,
       delegate: wrapDelegate(delegate),
-      isInformed: () => this.state.readAtMs > -Infinity,
+      hasReadDatabase: () => this.state.readAtMs > -Infinity,
       post: async (address, message) => {
         const key = this.#key;
         if (key === undefined) throw missingKeyError();

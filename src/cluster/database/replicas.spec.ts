@@ -15,13 +15,13 @@ let cut: Set<string>;
 /** Lease expiry by name; undefined while the database is unreachable. */
 let leases: Map<string, number> | undefined;
 /** Whether the replicas have read the database since startup. */
-let isInformed: boolean;
+let hasReadDatabase: boolean;
 /** Length of a simulated process pause of `a`. */
 let pauseMs: number;
 
 beforeEach(async () => {
   pauseMs = 0;
-  isInformed = true;
+  hasReadDatabase = true;
   clock = new ManualClock();
   all = new Map();
   received = new Map();
@@ -60,7 +60,7 @@ function open(process: string): void {
       logger: new MemoryLogger(),
       post,
       delegate,
-      isInformed: () => isInformed,
+      hasReadDatabase: () => hasReadDatabase,
     },
   );
   all.set(name, replicas);
@@ -191,7 +191,7 @@ describe('Replicas', () => {
   });
 
   it('sends the full state once to a replica that has not read the database', async () => {
-    isInformed = false;
+    hasReadDatabase = false;
     await clock.advance(5000);
     expect(received.get('c')?.sort()).toEqual(['all of a', 'all of b']);
   });

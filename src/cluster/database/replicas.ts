@@ -49,11 +49,8 @@ export interface ReplicasDeps {
   /** Posts a message and returns the response body. Rejects within seconds if there is no response. */
   readonly post: (address: string, message: Uint8Array) => Promise<Uint8Array>;
   readonly delegate: ClusterDelegate;
-  /**
-   * Whether the database has been read since startup. Until then, the full state is requested from the other
-   * replicas.
-   */
-  readonly isInformed: () => boolean;
+  /** Until the first read after startup, the full state is requested from the other replicas. */
+  readonly hasReadDatabase: () => boolean;
 }
 
 interface Remote {
@@ -105,7 +102,7 @@ export class Replicas implements Membership {
   /** Monotonic time up to which all broadcasts have been received; -Infinity while the members are unknown. */
   get syncedAtMs(): number {
     const alive = this.#alive();
-    if (alive.length === 0 && !this.#deps.isInformed()) return -Infinity;
+    if (alive.length === 0 && !this.#deps.hasReadDatabase()) return -Infinity;
     return Math.min(this.#deps.clock.monotonic(), ...alive.map(({ syncedAtMs }) => syncedAtMs));
   }
 
@@ -331,9 +328,10 @@ export class Replicas implements Membership {
   }
 
   async #sendBroadcasts(remote: Remote, parts: LinkMessage['parts']): Promise<void> {
-    const { clock, post, logger, delegate, isInformed } = this.#deps;
+    const { clock, post, logger, delegate, hasReadDatabase } = this.#deps;
     const { address, member, link } = remote;
-    const stateRequest = isInformed() || remote.hasSentState ? {} : ({ all: 'wants' } as const);
+    const stateRequest =
+      hasReadDatabase() || remote.hasSentState ? {} : ({ all: 'wants' } as const);
     const startedAtMs = clock.monotonic();
     try {
       const message = this.#encode({ parts, waiting: link.length - parts.length, ...stateRequest });

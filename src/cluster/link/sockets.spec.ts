@@ -83,7 +83,7 @@ const http: Listen = async (name, seed) => {
     membership: (delegate) => {
       const replicas = new Replicas(
         { name, address: `http://${HOST}:${port}/` },
-        { clock, logger, delegate, post, isInformed: () => true },
+        { clock, logger, delegate, post, hasReadDatabase: () => true },
       );
       const handle = (bytes: Uint8Array): Uint8Array =>
         seal(KEY, replicas.receive(unseal(KEY, bytes)), random);

@@ -106,7 +106,7 @@ export class TestNetwork {
     const address = this.#address(name);
     const replicas = new Replicas(
       { name, address },
-      { ...deps, clock, post, isInformed: () => true },
+      { ...deps, clock, post, hasReadDatabase: () => true },
     );
     const pollDatabase = (): void => {
       if (this.#httpServers.get(name) !== replicas) return;
