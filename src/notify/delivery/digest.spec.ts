@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { MuteDecision } from '../../alerts/muting.ts';
 import { sleep } from '../../base/clock.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
+import type { Muters } from '../flush.ts';
 import type { Destination, Notification, Notifier, SendResult } from '../notifier.ts';
 import { LimitedService, type Limits } from './testing/limited-service.ts';
 import { groupOf, groups, Storm } from './testing/storm.ts';
@@ -150,8 +151,8 @@ describe('a digest whose response arrives after the flush of a group has timed o
   const slow: Limits = { ...CHAT, responseMs: 20 * SECOND, destination: { ...PEOPLE, rateLimit } };
 
   /** The digest starts at 50 s. The flushes of the early groups time out at 60 s, the late one's at 100 s. */
-  async function startStorm(notifiers: readonly Notifier[]): Promise<Storm> {
-    const storm = new Storm(clock, { r: notifiers }, { intervalMs: 60 * SECOND });
+  async function startStorm(notifiers: readonly Notifier[], muters: Muters = {}): Promise<Storm> {
+    const storm = new Storm(clock, { r: notifiers }, { intervalMs: 60 * SECOND, muters });
     storm.begin('r', groups(4));
     await clock.advance(40 * SECOND);
     storm.begin('r', ['late']);
@@ -169,6 +170,42 @@ describe('a digest whose response arrives after the flush of a group has timed o
     const storm = await startStorm([new LimitedService(clock, slow)]);
     await clock.advance(20 * SECOND);
     expect(storm.reports.map(({ success }) => success)).toEqual([true, false, false, false]);
+  });
+
+  /** Its digests fail after `failAfterMs`. */
+  function failingDigests(service: LimitedService, failAfterMs: number): Notifier {
+    return {
+      destinationOf: () => slow.destination,
+      notify: async (notification, signal) => {
+        if (notification.digest === undefined) return service.notify(notification, signal);
+        await sleep(clock, failAfterMs, signal);
+        return { kind: 'failed', retry: true, reason: 'serverError', message: '503' };
+      },
+    };
+  }
+
+  /** Silences every alert from `atMs` on, counted from now. */
+  function silenceAt(atMs: number): Muters {
+    const startsAtMs = clock.now() + atMs;
+    const decide = (): MuteDecision =>
+      clock.now() >= startsAtMs ? { kind: 'muted', by: 'silence', ids: ['s'] } : { kind: 'active' };
+    return { silences: { decide } };
+  }
+
+  it('holds back the next flush for at most 30 seconds', async () => {
+    const service = new LimitedService(clock, slow);
+    const storm = await startStorm([failingDigests(service, 600 * SECOND)], silenceAt(65 * SECOND));
+    await clock.advance(49 * SECOND);
+    expect(storm.reports).toHaveLength(4);
+    await clock.advance(SECOND);
+    expect(storm.reports).toHaveLength(7);
+  });
+
+  it('is not sent again if its alerts were silenced during the wait', async () => {
+    const service = new LimitedService(clock, slow);
+    await startStorm([failingDigests(service, slow.responseMs)], silenceAt(65 * SECOND));
+    await clock.advance(600 * SECOND);
+    expect(named(service)).toEqual(['g0']);
   });
 
   it('is sent again if it fails', async () => {
