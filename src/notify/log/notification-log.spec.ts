@@ -285,9 +285,9 @@ describe('merging records from peers', () => {
 
   it.each([
     ['other alerts at the same time, across a partition', 2n, 2, 20_000, true],
-    ['the same alerts at the same time, across a partition', 1n, 2, 20_000, false],
-    ['other alerts much later, across a partition', 2n, 3000, 20_000, false],
-    ['other alerts directly afterwards, without a partition', 2n, 2, 200, false],
+    ['other alerts at the same time, without a lease', 2n, 2, 200, true],
+    ['the same alerts at the same time', 1n, 2, 20_000, false],
+    ['other alerts much later', 2n, 3000, 20_000, false],
   ])(
     'knows whether the receiver state is certain if a peer sent %s',
     (_name, hash, afterMs, delayMs, isUnconfirmed) => {
@@ -308,6 +308,24 @@ describe('merging records from peers', () => {
       }
     },
   );
+
+  it('does not take an entry that directly follows another for a concurrent one', async () => {
+    const writer = open();
+    const records: LogRecord[] = [];
+    writer.onRecord((record) => records.push(decodeMeshEntry(encodeMeshEntry(record))));
+    for (const [afterMs, hash] of [1n, 2n].entries()) {
+      const sent = { firing: [hash], resolved: [], receiverData: new Map(), expiryMs: 0 };
+      await writer.of(RECEIVER).record('g', sent, NOW + afterMs);
+    }
+    for (const order of [records, records.toReversed()]) {
+      registry = new Registry();
+      const log = open();
+      for (const record of order) log.merge(record, msToNs(NOW + 2));
+      const entry = log.of(RECEIVER).query('g');
+      expect(entry?.firing).toEqual(BigUint64Array.of(2n));
+      expect(entry?.unconfirmed).toBeUndefined();
+    }
+  });
 
   it('saves the record', async () => {
     open().merge(held, msToNs(NOW));

@@ -12,7 +12,7 @@ import {
 } from '../../state/records/records.ts';
 import { ReplicatedMap } from '../../state/records/replicated-map.ts';
 import { compareLogContent } from './compare-content.ts';
-import { concurrentAttempt } from './concurrent-entries.ts';
+import { concurrentAttempt, withPredecessor } from './concurrent-entries.ts';
 import type { NotificationLogMetrics } from './notification-log.metrics.ts';
 import { OrphanedAlerts } from './orphaned-alerts.ts';
 import {
@@ -143,9 +143,14 @@ export class ReceiverLog {
   async record(groupKey: string, sent: SentNotification, nowMs: number): Promise<void> {
     const { retentionMs, recorded } = this.#options;
     const { expiryMs } = sent;
-    const timestampNs = versionAfter(this.#entries.get(groupKey)?.timestampNs, msToNs(nowMs));
+    const previousNs = this.#entries.get(groupKey)?.timestampNs;
+    const timestampNs = versionAfter(previousNs, msToNs(nowMs));
     const expiresAtMs = nowMs + (expiryMs > 0 ? Math.min(expiryMs, retentionMs) : retentionMs);
-    const receiverData = withoutUnconfirmed(sent.receiverData);
+    const receiverData = withPredecessor(
+      withoutUnconfirmed(sent.receiverData),
+      timestampNs,
+      previousNs,
+    );
     const entry: LogEntry = {
       groupKey,
       receiver: this.#receiver,
@@ -242,7 +247,7 @@ export class ReceiverLog {
   /** Keeps what the discarded entry reveals about the receiver's state. */
   #reconcile(winner: LogEntry, loser: LogEntry, nowNs: bigint): void {
     this.#orphans.merged(winner, loser);
-    const attempt = winner.unconfirmed ? undefined : concurrentAttempt(winner, loser, nowNs);
+    const attempt = winner.unconfirmed ? undefined : concurrentAttempt(winner, loser);
     if (attempt !== undefined) void this.markUnconfirmed(winner.groupKey, attempt, nsToMs(nowNs));
   }
 
