@@ -73,6 +73,8 @@ class RetryLoop {
   readonly #deps: RetryDependencies;
   readonly #initial: PendingNotification;
   readonly #initialEntry: LoggedNotification | undefined;
+  /** The last log entry that the trace of the flush accounts for. */
+  #tracedEntry: LoggedNotification | undefined;
   readonly #decision: NotifyDecision;
   readonly #startMs: number;
   readonly #queued: QueuedNotification;
@@ -96,6 +98,7 @@ class RetryLoop {
     this.#deps = deps;
     this.#initial = initial;
     this.#initialEntry = initial.target.log.query(initial.flush.groupKey);
+    this.#tracedEntry = this.#initialEntry;
     this.#startMs = clock.monotonic();
     this.#snapshot = initial;
     this.#current = initial;
@@ -195,8 +198,9 @@ class RetryLoop {
   async #attempt(attempt: Attempt, notification: Notification): Promise<SendResult | undefined> {
     const { target, flush, run } = this.#initial;
     // A peer's lease may have lapsed during the wait. A successful attempt replaces the only note of that.
-    if (this.#attempts === 0 && target.log.query(flush.groupKey) !== this.#initialEntry)
-      traceLogEntry(this.#initial, this.#deps.pipeline.hash);
+    const entry = target.log.query(flush.groupKey);
+    if (entry !== this.#tracedEntry) traceLogEntry(this.#initial, this.#deps.pipeline.hash);
+    this.#tracedEntry = entry;
     this.#attempts++;
     this.#attemptedAtMs = this.#deps.pipeline.clock.now();
     const description = this.#describe(notification);
@@ -213,6 +217,7 @@ class RetryLoop {
     if (result?.kind === 'failed' && result.isOutcomeUnknown === true) {
       this.unknownAttempts++;
       await target.log.markUnconfirmed(flush.groupKey, description, clock.now());
+      this.#tracedEntry = target.log.query(flush.groupKey);
     }
     if (late !== undefined) this.#deps.onLate(this.#initial, this.#lateOutcome(late));
     if (result?.kind !== 'sent') this.#claim?.end();

@@ -87,8 +87,7 @@ function factsOf(
     // The attempt may have carried the status that the entry lacks.
     const unconfirmed = { kind: 'unconfirmed', ...target, atMs: flushed.atMs } as const;
     if (status === undefined) facts.push({ ...unconfirmed, status: 'firing' });
-    else if (status === 'firing' && flushed.status === 'resolved')
-      facts.push({ ...unconfirmed, status: 'resolved' });
+    else if (status !== flushed.status) facts.push({ ...unconfirmed, status: flushed.status });
   }
   return facts;
 }
