@@ -45,6 +45,16 @@ describe('mergeClock', () => {
       false,
     ],
     [
+      'yields to the record if its own revision belongs to an earlier firing',
+      {
+        ...local(0),
+        shared: { fingerprint, firingSinceMs: firingSinceMs - 30 * MINUTE, revision: 1 },
+      },
+      recorded(5),
+      5,
+      false,
+    ],
+    [
       'replaces the clock of an earlier firing',
       local(0),
       { ...recorded(90, 4), firingSinceMs: firingSinceMs - 30 * MINUTE },

@@ -35,10 +35,13 @@ export function adoptedClock(shared: SharedClock, time: Clock): EscalationClock 
  */
 export function mergeClock(
   alert: Alert,
-  local: EscalationClock,
+  held: EscalationClock,
   recorded: SharedClock | undefined,
   time: Clock,
 ): MergedClock {
+  const local: EscalationClock = hasMissedFiring(alert, held, recorded)
+    ? { ...held, shared: undefined, origin: 'estimate' }
+    : held;
   const own = sharedVersionOf(alert, local, recorded, time);
   const clock = own === local.shared ? local : { ...local, shared: own };
   if (recorded === undefined) return { clock, update: own };
@@ -50,6 +53,16 @@ export function mergeClock(
   if (isClose(own.sinceMs, recorded.sinceMs) && isClose(own.mutedAtMs, recorded.mutedAtMs))
     return { clock: { ...local, shared: recorded } };
   return { clock: adoptedClock(recorded, time) };
+}
+
+/** Whether the alert resolved and fired again while this replica was down, so that its revision counts for nothing. */
+function hasMissedFiring(
+  alert: Alert,
+  { shared }: EscalationClock,
+  recorded?: SharedClock,
+): boolean {
+  if (shared === undefined || recorded === undefined) return false;
+  return !appliesTo(shared, alert) && appliesTo(recorded, alert);
 }
 
 function sharedVersionOf(
