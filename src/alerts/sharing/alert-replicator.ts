@@ -130,10 +130,14 @@ export class AlertReplicator {
     );
   }
 
-  /** Requests due renewals and retries failed synchronizations. Call every second. */
+  /** Requests due renewals, returns late resolutions and retries failed synchronizations. Call every second. */
   tick(): void {
-    for (const query of chunksOf(this.#options.alerts.takeDueRenewals()))
+    const { alerts } = this.#options;
+    for (const query of chunksOf(alerts.takeDueRenewals()))
       this.#channel.broadcast(this.#encode({ query }));
+    const resolved = alerts.takeLateResolutions();
+    // Only a backup: this replica's next flush also sends them.
+    if (resolved.length > 0) this.push(resolved).catch(() => undefined);
     for (const peer of [...this.#outOfSync]) this.#resync(peer);
   }
 

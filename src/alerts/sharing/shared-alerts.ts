@@ -28,6 +28,8 @@ export const VERSION_TOLERANCE_MS = 1000;
 
 /** For this long after startup, resolved alerts are fetched too. It outlasts a slow catch-up. */
 const STARTUP_MS = 60_000;
+/** A resolution that takes longer to arrive was held up by a partition, not by an alert storm. */
+const LATE_RESOLUTION_MS = 10_000;
 
 export interface SharedAlertsOptions {
   readonly store: AlertStore;
@@ -45,6 +47,7 @@ export class SharedAlerts {
   /** Alerts restored from disk or derived locally. They may be stale, so peers never get them. */
   readonly #unconfirmed = new WeakSet<Alert>();
   readonly #renewalRequested = new WeakSet<Alert>();
+  readonly #lateResolutions = new Set<number>();
   /** A lower bound for the renewal times, so that most checks need no scan. */
   #nextRenewalMs = -Infinity;
   /** How far the version clock is ahead of the wall clock. It follows the fastest clock in the cluster. */
@@ -140,7 +143,7 @@ export class SharedAlerts {
 
     if (theirs.status !== 'firing') {
       // Sources' intake needs a resolved alert, even if it never fired here, to reject delayed messages.
-      const isNew = ours === undefined ? held === undefined : supersedes(theirs, ours);
+      const isNew = ours === undefined ? held === undefined : !supersedes(ours, theirs);
       const isFiring = held !== undefined && !isResolvedAt(held, nowMs);
       if (
         copy !== undefined &&
@@ -207,6 +210,16 @@ export class SharedAlerts {
     return due;
   }
 
+  /**
+   * The keys of the alerts that kept firing here after they had resolved elsewhere. This replica may have notified them
+   * as firing since, and the peers no longer have them in a group. Each resolution is returned once.
+   */
+  takeLateResolutions(): number[] {
+    const keys = [...this.#lateResolutions];
+    this.#lateResolutions.clear();
+    return keys;
+  }
+
   #confirmed(key: number): Alert | undefined {
     const alert = this.held(key);
     return alert === undefined || this.#unconfirmed.has(alert) ? undefined : alert;
@@ -259,6 +272,13 @@ export class SharedAlerts {
       isResolved && previous === undefined && this.#tombstones.get(key) !== undefined;
     if (isResolved) this.#tombstones.add(summarize(alert, alert.updatedAtMs), previous?.endsAtMs);
     if (origin === 'sender' && !isRepeatedEnd) this.#announce(key);
+    if (origin === 'peer' && isResolved && isKnown && this.#isLateResolution(alert, previous))
+      this.#lateResolutions.add(key);
+  }
+
+  #isLateResolution(resolved: Alert, previous: Alert): boolean {
+    const wasFiring = !isResolvedAt(previous, this.#options.clock.now());
+    return wasFiring && this.versionClock - versionOf(resolved) > LATE_RESOLUTION_MS;
   }
 
   #onCollected(alerts: readonly Alert[]): void {
