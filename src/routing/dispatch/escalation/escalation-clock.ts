@@ -39,7 +39,8 @@ export function resumedClock(clock: EscalationClock, nowMs: number): EscalationC
 /** Pauses the clock of a muted alert. */
 export function mutedClock(clock: EscalationClock, nowMs: number): EscalationClock {
   if (clock.kind !== 'running') return clock;
-  return { kind: 'paused', sinceMs: clock.sinceMs, atMs: nowMs, shared: clock.shared };
+  const { sinceMs, shared, origin } = clock;
+  return { kind: 'paused', sinceMs, atMs: nowMs, shared, origin };
 }
 
 /** Resumes the clock of an alert that is neither muted nor acknowledged. */

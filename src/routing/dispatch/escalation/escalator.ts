@@ -6,6 +6,7 @@ import type { Pairs } from '../../../labels/pairs.ts';
 import type { FlushedAlert } from '../../../notify/notifier.ts';
 import type { Flush } from '../../../notify/flush.ts';
 import type { EscalationRules, EscalationStep } from '../../../notify/escalation-rule.ts';
+import type { NotifiedFiring } from '../../../notify/notified-firing.ts';
 import type { Route } from '../../tree/route.ts';
 import type { AggregationGroup } from '../aggregation-group.ts';
 import {
@@ -101,16 +102,21 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     const clocks: EscalationClocks = new Map();
     const atMs = this.#clock.monotonic();
     const recordedClockOf = this.#sync?.recordedClocks(source);
-    const clockOf = (flushed: FlushedAlert): EscalationClock | undefined => {
-      const { alert } = flushed;
-      const clock = source.clocks.get(alert.labels) ?? recordedClockOf?.(alert);
-      if (this.#deps.acknowledged(alert, nowMs)) return acknowledgedClock(clock);
-      if (!eligible.has(flushed)) return clock && mutedClock(clock, atMs);
-      if (clock !== undefined) return runningClock(clock, atMs);
+    const firstClockOf = (alert: Alert): EscalationClock | undefined => {
       const elapsedMs = this.#initialElapsedMs(alert, flush, log, route);
       if (elapsedMs === undefined) return undefined;
       if (elapsedMs === 0) return startedClock(atMs, atMs);
       return { ...startedClock(atMs - elapsedMs, atMs), origin: 'estimate' };
+    };
+    const clockOf = (flushed: FlushedAlert): EscalationClock | undefined => {
+      const { alert } = flushed;
+      const clock = source.clocks.get(alert.labels) ?? recordedClockOf?.(alert);
+      if (this.#deps.acknowledged(alert, nowMs)) return acknowledgedClock(clock);
+      if (eligible.has(flushed)) return clock ? runningClock(clock, atMs) : firstClockOf(alert);
+      // An alert that joined a flush during the peer wait was notified without a clock. Its estimate must be
+      // taken now; a later one would include the time spent muted.
+      const started = clock ?? (wasNotified(alert, log) ? firstClockOf(alert) : undefined);
+      return started && mutedClock(started, atMs);
     };
     for (const flushed of flush.alerts) {
       if (flushed.status === 'resolved') {
@@ -131,7 +137,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
   #initialElapsedMs(
     alert: Alert,
     { nowMs }: Flush,
-    log: ReturnType<EscalationDeps['notifiedFiring']>,
+    log: NotifiedFiring,
     route: Route,
   ): number | undefined {
     if (log.sinceMs === undefined || log.count(alert.labels) === 0) return 0;
@@ -326,6 +332,11 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
       })
       .sort((a, b) => a.dueMs - b.dueMs);
   }
+}
+
+/** Whether the log lists the alert's current firing. */
+function wasNotified(alert: Alert, log: NotifiedFiring): boolean {
+  return (log.sinceMs ?? -Infinity) >= firingSinceOf(alert) && log.count(alert.labels) > 0;
 }
 
 function isDue(
