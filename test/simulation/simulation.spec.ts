@@ -80,6 +80,13 @@ describe('the checks', () => {
     ['both sides of a partition notify after a clock was an hour ahead', 6138, {}],
     ['a second sender resolves an alert that a failing receiver missed', 101_291, {}],
     ['an alert resolves while responses are lost', 201_449, { database: true }],
+    ['a second firing begins and ends during a receiver outage', 400_418, {}],
+    [
+      'a replica merges two close log entries long after they were written',
+      410_962,
+      { database: true },
+    ],
+    ['an alert resolves while a partitioned replica settles', 420_407, {}],
     ['a process crashes before it confirms a silence', 101_175, alone],
     ['a restart prolongs a future-dated acknowledgement', 102_418, alone],
   ])('report no violation when %s', async (_when, seed, options) => {

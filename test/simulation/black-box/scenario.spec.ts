@@ -15,16 +15,15 @@ beforeAll(async () => {
 
 // To reproduce a failure: npm run simulate -- --black-box --timeline --seed N [--database]
 describe('a cluster behind a load balancer', () => {
-  it.each([1, 5, 10, 16, 18, 19, 22, 7012, 50169, 100081, 100939, 200942, 400042, 410622, 410675])(
-    'behaves like one server with gossip, seed %i',
-    async (seed) => {
-      const { violations, observations } = await simulateBlackBox(seed, shared);
-      expect(violations).toEqual([]);
-      expect(observations.deliveries).not.toEqual([]);
-    },
-  );
+  it.each([
+    1, 5, 10, 16, 18, 19, 22, 7012, 50169, 100081, 100939, 200942, 400042, 410622, 410675, 420506,
+  ])('behaves like one server with gossip, seed %i', async (seed) => {
+    const { violations, observations } = await simulateBlackBox(seed, shared);
+    expect(violations).toEqual([]);
+    expect(observations.deliveries).not.toEqual([]);
+  });
 
-  it.each([33, 34, 35, 201045, 201909, 410197])(
+  it.each([33, 34, 35, 201045, 201909, 410197, 420234])(
     'behaves like one server with a database, seed %i',
     async (seed) => {
       const { violations, observations } = await simulateBlackBox(seed, shared, { database: true });

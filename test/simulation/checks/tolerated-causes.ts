@@ -215,7 +215,7 @@ export function staleFiringCause(
   );
   const process = processAt(view, replica, second.beganMs);
   const heard = lastPost?.firing === false && lastPost.atMs >= (process?.fromMs ?? 0);
-  if (heard) return staleSnapshotCause(view, second);
+  if (heard) return staleSnapshotCause(view, second, lastPost.atMs);
   // As between Alertmanagers: replica 0 poses as one, so no peer shares the resolution that it missed.
   if (view.trace.plan.order === 'sorted' && replica === 0 && missedPosts(view, first, second))
     return 'member without alert sharing';
@@ -243,7 +243,14 @@ function missedPosts(view: TraceView, first: Delivery, second: Delivery): boolea
 }
 
 /** Why a replica sent a snapshot from before a resolution that it had received. */
-function staleSnapshotCause(view: TraceView, second: Delivery): string | undefined {
+function staleSnapshotCause(
+  view: TraceView,
+  second: Delivery,
+  resolvedMs: number,
+): string | undefined {
+  // An alert that resolves during the peer wait is sent as firing, unless a peer's log entry arrives in time.
+  const isCutOff = overlapsAny([second.beganMs, second.beganMs], isolations(view));
+  if (second.tickMs < resolvedMs && isCutOff) return 'partition';
   const freezes = view.trace.freezes[second.sender.replica] ?? [];
   const wasPaused = freezes.some(
     ({ fromMs, toMs }) => fromMs < second.beganMs && second.beganMs < toMs + 1000,

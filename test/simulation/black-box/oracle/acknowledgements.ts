@@ -60,8 +60,26 @@ function wrongEscalation(
   }
   const sinceMs = acknowledgedMs(evidence, alert, delivery);
   if (sinceMs === undefined) return [];
-  const cause = isUnreplicated(evidence, sinceMs, delivery) ? 'partition' : undefined;
+  const isCutOff =
+    isUnreplicated(evidence, sinceMs, delivery) ||
+    correctsResolution(evidence, alert, sinceMs, delivery);
+  const cause = isCutOff ? 'partition' : undefined;
   return [{ kind: 'acknowledged escalation', atMs, message, cause }];
+}
+
+/** Whether the alert had already escalated, and a partition resolved it falsely after `sinceMs`. */
+function correctsResolution(
+  evidence: Evidence,
+  { id }: AlertHistory,
+  sinceMs: number,
+  { integration, atMs }: Delivery,
+): boolean {
+  const last = deliveriesOf(evidence, integration, id).findLast((each) => each.atMs < atMs);
+  return (
+    last?.resolved.includes(id) === true &&
+    last.atMs > sinceMs &&
+    evidence.conditions.isPartitioned([last.atMs, last.atMs])
+  );
 }
 
 /** The most that the escalation timer can show. It pauses during silences, and survives a flap between two flushes. */
