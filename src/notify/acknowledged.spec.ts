@@ -96,7 +96,7 @@ it('stops retrying a repeat once it is acknowledged', async () => {
   expect(target.received.length).toBeLessThan(4);
 });
 
-it('does not repeat a renewed entry on a replica that joined recently', async () => {
+it('repeats when the acknowledgement ends, also on a replica that joined recently', async () => {
   await flush(lab.firing('1'));
   lab.acknowledged.add('1');
   await lab.clock.advance(REPEAT + 1);
@@ -105,9 +105,5 @@ it('does not repeat a renewed entry on a replica that joined recently', async ()
   lab.registry.clear();
   const newcomer = lab.pipeline([target], {}, lab.position(0, 0, false));
   await lab.handle(newcomer, lab.flush(lab.firing('1')));
-  expect(target.received).toHaveLength(1);
-  lab.registry.clear();
-  const informed = lab.pipeline([target], {}, lab.position(0));
-  await lab.handle(informed, lab.flush(lab.firing('1')));
   expect(target.received).toHaveLength(2);
 });

@@ -27,8 +27,6 @@ export interface DedupRules {
   readonly lookAheadMs?: number;
   /** Whether all firing alerts are acknowledged. Evaluated only if a repeat is due. */
   readonly isAcknowledged?: () => boolean;
-  /** Whether this replica joined recently and may not have all acknowledgements yet. */
-  readonly hasJoinedRecently?: boolean;
   /**
    * Whether a resolution is due that `last` gives no reason for: the alert fired and resolved while
    * the integration was down, or was notified across a partition. Alertmanager drops it.
@@ -50,7 +48,7 @@ export function dedupReason(
   nowMs: number,
 ): DedupReason {
   const { sendResolved, repeatIntervalMs, lookAheadMs = 0, isAcknowledged } = rules;
-  const { hasJoinedRecently = false, hasMissedAlert = false, isUnconfirmed = false } = rules;
+  const { hasMissedAlert = false, isUnconfirmed = false } = rules;
   if (firing.length === 0 && (hasMissedAlert || isUnconfirmed)) return 'all alerts resolved';
   if (last === undefined) return firing.length > 0 ? 'first notification' : 'none';
   if (!isSubset(firing, last.firing)) {
@@ -66,8 +64,7 @@ export function dedupReason(
   // The receiver may consider these alerts resolved, so this is more than a repeat.
   if (isUnconfirmed) return 'new alerts added';
   const { timestampMs, notifiedAtMs = timestampMs } = last;
-  const sentAtMs = hasJoinedRecently ? timestampMs : notifiedAtMs;
-  const dueMs = sentAtMs + repeatIntervalMs;
+  const dueMs = notifiedAtMs + repeatIntervalMs;
   if (dueMs < nowMs + lookAheadMs && isAcknowledged?.() === true) return 'acknowledged';
   return dueMs < nowMs ? 'repeat interval elapsed' : 'none';
 }

@@ -181,7 +181,7 @@ export class DedupStage {
     }: Pick<PendingNotification, 'target' | 'flush' | 'alerts' | 'hashes'>,
     nowMs: number,
   ): Decision {
-    const { acknowledged, peers, hash } = this.#deps;
+    const { acknowledged, hash } = this.#deps;
     const entry = target.log.query(flush.groupKey);
     const isUnconfirmed = entry?.unconfirmed !== undefined;
     // An entry without alerts only carries the note about an unconfirmed first notification.
@@ -192,7 +192,6 @@ export class DedupStage {
       sendResolved: target.integration.sendResolved,
       repeatIntervalMs: flush.route.repeatIntervalMs,
       lookAheadMs: flush.timeoutMs,
-      hasJoinedRecently: peers?.isInformed() === false,
       hasMissedAlert:
         undeliveredResolved({ target, flush, alerts }, last, hash).length > 0 ||
         (target.integration.sendResolved &&
