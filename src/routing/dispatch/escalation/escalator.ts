@@ -143,12 +143,9 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     if (log.sinceMs === undefined || log.count(alert.labels) === 0) return 0;
     const firingSinceMs = firingSinceOf(alert);
     const sinceDueMs = nowMs - firingSinceMs - (this.#routes.originOf(route)?.afterMs ?? 0);
-    if (log.sinceMs < firingSinceMs) {
-      // The log lists only an earlier firing.
-      if (sinceDueMs < 0 && route.isEscalation) return undefined;
-      // This one was muted at the previous flush.
-      if (sinceDueMs > route.options.groupIntervalMs) return 0;
-    }
+    if (sinceDueMs < 0 && route.isEscalation) return undefined;
+    // The log lists only an earlier firing, and this one was muted at the previous flush.
+    if (log.sinceMs < firingSinceMs && sinceDueMs > route.options.groupIntervalMs) return 0;
     const isRecent = log.sinceMs >= nowMs - route.options.groupIntervalMs;
     if (isRecent && this.#deps.isInformed()) return 0;
     return Math.max(sinceDueMs, 0);
