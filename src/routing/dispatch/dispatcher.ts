@@ -296,6 +296,7 @@ export class Dispatcher {
       create: (route, labels) => this.#registry.replace(route, labels, this.#flusher),
       flushSoon: (running) => this.#flusher.restart(running, 0),
       flushNow: (group) => this.flushNow(group),
+      peerWaitMs: (group) => this.#options.peerWaitMs(group.claimKey),
       due: (running, dueMs) => running.flusher.escalate(running, dueMs),
       changed: (running) => journal?.changed(running),
     });

@@ -16,7 +16,7 @@ export type EscalationClock = ClockState & {
 };
 
 type ClockState =
-  /** `fromMs` is when the clock last started or resumed. */
+  /** `fromMs` is the start of the grace period. */
   | { readonly kind: 'running'; readonly sinceMs: number; readonly fromMs: number }
   /** The alert has been muted since `atMs`. */
   | { readonly kind: 'paused'; readonly sinceMs: number; readonly atMs: number }
@@ -43,13 +43,23 @@ export function mutedClock(clock: EscalationClock, nowMs: number): EscalationClo
   return { kind: 'paused', sinceMs, atMs: nowMs, shared, origin };
 }
 
-/** Resumes the clock of an alert that is neither muted nor acknowledged. */
-export function runningClock(clock: EscalationClock, nowMs: number): EscalationClock {
+/**
+ * Resumes the clock of an alert that is neither muted nor acknowledged. After a pause, the grace period begins when
+ * the flush has waited `peerWaitMs` and may notify.
+ */
+export function runningClock(
+  clock: EscalationClock,
+  nowMs: number,
+  peerWaitMs: number,
+): EscalationClock {
   switch (clock.kind) {
     case 'running':
       return clock;
     case 'paused':
-      return { ...startedClock(clock.sinceMs + nowMs - clock.atMs, nowMs), shared: clock.shared };
+      return {
+        ...startedClock(clock.sinceMs + nowMs - clock.atMs, nowMs + peerWaitMs),
+        shared: clock.shared,
+      };
     case 'acknowledged':
       return { ...startedClock(nowMs, nowMs), shared: clock.shared };
   }

@@ -39,6 +39,8 @@ export interface GroupOperations<G extends EscalationState & MemberGroup<G>> {
   create(route: Route, labels: Pairs): G;
   /** Builds a flush from the group's current alerts, without running it. */
   flushNow(group: AggregationGroup): Flush;
+  /** How long a flush of the group waits for other replicas. */
+  peerWaitMs(group: AggregationGroup): number;
   /** Schedules an immediate flush. */
   flushSoon(group: G): void;
   /** Passes an expired timer to the group's current owner, which a reload may have changed. */

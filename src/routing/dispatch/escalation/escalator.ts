@@ -101,6 +101,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     const log = this.#deps.notifiedFiring(route.options.receiver, key);
     const clocks: EscalationClocks = new Map();
     const atMs = this.#clock.monotonic();
+    const peerWaitMs = this.#dispatcher.peerWaitMs(source.group);
     const recordedClockOf = this.#sync?.recordedClocks(source);
     const firstClockOf = (alert: Alert): EscalationClock | undefined => {
       const elapsedMs = this.#initialElapsedMs(alert, flush, log, route);
@@ -112,7 +113,8 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
       const { alert } = flushed;
       const clock = source.clocks.get(alert.labels) ?? recordedClockOf?.(alert);
       if (this.#deps.acknowledged(alert, nowMs)) return acknowledgedClock(clock);
-      if (eligible.has(flushed)) return clock ? runningClock(clock, atMs) : firstClockOf(alert);
+      if (eligible.has(flushed))
+        return clock ? runningClock(clock, atMs, peerWaitMs) : firstClockOf(alert);
       // An alert that joined a flush during the peer wait was notified without a clock. Its estimate must be
       // taken now; a later one would include the time spent muted.
       const started = clock ?? (wasNotified(alert, log) ? firstClockOf(alert) : undefined);

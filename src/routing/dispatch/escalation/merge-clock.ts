@@ -52,7 +52,9 @@ export function mergeClock(
   // Keeping the monotonic times makes the clock immune to later steps of the system clock.
   if (isClose(own.sinceMs, recorded.sinceMs) && isClose(own.mutedAtMs, recorded.mutedAtMs))
     return { clock: { ...local, shared: recorded } };
-  return { clock: adoptedClock(recorded, time) };
+  const adopted = adoptedClock(recorded, time);
+  const isGraceAhead = local.kind === 'running' && local.fromMs > time.monotonic();
+  return { clock: isGraceAhead ? resumedClock(adopted, local.fromMs) : adopted };
 }
 
 /** Whether the alert resolved and fired again while this replica was down, so that its revision counts for nothing. */
