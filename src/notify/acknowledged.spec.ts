@@ -1,6 +1,8 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { FlushedAlert } from './notifier.ts';
 import type { FlushReport } from './flush.ts';
+import type { NotificationLog } from './log/notification-log.ts';
+import { memoryLog } from './testing/memory-log.ts';
 import type { NotificationPipeline } from './notification-pipeline.ts';
 import { failing, instances, integration, PipelineLab, SENT } from './testing/pipeline-lab.ts';
 import type { FakeIntegration } from './testing/pipeline-lab.ts';
@@ -106,4 +108,43 @@ it('repeats when the acknowledgement ends, also on a replica that joined recentl
   const newcomer = lab.pipeline([target], {}, lab.position(0, 0, false));
   await lab.handle(newcomer, lab.flush(lab.firing('1')));
   expect(target.received).toHaveLength(2);
+});
+
+describe('an escalation that is acknowledged while it is being flushed', () => {
+  const escalate = (...alerts: FlushedAlert[]): Promise<FlushReport> =>
+    lab.handle(subject, { ...lab.flush(...alerts), claimKey: '> phone {}:{}' });
+
+  let log: NotificationLog;
+
+  beforeEach(async () => {
+    log = memoryLog(lab.clock);
+    lab.registry.clear();
+    subject = lab.pipeline([target], {}, undefined, log);
+    await escalate(lab.firing('1'));
+    lab.acknowledged.add('1').add('2');
+  });
+
+  it('is canceled', async () => {
+    await escalate(lab.firing('1'), lab.firing('2'));
+    expect(target.received.map(instances)).toEqual([['1:firing']]);
+  });
+
+  it('is resolved hours later if its first attempt had an unknown outcome', async () => {
+    const attempt = { key: 'ab', content: '', firing: '', expiryMs: REPEAT };
+    const key = { groupName: target.receiver, integration: target.name, index: 0 };
+    await escalate(lab.resolved('1'));
+    await log.of(key).markUnconfirmed(lab.flush().groupKey, attempt, lab.clock.now());
+    for (let hour = 0; hour < 5; hour++) {
+      await lab.clock.advance(REPEAT);
+      log.collect(lab.clock.now());
+      await escalate(lab.firing('2'));
+    }
+    await escalate(lab.resolved('2'));
+    expect(target.received.map(instances)).toEqual([['1:firing'], ['1:resolved'], ['2:resolved']]);
+  });
+
+  it('is sent if it also resolves an alert that the receiver has', async () => {
+    await escalate(lab.resolved('1'), lab.firing('2'));
+    expect(target.received.map(instances)).toEqual([['1:firing'], ['1:resolved', '2:firing']]);
+  });
 });

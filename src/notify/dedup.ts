@@ -201,9 +201,15 @@ export class DedupStage {
         alerts.every(({ alert, status }) => status === 'resolved' || acknowledged(alert, nowMs)),
     };
     const logReason = dedupReason(last, this.#withoutReported(alerts, hashes, last), rules, nowMs);
-    // An acknowledgement also cancels an escalation, even one that is already being flushed.
+    // An acknowledgement also cancels an escalation that is already being flushed, unless that would lose a resolution.
     const isNew = logReason === 'first notification' || logReason === 'new alerts added';
-    const isEscalationCanceled = isNew && flush.claimKey !== undefined && rules.isAcknowledged();
+    const isResolutionDue = (each: bigint): boolean =>
+      rules.sendResolved && (isUnconfirmed || (last !== undefined && wasFiring(last, each)));
+    const isEscalationCanceled =
+      isNew &&
+      flush.claimKey !== undefined &&
+      rules.isAcknowledged() &&
+      !hashes.resolved.some(isResolutionDue);
     const reason = isEscalationCanceled ? 'acknowledged' : logReason;
     const isFirst = last === undefined || reason === 'first notification';
     return { reason, receiverData: isFirst ? NO_DATA : last.receiverData, last };

@@ -285,7 +285,7 @@ export class NotificationPipeline {
     const { target, run } = pending;
     const { reason, receiverData, last } = this.#dedup.decide(pending, run.nowMs);
     const base = { integration: target.integration.name, index: target.integration.index, reason };
-    if (reason === 'acknowledged' && last !== undefined) await renew(pending, last, clock);
+    if (reason === 'acknowledged') await renew(pending, clock);
     if (!shouldNotify(reason)) return { ...base, kind: 'skipped' };
     target.metrics.started();
     if (run.isWaitCanceled) return { ...base, ...canceled(pending) };

@@ -9,6 +9,8 @@ export interface NotifiedFiring {
   readonly integrations: number;
   /** Wall-clock time of the oldest entry that lists firing alerts; undefined if there is none. */
   readonly sinceMs: number | undefined;
+  /** Whether an attempt had an unknown outcome, so that the receiver may have alerts that `count` omits. */
+  readonly isUnconfirmed: boolean;
   /** Number of integrations that any replica last notified of the alert as firing. */
   count(labels: LabelSet): number;
 }
@@ -18,15 +20,14 @@ export function notifiedFiring(
   groupKey: string,
   hash: PipelineDependencies['hash'],
 ): NotifiedFiring {
-  const entries = targets.flatMap(({ log }) => {
-    const last = log.query(groupKey);
-    return last === undefined || last.firing.length === 0 ? [] : [last];
-  });
+  const all = targets.flatMap(({ log }) => log.query(groupKey) ?? []);
+  const entries = all.filter(({ firing }) => firing.length > 0);
   const tests = entries.map(notifiedFiringPredicate);
   const times = entries.map(({ timestampMs }) => timestampMs);
   return {
     integrations: targets.length,
     sinceMs: times.length === 0 ? undefined : Math.min(...times),
+    isUnconfirmed: all.some(({ unconfirmed }) => unconfirmed !== undefined),
     count: (labels) => {
       if (entries.length === 0) return 0;
       const id = hash(labels);

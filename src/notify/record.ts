@@ -2,7 +2,7 @@ import type { FlushedAlert, ReceiverData } from './notifier.ts';
 import { withEarlierResolutions } from './log/earlier-resolutions.ts';
 import { withMutedFiring } from './mute-action.ts';
 import { expiryMsOf, muteActionOf, type PendingNotification } from './pending-notification.ts';
-import type { LoggedNotification, PipelineDependencies } from './dependencies.ts';
+import type { PipelineDependencies } from './dependencies.ts';
 
 /** The record stage. A notification counts as sent only once its log entry is on disk. */
 export function record(
@@ -41,10 +41,17 @@ function hashesWithout(
  */
 export async function renew(
   { target, flush }: Pick<PendingNotification, 'target' | 'flush'>,
-  { timestampMs, notifiedAtMs = timestampMs, firing, resolved, receiverData }: LoggedNotification,
   clock: PipelineDependencies['clock'],
 ): Promise<void> {
   const nowMs = clock.now();
+  const last = target.log.query(flush.groupKey);
+  if (last === undefined) return;
+  if (last.unconfirmed !== undefined) {
+    // A new entry would drop the note, on which the resolution of a canceled escalation depends.
+    target.log.prolong(flush.groupKey, expiryMsOf(flush), nowMs);
+    return;
+  }
+  const { timestampMs, notifiedAtMs = timestampMs, firing, resolved, receiverData } = last;
   const { repeatIntervalMs } = flush.route;
   const minTimestampMs = nowMs + flush.timeoutMs - repeatIntervalMs;
   if (timestampMs >= minTimestampMs) return;

@@ -57,6 +57,8 @@ export class EscalationGroups<G extends EscalationState & MemberGroup<G>> {
     if (this.#routes.originOf(group.route) === undefined) return;
     const { memberships } = this.#dispatcher;
     const log = this.#notifiedFiring(group.route.options.receiver, group.key);
+    // The receiver may have these alerts, and then needs their resolution.
+    if (log.isUnconfirmed) return;
     const removed = new Set<LabelSet>();
     for (const alert of group.alerts())
       if (isAcknowledged(alert) && log.count(alert.labels) === 0) removed.add(alert.labels);
