@@ -89,6 +89,7 @@ describe('the checks', () => {
     ['an alert resolves while a partitioned replica settles', 420_407, {}],
     ['a log entry expires during a silence, before a rule for failed deliveries', 430_367, {}],
     ['an acknowledgement ends on a new replica', 430_435, { database: true }],
+    ['a slow request is aborted after a peer has notified other alerts', 441_894, {}],
     ['a process crashes before it confirms a silence', 101_175, alone],
     ['a restart prolongs a future-dated acknowledgement', 102_418, alone],
   ])('report no violation when %s', async (_when, seed, options) => {

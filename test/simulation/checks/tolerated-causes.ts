@@ -37,6 +37,7 @@ export function duplicateCause(
 ): string | undefined {
   const clocks = wrongClock(view, first, second);
   if (clocks !== undefined) return clocks;
+  if (overlapsAbortedRequest(view, first, second)) return 'slow receiver';
   if (hadLogEntry(view, first, second)) return unsentResolution(view, first, second);
   return (
     unsentResolution(view, first, second) ??
@@ -75,6 +76,23 @@ function unsentResolution(view: TraceView, first: Delivery, second: Delivery): s
   );
   const since = faultsLosingPosts.some(({ interval: [from] }) => from < second.beganMs);
   return noted && since ? 'unsent resolution' : undefined;
+}
+
+/**
+ * Whether a request with other alerts was open during `first`, and ended without a response before `second`. The
+ * receiver may have processed it last, so its state is sent again.
+ */
+function overlapsAbortedRequest(view: TraceView, first: Delivery, second: Delivery): boolean {
+  return view.trace.attempts.some(
+    ({ integration, groupKey, firing, beganMs, respondedMs, closedMs = Infinity }) =>
+      integration === first.integration &&
+      groupKey === first.groupKey &&
+      String(firing) !== String(first.firing) &&
+      respondedMs === undefined &&
+      beganMs < first.beganMs &&
+      first.deliveredMs < closedMs &&
+      closedMs < second.beganMs,
+  );
 }
 
 /** Whether the sender of `second` had the log entry of `first` when it began. */
