@@ -52,7 +52,12 @@ it('records at startup only the resolutions lost in a crash', async () => {
 });
 
 describe('with a store shared by replicas', () => {
-  const position = { name: 'B', isFirst: (key: string) => key === 'own', isInformed: () => false };
+  const position = {
+    name: 'B',
+    isFirst: (key: string) => key === 'own',
+    isInformed: () => false,
+    onPeerFailed: () => undefined,
+  };
   const integration = { integration: 'mail', index: 0 };
   const sent: IntegrationOutcome = {
     ...integration,

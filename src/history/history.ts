@@ -19,6 +19,7 @@ import {
 } from './markers.ts';
 import { PendingStarts } from './pending-starts.ts';
 import type { ReplicaPosition } from '../cluster/database/database-cluster.ts';
+import { LEASE_MS } from '../state/shared/shared-database.ts';
 import { EventQueue } from './event-queue.ts';
 import { flushEvent } from './flush-event.ts';
 import type { AuditEvent, FiringEvent } from './history-event.ts';
@@ -134,6 +135,11 @@ export class History {
   ): void {
     this.#findAlert = held;
     this.#position = position;
+    // The peer's successor notes the crash too, but only if it has the same disk.
+    position?.onPeerFailed(() => {
+      const toMs = this.#options.clock.now();
+      this.#recordGap({ reason: 'crash', fromMs: toMs - LEASE_MS - CRASH_MARGIN_MS, toMs });
+    });
     store.subscribe('history', (alerts, replaced) => {
       const nowMs = this.#options.clock.now();
       for (let i = 0; i < alerts.length; i++) {

@@ -12,7 +12,7 @@ export const GAP_REASONS = ['crash', 'lost', 'new', 'pruned', 'limit', 'unavaila
 /** A period whose flushes may be missing. */
 export interface HistoryGap {
   /**
-   * - `crash`: the process ended before it had written its last flushes.
+   * - `crash`: a process ended or became unreachable before it had written its last flushes.
    * - `lost`: the store was recreated, or events were dropped while it was failing.
    * - `new`: the replica started with an empty disk, perhaps in place of another one.
    * - `pruned`: a retention limit applied.
@@ -58,10 +58,23 @@ export function routeMarker(shape: RouteShape, untilMs: number): MarkerEvent {
 }
 
 export function gapsOf(markers: readonly Marker[]): readonly HistoryGap[] {
-  return markers.flatMap(({ key, atMs, detail }): HistoryGap[] => {
+  const gaps = markers.flatMap(({ key, atMs, detail }): HistoryGap[] => {
     if (key === PRUNED_KEY) return [{ reason: 'pruned', toMs: atMs }];
     return key.startsWith('gap ') ? [JSON.parse(detail) as HistoryGap] : [];
   });
+  const crashes = gaps.filter(({ reason }) => reason === 'crash');
+  return [...gaps.filter(({ reason }) => reason !== 'crash'), ...mergeOverlapping(crashes)];
+}
+
+/** With a shared store, every replica records the same crash. */
+function mergeOverlapping(gaps: readonly HistoryGap[]): HistoryGap[] {
+  const merged: HistoryGap[] = [];
+  for (const gap of gaps.toSorted((a, b) => (a.fromMs ?? 0) - (b.fromMs ?? 0))) {
+    const last = merged.at(-1);
+    if (last === undefined || last.toMs < (gap.fromMs ?? 0)) merged.push(gap);
+    else merged.splice(-1, 1, { ...last, toMs: Math.max(last.toMs, gap.toMs) });
+  }
+  return merged;
 }
 
 export function routeShapesOf(markers: readonly Marker[]): readonly RouteShape[] {

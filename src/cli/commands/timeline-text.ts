@@ -19,7 +19,7 @@ const MUTES: Readonly<Record<TimelineMute['by'], string>> = {
 
 const GAPS: Readonly<Record<TimelineGap['reason'], string>> = {
   pruned: 'the history was pruned',
-  crash: 'a server crashed',
+  crash: 'a server crashed or became unreachable',
   lost: 'history entries were lost',
   new: 'a replica started with an empty disk',
   limit: 'the groups have too many flushes or alerts',

@@ -29,6 +29,8 @@ export interface ReplicaPosition {
   isFirst(groupKey: string): boolean;
   /** Whether it has run long enough to have received every alert that its peers know. */
   isInformed(): boolean;
+  /** Calls `listener` when a peer has crashed, or has lost both the database and this replica. */
+  onPeerFailed(listener: () => void): void;
 }
 
 export interface DatabaseClusterOptions extends OwnReplica {
@@ -78,6 +80,7 @@ export class DatabaseCluster {
   readonly state: SharedState;
   readonly #name: string;
   readonly #deps: DatabaseClusterDeps;
+  readonly #failureListeners: (() => void)[] = [];
   #replicas: Replicas | undefined;
   /** The key that encrypts peer messages. Undefined until it is read from the database or the peer cache. */
   #key: Uint8Array | undefined;
@@ -155,6 +158,7 @@ export class DatabaseCluster {
       name: this.#name,
       isFirst: (groupKey) => cluster.order.positionFor(groupKey) === 0,
       isInformed: () => peers.isInformed(),
+      onPeerFailed: (listener) => void this.#failureListeners.push(listener),
     };
   }
 
@@ -190,6 +194,7 @@ export class DatabaseCluster {
       logger,
       delegate: wrapDelegate(delegate),
       hasReadDatabase: () => this.state.readAtMs > -Infinity,
+      onFailed: () => this.#failureListeners.forEach((listener) => listener()),
       post: async (address, message) => {
         const key = this.#key;
         if (key === undefined) throw missingKeyError();

@@ -18,9 +18,12 @@ let leases: Map<string, number> | undefined;
 let hasReadDatabase: boolean;
 /** Length of a simulated process pause of `a`. */
 let pauseMs: number;
+/** The replicas that have seen a peer fail. */
+let witnesses: string[];
 
 beforeEach(async () => {
   pauseMs = 0;
+  witnesses = [];
   hasReadDatabase = true;
   clock = new ManualClock();
   all = new Map();
@@ -61,6 +64,7 @@ function open(process: string): void {
       post,
       delegate,
       hasReadDatabase: () => hasReadDatabase,
+      onFailed: () => void witnesses.push(name),
     },
   );
   all.set(name, replicas);
@@ -140,6 +144,19 @@ describe('Replicas', () => {
     await clock.advance(11_000);
     expect(seenBy('a')).toBe('ab');
   });
+
+  it.each([
+    ['expires', false, ['a', 'b']],
+    ['was deleted', true, []],
+  ])(
+    'tells a failure from a shutdown if the lease of a silent replica %s',
+    async (_, isDeleted, expected) => {
+      kill('c');
+      if (isDeleted) leases?.delete('c');
+      await clock.advance(20_000);
+      expect(witnesses.sort()).toEqual(expected);
+    },
+  );
 
   it('detects a graceful leave immediately', async () => {
     void all.get('c')?.leave(1000);

@@ -51,6 +51,8 @@ export interface ReplicasDeps {
   readonly delegate: ClusterDelegate;
   /** Until the first read after startup, the full state is requested from the other replicas. */
   readonly hasReadDatabase: () => boolean;
+  /** A replica has stopped responding and renewing its lease, without having left. */
+  readonly onFailed?: () => void;
 }
 
 interface Remote {
@@ -273,7 +275,7 @@ export class Replicas implements Membership {
 
   /** Liveness uses a clock that skips process pauses, so that a paused replica does not declare the others dead. */
   #checkLiveness(): void {
-    const { clock, delegate } = this.#deps;
+    const { clock, delegate, onFailed } = this.#deps;
     const nowMs = clock.monotonic();
     this.#uptimeMs += Math.min(nowMs - this.#checkedAtMs, 2 * HEARTBEAT_INTERVAL_MS);
     this.#checkedAtMs = nowMs;
@@ -284,6 +286,8 @@ export class Replicas implements Membership {
         remote.isAlive = isAlive;
         if (isAlive) delegate.joined(remote.member);
         else delegate.left(remote.member);
+        // A replica that shuts down deletes its lease.
+        if (!isAlive && remote.leaseUntilMs > -Infinity) onFailed?.();
         // The peer link needs the protocol version, and should not wait for the next tick.
         if (isAlive && remote.protocol === undefined && this.#timer !== undefined)
           this.#heartbeat(remote);

@@ -66,7 +66,7 @@ export const timelineTexts = {
   'gap.before': 'Events before {to} may be missing: {reason}.',
   'gap.between': 'Events between {from} and {to} may be missing: {reason}.',
   'gap.pruned': 'the history was pruned',
-  'gap.crash': 'a server crashed',
+  'gap.crash': 'a server crashed or became unreachable',
   'gap.lost': 'history entries were lost',
   'gap.new': 'a replica started with an empty disk',
   'gap.limit': 'the groups have too many flushes or alerts',

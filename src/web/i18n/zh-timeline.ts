@@ -68,7 +68,7 @@ export const timelineTexts: Readonly<Record<keyof typeof english, string>> = {
   'gap.before': '{to} 之前的事件可能缺失：{reason}。',
   'gap.between': '{from} 至 {to} 的事件可能缺失：{reason}。',
   'gap.pruned': '历史记录已被清理',
-  'gap.crash': '服务器曾崩溃',
+  'gap.crash': '服务器曾崩溃或失联',
   'gap.lost': '部分历史记录已丢失',
   'gap.new': '有副本以空磁盘启动',
   'gap.limit': '分组的发送记录或告警过多',
