@@ -1,8 +1,10 @@
 import type { Timeline, TimelineEvent } from '../../../../src/api/contract/timeline.ts';
 import { LabelSet } from '../../../../src/labels/label-set.ts';
+import { type Interval, overlapsAny } from '../../checks/intervals.ts';
 import { EPOCH_MS } from '../../engine/machine-clock.ts';
 import { alertId } from '../../world/pager.ts';
 import type { Delivery, Downtime, Observations } from '../observations.ts';
+import { partitionsOf } from './conditions.ts';
 import type { Finding } from './finding.ts';
 
 /** Timestamps are whole milliseconds, and an event omits the end of a run that is shorter than a second. */
@@ -11,6 +13,8 @@ const PRECISION_MS = 1001;
 const MAX_RESPONSE_MS = 30_000;
 /** The longest that the history waits before it writes the first alert. */
 const FIRST_WRITE_MS = 3000;
+/** The lease of 15 seconds, and the delays of reading it. */
+const DETECTION_MS = 20_000;
 
 type Status = NonNullable<TimelineEvent['status']>;
 
@@ -119,7 +123,8 @@ function falseGaps({ labels, gaps }: Timeline, observations: Observations): Find
     .filter(({ reason, to }) => {
       const toMs = virtualMs(to);
       const restart = downtimes.find((each) => each.fromMs <= toMs && toMs <= each.toMs);
-      if (reason === 'crash') return restart?.kind !== 'crash';
+      if (reason === 'crash')
+        return restart?.kind !== 'crash' && !isPeerFailure(observations, toMs);
       // The store is created by its first write. A process cannot tell one that never existed from a deleted one.
       if (reason === 'lost') return restart === undefined || hasWritten(observations, restart);
       const isFirstStart = toMs < PRECISION_MS;
@@ -131,6 +136,17 @@ function falseGaps({ labels, gaps }: Timeline, observations: Observations): Find
       atMs: virtualMs(to),
       message: `${alertIdOf(labels)}: ${reason}`,
     }));
+}
+
+/** With a database, replicas also report a peer that has crashed or been partitioned, once its lease has expired. */
+function isPeerFailure({ plan, downtimes }: Observations, atMs: number): boolean {
+  const failures = [
+    ...downtimes
+      .filter(({ kind }) => kind === 'crash')
+      .map(({ fromMs }): Interval => [fromMs, fromMs]),
+    ...partitionsOf(plan, downtimes),
+  ];
+  return plan.database && overlapsAny([atMs - DETECTION_MS, atMs], failures);
 }
 
 function alertIdOf(labels: Timeline['labels']): string {
