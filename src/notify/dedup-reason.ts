@@ -34,6 +34,8 @@ export interface DedupRules {
   readonly hasMissedAlert?: boolean;
   /** Whether an attempt since `last` had an unknown outcome, so the receiver's state is unknown. */
   readonly isUnconfirmed?: boolean;
+  /** Whether a peer may have resolved alerts of the group that this replica lacks, and will report them. */
+  readonly hasPeers?: boolean | undefined;
 }
 
 /**
@@ -56,6 +58,8 @@ export function dedupReason(
     return last.firing.length === 0 ? 'first notification' : 'new alerts added';
   }
   if (firing.length === 0) {
+    const isRepetition = sendResolved && isSubset(resolved, last.resolved);
+    if (isRepetition && rules.hasPeers === true) return 'none';
     // Regardless of sendResolved: the log entry must stop listing the alerts as firing.
     return last.firing.length > 0 ? 'all alerts resolved' : 'none';
   }

@@ -181,7 +181,7 @@ export class DedupStage {
     }: Pick<PendingNotification, 'target' | 'flush' | 'alerts' | 'hashes'>,
     nowMs: number,
   ): Decision {
-    const { acknowledged, hash } = this.#deps;
+    const { acknowledged, peers, hash } = this.#deps;
     const entry = target.log.query(flush.groupKey);
     const isUnconfirmed = entry?.unconfirmed !== undefined;
     // An entry without alerts only carries the note about an unconfirmed first notification.
@@ -189,6 +189,7 @@ export class DedupStage {
       isUnconfirmed && entry.firing.length + entry.resolved.length === 0 ? undefined : entry;
     const rules = {
       isUnconfirmed,
+      hasPeers: peers?.hasPeers(),
       sendResolved: target.integration.sendResolved,
       repeatIntervalMs: flush.route.repeatIntervalMs,
       lookAheadMs: flush.timeoutMs,

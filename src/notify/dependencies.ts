@@ -90,6 +90,8 @@ export interface Peers {
   claim(groupKey: string): SendClaim;
   /** False while a new replica may lack alerts that its peers have. */
   isInformed(): boolean;
+  /** False while this replica is the only member. */
+  hasPeers(): boolean;
 }
 
 /** One rate-limited queue per destination. Implemented in `delivery/`. */

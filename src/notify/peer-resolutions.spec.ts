@@ -71,6 +71,12 @@ describe('a resolution that a peer reported before its latest notification', () 
     expect(received()).toEqual([]);
   });
 
+  it("is not reported again as the group's resolution if this replica lacks the other alerts", async () => {
+    await flush(b, resolved);
+    await flush(a, resolvedNow('2'), resolvedNow('3'));
+    expect(received()).toEqual(['2:resolved 3:resolved']);
+  });
+
   it('does not hide a later resolution of the same alert', async () => {
     await flush(b, resolvedNow('1'), lab.firing('2'), lab.firing('3'));
     expect(received()).toEqual(['1:resolved 2:firing 3:firing']);

@@ -10,6 +10,7 @@ const MINUTE_MS = 60_000;
 const alone: Peers = {
   settled: () => Promise.resolve(),
   isInformed: () => true,
+  hasPeers: () => true,
   claim: () => ({
     wait: () => Promise.resolve('first'),
     mayNotify: () => Promise.resolve(true),

@@ -173,6 +173,7 @@ export class PipelineLab {
         end: () => undefined,
       }),
       isInformed: () => isInformed,
+      hasPeers: () => true,
     };
   }
 
