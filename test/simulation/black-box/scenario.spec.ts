@@ -24,7 +24,7 @@ describe('a cluster behind a load balancer', () => {
     expect(observations.deliveries).not.toEqual([]);
   });
 
-  it.each([33, 34, 35, 201045, 201909, 410197, 420234, 441726, 442257])(
+  it.each([33, 34, 35, 201045, 201909, 410197, 420234, 441726, 442257, 450214, 450216])(
     'behaves like one server with a database, seed %i',
     async (seed) => {
       const { violations, observations } = await simulateBlackBox(seed, shared, { database: true });

@@ -38,7 +38,8 @@ export function duplicateCause(
   const clocks = wrongClock(view, first, second);
   if (clocks !== undefined) return clocks;
   if (overlapsAbortedRequest(view, first, second)) return 'slow receiver';
-  if (hadLogEntry(view, first, second)) return unsentResolution(view, first, second);
+  if (hadLogEntry(view, first, second))
+    return unsentResolution(view, first, second) ?? mergedDuringRequest(view, first);
   return (
     unsentResolution(view, first, second) ??
     neverRecorded(view, first) ??
@@ -93,6 +94,20 @@ function overlapsAbortedRequest(view: TraceView, first: Delivery, second: Delive
       first.deliveredMs < closedMs &&
       closedMs < second.beganMs,
   );
+}
+
+/** An entry from the other side of a partition that arrives during a request leaves the receiver's state unknown. */
+function mergedDuringRequest(view: TraceView, first: Delivery): string | undefined {
+  const during: Interval = [first.beganMs, first.recordedMs ?? first.beganMs];
+  const wasMerged = view.trace.logged.some(
+    ({ replica, atMs, record }) =>
+      replica === first.sender.replica &&
+      during[0] < atMs &&
+      atMs < during[1] &&
+      record.groupKey === first.groupKey &&
+      `${record.receiver.groupName}/${record.receiver.index}` === first.integration,
+  );
+  return wasMerged && overlapsAny(during, isolations(view)) ? 'partition' : undefined;
 }
 
 /** Whether the sender of `second` had the log entry of `first` when it began. */

@@ -9,7 +9,7 @@ import {
 } from '../../checks/intervals.ts';
 import type { Fault } from '../../world/faults.ts';
 import type { ReceiverFault } from '../../world/pager.ts';
-import type { Downtime, Observations } from '../observations.ts';
+import type { Delivery, Downtime, Observations } from '../observations.ts';
 import type { BlackBoxPlan } from '../plan.ts';
 
 /** How long a change may take to reach every connected replica. */
@@ -79,6 +79,16 @@ export class Conditions {
   /** How old the content of a notification may be: an alert that changes during the peer wait is sent as it was. */
   get stalenessMs(): number {
     return longestWaitMs(this.#plan) + REPLICATION_MS + SEND_MS;
+  }
+
+  /** When the flush of a delivery began at the earliest. A starting replica's first flush also waits to settle. */
+  earliestFlushMs({ replica, atMs }: Delivery): number {
+    const earliestMs = atMs - this.stalenessMs;
+    const restart = this.#downtimes.find(
+      (each) =>
+        each.replica === replica && each.toMs < earliestMs && earliestMs < each.toMs + SETTLE_MS,
+    );
+    return restart?.toMs ?? earliestMs;
   }
 
   /** The longest time from a change until the next flush of its group. */

@@ -9,7 +9,7 @@ export function checkFalseNotifications(evidence: Evidence): Finding[] {
   const { alerts, deliveries, conditions } = evidence;
   return deliveries.flatMap((delivery) => {
     const { atMs, firing, resolved } = delivery;
-    const recently: Interval = [atMs - conditions.stalenessMs, atMs];
+    const recently: Interval = [conditions.earliestFlushMs(delivery), atMs];
     return [...firing, ...resolved].flatMap((id): Finding[] => {
       const alert = alerts.find((each) => each.id === id);
       const kind =
