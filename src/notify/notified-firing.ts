@@ -9,10 +9,10 @@ export interface NotifiedFiring {
   readonly integrations: number;
   /** Wall-clock time of the oldest entry that lists firing alerts; undefined if there is none. */
   readonly sinceMs: number | undefined;
-  /** Whether an attempt had an unknown outcome, so that the receiver may have alerts that `count` omits. */
-  readonly isUnconfirmed: boolean;
   /** Number of integrations that any replica last notified of the alert as firing. */
   count(labels: LabelSet): number;
+  /** Whether the receiver may show the alert as firing. Unlike `count`, covers unknown outcomes and displaced entries. */
+  mayShow(labels: LabelSet): boolean;
 }
 
 export function notifiedFiring(
@@ -24,14 +24,19 @@ export function notifiedFiring(
   const entries = all.filter(({ firing }) => firing.length > 0);
   const tests = entries.map(notifiedFiringPredicate);
   const times = entries.map(({ timestampMs }) => timestampMs);
+  const isUnconfirmed = all.some(({ unconfirmed }) => unconfirmed !== undefined);
+  const count = (labels: LabelSet): number => {
+    if (entries.length === 0) return 0;
+    const id = hash(labels);
+    return tests.filter((wasNotified) => wasNotified(id)).length;
+  };
   return {
     integrations: targets.length,
     sinceMs: times.length === 0 ? undefined : Math.min(...times),
-    isUnconfirmed: all.some(({ unconfirmed }) => unconfirmed !== undefined),
-    count: (labels) => {
-      if (entries.length === 0) return 0;
-      const id = hash(labels);
-      return tests.filter((wasNotified) => wasNotified(id)).length;
-    },
+    count,
+    mayShow: (labels) =>
+      isUnconfirmed ||
+      count(labels) > 0 ||
+      targets.some(({ log }) => log.isOrphaned(groupKey, hash(labels))),
   };
 }

@@ -45,7 +45,7 @@ it('includes the alerts that a peer escalated during the peer wait', async () =>
         acknowledged: () => false,
         notifiedFiring: (receiver) => ({
           integrations: 1,
-          isUnconfirmed: false,
+          mayShow: (labels) => receiver === 'phone' && notified.has(labels.get('instance')),
           sinceMs: receiver === 'phone' && notified.size > 0 ? clock.now() : undefined,
           count: (labels) => Number(receiver === 'phone' && notified.has(labels.get('instance'))),
         }),

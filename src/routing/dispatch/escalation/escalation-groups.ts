@@ -57,11 +57,9 @@ export class EscalationGroups<G extends EscalationState & MemberGroup<G>> {
     if (this.#routes.originOf(group.route) === undefined) return;
     const { memberships } = this.#dispatcher;
     const log = this.#notifiedFiring(group.route.options.receiver, group.key);
-    // The receiver may have these alerts, and then needs their resolution.
-    if (log.isUnconfirmed) return;
     const removed = new Set<LabelSet>();
     for (const alert of group.alerts())
-      if (isAcknowledged(alert) && log.count(alert.labels) === 0) removed.add(alert.labels);
+      if (isAcknowledged(alert) && !log.mayShow(alert.labels)) removed.add(alert.labels);
     if (removed.size === 0) return;
     group.retain((labels) => !removed.has(labels));
     for (const labels of removed) {
@@ -76,7 +74,7 @@ export class EscalationGroups<G extends EscalationState & MemberGroup<G>> {
   leaveUnnotified(labels: LabelSet, known: GroupMembership<G>): GroupMembership<G> {
     const removed = known.groups.filter(({ group: { route, key } }) => {
       if (this.#routes.originOf(route) === undefined) return false;
-      return this.#notifiedFiring(route.options.receiver, key).count(labels) === 0;
+      return !this.#notifiedFiring(route.options.receiver, key).mayShow(labels);
     });
     for (const each of removed) {
       each.group.retain((own) => own !== labels);
