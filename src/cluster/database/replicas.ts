@@ -286,8 +286,9 @@ export class Replicas implements Membership {
         remote.isAlive = isAlive;
         if (isAlive) delegate.joined(remote.member);
         else delegate.left(remote.member);
-        // A replica that shuts down deletes its lease.
-        if (!isAlive && remote.leaseUntilMs > -Infinity) onFailed?.();
+        // A replica that shuts down deletes its lease. One that never responded may have left before this one started.
+        if (!isAlive && Math.min(remote.leaseUntilMs, remote.heartbeatUntilMs) > -Infinity)
+          onFailed?.();
         // The peer link needs the protocol version, and should not wait for the next tick.
         if (isAlive && remote.protocol === undefined && this.#timer !== undefined)
           this.#heartbeat(remote);
