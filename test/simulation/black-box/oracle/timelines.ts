@@ -1,6 +1,6 @@
 import type { Timeline, TimelineEvent } from '../../../../src/api/contract/timeline.ts';
 import { LabelSet } from '../../../../src/labels/label-set.ts';
-import { type Interval, overlapsAny } from '../../checks/intervals.ts';
+import { type Interval, overlapsAny, without } from '../../checks/intervals.ts';
 import { EPOCH_MS } from '../../engine/machine-clock.ts';
 import { alertId } from '../../world/pager.ts';
 import type { Delivery, Downtime, Observations } from '../observations.ts';
@@ -165,7 +165,12 @@ function hasWritten({ posts, downtimes }: Observations, restart: Downtime): bool
     ({ replica, emptyStartMs = -Infinity }) =>
       replica === restart.replica && byMs < emptyStartMs && emptyStartMs < restart.fromMs,
   );
-  return !isDiskTooNew && posts.some(({ sentMs }) => sentMs < byMs);
+  const firstPostMs = Math.min(...posts.map(({ sentMs }) => sentMs));
+  const down = downtimes
+    .filter(({ replica }) => replica === restart.replica)
+    .map(({ fromMs, toMs }): Interval => [fromMs, toMs]);
+  const running = without([firstPostMs, restart.fromMs], down);
+  return !isDiskTooNew && running.some(([fromMs, toMs]) => toMs - fromMs > FIRST_WRITE_MS);
 }
 
 function hasGapAt({ gaps }: Timeline, atMs: number): boolean {
