@@ -101,7 +101,11 @@ export class SharedAlerts {
     const tombstone = this.#tombstones.get(key);
     if (alert === undefined) return tombstone;
     const summary = summarize(alert, this.#options.clock.now());
-    return tombstone !== undefined && supersedes(tombstone, summary) ? tombstone : summary;
+    if (tombstone === undefined || !supersedes(tombstone, summary)) return summary;
+    // A peer received the same resolution slightly later. A starting replica can still fetch it from here.
+    const isSameEnd =
+      summary.status !== 'firing' && isSameTime(summary.endsAtMs, tombstone.endsAtMs);
+    return isSameEnd ? { ...tombstone, isStored: true } : tombstone;
   }
 
   copy(key: number): AlertCopy | undefined {
