@@ -95,7 +95,7 @@ export class EnabledAlertSharing implements AlertSharing {
     this.#options = options;
     this.#alerts = alerts;
     this.#replicator = new AlertReplicator({ ...options, alerts, link, isInformed });
-    this.#sourceRecords = new SourceAlertRecords({ ...options, alerts });
+    this.#sourceRecords = new SourceAlertRecords({ ...options, alerts, link });
     catchUp.add('alerts', (peer) => this.#replicator.sync(peer));
   }
 

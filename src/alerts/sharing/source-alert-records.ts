@@ -1,4 +1,5 @@
 import type { Clock } from '../../base/clock.ts';
+import type { PeerLink } from '../../cluster/link/peer-link.ts';
 import type { RecordCollection } from '../../cluster/records/record-collection.ts';
 import { isResolvedAt, versionOf } from '../alert.ts';
 import { ID_ANNOTATION, storedIdentity } from '../source-identity.ts';
@@ -15,6 +16,7 @@ export interface SourceAlertRecordsOptions {
   readonly records: RecordCollection<SourceAlertRecord>;
   readonly alerts: SharedAlerts;
   readonly index: SourceAlertIndex;
+  readonly link: Pick<PeerLink, 'peers'>;
   readonly clock: Clock;
 }
 
@@ -48,12 +50,13 @@ export class SourceAlertRecords {
 
   /** The record to write for an alert; undefined if the existing one is up to date. */
   update(key: number): SourceAlertRecord | undefined {
-    const { records, alerts, clock } = this.#options;
+    const { records, alerts, link, clock } = this.#options;
     const copy = alerts.copy(key);
     const known = records.get(String(key));
     const nowMs = clock.now();
     if (copy === undefined || isOversized(copy)) return undefined;
-    if (known !== undefined && isUpToDate(known, copy, nowMs)) return undefined;
+    if (known !== undefined && isUpToDate(known, copy, nowMs, link.peers.length === 0))
+      return undefined;
     const { summary, body } = copy;
     // An older version must not outlive this one.
     const expiresAtMs = Math.ceil(Math.max(known?.expiresAtMs ?? 0, summary.endsAtMs));
@@ -126,9 +129,11 @@ function isUpToDate(
   known: SourceAlertRecord,
   { summary, body }: AlertCopy,
   nowMs: number,
+  isAlone: boolean,
 ): boolean {
   if (known.summary.version >= summary.version) return true;
-  if (summary.status !== 'firing') return known.body === undefined;
+  // On the other side of a partition, the alert may have fired again since the recorded end.
+  if (summary.status !== 'firing') return known.body === undefined && !isAlone;
   return (
     JSON.stringify(known.body?.annotations) === JSON.stringify(body?.annotations) &&
     known.summary.firingSinceMs === summary.firingSinceMs &&
