@@ -36,17 +36,22 @@ function contradiction(
   return covers(silenced.certainly, recently) ? 'silenced' : undefined;
 }
 
-/** Whether the notifying replica itself accepted the alert's latest post, so that a partition is no excuse. */
+/** Whether the notifying replica itself accepted the alert's latest post and still has that disk, so that a partition is no excuse. */
 function wasToldDirectly(
-  { posts }: Evidence,
-  { replica }: Delivery,
+  { posts, downtimes }: Evidence,
+  { replica, atMs }: Delivery,
   id: string,
   beforeMs: number,
 ): boolean {
   const accepted = posts.filter(
     (each) => each.id === id && (each.acceptedMs ?? Infinity) < beforeMs,
   );
-  return accepted.some(
-    (each) => each.replica === replica && each.sentMs === accepted.at(-1)?.sentMs,
+  const latestMs = accepted.at(-1)?.sentMs ?? Infinity;
+  const hasLostDisk = downtimes.some(
+    ({ replica: restarted, emptyStartMs = Infinity }) =>
+      restarted === replica && latestMs < emptyStartMs && emptyStartMs < atMs,
+  );
+  return (
+    !hasLostDisk && accepted.some((each) => each.replica === replica && each.sentMs === latestMs)
   );
 }
