@@ -27,6 +27,7 @@ import { NotificationLog } from './notification-log.ts';
           clock,
           metrics,
           logger: logger.with({ component: 'nflog' }),
+          isMixedCluster: () => cluster?.leases.reachAllMembers === false,
         });
         clock.onStep((step) => log.onClockStep(step));
         const publish = records.register(NOTIFICATION_KIND, {

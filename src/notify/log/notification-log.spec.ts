@@ -46,8 +46,9 @@ beforeEach(() => {
   logger = new MemoryLogger();
   registry = new Registry();
 });
-const open = (): NotificationLog =>
+const open = (isMixedCluster = false): NotificationLog =>
   new NotificationLog({
+    isMixedCluster: () => isMixedCluster,
     retentionMs: RETENTION,
     journal,
     clock: new ManualClock(),
@@ -308,6 +309,19 @@ describe('merging records from peers', () => {
       }
     },
   );
+
+  it.each([
+    [200, false],
+    [20_000, true],
+  ])("judges an Alertmanager's close entry by its delay of %i ms", (delayMs, isUnconfirmed) => {
+    const expiresAtNs = msToNs(NOW + 60_000);
+    const timestampNs = held.timestampNs + msToNs(500);
+    const log = open(true);
+    log.merge(aRecord({ expiresAtNs }), held.timestampNs);
+    const next = aRecord({ expiresAtNs, timestampNs, firing: BigUint64Array.of(2n) });
+    log.merge(next, timestampNs + msToNs(delayMs));
+    expect(log.of(RECEIVER).query('g')?.unconfirmed !== undefined).toBe(isUnconfirmed);
+  });
 
   it('does not take an entry that directly follows another for a concurrent one', async () => {
     const writer = open();

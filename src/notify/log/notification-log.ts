@@ -72,6 +72,8 @@ export interface NotificationLogOptions {
   readonly clock: Pick<Clock, 'monotonic'>;
   readonly metrics: NotificationLogMetrics;
   readonly logger: Logger;
+  /** Whether a member is an Alertmanager or an earlier release. */
+  readonly isMixedCluster?: () => boolean;
 }
 
 interface ReceiverLogOptions extends NotificationLogOptions {
@@ -247,7 +249,9 @@ export class ReceiverLog {
   /** Keeps what the discarded entry reveals about the receiver's state. */
   #reconcile(winner: LogEntry, loser: LogEntry, nowNs: bigint): void {
     this.#orphans.merged(winner, loser);
-    const attempt = winner.unconfirmed ? undefined : concurrentAttempt(winner, loser);
+    if (winner.unconfirmed !== undefined) return;
+    const isMixedCluster = this.#options.isMixedCluster?.() ?? false;
+    const attempt = concurrentAttempt(winner, loser, { nowNs, isMixedCluster });
     if (attempt !== undefined) void this.markUnconfirmed(winner.groupKey, attempt, nsToMs(nowNs));
   }
 
