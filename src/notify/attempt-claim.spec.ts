@@ -87,6 +87,14 @@ describe.each(TRANSPORTS)('leases over %s', (transport) => {
     return Promise.all([first, second, third].map((replica) => flush(replica, alerts)));
   }
 
+  /** The waits of the second and third replica reach their limits at 37 and 39 seconds. */
+  async function flushWithCloseTimeouts(): Promise<void> {
+    void flush(first, [lab.firing('1')]);
+    void flush(second, [lab.firing('1')], { timeoutMs: 42 * SECOND });
+    void flush(third, [lab.firing('1')], { timeoutMs: 44 * SECOND });
+    await advance(50);
+  }
+
   function cutLink(replica: Replica): void {
     const { name } = replica.cluster.status;
     network.fault = (from, to) => (from === name || to === name ? 'lose-batch' : 'none');
@@ -183,10 +191,7 @@ describe.each(TRANSPORTS)('leases over %s', (transport) => {
   it('let only one replica take over from a request that hangs', async () => {
     first.latencyMs = 200 * SECOND;
     second.latencyMs = 3 * SECOND;
-    void flush(first, [lab.firing('1')]);
-    void flush(second, [lab.firing('1')], { timeoutMs: 42 * SECOND });
-    void flush(third, [lab.firing('1')], { timeoutMs: 44 * SECOND });
-    await advance(50);
+    await flushWithCloseTimeouts();
     expect(senders()).toEqual([
       [0, 0],
       [1, 37],
@@ -195,10 +200,7 @@ describe.each(TRANSPORTS)('leases over %s', (transport) => {
 
   it('let the third replica send if the requests of two replicas hang', async () => {
     first.latencyMs = second.latencyMs = 200 * SECOND;
-    void flush(first, [lab.firing('1')]);
-    void flush(second, [lab.firing('1')], { timeoutMs: 42 * SECOND });
-    void flush(third, [lab.firing('1')], { timeoutMs: 44 * SECOND });
-    await advance(50);
+    await flushWithCloseTimeouts();
     expect(senders()).toEqual([
       [0, 0],
       [1, 37],

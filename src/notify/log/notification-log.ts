@@ -13,6 +13,7 @@ import {
 import { ReplicatedMap } from '../../state/records/replicated-map.ts';
 import { compareLogContent } from './compare-content.ts';
 import { concurrentAttempt, withPredecessor } from './concurrent-entries.ts';
+import { versionAfter } from './entry-version.ts';
 import type { NotificationLogMetrics } from './notification-log.metrics.ts';
 import { OrphanedAlerts } from './orphaned-alerts.ts';
 import {
@@ -79,22 +80,6 @@ export interface NotificationLogOptions {
 interface ReceiverLogOptions extends NotificationLogOptions {
   /** Called with each entry that this replica writes. */
   readonly recorded: (record: LogRecord) => void;
-}
-
-/** The largest plausible clock skew. A timestamp further ahead comes from a broken clock. */
-const MAX_AHEAD_NS = msToNs(24 * 3_600_000);
-
-/**
- * Returns a timestamp that supersedes the existing entry on every replica. That entry may be from
- * the same millisecond or from a clock that is ahead: a peer's, or ours before it was set back.
- * Alertmanager drops the new entry in that case, and renotifies a changed group every
- * group_interval until its clock catches up. A timestamp from a broken clock is ignored, because it
- * would suppress repeats until that time.
- */
-function versionAfter(existingNs: bigint | undefined, nowNs: bigint): bigint {
-  if (existingNs === undefined || existingNs < nowNs || existingNs > nowNs + MAX_AHEAD_NS)
-    return nowNs;
-  return existingNs + 1n;
 }
 
 const NO_HASHES = new BigUint64Array();
