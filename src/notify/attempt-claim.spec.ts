@@ -224,6 +224,16 @@ describe.each(TRANSPORTS)('leases over %s', (transport) => {
     expect(senders()).toEqual([[1, 18]]);
   });
 
+  it('do not drop a firing that ends while a lease request is unanswered', async () => {
+    cutLink(second);
+    let alerts = [lab.firing('1')];
+    void flush(second, alerts, { alertsNow: () => alerts });
+    await advance(16);
+    alerts = alerts.map(({ alert }) => ({ alert, status: 'resolved' }));
+    await advance(10);
+    expect(requests).toEqual([{ position: 1, second: 18, alerts: ['1:firing'] }]);
+  });
+
   it('leave the outcome unknown when they lapse, so that a new firing is sent', async () => {
     void flushAll(lab.firing('1'));
     await advance(40);

@@ -14,11 +14,14 @@ interface RefreshDependencies {
  * Replaces the snapshot of a delayed notification if one of its alerts has resolved or fired again.
  * An alert that resolved before the receiver got it is sent as resolved. Without `send_resolved`
  * the snapshot is kept, because the receiver would otherwise never learn of that alert.
+ *
+ * With `isPeerWait`, only peers caused the delay, so such an alert is still sent as firing first.
  */
 export function refreshPending(
   pending: PendingNotification,
   { muters, dedup }: RefreshDependencies,
   nowMs: number,
+  { isPeerWait = false } = {},
 ): PendingNotification {
   const { target, flush } = pending;
   if (!target.integration.sendResolved || flush.alertsNow === undefined) return pending;
@@ -29,14 +32,12 @@ export function refreshPending(
   );
   if (!hasChanged) return pending;
 
-  const missed = new Set([
-    ...(flush.undelivered?.get(target.name) ?? []),
-    ...resolvedSince(pending.alerts, alerts).keys(),
-  ]);
+  const resolved = resolvedSince(pending.alerts, alerts);
+  const missed = new Set([...(flush.undelivered?.get(target.name) ?? []), ...resolved.keys()]);
   const current: Flush = {
     ...flush,
     alerts,
-    resolvedDuringWait: new Map(),
+    resolvedDuringWait: isPeerWait ? resolved : new Map(),
     undelivered: new Map([[target.name, missed]]),
   };
   const [selection] = dedup.select([target], current, applyMuters({ ...current, nowMs }, muters));

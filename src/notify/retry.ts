@@ -127,7 +127,7 @@ class RetryLoop {
       const signal = isImmediate ? run.wait : run.retries;
       const isOurTurn =
         this.#claim === undefined || (await this.#acquire(this.#claim, isImmediate, signal));
-      const notification = this.#reevaluate();
+      const notification = this.#reevaluate({ isPeerWait: isImmediate });
       if (notification === undefined || signal.aborted) {
         attempt.cancel();
         return signal.aborted ? this.#canceled() : this.#noLongerDue();
@@ -155,12 +155,12 @@ class RetryLoop {
   }
 
   /** Applies status changes, muting and the peers' notifications. Undefined if nothing is due. */
-  #reevaluate(): Notification | undefined {
+  #reevaluate({ isPeerWait = false } = {}): Notification | undefined {
     const { dedup } = this.#deps;
     const { clock } = this.#deps.pipeline;
     const previous = this.#current;
     if (clock.monotonic() - this.#startMs >= MAX_SNAPSHOT_AGE_MS)
-      this.#snapshot = refreshPending(this.#snapshot, this.#deps, clock.now());
+      this.#snapshot = refreshPending(this.#snapshot, this.#deps, clock.now(), { isPeerWait });
     const { target, flush } = this.#initial;
     const isLogUnchanged = target.log.query(flush.groupKey) === this.#initialEntry;
     const pending = isLogUnchanged ? this.#snapshot : dedup.withLaterFiring(this.#snapshot);
