@@ -79,8 +79,17 @@ describe.each(TRANSPORTS)('shared alerts over %s', (transport) => {
 
   it('keep firing after the only replica that received their resends shuts down', async () => {
     await startCluster(transport);
-    await resend([a], 3);
+    await resend([a, b, c], 1);
+    await resend([a], 2);
     await Promise.all([stopApplication(a.parts.app), cluster.advance(15_000)]);
+    expect([b.firingNames, c.firingNames]).toEqual([['Disk'], ['Disk']]);
+  });
+
+  it('keep firing after the only replica that received their resends is killed', async () => {
+    await startCluster(transport);
+    await resend([a], 3);
+    await a.kill();
+    await cluster.advance(15_000);
     expect([b.firingNames, c.firingNames]).toEqual([['Disk'], ['Disk']]);
   });
 
@@ -148,6 +157,22 @@ describe('resends', () => {
     expect(await cluster.linkTraffic('alerts')).toEqual(before);
   });
 
+  it('cause no more peer traffic once the sender posts to every replica', async () => {
+    await startCluster();
+    await resend([a], 3);
+    await resend([a, b, c], 1);
+    const before = await cluster.linkTraffic('alerts');
+    await resend([a, b, c], 10);
+    expect(await cluster.linkTraffic('alerts')).toEqual(before);
+  });
+
+  it('that only one replica starts to receive are fetched before the alert expires', async () => {
+    await startCluster();
+    await resend([a, b, c], 1);
+    await resend([a], 10);
+    expect(cluster.notified).toEqual(['Disk firing']);
+  });
+
   it('from a source are not replicated again', async () => {
     await startCluster();
     await postToSource(a, PROBLEM);
@@ -159,7 +184,7 @@ describe('resends', () => {
 
   it('that arrive after the peers have asked for a renewal are announced', async () => {
     await startCluster();
-    send([a]);
+    send([a, b, c]);
     await cluster.advance(38_000);
     await resend([a], 1);
     expect(firing()).toEqual(everywhere('Disk'));

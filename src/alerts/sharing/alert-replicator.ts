@@ -276,6 +276,7 @@ export class AlertReplicator {
         continue;
       }
       copies.push(copy);
+      alerts.markRelayed(key);
       total += sizeOf(copy);
     }
     return { copies, fetched };

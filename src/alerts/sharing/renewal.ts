@@ -1,4 +1,5 @@
-// Unchanged resends are not shared. A replica that misses them asks its peers shortly before its copy expires.
+// Unchanged resends are not shared while every replica receives them. A replica that starts to miss them asks its peers
+// shortly before its copy expires.
 import { type Alert, isResolvedAt } from '../alert.ts';
 import { isSameTime } from './alert-summary.ts';
 
@@ -22,6 +23,18 @@ export function isRoutineResend(alert: Alert, previous: Alert): boolean {
     return false;
   // Annotations with `$value` change with every resend, so they wait for the next renewal if that is soon.
   return alert.annotations === previous.annotations || lifetimeMs(alert) <= MAX_RESENT_LIFETIME_MS;
+}
+
+/**
+ * Whether a resend must reach the peers that the sender does not post to. If this replica crashed with it, their copies
+ * could expire before the next one.
+ */
+export function extendsShortLifetime(alert: Alert, previous: Alert): boolean {
+  return (
+    !isResolvedAt(alert, alert.updatedAtMs) &&
+    !isSameTime(alert.endsAtMs, previous.endsAtMs) &&
+    lifetimeMs(alert) <= MAX_RESENT_LIFETIME_MS
+  );
 }
 
 function leadMs(alert: Alert): number {

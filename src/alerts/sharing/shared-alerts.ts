@@ -20,7 +20,7 @@ import {
   toLocalTime,
 } from './alert-summary.ts';
 import type { AlertCopy } from './protocol.ts';
-import { isRoutineResend, renewalTimeMs } from './renewal.ts';
+import { extendsShortLifetime, isRoutineResend, renewalTimeMs } from './renewal.ts';
 import { Tombstones } from './tombstones.ts';
 
 /** The version clock ignores peers that are ahead by less, so that most versions equal `updatedAtMs` and cost no memory. */
@@ -46,6 +46,8 @@ export class SharedAlerts {
   readonly #startupEndMs: number;
   /** Alerts restored from disk or derived locally. They may be stale, so peers never get them. */
   readonly #unconfirmed = new WeakSet<Alert>();
+  /** Alerts that were copied from or to a peer, which shows that the sender does not post to every replica. */
+  readonly #relayed = new WeakSet<Alert>();
   readonly #renewalRequested = new WeakSet<Alert>();
   readonly #lateResolutions = new Set<number>();
   /** A lower bound for the renewal times, so that most checks need no scan. */
@@ -113,6 +115,12 @@ export class SharedAlerts {
     const alert = this.held(key);
     if (summary?.isStored !== true || alert === undefined) return summary && { summary };
     return { summary, body: bodyOf(alert, this.#tombstones.get(key)?.endsAtMs) };
+  }
+
+  /** Notes that a peer gets the current copy of an alert from this replica. */
+  markRelayed(key: number): void {
+    const alert = this.held(key);
+    if (alert !== undefined) this.#relayed.add(alert);
   }
 
   /** Handles a peer's summary, in local time. Returns whether the alert has to be fetched. */
@@ -264,7 +272,8 @@ export class SharedAlerts {
     const isResolved = isResolvedAt(alert, alert.updatedAtMs);
     if (!isResolved) this.#nextRenewalMs = Math.min(this.#nextRenewalMs, renewalTimeMs(alert));
     const isKnown = previous !== undefined && !this.#unconfirmed.has(previous);
-    if (origin === 'sender' && isKnown && isRoutineResend(alert, previous)) return;
+    if (origin === 'sender' && isKnown && this.#isRoutine(alert, previous)) return;
+    if (origin === 'peer') this.#relayed.add(alert);
 
     const key = keyOf(alert.labels);
     if (previous === undefined) this.#labels.set(key, alert.labels);
@@ -278,6 +287,11 @@ export class SharedAlerts {
     if (origin === 'sender' && !isRepeatedEnd) this.#announce(key);
     if (origin === 'peer' && isResolved && isKnown && this.#isLateResolution(alert, previous))
       this.#lateResolutions.add(key);
+  }
+
+  #isRoutine(alert: Alert, previous: Alert): boolean {
+    if (this.#relayed.has(previous) && extendsShortLifetime(alert, previous)) return false;
+    return isRoutineResend(alert, previous);
   }
 
   #isLateResolution(resolved: Alert, previous: Alert): boolean {
