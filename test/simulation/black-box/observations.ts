@@ -22,20 +22,24 @@ export interface AcknowledgementRequest {
   response: { readonly atMs: number; readonly ids: readonly string[] } | undefined;
 }
 
-/** A notification that a receiver accepted. A digest is one delivery per group. */
-export interface Delivery {
+/** A request to a receiver. A digest is one per group. */
+export interface ReceiverRequest {
   /** The number in the timeline. */
   readonly number: number;
   readonly integration: string;
   readonly groupKey: string;
   readonly replica: number;
   readonly atMs: number;
-  /** When the response reached the replica. Undefined if it did not. */
-  readonly respondedMs: number | undefined;
   /** When the request ended, with or without a response. Undefined if the replica crashed. */
   readonly closedMs: number | undefined;
   readonly firing: readonly string[];
   readonly resolved: readonly string[];
+}
+
+/** A request that the receiver accepted. */
+export interface Delivery extends ReceiverRequest {
+  /** When the response reached the replica. Undefined if it did not. */
+  readonly respondedMs: number | undefined;
 }
 
 /** From the signal that ended a process until its successor was ready. */
@@ -55,5 +59,7 @@ export interface Observations {
   readonly acknowledgements: readonly AcknowledgementRequest[];
   /** In order of arrival. */
   readonly deliveries: readonly Delivery[];
+  /** The requests that a receiver did not accept. */
+  readonly rejections: readonly ReceiverRequest[];
   readonly downtimes: readonly Downtime[];
 }

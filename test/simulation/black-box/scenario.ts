@@ -9,7 +9,7 @@ import type { Attempt } from '../world/pager.ts';
 import { pastAlerts, timelinesOf } from './api.ts';
 import { Clients } from './clients.ts';
 import { configText, extensionsText } from './configuration.ts';
-import type { Delivery, Observations } from './observations.ts';
+import type { Delivery, Observations, ReceiverRequest } from './observations.ts';
 import type { Finding } from './oracle/finding.ts';
 import { judge } from './oracle/oracle.ts';
 import { checkTimelines, type TimelineReading } from './oracle/timelines.ts';
@@ -70,6 +70,9 @@ export async function simulateBlackBox(
     posts: clients.posts,
     acknowledgements: clients.acknowledgements,
     deliveries: testbed.pager.attempts.flatMap(deliveryOf).sort((a, b) => a.atMs - b.atMs),
+    rejections: testbed.pager.attempts
+      .filter(({ deliveredMs }) => deliveredMs === undefined)
+      .map(requestOf),
     downtimes: orchestrator.downtimes,
   };
   const findings = judge(observations);
@@ -99,20 +102,22 @@ async function readTimelines({ replicas, schedule, pager }: Testbed): Promise<Ti
   return { timelines: (await done).flat(), deliveries: pager.attempts.flatMap(deliveryOf) };
 }
 
+function requestOf(attempt: Attempt): ReceiverRequest {
+  const { number, integration, groupKey, sender, closedMs, firing, resolved } = attempt;
+  const atMs = attempt.deliveredMs ?? attempt.beganMs;
+  return {
+    number,
+    integration,
+    groupKey,
+    replica: sender.replica,
+    atMs,
+    closedMs,
+    firing,
+    resolved,
+  };
+}
+
 function deliveryOf(attempt: Attempt): Delivery[] {
-  const { number, integration, groupKey, sender, deliveredMs, firing, resolved } = attempt;
-  if (deliveredMs === undefined) return [];
-  return [
-    {
-      number,
-      integration,
-      groupKey,
-      replica: sender.replica,
-      atMs: deliveredMs,
-      respondedMs: attempt.respondedMs,
-      closedMs: attempt.closedMs,
-      firing,
-      resolved,
-    },
-  ];
+  const { deliveredMs, respondedMs } = attempt;
+  return deliveredMs === undefined ? [] : [{ ...requestOf(attempt), respondedMs }];
 }

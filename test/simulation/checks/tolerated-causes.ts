@@ -249,8 +249,7 @@ export function staleFiringCause(
   const process = processAt(view, replica, second.beganMs);
   const heard = lastPost?.firing === false && lastPost.atMs >= (process?.fromMs ?? 0);
   if (heard) return staleSnapshotCause(view, second, lastPost.atMs);
-  // As between Alertmanagers: replica 0 poses as one, so no peer shares the resolution that it missed.
-  if (view.trace.plan.order === 'sorted' && replica === 0 && missedPosts(view, first, second))
+  if (isUnshared(view, id, first, second) && missedPosts(view, first, second))
     return 'member without alert sharing';
   const since: Interval = [first.tickMs - view.trace.plan.settings.groupIntervalMs, second.beganMs];
   if (overlapsAny(since, isolations(view))) return 'partition';
@@ -264,14 +263,25 @@ export function staleFiringCause(
   return comes ? 'resolution in flight' : undefined;
 }
 
+/** Whether replica 0 poses as an Alertmanager, and is the sender of `second` or the only one to get the resolution. */
+function isUnshared({ trace }: TraceView, id: string, first: Delivery, second: Delivery): boolean {
+  if (trace.plan.order !== 'sorted') return false;
+  const posts = trace.arrivals.filter(
+    (each) => each.id === id && each.replica !== 0 && each.atMs < first.beganMs,
+  );
+  return second.sender.replica === 0 || posts.at(-1)?.firing === true;
+}
+
 /** Whether posts to the sender of `second` were lost within one resend interval before `first`. */
 function missedPosts(view: TraceView, first: Delivery, second: Delivery): boolean {
   const since: Interval = [first.tickMs - view.trace.plan.settings.resendMs, second.beganMs];
+  const { replica } = second.sender;
   return view
     .faults('posts are lost')
     .some(
       ({ fault, interval }) =>
-        'replica' in fault && fault.replica === second.sender.replica && overlaps(since, interval),
+        (('replica' in fault ? fault.replica : undefined) ?? replica) === replica &&
+        overlaps(since, interval),
     );
 }
 

@@ -1,5 +1,5 @@
 // Escalations that come too early, and notifications that an acknowledgement should have stopped.
-import { containing, covers, type Interval, union, without } from '../../checks/intervals.ts';
+import { covers, type Interval, overlaps, union, without } from '../../checks/intervals.ts';
 import { ESCALATION_INTEGRATIONS } from '../configuration.ts';
 import type { Delivery } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
@@ -52,7 +52,10 @@ function wrongEscalation(
   const { atMs } = delivery;
   const message = `${describeDelivery(delivery)} escalates ${alert.id}`;
   const { escalateAfterMs = Infinity } = evidence.plan.settings;
-  if (!alert.escalates || longestTimerMs(evidence, alert, atMs) < (level + 1) * escalateAfterMs) {
+  if (
+    !alert.escalates ||
+    longestTimerMs(evidence, alert, delivery) < (level + 1) * escalateAfterMs
+  ) {
     const isPartitioned = evidence.conditions.isPartitioned([atMs, atMs]);
     return [
       { kind: 'early escalation', atMs, message, cause: isPartitioned ? 'partition' : undefined },
@@ -83,20 +86,24 @@ function correctsResolution(
 }
 
 /** The most that the escalation timer can show. It pauses during silences, and survives a flap between two flushes. */
-function longestTimerMs({ conditions }: Evidence, alert: AlertHistory, atMs: number): number {
+function longestTimerMs({ conditions }: Evidence, alert: AlertHistory, delivery: Delivery): number {
+  const { atMs } = delivery;
   const episodes = union(
     alert.firing.possibly.map(([fromMs, toMs]): Interval => [
       fromMs,
       conditions.deadlineMs(conditions.replicatedMs(toMs)),
     ]),
   );
-  const [startMs] = containing(episodes, atMs) ?? [atMs];
+  // The alert may have resolved during the peer wait.
+  const flushMs = conditions.earliestFlushMs(delivery);
+  const [startMs, endMs] = episodes.find((each) => overlaps(each, [flushMs, atMs])) ?? [atMs, atMs];
   // The timer notices a silence at the next flush that contains the alert.
   const paused = alert.silenced.certainly.map(([fromMs, toMs]): Interval => [
     Math.max(fromMs, startMs) + conditions.flushDelayMs,
     toMs,
   ]);
-  return without([startMs, atMs], union(paused)).reduce((sum, [from, to]) => sum + to - from, 0);
+  const running = without([startMs, Math.min(endMs, atMs)], union(paused));
+  return running.reduce((sum, [from, to]) => sum + to - from, 0);
 }
 
 /** Any ready replica must accept the acknowledgement of a firing alert. */

@@ -154,6 +154,10 @@ export class Conditions {
     ].sort(([aMs], [bMs]) => aMs - bMs);
   }
 
+  isSlowForAllReplicas(atMs: number): boolean {
+    return overlapsAny([atMs, atMs], this.#forAllReplicas('receiver is slow'));
+  }
+
   #forAllReplicas(kind: ReceiverFault['kind']): Interval[] {
     return faultPeriods(this.#plan, (fault) => fault.kind === kind && fault.replica === undefined);
   }

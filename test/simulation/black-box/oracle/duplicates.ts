@@ -1,5 +1,5 @@
 // Notifications that tell a receiver nothing new.
-import type { Delivery } from '../observations.ts';
+import type { Delivery, ReceiverRequest } from '../observations.ts';
 import { acknowledgedMs, isUnreplicated } from './acknowledgements.ts';
 import { REPLICATION_MS } from './conditions.ts';
 import { describeDelivery, type Evidence } from './evidence.ts';
@@ -85,12 +85,21 @@ function causeOf(
   );
   if (isPartitioned) return 'partition';
   // After two requests have overlapped, the receiver's state is unknown and is sent again.
-  const isSlow = overtakes(delivery, previous) || overtakes(previous, earlier.at(-2));
+  const isSlow =
+    overtakes(delivery, previous) ||
+    overtakes(previous, earlier.at(-2)) ||
+    evidence.rejections.some((each) => differs(each, previous) && overtakes(previous, each));
   return isSlow ? 'slow response' : undefined;
 }
 
+/** Whether two requests give one receiver different states of one group. */
+function differs(a: ReceiverRequest, b: ReceiverRequest): boolean {
+  const isSameTarget = a.integration === b.integration && a.groupKey === b.groupKey;
+  return isSameTarget && String(a.firing) !== String(b.firing);
+}
+
 /** Whether a replica sent after it had waited in vain for the response to a peer's request. */
-function overtakes(delivery: Delivery, pending: Delivery | undefined): boolean {
+function overtakes(delivery: Delivery, pending: ReceiverRequest | undefined): boolean {
   return (
     pending?.closedMs !== undefined &&
     pending.replica !== delivery.replica &&

@@ -1,10 +1,17 @@
 // Lost and late notifications. These checks tolerate nothing.
-import { overlapsAny, type Interval, without } from '../../checks/intervals.ts';
+import { covers, overlapsAny, type Interval, union, without } from '../../checks/intervals.ts';
 import { clockTime } from '../../timeline.ts';
 import { ESCALATION_INTEGRATIONS, TEAM_INTEGRATIONS } from '../configuration.ts';
+import type { Delivery } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
 import { deliveriesOf, type Evidence, shownFiring } from './evidence.ts';
 import type { Finding } from './finding.ts';
+
+interface Subject {
+  readonly integration: string;
+  readonly id: string;
+  readonly status: 'firing' | 'resolved';
+}
 
 export function checkMissing(evidence: Evidence): Finding[] {
   return evidence.alerts.flatMap((alert) => [
@@ -21,21 +28,52 @@ export function checkMissing(evidence: Evidence): Finding[] {
 
 /** Reports each period in which a receiver showed the wrong state past the deadline, while it accepted requests. */
 function overdue(
-  { conditions, plan }: Evidence,
-  integration: string,
+  evidence: Evidence,
+  { integration, id, status }: Subject,
   wrong: readonly Interval[],
-  subject: string,
   isDeliveredAt: (atMs: number) => boolean,
 ): Finding[] {
+  const { conditions, plan } = evidence;
+  const outages = union([
+    ...conditions.receiverOutages(integration),
+    ...slowRejections(evidence, { integration, id, status }),
+  ]);
   return wrong.flatMap((period): Finding[] => {
-    const missed = without(period, conditions.receiverOutages(integration)).find(
+    const missed = without(period, outages).find(
       ([fromMs, toMs]) => conditions.deadlineMs(fromMs) < Math.min(toMs, plan.endMs),
     );
     if (missed === undefined) return [];
-    const message = `${integration} was not notified of ${subject}, pending since ${clockTime(period[0])}`;
+    const message = `${integration} was not notified of ${status} ${id}, pending since ${clockTime(period[0])}`;
     const kind = isDeliveredAt(period[1]) ? 'late' : 'lost';
     return [{ kind, atMs: conditions.deadlineMs(missed[0]), message }];
   });
+}
+
+/** While a receiver that is slow for every replica takes its time to reject the notification, no replica can do better. */
+function slowRejections(
+  { rejections, conditions }: Evidence,
+  { integration, id, status }: Subject,
+): Interval[] {
+  return rejections
+    .filter((each) => each.integration === integration && each[status].includes(id))
+    .filter(({ atMs }) => conditions.isSlowForAllReplicas(atMs))
+    .map(({ atMs, closedMs = atMs }) => [atMs, closedMs]);
+}
+
+/** After a partitioned replica has resolved an alert falsely, no replica knows that a correction is due. */
+function unnoticedResolutions(
+  { conditions, posts }: Evidence,
+  deliveries: readonly Delivery[],
+  { id, firing }: AlertHistory,
+): Interval[] {
+  return deliveries
+    .filter(({ resolved, atMs }) => resolved.includes(id) && covers(firing.certainly, [atMs, atMs]))
+    .map(({ replica, atMs }) => {
+      const told = posts.find(
+        (each) => each.id === id && each.replica === replica && (each.acceptedMs ?? 0) > atMs,
+      );
+      return [atMs, Math.min(conditions.replicatedMs(atMs), told?.acceptedMs ?? Infinity)];
+    });
 }
 
 function unmuted({ notifiable, silenced }: AlertHistory): Interval[] {
@@ -48,9 +86,11 @@ function missingFiring(
   integration: string,
   due = unmuted(alert),
 ): Finding[] {
-  const shown = shownFiring(deliveriesOf(evidence, integration, alert.id), alert.id);
-  const wrong = due.flatMap((period) => without(period, shown));
-  return overdue(evidence, integration, wrong, `firing ${alert.id}`, (atMs) =>
+  const deliveries = deliveriesOf(evidence, integration, alert.id);
+  const shown = shownFiring(deliveries, alert.id);
+  const excluded = union([...shown, ...unnoticedResolutions(evidence, deliveries, alert)]);
+  const wrong = due.flatMap((period) => without(period, excluded));
+  return overdue(evidence, { integration, id: alert.id, status: 'firing' }, wrong, (atMs) =>
     shown.some(([fromMs]) => fromMs === atMs),
   );
 }
@@ -115,7 +155,7 @@ function missingResolved(evidence: Evidence, alert: AlertHistory, integration: s
       const flushedMs = Math.max(fromMs, outage?.[1] ?? 0) + conditions.failoverMs;
       return !overlapsAny([Math.min(endedMs, fromMs), flushedMs], alert.silenced.possibly);
     });
-  return overdue(evidence, integration, wrong, `resolved ${alert.id}`, (atMs) =>
+  return overdue(evidence, { integration, id: alert.id, status: 'resolved' }, wrong, (atMs) =>
     shown.some(([, toMs]) => toMs === atMs && toMs < Infinity),
   );
 }

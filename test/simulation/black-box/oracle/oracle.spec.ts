@@ -52,7 +52,7 @@ const CORRECT = [
 function findings(
   deliveries: readonly Delivery[],
   changes: Partial<BlackBoxPlan> = {},
-  downtimes: Observations['downtimes'] = [],
+  rest: Partial<Observations> = {},
 ): string[] {
   const base = makeBlackBoxPlan(1, new SeededRandom(1), { only: [] });
   const plan: BlackBoxPlan = {
@@ -77,7 +77,9 @@ function findings(
     posts: [post(100, true), post(400, false)],
     acknowledgements: [{ ids: [ID], replica: 0, sentMs: 190 * SECOND, response }],
     deliveries: deliveries.toSorted((a, b) => a.atMs - b.atMs),
-    downtimes,
+    rejections: [],
+    downtimes: [],
+    ...rest,
   }).map(({ kind, cause }) => (cause === undefined ? kind : `${kind} (${cause})`));
 }
 
@@ -161,16 +163,48 @@ describe('the oracle', () => {
     expect(findings(sentAt(300), { faults: [limit, lost] })).toContain('late');
   });
 
+  it('suspends a deadline during a slow rejection only if every replica gets slow responses', () => {
+    const period = { kind: 'receiver is slow', atMs: 90 * SECOND, forMs: 80 * SECOND } as const;
+    const rejections = [{ ...FIRING, closedMs: 135 * SECOND }];
+    const late = CORRECT.map((each) =>
+      each === FIRING ? delivery('team/0', 180, 'firing') : each,
+    );
+    const faults = (replica?: number): Fault[] => [{ ...period, replica }];
+    expect(findings(late, { faults: faults() }, { rejections })).toEqual([]);
+    expect(findings(late, { faults: faults() })).toContain('late');
+    expect(findings(late, { faults: faults(1) }, { rejections })).toContain('late');
+  });
+
+  it('tolerates a resend after a takeover from a rejected request only if the two differ', () => {
+    const pending = { replica: 0, closedMs: 112 * SECOND };
+    const judged = (status: 'firing' | 'resolved'): string[] => {
+      const rejections = [{ ...delivery('team/0', 104, status), ...pending }];
+      return findings(add('team/0', 115, 'firing'), {}, { rejections });
+    };
+    expect(judged('resolved')).toEqual(['duplicate (slow response)']);
+    expect(judged('firing')).toEqual(['duplicate']);
+  });
+
+  it("expects the correction of an isolated replica's false resolution once the partition heals", () => {
+    const faults: Fault[] = [{ kind: 'partition', side: [1], atMs: 115_000, forMs: 100_000 }];
+    const correctedAt = (seconds: number): string[] =>
+      findings([...add('team/0', 140, 'resolved'), delivery('team/0', seconds, 'firing')], {
+        faults,
+      });
+    expect(correctedAt(250)).toEqual(['falsely resolved (partition)']);
+    expect(correctedAt(320)).toContain('late');
+  });
+
   it('tolerates a duplicate during a database outage only after a start with an empty disk', () => {
     const faults: Fault[] = [
       { kind: 'database is down', replica: undefined, atMs: 80 * SECOND, forMs: 60 * SECOND },
     ];
     const deliveries = [...CORRECT, delivery('team/0', 115, 'firing')];
     const restart = { replica: 1, kind: 'rollout', fromMs: 85_000, toMs: 95_000 } as const;
-    expect(findings(deliveries, { faults }, [restart])).toEqual(['duplicate']);
-    expect(findings(deliveries, { faults }, [{ ...restart, emptyStartMs: 90_000 }])).toEqual([
-      'duplicate (partition)',
-    ]);
+    expect(findings(deliveries, { faults }, { downtimes: [restart] })).toEqual(['duplicate']);
+    expect(
+      findings(deliveries, { faults }, { downtimes: [{ ...restart, emptyStartMs: 90_000 }] }),
+    ).toEqual(['duplicate (partition)']);
   });
 
   it('tolerates a duplicate during a partition, but no lost page', () => {
@@ -181,6 +215,6 @@ describe('the oracle', () => {
 
   it('expects the page from a peer when the replica that accepted the alert crashes', () => {
     const crash = { kind: 'crash', replica: 0, fromMs: 101 * SECOND, toMs: Infinity } as const;
-    expect(findings(omit(FIRING, RESOLVED), {}, [crash])).toContain('lost');
+    expect(findings(omit(FIRING, RESOLVED), {}, { downtimes: [crash] })).toContain('lost');
   });
 });
