@@ -239,6 +239,17 @@ describe('a source', () => {
     expect((await respondedAtMs) - postedAtMs).toBe(1000);
   });
 
+  it('keeps its times on a peer that gets the alert late', async () => {
+    await startCluster();
+    cluster.network.fault = () => 'lose-batch';
+    await postToSource(a, PROBLEM);
+    await cluster.advance(5000);
+    cluster.network.fault = () => 'none';
+    await cluster.advance(5000);
+    const [posted, shared] = [a, b].map(({ firing: [alert] }) => alert?.endsAtMs);
+    expect(shared).toBe(posted);
+  });
+
   it('can resolve an alert at a replica that has not seen it fire', async () => {
     await startCluster();
     await partition('a', async () => {

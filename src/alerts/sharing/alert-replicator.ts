@@ -31,7 +31,7 @@ const COPIES_PER_MESSAGE_CHARS = 512 * 1024;
 
 export interface AlertReplicatorOptions {
   readonly alerts: SharedAlerts;
-  readonly link: Pick<PeerLink, 'channel' | 'peers'>;
+  readonly link: Pick<PeerLink, 'channel' | 'peers' | 'clockOffsetMs'>;
   /** Whether this replica has every alert that its peers have. */
   readonly isInformed: () => boolean;
   readonly clock: Clock;
@@ -178,7 +178,7 @@ export class AlertReplicator {
       this.#disabledPeers.delete(peer);
       pages ??= response.pages;
       isPeerInformed &&= response.isInformed === true;
-      await this.#fetchDifferences(peer, response, this.#options.clock.now());
+      await this.#fetchDifferences(peer, response, this.#skewMs(peer));
     }
     // Some of this peer's alerts may be on their way from other peers.
     await Promise.allSettled(this.#fetches);
@@ -190,9 +190,9 @@ export class AlertReplicator {
     const summaries = this.#summariesOf(message.query ?? []);
     if (summaries.length > 0) this.#channel.send(peer, this.#encode({ summaries }));
     const { clock } = this.#options;
-    const receivedAtMs = clock.now();
+    const skewMs = this.#skewMs(peer);
     const compare = (): void => {
-      this.#fetchDifferences(peer, message, receivedAtMs).catch((error: unknown) =>
+      this.#fetchDifferences(peer, message, skewMs).catch((error: unknown) =>
         this.#onFailure(peer, error),
       );
     };
@@ -201,7 +201,7 @@ export class AlertReplicator {
   }
 
   async #respond(request: Message, peer: string): Promise<Payload> {
-    this.#mergeCopies(request);
+    this.#mergeCopies(peer, request);
     if (request.resync === true) await this.sync(peer);
     if (request.fetch !== undefined) return this.#copiesOf(request.fetch);
     if (request.page === undefined) return {};
@@ -213,14 +213,14 @@ export class AlertReplicator {
 
   async #fetchDifferences(
     peer: string,
-    { summaries = [], sentAtMs }: Message,
-    receivedAtMs: number,
+    { summaries = [] }: Message,
+    skewMs: number,
   ): Promise<void> {
     const { alerts, clock } = this.#options;
     const nowMs = clock.now();
     const wanted: AlertSummary[] = [];
     for (const summary of summaries) {
-      const theirs = toLocalTime(summary, clockSkewMs(sentAtMs, receivedAtMs), nowMs);
+      const theirs = toLocalTime(summary, skewMs, nowMs);
       if (theirs === undefined || !alerts.compare(theirs)) continue;
       if ((this.#fetching.get(theirs.key) ?? -Infinity) >= theirs.version) continue;
       this.#fetching.set(theirs.key, theirs.version);
@@ -237,7 +237,7 @@ export class AlertReplicator {
         const response = await this.#request(peer, {
           fetch: wanted.slice(at).map(({ key }) => key),
         });
-        this.#mergeCopies(response);
+        this.#mergeCopies(peer, response);
         at += response.fetched ?? wanted.length;
       }
     } catch (error) {
@@ -250,10 +250,13 @@ export class AlertReplicator {
     }
   }
 
-  #mergeCopies({ copies = [], sentAtMs }: Message): void {
-    const { alerts, clock } = this.#options;
-    const skewMs = clockSkewMs(sentAtMs, clock.now());
-    for (const copy of copies) alerts.merge(copy, skewMs);
+  #mergeCopies(peer: string, { copies = [] }: Message): void {
+    const skewMs = this.#skewMs(peer);
+    for (const copy of copies) this.#options.alerts.merge(copy, skewMs);
+  }
+
+  #skewMs(peer: string): number {
+    return clockSkewMs(this.#options.link.clockOffsetMs(peer));
   }
 
   #summariesOf(keys: Iterable<number>): AlertSummary[] {
@@ -287,8 +290,7 @@ export class AlertReplicator {
   }
 
   #encode(payload: Payload): Uint8Array {
-    const { alerts, clock } = this.#options;
-    return encodeMessage({ ...payload, sentAtMs: clock.now(), version: alerts.versionClock });
+    return encodeMessage({ ...payload, version: this.#options.alerts.versionClock });
   }
 
   #decode(data: Uint8Array): Message {

@@ -4,7 +4,7 @@ import { storedIdentity } from '../source-identity.ts';
 
 /** Timestamps closer than this count as equal: each replica fills in missing ones from its own clock. */
 const TIME_TOLERANCE_MS = 1000;
-/** A smaller difference between the send and receive time of a message is attributed to latency. */
+/** A smaller clock offset is attributed to latency. */
 const MAX_LATENCY_MS = 5000;
 
 /** `resolved` by its sender, or `expired` for lack of resends. */
@@ -57,8 +57,8 @@ export function isSameTime(aMs: number, bMs: number): boolean {
 }
 
 /** How far this replica's clock is ahead of the peer's; 0 unless the difference is significant. */
-export function clockSkewMs(sentAtMs: number, nowMs: number): number {
-  return Math.abs(nowMs - sentAtMs) > MAX_LATENCY_MS ? nowMs - sentAtMs : 0;
+export function clockSkewMs(offsetMs: number): number {
+  return Math.abs(offsetMs) > MAX_LATENCY_MS ? offsetMs : 0;
 }
 
 /**

@@ -3,7 +3,7 @@ import type { AlertSummary } from './alert-summary.ts';
 import { decodeMessage, encodeMessage } from './protocol.ts';
 
 const NOW_MS = Date.UTC(2026, 0, 1);
-const HEADER = { sentAtMs: NOW_MS, version: NOW_MS };
+const HEADER = { version: NOW_MS };
 const SUMMARY: AlertSummary = {
   key: 2 ** 52,
   version: NOW_MS,

@@ -83,8 +83,6 @@ const payloadSchema = z.object({
 });
 
 const messageSchema = z.extend(payloadSchema, {
-  /** The sender's wall clock. */
-  sentAtMs: time,
   /** The sender's version clock. */
   version: time,
 });

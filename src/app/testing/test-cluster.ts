@@ -67,7 +67,7 @@ export class TestCluster {
       after: (delayMs, run) => base.after(delayMs, run),
     });
     clock.watch = () => undefined;
-    const { cluster, registry } = this.network.create(name);
+    const { cluster, registry } = this.network.create(name, undefined, clock);
     this.#registries.push(registry);
     const storage = new MemoryStore({ disk, clock, commitMs: () => 0 });
     const app = await createTestApp({

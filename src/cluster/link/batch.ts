@@ -32,6 +32,8 @@ export interface Batch {
   readonly fromSession: number;
   readonly to: string;
   readonly toSession: number;
+  /** The sender's wall clock at this attempt. Its frames may have been queued for much longer. */
+  readonly sentAtMs: number;
   readonly priority: Priority;
   readonly frames: readonly Frame[];
 }
@@ -46,7 +48,7 @@ export function encodeBatch(batch: Batch): Uint8Array {
   const writer = new BinaryWriter();
   writer.string(batch.from).double(batch.fromSession);
   writer.string(batch.to).double(batch.toSession);
-  writer.uint32(PRIORITIES.indexOf(batch.priority));
+  writer.double(batch.sentAtMs).uint32(PRIORITIES.indexOf(batch.priority));
   for (const { kind, sequence, replyTo, channel, data } of batch.frames) {
     writer.uint32(FRAME_KINDS.indexOf(kind)).uint64(sequence).uint64(replyTo);
     writer.string(channel).bytes(data);
@@ -72,6 +74,7 @@ export function decodeBatch(bytes: Uint8Array): Batch {
       fromSession: reader.double(),
       to: reader.string(),
       toSession: reader.double(),
+      sentAtMs: reader.double(),
       priority: readChoice(reader, PRIORITIES),
       frames: readFrames(reader),
     };

@@ -189,6 +189,17 @@ describe.each(TRANSPORTS)('PeerLink over %s', (transport) => {
     expect(a.events).toEqual(['b joined']);
   });
 
+  it('does not count the time that a message was queued as clock offset', async () => {
+    const [a, b] = await startPair();
+    network.fault = () => 'lose-batch';
+    a.bulk.send('b', bytes('delayed'));
+    await advance(30_000);
+    network.fault = () => 'none';
+    await advance(15_000);
+    expect(b.received).toEqual(['delayed']);
+    expect(b.cluster.link.clockOffsetMs('a')).toBeLessThan(100);
+  });
+
   it('reports a partitioned peer as left, then as joined', async () => {
     const [a, b] = await startPair();
     network.isolated.add('b');
@@ -276,6 +287,7 @@ describe.each(TRANSPORTS)('PeerLink over %s', (transport) => {
     const misaddressed = encodeBatch({
       from: 'b',
       fromSession: 1,
+      sentAtMs: 1,
       to: 'predecessor',
       toSession: UNKNOWN_SESSION,
       priority: 'bulk',

@@ -76,6 +76,11 @@ export class PeerLink {
     return [...this.#peers.values()].reduce((sum, peer) => sum + peer.queuedBytes, 0);
   }
 
+  /** How far this replica's wall clock is ahead of the peer's, plus the latency of the peer's latest batch. */
+  clockOffsetMs(peer: string): number {
+    return this.#peers.get(peer)?.clockOffsetMs ?? 0;
+  }
+
   /** Registers a channel. Call it before the cluster starts: earlier messages and peer events are not replayed. */
   channel(name: string, options: ChannelOptions): Channel {
     if (this.#channels.has(name)) throw new Error(`link channel "${name}" is already registered`);
@@ -184,12 +189,13 @@ export class PeerLink {
   }
 
   async #transmit(peer: Peer, priority: Priority, frames: readonly Frame[]): Promise<void> {
-    const { self, transport, logger, metrics } = this.#options;
+    const { self, transport, clock, logger, metrics } = this.#options;
     const batch = encodeBatch({
       from: self,
       fromSession: this.#session,
       to: peer.name,
       toSession: peer.session,
+      sentAtMs: clock.now(),
       priority,
       frames,
     });
@@ -208,13 +214,14 @@ export class PeerLink {
   }
 
   #receive(bytes: Uint8Array): Receipt {
-    const { self } = this.#options;
+    const { self, clock } = this.#options;
     const batch = decodeBatch(bytes);
     if (batch.to !== self) return { accepted: false, reason: `address now belongs to ${self}` };
     const sender = this.#peers.get(batch.from);
     // The sender retries until membership has converged.
     if (sender === undefined) return { accepted: false, reason: 'sender is not a known member' };
     const peer = this.#observeSession(sender, batch.fromSession);
+    peer.clockOffsetMs = clock.now() - batch.sentAtMs;
     peer.resume();
     // Frames for a previous process are skipped. The receipt reveals the restart to the sender.
     if (batch.toSession === this.#session || batch.toSession === UNKNOWN_SESSION)

@@ -49,15 +49,15 @@ export class TestNetwork {
     });
   }
 
-  /** Creates a replica that is not started yet. `meta` applies to gossip only. */
-  create(name: string, meta = OWN_META): TestReplica {
+  /** Creates a replica that is not started yet. `meta` applies to gossip only; `clock` may have another wall time. */
+  create(name: string, meta = OWN_META, clock: Clock = this.clock): TestReplica {
     if (!this.#names.includes(name)) this.#names.push(name);
     const logger = new MemoryLogger();
     const registry = new Registry();
     const peers =
       this.#transport === 'gossip' ? this.#names.map((each) => this.#endpoint(each)) : [];
     const cluster = new Cluster(clusterOptions(name, this.#endpoint(name), peers), {
-      clock: this.clock,
+      clock,
       logger,
       metrics: new ClusterMetrics(registry, name),
       resolver: { addresses: (host) => Promise.resolve([host]) },
