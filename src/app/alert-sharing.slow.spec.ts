@@ -7,12 +7,19 @@ import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
 import { Router } from '../routing/router.ts';
 import { stopApplication } from './lifecycle.ts';
+import type { Files } from './testing/engine.ts';
 import { type ClusterReplica, type ReplicaOptions, TestCluster } from './testing/test-cluster.ts';
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
 const PROBLEM = zabbix({ event_id: '9', event_name: 'Disk' });
 const RECOVERY = { ...PROBLEM, event_value: '0' };
+const SLOW_FLUSHES: Files = {
+  main: `
+route: { receiver: chat, group_by: [alertname], group_wait: 5s, group_interval: 5m }
+receivers: [{ name: chat, webhook_configs: [{ url: 'http://127.0.0.1/' }] }]`,
+  extensions: '',
+};
 
 let cluster: TestCluster;
 let a: ClusterReplica;
@@ -23,8 +30,9 @@ let startsAtMs: number;
 async function startCluster(
   transport: (typeof TRANSPORTS)[number] = 'database',
   optionsOfA: ReplicaOptions = {},
+  files?: Files,
 ): Promise<void> {
-  cluster = new TestCluster(transport);
+  cluster = new TestCluster(transport, files);
   a = await cluster.start('a', optionsOfA);
   b = await cluster.start('b');
   c = await cluster.start('c');
@@ -129,6 +137,24 @@ describe('the replacement of all replicas', () => {
       await cluster.advance(2000);
     }
     await cluster.advance(2 * MINUTE);
+    expect(cluster.notified).toEqual(['Disk firing', 'Disk resolved']);
+  });
+});
+
+describe('an alert that fired and resolved on an isolated replica', () => {
+  it('is notified as resolved if that replica is killed after the partition', async () => {
+    await startCluster('gossip', {}, SLOW_FLUSHES);
+    await cluster.advance(5 * MINUTE);
+    cluster.network.isolated.add('a');
+    await cluster.advance(25_000);
+    send([a], 'Disk', HOUR);
+    while (cluster.notified.length === 0) await cluster.advance(1000);
+    send([a], 'Disk', 0);
+    cluster.network.isolated.clear();
+    while (b.parts.cluster.link.peers.length < 2) await cluster.advance(100);
+    await cluster.advance(1000);
+    await a.kill();
+    await cluster.advance(6 * MINUTE);
     expect(cluster.notified).toEqual(['Disk firing', 'Disk resolved']);
   });
 });

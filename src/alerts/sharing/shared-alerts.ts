@@ -26,7 +26,7 @@ import { Tombstones } from './tombstones.ts';
 /** The version clock ignores peers that are ahead by less, so that most versions equal `updatedAtMs` and cost no memory. */
 export const VERSION_TOLERANCE_MS = 1000;
 
-/** For this long after startup, resolved alerts are fetched too. It outlasts a slow catch-up. */
+/** For this long after startup, resolved alerts are fetched even if their end is known. It outlasts a slow catch-up. */
 const STARTUP_MS = 60_000;
 /** A resolution that takes longer to arrive was held up by a partition, not by an alert storm. */
 const LATE_RESOLUTION_MS = 10_000;
@@ -248,16 +248,17 @@ export class SharedAlerts {
   }
 
   /**
-   * Whether a starting replica lacks this resolved alert. Its resolved notification may still be due, and a rollout
-   * can replace all other replicas within one `group_interval`.
+   * Whether this replica lacks a resolved alert whose notification may still be due, and would be lost with the peer.
+   * A starting replica may have got the tombstone from a record, without ever having had the alert.
    */
-  #isMissedEnd({ key, status, version }: AlertSummary): boolean {
-    return (
-      status === 'resolved' &&
-      this.#options.clock.monotonic() < this.#startupEndMs &&
-      this.held(key) === undefined &&
-      version >= (this.#tombstones.get(key)?.version ?? -Infinity)
-    );
+  #isMissedEnd({ key, status, version, endsAtMs }: AlertSummary): boolean {
+    if (status !== 'resolved') return false;
+    const ours = this.summary(key);
+    if (ours === undefined) return this.held(key) === undefined;
+    if (ours.status === 'firing' || version < ours.version) return false;
+    const isLaterEnd = endsAtMs > ours.endsAtMs && !isSameTime(endsAtMs, ours.endsAtMs);
+    const isStarting = this.#options.clock.monotonic() < this.#startupEndMs;
+    return isLaterEnd || (isStarting && this.held(key) === undefined);
   }
 
   /** A posted alert supersedes every known copy, regardless of clock skew. */
