@@ -130,7 +130,8 @@ describe('an escalation that is acknowledged while it is being flushed', () => {
   });
 
   it('is resolved hours later if its first attempt had an unknown outcome', async () => {
-    const attempt = { key: 'ab', content: '', firing: '', expiryMs: REPEAT };
+    const newlyFiring = [BigInt(`0x${lab.firing('2').alert.labels.fingerprint}`)];
+    const attempt = { key: 'ab', content: '', firing: '', newlyFiring, expiryMs: REPEAT };
     const key = { groupName: target.receiver, integration: target.name, index: 0 };
     await escalate(lab.resolved('1'));
     await log.of(key).markUnconfirmed(lab.flush().groupKey, attempt, lab.clock.now());

@@ -202,17 +202,28 @@ export class DedupStage {
         alerts.every(({ alert, status }) => status === 'resolved' || acknowledged(alert, nowMs)),
     };
     const logReason = dedupReason(last, this.#withoutReported(alerts, hashes, last), rules, nowMs);
-    // An acknowledgement also cancels an escalation that is already being flushed, unless that would lose a resolution.
-    const isNew = logReason === 'first notification' || logReason === 'new alerts added';
-    const isResolutionDue = (each: bigint): boolean =>
-      rules.sendResolved && (isUnconfirmed || (last !== undefined && wasFiring(last, each)));
-    const isEscalationCanceled =
-      isNew &&
-      flush.claimKey !== undefined &&
-      rules.isAcknowledged() &&
-      !hashes.resolved.some(isResolutionDue);
-    const reason = isEscalationCanceled ? 'acknowledged' : logReason;
+    const isCanceled = isCanceledEscalation(
+      { target, flush, hashes },
+      logReason,
+      rules.isAcknowledged,
+    );
+    const reason = isCanceled ? 'acknowledged' : logReason;
     const isFirst = last === undefined || reason === 'first notification';
     return { reason, receiverData: isFirst ? NO_DATA : last.receiverData, last };
   }
+}
+
+/** An acknowledgement also cancels an escalation that is already being flushed, unless that would lose a resolution. */
+function isCanceledEscalation(
+  { target, flush, hashes }: Pick<PendingNotification, 'target' | 'flush' | 'hashes'>,
+  reason: DedupReason,
+  isAcknowledged: () => boolean,
+): boolean {
+  const isNew = reason === 'first notification' || reason === 'new alerts added';
+  if (!isNew || flush.claimKey === undefined || !isAcknowledged()) return false;
+  const { log, integration } = target;
+  const last = log.query(flush.groupKey);
+  const mayShow = (hash: bigint): boolean =>
+    (last !== undefined && wasFiring(last, hash)) || log.isOrphaned(flush.groupKey, hash);
+  return !integration.sendResolved || !hashes.resolved.some(mayShow);
 }

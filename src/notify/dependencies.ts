@@ -26,7 +26,7 @@ export interface IntegrationLogs {
 /** The notification log of one integration, by group key. */
 export interface IntegrationLog {
   query(groupKey: string): LoggedNotification | undefined;
-  /** Whether the receiver still shows an alert as firing that the entry no longer lists. */
+  /** Whether the receiver may show an alert as firing that the entry does not list as firing. */
   isOrphaned(groupKey: string, hash: bigint): boolean;
   /** Visible immediately. Resolves when the entry is on disk or the write failed; never rejects. */
   record(groupKey: string, record: NewLogEntry, nowMs: number): Promise<void>;

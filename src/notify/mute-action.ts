@@ -1,6 +1,7 @@
 import type { LabelSet } from '../labels/label-set.ts';
 import type { FlushedAlert, MuteAction, ReceiverData } from './notifier.ts';
 import { wasFiring } from './dedup-reason.ts';
+import { decodeHashes, encodeHashes } from './log/hash-list.ts';
 import type { MuteResult } from './mute.ts';
 import type { LoggedNotification } from './dependencies.ts';
 
@@ -9,7 +10,6 @@ import type { LoggedNotification } from './dependencies.ts';
  * entry. The value is a concatenation of hexadecimal hashes. Alertmanager peers preserve it.
  */
 const MUTED_FIRING_KEY = 'tocsin_muted';
-const HASH_DIGITS = 16;
 
 /** The alerts of a group that one integration receives, after applying its `mute_action`. */
 export interface AlertSelection {
@@ -92,21 +92,13 @@ export function withMutedFiring(
   if (notifiedFiring.length === 0 && !data.has(MUTED_FIRING_KEY)) return data;
   const updated = new Map(data);
   updated.delete(MUTED_FIRING_KEY);
-  if (notifiedFiring.length > 0)
-    updated.set(
-      MUTED_FIRING_KEY,
-      notifiedFiring.map((id) => id.toString(16).padStart(HASH_DIGITS, '0')).join(''),
-    );
+  if (notifiedFiring.length > 0) updated.set(MUTED_FIRING_KEY, encodeHashes(notifiedFiring));
   return updated;
 }
 
 const NO_HASHES: ReadonlySet<bigint> = new Set();
 
 function mutedFiringOf({ receiverData }: LoggedNotification): ReadonlySet<bigint> {
-  const text = receiverData.get(MUTED_FIRING_KEY);
-  if (typeof text !== 'string' || !/^([0-9a-f]{16})+$/.test(text)) return NO_HASHES;
-  const found = new Set<bigint>();
-  for (let at = 0; at < text.length; at += HASH_DIGITS)
-    found.add(BigInt(`0x${text.slice(at, at + HASH_DIGITS)}`));
-  return found;
+  const value = receiverData.get(MUTED_FIRING_KEY);
+  return value === undefined ? NO_HASHES : new Set(decodeHashes(value));
 }

@@ -20,11 +20,11 @@ export function notifiedFiring(
   groupKey: string,
   hash: PipelineDependencies['hash'],
 ): NotifiedFiring {
-  const all = targets.flatMap(({ log }) => log.query(groupKey) ?? []);
-  const entries = all.filter(({ firing }) => firing.length > 0);
+  const entries = targets
+    .flatMap(({ log }) => log.query(groupKey) ?? [])
+    .filter(({ firing }) => firing.length > 0);
   const tests = entries.map(notifiedFiringPredicate);
   const times = entries.map(({ timestampMs }) => timestampMs);
-  const isUnconfirmed = all.some(({ unconfirmed }) => unconfirmed !== undefined);
   const count = (labels: LabelSet): number => {
     if (entries.length === 0) return 0;
     const id = hash(labels);
@@ -35,8 +35,6 @@ export function notifiedFiring(
     sinceMs: times.length === 0 ? undefined : Math.min(...times),
     count,
     mayShow: (labels) =>
-      isUnconfirmed ||
-      count(labels) > 0 ||
-      targets.some(({ log }) => log.isOrphaned(groupKey, hash(labels))),
+      count(labels) > 0 || targets.some(({ log }) => log.isOrphaned(groupKey, hash(labels))),
   };
 }

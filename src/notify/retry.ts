@@ -4,10 +4,12 @@ import type { Logger } from '../base/logger.ts';
 import type { Notification, NotificationReason, SendFailure, SendResult } from './notifier.ts';
 import { AttemptClaim } from './attempt-claim.ts';
 import type { Decision, DedupStage } from './dedup.ts';
+import { wasFiring } from './dedup-reason.ts';
 import type { FailureTracker } from './failure-tracker.ts';
 import { shouldNotify, type Muters } from './flush.ts';
 import { identifyAttempt } from './idempotency.ts';
 import { traceLogEntry } from './log-evidence.ts';
+import { MAX_POSSIBLY_FIRING } from './log/possibly-firing.ts';
 import { firingDigest, type UnconfirmedAttempt } from './log/unconfirmed.ts';
 import {
   expiryMsOf,
@@ -187,11 +189,14 @@ class RetryLoop {
 
   /** What the log must note if the outcome of sending `notification` is unknown. */
   #describe({ alerts }: Notification): UnconfirmedAttempt {
-    const pending = this.#current;
+    const { target, flush, hashes } = this.#current;
+    const last = target.log.query(flush.groupKey);
+    const unlisted = hashes.firing.filter((hash) => last === undefined || !wasFiring(last, hash));
     return {
-      ...identifyAttempt(pending, alerts),
-      firing: firingDigest(pending.hashes.firing),
-      expiryMs: expiryMsOf(pending.flush),
+      ...identifyAttempt(this.#current, alerts),
+      firing: firingDigest(hashes.firing),
+      newlyFiring: unlisted.slice(0, MAX_POSSIBLY_FIRING),
+      expiryMs: expiryMsOf(flush),
     };
   }
 
@@ -301,11 +306,13 @@ class RetryLoop {
     const { target, flush } = this.#initial;
     const entry = target.log.query(flush.groupKey);
     if (entry === undefined || entry.timestampMs <= this.#attemptedAtMs) return undefined;
+    const listed = new Set(this.#current.hashes.firing);
     // Empty content matches no notification, so the next one gets a new idempotency key.
     return {
       ...this.#describe(this.#notification),
       content: '',
       firing: firingDigest(entry.firing),
+      newlyFiring: [...entry.firing].filter((hash) => !listed.has(hash)),
     };
   }
 

@@ -70,6 +70,15 @@ describe('after an attempt with an unknown outcome', () => {
     expect(await send(SENT, lab.resolved('1'))).toEqual([]);
   });
 
+  it('resolves an alert that only that attempt listed, even after a later notification', async () => {
+    await send(SENT, lab.firing('1'));
+    await send(UNKNOWN, lab.firing('1'), lab.firing('2'));
+    await send(SENT, lab.resolved('1'));
+    log = replicate();
+    expect((await send(SENT, lab.resolved('2'))).map(instances)).toEqual([['2:resolved']]);
+    expect(await send(SENT, lab.resolved('2'))).toEqual([]);
+  });
+
   it('sends nothing extra if the failure was a definite rejection', async () => {
     await send(SENT, lab.firing('1'));
     await send(failing(true), lab.resolved('1'));

@@ -40,5 +40,6 @@ export function concurrentAttempt(
   if (typeof previousNs === 'bigint' && previousNs >= loser.timestampNs) return undefined;
   // Empty content matches no notification, so the next one gets a new idempotency key.
   const identity = { key: loser.timestampNs.toString(16), content: '' };
-  return { ...identity, firing: firingDigest(loser.firing), expiryMs: 0 };
+  // `OrphanedAlerts` already has the loser's alerts.
+  return { ...identity, firing: firingDigest(loser.firing), newlyFiring: [], expiryMs: 0 };
 }

@@ -2,11 +2,11 @@
 // still hold a resolved alert that a peer reported before that. In a cluster, the receiver data
 // therefore carries the resolutions of earlier notifications.
 import type { LogRecord } from '../../state/records/records.ts';
+import { decodeHashes, encodeHashes } from './hash-list.ts';
 
 /** The value is a comma-separated list of `timestampMs:hashes`, with concatenated hexadecimal hashes. */
 const EARLIER_RESOLUTIONS_KEY = 'tocsin_resolved';
 const BATCH = /(\d{1,15}):((?:[0-9a-f]{16})+)/g;
-const HASH_DIGITS = 16;
 
 /** Covers the 15 minutes for which Prometheus resends a resolved alert, and a replica's restart. */
 export const RESOLUTION_RETENTION_MS = 3_600_000;
@@ -27,9 +27,8 @@ export function earlierResolutions({
   const text = receiverData.get(EARLIER_RESOLUTIONS_KEY);
   const resolutions = new Map<bigint, number>();
   if (typeof text !== 'string') return resolutions;
-  for (const [, timestampMs, hashes = ''] of text.matchAll(BATCH))
-    for (let at = 0; at < hashes.length; at += HASH_DIGITS)
-      resolutions.set(BigInt(`0x${hashes.slice(at, at + HASH_DIGITS)}`), Number(timestampMs));
+  for (const [, timestampMs, hashes] of text.matchAll(BATCH))
+    for (const hash of decodeHashes(hashes)) resolutions.set(hash, Number(timestampMs));
   return resolutions;
 }
 
@@ -64,8 +63,8 @@ function allResolutions(entry: Entry): Resolution[] {
 
 function encode(resolutions: readonly Resolution[]): string {
   const batches = Map.groupBy(resolutions, ([, atMs]) => atMs);
-  return Array.from(batches, ([atMs, batch]) => {
-    const hashes = batch.map(([hash]) => hash.toString(16).padStart(HASH_DIGITS, '0'));
-    return `${atMs}:${hashes.join('')}`;
-  }).join(',');
+  return Array.from(
+    batches,
+    ([atMs, batch]) => `${atMs}:${encodeHashes(batch.map(([hash]) => hash))}`,
+  ).join(',');
 }

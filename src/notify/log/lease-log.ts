@@ -5,6 +5,7 @@ import type { Logger } from '../../base/logger.ts';
 import type { LeaseLog } from '../../cluster/claims/lease.ts';
 import { type LogReceiverRecord, msToNs } from '../../state/records/records.ts';
 import { decodeMeshEntry, encodeMeshEntry } from '../../state/records/wire/mesh-entry.ts';
+import { decodeHashes, encodeHashes } from './hash-list.ts';
 import type { NotificationLog, ReceiverLog } from './notification-log.ts';
 import type { UnconfirmedAttempt } from './unconfirmed.ts';
 
@@ -13,6 +14,7 @@ const attemptSchema = z.object({
   key: z.string().check(z.regex(/^[0-9a-f]{1,64}$/)),
   content: z.string(),
   firing: z.string(),
+  newlyFiring: z.string(),
   expiryMs: z.number().check(z.positive()),
   /** The version of the sender's log entry when the attempt began. */
   afterNs: z.string().check(z.regex(/^-?\d{1,20}$/)),
@@ -27,7 +29,8 @@ export function leaseKeyOf(
 }
 
 export function encodeAttempt(attempt: UnconfirmedAttempt, afterNs = 0n): string {
-  return JSON.stringify({ ...attempt, afterNs: `${afterNs}` });
+  const newlyFiring = encodeHashes(attempt.newlyFiring);
+  return JSON.stringify({ ...attempt, newlyFiring, afterNs: `${afterNs}` });
 }
 
 /** Exchanges log entries with a replica that is about to send, and notes lapsed leases in the log. */
@@ -60,7 +63,8 @@ export class NotificationLeaseLog implements LeaseLog {
   lapsed(key: string, encodedAttempt: string): void {
     try {
       const { log, groupKey } = this.#locate(key);
-      const { afterNs, ...attempt } = attemptSchema.parse(JSON.parse(encodedAttempt));
+      const { afterNs, newlyFiring, ...rest } = attemptSchema.parse(JSON.parse(encodedAttempt));
+      const attempt = { ...rest, newlyFiring: decodeHashes(newlyFiring) };
       // A newer entry already holds the outcome, or supersedes it.
       if ((log.query(groupKey)?.timestampNs ?? 0n) > BigInt(afterNs)) return;
       this.#logger.debug('peer lease lapsed; the outcome of its attempt is unknown', {

@@ -8,12 +8,8 @@ import {
   encodeMeshEntry,
   logRecordKey,
 } from '../../state/records/wire/mesh-entry.ts';
-import {
-  type LogJournal,
-  NotificationLog,
-  type ReceiverLog,
-  type SentNotification,
-} from './notification-log.ts';
+import { type LogJournal, NotificationLog, type ReceiverLog } from './notification-log.ts';
+import type { SentNotification } from './log-entry.ts';
 import { NotificationLogMetrics } from './notification-log.metrics.ts';
 
 const RETENTION = 100;

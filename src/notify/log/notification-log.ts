@@ -12,56 +12,19 @@ import {
 } from '../../state/records/records.ts';
 import { ReplicatedMap } from '../../state/records/replicated-map.ts';
 import { compareLogContent } from './compare-content.ts';
-import { concurrentAttempt, withPredecessor } from './concurrent-entries.ts';
+import { concurrentAttempt } from './concurrent-entries.ts';
 import { versionAfter } from './entry-version.ts';
+import {
+  entryOf,
+  type LogEntry,
+  type SentNotification,
+  successorData,
+  unconfirmedData,
+} from './log-entry.ts';
 import type { NotificationLogMetrics } from './notification-log.metrics.ts';
 import { OrphanedAlerts } from './orphaned-alerts.ts';
-import {
-  type AttemptIdentity,
-  firingDigest,
-  readUnconfirmed,
-  type UnconfirmedAttempt,
-  withoutUnconfirmed,
-  withUnconfirmed,
-} from './unconfirmed.ts';
-
-/** State that an integration stores per group. A bigint is an int64. */
-export type ReceiverData = LogRecord['receiverData'];
-
-/**
- * An integration's last notification of a group. Hashes come from `createAlertHash` and are sorted.
- * The record's nanosecond times are from the sender's clock and equal on all replicas; the
- * millisecond times are their local equivalents.
- */
-export interface LogEntry extends LogRecord {
-  /**
-   * Send time, corrected for clock steps. Never later than when this process received the entry.
-   */
-  readonly timestampMs: number;
-  readonly expiresAtMs: number;
-  /** The real send time, if the entry was later renewed without a notification. */
-  readonly notifiedAtMs?: number;
-  /** The latest attempt since this notification whose outcome is unknown. */
-  readonly unconfirmed?: AttemptIdentity;
-}
-
-/**
- * Receiver data keys of a renewed entry: its timestamp and the real send time, in nanoseconds.
- * Alertmanager copies receiver data when it notifies; a timestamp that no longer matches the
- * entry's shows that both values are stale.
- */
-const RENEWED_AT = 'tocsin_renewed';
-const NOTIFIED_AT = 'tocsin_notified';
-
-export interface SentNotification {
-  readonly firing: readonly bigint[];
-  readonly resolved: readonly bigint[];
-  readonly receiverData: ReceiverData;
-  /** See `LogEntry`. */
-  readonly notifiedAtMs?: number;
-  /** Lifetime of the entry, capped by the retention. 0 means the full retention. */
-  readonly expiryMs: number;
-}
+import { possiblyFiring } from './possibly-firing.ts';
+import { firingDigest, type UnconfirmedAttempt } from './unconfirmed.ts';
 
 export type LogJournal = Pick<RecordJournal<LogRecord, LogRecordId>, 'keep' | 'remove'>;
 
@@ -118,9 +81,12 @@ export class ReceiverLog {
     return entry;
   }
 
-  /** Whether a peer's entry has displaced the one that listed this alert as firing. */
+  /** Whether a displaced entry or an attempt with an unknown outcome listed this alert as firing. */
   isOrphaned(groupKey: string, hash: bigint): boolean {
-    return this.#orphans.has(groupKey, hash);
+    return (
+      this.#orphans.has(groupKey, hash) ||
+      possiblyFiring(this.#entries.get(groupKey)).includes(hash)
+    );
   }
 
   /**
@@ -130,14 +96,10 @@ export class ReceiverLog {
   async record(groupKey: string, sent: SentNotification, nowMs: number): Promise<void> {
     const { retentionMs, recorded } = this.#options;
     const { expiryMs } = sent;
-    const previousNs = this.#entries.get(groupKey)?.timestampNs;
-    const timestampNs = versionAfter(previousNs, msToNs(nowMs));
+    const previous = this.#entries.get(groupKey);
+    const timestampNs = versionAfter(previous?.timestampNs, msToNs(nowMs));
     const expiresAtMs = nowMs + (expiryMs > 0 ? Math.min(expiryMs, retentionMs) : retentionMs);
-    const receiverData = withPredecessor(
-      withoutUnconfirmed(sent.receiverData),
-      timestampNs,
-      previousNs,
-    );
+    const receiverData = successorData(sent, timestampNs, previous);
     const entry: LogEntry = {
       groupKey,
       receiver: this.#receiver,
@@ -148,14 +110,7 @@ export class ReceiverLog {
       receiverData,
       expiresAtNs: msToNs(expiresAtMs),
       expiresAtMs,
-      ...(sent.notifiedAtMs !== undefined && {
-        notifiedAtMs: sent.notifiedAtMs,
-        receiverData: new Map([
-          ...receiverData,
-          [RENEWED_AT, timestampNs],
-          [NOTIFIED_AT, msToNs(sent.notifiedAtMs)],
-        ]),
-      }),
+      ...(sent.notifiedAtMs !== undefined && { notifiedAtMs: sent.notifiedAtMs }),
     };
     this.#entries.set(entry);
     this.#orphans.notified(entry);
@@ -182,16 +137,12 @@ export class ReceiverLog {
     if (isRedundant) return;
     const timestampNs = last.timestampNs + 1n;
     const expiresAtMs = Math.max(last.expiresAtMs, nowMs + lifetimeMs);
-    const data =
-      last.notifiedAtMs === undefined
-        ? last.receiverData
-        : new Map([...last.receiverData, [RENEWED_AT, timestampNs]]);
     const entry: LogEntry = {
       ...last,
       timestampNs,
       expiresAtMs,
       expiresAtNs: msToNs(expiresAtMs),
-      receiverData: withUnconfirmed(data, timestampNs, attempt),
+      receiverData: unconfirmedData(last, timestampNs, attempt),
       unconfirmed: { key: attempt.key, content: attempt.content },
     };
     this.#entries.set(entry);
@@ -372,18 +323,4 @@ function sorted(hashes: readonly bigint[]): BigUint64Array {
   if (hashes.length === 0) return NO_HASHES;
   const array = new BigUint64Array(hashes);
   return array.length === 1 ? array : array.sort();
-}
-
-/** Clamps future timestamps, which come from a skewed clock: the send happened in the past. */
-function entryOf(record: LogRecord, nowMs: number): LogEntry {
-  const notifiedNs = record.receiverData.get(NOTIFIED_AT);
-  const unconfirmed = readUnconfirmed(record);
-  return {
-    ...record,
-    ...(unconfirmed !== undefined && { unconfirmed }),
-    timestampMs: Math.min(nsToMs(record.timestampNs), nowMs),
-    expiresAtMs: nsToMs(record.expiresAtNs),
-    ...(record.receiverData.get(RENEWED_AT) === record.timestampNs &&
-      typeof notifiedNs === 'bigint' && { notifiedAtMs: Math.min(nsToMs(notifiedNs), nowMs) }),
-  };
 }

@@ -22,6 +22,8 @@ export interface AttemptIdentity {
 export interface UnconfirmedAttempt extends AttemptIdentity {
   /** See `firingDigest`. */
   readonly firing: string;
+  /** The alerts that the receiver may now show as firing, although the log entry does not list them. */
+  readonly newlyFiring: readonly bigint[];
   /** Minimum lifetime of the note. */
   readonly expiryMs: number;
 }

@@ -208,7 +208,7 @@ export class GroupFlusher {
     this.#escalator?.onFlush(running, flush);
     const alertsNow = (): readonly FlushedAlert[] => {
       // A peer may have escalated more alerts in the meantime. Their resolution must be sent too.
-      this.#escalator?.escalationGroups.syncFromLog(running);
+      this.#escalator?.escalationGroups.syncFromLog(running, clock.now());
       running.flusher.#hooks.beforeSnapshot(running);
       return group.refresh(clock.now());
     };

@@ -23,7 +23,7 @@ export function restoreGroups(
   const restored = createSavedGroups(context, groups);
   context.accept(alerts);
   for (const running of [...registry.index.values()])
-    escalator?.escalationGroups.syncFromLog(running);
+    escalator?.escalationGroups.syncFromLog(running, nowMs);
   for (const alert of partlyNotified.size > 0 ? alerts : [])
     dropFromNotifiedGroups(registry, alert, partlyNotified.get(alert.labels.fingerprint));
 

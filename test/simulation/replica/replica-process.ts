@@ -18,7 +18,8 @@ import type { Acknowledgement } from '../../../src/muting/acknowledgements/ackno
 import { Acknowledgements } from '../../../src/muting/acknowledgements/acknowledgements.ts';
 import { Silences } from '../../../src/muting/silences/silences.ts';
 import type { Integration, Notifier } from '../../../src/notify/notifier.ts';
-import { type LogEntry, NotificationLog } from '../../../src/notify/log/notification-log.ts';
+import type { LogEntry } from '../../../src/notify/log/log-entry.ts';
+import { NotificationLog } from '../../../src/notify/log/notification-log.ts';
 import type { LogRecord } from '../../../src/state/records/records.ts';
 import { logRecordKey } from '../../../src/state/records/wire/mesh-entry.ts';
 import type { MemoryDisk } from '../../../src/state/testing/memory-store.ts';

@@ -1,4 +1,4 @@
-import { expect, it } from '@jest/globals';
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
 import { MemoryLogger } from '../../../base/testing/memory-logger.ts';
 import type { Flush, FlushReport } from '../../../notify/flush.ts';
@@ -21,13 +21,22 @@ const PHONE: EscalationRule = {
   repeatIntervalMs: undefined,
 };
 
-it('includes the alerts that a peer escalated during the peer wait', async () => {
-  const fixture = new DispatcherFixture();
+let fixture: DispatcherFixture;
+let dispatcher: Dispatcher;
+/** The instances that the log lists for the phone, and those of an attempt with an unknown outcome. */
+let notified: Set<string>;
+let unconfirmed: Set<string>;
+/** The phone's flushes. */
+let flushes: Flush[];
+
+beforeEach(() => {
+  fixture = new DispatcherFixture();
   const { clock } = fixture;
   const tree = new RouteTree(aRoute(ROUTE));
-  const notified = new Set<string>();
-  const flushes: Flush[] = [];
-  const dispatcher = new Dispatcher({
+  notified = new Set();
+  unconfirmed = new Set();
+  flushes = [];
+  dispatcher = new Dispatcher({
     routes: tree,
     clock,
     logger: new MemoryLogger(),
@@ -45,7 +54,8 @@ it('includes the alerts that a peer escalated during the peer wait', async () =>
         acknowledged: () => false,
         notifiedFiring: (receiver) => ({
           integrations: 1,
-          mayShow: (labels) => receiver === 'phone' && notified.has(labels.get('instance')),
+          mayShow: (labels) =>
+            receiver === 'phone' && [...notified, ...unconfirmed].includes(labels.get('instance')),
           sinceMs: receiver === 'phone' && notified.size > 0 ? clock.now() : undefined,
           count: (labels) => Number(receiver === 'phone' && notified.has(labels.get('instance'))),
         }),
@@ -54,6 +64,12 @@ it('includes the alerts that a peer escalated during the peer wait', async () =>
       },
     },
   });
+});
+
+afterEach(() => dispatcher.stop());
+
+it('includes the alerts that a peer escalated during the peer wait', async () => {
+  const { clock } = fixture;
   dispatcher.accept([fixture.alert('1')]);
   await clock.advance(4 * MINUTE);
   dispatcher.accept([fixture.alert('2')]);
@@ -64,5 +80,20 @@ it('includes the alerts that a peer escalated during the peer wait', async () =>
   expect(instances()).toEqual(['1']);
   notified.add('1').add('2');
   expect(instances()).toEqual(['1', '2']);
-  dispatcher.stop();
+});
+
+it("resolves an alert that a peer's escalation may have delivered, but does not page for it", async () => {
+  const { clock } = fixture;
+  unconfirmed.add('1');
+  const alerts = [fixture.alert('1'), fixture.alert('2')];
+  dispatcher.accept(alerts);
+  await clock.advance(MINUTE);
+  expect(flushes).toEqual([]);
+  const nowMs = clock.now();
+  dispatcher.accept(alerts.map((each) => ({ ...each, endsAtMs: nowMs, updatedAtMs: nowMs })));
+  await clock.advance(10 * MINUTE);
+  const sent = flushes.flatMap((flush) => flush.alerts);
+  expect(sent.map(({ alert, status }) => [alert.labels.get('instance'), status])).toEqual([
+    ['1', 'resolved'],
+  ]);
 });

@@ -1,4 +1,4 @@
-import type { Alert } from '../../../alerts/alert.ts';
+import { type Alert, isResolvedAt } from '../../../alerts/alert.ts';
 import type { LabelSet } from '../../../labels/label-set.ts';
 import type { Pairs } from '../../../labels/pairs.ts';
 import type { Route } from '../../tree/route.ts';
@@ -102,10 +102,11 @@ export class EscalationGroups<G extends EscalationState & MemberGroup<G>> {
 
   /**
    * Adds the alerts that, according to the notification log, a peer or the previous process has
-   * escalated, so that their resolution is sent too. Runs before each flush of an escalation group
-   * or its source group.
+   * escalated, so that their resolution is sent too. If the outcome of that escalation is unknown,
+   * the alert joins only once it has resolved. Runs before each flush of an escalation group or its
+   * source group.
    */
-  syncFromLog({ group }: G): void {
+  syncFromLog({ group }: G, nowMs: number): void {
     const origin = this.#routes.originOf(group.route);
     const source =
       origin === undefined ? group : this.#dispatcher.groupAt(origin.source, group.labels)?.group;
@@ -114,9 +115,10 @@ export class EscalationGroups<G extends EscalationState & MemberGroup<G>> {
       ? this.#routes.derivedFrom(group.route)
       : [group.route]) {
       const log = this.#notifiedFiring(route.options.receiver, group.key);
-      if (log.sinceMs === undefined) continue;
+      const wasEscalated = (alert: Alert): boolean =>
+        isResolvedAt(alert, nowMs) ? log.mayShow(alert.labels) : log.count(alert.labels) > 0;
       const missing = [...source.alerts()].filter(
-        ({ labels }) => log.count(labels) > 0 && !this.hasAlert(labels, group.key, route),
+        (alert) => wasEscalated(alert) && !this.hasAlert(alert.labels, group.key, route),
       );
       if (missing.length > 0) this.enter(group.labels, route, missing);
     }

@@ -76,7 +76,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
 
   /** Brings escalation groups up to date before a flush reads its alerts. */
   beforeFlush(running: G, nowMs: number): void {
-    this.escalationGroups.syncFromLog(running);
+    this.escalationGroups.syncFromLog(running, nowMs);
     this.escalationGroups.dropAcknowledged(running, (alert) =>
       this.#deps.acknowledged(alert, nowMs),
     );
