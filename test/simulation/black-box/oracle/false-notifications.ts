@@ -51,7 +51,9 @@ function wasToldDirectly(
     ({ replica: restarted, emptyStartMs = Infinity }) =>
       restarted === replica && latestMs < emptyStartMs && emptyStartMs < atMs,
   );
-  return (
-    !hasLostDisk && accepted.some((each) => each.replica === replica && each.sentMs === latestMs)
+  // A firing post that has expired says nothing: its resends may have reached only the other side.
+  const latest = accepted.filter(
+    (each) => each.sentMs === latestMs && !(each.firing && each.endsAtMs < atMs),
   );
+  return !hasLostDisk && latest.some((each) => each.replica === replica);
 }

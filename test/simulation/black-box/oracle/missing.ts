@@ -1,5 +1,5 @@
 // Lost and late notifications. These checks tolerate nothing.
-import { covers, overlapsAny, type Interval, union, without } from '../../checks/intervals.ts';
+import { containing, overlapsAny, type Interval, union, without } from '../../checks/intervals.ts';
 import { clockTime } from '../../timeline.ts';
 import { ESCALATION_INTEGRATIONS, TEAM_INTEGRATIONS } from '../configuration.ts';
 import type { Delivery } from '../observations.ts';
@@ -60,20 +60,18 @@ function slowRejections(
     .map(({ atMs, closedMs = atMs }) => [atMs, closedMs]);
 }
 
-/** After a partitioned replica has resolved an alert falsely, no replica knows that a correction is due. */
-function unnoticedResolutions(
+/** After a partitioned replica has sent a false notification, no replica knows that a correction is due. */
+function unnoticed(
   { conditions, posts }: Evidence,
-  deliveries: readonly Delivery[],
-  { id, firing }: AlertHistory,
+  id: string,
+  wrong: readonly Delivery[],
 ): Interval[] {
-  return deliveries
-    .filter(({ resolved, atMs }) => resolved.includes(id) && covers(firing.certainly, [atMs, atMs]))
-    .map(({ replica, atMs }) => {
-      const told = posts.find(
-        (each) => each.id === id && each.replica === replica && (each.acceptedMs ?? 0) > atMs,
-      );
-      return [atMs, Math.min(conditions.replicatedMs(atMs), told?.acceptedMs ?? Infinity)];
-    });
+  return wrong.map(({ replica, atMs }) => {
+    const told = posts.find(
+      (each) => each.id === id && each.replica === replica && (each.acceptedMs ?? 0) > atMs,
+    );
+    return [atMs, Math.min(conditions.replicatedMs(atMs), told?.acceptedMs ?? Infinity)];
+  });
 }
 
 function unmuted({ notifiable, silenced }: AlertHistory): Interval[] {
@@ -88,7 +86,10 @@ function missingFiring(
 ): Finding[] {
   const deliveries = deliveriesOf(evidence, integration, alert.id);
   const shown = shownFiring(deliveries, alert.id);
-  const excluded = union([...shown, ...unnoticedResolutions(evidence, deliveries, alert)]);
+  const falselyResolved = deliveries.filter(
+    ({ resolved, atMs }) => resolved.includes(alert.id) && containing(alert.firing.certainly, atMs),
+  );
+  const excluded = [...shown, ...unnoticed(evidence, alert.id, falselyResolved)];
   const wrong = due.flatMap((period) => without(period, excluded));
   return overdue(evidence, { integration, id: alert.id, status: 'firing' }, wrong, (atMs) =>
     shown.some(([fromMs]) => fromMs === atMs),
@@ -140,13 +141,19 @@ function missingEscalations(evidence: Evidence, alert: AlertHistory): Finding[] 
 
 function missingResolved(evidence: Evidence, alert: AlertHistory, integration: string): Finding[] {
   const { conditions } = evidence;
-  const shown = shownFiring(deliveriesOf(evidence, integration, alert.id), alert.id);
+  const deliveries = deliveriesOf(evidence, integration, alert.id);
+  const shown = shownFiring(deliveries, alert.id);
+  const falselyFiring = deliveries.filter(
+    ({ firing, atMs }) => firing.includes(alert.id) && !containing(alert.firing.possibly, atMs),
+  );
   const firing = alert.firing.possibly.map(([fromMs, toMs]): Interval => [
     fromMs,
     conditions.replicatedMs(toMs),
   ]);
   const wrong = shown
-    .flatMap((period) => without(period, firing))
+    .flatMap((period) =>
+      without(period, [...firing, ...unnoticed(evidence, alert.id, falselyFiring)]),
+    )
     // As in Alertmanager, an alert that is muted when its resolution is flushed sends no resolved notification.
     .filter(([fromMs, toMs]) => {
       const endedMs =
