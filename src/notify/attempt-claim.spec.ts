@@ -3,7 +3,7 @@ import { sleep } from '../base/clock.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { TestNetwork, TRANSPORTS } from '../cluster/link/testing/test-network.ts';
 import type { Flush, FlushReport } from './flush.ts';
-import { NotificationLeaseLog } from './log/lease-log.ts';
+import { leaseKeyOf, NotificationLeaseLog } from './log/lease-log.ts';
 import type { NotificationPipeline } from './notification-pipeline.ts';
 import type { FlushedAlert, Notifier } from './notifier.ts';
 import { memoryLog } from './testing/memory-log.ts';
@@ -206,6 +206,24 @@ describe.each(TRANSPORTS)('leases over %s', (transport) => {
       [1, 37],
       [2, 42],
     ]);
+  });
+
+  it('make a replica whose wait ran out in its queue wait for a request that has just begun', async () => {
+    const key = leaseKeyOf({ groupName: 'r', integration: 'webhook', index: 0 }, GROUP);
+    const holder = first.cluster.leases.create(key, GROUP);
+    const waiter = second.cluster.leases.create(key, GROUP);
+    const { signal } = new AbortController();
+    const acquire = async (): Promise<boolean> =>
+      (await Promise.all([waiter.acquire(5 * SECOND, signal), advance(1)]))[0];
+    holder.begin('');
+    expect(await acquire()).toBe(false);
+    holder.end();
+    await advance(20);
+    holder.begin('');
+    await advance(1);
+    expect(await acquire()).toBe(false);
+    await advance(4);
+    expect(await acquire()).toBe(true);
   });
 
   it('do not delay the other integrations of the receiver', async () => {

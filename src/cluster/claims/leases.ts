@@ -112,11 +112,14 @@ export class Leases {
     const { clock } = this.#options;
     const { key } = holder;
     if (this.#isUncontested(holder)) return true;
+    const startMs = clock.monotonic();
     if (holder.message === undefined)
-      holder.waitUntilMs = clock.monotonic() + Math.min(maxWaitMs, MAX_HOLD_MS);
+      holder.waitUntilMs = startMs + Math.min(maxWaitMs, MAX_HOLD_MS);
+    // If the wait ran out in the destination queue, a peer may have begun an attempt since.
+    else if (startMs - holder.renewUntilMs > RENEW_INTERVAL_MS)
+      holder.waitUntilMs = Math.max(holder.waitUntilMs, startMs);
     const message = holder.message ?? { key, state: 'waiting', ticket: this.#nextTicket(key) };
     this.#announce(holder, message, RESPONSE_TIMEOUT_MS);
-    const startMs = clock.monotonic();
     await this.#queryPeers(key, signal);
     // A response is outdated if its sender finished an attempt while another peer's was pending.
     const hasMissedAttempt =
