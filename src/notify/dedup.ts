@@ -13,7 +13,7 @@ import { awaitedResolvedOf, type AlertSelection, selectAlerts } from './mute-act
 import type { MuteResult } from './mute.ts';
 import { muteActionOf, type PendingNotification, type Target } from './pending-notification.ts';
 import type { LoggedNotification, PipelineDependencies } from './dependencies.ts';
-import { SeenResolutions } from './seen-resolutions.ts';
+import type { SeenResolutions } from './seen-resolutions.ts';
 import { undeliveredResolved, withUnnotifiedFiring } from './undelivered.ts';
 
 const NO_DATA: ReceiverData = new Map();
@@ -41,8 +41,8 @@ export class DedupStage {
   readonly seenResolutions: SeenResolutions;
   readonly #deps: DedupDependencies;
 
-  constructor(deps: DedupDependencies) {
-    this.seenResolutions = new SeenResolutions(deps);
+  constructor(deps: DedupDependencies, seenResolutions: SeenResolutions) {
+    this.seenResolutions = seenResolutions;
     this.#deps = deps;
   }
 

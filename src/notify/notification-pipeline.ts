@@ -31,6 +31,7 @@ import type { LoggedNotification, PipelineDependencies, Peers } from './dependen
 import { record, renew } from './record.ts';
 import { reapplyMuting, refreshPending } from './refresh-pending.ts';
 import { RetryStage } from './retry.ts';
+import { SeenResolutions } from './seen-resolutions.ts';
 import { canceled, type SentOutcome } from './send-outcome.ts';
 import { settled } from './settle.ts';
 import { stillUndelivered } from './undelivered.ts';
@@ -59,10 +60,11 @@ export class NotificationPipeline {
     integrations: ReadonlyMap<string, readonly Integration[]>,
     muters: Muters,
     deps: PipelineDependencies,
+    seenResolutions = new SeenResolutions(deps),
   ) {
     this.#muters = muters;
     this.#deps = deps;
-    this.#dedup = new DedupStage(deps);
+    this.#dedup = new DedupStage(deps, seenResolutions);
     this.#failures = new FailureTracker(deps.clock);
     this.#lateResponses = new LateResponses(deps.clock);
     this.#retry = new RetryStage({

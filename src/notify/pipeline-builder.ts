@@ -2,13 +2,16 @@ import type { Integration } from './notifier.ts';
 import type { Muters } from './flush.ts';
 import { NotificationPipeline } from './notification-pipeline.ts';
 import type { PipelineDependencies } from './dependencies.ts';
+import { SeenResolutions } from './seen-resolutions.ts';
 
 /** Builds a notification pipeline for each configuration, from dependencies that outlive reloads. */
 export class PipelineBuilder {
   readonly #deps: PipelineDependencies;
+  readonly #seenResolutions: SeenResolutions;
 
   constructor(deps: PipelineDependencies) {
     this.#deps = deps;
+    this.#seenResolutions = new SeenResolutions(deps);
   }
 
   /** `integrations` is keyed by receiver name. */
@@ -17,6 +20,7 @@ export class PipelineBuilder {
     muters: Muters,
     acknowledged: NonNullable<PipelineDependencies['acknowledged']>,
   ): NotificationPipeline {
-    return new NotificationPipeline(integrations, muters, { ...this.#deps, acknowledged });
+    const deps = { ...this.#deps, acknowledged };
+    return new NotificationPipeline(integrations, muters, deps, this.#seenResolutions);
   }
 }

@@ -167,6 +167,7 @@ describe('in a cluster', () => {
 
   describe('on a new replica that saw an alert resolve while it was silenced', () => {
     let target: ReturnType<typeof integration>;
+    let builder: ReturnType<typeof lab.builder>;
     let subject: ReturnType<typeof lab.pipeline>;
 
     beforeEach(async () => {
@@ -177,7 +178,8 @@ describe('in a cluster', () => {
             : { kind: 'active' },
       };
       target = integration();
-      subject = lab.pipeline([target], { silences }, lab.position(0, 0, false));
+      builder = lab.builder(lab.position(0, 0, false));
+      subject = lab.build(builder, [target], { silences });
       await lab.handle(subject, lab.flush(lab.firing('1'), lab.firing('2')));
       await lab.clock.advance(SECOND);
       await lab.handle(subject, lab.flush(lab.firing('1'), lab.resolved('2')));
@@ -187,6 +189,11 @@ describe('in a cluster', () => {
     it('resolves the group', async () => {
       await lab.handle(subject, lab.flush(lab.resolved('1')));
       expect(target.received.map(instances)).toEqual([['1:firing', '2:firing'], ['1:resolved']]);
+    });
+
+    it('resolves the group after a reload', async () => {
+      await lab.handle(lab.build(builder, [target], {}), lab.flush(lab.resolved('1')));
+      expect(instances(target.received.at(-1))).toEqual(['1:resolved']);
     });
 
     it('holds the resolution if a peer has notified that alert again', async () => {

@@ -8,8 +8,9 @@ import { Destinations } from '../delivery/destinations.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import type { FlushedAlert, Integration, Notification, SendResult } from '../notifier.ts';
 import type { Flush, FlushReport, Muters } from '../flush.ts';
-import { NotificationPipeline } from '../notification-pipeline.ts';
+import type { NotificationPipeline } from '../notification-pipeline.ts';
 import { NotifyMetrics } from '../notify.metrics.ts';
+import { PipelineBuilder } from '../pipeline-builder.ts';
 import type {
   IntegrationLog,
   LoggedNotification,
@@ -112,7 +113,22 @@ export class PipelineLab {
     peers?: Peers,
     notificationLog: IntegrationLogs = this.memory,
   ): NotificationPipeline {
-    return new NotificationPipeline(new Map([['r', integrations]]), muters, {
+    return this.build(this.builder(peers, notificationLog), integrations, muters);
+  }
+
+  /** Calling it again with the same builder is a reload. */
+  build(
+    builder: PipelineBuilder,
+    integrations: readonly Integration[],
+    muters: Muters,
+  ): NotificationPipeline {
+    return builder.build(new Map([['r', integrations]]), muters, ({ labels }) =>
+      this.acknowledged.has(labels.get('instance')),
+    );
+  }
+
+  builder(peers?: Peers, notificationLog: IntegrationLogs = this.memory): PipelineBuilder {
+    return new PipelineBuilder({
       clock: this.clock,
       random: new FixedRandom(),
       destinations: new Destinations({ clock: this.clock, random: new FixedRandom() }),
@@ -120,7 +136,6 @@ export class PipelineLab {
       metrics: new NotifyMetrics(this.registry, false),
       notificationLog,
       hash: (labels) => BigInt(`0x${labels.fingerprint}`),
-      acknowledged: ({ labels }) => this.acknowledged.has(labels.get('instance')),
       ...(peers === undefined ? {} : { peers }),
     });
   }
