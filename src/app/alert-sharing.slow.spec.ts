@@ -199,8 +199,8 @@ describe('resends', () => {
     expect(cluster.notified).toEqual(['Disk firing']);
   });
 
-  it('from a source are not replicated again', async () => {
-    await startCluster();
+  it.each(TRANSPORTS)('from a source are not replicated again over %s', async (transport) => {
+    await startCluster(transport);
     await postToSource(a, PROBLEM);
     await cluster.advance(10_000);
     const before = await cluster.linkTraffic('alerts');
@@ -361,6 +361,24 @@ describe.each(TRANSPORTS)(
     });
   },
 );
+
+describe("a source's repeated problem during a partition", () => {
+  it.each(['a', 'b'])(
+    'outlives a restart and the earlier recovery if %s is isolated',
+    async (isolated) => {
+      await startCluster('gossip');
+      await postToSource(a, PROBLEM);
+      await partition(isolated, async () => {
+        await postToSource(b, RECOVERY);
+        await cluster.advance(MINUTE);
+        await postToSource(a, PROBLEM);
+        await a.kill();
+        a = await cluster.start('a', { disk: a.parts.disk });
+      });
+      expect(firing()).toEqual(everywhere('Disk'));
+    },
+  );
+});
 
 describe('a sender that fires again with its old start', () => {
   it('keeps that start on the replicas that it does not post to', async () => {

@@ -207,6 +207,11 @@ export class Cluster {
     this.catchUp.start(joined.then(() => this.#membership.discovered));
   }
 
+  /** Whether a configured peer or a recent member is missing. */
+  get hasFailedPeers(): boolean {
+    return this.#failed.size > 0;
+  }
+
   get status(): ClusterStatus {
     const peers = this.#membership
       .members()

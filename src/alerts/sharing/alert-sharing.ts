@@ -72,7 +72,7 @@ export interface AlertSharingOptions {
   readonly store: AlertStore;
   readonly index: SourceAlertIndex;
   readonly interner: LabelInterner;
-  readonly cluster: Pick<Cluster, 'link' | 'catchUp' | 'peers'>;
+  readonly cluster: Pick<Cluster, 'link' | 'catchUp' | 'peers' | 'hasFailedPeers'>;
   readonly records: RecordCollection<SourceAlertRecord>;
   /** Resolves once the database has the records. Undefined without `--storage.url`. */
   readonly saveToDatabase: ((records: readonly SourceAlertRecord[]) => Promise<void>) | undefined;
@@ -95,7 +95,11 @@ export class EnabledAlertSharing implements AlertSharing {
     this.#options = options;
     this.#alerts = alerts;
     this.#replicator = new AlertReplicator({ ...options, alerts, link, isInformed });
-    this.#sourceRecords = new SourceAlertRecords({ ...options, alerts, link });
+    // The database carries the records across a partition between replicas.
+    const mayBePartitioned = (): boolean =>
+      options.cluster.hasFailedPeers &&
+      (options.saveToDatabase === undefined || link.peers.length === 0);
+    this.#sourceRecords = new SourceAlertRecords({ ...options, alerts, mayBePartitioned });
     catchUp.add('alerts', (peer) => this.#replicator.sync(peer));
   }
 

@@ -1,5 +1,4 @@
 import type { Clock } from '../../base/clock.ts';
-import type { PeerLink } from '../../cluster/link/peer-link.ts';
 import type { RecordCollection } from '../../cluster/records/record-collection.ts';
 import { isResolvedAt, versionOf } from '../alert.ts';
 import { ID_ANNOTATION, storedIdentity } from '../source-identity.ts';
@@ -16,7 +15,7 @@ export interface SourceAlertRecordsOptions {
   readonly records: RecordCollection<SourceAlertRecord>;
   readonly alerts: SharedAlerts;
   readonly index: SourceAlertIndex;
-  readonly link: Pick<PeerLink, 'peers'>;
+  readonly mayBePartitioned: () => boolean;
   readonly clock: Clock;
 }
 
@@ -36,9 +35,8 @@ export class SourceAlertRecords {
   /** Call it once the store and the records are restored. */
   start(): void {
     const { records } = this.#options;
-    // The restored store is at least as recent as the firing records on the same disk: an alert that it lacks was
-    // resolved while sharing was off, or during a rollback.
-    for (const record of records.values()) if (record.body === undefined) this.#apply(record);
+    for (const record of records.values())
+      if (record.body === undefined || this.#isUnsavedResend(record)) this.#apply(record);
     records.onMerge((record) => this.#apply(record));
   }
 
@@ -50,13 +48,12 @@ export class SourceAlertRecords {
 
   /** The record to write for an alert; undefined if the existing one is up to date. */
   update(key: number): SourceAlertRecord | undefined {
-    const { records, alerts, link, clock } = this.#options;
+    const { records, alerts, mayBePartitioned, clock } = this.#options;
     const copy = alerts.copy(key);
     const known = records.get(String(key));
     const nowMs = clock.now();
     if (copy === undefined || isOversized(copy)) return undefined;
-    if (known !== undefined && isUpToDate(known, copy, nowMs, link.peers.length === 0))
-      return undefined;
+    if (known !== undefined && isUpToDate(known, copy, nowMs, mayBePartitioned())) return undefined;
     const { summary, body } = copy;
     // An older version must not outlive this one.
     const expiresAtMs = Math.ceil(Math.max(known?.expiresAtMs ?? 0, summary.endsAtMs));
@@ -77,6 +74,18 @@ export class SourceAlertRecords {
   collect(): void {
     this.#endedIdentities.clear();
     for (const record of this.#options.records.values()) this.#noteEnd(record);
+  }
+
+  /**
+   * Whether a firing record is a later version of a restored alert; the store does not save unchanged resends. An alert
+   * that the store lacks was resolved while sharing was off, or during a rollback.
+   */
+  #isUnsavedResend({ summary }: SourceAlertRecord): boolean {
+    const { alerts, clock } = this.#options;
+    const held = alerts.held(summary.key);
+    return (
+      held !== undefined && !isResolvedAt(held, clock.now()) && summary.version > versionOf(held)
+    );
   }
 
   #endedIdentity(key: number): string | undefined {
@@ -129,11 +138,12 @@ function isUpToDate(
   known: SourceAlertRecord,
   { summary, body }: AlertCopy,
   nowMs: number,
-  isAlone: boolean,
+  mayBePartitioned: boolean,
 ): boolean {
   if (known.summary.version >= summary.version) return true;
-  // On the other side of a partition, the alert may have fired again since the recorded end.
-  if (summary.status !== 'firing') return known.body === undefined && !isAlone;
+  // The other side may have received the opposite message, which this one must supersede even after a restart.
+  if (mayBePartitioned) return false;
+  if (summary.status !== 'firing') return known.body === undefined;
   return (
     JSON.stringify(known.body?.annotations) === JSON.stringify(body?.annotations) &&
     known.summary.firingSinceMs === summary.firingSinceMs &&
