@@ -2,7 +2,8 @@ import { clockTime } from '../timeline.ts';
 import { SEND_MS, notifyingBoundMs } from './bounds.ts';
 import type { Violation } from './check.ts';
 import type { Interval } from './intervals.ts';
-import { duplicateCause, staleFiringCause } from './tolerated-causes.ts';
+import { staleFiringCause } from './stale-firing-causes.ts';
+import { duplicateCause } from './tolerated-causes.ts';
 import type { Delivery, TraceView } from './trace-view.ts';
 
 /**

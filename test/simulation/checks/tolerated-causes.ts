@@ -1,4 +1,5 @@
 import type { LogRecord } from '../../../src/state/records/records.ts';
+import type { ProcessSpan } from '../trace.ts';
 import type { Fault } from '../world/faults.ts';
 import { flushDeadlinesMs, SEND_MS } from './bounds.ts';
 import { overlaps, overlapsAny, type Interval } from './intervals.ts';
@@ -13,8 +14,8 @@ const PROPAGATION_MS = 1500;
  * `--cluster.reconnect-interval`, and the state exchange.
  */
 const RECONNECTION_MS = 21_000;
-/** Maximum time for a post to reach every replica. */
-const POST_MS = 100;
+/** Requests that are this close may reach the receiver in either order. */
+const CONCURRENT_MS = 1000;
 
 /** Faults that interrupt communication between replicas. */
 const ISOLATING: readonly Fault['kind'][] = [
@@ -38,6 +39,7 @@ export function duplicateCause(
   const clocks = wrongClock(view, first, second);
   if (clocks !== undefined) return clocks;
   if (overlapsAbortedRequest(view, first, second)) return 'slow receiver';
+  if (racedAcrossPartition(view, first)) return 'partition';
   if (hadLogEntry(view, first, second))
     return unsentResolution(view, first, second) ?? mergedDuringRequest(view, first);
   return (
@@ -46,7 +48,8 @@ export function duplicateCause(
     noReplicaWithEntry(view, first, second) ??
     partitioned(view, first, second) ??
     missedByGossip(view, first, second) ??
-    slowReceiver(view, first, second)
+    slowReceiver(view, first, second) ??
+    racedWithoutLeases(view, first, second)
   );
 }
 
@@ -94,6 +97,40 @@ function overlapsAbortedRequest(view: TraceView, first: Delivery, second: Delive
       first.deliveredMs < closedMs &&
       closedMs < second.beganMs,
   );
+}
+
+/** Whether the other side of a partition notified other alerts at the same time, so that either may have been last. */
+function racedAcrossPartition(view: TraceView, first: Delivery): boolean {
+  return (
+    overlapsAny([first.beganMs, first.beganMs], isolations(view)) &&
+    view.trace.attempts.some(
+      ({ integration, groupKey, firing, deliveredMs = Infinity }) =>
+        integration === first.integration &&
+        groupKey === first.groupKey &&
+        String(firing) !== String(first.firing) &&
+        Math.abs(deliveredMs - first.deliveredMs) < CONCURRENT_MS,
+    )
+  );
+}
+
+/** Replica 0 poses as an Alertmanager, which takes no lease, so one of its retries can coincide with a peer's attempt. */
+function racedWithoutLeases(
+  { trace }: TraceView,
+  first: Delivery,
+  second: Delivery,
+): string | undefined {
+  const own = [first, second].find(({ sender }) => sender.replica === 0);
+  if (trace.plan.order !== 'sorted' || own === undefined) return undefined;
+  const isRetry = trace.attempts.some(
+    ({ sender, integration, groupKey, tickMs, beganMs }) =>
+      sender.replica === 0 &&
+      integration === own.integration &&
+      groupKey === own.groupKey &&
+      tickMs === own.tickMs &&
+      beganMs < own.beganMs,
+  );
+  const isConcurrent = second.beganMs - first.beganMs < CONCURRENT_MS;
+  return isRetry && isConcurrent ? 'member without leases' : undefined;
 }
 
 /** An entry from the other side of a partition that arrives during a request leaves the receiver's state unknown. */
@@ -188,7 +225,7 @@ function noReplicaWithEntry(
   return met ? undefined : 'no replica with the log entry was running';
 }
 
-function wrongClock(view: TraceView, first: Delivery, second: Delivery): string | undefined {
+export function wrongClock(view: TraceView, first: Delivery, second: Delivery): string | undefined {
   const during: Interval = [first.beganMs - 2 * view.skewMs, second.deliveredMs];
   const wrong = view
     .faults('clock')
@@ -202,7 +239,7 @@ function partitioned(view: TraceView, first: Delivery, second: Delivery): string
 }
 
 /** When replicas may be unable to reach each other. */
-function isolations(view: TraceView): Interval[] {
+export function isolations(view: TraceView): Interval[] {
   return view.faults(...ISOLATING).map(({ interval: [from, to] }) => [from, to + RECONNECTION_MS]);
 }
 
@@ -234,73 +271,6 @@ function slowReceiver(view: TraceView, first: Delivery, second: Delivery): strin
   return isSlow || hadTime ? 'slow receiver' : undefined;
 }
 
-/** Why a replica could not know that an alert had resolved; undefined if it had to know. */
-export function staleFiringCause(
-  view: TraceView,
-  id: string,
-  first: Delivery,
-  second: Delivery,
-): string | undefined {
-  if (wrongClock(view, first, second) !== undefined) return 'clock skew';
-  const { replica } = second.sender;
-  const lastPost = view.trace.arrivals.findLast(
-    (each) => each.replica === replica && each.id === id && each.atMs <= second.beganMs,
-  );
-  const process = processAt(view, replica, second.beganMs);
-  const heard = lastPost?.firing === false && lastPost.atMs >= (process?.fromMs ?? 0);
-  if (heard) return staleSnapshotCause(view, second, lastPost.atMs);
-  if (isUnshared(view, id, first, second) && missedPosts(view, first, second))
-    return 'member without alert sharing';
-  const since: Interval = [first.tickMs - view.trace.plan.settings.groupIntervalMs, second.beganMs];
-  if (overlapsAny(since, isolations(view))) return 'partition';
-  const comes = view.trace.arrivals.some(
-    (each) =>
-      each.replica === replica &&
-      each.id === id &&
-      each.atMs > second.beganMs &&
-      each.atMs < second.beganMs + POST_MS,
-  );
-  return comes ? 'resolution in flight' : undefined;
-}
-
-/** Whether replica 0 poses as an Alertmanager, and is the sender of `second` or the only one to get the resolution. */
-function isUnshared({ trace }: TraceView, id: string, first: Delivery, second: Delivery): boolean {
-  if (trace.plan.order !== 'sorted') return false;
-  const posts = trace.arrivals.filter(
-    (each) => each.id === id && each.replica !== 0 && each.atMs < first.beganMs,
-  );
-  return second.sender.replica === 0 || posts.at(-1)?.firing === true;
-}
-
-/** Whether posts to the sender of `second` were lost within one resend interval before `first`. */
-function missedPosts(view: TraceView, first: Delivery, second: Delivery): boolean {
-  const since: Interval = [first.tickMs - view.trace.plan.settings.resendMs, second.beganMs];
-  const { replica } = second.sender;
-  return view
-    .faults('posts are lost')
-    .some(
-      ({ fault, interval }) =>
-        (('replica' in fault ? fault.replica : undefined) ?? replica) === replica &&
-        overlaps(since, interval),
-    );
-}
-
-/** Why a replica sent a snapshot from before a resolution that it had received. */
-function staleSnapshotCause(
-  view: TraceView,
-  second: Delivery,
-  resolvedMs: number,
-): string | undefined {
-  // An alert that resolves during the peer wait is sent as firing, unless a peer's log entry arrives in time.
-  const isCutOff = overlapsAny([second.beganMs, second.beganMs], isolations(view));
-  if (second.tickMs < resolvedMs && isCutOff) return 'partition';
-  const freezes = view.trace.freezes[second.sender.replica] ?? [];
-  const wasPaused = freezes.some(
-    ({ fromMs, toMs }) => fromMs < second.beganMs && second.beganMs < toMs + 1000,
-  );
-  return wasPaused ? 'process pause' : undefined;
-}
-
-function processAt(view: TraceView, replica: number, atMs: number) {
+export function processAt(view: TraceView, replica: number, atMs: number): ProcessSpan | undefined {
   return view.trace.processes[replica]?.find((each) => each.fromMs <= atMs && atMs < each.toMs);
 }
