@@ -107,6 +107,19 @@ describe('escalation clocks in a cluster', () => {
     expect(escalations()).toEqual([6]);
   });
 
+  it('starts over on a replica that was down while an escalated alert resolved and fired again', async () => {
+    const [a, b] = [await cluster.start('a'), await cluster.start('b')];
+    post([a, b], startMs);
+    await until(5);
+    await a.kill();
+    post([b], startMs, 0);
+    await until(6.9);
+    post([b], cluster.network.clock.now());
+    await cluster.start('a', { disk: a.parts.disk });
+    await until(12);
+    expect(escalations()).toEqual([4, 10]);
+  });
+
   it('starts over when a resolved alert fires again with the same start time', async () => {
     const replicas = [await cluster.start('a'), await cluster.start('b')];
     post(replicas, startMs);

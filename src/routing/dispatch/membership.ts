@@ -1,6 +1,10 @@
+import { type Alert, firingSinceOf } from '../../alerts/alert.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { Route } from '../tree/route.ts';
 import type { AggregationGroup } from './aggregation-group.ts';
+
+/** Each replica fills in a missing start from its own clock. */
+const START_TOLERANCE_MS = 1000;
 
 /** The groups that hold an alert, in route order, and their receivers. */
 export interface GroupMembership<G> {
@@ -31,6 +35,15 @@ export function wasFlushedResolved<G extends MemberGroup<G>>(
   { groups }: GroupMembership<G>,
 ): boolean {
   return groups.some(({ group }) => group.hasFlushedResolved(labels));
+}
+
+/** Whether a peer's copy belongs to a later firing than the one in the groups. Only a peer can move a start forward. */
+export function hasMissedEnd<G extends MemberGroup<G>>(
+  alert: Alert,
+  { groups }: GroupMembership<G>,
+): boolean {
+  const held = groups[0]?.group.get(alert.labels);
+  return held !== undefined && firingSinceOf(alert) - firingSinceOf(held) > START_TOLERANCE_MS;
 }
 
 /** Returns a function that adds a group to a membership. Equal inputs share one result. */

@@ -13,6 +13,7 @@ import {
   joinerFor,
   type MemberGroup,
   type GroupMembership,
+  hasMissedEnd,
   wasFlushedResolved,
 } from '../membership.ts';
 import { ClockSync } from './clock-sync.ts';
@@ -165,18 +166,21 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
 
   /**
    * The groups that an updated alert stays in. If it fires again after a flush has seen it resolved,
-   * its escalation starts over. If it only flapped between two flushes, its clock keeps running.
+   * here or on a peer, its escalation starts over. If it only flapped between two flushes, its clock
+   * keeps running.
    */
   membershipAfterUpdate(alert: Alert, membership: GroupMembership<G>): GroupMembership<G> {
     const { labels, updatedAtMs } = alert;
     if (isResolvedAt(alert, updatedAtMs)) return membership;
-    if (!wasFlushedResolved(labels, membership)) {
+    const hasSeenEnd = wasFlushedResolved(labels, membership);
+    if (!hasSeenEnd && !hasMissedEnd(alert, membership)) {
       for (const each of membership.groups) this.#rearmIfMissed(each, alert);
       return membership;
     }
     for (const each of membership.groups) {
       if (!each.clocks.delete(labels)) continue;
-      this.#sync?.end(each, labels);
+      // After a missed end, the record may already have the new firing's clock.
+      if (hasSeenEnd) this.#sync?.end(each, labels);
       this.#dispatcher.changed(each);
     }
     return this.escalationGroups.leaveUnnotified(labels, membership);
