@@ -91,6 +91,7 @@ describe('the checks', () => {
     ['an acknowledgement ends on a new replica', 430_435, { database: true }],
     ['a slow request is aborted after a peer has notified other alerts', 441_894, {}],
     ['a partition heals during a request', 450_339, {}],
+    ['only an Alertmanager receives a resolution', 480_816, {}],
     ['a process crashes before it confirms a silence', 101_175, alone],
     ['a restart prolongs a future-dated acknowledgement', 102_418, alone],
   ])('report no violation when %s', async (_when, seed, options) => {

@@ -17,21 +17,21 @@ beforeAll(async () => {
 describe('a cluster behind a load balancer', () => {
   it.each([
     1, 5, 10, 16, 18, 19, 22, 7012, 50169, 100081, 100939, 200942, 400042, 410622, 410675, 420506,
-    430092, 460022, 460151, 470502, 470621,
+    430092, 460022, 460151, 470502, 470621, 480532, 480605,
   ])('behaves like one server with gossip, seed %i', async (seed) => {
     const { violations, observations } = await simulateBlackBox(seed, shared);
     expect(violations).toEqual([]);
     expect(observations.deliveries).not.toEqual([]);
   });
 
-  it.each([33, 34, 35, 201045, 201909, 410197, 420234, 441726, 442257, 450214, 450216, 460234])(
-    'behaves like one server with a database, seed %i',
-    async (seed) => {
-      const { violations, observations } = await simulateBlackBox(seed, shared, { database: true });
-      expect(violations).toEqual([]);
-      expect(observations.deliveries).not.toEqual([]);
-    },
-  );
+  it.each([
+    33, 34, 35, 201045, 201909, 410197, 420234, 441726, 442257, 450214, 450216, 460234, 471703,
+    485171,
+  ])('behaves like one server with a database, seed %i', async (seed) => {
+    const { violations, observations } = await simulateBlackBox(seed, shared, { database: true });
+    expect(violations).toEqual([]);
+    expect(observations.deliveries).not.toEqual([]);
+  });
 
   it.each([
     ['failed', 'sent', 4, ['receiver-outages'], 'timeline claims a delivery'],

@@ -39,6 +39,7 @@ export function duplicateCause(
   const clocks = wrongClock(view, first, second);
   if (clocks !== undefined) return clocks;
   if (overlapsAbortedRequest(view, first, second)) return 'slow receiver';
+  if (resolvesUnconfirmedAlert(view, second)) return 'lost response';
   if (racedAcrossPartition(view, first)) return 'partition';
   if (hadLogEntry(view, first, second))
     return unsentResolution(view, first, second) ?? mergedDuringRequest(view, first);
@@ -97,6 +98,24 @@ function overlapsAbortedRequest(view: TraceView, first: Delivery, second: Delive
       first.deliveredMs < closedMs &&
       closedMs < second.beganMs,
   );
+}
+
+/** Whether `second` resolves an alert that the receiver may have got as firing in a request without a response. */
+function resolvesUnconfirmedAlert({ trace }: TraceView, second: Delivery): boolean {
+  const earlier = trace.attempts.filter(
+    ({ integration, groupKey, beganMs, respondedMs, isOutcomeUnknown }) =>
+      integration === second.integration &&
+      groupKey === second.groupKey &&
+      beganMs < second.beganMs &&
+      (isOutcomeUnknown || respondedMs !== undefined),
+  );
+  return second.resolved.some((id) => {
+    const last = earlier.findLast(
+      ({ firing, resolved, isOutcomeUnknown }) =>
+        firing.includes(id) || (resolved.includes(id) && !isOutcomeUnknown),
+    );
+    return last?.isOutcomeUnknown === true;
+  });
 }
 
 /** Whether the other side of a partition notified other alerts at the same time, so that either may have been last. */

@@ -36,6 +36,8 @@ export interface Attempt {
   respondedMs: number | undefined;
   /** When the request ended, with or without a response. Undefined if its sender crashed. */
   closedMs: number | undefined;
+  /** Whether the sender cannot know if the receiver accepted it. True until a response arrives. */
+  isOutcomeUnknown: boolean;
   /** When the sender wrote the log entry `recorded`. */
   recordedMs: number | undefined;
   recorded: LogRecord | undefined;
@@ -124,7 +126,10 @@ export class Pager {
       const end = (result: SendResult): void => {
         signal.removeEventListener('abort', onAbort);
         timer.cancel();
-        for (const each of attempts) each.closedMs = this.#schedule.nowMs;
+        for (const each of attempts) {
+          each.closedMs = this.#schedule.nowMs;
+          each.isOutcomeUnknown = result.kind === 'failed' && result.isOutcomeUnknown === true;
+        }
         const what = result.kind === 'sent' ? 'send ok' : 'send failed';
         this.#timeline.add(name, what, attempts.map(({ number }) => `#${number}`).join(' '));
         resolve(result);
@@ -165,6 +170,7 @@ export class Pager {
       deliveredMs: undefined,
       respondedMs: undefined,
       closedMs: undefined,
+      isOutcomeUnknown: true,
       recordedMs: undefined,
       recorded: undefined,
     };
