@@ -348,15 +348,15 @@ describe.each(TRANSPORTS)(
     it.each(['a', 'b'])('starts a new firing if %s is isolated', async (isolated) => {
       await startCluster(transport);
       await postToSource(a, PROBLEM);
-      let resolvedAtMs = 0;
+      let firedAtMs = 0;
       await partition(isolated, async () => {
-        resolvedAtMs = now();
         await postToSource(a, RECOVERY);
         await cluster.advance(MINUTE);
+        firedAtMs = now();
         await postToSource(b, PROBLEM);
       });
       expect([a, b, c].flatMap((each) => each.firing.map(firingSinceOf))).toEqual(
-        Array<number>(3).fill(resolvedAtMs),
+        Array<number>(3).fill(firedAtMs),
       );
     });
   },

@@ -3,6 +3,7 @@ import type { LabelInterner } from '../../labels/interner.ts';
 import { type Alert, firingSinceOf, versionOf } from '../alert.ts';
 import { type AlertSummary, isSameTime } from './alert-summary.ts';
 import type { AlertBody } from './protocol.ts';
+import { isResentRegularly } from './renewal.ts';
 
 /** An alert that fires again sooner than this after its resolution has only flapped. */
 const MIN_INTERRUPTION_MS = 5000;
@@ -81,7 +82,7 @@ export function startingCopy(newer: Alert, older: Alert, previousEndMs: number):
 
 /**
  * A replica that missed a resolution takes the next firing for a continuation, which an old acknowledgement still
- * covers. This moves the start of such a copy to `end`. `knownEndMs` is the last end that its replica knew.
+ * covers. This moves the start of such a copy past `end`. `knownEndMs` is the last end that its replica knew.
  */
 export function afterMissedEnd(firing: Alert, end: AlertSummary, knownEndMs = -Infinity): Alert {
   const isMissed = knownEndMs < end.endsAtMs && !isSameTime(knownEndMs, end.endsAtMs);
@@ -90,12 +91,10 @@ export function afterMissedEnd(firing: Alert, end: AlertSummary, knownEndMs = -I
     firing.startsAtMs < end.endsAtMs &&
     versionOf(firing) - end.version > MIN_INTERRUPTION_MS;
   if (!isMissed || !wasInterrupted) return firing;
-  return {
-    ...firing,
-    startsAtMs: end.endsAtMs,
-    startsAtDetail: undefined,
-    firingSinceMs: undefined,
-  };
+  // Without resends, the last post began the new firing. An acknowledgement since the end must not cover it either.
+  const postedMs = isResentRegularly(firing) ? -Infinity : firing.updatedAtMs;
+  const startsAtMs = Math.max(end.endsAtMs, postedMs);
+  return { ...firing, startsAtMs, startsAtDetail: undefined, firingSinceMs: undefined };
 }
 
 export function withStartOf(alert: Alert, start: Alert): Alert {

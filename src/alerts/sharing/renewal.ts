@@ -22,7 +22,7 @@ export function isRoutineResend(alert: Alert, previous: Alert): boolean {
   if (alert.endsAtMs < previous.endsAtMs && !isSameTime(alert.endsAtMs, previous.endsAtMs))
     return false;
   // Annotations with `$value` change with every resend, so they wait for the next renewal if that is soon.
-  return alert.annotations === previous.annotations || lifetimeMs(alert) <= MAX_RESENT_LIFETIME_MS;
+  return alert.annotations === previous.annotations || isResentRegularly(alert);
 }
 
 /**
@@ -33,8 +33,12 @@ export function extendsShortLifetime(alert: Alert, previous: Alert): boolean {
   return (
     !isResolvedAt(alert, alert.updatedAtMs) &&
     !isSameTime(alert.endsAtMs, previous.endsAtMs) &&
-    lifetimeMs(alert) <= MAX_RESENT_LIFETIME_MS
+    isResentRegularly(alert)
   );
+}
+
+export function isResentRegularly(alert: Alert): boolean {
+  return lifetimeMs(alert) <= MAX_RESENT_LIFETIME_MS;
 }
 
 function leadMs(alert: Alert): number {
