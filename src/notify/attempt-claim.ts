@@ -41,8 +41,7 @@ export class AttemptClaim {
   /** Updates the log from the peers. Resolves to false if one of them goes first. */
   async acquire(signal: AbortSignal): Promise<boolean> {
     if (this.#lease === undefined) return true;
-    const { flush, run } = this.#pending;
-    const leftMs = run.nowMs + flush.timeoutMs - this.#clock.now();
+    const leftMs = Math.floor(this.#pending.run.deadlineMs - this.#clock.monotonic());
     // Members without leases must hold back during the round trip too.
     this.#claim.begin();
     return this.#lease.acquire(Math.max(RESERVE_MS, leftMs - RESERVE_MS), signal);

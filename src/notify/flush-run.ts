@@ -31,6 +31,8 @@ class LazyAbortController {
 
 /** The cancellation state of a flush in progress. */
 export class FlushRun {
+  /** When the flush times out; monotonic. */
+  readonly deadlineMs: number;
   readonly #all = new LazyAbortController();
   readonly #wait = new LazyAbortController();
   readonly #retries = new LazyAbortController();
@@ -38,8 +40,9 @@ export class FlushRun {
   #nowMs: number;
 
   /** A `retired` flush starts with retries disabled. */
-  constructor(nowMs: number, retired: boolean) {
+  constructor(nowMs: number, deadlineMs: number, retired: boolean) {
     this.#nowMs = nowMs;
+    this.deadlineMs = deadlineMs;
     if (retired) this.#retries.end();
   }
 

@@ -88,7 +88,7 @@ export class NotificationPipeline {
   /** Handles one flush. Never rejects; ends at the flush's deadline, or soon after `abort`. */
   async handle(flush: Flush): Promise<FlushReport> {
     const { clock, peers } = this.#deps;
-    const run = new FlushRun(flush.nowMs, this.#retired);
+    const run = new FlushRun(flush.nowMs, clock.monotonic() + flush.timeoutMs, this.#retired);
     const timer = clock.after(flush.timeoutMs, () => run.abort(new FlushDeadline()));
     this.#runs.add(run);
     if (flush.superseded?.aborted === true) run.supersede();

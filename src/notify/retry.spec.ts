@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
+import { sleep } from '../base/clock.ts';
 import type { Notification, SendResult } from './notifier.ts';
 import { failing, integration, PipelineLab, SENT } from './testing/pipeline-lab.ts';
 
@@ -63,6 +64,36 @@ describe('retrying', () => {
       },
     ]);
   });
+
+  // With 2,375 ms of backoff before the fourth attempt.
+  it.each([
+    { timeoutMs: 2400, sentBy: 'the next flush', attempts: [3, 1] },
+    { timeoutMs: 3400, sentBy: 'the same flush', attempts: [4, 0] },
+  ])(
+    'is sent once, by $sentBy, if the receiver recovers and the timeout is $timeoutMs ms',
+    async ({ timeoutMs, attempts }) => {
+      const recoveryMs = lab.clock.now() + 2 * SECOND;
+      let accepted = 0;
+      const notify = async (_: Notification, signal: AbortSignal): Promise<SendResult> => {
+        if (lab.clock.now() < recoveryMs) return failing(true);
+        accepted++;
+        await sleep(lab.clock, 200, signal);
+        return signal.aborted ? failing(true, 'context deadline exceeded') : SENT;
+      };
+      const subject = lab.pipeline([{ ...integration(), notifier: { notify } }]);
+      const flush = async (): Promise<number> => {
+        const handled = lab.handle(
+          subject,
+          { ...lab.flush(lab.firing('1')), timeoutMs },
+          timeoutMs,
+        );
+        const [outcome] = (await handled).integrations;
+        return outcome !== undefined && 'attempts' in outcome ? outcome.attempts : 0;
+      };
+      const made = [await flush(), await flush()];
+      expect({ accepted, attempts: made }).toEqual({ accepted: 1, attempts });
+    },
+  );
 
   it('reports the waiting time across flushes', async () => {
     const subject = lab.pipeline([integration([failing(true)])]);

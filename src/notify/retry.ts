@@ -25,7 +25,13 @@ import type {
   QueuedNotification,
 } from './dependencies.ts';
 import { reapplyMuting, refreshPending } from './refresh-pending.ts';
-import { isOverdue, isRateLimited, isRetryable, RETRY_BACKOFF } from './retry-rules.ts';
+import {
+  backoffAroundDeadline,
+  isOverdue,
+  isRateLimited,
+  isRetryable,
+  RETRY_BACKOFF,
+} from './retry-rules.ts';
 import { canceled, type RetryResult, type SendOutcome, type SentOutcome } from './send-outcome.ts';
 
 /** A notification that is delayed for longer is sent with the current status of its alerts. */
@@ -273,7 +279,9 @@ class RetryLoop {
 
   /** A rate-limited notification needs no backoff: its destination queue delays it. */
   #backoffMs(failure: SendFailure | undefined): number {
-    return failure === undefined || isRateLimited(failure) ? 0 : this.#backoff.nextMs();
+    if (failure === undefined || isRateLimited(failure)) return 0;
+    const untilDeadlineMs = this.#initial.run.deadlineMs - this.#deps.pipeline.clock.monotonic();
+    return backoffAroundDeadline(this.#backoff.nextMs(), untilDeadlineMs);
   }
 
   #succeeded(result: SendSuccess): SentOutcome {
