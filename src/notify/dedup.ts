@@ -196,7 +196,7 @@ export class DedupStage {
       hasMissedAlert:
         undeliveredResolved({ target, flush, alerts }, last, hash).length > 0 ||
         (target.integration.sendResolved &&
-          hashes.resolved.some((each) => target.log.isOrphaned(flush.groupKey, each))),
+          hashes.resolved.some((each) => target.log.isPossiblyFiring(flush.groupKey, each))),
       isAcknowledged: () =>
         acknowledged !== undefined &&
         alerts.every(({ alert, status }) => status === 'resolved' || acknowledged(alert, nowMs)),
@@ -224,6 +224,6 @@ function isCanceledEscalation(
   const { log, integration } = target;
   const last = log.query(flush.groupKey);
   const mayShow = (hash: bigint): boolean =>
-    (last !== undefined && wasFiring(last, hash)) || log.isOrphaned(flush.groupKey, hash);
+    (last !== undefined && wasFiring(last, hash)) || log.isPossiblyFiring(flush.groupKey, hash);
   return !integration.sendResolved || !hashes.resolved.some(mayShow);
 }

@@ -27,7 +27,7 @@ export interface IntegrationLogs {
 export interface IntegrationLog {
   query(groupKey: string): LoggedNotification | undefined;
   /** Whether the receiver may show an alert as firing that the entry does not list as firing. */
-  isOrphaned(groupKey: string, hash: bigint): boolean;
+  isPossiblyFiring(groupKey: string, hash: bigint): boolean;
   /** Visible immediately. Resolves when the entry is on disk or the write failed; never rejects. */
   record(groupKey: string, record: NewLogEntry, nowMs: number): Promise<void>;
   /** Notes an attempt with an unknown outcome. Visible and durable like `record`. */

@@ -35,6 +35,6 @@ export function notifiedFiring(
     sinceMs: times.length === 0 ? undefined : Math.min(...times),
     count,
     mayShow: (labels) =>
-      count(labels) > 0 || targets.some(({ log }) => log.isOrphaned(groupKey, hash(labels))),
+      count(labels) > 0 || targets.some(({ log }) => log.isPossiblyFiring(groupKey, hash(labels))),
   };
 }

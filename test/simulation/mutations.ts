@@ -292,7 +292,7 @@ function withStaleReads(log: IntegrationLog, clock: Clock): IntegrationLog {
 function otherMethods(log: IntegrationLog): Omit<IntegrationLog, 'query'> {
   return {
     record: (groupKey, record, nowMs) => log.record(groupKey, record, nowMs),
-    isOrphaned: (groupKey, hash) => log.isOrphaned(groupKey, hash),
+    isPossiblyFiring: (groupKey, hash) => log.isPossiblyFiring(groupKey, hash),
     markUnconfirmed: (groupKey, attempt, nowMs) => log.markUnconfirmed(groupKey, attempt, nowMs),
     prolong: (groupKey, expiryMs, nowMs) => log.prolong(groupKey, expiryMs, nowMs),
   };

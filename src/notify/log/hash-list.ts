@@ -14,3 +14,10 @@ export function decodeHashes(value: unknown): bigint[] {
     hashes.push(BigInt(`0x${value.slice(at, at + HASH_DIGITS)}`));
   return hashes;
 }
+
+export function includesHash(list: string, hash: bigint): boolean {
+  const digits = encodeHashes([hash]);
+  for (let at = list.indexOf(digits); at >= 0; at = list.indexOf(digits, at + 1))
+    if (at % HASH_DIGITS === 0) return true;
+  return false;
+}

@@ -70,10 +70,10 @@ export function successorData(
 ): ReceiverData {
   const confirmed = withoutUnconfirmed(sent.receiverData);
   const receiverData = withPredecessor(confirmed, timestampNs, previous?.timestampNs);
-  const unlisted = possiblyFiring(previous).filter(
-    (hash) => !sent.firing.includes(hash) && !sent.resolved.includes(hash),
-  );
-  const data = withPossiblyFiring({ timestampNs, receiverData }, unlisted);
+  const unlisted = new Set(possiblyFiring(previous));
+  if (unlisted.size > 0)
+    for (const hash of [...sent.firing, ...sent.resolved]) unlisted.delete(hash);
+  const data = withPossiblyFiring({ timestampNs, receiverData }, [...unlisted]);
   if (sent.notifiedAtMs === undefined) return data;
   return new Map([...data, [RENEWED_AT, timestampNs], [NOTIFIED_AT, msToNs(sent.notifiedAtMs)]]);
 }

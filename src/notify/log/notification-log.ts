@@ -23,7 +23,7 @@ import {
 } from './log-entry.ts';
 import type { NotificationLogMetrics } from './notification-log.metrics.ts';
 import { OrphanedAlerts } from './orphaned-alerts.ts';
-import { possiblyFiring } from './possibly-firing.ts';
+import { listsPossiblyFiring } from './possibly-firing.ts';
 import { firingDigest, type UnconfirmedAttempt } from './unconfirmed.ts';
 
 export type LogJournal = Pick<RecordJournal<LogRecord, LogRecordId>, 'keep' | 'remove'>;
@@ -82,10 +82,9 @@ export class ReceiverLog {
   }
 
   /** Whether a displaced entry or an attempt with an unknown outcome listed this alert as firing. */
-  isOrphaned(groupKey: string, hash: bigint): boolean {
+  isPossiblyFiring(groupKey: string, hash: bigint): boolean {
     return (
-      this.#orphans.has(groupKey, hash) ||
-      possiblyFiring(this.#entries.get(groupKey)).includes(hash)
+      this.#orphans.has(groupKey, hash) || listsPossiblyFiring(this.#entries.get(groupKey), hash)
     );
   }
 

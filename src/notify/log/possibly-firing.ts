@@ -1,7 +1,7 @@
 // An attempt with an unknown outcome may have shown alerts as firing that the log entry does not list. The receiver data
 // carries them until a notification lists them, so that any replica sends their resolution.
 import type { LogRecord } from '../../state/records/records.ts';
-import { decodeHashes, encodeHashes } from './hash-list.ts';
+import { decodeHashes, encodeHashes, includesHash } from './hash-list.ts';
 
 /** The value is `timestampNs:hashes`. As in `unconfirmed.ts`, the timestamp reveals a copy made by another program. */
 const POSSIBLY_FIRING_KEY = 'tocsin_possibly_firing';
@@ -12,10 +12,20 @@ export const MAX_POSSIBLY_FIRING = 500;
 type Entry = Pick<LogRecord, 'timestampNs' | 'receiverData'>;
 
 export function possiblyFiring(entry: Entry | undefined): readonly bigint[] {
+  return decodeHashes(encodedList(entry));
+}
+
+/** Runs once per resolved alert of a flush, so it does not decode the list. */
+export function listsPossiblyFiring(entry: Entry | undefined, hash: bigint): boolean {
+  const list = encodedList(entry);
+  return list !== undefined && includesHash(list, hash);
+}
+
+function encodedList(entry: Entry | undefined): string | undefined {
   const value = entry?.receiverData.get(POSSIBLY_FIRING_KEY);
-  if (typeof value !== 'string') return [];
+  if (typeof value !== 'string') return undefined;
   const [timestampNs, hashes] = value.split(':');
-  return timestampNs === `${entry?.timestampNs}` ? decodeHashes(hashes) : [];
+  return timestampNs === `${entry?.timestampNs}` ? hashes : undefined;
 }
 
 /** Replaces the list in the receiver data of `entry`. */

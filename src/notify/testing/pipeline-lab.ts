@@ -84,7 +84,7 @@ class Memory implements IntegrationLogs {
         });
         await this.saved;
       },
-      isOrphaned: () => false,
+      isPossiblyFiring: () => false,
       markUnconfirmed: () => Promise.resolve(),
       prolong: () => undefined,
     };

@@ -31,7 +31,7 @@ function memoryOf(entries: Map<string, LoggedNotification>): IntegrationLogs {
           });
           return Promise.resolve();
         },
-        isOrphaned: () => false,
+        isPossiblyFiring: () => false,
         markUnconfirmed: () => Promise.resolve(),
         prolong: () => undefined,
       };
