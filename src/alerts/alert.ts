@@ -5,6 +5,12 @@ import type { LabelSet } from '../labels/label-set.ts';
 /** Go's zero time, 0001-01-01T00:00:00Z, which Alertmanager uses for "not set". */
 export const ZERO_TIME_MS = -62_135_596_800_000;
 
+/** An alert that expires within this time comes from a sender that resends it, as Prometheus does. */
+export const MAX_RESENT_LIFETIME_MS = 3_600_000;
+
+/** Timestamps closer than this count as equal: each replica fills in missing ones from its own clock. */
+export const TIME_TOLERANCE_MS = 1000;
+
 /** An alert as the store holds it. Immutable: an update is a new object. Times are wall-clock milliseconds. */
 export interface Alert {
   readonly labels: LabelSet;

@@ -1,9 +1,7 @@
 import type { LabelSet } from '../../labels/label-set.ts';
-import { type Alert, firingSinceOf, isResolvedAt, versionOf } from '../alert.ts';
+import { type Alert, firingSinceOf, isResolvedAt, TIME_TOLERANCE_MS, versionOf } from '../alert.ts';
 import { storedIdentity } from '../source-identity.ts';
 
-/** Timestamps closer than this count as equal: each replica fills in missing ones from its own clock. */
-const TIME_TOLERANCE_MS = 1000;
 /** A smaller clock offset is attributed to latency. */
 const MAX_LATENCY_MS = 5000;
 

@@ -1,12 +1,10 @@
 // Unchanged resends are not shared while every replica receives them. A replica that starts to miss them asks its peers
 // shortly before its copy expires.
-import { type Alert, isResolvedAt } from '../alert.ts';
+import { type Alert, isResolvedAt, MAX_RESENT_LIFETIME_MS } from '../alert.ts';
 import { isSameTime } from './alert-summary.ts';
 
 const MIN_LEAD_MS = 2000;
 const MAX_LEAD_MS = 30_000;
-/** An alert that lives longer than this is not expected to be resent, as Prometheus's alerts are. */
-const MAX_RESENT_LIFETIME_MS = 3_600_000;
 
 /** When to ask the peers for a later end. Prometheus resends long before: after a quarter of the lifetime. */
 export function renewalTimeMs(alert: Alert): number {

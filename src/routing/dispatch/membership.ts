@@ -1,10 +1,7 @@
-import { type Alert, firingSinceOf } from '../../alerts/alert.ts';
+import { type Alert, firingSinceOf, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { Route } from '../tree/route.ts';
 import type { AggregationGroup } from './aggregation-group.ts';
-
-/** Each replica fills in a missing start from its own clock. */
-const START_TOLERANCE_MS = 1000;
 
 /** The groups that hold an alert, in route order, and their receivers. */
 export interface GroupMembership<G> {
@@ -43,7 +40,7 @@ export function hasMissedEnd<G extends MemberGroup<G>>(
   { groups }: GroupMembership<G>,
 ): boolean {
   const held = groups[0]?.group.get(alert.labels);
-  return held !== undefined && firingSinceOf(alert) - firingSinceOf(held) > START_TOLERANCE_MS;
+  return held !== undefined && firingSinceOf(alert) - firingSinceOf(held) > TIME_TOLERANCE_MS;
 }
 
 /** Returns a function that adds a group to a membership. Equal inputs share one result. */

@@ -1,8 +1,5 @@
-import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
+import { type Alert, isResolvedAt, MAX_RESENT_LIFETIME_MS } from '../../alerts/alert.ts';
 import type { LoggedState } from '../../notify/logged-state.ts';
-
-/** An alert that expires this soon comes from a sender that resends it, as Prometheus does. */
-const MAX_RESENT_LIFETIME_MS = 3_600_000;
 
 /** The current state of a restored alert. */
 export interface Evidence {
