@@ -10,7 +10,9 @@ export async function installGlobally(prefix: string, args: readonly string[]): 
     .filter((directory) => !directory.includes('node_modules'))
     .join(':');
   const install = ['install', '--global', `--prefix=${prefix}`, '--loglevel=error', ...args];
-  await promisify(execFile)('npm', install, { cwd: tmpdir(), env: { ...process.env, PATH: path } });
+  const options = { cwd: tmpdir(), env: { ...process.env, PATH: path } };
+  // At the lowest priority, so that concurrent steps stay within their timeouts.
+  await promisify(execFile)('nice', ['-n', '19', 'npm', ...install], options);
   return prefix;
 }
 

@@ -31,7 +31,8 @@ const scratch = mkdtempSync(join(tmpdir(), 'tocsin-release-'));
 const debians = new Map(
   ['bookworm', 'trixie'].map((name) => [name, BareDebian.install(name)] as const),
 );
-for (const debian of debians.values()) debian.catch(() => undefined);
+const gitPrefix = installFromGit(join(scratch, 'git'), ROOT);
+for (const each of [...debians.values(), gitPrefix]) each.catch(() => undefined);
 
 beforeAll(async () => {
   await promisify(execFile)(process.execPath, ['scripts/release/release.ts'], { cwd: ROOT });
@@ -39,6 +40,7 @@ beforeAll(async () => {
 afterAll(async () => {
   for (const each of await Promise.allSettled(debians.values()))
     if (each.status === 'fulfilled') each.value.remove();
+  await Promise.allSettled([gitPrefix]);
   rmSync(scratch, { recursive: true });
 });
 
@@ -165,7 +167,7 @@ describe.each([...debians])(
 
 describe('a global npm installation from Git', () => {
   it('passes the smoke test', async () => {
-    const command = join(await installFromGit(join(scratch, 'git'), ROOT), 'bin/tocsin');
+    const command = join(await gitPrefix, 'bin/tocsin');
     const directory = mkdtempSync(join(scratch, 'git-job-'));
     await doMainJob({ start: (args) => ({ command, args }), directory, innerDirectory: directory, uid: 0 });
   });
