@@ -28,6 +28,8 @@ export interface ReplicaOptions {
   /** How far its wall clock is ahead. */
   readonly skewMs?: number;
   readonly flags?: readonly string[];
+  /** Replaces the cluster's configuration. */
+  readonly files?: Files;
 }
 
 export class TestCluster {
@@ -59,7 +61,7 @@ export class TestCluster {
   }
 
   async start(name: string, options: ReplicaOptions = {}): Promise<ClusterReplica> {
-    const { disk = new MemoryDisk(), skewMs = 0, flags = [] } = options;
+    const { disk = new MemoryDisk(), skewMs = 0, flags = [], files = this.#files } = options;
     const base = this.network.clock;
     const clock = new WatchedClock({
       now: () => base.now() + skewMs,
@@ -74,7 +76,7 @@ export class TestCluster {
       clock,
       flags: flagsOf(...flags),
       config: {
-        load: () => Promise.resolve(configOf(clock, this.#files.main, this.#files.extensions)),
+        load: () => Promise.resolve(configOf(clock, files.main, files.extensions)),
       },
       storage: storageOf(disk, storage),
       cluster: new ClusterConnection(cluster),

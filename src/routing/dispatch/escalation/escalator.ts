@@ -107,8 +107,11 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     const firstClockOf = (alert: Alert): EscalationClock | undefined => {
       const elapsedMs = this.#initialElapsedMs(alert, flush, log, route);
       if (elapsedMs === undefined) return undefined;
-      if (elapsedMs === 0) return startedClock(atMs, atMs);
-      return { ...startedClock(atMs - elapsedMs, atMs), origin: 'estimate' };
+      const clock = startedClock(atMs - elapsedMs, atMs);
+      if (elapsedMs > 0) return { ...clock, origin: 'estimate' };
+      return this.#deps.clockRecords?.isWritable === false
+        ? { ...clock, origin: 'startup' }
+        : clock;
     };
     const clockOf = (flushed: FlushedAlert): EscalationClock | undefined => {
       const { alert } = flushed;

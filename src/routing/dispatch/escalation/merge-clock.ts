@@ -39,7 +39,7 @@ export function mergeClock(
   recorded: SharedClock | undefined,
   time: Clock,
 ): MergedClock {
-  const local: EscalationClock = hasMissedFiring(alert, held, recorded)
+  const local: EscalationClock = isOutdated(alert, held, recorded)
     ? { ...held, shared: undefined, origin: 'estimate' }
     : held;
   const own = sharedVersionOf(alert, local, recorded, time);
@@ -57,14 +57,18 @@ export function mergeClock(
   return { clock: isGraceAhead ? resumedClock(adopted, local.fromMs) : adopted };
 }
 
-/** Whether the alert resolved and fired again while this replica was down, so that its revision counts for nothing. */
-function hasMissedFiring(
+/**
+ * Whether the clock's revision counts for nothing because of what happened while this replica was down: the alert was
+ * notified, as a peer's estimate shows, or it resolved and fired again.
+ */
+function isOutdated(
   alert: Alert,
-  { shared }: EscalationClock,
+  { shared, origin }: EscalationClock,
   recorded?: SharedClock,
 ): boolean {
-  if (shared === undefined || recorded === undefined) return false;
-  return !appliesTo(shared, alert) && appliesTo(recorded, alert);
+  if (recorded === undefined || !appliesTo(recorded, alert)) return false;
+  if (origin === 'startup' && recorded.revision === ESTIMATE_REVISION) return true;
+  return shared !== undefined && !appliesTo(shared, alert);
 }
 
 function sharedVersionOf(
