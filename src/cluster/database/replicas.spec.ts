@@ -166,6 +166,35 @@ describe('Replicas', () => {
     expect([seenBy('a'), seenBy('b')]).toEqual(['ab', 'ab']);
   });
 
+  it('does not report a failure of a replica that was leaving when this one started', async () => {
+    void all.get('b')?.leave(1000);
+    await clock.advance(10);
+    kill('b');
+    leases?.delete('b');
+    await clock.advance(1000);
+    void all.get('c')?.leave(1000);
+    open('b2');
+    await clock.advance(1500);
+    kill('c');
+    await clock.advance(30_000);
+    expect(witnesses).toEqual([]);
+  });
+
+  it('does not report a failure of a replica that leaves right after its first heartbeat', async () => {
+    leases = undefined;
+    void all.get('c')?.leave(1000);
+    await clock.advance(10);
+    kill('c');
+    open('c2');
+    all.get('c')?.listed([{ name: 'a', address: addressOf('a'), leaseMs: 1 }], clock.monotonic());
+    await clock.advance(1100);
+    void all.get('c')?.leave(1000);
+    await clock.advance(10);
+    kill('c');
+    await clock.advance(30_000);
+    expect(witnesses).toEqual([]);
+  });
+
   it('discovers replicas through a third one while the database is unreachable', async () => {
     void all.get('c')?.leave(1000);
     await clock.advance(10);

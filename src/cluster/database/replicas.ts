@@ -89,6 +89,8 @@ export class Replicas implements Membership {
   #checkedAtMs: number;
   #timer: Timer | undefined;
   #isStopped = false;
+  /** Set in every later message too, for replicas that started too late for the announcement. */
+  #isLeaving = false;
 
   constructor(options: ReplicasOptions, deps: ReplicasDeps) {
     this.#options = options;
@@ -224,7 +226,9 @@ export class Replicas implements Membership {
   async leave(timeoutMs: number): Promise<void> {
     const { clock, post } = this.#deps;
     this.#stopHeartbeats();
-    const announcement = this.#encode({ isLeaving: true });
+    this.#checkLiveness();
+    this.#isLeaving = true;
+    const announcement = this.#encode({});
     const requests = this.#alive().map(({ address }) => post(address, announcement));
     await Promise.race([
       Promise.allSettled(requests),
@@ -355,6 +359,7 @@ export class Replicas implements Membership {
         delegate.mergeState(Buffer.concat(response.parts), true);
       }
       if (response.waiting === 0) remote.syncedAtMs = startedAtMs;
+      if (response.isLeaving) this.#handleLeave(response.name);
     } catch (error) {
       logger.debug('heartbeat to replica failed', { address, err: messageOf(error) });
       throw error;
@@ -364,7 +369,7 @@ export class Replicas implements Membership {
   #encode(message: Partial<LinkMessage>): Uint8Array {
     return encodeLinkMessage({
       protocol: PROTOCOL_VERSION,
-      isLeaving: false,
+      isLeaving: this.#isLeaving,
       waiting: 0,
       parts: [],
       others: this.others,

@@ -26,7 +26,7 @@ describe('a cluster behind a load balancer', () => {
 
   it.each([
     33, 34, 35, 201045, 201909, 410197, 420234, 441726, 442257, 450214, 450216, 460234, 471703,
-    485171,
+    485171, 494742,
   ])('behaves like one server with a database, seed %i', async (seed) => {
     const { violations, observations } = await simulateBlackBox(seed, shared, { database: true });
     expect(violations).toEqual([]);
