@@ -167,10 +167,13 @@ class RetryLoop {
     const { dedup } = this.#deps;
     const { clock } = this.#deps.pipeline;
     const previous = this.#current;
-    if (clock.monotonic() - this.#startMs >= MAX_SNAPSHOT_AGE_MS)
-      this.#snapshot = refreshPending(this.#snapshot, this.#deps, clock.now(), { isPeerWait });
     const { target, flush } = this.#initial;
-    const isLogUnchanged = target.log.query(flush.groupKey) === this.#initialEntry;
+    const entry = target.log.query(flush.groupKey);
+    const isLogUnchanged = entry === this.#initialEntry;
+    // A peer may have delivered a resolution that the snapshot does not have yet.
+    const mayBeOvertaken = !isLogUnchanged && this.#hasOtherUnconfirmed(entry);
+    if (mayBeOvertaken || clock.monotonic() - this.#startMs >= MAX_SNAPSHOT_AGE_MS)
+      this.#snapshot = refreshPending(this.#snapshot, this.#deps, clock.now(), { isPeerWait });
     const pending = isLogUnchanged ? this.#snapshot : dedup.withLaterFiring(this.#snapshot);
     this.#current = dedup.withoutOutdated(reapplyMuting(pending, this.#deps, clock.now()));
     this.#currentDecision = dedup.decide(this.#current, this.#initial.run.nowMs);
@@ -184,6 +187,11 @@ class RetryLoop {
       notification.idempotencyKey === this.#notification.idempotencyKey;
     if (!isUnchanged) this.#notification = notification;
     return this.#notification;
+  }
+
+  #hasOtherUnconfirmed(entry: LoggedNotification | undefined): boolean {
+    const key = entry?.unconfirmed?.key;
+    return key !== undefined && key !== this.#notification.idempotencyKey;
   }
 
   #notificationOf(pending: PendingNotification, reason: NotificationReason): Notification {

@@ -101,6 +101,22 @@ describe('after an attempt with an unknown outcome', () => {
     expect(report.integrations).toMatchObject([{ kind: 'sent', attempts: 2, unknownAttempts: 1 }]);
   });
 
+  it('does not retry a firing alert whose resolution a peer may have delivered', async () => {
+    await send(SENT, lab.firing('2'));
+    const target = integration([failing(true), SENT]);
+    const current = [lab.resolved('1'), lab.resolved('2')];
+    const flush = { ...lab.flush(lab.firing('1'), lab.firing('2')), alertsNow: () => current };
+    lab.registry = new Registry();
+    const handled = lab.pipeline([target], {}, undefined, log).handle(flush);
+    await lab.clock.advance(100);
+    await send(UNKNOWN, ...current);
+    await handled;
+    expect(target.received.map(instances)).toEqual([
+      ['1:firing', '2:firing'],
+      ['1:resolved', '2:resolved'],
+    ]);
+  });
+
   it('keeps the entry of a peer that has notified meanwhile', async () => {
     await send(SENT, lab.firing('1'));
     const peer = log;
