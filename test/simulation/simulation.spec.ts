@@ -92,6 +92,8 @@ describe('the checks', () => {
     ['a slow request is aborted after a peer has notified other alerts', 441_894, {}],
     ['a partition heals during a request', 450_339, {}],
     ['only an Alertmanager receives a resolution', 480_816, {}],
+    ['an acknowledged alert fires again during the peer wait', 494_446, { database: true }],
+    ['the response to a resolution is lost while a peer retries', 495_761, {}],
     ['a process crashes before it confirms a silence', 101_175, alone],
     ['a restart prolongs a future-dated acknowledgement', 102_418, alone],
   ])('report no violation when %s', async (_when, seed, options) => {

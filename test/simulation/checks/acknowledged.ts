@@ -15,8 +15,9 @@ export function checkAcknowledged(view: TraceView): Violation[] {
     const acknowledgements = view.acknowledgementsAt(attempt.sender.replica);
     const covers = acknowledgements.some(({ fromMs, toMs, withdrawnMs, ids }) => {
       const isInEffect = fromMs + REPLICATION_MS < tickMs && beganMs < Math.min(toMs, withdrawnMs);
+      // A flush also sends the alerts that fire during its peer wait.
       const firesAgain = (id: string): boolean =>
-        (view.specs.get(id)?.firing ?? []).some(([from]) => from > fromMs && from < tickMs);
+        (view.specs.get(id)?.firing ?? []).some(([from]) => from > fromMs && from < beganMs);
       return isInEffect && firing.every((id) => ids.includes(id) && !firesAgain(id));
     });
     if (!covers) return [];
