@@ -116,7 +116,7 @@ function unsentState(attempts: readonly AttemptedFact[], evidence: Evidence): St
   const { isFiring, routed, flushes } = evidence;
   const has = (outcome: AttemptedFact['outcome'], status?: AttemptedFact['status']): boolean =>
     attempts.some((each) => each.outcome === outcome && each.status === (status ?? each.status));
-  if (has('unknown', 'firing') || isIncomplete(evidence)) return 'unknown';
+  if (has('unknown', 'firing') || isIncomplete(attempts, evidence)) return 'unknown';
   if (isFiring) {
     if (muteOf(evidence) !== undefined) return 'muted';
     if (has('failed', 'firing')) return 'failed';
@@ -151,14 +151,18 @@ function causeOf(state: ReceiverDelivery['state'], evidence: Evidence): Receiver
 
 /**
  * Whether a notification may be missing from the history. The state of a firing alert describes the present,
- * for which the notification log is sufficient.
+ * for which the notification log is sufficient, unless a resolution has replaced the entry, as in a partition.
  */
-function isIncomplete({ isFiring, flushes, gaps }: Evidence): boolean {
-  const closing = flushes.findLast(
-    ({ status, progress }) => status === 'resolved' && progress === 'succeeded',
-  );
+function isIncomplete(
+  attempts: readonly AttemptedFact[],
+  { isFiring, flushes, gaps }: Evidence,
+): boolean {
+  const closing = isFiring
+    ? attempts.findLast(({ status, outcome }) => status === 'resolved' && outcome === 'sent')
+    : flushes.findLast(({ status, progress }) => status === 'resolved' && progress === 'succeeded');
+  if (isFiring && closing === undefined) return false;
   const closedMs = closing?.lastAtMs ?? Infinity;
-  return !isFiring && gaps.some(({ fromMs = -Infinity }) => fromMs <= closedMs);
+  return gaps.some(({ fromMs = -Infinity }) => fromMs <= closedMs);
 }
 
 function isSending({ progress, status }: FlushedFact): boolean {

@@ -1,0 +1,35 @@
+import { describe, expect, it } from '@jest/globals';
+import type { AttemptedFact } from '../../../history/timeline/alert-fact.ts';
+import { deliveriesOf, type Evidence } from './deliveries.ts';
+
+const WEBHOOK = { integration: 'webhook', index: 0 };
+const RESOLUTION: AttemptedFact = {
+  kind: 'attempted',
+  receiver: 'team',
+  ...WEBHOOK,
+  atMs: 2000,
+  lastAtMs: 2000,
+  status: 'resolved',
+  outcome: 'sent',
+  count: 1,
+};
+
+describe('the state of a firing, silenced alert', () => {
+  it.each<[string, string, Partial<Evidence>]>([
+    ['muted', 'the log would list a notification', { attempts: [] }],
+    ['muted', 'the history is complete', { gaps: [] }],
+    ['unknown', 'a resolution has replaced the log entry and the history has a gap', {}],
+  ])('is %s if %s', (state, _case, changes) => {
+    const muted = { by: 'silence', ids: ['maintenance'] } as const;
+    const deliveries = deliveriesOf({
+      isFiring: true,
+      routed: [{ receiver: 'team', integrations: [WEBHOOK], muted, nextFlushAtMs: 9000 }],
+      flushes: [],
+      attempts: [RESOLUTION],
+      inherited: [],
+      gaps: [{ reason: 'new', toMs: 3000 }],
+      ...changes,
+    });
+    expect(deliveries).toMatchObject([{ state, muted }]);
+  });
+});
