@@ -101,12 +101,16 @@ function missingEpisodes(evidence: Evidence, alert: AlertHistory, integration: s
   const { conditions, plan } = evidence;
   const deliveries = deliveriesOf(evidence, integration, alert.id);
   const shown = shownFiring(deliveries, alert.id);
+  const outages = union(conditions.receiverOutages(integration));
   return unmuted(alert).flatMap(([fromMs, toMs]): Finding[] => {
     const isReported =
       overlapsAny([fromMs, toMs], shown) || deliveries.some(({ atMs }) => atMs > fromMs);
     const wasDue =
       toMs - fromMs > conditions.flushDelayMs && toMs + conditions.failoverMs < plan.endMs;
-    const isMutedLater = overlapsAny([toMs, toMs + conditions.failoverMs], alert.silenced.possibly);
+    const [reachableMs = toMs] =
+      without([toMs, Infinity], outages).find(([a, b]) => b - a >= conditions.failoverMs) ?? [];
+    const deadlineMs = reachableMs + conditions.failoverMs;
+    const isMutedLater = overlapsAny([toMs, deadlineMs], alert.silenced.possibly);
     if (isReported || !wasDue || isMutedLater) return [];
     const message = `${integration} was never notified that ${alert.id} fired from ${clockTime(fromMs)} to ${clockTime(toMs)}`;
     return [{ kind: 'lost', atMs: toMs, message }];

@@ -120,6 +120,29 @@ describe('the oracle', () => {
     );
   });
 
+  it.each([
+    [300, []],
+    [130, ['lost', 'lost']],
+  ])(
+    'judges a short alert during an outage until %i s, before a silence',
+    (untilSeconds, expected) => {
+      const silence = {
+        name: 'Event',
+        cluster: 'c0',
+        fromMs: 290 * SECOND,
+        toMs: Infinity,
+      } as const;
+      const changes: Partial<BlackBoxPlan> = {
+        plannedSilences: [{ ...silence, change: 'kept' }],
+        faults: [
+          { kind: 'receiver fails', atMs: 90 * SECOND, forMs: (untilSeconds - 90) * SECOND },
+        ],
+      };
+      const rest = { posts: [post(100, true), post(128, false)], acknowledgements: [] };
+      expect(findings([], changes, rest)).toEqual(expected);
+    },
+  );
+
   it('tolerates a duplicate after a lost response', () => {
     const unanswered = { ...FIRING, respondedMs: undefined };
     const deliveries = [...omit(FIRING), unanswered, delivery('team/0', 115, 'firing')];
