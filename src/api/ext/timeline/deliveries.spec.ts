@@ -2,10 +2,9 @@ import { describe, expect, it } from '@jest/globals';
 import type { AttemptedFact } from '../../../history/timeline/alert-fact.ts';
 import { deliveriesOf, type Evidence } from './deliveries.ts';
 
-const WEBHOOK = { integration: 'webhook', index: 0 };
+const WEBHOOK = { receiver: 'team', integration: 'webhook', index: 0 };
 const RESOLUTION: AttemptedFact = {
   kind: 'attempted',
-  receiver: 'team',
   ...WEBHOOK,
   atMs: 2000,
   lastAtMs: 2000,

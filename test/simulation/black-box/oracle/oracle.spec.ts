@@ -135,7 +135,12 @@ describe('the oracle', () => {
       const changes: Partial<BlackBoxPlan> = {
         plannedSilences: [{ ...silence, change: 'kept' }],
         faults: [
-          { kind: 'receiver fails', atMs: 90 * SECOND, forMs: (untilSeconds - 90) * SECOND },
+          {
+            kind: 'receiver fails',
+            replica: undefined,
+            atMs: 90 * SECOND,
+            forMs: (untilSeconds - 90) * SECOND,
+          },
         ],
       };
       const rest = { posts: [post(100, true), post(128, false)], acknowledgements: [] };
