@@ -171,8 +171,8 @@ class RetryLoop {
     const entry = target.log.query(flush.groupKey);
     const isLogUnchanged = entry === this.#initialEntry;
     // A peer may have delivered a resolution that the snapshot does not have yet.
-    const mayBeOvertaken = !isLogUnchanged && this.#hasOtherUnconfirmed(entry);
-    if (mayBeOvertaken || clock.monotonic() - this.#startMs >= MAX_SNAPSHOT_AGE_MS)
+    const mayBeStale = !isLogUnchanged && this.#notesOtherAttempt(entry);
+    if (mayBeStale || clock.monotonic() - this.#startMs >= MAX_SNAPSHOT_AGE_MS)
       this.#snapshot = refreshPending(this.#snapshot, this.#deps, clock.now(), { isPeerWait });
     const pending = isLogUnchanged ? this.#snapshot : dedup.withLaterFiring(this.#snapshot);
     this.#current = dedup.withoutOutdated(reapplyMuting(pending, this.#deps, clock.now()));
@@ -189,7 +189,8 @@ class RetryLoop {
     return this.#notification;
   }
 
-  #hasOtherUnconfirmed(entry: LoggedNotification | undefined): boolean {
+  /** Whether the entry notes an unknown outcome of a notification other than this one. */
+  #notesOtherAttempt(entry: LoggedNotification | undefined): boolean {
     const key = entry?.unconfirmed?.key;
     return key !== undefined && key !== this.#notification.idempotencyKey;
   }

@@ -226,9 +226,10 @@ export class Replicas implements Membership {
   async leave(timeoutMs: number): Promise<void> {
     const { clock, post } = this.#deps;
     this.#stopHeartbeats();
+    // A replica that has responded since the last tick does not count as alive yet.
     this.#checkLiveness();
     this.#isLeaving = true;
-    const announcement = this.#encode({});
+    const announcement = this.#encode({ isLeaving: true });
     const requests = this.#alive().map(({ address }) => post(address, announcement));
     await Promise.race([
       Promise.allSettled(requests),
