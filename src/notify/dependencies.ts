@@ -78,6 +78,8 @@ export interface SendClaim {
   begin(): void;
   /** Releases the claim, whether or not an attempt was made. */
   end(): void;
+  /** Whether an Alertmanager, which takes no claims, is earlier in the sending order. */
+  readonly followsAlertmanager?: () => boolean;
   /** Creates the lease for one integration of the group. `key` identifies its log entry. */
   readonly lease?: (key: string) => Lease;
 }

@@ -4,6 +4,7 @@ import type { Integration } from './notifier.ts';
 import { DedupStage } from './dedup.ts';
 import { FailureTracker } from './failure-tracker.ts';
 import {
+  claimKeyOf,
   type Flush,
   type FlushPreview,
   type FlushReport,
@@ -178,11 +179,17 @@ export class NotificationPipeline {
       return this.#notify(flush, muteResult, run, before);
     const wasSettling = clock.monotonic() - startMs >= STALE_MS;
     const due = wasSettling ? withoutEndedBefore(flush, muteResult.alerts) : muteResult.alerts;
-    const claim = await waitForPeers(peers, { flush, run, targets }, () => {
-      const { integrations } = this.preview(refreshFlush(flush, due, clock), run.nowMs);
-      return integrations.some(({ reason }) => shouldNotify(reason));
-    });
-    const isStale = clock.monotonic() - startMs >= STALE_MS;
+    const claim = peers.claim(claimKeyOf(flush));
+    // An earlier Alertmanager has had no turn for changes made during the wait, and may be sending
+    // them now. Unless the snapshot itself is due, they wait for the next flush, as in Alertmanager.
+    const mayRefresh = (): boolean =>
+      claim.followsAlertmanager?.() !== true || this.#isDue(flush, run);
+    await waitForPeers(
+      claim,
+      { flush, run, targets },
+      () => mayRefresh() && this.#isDue(refreshFlush(flush, due, clock), run),
+    );
+    const isStale = clock.monotonic() - startMs >= STALE_MS && mayRefresh();
     const current = isStale ? refreshFlush(flush, due, clock) : flush;
     const report = this.#notify(
       { ...current, nowMs: flush.nowMs },
@@ -193,6 +200,10 @@ export class NotificationPipeline {
     // The first attempts have started by now, each with its own claim.
     claim.end();
     return report;
+  }
+
+  #isDue(flush: Flush, run: FlushRun): boolean {
+    return this.preview(flush, run.nowMs).integrations.some(({ reason }) => shouldNotify(reason));
   }
 
   /** Notifies all integrations of the receiver concurrently. */

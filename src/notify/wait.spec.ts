@@ -121,6 +121,31 @@ describe('in a cluster', () => {
     });
   });
 
+  describe('after an Alertmanager', () => {
+    /** Alert 2 joins the group during the wait. */
+    async function flush(): Promise<string[][]> {
+      const peers = lab.position(15);
+      const claim: Peers['claim'] = (key) => ({
+        ...peers.claim(key),
+        followsAlertmanager: () => true,
+      });
+      const target = integration();
+      const alertsNow = () => [lab.firing('1'), lab.firing('2')];
+      const pipeline = lab.pipeline([target], {}, { ...peers, claim });
+      await lab.handle(pipeline, { ...lab.flush(lab.firing('1')), alertsNow }, 15 * SECOND);
+      return target.received.map(instances);
+    }
+
+    it('leaves a change during the wait to the next flush', async () => {
+      await lab.sentElsewhere('1');
+      expect(await flush()).toEqual([]);
+    });
+
+    it('includes the change if the Alertmanager has not sent the snapshot', async () => {
+      expect(await flush()).toEqual([['1:firing', '2:firing']]);
+    });
+  });
+
   it('does not resolve the group if a peer has notified an alert that joined during the wait', async () => {
     await lab.sentElsewhere('1', 'resolved');
     const target = integration();

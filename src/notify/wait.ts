@@ -1,9 +1,9 @@
 import type { Clock } from '../base/clock.ts';
 import type { FlushedAlert } from './notifier.ts';
-import { claimKeyOf, type Flush } from './flush.ts';
+import type { Flush } from './flush.ts';
 import type { FlushRun } from './flush-run.ts';
 import type { LastEntries, Target } from './pending-notification.ts';
-import type { Peers, SendClaim } from './dependencies.ts';
+import type { SendClaim } from './dependencies.ts';
 import { resolvedSince } from './undelivered.ts';
 
 /** A flush that has waited this long takes a fresh snapshot before sending. */
@@ -11,20 +11,18 @@ export const STALE_MS = 100;
 
 /** The wait stage: gives earlier replicas time to notify. `isDue` is checked after each wait. */
 export async function waitForPeers(
-  peers: Peers,
+  claim: SendClaim,
   { flush, run, targets }: { flush: Flush; run: FlushRun; targets: readonly Target[] },
   isDue: () => boolean,
-): Promise<SendClaim> {
-  const claim = peers.claim(claimKeyOf(flush));
+): Promise<void> {
   // The first replica needs no round trip, so asking is cheaper than deduplicating all alerts.
-  if ((await claim.wait(run.wait)) === 'first' && (await claim.mayNotify(run.wait))) return claim;
+  if ((await claim.wait(run.wait)) === 'first' && (await claim.mayNotify(run.wait))) return;
   let latest: LastEntries | undefined;
   await awaitPermission(claim, run.wait, () => {
     const before = latest;
     latest = lastEntries(targets, flush);
     return (before !== undefined && sameEntries(before, latest)) || isDue();
   });
-  return claim;
 }
 
 /** Waits until this replica may notify, the notification is no longer due, or `signal` aborts. */

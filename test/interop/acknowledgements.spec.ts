@@ -9,20 +9,21 @@ const REPEAT_MS = 10_000;
 /** Long enough for both to have waited for the other. */
 const AFTER_ALL_TURNS_MS = 12_000;
 
-it.each<[first: Kind, second: Kind]>([
-  ['tocsin', 'alertmanager'],
-  ['alertmanager', 'tocsin'],
+it.each<[first: Kind, second: Kind, groupInterval: string]>([
+  // Longer than the peer wait: otherwise Alertmanager itself sends a stale snapshot after a resolution.
+  ['tocsin', 'alertmanager', '7s'],
+  ['alertmanager', 'tocsin', '3s'],
 ])(
   'in a cluster of %s and %s nobody repeats what is acknowledged, and what is new comes at once',
-  async (...kinds) => {
+  async (first, second, groupInterval) => {
     const sink = await WebhookSink.start();
     const config = `
-route: { receiver: hook, group_by: [team], group_wait: 1s, group_interval: 3s, repeat_interval: ${REPEAT_MS}ms }
+route: { receiver: hook, group_by: [team], group_wait: 1s, group_interval: ${groupInterval}, repeat_interval: ${REPEAT_MS}ms }
 receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url()}' }] }]
 `;
     const replicas: Replica[] = [];
     try {
-      for (const kind of kinds) {
+      for (const kind of [first, second]) {
         const peers = [...replicas];
         const flags = ['--cluster.peer-timeout=4s'];
         replicas.push(await Replica.start({ kind, config, peers, flags }));

@@ -34,8 +34,7 @@ interface Status {
   };
 }
 
-/** Timeout for a replica's operations, with slack for a busy machine. */
-/** Timeout for polling a replica. */
+/** Timeout for polling a replica, with slack for a busy machine. */
 export const WAIT_MS = 30_000;
 
 /** The program of this kind; the real Alertmanager has to be installed. */
