@@ -1,6 +1,7 @@
 // Startup and shutdown, each as one ordered list. Nest's lifecycle hooks are not used for this: their
 // order follows the module graph, and the order here decides whether a page is lost or duplicated.
 import type { INestApplicationContext } from '@nestjs/common';
+import { ExpectedAlerts } from '../alerts/expected/expected-alerts.ts';
 import { AlertSharing } from '../alerts/sharing/alert-sharing.ts';
 import { Logger } from '../base/logger.ts';
 import { Scheduler } from '../base/scheduler.ts';
@@ -69,6 +70,7 @@ export async function stopApplication(
   // With a database, peers reach this replica through the listeners. It must start no send once they
   // are closing, because it would miss the peers' leases.
   await Promise.all([app.get(Router).stop(leftOf(SEND_DEADLINE_MS)), closeListeners()]);
+  app.get(ExpectedAlerts).saveHeartbeats();
   // Only now is the last notification recorded, which the peers must receive.
   await Promise.all([
     connection.cluster?.leave(Math.min(LEAVE_TIMEOUT_MS, leftOf(LEAVE_DEADLINE_MS))),

@@ -238,6 +238,32 @@ describe('an expected alert', () => {
     expect(next.missing).toEqual(both);
   });
 
+  describe('after a graceful restart', () => {
+    /** The ages of the heartbeats that the next process reports to its peers. */
+    async function agesAfter(downtimeMs: number): Promise<number[]> {
+      replica.watchdog('eu');
+      await replica.clock.advance(MINUTE);
+      replica.expected.saveHeartbeats();
+      const next = new Replica(new ManualClock(replica.clock.now() + downtimeMs));
+      const stored = [...replica.senders.values()].map(SENDER_KIND.encode).map(SENDER_KIND.decode);
+      next.senders.restore(stored, next.clock.now());
+      next.expected.replace(expectations());
+      return Array.from(next.expected.latestHeartbeats(), ({ agoMs }) => agoMs);
+    }
+
+    it('reports the last heartbeat to its peers', async () => {
+      expect(await agesAfter(MINUTE)).toEqual([2 * MINUTE]);
+    });
+
+    it('reports no heartbeat that is overdue', async () => {
+      expect(await agesAfter(4 * MINUTE)).toEqual([]);
+    });
+
+    it('ignores a heartbeat time in the future', async () => {
+      expect(await agesAfter(-2 * MINUTE)).toEqual([]);
+    });
+  });
+
   it('is not reported missing while another replica receives it', async () => {
     const other = new Replica(replica.clock);
     other.expected.replace(expectations());

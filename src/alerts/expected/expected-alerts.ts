@@ -82,6 +82,19 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
     });
     for (const sender of senders.values()) if (!sender.isDeleted) this.#applySender(sender);
     if (this.#all.length > 0) for (const alert of store.values()) this.#discoverSources(alert);
+    for (const expected of this.#all) this.#restoreHeartbeats(expected);
+  }
+
+  /** Call at shutdown. A partitioned replica may be the only one that knows of a heartbeat. */
+  saveHeartbeats(): void {
+    const { senders, clock } = this.#deps;
+    const nowMs = clock.monotonic();
+    for (const { expectation, sources } of this.#all)
+      for (const { labels, lastSeenAtMs, receivedAtMs = -Infinity } of sources) {
+        const agoMs = nowMs - receivedAtMs;
+        if (receivedAtMs === lastSeenAtMs && agoMs < expectation.forMs)
+          senders.saveHeartbeat(expectation.name, labels, agoMs);
+      }
   }
 
   /** Only firing alerts are heartbeats: Prometheus resends a resolved alert for 15 minutes. */
@@ -207,6 +220,17 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
     const agoMs = clock.monotonic() - (expected.find(labels)?.lastSeenAtMs ?? -Infinity);
     if (clock.now() - agoMs > changedAtMs) senders.add(name, labels);
     else this.#remove(expected, labels);
+  }
+
+  /** The time may be from a peer's clock, so it never counts against a missing source or a known heartbeat. */
+  #restoreHeartbeats({ expectation, sources }: ExpectedAlert): void {
+    const { senders, clock } = this.#deps;
+    for (const source of sources) {
+      const savedMs = senders.get(expectation.name, source.labels)?.heartbeatAtMs ?? -Infinity;
+      const agoMs = clock.now() - savedMs;
+      if (agoMs >= 0 && agoMs < expectation.forMs && source.missingSinceMs === undefined)
+        source.lastSeenAtMs ??= clock.monotonic() - agoMs;
+    }
   }
 
   #learn(expected: ExpectedAlert, labels: Labels): Source | undefined {

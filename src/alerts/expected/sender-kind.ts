@@ -16,9 +16,11 @@ const senderSchema = z.looseObject({
   changedAtMs: z.int(),
   /** Extending it is not a new version, so an extension never undoes a deletion. */
   expiresAtMs: z.int(),
+  /** The last heartbeat that a replica received before it shut down. Later ones may exist. */
+  heartbeatAtMs: z.optional(z.int()),
 });
 
-/** A source that has sent a heartbeat. Holds no heartbeat time, so heartbeats cause no writes. */
+/** A source that has sent a heartbeat. Further heartbeats cause no writes. */
 export type Sender = Readonly<z.infer<typeof senderSchema>>;
 
 export function senderKey({ expected, labels }: Pick<Sender, 'expected' | 'labels'>): string {

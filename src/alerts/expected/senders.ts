@@ -48,6 +48,15 @@ export class Senders {
       this.#records.put({ ...sender, expiresAtMs }, nowMs);
   }
 
+  /** Also postpones the expiry, because that orders two copies of the same version. */
+  saveHeartbeat(expected: string, labels: Labels, agoMs: number): void {
+    const sender = this.get(expected, labels);
+    if (sender?.isDeleted !== false) return;
+    const nowMs = this.#clock.now();
+    const expiresAtMs = Math.max(nowMs + LIFETIME_MS, sender.expiresAtMs + 1);
+    this.#records.put({ ...sender, expiresAtMs, heartbeatAtMs: Math.floor(nowMs - agoMs) }, nowMs);
+  }
+
   #change(expected: string, labels: Labels, isDeleted: boolean): void {
     const nowMs = this.#clock.now();
     const changedAtMs = Math.max(nowMs, (this.get(expected, labels)?.changedAtMs ?? 0) + 1);
