@@ -75,7 +75,7 @@ ${commands.map(commandSection).join('\n\n')}
 | Signal | Effect |
 | --- | --- |
 | HUP | Reloads the configuration. If it is invalid, the error is logged and the previous configuration stays active. |
-| INT, TERM | Shuts down gracefully. A second signal exits immediately. |
+| INT, TERM | Shuts down gracefully. Another signal, more than a second later, exits immediately. |
 
 ## Exit codes
 

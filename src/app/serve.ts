@@ -4,12 +4,13 @@ import { Audit } from '../api/audit/audit.ts';
 import { closeServers, listenOn, systemdSockets } from '../api/http/listeners.ts';
 import type { WebAuth } from '../api/web-auth/web-auth.ts';
 import { BUILD_INFO } from '../base/build-info.ts';
+import type { Clock } from '../base/clock.ts';
 import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { enableSteadyStateGc } from '../base/node/collector.ts';
 import { NodeClock } from '../base/node/node-clock.ts';
 import { memoryLimitBytes, processEnvironment, processId } from '../base/node/runtime.ts';
-import { onSignals } from '../base/node/signals.ts';
+import { onSignals, type SignalHandlers } from '../base/node/signals.ts';
 import { openStandardOutput } from '../base/node/standard-output.ts';
 import { stayAlive } from '../base/node/stay-alive.ts';
 import { WatchedClock } from '../base/watched-clock.ts';
@@ -71,7 +72,7 @@ export async function serve(options: Options, started?: () => void): Promise<num
     // Saves the code cache, which must happen before V8's flags change.
     started?.();
     enableSteadyStateGc();
-    await untilStopped(() => app.get(Audit).reload(app.get(ConfigReloader)), logger);
+    await untilStopped(() => app.get(Audit).reload(app.get(ConfigReloader)), clock, logger);
     allowExit = stayAlive();
     await stopApplication(app, () => closeServers(servers, clock, CLOSE_TIMEOUT_MS));
     await app.close();
@@ -102,15 +103,16 @@ function requestListener(app: NestFastifyApplication, auth: WebAuth): RequestLis
   };
 }
 
-function untilStopped(reload: () => Promise<void>, logger: Logger): Promise<void> {
+function untilStopped(reload: () => Promise<void>, clock: Clock, logger: Logger): Promise<void> {
   return new Promise((resolve) => {
-    onSignals({
+    const handlers: SignalHandlers = {
       // The reloader logs the outcome.
       hangup: () => void reload().catch(() => undefined),
       stop: (signal) => {
         logger.info('Received signal, exiting gracefully', { signal });
         resolve();
       },
-    });
+    };
+    onSignals(handlers, clock);
   });
 }
