@@ -380,6 +380,32 @@ describe("a source's repeated problem during a partition", () => {
   );
 });
 
+describe('an alert that fires again before this replica has flushed its resolution', () => {
+  /** Only `a` flushes every 30 seconds. Returns whether each replica continues the first firing. */
+  async function flap(resolvedForMs: number): Promise<boolean[]> {
+    const files = { ...SLOW_FLUSHES, main: SLOW_FLUSHES.main.replace('5m', '30s') };
+    await startCluster('database', { files }, SLOW_FLUSHES);
+    const firstMs = startsAtMs;
+    send([b], 'Disk', HOUR);
+    await cluster.advance(40_000);
+    cluster.isReceiverDown = true;
+    send([b], 'Disk', 0);
+    await cluster.advance(resolvedForMs);
+    startsAtMs = now();
+    send([b], 'Disk', HOUR);
+    await cluster.advance(2000);
+    return [a, b, c].flatMap((each) => each.firing.map((one) => firingSinceOf(one) === firstMs));
+  }
+
+  it('continues its firing if no replica has flushed it', async () => {
+    expect(await flap(1000)).toEqual([true, true, true]);
+  });
+
+  it('starts a new firing if a peer has tried to send the resolution', async () => {
+    expect(await flap(70_000)).toEqual([false, false, false]);
+  });
+});
+
 describe('a sender that fires again with its old start', () => {
   it('keeps that start on the replicas that it does not post to', async () => {
     await startCluster();

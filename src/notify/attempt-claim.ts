@@ -4,11 +4,21 @@ import type { Peers, SendClaim } from './dependencies.ts';
 import { claimKeyOf } from './flush.ts';
 import { encodeAttempt, leaseKeyOf } from './log/lease-log.ts';
 import type { UnconfirmedAttempt } from './log/unconfirmed.ts';
-import type { PendingNotification } from './pending-notification.ts';
+import type { PendingNotification, Target } from './pending-notification.ts';
 import { awaitPermission } from './wait.ts';
 
 /** A flush keeps this long for its own attempt, and waits at least this long for a peer's. */
 const RESERVE_MS = 5000;
+
+/** The lease for one integration of a group. Undefined if the cluster has no leases. */
+export function leaseOf(
+  claim: SendClaim,
+  { integration }: Target,
+  groupKey: string,
+): Lease | undefined {
+  const { receiver, name, index } = integration;
+  return claim.lease?.(leaseKeyOf({ groupName: receiver, integration: name, index }, groupKey));
+}
 
 /** Coordinates the attempts of one notification with the peers. */
 export class AttemptClaim {
@@ -19,13 +29,10 @@ export class AttemptClaim {
 
   constructor(peers: Peers, pending: PendingNotification, clock: Clock) {
     const { target, flush } = pending;
-    const { receiver, name, index } = target.integration;
     this.#pending = pending;
     this.#clock = clock;
     this.#claim = peers.claim(claimKeyOf(flush));
-    this.#lease = this.#claim.lease?.(
-      leaseKeyOf({ groupName: receiver, integration: name, index }, flush.groupKey),
-    );
+    this.#lease = leaseOf(this.#claim, target, flush.groupKey);
   }
 
   /** Whether an attempt directly after the peer wait needs no `acquire`. */

@@ -85,6 +85,7 @@ export class DispatcherBuilder {
     const { store, clock } = this.#options;
     return {
       logged: (receiver, groupKey, labels) => pipeline.logged(receiver, groupKey, labels),
+      peerAttemptAtMs: (receiver, groupKey) => pipeline.peerAttemptAtMs(receiver, groupKey),
       unmuted: (flush) => applyMuters(flush, muters).alerts,
       hasPeers: () => peers.hasPeers(),
       put: (alerts) => store.put(alerts, clock.now(), 'internal'),

@@ -12,6 +12,7 @@ import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { TestNetwork, type TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
 import { LabelInterner } from '../../labels/interner.ts';
+import { failing } from '../../notify/testing/pipeline-lab.ts';
 import { Router } from '../../routing/router.ts';
 import { MemoryDisk, MemoryStore } from '../../state/testing/memory-store.ts';
 import { type Application, startApplication } from '../lifecycle.ts';
@@ -38,6 +39,8 @@ export class TestCluster {
   readonly notified: string[] = [];
   /** The notifications that contained a firing alert. */
   readonly pages: { readonly receiver: string; readonly atMs: number }[] = [];
+  /** Makes every notification fail with a retryable error. */
+  isReceiverDown = false;
   readonly #registries: Registry[] = [];
   readonly #files: Files;
 
@@ -83,6 +86,7 @@ export class TestCluster {
       notifiers: {
         notifierOf: ({ receiver }) => ({
           notify: ({ alerts }) => {
+            if (this.isReceiverDown) return Promise.resolve(failing(true));
             for (const { alert, status } of alerts)
               this.notified.push(`${alert.labels.get('alertname')} ${status}`);
             if (alerts.some(({ status }) => status === 'firing'))

@@ -15,6 +15,8 @@ export interface LeaseLog {
 export interface Lease {
   /** Whether the attempt may begin without `acquire`: the first replica needs no round trip. */
   isUncontested(): boolean;
+  /** The time since a peer last began an attempt; Infinity if none has recently. */
+  peerAttemptAgeMs(): number;
   /**
    * Joins the queue for the lease and merges the peers' log entries. Resolves to false if a peer
    * goes first, unless `maxWaitMs` has elapsed since the first call. An attempt that a peer began

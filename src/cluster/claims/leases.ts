@@ -89,6 +89,8 @@ export class Leases {
     };
     return {
       isUncontested: () => this.#isUncontested(holder),
+      peerAttemptAgeMs: () =>
+        this.#options.clock.monotonic() - this.#peerLeases.lastAttemptStartMs(key),
       acquire: (maxWaitMs, signal) => this.#acquire(holder, maxWaitMs, signal),
       waitForTurn: (signal) => this.#waitForTurn(holder, signal),
       begin: (attempt) => this.#announce(holder, { key, state: 'sending', attempt }, MAX_HOLD_MS),

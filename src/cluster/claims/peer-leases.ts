@@ -28,8 +28,8 @@ export class PeerLeases {
   readonly #listener: PeerLeaseListener;
   /** Leases by claim key, then by peer. */
   readonly #leases = new Map<string, Map<string, PeerLease>>();
-  /** When a peer last announced an attempt, by key; oldest first. */
-  readonly #attemptedAtMs = new Map<string, number>();
+  /** The latest attempt of a peer, by key; least recently announced first. Times are monotonic. */
+  readonly #attempts = new Map<string, { beganMs: number; announcedMs: number }>();
 
   constructor(clock: Clock, listener: PeerLeaseListener) {
     this.#clock = clock;
@@ -51,7 +51,12 @@ export class PeerLeases {
 
   /** The monotonic time at which a peer last announced or renewed an attempt. */
   lastAttemptMs(key: string): number {
-    return this.#attemptedAtMs.get(key) ?? -Infinity;
+    return this.#attempts.get(key)?.announcedMs ?? -Infinity;
+  }
+
+  /** The monotonic time at which that attempt began. */
+  lastAttemptStartMs(key: string): number {
+    return this.#attempts.get(key)?.beganMs ?? -Infinity;
   }
 
   update(peer: string, message: LeaseMessage): void {
@@ -60,11 +65,11 @@ export class PeerLeases {
       this.#remove(key, peer);
       return;
     }
-    if (message.state === 'sending') this.#noteAttempt(key);
     const byPeer = this.#leases.get(key) ?? new Map<string, PeerLease>();
     const nowMs = this.#clock.monotonic();
     const previous = byPeer.get(peer);
     const sinceMs = previous?.message.state === message.state ? previous.sinceMs : nowMs;
+    if (message.state === 'sending') this.#noteAttempt(key, sinceMs);
     byPeer.set(peer, { peer, message, sinceMs, expiresAtMs: nowMs + LEASE_MS });
     this.#leases.set(key, byPeer);
     this.#listener.changed(key);
@@ -85,13 +90,14 @@ export class PeerLeases {
     this.#listener.changed(key);
   }
 
-  #noteAttempt(key: string): void {
+  #noteAttempt(key: string, sinceMs: number): void {
     const nowMs = this.#clock.monotonic();
-    this.#attemptedAtMs.delete(key);
-    this.#attemptedAtMs.set(key, nowMs);
-    for (const [oldest, atMs] of this.#attemptedAtMs) {
-      if (nowMs - atMs < RECENT_MS && this.#attemptedAtMs.size <= MAX_RECENT) return;
-      this.#attemptedAtMs.delete(oldest);
+    const beganMs = Math.max(sinceMs, this.lastAttemptStartMs(key));
+    this.#attempts.delete(key);
+    this.#attempts.set(key, { beganMs, announcedMs: nowMs });
+    for (const [oldest, { announcedMs }] of this.#attempts) {
+      if (nowMs - announcedMs < RECENT_MS && this.#attempts.size <= MAX_RECENT) return;
+      this.#attempts.delete(oldest);
     }
   }
 }

@@ -22,6 +22,8 @@ export interface ReconcileDeps {
     groupKey: string,
     labels: LabelSet,
   ): readonly (LoggedState | undefined)[];
+  /** When a peer last began a notification that would list the group's resolved alerts. */
+  peerAttemptAtMs(receiver: string, groupKey: string): number;
   unmuted(flush: Flush): readonly FlushedAlert[];
   hasPeers(): boolean;
   /** Updates the alert store, and through it the dispatcher, inhibition and the history. */

@@ -38,8 +38,8 @@ export function reconcileGroup(
 }
 
 /**
- * Counts a peer's resolved notification as a flush of this replica's groups. The alert's next firing
- * is new to the receiver, so it must not inherit an acknowledgement or an escalation clock.
+ * Counts a peer's resolved notification as a flush of this replica's groups, even if it is in flight or has failed. The
+ * alert's next firing may be new to the receiver, so it must not inherit an acknowledgement or an escalation clock.
  */
 export function adoptPeerResolution(
   { reconcile, clock }: DispatcherOptions,
@@ -50,9 +50,13 @@ export function adoptPeerResolution(
   for (const { group } of groups) {
     const held = group.get(labels);
     if (held === undefined || !isResolvedAt(held, clock.now())) continue;
+    const { receiver } = group.route.options;
     const wasNotified = reconcile
-      .logged(group.route.options.receiver, group.key, labels)
+      .logged(receiver, group.key, labels)
       .some((each) => (each?.resolvedAtMs ?? -Infinity) >= held.endsAtMs);
-    if (wasNotified) group.markFlushedResolved(labels);
+    // A sender may report an end long after it happened.
+    const knownSinceMs = Math.max(held.endsAtMs, held.updatedAtMs);
+    if (wasNotified || reconcile.peerAttemptAtMs(receiver, group.key) > knownSinceMs)
+      group.markFlushedResolved(labels);
   }
 }
