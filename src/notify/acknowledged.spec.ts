@@ -144,8 +144,13 @@ describe('an escalation that is acknowledged while it is being flushed', () => {
     expect(target.received.map(instances)).toEqual([['1:firing'], ['1:resolved'], ['2:resolved']]);
   });
 
-  it('is sent if it also resolves an alert that the receiver has', async () => {
+  it('is omitted from the resolution of an alert that the receiver has', async () => {
     await escalate(lab.resolved('1'), lab.firing('2'));
-    expect(target.received.map(instances)).toEqual([['1:firing'], ['1:resolved', '2:firing']]);
+    expect(target.received.map(instances)).toEqual([['1:firing'], ['1:resolved']]);
+  });
+
+  it('is omitted from the escalation of another alert', async () => {
+    await escalate(lab.firing('1'), lab.firing('2'), lab.firing('3'));
+    expect(target.received.map(instances)).toEqual([['1:firing'], ['1:firing', '3:firing']]);
   });
 });

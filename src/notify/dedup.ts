@@ -34,7 +34,7 @@ export interface TargetSelection extends AlertSelection {
   readonly all: readonly FlushedAlert[];
 }
 
-type DedupDependencies = Pick<PipelineDependencies, 'hash' | 'peers' | 'acknowledged'>;
+type DedupDependencies = Pick<PipelineDependencies, 'clock' | 'hash' | 'peers' | 'acknowledged'>;
 
 /** Compares a flush with the notification log. */
 export class DedupStage {
@@ -109,12 +109,17 @@ export class DedupStage {
     return hasAllAlerts ? decision : { ...decision, reason: 'held' };
   }
 
+  /** Removes the firing alerts that must no longer be sent. Call it before each decision. */
+  withoutOutdated(pending: PendingNotification): PendingNotification {
+    return this.#withoutCanceledEscalations(this.#withoutResolvedByPeer(pending));
+  }
+
   /**
    * Removes firing alerts that a peer has notified as resolved since the flush began: this replica
    * missed the resolution, and sending them would be a false page. An alert that really fires again
    * is sent by the next flush.
    */
-  withoutOutdated(pending: PendingNotification): PendingNotification {
+  #withoutResolvedByPeer(pending: PendingNotification): PendingNotification {
     const { hash, peers } = this.#deps;
     const { target, flush, before } = pending;
     const last = peers && target.log.query(flush.groupKey);
@@ -126,6 +131,22 @@ export class DedupStage {
     );
     if (alerts.length === pending.alerts.length) return pending;
     return { ...pending, alerts, hashes: this.hashes(alerts), hasOmittedOutdated: true };
+  }
+
+  /**
+   * Removes the alerts that were acknowledged before their escalation reached the integration, as the
+   * group does at its next flush. If none would remain, `decide` cancels the whole notification.
+   */
+  #withoutCanceledEscalations(pending: PendingNotification): PendingNotification {
+    const { acknowledged, clock, hash } = this.#deps;
+    if (pending.flush.claimKey === undefined || acknowledged === undefined) return pending;
+    const isKept = ({ alert, status }: FlushedAlert): boolean =>
+      status === 'resolved' ||
+      !acknowledged(alert, clock.now()) ||
+      mayShow(pending, hash(alert.labels));
+    const alerts = pending.alerts.filter(isKept);
+    if (alerts.length === pending.alerts.length || alerts.length === 0) return pending;
+    return { ...pending, alerts, all: pending.all.filter(isKept), hashes: this.hashes(alerts) };
   }
 
   /**
@@ -221,9 +242,15 @@ function isCanceledEscalation(
 ): boolean {
   const isNew = reason === 'first notification' || reason === 'new alerts added';
   if (!isNew || flush.claimKey === undefined || !isAcknowledged()) return false;
-  const { log, integration } = target;
-  const last = log.query(flush.groupKey);
-  const mayShow = (hash: bigint): boolean =>
-    (last !== undefined && wasFiring(last, hash)) || log.isPossiblyFiring(flush.groupKey, hash);
-  return !integration.sendResolved || !hashes.resolved.some(mayShow);
+  const losesResolution = hashes.resolved.some((hash) => mayShow({ target, flush }, hash));
+  return !target.integration.sendResolved || !losesResolution;
+}
+
+/** Whether the integration may have the alert as firing. */
+function mayShow(
+  { target: { log }, flush: { groupKey } }: Pick<PendingNotification, 'target' | 'flush'>,
+  hash: bigint,
+): boolean {
+  const last = log.query(groupKey);
+  return (last !== undefined && wasFiring(last, hash)) || log.isPossiblyFiring(groupKey, hash);
 }
