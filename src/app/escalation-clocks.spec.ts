@@ -37,6 +37,13 @@ function post(
   for (const replica of replicas) replica.post({ labels: { alertname: '磁盘已满' }, ...times });
 }
 
+function silence({ parts: { app } }: ClusterReplica, forMs: number): void {
+  const nowMs = cluster.network.clock.now();
+  const times = { startsAtNs: msToNs(nowMs), endsAtNs: msToNs(nowMs + forMs) };
+  const scope = { id: '', matcherSets: [[equal('alertname', '磁盘已满')]], annotations: {} };
+  void app.get(Silences).set({ ...scope, ...times, createdBy: 'ann', comment: '' }, nowMs);
+}
+
 const until = (minutes: number): Promise<void> =>
   cluster.advance(startMs + minutes * MINUTE - cluster.network.clock.now());
 
@@ -69,12 +76,7 @@ describe('escalation clocks in a cluster', () => {
     const a = await cluster.start('a');
     post([a], startMs);
     await until(0.9);
-    const nowMs = cluster.network.clock.now();
-    const times = { startsAtNs: msToNs(nowMs), endsAtNs: msToNs(nowMs + 2 * MINUTE) };
-    const silence = { id: '', matcherSets: [[equal('alertname', '磁盘已满')]], annotations: {} };
-    void a.parts.app
-      .get(Silences)
-      .set({ ...silence, ...times, createdBy: 'ann', comment: '' }, nowMs);
+    silence(a, 2 * MINUTE);
     await until(3.5);
     post([await cluster.start('b')], startMs);
     await until(4.5);
@@ -118,6 +120,21 @@ describe('escalation clocks in a cluster', () => {
     await cluster.start('a', { disk: a.parts.disk });
     await until(12);
     expect(escalations()).toEqual([4, 10]);
+  });
+
+  it('starts over on a replica that has just learned of a muted resolution', async () => {
+    const [a, b] = [await cluster.start('a'), await cluster.start('b')];
+    post([a, b], startMs);
+    await until(1);
+    await a.kill();
+    silence(b, MINUTE);
+    post([b], startMs, 0);
+    await until(3.05);
+    const restarted = await cluster.start('a', { disk: a.parts.disk });
+    await cluster.advance(3000);
+    post([restarted], cluster.network.clock.now());
+    await until(9);
+    expect(escalations()).toEqual([7]);
   });
 
   it('keeps an estimated timer when a replica returns that missed the first notification', async () => {
