@@ -137,6 +137,20 @@ describe('escalation clocks in a cluster', () => {
     expect(escalations()).toEqual([7]);
   });
 
+  it.each(['a', 'b'])('starts when a silence ends while %s is starting', async (name) => {
+    const replicas = { a: await cluster.start('a'), b: await cluster.start('b') };
+    const restarted = name === 'a' ? replicas.a : replicas.b;
+    silence(replicas.a, 3.05 * MINUTE);
+    await until(0.005);
+    post([replicas.a, replicas.b], startMs);
+    await until(2);
+    await restarted.kill();
+    await until(3.06);
+    await cluster.start(name, { disk: restarted.parts.disk });
+    await until(9);
+    expect(escalations()).toEqual([7]);
+  });
+
   it('keeps an estimated timer when a replica returns that missed the first notification', async () => {
     const files = { main: MAIN.replace('group_wait: 1s', 'group_wait: 20s'), extensions: '' };
     const [a, b] = [await cluster.start('a', { files }), await cluster.start('b', { files })];

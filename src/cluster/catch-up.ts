@@ -36,6 +36,11 @@ export class CatchUp {
     return this.#done.signal.aborted;
   }
 
+  /** Calls `listener` when the phase ends. Call it before the cluster starts. */
+  onDone(listener: () => void): void {
+    this.#done.signal.addEventListener('abort', listener);
+  }
+
   /** Call it before the cluster starts. A task that fails is logged and not retried. */
   add(name: string, task: CatchUpTask): void {
     this.#tasks.set(name, task);

@@ -110,7 +110,7 @@ export class RoutingModule {
     const dispatcher = (): Dispatcher => router.generation.dispatcher;
     metrics.countAlertsBy(() => slices.run(dispatcher().alertCounts()));
     unacknowledgedMetrics(registry, { acknowledgements, dispatcher, clock, slices });
-    clockRecords.onMerge((recordKey) => dispatcher().onClocksMerged(recordKey));
+    clockRecords.onOutOfSync((recordKey) => dispatcher().syncClocks(recordKey));
     clock.onStep((step) => router.onClockStep(step));
     scheduler.every('alerts', flags.alertsGcIntervalMs, () => router.collectAlerts(clock.now()));
     scheduler.every('aggregation groups', flags.dispatchMaintenanceIntervalMs, () =>

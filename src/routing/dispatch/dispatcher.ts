@@ -274,9 +274,9 @@ export class Dispatcher {
     }
   }
 
-  /** Applies a peer's change to the escalation clocks of a group. */
-  onClocksMerged(recordKey: string): void {
-    this.#escalator?.onClocksMerged(recordKey);
+  /** Merges the escalation clocks of a group with their shared record. */
+  syncClocks(recordKey: string): void {
+    this.#escalator?.syncClocks(recordKey);
   }
 
   #reconcile({ group }: RunningGroup): void {

@@ -9,6 +9,7 @@ export class ClockRecords {
   readonly #records: RecordCollection<GroupClocks>;
   readonly #connection: ClusterConnection;
   readonly #clock: Clock;
+  readonly #deferred = new Set<string>();
 
   constructor(records: Records, connection: ClusterConnection, clock: Clock) {
     this.#records = records.collection(ESCALATION_CLOCKS_KIND);
@@ -37,8 +38,17 @@ export class ClockRecords {
     this.#records.put({ group, changedAtMs, clocks: [...clocks] }, nowMs);
   }
 
-  /** Calls `listener` when a peer or the database changes a group's record. */
-  onMerge(listener: (group: string) => void): void {
+  /** Notes a change that could not be written yet. Until it is, peers would estimate the group's clocks. */
+  defer(group: string): void {
+    this.#deferred.add(group);
+  }
+
+  /** Calls `listener` when a peer or the database changes a group's record, or a deferred write becomes possible. */
+  onOutOfSync(listener: (group: string) => void): void {
     this.#records.onMerge(({ group }) => listener(group));
+    this.#connection.cluster?.catchUp.onDone(() => {
+      for (const group of this.#deferred) listener(group);
+      this.#deferred.clear();
+    });
   }
 }

@@ -64,7 +64,10 @@ export class ClockSync<G extends EscalationState> {
     }
     if (clocks.size > 0) this.#groups.set(key, source);
     else this.#groups.delete(key);
-    if (!this.#records.isWritable) return;
+    if (!this.#records.isWritable) {
+      if (hasChanged) this.#records.defer(key);
+      return;
+    }
     this.#ended.delete(source);
     if (hasChanged) this.#records.write(key, recorded.values());
   }

@@ -85,8 +85,8 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     if (running.group.destroyed && running.clocks.size > 0) this.#setClocks(running, new Map());
   }
 
-  /** Re-evaluates the group whose record a peer has changed. */
-  onClocksMerged(recordKey: string): void {
+  /** Re-evaluates the group with this record. */
+  syncClocks(recordKey: string): void {
     const source = this.#sync?.groupOf(recordKey);
     if (source !== undefined) this.#dispatcher.due(source, this.#clock.monotonic());
   }
