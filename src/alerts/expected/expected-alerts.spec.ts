@@ -115,7 +115,6 @@ describe('an expected alert', () => {
     );
     expect(alert?.labels.get('severity')).toBe('critical');
     replica.watchdog('eu');
-    replica.expected.check();
     expect(replica.missing).toEqual([]);
   });
 

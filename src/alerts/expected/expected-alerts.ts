@@ -108,8 +108,9 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
         if (source === undefined) continue;
         source.lastSeenAtMs = source.receivedAtMs = nowMs;
         senders.add(expected.expectation.name, source.labels);
-        // The heartbeat would be lost if this replica stopped before the next check.
+        // Both would be lost if this replica stopped before the next check.
         this.#shareHeartbeat(expected, source, nowMs);
+        if (source.missingSinceMs !== undefined) this.#resolve(expected, source);
       }
   }
 
