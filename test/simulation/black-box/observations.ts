@@ -50,6 +50,8 @@ export interface Downtime {
   emptyStartMs?: number;
   readonly fromMs: number;
   toMs: number;
+  /** When the next process started. It flushes from then on, although it sends only once it has settled. */
+  startMs?: number;
 }
 
 export interface Observations {

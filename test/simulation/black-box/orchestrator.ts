@@ -56,6 +56,7 @@ export class Orchestrator {
     }
     if (losesDisk) replica.replaceDisk();
     await schedule.sleep(downMs);
+    downtime.startMs = schedule.nowMs;
     if (losesDisk) downtime.emptyStartMs = schedule.nowMs;
     replica.start();
     while (!isReady(replica)) await schedule.sleep(READINESS_PROBE_MS);

@@ -88,7 +88,7 @@ export class Conditions {
       (each) =>
         each.replica === replica && each.toMs < earliestMs && earliestMs < each.toMs + SETTLE_MS,
     );
-    return restart?.toMs ?? earliestMs;
+    return restart?.startMs ?? earliestMs;
   }
 
   /** The longest time from a change until the next flush of its group. */
