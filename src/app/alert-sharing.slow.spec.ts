@@ -406,6 +406,24 @@ describe('an alert that fires again before this replica has flushed its resoluti
   });
 });
 
+describe('an alert that fires and resolves while its receiver is down', () => {
+  it('is reported once after a rollout onto empty disks', async () => {
+    await startCluster('gossip');
+    cluster.isReceiverDown = true;
+    await resend([a], 6);
+    send([a], 'Disk', 0);
+    for (const [name, replica] of Object.entries({ a, b, c })) {
+      await cluster.advance(MINUTE);
+      await Promise.all([stopApplication(replica.parts.app), cluster.advance(15_000)]);
+      await cluster.start(name);
+    }
+    await cluster.advance(MINUTE);
+    cluster.isReceiverDown = false;
+    await cluster.advance(5 * MINUTE);
+    expect(cluster.notified).toEqual(['Disk resolved']);
+  });
+});
+
 describe('a sender that fires again with its old start', () => {
   it('keeps that start on the replicas that it does not post to', async () => {
     await startCluster();

@@ -36,7 +36,7 @@ import { RetryStage } from './retry.ts';
 import { SeenResolutions } from './seen-resolutions.ts';
 import { canceled, type SentOutcome } from './send-outcome.ts';
 import { settled } from './settle.ts';
-import { stillUndelivered } from './undelivered.ts';
+import { handOverUndelivered, stillUndelivered } from './undelivered.ts';
 import { refreshFlush, lastEntries, STALE_MS, waitForPeers, withoutEndedBefore } from './wait.ts';
 
 const NO_ENTRIES: LastEntries = new Map();
@@ -56,6 +56,7 @@ export class NotificationPipeline {
   readonly #lateResponses: LateResponses;
   readonly #runs = new Set<FlushRun>();
   #retired = false;
+  #isStopping = false;
 
   /** `integrations` is keyed by receiver name and covers every receiver that a route uses. */
   constructor(
@@ -159,9 +160,10 @@ export class NotificationPipeline {
   }
 
   /**
-   * Ends the flushes that are still in the peer wait. A peer or the next process notifies instead.
+   * Begins the shutdown: ends the flushes that are still in the peer wait. A peer or the next process notifies instead.
    */
   endWaits(): void {
+    this.#isStopping = true;
     for (const run of this.#runs) run.endWait();
   }
 
@@ -241,8 +243,11 @@ export class NotificationPipeline {
     const integrations = await Promise.all(
       candidates.map(async (pending) => {
         const outcome = await this.#notifyIntegration(pending);
-        const unsent = stillUndelivered(pending, outcome, this.#deps.hash);
-        if (unsent.length > 0) undelivered.set(pending.target.name, new Set(unsent));
+        const unsent = new Set(stillUndelivered(pending, outcome, this.#deps.hash));
+        if (unsent.size === 0) return outcome;
+        undelivered.set(pending.target.name, unsent);
+        if (this.#isStopping && this.#deps.peers?.hasPeers() === true)
+          await handOverUndelivered(pending, unsent, this.#deps);
         return outcome;
       }),
     );

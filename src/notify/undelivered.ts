@@ -5,8 +5,9 @@ import type { LabelSet } from '../labels/label-set.ts';
 import type { FlushedAlert } from './notifier.ts';
 import { wasFiring, wasResolved } from './dedup-reason.ts';
 import type { Flush, IntegrationOutcome, LastNotification } from './flush.ts';
+import { identifyAttempt } from './idempotency.ts';
 import type { MuteResult } from './mute.ts';
-import type { PendingNotification, Target } from './pending-notification.ts';
+import { expiryMsOf, type PendingNotification, type Target } from './pending-notification.ts';
 import type { PipelineDependencies } from './dependencies.ts';
 
 type Hash = PipelineDependencies['hash'];
@@ -89,6 +90,29 @@ export function stillUndelivered(
       status === 'firing' && (last === undefined || !wasFiring(last, hash(alert.labels))),
   );
   return [...firing, ...undeliveredResolved(pending, last, hash)].map(({ alert }) => alert.labels);
+}
+
+/**
+ * Notes the undelivered alerts that have resolved in the log, as if an attempt with an unknown outcome had listed them.
+ * Call it at shutdown: a successor with an empty disk never sees them firing, and would drop them.
+ */
+export async function handOverUndelivered(
+  pending: Pick<PendingNotification, 'target' | 'flush'>,
+  undelivered: ReadonlySet<LabelSet>,
+  { clock, hash }: Pick<PipelineDependencies, 'clock' | 'hash'>,
+): Promise<void> {
+  const { target, flush } = pending;
+  const resolved = (flush.alertsNow?.() ?? flush.alerts).filter(
+    ({ alert, status }) => status === 'resolved' && undelivered.has(alert.labels),
+  );
+  if (resolved.length === 0) return;
+  const attempt = {
+    ...identifyAttempt(pending, resolved),
+    firing: '',
+    newlyFiring: resolved.map(({ alert }) => hash(alert.labels)),
+    expiryMs: expiryMsOf(flush),
+  };
+  await target.log.markUnconfirmed(flush.groupKey, attempt, clock.now());
 }
 
 /**
