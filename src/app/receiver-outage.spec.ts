@@ -48,6 +48,25 @@ describe('an alert that fires and resolves while its receiver is down', () => {
     expect(await recover(engine)).toEqual(['chat -A']);
   });
 
+  it.each(['02:12:00', '02:17:00'])(
+    'is sent if it fired during the slow resolution of its previous firing, and resolved at %s',
+    async (resolvedAt) => {
+      const files = { main: main(true), extensions: '' };
+      const engine = await Engine.start(files, '2026-03-02T02:00:00Z');
+      engine.slowDown('chat', 20_000);
+      engine.fire('A');
+      await engine.until('02:01:00');
+      engine.resolve('A');
+      await engine.until('02:05:40');
+      engine.fire('A');
+      engine.cut('chat');
+      await engine.until(resolvedAt);
+      engine.resolve('A');
+      await engine.until('02:26:00');
+      expect(await recover(engine)).toEqual(['chat A', 'chat -A', 'chat -A']);
+    },
+  );
+
   it('is not sent without send_resolved', async () => {
     expect(await recover(await missAlert(false))).toEqual([]);
   });

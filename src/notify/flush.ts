@@ -36,6 +36,8 @@ export interface Flush {
   readonly resolvedDuringWait?: ReadonlyMap<LabelSet, FlushedAlert>;
   /** From the report of the group's previous flush. */
   readonly undelivered?: Undelivered;
+  /** When the flush began that left them undelivered. */
+  readonly undeliveredAtMs?: number;
   /** Aborts when a more urgent flush of the group is waiting: no further attempt starts. */
   readonly superseded?: AbortSignal;
   /** Set for escalation groups. */

@@ -39,6 +39,7 @@ export function refreshPending(
     alerts,
     resolvedDuringWait: isPeerWait ? resolved : new Map(),
     undelivered: new Map([[target.name, missed]]),
+    undeliveredAtMs: flush.nowMs,
   };
   const [selection] = dedup.select([target], current, applyMuters({ ...current, nowMs }, muters));
   return { ...pending, ...selection, flush: current };

@@ -36,7 +36,7 @@ export function resolvedSince(
  */
 export function withUnnotifiedFiring(
   muteResult: MuteResult,
-  { resolvedDuringWait, groupKey }: Flush,
+  { resolvedDuringWait, groupKey, nowMs }: Flush,
   { log, integration }: Target,
   hash: Hash,
 ): MuteResult {
@@ -45,7 +45,9 @@ export function withUnnotifiedFiring(
   if (last?.unconfirmed !== undefined && integration.sendResolved) return muteResult;
   const restore = (current: FlushedAlert): FlushedAlert => {
     const due = resolvedDuringWait.get(current.alert.labels);
-    return due === undefined || wasNotified(current, last, hash) ? current : due;
+    // An earlier end means that the snapshot was outdated, for example because of a partition.
+    const dueAtMs = current.alert.endsAtMs > nowMs ? nowMs : undefined;
+    return due === undefined || wasNotified(current, last, hash, dueAtMs) ? current : due;
   };
   return {
     ...muteResult,
@@ -67,7 +69,7 @@ export function undeliveredResolved(
       each.status === 'resolved' &&
       undelivered.has(each.alert.labels) &&
       flush.nowMs - each.alert.endsAtMs < MAX_UNDELIVERED_AGE_MS &&
-      !wasNotified(each, last, hash),
+      !wasNotified(each, last, hash, flush.undeliveredAtMs),
   );
 }
 
@@ -117,15 +119,18 @@ export async function handOverUndelivered(
 
 /**
  * Whether some replica has notified a now resolved alert: as firing, as resolved, or at any time after
- * its end. A second sender's resolution can move the end past the resolved notification.
+ * its end. A second sender's resolution can move the end past the resolved notification. One that was
+ * logged before `dueAtMs`, when a flush found the alert unnotified, belongs to an earlier firing.
  */
 function wasNotified(
   { alert }: FlushedAlert,
   last: LastNotification | undefined,
   hash: Hash,
+  dueAtMs = -Infinity,
 ): boolean {
   if (last === undefined) return false;
   if (last.timestampMs >= alert.endsAtMs) return true;
   const id = hash(alert.labels);
-  return wasFiring(last, id) || (wasResolved(last, id) && last.timestampMs >= firingSinceOf(alert));
+  const sinceMs = Math.max(firingSinceOf(alert), dueAtMs);
+  return wasFiring(last, id) || (wasResolved(last, id) && last.timestampMs >= sinceMs);
 }

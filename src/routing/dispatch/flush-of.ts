@@ -20,7 +20,7 @@ export function flushOf(
   peerWaitMs: number,
 ): Flush {
   const { options } = group.route;
-  const undelivered = group.lastReport?.undelivered;
+  const last = group.lastReport;
   return {
     nowMs,
     timeoutMs: Math.max(options.groupIntervalMs, MIN_FLUSH_TIMEOUT_MS) + peerWaitMs,
@@ -30,7 +30,7 @@ export function flushOf(
     routeLabels,
     route: flushRouteOf(group.route),
     alerts,
-    ...(undelivered !== undefined && { undelivered }),
+    ...(last?.undelivered && { undelivered: last.undelivered, undeliveredAtMs: last.nowMs }),
   };
 }
 
