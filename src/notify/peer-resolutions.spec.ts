@@ -6,6 +6,7 @@ import type { NotificationPipeline } from './notification-pipeline.ts';
 import type { FlushedAlert, SendResult } from './notifier.ts';
 import { memoryLog } from './testing/memory-log.ts';
 import {
+  failing,
   type FakeIntegration,
   instances,
   integration,
@@ -111,6 +112,31 @@ describe('an alert that a starting replica flushes as firing', () => {
     const alertsNow = (): FlushedAlert[] => [{ alert, status: 'resolved' }];
     await lab.handle(pipeline, { ...lab.flush(firing), alertsNow }, 20_000);
     expect(received()).toEqual(expected);
+  });
+});
+
+describe('an undelivered alert that resolves before a shutdown', () => {
+  it.each([
+    ['is left to a peer', false],
+    ['is not reported again if a peer has sent it during the backoff', true],
+  ])('%s', async (_title, isSentByPeer) => {
+    lab.registry = new Registry();
+    const pipeline = lab.pipeline([integration([failing(true)])], {}, lab.position(0), a.log);
+    let alerts = [lab.firing('1')];
+    const handled = pipeline.handle({ ...lab.flush(...alerts), alertsNow: () => alerts });
+    await lab.clock.advance(100);
+    alerts = [resolvedNow('1')];
+    if (isSentByPeer) {
+      const undelivered = new Map([['r/webhook[0]', new Set([lab.firing('1').alert.labels])]]);
+      await b.pipeline.handle({ ...lab.flush(...alerts), undelivered });
+      exchangeLogs();
+    }
+    pipeline.retire();
+    pipeline.endWaits();
+    await handled;
+    exchangeLogs();
+    await flush(b, ...alerts);
+    expect(received()).toEqual(['1:resolved']);
   });
 });
 

@@ -104,8 +104,12 @@ export async function handOverUndelivered(
   { clock, hash }: Pick<PipelineDependencies, 'clock' | 'hash'>,
 ): Promise<void> {
   const { target, flush } = pending;
+  const last = target.log.query(flush.groupKey);
   const resolved = (flush.alertsNow?.() ?? flush.alerts).filter(
-    ({ alert, status }) => status === 'resolved' && undelivered.has(alert.labels),
+    (each) =>
+      each.status === 'resolved' &&
+      undelivered.has(each.alert.labels) &&
+      !wasNotified(each, last, hash, flush.nowMs),
   );
   if (resolved.length === 0) return;
   const attempt = {
