@@ -1,6 +1,7 @@
 import type { LoggedNotification, PipelineDependencies } from './dependencies.ts';
 import { wasFiring, wasResolved } from './dedup-reason.ts';
 import type { LogEvidence } from './flush-trace.ts';
+import { hasUnknownOutcome } from './log/unconfirmed.ts';
 import type { Integration } from './notifier.ts';
 import type { PendingNotification } from './pending-notification.ts';
 
@@ -12,7 +13,7 @@ export function logEvidence(
   return {
     integration,
     atMs: entry.notifiedAtMs ?? entry.timestampMs,
-    isUnconfirmed: entry.unconfirmed !== undefined,
+    isUnconfirmed: hasUnknownOutcome(entry),
     statusOf: (labels) => {
       const id = hash(labels);
       if (wasFiring(entry, id)) return 'firing';

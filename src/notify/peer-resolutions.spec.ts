@@ -135,6 +135,7 @@ describe('an undelivered alert that resolves before a shutdown', () => {
     pipeline.endWaits();
     await handled;
     exchangeLogs();
+    expect(b.pipeline.evidence('r', '{}:{}')).toMatchObject([{ isUnconfirmed: false }]);
     await flush(b, ...alerts);
     expect(received()).toEqual(['1:resolved']);
   });

@@ -6,6 +6,7 @@ import type { FlushedAlert } from './notifier.ts';
 import { wasFiring, wasResolved } from './dedup-reason.ts';
 import type { Flush, IntegrationOutcome, LastNotification } from './flush.ts';
 import { identifyAttempt } from './idempotency.ts';
+import { HANDOVER, hasUnknownOutcome } from './log/unconfirmed.ts';
 import type { MuteResult } from './mute.ts';
 import { expiryMsOf, type PendingNotification, type Target } from './pending-notification.ts';
 import type { PipelineDependencies } from './dependencies.ts';
@@ -105,6 +106,8 @@ export async function handOverUndelivered(
 ): Promise<void> {
   const { target, flush } = pending;
   const last = target.log.query(flush.groupKey);
+  // That note already makes the next flush send the current state, and its idempotency key must stay.
+  if (hasUnknownOutcome(last)) return;
   const resolved = (flush.alertsNow?.() ?? flush.alerts).filter(
     (each) =>
       each.status === 'resolved' &&
@@ -113,7 +116,8 @@ export async function handOverUndelivered(
   );
   if (resolved.length === 0) return;
   const attempt = {
-    ...identifyAttempt(pending, resolved),
+    key: identifyAttempt(pending, resolved).key,
+    content: HANDOVER,
     firing: '',
     newlyFiring: resolved.map(({ alert }) => hash(alert.labels)),
     expiryMs: expiryMsOf(flush),

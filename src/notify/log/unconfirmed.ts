@@ -28,6 +28,14 @@ export interface UnconfirmedAttempt extends AttemptIdentity {
   readonly expiryMs: number;
 }
 
+/** The `content` of a note that only hands undelivered alerts to the peers. */
+export const HANDOVER = 'handover';
+
+/** Whether the entry notes an attempt that the receiver may have accepted. */
+export function hasUnknownOutcome(entry?: { unconfirmed?: AttemptIdentity | undefined }): boolean {
+  return entry?.unconfirmed !== undefined && entry.unconfirmed.content !== HANDOVER;
+}
+
 /** Compares sets of firing alerts without transferring them between replicas. */
 export function firingDigest(hashes: Iterable<bigint>): string {
   return hash('sha256', BigUint64Array.from(hashes).sort(), 'base64url');
