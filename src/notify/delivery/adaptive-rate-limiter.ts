@@ -2,6 +2,8 @@
 const MAX_PAUSE_MS = 3_600_000;
 /** The measured interval halves in this time, so that a recovered service soon runs at full speed. */
 const HALF_LIFE_MS = 30_000;
+/** Caps the spacing, unless the service asked for a longer pause. Idle time and peers' requests inflate the measurement. */
+const MAX_SPACING_MS = 10_000;
 /** The limit is dropped this long after the last pause. */
 const EXPIRY_MS = 600_000;
 /** Length of the window in which successes are counted while there is no limit. */
@@ -18,6 +20,7 @@ interface Window {
 interface ClosedWindow extends Window {
   /** End of the pause that closed the window. */
   readonly untilMs: number;
+  readonly pauseMs: number;
 }
 
 /**
@@ -61,7 +64,7 @@ export class AdaptiveRateLimiter {
       this.#isSpacing = false;
       if (nowMs - this.#current.fromMs > SAMPLE_MS) this.#current = { fromMs: nowMs, accepted: 0 };
     } else if (this.#isSpacing) {
-      this.#dueMs = Math.max(this.#dueMs, nowMs) + this.#intervalMs(nowMs);
+      this.#dueMs = Math.max(this.#dueMs, nowMs) + this.#intervalMs(nowMs, MAX_SPACING_MS);
     }
   }
 
@@ -77,7 +80,7 @@ export class AdaptiveRateLimiter {
     const closed = this.wasLimitedSince(startedMs) ? this.#previous : undefined;
     if (closed === undefined) {
       this.#isSpacing = this.#previous !== undefined && this.#current.accepted > 0;
-      this.#previous = { ...this.#current, untilMs };
+      this.#previous = { ...this.#current, untilMs, pauseMs };
     } else {
       this.#previous = { ...closed, untilMs: Math.max(closed.untilMs, untilMs) };
     }
@@ -90,10 +93,11 @@ export class AdaptiveRateLimiter {
     return this.#previous !== undefined && startedMs < this.#current.fromMs;
   }
 
-  #intervalMs(nowMs: number): number {
+  #intervalMs(nowMs: number, maxMs = Infinity): number {
     if (this.#previous === undefined) return 0;
-    const { fromMs, untilMs, accepted } = this.#previous;
-    return (untilMs - fromMs) / Math.max(1, accepted) / decayAfter(nowMs - untilMs);
+    const { fromMs, untilMs, accepted, pauseMs } = this.#previous;
+    const measuredMs = (untilMs - fromMs) / Math.max(1, accepted);
+    return Math.min(measuredMs, Math.max(maxMs, pauseMs)) / decayAfter(nowMs - untilMs);
   }
 }
 
