@@ -244,7 +244,9 @@ describe('an expected alert', () => {
       await replica.clock.advance(MINUTE);
       replica.expected.saveHeartbeats();
       const next = new Replica(new ManualClock(replica.clock.now() + downtimeMs));
-      const stored = [...replica.senders.values()].map(SENDER_KIND.encode).map(SENDER_KIND.decode);
+      const stored = Array.from(replica.senders.values(), (each) =>
+        SENDER_KIND.decode(SENDER_KIND.encode(each)),
+      );
       next.senders.restore(stored, next.clock.now());
       next.expected.replace(expectations());
       return Array.from(next.expected.latestHeartbeats(), ({ agoMs }) => agoMs);
