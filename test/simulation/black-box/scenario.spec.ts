@@ -18,6 +18,7 @@ describe('a cluster behind a load balancer', () => {
   it.each([
     1, 5, 10, 16, 18, 19, 22, 7012, 50169, 100081, 100939, 200942, 400042, 410622, 410675, 420506,
     430092, 460022, 460151, 470502, 470621, 480532, 480605, 489557, 492550, 496023, 498522, 501559,
+    506082,
   ])('behaves like one server with gossip, seed %i', async (seed) => {
     const { violations, observations } = await simulateBlackBox(seed, shared);
     expect(violations).toEqual([]);

@@ -1,6 +1,6 @@
 import type { Timeline, TimelineEvent } from '../../../../src/api/contract/timeline.ts';
 import { LabelSet } from '../../../../src/labels/label-set.ts';
-import { type Interval, overlapsAny, without } from '../../checks/intervals.ts';
+import { containing, type Interval, overlapsAny, without } from '../../checks/intervals.ts';
 import { EPOCH_MS } from '../../engine/machine-clock.ts';
 import { alertId } from '../../world/pager.ts';
 import type { Delivery, Downtime, Observations } from '../observations.ts';
@@ -159,12 +159,14 @@ function isDiskLostAfter({ plan, downtimes }: Observations, atMs: number): boole
 }
 
 /** Whether a replica must have written history to its current disk before `restart`. */
-function hasWritten({ posts, downtimes }: Observations, restart: Downtime): boolean {
-  const byMs = restart.fromMs - FIRST_WRITE_MS;
-  const isDiskTooNew = downtimes.some(
-    ({ replica, emptyStartMs = -Infinity }) =>
-      replica === restart.replica && byMs < emptyStartMs && emptyStartMs < restart.fromMs,
-  );
+function hasWritten({ plan, posts, downtimes }: Observations, restart: Downtime): boolean {
+  // A replica that starts with an empty disk during a partition may have no alerts until it reconnects.
+  const partitions = plan.database ? [] : partitionsOf(plan, downtimes);
+  const isDiskTooNew = downtimes.some(({ replica, emptyStartMs = Infinity }) => {
+    const hasAlertsMs = containing(partitions, emptyStartMs)?.[1] ?? emptyStartMs;
+    const isEarlier = replica === restart.replica && emptyStartMs < restart.fromMs;
+    return isEarlier && restart.fromMs - hasAlertsMs < FIRST_WRITE_MS;
+  });
   const firstPostMs = Math.min(...posts.map(({ sentMs }) => sentMs));
   const down = downtimes
     .filter(({ replica }) => replica === restart.replica)
