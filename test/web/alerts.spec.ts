@@ -205,12 +205,11 @@ describe('the alerts page', () => {
     await lines(page, 'db-1').locator('[data-main]').click();
     await page.locator('.panel').getByText('silence by ada').waitFor();
     await lines(page, 'slow').locator('[data-main]').click();
-    const inhibitor = page.locator('.panel').getByRole('link', { name: 'ClusterDown' });
-    await inhibitor.waitFor();
-    await page
-      .locator('.panel')
-      .getByRole('link', { name: /^disk ordered/ })
-      .click();
+    const panel = page.locator('.panel');
+    // The panel links the inhibiting alert twice, and the links load independently.
+    await panel.getByRole('link', { name: 'ClusterDown', exact: true }).waitFor();
+    await panel.getByRole('link', { name: /^ClusterDown \{/ }).waitFor();
+    await panel.getByRole('link', { name: /^disk ordered/ }).click();
     await page.getByRole('heading', { level: 1, name: /^Silence/ }).waitFor();
     await page.close();
   });
