@@ -160,9 +160,10 @@ export class NotificationPipeline {
   }
 
   /**
-   * Begins the shutdown: ends the flushes that are still in the peer wait. A peer or the next process notifies instead.
+   * Ends the flushes that are still in the peer wait: a peer or the next process notifies instead. From now on, a flush
+   * that fails hands its undelivered resolved alerts to the peers.
    */
-  endWaits(): void {
+  beginShutdown(): void {
     this.#isStopping = true;
     for (const run of this.#runs) run.endWait();
   }

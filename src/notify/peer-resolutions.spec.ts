@@ -132,7 +132,7 @@ describe('an undelivered alert that resolves before a shutdown', () => {
       exchangeLogs();
     }
     pipeline.retire();
-    pipeline.endWaits();
+    pipeline.beginShutdown();
     await handled;
     exchangeLogs();
     expect(b.pipeline.evidence('r', '{}:{}')).toMatchObject([{ isUnconfirmed: false }]);

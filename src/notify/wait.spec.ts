@@ -300,8 +300,8 @@ describe('in a cluster', () => {
     const waiting = lab.pipeline([integration()], {}, lab.position(15));
     const given = waiting.handle(lab.flush(lab.firing('1')));
     await lab.clock.advance(0);
-    subject.endWaits();
-    waiting.endWaits();
+    subject.beginShutdown();
+    waiting.beginShutdown();
     expect(await given).toMatchObject({
       integrations: [{ kind: 'failed', attempts: 0, failure: 'contextCanceled' }],
     });

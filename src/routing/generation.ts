@@ -49,7 +49,7 @@ export async function stopGeneration(
   testPool.abort();
   dispatcher.stop();
   pipeline.retire();
-  pipeline.endWaits();
+  pipeline.beginShutdown();
   const done = new AbortController();
   const idle = dispatcher.idle().finally(() => done.abort());
   await Promise.race([idle, sleep(clock, graceMs, done.signal)]);
