@@ -1,4 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
+import { AlertStore } from '../alerts/alert-store.ts';
+import { firingSinceOf } from '../alerts/alert.ts';
 import { zabbix } from '../alerts/sources/testing/messages.ts';
 import { AcknowledgementsService } from '../muting/acknowledgements/acknowledgements.service.ts';
 import { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
@@ -194,6 +196,23 @@ describe('a resend from before the resolution', () => {
     await cluster.advance(5);
     await post([b], resend);
     expect([firing(), cluster.notified]).toEqual([[], ['Disk firing', 'Disk resolved']]);
+  });
+
+  it('begins no firing on a replica that missed the notified resolution', async () => {
+    await startPair();
+    const first = await post([a, b], fires(), 10_000);
+    const resend = fires(first.startsAtMs);
+    cluster.network.isolated.add('b');
+    await cluster.advance(2000);
+    await post([a], resolves(first));
+    const starts = new Set<number>();
+    b.parts.app.get(AlertStore).subscribe('test', (alerts) => {
+      for (const alert of alerts) starts.add(firingSinceOf(alert));
+    });
+    await post([b], resend, 0);
+    cluster.network.isolated.clear();
+    await cluster.advance(25_000);
+    expect([firing(), [...starts]]).toEqual([[], [first.startsAtMs]]);
   });
 
   it('differs from a new firing with the same start', async () => {

@@ -312,7 +312,10 @@ export class SharedAlerts {
   /** Whether the alert fires here and `end` is more recent. */
   #isEndedBy(end: AlertSummary): boolean {
     const held = this.held(end.key);
-    if (held === undefined || isResolvedAt(held, this.#options.clock.now())) return false;
+    const nowMs = this.#options.clock.now();
+    if (held === undefined || isResolvedAt(held, nowMs)) return false;
+    // A resend that this replica read late has the later version, but must not begin another firing.
+    if (isOutdated(reportOf(held, nowMs), end)) return true;
     // A restored copy outlives the peers' copies of the same version, because the downtime is added to its end.
     return this.#unconfirmed.has(held)
       ? end.version >= versionOf(held)
