@@ -74,7 +74,7 @@ it('history survives a restart, including resolved alerts', async () => {
   await postJson(`${server.url}/api/v2/silences`, silence);
   const critical = { severity: 'critical' };
   await post(alertOf('Slow'), alertOf('DiskFull', critical));
-  const [muted] = await flushes('outcome=muted', 1);
+  const muted = (await flushes('outcome=muted', 1)).at(-1);
   await flushes('outcome=sent', 1);
   await post(alertOf('DiskFull', critical, ago(0)));
   await server.stop();
