@@ -1,4 +1,5 @@
 import xxhash from 'xxhash-wasm';
+import { LabelSet } from './label-set.ts';
 import type { Pairs } from './pairs.ts';
 
 /** The identity of an alert in the notification log: 64 bits, unsigned. */
@@ -21,7 +22,7 @@ const MAX_BYTES_PER_UNIT = 3;
 export async function createAlertHash(): Promise<AlertHash> {
   const xx = await xxhash();
   let scratch = Buffer.alloc(INITIAL_BYTES);
-  return ({ names, values }) => {
+  const compute: AlertHash = ({ names, values }) => {
     let end = 0;
     for (let i = 0; i < values.length; i++) {
       const name = names[i] ?? '';
@@ -33,6 +34,7 @@ export async function createAlertHash(): Promise<AlertHash> {
     }
     return xx.h64Raw(new Uint8Array(scratch.buffer, scratch.byteOffset, end));
   };
+  return (labels) => (labels instanceof LabelSet ? labels.alertHash(compute) : compute(labels));
 }
 
 /** Writes `text` and a separator at `start`, and returns the end. For short ASCII, a loop is faster than `write`. */

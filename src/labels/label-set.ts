@@ -23,6 +23,7 @@ export class LabelSet extends Pairs {
   /** The fingerprint, computed lazily: most alerts are ingested and re-sent without needing it. */
   #high = 0;
   #low = 0;
+  #alertHash: bigint | undefined;
 
   /** `hash` must match the pairs; use `LabelInterner` or `of`. */
   constructor(shape: Shape, values: readonly string[], hash: number) {
@@ -48,6 +49,11 @@ export class LabelSet extends Pairs {
     if ((this.#high | this.#low) === 0)
       [this.#high, this.#low] = fnv1aPairs(this.shape.names, this.values);
     return this.#low;
+  }
+
+  /** Caches the hash of the notification log, which every flush needs for each integration. Use `AlertHash`. */
+  alertHash(compute: (labels: Pairs) => bigint): bigint {
+    return (this.#alertHash ??= compute(this));
   }
 
   /** Whether an alert with these labels is stored and persisted. */

@@ -8,6 +8,7 @@ import { Flags } from '../base/flags/flags.ts';
 import { Logger } from '../base/logger.ts';
 import { forEachInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
 import { type PeerPosition, ClusterConnection } from '../cluster/cluster-connection.ts';
+import { AlertHasher } from '../labels/alert-hash.ts';
 import { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
 import type { Muters } from '../notify/flush.ts';
 import { applyMuters } from '../notify/mute.ts';
@@ -54,6 +55,7 @@ export class DispatcherBuilder {
     private readonly metrics: DispatchMetrics,
     private readonly connection: ClusterConnection,
     private readonly slices: TimeSlices,
+    private readonly hasher: AlertHasher,
     flags: Flags,
     private readonly clock: Clock,
     private readonly logger: Logger,
@@ -77,10 +79,20 @@ export class DispatcherBuilder {
       logger: logger.with({ component: 'dispatcher' }),
       peerWaitMs: (groupKey) => peers?.waitMs(groupKey) ?? 0,
       isHeapFull: () => heapLimit.isReached(),
-      warmUp: (alerts) => this.slices.run(warmCaches(alerts, deps.muters, clock.now())),
+      warmUp: (alerts) => this.slices.run(this.#warmCaches(alerts, deps.muters)),
       routeLabels: routeLabelRenderer(library, logger),
       ...(hasEscalations && { escalation: { routes, deps: this.#escalationDeps(deps) } }),
       ...(peers !== undefined && { reconcile: this.#reconcileDeps(deps, peers) }),
+    });
+  }
+
+  /** The flush still decides for itself, in one turn, so alerts and silences may change between these steps. */
+  #warmCaches(alerts: readonly Alert[], muters: Muters): Steps<void> {
+    const nowMs = this.clock.now();
+    return forEachInSteps(alerts, ({ labels }) => {
+      muters.inhibition?.decide(labels, nowMs);
+      muters.silences?.decide(labels, nowMs);
+      this.hasher.hash(labels);
     });
   }
 
@@ -108,14 +120,6 @@ export class DispatcherBuilder {
       put: (alerts) => this.store.put(alerts, this.clock.now(), 'internal'),
     };
   }
-}
-
-/** The flush still decides for itself, in one turn, so alerts and silences may change between these steps. */
-function warmCaches(alerts: readonly Alert[], muters: Muters, nowMs: number): Steps<void> {
-  return forEachInSteps(alerts, ({ labels }) => {
-    muters.inhibition?.decide(labels, nowMs);
-    muters.silences?.decide(labels, nowMs);
-  });
 }
 
 /** A label whose template fails is omitted and logged. */
