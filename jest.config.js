@@ -1,12 +1,12 @@
 import { JEST_SUITES } from './scripts/suites.ts';
 import { SWC_OPTIONS } from './scripts/swc.ts';
 
-const project = ([displayName, { specs, exclude = [], sharesModules = false }]) => ({
+const project = ([displayName, { specs, exclude = [] }]) => ({
   displayName,
   testMatch: [...specs.map((glob) => `<rootDir>/${glob}`), ...exclude.map((glob) => `!**/${glob}`)],
   roots: ['<rootDir>/src', '<rootDir>/scripts', '<rootDir>/test'],
   testEnvironment: '<rootDir>/test/support/jest-environment.ts',
-  ...(sharesModules && { testRunner: '<rootDir>/test/support/jest-test-runner.ts' }),
+  testRunner: '<rootDir>/test/support/jest-test-runner.ts',
   extensionsToTreatAsEsm: ['.ts'],
   transform: { '^.+\\.ts$': ['@swc/jest', SWC_OPTIONS] },
   // Node.js loads the environment and the test runner; Jest would compile them to CommonJS.

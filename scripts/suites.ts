@@ -6,8 +6,6 @@ export interface JestSuite {
   readonly exclude?: readonly string[];
   /** Whether the specs start the server in dist/. */
   readonly needsBuild: boolean;
-  /** Whether a worker loads each module once for all its specs (test/support/jest-test-runner.ts). */
-  readonly sharesModules?: boolean;
   /** Defaults to one per core. Specs that mostly wait on timers can share a core. */
   readonly workers?: number;
 }
@@ -28,9 +26,8 @@ export const JEST_SUITES: Readonly<Record<string, JestSuite>> = {
     specs: specsIn('src', 'scripts'),
     exclude: INTEGRATION_IN_SRC,
     needsBuild: false,
-    sharesModules: true,
   },
-  conformance: { specs: specsIn('test/conformance'), needsBuild: false, sharesModules: true },
+  conformance: { specs: specsIn('test/conformance'), needsBuild: false },
   smoke: { specs: specsIn('test/smoke'), needsBuild: true },
   integration: {
     specs: [...INTEGRATION_IN_SRC, ...specsIn('test/acceptance', 'test/services')],

@@ -1,13 +1,19 @@
 import { it } from '@jest/globals';
 
+/** These are functions, because `it` changes with each spec (test/support/jest-globals.ts). */
+type DefineTest = (title: string, test: () => Promise<void>, timeoutMs?: number) => void;
+
 const subject = process.env['TOCSIN_SUBJECT'];
 
 /**
  * Cases that need Alertmanager 0.34's behavior. They are skipped when the suite runs against Debian's 0.25
  * (`TOCSIN_SUBJECT=alertmanager`).
  */
-export const itSince034 = subject === 'alertmanager' ? it.skip : it.concurrent;
-export const testSince034 = subject === 'alertmanager' ? it.skip : it;
+export const itSince034: DefineTest = (...args) =>
+  (subject === 'alertmanager' ? it.skip : it.concurrent)(...args);
+export const testSince034: DefineTest = (...args) =>
+  (subject === 'alertmanager' ? it.skip : it)(...args);
 
 /** A concurrent case in which Tocsin promises more than any Alertmanager. */
-export const itTocsin = subject === undefined ? it.concurrent : it.skip;
+export const itTocsin: DefineTest = (...args) =>
+  (subject === undefined ? it.concurrent : it.skip)(...args);
