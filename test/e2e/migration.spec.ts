@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { HOUR_MS } from '../../src/base/duration.ts';
+import { eventually } from '../support/eventually.ts';
 import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { ChildProgram, untilReady } from '../support/process.ts';
@@ -82,6 +83,8 @@ if (original === undefined) {
       try {
         await untilReady(child, `${url}/-/ready`);
         await use(url);
+        // Alertmanager cancels a request at shutdown, and then logs no notification.
+        await eventually(() => hasReadResponse(url), 'the response of the webhook', LIMIT_MS);
       } finally {
         await child.stop();
       }
@@ -134,6 +137,11 @@ if (original === undefined) {
       });
     });
   });
+}
+
+async function hasReadResponse(url: string): Promise<boolean> {
+  const { text } = await httpRequest(`${url}/metrics`);
+  return /^alertmanager_notification_requests_total\{integration="webhook"\} [1-9]/m.test(text);
 }
 
 async function silencesOf(url: string): Promise<Shown> {
