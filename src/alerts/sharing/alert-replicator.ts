@@ -133,7 +133,7 @@ export class AlertReplicator {
   /** Requests due renewals, returns late resolutions and retries failed synchronizations. Call every second. */
   tick(): void {
     const { alerts, link } = this.#options;
-    for (const query of chunksOf(alerts.takeDueRenewals()))
+    for (const query of chunksOf(alerts.renewals.takeDue()))
       this.#channel.broadcast(this.#encode({ query }));
     const resolved = alerts.takeLateResolutions();
     // Only a backup: this replica's next flush also sends them.

@@ -19,7 +19,7 @@ import {
 } from './alert-summary.ts';
 import { mergeAfterEnd, mergeFiringCopies } from './merge-copies.ts';
 import type { AlertCopy } from './protocol.ts';
-import { extendsShortLifetime, isRoutineResend, renewalTimeMs } from './renewal.ts';
+import { Renewals } from './renewal.ts';
 import { Tombstones } from './tombstones.ts';
 
 /** The version clock ignores peers that are ahead by less, so that most versions equal `updatedAtMs` and cost no memory. */
@@ -43,6 +43,7 @@ export interface SharedAlertsOptions {
 
 /** The alert store as peers see it, and the rules for merging their copies into it. See README.md. */
 export class SharedAlerts {
+  readonly renewals: Renewals;
   readonly #options: SharedAlertsOptions;
   readonly #labels = new Map<number, LabelSet>();
   readonly #tombstones: Tombstones;
@@ -50,18 +51,14 @@ export class SharedAlerts {
   readonly #startupEndMs: number;
   /** Alerts restored from disk or derived locally. They may be stale, so peers never get them. */
   readonly #unconfirmed = new WeakSet<Alert>();
-  /** Alerts that were copied from or to a peer, which shows that the sender does not post to every replica. */
-  readonly #relayed = new WeakSet<Alert>();
-  readonly #renewalRequested = new WeakSet<Alert>();
   readonly #lateResolutions = new Set<number>();
-  /** A lower bound for the renewal times, so that most checks need no scan. */
-  #nextRenewalMs = -Infinity;
   /** How far the version clock is ahead of the wall clock. It follows the fastest clock in the cluster. */
   #versionOffsetMs = 0;
   #hasRejectedCopies = false;
   #announce: (key: number) => void = () => undefined;
 
   constructor(options: SharedAlertsOptions) {
+    this.renewals = new Renewals(options.store, options.clock);
     this.#options = options;
     this.#tombstones = new Tombstones(options.clock);
     this.#startupEndMs = options.clock.monotonic() + STARTUP_MS;
@@ -144,7 +141,7 @@ export class SharedAlerts {
   /** Notes that a peer gets the current copy of an alert from this replica. */
   markRelayed(key: number): void {
     const alert = this.held(key);
-    if (alert !== undefined) this.#relayed.add(alert);
+    if (alert !== undefined) this.renewals.markRelayed(alert);
   }
 
   /** Handles a peer's summary, in local time. Returns whether the alert has to be fetched. */
@@ -274,26 +271,6 @@ export class SharedAlerts {
     return true;
   }
 
-  /** The keys of the alerts that are about to expire. Each copy is returned once. */
-  takeDueRenewals(): number[] {
-    const { store, clock } = this.#options;
-    const nowMs = clock.now();
-    if (nowMs < this.#nextRenewalMs) return [];
-    this.#nextRenewalMs = Infinity;
-    const due: number[] = [];
-    for (const alert of store.values()) {
-      if (isResolvedAt(alert, nowMs)) continue;
-      const renewalMs = renewalTimeMs(alert);
-      if (renewalMs > nowMs) {
-        this.#nextRenewalMs = Math.min(this.#nextRenewalMs, renewalMs);
-      } else if (!this.#renewalRequested.has(alert)) {
-        this.#renewalRequested.add(alert);
-        due.push(keyOf(alert.labels));
-      }
-    }
-    return due;
-  }
-
   /**
    * The keys of the alerts that kept firing here after they had resolved elsewhere. This replica may have notified them
    * as firing since, and the peers no longer have them in a group. Each resolution is returned once.
@@ -365,10 +342,10 @@ export class SharedAlerts {
 
   #onUpdate(alert: Alert, previous: Alert | undefined, origin: AlertOrigin): void {
     const isResolved = isResolvedAt(alert, alert.updatedAtMs);
-    if (!isResolved) this.#nextRenewalMs = Math.min(this.#nextRenewalMs, renewalTimeMs(alert));
+    if (!isResolved) this.renewals.schedule(alert);
     const isKnown = previous !== undefined && !this.#unconfirmed.has(previous);
-    if (origin === 'sender' && isKnown && this.#isRoutine(alert, previous)) return;
-    if (origin === 'peer') this.#relayed.add(alert);
+    if (origin === 'sender' && isKnown && this.renewals.isRoutine(alert, previous)) return;
+    if (origin === 'peer') this.renewals.markRelayed(alert);
 
     const key = keyOf(alert.labels);
     if (previous === undefined) this.#labels.set(key, alert.labels);
@@ -382,11 +359,6 @@ export class SharedAlerts {
     if (origin === 'sender' && !isRepeatedEnd) this.#announce(key);
     if (origin === 'peer' && isResolved && isKnown && this.#isLateResolution(alert, previous))
       this.#lateResolutions.add(key);
-  }
-
-  #isRoutine(alert: Alert, previous: Alert): boolean {
-    if (this.#relayed.has(previous) && extendsShortLifetime(alert, previous)) return false;
-    return isRoutineResend(alert, previous);
   }
 
   #isLateResolution(resolved: Alert, previous: Alert): boolean {
