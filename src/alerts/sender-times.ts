@@ -8,7 +8,7 @@ import {
 } from './alert.ts';
 
 /** How long a request is assumed to wait at most before an overloaded replica reads it. */
-const MAX_DELAY_MS = 120_000;
+export const MAX_DELAY_MS = 120_000;
 
 /** A message, or the state that messages have left. */
 export interface Report {

@@ -240,6 +240,38 @@ describe("a source's request that waited through a stall", () => {
   });
 });
 
+describe("a source's firing message after the recovery", () => {
+  async function send(
+    target: ClusterReplica,
+    status: string,
+    startsAtMs: number,
+    isAbandoned = false,
+  ): Promise<void> {
+    const startsAt = new Date(startsAtMs).toISOString();
+    const body = { alerts: [{ labels: { alertname: 'Disk' }, status, startsAt }] };
+    await Promise.all([
+      target.postToSource('grafana', body, { isAbandoned }),
+      cluster.advance(20_000),
+    ]);
+  }
+
+  it.each([
+    ['is ignored if its client has disconnected', { isAbandoned: true }, []],
+    ['fires if its client waits', { isAbandoned: false }, ['Disk', 'Disk']],
+    ['fires if it has a later start', { isAbandoned: true, laterByMs: 30_000 }, ['Disk', 'Disk']],
+    ['fires two minutes later', { isAbandoned: true, waitMs: 2 * MINUTE }, ['Disk', 'Disk']],
+  ])('%s', async (_title, options, expected) => {
+    const { isAbandoned, laterByMs, waitMs } = { laterByMs: 0, waitMs: 0, ...options };
+    await startPair();
+    const startsAtMs = cluster.nowMs;
+    await send(a, 'firing', startsAtMs);
+    await send(a, 'resolved', startsAtMs);
+    await cluster.advance(waitMs);
+    await send(b, 'firing', startsAtMs + laterByMs, isAbandoned);
+    expect(firing()).toEqual(expected);
+  });
+});
+
 describe('an escalation that is due after a stall', () => {
   it('waits for a resolution that is still unread', async () => {
     await startPair();

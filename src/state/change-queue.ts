@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { Clock, type Timer } from '../base/clock.ts';
+import { Clock, nextTurn, type Timer } from '../base/clock.ts';
 import { CodedError, messageOf } from '../base/errors.ts';
 import { Logger } from '../base/logger.ts';
 import { Scheduler } from '../base/scheduler.ts';
@@ -155,7 +155,7 @@ export class ChangeQueue {
   async #run(): Promise<void> {
     while (this.#isCommitRequested) {
       // Batches the changes of this event loop turn with those queued during the previous commit.
-      await new Promise<void>((resolve) => this.clock.after(0, resolve));
+      await nextTurn(this.clock);
       this.#isCommitRequested = false;
       await this.#commitNext();
     }

@@ -1,5 +1,5 @@
 import type { Registry } from '@prometheus-io/client';
-import type { Clock } from '../base/clock.ts';
+import { type Clock, nextTurn } from '../base/clock.ts';
 
 /** Time spent formatting before yielding to the event loop. */
 const SLICE_MS = 5;
@@ -14,7 +14,7 @@ export async function printMetrics(registry: Registry, clock: Clock): Promise<st
   for (const metric of registry.getMetricsAsArray()) {
     texts.push(await registry.getSingleMetricAsString(metric.name));
     if (clock.monotonic() - sinceMs < SLICE_MS) continue;
-    await new Promise<void>((resolve) => clock.after(0, resolve));
+    await nextTurn(clock);
     sinceMs = clock.monotonic();
   }
   return `${texts.join('\n\n')}\n`;

@@ -22,8 +22,13 @@ import { StoredAlerts } from './stored-alerts.ts';
 /** SNS retries a delivery for at most an hour. */
 const RETRY_WINDOW_MS = 3_600_000;
 
+export interface SourceRequest {
+  /** Whether the client had disconnected when the request was read. It may have retried at a peer. */
+  readonly isAbandoned: boolean;
+}
+
 /** The state of one request. */
-interface Batch {
+interface Batch extends SourceRequest {
   readonly source: SourceConfig;
   readonly stored: StoredAlerts;
   /** The alerts that the request has stored. */
@@ -69,12 +74,16 @@ export class SourceIntake {
    * @throws CodedError `source.storage` if they are only in this replica's memory, or `source.heap-limit` or
    * `source.limit` if some were over a limit; the others are stored. `source.stalled` if they may have had no effect
    */
-  async accept(source: SourceConfig, alerts: readonly IncomingAlert[]): Promise<void> {
+  async accept(
+    source: SourceConfig,
+    alerts: readonly IncomingAlert[],
+    request: SourceRequest = { isAbandoned: false },
+  ): Promise<void> {
     if (alerts.length === 0) return;
     const { hasStalled } = this.sharing;
     const updated = new Set<LabelSet>();
     const apply = (): Promise<Rejections> =>
-      this.slices.run(this.#applyAll(source, alerts, updated));
+      this.slices.run(this.#applyAll(source, alerts, request, updated));
     const applied = this.#queues.get(source.name)?.then(apply, apply) ?? apply();
     this.#queues.set(source.name, applied);
     const rejected = await applied;
@@ -122,16 +131,18 @@ export class SourceIntake {
   *#applyAll(
     source: SourceConfig,
     alerts: readonly IncomingAlert[],
+    request: SourceRequest,
     updated: Set<LabelSet>,
   ): Steps<Rejections> {
     const { store, index, heapLimit, clock, metrics } = this;
     const nowMs = clock.now();
     const stored = new StoredAlerts({ source, store, index, nowMs });
     for (const alert of this.#collected) stored.add(alert);
+    const batch = { ...request, source, stored, updated, nowMs };
     const rejected = { heapLimit: 0, alertLimit: 0 };
     yield* forEachInSteps(alerts, (alert) => {
       if (heapLimit.isReached() && !this.#isKnown(alert, stored)) rejected.heapLimit++;
-      else if (!this.#apply(alert, { source, stored, updated, nowMs })) rejected.alertLimit++;
+      else if (!this.#apply(alert, batch)) rejected.alertLimit++;
     });
     const resolved = alerts.filter(({ status }) => status === 'resolved').length;
     metrics.received(alerts.length - resolved, resolved);
@@ -152,7 +163,7 @@ export class SourceIntake {
   /** Returns false if the alert is over a limit. */
   #apply(incoming: IncomingAlert, batch: Batch): boolean {
     const { source, stored, nowMs } = batch;
-    const { identity, status, changedAtMs = Infinity } = incoming;
+    const { identity, status, startsAt, changedAtMs = Infinity } = incoming;
     if (changedAtMs < stored.changedAtMs(identity)) return true;
 
     const own = this.interner.intern(incoming.labels);
@@ -175,8 +186,10 @@ export class SourceIntake {
     const current = matches.find((match) => labelSets.includes(match.labels));
     if (status === 'updated' && (current !== undefined || matches.length === 0)) return true;
     if (matches.length === 0 && isFull) return false;
-    if (current !== undefined) this.#endMissedFiring(current, incoming, batch);
     const labels = current?.labels ?? (isTaken ? distinct : own);
+    // A client that waits for the response may reuse the start to fire again.
+    if (batch.isAbandoned && startsAt && this.sharing.mayBeRepeat(labels, startsAt.ms)) return true;
+    if (current !== undefined) this.#endMissedFiring(current, incoming, batch);
     if (!this.#put(this.#alertOf(incoming, labels, batch), batch)) return false;
     // As in Prometheus, changed labels make a new alert, so that a raised severity is routed again.
     for (const match of matches) if (match !== current) this.#put(ended(match, nowMs), batch);

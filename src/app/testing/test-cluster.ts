@@ -2,7 +2,7 @@
 import type { Registry } from '@prometheus-io/client';
 import { AlertStore } from '../../alerts/alert-store.ts';
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
-import { SourceIntake } from '../../alerts/sources/source-intake.ts';
+import { SourceIntake, type SourceRequest } from '../../alerts/sources/source-intake.ts';
 import { decode, sourceNamed } from '../../alerts/sources/testing/sources.ts';
 import { AlertBuilder, type AlertOverrides } from '../../alerts/testing/builders.ts';
 import type { Clock } from '../../base/clock.ts';
@@ -155,9 +155,11 @@ export class ClusterReplica {
   }
 
   /** Posts to a source of `SOURCES_YAML`. Resolves when the sender would get its response. */
-  postToSource(name: string, body: unknown): Promise<void> {
+  postToSource(name: string, body: unknown, request?: SourceRequest): Promise<void> {
     const source = sourceNamed(name);
-    return this.parts.app.get(SourceIntake).accept(source.config, decode(source, body).alerts);
+    return this.parts.app
+      .get(SourceIntake)
+      .accept(source.config, decode(source, body).alerts, request);
   }
 
   async kill(): Promise<void> {

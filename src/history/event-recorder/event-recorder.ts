@@ -1,4 +1,4 @@
-import { type Clock, sleep } from '../../base/clock.ts';
+import { type Clock, nextTurn, sleep } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { Steps, TimeSlices } from '../../base/time-slices.ts';
@@ -107,7 +107,7 @@ export class EventRecorder {
 
   async #writeAll(): Promise<void> {
     // Defers encoding, so that the caller of `record` does not pay for it.
-    await new Promise<void>((resolve) => this.#deps.clock.after(0, resolve));
+    await nextTurn(this.#deps.clock);
     while (this.#queue.length > 0) {
       const events = await this.#deps.slices.run(this.#encode(this.#queue.splice(0, BATCH_SIZE)));
       await Promise.all((this.#outputs ?? []).map((output) => this.#send(output, events)));

@@ -1,4 +1,4 @@
-import { type Clock, sleep } from '../../base/clock.ts';
+import { type Clock, nextTurn, sleep } from '../../base/clock.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { RejectedDataError, UnconfirmedCommitError } from '../write-errors.ts';
@@ -196,7 +196,7 @@ export class SharedState {
   async #writeAllBehind(): Promise<void> {
     while (this.#behind.size > 0) {
       // Batches the changes of one event loop turn.
-      await new Promise<void>((resolve) => this.#options.clock.after(0, resolve));
+      await nextTurn(this.#options.clock);
       const changes = [...this.#behind.values()];
       this.#behind = new Map();
       await this.#writeSkippingRejected(changes).catch(() => undefined);

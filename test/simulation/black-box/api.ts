@@ -1,6 +1,6 @@
 // The calls that the HTTP controllers make, without HTTP.
 import { AlertStore } from '../../../src/alerts/alert-store.ts';
-import { SourceIntake } from '../../../src/alerts/sources/source-intake.ts';
+import { SourceIntake, type SourceRequest } from '../../../src/alerts/sources/source-intake.ts';
 import { Sources } from '../../../src/alerts/sources/sources.ts';
 import type { Timeline } from '../../../src/api/contract/timeline.ts';
 import { HistoryService } from '../../../src/explain/history/history.service.ts';
@@ -22,11 +22,15 @@ export function isReady({ process }: Replica): boolean {
 }
 
 /** `POST /api/ext/v1/sources/{name}`. Resolves when the controller would return 200. */
-export async function postToSource({ app }: ReplicaProcess, body: string): Promise<void> {
+export async function postToSource(
+  { app }: ReplicaProcess,
+  body: string,
+  request: SourceRequest,
+): Promise<void> {
   const source = app.get(Sources).get(SOURCE_NAME);
   if (source === undefined) throw new Error(`source ${SOURCE_NAME} not found`);
   const { alerts } = finish(source.decode(Buffer.from(body), 'application/json', () => true));
-  await app.get(SourceIntake).accept(source.config, alerts);
+  await app.get(SourceIntake).accept(source.config, alerts, request);
 }
 
 /** `POST /api/ext/v1/acknowledgements`. Resolves with the IDs of the acknowledged alerts. */

@@ -107,8 +107,10 @@ export class Clients {
         const replica = this.#balancer.pick();
         if (replica !== undefined) {
           const posts = [this.#recordPost(alert, replica)];
-          if (await this.#send('src', replica, posts, (process) => postToSource(process, body)))
-            break;
+          const timeoutAtMs = schedule.nowMs + REQUEST_TIMEOUT_MS;
+          const post = (process: ReplicaProcess): Promise<void> =>
+            postToSource(process, body, { isAbandoned: schedule.nowMs > timeoutAtMs });
+          if (await this.#send('src', replica, posts, post)) break;
         }
         await schedule.sleep(RETRY_DELAY_MS);
       }

@@ -8,12 +8,14 @@ import type { Decoded } from '../../../alerts/sources/source-alert.ts';
 import { SourceIntake } from '../../../alerts/sources/source-intake.ts';
 import type { Source } from '../../../alerts/sources/source.ts';
 import { Sources } from '../../../alerts/sources/sources.ts';
+import { Clock } from '../../../base/clock.ts';
 import { CodedError, messageOf } from '../../../base/errors.ts';
 import { Logger } from '../../../base/logger.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import { MatcherParser } from '../../../labels/matcher-parser.ts';
 import { type SourceResponse, sourceResponseSchema } from '../../contract/sources.ts';
 import { ApiError } from '../../http/api-error.ts';
+import { hasDisconnected } from '../../http/disconnect.ts';
 import { Endpoint, type EndpointOptions } from '../../http/endpoint.ts';
 import { AuthenticatedUsers } from '../../web-auth/authenticated-users.ts';
 import { ExtController } from '../common/ext-controller.ts';
@@ -51,6 +53,7 @@ export class SourcesController {
     private readonly users: AuthenticatedUsers,
     logger: Logger,
     private readonly slices: TimeSlices,
+    private readonly clock: Clock,
   ) {
     this.#logger = logger.with({ component: 'sources' });
   }
@@ -85,7 +88,8 @@ export class SourcesController {
       );
       const remarks = [...(decoded.remarks ?? []), ...(await this.#confirm(source, decoded))];
       for (const remark of remarks) this.#logger.info(remark, { source: name });
-      await this.intake.accept(source.config, decoded.alerts);
+      const isAbandoned = await hasDisconnected(request.raw.socket, this.clock);
+      await this.intake.accept(source.config, decoded.alerts, { isAbandoned });
       const resolved = decoded.alerts.filter(({ status }) => status === 'resolved').length;
       this.sources.metrics.taken(name, decoded.alerts.length - resolved, resolved);
       return { alerts: decoded.alerts.length, remarks };
