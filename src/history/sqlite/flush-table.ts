@@ -178,11 +178,14 @@ export class FlushTable {
    * returns the time of the newest one, if any.
    */
   prune(beforeMs: number, maxFlushes: number, maxRows: number): number | undefined {
-    const first = this.#db
-      .prepare('SELECT id, last, body FROM flush ORDER BY id LIMIT ?')
-      .all(maxRows) as unknown as readonly FlushRow[];
-    const tooMany = this.#count - maxFlushes;
-    const expired = first.filter(({ last }, i) => last < beforeMs || i < tooMany);
+    const excess = Math.min(maxRows, Math.max(0, this.#count - maxFlushes));
+    const expired = this.#db
+      .prepare(
+        `SELECT * FROM (SELECT id, last, body FROM flush ORDER BY id LIMIT :maxRows)
+         WHERE last < :beforeMs OR id IN (SELECT id FROM flush ORDER BY id LIMIT :excess)`,
+      )
+      .all({ maxRows, beforeMs, excess }) as unknown as readonly FlushRow[];
+    if (expired.length === 0) return undefined;
     for (const [table, ids] of [
       ['flush', expired.map(({ id }) => id)],
       ['flush_body', expired.map(({ body }) => body)],
@@ -191,9 +194,7 @@ export class FlushTable {
         .prepare(`DELETE FROM ${table} WHERE id IN (SELECT value FROM json_each(?))`)
         .run(JSON.stringify(ids));
     this.#count -= expired.length;
-    return expired.length === 0
-      ? undefined
-      : expired.reduce((ms, { last }) => Math.max(ms, last), 0);
+    return expired.reduce((ms, { last }) => Math.max(ms, last), 0);
   }
 
   #bodyOf({ body }: FlushRow): Body {
