@@ -8,7 +8,7 @@ export function packDirectory(directory: string, into: string, date: string): vo
   execFileSync('tar', [
     '--create',
     `--file=${into}`,
-    '--use-compress-program=gzip -9 -n',
+    '--use-compress-program=gzip -n',
     '--format=gnu',
     '--sort=name',
     `--mtime=${date}`,

@@ -85,8 +85,10 @@ function optionsOf(looks: Looks): BrowserContextOptions {
   };
 }
 
+/** Prefers the headless shell, which has the same engine and needs less CPU than the full browser. */
 function chromiumPath(): string {
-  const found = findOnPath(['chromium']);
-  if (found === undefined) throw new Error("Debian's package chromium is not installed");
+  const found = findOnPath(['chromium-headless-shell', 'chromium']);
+  if (found === undefined)
+    throw new Error("Debian's package chromium-headless-shell is not installed");
   return found;
 }

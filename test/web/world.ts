@@ -47,7 +47,13 @@ export class World {
   }
 
   async post(alerts: readonly PostedAlert[]): Promise<void> {
-    const { status, text } = await postJson(`${this.server.url}/api/v2/alerts`, alerts);
+    const { url, program } = this.server;
+    const { status, text } = await postJson(`${url}/api/v2/alerts`, alerts).catch(
+      async (cause: unknown) => {
+        const { code, signal } = await program.stop();
+        throw new Error(`no response; exit status ${code ?? signal}\n${program.output}`, { cause });
+      },
+    );
     if (status !== 200) throw new Error(`the alerts were refused: ${status} ${text}`);
   }
 
