@@ -1,5 +1,4 @@
 import { describe, expect, it } from '@jest/globals';
-import { ID_ANNOTATION } from '../alerts/source-identity.ts';
 import { AlertBuilder } from '../alerts/testing/builders.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import type { LabelSet } from '../labels/label-set.ts';
@@ -32,8 +31,7 @@ interface Case extends Partial<Pick<Rules, 'sendResolved' | 'hasPeers' | 'isInfo
   readonly undelivered?: string;
   readonly acknowledged?: string;
   readonly isEscalation?: true;
-  readonly peerFailed?: number;
-  readonly isFromSource?: true;
+  readonly staleResolution?: number;
   /** When the on-call shift began. */
   readonly shift?: number;
   readonly since?: number;
@@ -112,11 +110,9 @@ const TABLES: Record<string, readonly Row[]> = {
     ['a firing that a peer has just reported as resolved', { ...cluster, log: sent('a', 5), flush: 'AB' }, 'first notification', 'B'],
     ['a firing that began after that', { ...cluster, log: sent('a', 5), flush: 'B', now: 'AB', since: 10 }, 'first notification'],
     ['a later firing than the notified one', { ...cluster, log: sent('A'), flush: 'A', since: -20 }, 'none'],
-    ['the same from a source while a peer is unreachable', { isFromSource: true, peerFailed: -50, log: sent('A'), flush: 'A', since: -20 }, 'new alerts added'],
-    ['the same if the peer failed afterwards', { isFromSource: true, peerFailed: -10, log: sent('A'), flush: 'A', since: -20 }, 'none'],
-    ['the same without send_resolved', { isFromSource: true, peerFailed: -50, log: sent('A'), flush: 'A', since: -20, sendResolved: false }, 'none'],
-    ['the same from Prometheus', { peerFailed: -50, log: sent('A'), flush: 'A', since: -20 }, 'none'],
-    ['the notified firing while a peer is unreachable', { isFromSource: true, peerFailed: -50, log: sent('A'), flush: 'A' }, 'none'],
+    ['the same if an unreachable peer may have sent the resolution', { staleResolution: -30, log: sent('A'), flush: 'A', since: -20 }, 'new alerts added'],
+    ['the same without send_resolved', { staleResolution: -30, log: sent('A'), flush: 'A', since: -20, sendResolved: false }, 'none'],
+    ['the same once the later firing is notified', { staleResolution: -30, log: sent('A', -10), flush: 'A', since: -20 }, 'none'],
     ['a new replica lacks a notified alert', { ...cluster, log: sent('AB'), flush: 'a', isInformed: false }, 'held'],
     ['a new replica has all notified alerts', { ...cluster, log: sent('AB'), flush: 'ab', isInformed: false }, 'all alerts resolved'],
   ],
@@ -179,11 +175,10 @@ function entryOf({ log: requests = [], hasPeers = false }: Case): LogEntry | und
 function decisionFor(given: Case): { reason: DedupReason; content: string } {
   const { since = -3 * REPEAT_S, behind = 0 } = given;
   const builder = new AlertBuilder(FLUSH_MS);
-  const annotations = given.isFromSource ? { [ID_ANNOTATION]: 'source/1' } : {};
   const alertOf = (letter: string): FlushedAlert => {
     const ended = given.ended ?? (given.flush.includes(letter) ? -1 : 1);
     const alert = {
-      ...builder.alert({ labels: { alertname: letter.toUpperCase() }, annotations }),
+      ...builder.alert({ labels: { alertname: letter.toUpperCase() } }),
       startsAtMs: at(since - behind),
       firing: { sinceMs: at(since), afterMs: at(since) - 1, hasEnded: false },
       ...(!isFiring(letter) && { endsAtMs: at(ended - behind), updatedAtMs: at(ended) }),
@@ -212,7 +207,7 @@ function decisionFor(given: Case): { reason: DedupReason; content: string } {
       muteAction: 'ignore',
       repeatIntervalMs: REPEAT_S * 1000,
       hasPeers: given.hasPeers ?? false,
-      peerFailedSinceMs: at(given.peerFailed ?? Infinity),
+      staleResolutionMs: () => at(given.staleResolution ?? -Infinity),
       isInformed: given.isInformed ?? true,
       hash: (labels) => hashOf(nameOf(labels)),
       isAcknowledged: ({ labels }) => given.acknowledged?.includes(nameOf(labels)) === true,

@@ -2,7 +2,6 @@
 // failures, it makes the decisions of Alertmanager's `DedupStage`.
 import { type Alert, firingSinceOf, resolvedSinceOf, TIME_TOLERANCE_MS } from '../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../alerts/firing.ts';
-import { storedIdentity } from '../alerts/source-identity.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { DedupReason, Flush } from './flush.ts';
 import { type AlertDelivery, deliveryOf } from './log/alert-delivery.ts';
@@ -38,8 +37,8 @@ export interface Rules {
   readonly muteAction: MuteAction;
   readonly repeatIntervalMs: number;
   readonly hasPeers: boolean;
-  /** Since when a peer has been unreachable, and may be notifying on its own; Infinity if none is. */
-  readonly peerFailedSinceMs: number;
+  /** When a firing alert had a resolution that an unreachable peer may have notified; -Infinity if it had none. */
+  readonly staleResolutionMs: (alert: Alert) => number;
   /** False while a new replica may lack alerts that its peers have. */
   readonly isInformed: boolean;
   readonly hash: (labels: LabelSet) => bigint;
@@ -150,20 +149,16 @@ class Decider {
   #isFiringDue(each: Candidate): boolean {
     const { showsFiring, firingAtMs } = each.delivery;
     if (!showsFiring) return !this.#isCanceled(each);
-    if (this.#isEscalatedAgain(each)) return true;
-    // A source posts to one replica, so the other side of a partition may have sent the resolution of the notified firing.
-    const { sendResolved, peerFailedSinceMs } = this.#rules;
-    const { alert } = each.flushed;
-    const isLaterFiring = firingOf(alert).afterMs > Math.max(firingAtMs, peerFailedSinceMs);
-    return sendResolved && isLaterFiring && storedIdentity(alert) !== '';
+    const { sendResolved, staleResolutionMs } = this.#rules;
+    return sendResolved
+      ? staleResolutionMs(each.flushed.alert) > firingAtMs
+      : this.#isEscalatedAgain(each);
   }
 
   /** Without send_resolved, the entry still lists the previous firing, which must not suppress this one's escalation. */
   #isEscalatedAgain({ flushed: { alert } }: Candidate): boolean {
-    const { flush } = this.#situation;
-    const { sendResolved, isAcknowledged } = this.#rules;
-    if (flush.claimKey === undefined || sendResolved) return false;
-    return !hadBegunBy(firingOf(alert), this.#notifiedAtMs) && !isAcknowledged(alert);
+    if (this.#situation.flush.claimKey === undefined) return false;
+    return !hadBegunBy(firingOf(alert), this.#notifiedAtMs) && !this.#rules.isAcknowledged(alert);
   }
 
   #isResolutionDue(each: Candidate, wasFiring: boolean): boolean {

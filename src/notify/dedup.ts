@@ -20,7 +20,7 @@ const NO_DATA: ReceiverData = new Map();
 
 type DedupDependencies = Pick<
   PipelineDependencies,
-  'clock' | 'hash' | 'peers' | 'peerFailedSinceMs' | 'acknowledged'
+  'clock' | 'hash' | 'peers' | 'sharing' | 'acknowledged'
 >;
 
 /** Gathers the inputs of `decide`: the group's alerts, muting, the notification log and the state of the cluster. */
@@ -42,7 +42,7 @@ export class DedupStage {
     group: MuteResult,
     { nowMs, isRetry = false }: { readonly nowMs: number; readonly isRetry?: boolean },
   ): Evaluation {
-    const { acknowledged, clock, hash, peers, peerFailedSinceMs } = this.#deps;
+    const { acknowledged, clock, hash, peers, sharing } = this.#deps;
     const entry = target.log.query(flush.groupKey);
     const last = confirmedEntry(entry);
     const undelivered = flush.undelivered?.get(target.name);
@@ -64,7 +64,7 @@ export class DedupStage {
         muteAction: group.isSentBySibling ? 'ignore' : muteActionOf(target),
         repeatIntervalMs: flush.route.repeatIntervalMs,
         hasPeers: peers?.hasPeers() === true,
-        peerFailedSinceMs: peerFailedSinceMs?.() ?? Infinity,
+        staleResolutionMs: (alert) => sharing?.staleResolutionMs(alert) ?? -Infinity,
         isInformed: peers?.isInformed() !== false,
         hash,
         isAcknowledged: (alert) => acknowledged?.(alert, Math.max(nowMs, clock.now())) === true,

@@ -1,6 +1,7 @@
 // The interfaces through which the pipeline reaches the notification log, the cluster and the
 // destination queues.
 import type { Alert } from '../alerts/alert.ts';
+import type { AlertSharing } from '../alerts/sharing/alert-sharing.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Logger } from '../base/logger.ts';
 import type { Random } from '../base/random.ts';
@@ -119,6 +120,5 @@ export interface PipelineDependencies {
   readonly destinations: DestinationQueues;
   /** Absent without a cluster. */
   readonly peers?: Peers | undefined;
-  /** The wall-clock time since which a peer has been unreachable; Infinity if none is. */
-  readonly peerFailedSinceMs?: () => number;
+  readonly sharing?: Pick<AlertSharing, 'staleResolutionMs'>;
 }

@@ -1,11 +1,12 @@
 import { Module } from '@nestjs/common';
+import { AlertSharingModule } from '../alerts/sharing/alert-sharing.module.ts';
 import { DeliveryModule } from './delivery/delivery.module.ts';
 import { NotificationLogModule } from './log/notification-log.module.ts';
 import { NotifyMetrics } from './notify.metrics.ts';
 import { PipelineBuilder } from './pipeline-builder.ts';
 
 @Module({
-  imports: [DeliveryModule, NotificationLogModule],
+  imports: [AlertSharingModule, DeliveryModule, NotificationLogModule],
   providers: [NotifyMetrics, PipelineBuilder],
   exports: [NotifyMetrics, PipelineBuilder],
 })

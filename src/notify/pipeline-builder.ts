@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { AlertSharing } from '../alerts/sharing/alert-sharing.ts';
 import { Clock } from '../base/clock.ts';
 import { Logger } from '../base/logger.ts';
 import { Random } from '../base/random.ts';
@@ -26,19 +27,19 @@ export class PipelineBuilder {
     notificationLog: NotificationLog,
     destinations: Destinations,
     metrics: NotifyMetrics,
-    { peers, cluster }: ClusterConnection,
+    { peers }: ClusterConnection,
+    sharing: AlertSharing,
     { hash }: AlertHasher,
     clock: Clock,
     random: Random,
     logger: Logger,
   ) {
-    const peerFailedSinceMs = (): number => cluster?.peerFailedSinceMs ?? Infinity;
     this.#deps = {
       notificationLog,
       destinations,
       metrics,
       peers,
-      peerFailedSinceMs,
+      sharing,
       hash,
       clock,
       random,

@@ -4,6 +4,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { RecordCollection } from '../../cluster/records/record-collection.ts';
 import type { LabelInterner } from '../../labels/interner.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
+import type { Alert } from '../alert.ts';
 import type { AlertStore } from '../alert-store.ts';
 import type { HeapLimit } from '../heap-limit.ts';
 import { MAX_DELAY_MS } from '../sender-times.ts';
@@ -13,6 +14,7 @@ import { keyOf } from './alert-summary.ts';
 import { SharedAlerts } from './shared-alerts.ts';
 import type { SourceAlertRecord } from './source-alert-kind.ts';
 import { SourceAlertRecords } from './source-alert-records.ts';
+import { staleResolutionMs } from './stale-resolution.ts';
 
 /** How long a source waits for a peer or the database before the local disk has to do. */
 const REPLICATION_TIMEOUT_MS = 1000;
@@ -34,6 +36,8 @@ export abstract class AlertSharing {
   abstract get mayBePartitioned(): boolean;
   /** Whether a firing message with this start may be a delayed copy of one that a peer has already received. */
   abstract mayBeRepeat(labels: LabelSet, startsAtMs: number): boolean;
+  /** See `stale-resolution.ts`. */
+  abstract staleResolutionMs(alert: Alert): number;
   /** Call it once the restored alerts are dispatched, and before the cluster starts. */
   abstract start(): void;
   /** Gives the peers the latest end times, which routine resends do not announce. Call it at shutdown. Never rejects. */
@@ -65,6 +69,10 @@ export class DisabledAlertSharing implements AlertSharing {
     return false;
   }
 
+  staleResolutionMs(): number {
+    return -Infinity;
+  }
+
   start(): void {
     // Nothing is shared.
   }
@@ -89,7 +97,7 @@ export interface AlertSharingOptions {
   readonly interner: LabelInterner;
   readonly cluster: Pick<
     Cluster,
-    'link' | 'catchUp' | 'peers' | 'hasFailedPeers' | 'maxRequestWaitMs'
+    'link' | 'catchUp' | 'peers' | 'hasFailedPeers' | 'peerFailedSinceMs' | 'maxRequestWaitMs'
   >;
   readonly records: RecordCollection<SourceAlertRecord>;
   /** Resolves once the database has the records. Undefined without `--storage.url`. */
@@ -149,6 +157,13 @@ export class EnabledAlertSharing implements AlertSharing {
     if (known === undefined || known.status === 'expired' || !this.#hasPeers()) return false;
     const isRecent = this.#alerts.versionClock - known.version < MAX_DELAY_MS;
     return isRecent && startsAtMs <= (known.senderTimes.startsAtMs ?? -Infinity);
+  }
+
+  staleResolutionMs(alert: Alert): number {
+    const { cluster } = this.#options;
+    if (!cluster.hasFailedPeers) return -Infinity;
+    const resolvedAtMs = this.#alerts.resolvedAtMs(keyOf(alert.labels));
+    return staleResolutionMs(alert, { failedSinceMs: cluster.peerFailedSinceMs, resolvedAtMs });
   }
 
   start(): void {

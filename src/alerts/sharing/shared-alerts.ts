@@ -138,6 +138,12 @@ export class SharedAlerts {
     return { summary, body: bodyOf(alert, this.#tombstones.get(key)?.endsAtMs) };
   }
 
+  /** When any replica last received a resolution of the alert, on the local wall clock; -Infinity if none is known. */
+  resolvedAtMs(key: number): number {
+    const end = this.#tombstones.get(key);
+    return end?.status === 'resolved' ? end.version - this.#versionOffsetMs : -Infinity;
+  }
+
   /** Notes that a peer gets the current copy of an alert from this replica. */
   markRelayed(key: number): void {
     const alert = this.held(key);

@@ -199,6 +199,8 @@ describe('the timing features', () => {
     ],
     ['one integration is rate limited while an alert fires again', 743093, { database: true }],
     ['replicas get an undelivered resolution at different times', 743112, {}],
+    ["a starved replica reads a source's abandoned request", 811008, { database: true }],
+    ['a partition begins between a resolution and the next firing', 820098, {}],
   ] as const)('cause no violation when %s, seed %i', async (_when, seed, options) => {
     await expectNoViolations(seed, options);
   });
