@@ -10,8 +10,7 @@ export function mergePeriods(periods: readonly Period[]): readonly Period[] {
   const merged: Period[] = [];
   for (const { startsMs, endsMs } of periods.toSorted((a, b) => a.startsMs - b.startsMs)) {
     const last = merged.at(-1);
-    const lastEndMs = last?.endsMs ?? Infinity;
-    if (last === undefined || (startsMs >= lastEndMs && (endsMs ?? Infinity) > lastEndMs)) {
+    if (last === undefined || follows({ startsMs, endsMs }, last)) {
       merged.push({ startsMs, endsMs });
       continue;
     }
@@ -22,4 +21,10 @@ export function mergePeriods(periods: readonly Period[]): readonly Period[] {
     };
   }
   return merged;
+}
+
+/** Timelines link to each other by their starts, so those must differ. */
+function follows({ startsMs, endsMs = Infinity }: Period, previous: Period): boolean {
+  const previousEndMs = previous.endsMs ?? Infinity;
+  return startsMs > previous.startsMs && startsMs >= previousEndMs && endsMs > previousEndMs;
 }

@@ -66,6 +66,8 @@ export async function timelinesOf({ app }: ReplicaProcess, labels: Labels): Prom
     const timeline: Timeline | undefined = await app.get(TimelineService).timeline(alert, atMs);
     if (timeline !== undefined) timelines.push(timeline);
     const previous = timeline?.previousStartsAt;
+    if (previous !== undefined && previous === timeline?.startsAt)
+      throw new Error(`the timeline of ${alertId(alert)} at ${previous} links to itself`);
     atMs = previous === undefined ? undefined : Date.parse(previous);
   }
   return timelines;
