@@ -2,10 +2,10 @@ import { expect, it } from '@jest/globals';
 import { AdaptiveRateLimiter } from './adaptive-rate-limiter.ts';
 
 /** One request is accepted between two rate-limit responses that are a minute apart. */
-function spacingAfter(pauseMs: number): number {
+function spacingAfter(pauseMs: number, acceptedMs = 1000): number {
   const limiter = new AdaptiveRateLimiter();
   limiter.recordLimited(0, 0, 0);
-  limiter.recordAccepted(1000);
+  limiter.recordAccepted(acceptedMs);
   limiter.recordLimited(60_000, 60_000, pauseMs);
   limiter.recordStart(60_000 + pauseMs);
   return limiter.delayMs(60_000 + pauseMs, 0);
@@ -20,3 +20,7 @@ it.each([
     expect(spacingAfter(pauseMs)).toBe(spacingMs);
   },
 );
+
+it('does not count the idle time before the last accepted request', () => {
+  expect(spacingAfter(2000, 59_000)).toBe(3000);
+});

@@ -15,6 +15,8 @@ const STALL_MS = 1000;
 interface Window {
   readonly fromMs: number;
   accepted: number;
+  /** When the last of them started. */
+  lastAcceptedMs?: number;
 }
 
 interface ClosedWindow extends Window {
@@ -59,18 +61,23 @@ export class AdaptiveRateLimiter {
 
   recordStart(nowMs: number): void {
     this.#lastActivityMs = nowMs;
-    if (!this.isLimited(nowMs)) {
+    if (this.#previous === undefined || !this.isLimited(nowMs)) {
       this.#previous = undefined;
       this.#isSpacing = false;
       if (nowMs - this.#current.fromMs > SAMPLE_MS) this.#current = { fromMs: nowMs, accepted: 0 };
     } else if (this.#isSpacing) {
-      this.#dueMs = Math.max(this.#dueMs, nowMs) + this.#intervalMs(nowMs, MAX_SPACING_MS);
+      const { untilMs, lastAcceptedMs = -Infinity } = this.#previous;
+      // The service itself allowed the next request this long after the last one that it accepted.
+      const maxMs = Math.min(MAX_SPACING_MS, untilMs - lastAcceptedMs);
+      this.#dueMs = Math.max(this.#dueMs, nowMs) + this.#intervalMs(nowMs, maxMs);
     }
   }
 
   recordAccepted(startedMs: number): void {
     const closed = this.wasLimitedSince(startedMs) ? this.#previous : undefined;
-    (closed ?? this.#current).accepted++;
+    const window = closed ?? this.#current;
+    window.accepted++;
+    window.lastAcceptedMs = startedMs;
   }
 
   /** Records a rate-limit response, or a success that exhausted the quota. */
