@@ -2,9 +2,9 @@
 //
 //     npm test -- load-balancer             # as root, on Linux; four minutes for each of twelve cases
 //     npm test -- load-balancer --cluster=gossip --fault=rollout --verbose
-//     npm test -- load-balancer --cluster=gossip --fault=upgrade --from=/path/to/earlier/tocsin
+//     npm test -- load-balancer --cluster=gossip --fault=upgrade --fault=rollback --from=/path/to/earlier/tocsin
 //
-// Alertmanager and earlier releases do not support a load balancer, so there the senders post to every replica.
+// Alertmanager does not support a load balancer, so there the senders post to every replica. --from needs 0.3.0 or later.
 // Fails if Tocsin loses an alert, or sends any wrong notification without a crash or a partition.
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
@@ -73,13 +73,18 @@ const FAULTS: Readonly<Record<string, Fault>> = {
     await wait(FIRING_MS);
     await lab.isolate(3, NO_FAULT);
   },
-  upgrade: async ({ lab, replicas }) => {
+  upgrade: replaceWith('tocsin'),
+  rollback: replaceWith(options.from),
+};
+
+function replaceWith(program: string): Fault {
+  return async ({ lab, replicas }) => {
     for (const host of lab.hosts()) {
       await replicas.stop(host);
-      await Promise.all([replicas.start(host), wait(FIRING_MS / 2)]);
+      await Promise.all([replicas.start(host, programNamed(program)), wait(FIRING_MS / 2)]);
     }
-  },
-};
+  };
+}
 
 function whileFiringAndResolving(fault: Fault): Fault {
   return async (testbed) => {
@@ -120,7 +125,7 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
   await replicas.startAll(isUpgrade ? programNamed(options.from) : program);
 
   let urls = lab.hosts().map((host) => replicas.url(host));
-  if (isTocsin && !isUpgrade) {
+  if (isTocsin) {
     const haproxy = await startHaproxy(urls);
     cleanup.defer(async () => {
       await haproxy.program.stop();
