@@ -120,6 +120,7 @@ export class Cluster {
     this.link = new PeerLink({
       self: name,
       transport: this.#membership,
+      maxRequestWaitMs: () => this.maxRequestWaitMs,
       clock,
       logger,
       metrics: metrics.link,

@@ -23,6 +23,8 @@ export interface PeerLinkOptions {
   /** Member name of this replica. */
   readonly self: string;
   readonly transport: Pick<Membership, 'exchange'>;
+  /** How long a batch that is read now may have waited through a stall. */
+  readonly maxRequestWaitMs: () => number;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: LinkMetrics;
@@ -188,6 +190,13 @@ export class PeerLink {
     return this.#addPeer(peer.member, session);
   }
 
+  /** Keeps the known offset as far as a stall explains the difference: waiting time must not count as clock skew. */
+  #observeClock(peer: Peer, sentAtMs: number): void {
+    const { clock, maxRequestWaitMs } = this.#options;
+    const maxMs = clock.now() - sentAtMs;
+    peer.clockOffsetMs = Math.min(maxMs, Math.max(peer.clockOffsetMs, maxMs - maxRequestWaitMs()));
+  }
+
   async #transmit(peer: Peer, priority: Priority, frames: readonly Frame[]): Promise<void> {
     const { self, transport, clock, logger, metrics } = this.#options;
     const batch = encodeBatch({
@@ -214,14 +223,14 @@ export class PeerLink {
   }
 
   #receive(bytes: Uint8Array): Receipt {
-    const { self, clock } = this.#options;
+    const { self } = this.#options;
     const batch = decodeBatch(bytes);
     if (batch.to !== self) return { accepted: false, reason: `address now belongs to ${self}` };
     const sender = this.#peers.get(batch.from);
     // The sender retries until membership has converged.
     if (sender === undefined) return { accepted: false, reason: 'sender is not a known member' };
     const peer = this.#observeSession(sender, batch.fromSession);
-    peer.clockOffsetMs = clock.now() - batch.sentAtMs;
+    this.#observeClock(peer, batch.sentAtMs);
     peer.resume();
     // Frames for a previous process are skipped. The receipt reveals the restart to the sender.
     if (batch.toSession === this.#session || batch.toSession === UNKNOWN_SESSION)
