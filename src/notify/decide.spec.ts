@@ -166,7 +166,11 @@ function entryOf({ log: requests = [], hasPeers = false }: Case): LogEntry | und
       const attempt = { key: 'ab', content: '', mayResolveGroup: firing.length === 0 };
       void log.markUnconfirmed('g', { ...request, ...attempt }, at(second));
     } else {
-      void log.markUndelivered('g', { ...request, hashes: firing, isRejected: false }, at(second));
+      void log.markUndelivered(
+        'g',
+        { ...request, hashes: firing, flushedAtMs: at(second), isRejected: false },
+        at(second),
+      );
     }
   }
   return log.query('g');

@@ -39,12 +39,17 @@ function hashesWithout(
 
 /** Records for the peers which alerts a failure has left undelivered. A single server has them in its group. */
 export async function recordUndelivered(
-  { target, flush, undelivered }: PendingNotification,
+  { target, flush, run, undelivered }: PendingNotification,
   { isRejected }: { readonly isRejected: boolean },
   { clock, hash, peers }: RecordDependencies,
 ): Promise<void> {
   if (undelivered.length === 0 || (!isRejected && peers?.hasPeers() !== true)) return;
-  const alerts = { hashes: undelivered.map(hash), isRejected, expiryMs: expiryMsOf(flush) };
+  const alerts = {
+    hashes: undelivered.map(hash),
+    flushedAtMs: run.nowMs,
+    isRejected,
+    expiryMs: expiryMsOf(flush),
+  };
   await target.log.markUndelivered(flush.groupKey, alerts, clock.now());
 }
 

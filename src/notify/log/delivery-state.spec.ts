@@ -38,7 +38,11 @@ class Replica {
   }
 
   fail(hashes: bigint[], second: number, isRejected = false): this {
-    void this.log.markUndelivered('g', { hashes, isRejected, expiryMs: 3_600_000 }, at(second));
+    void this.log.markUndelivered(
+      'g',
+      { hashes, flushedAtMs: at(second), isRejected, expiryMs: 3_600_000 },
+      at(second),
+    );
     return this;
   }
 

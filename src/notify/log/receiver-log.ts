@@ -62,6 +62,8 @@ export interface SentNotification {
 /** Alerts that a flush saw firing and did not notify. */
 export interface UndeliveredAlerts {
   readonly hashes: readonly bigint[];
+  /** When the flush began. A peer's notification since then settles them, even if this replica has not read it yet. */
+  readonly flushedAtMs: number;
   /** Whether the service rejected the notification permanently. */
   readonly isRejected: boolean;
   /** Minimum lifetime of the marks. */
@@ -163,11 +165,11 @@ export class ReceiverLog {
   /** Tells the peers which alerts are owed, so that they report those that resolve even if this replica is replaced. */
   async markUndelivered(
     groupKey: string,
-    { hashes, isRejected, expiryMs }: UndeliveredAlerts,
+    { hashes, flushedAtMs, isRejected, expiryMs }: UndeliveredAlerts,
     nowMs: number,
   ): Promise<void> {
     const last = this.#entryOrPlaceholder(groupKey, expiryMs, nowMs);
-    const { from } = requestStart(last.delivery, nowMs);
+    const { from } = requestStart(last.delivery, flushedAtMs);
     const isDue = (hash: bigint): boolean => markOf(last.delivery, hash).due > 0;
     const mark = isRejected ? { rejected: from } : { due: from };
     const marks = hashes

@@ -202,6 +202,7 @@ describe('the timing features', () => {
     ["a starved replica reads a source's abandoned request", 811008, { database: true }],
     ['a partition begins between a resolution and the next firing', 820098, {}],
     ["a paused replica reads its peers' messages late", 830254, {}],
+    ["a paused replica's flush times out after a peer has delivered it", 830269, {}],
   ] as const)('cause no violation when %s, seed %i', async (_when, seed, options) => {
     await expectNoViolations(seed, options);
   });
