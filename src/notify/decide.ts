@@ -26,7 +26,7 @@ export interface Situation {
   readonly entry: LogEntry | undefined;
   /** Whether another replica has notified since the flush began. */
   readonly hasPeerNotified: boolean;
-  /** Whether the receiver has delayed this notification, by a failure or a rate limit. */
+  /** Whether the receiver has delayed this notification, by a failure, a rate limit or a slow response to a peer. */
   readonly isRetry: boolean;
   /** The time at which a repeat must be due. */
   readonly nowMs: number;

@@ -98,7 +98,7 @@ class RetryLoop {
   #current: PendingNotification;
   #notification: Notification;
   #attempts = 0;
-  /** Whether a failure or the destination's queue has delayed the notification. */
+  /** Whether a failure, the destination's queue or a peer's slow request has delayed the notification. */
   #isRetry = false;
   #groups = 1;
   #lastFailure: SendFailure | undefined;
@@ -167,16 +167,15 @@ class RetryLoop {
   async #yieldToPeer(attempt: Attempt): Promise<undefined> {
     attempt.cancel();
     await this.#claim?.waitForTurn();
+    this.#isRetry ||= this.#isDelayed;
   }
 
   /** Applies status changes, muting and the peers' notifications. Undefined if nothing is due. */
   #reevaluate(): Notification | undefined {
-    const { dedup, pipeline } = this.#deps;
+    const { dedup } = this.#deps;
     const { target, flush } = this.#initial;
     // A changed entry may be about a change that the snapshot does not have yet.
-    const mayBeStale =
-      target.log.query(flush.groupKey) !== this.#initialEntry ||
-      pipeline.clock.monotonic() - this.#startMs >= MAX_SNAPSHOT_AGE_MS;
+    const mayBeStale = target.log.query(flush.groupKey) !== this.#initialEntry || this.#isDelayed;
     this.#current = dedup.reevaluate(this.#current, { isRetry: this.#isRetry, mayBeStale });
     const { reason } = this.#current;
     if (!shouldNotify(reason) || isUnwantedResolution(this.#current)) return undefined;
@@ -328,6 +327,10 @@ class RetryLoop {
   #backoffMs(failure: SendFailure | undefined): number {
     if (failure === undefined || isRateLimited(failure)) return 0;
     return backoffAroundDeadline(this.#backoff.nextMs(), this.#untilDeadlineMs);
+  }
+
+  get #isDelayed(): boolean {
+    return this.#deps.pipeline.clock.monotonic() - this.#startMs >= MAX_SNAPSHOT_AGE_MS;
   }
 
   get #untilDeadlineMs(): number {

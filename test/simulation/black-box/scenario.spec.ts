@@ -203,6 +203,7 @@ describe('the timing features', () => {
     ['a partition begins between a resolution and the next firing', 820098, {}],
     ["a paused replica reads its peers' messages late", 830254, {}],
     ["a paused replica's flush times out after a peer has delivered it", 830269, {}],
+    ['an alert resolves while two peers wait for a slow receiver', 830344, {}],
   ] as const)('cause no violation when %s, seed %i', async (_when, seed, options) => {
     await expectNoViolations(seed, options);
   });
