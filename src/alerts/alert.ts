@@ -57,6 +57,8 @@ export interface Alert {
   readonly senderTimes?: SenderTimes | undefined;
   /** Set only where it differs from `updatedAtMs`; read it with `versionOf`. */
   readonly version?: number | undefined;
+  /** Of an incoming message, and not stored: its client had disconnected, and may have retried at a peer. */
+  readonly isAbandoned?: boolean;
 }
 
 /** Orders the copies of an alert across replicas: a hybrid logical timestamp of its last receipt from a sender. */

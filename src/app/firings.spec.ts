@@ -250,7 +250,9 @@ describe("a source's firing message after the recovery", () => {
     const startsAt = new Date(startsAtMs).toISOString();
     const body = { alerts: [{ labels: { alertname: 'Disk' }, status, startsAt }] };
     await Promise.all([
-      target.postToSource('grafana', body, { isAbandoned }),
+      target.postToSource('grafana', body, { isAbandoned }).catch((error: unknown) => {
+        if (!isAbandoned) throw error;
+      }),
       cluster.advance(20_000),
     ]);
   }
@@ -268,6 +270,21 @@ describe("a source's firing message after the recovery", () => {
     await send(a, 'resolved', startsAtMs);
     await cluster.advance(waitMs);
     await send(b, 'firing', startsAtMs + laterByMs, isAbandoned);
+    expect(firing()).toEqual(expected);
+  });
+
+  it.each([
+    ['loses to an unread recovery of its firing', 0, []],
+    ['wins against an unread recovery of an earlier firing', 30_000, ['Disk', 'Disk']],
+  ])('%s if its client has disconnected', async (_title, laterByMs, expected) => {
+    await startPair();
+    const startsAtMs = cluster.nowMs;
+    cluster.network.isolated.add('b');
+    await send(a, 'firing', startsAtMs);
+    await send(a, 'resolved', startsAtMs);
+    await send(b, 'firing', startsAtMs + laterByMs, true);
+    cluster.network.isolated.clear();
+    await cluster.advance(MINUTE);
     expect(firing()).toEqual(expected);
   });
 });

@@ -7,7 +7,6 @@ import type { LabelSet } from '../../labels/label-set.ts';
 import type { Alert } from '../alert.ts';
 import type { AlertStore } from '../alert-store.ts';
 import type { HeapLimit } from '../heap-limit.ts';
-import { MAX_DELAY_MS } from '../sender-times.ts';
 import type { SourceAlertIndex } from '../source-alert-index.ts';
 import { AlertReplicator } from './alert-replicator.ts';
 import { keyOf } from './alert-summary.ts';
@@ -34,8 +33,6 @@ export abstract class AlertSharing {
   abstract get hasStalled(): boolean;
   /** Whether a source's messages may have reached a peer that cannot pass them on. */
   abstract get mayBePartitioned(): boolean;
-  /** Whether a firing message with this start may be a delayed copy of one that a peer has already received. */
-  abstract mayBeRepeat(labels: LabelSet, startsAtMs: number): boolean;
   /** See `stale-resolution.ts`. */
   abstract staleResolutionMs(alert: Alert): number;
   /** Call it once the restored alerts are dispatched, and before the cluster starts. */
@@ -63,10 +60,6 @@ export class DisabledAlertSharing implements AlertSharing {
 
   get obstacles(): readonly SharingObstacle[] {
     return this.#hasOtherMembers() ? [{ reason: 'disabled' }] : [];
-  }
-
-  mayBeRepeat(): boolean {
-    return false;
   }
 
   staleResolutionMs(): number {
@@ -150,13 +143,6 @@ export class EnabledAlertSharing implements AlertSharing {
 
   get hasStalled(): boolean {
     return this.#maxRequestWaitMs() > 0;
-  }
-
-  mayBeRepeat(labels: LabelSet, startsAtMs: number): boolean {
-    const known = this.#alerts.summary(keyOf(labels));
-    if (known === undefined || known.status === 'expired' || !this.#hasPeers()) return false;
-    const isRecent = this.#alerts.versionClock - known.version < MAX_DELAY_MS;
-    return isRecent && startsAtMs <= (known.senderTimes.startsAtMs ?? -Infinity);
   }
 
   staleResolutionMs(alert: Alert): number {

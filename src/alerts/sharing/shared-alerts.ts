@@ -5,7 +5,7 @@ import { type Alert, isResolvedAt, versionOf } from '../alert.ts';
 import type { AlertOrigin, AlertStore } from '../alert-store.ts';
 import { firingOf, isSameFiring, mergeFirings } from '../firing.ts';
 import type { HeapLimit } from '../heap-limit.ts';
-import { isOutdated, type Report, senderTimesOf } from '../sender-times.ts';
+import { isOutdated, MAX_DELAY_MS, type Report, senderTimesOf } from '../sender-times.ts';
 import { storedIdentity } from '../source-identity.ts';
 import { alertOfCopy, bodyOf, endedAlert } from './alert-copy.ts';
 import {
@@ -327,15 +327,31 @@ export class SharedAlerts {
     const known = Math.max(held === undefined ? 0 : versionOf(held), tombstone?.version ?? 0);
     const isResend = isFiring && !isResolvedAt(incoming, nowMs);
     // A single server applies every message, as Alertmanager does.
-    if (!isResend && this.#options.hasPeers()) {
+    if ((!isResend || incoming.isAbandoned === true) && this.#options.hasPeers()) {
+      const message = reportOf(incoming, nowMs);
       const current = isFiring ? reportOf(held, nowMs) : tombstone;
-      if (current !== undefined && isOutdated(reportOf(incoming, nowMs), current)) return undefined;
+      if (current !== undefined && isOutdated(message, current)) return undefined;
+      const { startsAtMs } = message.senderTimes;
+      if (incoming.isAbandoned === true && message.status === 'firing' && startsAtMs !== undefined)
+        return this.#abandonedVersion(startsAtMs, current, known);
     }
     // Nothing corrects a source's late message, so it counts as received when it may first have arrived.
     const waitMs = storedIdentity(incoming) === '' ? 0 : this.#options.maxRequestWaitMs();
     const version = nowMs + this.#versionOffsetMs - waitMs;
     if (waitMs > 0 && known > version + 2 * VERSION_TOLERANCE_MS) return undefined;
     return Math.max(version, known + 1);
+  }
+
+  /** Loses to the recent messages about the same firing, including those that this replica has not read yet. */
+  #abandonedVersion(
+    startsAtMs: number,
+    current: Report | undefined,
+    known: number,
+  ): number | undefined {
+    const earliest = this.versionClock - MAX_DELAY_MS;
+    const isRepeat =
+      current?.status !== 'expired' && startsAtMs <= (current?.senderTimes.startsAtMs ?? -Infinity);
+    return isRepeat && known > earliest ? undefined : Math.max(earliest, known + 1);
   }
 
   #onFiringChanged(alert: Alert, isLocal: boolean): void {

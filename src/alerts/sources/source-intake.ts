@@ -89,7 +89,8 @@ export class SourceIntake {
     const rejected = await applied;
     if (rejected.heapLimit > 0) this.heapLimit.recordRejected('source', rejected.heapLimit);
     await this.#save(updated, 'alerts accepted but not written to disk; retry the request');
-    if (hasStalled || this.sharing.hasStalled)
+    const mayBeOutdated = request.isAbandoned && rejected.alertLimit > 0;
+    if (hasStalled || this.sharing.hasStalled || mayBeOutdated)
       throw new CodedError(
         'source.stalled',
         'request delayed by a stall of this replica, so newer messages may override it; retry the request',
@@ -163,7 +164,7 @@ export class SourceIntake {
   /** Returns false if the alert is over a limit. */
   #apply(incoming: IncomingAlert, batch: Batch): boolean {
     const { source, stored, nowMs } = batch;
-    const { identity, status, startsAt, changedAtMs = Infinity } = incoming;
+    const { identity, status, changedAtMs = Infinity } = incoming;
     if (changedAtMs < stored.changedAtMs(identity)) return true;
 
     const own = this.interner.intern(incoming.labels);
@@ -186,10 +187,8 @@ export class SourceIntake {
     const current = matches.find((match) => labelSets.includes(match.labels));
     if (status === 'updated' && (current !== undefined || matches.length === 0)) return true;
     if (matches.length === 0 && isFull) return false;
-    const labels = current?.labels ?? (isTaken ? distinct : own);
-    // A client that waits for the response may reuse the start to fire again.
-    if (batch.isAbandoned && startsAt && this.sharing.mayBeRepeat(labels, startsAt.ms)) return true;
     if (current !== undefined) this.#endMissedFiring(current, incoming, batch);
+    const labels = current?.labels ?? (isTaken ? distinct : own);
     if (!this.#put(this.#alertOf(incoming, labels, batch), batch)) return false;
     // As in Prometheus, changed labels make a new alert, so that a raised severity is routed again.
     for (const match of matches) if (match !== current) this.#put(ended(match, nowMs), batch);
@@ -208,7 +207,8 @@ export class SourceIntake {
     this.store.endFiring(this.store.get(current.labels) ?? current);
   }
 
-  #alertOf(incoming: IncomingAlert, labels: LabelSet, { nowMs }: Batch, match?: Alert): Alert {
+  #alertOf(incoming: IncomingAlert, labels: LabelSet, batch: Batch, match?: Alert): Alert {
+    const { nowMs, isAbandoned } = batch;
     const { identity, changedAtMs = Infinity, generatorUrl } = incoming;
     const annotations: Record<string, string> = {
       ...incoming.annotations,
@@ -228,10 +228,11 @@ export class SourceIntake {
       generatorUrl,
       timeout: incoming.status !== 'resolved',
       senderTimes: senderTimes(incoming, nowMs),
+      isAbandoned,
     };
   }
 
-  /** Returns false if the store dropped the alert for `--alerts.per-alertname-limit`. */
+  /** Returns false if the store dropped the alert, as outdated or for `--alerts.per-alertname-limit`. */
   #put(alert: Alert, { stored, updated, nowMs }: Batch): boolean {
     const previous = this.store.get(alert.labels);
     this.store.put([alert], nowMs);
