@@ -340,6 +340,17 @@ const CASES: Readonly<Record<string, Case>> = {
     // `chat` and `phone` still show the alert as firing.
     notified: ['02:00:30 chat A', '02:17:30 phone A', '03:20:00 lead A'],
   },
+  'does not postpone an escalation that is due just after a reload': {
+    files: CHAIN,
+    run: async (engine) => {
+      engine.fire('A');
+      await engine.until('02:15:28');
+      await engine.reload({ main: `${MAIN}# the same\n` });
+      await engine.until('02:17:00');
+      engine.resolve('A');
+    },
+    notified: ['02:00:30 chat A', '02:15:30 phone A', '02:20:30 chat -A', '02:20:30 phone -A'],
+  },
   'applies new receivers and delays on reload, and keeps the timers': {
     files: CHAIN,
     run: async (engine) => {

@@ -39,7 +39,7 @@ export function* restoreGroups(
     }
     group.resume(saved.report && restoredReport(saved.report, group.alerts()), saved.failures);
     running.clocks = restoredClocks(group, saved.clocks ?? [], options.clock);
-    escalator?.resume(running);
+    escalator?.resume(running, 'restart');
     flusher.armNew(running, remainingWaitMs(saved, group.route, nowMs, lastAliveMs));
   });
 }

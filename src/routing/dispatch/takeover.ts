@@ -44,7 +44,7 @@ export function* rerouteAlerts(
     escalator?.escalationGroups.rejoin(running);
     running.group.retain((labels) => registry.groupsOf(labels).includes(running));
     if (running.group.destroyed) options.journal?.changed(running);
-    escalator?.resume(running);
+    escalator?.resume(running, 'reload');
     yield;
   }
 }

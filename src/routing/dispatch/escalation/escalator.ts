@@ -164,13 +164,15 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     return !isCaughtUp && nowMs - firingSinceOf(alert) > options.groupWaitMs + TIME_TOLERANCE_MS;
   }
 
-  /** Re-arms a group after a restart or reload. Overdue rules fire after the grace period. */
-  resume(source: G): void {
+  /** Re-arms a group. Overdue rules fire after the grace period, which a restart grants to all rules. */
+  resume(source: G, after: 'restart' | 'reload'): void {
     const nowMs = this.#clock.monotonic();
-    const clocks = Array.from(
-      source.clocks,
-      ([labels, clock]) => [labels, resumedClock(clock, nowMs)] as const,
-    );
+    const targets = this.#targetsOf(source.group.route);
+    const clocks = Array.from(source.clocks, ([labels, clock]) => {
+      const hasGrace =
+        after === 'restart' || targets.some((each) => isDue(labels, clock, each, nowMs));
+      return [labels, hasGrace ? resumedClock(clock, nowMs) : clock] as const;
+    });
     this.#setClocks(source, new Map(clocks));
   }
 
