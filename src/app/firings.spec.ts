@@ -289,6 +289,20 @@ describe("a source's firing message after the recovery", () => {
   });
 });
 
+describe('a resend that expired unread during a stall', () => {
+  it('does not resolve the alert, but a later resolution does', async () => {
+    await startPair();
+    const first = await post([a, b], fires());
+    const resend = fires(first.startsAtMs);
+    cluster.skip(LIFETIME_MS + MINUTE);
+    await post([a], fires(first.startsAtMs), 1000);
+    await post([b], resend);
+    expect(firing()).toEqual(['Disk', 'Disk']);
+    await post([b], resolves(first));
+    expect(firing()).toEqual([]);
+  });
+});
+
 describe('an escalation that is due after a stall', () => {
   it('waits for a resolution that is still unread', async () => {
     await startPair();

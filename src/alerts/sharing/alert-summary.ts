@@ -8,7 +8,7 @@ import {
   versionOf,
 } from '../alert.ts';
 import { firingOf, shiftedFiring } from '../firing.ts';
-import { senderTimesOf } from '../sender-times.ts';
+import { type Report, senderTimesOf } from '../sender-times.ts';
 import { storedIdentity } from '../source-identity.ts';
 
 /** A smaller clock offset is attributed to latency. */
@@ -50,7 +50,12 @@ export function summarize(alert: Alert, nowMs: number): AlertSummary {
   };
 }
 
-export function statusOf(alert: Alert, nowMs: number): AlertStatus {
+export function reportOf(alert: Alert, nowMs: number): Report {
+  const { endsAtMs } = alert;
+  return { status: statusOf(alert, nowMs), endsAtMs, senderTimes: senderTimesOf(alert) };
+}
+
+function statusOf(alert: Alert, nowMs: number): AlertStatus {
   if (!isResolvedAt(alert, nowMs)) return 'firing';
   return isResolvedAt(alert, alert.updatedAtMs) ? 'resolved' : 'expired';
 }

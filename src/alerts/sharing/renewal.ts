@@ -92,6 +92,6 @@ function leadMs(alert: Alert): number {
   return Math.min(MAX_LEAD_MS, Math.max(MIN_LEAD_MS, lifetimeMs(alert) / 5));
 }
 
-function lifetimeMs({ endsAtMs, updatedAtMs }: Alert): number {
+export function lifetimeMs({ endsAtMs, updatedAtMs }: Alert): number {
   return endsAtMs - updatedAtMs;
 }

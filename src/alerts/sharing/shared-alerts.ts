@@ -5,39 +5,32 @@ import { type Alert, isResolvedAt, versionOf } from '../alert.ts';
 import type { AlertOrigin, AlertStore } from '../alert-store.ts';
 import { firingOf, isSameFiring, mergeFirings } from '../firing.ts';
 import type { HeapLimit } from '../heap-limit.ts';
-import { isOutdated, MAX_DELAY_MS, type Report, senderTimesOf } from '../sender-times.ts';
-import { storedIdentity } from '../source-identity.ts';
+import { isOutdated } from '../sender-times.ts';
 import { alertOfCopy, bodyOf, endedAlert } from './alert-copy.ts';
 import {
   type AlertSummary,
   isSameTime,
   keyOf,
-  statusOf,
+  reportOf,
   summarize,
   supersedes,
   toLocalTime,
 } from './alert-summary.ts';
 import { mergeAfterEnd, mergeFiringCopies } from './merge-copies.ts';
+import { messageVersion, type ReplicaConditions, VERSION_TOLERANCE_MS } from './message-version.ts';
 import type { AlertCopy } from './protocol.ts';
 import { Renewals } from './renewal.ts';
 import { Tombstones } from './tombstones.ts';
-
-/** The version clock ignores peers that are ahead by less, so that most versions equal `updatedAtMs` and cost no memory. */
-export const VERSION_TOLERANCE_MS = 1000;
 
 /** For this long after startup, resolved alerts are fetched even if their end is known. It outlasts a slow catch-up. */
 const STARTUP_MS = 60_000;
 /** A resolution that takes longer to arrive was held up by a partition, not by an alert storm. */
 const LATE_RESOLUTION_MS = 10_000;
 
-export interface SharedAlertsOptions {
+export interface SharedAlertsOptions extends ReplicaConditions {
   readonly store: AlertStore;
   readonly heapLimit: HeapLimit;
   readonly interner: LabelInterner;
-  /** Whether this replica shares alerts with another one, or has lost contact with it. */
-  readonly hasPeers: () => boolean;
-  /** How long a request that is read now may have waited. */
-  readonly maxRequestWaitMs: () => number;
   readonly clock: Clock;
 }
 
@@ -319,39 +312,11 @@ export class SharedAlerts {
     return isLaterEnd || (isStarting && this.held(key) === undefined);
   }
 
-  /** A message supersedes every known copy, regardless of clock skew, unless it is outdated. */
   #versionOf(incoming: Alert, held: Alert | undefined): number | undefined {
-    const nowMs = incoming.updatedAtMs;
-    const isFiring = held !== undefined && !isResolvedAt(held, nowMs);
+    const isFiring = held !== undefined && !isResolvedAt(held, incoming.updatedAtMs);
     const tombstone = isFiring ? undefined : this.#tombstones.get(keyOf(incoming.labels));
-    const known = Math.max(held === undefined ? 0 : versionOf(held), tombstone?.version ?? 0);
-    const isResend = isFiring && !isResolvedAt(incoming, nowMs);
-    // A single server applies every message, as Alertmanager does.
-    if ((!isResend || incoming.isAbandoned === true) && this.#options.hasPeers()) {
-      const message = reportOf(incoming, nowMs);
-      const current = isFiring ? reportOf(held, nowMs) : tombstone;
-      if (current !== undefined && isOutdated(message, current)) return undefined;
-      const { startsAtMs } = message.senderTimes;
-      if (incoming.isAbandoned === true && message.status === 'firing' && startsAtMs !== undefined)
-        return this.#abandonedVersion(startsAtMs, current, known);
-    }
-    // Nothing corrects a source's late message, so it counts as received when it may first have arrived.
-    const waitMs = storedIdentity(incoming) === '' ? 0 : this.#options.maxRequestWaitMs();
-    const version = nowMs + this.#versionOffsetMs - waitMs;
-    if (waitMs > 0 && known > version + 2 * VERSION_TOLERANCE_MS) return undefined;
-    return Math.max(version, known + 1);
-  }
-
-  /** Loses to the recent messages about the same firing, including those that this replica has not read yet. */
-  #abandonedVersion(
-    startsAtMs: number,
-    current: Report | undefined,
-    known: number,
-  ): number | undefined {
-    const earliest = this.versionClock - MAX_DELAY_MS;
-    const isRepeat =
-      current?.status !== 'expired' && startsAtMs <= (current?.senderTimes.startsAtMs ?? -Infinity);
-    return isRepeat && known > earliest ? undefined : Math.max(earliest, known + 1);
+    const received = incoming.updatedAtMs + this.#versionOffsetMs;
+    return messageVersion(incoming, { held, tombstone, received }, this.#options);
   }
 
   #onFiringChanged(alert: Alert, isLocal: boolean): void {
@@ -395,9 +360,4 @@ export class SharedAlerts {
       if (!this.#unconfirmed.has(alert)) this.#tombstones.add(summarize(alert, alert.endsAtMs));
     }
   }
-}
-
-function reportOf(alert: Alert, nowMs: number): Report {
-  const { endsAtMs } = alert;
-  return { status: statusOf(alert, nowMs), endsAtMs, senderTimes: senderTimesOf(alert) };
 }

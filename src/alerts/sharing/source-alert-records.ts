@@ -6,7 +6,8 @@ import { ID_ANNOTATION, storedIdentity } from '../source-identity.ts';
 import type { SourceAlertIndex } from '../source-alert-index.ts';
 import { summarize } from './alert-summary.ts';
 import { type AlertCopy, isOversized } from './protocol.ts';
-import { type SharedAlerts, VERSION_TOLERANCE_MS } from './shared-alerts.ts';
+import { VERSION_TOLERANCE_MS } from './message-version.ts';
+import type { SharedAlerts } from './shared-alerts.ts';
 import type { SourceAlertRecord } from './source-alert-kind.ts';
 
 /** How long an end is kept at least: the default `resolve_timeout` of a source. */

@@ -1,0 +1,67 @@
+// Decides whether a sender's message applies, and how it ranks against the copies of the peers.
+import { type Alert, isResolvedAt, versionOf } from '../alert.ts';
+import { isOutdated, MAX_DELAY_MS, type Report } from '../sender-times.ts';
+import { storedIdentity } from '../source-identity.ts';
+import { type AlertSummary, reportOf } from './alert-summary.ts';
+import { lifetimeMs } from './renewal.ts';
+
+/** The version clock ignores peers that are ahead by less, so that most versions equal `updatedAtMs` and cost no memory. */
+export const VERSION_TOLERANCE_MS = 1000;
+
+export interface ReplicaConditions {
+  /** Whether this replica shares alerts with another one, or has lost contact with it. */
+  readonly hasPeers: () => boolean;
+  /** How long a request that is read now may have waited. */
+  readonly maxRequestWaitMs: () => number;
+}
+
+/** What a replica knows when it reads a message. */
+interface Receipt {
+  readonly held: Alert | undefined;
+  /** Undefined while `held` is firing. */
+  readonly tombstone: AlertSummary | undefined;
+  /** The version clock. */
+  readonly received: number;
+}
+
+/** A version that supersedes every known copy, regardless of clock skew. Undefined if the message is ignored. */
+export function messageVersion(
+  incoming: Alert,
+  { held, tombstone, received }: Receipt,
+  { hasPeers, maxRequestWaitMs }: ReplicaConditions,
+): number | undefined {
+  const nowMs = incoming.updatedAtMs;
+  const known = Math.max(held === undefined ? 0 : versionOf(held), tombstone?.version ?? 0);
+  const isFiring = held !== undefined && !isResolvedAt(held, nowMs);
+  const isFromSource = storedIdentity(incoming) !== '';
+  const isResend = isFiring && !isFromSource && !isResolvedAt(incoming, nowMs);
+  // A single server applies every message, as Alertmanager does.
+  if (isResend || !hasPeers()) return Math.max(received, known + 1);
+
+  const message = reportOf(incoming, nowMs);
+  const current = isFiring ? reportOf(held, nowMs) : tombstone;
+  if (current !== undefined && isOutdated(message, current)) return undefined;
+  const waitMs = maxRequestWaitMs();
+  if (!isFromSource)
+    return mayBeExpiredResend(message, held, waitMs) ? undefined : Math.max(received, known + 1);
+
+  // Nothing corrects a source's late message, so it counts as received when it may first have arrived.
+  const { startsAtMs } = message.senderTimes;
+  if (incoming.isAbandoned === true && message.status === 'firing' && startsAtMs !== undefined) {
+    const earliest = received - Math.max(waitMs, MAX_DELAY_MS);
+    const isRepeat =
+      current?.status !== 'expired' && startsAtMs <= (current?.senderTimes.startsAtMs ?? -Infinity);
+    return isRepeat && known > earliest ? undefined : Math.max(earliest, known + 1);
+  }
+  const isOvertaken = waitMs > 0 && known > received - waitMs + 2 * VERSION_TOLERANCE_MS;
+  return isOvertaken ? undefined : Math.max(received - waitMs, known + 1);
+}
+
+/**
+ * A resend that waited for longer than its lifetime reads as a resolution, and would end the firing on all replicas. A real
+ * resolution is resent, or the alert expires.
+ */
+function mayBeExpiredResend(message: Report, held: Alert | undefined, waitMs: number): boolean {
+  if (held === undefined || message.senderTimes.resolvedAtMs === undefined) return false;
+  return !held.timeout && lifetimeMs(held) > 0 && lifetimeMs(held) <= waitMs;
+}
