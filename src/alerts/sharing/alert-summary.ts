@@ -66,6 +66,15 @@ export function supersedes(a: AlertSummary, b: AlertSummary): boolean {
   return a.status === 'firing' && b.status !== 'firing';
 }
 
+/** A resolution that is resent after the alert was collected no longer knows the last resend of its firing. */
+export function withLastResend(end: AlertSummary, known: AlertSummary | undefined): AlertSummary {
+  const { startsAtMs, resentUntilMs } = known?.senderTimes ?? {};
+  const isSameStart = end.status === 'resolved' && end.senderTimes.startsAtMs === startsAtMs;
+  if (!isSameStart || resentUntilMs === undefined || end.senderTimes.resentUntilMs !== undefined)
+    return end;
+  return { ...end, senderTimes: { ...end.senderTimes, resentUntilMs } };
+}
+
 export function isSameTime(aMs: number, bMs: number): boolean {
   return Math.abs(aMs - bMs) <= TIME_TOLERANCE_MS;
 }

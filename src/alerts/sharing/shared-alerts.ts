@@ -15,6 +15,7 @@ import {
   summarize,
   supersedes,
   toLocalTime,
+  withLastResend,
 } from './alert-summary.ts';
 import { mergeAfterEnd, mergeFiringCopies } from './merge-copies.ts';
 import { messageVersion, type ReplicaConditions, VERSION_TOLERANCE_MS } from './message-version.ts';
@@ -117,7 +118,8 @@ export class SharedAlerts {
     const tombstone = this.#tombstones.get(key);
     if (alert === undefined) return tombstone;
     const summary = summarize(alert, this.#options.clock.now());
-    if (tombstone === undefined || !supersedes(tombstone, summary)) return summary;
+    if (tombstone === undefined || !supersedes(tombstone, summary))
+      return withLastResend(summary, tombstone);
     // A peer received the same resolution slightly later. A starting replica can still fetch it from here.
     const isSameEnd =
       summary.status !== 'firing' && isSameTime(summary.endsAtMs, tombstone.endsAtMs);

@@ -1,6 +1,6 @@
 import type { Clock } from '../../base/clock.ts';
 import { mergeFirings } from '../firing.ts';
-import type { AlertSummary } from './alert-summary.ts';
+import { type AlertSummary, withLastResend } from './alert-summary.ts';
 
 /** The minimum retention. Prometheus resends a resolved alert for 15 minutes. */
 const RETENTION_MS = 3_600_000;
@@ -35,7 +35,9 @@ export class Tombstones {
     const known = this.#tombstones.get(end.key);
     const retentionMs = Math.max(RETENTION_MS, firingUntilMs - this.#clock.now());
     const isNewer = known === undefined || end.version > known.summary.version;
-    const summary = isNewer ? { ...end, isStored: false } : known.summary;
+    const summary = isNewer
+      ? { ...withLastResend(end, known?.summary), isStored: false }
+      : known.summary;
     const firing = known ? mergeFirings(known.summary.firing, end.firing) : end.firing;
     const merged = firing === summary.firing ? summary : { ...summary, firing };
     if (known !== undefined) known.summary = merged;

@@ -204,6 +204,11 @@ describe('the timing features', () => {
     ["a paused replica reads its peers' messages late", 830254, {}],
     ["a paused replica's flush times out after a peer has delivered it", 830269, {}],
     ['an alert resolves while two peers wait for a slow receiver', 830344, {}],
+    [
+      'a paused replica reads a resend after the resolved alert was collected',
+      845332,
+      { database: true },
+    ],
   ] as const)('cause no violation when %s, seed %i', async (_when, seed, options) => {
     await expectNoViolations(seed, options);
   });
