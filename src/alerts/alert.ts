@@ -57,7 +57,7 @@ export interface Alert {
   readonly senderTimes?: SenderTimes | undefined;
   /** Set only where it differs from `updatedAtMs`; read it with `versionOf`. */
   readonly version?: number | undefined;
-  /** Of an incoming message, and not stored: its client had disconnected, and may have retried at a peer. */
+  /** Whether the client disconnected before the request was read. Set only on incoming alerts; never stored. */
   readonly isAbandoned?: boolean;
 }
 

@@ -15,12 +15,12 @@ export interface ReplicaConditions {
   readonly maxRequestWaitMs: () => number;
 }
 
-/** What a replica knows when it reads a message. */
+/** The local state of an alert when a message is received. */
 interface Receipt {
   readonly held: Alert | undefined;
   /** Undefined while `held` is firing. */
   readonly tombstone: AlertSummary | undefined;
-  /** The version clock. */
+  /** The receipt time on the version clock. */
   readonly received: number;
 }
 
