@@ -14,8 +14,8 @@ import { hasTable } from './schema.ts';
 /** SQLITE_CORRUPT and SQLITE_NOTADB. */
 const CORRUPTION_CODES: readonly unknown[] = [11, 26];
 
-/** Alert rows per query. */
-const PAGE = 500;
+/** Alert rows per query. Few, because a page is read before the heap limit is checked, and rows can be large. */
+const PAGE = 20;
 
 /** `key` names the columns of the primary key. */
 type ReadTable = (table: string, key: readonly string[]) => Row[];
