@@ -137,7 +137,13 @@ export class Cluster {
     const spacingMs = SPACING_ROUNDS * gossipIntervalMs;
     const graceMs = GRACE_ROUNDS * gossipIntervalMs;
     this.#pauses = new PauseDetector({ clock, graceMs, resync: () => this.#pushPullWithAll() });
-    this.leases = new Leases({ clock, order: this.order, link: this.link, peerTimeoutMs });
+    this.leases = new Leases({
+      clock,
+      order: this.order,
+      link: this.link,
+      peerTimeoutMs,
+      hasStalled: () => this.maxRequestWaitMs > 0,
+    });
     this.peers = new PeerWait({
       clock,
       order: this.order,

@@ -26,6 +26,8 @@ export interface LeasesOptions {
   readonly order: SendingOrder;
   readonly link: Pick<PeerLink, 'channel' | 'peers'>;
   readonly peerTimeoutMs: number;
+  /** Whether a stall of this process has just ended. */
+  readonly hasStalled: () => boolean;
 }
 
 /** The state of one `Lease` of this replica. */
@@ -58,7 +60,7 @@ export class Leases {
     this.#options = options;
     this.#peerLeases = new PeerLeases(options.clock, {
       changed: (key) => this.#holders.get(key)?.forEach(({ onChange }) => onChange?.()),
-      lapsed: (key, attempt) => this.#log?.lapsed(key, attempt),
+      lapsed: (peer, key, attempt) => void this.#onLapsed(peer, key, attempt),
     });
     this.#channel = options.link.channel('leases', {
       priority: 'high',
@@ -204,7 +206,14 @@ export class Leases {
     signal.removeEventListener('abort', resolve);
   }
 
-  async #query(peer: string, key: string): Promise<void> {
+  /** A peer drops its queue to a stalled replica, and the release with it. Its log entry then has the outcome. */
+  async #onLapsed(peer: string, key: string, attempt: string): Promise<void> {
+    if (this.#options.hasStalled() && (await this.#query(peer, key))) return;
+    this.#log?.lapsed(key, attempt);
+  }
+
+  /** Merges the peer's log entry. Resolves to false if the peer has none or does not respond. */
+  async #query(peer: string, key: string): Promise<boolean> {
     const { clock, link } = this.#options;
     const timeoutMs = this.#silentPeers.has(peer) ? SILENT_PEER_TIMEOUT_MS : RESPONSE_TIMEOUT_MS;
     const dueMs = clock.monotonic() + timeoutMs;
@@ -212,9 +221,11 @@ export class Leases {
       const entry = await this.#channel.request(peer, Buffer.from(key), timeoutMs);
       this.#silentPeers.delete(peer);
       if (entry.length > 0) this.#log?.merge(entry);
+      return entry.length > 0;
     } catch {
       // Send without this peer's response: a duplicate is better than a lost notification.
       if (link.peers.includes(peer) && !wasPaused(clock, dueMs)) this.#silentPeers.add(peer);
+      return false;
     }
   }
 

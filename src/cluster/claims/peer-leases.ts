@@ -19,7 +19,7 @@ export interface PeerLeaseListener {
   /** A lease was released, has lapsed or has changed state. */
   changed(key: string): void;
   /** A peer started an attempt and never reported its end. Precedes `changed`. */
-  lapsed(key: string, attempt: string): void;
+  lapsed(peer: string, key: string, attempt: string): void;
 }
 
 /** The leases that peers have announced. */
@@ -78,7 +78,7 @@ export class PeerLeases {
   lapseWhere(hasLapsed: (lease: PeerLease) => boolean): void {
     const all = [...this.#leases.values()].flatMap((byPeer) => [...byPeer.values()]);
     for (const { peer, message } of all.filter(hasLapsed)) {
-      if (message.state === 'sending') this.#listener.lapsed(message.key, message.attempt);
+      if (message.state === 'sending') this.#listener.lapsed(peer, message.key, message.attempt);
       this.#remove(message.key, peer);
     }
   }
