@@ -89,7 +89,10 @@ export function displayedEndOf(alert: Alert): number {
 
 /** When a resolved alert counted as resolved at the latest: a sender may report an end long after it happened. */
 export function resolvedSinceOf(alert: Alert): number {
-  return Math.max(alert.endsAtMs, versionOf(alert));
+  const { endsAtMs, firing } = alert;
+  // A resend of the resolution raises the version, but does not change an ended firing.
+  const isRecorded = firing?.hasEnded === true && firing.afterMs > firing.sinceMs;
+  return Math.max(endsAtMs, isRecorded ? firing.afterMs : versionOf(alert));
 }
 
 /** An alert that ends exactly at `nowMs` is resolved. */

@@ -1,7 +1,8 @@
 // Combines the copy of an alert that is current with what another replica knows about its firing.
-import { type Alert, type Firing, firingSinceOf } from '../alert.ts';
+import { type Alert, type Firing, firingSinceOf, TIME_TOLERANCE_MS } from '../alert.ts';
 import { firingOf, mergeFirings, nextFiring } from '../firing.ts';
-import { senderTimesOf, withLaterStart } from '../sender-times.ts';
+import { isOutdated, type Report, senderTimesOf, withLaterStart } from '../sender-times.ts';
+import type { AlertSummary } from './alert-summary.ts';
 import { isResentRegularly } from './renewal.ts';
 
 /** Merges two firing copies. As in `mergeIncoming`, the earlier start applies, unless its firing has ended. */
@@ -21,6 +22,27 @@ export function mergeFiringCopies(newer: Alert, older: Alert): Alert {
 export function mergeAfterEnd(alert: Alert, { afterMs }: Firing): Alert {
   const firing = firingOf(alert);
   return withFiring(alert, mergeFirings(firing, { ...firing, afterMs }));
+}
+
+/**
+ * The record of an alert that a peer has as resolved. A replica that reads the messages of that firing late takes them for
+ * a new one, which the notification log would not cover.
+ */
+export function mergeWithEnd(ours: AlertSummary, end: AlertSummary): Firing {
+  const merged = mergeFirings(ours.firing, end.firing);
+  const { sinceMs, hasEnded } = end.firing;
+  if (!hasEnded || sinceMs === 0 || !isCoveredBy(ours, end)) return merged;
+  return sinceMs < merged.sinceMs - TIME_TOLERANCE_MS ? end.firing : merged;
+}
+
+function isCoveredBy(ours: Report, end: Report): boolean {
+  if (ours.status !== 'resolved') return isOutdated(ours, end);
+  const { startsAtMs, resolvedAtMs } = ours.senderTimes;
+  return (
+    resolvedAtMs !== undefined &&
+    resolvedAtMs === end.senderTimes.resolvedAtMs &&
+    startsAtMs === end.senderTimes.startsAtMs
+  );
 }
 
 /** If the firing has ended, the replica that received the alert had missed that, and the next one has begun. */

@@ -17,7 +17,7 @@ import {
   toLocalTime,
   withLastResend,
 } from './alert-summary.ts';
-import { mergeAfterEnd, mergeFiringCopies } from './merge-copies.ts';
+import { mergeAfterEnd, mergeFiringCopies, mergeWithEnd } from './merge-copies.ts';
 import { messageVersion, type ReplicaConditions, VERSION_TOLERANCE_MS } from './message-version.ts';
 import type { AlertCopy } from './protocol.ts';
 import { Renewals } from './renewal.ts';
@@ -203,7 +203,7 @@ export class SharedAlerts {
         copy !== undefined &&
         (isFiring ? this.#isEndedBy(theirs) : isNew || this.#isMissedEnd(theirs))
       )
-        this.#putEnd(copy);
+        this.#putEnd(copy, theirs);
       else this.mergeEnd(theirs);
     } else if (copy === undefined) {
       return;
@@ -226,9 +226,9 @@ export class SharedAlerts {
     const { store, clock } = this.#options;
     const held = this.held(end.key);
     if (held !== undefined && this.#isEndedBy(end)) {
-      this.#putEnd({ ...endedAlert(held, end), firing: end.firing });
+      this.#putEnd(endedAlert(held, end), end);
     } else if (held !== undefined && isResolvedAt(held, clock.now())) {
-      store.setFiringFromPeer(held, mergeFirings(firingOf(held), end.firing));
+      store.setFiringFromPeer(held, mergeWithEnd(summarize(held, clock.now()), end));
     } else if (held !== undefined && !this.#unconfirmed.has(held)) {
       this.#putFiring(mergeAfterEnd(held, end.firing), end);
       this.#announce(end.key);
@@ -245,12 +245,12 @@ export class SharedAlerts {
     if (theirs.firing.sinceMs <= firingOf(merged).afterMs) this.#announce(theirs.key);
   }
 
-  #putEnd(end: Alert): void {
+  #putEnd(alert: Alert, end: AlertSummary): void {
     const { store, clock } = this.#options;
-    const ours =
-      this.held(keyOf(end.labels))?.firing ?? this.#tombstones.get(keyOf(end.labels))?.firing;
-    const firing = ours === undefined ? end.firing : mergeFirings(ours, firingOf(end));
-    store.putFromPeer({ ...end, firing }, clock.now());
+    const held = this.held(end.key);
+    const ours = held ? summarize(held, clock.now()) : this.#tombstones.get(end.key);
+    const firing = ours === undefined ? end.firing : mergeWithEnd(ours, end);
+    store.putFromPeer({ ...alert, firing }, clock.now());
   }
 
   /**
