@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { AlertStore } from '../alerts/alert-store.ts';
 import { firingSinceOf } from '../alerts/alert.ts';
 import { zabbix } from '../alerts/sources/testing/messages.ts';
+import { CodedError } from '../base/errors.ts';
 import { AcknowledgementsService } from '../muting/acknowledgements/acknowledgements.service.ts';
 import { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
 import { Router } from '../routing/router.ts';
@@ -43,6 +44,7 @@ const firing = (): string[] => [a, b].flatMap((each) => each.firingNames);
 interface Message {
   readonly startsAtMs: number;
   readonly endsAtMs: number;
+  readonly isAbandoned?: boolean;
 }
 
 function fires(startsAtMs = cluster.nowMs, skewMs = 0): Message {
@@ -251,7 +253,8 @@ describe("a source's firing message after the recovery", () => {
     const body = { alerts: [{ labels: { alertname: 'Disk' }, status, startsAt }] };
     await Promise.all([
       target.postToSource('grafana', body, { isAbandoned }).catch((error: unknown) => {
-        if (!isAbandoned) throw error;
+        const isStalled = error instanceof CodedError && error.code === 'source.stalled';
+        if (!isAbandoned || !isStalled) throw error;
       }),
       cluster.advance(20_000),
     ]);
@@ -286,6 +289,51 @@ describe("a source's firing message after the recovery", () => {
     cluster.network.isolated.clear();
     await cluster.advance(MINUTE);
     expect(firing()).toEqual(expected);
+  });
+});
+
+describe('an API v2 request whose client has disconnected', () => {
+  const abandoned = (message: Message): Message => ({ ...message, isAbandoned: true });
+  const lastingADay = (message: Message): Message => ({
+    ...message,
+    endsAtMs: cluster.nowMs + 24 * 60 * MINUTE,
+  });
+
+  it('fires a new alert, and a later firing', async () => {
+    await startPair();
+    await post([a], resolves(await post([b], abandoned(fires()))));
+    await post([b], abandoned(fires()));
+    expect(cluster.notified).toEqual(['Disk firing', 'Disk resolved', 'Disk firing']);
+  });
+
+  it('does not end a later firing with the same start', async () => {
+    await startPair();
+    const resolution = await post([a], resolves(await post([a], fires())));
+    await post([a], fires(resolution.startsAtMs));
+    await post([b], abandoned(resolution));
+    expect(firing()).toEqual(['Disk', 'Disk']);
+  });
+
+  it("does not revive an alert with a second sender's earlier start", async () => {
+    await startPair();
+    const late = fires(cluster.nowMs - 10_000);
+    await post([a], resolves(await post([a], fires())));
+    await post([b], abandoned(late));
+    expect(firing()).toEqual([]);
+  });
+
+  it('applies if the sender may never resend it', async () => {
+    await startPair();
+    const first = await post([a], lastingADay(fires()));
+    await post([b], abandoned(resolves(first)));
+    await post([b], abandoned(lastingADay(first)));
+    expect(cluster.notified).toEqual(['Disk firing', 'Disk resolved', 'Disk firing']);
+  });
+
+  it('applies on a single server', async () => {
+    await startServer();
+    await post([a], abandoned(resolves(await post([a], fires()))));
+    expect(a.firingNames).toEqual([]);
   });
 });
 

@@ -29,6 +29,8 @@ export interface SharingObstacle {
 export abstract class AlertSharing {
   /** Empty if it is safe to put a load balancer in front of the replicas. */
   abstract get obstacles(): readonly SharingObstacle[];
+  /** Whether this replica shares alerts with another one, or has lost contact with it. */
+  abstract get hasPeers(): boolean;
   /** Whether requests may have waited through a stall. A peer's later message then overrides that of a source. */
   abstract get hasStalled(): boolean;
   /** Whether a source's messages may have reached a peer that cannot pass them on. */
@@ -50,6 +52,7 @@ export abstract class AlertSharing {
 
 /** Without a cluster, or with `--no-cluster.share-alerts`. */
 export class DisabledAlertSharing implements AlertSharing {
+  readonly hasPeers = false;
   readonly hasStalled = false;
   readonly mayBePartitioned = false;
   readonly #hasOtherMembers: () => boolean;
@@ -112,7 +115,7 @@ export class EnabledAlertSharing implements AlertSharing {
     const isInformed = (): boolean => peers.isInformed();
     const alerts = new SharedAlerts({
       ...options,
-      hasPeers: () => this.#hasPeers(),
+      hasPeers: () => this.hasPeers,
       maxRequestWaitMs: () => this.#maxRequestWaitMs(),
     });
     this.#options = options;
@@ -131,6 +134,11 @@ export class EnabledAlertSharing implements AlertSharing {
     for (const member of this.#replicator.disabledPeers)
       obstacles.push({ reason: 'disabled', member });
     return obstacles;
+  }
+
+  get hasPeers(): boolean {
+    const { link, hasFailedPeers } = this.#options.cluster;
+    return link.peers.length > 0 || hasFailedPeers;
   }
 
   get mayBePartitioned(): boolean {
@@ -197,14 +205,9 @@ export class EnabledAlertSharing implements AlertSharing {
     });
   }
 
-  #hasPeers(): boolean {
-    const { link, hasFailedPeers } = this.#options.cluster;
-    return link.peers.length > 0 || hasFailedPeers;
-  }
-
   #maxRequestWaitMs(): number {
     const waitMs = this.#options.cluster.maxRequestWaitMs;
-    return waitMs > 0 && this.#hasPeers() ? waitMs : 0;
+    return waitMs > 0 && this.hasPeers ? waitMs : 0;
   }
 
   #updateRecords(): void {

@@ -1,12 +1,14 @@
 // Decides whether a sender's message applies, and how it ranks against the copies of the peers.
 import { type Alert, isResolvedAt, versionOf } from '../alert.ts';
-import { isOutdated, MAX_DELAY_MS, type Report } from '../sender-times.ts';
+import { isOutdated, MAX_DELAY_MS } from '../sender-times.ts';
 import { storedIdentity } from '../source-identity.ts';
 import { type AlertSummary, reportOf } from './alert-summary.ts';
 import { lifetimeMs } from './renewal.ts';
 
 /** The version clock ignores peers that are ahead by less, so that most versions equal `updatedAtMs` and cost no memory. */
 export const VERSION_TOLERANCE_MS = 1000;
+/** An alert with this lifetime is resent or expires soon after an ignored message. Prometheus's default is four minutes. */
+const SHORT_LIFETIME_MS = 300_000;
 
 export interface ReplicaConditions {
   /** Whether this replica shares alerts with another one, or has lost contact with it. */
@@ -41,27 +43,35 @@ export function messageVersion(
   const message = reportOf(incoming, nowMs);
   const current = isFiring ? reportOf(held, nowMs) : tombstone;
   if (current !== undefined && isOutdated(message, current)) return undefined;
-  const waitMs = maxRequestWaitMs();
-  if (!isFromSource)
-    return mayBeExpiredResend(message, held, waitMs) ? undefined : Math.max(received, known + 1);
 
-  // Nothing corrects a source's late message, so it counts as received when it may first have arrived.
-  const { startsAtMs } = message.senderTimes;
-  if (incoming.isAbandoned === true && message.status === 'firing' && startsAtMs !== undefined) {
-    const earliest = received - Math.max(waitMs, MAX_DELAY_MS);
+  // An abandoned firing message counts as received when it may first have arrived.
+  const { startsAtMs, resolvedAtMs } = message.senderTimes;
+  const isSentAgain = isFromSource || lifetimeMs(incoming) <= SHORT_LIFETIME_MS;
+  const isAbandoned = incoming.isAbandoned === true && isSentAgain;
+  if (isAbandoned && message.status === 'firing' && startsAtMs !== undefined) {
+    const earliest = received - Math.max(maxRequestWaitMs(), MAX_DELAY_MS);
     const isRepeat =
       current?.status !== 'expired' && startsAtMs <= (current?.senderTimes.startsAtMs ?? -Infinity);
     return isRepeat && known > earliest ? undefined : Math.max(earliest, known + 1);
   }
+  if (!isFromSource) {
+    const isIgnored =
+      resolvedAtMs !== undefined && isUnreliableResolution(incoming, held, maxRequestWaitMs());
+    return isIgnored ? undefined : Math.max(received, known + 1);
+  }
+  // So does any message of a source after a stall, because no resend would correct it.
+  const waitMs = maxRequestWaitMs();
   const isOvertaken = waitMs > 0 && known > received - waitMs + 2 * VERSION_TOLERANCE_MS;
   return isOvertaken ? undefined : Math.max(received - waitMs, known + 1);
 }
 
 /**
- * A resend that waited for longer than its lifetime reads as a resolution, and would end the firing on all replicas. A real
- * resolution is resent, or the alert expires.
+ * A delayed resolution may concern an earlier firing, or be a resend that expired unread. It would end the firing on all
+ * replicas. A real resolution is resent, or the alert expires.
  */
-function mayBeExpiredResend(message: Report, held: Alert | undefined, waitMs: number): boolean {
-  if (held === undefined || message.senderTimes.resolvedAtMs === undefined) return false;
-  return !held.timeout && lifetimeMs(held) > 0 && lifetimeMs(held) <= waitMs;
+function isUnreliableResolution(incoming: Alert, held: Alert | undefined, waitMs: number): boolean {
+  if (held === undefined || held.timeout || lifetimeMs(held) <= 0) return false;
+  return (
+    lifetimeMs(held) <= Math.max(waitMs, incoming.isAbandoned === true ? SHORT_LIFETIME_MS : 0)
+  );
 }

@@ -32,7 +32,11 @@ export class AlertIntake {
    * @throws ApiError if the body is malformed, or if some alerts are invalid or exceed the heap limit; the others are
    * still stored
    */
-  *acceptInSteps(body: string, resolveTimeoutMs: number): Steps<void> {
+  *acceptInSteps(
+    body: string,
+    resolveTimeoutMs: number,
+    { isAbandoned = false } = {},
+  ): Steps<void> {
     const { clock, interner, heapLimit, metrics } = this;
     const nowMs = clock.now();
     const admit: DecodeOptions['admit'] = heapLimit.isReached()
@@ -43,7 +47,8 @@ export class AlertIntake {
     const decoded = yield* decodeAlerts(body, nowMs, options);
     const { valid, problems, firing, resolved } = decoded;
     metrics.received(firing, resolved);
-    const rejected = decoded.rejected + (yield* this.#putInSteps(valid, nowMs));
+    const alerts = isAbandoned ? valid.map((alert) => ({ ...alert, isAbandoned })) : valid;
+    const rejected = decoded.rejected + (yield* this.#putInSteps(alerts, nowMs));
     if (problems.length > 0) this.#recordInvalid(problems);
     // Takes precedence, because senders do not retry a 400.
     if (rejected > 0) {

@@ -1,6 +1,7 @@
-import { Body, Controller, Get, Header, HttpCode, Post, Query, Res } from '@nestjs/common';
-import type { FastifyReply } from 'fastify';
+import { Body, Controller, Get, Header, HttpCode, Post, Query, Req, Res } from '@nestjs/common';
+import type { FastifyReply, FastifyRequest } from 'fastify';
 import { AlertStore } from '../../alerts/alert-store.ts';
+import { AlertSharing } from '../../alerts/sharing/alert-sharing.ts';
 import { Clock } from '../../base/clock.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
@@ -8,6 +9,7 @@ import { MatcherParser } from '../../labels/matcher-parser.ts';
 import type { Matcher } from '../../labels/matcher.ts';
 import { Router } from '../../routing/router.ts';
 import { ALERTS_BODY } from '../http/body-limits.ts';
+import { hasDisconnected } from '../http/disconnect.ts';
 import { Endpoint } from '../http/endpoint.ts';
 import type { QueryValues } from '../http/query-string.ts';
 import { streamResponse } from '../http/stream-response.ts';
@@ -21,6 +23,7 @@ export class AlertsController {
   constructor(
     private readonly intake: AlertIntake,
     private readonly store: AlertStore,
+    private readonly sharing: AlertSharing,
     private readonly parser: MatcherParser,
     private readonly router: Router,
     private readonly config: ActiveConfig,
@@ -31,9 +34,14 @@ export class AlertsController {
   @Post()
   @HttpCode(200)
   @Endpoint({ summary: 'Create or update alerts', role: 'sender', bodyLimits: ALERTS_BODY })
-  post(@Body() body: string | undefined): Promise<void> {
+  async post(@Body() body: string | undefined, @Req() request: FastifyRequest): Promise<void> {
+    // The check takes two event loop turns, and a single server applies every message anyway.
+    const isAbandoned =
+      this.sharing.hasPeers && (await hasDisconnected(request.raw.socket, this.clock));
     const { resolveTimeoutMs } = this.config.current;
-    return this.slices.run(this.intake.acceptInSteps(body ?? '', resolveTimeoutMs));
+    return this.slices.run(
+      this.intake.acceptInSteps(body ?? '', resolveTimeoutMs, { isAbandoned }),
+    );
   }
 
   @Get()

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { AlertsModule } from '../../alerts/alerts.module.ts';
+import { AlertSharingModule } from '../../alerts/sharing/alert-sharing.module.ts';
 import { ConfigModule } from '../../config/config.module.ts';
 import { LabelsModule } from '../../labels/labels.module.ts';
 import { PlannedSilencesModule } from '../../muting/planned-silences/planned-silences.module.ts';
@@ -15,6 +16,7 @@ import { SilencesController } from './silences.controller.ts';
 
 @Module({
   imports: [
+    AlertSharingModule,
     AlertsModule,
     AuditModule,
     ConfigModule,

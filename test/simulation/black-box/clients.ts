@@ -14,6 +14,8 @@ import type { Sender } from './senders.ts';
 const REQUEST_TIMEOUT_MS = 5000;
 const RETRY_DELAY_MS = 1000;
 
+type Handler<T> = (process: ReplicaProcess, request: { isAbandoned: boolean }) => Promise<T>;
+
 /** Prometheus, the source and the on-call user. Records every request and its response. */
 export class Clients {
   readonly posts: Post[] = [];
@@ -73,7 +75,7 @@ export class Clients {
         replica,
       ),
     );
-    await this.#send(name, replica, posts, async (process) => process.post(body));
+    await this.#send(name, replica, posts, async (process, request) => process.post(body, request));
   }
 
   /** Posts each change in order, and retries it until it gets a 200. */
@@ -107,9 +109,7 @@ export class Clients {
         const replica = this.#balancer.pick();
         if (replica !== undefined) {
           const posts = [this.#recordPost(alert, replica)];
-          const timeoutAtMs = schedule.nowMs + REQUEST_TIMEOUT_MS;
-          const post = (process: ReplicaProcess): Promise<void> =>
-            postToSource(process, body, { isAbandoned: schedule.nowMs > timeoutAtMs });
+          const post: Handler<void> = (process, request) => postToSource(process, body, request);
           if (await this.#send('src', replica, posts, post)) break;
         }
         await schedule.sleep(RETRY_DELAY_MS);
@@ -167,7 +167,7 @@ export class Clients {
     sender: string,
     replica: Replica,
     posts: readonly Post[],
-    handle: (process: ReplicaProcess) => Promise<void>,
+    handle: Handler<void>,
   ): Promise<boolean> {
     const { schedule, timeline } = this.#testbed;
     const isAccepted = (await this.#request(replica, handle)) !== undefined;
@@ -178,17 +178,15 @@ export class Clients {
   }
 
   /** Resolves with undefined after a refused connection, an error or a timeout. A replica still handles a request that has timed out. */
-  #request<T>(
-    replica: Replica,
-    handle: (process: ReplicaProcess) => Promise<T>,
-  ): Promise<{ readonly body: T } | undefined> {
+  #request<T>(replica: Replica, handle: Handler<T>): Promise<{ readonly body: T } | undefined> {
     const { schedule, faults, timeline } = this.#testbed;
+    const timeoutAtMs = schedule.nowMs + REQUEST_TIMEOUT_MS;
     return new Promise((resolve) => {
       schedule.after(REQUEST_TIMEOUT_MS, () => resolve(undefined));
       if (this.#random.chance(faults.postLossRate(replica.number))) return;
       schedule.after(this.#random.between(1, 40) + faults.backlogMs(replica.number), () => {
         const isListening = replica.receive((process) => {
-          handle(process).then(
+          handle(process, { isAbandoned: schedule.nowMs > timeoutAtMs }).then(
             (body) => resolve({ body }),
             (error: unknown) => {
               timeline.add(replica.name, 'REJECTS A REQUEST', String(error));

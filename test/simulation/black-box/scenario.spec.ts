@@ -209,6 +209,9 @@ describe('the timing features', () => {
       845332,
       { database: true },
     ],
+    ['a resolution is resent while a restarted replica settles', 845356, { database: true }],
+    ['a paused replica reads a whole firing that its peers have notified', 840500, {}],
+    ['a paused replica reads a lease whose release was dropped', 840513, {}],
   ] as const)('cause no violation when %s, seed %i', async (_when, seed, options) => {
     await expectNoViolations(seed, options);
   });

@@ -151,9 +151,9 @@ export class ReplicaProcess {
   }
 
   /** `POST /api/v2/alerts`. */
-  post(body: string): void {
+  post(body: string, { isAbandoned = false } = {}): void {
     this.#clock.checkForStep();
-    finish(this.app.get(AlertIntake).acceptInSteps(body, RESOLVE_TIMEOUT_MS));
+    finish(this.app.get(AlertIntake).acceptInSteps(body, RESOLVE_TIMEOUT_MS, { isAbandoned }));
   }
 
   reload(): Promise<void> {
