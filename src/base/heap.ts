@@ -1,4 +1,4 @@
-/** The long-lived part of the JavaScript heap. The process crashes if its live objects exceed the limit. */
+/** The JavaScript heap. The process crashes if its live objects exceed the limit. */
 export abstract class Heap {
   abstract readonly limitBytes: number;
   /** Includes garbage. */

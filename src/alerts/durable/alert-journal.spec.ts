@@ -36,7 +36,7 @@ class Process {
   readonly restored: RestoredAlerts;
   readonly logger = new MemoryLogger();
   readonly #builder = new AlertBuilder(start);
-  readonly #journal: AlertJournal;
+  readonly journal: AlertJournal;
   readonly #held: Set<LabelSet>;
 
   constructor(disk = new MemoryDisk(), perNameLimit = 0) {
@@ -49,18 +49,18 @@ class Process {
       testFlags({ alertsPerAlertnameLimit: perNameLimit }),
       logger,
     );
-    this.#journal = new AlertJournal({ clock, logger, isHeld: (labels) => this.#held.has(labels) });
+    this.journal = new AlertJournal({ clock, logger, isHeld: (labels) => this.#held.has(labels) });
     const target = { interner, store: this.store, heapLimit: noHeapLimit(), nowMs: clock.now() };
-    this.restored = finish(this.#journal.restore(target, disk.stored));
+    this.restored = finish(this.journal.restore(target, disk.stored));
     this.#held = new Set(this.restored.open.map(({ labels }) => labels));
-    this.#journal.follow(this.store);
+    this.journal.follow(this.store);
     const queue = new ChangeQueue(
       stub<Storage>({ store: this.onDisk }),
       new ClockScheduler(clock, logger),
       clock,
       logger,
     );
-    queue.follow(this.#journal);
+    queue.follow(this.journal);
     queue.start();
   }
 
@@ -80,7 +80,7 @@ class Process {
   release(...names: string[]): void {
     const labels = names.map((alertname) => this.interner.intern({ alertname }));
     for (const each of labels) this.#held.delete(each);
-    this.#journal.released(labels);
+    this.journal.released(labels);
   }
 
   /** Crashes, and starts the next process `downtimeMs` later. */
@@ -394,4 +394,11 @@ describe('random operation sequences', () => {
       { numRuns: 100 },
     );
   });
+});
+
+it('serializes large alerts in pages of about a megabyte', () => {
+  const process = new Process();
+  const annotations = { description: '.'.repeat(400_000) };
+  for (let i = 0; i < 7; i++) process.put(`A${i}`, { annotations });
+  expect(Array.from(process.journal.take(), (page) => page.length)).toEqual([3, 3, 1]);
 });

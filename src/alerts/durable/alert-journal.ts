@@ -13,6 +13,8 @@ import { alertOf, alertRow, isFromSource } from './alert-rows.ts';
 
 /** Changes serialized per event loop turn. */
 const PAGE_SIZE = 500;
+/** A page is a copy of its alerts, and must fit in a heap that is nearly full. */
+const PAGE_CHARS = 1_000_000;
 /** The `journalSlot` of an alert that has no row. */
 const NO_SLOT = -1;
 /**
@@ -242,12 +244,16 @@ export class AlertJournal {
     for (let at = 0; at < pending.deleted.length; at += PAGE_SIZE)
       yield pending.deleted.slice(at, at + PAGE_SIZE).map((id) => ({ kind: 'alert-gone', id }));
     let page: Change[] = [];
+    let chars = 0;
     for (const labels of pending.changed) {
       const change = this.#change(labels, pending.deleted);
       if (change !== undefined) page.push(change);
-      if (page.length < PAGE_SIZE) continue;
+      if (change?.kind === 'alert')
+        chars += change.row.labels.length + change.row.annotations.length;
+      if (page.length < PAGE_SIZE && chars < PAGE_CHARS) continue;
       yield page;
       page = [];
+      chars = 0;
     }
     const ids = Array.from(pending.resent, (labels) => labels.journalSlot)
       .filter(isResent)

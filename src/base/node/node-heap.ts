@@ -23,7 +23,6 @@ export function oldGenerationLimitBytes(
   return Math.min(reportedBytes, candidates.find((bytes) => bytes > 0) ?? memoryBytes / 2);
 }
 
-/** V8's old generation. */
 export class NodeHeap implements Heap {
   readonly limitBytes = oldGenerationLimitBytes(
     nodeOptions(),
@@ -32,10 +31,9 @@ export class NodeHeap implements Heap {
   );
   #gc: (() => void) | undefined;
 
+  /** Includes the young generation: during a restore or a storm, one collection can promote all of it. */
   usedBytes(): number {
-    return getHeapSpaceStatistics()
-      .filter(({ space_name: name }) => !name.startsWith('new_'))
-      .reduce((bytes, space) => bytes + space.space_used_size, 0);
+    return getHeapSpaceStatistics().reduce((bytes, space) => bytes + space.space_used_size, 0);
   }
 
   collectGarbage(): void {
