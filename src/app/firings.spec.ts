@@ -322,6 +322,27 @@ describe('an API v2 request whose client has disconnected', () => {
     expect(firing()).toEqual([]);
   });
 
+  it('does not outlast a resolution that this replica has missed', async () => {
+    await startPair();
+    const first = await post([a, b], fires());
+    const resend = fires(first.startsAtMs);
+    cluster.network.isolated.add('b');
+    await post([a], resolves(fires(first.startsAtMs + 5000)));
+    await post([b], abandoned(resend), 0);
+    cluster.network.isolated.clear();
+    await cluster.advance(25_000);
+    expect(firing()).toEqual([]);
+  });
+
+  it('keeps an alert firing if every resend times out', async () => {
+    await startPair();
+    const { startsAtMs } = await post([a, b], fires());
+    for (const target of [a, b, b, a, a, a, b, a])
+      await post([target], abandoned(fires(startsAtMs)), MINUTE);
+    expect(cluster.notified.filter((each) => each.endsWith('resolved'))).toEqual([]);
+    expect(firing()).toEqual(['Disk', 'Disk']);
+  });
+
   it('applies if the sender may never resend it', async () => {
     await startPair();
     const first = await post([a], lastingADay(fires()));

@@ -37,8 +37,10 @@ export function messageVersion(
   const isFiring = held !== undefined && !isResolvedAt(held, nowMs);
   const isFromSource = storedIdentity(incoming) !== '';
   const isResend = isFiring && !isFromSource && !isResolvedAt(incoming, nowMs);
+  const isAbandoned =
+    incoming.isAbandoned === true && (isFromSource || lifetimeMs(incoming) <= SHORT_LIFETIME_MS);
   // A single server applies every message, as Alertmanager does.
-  if (isResend || !hasPeers()) return Math.max(received, known + 1);
+  if ((isResend && !isAbandoned) || !hasPeers()) return Math.max(received, known + 1);
 
   const message = reportOf(incoming, nowMs);
   const current = isFiring ? reportOf(held, nowMs) : tombstone;
@@ -46,13 +48,11 @@ export function messageVersion(
 
   // An abandoned firing message counts as received when it may first have arrived.
   const { startsAtMs, resolvedAtMs } = message.senderTimes;
-  const isSentAgain = isFromSource || lifetimeMs(incoming) <= SHORT_LIFETIME_MS;
-  const isAbandoned = incoming.isAbandoned === true && isSentAgain;
   if (isAbandoned && message.status === 'firing' && startsAtMs !== undefined) {
     const earliest = received - Math.max(maxRequestWaitMs(), MAX_DELAY_MS);
     const isRepeat =
       current?.status !== 'expired' && startsAtMs <= (current?.senderTimes.startsAtMs ?? -Infinity);
-    return isRepeat && known > earliest ? undefined : Math.max(earliest, known + 1);
+    return isRepeat && !isResend && known > earliest ? undefined : Math.max(earliest, known + 1);
   }
   if (!isFromSource) {
     const isIgnored =
