@@ -334,6 +334,16 @@ describe('an API v2 request whose client has disconnected', () => {
     expect(firing()).toEqual([]);
   });
 
+  it('does not replay the firings that the peers have notified', async () => {
+    await startPair();
+    const resolution = await post([a], resolves(await post([a], fires())));
+    const second = await post([a], fires());
+    await post([a], resolves(second));
+    await post([b], abandoned(resolution));
+    await post([b], abandoned(second));
+    expect([firing(), paged()]).toEqual([[], ['chat', 'chat']]);
+  });
+
   it('keeps an alert firing if every resend times out', async () => {
     await startPair();
     const { startsAtMs } = await post([a, b], fires());

@@ -55,6 +55,9 @@ export function messageVersion(
     return isRepeat && !isResend && known > earliest ? undefined : Math.max(earliest, known + 1);
   }
   if (!isFromSource) {
+    // An earlier firing's resolution would replace the times that identify the last firing's late messages.
+    if (isAbandoned && resolvedAtMs !== undefined && current?.status === 'resolved')
+      return undefined;
     const isIgnored =
       resolvedAtMs !== undefined && isUnreliableResolution(incoming, held, maxRequestWaitMs());
     return isIgnored ? undefined : Math.max(received, known + 1);
