@@ -59,6 +59,7 @@ export class AlertStore {
   #ongoing: (labels: LabelSet) => Alert | undefined = () => undefined;
   #replication: Replication | undefined;
   #startupEndMs: number | undefined;
+  #lastAliveMs = -Infinity;
   /** Zero or less disables the limit. */
   readonly #perNameLimit: number;
   readonly #logger: Logger;
@@ -117,9 +118,14 @@ export class AlertStore {
     this.#replication = replication;
   }
 
+  /** `lastAliveMs` is that of the previous process. A firing that began before it is on disk, or has ended. */
+  beginStartup(nowMs: number, lastAliveMs = -Infinity): void {
+    this.#startupEndMs = nowMs + STARTUP_MS;
+    this.#lastAliveMs = lastAliveMs;
+  }
+
   /** Loads alerts at startup without notifying subscribers. The per-alertname limit applies. */
   restore(alerts: Iterable<Alert>, nowMs: number): void {
-    this.#startupEndMs = nowMs + STARTUP_MS;
     for (const alert of alerts)
       if (this.#admit(alert, nowMs)) this.#alerts.set(alert.labels, alert);
   }
@@ -132,8 +138,7 @@ export class AlertStore {
     const replaced: (Alert | undefined)[] = [];
     const replication = origin === 'sender' ? this.#replication : undefined;
     // A replica derives its own alerts some time after their start, which is on its clock.
-    const trustsStart =
-      origin === 'internal' || nowMs < (this.#startupEndMs ??= nowMs + STARTUP_MS);
+    const earliestMs = origin === 'internal' ? -Infinity : this.#earliestStartMs(nowMs);
     // Shared, to save memory.
     const firstFiring = nextFiring(NO_FIRING, nowMs);
     for (const incoming of alerts) {
@@ -145,17 +150,22 @@ export class AlertStore {
       let alert = mergeIncoming(held ?? incoming, incoming, nowMs);
       if (version !== alert.updatedAtMs) alert = { ...alert, version };
       const last = this.lastFiring(alert.labels, nowMs);
+      const sinceMs = Math.max(alert.startsAtMs, earliestMs);
       if (isResolvedAt(alert, nowMs)) alert.firing = last ?? NO_FIRING;
       else if (last !== undefined) alert.firing = last.hasEnded ? nextFiring(last, nowMs) : last;
-      else if (trustsStart && alert.startsAtMs < nowMs)
-        alert.firing = nextFiring(NO_FIRING, alert.startsAtMs);
-      else alert.firing = firstFiring;
+      else alert.firing = sinceMs < nowMs ? nextFiring(NO_FIRING, sinceMs) : firstFiring;
       if (!this.#admit(alert, nowMs)) continue;
       this.#alerts.set(alert.labels, alert);
       stored.push(alert);
       replaced.push(held);
     }
     this.#publish(stored, replaced, origin);
+  }
+
+  /** When the firing of an unknown alert can have begun. */
+  #earliestStartMs(nowMs: number): number {
+    this.#startupEndMs ??= nowMs + STARTUP_MS;
+    return nowMs < this.#startupEndMs ? this.#lastAliveMs : nowMs;
   }
 
   /** The firing that an update of the alert continues or follows. */

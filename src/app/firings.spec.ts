@@ -106,6 +106,19 @@ describe('an acknowledgement', () => {
     expect([a.firingNames, isAcknowledged(a)]).toEqual([['Disk'], false]);
   });
 
+  it('stays ended if its alert was collected before a restart', async () => {
+    await startServer();
+    const first = await post([a], fires());
+    await acknowledge();
+    await post([a], resolves(first));
+    a.parts.app.get(Router).collectAlerts(cluster.nowMs);
+    await cluster.advance(5000);
+    await a.kill();
+    a = await cluster.start('a', { disk: a.parts.disk });
+    await post([a], fires(first.startsAtMs), MINUTE);
+    expect(paged()).toEqual(['chat', 'chat', 'phone']);
+  });
+
   it('ends with its firing if a second sender resends the resolution', async () => {
     await startPair();
     const first = await post([a, b], fires());

@@ -124,6 +124,7 @@ export class AlertJournal {
     });
     this.#previousRuns = stored.lives;
     const lastAliveMs = stored.lives.at(-1)?.aliveMs;
+    store.beginStartup(nowMs, lastAliveMs);
     const absenceMs = Math.max(0, nowMs - (lastAliveMs ?? nowMs));
     return { count: store.size, dropped, open, absenceMs, lastAliveMs };
   }
