@@ -7,11 +7,21 @@ const RETENTION_MS = 3_600_000;
 /** Beyond this, the least recently updated tombstones are dropped. */
 export const MAX_TOMBSTONES = 100_000;
 
-interface Tombstone {
-  summary: AlertSummary;
+const STATUSES = ['firing', 'resolved', 'expired'] as const;
+
+/** V8 stores an array of numbers unboxed, in less than half the space of a summary. NaN stands for undefined. */
+type Tombstone = readonly [
   /** Monotonic. */
-  readonly expiresAtMs: number;
-}
+  expiresAtMs: number,
+  version: number,
+  status: number,
+  endsAtMs: number,
+  isReplicaTime: number,
+  firingSinceMs: number,
+  firingAfterMs: number,
+  hasFiringEnded: number,
+  ...senderTimes: number[],
+];
 
 /** The last known end of each alert, which keeps a stale firing copy from being accepted. */
 export class Tombstones {
@@ -23,7 +33,8 @@ export class Tombstones {
   }
 
   get(key: number): AlertSummary | undefined {
-    return this.#tombstones.get(key)?.summary;
+    const tombstone = this.#tombstones.get(key);
+    return tombstone && unpack(key, tombstone);
   }
 
   keys(): Iterable<number> {
@@ -32,28 +43,24 @@ export class Tombstones {
 
   /** `firingUntilMs` is the end time of the copy that was firing, which other replicas may still hold. */
   add(end: AlertSummary, firingUntilMs = 0): void {
-    const known = this.#tombstones.get(end.key);
-    const retentionMs = Math.max(RETENTION_MS, firingUntilMs - this.#clock.now());
-    const isNewer = known === undefined || end.version > known.summary.version;
-    const summary = isNewer
-      ? { ...withLastResend(end, known?.summary), isStored: false }
-      : known.summary;
-    const firing = known ? mergeFirings(known.summary.firing, end.firing) : end.firing;
-    const merged = firing === summary.firing ? summary : { ...summary, firing };
-    if (known !== undefined) known.summary = merged;
+    const known = this.get(end.key);
+    const isNewer = known === undefined || end.version > known.version;
+    const summary = isNewer ? withLastResend(end, known) : known;
+    const firing = known ? mergeFirings(known.firing, end.firing) : end.firing;
+    let [expiresAtMs] = this.#tombstones.get(end.key) ?? [0];
     // An end that peers merely repeat must not prolong the retention, or it would never expire.
-    if (!isNewer && firingUntilMs === 0) return;
-    this.#tombstones.delete(end.key);
-    this.#tombstones.set(end.key, {
-      summary: merged,
-      expiresAtMs: Math.max(known?.expiresAtMs ?? 0, this.#clock.monotonic() + retentionMs),
-    });
+    if (isNewer || firingUntilMs !== 0) {
+      const retentionMs = Math.max(RETENTION_MS, firingUntilMs - this.#clock.now());
+      expiresAtMs = Math.max(expiresAtMs, this.#clock.monotonic() + retentionMs);
+      this.#tombstones.delete(end.key);
+    }
+    this.#tombstones.set(end.key, pack({ ...summary, firing }, expiresAtMs));
     if (this.#tombstones.size > MAX_TOMBSTONES) this.#evict();
   }
 
   collect(): void {
     const nowMs = this.#clock.monotonic();
-    for (const [key, { expiresAtMs }] of this.#tombstones)
+    for (const [key, [expiresAtMs]] of this.#tombstones)
       if (expiresAtMs <= nowMs) this.#tombstones.delete(key);
   }
 
@@ -64,4 +71,39 @@ export class Tombstones {
       this.#tombstones.delete(key);
     }
   }
+}
+
+function pack(summary: AlertSummary, expiresAtMs: number): Tombstone {
+  const { firing, senderTimes } = summary;
+  return [
+    expiresAtMs,
+    summary.version,
+    STATUSES.indexOf(summary.status),
+    summary.endsAtMs,
+    Number(summary.isReplicaTime),
+    firing.sinceMs,
+    firing.afterMs,
+    Number(firing.hasEnded),
+    senderTimes.startsAtMs ?? NaN,
+    senderTimes.resolvedAtMs ?? NaN,
+    senderTimes.resentUntilMs ?? NaN,
+  ];
+}
+
+function unpack(key: number, tombstone: Tombstone): AlertSummary {
+  const [, version, status, endsAtMs, isReplicaTime, sinceMs, afterMs, hasEnded, ...times] =
+    tombstone;
+  const [startsAtMs, resolvedAtMs, resentUntilMs] = times.map((ms) =>
+    Number.isNaN(ms) ? undefined : ms,
+  );
+  return {
+    key,
+    version,
+    status: STATUSES[status] ?? 'expired',
+    firing: { sinceMs, afterMs, hasEnded: hasEnded === 1 },
+    senderTimes: { startsAtMs, resolvedAtMs, resentUntilMs },
+    endsAtMs,
+    isReplicaTime: isReplicaTime === 1,
+    isStored: false,
+  };
 }
