@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { AlertSummary } from './alert-summary.ts';
-import { mergeWithEnd } from './merge-copies.ts';
+import { mergeResolvedFiring } from './merge-copies.ts';
 
 const END: AlertSummary = {
   key: 1,
@@ -21,7 +21,7 @@ describe("a firing that began here after a peer's firing had ended", () => {
     ['the same resolution', {}],
     ['a resend from before the resolution', { ...resend, endsAtMs: 250_000 }],
   ])("is the peer's firing if it has %s", (_, ours) => {
-    expect(mergeWithEnd({ ...END, firing, ...ours }, END)).toBe(END.firing);
+    expect(mergeResolvedFiring({ ...END, firing, ...ours }, END)).toBe(END.firing);
   });
 
   it.each([
@@ -29,6 +29,9 @@ describe("a firing that began here after a peer's firing had ended", () => {
     ['a later resend', { ...resend, endsAtMs: 300_000 }],
     ['no times from its sender', { senderTimes: {} }],
   ])('is a new firing if it has %s', (_, ours) => {
-    expect(mergeWithEnd({ ...END, firing, ...ours }, END)).toEqual({ ...firing, afterMs: 20_000 });
+    expect(mergeResolvedFiring({ ...END, firing, ...ours }, END)).toEqual({
+      ...firing,
+      afterMs: 20_000,
+    });
   });
 });

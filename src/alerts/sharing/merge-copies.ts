@@ -28,7 +28,7 @@ export function mergeAfterEnd(alert: Alert, { afterMs }: Firing): Alert {
  * The record of an alert that a peer has as resolved. A replica that reads the messages of that firing late takes them for
  * a new one, which the notification log would not cover.
  */
-export function mergeWithEnd(ours: AlertSummary, end: AlertSummary): Firing {
+export function mergeResolvedFiring(ours: AlertSummary, end: AlertSummary): Firing {
   const merged = mergeFirings(ours.firing, end.firing);
   const { sinceMs, hasEnded } = end.firing;
   if (!hasEnded || sinceMs === 0 || !isCoveredBy(ours, end)) return merged;

@@ -62,7 +62,7 @@ export function messageVersion(
       resolvedAtMs !== undefined && isUnreliableResolution(incoming, held, maxRequestWaitMs());
     return isIgnored ? undefined : Math.max(received, known + 1);
   }
-  // So does any message of a source after a stall, because no resend would correct it.
+  // After a stall, a source's message counts as received when the stall began, because no resend would correct it.
   const waitMs = maxRequestWaitMs();
   const isOvertaken = waitMs > 0 && known > received - waitMs + 2 * VERSION_TOLERANCE_MS;
   return isOvertaken ? undefined : Math.max(received - waitMs, known + 1);

@@ -17,7 +17,7 @@ import {
   toLocalTime,
   withLastResend,
 } from './alert-summary.ts';
-import { mergeAfterEnd, mergeFiringCopies, mergeWithEnd } from './merge-copies.ts';
+import { mergeAfterEnd, mergeFiringCopies, mergeResolvedFiring } from './merge-copies.ts';
 import { messageVersion, type ReplicaConditions, VERSION_TOLERANCE_MS } from './message-version.ts';
 import type { AlertCopy } from './protocol.ts';
 import { Renewals } from './renewal.ts';
@@ -228,7 +228,7 @@ export class SharedAlerts {
     if (held !== undefined && this.#isEndedBy(end)) {
       this.#putEnd(endedAlert(held, end), end);
     } else if (held !== undefined && isResolvedAt(held, clock.now())) {
-      store.setFiringFromPeer(held, mergeWithEnd(summarize(held, clock.now()), end));
+      store.setFiringFromPeer(held, mergeResolvedFiring(summarize(held, clock.now()), end));
     } else if (held !== undefined && !this.#unconfirmed.has(held)) {
       this.#putFiring(mergeAfterEnd(held, end.firing), end);
       this.#announce(end.key);
@@ -249,7 +249,7 @@ export class SharedAlerts {
     const { store, clock } = this.#options;
     const held = this.held(end.key);
     const ours = held ? summarize(held, clock.now()) : this.#tombstones.get(end.key);
-    const firing = ours === undefined ? end.firing : mergeWithEnd(ours, end);
+    const firing = ours === undefined ? end.firing : mergeResolvedFiring(ours, end);
     store.putFromPeer({ ...alert, firing }, clock.now());
   }
 
