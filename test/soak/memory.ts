@@ -27,19 +27,42 @@ process.on('SIGUSR2', () => {
 });`;
 const PROBE_TIMEOUT_MS = 30_000;
 
-/** The `NODE_OPTIONS` that `measureMemory` requires. */
+/** The `NODE_OPTIONS` that `MemoryMeter` requires. */
 export const PROBE_OPTIONS = `--expose-gc --import=data:text/javascript,${encodeURIComponent(HEAP_PROBE)}`;
 
-/** Bytes used by one replica: the main thread's live heap, and anonymous resident memory. */
+/** Bytes used by one replica: the main thread's live heap, and the mean anonymous resident memory. */
 export type Memory = Readonly<Record<keyof typeof TOLERANCE_BYTES, number>>;
 
-export async function measureMemory({ program, configFile }: Server): Promise<Memory> {
-  const anonymous = residentBytes(program.pid, 'RssAnon');
+export class MemoryMeter {
+  readonly #server: Server;
+  readonly #residentBytes: number[] = [];
+
+  constructor(server: Server) {
+    this.#server = server;
+  }
+
+  /** Call it every second. V8's memory reducer lowers single readings by up to 25 MiB, which would fake or hide growth. */
+  readResident(): void {
+    this.#residentBytes.push(residentBytes(this.#server.program.pid, 'RssAnon'));
+  }
+
+  /** Covers the readings since the previous sample. */
+  async sample(): Promise<Memory> {
+    const anonymous = mean(this.#residentBytes.splice(0));
+    return { heap: await liveHeapBytes(this.#server), anonymous };
+  }
+}
+
+function mean(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / values.length;
+}
+
+async function liveHeapBytes({ program, configFile }: Server): Promise<number> {
   const file = join(dirname(configFile), 'heap');
   rmSync(file, { force: true });
   program.signal('SIGUSR2');
   await timeUntil('heap probe', () => Promise.resolve(existsSync(file)), PROBE_TIMEOUT_MS);
-  return { heap: Number(readFileSync(file, 'utf8')), anonymous };
+  return Number(readFileSync(file, 'utf8'));
 }
 
 export interface Growth {
@@ -56,11 +79,13 @@ export function growthAfterWarmUp(samples: readonly Memory[]): Growth[] {
     Math.min(samples.length - WINDOW_MINUTES, TOMBSTONES_UNTIL_MINUTE) - WARM_UP_MINUTES;
   const tombstoneBytes = minutes * ALERTS_PER_MINUTE * TOMBSTONE_BYTES;
   return (['heap', 'anonymous'] as const).map((kind) => {
-    const lowest = (window: readonly Memory[]): number =>
-      Math.min(...window.map((sample) => sample[kind]));
+    const level = (window: readonly Memory[]): number => {
+      const values = window.map((sample) => sample[kind]);
+      return kind === 'heap' ? Math.min(...values) : mean(values);
+    };
     return {
       kind,
-      bytes: lowest(last) - lowest(first),
+      bytes: level(last) - level(first),
       limitBytes: TOLERANCE_BYTES[kind] + tombstoneBytes,
     };
   });

@@ -20,9 +20,9 @@ import { WebhookSink } from '../support/webhook-sink.ts';
 import { Churn, GROUP_SECONDS } from './churn.ts';
 import {
   growthAfterWarmUp,
-  measureMemory,
   mebibytes,
   type Memory,
+  MemoryMeter,
   MIN_MINUTES,
   PROBE_OPTIONS,
 } from './memory.ts';
@@ -132,8 +132,8 @@ async function reload(replica: Server, text: string): Promise<void> {
   await request('POST', `${replica.url}/-/reload`);
 }
 
-async function printMemory(replicas: readonly Server[], label: string): Promise<Memory[]> {
-  const samples = await Promise.all(replicas.map(measureMemory));
+async function printMemory(meters: readonly MemoryMeter[], label: string): Promise<Memory[]> {
+  const samples = await Promise.all(meters.map((meter) => meter.sample()));
   const cells = samples.map(({ heap, anonymous }) =>
     `${mebibytes(heap)} / ${mebibytes(anonymous)}`.padStart(16),
   );
@@ -181,8 +181,9 @@ async function soak(): Promise<boolean> {
   const startMs = Date.now();
   const churnSeconds = minutes * 60;
   const churn = new Churn(ledger, startMs, churnSeconds);
+  const meters = replicas.map((replica) => new MemoryMeter(replica));
   const samples: Memory[][] = [];
-  console.log('Minute, then live heap / anonymous resident memory of each replica in MiB:');
+  console.log('Minute, then live heap / mean anonymous resident memory of each replica in MiB:');
   for (let second = 0; second < churnSeconds + GROUP_SECONDS + DRAIN_SECONDS; second++) {
     await wait(Math.max(0, startMs + second * 1000 - Date.now()));
     const isChurning = second < churnSeconds;
@@ -196,10 +197,12 @@ async function soak(): Promise<boolean> {
     if (second % 20 === 10) for (const path of POLLED_PATHS) await request('GET', url + path);
     if (second % 60 === 30)
       for (const replica of replicas) await reload(replica, config(sink.url(), second));
+    if (isChurning) for (const meter of meters) meter.readResident();
     if (isChurning && second % 60 === 59)
-      samples.push(await printMemory(replicas, String(samples.length + 1)));
+      samples.push(await printMemory(meters, String(samples.length + 1)));
   }
-  await printMemory(replicas, 'drained');
+  for (const meter of meters) meter.readResident();
+  await printMemory(meters, 'drained');
 
   const cpu = replicas.reduce((sum, { program }) => sum + cpuSeconds(program.pid), 0);
   const cpuPercent = (100 * cpu) / ((Date.now() - startMs) / 1000);
