@@ -9,12 +9,21 @@ import { endAfterStep } from './end-after-step.ts';
 import { endedFiring, firingOf, nextFiring, NO_FIRING, shiftedFiring } from './firing.ts';
 import { LimitBucket } from './limit-bucket.ts';
 import { mergeIncoming } from './merge.ts';
+import { hasLaterStart } from './sender-times.ts';
 
 /**
  * For this long after startup, an unknown alert may have been firing and acknowledged before. Senders that resend their
  * alerts do so sooner.
  */
 const STARTUP_MS = 300_000;
+
+/** What the aggregation groups know about the end of a firing. */
+export interface GroupedFirings {
+  /** Finds a resolved alert whose resolution is still to be notified. Any other has ended its firing. */
+  ongoing(labels: LabelSet): Alert | undefined;
+  /** When a peer notified the end of the alert's firing, according to the notification log. */
+  loggedResolutionMs(alert: Alert): number | undefined;
+}
 
 /**
  * Where an update comes from.
@@ -56,7 +65,7 @@ export class AlertStore {
   readonly #listeners = new Map<AlertListener, string>();
   readonly #collectListeners = new Set<CollectListener>();
   readonly #firingListeners: FiringListener[] = [];
-  #ongoing: (labels: LabelSet) => Alert | undefined = () => undefined;
+  #groups: () => GroupedFirings | undefined = () => undefined;
   #replication: Replication | undefined;
   #startupEndMs: number | undefined;
   #lastAliveMs = -Infinity;
@@ -108,9 +117,9 @@ export class AlertStore {
     this.#firingListeners.push(listener);
   }
 
-  /** `ongoing` finds a resolved alert whose resolution is still to be notified. Any other has ended its firing. */
-  continueFirings(ongoing: (labels: LabelSet) => Alert | undefined): void {
-    this.#ongoing = ongoing;
+  /** `groups` returns those of the current configuration. */
+  useGroups(groups: () => GroupedFirings | undefined): void {
+    this.#groups = groups;
   }
 
   /** Without it, every message applies, and the version of an alert is its `updatedAtMs`. */
@@ -149,7 +158,7 @@ export class AlertStore {
       // storing parsed alerts would put every later resend in the old generation until a full GC.
       let alert = mergeIncoming(held ?? incoming, incoming, nowMs);
       if (version !== alert.updatedAtMs) alert = { ...alert, version };
-      const last = this.lastFiring(alert.labels, nowMs);
+      const last = this.#missedEnd(held, incoming, nowMs) ?? this.lastFiring(alert.labels, nowMs);
       const sinceMs = Math.max(alert.startsAtMs, earliestMs);
       if (isResolvedAt(alert, nowMs)) alert.firing = last ?? NO_FIRING;
       else if (last !== undefined) alert.firing = last.hasEnded ? nextFiring(last, nowMs) : last;
@@ -160,6 +169,23 @@ export class AlertStore {
       replaced.push(held);
     }
     this.#publish(stored, replaced, origin);
+  }
+
+  /**
+   * The ended firing of `held`, if its resolution reached only a peer. Neither sign suffices alone: a second sender has
+   * its own start, and a peer also logs a resolution when its copy expires.
+   */
+  #missedEnd(held: Alert | undefined, incoming: Alert, nowMs: number): Firing | undefined {
+    if (held === undefined || incoming.startsAtMs <= held.startsAtMs) return undefined;
+    if (
+      isResolvedAt(held, nowMs) ||
+      isResolvedAt(incoming, nowMs) ||
+      !hasLaterStart(incoming, held)
+    )
+      return undefined;
+    const loggedMs = this.#groups()?.loggedResolutionMs(held);
+    if (loggedMs === undefined) return undefined;
+    return { ...firingOf(held), afterMs: Math.min(loggedMs, nowMs - 1), hasEnded: true };
   }
 
   /** When the firing of an unknown alert can have begun. */
@@ -173,7 +199,7 @@ export class AlertStore {
     const held = this.#alerts.get(labels);
     if (held !== undefined && (!isResolvedAt(held, nowMs) || firingOf(held).hasEnded))
       return firingOf(held);
-    const ongoing = this.#ongoing(labels);
+    const ongoing = this.#groups()?.ongoing(labels);
     if (ongoing !== undefined) return firingOf(ongoing);
     return held === undefined ? this.#replication?.lastFiring(labels) : endedFiring(held);
   }

@@ -48,6 +48,8 @@ export interface Alert {
   readonly generatorUrl: string;
   /** Whether the sender gave no end time, so that `endsAtMs` comes from `resolve_timeout`. */
   readonly timeout: boolean;
+  /** Whether a restart has moved `endsAtMs`, which then says nothing about the lifetime that the sender gives. */
+  readonly isEndExtended?: boolean;
   /**
    * Read it with `firingOf`. Only the store assigns it, also in place: the end of a firing is not an update that groups
    * have to flush.

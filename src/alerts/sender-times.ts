@@ -69,9 +69,17 @@ function latestTimes(held: Alert, incoming: Alert): SenderTimes {
     return wasFiring ? withLaterStart(known, given) : given;
   if (!wasFiring) return known.startsAtMs === given.startsAtMs ? { ...known, ...given } : given;
   const lifetimeMs = held.endsAtMs - held.updatedAtMs;
-  if (held.timeout || lifetimeMs > MAX_RESENT_LIFETIME_MS) return given;
+  if (held.timeout || held.isEndExtended === true || lifetimeMs > MAX_RESENT_LIFETIME_MS)
+    return given;
   const resentUntilMs = incoming.endsAtMs + lifetimeMs - TIME_TOLERANCE_MS;
   return { ...given, resentUntilMs: Math.max(held.endsAtMs, resentUntilMs) };
+}
+
+/** Whether the sender of `incoming` gave a later start than any message that `held` results from. */
+export function hasLaterStart(incoming: Alert, held: Alert): boolean {
+  return (
+    (senderTimesOf(incoming).startsAtMs ?? -Infinity) > (senderTimesOf(held).startsAtMs ?? Infinity)
+  );
 }
 
 export function withLaterStart(a: SenderTimes, b: SenderTimes): SenderTimes {

@@ -130,6 +130,23 @@ describe('an acknowledgement', () => {
     expect(paged()).toEqual(['chat', 'chat', 'phone']);
   });
 
+  it('ends at a later start if only the notification log has the resolution', async () => {
+    await startServer();
+    b = await cluster.start('b', { flags: ['--no-cluster.share-alerts'] });
+    await cluster.advance(15_000);
+    const first = await post([a, b], fires(), 10_000);
+    await acknowledge();
+    await post([a], fires(), 0);
+    expect(isAcknowledged(a)).toBe(true);
+    await post([b], resolves(first), 0);
+    for (let i = 0; i < 60 && !cluster.notified.includes('Disk resolved'); i++)
+      await cluster.advance(1000);
+    await cluster.advance(1000);
+    expect([cluster.notified.at(-1), isAcknowledged(a)]).toEqual(['Disk resolved', true]);
+    await post([a], fires(), 0);
+    expect(isAcknowledged(a)).toBe(false);
+  });
+
   it('ends on a replica where the alert fires again before it has learned of the flush', async () => {
     await startPair();
     await postToSource(a, PROBLEM, 1000);
@@ -235,6 +252,18 @@ describe('a resend from before the resolution', () => {
     const first = await post([a], fires());
     await post([a], resolves(first), 500);
     await post([b], fires(first.startsAtMs), 1000);
+    expect(firing()).toEqual(['Disk', 'Disk']);
+  });
+
+  it('differs from a new firing with the same start after a restart has extended the alert', async () => {
+    await startServer();
+    const first = await post([a], fires());
+    await a.kill();
+    await cluster.advance(MINUTE);
+    a = await cluster.start('a', { disk: a.parts.disk });
+    b = await cluster.start('b');
+    await post([a], resolves(first));
+    await post([a, b], fires(first.startsAtMs), 1000);
     expect(firing()).toEqual(['Disk', 'Disk']);
   });
 });

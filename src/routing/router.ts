@@ -42,7 +42,7 @@ export class Router implements Reloadable<RoutingConfig> {
     private readonly logger: Logger,
   ) {
     store.subscribe('dispatcher', (alerts) => this.#generation?.dispatcher.accept(alerts));
-    store.continueFirings((labels) => this.#generation?.dispatcher.ongoing(labels));
+    store.useGroups(() => this.#generation?.dispatcher);
   }
 
   /** @throws Error before the first configuration is loaded */

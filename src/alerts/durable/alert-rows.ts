@@ -70,12 +70,13 @@ export function alertOf(
     afterMs = 0,
     hasEnded = false,
   ] = JSON.parse(times.detail ?? '[]') as Details;
+  const endsAtMs = endAfterDowntime(row, lives, nowMs);
   return {
     labels: interner.intern(parseTexts(row.labels)),
     annotations: interner.annotations(parseTexts(row.annotations)),
     startsAtMs: times.starts,
     startsAtDetail: startsAtDetail ?? undefined,
-    endsAtMs: endAfterDowntime(row, lives, nowMs),
+    endsAtMs,
     endsAtDetail: endsAtDetail ?? undefined,
     updatedAtMs: times.updated,
     generatorUrl: interner.text(row.url),
@@ -83,6 +84,7 @@ export function alertOf(
     // The clock may have been set back.
     firing: shiftedFiring({ sinceMs, afterMs, hasEnded }, Math.min(0, nowMs - sinceMs)),
     ...(version !== times.updated && { version }),
+    ...(endsAtMs > times.ends && { isEndExtended: true }),
   };
 }
 

@@ -18,7 +18,7 @@ import { type FlushHooks, GroupFlusher, type RunningGroup } from './group-flushe
 import { GroupRegistry } from './group-registry.ts';
 import type { LiveGroup } from './live-group.ts';
 import { heldAlert, membershipIn } from './membership.ts';
-import { isLoggedAsResolved, reconcileGroup } from './reconcile.ts';
+import { loggedResolutionMs, reconcileGroup } from './reconcile.ts';
 import { restoreGroups } from './restore.ts';
 import { RestoredAlerts } from './restored-alerts.ts';
 import { hasTemplates } from './route-labels.ts';
@@ -123,9 +123,11 @@ export class Dispatcher {
     const membership = this.#registry.memberships.get(labels);
     if (membership === undefined) return this.#previous?.ongoing(labels);
     const alert = heldAlert(labels, membership);
-    return alert && !isLoggedAsResolved(this.#options, alert, membership.groups)
-      ? alert
-      : undefined;
+    return alert && this.loggedResolutionMs(alert) === undefined ? alert : undefined;
+  }
+
+  loggedResolutionMs(alert: Alert): number | undefined {
+    return loggedResolutionMs(this.#options, alert, this.#registry.groupsOf(alert.labels));
   }
 
   /** Whether any group holds the alert. */

@@ -38,17 +38,19 @@ export function reconcileGroup(
 }
 
 /**
- * Whether the log shows that a peer has notified the end of this firing. An Alertmanager, an earlier release or a
- * replica that shares no alerts does not announce it.
+ * When a peer notified the end of this firing, according to the log. An Alertmanager, an earlier release, a partitioned
+ * replica or one that shares no alerts does not announce it.
  */
-export function isLoggedAsResolved(
+export function loggedResolutionMs(
   { reconcile }: DispatcherOptions,
   alert: Alert,
   groups: readonly { readonly group: AggregationGroup }[],
-): boolean {
-  return groups.some(({ group: { route, key } }) =>
-    reconcile
-      ?.logged(route.options.receiver, key, alert.labels)
-      .some((each) => (each?.resolvedAtMs ?? -Infinity) > firingSinceOf(alert)),
-  );
+): number | undefined {
+  return groups
+    .flatMap(
+      ({ group: { route, key } }) =>
+        reconcile?.logged(route.options.receiver, key, alert.labels) ?? [],
+    )
+    .map((each) => each?.resolvedAtMs ?? -Infinity)
+    .find((atMs) => atMs > firingSinceOf(alert));
 }

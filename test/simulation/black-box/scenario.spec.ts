@@ -212,6 +212,16 @@ describe('the timing features', () => {
     ['a resolution is resent while a restarted replica settles', 845356, { database: true }],
     ['a paused replica reads a whole firing that its peers have notified', 840500, {}],
     ['a paused replica reads a lease whose release was dropped', 840513, {}],
+    [
+      'a restored alert that resolves and fires again with the same start',
+      855365,
+      { database: true },
+    ],
+    [
+      'a resolution that only the notification log carries across a partition',
+      855454,
+      { database: true },
+    ],
   ] as const)('cause no violation when %s, seed %i', async (_when, seed, options) => {
     await expectNoViolations(seed, options);
   });
