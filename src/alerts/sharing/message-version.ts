@@ -1,6 +1,6 @@
 // Decides whether a sender's message applies, and how it ranks against the copies of the peers.
 import { type Alert, isResolvedAt, versionOf } from '../alert.ts';
-import { isOutdated, MAX_DELAY_MS } from '../sender-times.ts';
+import { isOutdated, MAX_DELAY_MS, type Report } from '../sender-times.ts';
 import { storedIdentity } from '../source-identity.ts';
 import { type AlertSummary, reportOf } from './alert-summary.ts';
 import { lifetimeMs } from './renewal.ts';
@@ -26,6 +26,13 @@ interface Receipt {
   readonly received: number;
 }
 
+interface Timing extends Pick<Receipt, 'received'> {
+  /** The highest version of the alert on this replica. */
+  readonly known: number;
+  /** How long the request may have waited. */
+  readonly waitMs: number;
+}
+
 /** A version that supersedes every known copy, regardless of clock skew. Undefined if the message is ignored. */
 export function messageVersion(
   incoming: Alert,
@@ -46,24 +53,36 @@ export function messageVersion(
   const current = isFiring ? reportOf(held, nowMs) : tombstone;
   if (current !== undefined && isOutdated(message, current)) return undefined;
 
-  // An abandoned firing message counts as received when it may first have arrived.
+  const timing = { received, known, waitMs: maxRequestWaitMs() };
   const { startsAtMs, resolvedAtMs } = message.senderTimes;
-  if (isAbandoned && message.status === 'firing' && startsAtMs !== undefined) {
-    const earliest = received - Math.max(maxRequestWaitMs(), MAX_DELAY_MS);
-    const isRepeat =
-      current?.status !== 'expired' && startsAtMs <= (current?.senderTimes.startsAtMs ?? -Infinity);
-    return isRepeat && !isResend && known > earliest ? undefined : Math.max(earliest, known + 1);
-  }
-  if (!isFromSource) {
+  if (isAbandoned && message.status === 'firing' && startsAtMs !== undefined)
+    return abandonedFiringVersion(timing, !isResend && isKnownStart(startsAtMs, current));
+  if (isFromSource) return sourceVersion(timing);
+  if (resolvedAtMs !== undefined) {
     // An earlier firing's resolution would replace the times that identify the last firing's late messages.
-    if (isAbandoned && resolvedAtMs !== undefined && current?.status === 'resolved')
-      return undefined;
-    const isIgnored =
-      resolvedAtMs !== undefined && isUnreliableResolution(incoming, held, maxRequestWaitMs());
-    return isIgnored ? undefined : Math.max(received, known + 1);
+    if (isAbandoned && current?.status === 'resolved') return undefined;
+    if (isUnreliableResolution(incoming, held, timing.waitMs)) return undefined;
   }
-  // After a stall, a source's message counts as received when the stall began, because no resend would correct it.
-  const waitMs = maxRequestWaitMs();
+  return Math.max(received, known + 1);
+}
+
+function isKnownStart(startsAtMs: number, current: Report | undefined): boolean {
+  return (
+    current?.status !== 'expired' && startsAtMs <= (current?.senderTimes.startsAtMs ?? -Infinity)
+  );
+}
+
+/** An abandoned firing message counts as received when it may first have arrived. */
+function abandonedFiringVersion(
+  { received, known, waitMs }: Timing,
+  isRepeat: boolean,
+): number | undefined {
+  const earliest = received - Math.max(waitMs, MAX_DELAY_MS);
+  return isRepeat && known > earliest ? undefined : Math.max(earliest, known + 1);
+}
+
+/** After a stall, a source's message counts as received when the stall began, because no resend would correct it. */
+function sourceVersion({ received, known, waitMs }: Timing): number | undefined {
   const isOvertaken = waitMs > 0 && known > received - waitMs + 2 * VERSION_TOLERANCE_MS;
   return isOvertaken ? undefined : Math.max(received - waitMs, known + 1);
 }

@@ -212,13 +212,9 @@ describe('the timing features', () => {
     ['a resolution is resent while a restarted replica settles', 845356, { database: true }],
     ['a paused replica reads a whole firing that its peers have notified', 840500, {}],
     ['a paused replica reads a lease whose release was dropped', 840513, {}],
+    ['a restored alert resolves and fires again with the same start', 855365, { database: true }],
     [
-      'a restored alert that resolves and fires again with the same start',
-      855365,
-      { database: true },
-    ],
-    [
-      'a resolution that only the notification log carries across a partition',
+      'only the notification log carries a resolution across a partition',
       855454,
       { database: true },
     ],
