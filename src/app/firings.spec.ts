@@ -3,6 +3,9 @@ import { AlertStore } from '../alerts/alert-store.ts';
 import { firingSinceOf } from '../alerts/alert.ts';
 import { zabbix } from '../alerts/sources/testing/messages.ts';
 import { CodedError } from '../base/errors.ts';
+import { TimelineService } from '../explain/timeline/timeline.service.ts';
+import { memoryHistory } from '../history/memory-history.ts';
+import { LabelInterner } from '../labels/interner.ts';
 import { AcknowledgementsService } from '../muting/acknowledgements/acknowledgements.service.ts';
 import { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
 import { Router } from '../routing/router.ts';
@@ -28,7 +31,7 @@ let b: ClusterReplica;
 
 async function startServer(): Promise<void> {
   cluster = new TestCluster('gossip', FILES);
-  a = await cluster.start('a');
+  a = await cluster.start('a', { history: memoryHistory(cluster.network.clock) });
   await cluster.advance(15_000);
 }
 
@@ -73,6 +76,15 @@ async function acknowledge(): Promise<void> {
 
 function isAcknowledged({ parts, firing: [alert] }: ClusterReplica): boolean {
   return alert !== undefined && !!parts.app.get(Acknowledgements).of(alert, cluster.nowMs);
+}
+
+async function timelineEvents({ parts: { app } }: ClusterReplica): Promise<string[] | undefined> {
+  const labels = app.get(LabelInterner).intern({ alertname: 'Disk' });
+  const [timeline] = await Promise.all([
+    app.get(TimelineService).timeline(labels),
+    cluster.advance(1000),
+  ]);
+  return timeline?.events.map(({ kind }) => kind);
 }
 
 describe('an acknowledgement', () => {
@@ -144,7 +156,7 @@ describe('an acknowledgement', () => {
     await cluster.advance(1000);
     expect([cluster.notified.at(-1), isAcknowledged(a)]).toEqual(['Disk resolved', true]);
     await post([a], fires(), 0);
-    expect(isAcknowledged(a)).toBe(false);
+    expect([isAcknowledged(a), await timelineEvents(a)]).toEqual([false, ['fired']]);
   });
 
   it('ends on a replica where the alert fires again before it has learned of the flush', async () => {

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import type { Alert } from '../alerts/alert.ts';
+import type { AlertStore } from '../alerts/alert-store.ts';
 import { AlertBuilder } from '../alerts/testing/builders.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { Pairs } from '../labels/pairs.ts';
@@ -74,6 +75,24 @@ it('records an alert once in a new store, however often it is flushed', async ()
     await history.firings(EVERY_FIRING);
   }
   expect(toText).toHaveBeenCalledTimes(1);
+});
+
+it('keeps the end of a restored alert that resolves during its first flush', async () => {
+  const alert = new AlertBuilder(clock.now() - 500).alert({ labels: { alertname: 'A1' } });
+  const resolved = { ...alert, endsAtMs: clock.now(), updatedAtMs: clock.now() };
+  const subscribe: AlertStore['subscribe'] = (_, listener) => {
+    listener([resolved], [alert], 'sender');
+    return clear;
+  };
+  history.follow({ ...STORE, subscribe }, () => resolved);
+  const flush = { ...flushOf('group'), alerts: [{ alert, status: 'firing' as const }] };
+  history.record(
+    flush,
+    { nowMs: flush.nowMs, success: true, muted: [], integrations: [] },
+    clock.now(),
+  );
+  const { rows } = await history.firings(EVERY_FIRING);
+  expect(rows.map(({ endsMs }) => endsMs)).toEqual([resolved.endsAtMs]);
 });
 
 describe('with a store shared by replicas', () => {

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type Alert, displayedEndOf, displayedStartOf, isResolvedAt } from '../alerts/alert.ts';
+import { type Alert, displayedEndOf, isResolvedAt } from '../alerts/alert.ts';
 import type { AlertStore } from '../alerts/alert-store.ts';
 import { Clock, sleep, type Timer } from '../base/clock.ts';
 import { messageOf } from '../base/errors.ts';
@@ -25,8 +25,9 @@ import type { ReplicaPosition } from '../cluster/database/database-cluster.ts';
 import { LEASE_MS } from '../state/shared/shared-database.ts';
 import type { ProcessRun } from '../state/change.ts';
 import { EventQueue } from './event-queue.ts';
+import { firingEvent, isResolvedBySender, missedEndMs } from './firing-event.ts';
 import { flushEvent } from './flush-event.ts';
-import type { AuditEvent, FiringEvent } from './history-event.ts';
+import type { AuditEvent } from './history-event.ts';
 import { HistoryMetrics } from './history.metrics.ts';
 import {
   type AlertFlush,
@@ -137,7 +138,7 @@ export class History {
   }
 
   /**
-   * Starts recording when alerts fire and resolve. A resend costs only two time comparisons. `position` is set if other
+   * Starts recording when alerts fire and resolve. A resend costs only time comparisons. `position` is set if other
    * replicas share the store.
    */
   follow(
@@ -329,10 +330,18 @@ export class History {
   #onAlert(alert: Alert, previous: Alert | undefined, nowMs: number): void {
     const isResolved = isResolvedAt(alert, nowMs);
     const wasInactive = previous === undefined || isResolvedAt(previous, nowMs);
-    if (isResolved === wasInactive && previous !== undefined) return;
+    if (isResolved === wasInactive && previous !== undefined) {
+      const endsAtMs = isResolved ? undefined : missedEndMs(alert, previous);
+      if (endsAtMs === undefined) return;
+      this.#recordEnd({ ...previous, endsAtMs });
+      this.#recordStart(alert);
+      return;
+    }
     if (previous !== undefined && wasInactive && !isResolvedBySender(previous))
       this.#recordEnd(previous);
     if (wasInactive) this.#recordStart(alert);
+    // Otherwise a flush in progress would record the start of a restored alert after its end.
+    else if (alert.labels.historyEpoch !== this.#epoch) this.#recordStart(previous);
     if (isResolved) this.#recordEnd(alert);
   }
 
@@ -386,21 +395,4 @@ export class History {
     const written = this.#queue.flush().finally(() => done.abort());
     await Promise.race([written, sleep(this.clock, FLUSH_WAIT_MS, done.signal)]);
   }
-}
-
-function firingEvent(alert: Alert): FiringEvent {
-  const { labels, annotations, generatorUrl } = alert;
-  return {
-    kind: 'firing',
-    fingerprint: labels.fingerprint,
-    labels: labels.toText(),
-    annotations: annotations.toText(),
-    url: generatorUrl,
-    startsMs: displayedStartOf(alert),
-  };
-}
-
-/** Whether the sender resolved the alert explicitly, in which case its end is already recorded. */
-function isResolvedBySender({ endsAtMs, updatedAtMs }: Alert): boolean {
-  return endsAtMs <= updatedAtMs;
 }

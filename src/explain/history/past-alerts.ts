@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { AlertStore } from '../../alerts/alert-store.ts';
-import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
+import { type Alert, displayedStartOf, isResolvedAt } from '../../alerts/alert.ts';
 import { Clock } from '../../base/clock.ts';
 import { toTimestamp } from '../../base/time-format.ts';
 import { ClusterHistory, type ClusterPage } from '../../history/cluster/cluster-history.ts';
@@ -81,7 +81,8 @@ export class PastAlerts {
   #endOf({ labels, startsMs, endsMs }: RecordedFiring): number | undefined {
     const stored = this.store.get(this.interner.intern(parseTexts(labels)));
     const isFiring = stored !== undefined && !isResolvedAt(stored, this.clock.now());
-    if (isFiring) return endsMs !== undefined && stored.startsAtMs >= endsMs ? endsMs : undefined;
+    if (isFiring)
+      return endsMs !== undefined && displayedStartOf(stored) >= endsMs ? endsMs : undefined;
     if (endsMs !== undefined || stored !== undefined) return endsMs ?? stored?.endsAtMs;
     return this.history.knowsWhatFires ? Math.max(startsMs, this.#startedAtMs) : undefined;
   }

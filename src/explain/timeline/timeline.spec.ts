@@ -311,11 +311,16 @@ describe('an alert that fires again with its old start', () => {
     engine.rejectNotifications('pager');
     engine.resend('A');
     await engine.until('02:11:00');
+    const whileFiring = await timelineOf(engine, 'A');
     engine.resolve('A');
     await engine.until('02:16:00');
-    const { startsAt, previousStartsAt, receivers } = await timelineOf(engine, 'A');
-    expect([previousStartsAt, startsAt].map(timeOf)).toEqual(['02:00:00', '02:10:00']);
-    expect(receivers.map(({ state }) => state)).toEqual(['failed']);
+    for (const { startsAt, previousStartsAt, receivers } of [
+      whileFiring,
+      await timelineOf(engine, 'A'),
+    ]) {
+      expect([previousStartsAt, startsAt].map(timeOf)).toEqual(['02:00:00', '02:10:00']);
+      expect(receivers.map(({ state }) => state)).toEqual(['failed']);
+    }
   });
 });
 
