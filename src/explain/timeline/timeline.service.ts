@@ -93,7 +93,8 @@ export class TimelineService {
     const sorted = sortEvents([
       { kind: 'fired', at: toTimestamp(startsMs) },
       ...muteEvents(flushes),
-      ...escalationEvents(flushes),
+      // A flush that was in progress at the start escalated the previous firing.
+      ...escalationEvents(flushes.filter((fact) => fact.atMs > startsMs)),
       ...deduplicationEvents(evidence),
       ...attemptEvents(attempts),
       ...acknowledgements,

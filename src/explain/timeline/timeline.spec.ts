@@ -302,6 +302,22 @@ receivers: [{ name: chat, on_call: { schedule: db } }]`;
 });
 
 describe('an alert that fires again with its old start', () => {
+  it("is not shown as escalated by the first firing's last flush", async () => {
+    const extensions =
+      'receivers: [{ name: chat, follow_ups: [{ unless: acknowledged, after: 10m, receiver: pager }] }]';
+    const engine = await start('receiver: chat', { extensions });
+    engine.fire('A');
+    await engine.until('02:12:00');
+    engine.slowDown('pager', 60_000);
+    engine.resolve('A');
+    await engine.until('02:16:00');
+    engine.resend('A');
+    await engine.until('02:18:00');
+    const { startsAt, events } = await timelineOf(engine, 'A');
+    expect(timeOf(startsAt)).toBe('02:16:00');
+    expect(events.map(({ kind }) => kind)).not.toContain('escalated');
+  });
+
   it('has a timeline of its own, without the notifications of the first firing', async () => {
     const engine = await start();
     engine.fire('A');
