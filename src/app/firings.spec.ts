@@ -218,6 +218,18 @@ describe('the resolution of an earlier firing', () => {
     ]);
   });
 
+  it('does not hide the end of the later one from a replica that missed it', async () => {
+    await startPair();
+    const resolution = await post([a, b], resolves(await post([a, b], fires())));
+    const second = await post([a, b], fires(), 10_000);
+    cluster.network.isolated.add('b');
+    await post([a], resolves(second), MINUTE);
+    await post([a], resolution, 1000);
+    cluster.network.isolated.clear();
+    await cluster.advance(25_000);
+    expect(firing()).toEqual([]);
+  });
+
   it('applies on a single server, as in Alertmanager', async () => {
     await startServer();
     const resolution = await post([a], resolves(await post([a], fires())));

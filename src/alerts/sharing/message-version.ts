@@ -60,7 +60,9 @@ export function messageVersion(
   if (isFromSource) return sourceVersion(timing);
   if (resolvedAtMs !== undefined) {
     // An earlier firing's resolution would replace the times that identify the last firing's late messages.
-    if (isAbandoned && current?.status === 'resolved') return undefined;
+    const mayBeEarlier =
+      isAbandoned || resolvedAtMs < (current?.senderTimes.startsAtMs ?? -Infinity);
+    if (mayBeEarlier && current?.status === 'resolved') return undefined;
     if (isUnreliableResolution(incoming, held, timing.waitMs)) return undefined;
   }
   return Math.max(received, known + 1);
