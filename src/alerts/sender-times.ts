@@ -69,10 +69,18 @@ function latestTimes(held: Alert, incoming: Alert): SenderTimes {
     return wasFiring ? withLaterStart(known, given) : given;
   if (!wasFiring) return known.startsAtMs === given.startsAtMs ? { ...known, ...given } : given;
   const lifetimeMs = held.endsAtMs - held.updatedAtMs;
-  if (held.timeout || held.isEndExtended === true || lifetimeMs > MAX_RESENT_LIFETIME_MS)
-    return given;
+  if (!hasEndFromSender(held, given) || lifetimeMs > MAX_RESENT_LIFETIME_MS) return given;
   const resentUntilMs = incoming.endsAtMs + lifetimeMs - TIME_TOLERANCE_MS;
   return { ...given, resentUntilMs: Math.max(held.endsAtMs, resentUntilMs) };
+}
+
+/**
+ * Whether only the sender that gave this start has set the end of `held`. Any other end could make that sender's next
+ * firing look like a late resend.
+ */
+function hasEndFromSender(held: Alert, { startsAtMs }: SenderTimes): boolean {
+  if (held.timeout || held.isEndExtended === true) return false;
+  return held.startsAtMs === startsAtMs && senderTimesOf(held).startsAtMs === startsAtMs;
 }
 
 /** Whether the sender of `incoming` gave a later start than any message that `held` results from. */

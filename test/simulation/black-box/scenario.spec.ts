@@ -218,6 +218,7 @@ describe('the timing features', () => {
       855454,
       { database: true },
     ],
+    ['two senders with different lifetimes reuse their starts', 875475, { database: true }],
   ] as const)('cause no violation when %s, seed %i', async (_when, seed, options) => {
     await expectNoViolations(seed, options);
   });
