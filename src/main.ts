@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import * as nodeModule from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { loadServer, loadTestFileRunner } from './app/load-server.ts';
+import { loadServer, loadServerBundle } from './app/load-server.ts';
 import { runCli } from './cli/main-command.ts';
 
 /** The bundle's target (scripts/bundle.ts). The `tocsin` launcher uses a newer, bundled Node.js. */
@@ -34,16 +34,19 @@ for (const output of [process.stdout, process.stderr])
   output.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;
   });
-let testFileRunner: ReturnType<typeof loadTestFileRunner> | undefined;
+let bundle: ReturnType<typeof loadServerBundle> | undefined;
+const serverBundle: typeof loadServerBundle = () => (bundle ??= loadServerBundle());
 const io = {
   out: (text: string): void => void process.stdout.write(text),
   err: (text: string): void => void process.stderr.write(text),
   isClosed: (): boolean => !process.stdout.writable,
+  isTerminal: (): boolean => process.stderr.isTTY,
 };
 process.exitCode = await runCli(process.argv.slice(2), {
   io,
   openHttpClient: async (file) => (await import('./cli/http-client.ts')).openHttpClient(file),
   runServer: async (args) => (await loadServer())(args, io),
   copyState: async (copy) => (await import('./app/copy-state.ts')).copyState(copy),
-  runTestFile: async (request) => (await (testFileRunner ??= loadTestFileRunner()))(request),
+  runTestFile: async (request) => (await (await serverBundle()).testFileRunner())(request),
+  replay: async (request) => (await (await serverBundle()).replayer())(request),
 });

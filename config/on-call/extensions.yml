@@ -21,7 +21,7 @@ contact_methods:
         form:
           From: '+15555550100'
           To: '${person.phone}'
-          Twiml: '<Response><Say loop="3">{{ .Summary | html }}</Say></Response>'
+          Twiml: '{{ .TwiML }}' # Reads the alert aloud. Pressing 1 acknowledges it.
         send_resolved: false
         min_interval: 30s
         max_length: 300
@@ -30,9 +30,16 @@ schedules:
   - name: platform
     location: Europe/Berlin
     rotations: [{ start: '2026-01-05T09:00', every: 1w, members: [alice, bob, carol, dave] }]
+    calendar: true
+    notices: &notices
+      - { name: reminder, before: 3d, by: email }
+      # A test call. The chat is told if the person does not press 1.
+      - { name: check, before: 1h, by: call, confirm: { within: 30m, otherwise: chat } }
   - name: payments
     location: Europe/Berlin
     rotations: [{ start: '2026-01-05T09:00', every: 1w, members: [erin, frank, grace, heidi] }]
+    calendar: true
+    notices: *notices
 
 receivers:
   - name: platform

@@ -42,6 +42,11 @@ tests:
     until: 3m
     alerts: *critical
     expect:
+      # The reminders and checks of the next shifts are already due when this test starts.
+      - { at: 5s, receiver: bob/email, firing: ['notice:reminder'] }
+      - { at: 5s, receiver: bob/call, firing: ['notice:check'] }
+      - { at: 5s, receiver: frank/email, firing: ['notice:reminder'] }
+      - { at: 5s, receiver: frank/call, firing: ['notice:check'] }
       - { at: 30s, receiver: chat, firing: [down] }
       - { at: 30s, receiver: platform, member: alice, by: email, firing: [down] }
       - { at: 2m, receiver: platform, member: bob, by: email, firing: [down] }

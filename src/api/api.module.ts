@@ -7,6 +7,7 @@ import { AuditApiModule } from './ext/audit/audit.module.ts';
 import { ExpectedAlertsApiModule } from './ext/expected-alerts/expected-alerts.module.ts';
 import { ExplainApiModule } from './ext/explain/explain.module.ts';
 import { HistoryApiModule } from './ext/history/history.module.ts';
+import { IncidentActionsApiModule } from './ext/incident-actions/incident-actions.module.ts';
 import { LabelsApiModule } from './ext/labels/labels.module.ts';
 import { OpenApiModule } from './ext/openapi/openapi.module.ts';
 import { PlannedSilencesApiModule } from './ext/planned-silences/planned-silences.module.ts';
@@ -43,6 +44,7 @@ import { V2Module } from './v2/v2.module.ts';
     ReceiversApiModule,
     RoutesApiModule,
     SchedulesApiModule,
+    IncidentActionsApiModule,
     SilencesApiModule,
     SourcesApiModule,
     StatusApiModule,

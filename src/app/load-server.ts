@@ -17,10 +17,10 @@ export async function loadServer(): Promise<ReturnType<typeof Server.serverComma
   return (exports as typeof Server).serverCommand(isWanted ? saveCache : undefined);
 }
 
-/** Loads the core of `tocsin test`. Never saves the code cache, which must hold the code of a server's startup. */
-export async function loadTestFileRunner(): ReturnType<typeof Server.testFileRunner> {
-  if (typeof TOCSIN_SERVER === 'undefined') return (await import('./server.ts')).testFileRunner();
-  return (runBundle(TOCSIN_SERVER).exports as typeof Server).testFileRunner();
+/** For commands that run a virtual server. Never saves the code cache, which must hold the code of a server's startup. */
+export async function loadServerBundle(): Promise<typeof Server> {
+  if (typeof TOCSIN_SERVER === 'undefined') return import('./server.ts');
+  return runBundle(TOCSIN_SERVER).exports as typeof Server;
 }
 
 function runBundle(file: string): CompiledFile {

@@ -19,6 +19,7 @@ import { Records } from '../cluster/records/records.ts';
 import type { DigestRecord } from '../muting/acknowledgements/digest-groups.ts';
 import type { Acknowledgement } from '../muting/acknowledgements/acknowledgement.ts';
 import type { GroupClocks } from '../routing/dispatch/escalation/clock-kind.ts';
+import type { EscalationRequest } from '../routing/dispatch/escalation/request-kind.ts';
 import type { Override } from '../routing/on-call/override-kind.ts';
 import { NotifierAdapter } from '../receivers/notifier-adapter.ts';
 import { NOTHING_STORED, type StoredState } from '../state/change.ts';
@@ -49,6 +50,15 @@ const SAMPLES: Readonly<Record<string, object>> = {
     timestampNs: msToNs(NOW_MS),
     expiresAtNs: msToNs(END_MS),
   }),
+  'shift-notice': {
+    schedule: '运维',
+    notice: 'check',
+    member: 'Zoë',
+    startsAtMs: NOW_MS,
+    endsAtMs: END_MS - 86_400_000,
+    dueAtMs: NOW_MS,
+    confirmation: { by: 'Zoë', via: 'call', atMs: NOW_MS },
+  },
   announcement: { key: '5f0d4c559d0e3f6a', atMs: END_MS - 30 * 86_400_000 },
   acknowledgement: {
     id: '0b9e6c1a-5f0d-4c55-9d0e-3f6a1b2c3d4e',
@@ -61,6 +71,15 @@ const SAMPLES: Readonly<Record<string, object>> = {
     untilMs: END_MS,
     changedAtMs: NOW_MS,
   } satisfies Acknowledgement,
+  'escalation-request': {
+    fingerprint: '00000000000000ff',
+    step: 'ops/call/backup:运维',
+    firedBeforeMs: NOW_MS,
+    acknowledgements: [],
+    digest: '5f0d4c559d0e3f6a',
+    by: 'Zoë',
+    atMs: END_MS - 5 * 86_400_000,
+  } satisfies EscalationRequest,
   'escalation-clocks': {
     group: '9f2c4e0d7a1b3c5e9f2c4e0d7a1b3c5e',
     changedAtMs: NOW_MS,

@@ -1,4 +1,5 @@
 import type { TestFileRunner } from '../cli/config-test.ts';
+import type { Replayer } from '../cli/replay/replayer.ts';
 import { runServe } from './options/serve-command.ts';
 
 type ServerCommand = (
@@ -18,4 +19,9 @@ export function serverCommand(started?: () => void): ServerCommand {
 /** The core of `tocsin test`. It needs all of the server's modules, so it shares their bundle and code cache. */
 export async function testFileRunner(): Promise<TestFileRunner> {
   return (await import('./config-test/run-test-file.ts')).runTestFile;
+}
+
+/** The core of `tocsin replay compare`, which shares the bundle for the same reason. */
+export async function replayer(): Promise<Replayer> {
+  return (await import('./replay/replay.ts')).replay;
 }

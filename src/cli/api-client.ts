@@ -26,6 +26,16 @@ export const CLIENT_FLAGS = {
   },
 } as const satisfies Flags;
 
+/** What differs between the servers that commands call. */
+export interface ServerKind {
+  readonly name: string;
+  readonly urlFlag: string;
+  /** The field of an error response that has the message. */
+  readonly errorField: string;
+}
+
+const TOCSIN: ServerKind = { name: 'Tocsin', urlFlag: '--alertmanager.url', errorField: 'message' };
+
 /** Calls the JSON API of a running server. */
 export interface ApiClient {
   /** `path` is relative to the server URL. @throws CodedError with the server's error message */
@@ -37,37 +47,39 @@ export async function withClient<T>(
   flags: FlagValues<typeof CLIENT_FLAGS>,
   context: CommandContext,
   use: (client: ApiClient) => Promise<T>,
+  server = TOCSIN,
 ): Promise<T> {
-  const url = parseServerUrl(flags['alertmanager.url']);
-  const authorization = await authorizationOf(url, flags['token-file']);
+  const url = parseServerUrl(flags['alertmanager.url'], server);
+  const authorization = await authorizationOf(url, flags['token-file'], server);
   const configFile = flags['http.config.file'];
   if (configFile === '') throw new UsageError('--http.config.file requires a value');
   const http = await context.openHttpClient(configFile);
   try {
-    return await use(createClient(url, authorization, http.fetch));
+    return await use(createClient(url, authorization, http.fetch, server));
   } finally {
     await http.close();
   }
 }
 
-function parseServerUrl(text: string): URL {
+function parseServerUrl(text: string, { urlFlag }: ServerKind): URL {
   const url = URL.parse(text);
   if (url === null || !/^https?:$/.test(url.protocol))
-    throw new UsageError('invalid --alertmanager.url: expected an http:// or https:// URL');
+    throw new UsageError(`invalid ${urlFlag}: expected an http:// or https:// URL`);
   return url;
 }
 
-/** Credentials on the command line take precedence over the environment. */
+/** Credentials on the command line take precedence over the environment, whose token is sent only to Tocsin. */
 async function authorizationOf(
   url: URL,
   tokenFile: string | undefined,
+  server: ServerKind,
 ): Promise<string | undefined> {
   if (tokenFile === '') throw new UsageError('--token-file requires a value');
   if (tokenFile !== undefined) return bearerHeader(await readTextFile(tokenFile), tokenFile);
   const credentials = `${decodeURIComponent(url.username)}:${decodeURIComponent(url.password)}`;
   if (credentials !== ':') return `Basic ${Buffer.from(credentials).toString('base64')}`;
   const token = processEnvironment()['TOCSIN_TOKEN'];
-  return token ? bearerHeader(token, '$TOCSIN_TOKEN') : undefined;
+  return token && server === TOCSIN ? bearerHeader(token, '$TOCSIN_TOKEN') : undefined;
 }
 
 /** Validates the token, because the error for an invalid header would print it. */
@@ -77,7 +89,12 @@ function bearerHeader(text: string, origin: string): string {
   throw new UsageError(`invalid token in ${origin}: expected printable ASCII without spaces`);
 }
 
-function createClient(url: URL, authorization: string | undefined, send: typeof fetch): ApiClient {
+function createClient(
+  url: URL,
+  authorization: string | undefined,
+  send: typeof fetch,
+  server: ServerKind,
+): ApiClient {
   return {
     request: async (method, path, body) => {
       const target = new URL(`${url.pathname.replace(/\/+$/, '')}${path}`, url);
@@ -94,28 +111,33 @@ function createClient(url: URL, authorization: string | undefined, send: typeof 
       }).catch((error: unknown) => {
         // The server's URL is no secret, so the message names it instead.
         const cause = messageOf(error).replace(/^\w+ "<redacted>": /, '');
-        const message = `request to ${target.origin} failed: ${cause}; check --alertmanager.url`;
+        const message = `request to ${target.origin} failed: ${cause}; check ${server.urlFlag}`;
         throw new CodedError('unreachable', message);
       });
-      return readResponse(response);
+      return readResponse(response, server);
     },
   };
 }
 
-async function readResponse(response: Response): Promise<unknown> {
+async function readResponse(response: Response, server: ServerKind): Promise<unknown> {
   const text = await response.text();
   const json = tryParseJson(text);
   if (response.ok && (json !== undefined || text === '')) return json;
-  const message = (json as { readonly message?: unknown } | undefined)?.message ?? json;
-  throw responseError(response.status, typeof message === 'string' ? message : undefined);
+  const message =
+    (json as Readonly<Record<string, unknown>> | undefined)?.[server.errorField] ?? json;
+  throw responseError(response.status, typeof message === 'string' ? message : undefined, server);
 }
 
 /** The error for an unusable response. Without a message from the server, it suggests a fix. */
-export function responseError(status: number, message?: string): CodedError {
+export function responseError(
+  status: number,
+  message?: string,
+  { name, urlFlag } = TOCSIN,
+): CodedError {
   const hint =
     status === 401
-      ? 'provide credentials in --token-file, --alertmanager.url or --http.config.file'
-      : 'check that --alertmanager.url points to Tocsin and includes the route prefix';
+      ? `provide credentials in --token-file, ${urlFlag} or --http.config.file`
+      : `check that ${urlFlag} points to ${name} and includes the route prefix`;
   return new CodedError(
     status === 404 ? NOT_FOUND : 'rejected',
     `server returned ${status}: ${message ?? hint}`,

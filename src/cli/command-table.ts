@@ -7,6 +7,8 @@ export type CommandTable = Readonly<Record<string, () => Promise<Command>>>;
 export const COMMANDS: CommandTable = {
   'check-config': async () => (await import('./commands/check-config.ts')).checkConfig(),
   test: async () => (await import('./commands/test.ts')).testCommand,
+  'replay record': async () => (await import('./commands/replay-record.ts')).replayRecord,
+  'replay compare': async () => (await import('./commands/replay-compare.ts')).replayCompare,
   explain: async () => (await import('./commands/explain.ts')).explain,
   'alert add': async () => (await import('./commands/alert-add.ts')).alertAdd,
   'alert query': async () => (await import('./commands/alert-query.ts')).alertQuery,
@@ -17,6 +19,8 @@ export const COMMANDS: CommandTable = {
   'silence import': async () => (await import('./commands/silence-import.ts')).silenceImport,
   ack: async () => (await import('./commands/ack.ts')).ack,
   acks: async () => (await import('./commands/acks.ts')).acks,
+  escalate: async () => (await import('./commands/escalate.ts')).escalate,
+  page: async () => (await import('./commands/page.ts')).page,
   'on-call show': async () => (await import('./commands/on-call.ts')).onCallShow,
   'on-call override': async () => (await import('./commands/on-call.ts')).onCallOverride,
   'on-call swap': async () => (await import('./commands/on-call.ts')).onCallSwap,

@@ -1,6 +1,7 @@
 import type { TestFileRunner } from './config-test.ts';
 import type { HttpClient } from './http-client.ts';
 import type { CliIo } from './io.ts';
+import type { Replayer } from './replay/replayer.ts';
 import type { StateCopier } from './state-copy.ts';
 
 /** The dependencies of commands, supplied by main.ts or by a test. */
@@ -12,6 +13,7 @@ export interface CommandContext {
   readonly runServer: (args: readonly string[]) => Promise<number>;
   readonly copyState: StateCopier;
   readonly runTestFile: TestFileRunner;
+  readonly replay: Replayer;
 }
 
 /** Declares a flag. Its key in `Flags` is its name without the leading hyphens. */

@@ -4,4 +4,6 @@ export interface CliIo {
   err(text: string): void;
   /** Whether the reader of standard output has gone, as `head` does. */
   isClosed?(): boolean;
+  /** Whether standard error is a terminal. */
+  isTerminal?(): boolean;
 }

@@ -8,7 +8,7 @@ import { parseTimeRange } from './times.ts';
 import { type ClusterResponse, warnOfUnavailablePeers } from './unavailable-peers.ts';
 
 /** The server's maximum page size. */
-const PAGE_SIZE = 500;
+export const PAGE_SIZE = 500;
 
 /** The flags of commands that list past events. */
 export const LISTING_FLAGS = {

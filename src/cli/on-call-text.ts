@@ -2,19 +2,30 @@ import { toTimestamp } from '../base/time-format.ts';
 import { parseTimestamp } from '../base/timestamp.ts';
 import { localTimeOf } from '../base/zones/local-time.ts';
 import type { Location } from '../base/zones/location.ts';
-import type { OverrideView, ScheduleView, ShiftView } from '../contract/schedules.ts';
+import type {
+  OverrideView,
+  ScheduleView,
+  ShiftCheckView,
+  ShiftView,
+} from '../contract/schedules.ts';
 import { printable } from './text.ts';
 import { localTime } from './times.ts';
 
-/** A summary line, then one line per override. */
+/** A summary line, then one line per override and check. */
 export function formatSchedule(schedule: ScheduleView): string {
-  const { name, until, next, overrides } = schedule;
+  const { name, until, next, overrides, checks = [] } = schedule;
   const summary = [
     `${name}: ${formatMember(schedule)}`,
     ...(until === undefined ? [] : [` until ${localTime(until)}`]),
     ...(next === undefined ? [] : [`, backup ${next}`]),
   ].join('');
-  const lines = overrides.map((each) => `  ${printable(formatOverride(each))}\n`);
+  const lines = [
+    ...overrides.map(formatOverride),
+    ...checks.map(
+      ({ member, startsAt, check }) =>
+        `shift of ${member} from ${localTime(startsAt)}: ${formatCheck(check)}`,
+    ),
+  ].map((line) => `  ${printable(line)}\n`);
   return `${printable(summary)}\n${lines.join('')}`;
 }
 
@@ -49,7 +60,14 @@ export function formatShift(shift: ShiftView): string {
   const backups = (shift.backups ?? []).map(({ startsAt, member = 'nobody' }, index) =>
     index === 0 ? `backup ${member}` : `then ${member} from ${localTime(startsAt)}`,
   );
-  return `${start}  ${end}  ${printable([formatMember(shift), ...backups].join(', '))}\n`;
+  const checks = shift.check === undefined ? [] : [formatCheck(shift.check)];
+  return `${start}  ${end}  ${printable([formatMember(shift), ...backups, ...checks].join(', '))}\n`;
+}
+
+function formatCheck({ status, deadline, confirmation }: ShiftCheckView): string {
+  if (confirmation !== undefined)
+    return `confirmed by ${confirmation.by} (${confirmation.via}) at ${localTime(confirmation.at)}`;
+  return `check ${status === 'overdue' ? 'overdue since' : 'pending until'} ${localTime(deadline)}`;
 }
 
 function formatPeriod({ startsAt, endsAt }: OverrideView): string {

@@ -61,6 +61,10 @@ export function localRfc3339(timestamp: string): string {
   return `${date}T${time}${fraction}${offset === '+00:00' ? 'Z' : offset}`;
 }
 
+export function localTimeZone(): string {
+  return new Intl.DateTimeFormat().resolvedOptions().timeZone;
+}
+
 function parseTime(flag: string, text: string, nowMs: number, afterMs?: number): number {
   const ms = parseClockTime(text, nowMs, afterMs) ?? parseDate(text) ?? parseAgo(text, nowMs);
   if (ms !== undefined && Math.abs(ms) < MAX_MS) return ms;

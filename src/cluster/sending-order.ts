@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import HashRing from 'hashring';
 import { compareBytewise } from '../base/compare.ts';
 import { type ClusterMember, isTocsin } from './membership.ts';
@@ -117,5 +118,7 @@ function sameNames(a: readonly string[], b: readonly string[]): boolean {
 /** Sets the virtual nodes per member, because weights would be rounded differently for each cluster size. */
 function ringOf(names: readonly string[]): HashRing {
   const servers = Object.fromEntries(names.map((name) => [name, { vnodes: VIRTUAL_NODES }]));
-  return new HashRing(servers, 'md5', { 'vnode count': 1, 'max cache size': 1 });
+  // The library's own MD5 creates a stream for each key.
+  const md5 = (key: string): Buffer => hash('md5', key, 'buffer');
+  return new HashRing(servers, md5, { 'vnode count': 1, 'max cache size': 1 });
 }

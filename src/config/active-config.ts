@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../base/clock.ts';
 import type { Commit, Reloadable } from '../base/reloadable.ts';
+import type { Secret } from '../base/secret.ts';
 import { DEFAULT_ACKNOWLEDGE } from '../muting/acknowledgements/schema.ts';
 import type { LoadedConfig } from './config-source.ts';
 import type { ConfigExtensions } from './config.ts';
@@ -14,6 +15,8 @@ export interface Settings {
   readonly extensions: ConfigExtensions | undefined;
   /** The default duration of an acknowledgement; 0 means until its alerts resolve. */
   readonly acknowledgeForMs: number;
+  /** The first key signs; all keys verify. */
+  readonly linkKeys: readonly Secret[];
   /** The configuration as YAML, without secrets. */
   readonly configText: string;
   readonly warnings: readonly ConfigWarning[];
@@ -38,13 +41,14 @@ export class ActiveConfig implements Reloadable<LoadedConfig> {
     return this.#settings?.extensions?.people ?? [];
   }
 
-  prepare({ config, warnings }: LoadedConfig): Commit {
+  prepare({ config, warnings, linkKeys }: LoadedConfig): Commit {
     return () => {
       this.#settings = {
         resolveTimeoutMs: config.global.resolveTimeoutMs,
         timeIntervals: [...config.timeIntervals.keys()],
         extensions: config.extensions,
         acknowledgeForMs: (config.extensions?.acknowledge ?? DEFAULT_ACKNOWLEDGE).forMs,
+        linkKeys,
         configText: config.marshalled,
         warnings,
         loadedAtMs: this.clock.now(),

@@ -17,6 +17,8 @@ import { Relay } from '../receivers/relay/relay.ts';
 import { AcknowledgementEnds } from '../routing/acknowledgement-ends.ts';
 import { AnnouncementsModule } from '../routing/announcements/announcements.module.ts';
 import { Announcer } from '../routing/announcements/announcer.ts';
+import { NoticeDispatcher } from '../routing/notices/notice-dispatcher.ts';
+import { NoticesModule } from '../routing/notices/notices.module.ts';
 import { Handovers } from '../routing/on-call/handovers.ts';
 import { Router } from '../routing/router.ts';
 import { RoutingModule } from '../routing/routing.module.ts';
@@ -41,6 +43,7 @@ const RELOADABLE = [
   EventRecording,
   Router,
   Handovers,
+  NoticeDispatcher,
   AcknowledgementEnds,
   Sources,
   ExpectedAlerts,
@@ -54,6 +57,7 @@ const RELOADABLE = [
     AnnouncementsModule,
     EventRecorderModule,
     ExpectedAlertsModule,
+    NoticesModule,
     PlannedSilencesModule,
     RelayModule,
     RoutingModule,

@@ -4,10 +4,17 @@ import type { Fields, Issue, Report, Schema, Shape } from '../base/schema/schema
 import { readYaml } from '../base/yaml/document.ts';
 import { createMatcherParser } from '../labels/matcher-parser.ts';
 import type { MatcherMode, MatcherParser } from '../labels/matcher-parser.ts';
+import { checkLinkKey } from '../receivers/calls/check-link-key.ts';
 import { followUpWarnings } from '../receivers/check-follow-ups.ts';
 import { definedReceivers } from '../receivers/defined-receivers.ts';
 import { extendReceivers } from '../receivers/extend-receivers.ts';
-import { checkOnCall, onCallWarnings, withoutFormerMembers } from '../routing/on-call/check.ts';
+import { checkNotices, noticeWarnings } from '../routing/notices/check.ts';
+import {
+  checkCalendarFeeds,
+  checkOnCall,
+  onCallWarnings,
+  withoutFormerMembers,
+} from '../routing/on-call/check.ts';
 import { checkSteps, missingFieldWarnings } from '../routing/people/check.ts';
 import { expandContacts } from '../routing/people/contacts.ts';
 import { expandSteps } from '../routing/people/steps.ts';
@@ -94,9 +101,12 @@ export function extendConfig(
     given: values.receivers,
     receivers,
   };
+  checkCalendarFeeds(onCall, report);
   // After another problem, an integration may be missing only because it is invalid.
+  if (issues.length === 0) checkLinkKey(values, contacts, report);
   if (issues.length === 0) checkOnCall(onCall, reportReference);
   if (issues.length === 0) checkSteps(onCall, reportReference);
+  if (issues.length === 0) checkNotices(onCall, reportReference);
   if (issues.length > 0) {
     const problems = issues.map((issue) => locator.problem(issue));
     throw new ConfigError(problems.sort((a, b) => a.line - b.line || a.column - b.column));
@@ -108,6 +118,7 @@ export function extendConfig(
     })),
     ...onCallWarnings(onCall),
     ...missingFieldWarnings(onCall),
+    ...noticeWarnings(onCall),
   ].map((warning) => locator.warning(warning));
   return {
     config: { ...config, receivers, extensions },

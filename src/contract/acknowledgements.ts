@@ -75,6 +75,9 @@ export const acknowledgedAlertSchema = model(
   () => ({
     fingerprint: string(),
     labels: labels(),
+    summary: optional(string(), 'As in `AlertView`.'),
+    object: optional(string(), 'As in `AlertView`.'),
+    reporterLabels: optional(array(string()), 'As in `AlertView`.'),
     startsAt: timestamp(),
   }),
 );

@@ -39,6 +39,7 @@ export const alertViewSchema = model(
       string(),
       'The annotation that names the affected object, or else the summary.',
     ),
+    object: optional(string(), 'The affected object, such as a pod, node or volume.'),
     reporterLabels: optional(
       array(string()),
       'Names of the labels that describe the exporter instead of the affected object.',

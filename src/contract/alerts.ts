@@ -49,6 +49,20 @@ export const groupReceiverSchema = model(
 );
 export type GroupReceiver = Infer<typeof groupReceiverSchema>;
 
+export const unansweredPageSchema = model(
+  'UnansweredPage',
+  'Unmuted alerts whose escalation steps or rules wait for an acknowledgement.',
+  () => ({
+    since: timestamp('When the first of them started firing, or its last acknowledgement ended.'),
+    alerts: integer(),
+    paged: array(
+      z.object(recipientFields()),
+      'The recipients in the escalation that have been notified since, in step order.',
+    ),
+  }),
+);
+export type UnansweredPage = Infer<typeof unansweredPageSchema>;
+
 export const notifiedGroupSchema = model(
   'NotifiedGroup',
   'The aggregation group behind a group in a list.',
@@ -101,6 +115,7 @@ export const alertGroupSchema = model(
       'The silence of the first silenced alert.',
     ),
     acknowledged: optional(array(acknowledgedBySchema), 'Newest first.'),
+    unanswered: optional(unansweredPageSchema),
     receivers: array(groupReceiverSchema, 'Receivers of the unmuted alerts, in route order.'),
     followUps: optional(array(followUpViewSchema), 'Pending escalations, earliest first.'),
     alerts: array(
@@ -144,6 +159,7 @@ export const alertDetailSchema = model(
     updatedAt: timestamp(),
     endsAt: timestamp('When the alert resolves unless it is sent again.'),
     endsByTimeout: boolean('Whether `endsAt` comes from `resolve_timeout`.'),
+    unanswered: optional(unansweredPageSchema),
     groups: array(groupStatusSchema),
     silences: array(silenceViewSchema, 'At most 20.'),
     inhibitors: array(alertViewSchema, 'At most 20.'),

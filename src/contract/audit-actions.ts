@@ -13,6 +13,9 @@ export const AUDIT_ACTIONS = [
   'override created',
   'override changed',
   'override deleted',
+  'shift confirmed',
+  'alert escalated',
+  'team paged',
 ] as const;
 export type AuditAction = (typeof AUDIT_ACTIONS)[number];
 

@@ -1,5 +1,6 @@
 import { AUDIT_ACTIONS } from './audit-actions.ts';
 import { ACKNOWLEDGEMENT_CHANNELS, matcherViewSchema, unavailablePeersSchema } from './common.ts';
+import { recipientSchema } from './incident-actions.ts';
 import {
   array,
   flag,
@@ -31,12 +32,10 @@ export const auditedStateSchema = model(
     note: optional(string(), 'The note that was added to an acknowledgement.'),
     hash: optional(string(), 'The value of `alertmanager_config_hash`.'),
     extensionsHash: optional(string(), 'The value of `tocsin_config_extensions_hash`.'),
-    labels: optional(
-      labels(),
-      'The source of an expected alert, or the labels of a resolved alert.',
-    ),
+    labels: optional(labels(), 'The source of an expected alert, or the labels of an alert.'),
+    recipients: optional(array(recipientSchema), 'Whom an escalation or a page was for.'),
     override: optional(string(), 'The ID of an override.'),
-    member: optional(string(), 'The member that it puts on call.'),
+    member: optional(string(), 'The member that it puts on call, or whose shift was confirmed.'),
     replaces: optional(string(), 'The absent person whom the member replaces.'),
     error: optional(string(), 'Why a reload or test notification failed.'),
   }),

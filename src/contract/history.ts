@@ -33,6 +33,7 @@ export const escalationCauseSchema = model(
     from: string('The previous receiver.'),
     unless: oneOf(['acknowledged', 'delivered'], 'The condition that was not met in time.'),
     afterMs: integer(),
+    requestedBy: optional(string(), 'The user who escalated without waiting for `afterMs`.'),
   }),
 );
 export type EscalationCause = Infer<typeof escalationCauseSchema>;
@@ -67,7 +68,7 @@ export const integrationOutcomeSchema = model(
     ...personFields(),
     reason: oneOf(
       NOTIFY_REASONS,
-      '`none`: nothing to send. `held`: a replica that started in the last 5 minutes delays a resolved notification, because peers reported more firing alerts than it has received.',
+      '`repeat interval elapsed`: also when a handover or the end of an acknowledgement restarts paging. `none`: nothing to send. `held`: a replica that started in the last 5 minutes delays a resolved notification, because peers reported more firing alerts than it has received.',
     ),
     kind: oneOf(
       ['skipped', 'settled elsewhere', 'sent', 'unwanted', 'failed'],
@@ -94,6 +95,7 @@ export const flushAlertSchema = model('FlushAlert', 'An alert at the time of a f
   status: oneOf(['firing', 'resolved']),
   labels: labels(),
   summary: optional(string(), 'As in `AlertView`.'),
+  object: optional(string(), 'As in `AlertView`.'),
   reporterLabels: optional(array(string()), 'As in `AlertView`.'),
 }));
 export type FlushAlert = Infer<typeof flushAlertSchema>;

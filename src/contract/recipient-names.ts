@@ -13,6 +13,17 @@ export function recipientName({ receiver, via = receiver, person, method }: Reci
   return method === undefined ? via : `${via} (${method})`;
 }
 
+/** Names each recipient once, with all of a person's methods: `alice (email, call)`. */
+export function recipientNames(recipients: readonly Recipient[]): readonly string[] {
+  const byName = Map.groupBy(recipients, (each) => each.person ?? recipientName(each));
+  return Array.from(byName, ([name, all]) => {
+    const methods = all
+      .filter(({ person }) => person !== undefined)
+      .map(({ receiver, via = receiver, method = via }) => method);
+    return methods.length === 0 ? name : `${name} (${[...new Set(methods)].join(', ')})`;
+  });
+}
+
 /** `alice (call)`, or `webhook[0]` for a receiver's own integration. */
 export function integrationName({ integration, index, person, method }: NamedIntegration): string {
   if (person === undefined) return `${integration}[${index}]`;

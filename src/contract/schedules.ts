@@ -5,7 +5,9 @@ import {
   described,
   flag,
   type Infer,
+  labels,
   model,
+  oneOf,
   optional,
   string,
   timestamp,
@@ -69,6 +71,22 @@ export const swapResponseSchema = model('SwapResponse', 'The result of a swap.',
 }));
 export type SwapResponse = Infer<typeof swapResponseSchema>;
 
+export const shiftCheckViewSchema = model(
+  'ShiftCheckView',
+  'A test page that the member of a shift must confirm. Of several, an overdue one is reported first, then a pending one.',
+  () => ({
+    notice: string('The name of the notice.'),
+    status: oneOf(['pending', 'overdue', 'confirmed']),
+    method: optional(string(), 'The contact method that is tested.'),
+    deadline: timestamp('When an unconfirmed check becomes overdue.'),
+    confirmation: optional(
+      z.object({ by: string(), at: timestamp(), via: oneOf(['link', 'call']) }),
+      'Set if `status` is `confirmed`. `call` is a key press.',
+    ),
+  }),
+);
+export type ShiftCheckView = Infer<typeof shiftCheckViewSchema>;
+
 export const scheduleViewSchema = model('ScheduleView', 'An on-call schedule.', () => ({
   name: string(),
   location: string('The time zone of its rotations.'),
@@ -80,8 +98,13 @@ export const scheduleViewSchema = model('ScheduleView', 'An on-call schedule.', 
   member: optional(string(), 'Who is on call. Omitted in a gap.'),
   unreachable: optional(string(), UNREACHABLE),
   until: optional(timestamp(), 'When `member` changes. Omitted if not within 35 days.'),
+  successor: optional(string(), 'Who is on call from `until`. Omitted if a gap follows.'),
   next: optional(string(), 'The backup. Omitted if there is none, or if they are unreachable.'),
   override: optional(string(), 'The ID of the override that puts `member` on call.'),
+  checks: optional(
+    array(z.object({ member: string(), startsAt: timestamp(), check: shiftCheckViewSchema })),
+    'The current and upcoming shifts whose check has become due, by start time. Omitted if there are none.',
+  ),
   receivers: array(
     z.object({
       receiver: string(),
@@ -94,6 +117,11 @@ export const scheduleViewSchema = model('ScheduleView', 'An on-call schedule.', 
     'The receivers that use the schedule, and whom each notifies. A receiver with `escalation` has one item per step.',
   ),
   overrides: array(overrideViewSchema, 'The current and future overrides, by start time.'),
+  hasFeeds: flag('The schedule has calendar feeds.'),
+  pageLabels: optional(
+    labels(),
+    'The labels of a manual page. Omitted if the team cannot be paged.',
+  ),
   canOverride: boolean('Whether the client may change the overrides.'),
 }));
 export type ScheduleView = Infer<typeof scheduleViewSchema>;
@@ -116,6 +144,7 @@ export const shiftViewSchema = model('ShiftView', 'A shift or a gap of a schedul
     array(z.object({ startsAt: timestamp(), member: optional(string()) })),
     'The backup at the start of the shift, and after each change. Omitted if the shift has none.',
   ),
+  check: optional(shiftCheckViewSchema, 'Omitted until a check of the shift is due.'),
   continues: flag('The shift continues after `endsAt`, the end of the requested period.'),
 }));
 export type ShiftView = Infer<typeof shiftViewSchema>;
@@ -127,3 +156,37 @@ export const shiftsResponseSchema = model('ShiftsResponse', 'The shifts of a sch
   ),
 }));
 export type ShiftsResponse = Infer<typeof shiftsResponseSchema>;
+
+export const dutyChangeSchema = model(
+  'DutyChange',
+  'A period in which a duty changes hands.',
+  () => ({
+    duty: z.enum(['onCall', 'backup']),
+    startsAt: timestamp(),
+    endsAt: timestamp(),
+    before: optional(string(), 'Who has the duty now. Omitted if nobody does.'),
+    after: optional(string(), 'Who would have it. Omitted if nobody would.'),
+  }),
+);
+export type DutyChange = Infer<typeof dutyChangeSchema>;
+
+export const overridePreviewSchema = model('OverridePreview', 'The effect of an override.', () => ({
+  changes: array(dutyChangeSchema, 'The changes during the override, oldest first.'),
+  truncated: flag('Only the first 92 days, or the first 50 changes, are listed.'),
+}));
+export type OverridePreview = Infer<typeof overridePreviewSchema>;
+
+export const feedsResponseSchema = model(
+  'FeedsResponse',
+  'The calendar feeds of a schedule.',
+  () => ({
+    feeds: array(
+      z.object({
+        member: optional(string(), 'Omitted for the feed of the whole schedule.'),
+        url: string('Works without credentials.'),
+      }),
+      'Empty unless the schedule has `calendar: true`.',
+    ),
+  }),
+);
+export type FeedsResponse = Infer<typeof feedsResponseSchema>;

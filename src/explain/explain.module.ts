@@ -10,6 +10,7 @@ import { ExplainService } from './explain.service.ts';
 import { HistoryService } from './history/history.service.ts';
 import { PastAlerts } from './history/past-alerts.ts';
 import { ReviewService } from './review/review.service.ts';
+import { FiringsService } from './timeline/firings.service.ts';
 import { TimelineService } from './timeline/timeline.service.ts';
 
 @Module({
@@ -24,6 +25,7 @@ import { TimelineService } from './timeline/timeline.service.ts';
   providers: [
     AlertLookup,
     ExplainService,
+    FiringsService,
     HistoryService,
     PastAlerts,
     ReviewService,
@@ -32,6 +34,7 @@ import { TimelineService } from './timeline/timeline.service.ts';
   exports: [
     AlertLookup,
     ExplainService,
+    FiringsService,
     HistoryService,
     PastAlerts,
     ReviewService,

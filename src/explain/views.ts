@@ -38,10 +38,11 @@ export function alertView(
 
 export function subjectFields(
   alert: Parameters<typeof subjectOf>[0],
-): Pick<AlertView, 'summary' | 'reporterLabels'> {
-  const { summary, reporterLabels } = subjectOf(alert);
+): Pick<AlertView, 'summary' | 'object' | 'reporterLabels'> {
+  const { summary, object, reporterLabels } = subjectOf(alert);
   return {
     ...(summary === '' ? {} : { summary }),
+    ...(object === '' ? {} : { object }),
     ...(reporterLabels.length === 0 ? {} : { reporterLabels }),
   };
 }

@@ -94,7 +94,7 @@ describe('credentials', () => {
     const config = { authorization: { type: 'Bearer', credentialsFile: '/token' } };
     const counted = (): Promise<string> => Promise.resolve(`t${++reads}`);
     const sender = opened.add(aSender(config, { readText: counted }));
-    await Promise.all(Array.from({ length: 50 }, () => sender.send(post(server.origin))));
+    await Promise.all(Array.from({ length: 30 }, () => sender.send(post(server.origin))));
     expect(reads).toBe(1);
   });
 

@@ -104,12 +104,49 @@ describe('a request', () => {
     expect(getEventListeners(signal, 'abort')).toEqual([]);
   });
 
-  it('shares a bounded number of connections with a thousand other requests', async () => {
+  it('in a burst reuses the connections of the earlier batch', async () => {
     const server = await startTestServer();
-    const sender = createSender();
-    await Promise.all(Array.from({ length: 1000 }, () => sender.send(post(server.origin))));
-    expect(server.received).toHaveLength(1000);
+    const clock = new ManualClock();
+    const sender = createSender({}, { clock });
+    const responses = Array.from({ length: 64 }, () => sender.send(post(server.origin)));
+    await Promise.all(responses.slice(0, 32));
+    await clock.advance(0);
+    await Promise.all(responses);
+    expect(server.received).toHaveLength(64);
     expect(server.connections()).toBeLessThanOrEqual(32);
+  });
+
+  it('takes the first free connection, and closes its own if no request uses it', async () => {
+    const server = await startTestServer((_request, response) => {
+      response.setHeader('connection', server.received.length === 1 ? 'keep-alive' : 'close').end();
+    });
+    const slow = Promise.withResolvers<string[]>();
+    const lookups = [Promise.resolve(['127.0.0.1'])];
+    const clock = new ManualClock();
+    const sender = createSender(
+      {},
+      { clock, resolver: { addresses: () => lookups.pop() ?? slow.promise } },
+    );
+    await Promise.all([sender.send(post(server.origin)), sender.send(post(server.origin))]);
+    expect(server.connections()).toBe(1);
+
+    slow.resolve(['127.0.0.1']);
+    while (server.connections() < 2) await turns(1);
+    await turns(5);
+    await clock.advance(1000);
+    await server.disconnected();
+  });
+
+  it('fails only with its own connection attempt', async () => {
+    const server = await startTestServer();
+    const slow = Promise.withResolvers<string[]>();
+    const lookups = [slow.promise];
+    const addresses = () => lookups.pop() ?? Promise.reject(new Error('no such host'));
+    const sender = createSender({}, { resolver: { addresses } });
+    const first = sender.send(post(server.origin));
+    await expect(sender.send(post(server.origin))).rejects.toThrow('no such host');
+    slow.resolve(['127.0.0.1']);
+    expect((await first).status).toBe(200);
   });
 
   it('gets another connection after the server has closed an idle one', async () => {

@@ -1,6 +1,7 @@
 import { Agent, type ClientRequestArgs, type IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import type { Clock, Timer } from '../base/clock.ts';
 
 /** How long an idle connection is kept open. */
 export const IDLE_TIMEOUT_MS = 300_000;
@@ -8,40 +9,78 @@ export const IDLE_TIMEOUT_MS = 300_000;
 const MAX_IDLE = 1000;
 /** A connection is closed this long before the server would close it, so that no request is sent just then. */
 const SERVER_TIMEOUT_MARGIN_MS = 1000;
+/** How long a connection is kept before its first request. Servers time that out much sooner than an idle connection. */
+const UNUSED_TIMEOUT_MS = 1000;
+const ROUTE = 'route';
 
 /**
  * An agent for a single route. Each connection keeps one idle timer, whereas Node's `timeout` option replaces the timer
  * for every request.
  */
 export class KeepAliveAgent extends Agent {
+  readonly #clock: Clock;
   readonly #connect: () => Promise<Duplex>;
-  #adopted: Duplex | undefined;
+  /** Open connections that have had no request, so Node does not know them. */
+  readonly #unused = new Map<Duplex, Timer>();
+  /** Starts each request that has no connection yet, oldest first. */
+  readonly #waiting = new Set<() => void>();
 
-  constructor(connect: () => Promise<Duplex>) {
+  constructor(clock: Clock, connect: () => Promise<Duplex>) {
     super({ keepAlive: true, maxFreeSockets: MAX_IDLE });
+    this.#clock = clock;
     this.#connect = connect;
+  }
+
+  /**
+   * Calls `send` once a connection is free; it must start its request synchronously, and not throw. If none is, it opens one, but
+   * takes any other that is free first, as Go does. Node would wait for the new one.
+   */
+  async withConnection<T>(signal: AbortSignal, send: () => Promise<T>): Promise<T> {
+    signal.throwIfAborted();
+    if (this.#hasFreeConnection()) return send();
+    const { promise, resolve, reject } = Promise.withResolvers<T>();
+    const dequeue = (): boolean => {
+      signal.removeEventListener('abort', abort);
+      return this.#waiting.delete(start);
+    };
+    const start = (): void => {
+      if (dequeue()) resolve(send());
+    };
+    const fail = (error: unknown): void => {
+      if (dequeue()) reject(error);
+    };
+    const abort = (): void => fail(signal.reason);
+    signal.addEventListener('abort', abort);
+    this.#waiting.add(start);
+    this.#connect().then((socket) => {
+      this.adopt(socket);
+      start();
+      this.#startWaiting();
+    }, fail);
+    return promise;
   }
 
   /** Uses an open connection for the next request that needs one. */
   adopt(socket: Duplex): void {
-    this.#adopted = socket;
+    const timer = this.#clock.after(UNUSED_TIMEOUT_MS, () => this.#take(socket).destroy());
+    this.#unused.set(socket, timer);
   }
 
-  /** Called by Node when no connection is free. */
+  /** Called by Node when none of its connections is free. */
   override createConnection(
     _options: ClientRequestArgs,
     callback?: (error: Error | null, socket: Duplex) => void,
   ): undefined {
-    const adopted = this.#adopted;
-    this.#adopted = undefined;
-    (adopted?.writable === true ? Promise.resolve(adopted) : this.#connect()).then(
+    const unused = [...this.#unused.keys()].find(isOpen);
+    (unused === undefined ? this.#connect() : Promise.resolve(this.#take(unused))).then(
       (socket) => callback?.(null, socket),
       (error: unknown) => callback?.(error as Error, undefined as never),
     );
   }
 
   closeIdle(): void {
-    for (const free of Object.values(this.freeSockets)) free?.forEach((each) => each.destroy());
+    for (const socket of this.freeSockets[ROUTE] ?? []) socket.destroy();
+    for (const socket of this.#unused.keys()) this.#take(socket).destroy();
   }
 
   /** Closes connections as they become idle. */
@@ -51,7 +90,7 @@ export class KeepAliveAgent extends Agent {
   }
 
   override destroy(): void {
-    this.#adopted?.destroy();
+    this.closeIdle();
     super.destroy();
   }
 
@@ -63,14 +102,37 @@ export class KeepAliveAgent extends Agent {
 
   override keepSocketAlive(socket: Socket): boolean {
     socket.unref();
-    // A connection without a response, whose request was aborted while it was connecting.
+    // A connection without a response, whose request was aborted before it was sent.
     if (socket.timeout === undefined) socket.setTimeout(IDLE_TIMEOUT_MS);
+    // Node lists the connection as free after this call.
+    if (this.#waiting.size > 0) queueMicrotask(() => this.#startWaiting());
     return socket.timeout !== 0;
   }
 
   override getName(): string {
-    return 'route';
+    return ROUTE;
   }
+
+  #hasFreeConnection(): boolean {
+    return this.freeSockets[ROUTE]?.some(isOpen) === true || [...this.#unused.keys()].some(isOpen);
+  }
+
+  #startWaiting(): void {
+    for (const start of this.#waiting) {
+      if (!this.#hasFreeConnection()) return;
+      start();
+    }
+  }
+
+  #take(unused: Duplex): Duplex {
+    this.#unused.get(unused)?.cancel();
+    this.#unused.delete(unused);
+    return unused;
+  }
+}
+
+function isOpen(socket: Duplex): boolean {
+  return socket.writable;
 }
 
 /** 0 if the `Keep-Alive` header leaves no time to reuse the connection. */

@@ -143,6 +143,19 @@ describe('TLS', () => {
     expect(connection(modern).getProtocol()).toBe('TLSv1.2');
   });
 
+  it.each([
+    'X25519MLKEM768',
+    'SecP256r1MLKEM768',
+    'SecP384r1MLKEM1024',
+    'X25519',
+    'P-256',
+    'P-384',
+    'P-521',
+  ])('connects to a server whose only key exchange group is %s', async (ecdhCurve) => {
+    const server = await startTestServer({ ecdhCurve });
+    expect((await sending(trusting).send(post(server.origin))).status).toBe(200);
+  });
+
   it('reloads changed certificate files', async () => {
     const names: unknown[] = [];
     const respond: Responder = (_request, response) => {

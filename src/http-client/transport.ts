@@ -9,7 +9,7 @@ import {
 } from './http-sender.ts';
 import { Http2Pool } from './http2-pool.ts';
 import { KeepAliveAgent } from './keep-alive-agent.ts';
-import { RequestLimiter } from './request-limiter.ts';
+import { RequestPacer } from './request-pacer.ts';
 import { ResponseReader, StaleConnectionError, type WireRequest } from './response-reader.ts';
 import { connectRoute, type Route, type RouteOptions } from './route.ts';
 import type { Target } from './targets.ts';
@@ -65,10 +65,10 @@ export class Transport {
 class Connections {
   readonly #route: Route;
   readonly #options: TransportOptions;
-  readonly #limiter: RequestLimiter;
+  readonly #pacer: RequestPacer;
   readonly #reader = new ResponseReader();
   readonly #closing = new AbortController();
-  readonly #http1 = new KeepAliveAgent(() => this.#connect(['http/1.1']));
+  readonly #http1: KeepAliveAgent;
   readonly #http2: Http2Pool | undefined;
   /** The host name that is being resolved, if any. */
   #resolving: string | undefined;
@@ -76,7 +76,8 @@ class Connections {
   constructor(route: Route, options: TransportOptions) {
     this.#route = route;
     this.#options = options;
-    this.#limiter = new RequestLimiter(options.clock);
+    this.#pacer = new RequestPacer(options.clock);
+    this.#http1 = new KeepAliveAgent(options.clock, () => this.#connect(['http/1.1']));
     // Proxies are always contacted over HTTP/1.1.
     if (!options.allowHttp2 || route.kind === 'forward' || !route.origin.startsWith('https:'))
       return;
@@ -110,9 +111,8 @@ class Connections {
       };
     };
     try {
-      return await this.#limiter.run(
-        signal,
-        async () => (await this.#http2?.send(request, signal)) ?? this.#sendHttp1(request),
+      return await this.#pacer.run(
+        async () => (await this.#http2?.send(request, signal)) ?? this.#sendHttp1(request, signal),
       );
     } catch (error) {
       throw signal.aborted && this.#resolving !== undefined
@@ -134,11 +134,16 @@ class Connections {
   }
 
   /** Repeats a request once if it crossed the server's close of an idle connection. */
-  async #sendHttp1(request: () => WireRequest): Promise<HttpResponse> {
+  async #sendHttp1(request: () => WireRequest, signal: AbortSignal): Promise<HttpResponse> {
     const { clock } = this.#options;
-    const sentMs = clock.monotonic();
+    let sentMs = 0;
+    const send = (): Promise<HttpResponse> =>
+      this.#http1.withConnection(signal, async () => {
+        sentMs = clock.monotonic();
+        return this.#reader.requestHttp1(this.#http1, request());
+      });
     try {
-      return await this.#reader.requestHttp1(this.#http1, request());
+      return await send();
     } catch (error) {
       if (
         !(error instanceof StaleConnectionError) ||
@@ -146,9 +151,7 @@ class Connections {
       )
         throw error;
       this.#http1.closeIdle();
-      const response = await this.#reader
-        .requestHttp1(this.#http1, request())
-        .catch(() => undefined);
+      const response = await send().catch(() => undefined);
       // The first request may have arrived after all, which a failure of the second must not hide.
       if (response === undefined || response.status >= 400) throw error;
       return response;

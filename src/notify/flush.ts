@@ -5,7 +5,13 @@ import type { LabelSet } from '../labels/label-set.ts';
 import type { Pairs } from '../labels/pairs.ts';
 import type { EscalationCondition } from './escalation-rule.ts';
 import type { FlushTrace } from './flush-trace.ts';
-import type { FailureReason, FlushedAlert, Integration, NotificationReason } from './notifier.ts';
+import type {
+  FailureReason,
+  FlushedAlert,
+  Integration,
+  NotificationReason,
+  Responders,
+} from './notifier.ts';
 
 /** The route options that the pipeline needs. */
 export interface FlushRoute {
@@ -52,6 +58,7 @@ export interface Flush {
   readonly restartedAtMs?: (alert: Alert) => number;
   /** Whether the alert's escalation has restarted, and has not reached this escalation group again. */
   readonly awaitsTurn?: (alert: Alert) => boolean;
+  readonly responders?: Responders;
   /** Receives the content and outcome of each attempt. */
   readonly trace?: FlushTrace;
 }
@@ -72,6 +79,7 @@ export interface EscalationCause {
   readonly from: string;
   readonly unless: EscalationCondition;
   readonly afterMs: number;
+  readonly requestedBy?: string;
 }
 
 /** Alerts that were due but could not be sent, by integration (`receiver/webhook[0]`). */

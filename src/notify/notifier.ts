@@ -21,9 +21,20 @@ export interface FlushedAlert {
 /** State that an integration stores per group in the notification log. A bigint is an int64. */
 export type ReceiverData = ReadonlyMap<string, string | bigint | number>;
 
+/** Looks up the people behind an alert, for generated texts. */
+export interface Responders {
+  /** Who was notified of the current firing since its last acknowledgement ended, according to the notification log. */
+  paged(alert: Alert): readonly string[];
+  /** The recipient of the first escalation step of each of the alert's teams, such as `alice (platform)`. */
+  onCall(alert: Alert): readonly string[];
+}
+
 /** The input of a `Notifier`. */
 export interface Notification {
   readonly receiver: string;
+  /** Set if the integration belongs to a person. */
+  readonly person?: string | undefined;
+  readonly responders?: Responders | undefined;
   readonly groupKey: string;
   readonly groupLabels: Pairs;
   readonly routeLabels: Pairs;

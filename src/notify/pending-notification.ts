@@ -1,6 +1,7 @@
 import {
   type FlushedAlert,
   type Integration,
+  integrationMemberOf,
   type MuteAction,
   nameOf,
   type Notification,
@@ -100,6 +101,8 @@ export function notificationOf(pending: PendingNotification): Notification {
     target.integration.sendResolved || status === 'firing';
   return {
     receiver: flush.route.receiver,
+    person: integrationMemberOf(target.integration.name),
+    responders: flush.responders,
     groupKey: flush.groupKey,
     groupLabels: flush.groupLabels,
     routeLabels: flush.routeLabels,

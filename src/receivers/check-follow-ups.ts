@@ -11,7 +11,12 @@ import type { GivenReceiver, ReceiverConfig } from './schema.ts';
 type Path = readonly (string | number)[];
 
 /** Services with their own escalation, whose acknowledgements do not sync to Tocsin. */
-const PAGING_KINDS: readonly ReceiverKind[] = ['pagerduty', 'opsgenie', 'victorops', 'incidentio'];
+export const PAGING_KINDS: readonly ReceiverKind[] = [
+  'pagerduty',
+  'opsgenie',
+  'victorops',
+  'incidentio',
+];
 
 /** A warning about valid follow-ups. `path` is relative to `receivers`. */
 interface FollowUpWarning {
@@ -39,7 +44,7 @@ export function checkFollowUps(
 }
 
 export function checkIntervals(
-  rule: Omit<EscalationRule, 'receiver'>,
+  rule: Pick<EscalationRule, 'muteTimeIntervals' | 'activeTimeIntervals'>,
   known: MainNames['timeIntervals'],
   usedIn: string,
   report: Report,

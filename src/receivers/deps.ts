@@ -1,6 +1,7 @@
 import type { Clock } from '../base/clock.ts';
 import type { Random } from '../base/random.ts';
 import type { TimeSlices } from '../base/time-slices.ts';
+import type { CallDeps } from './calls/call.ts';
 import type { Deliveries } from './kinds/email/deliveries.ts';
 import type { SmtpConfig, SmtpSender } from './kinds/email/smtp-sender.ts';
 import type { ReadText } from '../http-client/file-texts.ts';
@@ -27,6 +28,7 @@ export interface ReceiverDeps {
   /** `--web.external-url`, without a trailing slash. */
   readonly externalUrl: string;
   readonly templating: Templating;
+  readonly calls: CallDeps;
   readonly readYaml: ReadYaml;
   /** Supplies cloud credentials. */
   readonly environment: Readonly<Record<string, string | undefined>>;

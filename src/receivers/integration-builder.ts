@@ -4,6 +4,7 @@ import { Flags } from '../base/flags/flags.ts';
 import { Logger } from '../base/logger.ts';
 import { TimeSlices } from '../base/time-slices.ts';
 import { HttpClients } from '../http-client/http-clients.ts';
+import { AnswerLinks } from '../muting/acknowledgements/answer-links.ts';
 import { AckLinks } from '../muting/acknowledgements/links.ts';
 import { withDigestAckLink } from '../muting/acknowledgements/with-ack-link.ts';
 import { type Integration, type Notifier, withNotify } from '../notify/notifier.ts';
@@ -11,6 +12,7 @@ import { NotifyMetrics } from '../notify/notify.metrics.ts';
 import { tracedIntegrations, tracedSender } from '../notify/traced.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
 import type { TemplateLibrary } from '../templates/template-library.ts';
+import type { SpokenLanguage } from './calls/phrases.ts';
 import { createReceiverDeps } from './create-receiver-deps.ts';
 import type { ReceiverDeps } from './deps.ts';
 import { RECEIVER_KINDS } from './kinds.ts';
@@ -25,7 +27,12 @@ type TextOptions = ConstructorParameters<typeof NotificationTexts>[0];
 
 /** The part of a loaded configuration that integrations are built from. */
 export interface ReceiversConfig {
-  readonly config: { readonly receivers: readonly ReceiverConfig[]; readonly tracing: unknown };
+  readonly config: {
+    readonly receivers: readonly ReceiverConfig[];
+    readonly tracing: unknown;
+    readonly extensions?:
+      { readonly page?: { readonly language: SpokenLanguage | undefined } | undefined } | undefined;
+  };
   readonly library: TemplateLibrary;
   /** Where a template's text stands in the configuration, for error messages. */
   readonly locateTemplate: TextOptions['locateTemplate'];
@@ -34,11 +41,12 @@ export interface ReceiversConfig {
 /** Builds the integrations of each configuration on the connections and metrics that they all share. */
 @Injectable()
 export class IntegrationBuilder {
-  readonly #shared: Omit<ReceiverDeps, 'templating'>;
+  readonly #shared: Omit<ReceiverDeps, 'templating' | 'calls'>;
   readonly #texts: Omit<TextOptions, 'library' | 'locateTemplate'>;
 
   constructor(
     private readonly links: AckLinks,
+    private readonly answerLinks: AnswerLinks,
     private readonly tracing: Tracing,
     private readonly adapter: NotifierAdapter,
     http: HttpClients,
@@ -73,6 +81,7 @@ export class IntegrationBuilder {
       {
         ...this.#shared,
         templating: new NotificationTexts({ ...this.#texts, library, locateTemplate }),
+        calls: { language: config.extensions?.page?.language ?? 'en', links: this.answerLinks },
         createHttpSender: (httpConfig) => {
           const sender = this.#shared.createHttpSender(httpConfig);
           return isTraced ? tracedSender(this.tracing, sender) : sender;

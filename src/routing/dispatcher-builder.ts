@@ -18,6 +18,7 @@ import { DispatchMetrics } from './dispatch/dispatch.metrics.ts';
 import type { FlushHandler, ReconcileDeps } from './dispatch/dispatcher-options.ts';
 import { Dispatcher } from './dispatch/dispatcher.ts';
 import { ClockRecords } from './dispatch/escalation/clock-records.ts';
+import { EscalationRequests } from './dispatch/escalation/escalation-requests.ts';
 import type { EscalationDeps } from './dispatch/escalation/deps.ts';
 import type { EscalationRoutes } from './dispatch/escalation/escalation-routes.ts';
 import type { RenderRouteLabels } from './dispatch/route-labels.ts';
@@ -51,6 +52,7 @@ export class DispatcherBuilder {
     private readonly journal: RoutingJournal,
     private readonly acknowledgements: Acknowledgements,
     private readonly clockRecords: ClockRecords,
+    private readonly requests: EscalationRequests,
     private readonly shifts: ShiftTracker,
     private readonly metrics: DispatchMetrics,
     private readonly connection: ClusterConnection,
@@ -100,6 +102,7 @@ export class DispatcherBuilder {
   #escalationDeps({ onCall, muters }: DispatcherDeps): EscalationDeps {
     return {
       clockRecords: this.clockRecords.isEnabled ? this.clockRecords : undefined,
+      requests: this.requests,
       unmuted: (flush) => applyMuters(flush, muters).alerts,
       acknowledged: (alert, nowMs) => this.acknowledgements.of(alert, nowMs) !== undefined,
       restartedAtMs: (alert) => this.acknowledgements.restartedAtMs(alert, this.clock.now()),

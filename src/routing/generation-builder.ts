@@ -27,6 +27,7 @@ import { ShiftTracker } from './on-call/shift-tracker.ts';
 import { Directory, type DirectoryConfig } from './people/directory.ts';
 import { testTargets } from './people/test-targets.ts';
 import { RecipientReader } from './recipient-reader.ts';
+import { respondersOf } from './responders.ts';
 import { RouteTree } from './tree/route.ts';
 import type { GivenRoute } from './tree/schema.ts';
 
@@ -91,8 +92,9 @@ export class GenerationBuilder {
       findAlert: (labels) => this.store.get(labels),
       clock,
     });
+    const responders = respondersOf(() => generation, clock);
     const untraced = async (due: Flush): Promise<FlushReport> => {
-      const flush = { ...onCall.assign(due), trace: new FlushTrace() };
+      const flush = { ...onCall.assign(due), responders, trace: new FlushTrace() };
       const person =
         flush.onCall?.member ?? new RecipientReader(generation).stepOf(due.route.receiver)?.person;
       this.#flushesInProgress.add(flush);

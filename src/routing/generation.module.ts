@@ -11,6 +11,7 @@ import { StateModule } from '../state/state.module.ts';
 import { TracingModule } from '../telemetry/tracing/tracing.module.ts';
 import { DispatchMetrics } from './dispatch/dispatch.metrics.ts';
 import { ClockRecords } from './dispatch/escalation/clock-records.ts';
+import { EscalationRequests } from './dispatch/escalation/escalation-requests.ts';
 import { DispatcherBuilder } from './dispatcher-builder.ts';
 import { GenerationBuilder } from './generation-builder.ts';
 import { MuterBuilder } from './muter-builder.ts';
@@ -36,6 +37,7 @@ import { RoutingJournal } from './routing-journal.ts';
     DispatchMetrics,
     RoutingJournal,
     ClockRecords,
+    EscalationRequests,
     Overrides,
     ShiftTracker,
     MuterBuilder,
@@ -44,6 +46,7 @@ import { RoutingJournal } from './routing-journal.ts';
   ],
   exports: [
     ClockRecords,
+    EscalationRequests,
     DispatchMetrics,
     GenerationBuilder,
     Overrides,

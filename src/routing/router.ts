@@ -101,6 +101,11 @@ export class Router implements Reloadable<RoutingConfig> {
     await Promise.all(all.map((each) => stopGeneration(each, this.clock, graceMs)));
   }
 
+  /** Records are restored before the first generation, which checks them itself. */
+  checkEscalationRequests(): void {
+    this.#generation?.dispatcher.checkEscalationRequests();
+  }
+
   /** Starts no further flush, without waiting for sends in flight. */
   kill(): void {
     this.generation.dispatcher.stop();

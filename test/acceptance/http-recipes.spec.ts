@@ -28,7 +28,9 @@ const EXPECTED = {
       ['To', '+15555550101'],
       [
         'Twiml',
-        matching('^<Response><Say loop="3">[^<>]+DiskFull[^<>]+Dial[^<>]+</Say></Response>$'),
+        matching(
+          String.raw`^<[^<>]+><Response><Gather numDigits="1" action="${ACK_URL}\?reply=twiml"><Say loop="3">[^<>]+Disk Full[^<>]+Dial[^<>]+</Say></Gather><Say>[^<>]+</Say></Response>$`,
+        ),
       ],
     ],
   },

@@ -4,9 +4,9 @@ import { Engine } from '../../src/app/testing/engine.ts';
 
 /** A file of the example in the manual. */
 function example(name: string): string {
-  const page = readFileSync(new URL('../../docs/guides/escalation.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../docs/reference/escalation.md', import.meta.url), 'utf8');
   const [, text] = new RegExp(`\`\`\`yaml\\n# ${name}\\n(.*?)\`\`\``, 's').exec(page) ?? [];
-  if (text === undefined) throw new Error(`docs/guides/escalation.md has no ${name}`);
+  if (text === undefined) throw new Error(`docs/reference/escalation.md has no ${name}`);
   return text;
 }
 

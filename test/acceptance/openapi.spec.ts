@@ -29,7 +29,7 @@ beforeAll(async () => {
     extensions,
     `
 sources: [{ name: grafana, kind: grafana }]
-schedules: [{ name: db, location: UTC, substitutes: [bob], rotations: [{ start: '2020-01-06T09:00', members: [hook] }] }]
+schedules: [{ name: db, location: UTC, substitutes: [bob], page_labels: { team: db }, rotations: [{ start: '2020-01-06T09:00', members: [hook] }] }]
 `,
   );
   server = await startServer({
@@ -124,6 +124,7 @@ it('documents the responses of every operation', async () => {
     candidates: { alerts: 3 },
   });
   await call('GET /history/review', 200);
+  await call('GET /history/firings', 200);
   await call('GET /alerts/group', 200, { target: `/alerts/group?id=${group?.id}` });
   await call('GET /groups/{id}', 200, { target: `/groups/${group?.id}` });
   await call('GET /labels/values', 200, { target: '/labels/values?search=d' });
@@ -151,6 +152,12 @@ it('documents the responses of every operation', async () => {
       second: { member: 'bob', startsAt: inHours(2), endsAt: inHours(3) },
     },
   });
+  await call('POST /schedules/{name}/overrides/{id}/preview', 200, {
+    target: '/schedules/db/overrides/new/preview',
+    body: { member: 'bob', endsAt: inHours(5) },
+  });
+  await call('GET /schedules/{name}/feeds', 200, { target: '/schedules/db/feeds' });
+  await call('GET /schedules/{name}/pages/preview', 200, { target: '/schedules/db/pages/preview' });
   await call('GET /schedules', 200);
   await call('GET /schedules/{name}/shifts', 200, { target: '/schedules/db/shifts' });
   await call('DELETE /schedules/{name}/overrides/{id}', 204, override);
@@ -170,6 +177,13 @@ it('documents the responses of every operation', async () => {
   await call('POST /alerts/{fingerprint}/resolve', 409, {
     target: `/alerts/${group?.alerts[0]?.fingerprint}/resolve`,
     body: { by: 'ada' },
+  });
+  const escalated = { alerts: [group?.alerts[0]?.fingerprint] };
+  await call('POST /escalations/preview', 200, { body: escalated });
+  await call('POST /escalations', 409, { body: { ...escalated, preview: '', by: 'ada' } });
+  await call('POST /schedules/{name}/pages', 200, {
+    target: '/schedules/db/pages',
+    body: { id: 'a', message: 'Checkout is down', by: 'ada' },
   });
   await call('GET /audit', 200);
 

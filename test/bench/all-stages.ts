@@ -7,6 +7,7 @@ import { mail, slack } from './render-stages.ts';
 import { review } from './review-stage.ts';
 import { routing } from './routes-stage.ts';
 import { scrape } from './scrape-stage.ts';
+import { SERVICE_STAGES } from './service-stages.ts';
 import { small } from './small-stage.ts';
 import {
   burst,
@@ -51,6 +52,7 @@ export const STAGES: readonly Stage[] = [
   stream,
   together,
   storm,
+  ...SERVICE_STAGES,
   slack,
   mail,
   startUp,

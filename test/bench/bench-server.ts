@@ -28,6 +28,9 @@ export interface Timing {
   readonly sections?: readonly string[];
   /** Further flags. */
   readonly flags?: readonly string[];
+  /** The gossip address. Defaults to no cluster. */
+  readonly clusterAddress?: string;
+  readonly environment?: Readonly<Record<string, string>>;
   /** The cores that the server may use. Defaults to one. */
   readonly cores?: string;
   /** A command that execs the server's command line. */
@@ -80,13 +83,13 @@ export class BenchServer {
         ...(timing.wrapper ?? []),
         program.command,
         ...program.args,
-        ...flags(folder, port),
+        ...flags(folder, port, timing.clusterAddress),
         ...(timing.flags ?? []),
       ],
       {
         cwd: folder,
         stdio: ['ignore', 'pipe', 'pipe'],
-        env: { ...LAUNCHER_ENVIRONMENT, ...process.env, GOMAXPROCS: '1' },
+        env: { ...LAUNCHER_ENVIRONMENT, ...process.env, ...timing.environment, GOMAXPROCS: '1' },
       },
     );
     const killWithUs = (): void => void child.kill('SIGKILL');
@@ -133,12 +136,12 @@ export class BenchServer {
   }
 }
 
-function flags(folder: string, port: number): string[] {
+function flags(folder: string, port: number, clusterAddress = ''): string[] {
   return [
     `--config.file=${join(folder, 'alertmanager.yml')}`,
     `--storage.path=${join(folder, 'data')}`,
     `--web.listen-address=127.0.0.1:${port}`,
-    '--cluster.listen-address=',
+    `--cluster.listen-address=${clusterAddress}`,
   ];
 }
 

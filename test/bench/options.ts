@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { ROWS, SUMMARY_ROWS } from './rows.ts';
+import { type Row, ROWS, SUMMARY_ROWS } from './rows.ts';
 
 export type ServerName = 'tocsin' | 'alertmanager';
 
@@ -47,12 +47,10 @@ export function benchOptions(args: readonly string[]): BenchOptions {
   const names = values.only.flatMap((list) => list.split(','));
   const servers = SERVERS.filter((name) => names.includes(name));
   const parts = names.filter((name) => !SERVERS.some((server) => server === name));
-  const unknown = parts.find((name) => !ROWS.some((row) => row.id === name || row.stage === name));
+  const unknown = parts.find((name) => !ROWS.some((row) => selects(name, row)));
   if (unknown !== undefined) throw new Error(`--only=${unknown}: no such row, stage or server`);
   const wanted = parts.length > 0 ? parts : SUMMARY_ROWS;
-  const rows = ROWS.filter(
-    (row) => values.all || wanted.includes(row.id) || wanted.includes(row.stage),
-  );
+  const rows = ROWS.filter((row) => values.all || wanted.some((name) => selects(name, row)));
   return {
     servers: servers.length === 0 ? SERVERS : servers,
     stages: [...new Set(rows.map((row) => row.stage))],
@@ -62,4 +60,9 @@ export function benchOptions(args: readonly string[]): BenchOptions {
     nodeArgs: values['node-args'].split(' ').filter((arg) => arg !== ''),
     alertmanager: values.alertmanager,
   };
+}
+
+/** A dotted name also selects what it is a prefix of, such as `service.cluster`. */
+function selects(name: string, { id, stage }: Row): boolean {
+  return id === name || `${stage}.`.startsWith(`${name}.`);
 }

@@ -67,8 +67,9 @@ export const mail: Stage = {
       const mailCpu = await cpuPerNotification(context, integration, () =>
         sink.until(GROUPS, LIMIT_MS),
       );
-      expectEqual('mails', sink.mails, GROUPS);
-      return { mailCpu, mailKib: sink.bytes / GROUPS / 1024 };
+      expectEqual('mails', sink.arrivals.length, GROUPS);
+      const bytes = sink.arrivals.reduce((sum, { body }) => sum + body.length, 0);
+      return { mailCpu, mailKib: bytes / GROUPS / 1024 };
     } finally {
       sink.close();
     }

@@ -53,5 +53,6 @@ function figure(value: number | undefined, row: Row): string {
 }
 
 function ratio(value: number): string {
+  if (!Number.isFinite(value)) return '–';
   return value >= 10 ? value.toFixed(1) : value >= 1 ? value.toFixed(2) : value.toFixed(3);
 }

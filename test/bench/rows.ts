@@ -2,6 +2,7 @@ import { CONFIG_TEST_ROWS } from './config-test-stage.ts';
 import { RELOAD_ROWS } from './reload-stage.ts';
 import { ROUTES_ROWS } from './routes-stage.ts';
 import { REVIEW_ROWS } from './review-stage.ts';
+import { SERVICE_ROWS } from './service-stages.ts';
 import { STALL_ROWS } from './stall-stage.ts';
 import { STREAM_ROWS } from './stream-stage.ts';
 import { TIMELINE_ROWS } from './timeline-stage.ts';
@@ -189,6 +190,7 @@ export const ROWS: readonly Row[] = [
     digits: 2,
   },
   ...STREAM_ROWS,
+  ...SERVICE_ROWS,
   {
     id: 'togetherMedian',
     stage: 'together',

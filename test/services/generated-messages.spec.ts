@@ -3,6 +3,7 @@ import { contentOf } from '../../src/http-client/http-sender.ts';
 import { Pairs } from '../../src/labels/pairs.ts';
 import type { FlushedAlert, Notification } from '../../src/notify/notifier.ts';
 import { acceptsAnnouncements, type Announcement } from '../../src/receivers/announcement.ts';
+import type { ShiftNotice } from '../../src/receivers/shift-notice.ts';
 import { HOSTILE } from '../../src/receivers/testing/chat-format.ts';
 import { aNotification } from '../../src/receivers/testing/notifications.ts';
 import { alerts, podOf } from './alerts.ts';
@@ -184,6 +185,24 @@ it('does not mention everyone in an announcement to DingTalk', async () => {
     const { fields } = await send(format, announcementOf(1, 'ann', ''), { at_all: true });
     expect(fields).toContainEqual(['isAtAll', 'false']);
   }
+});
+
+describe.each(CHAT_FORMATS)('a shift check to $kind $name', (format) => {
+  const checkOf = (title: string, line: string): ShiftNotice => ({
+    ...group(1, 'down', { owner: '42' }),
+    notice: { isCheck: true, title, lines: [line], link: { text: 'Confirm shift', url: ACK_URL } },
+  });
+
+  it('has its title, escaped text and link, and nothing of a page', async () => {
+    const { source } = await send(format, checkOf('bob is on call', HOSTILE));
+    for (const text of ['bob is on call', format.escaped, ACK_URL]) expect(source).toContain(text);
+    expect(source).not.toMatch(/FIRING|silences/);
+  });
+
+  it('keeps its link with very long names', async () => {
+    const { source } = await send(format, checkOf(TEAM.repeat(100), TEAM.repeat(100)));
+    expect(source).toContain(ACK_URL);
+  });
 });
 
 const WITH_AT_MENTIONS = new Set(['slack', 'discord', 'mattermost', 'rocketchat', 'telegram']);

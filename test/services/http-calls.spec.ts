@@ -12,6 +12,7 @@ function labOf(heading: string): Lab {
     kind: 'http',
     name: heading,
     item: recipeAt(1, heading),
+    extensions: { acknowledge: { link_key_file: 'link.key' } },
     service: () =>
       posting(({ url, body }, show) => {
         const text = new URLSearchParams(body).get('Twiml') ?? url.searchParams.get('text') ?? '';
@@ -21,14 +22,17 @@ function labOf(heading: string): Lab {
   });
 }
 
-describe.each(['Voice call', 'SMS'])('the %s recipe', (heading) => {
+describe.each([
+  ['Voice call', 'Warning: Kube Pod Crash Looping-payments-1000.', '498 more alerts are firing.'],
+  ['SMS', '[FIRING:1] KubePodCrashLooping-payments-1000', '499 alert groups: 499 warning'],
+])('the %s recipe', (heading, first, digest) => {
   it('sends two requests for 500 groups: the first group immediately, and a digest a minute later', async () => {
     const lab = labOf(heading);
     const texts = (): readonly string[] => lab.service.shown.map(({ text }) => text);
     await lab.notifyOfMany(GROUPS, MINUTE_MS - 1);
-    expect(texts()).toEqual([expect.stringContaining(`[FIRING:1] ${GROUPS[0] ?? ''}`)]);
+    expect(texts()).toEqual([expect.stringContaining(first)]);
     await lab.clock.advance(1);
-    expect(texts().slice(1)).toEqual([expect.stringContaining('499 alert groups: 499 warning')]);
+    expect(texts().slice(1)).toEqual([expect.stringContaining(digest)]);
     // The digest counts as the notification of every group, so their next flush sends nothing.
     await lab.notifyOfMany(GROUPS, 10 * MINUTE_MS);
     expect(texts()).toHaveLength(2);

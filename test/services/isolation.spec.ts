@@ -11,7 +11,7 @@ import {
   type HttpRequest,
   type HttpResponse,
 } from '../../src/http-client/http-sender.ts';
-import { RequestLimiter } from '../../src/http-client/request-limiter.ts';
+import { RequestPacer } from '../../src/http-client/request-pacer.ts';
 import { DEFAULT_HTTP_CONFIG } from '../../src/http-client/schema.ts';
 import type { Notifier } from '../../src/notify/notifier.ts';
 import { EmailNotifier } from '../../src/receivers/kinds/email/notifier.ts';
@@ -34,9 +34,9 @@ const BEHAVIORS = ['healthy', 'failing', 'reset', 'slow', 'hanging', 'polling'] 
 type Respond = (group: string, signal: AbortSignal) => Promise<HttpResponse>;
 
 function webhookNotifier(clock: ManualClock, respond: Respond): Notifier {
-  const limiter = new RequestLimiter(clock);
+  const pacer = new RequestPacer(clock);
   const send = ({ body, signal }: HttpRequest): Promise<HttpResponse> =>
-    limiter.run(signal, () => {
+    pacer.run(() => {
       const text = contentOf(body).bytes.toString();
       return respond(/"alertname":"([^"]+)"/.exec(text)?.[1] ?? '', signal);
     });

@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { createAlertHash } from '../../src/labels/alert-hash.ts';
+import { checkNotices, pageDifferences } from './on-call/notice-checks.ts';
 import { simulateOnCall } from './on-call/scenario.ts';
 import { Configurations } from './replica/configuration.ts';
 import type { Shared } from './simulation.ts';
@@ -8,6 +9,8 @@ import type { Shared } from './simulation.ts';
 jest.setTimeout(900_000);
 
 const SEEDS = Array.from({ length: Number(process.env['TOCSIN_RUNS'] ?? 3) }, (_, i) => i + 1);
+/** Seeds with several shifts that are long enough for a check to become overdue. */
+const NOTICE_SEEDS = [2];
 
 let shared: Shared;
 beforeAll(async () => {
@@ -24,6 +27,26 @@ describe.each(['gossip', 'database'])(
       expect(violations).toEqual([]);
       expect(checked).toBeGreaterThan(3);
     });
+
+    it.each(NOTICE_SEEDS)(
+      'sends each notice once, and the same pages as without notices, seed %i',
+      async (seed) => {
+        const without = await simulateOnCall(seed, shared, { database, only: [] });
+        const result = await simulateOnCall(seed, shared, { database, only: [], hasNotices: true });
+        const { violations, checked } = checkNotices(result);
+        expect([...violations, ...pageDifferences(without.run, result.run)]).toEqual([]);
+        expect(checked).toBeGreaterThan(3);
+      },
+    );
+
+    it.each(NOTICE_SEEDS)(
+      'loses no notice or page to rollouts and lost disks, seed %i',
+      async (seed) => {
+        const only = ['rollouts', 'lost-disks'] as const;
+        const result = await simulateOnCall(seed, shared, { database, only, hasNotices: true });
+        expect([...result.violations, ...checkNotices(result).violations]).toEqual([]);
+      },
+    );
 
     it.each(SEEDS)('reaches the member on call despite faults, seed %i', async (seed) => {
       const { violations } = await simulateOnCall(database ? seed + 1000 : seed, shared, {

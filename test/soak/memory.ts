@@ -14,7 +14,7 @@ export const MIN_MINUTES = WARM_UP_MINUTES + 2 * WINDOW_MINUTES;
 
 /** No flag shortens the retention of resolved alerts' tombstones, so they accumulate until then. */
 const TOMBSTONES_UNTIL_MINUTE = 64;
-const TOMBSTONE_BYTES = 300;
+const TOMBSTONE_BYTES = 210;
 const TOLERANCE_BYTES = { heap: 1 * MIB, anonymous: 10 * MIB };
 
 /** Only the heap after a full garbage collection shows whether objects leak. */

@@ -2,11 +2,24 @@ import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
+import { AccessFiles } from '../support/access.ts';
 import { getJson } from '../support/http.ts';
 import { type Looks, TestBrowser } from './browser.ts';
 import { SOME_ALERTS, World } from './world.ts';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+/** Ten members show every colour. Handovers at the browser's midnight leave no sliver of a shift in a row. */
+const files = new AccessFiles(`
+acknowledge: { link_key_file: link.key }
+schedules:
+  - name: ops
+    location: Europe/Berlin
+    calendar: true
+    rotations:
+      - start: '${new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10)}T00:00'
+        every: 1d
+        members: [ada, bob, carol, dave, erin, frank, grace, heidi, ivan, judy]
+`);
 jest.setTimeout(30_000);
 const browser = new TestBrowser();
 let world: World;
@@ -14,7 +27,7 @@ let silence = '';
 let fingerprint = '';
 
 beforeAll(async () => {
-  world = await World.start();
+  world = await World.start({ flags: [`--config.extensions=${files.directory}/extensions.yml`] });
   await world.post(SOME_ALERTS);
   silence = await world.silence({ alertname: 'DiskFull' });
   const alerts = await getJson(`${world.server.url}/api/v2/alerts?filter=alertname%3DDiskFull`);
@@ -24,6 +37,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await browser.close();
   await world.stop();
+  files.remove();
 });
 
 async function open(hash: string, looks: Looks = {}): Promise<Page> {
@@ -96,7 +110,7 @@ const VIEWS: Readonly<Record<string, View>> = {
     ready: '.expire-list',
   },
   'planned silences': { hash: () => '#/planned', ready: '.heads' },
-  acknowledgements: { hash: () => '#/acknowledgements', ready: '.heads' },
+  acknowledgements: { hash: () => '#/acknowledgements', ready: '.states' },
   'a silence': { hash: () => `#/silences/${silence}`, ready: '.preview-list' },
   'a new silence': {
     hash: () => '#/silences/new?filter=%7Bcluster%3D%22eu%22%7D',
@@ -107,6 +121,18 @@ const VIEWS: Readonly<Record<string, View>> = {
     hash: () => '#/silences/new',
     press: ['[type=submit]'],
     ready: '.field-error',
+  },
+  'the on-call calendar': { hash: () => '#/on-call', ready: '.shift-calendar' },
+  'the shift list': { hash: () => '#/on-call?view=list', ready: '.schedule-shifts' },
+  'the cover form': {
+    hash: () => '#/on-call',
+    press: ['.shift-bar.person-color', 'dialog >> text=Cover'],
+    ready: '.change-preview li',
+  },
+  'the calendar feeds': {
+    hash: () => '#/on-call',
+    press: ['text=Subscribe'],
+    ready: 'dialog input',
   },
   routes: { hash: () => '#/routes?labels=severity%3D%22critical%22', ready: '.node' },
   explain: {

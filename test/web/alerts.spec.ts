@@ -55,6 +55,7 @@ describe('the alerts page', () => {
     expect(await plain(page.locator('.cells-head'))).toBe('instance since');
     expect(await page.locator('.cells:not(.cells-head)').count()).toBe(3);
     await page.locator('.cells', { hasText: 'web-2' }).first().click();
+    await page.getByText('Integrations and timers').click();
     await page.locator('.panel').getByText('Last group notification: 3 firing').waitFor();
     await page.close();
   });
@@ -189,6 +190,7 @@ describe('the alerts page', () => {
   it('shows the receivers, next flush and recent notifications of an alert', async () => {
     const page = await open('#/alerts?filter=instance%3Dweb-1');
     const panel = page.locator('.panel');
+    await page.getByText('Integrations and timers').click();
     await panel.getByText('Last group notification: 3 firing').waitFor();
     const text = await panel.innerText();
     expect(text).toMatch(/Next check in\s+\d+s|sending/i);

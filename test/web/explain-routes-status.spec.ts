@@ -42,9 +42,7 @@ describe('the Explain page', () => {
     expect(await plain(route)).toMatch(
       /First notification after 1s, updates at most every 5s, repeats every 1h/,
     );
-    expect(await plain(page.locator('.timeline'))).toMatch(
-      /Sent to on-call webhook\[0\] First notification/,
-    );
+    expect(await plain(page.locator('.timeline'))).toMatch(/Sent to on-call First notification/);
     const steps = await page.locator('.step').allInnerTexts();
     expect(steps[0]).toMatch(/Root route/);
     expect(steps.join(' ')).toMatch(/severity="critical"/);

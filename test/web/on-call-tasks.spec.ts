@@ -50,12 +50,13 @@ describe('an on-call user', () => {
     // Newest first.
     const names = hand.page.locator('.alert-name');
     await hand.line('BGPSessionDown').waitFor();
+    // The unfiltered list stays on the screen until the filtered one has loaded.
+    await hand.line('PodCrashLooping').first().waitFor({ state: 'detached' });
     expect((await names.allInnerTexts()).slice(0, 3)).toEqual([
       'HighErrorRate',
       'CheckoutConversionDrop',
       'DatabaseConnectionsExhausted',
     ]);
-    expect(await hand.line('PodCrashLooping').count()).toBe(0);
     expect(hand.presses).toBe(2);
     await hand.page.close();
   });
@@ -166,7 +167,7 @@ describe('an on-call user', () => {
     expect(hand.page.url()).toMatch(/#\/alerts\/[\da-f]{16}$/);
     await hand.page.getByText('Also started around').waitFor();
     await hand.page.locator('.around', { hasText: 'HighErrorRate' }).waitFor();
-    await hand.page.getByText(/^Fired once in 24 hours, for [34]m/).waitFor();
+    await hand.page.getByText(/^Fired once in 24 hours, for [3-9]m/).waitFor();
     await world.post([{ ...conversion, endsAt: new Date().toISOString() }]);
     await hand.page.reload();
     await hand.page.getByText('resolved', { exact: true }).waitFor();

@@ -69,12 +69,21 @@ it('names people instead of generated receivers, and filters by person', async (
   expect(pageErrors).toEqual([]);
 });
 
+it('shows the shifts of the signed-in person with one click', async () => {
+  const { page } = await browser.open('about:blank');
+  await page.setExtraHTTPHeaders({ 'X-User': 'a.meyer' });
+  await page.goto(world.at('#/on-call'));
+  await page.getByRole('link', { name: 'My shifts' }).click();
+  await page.locator('.my-shifts li', { hasText: /alice.*continues after/ }).waitFor();
+  await page.close();
+});
+
 it('fits all tabs beside the account button at desktop widths', async () => {
   const { page } = await browser.open(world.at('#/alerts'));
-  for (const selector of ['.account-name', '.nav-link:nth-child(8)'])
+  for (const selector of ['.account-name', '.nav-menu'])
     await page.locator(selector).waitFor({ state: 'attached' });
   await page.getByText('DiskFull').first().waitFor();
-  for (const width of [1280, 1366, 1440, 1536]) {
+  for (const width of [1024, 1260, 1366, 1701]) {
     await page.setViewportSize({ width, height: 800 });
     const clipped = await page.locator('.nav').evaluate((nav) => nav.scrollWidth - nav.clientWidth);
     expect({ width, clipped }).toEqual({ width, clipped: 0 });

@@ -43,13 +43,14 @@ describe('upcoming events', () => {
       .getByText(/on-call in 1[45]m( \d+s)? unless acknowledged/)
       .waitFor({ timeout: 15_000 });
     await line.locator('[data-main]').click();
+    await line.getByRole('link', { name: 'Details' }).click();
     await hand.page
-      .locator('.group-status', { hasText: /on-call in .* unless acknowledged/ })
+      .locator('.alert-page .unanswered', { hasText: /on-call in .* unless acknowledged/ })
       .waitFor();
-    await line.locator('[data-main]').click();
+    await hand.page.goBack();
     await world.acknowledge('DiskFull');
-    await line.getByText('Acknowledged by ada').waitFor({ timeout: 15_000 });
-    expect(await line.getByText('unless acknowledged').count()).toBe(0);
+    await line.locator('.who').getByText('Acknowledged by ada').waitFor({ timeout: 15_000 });
+    expect(await line.locator('.who').getByText('unless acknowledged').count()).toBe(0);
     await hand.page.close();
   });
 

@@ -71,14 +71,15 @@ describe('the timeline of an alert', () => {
     const { page, pageErrors } = await browser.open(alertPage);
     await expectDeliveries(page.locator('.delivery'));
     const events = page.locator('.timeline-event');
-    await shows(events, /Sent to chat webhook\[0\]First notification/);
+    await shows(events, /Sent to chat First notification/);
+    await shows(events, /Sent to mixed webhook\[0\]First notification/);
     await shows(events, /Failed to notify pager.*400/);
     await shows(events, /Unknown whether gateway received it.*504/);
     await shows(events, /Acknowledged by ada.*正在扩容/);
     await shows(events, /Escalated to lead.*from pager: not delivered for 1s/);
     expect(await events.first().innerText()).toContain('Started firing');
-    const chat = page.locator('.group-status', { hasText: 'chat was notified' });
-    expect(await chat.innerText()).toContain('Repeats paused: acknowledged');
+    await page.getByText('Integrations and timers').click();
+    await shows(page.locator('.group-details > div'), /^chat.*Repeats paused: acknowledged/);
     expect(pageErrors).toEqual([]);
     await page.close();
   });

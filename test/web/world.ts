@@ -19,6 +19,7 @@ export interface WorldOptions {
   readonly flags?: readonly string[];
   /** The route prefix set by the flags. */
   readonly prefix?: string;
+  readonly port?: number;
 }
 
 /**
@@ -34,10 +35,10 @@ export class World {
   }
 
   static async start(options: WorldOptions = {}): Promise<World> {
-    const { config = configOf, flags = [], prefix = '' } = options;
+    const { config = configOf, ...serverOptions } = options;
     const sink = await WebhookSink.start();
     const program = tocsinProgram();
-    const server = await startServer({ program, config: config(sink), flags, prefix });
+    const server = await startServer({ program, config: config(sink), ...serverOptions });
     return new World(server, sink);
   }
 

@@ -69,6 +69,13 @@ export class Caller {
     return claimed.endsWith(suffix) ? claimed : claimed + suffix;
   }
 
+  /** Like `author`, but defaults to the authenticated user, and rejects a request that has neither. */
+  requiredAuthor(claimed = ''): string {
+    const by = this.author(claimed.trim()) || this.identity?.name;
+    if (by === undefined) throw this.#reject(400, 'missing required field "by"');
+    return by;
+  }
+
   /** Checks a silence to be stored against the client's grants and the silence rules. */
   checkNewSilence(
     draft: Omit<SilenceDraft, 'matcherSets'> & { readonly matcherSets: MatcherSets },
@@ -113,7 +120,7 @@ export class Caller {
   }
 
   /** Checks that all of the alerts are in scope. */
-  checkAlerts(alerts: readonly Alert[]): void {
+  checkAlerts(alerts: readonly Pick<Alert, 'labels'>[]): void {
     const scope = this.#scope;
     const outside = scope && alerts.find(({ labels }) => !scope.coversAlert(labels));
     if (scope === undefined || outside === undefined) return;

@@ -21,12 +21,16 @@ import { groupFacts } from '../ext/alerts/group-facts.ts';
 import { ACK_FORM_BODY } from '../http/body-limits.ts';
 import { Endpoint, type Resolve } from '../http/endpoint.ts';
 import type { QueryValues } from '../http/query-string.ts';
-import type { FormValues, SubmittedForm } from './form.ts';
+import { CheckConfirmations } from './check-confirmations.ts';
+import { checkPage, type CheckView } from './check-page.ts';
+import { AnswersService, isKeyPress } from './answers.service.ts';
+import type { FormValues, Outcome, SubmittedForm } from './form.ts';
+import { LinkEscalations } from './link-escalations.ts';
 import { linkedAlerts, type LinkedAlerts } from './linked-alerts.ts';
 import { ackPage, type AckSubject, type Notice } from './page.ts';
 import { nameCookie, rememberedName } from './remembered-name.ts';
 import { ACK_POLICY } from './style.ts';
-import { languageOf, type AckError } from './texts.ts';
+import { languageOf, type AckError, type Language } from './texts.ts';
 import { readForm } from './form.ts';
 
 /** The URL is a credential, so it must not leak through referrers, caches or search engines. */
@@ -50,6 +54,7 @@ const STATUS: Readonly<Record<AckError, number>> = {
   nothingToUndo: 409,
   nothingToUpdate: 409,
   notExtended: 409,
+  notEscalated: 409,
   noNote: 400,
   limit: 400,
   saveFailed: 500,
@@ -59,9 +64,6 @@ interface Exchange {
   readonly acceptLanguage: string | undefined;
   readonly reply: FastifyReply;
 }
-
-/** The ID of the acknowledgement that a submission created, updated or ended, or why it failed. */
-type Outcome = { readonly id: string } | { readonly error: AckError };
 
 const LINK_ENDPOINT = {
   role: 'public',
@@ -76,7 +78,10 @@ export class AckController {
 
   constructor(
     private readonly service: AcknowledgementsService,
+    private readonly checks: CheckConfirmations,
+    private readonly escalations: LinkEscalations,
     private readonly links: AckLinks,
+    private readonly answers: AnswersService,
     private readonly groups: ActiveGroups,
     private readonly config: ActiveConfig,
     private readonly audit: Audit,
@@ -102,11 +107,15 @@ export class AckController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Buffer> {
     const exchange = { acceptLanguage, reply };
+    const check = this.checks.ofLink(token);
+    if (check !== undefined) return this.#renderCheck(exchange, check);
     const linked = await this.#linkedAlerts(token);
     if (typeof linked === 'string') return this.#render(exchange, errorNotice(linked));
     const by = caller.identity?.name ?? this.#linkedPerson(query) ?? rememberedName(cookie);
     const { changed: [changedId] = [], updated: [updatedId = ''] = [] } = query;
     const about = await this.#subject(linked, { by, comment: '' }, changedId);
+    if (this.escalations.wasApplied(linked.alerts, query['escalated']?.[0]))
+      return this.#render(exchange, { kind: 'escalated' }, about);
     const isUpdated = about.acknowledged.some(
       ([{ id, updates }]) => id === updatedId && updates !== undefined,
     );
@@ -120,25 +129,40 @@ export class AckController {
   @HttpCode(303)
   @Endpoint({
     ...LINK_ENDPOINT,
-    summary: 'Acknowledge alerts, or update or undo an acknowledgement, then redirect to the page',
+    summary:
+      'Acknowledge or escalate alerts, or update or undo an acknowledgement, then redirect to the page',
+    description:
+      'With the token of an `.AnswerURL`, receives the key press of a phone call instead.',
     consumes: 'form',
     bodyLimits: ACK_FORM_BODY,
   })
   async acknowledge(
     @Param('token') token: string,
+    @Query() query: QueryValues,
     @Body() body: string | undefined,
     @CurrentCaller() caller: Caller,
     @Headers('accept-language') acceptLanguage: string | undefined,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Buffer> {
+    const press = { token, query, body: body ?? '' };
+    if (isKeyPress(press)) {
+      const answer = await this.answers.reply(press, caller);
+      void reply.code(answer.status).headers({ ...HEADERS, 'content-type': answer.contentType });
+      return Buffer.from(answer.body);
+    }
     const exchange = { acceptLanguage, reply };
+    const check = this.checks.ofLink(token);
+    if (check !== undefined) return this.#confirmCheck(exchange, check, token, caller);
     const linked = await this.#linkedAlerts(token);
     if (typeof linked === 'string') return this.#render(exchange, errorNotice(linked));
     const form = readForm(body ?? '', (claimed) => caller.author(claimed));
     const outcome = await this.#submit(linked, form, caller);
     if ('error' in outcome) {
       // The selection is kept, so that submitting again cannot acknowledge other alerts.
-      const values = (form.undo ?? form.update) === undefined ? form : { by: form.by, comment: '' };
+      const values =
+        (form.undo ?? form.update ?? form.escalate) === undefined
+          ? form
+          : { by: form.by, comment: '' };
       return this.#render(
         exchange,
         errorNotice(outcome.error),
@@ -147,7 +171,7 @@ export class AckController {
     }
     // Redirect, so that reloading the page does not submit the form again.
     void reply.headers(HEADERS).header('set-cookie', nameCookie(form.by));
-    const parameter = form.update === undefined ? 'changed' : 'updated';
+    const parameter = resultParameter(form);
     void reply.header('location', `${token}?${parameter}=${encodeURIComponent(outcome.id)}`);
     return Buffer.alloc(0);
   }
@@ -168,6 +192,8 @@ export class AckController {
 
   async #submit({ alerts }: LinkedAlerts, form: SubmittedForm, caller: Caller): Promise<Outcome> {
     try {
+      if (form.escalate !== undefined)
+        return await this.escalations.submit(form.escalate, alerts, form, caller);
       if (form.update !== undefined) return await this.#update(form.update, alerts, form, caller);
       return form.undo === undefined
         ? await this.#add(alerts, form, caller)
@@ -257,6 +283,7 @@ export class AckController {
       acknowledged,
       undoable: new Set(undoable.map(({ id }) => id)),
       updatable: this.service.updatableByLink(alerts),
+      escalation: this.escalations.preview(alerts),
       open,
       differing,
       forMs: this.config.current.acknowledgeForMs,
@@ -264,17 +291,43 @@ export class AckController {
     };
   }
 
-  #render(
-    { acceptLanguage, reply }: Exchange,
-    notice: Notice | undefined,
-    about?: AckSubject,
-  ): Buffer {
+  async #confirmCheck(
+    exchange: Exchange,
+    check: CheckView['check'],
+    token: string,
+    caller: Caller,
+  ): Promise<Buffer> {
+    if (check === 'obsolete') return this.#renderCheck(exchange, check);
+    if (!(await this.checks.confirm(check, 'link', caller)))
+      return this.#renderCheck(exchange, check, true);
+    void exchange.reply.headers(HEADERS).header('location', token);
+    return Buffer.alloc(0);
+  }
+
+  #renderCheck(exchange: Exchange, check: CheckView['check'], hasSaveFailed = false): Buffer {
+    if (check === 'obsolete') void exchange.reply.code(STATUS.expired);
+    if (hasSaveFailed) void exchange.reply.code(STATUS.saveFailed);
+    const nowMs = this.clock.now();
+    return this.#html(exchange, (language) => checkPage({ check, language, nowMs, hasSaveFailed }));
+  }
+
+  #render(exchange: Exchange, notice: Notice | undefined, about?: AckSubject): Buffer {
+    if (notice?.kind === 'error') void exchange.reply.code(STATUS[notice.error]);
+    const nowMs = this.clock.now();
+    return this.#html(exchange, (language) => ackPage({ language, nowMs, notice, about }));
+  }
+
+  #html({ acceptLanguage, reply }: Exchange, render: (language: Language) => string): Buffer {
     for (const [name, value] of Object.entries(HEADERS))
       if (!reply.raw.hasHeader(name)) void reply.header(name, value);
-    if (notice?.kind === 'error') void reply.code(STATUS[notice.error]);
     const language = this.config.current.extensions?.page?.language ?? languageOf(acceptLanguage);
-    return Buffer.from(ackPage({ language, nowMs: this.clock.now(), notice, about }));
+    return Buffer.from(render(language));
   }
+}
+
+function resultParameter({ escalate, update }: SubmittedForm): string {
+  if (escalate !== undefined) return 'escalated';
+  return update === undefined ? 'changed' : 'updated';
 }
 
 function errorNotice(error: AckError): Notice {

@@ -1,12 +1,33 @@
 import { Module } from '@nestjs/common';
 import { ConfigModule } from '../../config/config.module.ts';
 import { AcknowledgementsModule } from '../../muting/acknowledgements/acknowledgements.module.ts';
+import { NoticesModule } from '../../routing/notices/notices.module.ts';
 import { RoutingModule } from '../../routing/routing.module.ts';
 import { AuditModule } from '../audit/audit.module.ts';
+import { IncidentActionsApiModule } from '../ext/incident-actions/incident-actions.module.ts';
 import { AckController } from './ack.controller.ts';
+import { AnswersMetrics } from './answers.metrics.ts';
+import { AnswersService } from './answers.service.ts';
+import { CallAcknowledger } from './call-acknowledger.ts';
+import { CheckConfirmations } from './check-confirmations.ts';
+import { LinkEscalations } from './link-escalations.ts';
 
 @Module({
-  imports: [AcknowledgementsModule, AuditModule, ConfigModule, RoutingModule],
+  imports: [
+    AcknowledgementsModule,
+    AuditModule,
+    ConfigModule,
+    IncidentActionsApiModule,
+    NoticesModule,
+    RoutingModule,
+  ],
   controllers: [AckController],
+  providers: [
+    LinkEscalations,
+    AnswersMetrics,
+    AnswersService,
+    CallAcknowledger,
+    CheckConfirmations,
+  ],
 })
 export class AckPageModule {}

@@ -21,12 +21,17 @@ export interface SubmittedForm extends FormValues {
   readonly undo: string | undefined;
   /** The ID of the acknowledgement to update. If set, the selection is not used. */
   readonly update: string | undefined;
+  /** The ID of the preview to confirm. If set, `alerts` are those of the preview. */
+  readonly escalate: string | undefined;
   /** The button that submitted an update. Neither adds only a note. */
   readonly takeOver: boolean;
   readonly extend: boolean;
   /** Undefined if the form is valid. */
   readonly error: AckError | undefined;
 }
+
+/** The ID of the acknowledgement or escalation preview that a submission acted on, or why it failed. */
+export type Outcome = { readonly id: string } | { readonly error: AckError };
 
 /**
  * Parses the form. Each checkbox sends an `alert` field with one or more fingerprints.
@@ -45,6 +50,7 @@ export function readForm(body: string, authorOf: (claimed: string) => string): S
     seenAtMs: Number(seen[0] ?? Number.NaN),
     undo: undo[0],
     update,
+    escalate: fields['escalate']?.[0],
     takeOver: takeOver.length > 0,
     extend: extend.length > 0,
     error:

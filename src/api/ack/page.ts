@@ -2,13 +2,22 @@ import type { Acknowledgement } from '../../muting/acknowledgements/acknowledgem
 import { type Alert, displayedStartOf, firingSinceOf } from '../../alerts/alert.ts';
 import { runbookLink } from '../../alerts/message-links.ts';
 import { severityOf } from '../../alerts/severity.ts';
+import type { EscalationPreview } from '../../contract/incident-actions.ts';
+import { recipientName } from '../../contract/recipient-names.ts';
 import { displayedLabels, subjectOf } from '../../labels/alert-subject.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import { lastTakeover } from '../../muting/acknowledgements/updates.ts';
 import { type FormValues, MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from './form.ts';
 import { htmlDocument } from './layout.ts';
 import { type Markup, markup } from './markup.ts';
-import { type AckTexts, type Language, formatDuration, TEXTS, type AckError } from './texts.ts';
+import {
+  type AckTexts,
+  type Language,
+  formatDuration,
+  formatElapsed,
+  TEXTS,
+  type AckError,
+} from './texts.ts';
 
 /** Further alerts and acknowledgements are collapsed, so that a phone shows the full count without scrolling. */
 const EXPANDED_ALERTS = 3;
@@ -28,7 +37,7 @@ const WEB_UI = '../#';
 /** The result of a submission, shown at the top. */
 export type Notice =
   | { readonly kind: 'done'; readonly alerts: number }
-  | { readonly kind: 'undone' | 'updated' }
+  | { readonly kind: 'undone' | 'updated' | 'escalated' }
   | { readonly kind: 'error'; readonly error: AckError };
 
 export interface AckView {
@@ -48,6 +57,7 @@ export interface AckSubject {
   readonly undoable: ReadonlySet<string>;
   /** IDs of the acknowledgements that cover no alerts outside the link. */
   readonly updatable: ReadonlySet<string>;
+  readonly escalation: EscalationPreview;
   /** Unacknowledged firing alerts, in display order. */
   readonly open: readonly Alert[];
   /** Labels that differ among the alerts, most distinctive first. */
@@ -78,7 +88,7 @@ function subject(about: AckSubject, texts: AckTexts, nowMs: number): Markup {
       : markup`<p>${texts.allAcknowledged}</p>`;
   return markup`<p class="group">${pairs(labels, labels.names)}</p>
 ${open.length === 0 ? nothingOpen : selection(about, texts, nowMs)}
-${acknowledgementList(about, texts, nowMs)}
+${acknowledgementList(about, texts, nowMs)}${escalationForm(about, texts)}
 ${open.length === 0 ? undefined : form(about, texts, nowMs)}
 `;
 }
@@ -108,7 +118,7 @@ function acknowledgementItem(
   const { id, by, comment, untilMs, alerts: all, original, updates = [] } = acknowledgement;
   const remaining = untilMs === undefined ? undefined : formatDuration(untilMs - nowMs, texts);
   const takeover = lastTakeover(acknowledgement);
-  const ago = formatDuration(nowMs - (takeover ?? acknowledgement).atMs, texts);
+  const ago = formatElapsed(nowMs - (takeover ?? acknowledgement).atMs, texts);
   const details = (takeover === undefined ? texts.by : texts.owner)(alerts.length, ago, remaining);
   const quote = [{ by: original?.by ?? by, comment }, ...updates]
     .filter((note) => note.comment !== '')
@@ -146,6 +156,26 @@ function handoverForm(
 ${nameField(values, texts)}
 <label class="field">${texts.note}<input name="comment" maxlength="${MAX_COMMENT_LENGTH}" autocomplete="off"></label>
 <button name="note" value="${id}">${texts.addNote}</button><button name="take-over" value="${id}">${texts.takeOver}</button><button name="extend" value="${id}">${texts.extend(duration)}</button>
+</form></details>`;
+}
+
+/** Collapsed, so that a stray tap pages nobody. */
+function escalationForm(
+  { escalation, open, values }: AckSubject,
+  texts: AckTexts,
+): Markup | undefined {
+  const { id, alerts, recipients, acknowledgements } = escalation;
+  if (recipients.length === 0) return undefined;
+  if (acknowledgements.some(({ otherAlerts }) => otherAlerts > 0))
+    return markup`<p class="quiet">${texts.escalateInWebUi}</p>`;
+  const names = recipients.map(recipientName).join(', ');
+  const caveat = open.length > 0 && alerts.length > 1 ? texts.ignoresSelection : undefined;
+  const ends = acknowledgements.map(({ by }) => markup`<p>${texts.endsAcknowledgement(by)}</p>`);
+  return markup`<details><summary>${texts.escalateTo(names)}</summary>
+<p>${texts.escalationEffect(names, alerts.length)} ${caveat}</p>${ends}
+<form method="post" class="handover escalate"><input type="hidden" name="alert" value="${alerts.join('')}">
+${nameField(values, texts)}
+<button name="escalate" value="${id}">${texts.escalate}</button>
 </form></details>`;
 }
 
@@ -210,7 +240,7 @@ function alertDetails(
     runbook === undefined
       ? undefined
       : markup`<a href="${runbook}" rel="noreferrer">${texts.runbook}</a>`;
-  return markup`<span><b>${labels.get('alertname')}</b> <em>${level}</em> <small>${texts.since(formatDuration(nowMs - displayedStartOf(alert), texts))}</small>
+  return markup`<span><b>${labels.get('alertname')}</b> <em>${level}</em> <small>${texts.since(formatElapsed(nowMs - displayedStartOf(alert), texts))}</small>
 <span class="summary">${summary}</span>
 <span class="labels">${pairs(labels, displayedLabels(alertSubject, isDistinctive, MAX_LABELS))}</span>
 <span class="links">${runbookAnchor}<a href="${WEB_UI}/alerts/${fingerprintOf(alert)}">${texts.viewAlert}</a></span></span>`;

@@ -38,6 +38,7 @@ html { scroll-padding-bottom: 170px; }
 .field input { display: block; width: 100%; margin: 4px 0 0; padding: 10px; font: inherit; font-size: 16px; font-weight: normal; color: inherit; background: var(--card); border: 1px solid var(--quiet); border-radius: 6px; }
 button { grid-column: 1 / -1; padding: 14px; font: inherit; font-weight: bold; color: #fff; background: #0b5cad; border: 0; border-radius: 6px; }
 .handover { display: flex; flex-wrap: wrap; gap: 0 8px; }
+.escalate { margin: 0 0 16px; }
 .handover .field { width: 100%; margin: 0 0 8px; }
 .undo button, .handover button { margin: 8px 0 0; padding: 9px 20px; color: inherit; background: none; border: 1px solid var(--quiet); }
 :focus-visible { outline: 3px solid var(--blue); outline-offset: 2px; }

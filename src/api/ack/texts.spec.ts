@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { languageOf, formatDuration, TEXTS } from './texts.ts';
+import { languageOf, formatDuration, formatElapsed, TEXTS } from './texts.ts';
 
 it.each([
   [undefined, 'en'],
@@ -23,4 +23,9 @@ it.each([
   [24 * 3_600_000 + 60_000, '1 d', '1 天'],
 ])('formats %i ms as %s', (ms, en, zh) => {
   expect([formatDuration(ms, TEXTS.en), formatDuration(ms, TEXTS.zh)]).toEqual([en, zh]);
+});
+
+it('does not round the first minute up', () => {
+  const texts = [2000, 60_000].map((ms) => formatElapsed(ms, TEXTS.en));
+  expect(texts).toEqual(['less than 1 min', '1 min']);
 });

@@ -13,6 +13,7 @@ export type AckError =
   | 'nothingToUndo'
   | 'nothingToUpdate'
   | 'notExtended'
+  | 'notEscalated'
   | 'noNote'
   | 'limit'
   | 'saveFailed';
@@ -36,6 +37,13 @@ export interface AckTexts {
   readonly extend: (duration: string | undefined) => string;
   readonly addNote: string;
   readonly updated: string;
+  readonly escalateTo: (recipients: string) => string;
+  readonly escalationEffect: (recipients: string, alerts: number) => string;
+  readonly endsAcknowledgement: (by: string) => string;
+  readonly ignoresSelection: string;
+  readonly escalate: string;
+  readonly escalated: string;
+  readonly escalateInWebUi: string;
   readonly allAcknowledged: string;
   readonly allResolved: string;
   readonly name: string;
@@ -50,6 +58,7 @@ export interface AckTexts {
   readonly viewAlert: string;
   readonly viewHistory: string;
   readonly error: Readonly<Record<AckError, string>>;
+  readonly underMinute: string;
   readonly units: readonly [days: string, hours: string, minutes: string];
 }
 
@@ -76,6 +85,14 @@ const EN: AckTexts = {
     duration === undefined ? 'Extend until resolved' : `Extend to ${duration} from now`,
   addNote: 'Add note',
   updated: 'Acknowledgement updated.',
+  escalateTo: (recipients) => `Escalate to ${recipients}`,
+  escalationEffect: (recipients, alerts) => `Notifies ${recipients} of ${count(alerts)} now.`,
+  endsAcknowledgement: (by) =>
+    `Ends the acknowledgement by ${by}, so paging also restarts at the first step.`,
+  ignoresSelection: 'The checkboxes apply only to Acknowledge.',
+  escalate: 'Escalate now',
+  escalated: 'Escalated to the next step.',
+  escalateInWebUi: 'Escalating would end the acknowledgement of other alerts too. Use the web UI.',
   allAcknowledged: 'All firing alerts are acknowledged.',
   allResolved: 'These alerts have resolved.',
   name: 'Your name',
@@ -100,10 +117,13 @@ const EN: AckTexts = {
     nothingToUndo: 'This acknowledgement has already ended or cannot be undone here.',
     nothingToUpdate: 'This acknowledgement has already ended or cannot be changed here.',
     notExtended: 'Not extended: the acknowledgement already lasts at least that long.',
+    notEscalated:
+      'Not escalated: the alerts or their next step have changed. Review them and try again.',
     noNote: 'Enter a note to add.',
     limit: 'Not saved: there are too many acknowledgements or updates. Use the web UI.',
     saveFailed: 'Could not save the change. Try again.',
   },
+  underMinute: 'less than 1 min',
   units: [' d', ' h', ' min'],
 };
 
@@ -127,6 +147,13 @@ const ZH: AckTexts = {
   extend: (duration) => (duration === undefined ? '延长至恢复' : `延长至 ${duration}后`),
   addNote: '添加备注',
   updated: '确认已更新。',
+  escalateTo: (recipients) => `升级至 ${recipients}`,
+  escalationEffect: (recipients, alerts) => `立即将 ${alerts} 条告警通知 ${recipients}。`,
+  endsAcknowledgement: (by) => `${by} 的确认将结束，因此也会从第一步重新开始通知。`,
+  ignoresSelection: '上方的勾选仅用于确认。',
+  escalate: '立即升级',
+  escalated: '已升级至下一个步骤。',
+  escalateInWebUi: '升级会同时结束其他告警的确认，请使用 Web 界面。',
   allAcknowledged: '所有触发中的告警均已确认。',
   allResolved: '这些告警已恢复。',
   name: '你的姓名',
@@ -151,10 +178,12 @@ const ZH: AckTexts = {
     nothingToUndo: '此确认已结束，或无法在此撤销。',
     nothingToUpdate: '此确认已结束，或无法在此修改。',
     notExtended: '未延长：此确认的有效期已不短于该时长。',
+    notEscalated: '未升级：告警或下一个步骤已变化，请核对后重试。',
     noNote: '请填写要添加的备注。',
     limit: '未保存：确认或更新的数量已达上限，请使用 Web 界面。',
     saveFailed: '保存失败，请重试。',
   },
+  underMinute: '不到 1 分钟',
   units: [' 天', ' 小时', ' 分钟'],
 };
 
@@ -174,6 +203,10 @@ export function languageOf(accepted: string | undefined): Language {
     .filter(({ tag, weight }) => (tag === 'en' || tag === 'zh') && weight > 0)
     .sort((a, b) => b.weight - a.weight);
   return best?.tag === 'zh' ? 'zh' : 'en';
+}
+
+export function formatElapsed(ms: number, texts: AckTexts): string {
+  return ms < MINUTE_MS ? texts.underMinute : formatDuration(ms, texts);
 }
 
 /** Formats the two largest units, such as `2 h 5 min`. Rounds to minutes, with a minimum of one. */

@@ -15,6 +15,7 @@ const MAX_SUGGESTIONS = 20;
 
 export interface CheckOptions {
   readonly receivers: ReadonlySet<string>;
+  readonly notices: readonly string[];
   readonly requiresAssertions: boolean;
 }
 
@@ -46,7 +47,12 @@ export function isFiredByServer({ labels }: TestAlert): boolean {
   return labels['alertname'] === MISSING_ALERT_NAME;
 }
 
-function* checkAlerts({ alerts }: ConfigTest, { receivers }: CheckOptions): Iterable<Problem> {
+function* checkAlerts(
+  { alerts }: ConfigTest,
+  { receivers, notices }: CheckOptions,
+): Iterable<Problem> {
+  if (alerts.size + notices.length === 0)
+    yield ['missing alerts: expected at least one', ['alerts']];
   const namesByLabels = new Map<string, string>();
   for (const [name, alert] of alerts) {
     const key = formatLabels(Pairs.of(alert.labels));
@@ -58,8 +64,8 @@ function* checkAlerts({ alerts }: ConfigTest, { receivers }: CheckOptions): Iter
   }
 }
 
-function* checkEvents(test: ConfigTest, { receivers }: CheckOptions): Iterable<Problem> {
-  const alerts = new Set(test.alerts.keys());
+function* checkEvents(test: ConfigTest, { receivers, notices }: CheckOptions): Iterable<Problem> {
+  const alerts = new Set([...test.alerts.keys(), ...notices]);
   for (const [index, event] of (test.events ?? []).entries()) {
     const path = ['events', index, event.kind];
     yield* checkTime(event.atMs, test, ['events', index, 'at']);
@@ -68,8 +74,8 @@ function* checkEvents(test: ConfigTest, { receivers }: CheckOptions): Iterable<P
   }
 }
 
-function* checkExpect(test: ConfigTest, { receivers }: CheckOptions): Iterable<Problem> {
-  const alerts = new Set(test.alerts.keys());
+function* checkExpect(test: ConfigTest, { receivers, notices }: CheckOptions): Iterable<Problem> {
+  const alerts = new Set([...test.alerts.keys(), ...notices]);
   for (const [index, { atMs, receiver, firing, resolved }] of (test.expect ?? []).entries()) {
     yield* checkTime(atMs ?? 0, test, ['expect', index, 'at']);
     yield* checkName('receiver', receiver, receivers, ['expect', index, 'receiver']);

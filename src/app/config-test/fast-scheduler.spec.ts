@@ -36,5 +36,6 @@ it('finds the frequent tasks of a server without extensions optional', async () 
     'heap limit',
     'planned silences',
     'record synchronization',
+    'shift notices',
   ]);
 });

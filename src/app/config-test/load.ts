@@ -1,33 +1,26 @@
 import { dirname, isAbsolute, join } from 'node:path';
-import type { Clock } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
-import { NodeTemplateFiles } from '../../base/node/template-files.ts';
 import { readTextFile } from '../../base/node/text-file.ts';
 import { type Issue, readTree } from '../../base/schema/schema.ts';
 import { readYaml } from '../../base/yaml/document.ts';
-import { UTC } from '../../base/zones/location.ts';
 import type { TestFileRequest } from '../../cli/config-test.ts';
-import { completeConfig, type LoadedConfig } from '../../config/config-source.ts';
 import type { Config } from '../../config/config.ts';
 import type { FileText } from '../../config/extend-config.ts';
 import { loadConfig, type LoadOptions } from '../../config/load.ts';
 import { ProblemLocator } from '../../config/problem-locator.ts';
 import { ConfigError } from '../../config/problem.ts';
 import { createMatcherParser, matcherModeOf } from '../../labels/matcher-parser.ts';
-import { DEFAULT_TEMPLATES } from '../../receivers/kinds.ts';
 import { isDeclared } from '../../receivers/schema.ts';
-import { readTemplateFiles } from '../../templates/template-files.ts';
-import { TemplateLibrary } from '../../templates/template-library.ts';
-import { EXTERNAL_URL } from '../virtual/virtual-app.ts';
+import { type ConfigFactory, offlineConfig } from '../virtual/offline-config.ts';
 import { checkTests } from './checks.ts';
+import { noticeNames } from './notices.ts';
 import { type ConfigTest, testFileSchema } from './schema.ts';
 
 /** A valid test file, with the configuration that it refers to. */
 export interface LoadedTestFile {
   readonly tests: readonly ConfigTest[];
   readonly config: Config;
-  /** Templates read the time, so each virtual server needs its own library. */
-  readonly configOf: (clock: Clock) => LoadedConfig;
+  readonly configOf: ConfigFactory;
   /** Returns `file:line:column` for a path in the test file. */
   readonly locate: (path: Issue['path']) => string;
 }
@@ -62,6 +55,7 @@ export async function loadTestFile(request: TestFileRequest): Promise<LoadedTest
         .filter((each) => isDeclared(each) || each.contact !== undefined)
         .map(({ name }) => name),
     ),
+    notices: noticeNames(config),
     requiresAssertions: request.mode === 'check',
   });
   if (issues.length > 0) throw errorOf(issues, locator);
@@ -89,23 +83,6 @@ function loadTestedConfig(options: LoadOptions): Config {
       })),
     );
   }
-}
-
-/** Omits what would open a socket or a secret file: tracing, the event recorder and acknowledgement links. */
-async function offlineConfig(config: Config): Promise<LoadedTestFile['configOf']> {
-  const sources = await readTemplateFiles(config.templates, new NodeTemplateFiles());
-  return (clock) =>
-    completeConfig({
-      config: { ...config, tracing: undefined, eventRecorder: undefined },
-      library: new TemplateLibrary(DEFAULT_TEMPLATES, sources, {
-        clock,
-        localZone: () => UTC,
-        externalUrl: EXTERNAL_URL,
-      }),
-      linkKeys: [],
-      warnings: [],
-      texts: { main: '' },
-    });
 }
 
 function issueAt(path: Issue['path'], message: string): Issue {

@@ -6,6 +6,7 @@ import type { NotifierAdapter } from '../../receivers/notifier-adapter.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
 import { formatLabels } from '../../routing/tree/route.ts';
 import { contentOf, type SentNotification } from './compare.ts';
+import { noticeNameOf } from './notices.ts';
 import type { TestAlert } from './schema.ts';
 
 type Recipient = Pick<SentNotification, 'receiver' | 'member' | 'by'>;
@@ -58,11 +59,12 @@ export class RecordingReceivers implements NotifierAdapter {
 
   /** A member's notifiers are built from their own receiver, `owner`, but notify for the on-call receiver. */
   #recipientOf(owner: string, receiver: string): Recipient {
+    if (owner === receiver) return { receiver };
     const { contact } = this.#receivers.get(owner) ?? {};
     if (contact !== undefined) return { receiver, member: contact.person, by: contact.method };
     const { onCall, step } = this.#receivers.get(receiver) ?? {};
     if (step !== undefined) return { receiver: owner };
-    if (onCall === undefined || owner === receiver) return { receiver };
+    if (onCall === undefined) return { receiver };
     return { receiver, member: owner.slice(0, owner.length - onCall.suffix.length) };
   }
 
@@ -92,7 +94,7 @@ export class RecordingReceivers implements NotifierAdapter {
     const cached = this.#names.get(labels);
     if (cached !== undefined) return cached;
     const text = formatLabels(labels);
-    const name = this.#namesByLabels.get(text) ?? text;
+    const name = this.#namesByLabels.get(text) ?? noticeNameOf(labels) ?? text;
     this.#names.set(labels, name);
     return name;
   }

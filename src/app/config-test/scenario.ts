@@ -7,6 +7,7 @@ import type { Issue } from '../../base/schema/schema.ts';
 import { VirtualClock } from '../../base/virtual-clock.ts';
 import type { LoadedConfig } from '../../config/config-source.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
+import { ShiftNotices } from '../../routing/notices/shift-notices.ts';
 import { Router } from '../../routing/router.ts';
 import type { Application } from '../lifecycle.ts';
 import { DISCARDING_LOGGER, flagsOf } from '../virtual/virtual-app.ts';
@@ -20,6 +21,7 @@ import {
   MAX_FLUSHES,
   MAX_NOTIFICATIONS,
 } from './limits.ts';
+import { confirmChecks } from './notices.ts';
 import { RecordingReceivers } from './recording-receivers.ts';
 import type { ConfigTest, TestAlert, TestEvent } from './schema.ts';
 
@@ -132,11 +134,8 @@ export class Scenario {
       case 'resolve':
         for (const name of event.alerts) this.#resolve(name);
         return;
-      case 'acknowledge': {
-        const alerts = event.alerts.map((name) => this.#requireFiring(name));
-        await this.#server.acknowledge(alerts, USER, event.forMs);
-        return;
-      }
+      case 'acknowledge':
+        return this.#acknowledge(event.alerts, event.forMs);
       case 'silence': {
         const matchers = event.matchers.map(({ operator, name, value }) => ({
           operator,
@@ -154,6 +153,14 @@ export class Scenario {
         if (!this.#receivers.failing.delete(event.receiver))
           throw new Error(`receiver ${JSON.stringify(event.receiver)} is not failing`);
     }
+  }
+
+  async #acknowledge(names: readonly string[], forMs: number | undefined): Promise<void> {
+    const alerts: Alert[] = [];
+    for (const name of names)
+      if (this.#test.alerts.has(name)) alerts.push(this.#requireFiring(name));
+      else await this.clock.complete(confirmChecks(this.app.get(ShiftNotices), name));
+    if (alerts.length > 0) await this.#server.acknowledge(alerts, USER, forMs);
   }
 
   #fire(name: string): void {

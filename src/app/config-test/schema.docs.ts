@@ -19,7 +19,7 @@ const eventDocs: SectionDocs = {
     at: required('Time since `start`.'),
     fire: 'Names of alerts that start firing. They keep firing until they are resolved.',
     resolve: 'Names of firing alerts that resolve.',
-    acknowledge: 'Names of firing alerts to acknowledge.',
+    acknowledge: 'Names of firing alerts to acknowledge. `notice:NAME` confirms a shift check.',
     silence: 'Matchers of a silence to create. Requires `for`.',
     override: {
       text: 'Puts a member of an [on-call schedule](schedules.md) on call. Requires `for`.',
@@ -48,7 +48,8 @@ const notificationDocs: SectionDocs = {
     member:
       "The person that an escalation step or an on-call receiver notifies. Without it, the notification goes to the receiver's own integrations.",
     by: 'The contact method. Required with `member` for an [escalation step](people.md).',
-    firing: 'Names of the firing alerts, in any order.',
+    firing:
+      'Names of the firing alerts, in any order, or of a [shift notice](shift-notices.md#test-notices).',
     resolved:
       'Names of the resolved alerts, in any order. Only integrations with `send_resolved` get them.',
   },
@@ -65,7 +66,7 @@ const testDocs: SectionDocs = {
     },
     until: 'Duration of the test, including its last instant. Required for `events` and `expect`.',
     alerts: {
-      ...required('The alerts, by a short name that `events` and `expect` refer to.'),
+      text: 'The alerts, by a short name that `events` and `expect` refer to. Required unless a schedule has notices.',
       section: alertDocs,
     },
     events: {

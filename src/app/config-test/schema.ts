@@ -102,7 +102,6 @@ function testSchema(parser: MatcherParser): Schema<ConfigTest> {
     const { name, start = Date.parse(DEFAULT_START), until, events, expect } = given ?? {};
     const alerts = new Map(Object.entries(given?.alerts ?? {}));
     if (name === undefined) report('missing name in test');
-    if (alerts.size === 0) report('missing alerts: expected at least one', { path: ['alerts'] });
     if (alerts.size > MAX_ALERTS)
       report(`too many alerts: expected at most ${MAX_ALERTS}`, { path: ['alerts'] });
     if (until === undefined && (events ?? expect) !== undefined)

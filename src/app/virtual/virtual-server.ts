@@ -51,7 +51,8 @@ export class VirtualServer {
     return new VirtualServer(app, clock);
   }
 
-  post({ labels, annotations = {}, startsAtMs, endsAtMs }: PostedAlert): void {
+  /** Returns the interned labels. */
+  post({ labels, annotations = {}, startsAtMs, endsAtMs }: PostedAlert): Alert['labels'] {
     const interner = this.app.get(LabelInterner);
     const nowMs = this.#clock.now();
     const alert: Alert = {
@@ -66,6 +67,7 @@ export class VirtualServer {
       timeout: false,
     };
     this.app.get(AlertStore).put([alert], nowMs);
+    return alert.labels;
   }
 
   /** The stored alert with exactly these labels. */

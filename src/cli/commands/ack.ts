@@ -3,11 +3,10 @@ import type {
   UpdateAcknowledgementRequest,
 } from '../../contract/acknowledgements.ts';
 import { parsePromDuration } from '../../base/duration.ts';
-import { CodedError } from '../../base/errors.ts';
-import { expandAlertName } from '../alert-name.ts';
 import { type ApiClient, CLIENT_FLAGS, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { currentUser } from '../current-user.ts';
+import { alertFilters, matchingFingerprints } from '../matching-alerts.ts';
 import { pluralize, printable } from '../text.ts';
 import { formatUntil } from './acknowledgement-text.ts';
 
@@ -62,8 +61,7 @@ export const ack = defineCommand({
       throw new UsageError('specify either matchers, --take-over, --update or --withdraw');
     if (updateId !== undefined && flags.for === undefined && comment.trim() === '')
       throw new UsageError('--update requires --for or --comment');
-    // An unset shell variable must not select every alert that has no name.
-    const filters = (args[0] === '' ? args : expandAlertName(args)).map(toFilter);
+    const filters = alertFilters(args);
     const forMs = flags.for === undefined ? undefined : parseDuration(flags.for);
     const output = await withClient(flags, context, (client) => {
       if (withdrawId !== undefined) return withdraw(client, withdrawId);
@@ -83,12 +81,7 @@ async function acknowledge(
   filters: readonly string[],
   details: { readonly by: string; readonly comment: string; readonly forMs: number | undefined },
 ): Promise<string> {
-  const query = filters.map((filter) => `filter=${encodeURIComponent(filter)}`).join('&');
-  const matching = (await client.request('GET', `/api/v2/alerts?${query}`)) as readonly {
-    readonly fingerprint: string;
-  }[];
-  if (matching.length === 0) throw new CodedError('not_found', 'no firing alerts match');
-  const body = { alerts: matching.map(({ fingerprint }) => fingerprint), ...details };
+  const body = { alerts: await matchingFingerprints(client, filters), ...details };
   return formatCreated((await client.request('POST', PATH, body)) as AcknowledgementView);
 }
 
@@ -122,13 +115,4 @@ function parseDuration(text: string): number {
   } catch {
     throw new UsageError(`invalid --for "${text}": expected a duration such as 30m or 12h`);
   }
-}
-
-/** Quotes the value, so that users need not, whatever characters it contains. */
-function toFilter(matcher: string): string {
-  const [, name, operator, value = ''] = /^([^=!~]+)(=~|!~|!=|=)(.*)$/s.exec(matcher) ?? [];
-  if (name === undefined || operator === undefined)
-    throw new UsageError(`invalid matcher "${matcher}": expected LABEL=VALUE`);
-  const isQuoted = value.length > 1 && value.startsWith('"') && value.endsWith('"');
-  return `${name}${operator}${isQuoted ? value : JSON.stringify(value)}`;
 }

@@ -17,7 +17,7 @@ import type { CliIo } from '../io.ts';
 import { LISTING_FLAGS, type ListResource, parseListRequest, printList } from '../listing.ts';
 import { didYouMean } from '../suggestion.ts';
 import { labelPairs, printable } from '../text.ts';
-import { localTime } from '../times.ts';
+import { localTime, localTimeZone } from '../times.ts';
 import { formatFlushMute, formatOutcome } from './explain-text.ts';
 import { printCounts } from './history-counts.ts';
 
@@ -110,10 +110,6 @@ export const history = defineCommand({
     return 0;
   },
 });
-
-function localTimeZone(): string {
-  return new Intl.DateTimeFormat().resolvedOptions().timeZone;
-}
 
 /** The listing has succeeded, so a failed lookup only costs the hint. */
 async function receiverNames(client: ApiClient): Promise<readonly string[] | undefined> {

@@ -33,7 +33,7 @@ const SEARCH_DAYS = 92;
 export const onCallShow = defineCommand({
   summary: 'Show who is on call, or the shifts of one schedule.',
   description:
-    'Lists each schedule with its overrides. With a name, lists four weeks of shifts, backups and gaps instead. JSON output is the response of the HTTP API.',
+    'Lists each schedule with its overrides and checks. With a name, lists four weeks of shifts, backups and gaps instead. JSON output is the response of the HTTP API.',
   isDefault: true,
   args: [{ syntax: '[schedule]', description: 'Schedule name.' }],
   flags: {

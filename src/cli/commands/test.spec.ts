@@ -69,6 +69,22 @@ async function timeline(lines: readonly string[], extensions = ''): Promise<stri
 }
 
 describe('tocsin test', () => {
+  it('passes the example in the reference of shift notices, and fails without the confirmation', async () => {
+    const page = readFileSync('docs/reference/shift-notices.md', 'utf8');
+    const [main = '', extensions = '', test = ''] = Array.from(
+      page.matchAll(/^```yaml\n(.*?)^```/gms),
+      ([, text]) => text,
+    );
+    const run = (text: string): Promise<CliResult> =>
+      runFiles({ 'alertmanager.yml': main, 'extensions.yml': extensions, 'test.yml': text });
+    expect(await run(test)).toMatchObject({ code: 0, err: '' });
+    const unconfirmed = await run(test.replace(/^ +events:.*\n/m, ''));
+    expect(unconfirmed).toMatchObject({
+      code: 1,
+      out: expect.stringContaining('unconfirmed:check'),
+    });
+  });
+
   it('passes the example in the reference of schedules, and fails on another member', async () => {
     const page = readFileSync('docs/reference/schedules.md', 'utf8');
     const [main = '', extensions = '', test = ''] = Array.from(

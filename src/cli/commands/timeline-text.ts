@@ -102,7 +102,7 @@ function formatEvent(event: TimelineEvent): string {
   const end = until === undefined ? '' : ` until ${localRfc3339(until)}`;
   switch (kind) {
     case 'fired':
-      return kind;
+      return by === undefined ? kind : `paged${user}`;
     case 'resolved':
       return `resolved${user}${suffix}`;
     case 'muted':
@@ -110,7 +110,7 @@ function formatEvent(event: TimelineEvent): string {
     case 'deduplicated':
       return `not sent to ${recipient}: ${PREVIOUS_FIRING}`;
     case 'escalated':
-      return formatEscalation(event, recipient);
+      return formatEscalation(event, recipient) + user;
     case 'handover':
       return `${recipient}: ${formatHandover(event)}`;
     case 'acknowledged':
@@ -164,7 +164,8 @@ export function formatEscalationCause(cause: EscalationCause): string {
   return `from ${cause.from}: ${formatCondition(cause)}`;
 }
 
-function formatCondition({ unless, afterMs }: EscalationCause): string {
+function formatCondition({ unless, afterMs, requestedBy }: EscalationCause): string {
+  if (requestedBy !== undefined) return `requested by ${requestedBy}`;
   return `not ${unless} for ${formatPromDuration(afterMs)}`;
 }
 

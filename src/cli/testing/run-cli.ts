@@ -37,6 +37,7 @@ export async function runTestCli(
     runServer: missing('runServer'),
     copyState: missing('copyState'),
     runTestFile: missing('runTestFile'),
+    replay: missing('replay'),
     ...overrides,
   };
   const code = await (table ? runProgram(args, context, table) : runCli(args, context));

@@ -10,6 +10,7 @@ export const WARNING_CODES: readonly string[] = [
   'matcher_disagreement',
   'matcher_suspect',
   'member_follow_ups',
+  'notice_skipped',
   'person_field_missing',
   'receiver_empty',
   'receiver_unused',

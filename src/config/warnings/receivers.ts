@@ -1,4 +1,5 @@
 import { isDeclared } from '../../receivers/schema.ts';
+import { NoticeRecipients } from '../../routing/notices/recipients.ts';
 import type { Config } from '../config.ts';
 import type { UnlocatedWarning } from '../problem-locator.ts';
 import type { RoutesByReceiver } from './routes.ts';
@@ -8,14 +9,18 @@ const DISCARDING_NAME =
   /null|black.?hole|(?<![a-z])(?:discard|drop|dummy|empty|ignore|no.?op|no.?receiver|none|void)/i;
 
 /** Receivers that are unused or empty. Both are often deliberate. */
-export function receiverNotes(
-  { receivers }: Config,
-  used: RoutesByReceiver,
-): readonly UnlocatedWarning[] {
+export function receiverNotes(config: Config, used: RoutesByReceiver): readonly UnlocatedWarning[] {
+  const { receivers, extensions } = config;
+  const recipients = new NoticeRecipients(config);
+  const usedByNotices = new Set(
+    extensions?.schedules
+      .flatMap((each) => (each.notices ?? []).flatMap((notice) => recipients.all(notice, each)))
+      .map(({ name }) => name),
+  );
   return receivers.filter(isDeclared).flatMap(({ name, integrations, followUps = [] }, index) => {
     const path = ['receivers', index];
     const quoted = JSON.stringify(name);
-    if (!used.has(name) && integrations.length > 0) {
+    if (!used.has(name) && !usedByNotices.has(name) && integrations.length > 0) {
       const message = `no route or follow-up uses receiver ${quoted}; add a route, or remove it`;
       return [{ code: 'receiver_unused', message, path }];
     }

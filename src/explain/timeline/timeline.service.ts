@@ -11,6 +11,7 @@ import type { LabelSet } from '../../labels/label-set.ts';
 import { Acknowledgements } from '../../muting/acknowledgements/acknowledgements.ts';
 import { shouldNotify } from '../../notify/flush.ts';
 import { ActiveGroups } from '../../routing/active-groups.ts';
+import type { AuditEntry } from '../../contract/audit.ts';
 import type { Timeline, TimelineEvent, TimelineGap } from '../../contract/timeline.ts';
 import { MutedRoutes } from '../alert-states.ts';
 import { precedesFiring } from '../groups/precedes-firing.ts';
@@ -18,6 +19,7 @@ import { unavailablePeersField } from '../history/unavailable-peers.ts';
 import { HistoryService } from '../history/history.service.ts';
 import { muteView } from '../views.ts';
 import { acknowledgementEvents } from './acknowledgement-events.ts';
+import { INCIDENT_ACTIONS, withActions } from './action-events.ts';
 import { attemptsOf } from './attempts.ts';
 import { deliveriesOf, type RoutedReceiver } from './deliveries.ts';
 import {
@@ -61,13 +63,13 @@ export class TimelineService {
     if (firing === undefined) return undefined;
     const { startsMs, endsMs, isFiring, previous, next } = firing;
     const span = { fromMs: startsMs, toMs: (next?.startsMs ?? Infinity) - 1 };
-    const [{ facts, unavailablePeers, ...found }, acknowledgements, resolution] = await Promise.all(
-      [
+    const [{ facts, unavailablePeers, ...found }, acknowledgements, actions, resolution] =
+      await Promise.all([
         this.facts.read(labels, span),
         this.#acknowledgementEvents(labels.fingerprint, span, endsMs),
+        this.#actions(labels.fingerprint, span),
         endsMs === undefined ? undefined : this.#resolvedEvent(labels.fingerprint, endsMs, span),
-      ],
-    );
+      ]);
     const flushes = facts
       .filter((fact) => fact.kind === 'flushed')
       .filter((fact) => fact.lastAtMs >= span.fromMs && fact.atMs <= span.toMs)
@@ -100,7 +102,7 @@ export class TimelineService {
       ...acknowledgements,
       ...(resolution === undefined ? [] : [resolution]),
     ]).map((each) => namer.event(each));
-    const events = sorted.filter((event) => !isSkipped(event));
+    const events = withActions(sorted, actions).filter((event) => !isSkipped(event));
     const skipped = sorted.filter(isSkipped);
     const handovers = handoverEvents(flushes).map((each) => namer.event(each));
     const named = this.history.muterNamer();
@@ -185,6 +187,13 @@ export class TimelineService {
     const audit = await this.history.auditEntries({ ...span, actions }, MAX_AUDIT_ENTRIES);
     const records = this.acknowledgements.naming(fingerprint);
     return acknowledgementEvents(fingerprint, records, audit, span, endsMs);
+  }
+
+  #actions(target: string, span: Span): Promise<readonly AuditEntry[]> {
+    return this.history.auditEntries(
+      { ...span, target, actions: INCIDENT_ACTIONS },
+      MAX_AUDIT_ENTRIES,
+    );
   }
 
   /** A manual resolution is audited just after the alert has ended. */

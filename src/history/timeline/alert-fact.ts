@@ -24,7 +24,12 @@ const flushedFact = z.object({
     }),
   ),
   escalation: z.optional(
-    z.object({ from: z.string(), unless: z.enum(ESCALATION_CONDITIONS), afterMs: z.number() }),
+    z.object({
+      from: z.string(),
+      unless: z.enum(ESCALATION_CONDITIONS),
+      afterMs: z.number(),
+      requestedBy: z.exactOptional(z.string()),
+    }),
   ),
   /** Set for on-call receivers. Without a member in a gap. */
   onCall: z.optional(z.object({ member: z.optional(z.string()) })),

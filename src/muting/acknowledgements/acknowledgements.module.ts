@@ -5,6 +5,7 @@ import { ClusterModule } from '../../cluster/cluster.module.ts';
 import { AcknowledgementsMetrics } from './acknowledgements.metrics.ts';
 import { AcknowledgementsService } from './acknowledgements.service.ts';
 import { Acknowledgements } from './acknowledgements.ts';
+import { AnswerLinks } from './answer-links.ts';
 import { DigestGroups } from './digest-groups.ts';
 import { AckLinks } from './links.ts';
 
@@ -15,9 +16,10 @@ import { AckLinks } from './links.ts';
     AcknowledgementsMetrics,
     DigestGroups,
     AckLinks,
+    AnswerLinks,
     Acknowledgements,
     AcknowledgementsService,
   ],
-  exports: [Acknowledgements, AckLinks, AcknowledgementsService],
+  exports: [Acknowledgements, AckLinks, AnswerLinks, AcknowledgementsService],
 })
 export class AcknowledgementsModule {}

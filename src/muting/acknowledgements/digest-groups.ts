@@ -19,7 +19,7 @@ const MAX_GROUPS = 1_000_000;
 const recordSchema = z.looseObject({
   /** A hash of `groups`, so that retries and replicas write the same record. */
   id: z.string(),
-  /** From `linkedGroup`. Empty in a tombstone. */
+  /** From `linkedGroup`, or the fingerprints of a call's alerts. Empty in a tombstone. */
   groups: z.array(z.string()),
   changedAtMs: z.int(),
   expiresAtMs: z.int(),
@@ -41,7 +41,7 @@ export const DIGEST_GROUPS_KIND: RecordKind<DigestRecord> = {
   durability: 'disk',
 };
 
-/** The groups of each digest with an acknowledgement link. A thousand groups do not fit into a URL. */
+/** The groups of each digest with an acknowledgement link, and the alerts of each call. A thousand do not fit into a URL. */
 @Injectable()
 export class DigestGroups {
   readonly #records: RecordCollection<DigestRecord>;
@@ -55,9 +55,11 @@ export class DigestGroups {
   }
 
   /** Stores the groups on all replicas and returns their ID. At the limit, the oldest digests are deleted. */
-  add(groups: readonly string[], nowMs: number, expiresAtMs: number): string {
+  add(groups: readonly string[], nowMs: number, untilMs: number): string {
     const sorted = groups.toSorted();
     const id = hash('sha256', sorted.join()).slice(0, DIGEST_ID_LENGTH);
+    // A link outlives a call about the same groups.
+    const expiresAtMs = Math.max(untilMs, this.#records.get(id)?.expiresAtMs ?? 0);
     this.#put({ id, groups: sorted, changedAtMs: nowMs, expiresAtMs }, nowMs);
     this.#evict(nowMs);
     return id;

@@ -19,7 +19,9 @@ const TIME = 8;
 const GROUP = 16;
 const SIGNATURE = 32;
 const TOKEN_LENGTHS = [GROUP, DIGEST_ID_LENGTH].map((id) => TIME + id + SIGNATURE);
-/** The length of the `p` parameter. It is outside the token, so that replicas of 0.4 accept the link. */
+
+/** Part of the signature, so that a token of one type is never valid as another. */
+type TokenType = 'ack' | 'answer';
 
 /** The result of verifying a token. `groups` come from `linkedGroup`. */
 export type ReadLink =
@@ -40,14 +42,15 @@ interface LinksConfig {
 /** Signed links that let users acknowledge a group or a digest without logging in. */
 @Injectable()
 export class AckLinks implements Reloadable<LinksConfig> {
-  readonly #page: string;
+  /** Followed by the token. */
+  readonly baseUrl: string;
   #keys: readonly Secret[] = [];
 
   constructor(
     private readonly digests: DigestGroups,
     flags: Flags,
   ) {
-    this.#page = `${flags.externalUrl.href}/ack/`;
+    this.baseUrl = `${flags.externalUrl.href}/ack/`;
   }
 
   /** Whether a signing key is configured. */
@@ -66,29 +69,23 @@ export class AckLinks implements Reloadable<LinksConfig> {
 
   /** Undefined without a key. */
   urlOf(groupKey: string, nowMs: number): string | undefined {
-    return this.#sign(linkedGroup(groupKey), Math.ceil(nowMs / LINK_STEP_MS) * LINK_STEP_MS);
+    return this.#link(linkedGroup(groupKey), Math.ceil(nowMs / LINK_STEP_MS) * LINK_STEP_MS);
   }
 
   /** One link for several groups. Undefined without a key. */
   digestUrlOf(groupKeys: readonly string[], nowMs: number): string | undefined {
     const id = this.digests.add(groupKeys.map(linkedGroup), nowMs, nowMs + LINK_TTL_MS);
-    return this.#sign(id, nowMs);
+    return this.#link(id, nowMs);
   }
 
   /** Whether a URL leads to the acknowledgement page. */
   isLink(url: string): boolean {
-    return url.startsWith(this.#page);
+    return url.startsWith(this.baseUrl);
   }
 
   read(token: string, nowMs: number): ReadLink {
-    if (!TOKEN_LENGTHS.includes(token.length) || !/^[0-9a-f]+$/.test(token))
-      return { kind: 'unknown' };
-    const signed = token.slice(0, -SIGNATURE);
-    const given = Buffer.from(token.slice(-SIGNATURE));
-    const isSigned = this.#keys.some((key) =>
-      timingSafeEqual(given, Buffer.from(signature(signed, key))),
-    );
-    if (!isSigned) return { kind: 'unknown' };
+    const signed = TOKEN_LENGTHS.includes(token.length) ? this.verify('ack', token) : undefined;
+    if (signed === undefined) return { kind: 'unknown' };
     const sentAtMs = Number.parseInt(signed.slice(0, TIME), 16) * 1000;
     if (nowMs - sentAtMs > LINK_TTL_MS) return { kind: 'expired' };
     const id = signed.slice(TIME);
@@ -96,17 +93,32 @@ export class AckLinks implements Reloadable<LinksConfig> {
     return groups === undefined ? { kind: 'unknown' } : { kind: 'good', groups: new Set(groups) };
   }
 
-  #sign(id: string, nowMs: number): string | undefined {
+  /** The URL for a hexadecimal payload. Undefined without a key. */
+  sign(type: TokenType, payload: string): string | undefined {
     const [key] = this.#keys;
-    if (key === undefined) return undefined;
+    return key && this.baseUrl + payload + signature(type, payload, key);
+  }
+
+  /** The payload of a token that one of the keys has signed. */
+  verify(type: TokenType, token: string): string | undefined {
+    if (token.length <= SIGNATURE || !/^[0-9a-f]+$/.test(token)) return undefined;
+    const payload = token.slice(0, -SIGNATURE);
+    const given = Buffer.from(token.slice(-SIGNATURE));
+    const isSigned = this.#keys.some((key) =>
+      timingSafeEqual(given, Buffer.from(signature(type, payload, key))),
+    );
+    return isSigned ? payload : undefined;
+  }
+
+  #link(id: string, nowMs: number): string | undefined {
     const time = Math.floor(nowMs / 1000)
       .toString(16)
       .padStart(TIME, '0');
-    return this.#page + time + id + signature(time + id, key);
+    return this.sign('ack', time + id);
   }
 }
 
-function signature(signed: string, key: Secret): string {
-  const made = createHmac('sha256', key.reveal()).update(`tocsin/ack ${signed}`);
+function signature(type: TokenType, payload: string, key: Secret): string {
+  const made = createHmac('sha256', key.reveal()).update(`tocsin/${type} ${payload}`);
   return made.digest('hex').slice(0, SIGNATURE);
 }

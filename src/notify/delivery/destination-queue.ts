@@ -61,10 +61,15 @@ export class DestinationQueue {
 
   /** Whether the queue can be dropped without losing state. */
   isIdle(): boolean {
+    return this.#throttle === undefined && this.hasFullCapacity();
+  }
+
+  /** Ignores the retry throttle, which only a successful request lifts. */
+  hasFullCapacity(): boolean {
     const nowMs = this.#clock.monotonic();
     const isLimited =
       this.#adaptiveLimiter.isLimited(nowMs) || this.#staticLimiter?.isRefilling(nowMs) === true;
-    return this.#waitList.isEmpty() && this.#throttle === undefined && !isLimited;
+    return this.#waitList.isEmpty() && !isLimited;
   }
 
   isInUse(): boolean {

@@ -41,7 +41,7 @@ export class Destinations implements DestinationQueues {
   /** Whether no notification is using or waiting for the destination, and none of its rate limit is used up. */
   isIdle({ notifier }: Integration, notification: Notification): boolean {
     const key = notifier.destinationOf?.(notification).key ?? notifier;
-    return this.#queues.get(key)?.isIdle() ?? true;
+    return this.#queues.get(key)?.hasFullCapacity() ?? true;
   }
 
   enter(integration: Integration, notification: Notification, run: FlushRun): QueueTicket {

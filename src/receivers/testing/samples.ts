@@ -27,6 +27,7 @@ export function receiverDeps(
     createHttpSender: (config) => createHttpSender(config, deps),
     externalUrl: 'http://alerts.example',
     templating,
+    calls: { language: 'en', links: { urlOf: () => undefined, isAcknowledged: () => false } },
     environment: deps.environment,
     readYaml: () => ({ tree: undefined, problems: ['no YAML here'] }),
     mail: {

@@ -48,6 +48,7 @@ export interface ServerOptions {
     readonly cert?: string;
     readonly key?: string;
     readonly clientCa?: string;
+    readonly ecdhCurve?: string;
     readonly maxVersion?: 'TLSv1.2';
     readonly settings?: { readonly maxConcurrentStreams: number };
   };
@@ -94,6 +95,7 @@ function makeServer({ protocol, tls = {} }: ServerOptions, listener: RequestList
       requestCert: true,
       rejectUnauthorized: true,
     }),
+    ...(tls.ecdhCurve !== undefined && { ecdhCurve: tls.ecdhCurve }),
     ...(tls.maxVersion !== undefined && { maxVersion: tls.maxVersion }),
   };
   if (protocol === 'HTTP/1.1') return createTlsServer(secure, listener);

@@ -16,10 +16,6 @@ const MAX_ALERT_NAMES = 3;
 const NAME_LENGTH = 100;
 const TEXT_LENGTH = 300;
 
-/**
- * The texts of an announcement. Only the templates of the destination are rendered: the others describe a page, and may
- * mention users or raise the priority.
- */
 export function announcementTexts(
   announcement: Announcement,
   destination: Pick<Texts, 'required'>,
@@ -27,7 +23,6 @@ export function announcementTexts(
 ): Texts {
   const { event, acknowledgements } = announcement;
   const heading = headingOf(event, acknowledgements);
-  const title: Texts['title'] = (_template, markup = PLAIN_TEXT) => literal(heading, markup);
   const message = ({ markup, title = '' }: Layout, fits: Fits = () => true): string => {
     const render = (shown: number): string => {
       const omitted = acknowledgements.length - shown;
@@ -45,6 +40,16 @@ export function announcementTexts(
     const listed = Math.min(acknowledgements.length, MAX_LISTED);
     return mostThatFit(listed + 1, render, fits)?.value ?? render(0);
   };
+  return generatedTexts(heading, message, destination);
+}
+
+/** Only the templates of the destination are rendered: the others describe a page, and may mention users or raise the priority. */
+export function generatedTexts(
+  heading: string,
+  message: (layout: Layout, fits?: Fits) => string,
+  destination: Pick<Texts, 'required'>,
+): Texts {
+  const title: Texts['title'] = (_template, markup = PLAIN_TEXT) => literal(heading, markup);
   return {
     isPlain: true,
     isAnnouncement: true,

@@ -17,12 +17,12 @@ export interface CompactOptions {
 
 /**
  * Renders a group in at most 12 lines. To fit a size limit, it shortens and then drops the silence link, then alerts
- * down to one, then the runbook link, then the last alert.
+ * down to one, then the runbook link and the people on call, then the last alert.
  */
 export function compactMessage(group: GroupSummary, options: CompactOptions): string {
   const { alerts } = group;
   const withoutSilence = { ...group, silenceUrls: [] };
-  const withoutRunbook = { ...withoutSilence, runbookUrl: undefined };
+  const withoutRunbook = { ...withoutSilence, runbookUrl: undefined, onCall: [] };
   const candidates = [
     group,
     { ...group, silenceUrls: group.silenceUrls.slice(1) },
@@ -53,9 +53,10 @@ function render(group: GroupSummary, { markup, withTitle }: CompactOptions): str
     { text: 'Silence', url: group.silenceUrls[0] },
   ];
   const title = literal(group.title, markup);
+  const people = truncateRunes([...new Set(group.onCall)].join(', '), LABEL_LENGTH);
   const lines = [
     withTitle ? markup.bold(title) : '',
-    literal(group.escalation, markup),
+    literal(joinWords([group.escalation, people && `On call: ${people}`], '. '), markup),
     literal(truncateRunes(group.summary, SUMMARY_LENGTH), markup),
     ...group.alerts.map((alert) => literal(alertLine(alert), markup)),
     formatLinks([more], markup),

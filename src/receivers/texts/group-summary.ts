@@ -28,6 +28,8 @@ export interface GroupSummary {
   readonly title: string;
   /** Empty unless the notification is an escalation. */
   readonly escalation: string;
+  /** Such as `alice (platform)`. Empty in a message to a person. */
+  readonly onCall: readonly string[];
   /** Empty unless all alerts share it. */
   readonly summary: string;
   /** The object and summary of the most severe alert. */
@@ -53,7 +55,7 @@ export interface AlertSummary {
 }
 
 export function summarizeGroup(notification: Notification, externalUrl: string): GroupSummary {
-  const { groupLabels } = notification;
+  const { groupLabels, person, responders } = notification;
   const alerts = notification.alerts.toSorted((a, b) => rankOf(a) - rankOf(b));
   const commonLabels = commonLabelsOf(alerts);
   const summary = commonSummaryOf(alerts);
@@ -76,6 +78,7 @@ export function summarizeGroup(notification: Notification, externalUrl: string):
   return {
     title: groupTitle(notification),
     escalation: escalationOf(notification),
+    onCall: worst === undefined || person !== undefined ? [] : (responders?.onCall(worst) ?? []),
     summary,
     headline: alerts[0] === undefined ? '' : headlineOf(alerts[0].alert, groupLabels),
     alerts: shown.map(describe),

@@ -4,11 +4,13 @@ import type { Logger } from '../../base/logger.ts';
 import type { Notification } from '../../notify/notifier.ts';
 import { formatWarnings } from '../../notify/warnings.ts';
 import { isAnnouncement } from '../announcement.ts';
+import { isShiftNotice } from '../shift-notice.ts';
 import type { Templating, TextProfile, Texts } from '../templating.ts';
 import { announcementTexts } from './announcement-texts.ts';
 import { compactTexts } from './compact-texts.ts';
 import { DigestTexts } from './digest-texts.ts';
 import { fallbackTexts } from './fallback-texts.ts';
+import { noticeTexts } from './notice-texts.ts';
 import { type TemplateContext, TemplateTexts } from './template-texts.ts';
 
 /** Maximum characters per label or annotation value in titles and other details that exceed the size limit. */
@@ -42,6 +44,7 @@ export class NotificationTexts implements Templating {
     // No fallback, which would look like a page.
     if (isAnnouncement(notification))
       return build(announcementTexts(notification, templates, externalUrl));
+    if (isShiftNotice(notification)) return build(noticeTexts(notification.notice, templates));
     let texts: Texts = templates;
     if (digest !== undefined) texts = new DigestTexts(notification, templatesOf, externalUrl);
     else if (profile?.isCompact) texts = compactTexts(notification, templates, externalUrl);

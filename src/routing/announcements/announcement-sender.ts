@@ -5,8 +5,6 @@ import { MINUTE_MS } from '../../base/duration.ts';
 import { Logger } from '../../base/logger.ts';
 import { type Acknowledgement, expiryMs } from '../../muting/acknowledgements/acknowledgement.ts';
 import { lastTakeover } from '../../muting/acknowledgements/updates.ts';
-import { Destinations } from '../../notify/delivery/destinations.ts';
-import { FlushRun } from '../../notify/flush-run.ts';
 import { type Integration, nameOf } from '../../notify/notifier.ts';
 import type {
   AnnouncedAcknowledgement,
@@ -16,7 +14,8 @@ import type {
 import type { Generation } from '../generation.ts';
 import { AnnouncementsMetrics } from './announcements.metrics.ts';
 import type { Audience } from './audiences.ts';
-import { pagedPeople } from './paged-people.ts';
+import { IdleSender } from './idle-sender.ts';
+import { pagedPeople } from '../responders.ts';
 
 export const INTERVAL_MS = 5000;
 export const MAX_MESSAGES_PER_INTERVAL = 10;
@@ -24,7 +23,6 @@ export const MAX_PENDING = 1000;
 export const MAX_WAIT_MS = 15 * MINUTE_MS;
 /** Between two messages of one kind to one audience. Events in between share the next message. */
 const COOLDOWN_MS = MINUTE_MS;
-const TIMEOUT_MS = 15_000;
 
 /** Makes one attempt per announcement, outside the pipeline and the notification log. */
 @Injectable()
@@ -34,7 +32,7 @@ export class AnnouncementSender {
   readonly #cooldowns = new Map<string, number>();
 
   constructor(
-    private readonly destinations: Destinations,
+    private readonly sender: IdleSender,
     private readonly metrics: AnnouncementsMetrics,
     private readonly clock: Clock,
     logger: Logger,
@@ -59,7 +57,7 @@ export class AnnouncementSender {
       announced(...each, notification.nowMs, generation),
     );
     const announcement = { ...notification, event, acknowledgements };
-    if (!this.destinations.isIdle(integration, announcement)) return false;
+    if (!this.sender.isIdle(integration, announcement)) return false;
     this.#cooldowns.set(event.kind + key, nowMs + COOLDOWN_MS);
     // The pool keeps the integration open across a reload, and aborts the request at shutdown.
     void generation.testPool.use(integration.receiver, async (_all, signal) => {
@@ -73,32 +71,15 @@ export class AnnouncementSender {
     announcement: Announcement,
     shutdown: AbortSignal,
   ): Promise<'done' | 'retryable'> {
-    const timeout = new AbortController();
-    const timer = this.clock.after(TIMEOUT_MS, () =>
-      timeout.abort(new DOMException(`no response within ${TIMEOUT_MS / 1000} s`, 'TimeoutError')),
-    );
-    const signal = AbortSignal.any([shutdown, timeout.signal]);
-    // The queue must count the request: some services block a sender that exceeds their rate limit.
-    const run = new FlushRun(announcement.nowMs, this.clock.monotonic() + TIMEOUT_MS, true);
-    const ticket = this.destinations.enter(integration, announcement, run);
-    try {
-      const { result } =
-        (await ticket
-          .begin()
-          ?.send(announcement, (each) => integration.notifier.notify(each, signal))) ?? {};
-      this.metrics.count(result?.kind ?? 'failed');
-      if (result?.kind === 'sent') return 'done';
-      const fields = {
-        integration: nameOf(integration),
-        event: announcement.event.kind,
-        err: result?.message,
-      };
-      this.#logger.warn('failed to send announcement', fields);
-      return result?.retry === false || result?.isOutcomeUnknown === true ? 'done' : 'retryable';
-    } finally {
-      timer.cancel();
-      ticket.leave(false);
-    }
+    const result = await this.sender.send(integration, announcement, shutdown);
+    this.metrics.count(result?.kind ?? 'failed');
+    if (result?.kind === 'sent') return 'done';
+    this.#logger.warn('failed to send announcement', {
+      integration: nameOf(integration),
+      event: announcement.event.kind,
+      err: result?.message,
+    });
+    return result?.retry === false || result?.isOutcomeUnknown === true ? 'done' : 'retryable';
   }
 }
 

@@ -1,4 +1,5 @@
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
+import { isNewPage } from '../../alerts/sources/manual-page.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { ClockStep } from '../../base/watched-clock.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
@@ -87,6 +88,9 @@ export class Dispatcher {
       alert.labels,
       this.#escalator?.keepPreviousGroups(alert, current, routed) ?? routed,
     );
+    // A person is waiting for the response, so neither group_wait nor group_interval applies.
+    if (isNewPage(alert, nowMs))
+      for (const running of routed.groups) this.#flusher.restart(running, 0);
   }
 
   #insert(alert: Alert, route: Route, nowMs: number): RunningGroup {
@@ -294,6 +298,10 @@ export class Dispatcher {
   /** Merges the escalation clocks of a group with their shared record. */
   syncClocks(recordKey: string): void {
     this.#escalator?.syncClocks(recordKey);
+  }
+
+  checkEscalationRequests(): void {
+    for (const running of this.#registry.index.values()) this.#escalator?.checkRequests(running);
   }
 
   #reconcile({ group }: RunningGroup): void {

@@ -43,29 +43,37 @@ describe('flushes that are due together', () => {
     expect(flushes.begun).toEqual([0, 1, 2]);
   });
 
-  it('stay within the initial limit while the heap is full', async () => {
+  it('start in batches, without waiting for earlier ones to end', async () => {
+    due(2000);
+    expect(flushes.begun).toEqual(upTo(32));
+    await clock.advance(0);
+    expect(flushes.begun).toEqual(upTo(2000));
+  });
+
+  it('stop starting once they have filled the heap, and continue when it has room', async () => {
+    let capacity = 500;
+    window = new FlushWindow(clock, () => flushes.begun.length >= capacity);
+    due(2000);
+    await clock.advance(1000);
+    expect(flushes.begun).toEqual(upTo(512));
+    capacity = Infinity;
+    await clock.advance(100);
+    expect(flushes.begun).toEqual(upTo(2000));
+  });
+});
+
+describe('flushes that are due while the heap is full', () => {
+  beforeEach(() => {
     window = new FlushWindow(clock, () => true);
+  });
+
+  it('start in order as others end, 64 at a time', async () => {
     due(200);
     await clock.advance(1000);
     expect(flushes.begun).toEqual(upTo(64));
-  });
-
-  it('start in batches, up to the limit', async () => {
-    due(200);
-    expect(flushes.begun).toEqual(upTo(32));
-    await clock.advance(0);
-    await clock.advance(0);
-    expect(flushes.begun).toEqual(upTo(64));
-  });
-
-  it('start in order as others end', async () => {
-    due(200);
-    await clock.advance(0);
-    await clock.advance(0);
     await flushes.end(40);
     await flushes.end(7);
     expect(flushes.begun).toEqual(upTo(66));
-    expect(clock.pendingCount).toBe(2);
   });
 
   it('use no slot if there is nothing to flush', async () => {
@@ -80,26 +88,6 @@ describe('flushes that are due together', () => {
     expect(ran).toBe(1000);
   });
 
-  it('double the limit while most are still running', async () => {
-    due(2000);
-    const sizes: number[] = [];
-    for (let look = 0; look < 6; look++) {
-      await clock.advance(99);
-      sizes.push(flushes.begun.length);
-      await clock.advance(1);
-    }
-    expect(sizes).toEqual([64, 128, 256, 512, 1024, 2000]);
-  });
-
-  it('keep the limit while the process is the bottleneck', async () => {
-    due(2000);
-    for (let ended = 0; ended < 900; ended++) {
-      await flushes.end(ended);
-      if (ended % 3 === 2) await clock.advance(1);
-      expect(flushes.begun.length).toBeLessThanOrEqual(ended + 1 + 64);
-    }
-  });
-
   it('do not count against the next burst', async () => {
     due(64);
     await clock.advance(100);
@@ -111,15 +99,5 @@ describe('flushes that are due together', () => {
     expect(flushes.begun).toEqual(upTo(128));
     await flushes.end(64);
     expect(flushes.begun).toEqual(upTo(129));
-  });
-
-  it('restore the initial limit when the slow ones end', async () => {
-    due(200);
-    await clock.advance(300);
-    expect(flushes.begun).toHaveLength(200);
-    await clock.advance(100);
-    due(200, 200);
-    await clock.advance(1);
-    expect(flushes.begun).toHaveLength(264);
   });
 });

@@ -1,67 +1,82 @@
-import { BURST_CHECK_INTERVAL_MS, BurstLimit } from '../../base/burst-limit.ts';
-import type { Clock } from '../../base/clock.ts';
 import { BatchRunner } from '../../base/batch-runner.ts';
+import type { Clock } from '../../base/clock.ts';
 
-/** Enough concurrent flushes to keep a core busy if receivers respond promptly. */
-const INITIAL_LIMIT = 64;
 /** Flushes started before yielding to the event loop. */
 const BATCH_SIZE = 32;
+/** Concurrent flushes that a burst is granted at first, and again each time that the heap has room. */
+const GRANT = 64;
+/** How often a burst is checked for its end, and the heap for room. */
+const CHECK_INTERVAL_MS = 100;
 
 /** Starts a flush and returns its completion, or undefined if there is nothing to flush. Must not throw. */
 export type BeginFlush = () => Promise<unknown> | undefined;
 
+/** Lasts until a check finds no flush waiting, so that flushes which hang do not count against later ones. */
+interface Burst {
+  /** How many more flushes may start without a check of the heap. */
+  permits: number;
+}
+
 /**
- * Limits the concurrency of flushes that are due together. Thousands of concurrent flushes would retain hundreds of
- * megabytes until the last one ends. The limit grows while slow flushes hold up others, unless the heap is full.
+ * Starts due flushes in batches, as fast as the event loop turns. A flush waits for another one to end only while the
+ * heap is full, because thousands of concurrent flushes retain hundreds of megabytes.
  */
 export class FlushWindow {
   readonly #clock: Clock;
   readonly #isHeapFull: () => boolean;
-  readonly #turns: BatchRunner;
+  readonly #batches: BatchRunner;
   /** A set, for FIFO order with cheap removal of the head. */
   readonly #waiting = new Set<BeginFlush>();
-  readonly #limit = new BurstLimit(INITIAL_LIMIT);
-  #isCheckScheduled = false;
+  #burst: Burst | undefined;
+  #isNextQueued = false;
 
   constructor(clock: Clock, isHeapFull = (): boolean => false) {
     this.#clock = clock;
     this.#isHeapFull = isHeapFull;
-    this.#turns = new BatchRunner(clock, BATCH_SIZE);
+    this.#batches = new BatchRunner(clock, BATCH_SIZE);
   }
 
   /** Flushes start in call order. */
   run(begin: BeginFlush): void {
     this.#waiting.add(begin);
-    if (!this.#isCheckScheduled) this.#scheduleCheck();
-    this.#admit();
+    if (this.#burst === undefined) this.#scheduleCheck();
+    this.#burst ??= { permits: GRANT };
+    this.#queueNext();
   }
 
-  #admit(): void {
-    for (const begin of this.#waiting) {
-      if (this.#limit.isReached) return;
+  /** Queues one flush at a time, so that a check of the heap includes the memory of the earlier ones. */
+  #queueNext(): void {
+    const burst = this.#burst;
+    if (burst === undefined || this.#isNextQueued) return;
+    const [begin] = this.#waiting;
+    if (begin === undefined) return;
+    if (burst.permits === 0 && !this.#isHeapFull()) burst.permits = GRANT;
+    if (burst.permits === 0) return;
+    this.#isNextQueued = true;
+    this.#batches.run(() => {
       this.#waiting.delete(begin);
-      const release = this.#limit.acquire();
-      this.#turns.run(() => this.#start(begin, release));
-    }
+      this.#start(begin, burst);
+      this.#isNextQueued = false;
+      this.#queueNext();
+    });
   }
 
-  #start(begin: BeginFlush, release: () => void): void {
-    const onEnd = (): void => {
-      release();
-      this.#admit();
-    };
+  #start(begin: BeginFlush, burst: Burst): void {
     const flush = begin();
-    if (flush === undefined) onEnd();
-    else flush.then(onEnd, onEnd);
+    if (flush === undefined) return;
+    burst.permits--;
+    const onEnd = (): void => {
+      burst.permits++;
+      this.#queueNext();
+    };
+    flush.then(onEnd, onEnd);
   }
 
   #scheduleCheck(): void {
-    this.#isCheckScheduled = true;
-    this.#clock.after(BURST_CHECK_INTERVAL_MS, () => {
-      this.#isCheckScheduled = false;
-      if (this.#waiting.size === 0 || !this.#isHeapFull()) this.#limit.adjust(this.#waiting.size);
-      if (this.#waiting.size > 0) this.#scheduleCheck();
-      this.#admit();
+    this.#clock.after(CHECK_INTERVAL_MS, () => {
+      if (this.#waiting.size === 0) this.#burst = undefined;
+      else this.#scheduleCheck();
+      this.#queueNext();
     });
   }
 }

@@ -249,6 +249,7 @@ export class GroupFlusher {
       from: step.from,
       unless: step.rule.unless,
       afterMs: step.rule.afterMs,
+      ...(step.requestedBy !== undefined && { requestedBy: step.requestedBy }),
     };
     const report = await runFlush(
       handle,

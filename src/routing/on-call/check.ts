@@ -6,6 +6,7 @@ import { membershipEnds } from './schedule.ts';
 import { membersOf, type ScheduleConfig } from './schema.ts';
 
 interface OnCallFiles {
+  readonly acknowledge: { readonly linkKeyFile: string | undefined };
   readonly schedules: readonly ScheduleConfig[];
   /** The receivers of the extensions file, in its order. */
   readonly given: readonly ReceiverConfig[];
@@ -72,6 +73,14 @@ export function checkOnCall({ schedules, given, receivers }: OnCallFiles, report
         reportMissing(`${subject} has no integrations: add one, or remove the member`);
     }
   }
+}
+
+export function checkCalendarFeeds({ schedules, acknowledge }: OnCallFiles, report: Report): void {
+  for (const [index, { hasCalendarFeeds }] of schedules.entries())
+    if (hasCalendarFeeds && acknowledge.linkKeyFile === undefined)
+      report('calendar requires acknowledge.link_key_file, which signs the feed URLs', {
+        path: ['schedules', index, 'calendar'],
+      });
 }
 
 export function onCallWarnings({ schedules, given }: OnCallFiles): readonly OnCallWarning[] {

@@ -93,6 +93,11 @@ export class Overrides {
     });
   }
 
+  /** Like `put`, but stores nothing. */
+  preview(schedule: Schedule, draft: OverrideDraft): Promise<OverrideChange> {
+    return this.#enqueue((nowMs) => prepare(schedule, draft, this.of(schedule.config.name), nowMs));
+  }
+
   /** Like `put`, for the overrides `ID.1` and `ID.2`. Stores both or neither. */
   swap(
     schedule: Schedule,
@@ -134,7 +139,7 @@ export class Overrides {
     });
   }
 
-  #enqueue<T>(change: (nowMs: number) => Promise<T>): Promise<T> {
+  #enqueue<T>(change: (nowMs: number) => T | Promise<T>): Promise<T> {
     const result = this.#lastChange.then(() => change(this.clock.now()));
     this.#lastChange = result.catch(() => undefined);
     return result;

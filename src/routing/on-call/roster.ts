@@ -84,7 +84,11 @@ export class Roster {
     return schedule.segments(period, this.#overrides.of(schedule.config.name));
   }
 
-  *coverage(schedule: Schedule, period: Period): Generator<Coverage> {
+  *coverage(
+    schedule: Schedule,
+    period: Period,
+    overrides = this.#overrides.of(schedule.config.name),
+  ): Generator<Coverage> {
     const receivers = [...this.receivers.values()].filter(
       (each) => each.schedule === schedule && each.config.person === undefined,
     );
@@ -94,7 +98,7 @@ export class Roster {
       if (member === undefined || relevant.length === 0) return member;
       return relevant.some(({ contacts }) => contacts.has(member)) ? member : undefined;
     };
-    for (const segment of this.segments(schedule, period)) {
+    for (const segment of schedule.segments(period, overrides)) {
       const member = ifReachable(segment.member, false);
       const unreachable = member === undefined ? segment.member : undefined;
       yield { ...segment, member, unreachable, next: ifReachable(segment.next, true) };

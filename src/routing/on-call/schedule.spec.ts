@@ -35,7 +35,14 @@ function scheduleOf(location: string, ...rotations: RotationConfig[]): Schedule 
     months: undefined,
     years: undefined,
   };
-  const config = { name: 'db', location, matchers: [], rotations, substitutes: ['sub'] };
+  const config = {
+    name: 'db',
+    location,
+    matchers: [],
+    hasCalendarFeeds: false,
+    rotations,
+    substitutes: ['sub'],
+  };
   return new Schedule(config, new Map([['night', [night]]]), zones);
 }
 

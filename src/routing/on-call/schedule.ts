@@ -37,6 +37,8 @@ interface Candidate {
 /** Computes who is on call. The result depends only on the configuration, the overrides and the time. */
 export class Schedule {
   readonly config: ScheduleConfig;
+  readonly zone: Location;
+  readonly intervals: TimeMuter;
   /** Includes former members. */
   readonly members: readonly string[];
   /** The people whom escalation steps name. An override can replace them even if they are not members. */
@@ -54,6 +56,8 @@ export class Schedule {
     const zone = zones.load(config.location);
     const intervals = new TimeMuter(timeIntervals, zones);
     this.config = config;
+    this.zone = zone;
+    this.intervals = intervals;
     this.#namedPeople = namedPeople;
     this.members = membersOf(config);
     this.#membershipEnds = membershipEnds(config, zone);
@@ -184,11 +188,11 @@ export function membershipEnds(
 }
 
 /** Joins consecutive segments with the same key. The other fields are those of the first. */
-export function* joinSegments(
-  segments: Iterable<Segment>,
-  keyOf: (segment: Segment) => unknown,
-): Generator<Segment> {
-  let joined: Segment | undefined;
+export function* joinSegments<T extends Segment>(
+  segments: Iterable<T>,
+  keyOf: (segment: T) => unknown,
+): Generator<T> {
+  let joined: T | undefined;
   for (const segment of segments) {
     if (joined !== undefined && keyOf(joined) === keyOf(segment)) {
       joined = { ...joined, endsAtMs: segment.endsAtMs };

@@ -13,6 +13,29 @@ const rotationDocs: SectionDocs = {
   },
 };
 
+const confirmDocs: SectionDocs = {
+  name: 'confirm',
+  keys: {
+    within: required('Time that the member has to confirm, at most `1d`.'),
+    otherwise: required('Receiver to notify if the member has not confirmed by then.'),
+  },
+};
+
+const noticeDocs: SectionDocs = {
+  name: 'notices',
+  keys: {
+    name: required('Unique name within the schedule.'),
+    before: 'Lead time, at most `14d`. By default, the notice is sent when the shift starts.',
+    by: 'Contact method by which the member is notified. Required for people, unless `receiver` is set.',
+    receiver: 'Receiver to notify instead of the member.',
+    after_break:
+      'Skips a shift that follows a shorter break of its member. At most `4d`. Defaults to `1d`, or to `0s` with `receiver`.',
+    active_time_intervals:
+      'Postpones the notice until one of these time intervals is active, or the shift starts.',
+    confirm: { text: 'Requires the member to confirm the notice.', section: confirmDocs },
+  },
+};
+
 const scheduleDocs: SectionDocs = {
   keys: {
     name: required('Unique name, which `on_call` refers to.'),
@@ -22,6 +45,13 @@ const scheduleDocs: SectionDocs = {
       section: rotationDocs,
     },
     substitutes: 'Names of further receivers that an override can put on call.',
+    notices: {
+      text: '[Shift reminders, handover messages and checks](shift-notices.md).',
+      section: noticeDocs,
+    },
+    calendar: 'Serves the shifts as iCalendar feeds. Requires `acknowledge.link_key_file`.',
+    page_labels:
+      'Labels of the alert that [paging this team](incident-actions.md#page-a-team) creates. They must route to its receiver.',
     matchers:
       'Responders whose scope covers these matchers can override the schedule. Without matchers, only unscoped responders can.',
   },

@@ -2,13 +2,22 @@ import { dayNumber } from '../../base/calendar.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { CodedError } from '../../base/errors.ts';
 import { promDuration } from '../../base/schema/formats.ts';
-import { list, nonEmptyText, object, optional, text, transform } from '../../base/schema/schema.ts';
+import {
+  bool,
+  list,
+  nonEmptyText,
+  object,
+  optional,
+  text,
+  transform,
+} from '../../base/schema/schema.ts';
 import type { Report, Schema } from '../../base/schema/schema.ts';
 import { zoneProblem } from '../../base/zones/zones.ts';
 import { checkUniqueNames, itemList, type ListSection } from '../../config/extension-section.ts';
 import type { MatcherParser } from '../../labels/matcher-parser.ts';
 import type { Matcher } from '../../labels/matcher.ts';
-import { matcherList } from '../../labels/schema.ts';
+import { type LabelTexts, labelValues, matcherList } from '../../labels/schema.ts';
+import { type NoticeConfig, noticesSchema } from '../notices/schema.ts';
 
 const MAX_SCHEDULES = 200;
 const MAX_ROTATIONS = 100;
@@ -33,9 +42,13 @@ export interface ScheduleConfig {
   readonly location: string;
   /** A responder who could create a silence with these matchers may override the schedule. */
   readonly matchers: readonly Matcher[];
+  /** The labels of a manual page. Without them, the schedule cannot be paged. */
+  readonly pageLabels?: LabelTexts | undefined;
   /** A later rotation takes precedence. */
   readonly rotations: readonly RotationConfig[];
   readonly substitutes: readonly string[];
+  readonly notices?: readonly NoticeConfig[] | undefined;
+  readonly hasCalendarFeeds: boolean;
 }
 
 /** Everyone who can be on call: the members of all rotations, and the substitutes. */
@@ -69,8 +82,11 @@ function scheduleSchema(parser: MatcherParser): Schema<ScheduleConfig | undefine
     name: nonEmptyText(),
     location: nonEmptyText(),
     matchers: matcherList(parser),
+    page_labels: labelValues(),
     rotations: itemList(rotationSchema()),
     substitutes: list(text()),
+    notices: noticesSchema(),
+    calendar: bool(),
   };
   return transform(object(shape), (given, report) => {
     if (given === undefined) return undefined;
@@ -79,10 +95,19 @@ function scheduleSchema(parser: MatcherParser): Schema<ScheduleConfig | undefine
     checkLocation(location, report);
     if (rotations.length === 0 || rotations.length > MAX_ROTATIONS)
       report(`invalid rotations: expected 1 to ${MAX_ROTATIONS}`, { path: ['rotations'] });
-    const schedule = { name, location, matchers, rotations, substitutes };
+    const hasCalendarFeeds = given.calendar ?? false;
+    const schedule = {
+      name,
+      location,
+      matchers,
+      rotations,
+      substitutes,
+      notices: given.notices,
+      hasCalendarFeeds,
+    };
     if (membersOf(schedule).length > MAX_MEMBERS)
       report(`too many members and substitutes in schedule: expected at most ${MAX_MEMBERS}`);
-    return schedule;
+    return { ...schedule, pageLabels: given.page_labels };
   });
 }
 

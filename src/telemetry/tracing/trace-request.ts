@@ -13,8 +13,10 @@ export function traceRequest(
     return;
   }
   const { method = '', url = '' } = request;
-  // An acknowledgement link is a credential.
-  const path = url.replace(/\?.*$/s, '').replace(/\/ack\/.*$/s, '/ack/{token}');
+  // Acknowledgement links and calendar feed URLs are credentials.
+  const path = url
+    .replace(/\?.*$/s, '')
+    .replace(/\/(ack(?=\/)|calendar(?=\/[0-9a-f]{32})).*$/s, '/$1/{token}');
   const attributes = { 'http.request.method': method, 'url.path': path };
   const { headers: parent } = request;
   tracer.start({ name: `${method} ${path}`, kind: 'server', attributes, parent }, (span) => {

@@ -8,6 +8,7 @@ import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useAcknowledgements, useUnacknowledge } from '../queries/acknowledgements.ts';
 import { showToast } from '../shell/toasts.tsx';
+import { smallButtonClass } from '../ui/button-class.ts';
 import { Dialog } from '../ui/dialog.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { useClockText } from '../ui/time.tsx';
@@ -16,7 +17,13 @@ import { AcknowledgementNotes } from './acknowledgement-notes.tsx';
 import { HandoverForm } from './handover-form.tsx';
 
 /** Renders nothing if the alert is already acknowledged. */
-export function AcknowledgeAlert({ alert }: { readonly alert: AlertView }): ReactElement | null {
+export function AcknowledgeAlert({
+  alert,
+  isPrimary,
+}: {
+  readonly alert: AlertView;
+  readonly isPrimary: boolean;
+}): ReactElement | null {
   const t = useT();
   const { labels } = alert;
   if (alert.acknowledged !== undefined) return null;
@@ -24,7 +31,7 @@ export function AcknowledgeAlert({ alert }: { readonly alert: AlertView }): Reac
   return (
     <ActionButton
       on={{ alerts: [alert] }}
-      className="button button-small alert-acknowledge"
+      className={`${smallButtonClass(isPrimary)} alert-acknowledge`}
       data-acknowledge
       onClick={() => setAcknowledgeTarget({ name, count: 1, alerts: [alert] })}
     >

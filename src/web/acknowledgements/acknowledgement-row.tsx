@@ -29,12 +29,13 @@ export function AcknowledgementRow({ of }: { readonly of: AcknowledgementView })
           )}
         </strong>
         <span className="silence-comment">
-          {comment !== '' && updates === undefined && (
+          {comment !== '' && updates === undefined ? (
             <>
-              <LinkedText text={comment} />{' '}
+              <LinkedText text={comment} /> <span className="soft">— {visibleText(by)}</span>
             </>
+          ) : (
+            <span className="soft">{t('who.acknowledged', { who: visibleText(by) })}</span>
           )}
-          <span className="soft">— {visibleText(by)}</span>
         </span>
         {updates !== undefined && <AcknowledgementNotes of={of} />}
       </div>
@@ -54,7 +55,9 @@ export function AcknowledgementRow({ of }: { readonly of: AcknowledgementView })
 
 /** Where the alerts are, such as their cluster and namespace, as far as they agree. */
 function Location({ of }: { readonly of: readonly AcknowledgedAlert[] }): ReactElement {
-  const [first = [], ...others] = of.map(({ labels }) => locationOf(labels, {}));
+  const [first = [], ...others] = of.map(({ labels, object, reporterLabels }) => [
+    ...new Set(locationOf(labels, {}, reporterLabels).concat(object ?? [])),
+  ]);
   const shared = first.filter((value) => others.every((each) => each.includes(value)));
   return <span className="soft acknowledged-location">{visibleText(shared.join(' · '))}</span>;
 }

@@ -3,7 +3,6 @@ import type { AcknowledgementView } from '../../contract/acknowledgements.ts';
 import { hrefOf, type HashRoute } from '../base/hash-route.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useAcknowledgements } from '../queries/acknowledgements.ts';
-import { SilencesTabs } from '../silences/silences-tabs.tsx';
 import { Empty, Failure, Loading } from '../ui/states.tsx';
 import { AcknowledgementRow } from './acknowledgement-row.tsx';
 import '../silences/silences.css';
@@ -16,7 +15,7 @@ export function AcknowledgementsPage({ route }: { readonly route: HashRoute }): 
   const state = STATES.find((one) => one === route.params.get('state')) ?? 'active';
   return (
     <div className="page">
-      <SilencesTabs here="acknowledgements" />
+      <h1>{t('nav.acknowledgements')}</h1>
       <p className="soft">{t('acknowledge.text')}</p>
       <nav className="states" aria-label={t('silences.states')}>
         {STATES.map((one) => (

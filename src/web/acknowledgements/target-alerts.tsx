@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import type { Labels } from '../../contract/common.ts';
+import type { AlertView } from '../../contract/alert-view.ts';
 import { distinguishingLabels } from '../alerts/brief.tsx';
 import { locationOf } from '../alerts/location.ts';
 import { visibleText } from '../base/safe-link.ts';
@@ -29,7 +29,8 @@ export function TargetAlerts({
       </p>
     );
   const listed = alerts.slice(0, MAX_LISTED);
-  const names = distinguishingLabels(listed);
+  const hasDistinctObjects = new Set(listed.map(({ object }) => object)).size === listed.length;
+  const names = hasDistinctObjects ? [] : distinguishingLabels(listed);
   return (
     <>
       {alerts.length > count && (
@@ -39,8 +40,8 @@ export function TargetAlerts({
         </div>
       )}
       <ul className="dialog-text dialog-list">
-        {listed.map(({ fingerprint, labels }) => (
-          <li key={fingerprint}>{visibleText(describe(labels, names, name))}</li>
+        {listed.map((alert) => (
+          <li key={alert.fingerprint}>{visibleText(describe(alert, names, name))}</li>
         ))}
         {alerts.length > listed.length && (
           <li className="soft">{t('preview.more', { n: alerts.length - listed.length })}</li>
@@ -50,12 +51,17 @@ export function TargetAlerts({
   );
 }
 
-/** The severity, name, location and `distinguishing` values, without repeating the dialog's `heading`. */
-function describe(labels: Labels, distinguishing: readonly string[], heading: string): string {
+/** The severity, name, location, object and `distinguishing` values, without repeating the dialog's `heading`. */
+function describe(
+  { labels, object, reporterLabels }: AlertView,
+  distinguishing: readonly string[],
+  heading: string,
+): string {
   const values = new Set([
     labels['severity'],
     labels['alertname'],
-    ...locationOf(labels, {}),
+    ...locationOf(labels, {}, reporterLabels),
+    object,
     ...distinguishing.map((name) => labels[name]),
   ]);
   return (

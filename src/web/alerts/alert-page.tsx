@@ -10,8 +10,10 @@ import { formatDuration } from '../base/time.ts';
 import { Flushes } from '../explain/flushes.tsx';
 import { useAlert, useAlertHistory, useTimeline } from '../queries/alerts.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
+import { EscalateButton } from '../incident-actions/escalate-button.tsx';
 import { useShortcuts } from '../shell/shortcuts.ts';
 import { TimelineView } from '../timeline/timeline-view.tsx';
+import { smallButtonClass } from '../ui/button-class.ts';
 import { CopyLink } from '../ui/copy-link.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { LinkButtons } from '../ui/link-buttons.tsx';
@@ -32,6 +34,7 @@ import { DayStrip } from './day-strip.tsx';
 import { Deliveries } from './deliveries.tsx';
 import { linksOf } from './links.ts';
 import { SuppressedBy } from './suppressed-by.tsx';
+import { UnansweredBanner } from './unanswered.tsx';
 import { locationOf } from './location.ts';
 import '../explain/explain.css';
 import './alerts.css';
@@ -95,6 +98,7 @@ function AlertDetails({ alert, at }: AlertProps): ReactElement {
           <FiringPeriod alert={alert} />
         </p>
       </header>
+      <UnansweredBanner alert={alert} />
       <Actions alert={alert} silence={silence} />
       <DayStrip of={alert} />
       <Annotations of={alert} />
@@ -146,19 +150,21 @@ function Actions({
 }): ReactElement {
   const t = useT();
   const { labels, isOver = false } = alert;
+  const isUnanswered = alert.unanswered !== undefined;
   return (
     <div className="actions">
+      {!isOver && <AcknowledgeAlert alert={alert} isPrimary={isUnanswered} />}
       {!isOver && (
         <ActionLink
           on={{ alerts: [alert] }}
-          className="button button-small button-primary alert-silence"
+          className={`${smallButtonClass(!isUnanswered)} alert-silence`}
           href={silence}
         >
           <Icon name="bell-off" size={14} />
           {t('alerts.silence')}
         </ActionLink>
       )}
-      {!isOver && <AcknowledgeAlert alert={alert} />}
+      {!isOver && <EscalateButton alert={alert} />}
       {!isOver && <ResolveButton alert={alert} />}
       <LinkButtons of={linksOf(alert)} />
       <a className="button button-small" href={explainHref(labels)}>
@@ -179,7 +185,7 @@ function Notifications({ alert, at }: AlertProps): ReactElement {
       <section>
         <h2>{t('panel.next')}</h2>
         <UnavailablePeers peers={data.unavailablePeers} />
-        <Deliveries timeline={data} groups={alert.groups} />
+        <Deliveries timeline={data} alert={alert} />
       </section>
       <TimelineView of={data} />
     </>

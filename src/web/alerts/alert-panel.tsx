@@ -1,10 +1,12 @@
 import type { ReactElement } from 'react';
 import type { AlertView } from '../../contract/alert-view.ts';
-import type { AlertDetail } from '../../contract/alerts.ts';
+import type { AlertDetail, AlertGroup } from '../../contract/alerts.ts';
 import { ActionLink } from '../access/action.tsx';
 import { AcknowledgeAlert, AcknowledgedNow } from '../acknowledgements/acknowledge-button.tsx';
 import { useAlert, useTimeline } from '../queries/alerts.ts';
 import { useT } from '../i18n/i18n.tsx';
+import { EscalateButton } from '../incident-actions/escalate-button.tsx';
+import { smallButtonClass } from '../ui/button-class.ts';
 import { CopyLink } from '../ui/copy-link.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { LinkButtons } from '../ui/link-buttons.tsx';
@@ -15,23 +17,27 @@ import { Deliveries } from './deliveries.tsx';
 import { linksOf } from './links.ts';
 import { ResolveButton } from './resolve-button.tsx';
 import { SuppressedBy } from './suppressed-by.tsx';
+import { UnansweredBanner } from './unanswered.tsx';
 
 interface AlertPanelProps {
   readonly alert: AlertView;
+  /** The alert's row, which decides the primary action until the details have loaded. */
+  readonly group: AlertGroup;
   readonly onFilter: (name: string, value: string) => void;
 }
 
 /**
  * The expanded view of an alert: annotations, links, notification status, suppression and labels.
  */
-export function AlertPanel({ alert, onFilter }: AlertPanelProps): ReactElement {
+export function AlertPanel({ alert, group, onFilter }: AlertPanelProps): ReactElement {
   const t = useT();
   const { data, error } = useAlert(alert.fingerprint);
+  const isUnanswered = (data ?? group).unanswered !== undefined;
   const detail = data ?? undefined;
   return (
     <div className="panel">
       <div className="panel-column">
-        <Actions alert={alert} />
+        <Actions alert={alert} isUnanswered={isUnanswered} />
         <Annotations of={alert} />
         <Next detail={detail} gone={data === null} error={error} />
       </div>
@@ -44,20 +50,27 @@ export function AlertPanel({ alert, onFilter }: AlertPanelProps): ReactElement {
   );
 }
 
-function Actions({ alert }: { readonly alert: AlertView }): ReactElement {
+function Actions({
+  alert,
+  isUnanswered,
+}: {
+  readonly alert: AlertView;
+  readonly isUnanswered: boolean;
+}): ReactElement {
   const t = useT();
   return (
     <div className="actions">
+      <AcknowledgeAlert alert={alert} isPrimary={isUnanswered} />
       <ActionLink
         on={{ alerts: [alert] }}
-        className="button button-small button-primary"
+        className={smallButtonClass(!isUnanswered)}
         href={silenceAlertHref(alert)}
         data-silence
       >
         <Icon name="bell-off" size={14} />
         {t('alerts.silence')}
       </ActionLink>
-      <AcknowledgeAlert alert={alert} />
+      <EscalateButton alert={alert} />
       <ResolveButton alert={alert} />
       <LinkButtons of={linksOf(alert)} />
       <a className="button button-small" href={explainHref(alert.labels)}>
@@ -87,6 +100,7 @@ function Next({
   return (
     <>
       {detail.acknowledged !== undefined && <AcknowledgedNow by={detail.acknowledged} />}
+      <UnansweredBanner alert={detail} />
       <SuppressedBy detail={detail} />
       <Notifications of={detail} />
     </>
@@ -99,7 +113,7 @@ function Notifications({ of }: { readonly of: AlertDetail }): ReactElement {
   return (
     <section>
       <h3>{t('panel.next')}</h3>
-      {data !== undefined && <Deliveries timeline={data} groups={of.groups} />}
+      {data !== undefined && <Deliveries timeline={data} alert={of} />}
       {error !== null && <p className="field-error">{error.message}</p>}
     </section>
   );

@@ -1,30 +1,48 @@
 import type { ReactElement } from 'react';
-import type { GroupStatus } from '../../contract/groups.ts';
+import type { AlertDetail } from '../../contract/alerts.ts';
 import type { Timeline } from '../../contract/timeline.ts';
 import { recipientKey } from '../../contract/recipient-names.ts';
+import { visibleText } from '../base/safe-link.ts';
+import { useT } from '../i18n/i18n.tsx';
 import { Delivery } from '../timeline/delivery.tsx';
+import { FollowUps } from './follow-up.tsx';
 import { GroupStatusView } from './group-status.tsx';
 
-/** For each receiver, whether it was notified of the alert, and what its groups will do next. */
+/** Whether each receiver was notified of the alert. The state of its groups is behind a disclosure. */
 export function Deliveries({
-  timeline,
-  groups,
+  timeline: { receivers, firing },
+  alert,
 }: {
   readonly timeline: Timeline;
-  readonly groups: readonly GroupStatus[];
+  readonly alert: AlertDetail;
 }): ReactElement {
+  const t = useT();
+  const groups = firing ? alert.groups : [];
+  // The banner of an unanswered page already lists the pending escalations.
+  const isUnanswered = firing && alert.unanswered !== undefined;
   return (
-    <div>
-      {timeline.receivers.map((delivery) => (
+    <div className={isUnanswered ? 'deliveries-unanswered' : undefined}>
+      {receivers.map((delivery) => (
         <div key={recipientKey(delivery)} className="group-status">
-          <Delivery of={delivery} isFiring={timeline.firing} />
-          {groups
-            .filter((group) => timeline.firing && recipientKey(group) === recipientKey(delivery))
-            .map((group) => (
-              <GroupStatusView key={group.id} group={group} />
-            ))}
+          <Delivery of={delivery} isFiring={firing} />
+          {!isUnanswered && (
+            <FollowUps
+              of={groups.filter((each) => recipientKey(each) === recipientKey(delivery))}
+            />
+          )}
         </div>
       ))}
+      {groups.length > 0 && (
+        <details className="disclosure group-details">
+          <summary>{t('panel.internals')}</summary>
+          {groups.map((group) => (
+            <div key={group.id}>
+              <strong>{visibleText(group.via ?? group.receiver)}</strong>
+              <GroupStatusView group={group} />
+            </div>
+          ))}
+        </details>
+      )}
     </div>
   );
 }

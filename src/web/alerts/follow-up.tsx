@@ -1,20 +1,33 @@
 import type { ReactElement } from 'react';
-import type { FollowUpView } from '../../contract/groups.ts';
-import { recipientName } from '../../contract/recipient-names.ts';
+import type { FollowUpView, GroupStatus } from '../../contract/groups.ts';
+import { recipientKey, recipientName } from '../../contract/recipient-names.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { Countdown } from '../ui/time.tsx';
 
+/** The pending escalations of some groups, earliest first. */
+export function FollowUps({
+  of,
+}: {
+  readonly of: readonly Pick<GroupStatus, 'followUps'>[];
+}): ReactElement {
+  const sorted = of
+    .flatMap(({ followUps = [] }) => followUps)
+    .sort((a, b) => Date.parse(a.dueAt) - Date.parse(b.dueAt));
+  const byRule = Map.groupBy(sorted, (each) => `${recipientKey(each)} ${each.unless}`);
+  return <>{Array.from(byRule, ([key, [first]]) => first && <FollowUp key={key} of={first} />)}</>;
+}
+
 /** The next escalation or fallback receiver, and the condition that cancels it. */
-export function FollowUp({ of }: { readonly of: FollowUpView }): ReactElement {
+function FollowUp({ of }: { readonly of: FollowUpView }): ReactElement {
   const t = useT();
   return (
     <span className="who-line">
       <Icon name="clock" size={13} />
       <span>
-        {visibleText(recipientName(of))} {t('followUp.in')} <Countdown to={of.dueAt} />{' '}
-        {t(`followUp.${of.unless}`)}
+        {t('followUp.next')} {visibleText(recipientName(of))} {t('followUp.in')}{' '}
+        <Countdown to={of.dueAt} /> {t(`followUp.${of.unless}`)}
       </span>
     </span>
   );

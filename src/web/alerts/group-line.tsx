@@ -32,9 +32,8 @@ export function GroupLine({
   const { group, isOpen, key } = item;
   const { counts, severity } = group;
   const [first] = group.alerts;
-  const isQuiet = counts.active === 0 ? ' alert-quiet' : '';
   return (
-    <div className={`alert alert-${severity}${isQuiet}${isOpen ? ' alert-open' : ''}`}>
+    <div className={`alert alert-${severity} ${stateClass(group)}${isOpen ? ' alert-open' : ''}`}>
       <div className="alert-line" {...useClick(() => actions.toggle(key))}>
         <span className="alert-text">
           <GroupHead
@@ -55,10 +54,15 @@ export function GroupLine({
         <GroupTools item={item} />
       </div>
       {isOpen && counts.total === 1 && first !== undefined && (
-        <AlertPanel alert={first} onFilter={actions.filter} />
+        <AlertPanel alert={first} group={group} onFilter={actions.filter} />
       )}
     </div>
   );
+}
+
+function stateClass({ counts, unanswered }: AlertGroup): string {
+  if (unanswered !== undefined) return 'alert-unanswered';
+  return counts.active === 0 || counts.acknowledged === counts.total ? 'alert-quiet' : '';
 }
 
 /** What is broken: the summary and the affected objects. */
@@ -85,19 +89,21 @@ function GroupTools({ item }: { readonly item: Extract<Item, { kind: 'group' }> 
   const { view, common } = useContext(ListContext);
   const { group } = item;
   const name = visibleText(nameOfGroup(group, common, group.notified?.receiver));
+  const isUnanswered = group.unanswered !== undefined;
   const silence = silenceGroupHref(view, group);
   const { left, openDialog } = useAcknowledgeGroup(group);
   return (
     <span className="alert-tools">
       {left > 0 && (
         <ActionButton
-          className="icon-button"
+          className={isUnanswered ? 'button button-small button-primary' : 'icon-button'}
           data-acknowledge
           title={t('alerts.acknowledge')}
           aria-label={`${t('alerts.acknowledge')}: ${name}`}
           onClick={openDialog}
         >
           <Icon name="user-check" />
+          {isUnanswered && t('alerts.acknowledge')}
         </ActionButton>
       )}
       <ActionLink

@@ -1,38 +1,32 @@
 import type { ReactElement } from 'react';
 import type { GroupStatus, IntegrationStatus } from '../../contract/groups.ts';
-import { integrationName, recipientKey } from '../../contract/recipient-names.ts';
+import { integrationName } from '../../contract/recipient-names.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useFiringCounts, useTimings } from '../ui/group-texts.ts';
 import { Age, Countdown } from '../ui/time.tsx';
 import { visibleText } from '../base/safe-link.ts';
-import { FollowUp } from './follow-up.tsx';
 
 /** The last notification of an aggregation group to each integration, and what its next flush will do. */
 export function GroupStatusView({ group }: { readonly group: GroupStatus }): ReactElement {
   const t = useT();
   const timings = useTimings();
   return (
-    <>
-      <ul className="integrations">
-        {group.integrations.map((integration) => (
-          <li key={`${integration.integration}/${integration.index}`}>
-            <IntegrationView of={integration} />
-          </li>
-        ))}
-        <li className="soft" title={timings(group)}>
-          {group.flushingSince === undefined ? (
-            <>
-              {t('group.nextFlush')} <Countdown to={group.nextFlushAt} />
-            </>
-          ) : (
-            t('group.flushing')
-          )}
+    <ul className="integrations">
+      {group.integrations.map((integration) => (
+        <li key={`${integration.integration}/${integration.index}`}>
+          <IntegrationView of={integration} />
         </li>
-      </ul>
-      {(group.followUps ?? []).map((one) => (
-        <FollowUp key={`${recipientKey(one)} ${one.unless}`} of={one} />
       ))}
-    </>
+      <li className="soft" title={timings(group)}>
+        {group.flushingSince === undefined ? (
+          <>
+            {t('group.nextFlush')} <Countdown to={group.nextFlushAt} />
+          </>
+        ) : (
+          t('group.flushing')
+        )}
+      </li>
+    </ul>
   );
 }
 

@@ -1,54 +1,57 @@
-import type { ReactElement, ReactNode } from 'react';
+import type { ReactElement } from 'react';
 import type { AlertGroup, GroupReceiver } from '../../contract/alerts.ts';
 import { recipientKey, recipientName } from '../../contract/recipient-names.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { ClockTime, Countdown, useClockText } from '../ui/time.tsx';
-import { FollowUp } from './follow-up.tsx';
+import { FollowUps } from './follow-up.tsx';
+import { RecipientLine } from './recipient-line.tsx';
+import { UnansweredLines } from './unanswered.tsx';
 
-const MAX_NAMES = 3;
 const FAILURES = ['failed', 'partial', 'unknown'] as const;
 
 /** The notification status of a group: which receivers were notified, and why others were not. */
 export function NotificationStatus({ group }: { readonly group: AlertGroup }): ReactElement {
   const t = useT();
-  const { receivers, silence, notified } = group;
+  const { receivers, silence, notified, unanswered, counts } = group;
   const of = (state: GroupReceiver['state']): readonly GroupReceiver[] =>
     receivers.filter((one) => one.state === state);
+  const sent = of('sent').filter(
+    ({ receiver }) => unanswered?.paged.some((each) => each.receiver === receiver) !== true,
+  );
   return (
     <span className="who">
+      {unanswered !== undefined && <UnansweredLines of={unanswered} total={counts.total} />}
       {silence !== undefined && <Silenced by={silence} />}
       <Inhibited group={group} />
       {FAILURES.map((failure) => (
-        <Names
+        <RecipientLine
           key={failure}
           of={of('failed').filter((one) => failureOf(one) === failure)}
           state={failure}
         />
       ))}
       <Acknowledged group={group} />
-      {(group.followUps ?? []).map((one) => (
-        <FollowUp key={`${recipientKey(one)} ${one.unless}`} of={one} />
-      ))}
+      <FollowUps of={[group]} />
       {of('muted').map((one) => (
         <MutedReceiver key={recipientKey(one)} of={one} />
       ))}
-      <Names
+      <RecipientLine
         of={of('not sent')}
         state="not sent"
         hint={`${t('cause.previous firing')} ${t('remedy.previous firing')}`}
       />
-      <Names of={of('sent')} state="sent" />
-      <Names of={of('waiting')} state="waiting">
+      <RecipientLine of={sent} state={unanswered === undefined ? 'sent' : 'notified'} />
+      <RecipientLine of={of('waiting')} state="waiting">
         {notified?.nextFlushAt !== undefined && (
           <>
             {' '}
             <Countdown to={notified.nextFlushAt} />
           </>
         )}
-      </Names>
-      <Names of={of('none')} state="none" />
+      </RecipientLine>
+      <RecipientLine of={of('none')} state="none" />
     </span>
   );
 }
@@ -81,50 +84,6 @@ function Acknowledged({ group }: { readonly group: AlertGroup }): ReactElement |
           : t('who.acknowledgedSome', { who, n, of: counts.total })}
         {until}
         {comment !== undefined && <span className="who-comment">{visibleText(comment)}</span>}
-      </span>
-    </span>
-  );
-}
-
-const STYLES = {
-  failed: ['who-bad', 'close'],
-  partial: ['who-bad', 'alert'],
-  unknown: ['who-bad', 'question'],
-  'not sent': ['who-bad', 'bell-off'],
-  sent: ['who-good', 'check'],
-  waiting: ['who-plain', 'clock'],
-  none: ['who-plain', 'bell-off'],
-} as const;
-
-function Names({
-  of,
-  state,
-  hint,
-  children,
-}: {
-  readonly of: readonly GroupReceiver[];
-  readonly state: keyof typeof STYLES;
-  /** A second line of the tooltip. */
-  readonly hint?: string;
-  readonly children?: ReactNode;
-}): ReactElement | null {
-  const t = useT();
-  if (of.length === 0) return null;
-  const [toneClass, icon] = STYLES[state];
-  const names = of.map((one) => visibleText(recipientName(one)));
-  const more = names.length - MAX_NAMES;
-  const shown = more > 1 ? [...names.slice(0, MAX_NAMES), t('who.more', { n: more })] : names;
-  const title = `${t(`who.${state}`)} ${names.join(', ')}`;
-  return (
-    <span
-      className={`who-line ${toneClass}`}
-      title={hint === undefined ? title : `${title}\n${hint}`}
-    >
-      <Icon name={icon} size={13} />
-      <span>
-        <span className={state === 'sent' ? 'sr-only' : ''}>{t(`who.${state}`)} </span>
-        {shown.join(', ')}
-        {children}
       </span>
     </span>
   );

@@ -48,7 +48,11 @@ export function ResolveButton({ alert }: { readonly alert: AlertView }): ReactEl
         <p className="dialog-text">
           <strong>{visibleText(alert.labels['alertname'] ?? t('alerts.noName'))}</strong>
           <br />
-          <span className="soft">{t('resolve.text', { source: visibleText(source) })}</span>
+          <span className="soft">
+            {t(source === 'manual page' ? 'resolve.pageText' : 'resolve.text', {
+              source: visibleText(source),
+            })}
+          </span>
         </p>
         <label className="field">
           <span className="field-label">{t('acknowledge.comment')}</span>

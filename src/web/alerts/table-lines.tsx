@@ -5,6 +5,7 @@ import type { AlertGroup } from '../../contract/alerts.ts';
 import { severityOf } from '../../contract/severity.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
+import { smallButtonClass } from '../ui/button-class.ts';
 import { Icon } from '../ui/icons.tsx';
 import { LinkButtons } from '../ui/link-buttons.tsx';
 import { Age } from '../ui/time.tsx';
@@ -45,20 +46,21 @@ export function ColumnsLine({ group }: { readonly group: AlertGroup }): ReactEle
   const { view } = useContext(ListContext);
   const [first] = group.alerts;
   const { left, openDialog } = useAcknowledgeGroup(group);
+  const isUnanswered = group.unanswered !== undefined;
   const silence = silenceGroupHref(view, group);
   return (
     <div className={`alert-table alert-${group.severity}`}>
       <div className="actions">
-        <ActionLink className="button button-small button-primary" href={silence}>
-          <Icon name="bell-off" size={14} />
-          {t('alerts.silenceThisGroup')}
-        </ActionLink>
         {left > 0 && (
-          <ActionButton className="button button-small" onClick={openDialog}>
+          <ActionButton className={smallButtonClass(isUnanswered)} onClick={openDialog}>
             <Icon name="user-check" size={14} />
             {t('alerts.acknowledgeAll', { n: left })}
           </ActionButton>
         )}
+        <ActionLink className={smallButtonClass(!isUnanswered)} href={silence}>
+          <Icon name="bell-off" size={14} />
+          {t('alerts.silenceThisGroup')}
+        </ActionLink>
         {first !== undefined && <LinkButtons of={linksOf(first)} />}
       </div>
       <div className="cells cells-head" style={widthsOf(group)} aria-hidden="true">
@@ -88,9 +90,10 @@ export function AlertLine({
   const [main = '', ...others] = columnsOf(group);
   const { summary } = alert;
   const severity = severityOf(alert.labels);
+  const isQuiet = alert.muted.length > 0 || alert.acknowledged !== undefined;
   const cell = (name: string): string => visibleText(alert.labels[name] ?? '–');
   return (
-    <div className={`alert-table alert-${severity}${alert.muted.length > 0 ? ' alert-quiet' : ''}`}>
+    <div className={`alert-table alert-${severity}${isQuiet ? ' alert-quiet' : ''}`}>
       <div className="cells" style={widthsOf(group)} {...useClick(() => actions.toggle(key))}>
         <button
           type="button"
@@ -129,7 +132,7 @@ export function AlertLine({
         )}
         <KeyTargets href={silenceAlertHref(alert)} explain={explainHref(alert.labels)} />
       </div>
-      {opened && <AlertPanel alert={alert} onFilter={actions.filter} />}
+      {opened && <AlertPanel alert={alert} group={group} onFilter={actions.filter} />}
     </div>
   );
 }

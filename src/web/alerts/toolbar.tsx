@@ -34,19 +34,21 @@ export function Toolbar(props: ToolbarProps): ReactElement {
       <StateToggles {...props} />
       <UnacknowledgedToggle {...props} />
       <RecipientSelects view={view} onChange={onChange} />
-      <OrderSelect view={view} onChange={onChange} />
-      <GroupBy view={view} selection={selection} onChange={onChange} />
-      <button
-        type="button"
-        className="tool"
-        aria-pressed={facets}
-        aria-label={t('facets.title')}
-        title={t('facets.title')}
-        onClick={() => changePreferences({ facets: !facets })}
-      >
-        <Icon name="panel" />
-      </button>
-      {props.children}
+      <div className="toolbar-group">
+        <OrderSelect view={view} onChange={onChange} />
+        <GroupBy view={view} selection={selection} onChange={onChange} />
+        <button
+          type="button"
+          className="tool"
+          aria-pressed={facets}
+          aria-label={t('facets.title')}
+          title={t('facets.title')}
+          onClick={() => changePreferences({ facets: !facets })}
+        >
+          <Icon name="panel" />
+        </button>
+        {props.children}
+      </div>
       {view.matchers.length > 0 && shown > 0 && (
         <ActionLink className="tool tool-end" href={newSilenceHref(view.matchers, view)}>
           <Icon name="bell-off" />

@@ -10,6 +10,8 @@ export interface Preferences {
   readonly firstDayOfWeek: 0 | 1 | 6;
   /** Default creator of silences when the server has no authenticated user. */
   readonly creator: string;
+  /** Whose shifts "My shifts" shows if no member is signed in. */
+  readonly onCallMember: string;
   /** 0 disables automatic refresh. */
   readonly refreshSeconds: number;
   /** Whether the alerts page shows the label sidebar. */
@@ -29,6 +31,7 @@ const DEFAULTS: Preferences = {
   zone: 'local',
   firstDayOfWeek: 1,
   creator: '',
+  onCallMember: '',
   refreshSeconds: 10,
   facets: false,
 };

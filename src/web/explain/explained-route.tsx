@@ -2,6 +2,7 @@ import type { ReactElement } from 'react';
 import type { ExplainedRoute } from '../../contract/explain.ts';
 import type { ReceiverDelivery } from '../../contract/timeline.ts';
 import { recipientName } from '../../contract/recipient-names.ts';
+import { FollowUps } from '../alerts/follow-up.tsx';
 import { GroupStatusView } from '../alerts/group-status.tsx';
 import { visibleText } from '../base/safe-link.ts';
 import { formatDuration } from '../base/time.ts';
@@ -43,6 +44,7 @@ export function ExplainedRouteView({
       {route.group !== undefined && (
         <div className="group-status">
           <GroupStatusView group={route.group} />
+          <FollowUps of={[route.group]} />
         </div>
       )}
       {route.group === undefined && <p className="soft">{t('explain.noGroup')}</p>}

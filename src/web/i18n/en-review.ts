@@ -21,7 +21,7 @@ export const reviewTexts = {
   'review.limited': 'Showing the top {n} of {of} rows.',
   'review.latest': 'Showing the latest {n} firings.',
   'review.showNotifications': 'Show notifications',
-  'review.firing': 'Firing',
+  'review.firing': 'Firing for',
   'review.resolvedAfter': 'Resolved after {duration}',
   'review.new': 'a server started with an empty history',
   'review.tooLarge':

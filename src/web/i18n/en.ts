@@ -1,4 +1,5 @@
 import { accessTexts } from './en-access.ts';
+import { actionTexts } from './en-actions.ts';
 import { alertTexts } from './en-alerts.ts';
 import { onCallTexts } from './en-on-call.ts';
 import { reviewTexts } from './en-review.ts';
@@ -14,6 +15,7 @@ export const en = {
   retry: 'Try again',
 
   'nav.pages': 'Pages',
+  'nav.more': 'More',
   'nav.skip': 'Skip to content',
   'nav.alerts': 'Alerts',
   'nav.critical': '{n} critical alerts',
@@ -131,6 +133,7 @@ export const en = {
   ...accessTexts,
   ...reviewTexts,
   ...onCallTexts,
+  ...actionTexts,
 
   'silences.new': 'New silence',
   'silences.change': 'Edit silence',
@@ -155,6 +158,7 @@ export const en = {
   'silence.active': 'Active',
   'silence.pending': 'Pending',
   'silence.expired': 'Expired',
+  'silence.matcherCount': 'Matchers ({n})',
   'silence.matchers': 'Matchers',
   'silence.or': 'or',
   'silence.comment': 'Comment',

@@ -21,7 +21,7 @@ export const reviewTexts = {
   'review.limited': '共 {of} 行，仅显示前 {n} 行。',
   'review.latest': '仅显示最近 {n} 次触发。',
   'review.showNotifications': '查看通知',
-  'review.firing': '触发中',
+  'review.firing': '触发中，已持续',
   'review.resolvedAfter': '{duration}后恢复',
   'review.new': '服务器启动时历史记录为空',
   'review.tooLarge': '告警或通知过多，统计不完整。请缩短时间范围或添加筛选条件。',

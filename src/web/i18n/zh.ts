@@ -1,5 +1,6 @@
 import type { Texts } from './en.ts';
 import { accessTexts } from './zh-access.ts';
+import { actionTexts } from './zh-actions.ts';
 import { alertTexts } from './zh-alerts.ts';
 import { onCallTexts } from './zh-on-call.ts';
 import { reviewTexts } from './zh-review.ts';
@@ -15,6 +16,7 @@ export const zh: Texts = {
   retry: '重试',
 
   'nav.pages': '页面',
+  'nav.more': '更多',
   'nav.skip': '跳到正文',
   'nav.alerts': '告警',
   'nav.critical': '{n} 条严重告警',
@@ -131,6 +133,7 @@ export const zh: Texts = {
   ...accessTexts,
   ...reviewTexts,
   ...onCallTexts,
+  ...actionTexts,
 
   'silences.new': '新建静默',
   'silences.change': '编辑静默',
@@ -155,6 +158,7 @@ export const zh: Texts = {
   'silence.active': '生效中',
   'silence.pending': '待生效',
   'silence.expired': '已过期',
+  'silence.matcherCount': '匹配器（{n}）',
   'silence.matchers': '匹配器',
   'silence.or': '或',
   'silence.comment': '备注',

@@ -24,6 +24,34 @@ export interface NotificationsView extends Span {
   readonly group: string | undefined;
   /** Empty means all outcomes. */
   readonly outcomes: readonly (typeof OUTCOMES)[number][];
+  /** Requests one row per firing instead of one per notification. See `showsFirings`. */
+  readonly rows?: 'firings' | undefined;
+}
+
+/** Clears the filters that apply only to notifications. */
+export const FIRING_ROWS: Partial<NotificationsView> = {
+  rows: 'firings',
+  texts: [],
+  receiver: undefined,
+  person: undefined,
+  group: undefined,
+  outcomes: [],
+};
+
+/** Firings are filtered only by time and labels, so any other filter lists notifications. */
+export function showsFirings({
+  rows,
+  texts,
+  receiver,
+  person,
+  group,
+  outcomes,
+}: NotificationsView): boolean {
+  return (
+    rows === 'firings' &&
+    texts.length + outcomes.length === 0 &&
+    (receiver ?? person ?? group) === undefined
+  );
 }
 
 export const ALL_NOTIFICATIONS: NotificationsView = {
@@ -59,6 +87,7 @@ export function readNotificationsView(params: URLSearchParams): NotificationsVie
     person: text('person'),
     group: text('group'),
     outcomes: OUTCOMES.filter((one) => outcomeParams.includes(one)),
+    rows: text('rows') === 'firings' ? 'firings' : undefined,
   };
 }
 
@@ -74,6 +103,7 @@ export function notificationsHref(view: Partial<NotificationsView>): string {
     outcome: outcomes,
     filter: matchers.map(formatMatcher),
     text: texts,
+    rows: view.rows,
   });
 }
 

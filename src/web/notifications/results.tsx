@@ -91,7 +91,7 @@ function Outcome({
   );
 }
 
-function Line({
+export function Line({
   styleClass,
   icon,
   children,

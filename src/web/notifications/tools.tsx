@@ -7,8 +7,10 @@ import { useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { RecipientSelects } from '../ui/recipient-selects.tsx';
 import {
+  FIRING_ROWS,
   lastNight,
   OUTCOMES,
+  showsFirings,
   today,
   type NotificationsView,
   type Span,
@@ -25,6 +27,7 @@ export function Tools({ view, onChange }: ToolsProps): ReactElement {
   return (
     <div className="toolbar">
       <TimePresets view={view} onChange={onChange} />
+      <RowToggles view={view} onChange={onChange} />
       <div className="states" role="group" aria-label={t('flush.outcome')}>
         {OUTCOMES.map((one) => {
           const isOn = view.outcomes.includes(one);
@@ -64,6 +67,31 @@ export function Tools({ view, onChange }: ToolsProps): ReactElement {
   );
 }
 
+function RowToggles({ view, onChange }: ToolsProps): ReactElement {
+  const t = useT();
+  const isByFiring = showsFirings(view);
+  return (
+    <div className="states" role="group" aria-label={t('firings.rows')}>
+      <button
+        type="button"
+        className="state-toggle"
+        aria-pressed={isByFiring}
+        onClick={() => onChange(FIRING_ROWS)}
+      >
+        {t('firings.byFiring')}
+      </button>
+      <button
+        type="button"
+        className="state-toggle"
+        aria-pressed={!isByFiring}
+        onClick={() => onChange({ rows: undefined })}
+      >
+        {t('firings.byNotification')}
+      </button>
+    </div>
+  );
+}
+
 function TimePresets({ view, onChange }: ToolsProps): ReactElement {
   const t = useT();
   const nowMs = useNow();
@@ -83,7 +111,9 @@ function TimePresets({ view, onChange }: ToolsProps): ReactElement {
             type="button"
             className="state-toggle"
             aria-pressed={view.fromMs === fromMs && view.toMs === toMs}
-            onClick={() => onChange({ fromMs, toMs })}
+            onClick={() =>
+              onChange({ fromMs, toMs, ...(name === 'lastNight' && { rows: 'firings' }) })
+            }
           >
             {t(`notifications.${name}`)}
           </button>

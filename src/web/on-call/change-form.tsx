@@ -1,15 +1,17 @@
 import type { ComponentProps, ReactElement, ReactNode } from 'react';
 import { changePreferences, usePreferences } from '../base/preferences.ts';
+import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useMe } from '../queries/server.ts';
 
-export type SubmitHandler = (
-  field: (name: string) => string,
-  author: { readonly createdBy: string; readonly comment: string },
-) => void;
+export type SubmitHandler = (author: {
+  readonly createdBy: string;
+  readonly comment: string;
+}) => void;
 
 interface ChangeFormProps {
   readonly submitLabel: string;
+  readonly comment?: string | undefined;
   readonly isPending: boolean;
   readonly problem: string | undefined;
   readonly onSubmit: SubmitHandler;
@@ -20,6 +22,7 @@ interface ChangeFormProps {
 /** The author, comment and buttons that the override and swap forms share. */
 export function ChangeForm({
   submitLabel,
+  comment,
   isPending,
   problem,
   onSubmit,
@@ -36,7 +39,7 @@ export function ChangeForm({
     };
     const createdBy = field('by').trim();
     if (createdBy !== '') changePreferences({ creator: createdBy });
-    onSubmit(field, { createdBy, comment: field('comment').trim() });
+    onSubmit({ createdBy, comment: field('comment').trim() });
   };
   return (
     <form
@@ -49,7 +52,12 @@ export function ChangeForm({
       {user === undefined && (
         <Field label={t('onCall.by')} name="by" defaultValue={creator} maxLength={256} required />
       )}
-      <Field label={t('acknowledge.comment')} name="comment" maxLength={1024} />
+      <Field
+        label={t('acknowledge.comment')}
+        name="comment"
+        defaultValue={comment}
+        maxLength={1024}
+      />
       {problem !== undefined && (
         <p className="field-error" role="alert">
           {problem}
@@ -94,5 +102,13 @@ export function SelectField({
       <span className="field-label">{label}</span>
       <select className="input" {...select} />
     </label>
+  );
+}
+
+export function nameOption(name: string): ReactElement {
+  return (
+    <option key={name} value={name}>
+      {visibleText(name)}
+    </option>
   );
 }

@@ -2,6 +2,7 @@ import type { ReactElement } from 'react';
 import type { ShiftView } from '../../contract/schedules.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
+import { Person } from './person.tsx';
 
 /** The member of a shift, or the mark of a gap. */
 export function Member({
@@ -17,7 +18,7 @@ export function Member({
   if (member === undefined) return <span className="bad">{t('onCall.nobody')}</span>;
   return (
     <>
-      {visibleText(member)}{' '}
+      <Person name={member} />{' '}
       {replaces !== undefined && (
         <span className="soft">{t('onCall.replacing', { name: visibleText(replaces) })}</span>
       )}

@@ -3,15 +3,14 @@ import type { ReactElement } from 'react';
 import type { ShiftView } from '../../contract/schedules.ts';
 import { usePreferences } from '../base/preferences.ts';
 import { visibleText } from '../base/safe-link.ts';
-import { formatDayAndTime } from '../base/time.ts';
 import { zoneName } from '../base/zoned.ts';
-import { useLanguage, useT } from '../i18n/i18n.tsx';
+import { useT } from '../i18n/i18n.tsx';
 import { useShifts, useSwap } from '../queries/schedules.ts';
 import { showToast } from '../shell/toasts.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
 import { ChangeForm, randomId, SelectField, type SubmitHandler } from './change-form.tsx';
-
-const HORIZON_MS = 90 * 86_400_000;
+import { ChangePreview } from './change-preview.tsx';
+import { usePeriodText } from './use-period-text.ts';
 
 export type SwappableShift = Readonly<Record<'member' | 'startsAt' | 'endsAt', string>>;
 
@@ -32,8 +31,7 @@ export function swappable({
 }
 
 export function SwapForm(props: FormProps): ReactElement {
-  const [to] = useState(() => new Date(Date.now() + HORIZON_MS).toISOString());
-  const { data, error, refetch } = useShifts(props.schedule, to);
+  const { data, error, refetch } = useShifts(props.schedule, true);
   if (data === undefined)
     return error === null ? <Loading /> : <Failure error={error} onRetry={() => void refetch()} />;
   return <LoadedSwapForm {...props} shifts={data.shifts} />;
@@ -46,7 +44,7 @@ function LoadedSwapForm({
   onClose,
 }: FormProps & { readonly shifts: readonly ShiftView[] }): ReactElement {
   const t = useT();
-  const language = useLanguage();
+  const periodText = usePeriodText();
   const { zone } = usePreferences();
   const [id] = useState(randomId);
   // Fixed when the form opens, so that polling cannot change the selection.
@@ -54,17 +52,27 @@ function LoadedSwapForm({
     shifts.flatMap((each) => swappable(each) ?? []).filter(({ member }) => member !== shift.member),
   );
   const { mutate, isPending, error } = useSwap(schedule, id);
-  const describe = ({ member, startsAt, endsAt }: SwappableShift): string =>
-    `${visibleText(member)} · ${[startsAt, endsAt].map((at) => formatDayAndTime(at, language, zone)).join(' – ')}`;
-  const onSubmit: SubmitHandler = (field, author) => {
-    const second = others[Number(field('second'))];
+  const [selected, setSelected] = useState(() =>
+    Math.max(
+      0,
+      others.findIndex(({ startsAt }) => startsAt >= shift.endsAt),
+    ),
+  );
+  const second = others[selected];
+  if (second === undefined) return <p className="dialog-text">{t('onCall.noSwap')}</p>;
+  const describe = (each: SwappableShift): string =>
+    `${visibleText(each.member)} · ${periodText(each)}`;
+  const requests = [
+    { ...shift, member: second.member, replaces: shift.member },
+    { ...second, member: shift.member, replaces: second.member },
+  ];
+  const onSubmit: SubmitHandler = (author) => {
     const onSuccess = (): void => {
       showToast('good', t('onCall.swapped'));
       onClose();
     };
-    if (second !== undefined) mutate({ first: shift, second, ...author }, { onSuccess });
+    mutate({ first: shift, second, ...author }, { onSuccess });
   };
-  if (others.length === 0) return <p className="dialog-text">{t('onCall.noSwap')}</p>;
   return (
     <ChangeForm
       submitLabel={t('onCall.swapTitle')}
@@ -76,13 +84,19 @@ function LoadedSwapForm({
       <p className="dialog-text">
         {describe(shift)} ({zoneName(zone)})
       </p>
-      <SelectField label={t('onCall.swapWith')} name="second">
+      <SelectField
+        label={t('onCall.swapWith')}
+        value={selected}
+        onChange={(event) => setSelected(Number(event.currentTarget.value))}
+        data-autofocus
+      >
         {others.map((other, index) => (
           <option key={index} value={index}>
             {describe(other)}
           </option>
         ))}
       </SelectField>
+      <ChangePreview schedule={schedule} id={id} requests={requests} />
     </ChangeForm>
   );
 }

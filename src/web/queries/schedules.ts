@@ -6,14 +6,18 @@ import {
   useQueryClient,
 } from '@tanstack/react-query';
 import type {
+  FeedsResponse,
+  OverridePreview,
   OverrideRequest,
   SchedulesResponse,
   ShiftsResponse,
   SwapRequest,
 } from '../../contract/schedules.ts';
-import { getJson, putJson, sendDelete } from '../base/http.ts';
+import { getJson, postJson, putJson, sendDelete } from '../base/http.ts';
 import { EXT } from './client.ts';
 import { useRefreshInterval } from './server.ts';
+
+const LONG_PERIOD_MS = 90 * 86_400_000;
 
 const pathOf = (schedule: string): string => `${EXT}/schedules/${encodeURIComponent(schedule)}`;
 
@@ -26,12 +30,46 @@ export function useSchedules(): UseQueryResult<SchedulesResponse> {
   });
 }
 
-/** From now until `to`, or for four weeks. */
-export function useShifts(schedule: string, to?: string): UseQueryResult<ShiftsResponse> {
+/** From now, for at least four weeks, or for 90 days if `isLong`. */
+export function useShifts(schedule: string, isLong: boolean): UseQueryResult<ShiftsResponse> {
   return useQuery({
-    queryKey: ['schedules', schedule, to],
+    queryKey: ['schedules', schedule, isLong],
     refetchInterval: useRefreshInterval(),
-    queryFn: ({ signal }) => getJson<ShiftsResponse>(`${pathOf(schedule)}/shifts`, { to }, signal),
+    // The swap form keeps the first result, so it must not be a cached one from before a change.
+    gcTime: 0,
+    queryFn: ({ signal }) => {
+      const to = isLong ? new Date(Date.now() + LONG_PERIOD_MS).toISOString() : undefined;
+      return getJson<ShiftsResponse>(`${pathOf(schedule)}/shifts`, { to }, signal);
+    },
+  });
+}
+
+export function useFeeds(schedule: string): UseQueryResult<FeedsResponse> {
+  return useQuery({
+    queryKey: ['feeds', schedule],
+    gcTime: 0,
+    queryFn: ({ signal }) => getJson<FeedsResponse>(`${pathOf(schedule)}/feeds`, {}, signal),
+  });
+}
+
+export function useOverridePreview(
+  schedule: string,
+  id: string,
+  requests: readonly OverrideRequest[],
+): UseQueryResult<OverridePreview> {
+  const path = `${pathOf(schedule)}/overrides/${encodeURIComponent(id)}/preview`;
+  return useQuery({
+    queryKey: ['override-preview', path, requests],
+    gcTime: 0,
+    queryFn: async ({ signal }): Promise<OverridePreview> => {
+      const previews = await Promise.all(
+        requests.map((request) => postJson<OverridePreview>(path, request, signal)),
+      );
+      return {
+        changes: previews.flatMap(({ changes }) => changes),
+        ...(previews.some(({ truncated }) => truncated) && { truncated: true }),
+      };
+    },
   });
 }
 

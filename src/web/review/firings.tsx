@@ -1,11 +1,10 @@
 import type { ReactElement } from 'react';
 import type { Labels } from '../../contract/common.ts';
-import type { PastAlert } from '../../contract/history.ts';
 import type { ReviewResponse } from '../../contract/review.ts';
 import { hrefOf } from '../base/hash-route.ts';
 import { formatMatcher, type Matcher } from '../base/matchers.ts';
-import { formatDuration } from '../base/time.ts';
-import { useLanguage, useT } from '../i18n/i18n.tsx';
+import { useT } from '../i18n/i18n.tsx';
+import { FiringState } from '../notifications/firing-state.tsx';
 import { notificationsHref } from '../notifications/notifications-url.ts';
 import { usePastAlerts } from '../queries/history.ts';
 import { LabelChip } from '../ui/labels.tsx';
@@ -73,12 +72,4 @@ export function Firings({ labels, review: { from, to }, view }: FiringsProps): R
       </a>
     </>
   );
-}
-
-function FiringState({ of: { startsAt, endsAt } }: { readonly of: PastAlert }): ReactElement {
-  const t = useT();
-  const language = useLanguage();
-  if (endsAt === undefined) return <span className="bad">{t('review.firing')}</span>;
-  const duration = formatDuration(Date.parse(endsAt) - Date.parse(startsAt), language);
-  return <span className="soft">{t('review.resolvedAfter', { duration })}</span>;
 }

@@ -1,8 +1,9 @@
 import type { ReactElement } from 'react';
 import type { ReviewResponse } from '../../contract/review.ts';
 import { visibleText } from '../base/safe-link.ts';
-import { useCount, useT } from '../i18n/i18n.tsx';
+import { useT } from '../i18n/i18n.tsx';
 import { DailyChart } from './daily-chart.tsx';
+import { NotificationCells } from './notification-cells.tsx';
 import { reviewHref, type ReviewView } from './review-url.ts';
 
 const COLUMNS = ['notifications', 'escalations', 'offHours', 'daily.notifications'] as const;
@@ -15,7 +16,6 @@ export function PeopleTable({
   readonly view: ReviewView;
 }): ReactElement | null {
   const t = useT();
-  const count = useCount();
   if (people === undefined) return null;
   return (
     <table className="table review-table review-people" aria-label={t('review.people')}>
@@ -30,17 +30,12 @@ export function PeopleTable({
         </tr>
       </thead>
       <tbody>
-        {people.map(({ person, unconfirmed, ...row }) => (
+        {people.map(({ person, ...row }) => (
           <tr key={person}>
             <th scope="row">
               <a href={reviewHref({ ...view, person })}>{visibleText(person)}</a>
             </th>
-            <td>
-              {count(row.notifications)}
-              {unconfirmed > 0 && <small>{t('review.unconfirmed', { n: unconfirmed })}</small>}
-            </td>
-            <td>{count(row.escalations)}</td>
-            <td>{count(row.offHours)}</td>
+            <NotificationCells of={row} />
             <td>
               <DailyChart
                 title={t('review.daily.notifications')}

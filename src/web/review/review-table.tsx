@@ -8,6 +8,7 @@ import { useCount, useLanguage, useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { DailyChart } from './daily-chart.tsx';
 import { Firings } from './firings.tsx';
+import { NotificationCells } from './notification-cells.tsx';
 import type { ReviewProps } from './review-tools.tsx';
 import type { ReviewView } from './review-url.ts';
 
@@ -90,17 +91,12 @@ function Counts({ row, review, view }: RowProps): ReactElement {
   const t = useT();
   const count = useCount();
   const language = useLanguage();
-  const { unconfirmed, acknowledged, firings, medianTimeToAcknowledgeMs: medianMs } = row;
+  const { acknowledged, firings, medianTimeToAcknowledgeMs: medianMs } = row;
   const charted = chartedOf(view);
   return (
     <>
       <td>{count(firings)}</td>
-      <td>
-        {count(row.notifications)}
-        {unconfirmed > 0 && <small>{t('review.unconfirmed', { n: unconfirmed })}</small>}
-      </td>
-      <td>{count(row.escalations)}</td>
-      <td>{count(row.offHours)}</td>
+      <NotificationCells of={row} />
       <td>
         {medianMs === undefined ? '–' : formatDuration(medianMs, language)}
         {acknowledged > 0 && (

@@ -3,29 +3,11 @@ import type { ReactElement } from 'react';
 import { AccountMenu } from '../access/account.tsx';
 import { useSavedViews } from '../alerts/saved-views.ts';
 import type { HashRoute } from '../base/hash-route.ts';
-import { pageDefaults } from '../base/page-defaults.ts';
 import { changePreferences, usePreferences } from '../base/preferences.ts';
-import { useCriticalAlerts } from '../queries/alerts.ts';
-import { useCount, useLanguage, useT, type TextKey } from '../i18n/i18n.tsx';
-import { Icon, type IconName } from '../ui/icons.tsx';
+import { useLanguage, useT } from '../i18n/i18n.tsx';
+import { Icon } from '../ui/icons.tsx';
 import { ConnectionDot } from './connection.tsx';
-
-const PAGES: readonly (readonly [page: string, text: TextKey, icon: IconName])[] = [
-  ['alerts', 'nav.alerts', 'bell'],
-  ['notifications', 'nav.notifications', 'send'],
-  ['silences', 'nav.silences', 'bell-off'],
-  ...(pageDefaults.hasSchedules === true ? [['on-call', 'nav.onCall', 'user'] as const] : []),
-  ['routes', 'nav.routes', 'route'],
-  ['explain', 'nav.explain', 'question'],
-  ['review', 'nav.review', 'chart'],
-  ['status', 'nav.status', 'pulse'],
-];
-
-/** The navigation entry of each subpage. */
-const PARENT_PAGES: Readonly<Record<string, string>> = {
-  acknowledgements: 'silences',
-  planned: 'silences',
-};
+import { Navigation } from './navigation.tsx';
 
 export function Header({
   route,
@@ -35,11 +17,8 @@ export function Header({
   readonly onHelp: () => void;
 }): ReactElement {
   const t = useT();
-  const count = useCount();
-  const critical = useCriticalAlerts();
   const { start } = useSavedViews();
   const home = start?.href ?? '#/alerts';
-  const [current = 'alerts'] = route.segments;
   return (
     <header className="header">
       <button
@@ -53,24 +32,7 @@ export function Header({
         <Logo />
         <span>Tocsin</span>
       </a>
-      <nav className="nav" aria-label={t('nav.pages')}>
-        {PAGES.map(([page, text, icon]) => (
-          <a
-            key={page}
-            href={page === 'alerts' ? home : `#/${page}`}
-            className="nav-link"
-            aria-current={page === (PARENT_PAGES[current] ?? current) ? 'page' : undefined}
-          >
-            <Icon name={icon} />
-            <span>{t(text)}</span>
-            {page === 'alerts' && critical > 0 && (
-              <span className="nav-count" title={t('nav.critical', { n: critical })}>
-                {count(critical)}
-              </span>
-            )}
-          </a>
-        ))}
-      </nav>
+      <Navigation route={route} home={home} />
       <div className="header-tools">
         <ConnectionDot />
         <ZoneSwitch />

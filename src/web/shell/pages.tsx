@@ -67,7 +67,7 @@ export function Page({ route }: { readonly route: HashRoute }): ReactElement {
     case 'acknowledgements':
       return <AcknowledgementsPage route={route} />;
     case 'on-call':
-      return <OnCallPage />;
+      return <OnCallPage route={route} />;
     case 'routes':
       return <RoutesPage route={route} />;
     case 'explain':

@@ -43,7 +43,7 @@ export function Scopes({ scopes, labels, linked, draft, onChange }: ScopesProps)
       </div>
       <ScopeNote linked={linked} matchers={matchers} />
       {others.length > 0 && (
-        <details className="scope-more">
+        <details className="disclosure scope-more">
           <summary>{t('scope.narrow')}</summary>
           <div className="chips">
             {others.map((one) => (

@@ -1,13 +1,10 @@
 import type { ReactElement, ReactNode } from 'react';
 import { useCount, useT } from '../i18n/i18n.tsx';
-import { useAcknowledgements } from '../queries/acknowledgements.ts';
 import { usePlannedSilences } from '../queries/silences.ts';
 
-const PAGES = ['silences', 'planned', 'acknowledgements'] as const;
+const PAGES = ['silences', 'planned'] as const;
 
-/**
- * Tabs for silences, planned silences and acknowledgements. The planned tab is hidden when empty.
- */
+/** Tabs for silences and planned silences. The planned tab is hidden when empty. */
 export function SilencesTabs({
   here,
   children,
@@ -17,9 +14,8 @@ export function SilencesTabs({
 }): ReactElement {
   const t = useT();
   const count = useCount();
-  const acknowledged = useAcknowledgements('active').data?.acknowledgements.length ?? 0;
   const planned = usePlannedSilences().data?.planned.length ?? 0;
-  const counts = { silences: 0, planned, acknowledgements: acknowledged };
+  const counts = { silences: 0, planned };
   return (
     <div className="page-head">
       <div className="heads">

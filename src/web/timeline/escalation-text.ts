@@ -7,8 +7,9 @@ import { useLanguage, useT } from '../i18n/i18n.tsx';
 export function useEscalationText(): (cause: EscalationCause) => string {
   const t = useT();
   const language = useLanguage();
-  return ({ from, unless, afterMs }) =>
-    t(`escalatedFrom.${unless}`, {
+  return ({ from, unless, afterMs, requestedBy }) =>
+    t(`escalatedFrom.${requestedBy === undefined ? unless : 'requested'}`, {
+      who: visibleText(requestedBy ?? ''),
       from: visibleText(from),
       after: formatDuration(afterMs, language),
     });

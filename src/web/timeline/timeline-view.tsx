@@ -40,6 +40,9 @@ export function TimelineView({ of }: { readonly of: Timeline }): ReactElement {
     (a, b) => Date.parse(a.at) - Date.parse(b.at),
   );
   const hrefAt = (at: string): string => `${alertHref(of)}?at=${encodeURIComponent(at)}`;
+  const unambiguous = new Set(
+    of.receivers.filter((each) => each.integrations.length === 1).map(recipientKey),
+  );
   const escalated = new Set(receivers.filter((each) => each.escalation).map(recipientKey));
   return (
     <section className="timeline">
@@ -61,6 +64,7 @@ export function TimelineView({ of }: { readonly of: Timeline }): ReactElement {
       <ol className="timeline-events card">
         {events.map((event, position) => {
           const [tone, icon] = STYLES[event.kind];
+          const key = recipientKey({ receiver: '', ...event });
           return (
             <li key={position} className={`timeline-event timeline-${event.kind}`}>
               <span className="timeline-time soft">
@@ -70,11 +74,8 @@ export function TimelineView({ of }: { readonly of: Timeline }): ReactElement {
                 <Icon name={icon} size={13} />
               </span>
               <span className="timeline-text">
-                <Title of={event} />
-                <Details
-                  of={event}
-                  isEscalation={escalated.has(recipientKey({ receiver: '', ...event }))}
-                />
+                <Title of={event} namesIntegration={!unambiguous.has(key)} />
+                <Details of={event} isEscalation={escalated.has(key)} />
               </span>
             </li>
           );
@@ -84,7 +85,13 @@ export function TimelineView({ of }: { readonly of: Timeline }): ReactElement {
   );
 }
 
-function Title({ of }: { readonly of: TimelineEvent }): ReactElement {
+function Title({
+  of,
+  namesIntegration,
+}: {
+  readonly of: TimelineEvent;
+  readonly namesIntegration: boolean;
+}): ReactElement {
   const t = useT();
   const { kind, status, integration = '', index = 0, muted, receivers = [], by } = of;
   const receiver = visibleText(recipientName({ receiver: '', ...of }));
@@ -94,6 +101,8 @@ function Title({ of }: { readonly of: TimelineEvent }): ReactElement {
   switch (kind) {
     case 'fired':
     case 'escalated':
+      if (by !== undefined)
+        return <strong>{t(`timeline.${kind}.by`, { receiver, who: visibleText(by) })}</strong>;
       return (
         <strong>
           {t(isFallback(of) ? 'timeline.fallback' : `timeline.${kind}`, { receiver })}
@@ -132,7 +141,7 @@ function Title({ of }: { readonly of: TimelineEvent }): ReactElement {
           {t(status === 'resolved' ? `timeline.${kind}.resolved` : `timeline.${kind}`, {
             receiver,
           })}{' '}
-          {of.method === undefined && (
+          {namesIntegration && of.method === undefined && (
             <span className="mono soft">
               {integration.split('/').at(-1)}[{index}]
             </span>

@@ -29,7 +29,8 @@ async function write(text: string): Promise<void> {
     // The Clipboard API is unavailable over plain HTTP; fall back to copying a selection.
     const field = document.createElement('textarea');
     field.value = text;
-    document.body.append(field);
+    // Outside an open modal dialog, the field could not be selected.
+    (document.querySelector('dialog') ?? document.body).append(field);
     field.select();
     // eslint-disable-next-line @typescript-eslint/no-deprecated -- nothing else works there
     document.execCommand('copy');

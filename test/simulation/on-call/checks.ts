@@ -20,7 +20,7 @@ export interface Duty {
   readonly toMs: number;
 }
 
-interface Run {
+export interface Run {
   readonly plan: BlackBoxPlan;
   /** A later duty takes precedence. */
   readonly duties: readonly Duty[];
@@ -46,7 +46,7 @@ export function checkOnCall(run: Run): Verdict {
   return { violations, checked: due.length };
 }
 
-function shiftsOf({ duties }: Run): Duty[] {
+export function shiftsOf({ duties }: Run): Duty[] {
   const edges = [...new Set(duties.flatMap(({ fromMs, toMs }) => [fromMs, toMs]))];
   const shifts: Duty[] = [];
   for (const fromMs of edges.sort((a, b) => a - b)) {

@@ -13,9 +13,12 @@ import { NO_OVERRIDES } from '../mutations.ts';
 import type { Shared } from '../simulation.ts';
 import { Testbed } from '../testbed.ts';
 import { Trace } from '../trace.ts';
-import { checkOnCall, type Duty, GAP, type Verdict } from './checks.ts';
+import type { Attempt } from '../world/pager.ts';
+import { checkOnCall, type Duty, GAP, type Run, type Verdict } from './checks.ts';
 
 const MEMBERS = ['alice', 'bob', 'carol'];
+/** They go to the same integrations as pages. Nobody confirms the check. */
+const NOTICES = `{ name: handover, receiver: ${GAP} }, { name: check, after_break: 0s, confirm: { within: 30s, otherwise: ${GAP} } }`;
 const FAULTS: readonly Feature[] = [
   'crashes',
   'rollouts',
@@ -30,18 +33,25 @@ interface OnCallOptions {
   readonly database: boolean;
   /** Exactly these faults, instead of the seed's choice. */
   readonly only?: readonly Feature[];
+  readonly hasNotices?: boolean;
+}
+
+export interface OnCallResult extends Verdict {
+  /** Its attempts are the pages. */
+  readonly run: Run;
+  readonly notices: readonly Attempt[];
 }
 
 export async function simulateOnCall(
   seed: number,
   { hash, configurations }: Shared,
-  { database, only }: OnCallOptions,
-): Promise<Verdict> {
+  { database, only, hasNotices = false }: OnCallOptions,
+): Promise<OnCallResult> {
   const random = new SeededRandom(seed);
   const faults = only ?? FAULTS.filter((fault) => random.fork(fault).chance(0.5));
   const plan = makeBlackBoxPlan(seed, random.fork('plan'), { database, only: faults });
   const rotations = makeRotations(random.fork('rotations'), plan.endMs);
-  const load = () => configurations.load(configText(plan), extensionsText(rotations));
+  const load = () => configurations.load(configText(plan), extensionsText(rotations, hasNotices));
   const trace = new Trace(plan, new Map(), new Map());
   const testbed = new Testbed({
     trace,
@@ -66,7 +76,11 @@ export async function simulateOnCall(
 
   const { downtimes } = orchestrator;
   const duties = [...rotations, ...overrides];
-  return checkOnCall({ plan, duties, attempts: testbed.pager.attempts, downtimes });
+  const { pages = [], notices = [] } = Object.groupBy(testbed.pager.attempts, ({ groupKey }) =>
+    groupKey.startsWith('tocsin-notice/') ? 'notices' : 'pages',
+  );
+  const run = { plan, duties, attempts: pages, downtimes };
+  return { ...checkOnCall(run), run, notices };
 }
 
 /** Consecutive shifts of whole minutes, some of which are gaps. */
@@ -120,7 +134,7 @@ receivers:
 ${receivers.join('\n')}`;
 }
 
-function extensionsText(rotations: readonly Duty[]): string {
+function extensionsText(rotations: readonly Duty[], hasNotices: boolean): string {
   const local = (ms: number): string => new Date(EPOCH_MS + ms).toISOString().slice(0, 16);
   const items = rotations
     .filter(({ recipient }) => recipient !== GAP)
@@ -129,6 +143,7 @@ function extensionsText(rotations: readonly Duty[]): string {
         `{ start: '${local(fromMs)}', end: '${local(toMs)}', members: [${recipient}] }`,
     );
   return `
-schedules: [{ name: db, location: UTC, substitutes: [${MEMBERS.join()}], rotations: [${items.join()}] }]
+acknowledge: { link_key_file: link.key }
+schedules: [{ name: db, notices: [${hasNotices ? NOTICES : ''}], location: UTC, substitutes: [${MEMBERS.join()}], rotations: [${items.join()}] }]
 receivers: [{ name: ${GAP}, on_call: { schedule: db } }]`;
 }

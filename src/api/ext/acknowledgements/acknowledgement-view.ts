@@ -3,6 +3,7 @@ import { toTimestamp } from '../../../base/time-format.ts';
 import { updateView } from '../../../explain/acknowledgement-views.ts';
 import type { Acknowledgement } from '../../../muting/acknowledgements/acknowledgement.ts';
 import type { AcknowledgementView } from '../../../contract/acknowledgements.ts';
+import { subjectFields } from '../../../explain/views.ts';
 
 const MAX_LISTED_ALERTS = 20;
 
@@ -26,6 +27,7 @@ export function acknowledgementView(
     page: firing.slice(0, MAX_LISTED_ALERTS).map((alert) => ({
       fingerprint: alert.labels.fingerprint,
       labels: alert.labels.toRecord(),
+      ...subjectFields(alert),
       startsAt: toTimestamp(displayedStartOf(alert)),
     })),
   };

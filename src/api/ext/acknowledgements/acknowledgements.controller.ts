@@ -77,7 +77,7 @@ export class AcknowledgementsController {
     @Body({ schema: acknowledgeRequest }) body: AcknowledgeRequest,
     @CurrentCaller() caller: Caller,
   ): Promise<AcknowledgementView> {
-    const by = authorOf(caller, body.by);
+    const by = caller.requiredAuthor(body.by);
     const { comment = '', via = 'api', forMs = this.config.current.acknowledgeForMs } = body;
     const startedByMs = body.startedBy === undefined ? Infinity : Date.parse(body.startedBy);
     const selected = this.#selectAlerts(body, caller);
@@ -115,7 +115,7 @@ export class AcknowledgementsController {
     const comment = body.comment?.trim() ?? '';
     if (!takeOver && forMs === undefined && comment === '')
       throw invalid('body', 'expected "takeOver", "forMs" or "comment"');
-    const update = { by: authorOf(caller, body.by), via, comment, takeOver, forMs };
+    const update = { by: caller.requiredAuthor(body.by), via, comment, takeOver, forMs };
     const covered = this.service.coveredAlerts();
     caller.checkAlerts(covered.get(id) ?? []);
     const result = await this.service.update(id, update);
@@ -148,10 +148,4 @@ export class AcknowledgementsController {
     caller.checkAlerts(named);
     return named;
   }
-}
-
-function authorOf(caller: Caller, claimed = ''): string {
-  const by = caller.author(claimed.trim()) || caller.identity?.name;
-  if (by === undefined) throw ApiError.withCode(400, 'missing required field "by"');
-  return by;
 }

@@ -46,7 +46,8 @@ import { escalationFields, groupEscalations } from '../../../explain/groups/esca
 import { groupFacts } from './group-facts.ts';
 import { groupHeadline, MAX_OBJECTS } from './group-headline.ts';
 import { groupReceivers, recipientOf } from '../../../explain/groups/group-receivers.ts';
-import { type GroupSource, groupStatus } from '../../../explain/groups/group-status.ts';
+import { groupStatus } from '../../../explain/groups/group-status.ts';
+import { type PageSource, unansweredPage } from '../../../explain/groups/unanswered-page.ts';
 import { countSeverities, sectionsOf } from './sort-order.ts';
 
 const MAX_GROUP_FLUSHES = 20;
@@ -171,6 +172,7 @@ export class AlertsService {
       updatedAt: toTimestamp(alert.updatedAtMs),
       endsAt: toTimestamp(alert.endsAtMs),
       endsByTimeout: alert.timeout,
+      ...(isFiring && (yield* unansweredPage([{ alert, muted }], source, mutedRoutes))),
       groups,
       silences: idsBy('silence').flatMap((id) => {
         const silence = this.silences.get(id, nowMs);
@@ -228,6 +230,7 @@ export class AlertsService {
       ...(summary === undefined ? {} : { summary }),
       ...this.#silenceOf(alerts),
       ...(acknowledged.length === 0 ? {} : { acknowledged }),
+      ...(yield* unansweredPage(group.alerts, this.#source(), routes)),
       receivers: yield* groupReceivers(group.alerts, this.#source(), routes),
       ...(yield* groupEscalations(group.alerts, this.groups.current)),
       alerts: alerts.map((each) => this.lookup.view(each)),
@@ -250,7 +253,7 @@ export class AlertsService {
     return { ...base, notified };
   }
 
-  #source(): GroupSource {
+  #source(): PageSource {
     const { groups, acknowledgements, clock } = this;
     return { groups: groups.current, acknowledgements, nowMs: clock.now() };
   }

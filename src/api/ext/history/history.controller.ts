@@ -23,6 +23,8 @@ import {
 import { HISTORY_UNAVAILABLE } from './history-errors.ts';
 import { HistoryService } from '../../../explain/history/history.service.ts';
 import { recipientQuery } from '../../../explain/history/recipient-query.ts';
+import { FiringsService } from '../../../explain/timeline/firings.service.ts';
+import { type FiringsResponse, firingsResponseSchema } from '../../../contract/firings.ts';
 import { fingerprint } from '../../../contract/requests.ts';
 
 const commonQuery = z.object({
@@ -53,11 +55,14 @@ const cursor = z
 const alertsQuery = z.extend(commonQuery, {
   before: singleParam(z.optional(cursor), 'The `next` value of the previous page.'),
 });
+// Each entry costs a timeline query.
+const firingsQuery = z.extend(alertsQuery, { limit: countParam('Number of entries.', 25, 50) });
 
 @ExtController('history')
 export class HistoryController {
   constructor(
     private readonly history: HistoryService,
+    private readonly firingsService: FiringsService,
     private readonly groups: ActiveGroups,
     private readonly parser: MatcherParser,
   ) {}
@@ -94,6 +99,19 @@ export class HistoryController {
     @Query({ schema: alertsQuery }) query: z.infer<typeof alertsQuery>,
   ): Promise<PastAlertsResponse> {
     return this.history.alerts({ ...this.#commonConditions(query), before: query.before });
+  }
+
+  @Get('firings')
+  @Endpoint({
+    summary: 'List firings with who was notified and who acknowledged',
+    role: 'viewer',
+    response: firingsResponseSchema,
+    errors: HISTORY_UNAVAILABLE,
+  })
+  firings(
+    @Query({ schema: firingsQuery }) query: z.infer<typeof firingsQuery>,
+  ): Promise<FiringsResponse> {
+    return this.firingsService.list({ ...this.#commonConditions(query), before: query.before });
   }
 
   #commonConditions(query: z.infer<typeof commonQuery>): Omit<FiringQuery, 'before'> {

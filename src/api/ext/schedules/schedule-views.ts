@@ -22,11 +22,11 @@ export function* scheduleState(
 ): Steps<Omit<ScheduleView, 'overrides' | 'canOverride'>> {
   const period = { startsAtMs: atMs, endsAtMs: atMs + UNTIL_HORIZON_MS };
   let current: Coverage | undefined;
-  let untilMs: number | undefined;
+  let following: Coverage | undefined;
   for (const segment of roster.coverage(schedule, period)) {
     current ??= segment;
     if (segment.member !== current.member) {
-      untilMs = segment.startsAtMs;
+      following = segment;
       break;
     }
     yield;
@@ -42,9 +42,11 @@ export function* scheduleState(
     members,
     ...(namedPeople.length > 0 && { namedPeople }),
     ...(current && memberFields(current)),
-    ...(untilMs !== undefined && { until: toTimestamp(untilMs) }),
+    ...(following && { until: toTimestamp(following.startsAtMs) }),
+    ...(following?.member !== undefined && { successor: following.member }),
     ...(current?.next !== undefined && { next: current.next }),
     receivers,
+    ...(schedule.config.hasCalendarFeeds && { hasFeeds: true }),
   };
 }
 

@@ -1,8 +1,12 @@
-import { Body, Delete, Get, HttpCode, Param, Put, Query } from '@nestjs/common';
+import { Body, Delete, Get, HttpCode, Param, Post, Put, Query } from '@nestjs/common';
 import * as z from 'zod/mini';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import {
+  type FeedsResponse,
+  feedsResponseSchema,
+  type OverridePreview,
+  overridePreviewSchema,
   overrideRequest,
   type OverrideView,
   overrideViewSchema,
@@ -71,6 +75,35 @@ export class SchedulesController {
     @Query({ schema: shiftsQuery }) { from, to }: z.infer<typeof shiftsQuery>,
   ): Promise<ShiftsResponse> {
     return { shifts: await this.service.shifts(name, from, to) };
+  }
+
+  @Get(':name/feeds')
+  @Endpoint({
+    summary: 'List the calendar feeds of a schedule',
+    role: 'viewer',
+    response: feedsResponseSchema,
+    errors: { 404: NO_SCHEDULE },
+  })
+  feeds(@Param('name') name: string): FeedsResponse {
+    return { feeds: this.service.feeds(name) };
+  }
+
+  @Post(':name/overrides/:id/preview')
+  @HttpCode(200)
+  @Endpoint({
+    summary: 'Preview whom an override would displace',
+    role: 'viewer',
+    bodyLimits: EXT_BODY,
+    response: overridePreviewSchema,
+    errors: { 404: NO_SCHEDULE },
+  })
+  preview(
+    @Param('name') name: string,
+    @Param('id', { schema: overrideId }) id: string,
+    @Body({ schema: overrideRequest }) body: z.infer<typeof overrideRequest>,
+    @CurrentCaller() caller: Caller,
+  ): Promise<OverridePreview> {
+    return this.service.previewOverride(name, id, body, caller);
   }
 
   @Put(':name/overrides/:id')

@@ -1,13 +1,16 @@
 import { Injectable } from '@nestjs/common';
+import { pageLabels } from '../../../alerts/sources/manual-page.ts';
 import { Clock } from '../../../base/clock.ts';
 import { DAY_MS } from '../../../base/duration.ts';
 import { CodedError, messageOf } from '../../../base/errors.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import { parseTimestamp } from '../../../base/timestamp.ts';
+import { ShiftNotices } from '../../../routing/notices/shift-notices.ts';
 import type { Override } from '../../../routing/on-call/override-kind.ts';
 import {
   INVALID_OVERRIDE,
   type OverrideChange,
+  type OverrideDraft,
   Overrides,
   type SwappedShift,
 } from '../../../routing/on-call/overrides.ts';
@@ -17,6 +20,8 @@ import type { Caller } from '../../access/caller.ts';
 import { Audit } from '../../audit/audit.ts';
 import type { AuditedState } from '../../../contract/audit.ts';
 import type {
+  FeedsResponse,
+  OverridePreview,
   OverrideRequest,
   OverrideView,
   ScheduleView,
@@ -25,6 +30,9 @@ import type {
 } from '../../../contract/schedules.ts';
 import { ApiError } from '../../http/api-error.ts';
 import { invalid } from '../common/errors.ts';
+import { scheduleChecks, withChecks } from './check-views.ts';
+import { dutyChanges } from './duty-changes.ts';
+import { FeedLinks } from './feed-links.ts';
 import { overrideView, periodView, scheduleState, shiftViews } from './schedule-views.ts';
 
 const DEFAULT_PERIOD_MS = 28 * DAY_MS;
@@ -36,6 +44,8 @@ export class SchedulesService {
   constructor(
     private readonly roster: ActiveRoster,
     private readonly overrides: Overrides,
+    private readonly feedLinks: FeedLinks,
+    private readonly notices: ShiftNotices,
     private readonly audit: Audit,
     private readonly clock: Clock,
     private readonly slices: TimeSlices,
@@ -50,6 +60,8 @@ export class SchedulesService {
         overrides: this.overrides
           .pending(name)
           .map((each) => overrideView(each, schedule, this.clock.now())),
+        ...scheduleChecks(this.notices.checks(schedule)),
+        ...(schedule.config.pageLabels && { pageLabels: pageLabels(schedule.config.pageLabels) }),
         canOverride: caller.mayOverride(schedule.config.matchers),
       });
     return views;
@@ -65,9 +77,40 @@ export class SchedulesService {
     const maxEndMs = startsAtMs + MAX_PERIOD_DAYS * DAY_MS;
     if (endsAtMs <= startsAtMs || endsAtMs > maxEndMs)
       throw invalid('to', `expected a time after from, by at most ${MAX_PERIOD_DAYS} days`);
-    return this.slices.run(
+    const views = await this.slices.run(
       shiftViews(this.roster.current, schedule, { startsAtMs, endsAtMs }, toMs ?? maxEndMs),
     );
+    return withChecks(views, this.notices.checks(schedule));
+  }
+
+  feeds(name: string): FeedsResponse['feeds'] {
+    return this.feedLinks.list(this.#schedule(name));
+  }
+
+  async previewOverride(
+    name: string,
+    id: string,
+    request: OverrideRequest,
+    caller: Caller,
+  ): Promise<OverridePreview> {
+    const roster = this.roster.current;
+    const schedule = this.#schedule(name);
+    const draft = overrideDraft(id, request, caller);
+    const { after, before = after } = await this.overrides
+      .preview(schedule, draft)
+      .catch(throwApiError);
+    // An edit also affects the period that the override no longer covers.
+    const startsAtMs = Math.max(this.clock.now(), Math.min(before.startsAtMs, after.startsAtMs));
+    const endsAtMs = Math.max(before.endsAtMs, after.endsAtMs);
+    const period = {
+      startsAtMs,
+      endsAtMs: Math.min(endsAtMs, startsAtMs + MAX_PERIOD_DAYS * DAY_MS),
+    };
+    const proposed = [...this.overrides.of(name).filter((each) => each.id !== id), after];
+    const preview = await this.slices.run(
+      dutyChanges(roster.coverage(schedule, period), roster.coverage(schedule, period, proposed)),
+    );
+    return { ...preview, ...(period.endsAtMs < endsAtMs && { truncated: true }) };
   }
 
   async putOverride(
@@ -78,12 +121,7 @@ export class SchedulesService {
   ): Promise<OverrideView> {
     const schedule = this.#schedule(name);
     caller.checkOverride(name, schedule.config.matchers);
-    const draft = {
-      id,
-      ...parseShift(request),
-      ...authorFields(request, caller),
-      ...(typeof request.replaces === 'string' && { replaces: request.replaces }),
-    };
+    const draft = overrideDraft(id, request, caller);
     const change = await this.overrides.put(schedule, draft).catch(throwApiError);
     await this.#audit(change, caller, request.createdBy ?? '');
     return overrideView(change.after, schedule, this.clock.now());
@@ -140,6 +178,15 @@ export class SchedulesService {
     if (schedule !== undefined) return schedule;
     throw ApiError.withCode(404, `schedule ${JSON.stringify(name)} not found`);
   }
+}
+
+function overrideDraft(id: string, request: OverrideRequest, caller: Caller): OverrideDraft {
+  return {
+    id,
+    ...parseShift(request),
+    ...authorFields(request, caller),
+    ...(typeof request.replaces === 'string' && { replaces: request.replaces }),
+  };
 }
 
 function parseShift({ member, startsAt, endsAt }: SwapRequest['first'], path = ''): SwappedShift {

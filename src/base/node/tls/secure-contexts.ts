@@ -5,6 +5,15 @@ import { type Trust, trustIn } from './trust-anchors.ts';
 /** Bounds the cache while certificates rotate. */
 const MAX_CACHED = 32;
 
+/**
+ * Go's key exchange groups. `*` sends a key share, and `?` skips an unavailable group. The default depends on the
+ * system's OpenSSL configuration, and a P-384 key share triples the CPU time of a ClientHello. OpenSSL before 3.5
+ * (Node.js before 24.5) has neither the post-quantum hybrids nor that syntax.
+ */
+const GROUPS = /^3\.[0-4]\./.test(process.versions.openssl)
+  ? 'X25519:P-256:P-384:P-521'
+  : '?*X25519MLKEM768:?SecP256r1MLKEM768:?SecP384r1MLKEM1024:?*X25519:P-256:P-384:P-521';
+
 export interface ContextOptions extends SecureContextOptions {
   /** A PEM bundle. Defaults to the system's CA certificates. */
   readonly ca?: string;
@@ -31,7 +40,7 @@ export class SecureContexts {
     let context = this.#cached.get(key);
     if (context === undefined) {
       const trust = options.ca === undefined ? this.system : trustIn(options.ca);
-      context = createSecureContext({ ...options, ...trust });
+      context = createSecureContext({ ecdhCurve: GROUPS, ...options, ...trust });
       if (this.#cached.size >= MAX_CACHED) this.#cached.clear();
       this.#cached.set(key, context);
     }

@@ -1,6 +1,7 @@
 import { SEVERITIES } from '../../../alerts/severity.ts';
 import { messageOf } from '../../../base/errors.ts';
 import type { Report } from '../../../base/schema/schema.ts';
+import { hasActions } from '../../texts/template-texts.ts';
 import type { RequestData } from './request-data.ts';
 import { RequestRenderer, type RequestTemplates } from './request-renderer.ts';
 
@@ -11,7 +12,7 @@ const KEY = '0'.repeat(32);
 const URL_FIELDS =
   'url can use .Key, .Thread, .Status and .Severity; put text in query, form or json';
 const REQUEST_FIELDS =
-  'request templates can use .Text, .Title, .Summary, .AckURL, .Key, .Thread, .Status and .Severity; use labels in message';
+  'request templates can use .Text, .Title, .Summary, .AckURL, .Key, .Thread, .Status and .Severity, and for calls .TwiML, .Speech and .AnswerURL; use labels in message';
 
 /** Every status and severity, with empty texts and with texts that contain markup. */
 const SAMPLES: readonly RequestData[] = (['firing', 'resolved'] as const).flatMap((Status) =>
@@ -25,6 +26,9 @@ const SAMPLES: readonly RequestData[] = (['firing', 'resolved'] as const).flatMa
       Title: text,
       Summary: text,
       AckURL: text && 'https://tocsin.example/ack/0',
+      Speech: text,
+      AnswerURL: text && 'https://tocsin.example/ack/0',
+      TwiML: '<Response/>',
     })),
   ),
 );
@@ -60,6 +64,15 @@ export function checkRequest(
         { path },
       );
   }
+}
+
+export function usesField(
+  { query, form, json }: Partial<RequestTemplates>,
+  fields: readonly (keyof RequestData)[],
+): boolean {
+  return stringsIn([query, form, json], []).some(
+    ([, template]) => hasActions(template) && fields.some((name) => template.includes(`.${name}`)),
+  );
 }
 
 function stringsIn(value: unknown, path: Path): readonly (readonly [Path, string])[] {

@@ -10,6 +10,7 @@ import type {
   ReceiverData,
   SendResult,
 } from '../../../notify/notifier.ts';
+import type { CallDeps } from '../../calls/call.ts';
 import type { GivenSettings } from '../../kind-schema.ts';
 import type { Templating } from '../../templating.ts';
 import { configOf } from '../../testing/configs.ts';
@@ -34,7 +35,15 @@ const templating: Templating = {
 function build(settings: GivenSettings, sender: HttpSender = new ScriptedSender()): Notifier {
   const config = configOf(http.schema, { url: new Secret('https://service.test/'), ...settings });
   const deps = receiverDeps({ readText: (path) => Promise.resolve(path) }, templating);
-  return http.build(config, { ...deps, createHttpSender: () => sender });
+  const links: CallDeps['links'] = {
+    ...deps.calls.links,
+    urlOf: ({ recipient, nowMs }) => `https://tocsin.test/${recipient}/${nowMs}`,
+  };
+  return http.build(config, {
+    ...deps,
+    calls: { ...deps.calls, links },
+    createHttpSender: () => sender,
+  });
 }
 
 async function send(
@@ -59,6 +68,17 @@ describe('an http request', () => {
     const groupLabels = Pairs.of({ job: 'a\u001b\uffffb\nc' });
     const settings = { json: '{{ .Text }}', message: '{{ .GroupLabels.job }}' };
     expect((await send(settings, { groupLabels })).body).toBe('"a  b\\nc"');
+  });
+
+  it('changes its key with the answer URL, which names the receiver if there is no person', async () => {
+    const bodyAt = async (nowMs: number): Promise<URLSearchParams> => {
+      const form = { key: '{{ .Key }}', url: '{{ .AnswerURL }}' };
+      return new URLSearchParams((await send({ form }, { idempotencyKey: 'k', nowMs })).body);
+    };
+    const first = await bodyAt(1);
+    expect(first.get('url')).toBe('https://tocsin.test/team/1');
+    expect((await bodyAt(1)).get('key')).toBe(first.get('key'));
+    expect((await bodyAt(2)).get('key')).not.toBe(first.get('key'));
   });
 
   it('keeps its key for a retry, and changes it for another text or test notification', async () => {

@@ -2,6 +2,7 @@ import type { HttpResponse } from '../../../http-client/http-sender.ts';
 import { withIntegrationTimeout } from '../../../http-client/integration-timeout.ts';
 import { compileRe2 } from '../../../labels/regexp.ts';
 import type { Notification, SendResult } from '../../../notify/notifier.ts';
+import { type CallData, callDataOf } from '../../calls/call.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { attempt } from '../../http/attempt.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
@@ -17,18 +18,22 @@ const MAX_MATCHED_LENGTH = 16_384;
 /** Redacting shorter values, such as `1` or `sms`, would garble the service's error message. */
 const MIN_SECRET_LENGTH = 4;
 
+const NO_CALL: CallData = { Speech: '', AnswerURL: '', TwiML: '' };
+
 const DIVERTED =
   'redirected to a page that did not receive the message, such as a login page: check url and the credentials';
 
 export function createHttpSend(config: HttpReceiverConfig, deps: ReceiverDeps): SendFunction {
-  const { method, timeoutMs, minIntervalMs } = config;
+  const { method, timeoutMs, minIntervalMs, isCall, acceptsKeyPress } = config;
+  const callOptions = { maxLength: config.message.maxLength, acceptsKeyPress };
   const renderer = new RequestRenderer();
   const interpret = interpreterOf(config.successPattern);
   return async (sender, given, signal) => {
     const notification = minIntervalMs > 0 ? coveringAllGroups(given) : given;
     const url = await readSecret('url', config.url, config.urlFile, deps.readText);
+    const call = isCall ? callDataOf(notification, callOptions, deps.calls) : NO_CALL;
     const data = deps.templating.render(notification, (texts) =>
-      requestDataOf(notification, texts, config.message),
+      requestDataOf(notification, texts, config.message, call),
     );
     const { bodyValues, ...request } = renderer.request(url, config.request, data);
     // Gateways take passwords in the body. `attempt` redacts the query.

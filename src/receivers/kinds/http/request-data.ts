@@ -1,6 +1,8 @@
 import type { Severity } from '../../../alerts/severity.ts';
 import { keyForBody } from '../../../notify/idempotency.ts';
 import type { Notification } from '../../../notify/notifier.ts';
+import type { CallData } from '../../calls/call.ts';
+import { INVALID_IN_XML } from '../../calls/twiml.ts';
 import { withinCharacters } from '../../payload/fits.ts';
 import { statusOf } from '../../payload/status.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
@@ -11,8 +13,6 @@ import { worstSeverity } from '../../texts/worst-first.ts';
 import { threadOf } from './thread.ts';
 
 const TITLE = '{{ template "http.default.title" . }}';
-/** XML cannot represent these, even escaped, so one in a label would invalidate the instructions of a call. */
-const INVALID_IN_XML = /(?![\t\n\r])[\p{Cc}\ufffe\uffff]/gu;
 
 /** The data of the URL template. No field contains alert text, so an alert cannot change the URL. */
 export interface UrlData {
@@ -23,7 +23,7 @@ export interface UrlData {
 }
 
 /** The data of the query and body templates. It has no labels, so an alert cannot choose the recipient. */
-export interface RequestData extends UrlData {
+export interface RequestData extends UrlData, CallData {
   readonly Text: string;
   readonly Title: string;
   readonly Summary: string;
@@ -41,6 +41,7 @@ export function requestDataOf(
   notification: Notification,
   texts: Texts,
   { template, markup, maxLength }: MessageSettings,
+  call: CallData,
 ): RequestData {
   const clean = (text: string): string => text.replace(INVALID_IN_XML, ' ').trim();
   const line = (text: string): string =>
@@ -48,8 +49,12 @@ export function requestDataOf(
   const message = texts.message(template, withinCharacters(maxLength), { markup });
   const text = truncateRunes(clean(message), maxLength);
   // A test notification has no key, but a service that deduplicates must show each one.
-  const key = keyForBody(notification.idempotencyKey ?? String(notification.nowMs), text);
+  const key = keyForBody(
+    notification.idempotencyKey ?? String(notification.nowMs),
+    text + call.TwiML,
+  );
   return {
+    ...call,
     Status: statusOf(notification),
     Severity: worstSeverity(notification.alerts),
     Key: key,

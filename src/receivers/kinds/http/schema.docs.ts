@@ -19,7 +19,7 @@ export const docs = integrationDocs(
     message: template('Message text, available as `.Text`. The default is always the compact one.'),
     markup:
       'How the service interprets `.Text`, which selects the escaping of generated messages. `tagged` is plain text in which `<…>` is a mention or a link.',
-    max_length: 'Maximum characters of `.Text`, `.Title` and `.Summary`. At least 160.',
+    max_length: 'Maximum characters of `.Text`, `.Title`, `.Summary` and `.Speech`. At least 160.',
     min_interval:
       'Minimum time between the requests of all replicas, at most `1h`. Groups that wait are [combined into one message](../guides/http-receiver.md#limit-calls-in-an-alert-storm). With `0`, only rate-limit responses delay requests.',
     success_pattern:

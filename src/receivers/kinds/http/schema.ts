@@ -17,7 +17,7 @@ import type { HttpConfig } from '../../../http-client/schema.ts';
 import { assertPattern } from '../../../labels/regexp.ts';
 import { kindSchema } from '../../kind-schema.ts';
 import { BASIC_MARKDOWN, PLAIN_TEXT, TAGGED_TEXT } from '../../texts/markup.ts';
-import { checkRequest } from './check-request.ts';
+import { checkRequest, usesField } from './check-request.ts';
 import type { MessageSettings } from './request-data.ts';
 import type { RequestTemplates } from './request-renderer.ts';
 
@@ -36,6 +36,10 @@ export interface HttpReceiverConfig {
   readonly urlFile: string | undefined;
   readonly method: string;
   readonly request: RequestTemplates;
+  /** Whether a request template uses a field of `CallData`. */
+  readonly isCall: boolean;
+  /** Whether the request contains the answer URL. */
+  readonly acceptsKeyPress: boolean;
   readonly message: MessageSettings;
   /** 0 leaves the rate limit to the service's responses. */
   readonly minIntervalMs: number;
@@ -93,6 +97,8 @@ export const httpSchema = kindSchema({
     urlFile: settings.url_file,
     method: settings.method,
     request: { query: settings.query, form: settings.form, json: settings.json },
+    isCall: usesField(settings, ['Speech', 'AnswerURL', 'TwiML']),
+    acceptsKeyPress: usesField(settings, ['AnswerURL', 'TwiML']),
     message: {
       template: settings.message,
       markup: MARKUPS[settings.markup],

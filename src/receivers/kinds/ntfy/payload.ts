@@ -2,6 +2,7 @@ import type { Severity } from '../../../alerts/severity.ts';
 import type { Notification } from '../../../notify/notifier.ts';
 import { withinBody, withinBytes } from '../../payload/fits.ts';
 import { statusOf } from '../../payload/status.ts';
+import { isShiftNotice } from '../../shift-notice.ts';
 import type { Texts } from '../../templating.ts';
 import { alertsLink } from '../../texts/alerts-link.ts';
 import { ackUrlOf, summarizeGroup } from '../../texts/group-summary.ts';
@@ -74,6 +75,10 @@ function linksOf(
   notification: Notification,
   externalUrl: string,
 ): { readonly alertsUrl: string; readonly buttons: readonly Link[] } {
+  if (isShiftNotice(notification)) {
+    const { link } = notification.notice;
+    return { alertsUrl: link.url, buttons: [link] };
+  }
   const acknowledge = { text: 'Acknowledge', url: ackUrlOf(notification) };
   if (notification.digest !== undefined)
     return { alertsUrl: alertsLink(externalUrl, notification.receiver), buttons: [acknowledge] };

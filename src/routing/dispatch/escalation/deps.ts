@@ -5,10 +5,12 @@ import type { EscalationCondition } from '../../../notify/escalation-rule.ts';
 import type { NotifiedFiring } from '../../../notify/log-reader.ts';
 import type { Route } from '../../tree/route.ts';
 import type { ClockRecords } from './clock-records.ts';
+import type { EscalationRequests } from './escalation-requests.ts';
 
 export interface EscalationDeps {
   /** Undefined without a cluster. */
   readonly clockRecords?: ClockRecords | undefined;
+  readonly requests: Pick<EscalationRequests, 'isEmpty' | 'find' | 'isDue'>;
   /** The alerts of a flush that remain after muting. */
   unmuted(flush: Flush): readonly FlushedAlert[];
   acknowledged(alert: Alert, nowMs: number): boolean;

@@ -52,6 +52,7 @@ beforeEach(() => {
     escalation: {
       routes: new EscalationRoutes(tree, new Map([['r', [PHONE]]])),
       deps: {
+        requests: { isEmpty: true, find: () => undefined, isDue: () => false },
         unmuted: ({ alerts }) => alerts,
         acknowledged: () => false,
         restartedAtMs: () => -Infinity,

@@ -1,13 +1,7 @@
-import {
-  type Alert,
-  firingSinceOf,
-  isResolvedAt,
-  TIME_TOLERANCE_MS,
-} from '../../../alerts/alert.ts';
+import { type Alert, firingSinceOf, isResolvedAt } from '../../../alerts/alert.ts';
 import { firingOf, isLaterFiring } from '../../../alerts/firing/firing.ts';
 import type { Clock } from '../../../base/clock.ts';
 import type { LabelSet } from '../../../labels/label-set.ts';
-import { matchesAll } from '../../../labels/matcher.ts';
 import type { Pairs } from '../../../labels/pairs.ts';
 import type { FlushedAlert } from '../../../notify/notifier.ts';
 import type { Flush } from '../../../notify/flush.ts';
@@ -17,14 +11,13 @@ import type { Route } from '../../tree/route.ts';
 import type { AggregationGroup } from '../aggregation-group.ts';
 import { joinerFor, type MemberGroup, type GroupMembership, heldAlert } from '../membership.ts';
 import { ClockSync } from './clock-sync.ts';
+import { Deadlines, isDue } from './deadlines.ts';
 import {
   acknowledgedClock,
   dueAtMs,
   type EscalationClock,
   mutedClock,
-  resumedClock,
   runningClock,
-  startedClock,
 } from './escalation-clock.ts';
 import { withEscalationLabels } from './escalation-labels.ts';
 import {
@@ -36,7 +29,10 @@ import {
 } from './escalation-state.ts';
 import type { EscalationDeps } from './deps.ts';
 import { EscalationGroups } from './escalation-groups.ts';
+import type { AlertStep } from './escalation-requests.ts';
 import type { EscalationTarget, EscalationRoutes } from './escalation-routes.ts';
+import { FirstClocks } from './first-clocks.ts';
+import { RequestedSteps } from './requested-steps.ts';
 import { Restarts } from './restarts.ts';
 import { type EscalationView, type UpcomingEscalation, upcomingOf } from './upcoming.ts';
 
@@ -50,6 +46,9 @@ const CATCH_UP_MS = 5000;
 export class Escalator<G extends EscalationState & MemberGroup<G>> implements EscalationView {
   readonly escalationGroups: EscalationGroups<G>;
   readonly #restarts: Restarts;
+  readonly #deadlines: Deadlines;
+  readonly #firstClocks: FirstClocks;
+  readonly #requested: RequestedSteps;
   readonly #routes: EscalationRoutes;
   readonly #clock: Clock;
   readonly #deps: EscalationDeps;
@@ -57,10 +56,6 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
   readonly #sync: ClockSync<G> | undefined;
   /** The step that most recently added alerts to each escalation group. */
   readonly #reasons = new WeakMap<AggregationGroup, EscalationStep>();
-  /** Monotonic time at which a reload handed the groups to this escalator. */
-  #reloadedAtMs = -Infinity;
-  /** For each step that the reload inserted: when it last took an overdue alert. */
-  readonly #lateStartsMs = new Map<Route, number>();
 
   constructor(
     routes: EscalationRoutes,
@@ -74,6 +69,11 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
       groups,
     );
     this.#restarts = new Restarts(deps, clock);
+    this.#deadlines = new Deadlines(routes, deps, clock);
+    this.#firstClocks = new FirstClocks(routes, deps);
+    this.#requested = new RequestedSteps(routes, deps.requests, (step, key) =>
+      this.#hasReached(step, key),
+    );
     this.#routes = routes;
     this.#clock = clock;
     this.#deps = deps;
@@ -107,6 +107,12 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     if (source !== undefined) this.#evaluate(source, this.#clock.monotonic());
   }
 
+  /** Evaluates the group if a step was requested for one of its alerts. */
+  checkRequests(source: G): void {
+    if (this.#requested.pending(source.group).length === 0) return;
+    this.#clock.after(0, () => this.#evaluate(source, this.#clock.monotonic()));
+  }
+
   /**
    * Called when a flush begins. Runs the clocks of unmuted alerts and pauses those of muted ones.
    */
@@ -120,13 +126,8 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     const atMs = this.#clock.monotonic();
     const peerWaitMs = this.#dispatcher.peerWaitMs(source.group);
     const recordedClockOf = this.#sync?.recordedClocks(source);
-    const firstClockOf = (alert: Alert): EscalationClock | undefined => {
-      const elapsedMs = this.#initialElapsedMs(alert, flush, log, route);
-      if (elapsedMs === undefined) return undefined;
-      const clock = startedClock(atMs - elapsedMs, atMs);
-      const isEstimate = elapsedMs > 0 || this.#mayLackRecords(alert, nowMs, route);
-      return isEstimate ? { ...clock, origin: 'estimate' } : clock;
-    };
+    const firstClockOf = (alert: Alert): EscalationClock | undefined =>
+      this.#firstClocks.of(alert, { route, log, nowMs, atMs });
     const clockOf = (flushed: FlushedAlert): EscalationClock | undefined => {
       const { alert } = flushed;
       const known = source.clocks.get(alert.labels) ?? recordedClockOf?.(alert);
@@ -151,6 +152,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
       if (clock !== undefined) clocks.set(flushed.alert.labels, clock);
     }
     this.#setClocks(source, clocks);
+    this.checkRequests(source);
   }
 
   /** Deletes the clocks of ended firings. An alert that has fired again since keeps the clock of its new firing. */
@@ -166,47 +168,10 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     this.#setClocks(source, clocks);
   }
 
-  /**
-   * The initial value of a clock without a record. If a peer that shares no clocks notified the
-   * alert first, the true value is unknown; the estimate errs toward escalating early. Undefined if
-   * an alert has fired again and the chain has not reached this receiver yet.
-   */
-  #initialElapsedMs(
-    alert: Alert,
-    { nowMs }: Flush,
-    log: NotifiedFiring,
-    route: Route,
-  ): number | undefined {
-    if (log.sinceMs === undefined || log.count(alert.labels) === 0) return 0;
-    const restartedAtMs = this.#deps.restartedAtMs(alert);
-    if (log.sinceMs < restartedAtMs) return 0;
-    const firingSinceMs = Math.max(firingSinceOf(alert), restartedAtMs);
-    const sinceDueMs = nowMs - firingSinceMs - (this.#routes.originOf(route)?.afterMs ?? 0);
-    if (sinceDueMs < 0 && route.isEscalation) return undefined;
-    // The log lists only an earlier firing, and this one was muted at the previous flush.
-    if (log.sinceMs < firingSinceMs && sinceDueMs > route.options.groupIntervalMs) return 0;
-    const isRecent = log.sinceMs >= nowMs - route.options.groupIntervalMs;
-    if (isRecent && this.#deps.isInformed()) return 0;
-    return Math.max(sinceDueMs, 0);
-  }
-
-  /** Whether peers that this replica has not heard from may have notified the firing and started its clock. */
-  #mayLackRecords(alert: Alert, nowMs: number, { options }: Route): boolean {
-    const isCaughtUp = this.#deps.clockRecords?.isWritable !== false && this.#deps.isInformed();
-    return !isCaughtUp && nowMs - firingSinceOf(alert) > options.groupWaitMs + TIME_TOLERANCE_MS;
-  }
-
-  /** Re-arms a group. Overdue rules fire after the grace period, which a restart grants to all rules. */
+  /** Re-arms a group. */
   resume(source: G, after: 'restart' | 'reload'): void {
-    const nowMs = this.#clock.monotonic();
-    if (after === 'reload') this.#reloadedAtMs = nowMs;
-    const targets = this.#targetsOf(source.group.route);
-    const clocks = Array.from(source.clocks, ([labels, clock]) => {
-      const hasGrace =
-        after === 'restart' || targets.some((each) => isDue(labels, clock, each, nowMs));
-      return [labels, hasGrace ? resumedClock(clock, nowMs) : clock] as const;
-    });
-    this.#setClocks(source, new Map(clocks));
+    this.#setClocks(source, this.#deadlines.resumedClocks(source, after));
+    this.checkRequests(source);
   }
 
   /**
@@ -234,7 +199,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     const held = source.group.get(labels);
     if (held === undefined || !isResolvedAt(held, updatedAtMs)) return;
     const clock = source.clocks.get(labels);
-    const targets = this.#targetsOf(source.group.route);
+    const targets = this.#deadlines.targetsOf(source.group.route);
     if (!targets.some((each) => isDue(labels, clock, each, source.evaluatedAtMs))) return;
     source.evaluatedAtMs = -Infinity;
     this.#arm(source);
@@ -261,25 +226,12 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     if (hasChanged) this.#dispatcher.changed(source);
   }
 
-  /** `unless: delivered` starts over at a handover, because the new member must be reached too, and when a step starts late. */
-  #targetsOf(route: Route): readonly EscalationTarget[] {
-    const targets = this.#routes.targetsOf(route);
-    const handoverAtMs = this.#deps.handoverAtMs(route);
-    const restartAtMs = Math.max(handoverAtMs, this.#lateStartsMs.get(route) ?? -Infinity);
-    if (restartAtMs === -Infinity) return targets;
-    return targets.map((each) => {
-      const { unless, afterMs, restartsAtHandover } = each.rule;
-      if (unless === 'delivered') return { ...each, notBeforeMs: restartAtMs + afterMs };
-      return restartsAtHandover ? { ...each, notBeforeMs: handoverAtMs + afterMs } : each;
-    });
-  }
-
   /** Sets the timer for the earliest deadline that has not been evaluated. */
   #arm(source: G): void {
     source.escalationTimer?.cancel();
     source.escalationTimer = undefined;
     let dueMs = Infinity;
-    for (const target of this.#targetsOf(source.group.route))
+    for (const target of this.#deadlines.targetsOf(source.group.route))
       for (const clock of source.clocks.values()) {
         const atMs = dueAtMs(clock, target);
         if (atMs > source.evaluatedAtMs && atMs < dueMs) dueMs = atMs;
@@ -306,7 +258,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
   escalate(source: G, dueMs: number): void {
     const nowMs = Math.max(this.#clock.monotonic(), dueMs);
     source.evaluatedAtMs = nowMs;
-    const targets = this.#targetsOf(source.group.route);
+    const targets = this.#deadlines.targetsOf(source.group.route);
     const flush = this.#dispatcher.flushNow(source.group);
     const clocks = new Map(source.clocks);
     this.#sync?.sync(source, clocks);
@@ -320,48 +272,42 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
       this.#startNextClocks(source.group, each, due);
       const escalated = this.#needingEscalation(source.group, each, due);
       if (escalated.length === 0) continue;
-      this.#deps.escalated(each.rule.unless);
-      this.#enter(source.group, each, escalated, clocks);
+      const reason = { from: source.group.route.options.receiver, rule: each.rule };
+      this.#enter(source.group, { route: each.route, reason }, escalated, (entered, joined) =>
+        this.#deadlines.backdateInsertedStep(entered, each, joined, clocks),
+      );
     }
     this.#setClocks(source, clocks);
+    this.#escalateRequested(source.group, flush);
   }
 
-  /** A step that was overdue at the reload counts from when it was due, so that inserting it does not postpone the next one. */
-  #backdateInsertedStep(
-    entered: G,
-    { rule, route, notBeforeMs = -Infinity }: EscalationTarget,
-    alerts: readonly Alert[],
-    sourceClocks: EscalationClocks,
-  ): void {
-    if (route.stepId === undefined || rule.unless !== 'acknowledged') return;
-    const nowMs = this.#clock.monotonic();
-    const backdated = alerts.flatMap(({ labels }) => {
-      const clock = sourceClocks.get(labels);
-      const dueMs =
-        clock?.kind === 'running' ? Math.max(clock.sinceMs + rule.afterMs, notBeforeMs) : Infinity;
-      return dueMs < this.#reloadedAtMs ? [[labels, startedClock(dueMs, nowMs)] as const] : [];
-    });
-    if (backdated.length === 0) return;
-    this.#lateStartsMs.set(route, nowMs);
-    entered.clocks = new Map([...backdated, ...entered.clocks]);
+  #escalateRequested(source: AggregationGroup, flush: Flush): void {
+    const pending = this.#requested.pending(source);
+    if (pending.length === 0) return;
+    const firing = this.#deps.unmuted(flush).filter(({ status }) => status === 'firing');
+    const eligible = new Set(firing.map(({ alert }) => alert.labels));
+    for (const [route, steps] of Map.groupBy(pending, (step) => step.route)) {
+      const alerts = steps.map(({ alert }) => alert).filter(({ labels }) => eligible.has(labels));
+      const reason = this.#requested.reasonOf(route, alerts);
+      if (reason !== undefined) this.#enter(source, { route, reason }, alerts);
+    }
   }
 
   #enter(
     source: AggregationGroup,
-    target: EscalationTarget,
+    { route, reason }: { readonly route: Route; readonly reason: EscalationStep },
     alerts: readonly Alert[],
-    sourceClocks: EscalationClocks,
+    onJoin?: (entered: G, joined: readonly Alert[]) => void,
   ): void {
-    const { rule, route } = target;
+    this.#deps.escalated(reason.rule.unless);
     const byHolder = Map.groupBy(alerts, ({ labels }) =>
       this.escalationGroups.holderOf(labels, source.key, route),
     );
     for (const [holder, escalated] of byHolder) {
       const entered = holder ?? this.escalationGroups.enter(source.labels, route, escalated);
       for (const alert of escalated) this.#restarts.beginTurn(entered, alert);
-      this.#reasons.set(entered.group, { from: source.route.options.receiver, rule });
-      if (holder === undefined)
-        this.#backdateInsertedStep(entered, target, escalated, sourceClocks);
+      this.#reasons.set(entered.group, reason);
+      if (holder === undefined) onJoin?.(entered, escalated);
       this.#dispatcher.flushSoon(entered);
     }
   }
@@ -399,10 +345,7 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     { rule, route }: EscalationTarget,
     due: readonly Alert[],
   ): Alert[] {
-    const remaining = due.filter((alert) => {
-      const holder = this.escalationGroups.holderOf(alert.labels, group.key, route);
-      return holder === undefined || this.#restarts.awaitsTurn(holder, alert);
-    });
+    const remaining = due.filter((alert) => !this.#hasReached({ alert, route }, group.key));
     if (rule.unless !== 'delivered' || remaining.length === 0) return remaining;
     const log = this.#deps.delivered(group.route.options.receiver, group.key);
     return remaining.filter(
@@ -410,8 +353,21 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
     );
   }
 
+  #hasReached({ alert, route }: AlertStep, groupKey: string): boolean {
+    const holder = this.escalationGroups.holderOf(alert.labels, groupKey, route);
+    return holder !== undefined && !this.#restarts.awaitsTurn(holder, alert);
+  }
+
+  nextSteps(source: AggregationGroup, alert: Alert): readonly Route[] {
+    return this.#requested.next(source, alert);
+  }
+
   reasonOf(group: AggregationGroup): EscalationStep | undefined {
-    return this.#reasons.get(group) ?? this.#routes.originOf(group.route)?.steps[0];
+    return (
+      this.#reasons.get(group) ??
+      this.#requested.reasonOf(group.route, group.alerts()) ??
+      this.#routes.originOf(group.route)?.steps[0]
+    );
   }
 
   /** Adds the escalation labels if the group is an escalation group. */
@@ -433,7 +389,8 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
         !isResolvedAt(alert, nowMs) &&
         !this.#deps.acknowledged(alert, nowMs),
     );
-    return this.#targetsOf(group.route)
+    return this.#deadlines
+      .targetsOf(group.route)
       .flatMap((target) => {
         const remaining = (waiting: readonly Alert[]): readonly Alert[] =>
           this.#needingEscalation(group, target, waiting);
@@ -446,13 +403,4 @@ export class Escalator<G extends EscalationState & MemberGroup<G>> implements Es
 /** Whether the log lists the alert's current firing. */
 function wasNotified(alert: Alert, log: NotifiedFiring): boolean {
   return (log.sinceMs ?? -Infinity) >= firingSinceOf(alert) && log.count(alert.labels) > 0;
-}
-
-function isDue(
-  labels: LabelSet,
-  clock: EscalationClock | undefined,
-  target: EscalationTarget,
-  nowMs: number,
-): boolean {
-  return dueAtMs(clock, target) <= nowMs && matchesAll(target.rule.matchers, labels);
 }

@@ -4,6 +4,7 @@ import type { LabelSet } from '../../../labels/label-set.ts';
 import { matchesAll } from '../../../labels/matcher.ts';
 import type { EscalationRules, EscalationStep } from '../../../notify/escalation-rule.ts';
 import type { Flush } from '../../../notify/flush.ts';
+import type { Route } from '../../tree/route.ts';
 import type { AggregationGroup } from '../aggregation-group.ts';
 import { dueAtMs } from './escalation-clock.ts';
 import type { EscalationState } from './escalation-state.ts';
@@ -23,6 +24,8 @@ export interface EscalationView {
     group: AggregationGroup,
     isWanted?: (labels: LabelSet) => boolean,
   ): readonly UpcomingEscalation[];
+  /** See `RequestedSteps.next`. */
+  nextSteps(source: AggregationGroup, alert: Alert): readonly Route[];
   /** The part of a flush that holds back an escalation group until its turn. */
   turnOf(group: AggregationGroup): Pick<Flush, 'awaitsTurn'>;
   /** The step that led to an escalation group. Undefined for other groups. */

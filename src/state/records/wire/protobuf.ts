@@ -15,6 +15,7 @@ export const UNUSABLE_RECORD = 'replication-unusable-record';
 export type Field = readonly [type: WireType, read: (reader: BinaryReader) => void];
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+const NO_BYTES = new Uint8Array(0);
 
 /**
  * Reads a message field by field, and returns the raw bytes of fields with an unknown number or wire type. Throws on
@@ -48,7 +49,7 @@ function messageReader(bytes: Uint8Array): BinaryReader {
 }
 
 function joined(parts: readonly Uint8Array[]): Uint8Array {
-  if (parts.length === 0) return new Uint8Array(0);
+  if (parts.length === 0) return NO_BYTES;
   const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
   let at = 0;
   for (const part of parts) {

@@ -1,0 +1,58 @@
+import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
+import { type Alert, isResolvedAt } from '../alert.ts';
+import { storedIdentity } from '../source-identity.ts';
+import { identityOf } from './identity.ts';
+import type { SourceConfig } from './schema.ts';
+import type { StringMap } from './source-alert.ts';
+import type { IncomingAlert } from './source.ts';
+
+/** A configured source cannot have a space in its name. */
+const NAME = 'manual page';
+
+/** The built-in source of "Page a team". */
+export const PAGE_SOURCE: SourceConfig = {
+  name: NAME,
+  format: { kind: 'alertmanager' },
+  labels: { source: NAME },
+  token: undefined,
+  tokenFile: undefined,
+  resolveTimeoutMs: 366 * DAY_MS,
+  maxAlerts: 1000,
+  confirmHosts: [],
+};
+
+export interface ManualPage {
+  readonly schedule: string;
+  readonly id: string;
+  readonly message: string;
+  readonly by: string;
+}
+
+/** `page_id` makes each page a separate alert, which the acknowledgement of an earlier page does not cover. */
+export function pageLabels(configured: StringMap, id?: string): StringMap {
+  return { alertname: 'ManualPage', ...configured, ...(id !== undefined && { page_id: id }) };
+}
+
+export function pageAlert(
+  { schedule, id, message, by }: ManualPage,
+  labels: StringMap,
+): IncomingAlert {
+  const annotations = { summary: message, description: `Paged by ${by}.` };
+  const alert = { id: `${schedule}:${id}`, labels, annotations, status: 'firing' } as const;
+  return {
+    ...alert,
+    identity: identityOf(NAME, alert),
+    legacyLabels: labels,
+    ttlMs: PAGE_SOURCE.resolveTimeoutMs,
+    generatorUrl: '',
+  };
+}
+
+/** Restarts and reloads route older pages again, which must not move the timers of their groups. */
+export function isNewPage(alert: Alert, nowMs: number): boolean {
+  return (
+    storedIdentity(alert).startsWith(NAME) &&
+    nowMs - alert.startsAtMs < MINUTE_MS &&
+    !isResolvedAt(alert, nowMs)
+  );
+}

@@ -1,0 +1,84 @@
+import { Injectable } from '@nestjs/common';
+import { type Alert, firingSinceOf, isResolvedAt } from '../../alerts/alert.ts';
+import { Clock } from '../../base/clock.ts';
+import { TimeSlices } from '../../base/time-slices.ts';
+import { ActiveConfig } from '../../config/active-config.ts';
+import { AcknowledgementsService } from '../../muting/acknowledgements/acknowledgements.service.ts';
+import { type AnsweredCall, AnswerLinks } from '../../muting/acknowledgements/answer-links.ts';
+import type { Phrases } from '../../receivers/calls/phrases.ts';
+import { CALL_AUTHOR_SUFFIX, spokenAuthor } from '../../receivers/calls/speech.ts';
+import { ActiveGroups } from '../../routing/active-groups.ts';
+import type { Caller } from '../access/caller.ts';
+import { acknowledgementState, Audit } from '../audit/audit.ts';
+import type { Answer } from './answer-reply.ts';
+import { linkedAlerts } from './linked-alerts.ts';
+
+/** Acknowledges the firings that a call announced. */
+@Injectable()
+export class CallAcknowledger {
+  constructor(
+    private readonly service: AcknowledgementsService,
+    private readonly links: AnswerLinks,
+    private readonly groups: ActiveGroups,
+    private readonly config: ActiveConfig,
+    private readonly audit: Audit,
+    private readonly clock: Clock,
+    private readonly slices: TimeSlices,
+  ) {}
+
+  /** Resolves after the write. @throws CodedError `LIMIT_EXCEEDED`, `SAVE_FAILED` */
+  async acknowledge(call: AnsweredCall, caller: Caller): Promise<Answer> {
+    const known = this.service.findAlerts(call.fingerprints);
+    // An alert that this replica lacks may be firing on a peer.
+    const unknown = call.fingerprints.length - known.length;
+    const firing = known.filter((alert) => !isResolvedAt(alert, this.clock.now()));
+    const { open, acknowledged } = this.service.byAcknowledgement(firing);
+    const current = open.filter((alert) => this.links.isCurrent(call, alert));
+    const others = unknown + open.length - current.length;
+    if (current.length > 0) await this.#save(call, current, caller);
+    else if (others > 0) return { outcome: unknown > 0 ? 'unavailable' : 'stale' };
+
+    const newer = await this.#countNewer(call, known);
+    const answer = (outcome: Answer['outcome'], result: (phrases: Phrases) => string): Answer => ({
+      outcome,
+      text: (phrases) => {
+        if (others > 0) return `${result(phrases)} ${phrases.others(others + newer)}`;
+        return newer > 0 ? `${result(phrases)} ${phrases.newer(newer)}` : result(phrases);
+      },
+    });
+    if (current.length > 0)
+      return answer('acknowledged', (phrases) => phrases.acknowledged(current.length));
+    const owner = acknowledged[0]?.[0].by;
+    return owner === undefined
+      ? answer('resolved', (phrases) => phrases.resolved)
+      : answer('already_acknowledged', (phrases) =>
+          phrases.alreadyAcknowledged(spokenAuthor(owner)),
+        );
+  }
+
+  async #save(call: AnsweredCall, alerts: readonly Alert[], caller: Caller): Promise<void> {
+    const by = call.recipient + CALL_AUTHOR_SUFFIX;
+    const forMs = this.config.current.acknowledgeForMs;
+    // Release 0.4 rejects a record with a channel that it does not know.
+    const saved = await this.service.acknowledge({ alerts, by, via: 'link', comment: '', forMs });
+    await this.audit.record(caller, {
+      action: 'alerts acknowledged',
+      target: saved.id,
+      claimedUser: by,
+      after: acknowledgementState(saved),
+    });
+  }
+
+  /** Includes alerts that began before the call, but had not escalated to it. */
+  async #countNewer(call: AnsweredCall, announced: readonly Alert[]): Promise<number> {
+    const sinceMs = announced.reduce((ms, each) => Math.min(ms, firingSinceOf(each)), call.asOfMs);
+    const fingerprints = new Set(call.fingerprints);
+    const { alerts } = await this.slices.run(
+      linkedAlerts(call.groups, this.groups.current, this.clock.now()),
+    );
+    const newer = alerts.filter(
+      (alert) => firingSinceOf(alert) > sinceMs && !fingerprints.has(alert.labels.fingerprint),
+    );
+    return this.service.byAcknowledgement(newer).open.length;
+  }
+}

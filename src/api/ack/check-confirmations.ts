@@ -1,0 +1,52 @@
+import { Injectable } from '@nestjs/common';
+import { Clock } from '../../base/clock.ts';
+import { messageOf } from '../../base/errors.ts';
+import { Logger } from '../../base/logger.ts';
+import { toTimestamp } from '../../base/time-format.ts';
+import { AckLinks } from '../../muting/acknowledgements/links.ts';
+import type { Confirmation } from '../../routing/notices/notice-kind.ts';
+import { type ShiftCheck, ShiftNotices } from '../../routing/notices/shift-notices.ts';
+import type { Caller } from '../access/caller.ts';
+import { Audit } from '../audit/audit.ts';
+
+/** Confirms shift checks by link or key press, and audits it. */
+@Injectable()
+export class CheckConfirmations {
+  constructor(
+    private readonly notices: ShiftNotices,
+    private readonly links: AckLinks,
+    private readonly audit: Audit,
+    private readonly clock: Clock,
+    private readonly logger: Logger,
+  ) {}
+
+  /** Undefined if the link is invalid, or leads to alerts. */
+  ofLink(token: string): ShiftCheck | 'obsolete' | undefined {
+    const link = this.links.read(token, this.clock.now());
+    return link.kind === 'good' ? this.notices.linkedCheck(link.groups) : undefined;
+  }
+
+  /** Resolves to false if the write fails. Only the member received the link, so they are the default author. */
+  async confirm(check: ShiftCheck, via: Confirmation['via'], caller: Caller): Promise<boolean> {
+    const { schedule, member, startsAtMs, confirmation } = check.record;
+    if (confirmation !== undefined) return true;
+    const by = caller.author(member);
+    try {
+      await this.notices.confirm(check, { by, via });
+    } catch (error) {
+      this.logger.error('failed to save shift confirmation', {
+        schedule,
+        member,
+        err: messageOf(error),
+      });
+      return false;
+    }
+    await this.audit.record(caller, {
+      action: 'shift confirmed',
+      target: schedule,
+      claimedUser: by,
+      after: { member, startsAt: toTimestamp(startsAtMs) },
+    });
+    return true;
+  }
+}

@@ -1,0 +1,28 @@
+import { Module } from '@nestjs/common';
+import { AlertsModule } from '../../../alerts/alerts.module.ts';
+import { SourcesModule } from '../../../alerts/sources/sources.module.ts';
+import { ExplainModule } from '../../../explain/explain.module.ts';
+import { LabelsModule } from '../../../labels/labels.module.ts';
+import { AcknowledgementsModule } from '../../../muting/acknowledgements/acknowledgements.module.ts';
+import { RoutingModule } from '../../../routing/routing.module.ts';
+import { AuditModule } from '../../audit/audit.module.ts';
+import { EscalationsController } from './escalations.controller.ts';
+import { EscalationsService } from './escalations.service.ts';
+import { PagesController } from './pages.controller.ts';
+import { PagesService } from './pages.service.ts';
+
+@Module({
+  imports: [
+    AcknowledgementsModule,
+    AlertsModule,
+    AuditModule,
+    ExplainModule,
+    LabelsModule,
+    RoutingModule,
+    SourcesModule,
+  ],
+  controllers: [EscalationsController, PagesController],
+  providers: [EscalationsService, PagesService],
+  exports: [EscalationsService],
+})
+export class IncidentActionsApiModule {}

@@ -1,0 +1,214 @@
+import { describe, expect, it } from '@jest/globals';
+import { Registry } from '@prometheus-io/client';
+import { HOUR_MS, MINUTE_MS } from '../base/duration.ts';
+import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
+import { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
+import { AckLinks } from '../muting/acknowledgements/links.ts';
+import { CallLab } from './testing/call-lab.ts';
+
+const DISK = 'DiskFull/db-1';
+const ONE = 'Acknowledged 1 alert.';
+const FAILURE = 'Not acknowledged. Escalation continues.';
+const BY_ALICE = { 'db-1': 'alice (call)' };
+const [DEFAULT_TRANSPORT] = TRANSPORTS;
+
+async function ringing(...alerts: readonly string[]): Promise<CallLab> {
+  const lab = await CallLab.start(DEFAULT_TRANSPORT);
+  await lab.post(alerts);
+  return lab;
+}
+
+const recipientsOf = ({ calls }: CallLab): readonly string[] => calls.map(({ to }) => to);
+
+describe.each(TRANSPORTS)('a key press with %s', (transport) => {
+  it('stops the escalation, and is idempotent on another replica', async () => {
+    const lab = await CallLab.start(transport);
+    await lab.post([DISK]);
+    expect(lab.answer().heard).toBe('Critical alert: Disk Full. db-1. Press 1 to acknowledge.');
+    expect(await lab.pressOne()).toBe(ONE);
+    expect(await lab.pressOne(0, 'a')).toBe('Already acknowledged by alice.');
+    await lab.cluster.advance(5 * MINUTE_MS);
+    expect([recipientsOf(lab), lab.owners]).toEqual([['alice/call'], BY_ALICE]);
+  });
+
+  it('covers all groups of a digest, and no others, after its sender has crashed', async () => {
+    const lab = await CallLab.start(transport);
+    await lab.post([DISK]);
+    await lab.post(['A/a', 'B/b', 'C/c']);
+    await lab.cluster.advance(40_000);
+    await Promise.all([lab.replica('a').kill(), lab.cluster.advance(0)]);
+    expect(lab.answer(1).heard).toContain('2 more alerts are firing.');
+    expect(await lab.pressOne(1)).toBe('Acknowledged 3 alerts.');
+    expect(lab.owners).toEqual({ a: 'alice (call)', b: 'alice (call)', c: 'alice (call)' });
+  });
+});
+
+describe('the scope of a key press', () => {
+  it('excludes an alert that fired during the call, even after the next call', async () => {
+    const lab = await ringing(DISK);
+    await lab.post(['DiskFull/db-2']);
+    expect(await lab.pressOne()).toBe(`${ONE} 1 newer alert is not acknowledged.`);
+    await lab.cluster.advance(MINUTE_MS);
+    expect(lab.answer(1).heard).toBe('Critical alert: Disk Full. db-2. Press 1 to acknowledge.');
+    expect(await lab.pressOne()).toBe(
+      'Already acknowledged by alice. 1 newer alert is not acknowledged.',
+    );
+    expect(lab.owners).toEqual(BY_ALICE);
+  });
+
+  it('excludes an alert that was muted during the call', async () => {
+    const lab = await ringing('Down/switch', 'Down/behind-switch', 'Down/db-1');
+    await lab.post(['Down/switch'], 0);
+    await lab.cluster.advance(MINUTE_MS);
+    expect(lab.answer(1).heard).toContain('behind-switch');
+    expect([await lab.pressOne(), lab.owners]).toEqual([ONE, BY_ALICE]);
+  });
+
+  it('excludes a later firing of the same alert', async () => {
+    const lab = await ringing(DISK);
+    await lab.post([DISK], 0);
+    expect(await lab.pressOne()).toBe('The alerts have resolved.');
+    await lab.cluster.advance(2 * MINUTE_MS);
+    await lab.post([DISK]);
+    expect([await lab.pressOne(), lab.owners]).toEqual([FAILURE, {}]);
+    expect(await lab.pressOne(1)).toBe(ONE);
+  });
+
+  it('excludes an alert whose acknowledgement was withdrawn, until the next call', async () => {
+    const lab = await ringing(DISK);
+    await lab.cluster.advance(4 * MINUTE_MS);
+    await lab.pressOne(1);
+    const store = lab.replica('a').parts.app.get(Acknowledgements);
+    const withdrawals = [...store.all].map(({ id }) => store.withdraw(id, lab.cluster.nowMs));
+    await Promise.all([...withdrawals, lab.cluster.advance(MINUTE_MS)]);
+    expect([await lab.pressOne(1), lab.owners]).toEqual([FAILURE, {}]);
+    // The backup did answer.
+    expect(lab.answer(2).heard).not.toContain('bob');
+    expect([await lab.pressOne(2), lab.owners]).toEqual([ONE, BY_ALICE]);
+  });
+
+  it('names the person who was called, although the shift has passed on', async () => {
+    const lab = await ringing();
+    await lab.cluster.advance(8 * MINUTE_MS);
+    await lab.post([DISK]);
+    await lab.cluster.advance(MINUTE_MS);
+    expect(recipientsOf(lab)).toEqual(['alice/call', 'bob/call']);
+    expect([await lab.pressOne(), lab.owners]).toEqual([ONE, BY_ALICE]);
+    expect(await lab.pressOne(1)).toBe('Already acknowledged by alice.');
+  });
+});
+
+describe('a key press under faults', () => {
+  it("works although the provider's response was lost", async () => {
+    const lab = await ringing();
+    lab.losesResponses = true;
+    await lab.post([DISK]);
+    expect([await lab.pressOne(), lab.owners]).toEqual([ONE, BY_ALICE]);
+  });
+
+  it('reports a failed write, and the backup hears who has not acknowledged', async () => {
+    const lab = await ringing(DISK);
+    const { storage, app } = lab.replica('c').parts;
+    storage.refuses = () => true;
+    expect([await lab.pressOne(), lab.owners]).toEqual([FAILURE, {}]);
+    expect(await app.get(Registry).getSingleMetricAsString('tocsin_answers_total')).toContain(
+      '{outcome="failed"} 1',
+    );
+    await lab.cluster.advance(4 * MINUTE_MS);
+    expect(lab.answer(1).heard).toBe(
+      'Critical alert: Disk Full. db-1. alice was paged and has not acknowledged. Press 1 to acknowledge.',
+    );
+    expect([await lab.pressOne(1, 'a'), lab.owners]).toEqual([ONE, { 'db-1': 'bob (call)' }]);
+  });
+
+  it('does not report a resolution on a replica that lacks the alert', async () => {
+    const lab = await ringing();
+    const alert = { labels: { alertname: 'DiskFull' }, startsAtMs: lab.cluster.nowMs };
+    lab.cluster.network.isolated.add('c');
+    lab.replica('a').post(alert);
+    await lab.cluster.advance(5000);
+    expect(await lab.pressOne()).toBe(FAILURE);
+  });
+
+  it('accepts the previous signing key until it is removed', async () => {
+    const lab = await ringing(DISK);
+    lab.useKeys('second');
+    expect([await lab.pressOne(), lab.owners]).toEqual([FAILURE, {}]);
+    lab.useKeys('second', 'first');
+    expect(await lab.pressOne()).toBe(ONE);
+  });
+
+  it('rejects an altered token, a link signature and an expired URL', async () => {
+    const lab = await ringing(DISK);
+    const links = lab.replica('a').parts.app.get(AckLinks);
+    const [token = ''] = /[0-9a-f]{32,}/.exec(lab.answer().action ?? '') ?? [];
+    const statusOf = async (url = ''): Promise<number> => (await lab.via()(url, 'Digits=1')).status;
+    // The time, the group, the alert, the recipient and the signature.
+    for (const i of [11, 35, 59, 61, token.length - 1]) {
+      const altered = token.slice(0, i) + (token[i] === '0' ? '1' : '0') + token.slice(i + 1);
+      expect(await statusOf(links.baseUrl + altered)).toBe(404);
+    }
+    expect(await statusOf(links.sign('ack', token.slice(0, -32)))).toBe(404);
+    lab.cluster.skip(2 * HOUR_MS);
+    expect([await statusOf(links.baseUrl + token), lab.owners]).toEqual([410, {}]);
+  });
+
+  it('asks again twice after another key', async () => {
+    const lab = await ringing(DISK);
+    const call = lab.answer();
+    expect(await call.press('2', lab.via('a'))).toBe('Wrong key. Press 1 to acknowledge.');
+    expect(await call.press('', lab.via('b'))).toBe('Wrong key. Press 1 to acknowledge.');
+    expect([await call.press('11', lab.via('c')), call.action, lab.owners]).toEqual([
+      FAILURE,
+      undefined,
+      {},
+    ]);
+  });
+});
+
+describe('other calls', () => {
+  it('speaks Chinese', async () => {
+    const lab = await CallLab.start(DEFAULT_TRANSPORT, { language: 'zh' });
+    await lab.cluster.advance(10 * MINUTE_MS);
+    await lab.post(['磁盘已满/db-1']);
+    await lab.cluster.advance(4 * MINUTE_MS);
+    const call = lab.answer(1);
+    expect(call.heard).toBe('严重告警：磁盘已满。 db-1。 已通知 bob，但尚未确认。 确认请按 1。');
+    expect(await call.press('9', lab.via())).toBe('按键有误。 确认请按 1。');
+    expect([await call.press('1', lab.via()), lab.owners]).toEqual([
+      '已确认 1 条告警。',
+      { 'db-1': '小明 (call)' },
+    ]);
+  });
+
+  it('asks for no key in a handover message', async () => {
+    const lab = await ringing(DISK);
+    await lab.pressOne();
+    await lab.cluster.advance(11 * MINUTE_MS);
+    expect(lab.answer(1)).toMatchObject({
+      heard: 'You are now on call for ops. Disk Full is still firing, acknowledged by alice.',
+      action: undefined,
+    });
+  });
+
+  it('confirms a shift check after the write, and acknowledges no alert', async () => {
+    const notices = `[
+      { name: check, before: 8m, by: call, confirm: { within: 3m, otherwise: ops } },
+      { name: reminder, before: 2m, by: call } ]`;
+    const lab = await CallLab.start(DEFAULT_TRANSPORT, { notices });
+    await lab.cluster.advance(2 * MINUTE_MS);
+    await lab.post([DISK]);
+    expect(lab.answer().heard).toMatch(
+      /bob is on call for ops from Tuesday .*\. Press 1 to confirm\.$/,
+    );
+    lab.replica('c').parts.storage.refuses = () => true;
+    expect(await lab.pressOne()).toBe('Your shift could not be confirmed. Please tell your team.');
+    expect([await lab.pressOne(0, 'b'), lab.owners]).toEqual(['Your shift is confirmed.', {}]);
+    await lab.cluster.advance(6 * MINUTE_MS);
+    expect(recipientsOf(lab)).not.toContain('ops');
+    expect(lab.answer(-1)).toMatchObject({
+      heard: expect.stringMatching(/^bob is on call .* UTC\.$/),
+      action: undefined,
+    });
+  });
+});

@@ -1,0 +1,173 @@
+import { tooLargeError, WORK_LIMITS } from '../../cli/replay/limits.ts';
+import type { Firing } from '../../cli/replay/recording.ts';
+import type { Counts, ReplayRequest } from '../../cli/replay/replayer.ts';
+import { personView } from '../../explain/recipient-views.ts';
+import type { LabelSet } from '../../labels/label-set.ts';
+import type { Inhibitor } from '../../muting/inhibition/inhibitor.ts';
+import { Silences } from '../../muting/silences/silences.ts';
+import type { Flush, FlushReport, MutedRecord } from '../../notify/flush.ts';
+import { ActiveGroups } from '../../routing/active-groups.ts';
+import { ActiveRoutes } from '../../routing/active-routes.ts';
+import type { StepSummary } from '../../routing/recipient-reader.ts';
+import { Router } from '../../routing/router.ts';
+import type { VirtualServer } from '../virtual/virtual-server.ts';
+import {
+  type Delivery,
+  deliveryTo,
+  type Mute,
+  NO_COUNTS,
+  type Outcome,
+  type Playback,
+  type Target,
+} from './playback.ts';
+import type { ReplayConfig } from './replay-config.ts';
+
+interface RouteTarget extends Target {
+  readonly step: StepSummary | undefined;
+}
+
+/** Attributes the notifications and mutes of a server's flushes to the recorded firings. */
+export class FlushObserver {
+  readonly playback: Playback;
+  readonly #server: VirtualServer;
+  readonly #request: ReplayRequest;
+  readonly #silences: Silences;
+  readonly #targets: ReadonlyMap<string, RouteTarget>;
+  /** The latest firing of each alert, by fingerprint. */
+  readonly #current = new Map<string, Outcome>();
+  readonly #remaining: Record<keyof typeof WORK_LIMITS, number> = { ...WORK_LIMITS };
+  #limitError: Error | undefined;
+
+  constructor(server: VirtualServer, config: ReplayConfig, request: ReplayRequest) {
+    this.playback = {
+      config,
+      outcomes: [],
+      receivers: new Map(),
+      people: new Map(),
+      usedInhibitRules: new Set(),
+    };
+    this.#server = server;
+    this.#request = request;
+    this.#silences = server.app.get(Silences);
+    this.#targets = new Map(targetsByRouteId(server, config));
+    server.app
+      .get(Router)
+      .onFlush((flush, report, { inhibitor }) => this.#observe(flush, report, inhibitor));
+  }
+
+  /** From now on, flushes of these labels belong to `firing`. */
+  begin(firing: Firing, labels: LabelSet): void {
+    const outcome = { firing, deliveries: [] };
+    this.playback.outcomes.push(outcome);
+    this.#current.set(labels.fingerprint, outcome);
+  }
+
+  throwIfOverLimit(): void {
+    if (this.#limitError !== undefined) throw this.#limitError;
+  }
+
+  #observe(flush: Flush, report: FlushReport, inhibitor: Inhibitor | undefined): void {
+    this.#spend('group flushes', 1);
+    this.#spend('alerts in flushes', flush.alerts.length);
+    const route = this.#targets.get(flush.route.id);
+    if (route === undefined) return;
+    const { nowMs } = flush;
+
+    // A record without labels mutes the whole flush.
+    const muted = new Map(report.muted.map((record) => [record.labels, record]));
+    const unmuted: Outcome[] = [];
+    for (const { alert, status } of flush.alerts) {
+      const outcome = this.#current.get(alert.labels.fingerprint);
+      if (outcome === undefined || status !== 'firing') continue;
+      const record = muted.get(alert.labels) ?? muted.get(undefined);
+      if (record === undefined) unmuted.push(outcome);
+      else this.#addMute(outcome, route, this.#muteOf(record, inhibitor, nowMs));
+    }
+    if (unmuted.length === 0) return;
+
+    // Nothing fails or waits, so a notification has exactly the unmuted alerts of its flush.
+    for (const { integration, kind, reason } of report.integrations) {
+      const target = withPerson(route, integration);
+      // A previous member only receives resolutions.
+      if (flush.onCall !== undefined && flush.onCall.member !== target.recipient.person) continue;
+      const isContinuation = reason !== 'first notification' && reason !== 'new alerts added';
+      const notifiedAtMs = kind === 'sent' ? nowMs : undefined;
+      const delivery = { target, flushedAtMs: nowMs, notifiedAtMs, isContinuation };
+      for (const outcome of unmuted) this.#addDelivery(outcome, delivery);
+      if (kind === 'sent') this.#count(target, nowMs);
+    }
+  }
+
+  #addDelivery(outcome: Outcome, delivery: Delivery): void {
+    const earlier = deliveryTo(outcome, delivery.target);
+    if (earlier !== undefined) {
+      earlier.notifiedAtMs ??= delivery.notifiedAtMs;
+      return;
+    }
+    outcome.deliveries.push({ ...delivery });
+    this.#spend('pairs of a firing and a receiver', 1);
+  }
+
+  #addMute(outcome: Outcome, target: Target, mute: Mute): void {
+    if (mute.kind === 'inhibition') this.playback.usedInhibitRules.add(mute.ruleIndex);
+    if (outcome.deliveries.some((each) => each.target.id === target.id)) return;
+    outcome.mutes ??= new Map();
+    if (!outcome.mutes.has(target)) this.#spend('pairs of a firing and a receiver', 1);
+    outcome.mutes.set(target, mute);
+  }
+
+  #muteOf(
+    { by: kind, ids, labels }: MutedRecord,
+    inhibitor: Inhibitor | undefined,
+    nowMs: number,
+  ): Mute {
+    if (kind === 'silence')
+      return { kind, comment: this.#silences.get(ids[0] ?? '', nowMs)?.record.comment ?? '' };
+    if (kind !== 'inhibition') return { kind, names: ids };
+    const rule = labels && inhibitor?.ruleFor(labels, nowMs);
+    const ruleIndex = this.playback.config.config.inhibitRules.findIndex((each) => each === rule);
+    return { kind, ruleIndex, sources: ids.flatMap((id) => this.#current.get(id)?.firing ?? []) };
+  }
+
+  #count({ recipient, isEscalation }: Target, atMs: number): void {
+    const { recording, isWorkingTime } = this.#request;
+    if (atMs > recording.toMs) return;
+    const add = (countsByName: Map<string, Counts>, name: string): void => {
+      const counts = { ...(countsByName.get(name) ?? NO_COUNTS) };
+      counts[isEscalation ? 'escalations' : 'notifications']++;
+      if (!isWorkingTime(atMs)) counts[isEscalation ? 'offHoursEscalations' : 'offHours']++;
+      countsByName.set(name, counts);
+    };
+    add(this.playback.receivers, recipient.receiver);
+    if (recipient.person !== undefined) add(this.playback.people, recipient.person);
+  }
+
+  /** Kills the server when it exceeds a limit, so that little more work is done until the next check. */
+  #spend(noun: keyof typeof WORK_LIMITS, amount: number): void {
+    this.#remaining[noun] -= amount;
+    if (this.#remaining[noun] >= 0 || this.#limitError !== undefined) return;
+    this.#limitError = tooLargeError(WORK_LIMITS[noun], noun);
+    this.#server.kill();
+  }
+}
+
+/** The routes of the tree and their escalation routes. */
+function* targetsByRouteId(
+  { app }: VirtualServer,
+  config: ReplayConfig,
+): Iterable<[string, RouteTarget]> {
+  const { recipients } = app.get(ActiveGroups).current;
+  const located = new Map(config.routes.map((each) => [each.route.id, each]));
+  for (const { id, source, options, isEscalation } of app.get(ActiveRoutes).current.all) {
+    const route = located.get(source?.id ?? id);
+    const step = recipients.stepOf(options.receiver);
+    const receiver = config.rename(step?.via ?? step?.team ?? options.receiver);
+    if (route !== undefined) yield [id, { id, recipient: { receiver }, route, isEscalation, step }];
+  }
+}
+
+function withPerson(target: RouteTarget, integration: string): Target {
+  const contact = personView(integration, target.step);
+  if (contact.person === undefined) return target;
+  return { ...target, recipient: { ...target.recipient, ...contact } };
+}

@@ -1,0 +1,314 @@
+import { describe, expect, it } from '@jest/globals';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../base/duration.ts';
+import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
+import { linkedGroup } from '../muting/acknowledgements/links.ts';
+import type { Notifier } from '../notify/notifier.ts';
+import { SENT } from '../notify/testing/pipeline-lab.ts';
+import { isShiftNotice } from '../receivers/shift-notice.ts';
+import { ActiveRoster } from '../routing/active-roster.ts';
+import { type ShiftCheck, ShiftNotices } from '../routing/notices/shift-notices.ts';
+import { Overrides } from '../routing/on-call/overrides.ts';
+import type { Application } from './lifecycle.ts';
+import { Engine, type Files } from './testing/engine.ts';
+import { TestCluster } from './testing/test-cluster.ts';
+
+const MAIN = `
+route: { receiver: ops, group_by: [alertname], group_wait: 0s }
+receivers:
+  - { name: ops, slack_configs: [{ api_url: http://slack }] }
+  - { name: pager, pagerduty_configs: [{ routing_key: k }] }
+inhibit_rules:
+  - { source_matchers: [alertname=A], target_matchers: [alertname=OnCallShift] }
+  - { source_matchers: [alertname=OnCallShift], target_matchers: [alertname=B] }
+time_intervals:
+  - { name: late, time_intervals: [{ times: [{ start_time: '07:55', end_time: '20:00' }] }] }
+  - { name: evening, time_intervals: [{ times: [{ start_time: '18:00', end_time: '20:00' }] }] }`;
+const WEEKLY = "start: '2026-03-16T09:00', every: 1w, members: [alice, bob, carol]";
+const REMINDER = '{ name: reminder, before: 3d, by: email }';
+const HANDOVER = '{ name: handover, receiver: ops }';
+const CHECK = '{ name: check, before: 10m, by: call, confirm: { within: 5m, otherwise: ops } }';
+/** Bob's shift starts at 08:00 UTC. */
+const MONDAY = '2026-03-23T07:48:00Z';
+
+function filesOf(notices: readonly string[], rotation = WEEKLY, language = 'en'): Files {
+  const extensions = `
+acknowledge: { link_key_file: link.key }
+page: { language: ${language} }
+people: [{ name: alice }, { name: bob }, { name: carol }]
+contact_methods:
+  - { name: email, email_configs: [{ to: '\${person.name}@example.org', from: t@example.org, smarthost: 'mail:25' }] }
+  - { name: call, http_configs: [{ url: http://phone, min_interval: 2m, form: { to: '\${person.name}' } }] }
+schedules: [{ name: ops, location: Europe/Berlin, rotations: [{ ${rotation} }], notices: [${notices.join()}] }]
+receivers: [{ name: ops, escalation: { schedule: ops, steps: [{ by: call }] } }]`;
+  return { main: MAIN, extensions };
+}
+
+function textsOf({ notifications }: Engine): readonly string[] {
+  return notifications
+    .filter(isShiftNotice)
+    .map(({ notice }) => [notice.title, ...notice.lines].join(' | '));
+}
+
+function checksOf(app: Application): readonly ShiftCheck[] {
+  const notices = app.get(ShiftNotices);
+  return notices.schedules.flatMap((schedule) => notices.checks(schedule));
+}
+
+async function confirm(app: Application): Promise<void> {
+  for (const check of checksOf(app))
+    await app.get(ShiftNotices).confirm(check, { by: 'bob', via: 'link' });
+}
+
+async function overdueMetric(engine: Engine): Promise<string | undefined> {
+  const text = await engine.registry.getSingleMetricAsString('tocsin_shift_unconfirmed');
+  return /\{schedule="ops"\} (\d+)/.exec(text)?.[1];
+}
+
+describe('shift notices', () => {
+  it('are sent once despite restarts, with local times across a daylight saving change', async () => {
+    let engine = await Engine.start(filesOf([REMINDER, HANDOVER, CHECK]), MONDAY);
+    for (const time of ['07:52:00', '08:01:00']) {
+      await engine.until(time);
+      engine = await engine.crash();
+    }
+    await engine.until('08:05:00');
+    expect(engine.notified).toEqual([
+      '07:48:05 bob/email OnCallShift',
+      '07:50:00 bob/call OnCallShift',
+      '07:55:00 ops OnCallShiftUnconfirmed',
+      '08:00:00 ops OnCallShift',
+    ]);
+    const shift =
+      'bob is on call for ops from Monday 23 March 09:00 CET until Monday 30 March 09:00 CEST';
+    expect(textsOf(engine)).toEqual([
+      `${shift} | Handover from alice.`,
+      `On-call check: ${shift} | Confirm by Monday 23 March 08:55 CET, or your team is notified.`,
+      expect.stringMatching(
+        /^bob has not confirmed the ops shift that starts on Monday 23 March 09:00 CET \| The check was sent/,
+      ),
+      'bob is now on call for ops until Monday 30 March 09:00 CEST | Handover from alice.',
+    ]);
+    expect(await overdueMetric(engine)).toBe('1');
+    await engine.settle(confirm(engine.app));
+    expect(await overdueMetric(engine)).toBe('0');
+  });
+
+  it('follow page.language', async () => {
+    const engine = await Engine.start(filesOf([REMINDER], WEEKLY, 'zh'), MONDAY);
+    await engine.until('07:49:00');
+    expect(textsOf(engine)).toEqual([
+      'bob 将从 3月23日周一 09:00 CET 起负责 ops 值班，至 3月30日周一 09:00 CEST | 交班人：alice。',
+    ]);
+  });
+
+  it.each([
+    [
+      'skip a shift that began over an hour ago',
+      [REMINDER, HANDOVER, CHECK],
+      WEEKLY,
+      '2026-03-23T09:01:00Z',
+      [],
+    ],
+    ['skip paging services', ['{ name: n, before: 1h, receiver: pager }'], WEEKLY, MONDAY, []],
+    [
+      'wait for an active time interval',
+      [REMINDER.replace('}', ', active_time_intervals: [late] }')],
+      WEEKLY,
+      MONDAY,
+      ['07:55:00 bob/email'],
+    ],
+    [
+      'wait no longer than the start of the shift',
+      [REMINDER.replace('}', ', active_time_intervals: [evening] }')],
+      WEEKLY,
+      MONDAY,
+      ['08:00:00 bob/email'],
+    ],
+    [
+      'cover a week of evening shifts once',
+      [REMINDER],
+      `${WEEKLY}, active_time_intervals: [evening]`,
+      '2026-03-21T07:48:00Z',
+      ['07:48:05 bob/email'],
+    ],
+    [
+      'cover only the next shift of each member',
+      [REMINDER.replace('3d', '14d')],
+      WEEKLY.replace('1w', '1d'),
+      '2026-03-23T12:00:00Z',
+      ['12:00:05 carol/email', '12:00:05 alice/email', '12:00:05 bob/email'],
+    ],
+    [
+      'count the 23 hours of a daylight saving day as a day off',
+      ['{ name: n, by: call }'],
+      "start: '2026-03-27T09:00', every: 1d, members: [alice, bob]",
+      '2026-03-29T06:55:00Z',
+      ['07:00:00 alice/call'],
+    ],
+  ])('%s', async (_title, notices, rotation, at, expected) => {
+    const engine = await Engine.start(filesOf(notices, rotation), at);
+    await engine.clock.advance(15 * MINUTE_MS);
+    expect(engine.notified).toEqual(expected.map((each) => `${each} OnCallShift`));
+  });
+
+  it('announce an override and the return from it, but remind only the substitute', async () => {
+    const engine = await Engine.start(filesOf([REMINDER, HANDOVER]), '2026-03-24T12:00:00Z');
+    await engine.until('12:01:00');
+    await engine.override('ops', 'alice', 10 * MINUTE_MS);
+    await engine.until('12:15:00');
+    expect(engine.notified).toEqual([
+      '12:01:05 alice/email OnCallShift',
+      '12:01:05 ops OnCallShift',
+      '12:11:00 ops OnCallShift',
+    ]);
+    expect(textsOf(engine).at(-1)).toMatch(/^bob is now on call/);
+  });
+
+  it.each([1, 6])(
+    'correct the handover message when the rotation is edited on day %i',
+    async (days) => {
+      let engine = await Engine.start(filesOf([HANDOVER]), MONDAY);
+      await engine.until('08:01:00');
+      engine = await engine.crash(days * DAY_MS);
+      await engine.reload(filesOf([HANDOVER], WEEKLY.replace('bob, carol', 'carol, bob')));
+      await engine.until('08:05:00');
+      expect(textsOf(engine).map((text) => text.split(' ')[0])).toEqual(['bob', 'carol']);
+    },
+  );
+
+  it('are not alerts: they neither mute nor are muted, and confirming acknowledges nothing', async () => {
+    const engine = await Engine.start(filesOf([CHECK]), MONDAY);
+    await engine.silence('alertname', 'OnCallShift', HOUR_MS);
+    engine.fire('A');
+    await engine.until('07:51:00');
+    engine.fire('B');
+    await engine.settle(confirm(engine.app));
+    await engine.until('08:01:00');
+    expect(engine.notified).toEqual([
+      '07:48:00 alice/call A',
+      '07:50:00 bob/call OnCallShift',
+      '07:51:00 alice/call B',
+      '08:00:00 bob/call A',
+      '08:00:00 bob/call B',
+    ]);
+    expect([...engine.store.values()]).toHaveLength(2);
+  });
+});
+
+describe('a check', () => {
+  it('stays confirmed after a restart, until the shift ends', async () => {
+    let engine = await Engine.start(filesOf([CHECK]), MONDAY);
+    await engine.until('07:51:00');
+    await engine.settle(confirm(engine.app));
+    engine = await engine.crash(6 * DAY_MS);
+    expect(checksOf(engine.app)).toMatchObject([{ status: 'confirmed' }]);
+    engine = await engine.crash(2 * DAY_MS);
+    expect(checksOf(engine.app)).toEqual([]);
+  });
+
+  it('moves to the other member after a swap, and its old link becomes obsolete', async () => {
+    const engine = await Engine.start(filesOf([CHECK]), MONDAY);
+    await engine.until('07:51:00');
+    const schedule = engine.app.get(ActiveRoster).current.schedules.get('ops');
+    if (schedule === undefined) throw new Error('schedule not found');
+    const [a = 0, b = 0, c = 0] = ['03-23T08', '03-30T07', '04-06T07'].map((at) =>
+      Date.parse(`2026-${at}:00:00Z`),
+    );
+    const first = { member: 'bob', startsAtMs: a, endsAtMs: b };
+    const second = { member: 'carol', startsAtMs: b, endsAtMs: c };
+    await engine.settle(
+      engine.app
+        .get(Overrides)
+        .swap(schedule, { id: 's', first, second, createdBy: '', comment: '' }),
+    );
+    await engine.until('07:59:00');
+    expect(engine.notified).toEqual([
+      '07:50:00 bob/call OnCallShift',
+      '07:51:05 carol/call OnCallShift',
+      '07:56:05 ops OnCallShiftUnconfirmed',
+    ]);
+    const groups = new Set([linkedGroup(engine.notifications[0]?.groupKey ?? '')]);
+    expect(engine.app.get(ShiftNotices).linkedCheck(groups)).toBe('obsolete');
+  });
+
+  it('is reported as unsent, even after a long outage of the chat, and is retried', async () => {
+    const engine = await Engine.start(filesOf([CHECK]), MONDAY);
+    engine.cut('bob/call');
+    engine.cut('ops');
+    await engine.until('08:40:30');
+    engine.cut('ops', false);
+    await engine.until('08:42:30');
+    engine.cut('bob/call', false);
+    await engine.until('08:45:00');
+    expect(engine.notified).toEqual([
+      '08:41:00 ops OnCallShiftUnconfirmed',
+      '08:43:00 bob/call OnCallShift',
+    ]);
+    expect(textsOf(engine)[0]).toContain('The check could not be sent.');
+  });
+
+  it.each([
+    ['loseResponses', 2],
+    ['rejectNotifications', 1],
+  ] as const)('limits its attempts after %s', async (fault, attempts) => {
+    const engine = await Engine.start(filesOf([CHECK]), MONDAY);
+    engine[fault]('bob/call');
+    await engine.until('07:59:00');
+    const metric = await engine.registry.getSingleMetricAsString('tocsin_shift_notices_total');
+    expect(metric).toContain(`{outcome="failed"} ${attempts}`);
+  });
+});
+
+describe.each(TRANSPORTS)('a check on three replicas over %s', (transport) => {
+  /** Bob's check is due two minutes after the start. Everyone shares one phone. */
+  async function start() {
+    const rotation = "start: '2025-12-25T01:12', every: 1w, members: [alice, bob]";
+    const cluster = new TestCluster(transport, filesOf([CHECK], rotation));
+    const startMs = cluster.nowMs;
+    const calls: string[] = [];
+    const notifier: Notifier = {
+      destinationOf: () => ({
+        key: 'phone',
+        readBy: 'people',
+        rateLimit: { burst: 1, everyMs: 2 * MINUTE_MS },
+      }),
+      notify: async ({ alerts }) => {
+        const names = alerts.map(({ alert }) => alert.labels.get('alertname'));
+        calls.push(`${Math.round((cluster.nowMs - startMs) / MINUTE_MS)}m ${names.join()}`);
+        return SENT;
+      },
+    };
+    const add = (name: string) => cluster.start(name, { notifier });
+    const replicas = [await add('a'), await add('b'), await add('c')] as const;
+    return { cluster, replicas, calls, add };
+  }
+
+  it.each([
+    ['does not start min_interval', 140_000, ['2m OnCallShift', '2m A']],
+    ['waits for the min_interval of a page', 60_000, ['1m A', '3m OnCallShift']],
+  ])('%s', async (_title, firesAtMs, expected) => {
+    const { cluster, replicas, calls } = await start();
+    await cluster.advance(firesAtMs);
+    for (const replica of replicas)
+      replica.post({
+        labels: { alertname: 'A' },
+        startsAtMs: cluster.nowMs,
+        endsAtMs: cluster.nowMs + HOUR_MS,
+      });
+    await cluster.advance(3 * MINUTE_MS);
+    expect(calls).toEqual(expected);
+  });
+
+  it('stays confirmed when every replica is replaced by one with an empty disk', async () => {
+    const { cluster, replicas, calls, add } = await start();
+    await cluster.advance(3 * MINUTE_MS);
+    await Promise.all([confirm(replicas[1].parts.app), cluster.advance(1000)]);
+    for (const [index, replica] of replicas.entries()) {
+      const { parts } = await add(`new${index}`);
+      await cluster.advance(MINUTE_MS);
+      await Promise.all([replica.kill(), cluster.advance(40_000)]);
+      expect(checksOf(parts.app)).toMatchObject([{ status: 'confirmed' }]);
+    }
+    expect(calls).toEqual(['2m OnCallShift']);
+  });
+});

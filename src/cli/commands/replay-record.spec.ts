@@ -1,0 +1,192 @@
+import { describe, expect, it } from '@jest/globals';
+import type { Labels } from '../../contract/common.ts';
+import { parseRecording } from '../replay/recording-file.ts';
+import { type CliResult, runTestCli } from '../testing/run-cli.ts';
+
+const PERIOD = ['--from=2020-01-06T00:00:00Z', '--to=2020-01-06T02:00:00Z'];
+const FROM_S = Date.parse('2020-01-06T00:00:00Z') / 1000;
+
+/** All times in this file are seconds since the start of the period. */
+const range = (first: number, last: number, step = 30): number[] =>
+  Array.from({ length: Math.floor((last - first) / step) + 1 }, (_, i) => first + i * step);
+
+interface Store {
+  readonly alerts?: readonly (readonly [Labels, readonly number[]])[];
+  readonly up?: readonly number[];
+  /** Null for a store without the endpoints for its configuration and rules. */
+  readonly config?: string | null;
+  readonly warnings?: readonly string[];
+}
+
+function prometheus({
+  alerts = [[{}, [60]]],
+  up = range(-300, 7200, 60),
+  config = 'global: {}',
+  warnings,
+}: Store): typeof fetch {
+  const matrix = (series: typeof alerts, fromS: number, toS: number): Response => {
+    const result = series.map(([labels, times]) => ({
+      metric: { __name__: 'ALERTS', alertname: 'A', alertstate: 'firing', ...labels },
+      values: times
+        .map((s) => FROM_S + s)
+        .filter((s) => s > fromS && s <= toS)
+        .map((s) => [s, '1']),
+    }));
+    return Response.json({ data: { result }, warnings });
+  };
+  return async (url) => {
+    const { pathname, searchParams } = url as URL;
+    const param = (name: string): number => Number(/[\d.]+/.exec(searchParams.get(name) ?? ''));
+    if (pathname.endsWith('/query'))
+      return matrix(alerts, param('time') - param('query'), param('time'));
+    if (pathname.endsWith('/query_range')) return matrix([[{}, up]], param('start'), param('end'));
+    if (config === null) return new Response('unsupported path', { status: 400 });
+    return Response.json({
+      data: { yaml: config, groups: [{ interval: 30, rules: [{ name: 'A' }] }] },
+    });
+  };
+}
+
+const COMMAND = ['replay', 'record', '--prometheus.url=http://localhost:9090', ...PERIOD];
+
+function record(store: Store, ...flags: string[]): Promise<CliResult> {
+  return runTestCli([...COMMAND, ...flags], { fetch: prometheus(store) });
+}
+
+function periodsOf({ out }: CliResult): string[] {
+  return parseRecording(out, 'out').firings.map(({ startsAtMs, endsAtMs }) =>
+    [startsAtMs, endsAtMs].map((ms) => (ms === undefined ? '' : ms / 1000 - FROM_S)).join('..'),
+  );
+}
+
+describe('from Prometheus', () => {
+  it.each([
+    ['ends a firing one evaluation after its last sample', [60], ['60..90']],
+    ['starts a new firing after a missing sample', [60, 90, 150], ['60..120', '150..180']],
+    ['joins a firing across queries', range(3000, 4200), ['3000..4230']],
+    ['keeps a firing that spans the whole period', range(-600, 7170), ['-300..']],
+    ['omits a firing that ended before the period', [-120, 60], ['60..90']],
+  ])('%s', async (_, times, expected) => {
+    expect(periodsOf(await record({ alerts: [[{}, times]] }))).toEqual(expected);
+  });
+
+  it('infers the interval of an unlisted rule', async () => {
+    const result = await record({ alerts: [[{ alertname: 'Deleted' }, [0, 120, 240, 480]]] });
+    expect(periodsOf(result)).toEqual(['0..360', '480..600']);
+  });
+
+  it('records when an alert is pending again, but not as a firing', async () => {
+    const { out } = await record({
+      alerts: [
+        [{}, [60]],
+        [{ alertstate: 'pending' }, [30, 300, 330]],
+      ],
+    });
+    expect(parseRecording(out, 'out').firings).toMatchObject([
+      { pendingAgainAtMs: (FROM_S + 300) * 1000 },
+    ]);
+  });
+
+  it('adds external labels without replacing those of the alert', async () => {
+    const config = 'global: { external_labels: { site: a, team: b, shard: 01 } }';
+    const { out } = await record({ alerts: [[{ team: 'db' }, [60]]], config }, '--label=site=c');
+    expect(parseRecording(out, 'out').firings[0]?.labels).toEqual({
+      alertname: 'A',
+      site: 'c',
+      team: 'db',
+      shard: '01',
+    });
+  });
+
+  it('merges the firings of a pair once the replica label is removed', async () => {
+    const alerts = [
+      [{ replica: 'a' }, [60, 90]],
+      [{ replica: 'b' }, [70, 100]],
+    ] as const;
+    expect(periodsOf(await record({ alerts }, '--label=replica='))).toEqual(['60..130']);
+  });
+
+  it.each(['alert_relabel_configs: [{}]', 'alertmanagers: [{ alert_relabel_configs: [{}] }]'])(
+    'requires --ignore-relabeling for %s',
+    async (alerting) => {
+      const config = `{ global: {}, alerting: { ${alerting} } }`;
+      expect(await record({ config })).toMatchObject({ code: 2, out: '' });
+      expect((await record({ config }, '--ignore-relabeling')).out).toContain(
+        '"ignoresRelabeling":true',
+      );
+    },
+  );
+
+  it('stores unknown external labels, gaps and query warnings', async () => {
+    const { out } = await record({
+      config: null,
+      up: range(600, 3600, 60),
+      warnings: ['store down'],
+    });
+    expect(parseRecording(out, 'out').warnings).toEqual([
+      expect.stringContaining('set them with --label'),
+      'no samples of up or ALERTS from 2020-01-06T00:00:00.000Z to 2020-01-06T00:09:00.000Z',
+      'no samples of up or ALERTS from 2020-01-06T01:00:00.000Z to 2020-01-06T01:59:00.000Z',
+      'query warning: store down',
+    ]);
+  });
+
+  it('writes nothing and exits with 2 if no alert fired', async () => {
+    expect(await record({ alerts: [] })).toEqual({
+      code: 2,
+      out: '',
+      err: expect.stringContaining('no alert fired'),
+    });
+  });
+
+  it('shows progress on a terminal', async () => {
+    const written: string[] = [];
+    const io = {
+      out: () => undefined,
+      err: (text: string) => written.push(text),
+      isTerminal: () => true,
+    };
+    await runTestCli(COMMAND, { fetch: prometheus({}), io });
+    expect(written.slice(-3)).toEqual([
+      '\r\x1b[KRecording: 66%',
+      '\r\x1b[K',
+      'Recorded 1 firing.\n',
+    ]);
+    expect((await record({})).err).toBe('Recorded 1 firing.\n');
+  });
+
+  it("reports the server's error, and does not send $TOCSIN_TOKEN", async () => {
+    const { env } = process;
+    process.env = { ...env, TOCSIN_TOKEN: 'secret' };
+    const { code, err } = await runTestCli(COMMAND, {
+      fetch: async (_, init) =>
+        Response.json({ error: `headers ${JSON.stringify(init?.headers)}` }, { status: 422 }),
+    }).finally(() => (process.env = env));
+    expect([code, err]).toEqual([1, 'tocsin: error: server returned 422: headers {}\n']);
+  });
+});
+
+it("reads every page of Tocsin's history with its gaps, without annotations", async () => {
+  const alert = (labels: Labels): object => ({
+    labels,
+    annotations: { summary: 'private' },
+    startsAt: '2020-01-06T00:01:00Z',
+  });
+  const responses = [
+    { gaps: [{ reason: 'pruned', to: '2020-01-06T00:00:30Z' }] },
+    { alerts: [alert({ alertname: 'B' })], next: 'a' },
+    { alerts: [alert({ alertname: 'A' })], unavailablePeers: ['b'] },
+  ];
+  const result = await runTestCli(
+    ['replay', 'record', '--alertmanager.url=http://localhost:9093', ...PERIOD],
+    {
+      fetch: async () => Response.json(responses.shift()),
+    },
+  );
+  expect(periodsOf(result)).toEqual(['60..', '60..']);
+  expect(result.out).not.toContain('private');
+  expect(parseRecording(result.out, 'out').warnings).toEqual([
+    'no response from peer b',
+    'history may be incomplete before 2020-01-06T00:00:30Z: a retention limit applied',
+  ]);
+});

@@ -1,0 +1,78 @@
+// The interface between `tocsin replay compare` and src/app/replay, which has the server's modules. The two are in
+// different bundles, so only plain data may cross it.
+import type { Feature } from '../../base/flags/features.ts';
+import type { Env } from '../../config/expand-env.ts';
+import type { Firing, ProgressListener, Recording } from './recording.ts';
+
+export interface ConfigPaths {
+  readonly main: string;
+  readonly extensions: string | undefined;
+}
+
+export interface ReplayRequest {
+  readonly recording: Recording;
+  readonly old: ConfigPaths | undefined;
+  readonly new: ConfigPaths;
+  /** The new names of receivers, by their old ones. Results use the new names. */
+  readonly renames: ReadonlyMap<string, string>;
+  readonly features: ReadonlySet<Feature>;
+  readonly env: Env | undefined;
+  readonly isWorkingTime: (atMs: number) => boolean;
+  readonly onProgress: ProgressListener;
+}
+
+export interface ReplayRecipient {
+  readonly receiver: string;
+  readonly person?: string;
+  /** The contact method of an escalation step. */
+  readonly method?: string;
+}
+
+export interface Reason {
+  readonly message: string;
+  /** `file:line` of the cause, if it has one. */
+  readonly location?: string | undefined;
+}
+
+/** What the new configuration does with one firing, for one recipient. */
+export interface Finding extends ReplayRecipient {
+  /**
+   * - `lost`, `gained`: only the old, or only the new configuration notifies the recipient.
+   * - `deduplicated`: both configurations treat the firing as part of an earlier one, and only the old one repeats it.
+   * - `delayed`: the first notification is over five minutes later.
+   * - `unnotified`: nobody is notified. The only kind without an old configuration.
+   */
+  readonly kind: 'lost' | 'gained' | 'deduplicated' | 'delayed' | 'unnotified';
+  readonly firing: Firing;
+  readonly isEscalation: boolean;
+  readonly reachesNobody: boolean;
+  readonly delayMs?: number;
+  readonly reason: Reason;
+}
+
+/** Counted as in the review: messages with a firing alert, per integration, within the recorded period. */
+export interface Counts {
+  /** Without escalations. */
+  readonly notifications: number;
+  readonly offHours: number;
+  readonly escalations: number;
+  readonly offHoursEscalations: number;
+}
+
+export interface Load {
+  readonly name: string;
+  readonly old: Counts | undefined;
+  readonly new: Counts;
+}
+
+export interface ReplayResult {
+  /** In the order of the firings. */
+  readonly findings: readonly Finding[];
+  readonly receivers: readonly Load[];
+  readonly people: readonly Load[];
+  /** Changes whose effect the recording cannot show. */
+  readonly untestedChanges: readonly string[];
+}
+
+/** Rejects if a configuration is invalid or a limit is exceeded. */
+export type Replayer = (request: ReplayRequest) => Promise<ReplayResult>;

@@ -1,0 +1,93 @@
+import * as z from 'zod/mini';
+import { MUTE_REASONS } from './common.ts';
+import { recipientFields } from './recipients.ts';
+import { fingerprint } from './requests.ts';
+import {
+  array,
+  described,
+  type Infer,
+  integer,
+  labels,
+  model,
+  oneOf,
+  optional,
+  string,
+} from './schema.ts';
+
+export const MAX_ESCALATED_ALERTS = 100;
+
+const by = described(
+  z.optional(z.string().check(z.maxLength(100))),
+  'Defaults to the authenticated user.',
+);
+const token = z.string().check(z.maxLength(100));
+
+export const escalationPreviewRequest = z.object({
+  alerts: described(
+    z.array(fingerprint).check(z.minLength(1), z.maxLength(MAX_ESCALATED_ALERTS)),
+    'Fingerprints.',
+  ),
+});
+export type EscalationPreviewRequest = z.infer<typeof escalationPreviewRequest>;
+
+export const escalateRequest = z.extend(escalationPreviewRequest, {
+  preview: described(token, 'The `id` of the preview of the same alerts.'),
+  by,
+});
+export type EscalateRequest = z.infer<typeof escalateRequest>;
+
+export const recipientSchema = model('Recipient', 'Whom a notification is for.', recipientFields);
+
+export const escalationPreviewSchema = model(
+  'EscalationPreview',
+  'The effect of escalating alerts now.',
+  () => ({
+    id: string('Opaque. Valid on every replica until the effect changes.'),
+    alerts: array(
+      string(),
+      'The fingerprints of the alerts that are firing, are not muted and have a next step.',
+    ),
+    recipients: array(recipientSchema, 'The next steps. Empty if there are none.'),
+    acknowledgements: array(
+      z.object({
+        id: string(),
+        by: string(),
+        otherAlerts: integer('Number of other firing alerts that it covers.'),
+      }),
+      'The acknowledgements that would end.',
+    ),
+  }),
+);
+export type EscalationPreview = Infer<typeof escalationPreviewSchema>;
+
+export const pageRequest = z.object({
+  id: described(
+    z
+      .string()
+      .check(
+        z.regex(/^[\w.-]{1,64}$/, 'expected 1 to 64 letters, digits, dots, hyphens or underscores'),
+      ),
+    'Chosen by the client. A retry with the same ID does not page again.',
+  ),
+  message: z.string().check(z.maxLength(1000), z.regex(/\S/, 'expected a non-empty message')),
+  preview: described(
+    z.optional(token),
+    'The `id` of a preview. Rejects the page if the recipients have changed since.',
+  ),
+  by,
+});
+export type PageRequest = z.infer<typeof pageRequest>;
+
+export const pagePreviewSchema = model('PagePreview', 'The effect of paging a team now.', () => ({
+  id: string('Opaque. Valid on every replica until the recipients change.'),
+  labels: labels(),
+  recipients: array(recipientSchema, 'Who is notified first. If empty, the page is rejected.'),
+  mutedBy: optional(oneOf(MUTE_REASONS), 'What would mute the page.'),
+}));
+export type PagePreview = Infer<typeof pagePreviewSchema>;
+
+export const pageResponseSchema = model('PageResponse', 'The alert of a manual page.', () => ({
+  fingerprint: string(),
+  recipients: array(recipientSchema, 'Who is notified first. Empty if the page already existed.'),
+}));
+export type PageResponse = Infer<typeof pageResponseSchema>;

@@ -1,0 +1,68 @@
+import { Injectable } from '@nestjs/common';
+import type { FiringsResponse, FiringSummary } from '../../contract/firings.ts';
+import type { Timeline } from '../../contract/timeline.ts';
+import type { FiringQuery } from '../../history/history-store.ts';
+import { headlineOf, subjectOf } from '../../labels/alert-subject.ts';
+import { Pairs } from '../../labels/pairs.ts';
+import { PastAlerts, pastAlertView } from '../history/past-alerts.ts';
+import { unavailablePeersField } from '../history/unavailable-peers.ts';
+import { TimelineService } from './timeline.service.ts';
+
+type Outcome = Pick<FiringSummary, 'recipients' | 'acknowledgements' | 'incomplete'>;
+
+/** Lists firings with a summary of each timeline, so that a row cannot contradict the alert's page. */
+@Injectable()
+export class FiringsService {
+  constructor(
+    private readonly past: PastAlerts,
+    private readonly timelines: TimelineService,
+  ) {}
+
+  /** @throws CodedError `unavailable` */
+  async list(query: FiringQuery): Promise<FiringsResponse> {
+    const { rows, next, unavailablePeers } = await this.past.find(query);
+    const peers = new Set(unavailablePeers);
+    const firings = new Map<string, FiringSummary>();
+    // Sequential, because concurrent queries would queue at each peer's store and time out.
+    for (const row of rows) {
+      const alert = this.past.alertOf(row);
+      const timeline = await this.timelines.timeline(alert.labels, row.startsMs);
+      for (const peer of timeline?.unavailablePeers ?? []) peers.add(peer);
+      // Replicas can record different starts for one firing, which the timeline merges.
+      firings.set(`${row.fingerprint} ${timeline?.startsAt ?? row.startsMs}`, {
+        ...pastAlertView(row),
+        ...(timeline?.endsAt !== undefined && { endsAt: timeline.endsAt }),
+        summary: headlineOf(alert, Pairs.of({})),
+        reporterLabels: subjectOf(alert).reporterLabels,
+        ...outcomeOf(timeline),
+      });
+    }
+    return {
+      firings: [...firings.values()],
+      ...(next !== undefined && { next }),
+      ...unavailablePeersField([...peers]),
+    };
+  }
+}
+
+function outcomeOf(timeline: Timeline | undefined): Outcome {
+  if (timeline === undefined) return { recipients: [], acknowledgements: [], incomplete: true };
+  const { receivers, events, gaps } = timeline;
+  return {
+    recipients: receivers.flatMap(({ receiver, step, via, integrations }) =>
+      integrations.map(({ person, method, state }) => ({
+        receiver,
+        ...(step !== undefined && { step }),
+        ...(via !== undefined && { via }),
+        ...(person !== undefined && { person }),
+        ...(method !== undefined && { method }),
+        state,
+      })),
+    ),
+    acknowledgements: events
+      .filter(({ kind }) => kind === 'acknowledged')
+      .filter(({ by }, i, all) => all.findIndex((other) => other.by === by) === i)
+      .map(({ at, by, comment }) => ({ at, ...(by && { by }), ...(comment && { comment }) })),
+    ...(gaps.length > 0 && { incomplete: true }),
+  };
+}

@@ -1,0 +1,124 @@
+import { Injectable } from '@nestjs/common';
+import { type Alert, firingSinceOf } from '../../alerts/alert.ts';
+import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
+import { Clock } from '../../base/clock.ts';
+import { HOUR_MS } from '../../base/duration.ts';
+import { endMsOf } from './acknowledgement.ts';
+import { Acknowledgements } from './acknowledgements.ts';
+import { MAX_ACKNOWLEDGED_ALERTS } from './capacity.ts';
+import { DIGEST_ID_LENGTH, DigestGroups } from './digest-groups.ts';
+import { AckLinks, linkedGroup } from './links.ts';
+
+/** Counted from the flush, which can precede the call by a `min_interval` of up to an hour. */
+const TTL_MS = 2 * HOUR_MS;
+
+/** A token holds, in hexadecimal: `asOfMs`, the groups, the alerts, the recipient in UTF-8, and the signature. */
+const TIME_END = 12;
+const GROUPS_END = TIME_END + DIGEST_ID_LENGTH;
+const ALERTS_END = GROUPS_END + DIGEST_ID_LENGTH;
+const MIN_TOKEN_LENGTH = ALERTS_END + 32;
+
+/** A list of one 16-digit ID is written into the token, so that the usual call does not depend on replication. */
+const INLINE_PREFIX = '0'.repeat(DIGEST_ID_LENGTH - 16);
+const EMPTY_LIST = '0'.repeat(DIGEST_ID_LENGTH);
+
+export interface OutgoingCall {
+  /** The person, or else the receiver. */
+  readonly recipient: string;
+  /** Empty in the test of a receiver. */
+  readonly groupKeys: readonly string[];
+  /** Empty in a test and in a shift check. */
+  readonly alerts: readonly Alert[];
+  /** The time of the flush, so that its retries have the same URL. */
+  readonly nowMs: number;
+}
+
+export interface AnsweredCall {
+  readonly kind: 'page' | 'check' | 'test';
+  readonly url: string;
+  readonly recipient: string;
+  /** From `linkedGroup`. */
+  readonly groups: ReadonlySet<string>;
+  readonly fingerprints: readonly string[];
+  /** The call describes the alerts at this time. */
+  readonly asOfMs: number;
+}
+
+/** `unavailable`: the token is valid, but its stored lists have not been replicated yet. */
+type ReadAnswer = AnsweredCall | 'invalid' | 'expired' | 'unavailable';
+
+/** The tokens of acknowledgement links are shorter. */
+export function isAnswerToken(token: string): boolean {
+  return token.length >= MIN_TOKEN_LENGTH;
+}
+
+/**
+ * The signed URLs that receive the key press of a call. A URL names its alerts, because the notification log lacks a call
+ * whose response was lost, and is overwritten by the next call.
+ */
+@Injectable()
+export class AnswerLinks {
+  constructor(
+    private readonly links: AckLinks,
+    private readonly lists: DigestGroups,
+    private readonly acknowledgements: Acknowledgements,
+    private readonly clock: Clock,
+  ) {}
+
+  isAcknowledged(alert: Alert): boolean {
+    return this.acknowledgements.of(alert, this.clock.now()) !== undefined;
+  }
+
+  /** Undefined without a key, and for more alerts than can be acknowledged. */
+  urlOf({ recipient, groupKeys, alerts, nowMs }: OutgoingCall): string | undefined {
+    if (alerts.length > MAX_ACKNOWLEDGED_ALERTS) return undefined;
+    // A flush that has waited includes later changes.
+    const asOfMs = alerts.reduce(
+      (latestMs, alert) => Math.max(latestMs, firingSinceOf(alert), this.#reopenedAtMs(alert)),
+      nowMs,
+    );
+    const parts = [
+      Math.ceil(asOfMs).toString(16).padStart(TIME_END, '0'),
+      this.#writeList(groupKeys.map(linkedGroup)),
+      this.#writeList(alerts.map(({ labels }) => labels.fingerprint)),
+      Buffer.from(recipient).toString('hex'),
+    ];
+    return this.links.sign('answer', parts.join(''));
+  }
+
+  read(token: string): ReadAnswer {
+    const payload = this.links.verify('answer', token);
+    if (payload === undefined) return 'invalid';
+    const asOfMs = Number.parseInt(payload.slice(0, TIME_END), 16);
+    if (this.clock.now() - asOfMs > TTL_MS) return 'expired';
+    const groups = this.#readList(payload.slice(TIME_END, GROUPS_END));
+    const fingerprints = this.#readList(payload.slice(GROUPS_END, ALERTS_END));
+    if (groups === undefined || fingerprints === undefined) return 'unavailable';
+    const recipient = Buffer.from(payload.slice(ALERTS_END), 'hex').toString();
+    const kind = fingerprints.length > 0 ? 'page' : groups.length > 0 ? 'check' : 'test';
+    const url = this.links.baseUrl + token;
+    return { kind, url, recipient, groups: new Set(groups), fingerprints, asOfMs };
+  }
+
+  /** False once an alert of the call has fired again, or an acknowledgement of it has ended. Either starts a new page. */
+  isCurrent({ asOfMs }: AnsweredCall, alert: Alert): boolean {
+    return hadBegunBy(firingOf(alert), asOfMs) && this.#reopenedAtMs(alert) <= asOfMs;
+  }
+
+  #reopenedAtMs(alert: Alert): number {
+    return Math.max(...this.acknowledgements.endedOf(alert, this.clock.now()).map(endMsOf));
+  }
+
+  #writeList(ids: readonly string[]): string {
+    if (ids.length <= 1) return ids.join('').padStart(DIGEST_ID_LENGTH, '0');
+    const nowMs = this.clock.now();
+    return this.lists.add(ids, nowMs, nowMs + TTL_MS);
+  }
+
+  #readList(field: string): readonly string[] | undefined {
+    if (field === EMPTY_LIST) return [];
+    return field.startsWith(INLINE_PREFIX)
+      ? [field.slice(INLINE_PREFIX.length)]
+      : this.lists.get(field);
+  }
+}

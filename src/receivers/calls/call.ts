@@ -1,0 +1,132 @@
+import type { Alert } from '../../alerts/alert.ts';
+import type { AnswerLinks, OutgoingCall } from '../../muting/acknowledgements/answer-links.ts';
+import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
+import { type Announcement, isAnnouncement } from '../announcement.ts';
+import { isTestNotification } from '../receiver-test.ts';
+import { isShiftNotice } from '../shift-notice.ts';
+import { rankOf } from '../texts/worst-first.ts';
+import { PHRASES, type Phrases, type SpokenLanguage } from './phrases.ts';
+import {
+  describeAlert,
+  type Script,
+  shortName,
+  speechOf,
+  spokenAuthor,
+  spokenName,
+} from './speech.ts';
+import { twimlOf } from './twiml.ts';
+
+/** In characters. Even if each one is escaped, the TwiML stays within Twilio's limit of 4,000. */
+const MAX_SPEECH_LENGTH = 500;
+const MAX_UNANSWERED_PEOPLE = 3;
+
+export interface CallDeps {
+  readonly language: SpokenLanguage;
+  readonly links: Pick<AnswerLinks, 'urlOf' | 'isAcknowledged'>;
+}
+
+/** The request template fields of a phone call. */
+export interface CallData {
+  readonly Speech: string;
+  readonly AnswerURL: string;
+  readonly TwiML: string;
+}
+
+interface CallOptions {
+  readonly maxLength: number;
+  readonly acceptsKeyPress: boolean;
+}
+
+interface CallContent extends Script {
+  /** Absent if a key press would have no effect. */
+  readonly question?: Pick<OutgoingCall, 'groupKeys' | 'alerts'> & { readonly prompt: string };
+}
+
+export function callDataOf(
+  notification: Notification,
+  { maxLength, acceptsKeyPress }: CallOptions,
+  deps: CallDeps,
+): CallData {
+  const { language, links } = deps;
+  const { nowMs } = notification;
+  const { question, ...script } = contentOf(notification, deps);
+  const url =
+    question !== undefined && acceptsKeyPress
+      ? links.urlOf({
+          recipient: shortName(recipientOf(notification)),
+          ...question,
+          nowMs,
+        })
+      : undefined;
+  const prompt = (url && question?.prompt) ?? '';
+  const limit = Math.min(maxLength, MAX_SPEECH_LENGTH);
+  const speech = speechOf(script, prompt, limit, PHRASES[language]);
+  return {
+    Speech: speech,
+    AnswerURL: url ?? '',
+    TwiML: twimlOf(speech, { language, loop: 3, action: url && `${url}?reply=twiml` }),
+  };
+}
+
+function contentOf(notification: Notification, { language, links }: CallDeps): CallContent {
+  const phrases = PHRASES[language];
+  const groupKeys = (notification.digest ?? [notification]).map(({ groupKey }) => groupKey);
+  const confirmation = { prompt: phrases.pressToConfirm, groupKeys, alerts: [] };
+  if (isShiftNotice(notification)) {
+    const { title, isCheck } = notification.notice;
+    return { heading: title, ...(isCheck && { question: confirmation }) };
+  }
+  if (isAnnouncement(notification)) return handoverOf(notification, phrases);
+  if (isTestNotification(notification))
+    return { heading: phrases.test, question: { ...confirmation, groupKeys: [] } };
+  const firing = notification.alerts.filter(({ status }) => status === 'firing');
+  if (firing.length === 0) return describeAlert(worstOf(notification.alerts), false, phrases);
+  // A notification also lists the group's acknowledged alerts, which are not the reason for the call.
+  const open = firing.filter(({ alert }) => !links.isAcknowledged(alert));
+  const announced = open.length > 0 ? open : firing;
+  const worst = worstOf(announced);
+  const unanswered = open.length > 0 ? unansweredPeople(notification, worst) : [];
+  return {
+    ...describeAlert(worst, true, phrases),
+    facts: [
+      announced.length > 1 ? phrases.moreFiring(announced.length - 1) : '',
+      unanswered.length > 0 ? phrases.unanswered(unanswered) : '',
+    ],
+    question: {
+      prompt: phrases.pressToAcknowledge,
+      groupKeys,
+      alerts: announced.map(({ alert }) => alert),
+    },
+  };
+}
+
+/** No other announcement reaches a phone; see `acceptsHandovers`. */
+function handoverOf(announcement: Announcement, phrases: Phrases): Script {
+  const { event, acknowledgements, receiver } = announcement;
+  const alerts = acknowledgements.flatMap((each) => each.alerts);
+  const worst = worstOf(alerts);
+  const owner = acknowledgements.find((each) => each.alerts.some(({ alert }) => alert === worst));
+  const schedule = event.kind === 'handover' ? event.schedule : receiver;
+  return {
+    heading: phrases.handover(schedule, spokenName(worst, phrases), spokenAuthor(owner?.by ?? '')),
+    facts: alerts.length > 1 ? [phrases.moreFiring(alerts.length - 1)] : [],
+  };
+}
+
+function worstOf(alerts: readonly FlushedAlert[]): Alert {
+  return alerts.reduce((a, b) => (rankOf(b) < rankOf(a) ? b : a)).alert;
+}
+
+/** People who share a phone can be in one digest, which then names none of them. */
+function recipientOf(notification: Notification): string {
+  const { digest = [notification], receiver } = notification;
+  const [person = receiver, ...others] = new Set(digest.flatMap((each) => each.person ?? []));
+  return others.length === 0 ? person : receiver;
+}
+
+function unansweredPeople(notification: Notification, alert: Alert): readonly string[] {
+  const { digest = [notification] } = notification;
+  const paged = digest[0]?.responders?.paged(alert) ?? [];
+  const others = paged.filter((name) => !digest.some(({ person }) => person === name));
+  return others.slice(0, MAX_UNANSWERED_PEOPLE).map(shortName);
+}

@@ -1,0 +1,79 @@
+import type { Severity } from '../../alerts/severity.ts';
+
+export type SpokenLanguage = 'en' | 'zh';
+
+const EN_SEVERITIES: Readonly<Record<Severity, string>> = {
+  critical: 'Critical alert',
+  warning: 'Warning',
+  info: 'Informational alert',
+  none: 'Alert',
+};
+
+const ZH_SEVERITIES: Readonly<Record<Severity, string>> = {
+  critical: '严重告警',
+  warning: '警告',
+  info: '提示',
+  none: '告警',
+};
+
+const alertsAre = (count: number): string => (count === 1 ? 'alert is' : 'alerts are');
+
+const EN = {
+  fullStop: '.',
+  unnamed: 'unnamed',
+  firing: (severity: Severity, name: string): string => `${EN_SEVERITIES[severity]}: ${name}.`,
+  resolution: (name: string): string => `Resolved: ${name}.`,
+  moreFiring: (count: number): string => `${count} more ${alertsAre(count)} firing.`,
+  unanswered: (people: readonly string[]): string =>
+    `${new Intl.ListFormat('en').format(people)} ${people.length === 1 ? 'was paged and has' : 'were paged and have'} not acknowledged.`,
+  handover: (schedule: string, name: string, by: string): string =>
+    `You are now on call for ${schedule}. ${name} is still firing, acknowledged by ${by}.`,
+  test: 'This is a test call from your alerting system.',
+  pressToAcknowledge: 'Press 1 to acknowledge.',
+  pressToConfirm: 'Press 1 to confirm.',
+  noKey: 'No key press was received. Goodbye.',
+  wrongKey: 'Wrong key.',
+  testFailed: 'The test was not confirmed.',
+  acknowledged: (count: number): string =>
+    `Acknowledged ${count} ${count === 1 ? 'alert' : 'alerts'}.`,
+  alreadyAcknowledged: (by: string): string => `Already acknowledged by ${by}.`,
+  resolved: 'The alerts have resolved.',
+  newer: (count: number): string => `${count} newer ${alertsAre(count)} not acknowledged.`,
+  others: (count: number): string => `${count} other ${alertsAre(count)} not acknowledged.`,
+  confirmed: 'Your shift is confirmed.',
+  notConfirmed: 'Your shift could not be confirmed. Please tell your team.',
+  shiftChanged: 'This shift has changed or ended. There is nothing to confirm.',
+  testSucceeded: 'The test succeeded.',
+  notAcknowledged: 'Not acknowledged. Escalation continues.',
+};
+
+export type Phrases = Readonly<typeof EN>;
+
+const ZH: Phrases = {
+  fullStop: '。',
+  unnamed: '未命名',
+  firing: (severity, name) => `${ZH_SEVERITIES[severity]}：${name}。`,
+  resolution: (name) => `告警已恢复：${name}。`,
+  moreFiring: (count) => `另有 ${count} 条告警正在触发。`,
+  unanswered: (people) => `已通知 ${people.join('、')}，但尚未确认。`,
+  handover: (schedule, name, by) =>
+    `现在由你负责 ${schedule} 的值班。${name} 仍在触发，已由 ${by} 确认。`,
+  test: '这是告警系统的测试电话。',
+  pressToAcknowledge: '确认请按 1。',
+  pressToConfirm: '确认请按 1。',
+  noKey: '未收到按键，再见。',
+  wrongKey: '按键有误。',
+  testFailed: '测试未确认。',
+  acknowledged: (count) => `已确认 ${count} 条告警。`,
+  alreadyAcknowledged: (by) => `已由 ${by} 确认。`,
+  resolved: '告警已恢复。',
+  newer: (count) => `还有 ${count} 条新告警未确认。`,
+  others: (count) => `还有 ${count} 条其他告警未确认。`,
+  confirmed: '班次已确认。',
+  notConfirmed: '班次确认失败，请告知你的团队。',
+  shiftChanged: '该班次已变更或结束，无需确认。',
+  testSucceeded: '测试成功。',
+  notAcknowledged: '确认失败，告警将继续升级。',
+};
+
+export const PHRASES: Readonly<Record<SpokenLanguage, Phrases>> = { en: EN, zh: ZH };

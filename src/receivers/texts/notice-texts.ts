@@ -1,0 +1,33 @@
+import type { NoticeContent } from '../shift-notice.ts';
+import type { Fits, Layout, Texts } from '../templating.ts';
+import { generatedTexts } from './announcement-texts.ts';
+import { formatLinks, joinLines, literal } from './markup.ts';
+import { longestPrefix } from './most-that-fit.ts';
+import { hasActions } from './template-texts.ts';
+
+/** The texts of a shift notice. A short message keeps the link of a check, and otherwise the title. */
+export function noticeTexts(
+  { isCheck, title, lines, link }: NoticeContent,
+  destination: Pick<Texts, 'required'>,
+): Texts {
+  const message = ({ markup, title: above = '' }: Layout, fits: Fits = () => true): string => {
+    const render = (heading: string, body: readonly string[], hasLink: boolean): string =>
+      joinLines(
+        [
+          heading === '' ? '' : markup.bold(literal(heading, markup)),
+          ...body.map((line) => literal(line, markup)),
+          hasLink ? formatLinks([link], markup) : '',
+        ],
+        markup,
+      );
+    const whole = render(above === '' ? title : '', lines, true);
+    if (fits(whole)) return whole;
+    const shortened = (heading: string): string => render(heading, [], isCheck);
+    return shortened(longestPrefix(title, (heading) => fits(shortened(heading))));
+  };
+  return {
+    ...generatedTexts(title, message, destination),
+    // A check tests a fixed sound and priority too.
+    attribute: (template) => (isCheck && !hasActions(template) ? template : ''),
+  };
+}

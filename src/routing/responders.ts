@@ -1,0 +1,61 @@
+import type { Alert } from '../alerts/alert.ts';
+import { firingOf, hadBegunBy } from '../alerts/firing/firing.ts';
+import type { Clock } from '../base/clock.ts';
+import { integrationMemberOf, integrationTypeOf, type Responders } from '../notify/notifier.ts';
+import type { Generation } from './generation.ts';
+import { GroupReader } from './group-reader.ts';
+
+/** Limits the cost of a large acknowledgement, whose alerts usually share their groups. */
+const MAX_ALERTS = 20;
+
+interface Page {
+  readonly person: string;
+  readonly method: string;
+  readonly atMs: number;
+}
+
+/** Who was notified of the alerts according to the notification log, such as `alice (call)`. */
+export function pagedPeople(generation: Generation, alerts: Iterable<Alert>): readonly string[] {
+  const pages = [...alerts].slice(0, MAX_ALERTS).flatMap((alert) => pagesOf(generation, alert));
+  return [...new Set(pages.map(({ person, method }) => `${person} (${method})`))];
+}
+
+export function respondersOf(generation: () => Generation, clock: Clock): Responders {
+  return {
+    paged(alert) {
+      // A page from before an acknowledgement was answered.
+      const sinceMs = generation().acknowledgements.restartedAtMs(alert, clock.now());
+      const pages = pagesOf(generation(), alert).filter(({ atMs }) => atMs >= sinceMs);
+      return [...new Set(pages.map(({ person }) => person))];
+    },
+    onCall({ labels }) {
+      if (generation().directory.steps.size === 0) return [];
+      const { routes, recipients } = new GroupReader(generation());
+      return routes.of(labels).flatMap(({ options: { receiver } }) => {
+        const step = recipients.stepOf(receiver);
+        if (step?.isFirst !== true) return [];
+        const person = step.person ?? recipients.memberAt(receiver, clock.now());
+        return person === undefined ? [] : `${person} (${step.team})`;
+      });
+    },
+  };
+}
+
+function pagesOf(generation: Generation, alert: Alert): readonly Page[] {
+  const groups = new GroupReader(generation);
+  return groups.of(alert.labels).flatMap(({ group: { route, key } }) => {
+    const method = groups.recipients.stepOf(route.options.receiver)?.method;
+    return groups
+      .evidence(route, key)
+      .filter(
+        (entry) =>
+          entry.statusOf(alert.labels) === 'firing' && hadBegunBy(firingOf(alert), entry.atMs),
+      )
+      .flatMap(({ integration: { name }, atMs }) => {
+        const person = integrationMemberOf(name);
+        return person === undefined
+          ? []
+          : { person, method: method ?? integrationTypeOf(name), atMs };
+      });
+  });
+}

@@ -1,0 +1,95 @@
+import { useState } from 'react';
+import type { ReactElement } from 'react';
+import type { AlertView } from '../../contract/alert-view.ts';
+import type { EscalationPreview } from '../../contract/incident-actions.ts';
+import { ActionButton } from '../access/action.tsx';
+import { ApiError } from '../base/http.ts';
+import { visibleText } from '../base/safe-link.ts';
+import { useT } from '../i18n/i18n.tsx';
+import { useEscalate, useEscalationPreview } from '../queries/incident-actions.ts';
+import { showToast } from '../shell/toasts.tsx';
+import { Dialog } from '../ui/dialog.tsx';
+import { Icon } from '../ui/icons.tsx';
+import { ActionForm, namesOf } from './action-form.tsx';
+
+/** Renders nothing unless the alert has a next escalation step. */
+export function EscalateButton({ alert }: { readonly alert: AlertView }): ReactElement {
+  const t = useT();
+  const { data, refetch } = useEscalationPreview(alert);
+  // A copy, so that polling cannot change the step while the user confirms it.
+  const [shown, setShown] = useState<EscalationPreview>();
+  const close = (): void => setShown(undefined);
+  const refresh = (): void =>
+    void refetch().then((latest) => setShown((open) => open && latest.data));
+  return (
+    <>
+      {data !== undefined && data.recipients.length > 0 && (
+        <ActionButton
+          on={{ alerts: [alert] }}
+          className="button button-small"
+          onClick={() => void refetch().then((latest) => setShown(latest.data))}
+        >
+          <Icon name="send" size={14} />
+          {t('escalate.button')}
+        </ActionButton>
+      )}
+      <Dialog opened={shown !== undefined} title={t('escalate.title')} onClose={close}>
+        {shown && (
+          <EscalateForm alert={alert} preview={shown} onOutdated={refresh} onClose={close} />
+        )}
+      </Dialog>
+    </>
+  );
+}
+
+interface EscalateFormProps {
+  readonly alert: AlertView;
+  readonly preview: EscalationPreview;
+  readonly onOutdated: () => void;
+  readonly onClose: () => void;
+}
+
+function EscalateForm({ alert, preview, onOutdated, onClose }: EscalateFormProps): ReactElement {
+  const t = useT();
+  const { mutate, isPending, error } = useEscalate();
+  const who = namesOf(preview.recipients);
+  const submit = (by: string | undefined): void =>
+    mutate(
+      { alerts: [...preview.alerts], preview: preview.id, by },
+      {
+        onSuccess: () => {
+          showToast('good', t('escalate.done', { who }));
+          onClose();
+        },
+        // After any other error, the same preview makes a retry safe.
+        onError: (failure) => {
+          if (isConflict(failure)) onOutdated();
+        },
+      },
+    );
+  return (
+    <ActionForm
+      submitLabel={t('escalate.button')}
+      isDisabled={isPending || who === ''}
+      problem={isConflict(error) ? t('escalate.outdated') : error?.message}
+      onSubmit={submit}
+      onClose={onClose}
+    >
+      <p className="dialog-text">
+        <strong>{visibleText(alert.labels['alertname'] ?? t('alerts.noName'))}</strong>
+        <br />
+        {who === '' ? t('escalate.none') : t('escalate.text', { who })}
+      </p>
+      {preview.acknowledgements.map(({ id, by, otherAlerts }) => (
+        <p key={id} className="dialog-text">
+          {t('escalate.ends', { who: visibleText(by) })}{' '}
+          {otherAlerts > 0 && <strong>{t('escalate.others', { n: otherAlerts })}</strong>}
+        </p>
+      ))}
+    </ActionForm>
+  );
+}
+
+function isConflict(error: Error | null): boolean {
+  return error instanceof ApiError && error.status === 409;
+}

@@ -1,0 +1,55 @@
+import type { ReactElement } from 'react';
+import type { ScheduleView } from '../../contract/schedules.ts';
+import { changePreferences, usePreferences } from '../base/preferences.ts';
+import { visibleText } from '../base/safe-link.ts';
+import { useT } from '../i18n/i18n.tsx';
+import { useMe } from '../queries/server.ts';
+import { nameOption, SelectField } from './change-form.tsx';
+import { FeedButton } from './feed-button.tsx';
+import { Shifts } from './shifts.tsx';
+
+/** Unless a member is signed in, the user selects their name once, and the browser remembers it. */
+export function MyShifts({
+  schedules,
+}: {
+  readonly schedules: readonly ScheduleView[];
+}): ReactElement {
+  const t = useT();
+  const user = useMe().data?.user ?? '';
+  const { onCallMember, creator } = usePreferences();
+  const people = [...new Set(schedules.flatMap(({ members }) => members))].sort();
+  const me = [user, onCallMember, creator].find((name) => people.includes(name)) ?? '';
+  return (
+    <div className="my-shifts">
+      {!people.includes(user) && (
+        <SelectField
+          label={t('onCall.yourName')}
+          value={me}
+          onChange={(event) => changePreferences({ onCallMember: event.currentTarget.value })}
+        >
+          <option value="" disabled>
+            {t('onCall.selectName')}
+          </option>
+          {people.map(nameOption)}
+        </SelectField>
+      )}
+      {schedules
+        .filter(({ members }) => members.includes(me))
+        .map((schedule) => (
+          <section
+            key={schedule.name}
+            className="card schedule"
+            aria-label={visibleText(schedule.name)}
+          >
+            <div className="schedule-head">
+              <h2>
+                {visibleText(schedule.name)} <small className="soft">{t('onCall.horizon')}</small>
+              </h2>
+              {schedule.hasFeeds && <FeedButton schedule={schedule.name} member={me} />}
+            </div>
+            <Shifts schedule={schedule} member={me} isList />
+          </section>
+        ))}
+    </div>
+  );
+}

@@ -1,0 +1,124 @@
+import { useState } from 'react';
+import type { ReactElement } from 'react';
+import type { ScheduleView } from '../../contract/schedules.ts';
+import { visibleText } from '../base/safe-link.ts';
+import { useT } from '../i18n/i18n.tsx';
+import { PageTeamButton } from '../incident-actions/page-team-button.tsx';
+import { Dialog } from '../ui/dialog.tsx';
+import { Fact } from '../ui/fact.tsx';
+import { Countdown, DayAndTime } from '../ui/time.tsx';
+import { CheckStatus } from './check-status.tsx';
+import { FeedButton } from './feed-button.tsx';
+import { Member } from './member.tsx';
+import { OverrideButton } from './override-button.tsx';
+import { OverrideForm } from './override-form.tsx';
+import { OverrideList } from './override-list.tsx';
+import { Person } from './person.tsx';
+import { Shifts } from './shifts.tsx';
+
+interface CardProps {
+  readonly of: ScheduleView;
+  readonly isList: boolean;
+  /** Whether the shifts load only on request. */
+  readonly isCollapsed: boolean;
+}
+
+export function ScheduleCard({ of, isList, isCollapsed }: CardProps): ReactElement {
+  const t = useT();
+  const [isFormOpen, setFormOpen] = useState(false);
+  const [areShiftsOpen, setShiftsOpen] = useState(!isCollapsed);
+  const name = visibleText(of.name);
+  const closeForm = (): void => setFormOpen(false);
+  return (
+    <section className="card schedule" aria-label={name}>
+      <div className="schedule-head">
+        <h2>
+          {name} <small className="soft">{t('onCall.location', { zone: of.location })}</small>
+        </h2>
+        <div className="actions">
+          <PageTeamButton schedule={of} />
+          {of.hasFeeds && <FeedButton schedule={of.name} />}
+          <OverrideButton schedule={of} className="button" onClick={() => setFormOpen(true)}>
+            {t('onCall.override')}
+          </OverrideButton>
+        </div>
+      </div>
+      <CurrentShift of={of} />
+      <details open={areShiftsOpen} onToggle={(event) => setShiftsOpen(event.currentTarget.open)}>
+        <summary>{t('onCall.shifts')}</summary>
+        {areShiftsOpen && <Shifts schedule={of} isList={isList} />}
+      </details>
+      {of.overrides.length > 0 && <OverrideList schedule={of} />}
+      <Receivers of={of} />
+      <Dialog opened={isFormOpen} title={t('onCall.overrideTitle', { name })} onClose={closeForm}>
+        <OverrideForm schedule={of} onClose={closeForm} />
+      </Dialog>
+    </section>
+  );
+}
+
+function CurrentShift({ of }: { readonly of: ScheduleView }): ReactElement {
+  const t = useT();
+  const { until, next, successor, checks } = of;
+  return (
+    <dl className="schedule-summary">
+      <Fact name={t('onCall.now')}>
+        <strong className="schedule-member">
+          <Member of={of} />
+        </strong>
+      </Fact>
+      <Fact name={t('onCall.backup')}>
+        <strong>{next === undefined ? t('onCall.noBackup') : <Person name={next} />}</strong>
+      </Fact>
+      {until !== undefined && (
+        <Fact name={t('onCall.handover')}>
+          <strong>
+            <Member of={successor === undefined ? {} : { member: successor }} />
+          </strong>
+          <div className="soft">
+            <DayAndTime at={until} /> ·{' '}
+            <span className="nowrap">
+              {t('in')} <Countdown to={until} />
+            </span>
+          </div>
+        </Fact>
+      )}
+      {checks && (
+        <Fact name={t('onCall.checks')}>
+          {checks.map(({ member, startsAt, check }) => (
+            <div key={startsAt}>
+              <Person name={member} />{' '}
+              <span className="soft">
+                <DayAndTime at={startsAt} />
+              </span>
+              <CheckStatus of={check} />
+            </div>
+          ))}
+        </Fact>
+      )}
+    </dl>
+  );
+}
+
+function Receivers({ of: { receivers } }: { readonly of: ScheduleView }): ReactElement {
+  const t = useT();
+  if (receivers.length === 0) return <p className="bad">{t('onCall.unused')}</p>;
+  const recipient = ({ member, method }: ScheduleView['receivers'][number]): string => {
+    const name =
+      member ?? t(method === undefined ? 'onCall.ownIntegrations' : 'onCall.noRecipient');
+    return visibleText(method === undefined ? name : `${name} (${method})`);
+  };
+  return (
+    <details>
+      <summary>{t('onCall.receivers')}</summary>
+      {[...new Set(receivers.map(({ receiver }) => receiver))].map((name) => (
+        <div key={name}>
+          {[
+            visibleText(name),
+            ...receivers.filter(({ receiver }) => receiver === name).map(recipient),
+          ].join(' → ')}
+        </div>
+      ))}
+    </details>
+  );
+}

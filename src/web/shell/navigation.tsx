@@ -1,0 +1,81 @@
+import { useId } from 'react';
+import type { ReactElement } from 'react';
+import type { HashRoute } from '../base/hash-route.ts';
+import { pageDefaults } from '../base/page-defaults.ts';
+import { useCount, useT, type TextKey } from '../i18n/i18n.tsx';
+import { useCriticalAlerts } from '../queries/alerts.ts';
+import { Icon, type IconName } from '../ui/icons.tsx';
+import './navigation.css';
+
+type Entry = readonly [page: string, text: TextKey, icon: IconName];
+
+const PAGES: readonly Entry[] = [
+  ['alerts', 'nav.alerts', 'bell'],
+  ['acknowledgements', 'nav.acknowledgements', 'user-check'],
+  ['silences', 'nav.silences', 'bell-off'],
+  ...(pageDefaults.hasSchedules === true ? [['on-call', 'nav.onCall', 'calendar'] as const] : []),
+  ['notifications', 'nav.notifications', 'send'],
+  ['review', 'nav.review', 'chart'],
+  ['routes', 'nav.routes', 'route'],
+  ['explain', 'nav.explain', 'question'],
+  ['status', 'nav.status', 'pulse'],
+];
+
+/** On a narrow screen, the pages after these are in the More menu. */
+const TAB_COUNT = 4;
+
+export function Navigation({
+  route,
+  home,
+}: {
+  readonly route: HashRoute;
+  readonly home: string;
+}): ReactElement {
+  const t = useT();
+  const menuId = useId();
+  const [segment = 'alerts'] = route.segments;
+  const current = segment === 'planned' ? 'silences' : segment;
+  const more = PAGES.slice(TAB_COUNT);
+  const link = ([page, text, icon]: Entry): ReactElement => (
+    <a
+      key={page}
+      href={page === 'alerts' ? home : `#/${page}`}
+      className="nav-link"
+      aria-current={page === current ? 'page' : undefined}
+      onClick={() => document.getElementById(menuId)?.togglePopover(false)}
+    >
+      <Icon name={icon} size={18} />
+      <span>{t(text)}</span>
+      {page === 'alerts' && <CriticalCount />}
+    </a>
+  );
+  return (
+    <nav className="nav" aria-label={t('nav.pages')}>
+      {PAGES.slice(0, TAB_COUNT).map(link)}
+      <button
+        type="button"
+        className="nav-link nav-more"
+        popoverTarget={menuId}
+        aria-current={more.some(([page]) => page === current) || undefined}
+      >
+        <Icon name="list" size={18} />
+        <span>{t('nav.more')}</span>
+      </button>
+      <div id={menuId} className="nav-menu" popover="auto">
+        {more.map(link)}
+      </div>
+    </nav>
+  );
+}
+
+function CriticalCount(): ReactElement | null {
+  const t = useT();
+  const count = useCount();
+  const critical = useCriticalAlerts();
+  if (critical === 0) return null;
+  return (
+    <span className="nav-count" title={t('nav.critical', { n: critical })}>
+      {count(critical)}
+    </span>
+  );
+}

@@ -1,0 +1,138 @@
+// Storms to receivers that use TLS and take a while to respond.
+import { setTimeout as wait } from 'node:timers/promises';
+import { fixturePath } from '../../src/receivers/testing/certificates.ts';
+import { eventually } from '../support/eventually.ts';
+import { batches, benchAlerts } from './alerts.ts';
+import type { BenchServer } from './bench-server.ts';
+import { expectEqual, expectNotifications, median, quantile } from './checks.ts';
+import type { Arrival } from './fast-sink.ts';
+import { HttpsSink } from './https-sink.ts';
+import { MailSink } from './mail-sink.ts';
+import { residentBytes } from './proc.ts';
+import { PEER_TIMEOUT_MS, withReplicas } from './replicas.ts';
+import type { Row } from './rows.ts';
+import { CONNECTIONS, MIB, settled, type Stage } from './stages.ts';
+import { pour } from './wire.ts';
+
+const STORM_SECONDS = 4;
+const ALERTS_PER_REQUEST = 10;
+const LIMIT_MS = 60_000;
+const PROTOCOLS = { http2: 'HTTP/2', http1: 'HTTP/1.1', smtp: 'SMTP with STARTTLS' };
+
+interface Scenario {
+  readonly protocol: keyof typeof PROTOCOLS;
+  readonly latencyMs: number;
+  readonly replicas: number;
+  readonly groupsPerSecond: number;
+}
+
+const WEBHOOKS = (['http2', 'http1'] as const).flatMap((protocol) =>
+  [100, 500].map((latencyMs) => ({ protocol, latencyMs })),
+);
+
+const SCENARIOS: readonly Scenario[] = [
+  ...WEBHOOKS.map((each) => ({ ...each, replicas: 1, groupsPerSecond: 400 })),
+  // The replicas share one core.
+  ...WEBHOOKS.map((each) => ({ ...each, replicas: 3, groupsPerSecond: 100 })),
+  { protocol: 'smtp', latencyMs: 100, replicas: 1, groupsPerSecond: 100 },
+];
+
+const MEASURES = {
+  median: { title: 'median delay', unit: 'ms' },
+  p99: { title: '99th percentile delay', unit: 'ms' },
+  cpu: { title: 'CPU', unit: 'ms' },
+  rss: { title: 'peak RSS', unit: 'MiB' },
+  connections: { title: 'connections', unit: '' },
+  duplicates: { title: 'duplicates', unit: '' },
+};
+
+export const SERVICE_ROWS: readonly Row[] = SCENARIOS.flatMap((scenario) => {
+  const { protocol, latencyMs, replicas, groupsPerSecond } = scenario;
+  const servers = replicas === 1 ? '' : `, ${replicas} replicas`;
+  return Object.entries(MEASURES).map(([measure, { title, unit }]) => ({
+    id: `${idOf(scenario)}.${measure}`,
+    stage: idOf(scenario),
+    title: `${groupsPerSecond} groups/s, ${PROTOCOLS[protocol]}, ${latencyMs} ms${servers}: ${title}`,
+    unit,
+    digits: 0,
+  }));
+});
+
+export const SERVICE_STAGES: readonly Stage[] = SCENARIOS.map((scenario) => ({
+  id: idOf(scenario),
+  run: async (context) => {
+    const { protocol, latencyMs, replicas } = scenario;
+    const sink = await (protocol === 'smtp'
+      ? MailSink.start(latencyMs)
+      : HttpsSink.start(protocol === 'http2', latencyMs));
+    const timing = {
+      groupWait: '0s',
+      groupBy: ['series'],
+      integration: integrationOf(scenario, sink.port),
+      environment: { SSL_CERT_FILE: fixturePath('ca') },
+    };
+    try {
+      const figures = await withReplicas(context, timing, replicas, (servers) =>
+        measure(scenario, servers, sink),
+      );
+      return Object.fromEntries(
+        Object.entries(figures).map(([name, value]) => [`${idOf(scenario)}.${name}`, value]),
+      );
+    } finally {
+      sink.close();
+    }
+  },
+}));
+
+function idOf({ protocol, latencyMs, replicas }: Scenario): string {
+  return `service.${replicas === 1 ? 'single' : 'cluster'}.${protocol}.${latencyMs}`;
+}
+
+function integrationOf({ protocol }: Scenario, port: number): string[] {
+  if (protocol !== 'smtp') return [`    webhook_configs: [{url: 'https://localhost:${port}/'}]`];
+  return [
+    '    email_configs:',
+    `      - {to: people@example.com, from: bench@example.com, smarthost: 'localhost:${port}',`,
+    "         headers: {Subject: 'series={{ .GroupLabels.series }}'}}",
+  ];
+}
+
+async function measure(
+  { protocol, groupsPerSecond }: Scenario,
+  servers: readonly BenchServer[],
+  sink: HttpsSink | MailSink,
+): Promise<Record<keyof typeof MEASURES, number>> {
+  const cpuMs = (): number => servers.reduce((sum, each) => sum + each.cpuSeconds() * 1000, 0);
+  await Promise.all(servers.map(settled));
+  const alerts = benchAlerts(0, groupsPerSecond * STORM_SECONDS);
+  const requests = batches(alerts, ALERTS_PER_REQUEST);
+  const intervalMs = (ALERTS_PER_REQUEST / groupsPerSecond) * 1000;
+  const cpuBeforeMs = cpuMs();
+  const startMs = performance.now();
+  // Prometheus sends every alert to every replica.
+  await Promise.all(servers.map(({ port }) => pour(port, requests, CONNECTIONS, intervalMs)));
+  await eventually(() => sink.arrivals.length >= alerts.length, 'all notifications', LIMIT_MS);
+  // The last replica is idle until its wait for the others ends.
+  await wait((servers.length - 1) * PEER_TIMEOUT_MS);
+  await Promise.all(servers.map(settled));
+
+  const first = new Map(sink.arrivals.toReversed().map((each) => [seriesOf(each), each]));
+  expectEqual('notified groups', first.size, alerts.length);
+  if (protocol !== 'smtp') expectNotifications([...first.values()], alerts, alerts.length);
+  // From when the request was due, so that a server that accepts alerts slowly is not favored.
+  const delaysMs = [...first].map(
+    ([series, { at }]) => at - startMs - Math.floor(series / ALERTS_PER_REQUEST) * intervalMs,
+  );
+  return {
+    median: median(delaysMs),
+    p99: quantile(delaysMs, 0.99),
+    cpu: cpuMs() - cpuBeforeMs,
+    rss: Math.max(...servers.map(({ pid }) => residentBytes(pid, 'VmHWM'))) / MIB,
+    connections: sink.connections,
+    duplicates: sink.arrivals.length - first.size,
+  };
+}
+
+function seriesOf({ body }: Arrival): number {
+  return Number(/series\W+s(\d+)/.exec(body.toString('latin1'))?.[1]);
+}

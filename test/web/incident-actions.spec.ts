@@ -1,0 +1,147 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
+import { type CliResult, runTestCli } from '../../src/cli/testing/run-cli.ts';
+import { type WebhookPayload, WebhookSink } from '../support/webhook-sink.ts';
+import { TestBrowser } from './browser.ts';
+import { World } from './world.ts';
+
+const config = (sink: WebhookSink): string => `
+route: { receiver: ops, group_by: [alertname], group_wait: 0s }
+receivers: [{ name: ops, webhook_configs: [{ url: '${sink.url()}' }] }]
+`;
+const ROTATION = "location: UTC, rotations: [{ start: '2020-01-06T09:00', members: [alice] }]";
+const extensionsOf = (sink: WebhookSink): string => `
+acknowledge: { link_key_file: link.key }
+people: [{ name: alice }, { name: bob }, { name: carol }]
+contact_methods: [{ name: call, webhook_configs: [{ url: '${sink.url()}\${person.name}' }] }]
+schedules:
+  - { name: ops, page_labels: { team: ops }, ${ROTATION} }
+  - { name: 数据库, page_labels: { alertname: DatabasePage }, ${ROTATION} }
+receivers:
+  - name: ops
+    escalation:
+      schedule: ops
+      steps: [{ by: call }, { after: 1h, by: call, to: bob }, { after: 1h, by: call, to: carol }]
+`;
+
+type Call = WebhookPayload & { readonly routeLabels: Record<'ack_url' | 'follow_up', string> };
+
+jest.setTimeout(40_000);
+const browser = new TestBrowser();
+let directory: string;
+let phones: WebhookSink;
+let world: World;
+
+async function callTo(person: string, alertname: string): Promise<Call> {
+  const find = (): WebhookPayload | undefined =>
+    phones.deliveries.find(
+      ({ path, payload }) =>
+        path === `/${person}` && payload.groupLabels['alertname'] === alertname,
+    )?.payload;
+  await phones.waitUntil(() => find() !== undefined, 20_000);
+  return find() as Call;
+}
+
+async function fire(alertname: string): Promise<Call> {
+  await world.post([{ labels: { alertname } }]);
+  return callTo('alice', alertname);
+}
+
+function tocsin(...args: readonly string[]): Promise<CliResult> {
+  return runTestCli([...args, `--alertmanager.url=${world.server.url}`, '--by=dan'], { fetch });
+}
+
+const lastLine = ({ out }: CliResult): string => out.trimEnd().split('\n').at(-1) ?? '';
+
+beforeAll(async () => {
+  directory = await mkdtemp(join(tmpdir(), 'tocsin-actions-'));
+  phones = await WebhookSink.start();
+  const extensions = join(directory, 'extensions.yml');
+  await writeFile(join(directory, 'link.key'), 'k'.repeat(32));
+  await writeFile(extensions, extensionsOf(phones));
+  world = await World.start({ config, flags: [`--config.extensions=${extensions}`] });
+}, 60_000);
+
+afterAll(async () => {
+  await browser.close();
+  await world.stop();
+  await phones.close();
+  await rm(directory, { recursive: true, force: true });
+});
+
+it('escalates from the alert page, and asks again if the effect has changed', async () => {
+  const { alerts } = await fire('Down');
+  const { page } = await browser.open(world.at(`#/alerts/${alerts[0]?.fingerprint}`));
+  await page.getByRole('button', { name: 'Escalate now' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByText('Notifies bob (call) now.').waitFor();
+  await dialog.getByLabel('Your name').fill('王芳');
+  await tocsin('ack', 'Down');
+  await dialog.getByRole('button', { name: 'Escalate now' }).click();
+  await dialog.getByText('Not escalated').waitFor();
+  await dialog.getByText('Ends the acknowledgement by dan').waitFor();
+  await dialog.getByRole('button', { name: 'Escalate now' }).click();
+  expect((await callTo('bob', 'Down')).routeLabels.follow_up).toBe('requested by 王芳');
+  await page.getByText('Escalated to bob (call) by 王芳').waitFor();
+  await page.close();
+});
+
+it("escalates from the link's page, and then offers the following step", async () => {
+  const { routeLabels } = await fire('Slow');
+  const { pathname, search } = new URL(routeLabels.ack_url);
+  const { page, pageErrors } = await browser.open(world.server.url + pathname + search, {
+    phone: true,
+  });
+  await page.getByText('Escalate to bob (call)').click();
+  await page.getByRole('button', { name: 'Escalate now' }).click();
+  await page.getByText('Escalated to the next step.').waitFor();
+  await page.getByText('Escalate to carol (call)').waitFor();
+  expect((await callTo('bob', 'Slow')).routeLabels.follow_up).toBe('requested by alice');
+  expect(pageErrors).toEqual([]);
+  await page.close();
+});
+
+it('pages a team from the On call page, unless a silence would mute it', async () => {
+  const { page } = await browser.open(world.at('#/on-call'));
+  const button = page
+    .getByRole('region', { name: 'ops', exact: true })
+    .getByRole('button', { name: 'Page team' });
+  await button.click();
+  await page.getByText('Notifies alice (call) now.').waitFor();
+  await page.getByLabel('Message').fill('<b>结账失败</b>');
+  await page.getByLabel('Your name').fill('erin');
+  await page.getByRole('button', { name: 'Send page' }).click();
+  expect((await callTo('alice', 'ManualPage')).commonAnnotations['summary']).toBe(
+    '<b>结账失败</b>',
+  );
+  await page.getByText('Paged by erin', { exact: true }).waitFor();
+  await world.silence({ team: 'ops' });
+  await page.goBack();
+  await button.click();
+  await page.getByText('a silence would mute the page').waitFor();
+  await page.close();
+});
+
+it('pages, escalates and resolves from the command line, with retries', async () => {
+  const page = ['page', '数据库', 'Replica', 'lag', '--id=lag'];
+  const paged = await tocsin(...page);
+  expect(paged.out).toContain('Paging alice (call).');
+  expect((await tocsin(...page)).out).toContain('This page already exists.');
+  await callTo('alice', 'DatabasePage');
+  const preview = `--preview=${lastLine(await tocsin('escalate', 'DatabasePage', '--dry-run'))}`;
+  for (let i = 0; i < 2; i++)
+    expect((await tocsin('escalate', 'DatabasePage', preview)).code).toBe(0);
+  expect((await tocsin('escalate', 'DatabasePage')).out).toBe(
+    'Escalated 1 alert to carol (call).\n',
+  );
+  expect((await tocsin('escalate', 'DatabasePage')).err).toContain('no next step');
+  expect((await tocsin('page', `--resolve=${lastLine(paged)}`)).out).toBe('Resolved.\n');
+  const { out } = await tocsin('audit', `--target=${lastLine(paged)}`);
+  expect(out.match(/team paged|alert escalated/g)?.sort()).toEqual([
+    'alert escalated',
+    'alert escalated',
+    'team paged',
+  ]);
+});
