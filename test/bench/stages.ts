@@ -100,6 +100,7 @@ export const ingest: Stage = {
   id: 'ingest',
   run: (context) =>
     withServer(context, QUIET, async (server) => {
+      await pastStartup(server);
       const count = 100_000;
       const fresh = benchAlerts(0, count);
       const first = await post(server, fresh);
