@@ -32,8 +32,8 @@ export class BatchRunner {
 
   #drain(): void {
     for (let job = this.#waiting[0]; job !== undefined; job = this.#waiting[0]) {
-      this.#startBatch();
-      if (this.#remaining === 0 || this.#clock.monotonic() >= this.#deadlineMs) return;
+      if (!this.#batchStarted) this.#startBatch();
+      else if (this.#remaining === 0 || this.#clock.monotonic() >= this.#deadlineMs) return;
       this.#remaining--;
       this.#waiting.shift();
       job();
@@ -41,7 +41,6 @@ export class BatchRunner {
   }
 
   #startBatch(): void {
-    if (this.#batchStarted) return;
     this.#batchStarted = true;
     this.#deadlineMs = this.#clock.monotonic() + MAX_BATCH_MS;
     this.#clock.after(0, () => {
