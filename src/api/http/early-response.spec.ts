@@ -113,6 +113,7 @@ describe('route declarations', () => {
         'probe /-/healthy',
         'probe /-/ready',
         'link /ack/{token}',
+        'link /calendar/{token}.ics',
         'sign-in /-/login',
         'sign-in /-/callback',
         'sign-in /-/logout',

@@ -231,9 +231,10 @@ describe('role_arn', () => {
   const sigv4 = { role_arn: ROLE, external_id: 'tenant' };
   beforeEach(() => setEnv(ENV_KEYS));
 
-  it('calls STS once for 50 concurrent notifications', async () => {
+  it('calls STS once for concurrent notifications', async () => {
     const notifier = build(sigv4);
-    const signers = await Promise.all(Array.from({ length: 50 }, () => publish(notifier)));
+    // Fewer than a batch of requests, because the clock does not advance.
+    const signers = await Promise.all(Array.from({ length: 30 }, () => publish(notifier)));
     expect(new Set(signers)).toEqual(new Set(['ROLE1 eu-west-1']));
     expect(stsRequests().map(formOf)).toMatchObject([{ RoleArn: ROLE, ExternalId: 'tenant' }]);
   });

@@ -242,6 +242,7 @@ describe('a webhook', () => {
     await notifier.notify(aNotification(), signal);
     // The open connection has a timer of its own.
     await notifier.close();
+    await clock.advance(0);
     expect(clock.pendingCount).toBe(0);
   });
 });
