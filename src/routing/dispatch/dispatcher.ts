@@ -297,7 +297,7 @@ export class Dispatcher {
 
   /** Merges the escalation clocks of a group with their shared record. */
   syncClocks(recordKey: string): void {
-    this.#escalator?.syncClocks(recordKey);
+    this.#escalator?.timers.syncClocks(recordKey);
   }
 
   checkEscalationRequests(): void {

@@ -195,7 +195,7 @@ export class GroupFlusher {
 
   #endFirings(running: RunningGroup, alerts: readonly Alert[]): void {
     for (const alert of alerts) this.#options.endFiring(alert);
-    this.#escalator?.endClocks(running, alerts);
+    this.#escalator?.timers.endClocks(running, alerts);
   }
 
   #completeFlush(running: RunningGroup, report: FlushReport, nowMs: number): void {
