@@ -35,11 +35,13 @@ schedules:
       - { name: reminder, before: 3d, by: email }
       # A test call. The chat is told if the person does not press 1.
       - { name: check, before: 1h, by: call, confirm: { within: 30m, otherwise: chat } }
+    page_labels: { team: platform, severity: critical } # For "Page team" and `tocsin page`.
   - name: payments
     location: Europe/Berlin
     rotations: [{ start: '2026-01-05T09:00', every: 1w, members: [erin, frank, grace, heidi] }]
     calendar: true
     notices: *notices
+    page_labels: { team: payments, severity: critical }
 
 receivers:
   - name: platform

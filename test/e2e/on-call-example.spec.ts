@@ -293,6 +293,22 @@ describeWithProgram('the on-call example', 'nginx', nginx, () => {
     TEST_TIMEOUT_MS,
   );
 
+  it.each(['platform', 'payments'])(
+    'pages the %s team',
+    async (team) => {
+      const message = `Checkout needs ${team}`;
+      const { text } = await api('POST', `/api/ext/v1/schedules/${team}/pages`, {
+        id: team,
+        message,
+      });
+      expect(JSON.parse(text)).toMatchObject({
+        recipients: [{ receiver: team }, { receiver: 'chat' }],
+      });
+      await chatMessage(message);
+    },
+    TEST_TIMEOUT_MS,
+  );
+
   it('serves calendar feeds outside the VPN', async () => {
     const { text } = await api('GET', '/api/ext/v1/schedules/platform/feeds');
     const [feed] = (JSON.parse(text) as FeedsResponse).feeds;
