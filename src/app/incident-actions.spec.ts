@@ -189,11 +189,13 @@ describe('Escalate now', () => {
     const seen = await preview('a');
     await settle(confirm('a', seen));
     await until(3);
+    expect((await preview('c')).requested.map(recipientName)).toEqual(['bob (call)']);
     await acknowledge(2 * MINUTE_MS);
     await settle(confirm('a', seen));
     expect(await until(6)).toEqual(['5 alice/sms firing']);
     await settle(confirm('b', seen));
     expect(await until(7)).toEqual([]);
+    expect((await preview('c')).requested).toEqual([]);
     await escalate('b');
     expect(await until(8)).toEqual(['7 bob/call firing requested by ada']);
   });

@@ -48,6 +48,10 @@ export const escalationPreviewSchema = model(
       'The fingerprints of the alerts that are firing, are not muted and have a next step.',
     ),
     recipients: array(recipientSchema, 'The next steps. Empty if there are none.'),
+    requested: array(
+      recipientSchema,
+      'The steps that users have already escalated these alerts to, since their last acknowledgement.',
+    ),
     acknowledgements: array(
       z.object({
         id: string(),

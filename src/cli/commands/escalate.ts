@@ -12,7 +12,7 @@ const PATH = '/api/ext/v1/escalations';
 export const escalate = defineCommand({
   summary: 'Notify the next escalation step of firing alerts now.',
   description:
-    'Ends their acknowledgements. Each run advances one step, unless it repeats the same --preview.',
+    'If the alerts are acknowledged, or a user has already escalated them, prints the effect and fails until you confirm it with --preview. Repeating a command therefore does not advance a second step.',
   args: [
     {
       syntax: '<matcher...>',
@@ -54,32 +54,36 @@ export const escalate = defineCommand({
           'conflict',
           'nothing to escalate: the alerts are muted or have no next step',
         );
-      if (isDryRun) return `${formatEffect(preview, 'Would escalate', 'Would end')}${preview.id}\n`;
-      if (preview.acknowledgements.some(({ otherAlerts }) => otherAlerts > 0))
+      if (isDryRun) return `${formatPreview(preview)}${preview.id}\n`;
+      // The user may be retrying after a lost response, or be unaware that a colleague has responded.
+      if (preview.requested.length > 0 || preview.acknowledgements.length > 0) {
+        context.io.out(formatPreview(preview));
         throw new CodedError(
           'conflict',
-          'not escalated: this would end the acknowledgement of other alerts too; review with --dry-run, then confirm with --preview',
+          `not escalated: to confirm, repeat the command with --preview=${preview.id}`,
         );
+      }
       await confirm(preview.id);
-      return formatEffect(preview, 'Escalated', 'Ended');
+      return `Escalated ${formatStep(preview)}.\n`;
     });
     context.io.out(output);
     return 0;
   },
 });
 
-function formatEffect(
-  { alerts, recipients, acknowledgements }: EscalationPreview,
-  escalateVerb: string,
-  endVerb: string,
-): string {
+function formatStep({ alerts, recipients }: EscalationPreview): string {
+  return `${pluralize(alerts.length, 'alert')} to ${printable(recipients.map(recipientName).join(', '))}`;
+}
+
+function formatPreview(preview: EscalationPreview): string {
   const lines = [
-    `${escalateVerb} ${pluralize(alerts.length, 'alert')} to ${recipients.map(recipientName).join(', ')}.`,
-    ...acknowledgements.map(({ by, otherAlerts }) => {
+    ...preview.requested.map((each) => `Already escalated to ${printable(recipientName(each))}.`),
+    `Would escalate ${formatStep(preview)}.`,
+    ...preview.acknowledgements.map(({ by, otherAlerts }) => {
       const others =
         otherAlerts === 0 ? '' : `, which also covers ${pluralize(otherAlerts, 'other alert')}`;
-      return `${endVerb} the acknowledgement by ${by}${others}.`;
+      return `Would end the acknowledgement by ${printable(by)}${others}, so paging also restarts at the first step.`;
     }),
   ];
-  return lines.map((line) => `${printable(line)}\n`).join('');
+  return `${lines.join('\n')}\n`;
 }

@@ -13,6 +13,7 @@ import {
   type AlertStep,
   EscalationRequests,
 } from '../../../routing/dispatch/escalation/escalation-requests.ts';
+import type { Route } from '../../../routing/tree/route.ts';
 import type { Caller } from '../../access/caller.ts';
 import { acknowledgementState, Audit } from '../../audit/audit.ts';
 import { digestOf, recipientsOf } from './previews.ts';
@@ -78,7 +79,7 @@ export class EscalationsService {
   /** Whether the preview was confirmed on any replica, and the acknowledgements that it listed have ended. */
   wasApplied(alerts: readonly Alert[], preview: string): boolean {
     const seen = parsePreviewId(alerts, preview);
-    const routes = this.groups.current.routes.all.filter(({ isEscalation }) => isEscalation);
+    const routes = this.#escalationRoutes;
     const requests = seen.alerts
       .flatMap((alert) => routes.flatMap((route) => this.requests.find({ alert, route }) ?? []))
       .filter(({ digest }) => digest === seen.digest);
@@ -86,6 +87,10 @@ export class EscalationsService {
       .flatMap((each) => each.acknowledgements)
       .flatMap((id) => this.acknowledgements.get(id) ?? []);
     return requests.length > 0 && !listed.some((each) => isInEffect(each, this.clock.now()));
+  }
+
+  get #escalationRoutes(): readonly Route[] {
+    return this.groups.current.routes.all.filter(({ isEscalation }) => isEscalation);
   }
 
   #plan(selected: readonly Alert[]): Plan {
@@ -103,6 +108,9 @@ export class EscalationsService {
       this.groups.current,
       nowMs,
     );
+    const requested = this.#escalationRoutes.filter((route) =>
+      alerts.some((alert) => this.requests.isDue({ alert, route })),
+    );
     // Ended acknowledgements distinguish a restarted escalation from its previous run.
     const digest = digestOf([
       ...steps.map(({ alert, route }) => [alert.labels.fingerprint, route.options.receiver]),
@@ -113,6 +121,7 @@ export class EscalationsService {
       id: `${Math.ceil(Math.max(nowMs, ...alerts.map(firingSinceOf)))}-${digest}`,
       alerts: alerts.map(({ labels }) => labels.fingerprint),
       recipients,
+      requested: recipientsOf(requested, this.groups.current, nowMs),
       acknowledgements: active.map(({ id, by }) => ({ id, by, otherAlerts: othersOf(id).length })),
     };
     return {
@@ -127,7 +136,7 @@ export class EscalationsService {
   #nextSteps(alerts: readonly Alert[], nowMs: number): readonly AlertStep[] {
     const groups = this.groups.current;
     const mutedRoutes = new MutedRoutes(groups.routes, nowMs);
-    const isActive = (route: AlertStep['route']): boolean => mutedRoutes.of(route) === undefined;
+    const isActive = (route: Route): boolean => mutedRoutes.of(route) === undefined;
     return alerts
       .filter((alert) => !isResolvedAt(alert, nowMs))
       .filter(({ labels }) => mutesOf(labels, groups.routes, mutedRoutes, nowMs).length === 0)

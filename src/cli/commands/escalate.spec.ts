@@ -1,0 +1,57 @@
+import { describe, expect, it } from '@jest/globals';
+import type { EscalationPreview } from '../../contract/incident-actions.ts';
+import { type CliResult, runTestCli } from '../testing/run-cli.ts';
+
+const PREVIEW: EscalationPreview = {
+  id: '1-a',
+  alerts: ['f'],
+  recipients: [{ receiver: 'director' }],
+  requested: [],
+  acknowledgements: [],
+};
+
+async function escalate(
+  changes: Partial<EscalationPreview>,
+  ...flags: readonly string[]
+): Promise<CliResult & { readonly confirmed: readonly unknown[] }> {
+  const confirmed: unknown[] = [];
+  const args = ['escalate', 'Down', '--by=ada', '--alertmanager.url=http://tocsin.test', ...flags];
+  const result = await runTestCli(args, {
+    fetch: async (url, init) => {
+      const request = new Request(url, init);
+      if (request.method === 'GET') return Response.json([{ fingerprint: 'f' }]);
+      if (request.url.endsWith('/preview')) return Response.json({ ...PREVIEW, ...changes });
+      confirmed.push(await request.json());
+      return new Response(undefined, { status: 204 });
+    },
+  });
+  return { ...result, confirmed };
+}
+
+describe('tocsin escalate', () => {
+  const confirmed = [{ alerts: ['f'], preview: '1-a', by: 'ada' }];
+
+  it('escalates an unanswered alert immediately', async () => {
+    expect(await escalate({})).toMatchObject({
+      out: 'Escalated 1 alert to director.\n',
+      confirmed,
+    });
+  });
+
+  it.each<[string, Partial<EscalationPreview>, string]>([
+    ['escalated', { requested: [{ receiver: 'lead' }] }, 'Already escalated to lead.'],
+    [
+      'acknowledged',
+      { acknowledgements: [{ id: 'a', by: 'bob', otherAlerts: 0 }] },
+      'Would end the acknowledgement by bob, so paging also restarts at the first step.',
+    ],
+  ])('requires --preview for an alert that is already %s', async (_state, changes, line) => {
+    expect(await escalate(changes)).toEqual({
+      code: 1,
+      out: expect.stringContaining(line),
+      err: expect.stringContaining('--preview=1-a'),
+      confirmed: [],
+    });
+    expect(await escalate(changes, '--preview=1-a')).toMatchObject({ code: 0, confirmed });
+  });
+});
