@@ -24,7 +24,7 @@ describe.each(TRANSPORTS)('a key press with %s', (transport) => {
   it('stops the escalation, and is idempotent on another replica', async () => {
     const lab = await CallLab.start(transport);
     await lab.post([DISK]);
-    expect(lab.answer().heard).toBe('Critical alert: Disk Full. db-1. Press 1 to acknowledge.');
+    expect(lab.answer().heard).toBe('Critical alert: Disk Full on db-1. Press 1 to acknowledge.');
     expect(await lab.pressOne()).toBe(ONE);
     expect(await lab.pressOne(0, 'a')).toBe('Already acknowledged by alice.');
     await lab.cluster.advance(5 * MINUTE_MS);
@@ -47,13 +47,21 @@ describe('the scope of a key press', () => {
   it('excludes an alert that fired during the call, even after the next call', async () => {
     const lab = await ringing(DISK);
     await lab.post(['DiskFull/db-2']);
-    expect(await lab.pressOne()).toBe(`${ONE} 1 newer alert is not acknowledged.`);
+    expect(await lab.pressOne()).toBe(`${ONE} 1 other alert is not acknowledged.`);
     await lab.cluster.advance(MINUTE_MS);
-    expect(lab.answer(1).heard).toBe('Critical alert: Disk Full. db-2. Press 1 to acknowledge.');
+    expect(lab.answer(1).heard).toBe('Critical alert: Disk Full on db-2. Press 1 to acknowledge.');
     expect(await lab.pressOne()).toBe(
-      'Already acknowledged by alice. 1 newer alert is not acknowledged.',
+      'Already acknowledged by alice. 1 other alert is not acknowledged.',
     );
     expect(lab.owners).toEqual(BY_ALICE);
+  });
+
+  it('includes an unanswered alert, in a call that describes the newer one', async () => {
+    const lab = await ringing(DISK);
+    await lab.post(['DiskFull/db-2']);
+    await lab.cluster.advance(MINUTE_MS);
+    expect(lab.answer(1).heard).toContain('db-2. 1 more alert is firing.');
+    expect(await lab.pressOne(1)).toBe('Acknowledged 2 alerts.');
   });
 
   it('excludes an alert that was muted during the call', async () => {
@@ -116,7 +124,7 @@ describe('a key press under faults', () => {
     );
     await lab.cluster.advance(4 * MINUTE_MS);
     expect(lab.answer(1).heard).toBe(
-      'Critical alert: Disk Full. db-1. alice was paged and has not acknowledged. Press 1 to acknowledge.',
+      'Critical alert: Disk Full on db-1. alice was paged and has not acknowledged. Press 1 to acknowledge.',
     );
     expect([await lab.pressOne(1, 'a'), lab.owners]).toEqual([ONE, { 'db-1': 'bob (call)' }]);
   });
@@ -128,6 +136,17 @@ describe('a key press under faults', () => {
     lab.replica('a').post(alert);
     await lab.cluster.advance(5000);
     expect(await lab.pressOne()).toBe(FAILURE);
+  });
+
+  it('does not report the resolution of an earlier firing on a replica that is behind', async () => {
+    const lab = await ringing(DISK);
+    await lab.post([DISK], 0);
+    await lab.cluster.advance(2 * MINUTE_MS);
+    lab.cluster.network.isolated.add('c');
+    const labels = { alertname: 'DiskFull', instance: 'db-1', severity: 'critical' };
+    lab.replica('a').post({ labels, startsAtMs: lab.cluster.nowMs });
+    await lab.cluster.advance(5000);
+    expect(await lab.pressOne(1)).toBe(FAILURE);
   });
 
   it('accepts the previous signing key until it is removed', async () => {
@@ -173,7 +192,9 @@ describe('other calls', () => {
     await lab.post(['磁盘已满/db-1']);
     await lab.cluster.advance(4 * MINUTE_MS);
     const call = lab.answer(1);
-    expect(call.heard).toBe('严重告警：磁盘已满。 db-1。 已通知 bob，但尚未确认。 确认请按 1。');
+    expect(call.heard).toBe(
+      '严重告警：磁盘已满，涉及 db-1。 已通知 bob，但尚未确认。 确认请按 1。',
+    );
     expect(await call.press('9', lab.via())).toBe('按键有误。 确认请按 1。');
     expect([await call.press('1', lab.via()), lab.owners]).toEqual([
       '已确认 1 条告警。',
@@ -186,7 +207,8 @@ describe('other calls', () => {
     await lab.pressOne();
     await lab.cluster.advance(11 * MINUTE_MS);
     expect(lab.answer(1)).toMatchObject({
-      heard: 'You are now on call for ops. Disk Full is still firing, acknowledged by alice.',
+      heard:
+        'You are now on call for ops. Disk Full on db-1 is still firing, acknowledged by alice.',
       action: undefined,
     });
   });

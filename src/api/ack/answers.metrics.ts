@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Counter, Registry } from '@prometheus-io/client';
-import { type Answer, ANSWER_STATUS } from './answer-reply.ts';
+import { type Answer, ANSWER_STATUS } from './answer.ts';
 
 @Injectable()
 export class AnswersMetrics {

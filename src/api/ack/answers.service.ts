@@ -1,17 +1,17 @@
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
-import { Logger } from '../../base/logger.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import {
   type AnsweredCall,
   AnswerLinks,
   isAnswerToken,
 } from '../../muting/acknowledgements/answer-links.ts';
+import { PHRASES, type Phrases } from '../../receivers/calls/phrases.ts';
+import { twimlOf } from '../../receivers/calls/twiml.ts';
 import { ShiftNotices } from '../../routing/notices/shift-notices.ts';
 import type { Caller } from '../access/caller.ts';
 import type { QueryValues } from '../http/query-string.ts';
-import { type Answer, answerReply, type AnswerReply } from './answer-reply.ts';
+import { type Answer, ANSWER_STATUS } from './answer.ts';
 import { AnswersMetrics } from './answers.metrics.ts';
 import { CallAcknowledger } from './call-acknowledger.ts';
 import { CheckConfirmations } from './check-confirmations.ts';
@@ -20,11 +20,11 @@ import { CheckConfirmations } from './check-confirmations.ts';
 const REPLICATION_WAITS_MS = [250, 750, 1000];
 const MAX_ATTEMPTS = 3;
 
-const WRONG_KEY_PHRASES = {
-  page: { prompt: 'pressToAcknowledge', failure: 'notAcknowledged' },
-  check: { prompt: 'pressToConfirm', failure: 'notConfirmed' },
-  test: { prompt: 'pressToConfirm', failure: 'testFailed' },
-} as const;
+interface AnswerReply {
+  readonly status: number;
+  readonly contentType: string;
+  readonly body: string;
+}
 
 export interface KeyPress {
   readonly token: string;
@@ -53,65 +53,60 @@ export class AnswersService {
     private readonly config: ActiveConfig,
     private readonly metrics: AnswersMetrics,
     private readonly clock: Clock,
-    private readonly logger: Logger,
   ) {}
 
   async reply(press: KeyPress, caller: Caller): Promise<AnswerReply> {
-    let answer = await this.#answer(press, caller);
+    const language = this.config.current.extensions?.page?.language ?? 'en';
+    const phrases = PHRASES[language];
+    let answer = await this.#answer(press, caller, phrases);
     for (const waitMs of REPLICATION_WAITS_MS) {
       if (answer.outcome !== 'unavailable') break;
       await new Promise<void>((resolve) => this.clock.after(waitMs, resolve));
-      answer = await this.#answer(press, caller);
+      answer = await this.#answer(press, caller, phrases);
     }
     this.metrics.answered(answer);
-    const language = this.config.current.extensions?.page?.language ?? 'en';
-    return answerReply(answer, language, wantsTwiml(press.query));
+    const { outcome, text = phrases.failure.page, retryUrl } = answer;
+    if (!wantsTwiml(press.query))
+      return {
+        status: ANSWER_STATUS[outcome],
+        contentType: 'text/plain; charset=utf-8',
+        body: text,
+      };
+    // Twilio replaces any error response with a generic apology.
+    const body = twimlOf(text, { language, action: retryUrl });
+    return { status: 200, contentType: 'text/xml; charset=utf-8', body };
   }
 
-  async #answer(press: KeyPress, caller: Caller): Promise<Answer> {
+  async #answer(press: KeyPress, caller: Caller, phrases: Phrases): Promise<Answer> {
     const call = this.links.read(press.token);
     if (typeof call === 'string') return { outcome: call };
     if (new URLSearchParams(press.body).get('Digits')?.trim() !== '1')
-      return askAgain(call, press.query);
+      return askAgain(call, press.query, phrases);
     switch (call.kind) {
       case 'page':
-        return this.#acknowledge(call, caller);
+        return this.acknowledger.acknowledge(call, caller, phrases);
       case 'check':
-        return this.#confirm(call, caller);
+        return this.#confirm(call, caller, phrases);
       case 'test':
-        return { outcome: 'test', text: (phrases) => phrases.testSucceeded };
+        return { outcome: 'test', text: phrases.testSucceeded };
     }
   }
 
-  async #acknowledge(call: AnsweredCall, caller: Caller): Promise<Answer> {
-    try {
-      return await this.acknowledger.acknowledge(call, caller);
-    } catch (error) {
-      const fields = { component: 'acknowledgements', err: messageOf(error) };
-      this.logger.error('failed to acknowledge by key press; escalation continues', fields);
-      return { outcome: 'failed' };
-    }
-  }
-
-  async #confirm({ groups }: AnsweredCall, caller: Caller): Promise<Answer> {
+  async #confirm({ groups }: AnsweredCall, caller: Caller, phrases: Phrases): Promise<Answer> {
     const check = this.notices.linkedCheck(groups);
-    if (check === 'obsolete') return { outcome: 'stale', text: (phrases) => phrases.shiftChanged };
+    if (check === 'obsolete') return { outcome: 'stale', text: phrases.shiftChanged };
     if (check !== undefined && (await this.checks.confirm(check, 'call', caller)))
-      return { outcome: 'confirmed', text: (phrases) => phrases.confirmed };
+      return { outcome: 'confirmed', text: phrases.confirmed };
     const outcome = check === undefined ? 'unavailable' : 'failed';
-    return { outcome, text: (phrases) => phrases.notConfirmed };
+    return { outcome, text: phrases.failure.check };
   }
 }
 
 /** The URL counts the attempts, because each one can reach another replica. */
-function askAgain({ kind, url }: AnsweredCall, query: QueryValues): Answer {
-  const { prompt, failure } = WRONG_KEY_PHRASES[kind];
+function askAgain({ kind, url }: AnsweredCall, query: QueryValues, phrases: Phrases): Answer {
   const attempt = Number(query['attempt']?.[0] ?? 1);
   const mayRetry = attempt >= 1 && attempt < MAX_ATTEMPTS;
-  if (!mayRetry) return { outcome: 'wrong_key', text: (phrases) => phrases[failure] };
-  return {
-    outcome: 'wrong_key',
-    text: (phrases) => `${phrases.wrongKey} ${phrases[prompt]}`,
-    retryUrl: `${url}?reply=twiml&attempt=${attempt + 1}`,
-  };
+  if (!mayRetry) return { outcome: 'wrong_key', text: phrases.failure[kind] };
+  const retryUrl = `${url}?reply=twiml&attempt=${attempt + 1}`;
+  return { outcome: 'wrong_key', text: `${phrases.wrongKey} ${phrases.prompt[kind]}`, retryUrl };
 }

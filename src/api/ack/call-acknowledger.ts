@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { type Alert, firingSinceOf, isResolvedAt } from '../../alerts/alert.ts';
 import { Clock } from '../../base/clock.ts';
+import { messageOf } from '../../base/errors.ts';
+import { Logger } from '../../base/logger.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import { AcknowledgementsService } from '../../muting/acknowledgements/acknowledgements.service.ts';
@@ -10,7 +12,7 @@ import { CALL_AUTHOR_SUFFIX, spokenAuthor } from '../../receivers/calls/speech.t
 import { ActiveGroups } from '../../routing/active-groups.ts';
 import type { Caller } from '../access/caller.ts';
 import { acknowledgementState, Audit } from '../audit/audit.ts';
-import type { Answer } from './answer-reply.ts';
+import type { Answer } from './answer.ts';
 import { linkedAlerts } from './linked-alerts.ts';
 
 /** Acknowledges the firings that a call announced. */
@@ -24,36 +26,38 @@ export class CallAcknowledger {
     private readonly audit: Audit,
     private readonly clock: Clock,
     private readonly slices: TimeSlices,
+    private readonly logger: Logger,
   ) {}
 
-  /** Resolves after the write. @throws CodedError `LIMIT_EXCEEDED`, `SAVE_FAILED` */
-  async acknowledge(call: AnsweredCall, caller: Caller): Promise<Answer> {
-    const known = this.service.findAlerts(call.fingerprints);
-    // An alert that this replica lacks may be firing on a peer.
+  /** Resolves after the write. */
+  async acknowledge(call: AnsweredCall, caller: Caller, phrases: Phrases): Promise<Answer> {
+    // An alert that this replica lacks, or knows only as resolved before the call, may be firing on a peer.
+    const known = this.service
+      .findAlerts(call.fingerprints)
+      .filter((alert) => !isResolvedAt(alert, call.asOfMs) || alert.updatedAtMs >= call.asOfMs);
     const unknown = call.fingerprints.length - known.length;
     const firing = known.filter((alert) => !isResolvedAt(alert, this.clock.now()));
     const { open, acknowledged } = this.service.byAcknowledgement(firing);
     const current = open.filter((alert) => this.links.isCurrent(call, alert));
     const others = unknown + open.length - current.length;
-    if (current.length > 0) await this.#save(call, current, caller);
-    else if (others > 0) return { outcome: unknown > 0 ? 'unavailable' : 'stale' };
+    if (current.length === 0 && others > 0)
+      return { outcome: unknown > 0 ? 'unavailable' : 'stale' };
+    try {
+      if (current.length > 0) await this.#save(call, current, caller);
+    } catch (error) {
+      const fields = { component: 'acknowledgements', err: messageOf(error) };
+      this.logger.error('failed to acknowledge by key press; escalation continues', fields);
+      return { outcome: 'failed' };
+    }
 
-    const newer = await this.#countNewer(call, known);
-    const answer = (outcome: Answer['outcome'], result: (phrases: Phrases) => string): Answer => ({
-      outcome,
-      text: (phrases) => {
-        if (others > 0) return `${result(phrases)} ${phrases.others(others + newer)}`;
-        return newer > 0 ? `${result(phrases)} ${phrases.newer(newer)}` : result(phrases);
-      },
-    });
+    const remaining = others + (await this.#countNewer(call, known));
+    const rest = remaining > 0 ? ` ${phrases.others(remaining)}` : '';
     if (current.length > 0)
-      return answer('acknowledged', (phrases) => phrases.acknowledged(current.length));
+      return { outcome: 'acknowledged', text: phrases.acknowledged(current.length) + rest };
     const owner = acknowledged[0]?.[0].by;
-    return owner === undefined
-      ? answer('resolved', (phrases) => phrases.resolved)
-      : answer('already_acknowledged', (phrases) =>
-          phrases.alreadyAcknowledged(spokenAuthor(owner)),
-        );
+    if (owner === undefined) return { outcome: 'resolved', text: phrases.resolved + rest };
+    const text = phrases.alreadyAcknowledged(spokenAuthor(owner)) + rest;
+    return { outcome: 'already_acknowledged', text };
   }
 
   async #save(call: AnsweredCall, alerts: readonly Alert[], caller: Caller): Promise<void> {

@@ -22,6 +22,8 @@ const MIN_TOKEN_LENGTH = ALERTS_END + 32;
 const INLINE_PREFIX = '0'.repeat(DIGEST_ID_LENGTH - 16);
 const EMPTY_LIST = '0'.repeat(DIGEST_ID_LENGTH);
 
+export type CallKind = 'page' | 'check' | 'test';
+
 export interface OutgoingCall {
   /** The person, or else the receiver. */
   readonly recipient: string;
@@ -34,7 +36,7 @@ export interface OutgoingCall {
 }
 
 export interface AnsweredCall {
-  readonly kind: 'page' | 'check' | 'test';
+  readonly kind: CallKind;
   readonly url: string;
   readonly recipient: string;
   /** From `linkedGroup`. */

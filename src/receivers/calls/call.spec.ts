@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { Pairs } from '../../labels/pairs.ts';
+import { EXPORTER_TEXT, RULE_SET_ALERTS } from '../../labels/testing/rule-set-alerts.ts';
 import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
 import { aFlushedAlert, aNotification } from '../testing/notifications.ts';
 import { type CallData, callDataOf } from './call.ts';
@@ -20,6 +21,12 @@ function firing(alertname: string, summary = '', severity = 'critical'): Flushed
   return { status, alert: { ...alert, annotations: Pairs.of({ summary }) } };
 }
 
+function speechFor(labels: Record<string, string>, annotations: Record<string, string>): string {
+  const { alert, status } = aFlushedAlert('firing', labels);
+  const alerts = [{ status, alert: { ...alert, annotations: Pairs.of(annotations) } }];
+  return callOf({ alerts }, 300, false).Speech;
+}
+
 const paging = (...people: string[]): Partial<Notification> => ({
   person: 'carol',
   responders: { paged: () => people, onCall: () => [] },
@@ -28,12 +35,53 @@ const paging = (...people: string[]): Partial<Notification> => ({
 describe('the text of a call', () => {
   it.each([
     ['KubeAPIDown', '', 'Kube API Down.'],
-    ['disk_full', 'Only `5%`\nis **free** https://wiki.example/a?b', 'disk full. Only 5% is free.'],
+    ['disk_full', 'Only `5%`\nis **free**', 'disk full. Only 5% is free.'],
+    ['Down', 'See https://u:p@wiki.example/a?b. Now', 'Down. See wiki.example. Now.'],
+    ['Slow', '97.333333% or 0.00012345', 'Slow. 97.33% or 0.00012.'],
+    ['Down', 'cart-7d9f6c8b5d-x2k4p at 3fa85f6457174562', 'Down. cart at.'],
+    ['Down', 'db-pgsql lost 123456789012 at 03:00', 'Down. db-pgsql lost 123456789012 at 03:00.'],
     ['High5xxRate', 'Errors!', 'High5xx Rate. Errors!'],
     ['', 'a\u0000b', 'unnamed. a b.'],
   ])('makes %j and %j speakable', (name, summary, expected) => {
     const { Speech } = callOf({ alerts: [firing(name, summary)] });
     expect(Speech).toBe(`Critical alert: ${expected} Press 1 to acknowledge.`);
+  });
+
+  it('reads the workload and the summary of a kube-prometheus-stack alert', () => {
+    const pod = 'cart-7d9f6c8b5d-x2k4p';
+    const labels = {
+      alertname: 'KubePodCrashLooping',
+      severity: 'warning',
+      namespace: 'shop',
+      pod,
+    };
+    const description = `Pod shop/${pod} (proxy) is waiting (reason: "CrashLoopBackOff").`;
+    expect(speechFor(labels, { summary: 'Pod keeps restarting.', description })).toBe(
+      'Warning: Kube Pod Crash Looping on cart in namespace shop. Pod keeps restarting.',
+    );
+  });
+
+  it.each([
+    ['pod', 'fluent-bit-qzwxk', 'fluent-bit'],
+    ['pod', 'backup-29012345-x2k4p', 'backup'],
+    ['exported_pod', 'orders-pgsql-x2k4p', 'orders-pgsql'],
+    ['pod', 'redis-0', 'redis-0'],
+    ['pod', 'kube-proxy', 'kube-proxy'],
+    ['job_name', 'backup-29012345', 'backup'],
+    ['persistentvolume', 'pvc-6f1c2b9e-52d7-4c1a-9f0e-3b8a7d4e5c21', 'pvc'],
+    ['instance', '10.0.1.9:9100', '10.0.1.9'],
+    ['instance', 'https://shop.example:8443/health?full=1', 'shop.example'],
+  ])('reads the %s %s as %s', (label, value, spoken) => {
+    expect(speechFor({ alertname: 'Down', [label]: value }, { message: `Check ${value}.` })).toBe(
+      `Alert: Down on ${spoken}. Check ${spoken}.`,
+    );
+  });
+
+  it('names an object, and no exporter, port or URL, for each published rule', () => {
+    const texts = RULE_SET_ALERTS.map(({ labels, annotations }) => speechFor(labels, annotations));
+    const isUnclear = (text: string): boolean =>
+      !text.includes(' on ') || EXPORTER_TEXT.test(text) || /:\d|\//.test(text);
+    expect(texts.filter(isUnclear)).toEqual([]);
   });
 
   it('describes the most severe alert, and names the other people who were paged', () => {
@@ -61,7 +109,7 @@ describe('the text of a call', () => {
 
   it('asks for no key in a resolution, or if the request has no answer URL', () => {
     expect(callOf({ alerts: [aFlushedAlert('resolved')] })).toMatchObject({
-      Speech: 'Resolved: Down. a: it is down.',
+      Speech: 'Resolved: Down on a.',
       AnswerURL: '',
     });
     expect(callOf({ alerts: [firing('Down')] }, 300, false)).toMatchObject({

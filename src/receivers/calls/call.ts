@@ -1,19 +1,14 @@
-import type { Alert } from '../../alerts/alert.ts';
-import type { AnswerLinks, OutgoingCall } from '../../muting/acknowledgements/answer-links.ts';
+import { type Alert, firingSinceOf } from '../../alerts/alert.ts';
+import { severityOf } from '../../alerts/severity.ts';
+import type { AnswerLinks, CallKind } from '../../muting/acknowledgements/answer-links.ts';
 import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
 import { type Announcement, isAnnouncement } from '../announcement.ts';
 import { isTestNotification } from '../receiver-test.ts';
 import { isShiftNotice } from '../shift-notice.ts';
 import { rankOf } from '../texts/worst-first.ts';
 import { PHRASES, type Phrases, type SpokenLanguage } from './phrases.ts';
-import {
-  describeAlert,
-  type Script,
-  shortName,
-  speechOf,
-  spokenAuthor,
-  spokenName,
-} from './speech.ts';
+import { type Script, shortName, speechOf, spokenAuthor } from './speech.ts';
+import { spokenSummary, spokenTitle } from './spoken-alert.ts';
 import { twimlOf } from './twiml.ts';
 
 /** In characters. Even if each one is escaped, the TwiML stays within Twilio's limit of 4,000. */
@@ -39,7 +34,9 @@ interface CallOptions {
 
 interface CallContent extends Script {
   /** Absent if a key press would have no effect. */
-  readonly question?: Pick<OutgoingCall, 'groupKeys' | 'alerts'> & { readonly prompt: string };
+  readonly kind?: CallKind;
+  /** The alerts that a key press acknowledges. */
+  readonly alerts?: readonly Alert[];
 }
 
 export function callDataOf(
@@ -48,17 +45,12 @@ export function callDataOf(
   deps: CallDeps,
 ): CallData {
   const { language, links } = deps;
-  const { nowMs } = notification;
-  const { question, ...script } = contentOf(notification, deps);
-  const url =
-    question !== undefined && acceptsKeyPress
-      ? links.urlOf({
-          recipient: shortName(recipientOf(notification)),
-          ...question,
-          nowMs,
-        })
-      : undefined;
-  const prompt = (url && question?.prompt) ?? '';
+  const { nowMs, digest = [notification] } = notification;
+  const { kind, alerts = [], ...script } = contentOf(notification, deps);
+  const groupKeys = kind === 'test' ? [] : digest.map(({ groupKey }) => groupKey);
+  const call = { recipient: shortName(recipientOf(notification)), groupKeys, alerts, nowMs };
+  const url = kind && acceptsKeyPress ? links.urlOf(call) : undefined;
+  const prompt = kind && url !== undefined ? PHRASES[language].prompt[kind] : '';
   const limit = Math.min(maxLength, MAX_SPEECH_LENGTH);
   const speech = speechOf(script, prompt, limit, PHRASES[language]);
   return {
@@ -70,33 +62,29 @@ export function callDataOf(
 
 function contentOf(notification: Notification, { language, links }: CallDeps): CallContent {
   const phrases = PHRASES[language];
-  const groupKeys = (notification.digest ?? [notification]).map(({ groupKey }) => groupKey);
-  const confirmation = { prompt: phrases.pressToConfirm, groupKeys, alerts: [] };
   if (isShiftNotice(notification)) {
     const { title, isCheck } = notification.notice;
-    return { heading: title, ...(isCheck && { question: confirmation }) };
+    return { heading: title, ...(isCheck && { kind: 'check' }) };
   }
   if (isAnnouncement(notification)) return handoverOf(notification, phrases);
-  if (isTestNotification(notification))
-    return { heading: phrases.test, question: { ...confirmation, groupKeys: [] } };
+  if (isTestNotification(notification)) return { heading: phrases.test, kind: 'test' };
   const firing = notification.alerts.filter(({ status }) => status === 'firing');
-  if (firing.length === 0) return describeAlert(worstOf(notification.alerts), false, phrases);
+  if (firing.length === 0)
+    return { heading: phrases.resolution(spokenTitle(worstOf(notification.alerts), phrases)) };
   // A notification also lists the group's acknowledged alerts, which are not the reason for the call.
   const open = firing.filter(({ alert }) => !links.isAcknowledged(alert));
   const announced = open.length > 0 ? open : firing;
   const worst = worstOf(announced);
   const unanswered = open.length > 0 ? unansweredPeople(notification, worst) : [];
   return {
-    ...describeAlert(worst, true, phrases),
+    heading: phrases.firing(severityOf(worst.labels), spokenTitle(worst, phrases)),
+    detail: spokenSummary(worst),
     facts: [
       announced.length > 1 ? phrases.moreFiring(announced.length - 1) : '',
       unanswered.length > 0 ? phrases.unanswered(unanswered) : '',
     ],
-    question: {
-      prompt: phrases.pressToAcknowledge,
-      groupKeys,
-      alerts: announced.map(({ alert }) => alert),
-    },
+    kind: 'page',
+    alerts: announced.map(({ alert }) => alert),
   };
 }
 
@@ -108,13 +96,16 @@ function handoverOf(announcement: Announcement, phrases: Phrases): Script {
   const owner = acknowledgements.find((each) => each.alerts.some(({ alert }) => alert === worst));
   const schedule = event.kind === 'handover' ? event.schedule : receiver;
   return {
-    heading: phrases.handover(schedule, spokenName(worst, phrases), spokenAuthor(owner?.by ?? '')),
+    heading: phrases.handover(schedule, spokenTitle(worst, phrases), spokenAuthor(owner?.by ?? '')),
     facts: alerts.length > 1 ? [phrases.moreFiring(alerts.length - 1)] : [],
   };
 }
 
+/** Among equally severe alerts the newest, which no earlier call has described. */
 function worstOf(alerts: readonly FlushedAlert[]): Alert {
-  return alerts.reduce((a, b) => (rankOf(b) < rankOf(a) ? b : a)).alert;
+  const compare = (a: FlushedAlert, b: FlushedAlert): number =>
+    rankOf(a) - rankOf(b) || firingSinceOf(b.alert) - firingSinceOf(a.alert);
+  return alerts.reduce((worst, each) => (compare(each, worst) < 0 ? each : worst)).alert;
 }
 
 /** People who share a phone can be in one digest, which then names none of them. */

@@ -21,6 +21,8 @@ const alertsAre = (count: number): string => (count === 1 ? 'alert is' : 'alerts
 const EN = {
   fullStop: '.',
   unnamed: 'unnamed',
+  title: (name: string, object: string, namespace: string): string =>
+    name + (object && ` on ${object}`) + (namespace && ` in namespace ${namespace}`),
   firing: (severity: Severity, name: string): string => `${EN_SEVERITIES[severity]}: ${name}.`,
   resolution: (name: string): string => `Resolved: ${name}.`,
   moreFiring: (count: number): string => `${count} more ${alertsAre(count)} firing.`,
@@ -29,22 +31,26 @@ const EN = {
   handover: (schedule: string, name: string, by: string): string =>
     `You are now on call for ${schedule}. ${name} is still firing, acknowledged by ${by}.`,
   test: 'This is a test call from your alerting system.',
-  pressToAcknowledge: 'Press 1 to acknowledge.',
-  pressToConfirm: 'Press 1 to confirm.',
+  prompt: {
+    page: 'Press 1 to acknowledge.',
+    check: 'Press 1 to confirm.',
+    test: 'Press 1 to confirm.',
+  },
+  failure: {
+    page: 'Not acknowledged. Escalation continues.',
+    check: 'Your shift could not be confirmed. Please tell your team.',
+    test: 'The test was not confirmed.',
+  },
   noKey: 'No key press was received. Goodbye.',
   wrongKey: 'Wrong key.',
-  testFailed: 'The test was not confirmed.',
   acknowledged: (count: number): string =>
     `Acknowledged ${count} ${count === 1 ? 'alert' : 'alerts'}.`,
   alreadyAcknowledged: (by: string): string => `Already acknowledged by ${by}.`,
   resolved: 'The alerts have resolved.',
-  newer: (count: number): string => `${count} newer ${alertsAre(count)} not acknowledged.`,
   others: (count: number): string => `${count} other ${alertsAre(count)} not acknowledged.`,
   confirmed: 'Your shift is confirmed.',
-  notConfirmed: 'Your shift could not be confirmed. Please tell your team.',
   shiftChanged: 'This shift has changed or ended. There is nothing to confirm.',
   testSucceeded: 'The test succeeded.',
-  notAcknowledged: 'Not acknowledged. Escalation continues.',
 };
 
 export type Phrases = Readonly<typeof EN>;
@@ -52,6 +58,8 @@ export type Phrases = Readonly<typeof EN>;
 const ZH: Phrases = {
   fullStop: '。',
   unnamed: '未命名',
+  title: (name, object, namespace) =>
+    name + (object && `，涉及 ${object}`) + (namespace && `，命名空间 ${namespace}`),
   firing: (severity, name) => `${ZH_SEVERITIES[severity]}：${name}。`,
   resolution: (name) => `告警已恢复：${name}。`,
   moreFiring: (count) => `另有 ${count} 条告警正在触发。`,
@@ -59,21 +67,21 @@ const ZH: Phrases = {
   handover: (schedule, name, by) =>
     `现在由你负责 ${schedule} 的值班。${name} 仍在触发，已由 ${by} 确认。`,
   test: '这是告警系统的测试电话。',
-  pressToAcknowledge: '确认请按 1。',
-  pressToConfirm: '确认请按 1。',
+  prompt: { page: '确认请按 1。', check: '确认请按 1。', test: '确认请按 1。' },
+  failure: {
+    page: '确认失败，告警将继续升级。',
+    check: '班次确认失败，请告知你的团队。',
+    test: '测试未确认。',
+  },
   noKey: '未收到按键，再见。',
   wrongKey: '按键有误。',
-  testFailed: '测试未确认。',
   acknowledged: (count) => `已确认 ${count} 条告警。`,
   alreadyAcknowledged: (by) => `已由 ${by} 确认。`,
   resolved: '告警已恢复。',
-  newer: (count) => `还有 ${count} 条新告警未确认。`,
   others: (count) => `还有 ${count} 条其他告警未确认。`,
   confirmed: '班次已确认。',
-  notConfirmed: '班次确认失败，请告知你的团队。',
   shiftChanged: '该班次已变更或结束，无需确认。',
   testSucceeded: '测试成功。',
-  notAcknowledged: '确认失败，告警将继续升级。',
 };
 
 export const PHRASES: Readonly<Record<SpokenLanguage, Phrases>> = { en: EN, zh: ZH };

@@ -1,16 +1,10 @@
-import type { Alert } from '../../alerts/alert.ts';
-import { severityOf } from '../../alerts/severity.ts';
-import { headlineOf } from '../../labels/alert-subject.ts';
-import { Pairs } from '../../labels/pairs.ts';
 import { truncateRunes } from '../payload/truncate.ts';
 import type { Phrases } from './phrases.ts';
 
 /** In characters. */
 const NAME_LENGTH = 64;
-const URLS = /https?:\/\/[!-~]+/g;
 /** Speech engines read markup characters aloud. */
 const SEPARATORS = /[\s\p{Cc}\ufffe\uffff_*`]+/gu;
-const WORD_BOUNDARIES = /(?<=[a-z])(?=[A-Z])|(?<=[A-Z\d])(?=[A-Z][a-z]{2})/g;
 const SENTENCE_END = /[.!?。！？]$/;
 
 /** Follows the author of an acknowledgement by key press, who is only known by their phone. */
@@ -30,19 +24,6 @@ export function shortName(name: string): string {
 
 export function spokenAuthor(by: string): string {
   return shortName(by.replace(CALL_AUTHOR_SUFFIX, ''));
-}
-
-/** `KubeAPIDown` becomes `Kube API Down`. */
-export function spokenName({ labels }: Alert, phrases: Phrases): string {
-  return shortName(labels.get('alertname')).replace(WORD_BOUNDARIES, ' ') || phrases.unnamed;
-}
-
-export function describeAlert(alert: Alert, isFiring: boolean, phrases: Phrases): Script {
-  const name = spokenName(alert, phrases);
-  return {
-    heading: isFiring ? phrases.firing(severityOf(alert.labels), name) : phrases.resolution(name),
-    detail: headlineOf(alert, Pairs.empty).replace(URLS, ''),
-  };
 }
 
 /** At most `maxLength` characters, which always end with the whole prompt. */

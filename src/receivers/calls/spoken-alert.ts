@@ -1,0 +1,51 @@
+import type { Alert } from '../../alerts/alert.ts';
+import { subjectOf } from '../../labels/alert-subject.ts';
+import type { Pairs } from '../../labels/pairs.ts';
+import { EXPORTED_PREFIX } from '../../labels/reporter-labels.ts';
+import { truncateRunes } from '../payload/truncate.ts';
+import type { Phrases } from './phrases.ts';
+import { shortName } from './speech.ts';
+
+/** In characters. More than a call can hold, and limits the cost of the patterns. */
+const SEARCHED_LENGTH = 1000;
+const WORD_BOUNDARIES = /(?<=[a-z])(?=[A-Z])|(?<=[A-Z\d])(?=[A-Z][a-z]{2})/g;
+const URL_WITH_HOST = /https?:\/\/(?:[^\s/@]*@)?([\w.-]*)[!-~]*?(?=[.,)]*(?:[^!-~]|$))/g;
+/** A UUID, a container ID or commit, or the two hashes of a Deployment's pod. */
+const IDENTIFIER =
+  /-?\b[\da-f]{8}-[\da-f-]{27}\b|-?\b(?=\d*[a-f])[\da-f]{12,}\b|-[4-9bcdf]{8,10}-[a-z\d]{5}\b/g;
+const PORT = /(?<=^[\w.-]+|\]):\d+$/;
+const EXCESS_DECIMALS = /(\d\.0*[1-9]\d)\d{3,}/g;
+
+/** Removed only from the values of these labels, because they also match ordinary text, such as `-https` or `03:00`. */
+const SUFFIXES: Readonly<Record<string, RegExp>> = {
+  // Kubernetes omits vowels, 0, 1 and 3 from random suffixes. A template hash or a CronJob's time may precede them.
+  pod: /-[\da-f]{5,10}-[a-z\d]{5}$|-[b-df-hj-np-tv-xz24-9]{5}$/,
+  job_name: /-\d{8,}$/,
+  instance: PORT,
+  server: PORT,
+};
+
+/** Such as `Kube Pod Crash Looping on cart in namespace shop`. */
+export function spokenTitle(alert: Alert, phrases: Phrases): string {
+  const { labels } = alert;
+  const name = shortName(labels.get('alertname')).replace(WORD_BOUNDARIES, ' ') || phrases.unnamed;
+  const { objectLabels } = subjectOf(alert);
+  const valueOf = (label = ''): string => shortName(speakable(labels.get(label), labels));
+  const object = valueOf(objectLabels.find((label) => !label.endsWith('namespace')));
+  const namespace = valueOf(objectLabels.find((label) => label.endsWith('namespace')));
+  return phrases.title(name, object, namespace);
+}
+
+/** Prefers the summary, because published rules fill their descriptions with label values. */
+export function spokenSummary(alert: Alert): string {
+  return speakable(alert.annotations.get('summary') || subjectOf(alert).summary, alert.labels);
+}
+
+/** Removes the parts that a speech engine would spell out character by character. */
+function speakable(text: string, labels: Pairs): string {
+  let result = truncateRunes(text, SEARCHED_LENGTH, '');
+  for (const [name, suffix] of Object.entries(SUFFIXES))
+    for (const value of [labels.get(name), labels.get(EXPORTED_PREFIX + name)])
+      if (value !== '') result = result.replaceAll(value, () => value.replace(suffix, ''));
+  return result.replace(URL_WITH_HOST, '$1').replace(IDENTIFIER, '').replace(EXCESS_DECIMALS, '$1');
+}
