@@ -220,7 +220,7 @@ describe('Escalate now', () => {
     await until(10);
     post();
     expect(await until(12)).toEqual(['11 alice/sms firing']);
-    await expect(settle(confirm('b', seen))).rejects.toThrow('nothing to escalate');
+    await expect(settle(confirm('b', seen))).rejects.toThrow('changed after the preview');
   });
 
   it('rejects a preview that a timer, an acknowledgement or a silence has outdated', async () => {

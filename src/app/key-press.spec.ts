@@ -1,6 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
+import type { Caller } from '../api/access/caller.ts';
+import { EscalationsService } from '../api/ext/incident-actions/escalations.service.ts';
+import { PagesService } from '../api/ext/incident-actions/pages.service.ts';
 import { HOUR_MS, MINUTE_MS } from '../base/duration.ts';
+import { stub } from '../base/testing/stub.ts';
 import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
 import { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
 import { AckLinks } from '../muting/acknowledgements/links.ts';
@@ -200,6 +204,23 @@ describe('other calls', () => {
       '已确认 1 条告警。',
       { 'db-1': '小明 (call)' },
     ]);
+  });
+
+  it('says who paged the team, and who escalated', async () => {
+    const lab = await ringing();
+    const { app } = lab.replica('a').parts;
+    const authorize = (): void => undefined;
+    const caller = stub<Caller>({ identity: undefined, address: undefined, checkAlerts: authorize });
+    const page = { schedule: 'ops', id: '1', message: 'Checkout is down', by: 'ada' };
+    await Promise.all([app.get(PagesService).page(page, undefined, caller), lab.cluster.advance(5000)]);
+    expect(await lab.pressOne()).toBe(ONE);
+    const { firing } = lab.replica('a');
+    const escalations = app.get(EscalationsService);
+    const confirmation = { preview: escalations.preview(firing).id, by: 'alice', authorize };
+    await Promise.all([escalations.escalate(firing, confirmation, caller), lab.cluster.advance(5000)]);
+    expect(lab.answer(1).heard).toBe(
+      'Critical alert: Manual Page. Paged by ada. Checkout is down. Escalated to you by alice. Press 1 to acknowledge.',
+    );
   });
 
   it('asks for no key in a handover message', async () => {

@@ -48,10 +48,14 @@ export function pageAlert(
   };
 }
 
+export function isManualPage(alert: Alert): boolean {
+  return storedIdentity(alert).startsWith(NAME);
+}
+
 /** Restarts and reloads route older pages again, which must not move the timers of their groups. */
 export function isNewPage(alert: Alert, nowMs: number): boolean {
   return (
-    storedIdentity(alert).startsWith(NAME) &&
+    isManualPage(alert) &&
     nowMs - alert.startsAtMs < MINUTE_MS &&
     !isResolvedAt(alert, nowMs)
   );

@@ -33,6 +33,7 @@ contact_methods:
 schedules:
   - name: ops
     location: UTC
+    page_labels: { severity: critical }
     rotations: [{ start: '2036-01-07T00:00', every: 1d, members: [alice, bob, 小明] }]
     notices: ${notices}
 receivers:

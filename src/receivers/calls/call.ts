@@ -76,11 +76,13 @@ function contentOf(notification: Notification, { language, links }: CallDeps): C
   const announced = open.length > 0 ? open : firing;
   const worst = worstOf(announced);
   const unanswered = open.length > 0 ? unansweredPeople(notification, worst) : [];
+  const requester = /^requested by (.+)/.exec(notification.routeLabels.get('follow_up'))?.[1];
   return {
     heading: phrases.firing(severityOf(worst.labels), spokenTitle(worst, phrases)),
     detail: spokenSummary(worst),
     facts: [
       announced.length > 1 ? phrases.moreFiring(announced.length - 1) : '',
+      requester === undefined ? '' : phrases.escalatedBy(shortName(requester)),
       unanswered.length > 0 ? phrases.unanswered(unanswered) : '',
     ],
     kind: 'page',

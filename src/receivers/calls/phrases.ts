@@ -28,6 +28,7 @@ const EN = {
   moreFiring: (count: number): string => `${count} more ${alertsAre(count)} firing.`,
   unanswered: (people: readonly string[]): string =>
     `${new Intl.ListFormat('en').format(people)} ${people.length === 1 ? 'was paged and has' : 'were paged and have'} not acknowledged.`,
+  escalatedBy: (by: string): string => `Escalated to you by ${by}.`,
   handover: (schedule: string, name: string, by: string): string =>
     `You are now on call for ${schedule}. ${name} is still firing, acknowledged by ${by}.`,
   test: 'This is a test call from your alerting system.',
@@ -64,6 +65,7 @@ const ZH: Phrases = {
   resolution: (name) => `告警已恢复：${name}。`,
   moreFiring: (count) => `另有 ${count} 条告警正在触发。`,
   unanswered: (people) => `已通知 ${people.join('、')}，但尚未确认。`,
+  escalatedBy: (by) => `${by} 已将告警升级给你。`,
   handover: (schedule, name, by) =>
     `现在由你负责 ${schedule} 的值班。${name} 仍在触发，已由 ${by} 确认。`,
   test: '这是告警系统的测试电话。',

@@ -1,4 +1,5 @@
 import type { Alert } from '../../alerts/alert.ts';
+import { isManualPage } from '../../alerts/sources/manual-page.ts';
 import { subjectOf } from '../../labels/alert-subject.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import { EXPORTED_PREFIX } from '../../labels/reporter-labels.ts';
@@ -38,7 +39,10 @@ export function spokenTitle(alert: Alert, phrases: Phrases): string {
 
 /** Prefers the summary, because published rules fill their descriptions with label values. */
 export function spokenSummary(alert: Alert): string {
-  return speakable(alert.annotations.get('summary') || subjectOf(alert).summary, alert.labels);
+  const { annotations, labels } = alert;
+  const summary = speakable(annotations.get('summary') || subjectOf(alert).summary, labels);
+  // The description of a manual page names its author.
+  return isManualPage(alert) ? `${annotations.get('description')} ${summary}` : summary;
 }
 
 /** Removes the parts that a speech engine would spell out character by character. */

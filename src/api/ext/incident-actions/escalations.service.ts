@@ -63,7 +63,7 @@ export class EscalationsService {
       if (this.wasApplied(alerts, preview)) return;
       throw new CodedError(
         'conflict',
-        plan.steps.length === 0
+        this.#nextSteps(alerts, this.clock.now()).length === 0
           ? 'nothing to escalate: the alerts have resolved, are muted or have no next step'
           : 'not escalated: the alerts or their next step changed after the preview; review it and try again',
       );
