@@ -3,6 +3,8 @@ import { beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { Permissions } from '../access/permissions.ts';
 import { SourceIntake } from '../alerts/sources/source-intake.ts';
 import { Caller, type CallerOptions } from '../api/access/caller.ts';
+import { readForm } from '../api/ack/form.ts';
+import { LinkEscalations } from '../api/ack/link-escalations.ts';
 import { EscalationsController } from '../api/ext/incident-actions/escalations.controller.ts';
 import { PagesController } from '../api/ext/incident-actions/pages.controller.ts';
 import { ApiError } from '../api/http/api-error.ts';
@@ -242,6 +244,21 @@ describe('Escalate now', () => {
       '2 director firing requested by ada',
       '2 lead firing requested by ada',
     ]);
+  });
+
+  it('does not let a link end the acknowledgement of other alerts', async () => {
+    post();
+    post({ alertname: 'Other' });
+    await until(2);
+    await acknowledge();
+    const links = replicas.a.parts.app.get(LinkEscalations);
+    const linked = replicas.a.firing.slice(0, 1);
+    const { id, alerts } = links.preview(linked);
+    const form = readForm(`by=ada&alert=${alerts.join('')}`, (name) => name);
+    expect(await settle(links.submit(id, linked, form, responderOf()))).toEqual({
+      error: 'notEscalated',
+    });
+    expect(await until(3)).toEqual([]);
   });
 
   it('requires the scope of every alert whose acknowledgement ends', async () => {

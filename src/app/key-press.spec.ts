@@ -210,14 +210,24 @@ describe('other calls', () => {
     const lab = await ringing();
     const { app } = lab.replica('a').parts;
     const authorize = (): void => undefined;
-    const caller = stub<Caller>({ identity: undefined, address: undefined, checkAlerts: authorize });
+    const caller = stub<Caller>({
+      identity: undefined,
+      address: undefined,
+      checkAlerts: authorize,
+    });
     const page = { schedule: 'ops', id: '1', message: 'Checkout is down', by: 'ada' };
-    await Promise.all([app.get(PagesService).page(page, undefined, caller), lab.cluster.advance(5000)]);
+    await Promise.all([
+      app.get(PagesService).page(page, undefined, caller),
+      lab.cluster.advance(5000),
+    ]);
     expect(await lab.pressOne()).toBe(ONE);
     const { firing } = lab.replica('a');
     const escalations = app.get(EscalationsService);
     const confirmation = { preview: escalations.preview(firing).id, by: 'alice', authorize };
-    await Promise.all([escalations.escalate(firing, confirmation, caller), lab.cluster.advance(5000)]);
+    await Promise.all([
+      escalations.escalate(firing, confirmation, caller),
+      lab.cluster.advance(5000),
+    ]);
     expect(lab.answer(1).heard).toBe(
       'Critical alert: Manual Page. Paged by ada. Checkout is down. Escalated to you by alice. Press 1 to acknowledge.',
     );

@@ -54,9 +54,5 @@ export function isManualPage(alert: Alert): boolean {
 
 /** Restarts and reloads route older pages again, which must not move the timers of their groups. */
 export function isNewPage(alert: Alert, nowMs: number): boolean {
-  return (
-    isManualPage(alert) &&
-    nowMs - alert.startsAtMs < MINUTE_MS &&
-    !isResolvedAt(alert, nowMs)
-  );
+  return isManualPage(alert) && nowMs - alert.startsAtMs < MINUTE_MS && !isResolvedAt(alert, nowMs);
 }
