@@ -101,6 +101,13 @@ describe('the text of a call', () => {
     expect(callOf(changes, 100_000).TwiML.length).toBeLessThan(4000);
   });
 
+  it('names who escalated, instead of reporting that they have not acknowledged', () => {
+    const routeLabels = Pairs.of({ follow_up: 'requested by alice' });
+    expect(callOf({ alerts: [firing('Down')], routeLabels, ...paging('alice') }).Speech).toBe(
+      'Critical alert: Down. Escalated to you by alice. Press 1 to acknowledge.',
+    );
+  });
+
   it('keeps the prompt if the names alone are too long', () => {
     const names = ['a', 'b', 'c'].map((letter) => letter.repeat(200));
     const { Speech } = callOf({ alerts: [firing('Down')], ...paging(...names) }, 160);

@@ -75,8 +75,8 @@ function contentOf(notification: Notification, { language, links }: CallDeps): C
   const open = firing.filter(({ alert }) => !links.isAcknowledged(alert));
   const announced = open.length > 0 ? open : firing;
   const worst = worstOf(announced);
-  const unanswered = open.length > 0 ? unansweredPeople(notification, worst) : [];
   const requester = /^requested by (.+)/.exec(notification.routeLabels.get('follow_up'))?.[1];
+  const unanswered = open.length > 0 ? unansweredPeople(notification, worst, requester) : [];
   return {
     heading: phrases.firing(severityOf(worst.labels), spokenTitle(worst, phrases)),
     detail: spokenSummary(worst),
@@ -117,9 +117,15 @@ function recipientOf(notification: Notification): string {
   return others.length === 0 ? person : receiver;
 }
 
-function unansweredPeople(notification: Notification, alert: Alert): readonly string[] {
+function unansweredPeople(
+  notification: Notification,
+  alert: Alert,
+  requester: string | undefined,
+): readonly string[] {
   const { digest = [notification] } = notification;
   const paged = digest[0]?.responders?.paged(alert) ?? [];
-  const others = paged.filter((name) => !digest.some(({ person }) => person === name));
+  const others = paged.filter(
+    (name) => name !== requester && !digest.some(({ person }) => person === name),
+  );
   return others.slice(0, MAX_UNANSWERED_PEOPLE).map(shortName);
 }
