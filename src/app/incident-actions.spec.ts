@@ -3,6 +3,8 @@ import { beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { Permissions } from '../access/permissions.ts';
 import { SourceIntake } from '../alerts/sources/source-intake.ts';
 import { Caller, type CallerOptions } from '../api/access/caller.ts';
+import { readForm } from '../api/ack/form.ts';
+import { LinkEscalations } from '../api/ack/link-escalations.ts';
 import { EscalationsController } from '../api/ext/incident-actions/escalations.controller.ts';
 import { PagesController } from '../api/ext/incident-actions/pages.controller.ts';
 import { ApiError } from '../api/http/api-error.ts';
@@ -189,11 +191,13 @@ describe('Escalate now', () => {
     const seen = await preview('a');
     await settle(confirm('a', seen));
     await until(3);
+    expect((await preview('c')).requested.map(recipientName)).toEqual(['bob (call)']);
     await acknowledge(2 * MINUTE_MS);
     await settle(confirm('a', seen));
     expect(await until(6)).toEqual(['5 alice/sms firing']);
     await settle(confirm('b', seen));
     expect(await until(7)).toEqual([]);
+    expect((await preview('c')).requested).toEqual([]);
     await escalate('b');
     expect(await until(8)).toEqual(['7 bob/call firing requested by ada']);
   });
@@ -218,7 +222,7 @@ describe('Escalate now', () => {
     await until(10);
     post();
     expect(await until(12)).toEqual(['11 alice/sms firing']);
-    await expect(settle(confirm('b', seen))).rejects.toThrow('nothing to escalate');
+    await expect(settle(confirm('b', seen))).rejects.toThrow('changed after the preview');
   });
 
   it('rejects a preview that a timer, an acknowledgement or a silence has outdated', async () => {
@@ -240,6 +244,21 @@ describe('Escalate now', () => {
       '2 director firing requested by ada',
       '2 lead firing requested by ada',
     ]);
+  });
+
+  it('does not let a link end the acknowledgement of other alerts', async () => {
+    post();
+    post({ alertname: 'Other' });
+    await until(2);
+    await acknowledge();
+    const links = replicas.a.parts.app.get(LinkEscalations);
+    const linked = replicas.a.firing.slice(0, 1);
+    const { id, alerts } = links.preview(linked);
+    const form = readForm(`by=ada&alert=${alerts.join('')}`, (name) => name);
+    expect(await settle(links.submit(id, linked, form, responderOf()))).toEqual({
+      error: 'notEscalated',
+    });
+    expect(await until(3)).toEqual([]);
   });
 
   it('requires the scope of every alert whose acknowledgement ends', async () => {
