@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { scheduleChecks, withChecks } from '../api/ext/schedules/check-views.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../base/duration.ts';
 import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
 import { linkedGroup } from '../muting/acknowledgements/links.ts';
@@ -204,6 +205,38 @@ describe('a check', () => {
     expect(checksOf(engine.app)).toMatchObject([{ status: 'confirmed' }]);
     engine = await engine.crash(2 * DAY_MS);
     expect(checksOf(engine.app)).toEqual([]);
+  });
+
+  it('stays confirmed when its member covers the preceding shift, unlike a reminder, which is corrected', async () => {
+    const engine = await Engine.start(filesOf([REMINDER, CHECK]), MONDAY);
+    await engine.until('07:51:00');
+    await engine.settle(confirm(engine.app));
+    await engine.override('ops', 'bob', 9 * MINUTE_MS);
+    await engine.until('08:05:00');
+    expect(engine.notified).toEqual([
+      '07:48:05 bob/email OnCallShift',
+      '07:50:00 bob/call OnCallShift',
+      '07:51:05 bob/email OnCallShift',
+    ]);
+    const cover = { member: 'bob', startsAt: '2026-03-23T07:51:00.000Z' };
+    const confirmed = [{ ...cover, check: { status: 'confirmed' } }];
+    const checks = checksOf(engine.app);
+    expect(scheduleChecks(checks).checks).toMatchObject(confirmed);
+    expect(withChecks([{ ...cover, endsAt: '2026-03-23T08:00:00.000Z' }], checks)).toMatchObject(
+      confirmed,
+    );
+  });
+
+  it('is repeated before the rest of a shift whose start another member covers', async () => {
+    const engine = await Engine.start(filesOf([CHECK]), MONDAY);
+    await engine.until('07:51:00');
+    await engine.settle(confirm(engine.app));
+    await engine.override('ops', 'alice', 39 * MINUTE_MS);
+    await engine.until('08:21:00');
+    expect(engine.notified).toEqual([
+      '07:50:00 bob/call OnCallShift',
+      '08:20:00 bob/call OnCallShift',
+    ]);
   });
 
   it('moves to the other member after a swap, and its old link becomes obsolete', async () => {

@@ -18,13 +18,20 @@ export interface NoticeState {
   readonly nowMs: number;
 }
 
+/**
+ * A check tests the phone, so it stays valid if its shift starts earlier. Other notices state the start, so they are
+ * sent again. A shift that started before the lookback has no start to compare.
+ */
 export function recordOf(
-  { member, startsAtMs }: MemberShift,
-  { records, nowMs }: NoticeState,
+  shift: MemberShift,
+  { config, records, nowMs }: NoticeState,
 ): NoticeRecord | undefined {
-  const own = records.filter((record) => record.member === member);
-  if (startsAtMs > -Infinity) return own.find((record) => record.startsAtMs === startsAtMs);
-  return latest(own.filter((record) => contains(record, nowMs)));
+  const own = records.filter(
+    ({ member, startsAtMs }) => member === shift.member && contains(shift, startsAtMs),
+  );
+  if (config.confirm !== undefined) return latest(own);
+  if (shift.startsAtMs === -Infinity) return latest(own.filter((each) => contains(each, nowMs)));
+  return own.find(({ startsAtMs }) => startsAtMs === shift.startsAtMs);
 }
 
 /** The records of the shifts for which the notice is due, but not recorded yet. */

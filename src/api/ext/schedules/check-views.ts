@@ -1,14 +1,14 @@
 import { toTimestamp } from '../../../base/time-format.ts';
 import type { ScheduleView, ShiftCheckView, ShiftView } from '../../../contract/schedules.ts';
 import type { ShiftCheck } from '../../../routing/notices/shift-notices.ts';
-import { contains } from '../../../routing/on-call/rotation.ts';
+import { contains, type Period } from '../../../routing/on-call/rotation.ts';
 
 const URGENCY = { overdue: 2, pending: 1, confirmed: 0 } as const;
 
 export function scheduleChecks(all: readonly ShiftCheck[]): Pick<ScheduleView, 'checks'> {
   const checks = onePerShift(all).map((check) => ({
     member: check.record.member,
-    startsAt: toTimestamp(check.record.startsAtMs),
+    startsAt: toTimestamp(periodOf(check).startsAtMs),
     check: checkView(check),
   }));
   return checks.length === 0 ? {} : { checks };
@@ -22,12 +22,17 @@ export function withChecks(
   const checks = onePerShift(all);
   return views.map((view) => {
     const check = checks.find(
-      ({ record: { member, startsAtMs }, shift: { endsAtMs } }) =>
-        member === (view.member ?? view.unreachable) &&
-        contains({ startsAtMs, endsAtMs }, Date.parse(view.startsAt)),
+      (each) =>
+        each.shift.member === (view.member ?? view.unreachable) &&
+        contains(periodOf(each), Date.parse(view.startsAt)),
     );
     return check === undefined ? view : { ...view, check: checkView(check) };
   });
+}
+
+/** Only the record has the start of a shift that started before the lookback. */
+function periodOf({ shift, record }: ShiftCheck): Period {
+  return shift.startsAtMs > -Infinity ? shift : { ...shift, startsAtMs: record.startsAtMs };
 }
 
 function onePerShift(checks: readonly ShiftCheck[]): readonly ShiftCheck[] {
