@@ -1,8 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
+import type { Caller } from '../api/access/caller.ts';
+import { CheckConfirmations } from '../api/ack/check-confirmations.ts';
+import type { Audit } from '../api/audit/audit.ts';
 import { scheduleChecks, withChecks } from '../api/ext/schedules/check-views.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../base/duration.ts';
+import { Logger } from '../base/logger.ts';
+import { stub } from '../base/testing/stub.ts';
 import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
-import { linkedGroup } from '../muting/acknowledgements/links.ts';
+import { AckLinks, linkedGroup } from '../muting/acknowledgements/links.ts';
 import type { Notifier } from '../notify/notifier.ts';
 import { SENT } from '../notify/testing/pipeline-lab.ts';
 import { isShiftNotice } from '../receivers/shift-notice.ts';
@@ -237,6 +242,28 @@ describe('a check', () => {
       '07:50:00 bob/call OnCallShift',
       '08:20:00 bob/call OnCallShift',
     ]);
+  });
+
+  it('audits only the first of simultaneous confirmations', async () => {
+    const engine = await Engine.start(filesOf([CHECK]), MONDAY);
+    await engine.until('07:51:00');
+    const { app, clock } = engine;
+    const authors: unknown[] = [];
+    const confirmations = new CheckConfirmations(
+      app.get(ShiftNotices),
+      app.get(AckLinks),
+      stub<Audit>({ record: async (_caller, { claimedUser }) => void authors.push(claimedUser) }),
+      clock,
+      app.get(Logger),
+    );
+    const results = checksOf(app).flatMap((check) =>
+      ['bob', 'carol'].map((name) =>
+        confirmations.confirm(check, 'link', stub<Caller>({ author: () => name })),
+      ),
+    );
+    expect(await engine.settle(Promise.all(results))).toEqual([true, true]);
+    expect(authors).toEqual(['bob']);
+    expect(checksOf(app)).toMatchObject([{ record: { confirmation: { by: 'bob' } } }]);
   });
 
   it('moves to the other member after a swap, and its old link becomes obsolete', async () => {

@@ -28,11 +28,11 @@ export class CheckConfirmations {
 
   /** Resolves to false if the write fails. Only the member received the link, so they are the default author. */
   async confirm(check: ShiftCheck, via: Confirmation['via'], caller: Caller): Promise<boolean> {
-    const { schedule, member, startsAtMs, confirmation } = check.record;
-    if (confirmation !== undefined) return true;
+    const { schedule, member, startsAtMs } = check.record;
     const by = caller.author(member);
     try {
-      await this.notices.confirm(check, { by, via });
+      const isFirst = await this.notices.confirm(check, { by, via });
+      if (!isFirst) return true;
     } catch (error) {
       this.logger.error('failed to save shift confirmation', {
         schedule,

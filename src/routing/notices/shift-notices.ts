@@ -38,6 +38,8 @@ interface CachedShifts extends Period {
 export class ShiftNotices {
   readonly #records: RecordCollection<NoticeRecord>;
   readonly #shifts = new WeakMap<Schedule, CachedShifts>();
+  /** Confirmations run one at a time, so that each sees the result of the previous one. */
+  #lastWrite: Promise<unknown> = Promise.resolve();
 
   constructor(
     records: Records,
@@ -90,10 +92,16 @@ export class ShiftNotices {
     return (schedule && this.checks(schedule).find((each) => each.record === record)) ?? 'obsolete';
   }
 
-  /** Resolves once the confirmation is on disk. @throws if the write fails */
-  async confirm({ record }: ShiftCheck, author: Omit<Confirmation, 'atMs'>): Promise<void> {
-    const atMs = Math.floor(this.clock.now());
-    await this.#records.save([{ ...record, confirmation: { ...author, atMs } }], atMs);
+  /** Resolves once the confirmation is on disk, or to false if the check already has one. @throws if the write fails */
+  confirm({ record }: ShiftCheck, author: Omit<Confirmation, 'atMs'>): Promise<boolean> {
+    const result = this.#lastWrite.then(async () => {
+      if (this.#records.get(noticeKey(record))?.confirmation !== undefined) return false;
+      const atMs = Math.floor(this.clock.now());
+      await this.#records.save([{ ...record, confirmation: { ...author, atMs } }], atMs);
+      return true;
+    });
+    this.#lastWrite = result.catch(() => undefined);
+    return result;
   }
 
   #states(schedule: Schedule): readonly NoticeState[] {
