@@ -14,15 +14,17 @@ export const NOTICE_ALERT_NAMES = {
 } as const;
 
 /** The notice itself, or the report that a check is overdue. */
-export type NoticeMessage =
-  | { readonly kind: 'notice'; readonly notice: OpenNotice }
-  | { readonly kind: 'unconfirmed'; readonly notice: OpenNotice; readonly wasSent: boolean };
+export interface NoticeMessage {
+  readonly kind: keyof typeof NOTICE_ALERT_NAMES;
+  readonly notice: OpenNotice;
+}
 
 interface MessageContext {
   readonly receiver: string;
   readonly language: Language;
-  readonly externalUrl: string;
-  readonly linkOf: (groupKey: string) => string | undefined;
+  readonly scheduleUrl: string;
+  readonly confirmUrl: string;
+  readonly wasNoticeSent: boolean;
   readonly nowMs: number;
 }
 
@@ -33,7 +35,6 @@ export function groupKeyOf({ kind, notice }: NoticeMessage): string {
 export function notificationOf(message: NoticeMessage, context: MessageContext): ShiftNotice {
   const { receiver, nowMs } = context;
   const { schedule, member, notice: name, startsAtMs, dueAtMs } = message.notice.record;
-  const groupKey = groupKeyOf(message);
   const notice = contentOf(message, context);
   const alertname = NOTICE_ALERT_NAMES[message.kind];
   const labels = { alertname, schedule, member, notice: name, shift: toTimestamp(startsAtMs) };
@@ -45,12 +46,12 @@ export function notificationOf(message: NoticeMessage, context: MessageContext):
     endsAtMs: message.notice.shift.endsAtMs,
     endsAtDetail: undefined,
     updatedAtMs: dueAtMs,
-    generatorUrl: scheduleUrl(context),
+    generatorUrl: context.scheduleUrl,
     timeout: true,
   };
   return {
     receiver,
-    groupKey,
+    groupKey: groupKeyOf(message),
     groupLabels: Pairs.of(labels),
     // A member's address may be a template of `on_call`.
     routeLabels: Pairs.of({
@@ -66,28 +67,23 @@ export function notificationOf(message: NoticeMessage, context: MessageContext):
 
 function contentOf(message: NoticeMessage, context: MessageContext): NoticeContent {
   const { language, nowMs } = context;
-  const { config, shift, record } = message.notice;
+  const { config, shift, deadlineMs } = message.notice;
   const texts = NOTICE_TEXTS[language];
   const facts = shiftFacts(message.notice, language, nowMs);
-  const link = { text: texts.viewSchedule, url: scheduleUrl(context) };
+  const link = { text: texts.viewSchedule, url: context.scheduleUrl };
   if (message.kind === 'unconfirmed') {
-    const lines = [message.wasSent ? texts.delivered : texts.undelivered, texts.unchanged];
+    const lines = [context.wasNoticeSent ? texts.delivered : texts.undelivered, texts.unchanged];
     return { isCheck: false, title: texts.unconfirmed(facts), lines, link };
   }
   if (config.confirm === undefined) {
     const lines = shift.previous === undefined ? [] : [texts.previous(shift.previous)];
     return { isCheck: false, title: texts.shift(facts), lines, link };
   }
-  const deadlineMs = record.dueAtMs + config.confirm.withinMs;
   const deadline = texts.deadline(formatTime(deadlineMs, message.notice, language));
   return {
     isCheck: true,
     title: texts.check(texts.shift(facts)),
     lines: deadlineMs > nowMs ? [deadline] : [],
-    link: { text: texts.confirm, url: context.linkOf(groupKeyOf(message)) ?? '' },
+    link: { text: texts.confirm, url: context.confirmUrl },
   };
-}
-
-function scheduleUrl({ externalUrl }: MessageContext): string {
-  return `${externalUrl}/#/on-call`;
 }

@@ -13,7 +13,6 @@ import { isRetryable } from '../../notify/retry-rules.ts';
 import type { IntegrationConfig } from '../../receivers/schema.ts';
 import { INTERVAL_MS, MAX_MESSAGES_PER_INTERVAL } from '../announcements/announcement-sender.ts';
 import { Overrides } from '../on-call/overrides.ts';
-import type { Schedule } from '../on-call/schedule.ts';
 import { groupKeyOf, type NoticeMessage, notificationOf } from './messages.ts';
 import { NoticeSender } from './notice-sender.ts';
 import { NoticesMetrics } from './notices.metrics.ts';
@@ -22,8 +21,8 @@ import { ShiftNotices } from './shift-notices.ts';
 import type { Language } from './texts.ts';
 
 const RETRY_INTERVAL_MS = MINUTE_MS;
-const NOTICE_TTL_MS = HOUR_MS;
-const UNCONFIRMED_TTL_MS = DAY_MS;
+/** How long a message is retried after it became due. */
+const TTL_MS = { notice: HOUR_MS, unconfirmed: DAY_MS } as const;
 /** Each attempt without a response may have rung a phone. */
 const MAX_UNKNOWN_OUTCOMES = 2;
 
@@ -35,8 +34,7 @@ interface Loaded {
 }
 
 /** A message to one integration. */
-interface Delivery {
-  readonly message: NoticeMessage;
+interface Delivery extends NoticeMessage {
   readonly receiver: string;
   readonly integration: IntegrationConfig;
 }
@@ -55,8 +53,7 @@ export class NoticeDispatcher implements Reloadable<Loaded> {
   #language: Language = 'en';
   /** By group key and integration. */
   #attempts = new Map<string, Attempts>();
-  #hasPendingChecks = false;
-  /** Minutes since the epoch. Undefined if the schedules have changed since the last evaluation. */
+  /** The minute since the epoch that needs no further evaluation. Undefined after a change, or while a message is unsent. */
   #evaluatedMinute: number | undefined;
 
   constructor(
@@ -89,17 +86,18 @@ export class NoticeDispatcher implements Reloadable<Loaded> {
 
   async #dispatch(): Promise<void> {
     const minute = Math.floor(this.clock.now() / MINUTE_MS);
-    const isUpToDate =
-      minute === this.#evaluatedMinute && this.#attempts.size === 0 && !this.#hasPendingChecks;
-    if (isUpToDate || !this.connection.isReady || this.notices.schedules.length === 0) return;
+    if (minute === this.#evaluatedMinute || !this.connection.isReady) return;
+    if (this.notices.schedules.length === 0) return;
     this.#evaluatedMinute = minute;
-    const deliveries = await this.slices.run(this.#unsent());
+    const unsent = await this.slices.run(this.#unsent());
     // A reload or an override may have changed the shifts meanwhile.
     if (this.#evaluatedMinute !== minute) return;
+    if (unsent.length > 0) this.#evaluatedMinute = undefined;
+    const deliveries = unsent.filter((each) => dueAtMs(each) <= this.clock.now());
     const nowMs = this.clock.monotonic();
     const first = { nextAtMs: nowMs + this.sender.peerWaitMs, unknownOutcomes: 0 };
     const pending = deliveries.map((delivery) => {
-      const key = `${groupKeyOf(delivery.message)} ${integrationName(delivery)}`;
+      const key = `${groupKeyOf(delivery)} ${integrationName(delivery)}`;
       return { key, delivery, attempts: this.#attempts.get(key) ?? { ...first } };
     });
     this.#attempts = new Map(pending.map(({ key, attempts }) => [key, attempts]));
@@ -111,56 +109,48 @@ export class NoticeDispatcher implements Reloadable<Loaded> {
     await Promise.all(due.map(({ delivery, attempts }) => this.#attempt(delivery, attempts)));
   }
 
+  /** Includes the reports of pending checks, which are not due yet. */
   *#unsent(): Steps<readonly Delivery[]> {
-    const deliveries: Delivery[] = [];
-    this.#hasPendingChecks = false;
+    const messages: NoticeMessage[] = [];
     for (const schedule of this.notices.schedules) {
       this.notices.recordDue(schedule);
-      for (const message of this.#messages(schedule)) deliveries.push(...this.#deliveries(message));
+      for (const notice of this.notices.open(schedule))
+        if (notice.record.confirmation === undefined)
+          messages.push({ kind: 'notice', notice }, { kind: 'unconfirmed', notice });
       yield;
     }
-    return deliveries.filter((each) => !this.#wasSent(each));
+    return messages
+      .filter((each) => this.clock.now() < dueAtMs(each) + TTL_MS[each.kind])
+      .flatMap((each) => this.#deliveries(each))
+      .filter((each) => !this.#wasSent(each));
   }
 
-  *#messages(schedule: Schedule): Generator<NoticeMessage> {
-    const nowMs = this.clock.now();
-    for (const notice of this.notices.open(schedule)) {
-      const { dueAtMs, confirmation } = notice.record;
-      if (confirmation === undefined && nowMs < dueAtMs + NOTICE_TTL_MS)
-        yield { kind: 'notice', notice };
-    }
-    for (const notice of this.notices.checks(schedule)) {
-      this.#hasPendingChecks ||= notice.status === 'pending';
-      if (notice.status !== 'overdue' || nowMs >= notice.deadlineMs + UNCONFIRMED_TTL_MS) continue;
-      const own = this.#deliveries({ kind: 'notice', notice });
-      yield { kind: 'unconfirmed', notice, wasSent: own.some((each) => this.#wasSent(each)) };
-    }
-  }
-
-  #deliveries(message: NoticeMessage): readonly Delivery[] {
-    const { config, shift } = message.notice;
+  /** Empty for the report of a notice that is not a check. */
+  #deliveries({ kind, notice }: NoticeMessage): readonly Delivery[] {
     const recipient =
-      message.kind === 'notice'
-        ? this.#recipients.of(config, shift.member)
-        : this.#recipients.otherwise(config);
+      kind === 'notice'
+        ? this.#recipients.of(notice.config, notice.shift.member)
+        : this.#recipients.otherwise(notice.config);
     if (recipient === undefined) return [];
     return recipient.integrations
       .filter(acceptsNotices)
-      .map((integration) => ({ message, receiver: recipient.name, integration }));
+      .map((integration) => ({ kind, notice, receiver: recipient.name, integration }));
   }
 
-  #wasSent({ message, integration }: Delivery): boolean {
-    return this.sender.wasSent(groupKeyOf(message), integration);
+  #wasSent(delivery: Delivery): boolean {
+    return this.sender.wasSent(groupKeyOf(delivery), delivery.integration);
   }
 
   async #attempt(delivery: Delivery, attempts: Attempts): Promise<void> {
-    const { message, receiver, integration } = delivery;
-    const { schedule, notice, member, dueAtMs } = message.notice.record;
-    const notification = notificationOf(message, {
+    const { kind, receiver, integration } = delivery;
+    const { schedule, notice, member } = delivery.notice.record;
+    const ofNotice = this.#deliveries({ ...delivery, kind: 'notice' });
+    const notification = notificationOf(delivery, {
       receiver,
       language: this.#language,
-      externalUrl: this.flags.externalUrl.href,
-      linkOf: (groupKey) => this.links.urlOf(groupKey, dueAtMs),
+      scheduleUrl: `${this.flags.externalUrl.href}/#/on-call`,
+      confirmUrl: this.links.urlOf(groupKeyOf(delivery), dueAtMs(delivery)) ?? '',
+      wasNoticeSent: ofNotice.some((each) => this.#wasSent(each)),
       nowMs: this.clock.now(),
     });
     attempts.nextAtMs = Infinity;
@@ -170,13 +160,7 @@ export class NoticeDispatcher implements Reloadable<Loaded> {
       return;
     }
     this.metrics.count(result.kind);
-    const fields = {
-      schedule,
-      notice,
-      member,
-      type: message.kind,
-      integration: integrationName(delivery),
-    };
+    const fields = { schedule, notice, member, type: kind, integration: integrationName(delivery) };
     if (result.kind === 'sent') {
       this.#logger.info('shift notice sent', fields);
       return;
@@ -186,6 +170,10 @@ export class NoticeDispatcher implements Reloadable<Loaded> {
     if (isRetryable(result) && attempts.unknownOutcomes < MAX_UNKNOWN_OUTCOMES)
       attempts.nextAtMs = this.clock.monotonic() + RETRY_INTERVAL_MS;
   }
+}
+
+function dueAtMs({ kind, notice }: NoticeMessage): number {
+  return kind === 'notice' ? notice.record.dueAtMs : notice.deadlineMs;
 }
 
 function integrationName({ receiver, integration: { kind, index } }: Delivery): string {

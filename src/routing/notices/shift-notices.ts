@@ -21,11 +21,12 @@ export interface OpenNotice {
   readonly config: NoticeConfig;
   readonly shift: MemberShift;
   readonly record: NoticeRecord;
+  /** When a check becomes overdue. Infinity for other notices. */
+  readonly deadlineMs: number;
 }
 
 export interface ShiftCheck extends OpenNotice {
   readonly status: 'pending' | 'overdue' | 'confirmed';
-  readonly deadlineMs: number;
 }
 
 interface CachedShifts extends Period {
@@ -67,18 +68,18 @@ export class ShiftNotices {
     return this.#states(schedule).flatMap((state) =>
       state.shifts.flatMap((shift) => {
         const record = recordOf(shift, state);
-        return record === undefined ? [] : { schedule, config: state.config, shift, record };
+        if (record === undefined) return [];
+        const deadlineMs = record.dueAtMs + (state.config.confirm?.withinMs ?? Infinity);
+        return { schedule, config: state.config, shift, record, deadlineMs };
       }),
     );
   }
 
   checks(schedule: Schedule): readonly ShiftCheck[] {
     return this.open(schedule).flatMap((notice): ShiftCheck[] => {
-      const { config, record } = notice;
-      if (config.confirm === undefined) return [];
-      const deadlineMs = record.dueAtMs + config.confirm.withinMs;
-      const unconfirmed = this.clock.now() < deadlineMs ? 'pending' : 'overdue';
-      return [{ ...notice, deadlineMs, status: record.confirmation ? 'confirmed' : unconfirmed }];
+      if (notice.config.confirm === undefined) return [];
+      const unconfirmed = this.clock.now() < notice.deadlineMs ? 'pending' : 'overdue';
+      return [{ ...notice, status: notice.record.confirmation ? 'confirmed' : unconfirmed }];
     });
   }
 

@@ -1,5 +1,5 @@
-import { SECOND_MS } from '../../base/duration.ts';
-import { localTimeOf } from '../../base/zones/local-time.ts';
+import { formatTime as formatLayout } from '../../templates/time/format.ts';
+import { GoTime } from '../../templates/time/go-time.ts';
 import type { OpenNotice } from './shift-notices.ts';
 
 export type Language = 'en' | 'zh';
@@ -14,60 +14,33 @@ interface ShiftFacts {
   readonly until: string | undefined;
 }
 
-interface NoticeTexts {
-  /** `local` holds the local time in its UTC fields. */
-  readonly date: (local: Date) => string;
-  readonly shift: (shift: ShiftFacts) => string;
-  readonly check: (shift: string) => string;
-  readonly unconfirmed: (shift: ShiftFacts) => string;
-  readonly previous: (member: string) => string;
-  readonly deadline: (time: string) => string;
-  readonly delivered: string;
-  readonly undelivered: string;
-  readonly unchanged: string;
-  readonly confirm: string;
-  readonly confirmedBy: (by: string, time: string) => string;
-  readonly overdue: (time: string) => string;
-  readonly obsolete: string;
-  readonly saveFailed: string;
-  readonly viewSchedule: string;
-}
-
-const WEEKDAYS = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
-const MONTHS =
-  'January February March April May June July August September October November December'.split(
-    ' ',
-  );
-
-const EN: NoticeTexts = {
-  date: (local) =>
-    [WEEKDAYS[local.getUTCDay()], local.getUTCDate(), MONTHS[local.getUTCMonth()]].join(' '),
-  shift: ({ member, schedule, from, until }) =>
+const EN = {
+  time: (time: GoTime) => formatLayout(time, 'Monday 2 January 15:04 MST'),
+  shift: ({ member, schedule, from, until }: ShiftFacts) =>
     (from === undefined
       ? `${member} is now on call for ${schedule}`
       : `${member} is on call for ${schedule} from ${from}`) +
     (until === undefined ? '' : ` until ${until}`),
-  check: (shift) => `On-call check: ${shift}`,
-  unconfirmed: ({ member, schedule, from }) =>
+  check: (shift: string) => `On-call check: ${shift}`,
+  unconfirmed: ({ member, schedule, from }: ShiftFacts) =>
     from === undefined
       ? `${member} has not confirmed the current ${schedule} shift`
       : `${member} has not confirmed the ${schedule} shift that starts on ${from}`,
-  previous: (member) => `Handover from ${member}.`,
-  deadline: (time) => `Confirm by ${time}, or your team is notified.`,
+  previous: (member: string) => `Handover from ${member}.`,
+  deadline: (time: string) => `Confirm by ${time}, or your team is notified.`,
   delivered: 'The check was sent.',
   undelivered: 'The check could not be sent.',
   unchanged: 'The schedule is unchanged. Contact the member, or cover the shift.',
   confirm: 'Confirm shift',
-  confirmedBy: (by, time) => `Confirmed by ${by} on ${time}.`,
-  overdue: (time) => `Overdue since ${time}. You can still confirm.`,
+  confirmedBy: (by: string, time: string) => `Confirmed by ${by} on ${time}.`,
+  overdue: (time: string) => `Overdue since ${time}. You can still confirm.`,
   obsolete: 'This shift has changed or ended. There is nothing to confirm.',
   saveFailed: 'Could not save the confirmation. Try again.',
   viewSchedule: 'View schedule',
 };
 
-const ZH: NoticeTexts = {
-  date: (local) =>
-    `${local.getUTCMonth() + 1}月${local.getUTCDate()}日周${'日一二三四五六'.charAt(local.getUTCDay())}`,
+const ZH: typeof EN = {
+  time: (time) => formatLayout(time, `1月2日周${'日一二三四五六'.charAt(time.weekday)} 15:04 MST`),
   shift: ({ member, schedule, from, until }) =>
     (from === undefined
       ? `${member} 现在负责 ${schedule} 值班`
@@ -91,13 +64,11 @@ const ZH: NoticeTexts = {
   viewSchedule: '查看排班',
 };
 
-export const NOTICE_TEXTS: Readonly<Record<Language, NoticeTexts>> = { en: EN, zh: ZH };
+export const NOTICE_TEXTS: Readonly<Record<Language, typeof EN>> = { en: EN, zh: ZH };
 
 /** In the schedule's time zone. Each time has its own abbreviation, because a shift can span a daylight saving change. */
 export function formatTime(atMs: number, { schedule }: OpenNotice, language: Language): string {
-  const local = new Date(localTimeOf(atMs, schedule.zone));
-  const { abbreviation } = schedule.zone.at(Math.floor(atMs / SECOND_MS));
-  return `${NOTICE_TEXTS[language].date(local)} ${local.toISOString().slice(11, 16)} ${abbreviation}`;
+  return NOTICE_TEXTS[language].time(GoTime.ofMillis(atMs, 0, schedule.zone));
 }
 
 export function shiftFacts(notice: OpenNotice, language: Language, nowMs: number): ShiftFacts {
