@@ -8,6 +8,7 @@ import { Logger } from '../base/logger.ts';
 import { stub } from '../base/testing/stub.ts';
 import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
 import { AckLinks, linkedGroup } from '../muting/acknowledgements/links.ts';
+import { RETRY_SCHEDULES } from '../notify/delivery/retry-throttle.ts';
 import type { Notifier } from '../notify/notifier.ts';
 import { SENT } from '../notify/testing/pipeline-lab.ts';
 import { isShiftNotice } from '../receivers/shift-notice.ts';
@@ -307,6 +308,16 @@ describe('a check', () => {
     expect(textsOf(engine)[0]).toContain('The check could not be sent.');
   });
 
+  it('is not sent more than an hour late', async () => {
+    let engine = await Engine.start(filesOf([CHECK]), MONDAY);
+    engine.cut('bob/call');
+    await engine.until('07:51:00');
+    engine = await engine.crash(HOUR_MS);
+    engine.cut('bob/call', false);
+    await engine.until('08:53:00');
+    expect(engine.notified).toEqual(['08:51:05 ops OnCallShiftUnconfirmed']);
+  });
+
   it.each([
     ['loseResponses', 2],
     ['rejectNotifications', 1],
@@ -316,6 +327,41 @@ describe('a check', () => {
     await engine.until('07:59:00');
     const metric = await engine.registry.getSingleMetricAsString('tocsin_shift_notices_total');
     expect(metric).toContain(`{outcome="failed"} ${attempts}`);
+  });
+});
+
+describe('a notice to a failing destination', () => {
+  /** The handover is due a minute after the start. Pages share its destination. */
+  async function start(shouldFail: (alertname: string) => boolean) {
+    const rotation = "start: '2025-12-25T01:01', every: 1w, members: [alice, bob]";
+    const cluster = new TestCluster(TRANSPORTS[0], filesOf([HANDOVER], rotation));
+    const sent: string[] = [];
+    const notifier: Notifier = {
+      destinationOf: () => ({ key: 'chat', readBy: 'people' }),
+      notify: async ({ groupLabels }) => {
+        const name = groupLabels.get('alertname');
+        if (shouldFail(name))
+          return { kind: 'failed', retry: true, reason: 'serverError', message: '503' };
+        sent.push(name);
+        return SENT;
+      },
+    };
+    return { cluster, sent, replica: await cluster.start('a', { notifier }) };
+  }
+
+  it('is sent after enough failures to start the retry throttle', async () => {
+    let attempts = 0;
+    const { cluster, sent } = await start(() => ++attempts <= RETRY_SCHEDULES);
+    await cluster.advance((RETRY_SCHEDULES + 3) * MINUTE_MS);
+    expect(sent).toEqual(['OnCallShift']);
+  });
+
+  it('waits while a page is being retried', async () => {
+    const { cluster, sent, replica } = await start((name) => name === 'A');
+    const { nowMs } = cluster;
+    replica.post({ labels: { alertname: 'A' }, startsAtMs: nowMs, endsAtMs: nowMs + HOUR_MS });
+    await cluster.advance(3 * MINUTE_MS);
+    expect(sent).toEqual([]);
   });
 });
 
@@ -357,6 +403,18 @@ describe.each(TRANSPORTS)('a check on three replicas over %s', (transport) => {
       });
     await cluster.advance(3 * MINUTE_MS);
     expect(calls).toEqual(expected);
+  });
+
+  it('can be confirmed after a failed write', async () => {
+    const { cluster, replicas } = await start();
+    await cluster.advance(3 * MINUTE_MS);
+    const { app, storage } = replicas[0].parts;
+    storage.refuses = () => true;
+    await Promise.all([expect(confirm(app)).rejects.toThrow(), cluster.advance(1000)]);
+    expect(checksOf(app)).toMatchObject([{ status: 'pending' }]);
+    storage.refuses = () => false;
+    await Promise.all([confirm(app), cluster.advance(1000)]);
+    expect(checksOf(app)).toMatchObject([{ status: 'confirmed' }]);
   });
 
   it('stays confirmed when every replica is replaced by one with an empty disk', async () => {
