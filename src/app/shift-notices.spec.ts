@@ -305,7 +305,7 @@ describe('a check', () => {
       '08:41:00 ops OnCallShiftUnconfirmed',
       '08:43:00 bob/call OnCallShift',
     ]);
-    expect(textsOf(engine)[0]).toContain('The check could not be sent.');
+    expect(textsOf(engine)[0]).toContain('could not be sent, or the service did not respond');
   });
 
   it('is not sent more than an hour late', async () => {
