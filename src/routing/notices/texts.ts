@@ -15,25 +15,25 @@ interface ShiftFacts {
 }
 
 const EN = {
-  time: (time: GoTime) => formatLayout(time, 'Monday 2 January 15:04 MST'),
-  shift: ({ member, schedule, from, until }: ShiftFacts) =>
+  time: (time: GoTime): string => formatLayout(time, 'Monday 2 January 15:04 MST'),
+  shift: ({ member, schedule, from, until }: ShiftFacts): string =>
     (from === undefined
       ? `${member} is now on call for ${schedule}`
       : `${member} is on call for ${schedule} from ${from}`) +
     (until === undefined ? '' : ` until ${until}`),
-  check: (shift: string) => `On-call check: ${shift}`,
-  unconfirmed: ({ member, schedule, from }: ShiftFacts) =>
+  check: (shift: string): string => `On-call check: ${shift}`,
+  unconfirmed: ({ member, schedule, from }: ShiftFacts): string =>
     from === undefined
       ? `${member} has not confirmed the current ${schedule} shift`
       : `${member} has not confirmed the ${schedule} shift that starts on ${from}`,
-  previous: (member: string) => `Handover from ${member}.`,
-  deadline: (time: string) => `Confirm by ${time}, or your team is notified.`,
+  previous: (member: string): string => `Handover from ${member}.`,
+  deadline: (time: string): string => `Confirm by ${time}, or your team is notified.`,
   delivered: 'The check was sent.',
   undelivered: 'The check could not be sent, or the service did not respond.',
   unchanged: 'The schedule is unchanged. Contact the member, or cover the shift.',
   confirm: 'Confirm shift',
-  confirmedBy: (by: string, time: string) => `Confirmed by ${by} on ${time}.`,
-  overdue: (time: string) => `Overdue since ${time}. You can still confirm.`,
+  confirmedBy: (by: string, time: string): string => `Confirmed by ${by} on ${time}.`,
+  overdue: (time: string): string => `Overdue since ${time}. You can still confirm.`,
   obsolete: 'This shift has changed or ended. There is nothing to confirm.',
   saveFailed: 'Could not save the confirmation. Try again.',
   viewSchedule: 'View schedule',
