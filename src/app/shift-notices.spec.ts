@@ -6,6 +6,8 @@ import { scheduleChecks, withChecks } from '../api/ext/schedules/check-views.ts'
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../base/duration.ts';
 import { Logger } from '../base/logger.ts';
 import { stub } from '../base/testing/stub.ts';
+import { ClusterConnection } from '../cluster/cluster-connection.ts';
+import type { DatabaseCluster } from '../cluster/database/database-cluster.ts';
 import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
 import { AckLinks, linkedGroup } from '../muting/acknowledgements/links.ts';
 import { RETRY_SCHEDULES } from '../notify/delivery/retry-throttle.ts';
@@ -306,6 +308,18 @@ describe('a check', () => {
       '08:43:00 bob/call OnCallShift',
     ]);
     expect(textsOf(engine)[0]).toContain('could not be sent, or the service did not respond');
+  });
+
+  it('is neither sent nor reported until the replica has read the shared database', async () => {
+    const engine = await Engine.start(filesOf([CHECK]), MONDAY);
+    const state = { readAtMs: -Infinity };
+    Object.assign(engine.app.get(ClusterConnection), {
+      database: stub<DatabaseCluster>({ state }),
+    });
+    await engine.until('07:56:00');
+    state.readAtMs = engine.clock.monotonic();
+    await engine.until('07:58:00');
+    expect(engine.notified).toEqual(['07:56:05 bob/call OnCallShift']);
   });
 
   it('is not sent more than an hour late', async () => {

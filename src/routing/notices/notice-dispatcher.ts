@@ -84,9 +84,15 @@ export class NoticeDispatcher implements Reloadable<Loaded> {
     };
   }
 
+  /** Unlike a page, a notice can wait until this replica knows the overrides, deliveries and confirmations. */
+  get #hasSharedState(): boolean {
+    const { isReady, database } = this.connection;
+    return isReady && database?.state.readAtMs !== -Infinity;
+  }
+
   async #dispatch(): Promise<void> {
     const minute = Math.floor(this.clock.now() / MINUTE_MS);
-    if (minute === this.#evaluatedMinute || !this.connection.isReady) return;
+    if (minute === this.#evaluatedMinute || !this.#hasSharedState) return;
     if (this.notices.schedules.length === 0) return;
     this.#evaluatedMinute = minute;
     const unsent = await this.slices.run(this.#unsent());
