@@ -1,7 +1,16 @@
 import { describe, expect, it } from '@jest/globals';
+import type { Caller } from '../api/access/caller.ts';
+import { CheckConfirmations } from '../api/ack/check-confirmations.ts';
+import type { Audit } from '../api/audit/audit.ts';
+import { scheduleChecks, withChecks } from '../api/ext/schedules/check-views.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../base/duration.ts';
+import { Logger } from '../base/logger.ts';
+import { stub } from '../base/testing/stub.ts';
+import { ClusterConnection } from '../cluster/cluster-connection.ts';
+import type { DatabaseCluster } from '../cluster/database/database-cluster.ts';
 import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
-import { linkedGroup } from '../muting/acknowledgements/links.ts';
+import { AckLinks, linkedGroup } from '../muting/acknowledgements/links.ts';
+import { RETRY_SCHEDULES } from '../notify/delivery/retry-throttle.ts';
 import type { Notifier } from '../notify/notifier.ts';
 import { SENT } from '../notify/testing/pipeline-lab.ts';
 import { isShiftNotice } from '../receivers/shift-notice.ts';
@@ -206,6 +215,60 @@ describe('a check', () => {
     expect(checksOf(engine.app)).toEqual([]);
   });
 
+  it('stays confirmed when its member covers the preceding shift, unlike a reminder, which is corrected', async () => {
+    const engine = await Engine.start(filesOf([REMINDER, CHECK]), MONDAY);
+    await engine.until('07:51:00');
+    await engine.settle(confirm(engine.app));
+    await engine.override('ops', 'bob', 9 * MINUTE_MS);
+    await engine.until('08:05:00');
+    expect(engine.notified).toEqual([
+      '07:48:05 bob/email OnCallShift',
+      '07:50:00 bob/call OnCallShift',
+      '07:51:05 bob/email OnCallShift',
+    ]);
+    const cover = { member: 'bob', startsAt: '2026-03-23T07:51:00.000Z' };
+    const confirmed = [{ ...cover, check: { status: 'confirmed' } }];
+    const checks = checksOf(engine.app);
+    expect(scheduleChecks(checks).checks).toMatchObject(confirmed);
+    expect(withChecks([{ ...cover, endsAt: '2026-03-23T08:00:00.000Z' }], checks)).toMatchObject(
+      confirmed,
+    );
+  });
+
+  it('is repeated before the rest of a shift whose start another member covers', async () => {
+    const engine = await Engine.start(filesOf([CHECK]), MONDAY);
+    await engine.until('07:51:00');
+    await engine.settle(confirm(engine.app));
+    await engine.override('ops', 'alice', 39 * MINUTE_MS);
+    await engine.until('08:21:00');
+    expect(engine.notified).toEqual([
+      '07:50:00 bob/call OnCallShift',
+      '08:20:00 bob/call OnCallShift',
+    ]);
+  });
+
+  it('audits only the first of simultaneous confirmations', async () => {
+    const engine = await Engine.start(filesOf([CHECK]), MONDAY);
+    await engine.until('07:51:00');
+    const { app, clock } = engine;
+    const authors: unknown[] = [];
+    const confirmations = new CheckConfirmations(
+      app.get(ShiftNotices),
+      app.get(AckLinks),
+      stub<Audit>({ record: async (_caller, { claimedUser }) => void authors.push(claimedUser) }),
+      clock,
+      app.get(Logger),
+    );
+    const results = checksOf(app).flatMap((check) =>
+      ['bob', 'carol'].map((name) =>
+        confirmations.confirm(check, 'link', stub<Caller>({ author: () => name })),
+      ),
+    );
+    expect(await engine.settle(Promise.all(results))).toEqual([true, true]);
+    expect(authors).toEqual(['bob']);
+    expect(checksOf(app)).toMatchObject([{ record: { confirmation: { by: 'bob' } } }]);
+  });
+
   it('moves to the other member after a swap, and its old link becomes obsolete', async () => {
     const engine = await Engine.start(filesOf([CHECK]), MONDAY);
     await engine.until('07:51:00');
@@ -244,7 +307,29 @@ describe('a check', () => {
       '08:41:00 ops OnCallShiftUnconfirmed',
       '08:43:00 bob/call OnCallShift',
     ]);
-    expect(textsOf(engine)[0]).toContain('The check could not be sent.');
+    expect(textsOf(engine)[0]).toContain('could not be sent, or the service did not respond');
+  });
+
+  it('is neither sent nor reported until the replica has read the shared database', async () => {
+    const engine = await Engine.start(filesOf([CHECK]), MONDAY);
+    const state = { readAtMs: -Infinity };
+    Object.assign(engine.app.get(ClusterConnection), {
+      database: stub<DatabaseCluster>({ state }),
+    });
+    await engine.until('07:56:00');
+    state.readAtMs = engine.clock.monotonic();
+    await engine.until('07:58:00');
+    expect(engine.notified).toEqual(['07:56:05 bob/call OnCallShift']);
+  });
+
+  it('is not sent more than an hour late', async () => {
+    let engine = await Engine.start(filesOf([CHECK]), MONDAY);
+    engine.cut('bob/call');
+    await engine.until('07:51:00');
+    engine = await engine.crash(HOUR_MS);
+    engine.cut('bob/call', false);
+    await engine.until('08:53:00');
+    expect(engine.notified).toEqual(['08:51:05 ops OnCallShiftUnconfirmed']);
   });
 
   it.each([
@@ -256,6 +341,41 @@ describe('a check', () => {
     await engine.until('07:59:00');
     const metric = await engine.registry.getSingleMetricAsString('tocsin_shift_notices_total');
     expect(metric).toContain(`{outcome="failed"} ${attempts}`);
+  });
+});
+
+describe('a notice to a failing destination', () => {
+  /** The handover is due a minute after the start. Pages share its destination. */
+  async function start(shouldFail: (alertname: string) => boolean) {
+    const rotation = "start: '2025-12-25T01:01', every: 1w, members: [alice, bob]";
+    const cluster = new TestCluster(TRANSPORTS[0], filesOf([HANDOVER], rotation));
+    const sent: string[] = [];
+    const notifier: Notifier = {
+      destinationOf: () => ({ key: 'chat', readBy: 'people' }),
+      notify: async ({ groupLabels }) => {
+        const name = groupLabels.get('alertname');
+        if (shouldFail(name))
+          return { kind: 'failed', retry: true, reason: 'serverError', message: '503' };
+        sent.push(name);
+        return SENT;
+      },
+    };
+    return { cluster, sent, replica: await cluster.start('a', { notifier }) };
+  }
+
+  it('is sent after enough failures to start the retry throttle', async () => {
+    let attempts = 0;
+    const { cluster, sent } = await start(() => ++attempts <= RETRY_SCHEDULES);
+    await cluster.advance((RETRY_SCHEDULES + 3) * MINUTE_MS);
+    expect(sent).toEqual(['OnCallShift']);
+  });
+
+  it('waits while a page is being retried', async () => {
+    const { cluster, sent, replica } = await start((name) => name === 'A');
+    const { nowMs } = cluster;
+    replica.post({ labels: { alertname: 'A' }, startsAtMs: nowMs, endsAtMs: nowMs + HOUR_MS });
+    await cluster.advance(3 * MINUTE_MS);
+    expect(sent).toEqual([]);
   });
 });
 
@@ -297,6 +417,18 @@ describe.each(TRANSPORTS)('a check on three replicas over %s', (transport) => {
       });
     await cluster.advance(3 * MINUTE_MS);
     expect(calls).toEqual(expected);
+  });
+
+  it('can be confirmed after a failed write', async () => {
+    const { cluster, replicas } = await start();
+    await cluster.advance(3 * MINUTE_MS);
+    const { app, storage } = replicas[0].parts;
+    storage.refuses = () => true;
+    await Promise.all([expect(confirm(app)).rejects.toThrow(), cluster.advance(1000)]);
+    expect(checksOf(app)).toMatchObject([{ status: 'pending' }]);
+    storage.refuses = () => false;
+    await Promise.all([confirm(app), cluster.advance(1000)]);
+    expect(checksOf(app)).toMatchObject([{ status: 'confirmed' }]);
   });
 
   it('stays confirmed when every replica is replaced by one with an empty disk', async () => {

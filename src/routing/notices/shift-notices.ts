@@ -21,11 +21,12 @@ export interface OpenNotice {
   readonly config: NoticeConfig;
   readonly shift: MemberShift;
   readonly record: NoticeRecord;
+  /** When a check becomes overdue. Infinity for other notices. */
+  readonly deadlineMs: number;
 }
 
 export interface ShiftCheck extends OpenNotice {
   readonly status: 'pending' | 'overdue' | 'confirmed';
-  readonly deadlineMs: number;
 }
 
 interface CachedShifts extends Period {
@@ -38,6 +39,8 @@ interface CachedShifts extends Period {
 export class ShiftNotices {
   readonly #records: RecordCollection<NoticeRecord>;
   readonly #shifts = new WeakMap<Schedule, CachedShifts>();
+  /** Confirmations run one at a time, so that each sees the result of the previous one. */
+  #lastWrite: Promise<unknown> = Promise.resolve();
 
   constructor(
     records: Records,
@@ -65,18 +68,18 @@ export class ShiftNotices {
     return this.#states(schedule).flatMap((state) =>
       state.shifts.flatMap((shift) => {
         const record = recordOf(shift, state);
-        return record === undefined ? [] : { schedule, config: state.config, shift, record };
+        if (record === undefined) return [];
+        const deadlineMs = record.dueAtMs + (state.config.confirm?.withinMs ?? Infinity);
+        return { schedule, config: state.config, shift, record, deadlineMs };
       }),
     );
   }
 
   checks(schedule: Schedule): readonly ShiftCheck[] {
     return this.open(schedule).flatMap((notice): ShiftCheck[] => {
-      const { config, record } = notice;
-      if (config.confirm === undefined) return [];
-      const deadlineMs = record.dueAtMs + config.confirm.withinMs;
-      const unconfirmed = this.clock.now() < deadlineMs ? 'pending' : 'overdue';
-      return [{ ...notice, deadlineMs, status: record.confirmation ? 'confirmed' : unconfirmed }];
+      if (notice.config.confirm === undefined) return [];
+      const unconfirmed = this.clock.now() < notice.deadlineMs ? 'pending' : 'overdue';
+      return [{ ...notice, status: notice.record.confirmation ? 'confirmed' : unconfirmed }];
     });
   }
 
@@ -90,10 +93,16 @@ export class ShiftNotices {
     return (schedule && this.checks(schedule).find((each) => each.record === record)) ?? 'obsolete';
   }
 
-  /** Resolves once the confirmation is on disk. @throws if the write fails */
-  async confirm({ record }: ShiftCheck, author: Omit<Confirmation, 'atMs'>): Promise<void> {
-    const atMs = Math.floor(this.clock.now());
-    await this.#records.save([{ ...record, confirmation: { ...author, atMs } }], atMs);
+  /** Resolves once the confirmation is on disk, or to false if the check already has one. @throws if the write fails */
+  confirm({ record }: ShiftCheck, author: Omit<Confirmation, 'atMs'>): Promise<boolean> {
+    const result = this.#lastWrite.then(async () => {
+      if (this.#records.get(noticeKey(record))?.confirmation !== undefined) return false;
+      const atMs = Math.floor(this.clock.now());
+      await this.#records.save([{ ...record, confirmation: { ...author, atMs } }], atMs);
+      return true;
+    });
+    this.#lastWrite = result.catch(() => undefined);
+    return result;
   }
 
   #states(schedule: Schedule): readonly NoticeState[] {
