@@ -205,6 +205,20 @@ describe.each(CHAT_FORMATS)('a shift check to $kind $name', (format) => {
   });
 });
 
+describe.each(CASES.filter(({ kind }) => kind === 'pushover'))('Pushover to $name', (each) => {
+  it.each([
+    ['a reminder with normal priority', false, { priority: '2' }, '0'],
+    ['a check with normal priority by default', true, {}, '0'],
+    ['a check with a fixed priority', true, { priority: '2' }, '2'],
+  ])('sends %s', async (_title, isCheck, settings, priority) => {
+    const notice: ShiftNotice = {
+      ...group(1, 'down'),
+      notice: { isCheck, title: 'bob is on call', lines: [], link: { text: 'View', url: ACK_URL } },
+    };
+    expect((await send(each, notice, settings)).fields).toContainEqual(['priority', priority]);
+  });
+});
+
 const WITH_AT_MENTIONS = new Set(['slack', 'discord', 'mattermost', 'rocketchat', 'telegram']);
 
 describe.each(CHAT_FORMATS.filter(({ kind }) => WITH_AT_MENTIONS.has(kind)))(
