@@ -120,6 +120,13 @@ function filesIn({ outputs }: Metafile): readonly string[] {
   return Object.values(outputs).flatMap(({ inputs }) => Object.keys(inputs));
 }
 
+/** src/base/node/compiled-file.ts reads the server as Latin-1. esbuild escapes strings, but not regular expressions. */
+function assertAscii(file: string): void {
+  const [excerpt] = /\P{ASCII}.{0,40}/u.exec(readFileSync(file, 'utf8')) ?? [];
+  if (excerpt !== undefined)
+    throw new Error(`non-ASCII character in ${file} at "${excerpt}": use a \\u escape`);
+}
+
 // The web UI is built separately and kept while it is up to date (scripts/build-web.ts).
 for (const path of globSync('dist/{*,.compile-cache}'))
   if (!basename(path).startsWith('web')) rmSync(path, { recursive: true, force: true });
@@ -127,6 +134,7 @@ const server = await bundleServer();
 const [serverFile = ''] = Object.keys(server.metafile.outputs).filter((path) =>
   path.endsWith('.cjs'),
 );
+assertAscii(serverFile);
 const commands = await build({
   ...COMMON,
   entryPoints: {

@@ -14,7 +14,8 @@ const MONTHS =
 const WEEKDAY = /^(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*\.?,? /;
 /** `01/02/2026` is deliberately missing: it is January in the US and February elsewhere. */
 const DATES = [
-  /^(?<year>\d{4})(?:[-/.]| ?年) ?(?<month>\d\d?)(?:[-/.]| ?月) ?(?<day>\d\d?)(?: ?日)?/,
+  // Also 2026年1月2日.
+  /^(?<year>\d{4})(?:[-/.]| ?\u5e74) ?(?<month>\d\d?)(?:[-/.]| ?\u6708) ?(?<day>\d\d?)(?: ?\u65e5)?/,
   /^(?<year>\d{4})(?<month>\d\d)(?<day>\d\d)(?=t)/,
   /^(?<day>\d\d?)\. ?(?<month>\d\d?)\. ?(?<year>\d{4})/,
   /^(?<day>\d\d?)(?:st|nd|rd|th|\.)?[ /-](?<month>[a-z]{3,})\.?,?[ /-](?<year>\d{4}):?/,

@@ -36,7 +36,7 @@ export interface CompiledFile {
  * hash, because V8 validates only the source length.
  */
 export function runCompiled(file: string, cacheDir: string): CompiledFile {
-  // The bundler emits only ASCII.
+  // The build checks that the bundle is ASCII, which V8 stores in one byte per character.
   const source = readFileSync(file, 'latin1');
   const cachePath = join(cacheDir, `${basename(file)}.${cachedDataVersionTag().toString(16)}`);
   const cachedData = readCache(cachePath);

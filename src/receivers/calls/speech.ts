@@ -5,7 +5,7 @@ import type { Phrases } from './phrases.ts';
 const NAME_LENGTH = 64;
 /** Speech engines read markup characters aloud. */
 const SEPARATORS = /[\s\p{Cc}\ufffe\uffff_*`]+/gu;
-/** The Chinese marks are escaped, because the bundle is read as Latin-1 and the bundler does not escape patterns. */
+/** Includes the Chinese 。！？ */
 const SENTENCE_END = /[.!?\u3002\uff01\uff1f]$/;
 
 /** Follows the author of an acknowledgement by key press, who is only known by their phone. */

@@ -48,14 +48,15 @@ export function titleCase(text: string): string {
 const CASED = /^\p{Cased}$/u;
 
 /** Punctuation that ends a word only if it occurs twice in a row. */
-const MIDDLE = /^['.:··՟״‘’․‧︓﹒﹕＇．：]$/u;
+const MIDDLE =
+  /^['.:\u00b7\u00b7\u055f\u05f4\u2018\u2019\u2024\u2027\ufe13\ufe52\ufe55\uff07\uff0e\uff1a]$/u;
 
 /**
  * Uncased characters that do not end a word: other letters, marks, digits, connectors and format
  * characters.
  */
 const WITHIN_WORDS =
-  /^(?:[\p{M}\p{Nd}\p{Pc}'.:··՟״‘’․‧︓﹒﹕＇．：\u02c2-\u02ff\u055a-\u055c\u055e\u058a\u05f3\u202f\u00ad]|(?![\u200b\p{Ideographic}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}])[\p{Alphabetic}\p{Cf}])$/u;
+  /^(?:[\p{M}\p{Nd}\p{Pc}'.:\u00b7\u00b7\u055f\u05f4\u2018\u2019\u2024\u2027\ufe13\ufe52\ufe55\uff07\uff0e\uff1a\u02c2-\u02ff\u055a-\u055c\u055e\u058a\u05f3\u202f\u00ad]|(?![\u200b\p{Ideographic}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}])[\p{Alphabetic}\p{Cf}])$/u;
 
 const NON_FINAL_SIGMA = /^\p{Case_Ignorable}*(?!\p{Case_Ignorable})\p{Cased}/u;
 
@@ -69,7 +70,8 @@ function lowerSigma(text: string, after: number): string {
 const GREEK_IOTA = /[\u1f80-\u1fff]/;
 
 function titleLetter(letter: string): string {
-  if (/^[ა-ჿ]$/.test(letter)) return letter;
+  // Georgian has no title case.
+  if (/^[\u10d0-\u10ff]$/.test(letter)) return letter;
   const upper = letter.toUpperCase();
   const digraph = TITLE_DIGRAPHS.get(upper);
   if (digraph !== undefined) return digraph;
@@ -88,7 +90,7 @@ const TITLE_DIGRAPHS: ReadonlyMap<string, string> = new Map([
 
 function withIotaBelow(upper: string): string {
   if (isOneLetter(upper) || !upper.endsWith('Ι')) return upper;
-  return upper.replace(/^(.)(.*)Ι$/u, '$1\u0345$2').normalize('NFC');
+  return upper.replace(/^(.)(.*)\u0399$/u, '$1\u0345$2').normalize('NFC');
 }
 
 function upperLetter(letter: string): string {
