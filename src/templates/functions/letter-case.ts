@@ -49,14 +49,14 @@ const CASED = /^\p{Cased}$/u;
 
 /** Punctuation that ends a word only if it occurs twice in a row. */
 const MIDDLE =
-  /^['.:\u00b7\u00b7\u055f\u05f4\u2018\u2019\u2024\u2027\ufe13\ufe52\ufe55\uff07\uff0e\uff1a]$/u;
+  /^['.:\u00b7\u0387\u055f\u05f4\u2018\u2019\u2024\u2027\ufe13\ufe52\ufe55\uff07\uff0e\uff1a]$/u;
 
 /**
  * Uncased characters that do not end a word: other letters, marks, digits, connectors and format
  * characters.
  */
 const WITHIN_WORDS =
-  /^(?:[\p{M}\p{Nd}\p{Pc}'.:\u00b7\u00b7\u055f\u05f4\u2018\u2019\u2024\u2027\ufe13\ufe52\ufe55\uff07\uff0e\uff1a\u02c2-\u02ff\u055a-\u055c\u055e\u058a\u05f3\u202f\u00ad]|(?![\u200b\p{Ideographic}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}])[\p{Alphabetic}\p{Cf}])$/u;
+  /^(?:[\p{M}\p{Nd}\p{Pc}'.:\u00b7\u0387\u055f\u05f4\u2018\u2019\u2024\u2027\ufe13\ufe52\ufe55\uff07\uff0e\uff1a\u02c2-\u02ff\u055a-\u055c\u055e\u058a\u05f3\u202f\u00ad]|(?![\u200b\p{Ideographic}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}])[\p{Alphabetic}\p{Cf}])$/u;
 
 const NON_FINAL_SIGMA = /^\p{Case_Ignorable}*(?!\p{Case_Ignorable})\p{Cased}/u;
 
