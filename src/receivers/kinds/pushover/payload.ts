@@ -1,7 +1,6 @@
 import type { Notification } from '../../../notify/notifier.ts';
 import { withinCharacters } from '../../payload/fits.ts';
 import { statusOf } from '../../payload/status.ts';
-import { isShiftNotice } from '../../shift-notice.ts';
 import type { Texts } from '../../templating.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
 import { goQuery } from '../../../http-client/url-parts.ts';
@@ -29,7 +28,7 @@ export function pushoverMessage(
   const token = texts.required(keys.token);
   const user = texts.required(keys.userKey);
   // Priority 2 ignores quiet hours and repeats until it is acknowledged in the app.
-  const fallback = statusOf(notification) === 'firing' && !isShiftNotice(notification) ? '2' : '0';
+  const fallback = statusOf(notification) === 'firing' && texts.isAnnouncement !== true ? '2' : '0';
   const form = goQuery({
     token,
     user,
