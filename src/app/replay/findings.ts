@@ -23,10 +23,11 @@ export function* differences(old: Playback, now: Playback, toMs: number): Iterab
         yield findingOf(kind, after, target, whyNotNotified(now.config, after, target));
         continue;
       }
-      const delayMs = delivery.flushedAtMs - flushedAtMs;
+      // A repeat can shift freely, but a notification that is now deduplicated waits for the next one.
+      const delayMs = (isContinuation ? delivery.flushedAtMs : delivery.notifiedAtMs) - flushedAtMs;
       if (delayMs > TOLERATED_DELAY_MS)
         yield {
-          ...findingOf('delayed', after, target, whyDelayed(now.config, after, delivery.target)),
+          ...findingOf('delayed', after, target, whyDelayed(now.config, after, delivery)),
           delayMs,
         };
     }

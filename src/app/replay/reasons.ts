@@ -6,15 +6,16 @@ import { recipientName } from '../../contract/recipient-names.ts';
 import { matchesAll } from '../../labels/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { formatLabels } from '../../routing/tree/route.ts';
-import { deliveryTo, isSameReceiver, type Mute, type Outcome, type Target } from './playback.ts';
+import { type Delivery, deliveryTo, isSameReceiver, type Mute, type Outcome, type Target } from './playback.ts';
 import type { LocatedRoute, ReplayConfig } from './replay-config.ts';
+
+const DEDUPLICATED: Reason = {
+  message: 'deduplicated, because the last notification still lists an earlier firing',
+};
 
 /** `outcome` belongs to `config`. `target` may come from the other configuration. */
 export function whyNotNotified(config: ReplayConfig, outcome: Outcome, target: Target): Reason {
-  if (deliveryTo(outcome, target) !== undefined)
-    return {
-      message: 'deduplicated, because the last notification still lists an earlier firing',
-    };
+  if (deliveryTo(outcome, target) !== undefined) return DEDUPLICATED;
   const labels = Pairs.of(outcome.firing.labels);
   const candidates = config
     .match(labels)
@@ -49,11 +50,13 @@ export function whyNotNotified(config: ReplayConfig, outcome: Outcome, target: T
   };
 }
 
-/** `outcome` and `target` belong to `config`. */
-export function whyDelayed(config: ReplayConfig, outcome: Outcome, target: Target): Reason {
+/** `outcome` and `delivery` belong to `config`. */
+export function whyDelayed(config: ReplayConfig, outcome: Outcome, delivery: Delivery): Reason {
+  const { target, flushedAtMs, notifiedAtMs } = delivery;
   const { route } = target;
   const muted = whyMuted(config, outcome, ({ id }) => id === target.id || id === route.route.id);
   if (muted !== undefined) return muted;
+  if (notifiedAtMs !== flushedAtMs) return DEDUPLICATED;
   if (target.isEscalation)
     return { message: `waits for the escalation from receiver ${quote(route.receiver)}` };
   const first = outcome.deliveries.find((each) => isSameReceiver(each.target, target))?.target;

@@ -176,6 +176,14 @@ describe('lost notifications', () => {
 });
 
 describe('timing', () => {
+  it('reports the delay of a firing that is deduplicated until the next repeat', async () => {
+    const { out } = await compare({
+      files: { new: withPagerOption('group_interval: 10m, repeat_interval: 55m') },
+      firings: [firing(ERRORS, 0, 3), firing(ERRORS, 7)],
+    });
+    expect(out).toMatch(/pager: Errors, 1 firing, up to 5\dm later\n.*\n +Reason: deduplicated/);
+  });
+
   it('reports a delay at either edge of the period, not a loss', async () => {
     const { code, out } = await compare({
       files: { new: withPagerOption('group_wait: 10m') },
