@@ -131,6 +131,14 @@ describe('from Prometheus', () => {
     ]);
   });
 
+  it('reports unknown external labels and relabeling if --label only removes a label', async () => {
+    const { out } = await record({ config: null }, '--label=prometheus_replica=');
+    expect(parseRecording(out, 'out')).toMatchObject({
+      warnings: [expect.stringContaining('external labels may be missing')],
+      ignoresRelabeling: true,
+    });
+  });
+
   it('writes nothing and exits with 2 if no alert fired', async () => {
     expect(await record({ alerts: [] })).toEqual({
       code: 2,

@@ -57,7 +57,7 @@ export async function recordPrometheus(
     labels: { ...config?.externalLabels, ...labels, ...firing.labels, ...removed },
   }));
   const warnings = [...gapWarnings(coveredMs, period), ...api.warnings];
-  if (config === undefined && Object.keys(labels).length === 0)
+  if (config === undefined && Object.values(labels).every((value) => value === ''))
     warnings.unshift(
       'external labels may be missing, because /api/v1/status/config is unavailable; set them with --label',
     );
@@ -65,7 +65,7 @@ export async function recordPrometheus(
     source: 'prometheus',
     ...period,
     warnings,
-    ignoresRelabeling: config?.hasRelabeling ?? false,
+    ignoresRelabeling: config?.hasRelabeling ?? true,
     firings: normalizeFirings(firings, period),
   };
 }

@@ -23,7 +23,7 @@ export interface Recording extends Period {
   readonly source: 'prometheus' | 'tocsin';
   /** Why firings or labels may be missing. */
   readonly warnings: readonly string[];
-  /** Whether Prometheus has `alert_relabel_configs`, which the labels do not reflect. */
+  /** Whether the sender has or may have `alert_relabel_configs`, which the labels do not reflect. */
   readonly ignoresRelabeling: boolean;
   /** See `normalizeFirings`. */
   readonly firings: readonly Firing[];
