@@ -44,7 +44,6 @@ export class FlushObserver {
       outcomes: [],
       receivers: new Map(),
       people: new Map(),
-      usedInhibitRules: new Set(),
     };
     this.#server = server;
     this.#request = request;
@@ -109,7 +108,6 @@ export class FlushObserver {
   }
 
   #addMute(outcome: Outcome, target: Target, mute: Mute): void {
-    if (mute.kind === 'inhibition') this.playback.usedInhibitRules.add(mute.ruleIndex);
     if (outcome.deliveries.some((each) => each.target.id === target.id)) return;
     outcome.mutes ??= new Map();
     if (!outcome.mutes.has(target)) this.#spend('pairs of a firing and a receiver', 1);

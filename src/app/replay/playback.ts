@@ -45,8 +45,6 @@ export interface Playback {
   readonly outcomes: Outcome[];
   readonly receivers: Map<string, Counts>;
   readonly people: Map<string, Counts>;
-  /** The indexes of the inhibition rules that muted a firing. */
-  readonly usedInhibitRules: Set<number>;
 }
 
 export const NO_COUNTS: Counts = {

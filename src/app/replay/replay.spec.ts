@@ -116,6 +116,7 @@ describe('lost notifications', () => {
     const { code, out } = await compare({ files: { new: changed } });
     expect(out).toContain('pager: Errors, 1 firing\n');
     expect(out).toContain(`{node="n2", severity="critical", team="db"}\n    Reason: ${reason}\n`);
+    expect(out).not.toContain('causes no reported');
     expect(code).toBe(1);
   });
 
@@ -261,6 +262,11 @@ receivers:
     expect(code).toBe(1);
   });
 
+  it('names a schedule that changes only after the period', async () => {
+    const { out } = await compareWith(EXTENSIONS.replace('every:', "end: '2026-02-01T00:00', every:"));
+    expect(out).toContain('does not test\n  schedule "ops" is new or changed');
+  });
+
   it('generates neither shift notices nor alerts for missing heartbeats', async () => {
     const notices = EXTENSIONS.replace(
       'UTC',
@@ -312,6 +318,43 @@ describe('limits of the result', () => {
       'a changed inhibition rule',
       { new: CONFIG.replace('=NodeDown', '=RackDown') },
       'inhibit_rules[0] (new.yml:7) is new or changed',
+    ],
+    [
+      'a misspelled alternative of a matcher',
+      {
+        old: CONFIG.replace('=critical', '=~critical|page'),
+        new: CONFIG.replace('=critical', '=~critical|pgae'),
+      },
+      'route.routes[0] (new.yml:5) is new or changed',
+    ],
+    [
+      'a time interval outside the period',
+      { new: withPagerOption('mute_time_intervals: [early]').replace('09:00', '07:00') },
+      'route.routes[0] (new.yml:5) is new or changed',
+    ],
+    [
+      'a misspelled equal label',
+      {
+        old: CONFIG.replace('[node]', '[node, cluster]'),
+        new: CONFIG.replace('[node]', '[node, clutser]'),
+      },
+      'inhibit_rules[0] (new.yml:7) is new or changed',
+    ],
+    [
+      'a future planned silence',
+      {
+        'new.extensions':
+          "silences: [{ name: move, matchers: [team=db], starts_at: '2026-02-01T00:00:00Z' }]",
+      },
+      'planned silence "move" is new or changed',
+    ],
+    [
+      'a removed fallback',
+      {
+        'old.extensions':
+          'receivers: [{ name: pager, follow_ups: [{ unless: delivered, after: 1m, receiver: chat }] }]',
+      },
+      'the escalation or on_call of receiver "pager" is new or changed',
     ],
     [
       'a removed integration',

@@ -21,11 +21,12 @@ export const replay: Replayer = async (request) => {
     ...request,
     onProgress: (share) => onProgress(old ? (1 + share) / 2 : share),
   });
+  const findings = [...(old ? differences(old, now, recording.toMs) : unnotified(now))];
   return {
-    findings: [...(old ? differences(old, now, recording.toMs) : unnotified(now))],
+    findings,
     receivers: loadsOf(old?.receivers, now.receivers),
     people: loadsOf(old?.people, now.people),
-    untestedChanges: old ? untestedChanges(old, now) : [],
+    untestedChanges: old ? untestedChanges(old, now, findings) : [],
   };
 };
 
