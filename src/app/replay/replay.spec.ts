@@ -370,6 +370,16 @@ describe('limits of the result', () => {
     expect((await compare({ files })).out).toContain(`does not test\n  ${text}`);
   });
 
+  it('qualifies the verdict with what it does not cover', async () => {
+    const { out } = await compare({ files: { new: web }, warnings: ['no response from peer b'] });
+    expect(out.split('\n').slice(1, 5)).toEqual([
+      'No difference in who is notified of these firings.',
+      'Warning: this recording does not test 1 change; see below.',
+      'Warning: the recording is incomplete; see below.',
+      '1 firing would reach nobody in either configuration; omit --old for the reasons.',
+    ]);
+  });
+
   it('prints the warnings of the recording, and fails on them with --strict', async () => {
     const warnings = ['no response from peer b'];
     const { code, out } = await compare({ warnings });
@@ -405,6 +415,7 @@ describe('Markdown', () => {
       firing({ ...ERRORS, alertname: `A${i}`, query: 'x'.repeat(2000) }, 10, 11),
     );
     const { out } = await compare({ files: { new: SHADOWED }, firings }, '--format=markdown');
+    expect(out).toContain('x…, severity="critical"');
     expect(out.length).toBeLessThan(65_536);
     expect(out).toMatch(/more omitted.*Newly notified.*Not tested/s);
   });

@@ -26,6 +26,9 @@ export const replay: Replayer = async (request) => {
     findings,
     receivers: loadsOf(old?.receivers, now.receivers),
     people: loadsOf(old?.people, now.people),
+    unnotifiedFirings: now.outcomes.filter(
+      ({ deliveries }, i) => deliveries.length + (old?.outcomes[i]?.deliveries.length ?? 0) === 0,
+    ).length,
     untestedChanges: old ? untestedChanges(old, now, findings) : [],
   };
 };

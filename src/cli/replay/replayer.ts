@@ -70,6 +70,8 @@ export interface ReplayResult {
   readonly findings: readonly Finding[];
   readonly receivers: readonly Load[];
   readonly people: readonly Load[];
+  /** The number of firings that reach nobody in either configuration, and so cannot be lost. */
+  readonly unnotifiedFirings: number;
   /** Changes whose effect the recording cannot show. */
   readonly untestedChanges: readonly string[];
 }

@@ -87,6 +87,7 @@ function toJson({
   findings,
   receivers,
   people,
+  unnotifiedFirings,
   untestedChanges,
   workingHours,
 }: Report): string {
@@ -94,6 +95,7 @@ function toJson({
     from: toTimestamp(recording.fromMs),
     to: toTimestamp(recording.toMs),
     firings: recording.firings.length,
+    unnotifiedFirings,
     findings: findings.map(({ firing, ...finding }) => ({
       ...finding,
       labels: firing.labels,

@@ -1,6 +1,7 @@
 // The content of a report. `report-formats.ts` has its notations.
 import { formatPromDuration, SECOND_MS } from '../../base/duration.ts';
 import { toTimestamp } from '../../base/time-format.ts';
+import { truncateRunes } from '../../receivers/payload/truncate.ts';
 import { labelPairs, pluralize } from '../text.ts';
 import { localTime } from '../times.ts';
 import type { Recording } from './recording.ts';
@@ -31,6 +32,9 @@ export type Block =
     };
 
 export type Item = readonly string[];
+
+/** In characters, so that one long label does not displace the others from an example. */
+const MAX_LABEL_LENGTH = 200;
 
 /** In the order of the report. */
 const TITLES = {
@@ -71,7 +75,11 @@ export function blocksOf(report: Report): readonly Block[] {
   const period = `from ${timeOf(recording.fromMs)} to ${timeOf(recording.toMs)}`;
   return [
     paragraph(
-      `Replayed ${pluralize(recording.firings.length, 'firing')} ${period}.\n${verdictOf(report)}`,
+      [
+        `Replayed ${pluralize(recording.firings.length, 'firing')} ${period}.`,
+        verdictOf(report),
+        ...caveatsOf(report),
+      ].join('\n'),
     ),
     ...Object.values(TITLES).map((title) => list(title, itemsOf(sections.get(title) ?? []))),
     loadTable('Receiver', report.receivers),
@@ -102,6 +110,16 @@ function verdictOf({ findings, isComparison, receivers }: Report): string {
   return 'No difference in who is notified of these firings.';
 }
 
+/** These follow the verdict, because a reader may stop at "No difference". */
+function* caveatsOf(report: Report): Iterable<string> {
+  const { recording, untestedChanges, unnotifiedFirings, isComparison } = report;
+  if (untestedChanges.length > 0)
+    yield `Warning: this recording does not test ${pluralize(untestedChanges.length, 'change')}; see below.`;
+  if (recording.warnings.length > 0) yield 'Warning: the recording is incomplete; see below.';
+  if (isComparison && unnotifiedFirings > 0)
+    yield `${pluralize(unnotifiedFirings, 'firing')} would reach nobody in either configuration; omit --old for the reasons.`;
+}
+
 function sectionOf({
   kind,
   isAllowed,
@@ -126,6 +144,7 @@ function itemsOf(findings: readonly Finding[]): readonly Item[] {
       const { firing, delayMs, reason } = example;
       const labels = labelPairs(firing.labels)
         .filter((pair) => !pair.startsWith('alertname='))
+        .map((pair) => truncateRunes(pair, MAX_LABEL_LENGTH))
         .sort();
       const delay = delayMs === undefined ? '' : `, up to ${roundedDuration(delayMs)} later`;
       return [
