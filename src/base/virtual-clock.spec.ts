@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { sleep } from './clock.ts';
+import { SeededRandom } from './testing/seeded-random.ts';
 import { VirtualClock } from './virtual-clock.ts';
 
 describe('VirtualClock', () => {
@@ -14,6 +15,22 @@ describe('VirtualClock', () => {
     expect(ran).toEqual(['1 at 1010', '0 at 1020', '3 at 1020']);
     timers[0]?.cancel();
     expect(clock.pendingCount).toBe(1);
+  });
+
+  it('keeps that order among many timers, even if some are canceled twice', async () => {
+    const clock = new VirtualClock(0);
+    const random = new SeededRandom(1);
+    const ran: number[] = [];
+    const timers = Array.from({ length: 2000 }, (_, n) => {
+      const delayMs = Math.floor(random.next() * 50);
+      const timer = clock.after(delayMs, () => ran.push(n));
+      return { n, delayMs, timer, isCanceled: random.next() < 0.3 };
+    });
+    for (const { timer, isCanceled } of [...timers, ...timers]) if (isCanceled) timer.cancel();
+    await clock.complete(Promise.resolve());
+    await clock.advance(50);
+    const expected = timers.filter((each) => !each.isCanceled).sort((a, b) => a.delayMs - b.delayMs);
+    expect(ran).toEqual(expected.map(({ n }) => n));
   });
 
   it('finishes a long chain of promises before time passes', async () => {

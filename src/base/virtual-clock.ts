@@ -1,8 +1,8 @@
 import type { Clock, Timer } from './clock.ts';
 import { drainMicrotasks, nextEventLoopTurn } from './node/event-loop.ts';
+import { type QueuedTimer, TimerQueue } from './timer-queue.ts';
 
-interface PendingTimer {
-  readonly dueMs: number;
+interface PendingTimer extends QueuedTimer {
   /** Created without a delay, to yield to the event loop. */
   readonly isImmediate: boolean;
   readonly run: () => void;
@@ -12,8 +12,8 @@ interface PendingTimer {
 export class VirtualClock implements Clock {
   readonly #startMs: number;
   readonly #settle: () => Promise<void>;
-  /** Sorted so that the next timer to run is last. */
-  readonly #timers: PendingTimer[] = [];
+  readonly #timers = new TimerQueue<PendingTimer>();
+  #nextSequence = 0;
   #nowMs: number;
 
   /** `settle` runs after each timer, so that the promises it resolves continue at the same virtual time. */
@@ -32,18 +32,19 @@ export class VirtualClock implements Clock {
   }
 
   after(delayMs: number, run: () => void): Timer {
-    const timer = { dueMs: this.#nowMs + Math.max(0, delayMs), isImmediate: delayMs <= 0, run };
-    this.#timers.splice(this.#countDueAfter(timer.dueMs), 0, timer);
-    return {
-      cancel: () => {
-        const index = this.#timers.indexOf(timer, this.#countDueAfter(timer.dueMs));
-        if (index >= 0) this.#timers.splice(index, 1);
-      },
+    const timer = {
+      dueMs: this.#nowMs + Math.max(0, delayMs),
+      sequence: this.#nextSequence++,
+      index: 0,
+      isImmediate: delayMs <= 0,
+      run,
     };
+    this.#timers.add(timer);
+    return { cancel: () => this.#timers.remove(timer) };
   }
 
   get pendingCount(): number {
-    return this.#timers.length;
+    return this.#timers.size;
   }
 
   /** Advances by `ms`, and runs each timer at its due time. */
@@ -65,8 +66,8 @@ export class VirtualClock implements Clock {
     done.catch(() => undefined);
     for (;;) {
       await this.#settle();
-      const index = this.#timers.findLastIndex(({ isImmediate }) => isImmediate);
-      if (index >= 0) this.#timers.splice(index, 1)[0]?.run();
+      const next = this.#timers.find(({ isImmediate }) => isImmediate);
+      if (next !== undefined) this.#run(next);
       else if (state.isDone) return done;
       else await nextEventLoopTurn();
     }
@@ -74,23 +75,17 @@ export class VirtualClock implements Clock {
 
   async #runUntil(endMs: number, isDue: (timer: PendingTimer) => boolean): Promise<void> {
     await this.#settle();
-    for (let next = this.#timers.at(-1); next && isDue(next); next = this.#timers.at(-1)) {
-      this.#timers.pop();
+    for (let next = this.#timers.peek(); next && isDue(next); next = this.#timers.peek()) {
       this.#nowMs = Math.max(this.#nowMs, next.dueMs);
-      next.run();
+      this.#run(next);
       await this.#settle();
     }
     this.#nowMs = endMs;
     await this.#settle();
   }
 
-  #countDueAfter(dueMs: number): number {
-    let [low, high] = [0, this.#timers.length];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.#timers[middle]?.dueMs ?? 0) > dueMs) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+  #run(timer: PendingTimer): void {
+    this.#timers.remove(timer);
+    timer.run();
   }
 }
