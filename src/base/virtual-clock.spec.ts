@@ -29,7 +29,9 @@ describe('VirtualClock', () => {
     for (const { timer, isCanceled } of [...timers, ...timers]) if (isCanceled) timer.cancel();
     await clock.complete(Promise.resolve());
     await clock.advance(50);
-    const expected = timers.filter((each) => !each.isCanceled).sort((a, b) => a.delayMs - b.delayMs);
+    const expected = timers
+      .filter((each) => !each.isCanceled)
+      .sort((a, b) => a.delayMs - b.delayMs);
     expect(ran).toEqual(expected.map(({ n }) => n));
   });
 

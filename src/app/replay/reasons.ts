@@ -6,7 +6,14 @@ import { recipientName } from '../../contract/recipient-names.ts';
 import { matchesAll } from '../../labels/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { formatLabels } from '../../routing/tree/route.ts';
-import { type Delivery, deliveryTo, isSameReceiver, type Mute, type Outcome, type Target } from './playback.ts';
+import {
+  type Delivery,
+  deliveryTo,
+  isSameReceiver,
+  type Mute,
+  type Outcome,
+  type Target,
+} from './playback.ts';
 import type { LocatedRoute, ReplayConfig } from './replay-config.ts';
 
 const DEDUPLICATED: Reason = {

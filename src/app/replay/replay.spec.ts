@@ -263,7 +263,9 @@ receivers:
   });
 
   it('names a schedule that changes only after the period', async () => {
-    const { out } = await compareWith(EXTENSIONS.replace('every:', "end: '2026-02-01T00:00', every:"));
+    const { out } = await compareWith(
+      EXTENSIONS.replace('every:', "end: '2026-02-01T00:00', every:"),
+    );
     expect(out).toContain('does not test\n  schedule "ops" is new or changed');
   });
 

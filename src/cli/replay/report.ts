@@ -106,7 +106,7 @@ function verdictOf({ findings, isComparison, receivers }: Report): string {
   if (failures.length > 0) return `${count(failures)} would no longer reach a receiver or person.`;
   if (findings.length > 0) return `Notifications would differ for ${count(findings)}.`;
   if (receivers.length === 0)
-    return 'Neither configuration notifies anyone in this period. Check the recorded labels.';
+    return 'Neither configuration notifies anyone in this period. Check the recorded labels, and that the receivers have integrations.';
   return 'No difference in who is notified of these firings.';
 }
 
