@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { enableStartupGc } from '../base/node/collector.ts';
+import { disablePretenuring, enableStartupGc } from '../base/node/collector.ts';
 import { type CompiledFile, runCompiled } from '../base/node/compiled-file.ts';
 import { processEnvironment } from '../base/node/runtime.ts';
 import type * as Server from './server.ts';
@@ -20,7 +20,10 @@ export async function loadServer(): Promise<ReturnType<typeof Server.serverComma
 /** For commands that run a virtual server. Never saves the code cache, which must hold the code of a server's startup. */
 export async function loadServerBundle(): Promise<typeof Server> {
   if (typeof TOCSIN_SERVER === 'undefined') return import('./server.ts');
-  return runBundle(TOCSIN_SERVER).exports as typeof Server;
+  const { exports } = runBundle(TOCSIN_SERVER);
+  // After loading, because V8 rejects a code cache that was made with other flags.
+  disablePretenuring();
+  return exports as typeof Server;
 }
 
 function runBundle(file: string): CompiledFile {

@@ -108,3 +108,11 @@ function capYoungGeneration(maxBytes: number): void {
   adjustGrowth();
   setInterval(adjustGrowth, CHECK_INTERVAL_MS).unref();
 }
+
+/**
+ * On virtual time with many groups, a flush's objects survive a scavenge but die soon after. V8 would then allocate
+ * them in the old generation, which doubles the number of full collections.
+ */
+export function disablePretenuring(): void {
+  setFlagsFromString('--no-allocation-site-pretenuring');
+}
