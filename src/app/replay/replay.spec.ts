@@ -116,6 +116,7 @@ describe('lost notifications', () => {
     const { code, out } = await compare({ files: { new: changed } });
     expect(out).toContain('pager: Errors, 1 firing\n');
     expect(out).toContain(`{node="n2", severity="critical", team="db"}\n    Reason: ${reason}\n`);
+    expect(out).not.toContain('causes no reported');
     expect(code).toBe(1);
   });
 
@@ -176,6 +177,14 @@ describe('lost notifications', () => {
 });
 
 describe('timing', () => {
+  it('reports the delay of a firing that is deduplicated until the next repeat', async () => {
+    const { out } = await compare({
+      files: { new: withPagerOption('group_interval: 10m, repeat_interval: 55m') },
+      firings: [firing(ERRORS, 0, 3), firing(ERRORS, 7)],
+    });
+    expect(out).toMatch(/pager: Errors, 1 firing, up to 5\dm later\n.*\n +Reason: deduplicated/);
+  });
+
   it('reports a delay at either edge of the period, not a loss', async () => {
     const { code, out } = await compare({
       files: { new: withPagerOption('group_wait: 10m') },
@@ -253,6 +262,13 @@ receivers:
     expect(code).toBe(1);
   });
 
+  it('names a schedule that changes only after the period', async () => {
+    const { out } = await compareWith(
+      EXTENSIONS.replace('every:', "end: '2026-02-01T00:00', every:"),
+    );
+    expect(out).toContain('does not test\n  schedule "ops" is new or changed');
+  });
+
   it('generates neither shift notices nor alerts for missing heartbeats', async () => {
     const notices = EXTENSIONS.replace(
       'UTC',
@@ -306,6 +322,43 @@ describe('limits of the result', () => {
       'inhibit_rules[0] (new.yml:7) is new or changed',
     ],
     [
+      'a misspelled alternative of a matcher',
+      {
+        old: CONFIG.replace('=critical', '=~critical|page'),
+        new: CONFIG.replace('=critical', '=~critical|pgae'),
+      },
+      'route.routes[0] (new.yml:5) is new or changed',
+    ],
+    [
+      'a time interval outside the period',
+      { new: withPagerOption('mute_time_intervals: [early]').replace('09:00', '07:00') },
+      'route.routes[0] (new.yml:5) is new or changed',
+    ],
+    [
+      'a misspelled equal label',
+      {
+        old: CONFIG.replace('[node]', '[node, cluster]'),
+        new: CONFIG.replace('[node]', '[node, clutser]'),
+      },
+      'inhibit_rules[0] (new.yml:7) is new or changed',
+    ],
+    [
+      'a future planned silence',
+      {
+        'new.extensions':
+          "silences: [{ name: move, matchers: [team=db], starts_at: '2026-02-01T00:00:00Z' }]",
+      },
+      'planned silence "move" is new or changed',
+    ],
+    [
+      'a removed fallback',
+      {
+        'old.extensions':
+          'receivers: [{ name: pager, follow_ups: [{ unless: delivered, after: 1m, receiver: chat }] }]',
+      },
+      'the escalation or on_call of receiver "pager" is new or changed',
+    ],
+    [
       'a removed integration',
       {
         old: CONFIG.replace(
@@ -317,6 +370,16 @@ describe('limits of the result', () => {
     ],
   ])('names %s that the recording does not test', async (_, files, text) => {
     expect((await compare({ files })).out).toContain(`does not test\n  ${text}`);
+  });
+
+  it('qualifies the verdict with what it does not cover', async () => {
+    const { out } = await compare({ files: { new: web }, warnings: ['no response from peer b'] });
+    expect(out.split('\n').slice(1, 5)).toEqual([
+      'No difference in who is notified of these firings.',
+      'Warning: this recording does not test 1 change; see below.',
+      'Warning: the recording is incomplete; see below.',
+      '1 firing would reach nobody in either configuration; omit --old for the reasons.',
+    ]);
   });
 
   it('prints the warnings of the recording, and fails on them with --strict', async () => {
@@ -354,6 +417,7 @@ describe('Markdown', () => {
       firing({ ...ERRORS, alertname: `A${i}`, query: 'x'.repeat(2000) }, 10, 11),
     );
     const { out } = await compare({ files: { new: SHADOWED }, firings }, '--format=markdown');
+    expect(out).toContain('x…, severity="critical"');
     expect(out.length).toBeLessThan(65_536);
     expect(out).toMatch(/more omitted.*Newly notified.*Not tested/s);
   });
