@@ -15,8 +15,16 @@ export default defineConfig({
     rolldownOptions: {
       // Libraries mark what runs in browsers only ("use client"); here all of it does.
       checks: { moduleLevelDirective: false },
-      // What the first view needs comes in one piece, not in one for each set of pages that share some of it.
-      output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
+      // The initial load has two chunks, instead of one for each set of pages that share a module. React changes
+      // rarely, so its chunk stays cached across upgrades.
+      output: {
+        codeSplitting: {
+          groups: [
+            { name: 'react', test: /node_modules[\\/](react|react-dom|scheduler)[\\/]/ },
+            { name: 'first', tags: ['$initial'] },
+          ],
+        },
+      },
     },
   },
   server: {
