@@ -178,3 +178,18 @@ it('keeps showing that an alert is unknown while it is refetched', async () => {
   expect(await page.locator('.state-icon').count()).toBe(1);
   await page.close();
 });
+
+it('keeps showing a failure while the query is refetched, until it succeeds', async () => {
+  const { page } = await browser.open('about:blank');
+  await page.route('**/v1/routes', (route) => route.fulfill({ status: 500 }));
+  await page.goto(world.at('#/routes'));
+  const retry = page.locator('.state').getByRole('button');
+  await retry.waitFor();
+  const { promise: released, resolve: release } = Promise.withResolvers<undefined>();
+  await page.route('**/v1/routes', (route) => released.then(() => route.continue()));
+  await retry.click();
+  await page.locator('.state-icon-bad .mantine-Loader-root').waitFor();
+  release(undefined);
+  await page.locator('.node').first().waitFor();
+  await page.close();
+});

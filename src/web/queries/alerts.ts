@@ -259,10 +259,7 @@ export function useAlertHistory(fingerprint: string): UseQueryResult<HistoryResp
   });
 }
 
-/**
- * The details of an alert; `past` includes resolved alerts. Disabled for an empty fingerprint. An unknown alert is null
- * instead of an error, because each refetch returns a failed query to its loading state.
- */
+/** The details of an alert, or null if it is unknown; `past` includes resolved alerts. Disabled for an empty fingerprint. */
 export function useAlert(fingerprint: string, past = false): UseQueryResult<AlertDetail | null> {
   return useQuery({
     enabled: fingerprint !== '',

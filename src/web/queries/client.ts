@@ -1,4 +1,4 @@
-import { QueryClient, keepPreviousData } from '@tanstack/react-query';
+import { QueryCache, QueryClient, keepPreviousData } from '@tanstack/react-query';
 import { ApiError } from '../base/http.ts';
 
 /** The extension API, relative to the web UI. */
@@ -10,6 +10,7 @@ const STALE_MS = 2000;
 /** Retries network failures, but not error responses. */
 export function createQueryClient(): QueryClient {
   return new QueryClient({
+    queryCache: createQueryCache(),
     defaultOptions: {
       queries: {
         staleTime: STALE_MS,
@@ -22,4 +23,25 @@ export function createQueryClient(): QueryClient {
       mutations: { networkMode: 'always' },
     },
   });
+}
+
+/**
+ * Keeps a displayed error until the refetch has finished. By default, a failed query without data returns to its loading
+ * state at each refetch, so its page would flicker with every poll.
+ */
+function createQueryCache(): QueryCache {
+  const errors = new WeakMap<object, Error>();
+  const cache = new QueryCache({
+    onError: (error, query) => {
+      if (query.isActive()) errors.set(query, error);
+    },
+  });
+  cache.subscribe((event) => {
+    const { query } = event;
+    if (!query.isActive() || query.state.data !== undefined) errors.delete(query);
+    const error = errors.get(query);
+    if (error !== undefined && event.type === 'updated' && event.action.type === 'fetch')
+      query.setState({ status: 'error', error });
+  });
+  return cache;
 }

@@ -1,4 +1,5 @@
 import { Button, Loader } from '@mantine/core';
+import { useIsFetching } from '@tanstack/react-query';
 import type { ReactElement, ReactNode } from 'react';
 import { ApiError } from '../base/http.ts';
 import { useT } from '../i18n/i18n.tsx';
@@ -44,11 +45,16 @@ export function Failure({
   readonly onRetry?: () => void;
 }): ReactElement {
   const t = useT();
+  const isRetrying = useIsFetching({ predicate: ({ state }) => state.error === error }) > 0;
   const unreachable = error instanceof ApiError && error.status === 0;
   return (
     <div className="state" role="alert">
       <span className="state-icon state-icon-bad">
-        <Icon name="alert" size={26} />
+        {isRetrying ? (
+          <Loader size="sm" color="currentColor" aria-hidden="true" />
+        ) : (
+          <Icon name="alert" size={26} />
+        )}
       </span>
       <strong>{t(unreachable ? 'failure.unreachable' : 'failure.title')}</strong>
       <span className="soft state-text">{error.message}</span>
