@@ -21,6 +21,7 @@ describe('the state of a firing, silenced alert', () => {
   ])('is %s if %s', (state, _case, changes) => {
     const muted = { by: 'silence', ids: ['maintenance'] } as const;
     const deliveries = deliveriesOf({
+      startsMs: 1000,
       isFiring: true,
       routed: [
         {
@@ -39,4 +40,35 @@ describe('the state of a firing, silenced alert', () => {
     });
     expect(deliveries).toMatchObject([{ state, muted }]);
   });
+});
+
+it('omits an escalation whose flush was in progress when the alert fired again', () => {
+  const flush = {
+    kind: 'flushed',
+    lastAtMs: 9000,
+    status: 'firing',
+    progress: 'succeeded',
+    escalation: { from: 'team', unless: 'acknowledged', afterMs: 1000 },
+  } as const;
+  const deliveries = deliveriesOf({
+    startsMs: 1000,
+    isFiring: true,
+    routed: [],
+    flushes: [
+      { ...flush, receiver: 'backup', atMs: 1000 },
+      {
+        ...flush,
+        receiver: 'lead',
+        atMs: 1000,
+        escalation: { ...flush.escalation, requestedBy: 'ann' },
+      },
+      { ...flush, receiver: 'lead', atMs: 2000 },
+    ],
+    attempts: [],
+    inherited: [],
+    gaps: [],
+  });
+  expect(deliveries.map(({ receiver, escalation }) => [receiver, escalation])).toEqual([
+    ['lead', flush.escalation],
+  ]);
 });

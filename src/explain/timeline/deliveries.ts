@@ -29,6 +29,7 @@ export interface RoutedReceiver {
 
 /** Everything that is known about one firing. */
 export interface Evidence {
+  readonly startsMs: number;
   readonly isFiring: boolean;
   readonly routed: readonly RoutedReceiver[];
   /** Oldest first. */
@@ -40,7 +41,8 @@ export interface Evidence {
 
 export function deliveriesOf(evidence: Evidence): readonly ReceiverDelivery[] {
   const { routed, flushes, attempts } = evidence;
-  const names = new Set([...routed, ...flushes, ...attempts].map(({ receiver }) => receiver));
+  const current = flushes.filter((each) => !isPreviousEscalation(each, evidence));
+  const names = new Set([...routed, ...current, ...attempts].map(({ receiver }) => receiver));
   return Array.from(names, (name) => {
     const isOwn = ({ receiver }: { readonly receiver: string }): boolean => receiver === name;
     return receiverDelivery(name, {
@@ -75,7 +77,7 @@ function receiverDelivery(receiver: string, evidence: Evidence): ReceiverDeliver
   const isUnsent = state === 'not sent' || state === 'partly sent';
   const skipCause = isUnsent ? integrations.find((each) => each.skipCause)?.skipCause : undefined;
   const cause = skipCause === undefined ? causeOf(state, evidence) : undefined;
-  const escalation = flushes.find((each) => each.escalation !== undefined)?.escalation;
+  const escalation = escalationOf(evidence);
   return {
     receiver,
     state,
@@ -88,6 +90,20 @@ function receiverDelivery(receiver: string, evidence: Evidence): ReceiverDeliver
     ...(skipCause !== undefined && { skipCause }),
     ...(escalation !== undefined && { escalation }),
   };
+}
+
+/** A flush that was in progress at the start escalated the previous firing. */
+export function isPreviousEscalation(
+  { escalation, atMs }: FlushedFact,
+  { startsMs }: Evidence,
+): boolean {
+  return escalation !== undefined && atMs <= startsMs;
+}
+
+/** The previous firing's escalation applies only if the alert has not escalated again. */
+function escalationOf(evidence: Evidence): FlushedFact['escalation'] {
+  const all = evidence.flushes.filter((each) => each.escalation !== undefined);
+  return (all.find((each) => !isPreviousEscalation(each, evidence)) ?? all[0])?.escalation;
 }
 
 function integrationDelivery(id: IntegrationId, evidence: Evidence): IntegrationDelivery {

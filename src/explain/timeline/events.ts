@@ -3,7 +3,7 @@ import type { AttemptedFact, FlushedFact } from '../../history/timeline/alert-fa
 import { NOTIFY_REASONS } from '../../contract/history.ts';
 import { EVENT_KINDS, type TimelineEvent } from '../../contract/timeline.ts';
 import { integrationKey, kindOf } from './attempts.ts';
-import { couldNotify, type Evidence } from './deliveries.ts';
+import { couldNotify, type Evidence, isPreviousEscalation } from './deliveries.ts';
 
 export function sortEvents(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
   const rankOf = ({ kind, status }: TimelineEvent): number =>
@@ -161,18 +161,16 @@ export function deduplicationEvents({
  * One event per receiver, at the first flush of its escalation group. There is none if that group had already
  * notified: the history then lacks the escalation, and the group was recreated from the notification log.
  */
-export function escalationEvents(
-  { flushes, attempts }: Evidence,
-  startsMs: number,
-): readonly TimelineEvent[] {
+export function escalationEvents(evidence: Evidence): readonly TimelineEvent[] {
+  const { flushes, attempts, startsMs } = evidence;
   const routed = new Set(flushes.filter((each) => !each.escalation).map((each) => each.receiver));
   const escalated = attempts.filter(
     ({ receiver, status, atMs }) => !routed.has(receiver) && status === 'firing' && atMs > startsMs,
   );
   const events = new Map<string, TimelineEvent>();
-  for (const { receiver, escalation, onCall, atMs } of flushes) {
-    // A flush that was in progress at the start escalated the previous firing.
-    if (escalation === undefined || atMs <= startsMs || events.has(receiver)) continue;
+  const current = flushes.filter((each) => !isPreviousEscalation(each, evidence));
+  for (const { receiver, escalation, onCall, atMs } of current) {
+    if (escalation === undefined || events.has(receiver)) continue;
     if (escalated.some((each) => each.receiver === receiver && each.atMs < atMs)) continue;
     events.set(receiver, {
       kind: 'escalated',

@@ -84,6 +84,7 @@ export class TimelineService {
     }));
     const routed = this.#routedReceivers(labels, next === undefined);
     const evidence = {
+      startsMs,
       isFiring,
       routed,
       flushes,
@@ -96,7 +97,7 @@ export class TimelineService {
     const sorted = sortEvents([
       { kind: 'fired', at: toTimestamp(startsMs) },
       ...muteEvents(flushes),
-      ...escalationEvents(evidence, startsMs),
+      ...escalationEvents(evidence),
       ...deduplicationEvents(evidence),
       ...attemptEvents(attempts, acknowledgements),
       ...acknowledgements,
