@@ -5,6 +5,7 @@ import { HOUR_MS, MINUTE_MS } from '../base/duration.ts';
 import { finish } from '../base/time-slices.ts';
 import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
 import { recipientNames } from '../contract/recipient-names.ts';
+import { ANY_FLUSH, HistoryService } from '../explain/history/history.service.ts';
 import { ANY_FIRING } from '../explain/history/past-alerts.ts';
 import { FiringsService } from '../explain/timeline/firings.service.ts';
 import { memoryHistory } from '../history/memory-history.ts';
@@ -117,6 +118,26 @@ describe('an unanswered page', () => {
   ])('needs a matching `unless: acknowledged` rule: %s', async (severity, expected) => {
     expect(await unanswered(await runUntil('02:07', { severity }))).toBe(expected);
   });
+});
+
+it('tells restarted paging from a repeat in the history', async () => {
+  const engine = await runUntil('02:01');
+  await engine.acknowledge('DiskFull', 10 * MINUTE_MS);
+  await engine.until('02:30');
+  await engine.override('ops', 'bob', 10 * MINUTE_MS);
+  await engine.until('07:00');
+  const { flushes } = await engine.settle(
+    engine.app.get(HistoryService).flushes({ ...ANY_FLUSH, outcomes: ['sent'], limit: 50 }),
+  );
+  const emails = flushes
+    .flatMap(({ integrations }) => integrations)
+    .filter(({ person, method }) => person === 'alice' && method === 'email');
+  expect(emails.map(({ restartedBy, reason }) => restartedBy ?? reason).reverse()).toEqual([
+    'first notification',
+    'acknowledgement end',
+    'handover',
+    'repeat interval elapsed',
+  ]);
 });
 
 it('attributes pages and acknowledgements to their own firing', async () => {

@@ -26,6 +26,9 @@ export const NOTIFY_REASONS = [
 ] as const;
 export type NotifyReason = (typeof NOTIFY_REASONS)[number];
 
+const RESTART_CAUSES = ['acknowledgement end', 'handover'] as const;
+export type RestartCause = (typeof RESTART_CAUSES)[number];
+
 export const escalationCauseSchema = model(
   'EscalationCause',
   'The rule that escalated alerts to a receiver.',
@@ -69,6 +72,10 @@ export const integrationOutcomeSchema = model(
     reason: oneOf(
       NOTIFY_REASONS,
       '`repeat interval elapsed`: also when a handover or the end of an acknowledgement restarts paging. `none`: nothing to send. `held`: a replica that started in the last 5 minutes delays a resolved notification, because peers reported more firing alerts than it has received.',
+    ),
+    restartedBy: optional(
+      oneOf(RESTART_CAUSES),
+      'In the history, what restarted paging regardless of `repeat_interval`.',
     ),
     kind: oneOf(
       ['skipped', 'settled elsewhere', 'sent', 'unwanted', 'failed'],

@@ -6,8 +6,8 @@ import type * as history from '../contract/history.ts';
 import { toTimestamp } from '../base/time-format.ts';
 import { MAX_SHOWN } from '../history/flush-event.ts';
 import { parseLegacyWarnings } from '../history/legacy-warnings.ts';
+import type { RecordedOutcome } from '../history/restart-cause.ts';
 import { subjectOf } from '../labels/alert-subject.ts';
-import type { IntegrationOutcome } from '../notify/flush.ts';
 import type { StepSummary } from '../routing/recipient-reader.ts';
 import { reasonView } from './acknowledgement-views.ts';
 import { errorView, personView } from './recipient-views.ts';
@@ -48,15 +48,16 @@ export function subjectFields(
 }
 
 export function outcomeView(
-  outcome: IntegrationOutcome,
+  outcome: RecordedOutcome,
   step?: StepSummary,
 ): history.IntegrationOutcome {
-  const { integration, index, kind, unknownAttempts } = outcome;
+  const { integration, index, kind, unknownAttempts, restartedBy } = outcome;
   const base = {
     integration,
     index,
     ...personView(integration, step),
     ...reasonView(outcome.reason),
+    ...(restartedBy && { restartedBy }),
     kind,
     ...(unknownAttempts !== undefined && { unknownAttempts }),
   };

@@ -3,18 +3,13 @@ import type { MutedBy } from '../alerts/muting.ts';
 import { severityOf } from '../alerts/severity.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { FlushedAlert } from '../notify/notifier.ts';
-import type {
-  EscalationCause,
-  Flush,
-  FlushReport,
-  IntegrationOutcome,
-  MutedRecord,
-} from '../notify/flush.ts';
+import type { EscalationCause, Flush, FlushReport, MutedRecord } from '../notify/flush.ts';
 import { groupId } from '../notify/group-id.ts';
 import type { RecipientReader, StepSummary } from '../routing/recipient-reader.ts';
 import { type AlertOutcomes, alertOutcomes } from './alert-outcomes.ts';
 import { FINGERPRINT_BYTES, MAX_LISTED_ALERTS } from './flush-filter.ts';
 import type { FlushEvent, FlushOutcome } from './history-event.ts';
+import { type RecordedOutcome, withRestartCause } from './restart-cause.ts';
 
 /** Limit on the muting IDs, muted fingerprints and alerts shown per flush. */
 export const MAX_SHOWN = 20;
@@ -40,7 +35,7 @@ export interface FlushDetail {
   readonly resolved: number;
   readonly success: boolean;
   readonly muted: readonly KeptMute[];
-  readonly integrations: readonly IntegrationOutcome[];
+  readonly integrations: readonly RecordedOutcome[];
   /** Absent in flushes that releases up to 0.2 recorded. */
   readonly perAlert?: AlertOutcomes;
   readonly escalation?: EscalationCause;
@@ -89,7 +84,7 @@ export function flushEvent(
     resolved: resolved.length,
     success: report.success,
     muted: groupMutes(report.muted),
-    integrations: report.integrations,
+    integrations: report.integrations.map((each) => withRestartCause(each, flush)),
     ...(trace && { perAlert: alertOutcomes(listed, trace, report.muted) }),
     ...(escalation && { escalation }),
     ...(onCall && { onCall: { member: onCall.member } }),

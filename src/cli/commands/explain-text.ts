@@ -190,12 +190,15 @@ export function formatOutcome(
     reason,
     message,
     acknowledged,
+    restartedBy,
     unknownAttempts,
     ...integration
   }: IntegrationOutcome,
   escalation?: EscalationCause,
 ): string {
-  const cause = acknowledged === true ? 'acknowledged' : formatReason(reason, escalation);
+  const restart = restartedBy && `paging restarted after ${restartedBy}`;
+  const cause =
+    acknowledged === true ? 'acknowledged' : (restart ?? formatReason(reason, escalation));
   const result =
     outcome === 'failed' && unknownAttempts !== undefined ? 'outcome unknown' : OUTCOMES[outcome];
   const detail = cause === 'none' ? '' : ` (${cause === 'held' ? HELD : cause})`;

@@ -66,7 +66,7 @@ function Outcomes({ of }: { readonly of: FlushView }): ReactElement {
           <span className="integration-name">{visibleText(integrationName(one))}</span>{' '}
           <span className={one.kind === 'failed' ? 'bad' : ''}>{t(`outcome.${one.kind}`)}</span>{' '}
           <span className="soft">
-            {reasonText(one.reason, of.escalation)}
+            {reasonText(one, of.escalation)}
             {one.attempts !== undefined &&
               one.attempts > 1 &&
               ` · ${t('outcome.attempts', { n: one.attempts })}`}

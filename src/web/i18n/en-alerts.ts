@@ -223,6 +223,8 @@ export const alertTexts = {
   'integration.unconfirmed': 'No confirmed notification',
   'integration.repeats': 'Repeats in',
 
+  'restartedBy.acknowledgement end': 'Acknowledgement ended',
+  'restartedBy.handover': 'Handover',
   'reason.first notification': 'First notification',
   'reason.new alerts added': 'New alerts',
   'reason.some alerts resolved': 'Some alerts resolved',

@@ -75,7 +75,7 @@ export const alertTexts: Readonly<Record<keyof typeof english, string>> = {
 
   'who.failed': '未送达：',
   'who.sent': '已通知：',
-  'who.paged': '已联系：',
+  'who.paged': '已呼叫：',
   'who.notified': '已通知：',
   'who.resolved only': '仅恢复通知：',
   'who.muted': '已屏蔽：',
@@ -222,6 +222,8 @@ export const alertTexts: Readonly<Record<keyof typeof english, string>> = {
   'integration.unconfirmed': '没有已确认送达的通知',
   'integration.repeats': '距重复通知',
 
+  'restartedBy.acknowledgement end': '确认已结束',
+  'restartedBy.handover': '值班交接',
   'reason.first notification': '首次通知',
   'reason.new alerts added': '有新告警',
   'reason.some alerts resolved': '部分告警已恢复',

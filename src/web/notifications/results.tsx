@@ -65,7 +65,7 @@ function Outcome({
 }): ReactElement {
   const t = useT();
   const reasonText = useReasonText();
-  const { integration, kind, reason, attempts = 1, unknownAttempts, message, warning } = of;
+  const { integration, kind, attempts = 1, unknownAttempts, message, warning } = of;
   const label = of.person === undefined ? integration : visibleText(integrationName(of));
   const name = named || of.person !== undefined ? `${label}: ` : '';
   if (kind === 'failed')
@@ -84,7 +84,7 @@ function Outcome({
     <Line styleClass="who-good" icon="check">
       {name}
       <span className="sr-only">{t(`outcome.${kind}`)}, </span>
-      {reasonText(reason, escalation)}
+      {reasonText(of, escalation)}
       {kind !== 'sent' && ` (${t(`outcome.${kind}`)})`}
       {warning !== undefined && <span className="bad"> {visibleText(warningText(of, t))}</span>}
     </Line>

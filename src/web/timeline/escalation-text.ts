@@ -1,4 +1,4 @@
-import type { EscalationCause, NotifyReason } from '../../contract/history.ts';
+import type { EscalationCause, IntegrationOutcome } from '../../contract/history.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { formatDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
@@ -16,10 +16,14 @@ export function useEscalationText(): (cause: EscalationCause) => string {
 }
 
 /** Why a group notified. Alerts enter an escalation group only by escalating. */
-export function useReasonText(): (reason: NotifyReason, escalation?: EscalationCause) => string {
+export function useReasonText(): (
+  outcome: Pick<IntegrationOutcome, 'reason' | 'restartedBy'>,
+  escalation?: EscalationCause,
+) => string {
   const t = useT();
   const escalationText = useEscalationText();
-  return (reason, escalation) => {
+  return ({ reason, restartedBy }, escalation) => {
+    if (restartedBy !== undefined) return t(`restartedBy.${restartedBy}`);
     const isNew = reason === 'first notification' || reason === 'new alerts added';
     if (isNew && escalation !== undefined) return escalationText(escalation);
     return reason === 'none' ? '' : t(`reason.${reason}`);

@@ -172,7 +172,7 @@ function Details({
     escalation && escalationText(escalation),
     of.resumed === true
       ? t('timeline.resumed')
-      : hasReason && reason !== undefined && reasonText(reason),
+      : hasReason && reason !== undefined && reasonText({ reason }),
     count > 1 && t(wasAccepted ? 'timeline.notifications' : 'outcome.attempts', { n: count }),
     lastAt !== undefined && t('timeline.last', { at: clock(lastAt) }),
     digest !== undefined && t('timeline.digest', { n: digest }),
