@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import type { Locator } from 'playwright-core';
+import type { AlertDetail } from '../../src/contract/alerts.ts';
 import type { FiringsResponse } from '../../src/contract/firings.ts';
 import { eventually } from '../support/eventually.ts';
 import { getJson } from '../support/http.ts';
@@ -99,13 +100,28 @@ it("leads the alert's page with the unanswered page, and hides the timers until 
   await page.close();
 });
 
+it('names the next person once if both an escalation and a fallback are pending', async () => {
+  const { page } = await browser.open('about:blank');
+  const alert = (await getJson(alertUrl.replace('#', 'api/ext/v1'))) as AlertDetail;
+  const groups = alert.groups.map((group) => ({
+    ...group,
+    followUps: group.followUps?.flatMap((each) => [each, { ...each, unless: 'delivered' }]),
+  }));
+  await page.route(/alerts\/\w{16}\?/, (route) => route.fulfill({ json: { ...alert, groups } }));
+  await page.goto(alertUrl);
+  const next = page.locator('.unanswered').getByText('Next: 张伟 (call) in');
+  await next.first().waitFor();
+  expect(await next.count()).toBe(1);
+  await page.close();
+});
+
 it('lists last night as one row per firing, each linked to its timeline', async () => {
   await world.acknowledge('InodesFull', { by: '张伟' });
   await world.post([{ ...volumeAlert('InodesFull'), endsAt: new Date().toISOString() }]);
-  await eventually(
-    async () => (await firings('alertname=InodesFull'))[0]?.endsAt !== undefined,
-    'the firing has ended',
-  );
+  await eventually(async () => {
+    const [firing] = await firings('alertname=InodesFull');
+    return firing?.endsAt !== undefined && firing.acknowledgements.length > 0;
+  }, 'the acknowledgement and the end of the firing are recorded');
   const { page } = await browser.open(world.at('#/notifications'));
   await page.getByRole('button', { name: 'Last night' }).click();
   const rows = page.locator('.firing');

@@ -97,6 +97,7 @@ it('shows the shifts, and hands an incident over with an override', async () => 
   const current = page.locator('.schedule-member');
   await page.getByRole('button', { name: 'Nobody on call' }).first().waitFor();
   await page.locator('.schedule-summary > div', { hasText: /Next on call\s*bob/ }).waitFor();
+  await page.getByRole('button', { name: /^bob \w{3},? \d\d:\d\d/ }).waitFor({ state: 'attached' });
   await page.getByRole('button', { name: 'Show more weeks' }).click();
   await page.locator('.shift-week').nth(11).waitFor();
   await page.getByRole('link', { name: 'List' }).click();

@@ -6,7 +6,7 @@ import { useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { Countdown } from '../ui/time.tsx';
 
-/** The pending escalations of some groups, earliest first. */
+/** The earliest pending escalation to each recipient, in order. */
 export function FollowUps({
   of,
 }: {
@@ -15,8 +15,10 @@ export function FollowUps({
   const sorted = of
     .flatMap(({ followUps = [] }) => followUps)
     .sort((a, b) => Date.parse(a.dueAt) - Date.parse(b.dueAt));
-  const byRule = Map.groupBy(sorted, (each) => `${recipientKey(each)} ${each.unless}`);
-  return <>{Array.from(byRule, ([key, [first]]) => first && <FollowUp key={key} of={first} />)}</>;
+  const byRecipient = Map.groupBy(sorted, recipientKey);
+  return (
+    <>{Array.from(byRecipient, ([key, [first]]) => first && <FollowUp key={key} of={first} />)}</>
+  );
 }
 
 /** The next escalation or fallback receiver, and the condition that cancels it. */

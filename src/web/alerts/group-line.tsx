@@ -79,7 +79,7 @@ function Summary({
     <span className="alert-summary">
       {visibleText(name + text)}{' '}
       {objects.length > 0 && <bdi className="alert-objects">{visibleText(objects.join(', '))}</bdi>}{' '}
-      {omitted > 0 && <span className="soft">{t('alerts.others', { n: omitted })}</span>}
+      {omitted > 0 && <span className="soft nowrap">{t('alerts.others', { n: omitted })}</span>}
     </span>
   );
 }

@@ -72,6 +72,11 @@ export function formatTimeOfDay(at: string, language: Language, zone: Zone): str
   return formatOf('clock', language, zone).format(new Date(at));
 }
 
+/** `Mon 05:10`. */
+export function formatWeekdayAndTime(at: string, language: Language, zone: Zone): string {
+  return formatOf('weekdayClock', language, zone).format(new Date(at));
+}
+
 /** `Mon, 21 Dec, 05:10`. */
 export function formatDayAndTime(at: string, language: Language, zone: Zone): string {
   return formatOf('weekday', language, zone).format(new Date(at));
@@ -104,6 +109,7 @@ export function formatTimestamp(
 
 const FORMAT_OPTIONS = {
   clock: { hour: '2-digit', minute: '2-digit' },
+  weekdayClock: { weekday: 'short', hour: '2-digit', minute: '2-digit' },
   day: { weekday: 'long', month: 'long', day: 'numeric' },
   weekday: { weekday: 'short', month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit' },
   date: { month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit' },

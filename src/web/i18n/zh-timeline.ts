@@ -21,10 +21,10 @@ export const timelineTexts: Readonly<Record<keyof typeof english, string>> = {
   'delivery.lastError': '最近的错误：',
   'delivery.now': '当前',
 
-  'cause.previous firing': '上一次的恢复通知被屏蔽或未发送，接收器仍保留着上一次触发。',
+  'cause.previous firing': '上一次的恢复通知被屏蔽或未发送，接收者仍保留着上一次触发。',
   'cause.omitted': '通知超出了 max_alerts 或大小限制。',
   'remedy.previous firing':
-    '请为接收器设置 mute_action: send_resolved_when_muted，并启用 send_resolved。',
+    '请为接收者设置 mute_action: send_resolved_when_muted，并启用 send_resolved。',
   'remedy.omitted': '请调大 max_alerts，或在 group_by 中添加标签。',
 
   'deliveryState.sent': '已通知',

@@ -21,9 +21,9 @@ export const warningTexts: Readonly<Record<keyof typeof english, string>> = {
   'warnings.repeat_beyond_retention':
     '重复间隔过长：请减小 repeat_interval 或增大 --data.retention',
   'warnings.follow_up_after_paging': '值班服务中的确认不会同步：请在该服务中配置升级',
-  'warnings.fallback_of_same_kind': '备用接收器使用了同一服务：请改用其他服务',
+  'warnings.fallback_of_same_kind': '备用接收者使用了同一服务：请改用其他服务',
   'warnings.service_ends': '该服务即将停止运营：请按下方说明迁移',
-  'warnings.member_follow_ups': '成员自身的升级规则不会生效：请在配置了 on_call 的接收器上设置',
+  'warnings.member_follow_ups': '成员自身的升级规则不会生效：请在配置了 on_call 的接收者上设置',
   'warnings.rotation_hidden': '轮值被后面的轮值完全覆盖：请调整顺序或设置 end',
   'warnings.rotation_interval_end': '轮值的时间段提前一分钟结束：请使用整点',
   'warnings.rotation_interval_zone': '轮值的时间段未设置时区：请添加 location',

@@ -48,6 +48,7 @@ export function ActionForm({
             maxLength={100}
             required
             pattern=".*\S.*"
+            data-autofocus
             onChange={(event) => setName(event.currentTarget.value)}
           />
         </label>

@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import type { ShiftView } from '../../contract/schedules.ts';
 import { usePreferences } from '../base/preferences.ts';
 import { visibleText } from '../base/safe-link.ts';
-import { formatTimeOfDay } from '../base/time.ts';
+import { formatWeekdayAndTime } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { CHECK_STYLES } from './check-status.tsx';
@@ -86,7 +86,8 @@ function ShiftBar({ week, shift, isCurrent, onSelect }: BarProps): ReactElement 
       ? override && t('onCall.overridden')
       : t('onCall.replacing', { name: visibleText(replaces) });
   const startsHere = Date.parse(startsAt) >= (week[0]?.startMs ?? 0);
-  const start = isCurrent ? t('when.now') : formatTimeOfDay(startsAt, language, zone);
+  // The label of a shift that starts in the evening is in the next day's column, so it names the weekday.
+  const start = isCurrent ? t('when.now') : formatWeekdayAndTime(startsAt, language, zone);
   const detail = [startsHere && start, note].filter(Boolean).join(' · ');
   const description = [periodText(shift), check && t(`onCall.check.${check.status}`)]
     .filter(Boolean)
@@ -102,13 +103,12 @@ function ShiftBar({ week, shift, isCurrent, onSelect }: BarProps): ReactElement 
       onClick={() => onSelect(shift)}
     >
       <span>
-        <strong>{name}</strong>{' '}
         {check && (
           <span className={CHECK_STYLES[check.status].className}>
             <Icon name={CHECK_STYLES[check.status].icon} size={13} />
           </span>
         )}
-        <small>{detail}</small>
+        <strong>{name}</strong> <small>{detail}</small>
       </span>
     </button>
   );
