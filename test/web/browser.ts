@@ -18,6 +18,9 @@ const FLAGS = [
   '--disable-sync',
 ];
 
+/** Longer than two polling intervals of the web UI, because a change can just miss a poll. */
+const TIMEOUT_MS = 25_000;
+
 /** Browser settings for a page. */
 export interface Looks {
   readonly phone?: boolean;
@@ -46,7 +49,7 @@ export class TestBrowser {
       if (message.type() === 'error') pageErrors.push(message.text());
     });
     page.on('pageerror', (error) => pageErrors.push(error.message));
-    page.setDefaultTimeout(10_000);
+    page.setDefaultTimeout(TIMEOUT_MS);
     await page.goto(url);
     return { page, pageErrors };
   }

@@ -18,8 +18,6 @@ it('shows a confirmed and an overdue check in the demo, and confirms from the mo
   );
   const browser = cleanup.adopt(new TestBrowser(), (each) => each.close());
   const { page } = await browser.open(demo.world.at('#/on-call'));
-  // Allows for the page's 10-second polling interval.
-  page.setDefaultTimeout(40_000);
   await page.getByText(/by bob.*via key press/).waitFor();
   await page
     .getByRole('button', { name: /^frank.*Not confirmed$/ })
@@ -39,5 +37,5 @@ it('shows a confirmed and an overdue check in the demo, and confirms from the mo
     .getByRole('button', { name: 'Press 1' })
     .click();
   const { page: onCall } = await browser.open(demo.world.at('#/on-call'));
-  await onCall.getByText(/by frank.*via key press/).waitFor({ timeout: 40_000 });
+  await onCall.getByText(/by frank.*via key press/).waitFor();
 }, 120_000);

@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { type CliResult, runTestCli } from '../../src/cli/testing/run-cli.ts';
+import { eventually } from '../support/eventually.ts';
+import { postJson } from '../support/http.ts';
 import { type WebhookPayload, WebhookSink } from '../support/webhook-sink.ts';
 import { TestBrowser } from './browser.ts';
 import { World } from './world.ts';
@@ -28,7 +30,7 @@ receivers:
 
 type Call = WebhookPayload & { readonly routeLabels: Record<'ack_url' | 'follow_up', string> };
 
-jest.setTimeout(40_000);
+jest.setTimeout(60_000);
 const browser = new TestBrowser();
 let directory: string;
 let phones: WebhookSink;
@@ -44,9 +46,21 @@ async function callTo(person: string, alertname: string): Promise<Call> {
   return find() as Call;
 }
 
+/** The mock phone has the call before the server has recorded it and scheduled the next step. */
+async function firstCall(alertname: string): Promise<Call> {
+  const call = await callTo('alice', alertname);
+  const alerts = call.alerts.map(({ fingerprint }) => fingerprint);
+  const preview = world.at('api/ext/v1/escalations/preview');
+  await eventually(
+    async () => (await postJson(preview, { alerts })).text.includes('"bob"'),
+    'the next step is pending',
+  );
+  return call;
+}
+
 async function fire(alertname: string): Promise<Call> {
   await world.post([{ labels: { alertname } }]);
-  return callTo('alice', alertname);
+  return firstCall(alertname);
 }
 
 function tocsin(...args: readonly string[]): Promise<CliResult> {
@@ -77,7 +91,7 @@ it('escalates from the alert page, and asks again if the effect has changed', as
   await page.getByRole('button', { name: 'Escalate now' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByText('Notifies bob (call) now.').waitFor();
-  await dialog.getByLabel('Your name').fill('王芳');
+  await dialog.getByLabel('Your name').and(page.locator(':focus')).fill('王芳');
   await tocsin('ack', 'Down');
   await dialog.getByRole('button', { name: 'Escalate now' }).click();
   await dialog.getByText('Not escalated').waitFor();
@@ -103,7 +117,7 @@ it("escalates from the link's page, and then offers the following step", async (
   await page.close();
 });
 
-it('pages a team from the On call page, unless a silence would mute it', async () => {
+it('pages a team from the On call page, resolves the page, and warns of a silence', async () => {
   const { page } = await browser.open(world.at('#/on-call'));
   const button = page
     .getByRole('region', { name: 'ops', exact: true })
@@ -117,6 +131,11 @@ it('pages a team from the On call page, unless a silence would mute it', async (
     '<b>结账失败</b>',
   );
   await page.getByText('Paged by erin', { exact: true }).waitFor();
+  await page.getByRole('button', { name: 'Resolve', exact: true }).click();
+  await page.getByText('Ends the page and its escalation.').waitFor();
+  await page.getByRole('button', { name: 'Resolve alert' }).click();
+  await page.getByRole('heading', { level: 1, name: /resolved/ }).waitFor();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
   await world.silence({ team: 'ops' });
   await page.goBack();
   await button.click();
@@ -129,7 +148,7 @@ it('pages, escalates and resolves from the command line, with retries', async ()
   const paged = await tocsin(...page);
   expect(paged.out).toContain('Paging alice (call).');
   expect((await tocsin(...page)).out).toContain('This page already exists.');
-  await callTo('alice', 'DatabasePage');
+  await firstCall('DatabasePage');
   const preview = `--preview=${lastLine(await tocsin('escalate', 'DatabasePage', '--dry-run'))}`;
   for (let i = 0; i < 2; i++)
     expect((await tocsin('escalate', 'DatabasePage', preview)).code).toBe(0);

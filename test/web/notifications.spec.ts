@@ -38,7 +38,7 @@ const row = ({ page }: Hand, text: string): ReturnType<typeof page.locator> =>
 
 describe('notifications', () => {
   it('explain in three clicks why a team was not notified last night', async () => {
-    const hand = await open('#/alerts', { timeZone: zoneAt(7) });
+    const hand = await open('#/alerts', { timeZone: zoneAt(4) });
     await hand.press(hand.page.getByRole('link', { name: 'Notifications' }));
     await hand.press(hand.page.getByRole('button', { name: 'Last night' }));
     await hand.press(hand.page.getByRole('button', { name: 'Muted' }));
