@@ -1,9 +1,10 @@
 import { execFile, execFileSync } from 'node:child_process';
-import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { messageOf } from '../../src/base/errors.ts';
+import { fixturePath } from '../../src/receivers/testing/certificates.ts';
 import type { ProcessSpec } from '../support/process.ts';
 
 /** An unresponsive mirror would block debootstrap for hours. */
@@ -61,6 +62,12 @@ export class BareDebian {
     const targetPath = `/opt/${basename(path)}`;
     cpSync(path, join(this.root, targetPath), { recursive: true, verbatimSymlinks: true });
     return targetPath;
+  }
+
+  /** Installs the test CA as `/etc/ssl/certs/NAME`, and `/etc/hosts`, which debootstrap does not create. */
+  prepareHttps(name: string): void {
+    cpSync(fixturePath('ca'), join(this.root, 'etc/ssl/certs', name));
+    writeFileSync(join(this.root, 'etc/hosts'), '127.0.0.1 localhost\n');
   }
 
   /** The command that runs a program as an unprivileged user on a read-only root. */

@@ -2,6 +2,7 @@ import { chownSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@jest/globals';
 import { HOUR_MS } from '../../src/base/duration.ts';
+import { fixture } from '../../src/receivers/testing/certificates.ts';
 import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { ChildProgram, type ProcessSpec, untilReady } from '../support/process.ts';
@@ -10,7 +11,7 @@ import { WebhookSink } from '../support/webhook-sink.ts';
 /** An emulated processor on a busy machine takes this long to start. */
 const LIMIT_MS = 120_000;
 
-/** A Tocsin installation under test. */
+/** A Tocsin installation under test. It must trust the `ca` fixture. */
 export interface Installation {
   /** Returns the command that starts it with these arguments. */
   readonly start: (args: readonly string[]) => Pick<ProcessSpec, 'command' | 'args'>;
@@ -19,24 +20,26 @@ export interface Installation {
   readonly innerDirectory: string;
   /** The user that it runs as. */
   readonly uid: number;
-  /** The receiver, which the test closes. Defaults to plain HTTP. */
-  readonly sink?: WebhookSink;
   /** Further checks of the running server. */
   readonly check?: (url: string) => void;
 }
 
-/** The smoke test: an alert triggers a webhook, the web UI is served, and the state survives a restart. */
+/** The smoke test: an alert triggers an HTTPS webhook, the web UI is served, and the state survives a restart. */
 export async function doMainJob(installation: Installation): Promise<void> {
   const { directory, innerDirectory, uid, start } = installation;
-  const sink = installation.sink ?? (await WebhookSink.start());
+  const tls = { cert: fixture('server'), key: fixture('server-key') };
+  const sink = await WebhookSink.start(0, '127.0.0.1', tls);
+  const webhook = sink.url().replace('127.0.0.1', 'localhost');
   mkdirSync(join(directory, 'data'), { recursive: true });
   chownSync(join(directory, 'data'), uid, uid);
-  writeFileSync(join(directory, 'tocsin.yml'), configuration(sink.url()));
+  writeFileSync(join(directory, 'tocsin.yml'), configuration(webhook));
   const port = await freePort();
   const url = `http://127.0.0.1:${port}`;
   const run = async (use: () => Promise<void>): Promise<void> => {
     const program = new ChildProgram({
       name: 'tocsin',
+      // Inherited values would replace the system's CA store.
+      env: { SSL_CERT_FILE: '', SSL_CERT_DIR: '' },
       ...start([
         `--config.file=${join(innerDirectory, 'tocsin.yml')}`,
         `--storage.path=${join(innerDirectory, 'data')}`,

@@ -1,14 +1,13 @@
 import { execFile, execFileSync } from 'node:child_process';
-import { chmodSync, copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { ownPlatform } from '../../scripts/release/platforms.ts';
-import { writeTlsConfig } from '../interop/certificates.ts';
-import { WebhookSink } from '../support/webhook-sink.ts';
 import { emulateArm64 } from './arm64.ts';
 import { BareDebian } from './bare-debian.ts';
+import { withTestCa } from './host-trust.ts';
 import { Image } from './image.ts';
 import { doMainJob } from './main-job.ts';
 import { installFromGit, installGlobally } from './npm.ts';
@@ -65,8 +64,8 @@ describe('a release', () => {
 
   it('passes the smoke test on arm64', async () => {
     const directory = mkdtempSync(join(scratch, 'arm64-'));
-    const start = emulateArm64(join(RELEASE, `tocsin-${version}.linux-arm64.tar.gz`), directory);
-    await doMainJob({ start, directory, innerDirectory: directory, uid: 0 });
+    const emulate = emulateArm64(join(RELEASE, `tocsin-${version}.linux-arm64.tar.gz`), directory);
+    await doMainJob({ start: (args) => withTestCa(directory, emulate(args)), directory, innerDirectory: directory, uid: 0 });
   });
 });
 
@@ -102,12 +101,7 @@ describe('the image', () => {
   });
 
   it('notifies over TLS with a CA mounted in /etc/ssl/certs, and passes a wget health check', async () => {
-    await writeTlsConfig(scratch);
-    copyFileSync(join(scratch, 'ca.pem'), join(container.root, 'etc/ssl/certs/company.pem'));
-    const sink = await WebhookSink.start(0, '127.0.0.1', {
-      cert: readFileSync(join(scratch, 'replica.pem')),
-      key: readFileSync(join(scratch, 'replica-key.pem')),
-    });
+    container.prepareHttps('company.pem');
     const directory = mkdtempSync(join(container.work, 'job-'));
     chmodSync(directory, 0o755);
     await doMainJob({
@@ -115,7 +109,6 @@ describe('the image', () => {
       directory,
       innerDirectory: directory.replace(container.work, '/work'),
       uid: 65534,
-      sink,
       check: (url) => {
         const wget = ['wget', '--spider', '-q', '--no-verbose', '--tries=1'];
         expect(container.run(...wget, `${url}/-/healthy`)).toBe('');
@@ -131,6 +124,7 @@ describe.each([...debians])(
     let debian: BareDebian;
     beforeAll(async () => {
       debian = await installing;
+      debian.prepareHttps('ca-certificates.crt');
     });
 
     const doJobAs = async (user: string, program: string): Promise<void> => {
@@ -170,7 +164,7 @@ describe('a global npm installation from Git', () => {
   it('passes the smoke test', async () => {
     const command = join(await gitPrefix, 'bin/tocsin');
     const directory = mkdtempSync(join(scratch, 'git-job-'));
-    await doMainJob({ start: (args) => ({ command, args }), directory, innerDirectory: directory, uid: 0 });
+    await doMainJob({ start: (args) => withTestCa(directory, { command, args }), directory, innerDirectory: directory, uid: 0 });
   });
 });
 
