@@ -1,8 +1,11 @@
-// The scenario behind the fixtures of release ac3e5e2; see fixtures/README.md.
+// The scenario behind the fixtures of earlier releases; see fixtures/README.md.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { getJson } from '../support/http.ts';
+
+export const RELEASES = ['ac3e5e2', 'd24e23d1'] as const;
+export type Release = (typeof RELEASES)[number];
 
 /** About 57 years, so that nothing in the fixtures expires. */
 const LONG = '500000h';
@@ -26,7 +29,14 @@ receivers:
 export function flagsOf(directory: string): string[] {
   const file = join(directory, 'extensions.yml');
   const escalation = `{ unless: acknowledged, after: ${LONG}, receiver: phone }`;
-  writeFileSync(file, `receivers: [{ name: chat, follow_ups: [${escalation}] }]`);
+  const rotation = "{ start: '2026-01-05T09:00', every: 1w, members: [chat, phone] }";
+  writeFileSync(
+    file,
+    `
+receivers: [{ name: chat, follow_ups: [${escalation}] }]
+schedules: [{ name: ops, location: UTC, rotations: [${rotation}] }]
+`,
+  );
   return [`--config.extensions=${file}`, `--data.retention=${LONG}`, `--history.retention=${LONG}`];
 }
 
@@ -40,13 +50,19 @@ interface Fixture {
 }
 
 /** Unpacks a fixture's files into `directory`. */
-export function unpack(name: 'sqlite' | 'postgres', directory: string): Snapshot {
-  const packed = readFileSync(new URL(`./fixtures/ac3e5e2-${name}.json.br`, import.meta.url));
+export function unpack(release: Release, name: 'sqlite' | 'postgres', directory: string): Snapshot {
+  const packed = readFileSync(new URL(`./fixtures/${release}-${name}.json.br`, import.meta.url));
   const { snapshot, files } = JSON.parse(brotliDecompressSync(packed).toString()) as Fixture;
   mkdirSync(directory, { recursive: true });
   for (const [file, content] of Object.entries(files))
     writeFileSync(join(directory, file), content, 'base64');
-  return { ...snapshot, escalations: (snapshot['escalations'] ?? []).map(withoutMilliseconds) };
+  // Release ac3e5e2 has neither overrides nor updates of acknowledgements.
+  return {
+    overrides: ['[[]]'],
+    updates: ['[null]'],
+    ...snapshot,
+    escalations: (snapshot['escalations'] ?? []).map(withoutMilliseconds),
+  };
 }
 
 /** The ID of the group of the alert `Escalating`. */
@@ -78,6 +94,8 @@ export async function snapshotOf(url: string): Promise<Snapshot> {
       'by',
       'comment',
     ]),
+    updates: await list('ext/v1/acknowledgements', 'acknowledgements', ['updates']),
+    overrides: await list('ext/v1/schedules', 'schedules', ['overrides']),
     escalations: [withoutMilliseconds(JSON.stringify(await escalationsOf(url)))],
     notifications: await list(`ext/v1/history?${since}&outcome=sent`, 'flushes', ['id', 'at']),
     audit: await list(`ext/v1/audit?${since}&by=Zo%C3%AB`, 'entries', ['at', 'action']),

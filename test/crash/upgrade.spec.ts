@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { expect, it } from '@jest/globals';
 import { seeded } from '../support/seeded.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 import { crashPlan } from './plan.ts';
-import { configOf, flagsOf, snapshotOf, unpack } from './previous-release.ts';
+import { configOf, flagsOf, RELEASES, snapshotOf, unpack } from './previous-release.ts';
 import { Victim } from './victim.ts';
 
 const { seed } = crashPlan(process.env);
@@ -16,39 +16,45 @@ const KILLS = 4;
 /** The first commit follows the restore within about this time. */
 const MIGRATION_MS = 300;
 
-it(`opens the state of ac3e5e2 whole after ${KILLS} killed starts (TOCSIN_CRASH_SEED=${seed})`, async () => {
-  await using cleanup = new AsyncDisposableStack();
-  const sink = await WebhookSink.start();
-  cleanup.defer(() => sink.close());
-  const root = await mkdtemp(join(tmpdir(), 'tocsin-upgrade-'));
-  cleanup.defer(() => rm(root, { recursive: true, force: true }));
-  const victim = new Victim(root, flagsOf(root));
-  cleanup.defer(() => victim.kill());
-  const directory = join(victim.dataDirectory, 'tocsin');
-  const snapshot = unpack('sqlite', directory);
-  const legacyFile = join(directory, 'acknowledgements');
-  const legacyText = readFileSync(legacyFile, 'utf8');
-  const config = configOf(sink.url());
+it.each(RELEASES)(
+  `opens the state of %s whole after ${KILLS} killed starts (TOCSIN_CRASH_SEED=${seed})`,
+  async (release) => {
+    await using cleanup = new AsyncDisposableStack();
+    const sink = await WebhookSink.start();
+    cleanup.defer(() => sink.close());
+    const root = await mkdtemp(join(tmpdir(), 'tocsin-upgrade-'));
+    cleanup.defer(() => rm(root, { recursive: true, force: true }));
+    const victim = new Victim(root, flagsOf(root));
+    cleanup.defer(() => victim.kill());
+    const directory = join(victim.dataDirectory, 'tocsin');
+    const snapshot = unpack(release, 'sqlite', directory);
+    const legacyFile = join(directory, 'acknowledgements');
+    const readLegacyFile = (): string | undefined =>
+      existsSync(legacyFile) ? readFileSync(legacyFile, 'utf8') : undefined;
+    const legacyText = readLegacyFile();
+    const config = configOf(sink.url());
 
-  const random = seeded(seed);
-  for (let kill = 0; kill < KILLS; kill++) {
-    const child = await victim.begin(config);
-    while (child.running && !/state (is )?restored/i.test(child.output)) await wait(1);
-    await wait((random() * MIGRATION_MS * kill) / (KILLS - 1));
-    await victim.kill();
-  }
-  await victim.start(config);
-  expect(await snapshotOf(victim.url)).toEqual(snapshot);
-  await victim.stop();
+    const random = seeded(seed);
+    for (let kill = 0; kill < KILLS; kill++) {
+      const child = await victim.begin(config);
+      while (child.running && !/state (is )?restored/i.test(child.output)) await wait(1);
+      await wait((random() * MIGRATION_MS * kill) / (KILLS - 1));
+      await victim.kill();
+    }
+    await victim.start(config);
+    expect(await snapshotOf(victim.url)).toEqual(snapshot);
+    await victim.stop();
 
-  // A rollback needs the file and the schema version unchanged.
-  expect(readFileSync(legacyFile, 'utf8')).toBe(legacyText);
-  const db = new DatabaseSync(join(directory, 'state.db'));
-  expect(db.prepare('PRAGMA user_version').get()?.['user_version']).toBe(1);
-  db.close();
+    // A rollback needs the file and the schema version unchanged.
+    expect(readLegacyFile()).toBe(legacyText);
+    const db = new DatabaseSync(join(directory, 'state.db'));
+    expect(db.prepare('PRAGMA user_version').get()?.['user_version']).toBe(1);
+    db.close();
 
-  await rm(legacyFile);
-  await victim.start(config);
-  expect(await snapshotOf(victim.url)).toEqual(snapshot);
-  expect(sink.deliveries).toEqual([]);
-}, 300_000);
+    await rm(legacyFile, { force: true });
+    await victim.start(config);
+    expect(await snapshotOf(victim.url)).toEqual(snapshot);
+    expect(sink.deliveries).toEqual([]);
+  },
+  300_000,
+);

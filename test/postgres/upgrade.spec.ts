@@ -9,6 +9,7 @@ import {
   configOf,
   ESCALATING_GROUP,
   flagsOf,
+  RELEASES,
   snapshotOf,
   unpack,
 } from '../crash/previous-release.ts';
@@ -19,9 +20,11 @@ import { WebhookSink } from '../support/webhook-sink.ts';
 import { withPostgres } from '../support/with-postgres.ts';
 
 withPostgres(() => {
-  it.each(['its own', 'an empty'])(
-    'opens a database of ac3e5e2 whole with %s disk',
-    async (disk) => {
+  it.each(
+    RELEASES.flatMap((release) => ['its own', 'an empty'].map((disk) => [release, disk] as const)),
+  )(
+    'opens a database of %s whole with %s disk',
+    async (release, disk) => {
       await using cleanup = new AsyncDisposableStack();
       const sink = await WebhookSink.start();
       cleanup.defer(() => sink.close());
@@ -29,7 +32,7 @@ withPostgres(() => {
       cleanup.defer(() => rm(root, { recursive: true, force: true }));
       const postgres = await Postgres.start();
       cleanup.defer(() => postgres.stop());
-      const snapshot = unpack('postgres', join(root, 'tocsin'));
+      const snapshot = unpack(release, 'postgres', join(root, 'tocsin'));
       postgres.sql(readFileSync(join(root, 'tocsin', 'dump.sql'), 'utf8'));
 
       const server = await startServer({
@@ -48,7 +51,7 @@ withPostgres(() => {
       const firstMs = await nextFlushMs();
       while ((await nextFlushMs()) < firstMs + 3000) await wait(100);
 
-      // That release keeps escalation clocks on the replica's disk only.
+      // ac3e5e2 does not share escalation clocks, and the shared record of d24e23d1 expires after five days.
       const notShared = disk === 'an empty' && { escalations: expect.anything() };
       expect(await snapshotOf(server.url)).toEqual({ ...snapshot, ...notShared });
       expect(sink.deliveries).toEqual([]);
