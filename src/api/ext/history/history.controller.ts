@@ -71,7 +71,7 @@ export class HistoryController {
   @Endpoint({
     summary: 'List past flushes and their notifications',
     role: 'viewer',
-    description: 'A flush may take a second to appear.',
+    description: 'A flush appears after about a second, or up to 30 seconds in an alert storm.',
     response: historyResponseSchema,
     errors: HISTORY_UNAVAILABLE,
   })
