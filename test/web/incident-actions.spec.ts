@@ -152,9 +152,12 @@ it('pages, escalates and resolves from the command line, with retries', async ()
   const preview = `--preview=${lastLine(await tocsin('escalate', 'DatabasePage', '--dry-run'))}`;
   for (let i = 0; i < 2; i++)
     expect((await tocsin('escalate', 'DatabasePage', preview)).code).toBe(0);
-  expect((await tocsin('escalate', 'DatabasePage')).out).toBe(
-    'Escalated 1 alert to carol (call).\n',
+  const repeated = await tocsin('escalate', 'DatabasePage');
+  expect(repeated.out).toBe(
+    'Already escalated to bob (call).\nWould escalate 1 alert to carol (call).\n',
   );
+  const [confirmation = ''] = /--preview=\S+/.exec(repeated.err) ?? [];
+  expect((await tocsin('escalate', 'DatabasePage', confirmation)).code).toBe(0);
   expect((await tocsin('escalate', 'DatabasePage')).err).toContain('no next step');
   expect((await tocsin('page', `--resolve=${lastLine(paged)}`)).out).toBe('Resolved.\n');
   const { out } = await tocsin('audit', `--target=${lastLine(paged)}`);
