@@ -1,3 +1,4 @@
+import { unescape } from 'node:querystring';
 import { CodedError, messageOf } from '../base/errors.ts';
 import { processEnvironment } from '../base/node/runtime.ts';
 import { readTextFile } from '../base/node/text-file.ts';
@@ -76,7 +77,7 @@ async function authorizationOf(
 ): Promise<string | undefined> {
   if (tokenFile === '') throw new UsageError('--token-file requires a value');
   if (tokenFile !== undefined) return bearerHeader(await readTextFile(tokenFile), tokenFile);
-  const credentials = `${decodeURIComponent(url.username)}:${decodeURIComponent(url.password)}`;
+  const credentials = `${unescape(url.username)}:${unescape(url.password)}`;
   if (credentials !== ':') return `Basic ${Buffer.from(credentials).toString('base64')}`;
   const token = processEnvironment()['TOCSIN_TOKEN'];
   return token && server === TOCSIN ? bearerHeader(token, '$TOCSIN_TOKEN') : undefined;

@@ -38,8 +38,8 @@ describe('tocsin receivers test', () => {
   });
 
   it('sends the URL credentials as basic auth', async () => {
-    const { requests } = await run(['test', 't', '--url=http://me:p%40ss@x']);
-    const authorization = `Basic ${Buffer.from('me:p@ss').toString('base64')}`;
+    const { requests } = await run(['test', 't', '--url=http://me:p%40ss%@x']);
+    const authorization = `Basic ${Buffer.from('me:p@ss%').toString('base64')}`;
     expect(requests).toEqual([['http://x/api/ext/v1/receivers/t/test', { authorization }]]);
   });
 
