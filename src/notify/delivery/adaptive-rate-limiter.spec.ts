@@ -24,3 +24,16 @@ it.each([
 it('does not count the idle time before the last accepted request', () => {
   expect(spacingAfter(2000, 59_000)).toBe(3000);
 });
+
+it('refunds the spacing of the latest start only', () => {
+  const limiter = new AdaptiveRateLimiter();
+  limiter.recordLimited(0, 0, 0);
+  limiter.recordAccepted(1000);
+  limiter.recordLimited(2000, 2000, 1000);
+  limiter.recordStart(3000);
+  limiter.recordStart(5000);
+  limiter.refund(3000);
+  expect(limiter.delayMs(5000, 0)).toBeGreaterThan(1000);
+  limiter.refund(5000);
+  expect(limiter.delayMs(5000, 0)).toBe(0);
+});

@@ -73,6 +73,11 @@ export class AdaptiveRateLimiter {
     }
   }
 
+  /** Undoes the spacing after a start that sent nothing, unless another start or a rate-limit response has followed. */
+  refund(startedMs: number): void {
+    if (startedMs === this.#lastActivityMs) this.#dueMs = startedMs;
+  }
+
   recordAccepted(startedMs: number): void {
     const closed = this.wasLimitedSince(startedMs) ? this.#previous : undefined;
     const window = closed ?? this.#current;

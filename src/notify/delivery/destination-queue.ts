@@ -121,6 +121,7 @@ export class DestinationQueue {
       return;
     }
     this.#staticLimiter?.refund(startedMs);
+    this.#adaptiveLimiter.refund(startedMs);
     this.#releasePermit();
   }
 
