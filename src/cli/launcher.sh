@@ -23,4 +23,9 @@ fi
 # By default glibc raises this threshold up to 64 MB, and keeps that much freed memory after a burst.
 : "${MALLOC_TRIM_THRESHOLD_:=1048576}"
 export MALLOC_ARENA_MAX MALLOC_TRIM_THRESHOLD_
-exec "$node" "$root/dist/main.js" "$@"
+set -- "$root/dist/main.js" "$@"
+# V8 can read this flag before src/base/node/collector.ts sets it. Commands omit it, because it slows their startup.
+case ${2-} in
+  '' | -* | serve) set -- --gc-memory-reducer-start-delay-ms=1000 "$@" ;;
+esac
+exec "$node" "$@"

@@ -3,16 +3,7 @@ import { benchAlerts, batches } from './alerts.ts';
 import type { BenchAlert } from './alerts.ts';
 import type { BenchServer } from './bench-server.ts';
 import { expectAlerts, expectEqual, median } from './checks.ts';
-import {
-  CONNECTIONS,
-  MIB,
-  QUIET,
-  pastStartup,
-  settled,
-  TEN_ALERTS,
-  timedGets,
-  withServer,
-} from './stages.ts';
+import { CONNECTIONS, MIB, QUIET, settled, TEN_ALERTS, timedGets, withServer } from './stages.ts';
 import type { Stage } from './stages.ts';
 import { Connection, postRequest, pour } from './wire.ts';
 
@@ -149,7 +140,7 @@ export const inhibitRules: Stage = {
         labels: { ...alert.labels, severity: 'warning' },
       }));
       await pour(server.port, batches(alerts), CONNECTIONS);
-      await pastStartup(server);
+      await settled(server);
       const inhibitRss = server.residentBytes() / MIB;
       await expectAlerts(server, alerts.slice(10_000, 10_010), TEN_ALERTS);
       return { inhibitRss };

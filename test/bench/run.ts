@@ -11,11 +11,13 @@ import type { Results } from './report.ts';
 import { STAGES } from './all-stages.ts';
 
 const LOAD_CORE = 1;
+/** What src/cli/launcher.sh passes to Node.js for the server. */
+const LAUNCHER_FLAG = '--gc-memory-reducer-start-delay-ms=1000';
 
 function program(name: ServerName, options: BenchOptions): ServerProgram {
   if (name === 'tocsin') {
     const built = tocsinProgram();
-    return { ...built, args: [...options.nodeArgs, ...built.args] };
+    return { ...built, args: [LAUNCHER_FLAG, ...options.nodeArgs, ...built.args] };
   }
   if (options.alertmanager !== undefined) return { name, command: options.alertmanager, args: [] };
   const installed = alertmanagerProgram();

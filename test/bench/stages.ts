@@ -87,20 +87,10 @@ export async function settled(server: BenchServer): Promise<void> {
   }
 }
 
-/** V8 first returns memory this long after startup. */
-const FIRST_RETURN_MS = 30_000;
-
-/** Waits until the memory of a new server behaves like that of a long-running one. */
-export async function pastStartup(server: BenchServer): Promise<void> {
-  if (processName(server.pid) === 'tocsin') await wait(FIRST_RETURN_MS);
-  await settled(server);
-}
-
 export const ingest: Stage = {
   id: 'ingest',
   run: (context) =>
     withServer(context, QUIET, async (server) => {
-      await pastStartup(server);
       const count = 100_000;
       const fresh = benchAlerts(0, count);
       const first = await post(server, fresh);
@@ -122,7 +112,7 @@ export const burst: Stage = {
   id: 'burst',
   run: (context) =>
     withServer(context, QUIET, async (server) => {
-      await pastStartup(server);
+      await settled(server);
       const idleRss = server.residentBytes() / MIB;
       const alerts = benchAlerts(0, 50_000);
       const first = await post(server, alerts);
@@ -153,7 +143,7 @@ async function restingBytes(server: BenchServer): Promise<number> {
 /** Resident bytes of a new server, and after the given number of alerts has been firing for a while. */
 function memoryWith(context: StageContext, count: number): Promise<{ idle: number; full: number }> {
   return withServer(context, QUIET, async (server) => {
-    await pastStartup(server);
+    await settled(server);
     const idle = server.residentBytes();
     // Prometheus sends them again every minute.
     for (let time = 0; time < 4; time++) {

@@ -1,8 +1,7 @@
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
 import { memoryLimitBytes, nodeOptions } from './runtime.ts';
 
-// These are flags that V8 reads at run time, so they apply however Node.js was started. Changing any flag makes V8
-// reject the code cache of Node's built-in modules, so they are set after startup unless memory is short.
+// These are flags that V8 reads at run time, so they apply however Node.js was started.
 
 const MIB = 1024 * 1024;
 /** Target maximum size of the young generation, which takes twice its size in memory. */
@@ -46,26 +45,20 @@ function currentPolicy(): HeapPolicy {
  * `enableSteadyStateGc` afterwards.
  */
 export function enableStartupGc({ maxYoungBytes, savesMemory } = currentPolicy()): void {
-  if (!savesMemory) return;
-  hastenMemoryReducer();
-  setFlagsFromString('--optimize-for-size');
-  if (maxYoungBytes !== undefined) setFlagsFromString('--semi-space-growth-factor=1');
-}
-
-export function enableSteadyStateGc({ maxYoungBytes, savesMemory } = currentPolicy()): void {
-  hastenMemoryReducer();
-  if (maxYoungBytes !== undefined) capYoungGeneration(maxYoungBytes);
-  returnMemoryWhenIdle(savesMemory);
-}
-
-/** A check that V8 has already scheduled keeps its delay. */
-function hastenMemoryReducer(): void {
   setFlagsFromString(`--gc-memory-reducer-start-delay-ms=${REDUCER_DELAY_MS}`);
   // Node.js 24 would print an error for this flag.
   if (Number.parseInt(process.versions.node, 10) >= 26)
     setFlagsFromString(`--memory-reducer-delay-ms=${REDUCER_DELAY_MS}`);
   // A second collection costs as much as the first, and returns little.
   setFlagsFromString('--memory-reducer-gc-count=1');
+  if (!savesMemory) return;
+  setFlagsFromString('--optimize-for-size');
+  if (maxYoungBytes !== undefined) setFlagsFromString('--semi-space-growth-factor=1');
+}
+
+export function enableSteadyStateGc({ maxYoungBytes, savesMemory } = currentPolicy()): void {
+  if (maxYoungBytes !== undefined) capYoungGeneration(maxYoungBytes);
+  returnMemoryWhenIdle(savesMemory);
 }
 
 /**
