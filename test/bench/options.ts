@@ -17,7 +17,7 @@ export interface BenchOptions {
 }
 
 export const USAGE = `npm run bench -- [options]
-  --all                  every row (about 15 minutes per round) instead of the summary (about 2 minutes)
+  --all                  every row (about 20 minutes per round) instead of the summary (about 2 minutes)
   --only=NAME[,NAME]     only these servers (tocsin, alertmanager), stages (${[...new Set(ROWS.map((row) => row.stage))].join(', ')})
                          or rows (${ROWS.map((row) => row.id).join(', ')})
   --rounds=N             how often each is measured; the table shows medians (3)
