@@ -22,9 +22,9 @@ const KINDS: readonly Kind[] = [
       'More than 5% of requests to payment-gateway failed in the last 5 minutes. Customers cannot pay.',
     minutes: 2,
     pods: [
-      'payment-gateway-52bmgwnl4l-6thqt',
-      'payment-gateway-52bmgwnl4l-hh9cn',
-      'payment-gateway-52bmgwnl4l-4fbzz',
+      'payment-gateway-58b6d9c74f-6thqt',
+      'payment-gateway-58b6d9c74f-hh9cn',
+      'payment-gateway-58b6d9c74f-4fbzz',
     ],
   },
   {

@@ -38,7 +38,7 @@ describe('an on-call user', () => {
     await page.locator('.alert', { hasText: 'Payment gateway answers 18%' }).waitFor();
     await page.locator('.who-good', { hasText: 'payments-pager' }).waitFor();
     // The only group is expanded and shows its pods.
-    await page.locator('.cells', { hasText: 'payment-gateway-52bmgwnl4l-hh9cn' }).waitFor();
+    await page.locator('.cells', { hasText: 'payment-gateway-58b6d9c74f-hh9cn' }).waitFor();
     await page.close();
   });
 

@@ -53,7 +53,7 @@ describe('alerts with the 13 labels of a real cluster', () => {
     expect(await page.locator('.alert-summary').count()).toBeGreaterThan(4);
     expect(await cut(page, '.alert-summary, .alert-name')).toEqual([]);
     await page.locator('.alert', { hasText: 'HighErrorRate' }).first().click();
-    await page.locator('.cells', { hasText: 'payment-gateway-52bmgwnl4l-hh9cn' }).waitFor();
+    await page.locator('.cells', { hasText: 'payment-gateway-58b6d9c74f-hh9cn' }).waitFor();
     expect(await cut(page, '.cell')).toEqual([]);
     await page.close();
   });
