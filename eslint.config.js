@@ -82,7 +82,12 @@ export default tseslint.config(
   },
   {
     files: ['src/**'],
-    ignores: ['src/routing/**', 'src/**/testing/**', 'src/**/*.spec.ts'],
+    ignores: [
+      'src/generation/**',
+      'src/on-call/messages/**',
+      'src/**/testing/**',
+      'src/**/*.spec.ts',
+    ],
     rules: {
       'no-restricted-properties': [
         'error',

@@ -5,7 +5,7 @@ import { cloudWatch, zabbix } from '../alerts/sources/testing/messages.ts';
 import { SeededRandom } from '../base/testing/seeded-random.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
-import { Router } from '../routing/router.ts';
+import { Router } from '../generation/router.ts';
 import { stopApplication } from './lifecycle.ts';
 import type { Files } from './testing/engine.ts';
 import { type ClusterReplica, type ReplicaOptions, TestCluster } from './testing/test-cluster.ts';

@@ -10,7 +10,7 @@ import { CodedError } from '../base/errors.ts';
 import { object, readTree } from '../base/schema/schema.ts';
 import type { Fields, Issue, Report, Schema } from '../base/schema/schema.ts';
 import { SecureContexts } from '../base/node/tls/secure-contexts.ts';
-import type { ClusterTls } from '../cluster/transport/tls/cluster-tls.ts';
+import type { ClusterTls } from '../cluster/gossip/transport/tls/cluster-tls.ts';
 import { ProblemLocator } from '../config/problem-locator.ts';
 import { ConfigError } from '../config/problem.ts';
 import { readYaml } from '../base/yaml/document.ts';

@@ -6,7 +6,7 @@ import { NodeClock } from '../base/node/node-clock.ts';
 import { ReplacedFile } from '../base/node/replaced-file.ts';
 import type { StateCopier, StateCopy } from '../cli/state-copy.ts';
 import { copyStoredHistory } from '../history/copy-stored-history.ts';
-import { ACKNOWLEDGEMENT_KIND } from '../muting/acknowledgements/acknowledgement-kind.ts';
+import { ACKNOWLEDGEMENT_KIND } from '../on-call/acknowledgements/acknowledgement-kind.ts';
 import type { StoredRecords } from '../state/change.ts';
 import { readRecords } from '../state/export-state.ts';
 import { openState } from '../state/open-state.ts';

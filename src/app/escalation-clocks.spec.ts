@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from '@jest/globals';
 import { Records } from '../cluster/records/records.ts';
 import { Silences } from '../muting/silences/silences.ts';
 import { equal } from '../muting/silences/testing/a-silence.ts';
-import { ESCALATION_CLOCKS_KIND } from '../routing/dispatch/escalation/clock-kind.ts';
+import { ESCALATION_CLOCKS_KIND } from '../on-call/escalation/clock-kind.ts';
 import { msToNs } from '../state/records/records.ts';
 import { type ClusterReplica, TestCluster } from './testing/test-cluster.ts';
 

@@ -5,10 +5,10 @@ import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { TimelineService } from '../explain/timeline/timeline.service.ts';
 import { memoryHistory } from '../history/memory-history.ts';
 import { LabelInterner } from '../labels/interner.ts';
-import { AcknowledgementsService } from '../muting/acknowledgements/acknowledgements.service.ts';
-import { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
+import { AcknowledgementsService } from '../on-call/acknowledgements/acknowledgements.service.ts';
+import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
 import type { Notifier } from '../notify/notifier.ts';
-import { Router } from '../routing/router.ts';
+import { Router } from '../generation/router.ts';
 import { type ClusterReplica, TestCluster } from './testing/test-cluster.ts';
 
 const MINUTE = 60_000;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { AlertsService } from '../api/ext/alerts/alerts.service.ts';
-import { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
+import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
 import { isAnnouncement } from '../receivers/announcement.ts';
 import { Engine } from './testing/engine.ts';
 

@@ -13,7 +13,7 @@ import { stub } from '../base/testing/stub.ts';
 import type { EscalationPreview, PageRequest } from '../contract/incident-actions.ts';
 import { recipientName } from '../contract/recipient-names.ts';
 import { createMatcher } from '../labels/matcher.ts';
-import { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
+import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
 import { Silences } from '../muting/silences/silences.ts';
 import type { Notifier } from '../notify/notifier.ts';
 import { failing } from '../notify/testing/pipeline-lab.ts';

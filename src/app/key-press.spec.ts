@@ -6,8 +6,8 @@ import { PagesService } from '../api/ext/incident-actions/pages.service.ts';
 import { HOUR_MS, MINUTE_MS } from '../base/duration.ts';
 import { stub } from '../base/testing/stub.ts';
 import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
-import { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
-import { AckLinks } from '../muting/acknowledgements/links.ts';
+import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
+import { AckLinks } from '../on-call/acknowledgements/links.ts';
 import { CallLab } from './testing/call-lab.ts';
 
 const DISK = 'DiskFull/db-1';

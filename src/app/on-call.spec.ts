@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { HOUR_MS, MINUTE_MS } from '../base/duration.ts';
-import { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
-import { Overrides } from '../routing/on-call/overrides.ts';
+import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
+import { Overrides } from '../on-call/schedules/overrides.ts';
 import { Engine, type Files } from './testing/engine.ts';
 import { TestCluster } from './testing/test-cluster.ts';
 

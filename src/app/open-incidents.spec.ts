@@ -2,12 +2,12 @@
 import { describe, expect, it } from '@jest/globals';
 import { DAY_MS, MINUTE_MS } from '../base/duration.ts';
 import { ConfigReloader } from '../config/reloader.ts';
-import { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
+import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
 import type { Notifier } from '../notify/notifier.ts';
 import { failing } from '../notify/testing/pipeline-lab.ts';
 import { isAnnouncement } from '../receivers/announcement.ts';
-import { ActiveRoster } from '../routing/active-roster.ts';
-import { Overrides } from '../routing/on-call/overrides.ts';
+import { ActiveRoster } from '../generation/active-roster.ts';
+import { Overrides } from '../on-call/schedules/overrides.ts';
 import { type ClusterReplica, TestCluster } from './testing/test-cluster.ts';
 
 const TIMEOUT_MS = 120_000;

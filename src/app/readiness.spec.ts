@@ -11,7 +11,7 @@ import { WatchedClock } from '../base/watched-clock.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { TestNetwork } from '../cluster/link/testing/test-network.ts';
 import { LabelInterner } from '../labels/interner.ts';
-import { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
+import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
 import type { Notifier } from '../notify/notifier.ts';
 import { NotifierAdapter } from '../receivers/notifier-adapter.ts';
 import { MemoryDisk, MemoryStore } from '../state/testing/memory-store.ts';

@@ -8,7 +8,7 @@ import { WatchedClock } from '../base/watched-clock.ts';
 import { ConfigReloader } from '../config/reloader.ts';
 import { LabelInterner } from '../labels/interner.ts';
 import type { Notifier } from '../notify/notifier.ts';
-import { Router } from '../routing/router.ts';
+import { Router } from '../generation/router.ts';
 import { type Application, startApplication, stopApplication } from './lifecycle.ts';
 import { configOf, createTestApp } from './testing/test-app.ts';
 

@@ -3,7 +3,7 @@ import { Clock } from '../base/clock.ts';
 import { type LogFields, Logger } from '../base/logger.ts';
 import { inBackground } from '../cluster/records/journal.ts';
 import { Records } from '../cluster/records/records.ts';
-import { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
+import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
 import { Silences } from '../muting/silences/silences.ts';
 import { backdateFutureEntries } from '../notify/log/future-entries.ts';
 import { NotificationLog } from '../notify/log/notification-log.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { parseAlertQuery, type Query } from '../api/v2/alert-query.ts';
 import { listGroups } from '../api/v2/list-groups.ts';
-import { GroupReader } from '../routing/group-reader.ts';
+import { GroupReader } from '../generation/group-reader.ts';
 import { Engine } from './testing/engine.ts';
 
 const mainFile = (key: string): string => `

@@ -14,7 +14,7 @@ import { Sources } from '../alerts/sources/sources.ts';
 import { AuthenticatedUsers } from '../api/web-auth/authenticated-users.ts';
 import { Clock } from '../base/clock.ts';
 import { Logger } from '../base/logger.ts';
-import { AckLinks } from '../muting/acknowledgements/links.ts';
+import { AckLinks } from '../on-call/acknowledgements/links.ts';
 import type { Application } from './lifecycle.ts';
 import type { Options } from './options.ts';
 import type { TlsSettings } from '../api/http/secure-server.ts';

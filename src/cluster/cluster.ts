@@ -27,7 +27,7 @@ import { Settling } from './settling.ts';
 import { type Stall, STALL_CHECK_INTERVAL_MS, StallDetector } from './stall-detector.ts';
 import { StateChannel } from './state-channel.ts';
 import { StateExchange } from './state-exchange.ts';
-import type { Endpoint } from './wire/messages.ts';
+import type { Endpoint } from './gossip/wire/messages.ts';
 
 /** Settle poll interval, in gossip intervals. */
 const SETTLE_ROUNDS = 10;

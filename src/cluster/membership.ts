@@ -1,5 +1,5 @@
 import type { Scheduler } from '../base/scheduler.ts';
-import type { Endpoint } from './wire/messages.ts';
+import type { Endpoint } from './gossip/wire/messages.ts';
 
 export interface ClusterMember {
   readonly name: string;

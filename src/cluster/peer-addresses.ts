@@ -3,7 +3,7 @@ import type { Resolver } from '../base/dns/resolver.ts';
 import { splitHostPort } from '../base/endpoint.ts';
 import { CodedError, messageOf } from '../base/errors.ts';
 import { withTimeout } from '../base/timeout.ts';
-import type { Endpoint } from './wire/messages.ts';
+import type { Endpoint } from './gossip/wire/messages.ts';
 
 /** A `host:port` from a flag. Unlike in an `Endpoint`, the host may be a DNS name. */
 export interface HostPort {

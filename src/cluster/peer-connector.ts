@@ -7,7 +7,7 @@ import type { ClusterMetrics } from './cluster.metrics.ts';
 import type { FailedPeers } from './failed-peers.ts';
 import { type Membership } from './membership.ts';
 import { type HostPort, type ResolvedPeers, resolvePeers } from './peer-addresses.ts';
-import type { Endpoint } from './wire/messages.ts';
+import type { Endpoint } from './gossip/wire/messages.ts';
 
 /** Interval between DNS lookups of the configured peers. */
 const REFRESH_INTERVAL_MS = 15_000;

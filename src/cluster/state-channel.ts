@@ -4,7 +4,7 @@ import type { Logger } from '../base/logger.ts';
 import type { ChannelMetrics } from './cluster.metrics.ts';
 import type { ClusterMember, Membership } from './membership.ts';
 import { encodePart } from './part.ts';
-import type { Endpoint } from './wire/messages.ts';
+import type { Endpoint } from './gossip/wire/messages.ts';
 
 /** Half of memberlist's packet size. Larger messages are sent on streams. */
 const MAX_GOSSIP_BYTES = 700;

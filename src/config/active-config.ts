@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Clock } from '../base/clock.ts';
 import type { Commit, Reloadable } from '../base/reloadable.ts';
 import type { Secret } from '../base/secret.ts';
-import { DEFAULT_ACKNOWLEDGE } from '../muting/acknowledgements/schema.ts';
+import { DEFAULT_ACKNOWLEDGE } from '../on-call/acknowledgements/schema.ts';
 import type { LoadedConfig } from './config-source.ts';
 import type { ConfigExtensions } from './config.ts';
 import type { ConfigWarning } from './problem.ts';

@@ -8,16 +8,16 @@ import { checkLinkKey } from '../receivers/calls/check-link-key.ts';
 import { followUpWarnings } from '../receivers/check-follow-ups.ts';
 import { definedReceivers } from '../receivers/defined-receivers.ts';
 import { extendReceivers } from '../receivers/extend-receivers.ts';
-import { checkNotices, noticeWarnings } from '../routing/notices/check.ts';
+import { checkNotices, noticeWarnings } from '../on-call/messages/notices/check.ts';
 import {
   checkCalendarFeeds,
   checkOnCall,
   onCallWarnings,
   withoutFormerMembers,
-} from '../routing/on-call/check.ts';
-import { checkSteps, missingFieldWarnings } from '../routing/people/check.ts';
-import { expandContacts } from '../routing/people/contacts.ts';
-import { expandSteps } from '../routing/people/steps.ts';
+} from '../on-call/schedules/check.ts';
+import { checkSteps, missingFieldWarnings } from '../on-call/people/check.ts';
+import { expandContacts } from '../on-call/people/contacts.ts';
+import { expandSteps } from '../on-call/people/steps.ts';
 import type { Config, SectionValues } from './config.ts';
 import { type EnvExpander, expandedValueMessage } from './expand-env.ts';
 import type { ExtensionSection, SectionContext } from './extension-section.ts';

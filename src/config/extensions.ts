@@ -1,11 +1,11 @@
 // The sections of the extensions file, in the order of the reference. Each export becomes a property of
 // `config.extensions`, and `npm run docs` reads its description from the `*.docs.ts` file next to its source.
 export { receiversSection as receivers } from '../receivers/extension-sections.ts';
-export { peopleSection as people } from '../routing/people/schema.ts';
-export { contactMethodsSection as contactMethods } from '../routing/people/schema.ts';
-export { schedulesSection as schedules } from '../routing/on-call/schema.ts';
+export { peopleSection as people } from '../on-call/people/schema.ts';
+export { contactMethodsSection as contactMethods } from '../on-call/people/schema.ts';
+export { schedulesSection as schedules } from '../on-call/schedules/schema.ts';
 export { compactSection as compact } from '../receivers/extension-sections.ts';
-export { acknowledgeSection as acknowledge } from '../muting/acknowledgements/schema.ts';
+export { acknowledgeSection as acknowledge } from '../on-call/acknowledgements/schema.ts';
 export { silencesSection as silences } from '../muting/planned-silences/schema.ts';
 export { expectedAlertsSection as expectedAlerts } from '../alerts/expected/schema.ts';
 export { sourcesSection as sources } from '../alerts/sources/schema.ts';

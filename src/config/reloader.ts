@@ -4,7 +4,7 @@ import { messageOf } from '../base/errors.ts';
 import { Flags } from '../base/flags/flags.ts';
 import { Logger } from '../base/logger.ts';
 import type { Commit, Reloadable } from '../base/reloadable.ts';
-import { ActiveReceivers } from '../routing/active-receivers.ts';
+import { ActiveReceivers } from '../generation/active-receivers.ts';
 import { type ConfigHashes, hashesOf } from './config-hashes.ts';
 import { ConfigSource, type LoadedConfig } from './config-source.ts';
 import { ConfigMetrics } from './config.metrics.ts';

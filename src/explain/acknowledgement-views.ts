@@ -1,6 +1,6 @@
-import type { Acknowledgement, Update } from '../muting/acknowledgements/acknowledgement.ts';
-import type { Acknowledgements } from '../muting/acknowledgements/acknowledgements.ts';
-import { lastTakeover, latestComment } from '../muting/acknowledgements/updates.ts';
+import type { Acknowledgement, Update } from '../on-call/acknowledgements/acknowledgement.ts';
+import type { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
+import { lastTakeover, latestComment } from '../on-call/acknowledgements/updates.ts';
 import { type Alert, isResolvedAt } from '../alerts/alert.ts';
 import { toTimestamp } from '../base/time-format.ts';
 import type { DedupReason } from '../notify/flush.ts';

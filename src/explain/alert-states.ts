@@ -2,8 +2,8 @@ import type { Alert } from '../alerts/alert.ts';
 import type { AlertState, StateCounts } from '../contract/alert-view.ts';
 import type { MutedBy, MuteView } from '../contract/common.ts';
 import type { LabelSet } from '../labels/label-set.ts';
-import type { Acknowledgement } from '../muting/acknowledgements/acknowledgement.ts';
-import type { RouteReader } from '../routing/route-reader.ts';
+import type { Acknowledgement } from '../on-call/acknowledgements/acknowledgement.ts';
+import type { RouteReader } from '../generation/route-reader.ts';
 import type { Route } from '../routing/tree/route.ts';
 import { muteView } from './views.ts';
 

@@ -8,7 +8,7 @@ import { MAX_SHOWN } from '../history/flush-event.ts';
 import { parseLegacyWarnings } from '../history/legacy-warnings.ts';
 import type { RecordedOutcome } from '../history/restart-cause.ts';
 import { subjectOf } from '../labels/alert-subject.ts';
-import type { StepSummary } from '../routing/recipient-reader.ts';
+import type { StepSummary } from '../generation/recipient-reader.ts';
 import { reasonView } from './acknowledgement-views.ts';
 import { errorView, personView } from './recipient-views.ts';
 

@@ -5,7 +5,7 @@ import type { LabelSet } from '../labels/label-set.ts';
 import type { FlushedAlert } from '../notify/notifier.ts';
 import type { EscalationCause, Flush, FlushReport, MutedRecord } from '../notify/flush.ts';
 import { groupId } from '../notify/group-id.ts';
-import type { RecipientReader, StepSummary } from '../routing/recipient-reader.ts';
+import type { RecipientReader, StepSummary } from '../generation/recipient-reader.ts';
 import { type AlertOutcomes, alertOutcomes } from './alert-outcomes.ts';
 import { FINGERPRINT_BYTES, MAX_LISTED_ALERTS } from './flush-filter.ts';
 import type { FlushEvent, FlushOutcome } from './history-event.ts';

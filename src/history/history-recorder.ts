@@ -3,8 +3,8 @@ import { AlertStore } from '../alerts/alert-store.ts';
 import { Clock } from '../base/clock.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { LabelInterner } from '../labels/interner.ts';
-import { Router } from '../routing/router.ts';
-import { RecipientReader } from '../routing/recipient-reader.ts';
+import { Router } from '../generation/router.ts';
+import { RecipientReader } from '../generation/recipient-reader.ts';
 import { History } from './history.ts';
 import { namedFlush } from './flush-event.ts';
 

@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { AlertsModule } from '../alerts/alerts.module.ts';
 import { LabelsModule } from '../labels/labels.module.ts';
-import { RoutingModule } from '../routing/routing.module.ts';
+import { RoutingModule } from '../generation/routing.module.ts';
 import { ClusterHistory } from './cluster/cluster-history.ts';
 import { HistoryRecorder } from './history-recorder.ts';
 import { HistoryMetrics } from './history.metrics.ts';

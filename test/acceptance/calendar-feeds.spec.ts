@@ -8,7 +8,7 @@ import { UTC } from '../../src/base/zones/location.ts';
 import { Zones } from '../../src/base/zones/zones.ts';
 import { loadConfig } from '../../src/config/load.ts';
 import type { FeedsResponse, ShiftsResponse } from '../../src/contract/schedules.ts';
-import { Roster } from '../../src/routing/on-call/roster.ts';
+import { Roster } from '../../src/on-call/schedules/roster.ts';
 import { AccessFiles, type ApiCall, bearer, clientOf, keyOf } from '../support/access.ts';
 import { freePort } from '../support/ports.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';

@@ -2,9 +2,9 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it, jest } from '@jest/globals';
 import { CodedError } from '../../src/base/errors.ts';
-import { FrameReader } from '../../src/cluster/transport/tls/frame.ts';
-import { decodePacket } from '../../src/cluster/wire/packet.ts';
-import { StreamDecoder } from '../../src/cluster/wire/stream-decoder.ts';
+import { FrameReader } from '../../src/cluster/gossip/transport/tls/frame.ts';
+import { decodePacket } from '../../src/cluster/gossip/wire/packet.ts';
+import { StreamDecoder } from '../../src/cluster/gossip/wire/stream-decoder.ts';
 import { fuzzPlan } from './plan.ts';
 import { WireMutations } from './wire-mutations.ts';
 

@@ -1,7 +1,7 @@
-import { compressed } from '../../src/cluster/wire/compression.ts';
-import { encodeMessage } from '../../src/cluster/wire/write-message.ts';
-import { decodePacket, encodePacket } from '../../src/cluster/wire/packet.ts';
-import { hex, vectors } from '../../src/cluster/wire/testing/vectors.ts';
+import { compressed } from '../../src/cluster/gossip/wire/compression.ts';
+import { encodeMessage } from '../../src/cluster/gossip/wire/write-message.ts';
+import { decodePacket, encodePacket } from '../../src/cluster/gossip/wire/packet.ts';
+import { hex, vectors } from '../../src/cluster/gossip/wire/testing/vectors.ts';
 
 /** Bytes that mean something to msgpack or to the framing. */
 const TELLING = [

@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { NodeClock } from '../../src/base/node/node-clock.ts';
 import { MemoryLogger } from '../../src/base/testing/memory-logger.ts';
-import { ACKNOWLEDGEMENT_KIND } from '../../src/muting/acknowledgements/acknowledgement-kind.ts';
+import { ACKNOWLEDGEMENT_KIND } from '../../src/on-call/acknowledgements/acknowledgement-kind.ts';
 import { encodeRecord } from '../../src/state/records/record-changes.ts';
 import { parseDatabaseUrl } from '../../src/state/postgres/database-url.ts';
 import { PostgresDatabase } from '../../src/state/postgres/postgres-database.ts';

@@ -1,5 +1,5 @@
-import type { Acknowledgement } from '../../src/muting/acknowledgements/acknowledgement.ts';
-import type { Acknowledgements } from '../../src/muting/acknowledgements/acknowledgements.ts';
+import type { Acknowledgement } from '../../src/on-call/acknowledgements/acknowledgement.ts';
+import type { Acknowledgements } from '../../src/on-call/acknowledgements/acknowledgements.ts';
 import type { HistoryStore } from '../../src/history/history-store.ts';
 import type { AlertMuter } from '../../src/notify/flush.ts';
 import type { Notifier } from '../../src/notify/notifier.ts';

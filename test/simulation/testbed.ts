@@ -1,4 +1,4 @@
-import { MemoryNetwork } from '../../src/cluster/transport/testing/memory-network.ts';
+import { MemoryNetwork } from '../../src/cluster/gossip/transport/testing/memory-network.ts';
 import type { LoadedConfig } from '../../src/config/config-source.ts';
 import type { HistoryStore } from '../../src/history/history-store.ts';
 import { memoryHistory } from '../../src/history/memory-history.ts';

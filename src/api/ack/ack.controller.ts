@@ -9,11 +9,11 @@ import { ActiveConfig } from '../../config/active-config.ts';
 import {
   AcknowledgementsService,
   canUndoByLink,
-} from '../../muting/acknowledgements/acknowledgements.service.ts';
-import { LIMIT_EXCEEDED } from '../../muting/acknowledgements/capacity.ts';
-import { AckLinks } from '../../muting/acknowledgements/links.ts';
-import { linkedPerson } from '../../muting/acknowledgements/with-ack-link.ts';
-import { ActiveGroups } from '../../routing/active-groups.ts';
+} from '../../on-call/acknowledgements/acknowledgements.service.ts';
+import { LIMIT_EXCEEDED } from '../../on-call/acknowledgements/capacity.ts';
+import { AckLinks } from '../../on-call/acknowledgements/links.ts';
+import { linkedPerson } from '../../on-call/acknowledgements/with-ack-link.ts';
+import { ActiveGroups } from '../../generation/active-groups.ts';
 import type { Caller } from '../access/caller.ts';
 import { CurrentCaller } from '../access/current-caller.decorator.ts';
 import { acknowledgementState, Audit } from '../audit/audit.ts';

@@ -1,8 +1,8 @@
 import { Module } from '@nestjs/common';
 import { ConfigModule } from '../../config/config.module.ts';
-import { AcknowledgementsModule } from '../../muting/acknowledgements/acknowledgements.module.ts';
-import { NoticesModule } from '../../routing/notices/notices.module.ts';
-import { RoutingModule } from '../../routing/routing.module.ts';
+import { AcknowledgementsModule } from '../../on-call/acknowledgements/acknowledgements.module.ts';
+import { NoticesModule } from '../../on-call/messages/notices/notices.module.ts';
+import { RoutingModule } from '../../generation/routing.module.ts';
 import { AuditModule } from '../audit/audit.module.ts';
 import { IncidentActionsApiModule } from '../ext/incident-actions/incident-actions.module.ts';
 import { AckController } from './ack.controller.ts';

@@ -5,10 +5,10 @@ import {
   type AnsweredCall,
   AnswerLinks,
   isAnswerToken,
-} from '../../muting/acknowledgements/answer-links.ts';
+} from '../../on-call/acknowledgements/answer-links.ts';
 import { PHRASES, type Phrases } from '../../receivers/calls/phrases.ts';
 import { twimlOf } from '../../receivers/calls/twiml.ts';
-import { ShiftNotices } from '../../routing/notices/shift-notices.ts';
+import { ShiftNotices } from '../../on-call/messages/notices/shift-notices.ts';
 import type { Caller } from '../access/caller.ts';
 import type { QueryValues } from '../http/query-string.ts';
 import { type Answer, ANSWER_STATUS } from './answer.ts';

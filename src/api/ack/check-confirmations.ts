@@ -3,9 +3,9 @@ import { Clock } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import { Logger } from '../../base/logger.ts';
 import { toTimestamp } from '../../base/time-format.ts';
-import { AckLinks } from '../../muting/acknowledgements/links.ts';
-import type { Confirmation } from '../../routing/notices/notice-kind.ts';
-import { type ShiftCheck, ShiftNotices } from '../../routing/notices/shift-notices.ts';
+import { AckLinks } from '../../on-call/acknowledgements/links.ts';
+import type { Confirmation } from '../../on-call/messages/notices/notice-kind.ts';
+import { type ShiftCheck, ShiftNotices } from '../../on-call/messages/notices/shift-notices.ts';
 import type { Caller } from '../access/caller.ts';
 import { Audit } from '../audit/audit.ts';
 

@@ -1,5 +1,5 @@
-import type { ShiftCheck } from '../../routing/notices/shift-notices.ts';
-import { formatTime, NOTICE_TEXTS, shiftFacts } from '../../routing/notices/texts.ts';
+import type { ShiftCheck } from '../../on-call/messages/notices/shift-notices.ts';
+import { formatTime, NOTICE_TEXTS, shiftFacts } from '../../on-call/messages/notices/texts.ts';
 import { htmlDocument } from './layout.ts';
 import { markup } from './markup.ts';
 import type { Language } from './texts.ts';

@@ -1,11 +1,11 @@
-import { linkedGroup } from '../../muting/acknowledgements/links.ts';
+import { linkedGroup } from '../../on-call/acknowledgements/links.ts';
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import { sortedInSteps } from '../../base/sort-in-steps.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { commonPairs } from '../../labels/common-pairs.ts';
 import type { Pairs } from '../../labels/pairs.ts';
-import type { GroupReader } from '../../routing/group-reader.ts';
+import type { GroupReader } from '../../generation/group-reader.ts';
 import { compareBy, rankOf } from '../ext/alerts/sort-order.ts';
 
 /** The firing alerts of a link's groups, most severe and newest first. */

@@ -1,4 +1,4 @@
-import type { Acknowledgement } from '../../muting/acknowledgements/acknowledgement.ts';
+import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledgement.ts';
 import { type Alert, displayedStartOf, firingSinceOf } from '../../alerts/alert.ts';
 import { runbookLink } from '../../alerts/message-links.ts';
 import { severityOf } from '../../alerts/severity.ts';
@@ -6,7 +6,7 @@ import type { EscalationPreview } from '../../contract/incident-actions.ts';
 import { recipientName } from '../../contract/recipient-names.ts';
 import { displayedLabels, subjectOf } from '../../labels/alert-subject.ts';
 import type { Pairs } from '../../labels/pairs.ts';
-import { lastTakeover } from '../../muting/acknowledgements/updates.ts';
+import { lastTakeover } from '../../on-call/acknowledgements/updates.ts';
 import { type FormValues, MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from './form.ts';
 import { htmlDocument } from './layout.ts';
 import { type Markup, markup } from './markup.ts';

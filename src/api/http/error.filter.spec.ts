@@ -1,8 +1,8 @@
 import { expect, it } from '@jest/globals';
 import { CodedError } from '../../base/errors.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
-import { SAVE_FAILED } from '../../muting/acknowledgements/acknowledgements.ts';
-import { LIMIT_EXCEEDED } from '../../muting/acknowledgements/capacity.ts';
+import { SAVE_FAILED } from '../../on-call/acknowledgements/acknowledgements.ts';
+import { LIMIT_EXCEEDED } from '../../on-call/acknowledgements/capacity.ts';
 import { ErrorFilter } from './error.filter.ts';
 
 it.each([

@@ -2,8 +2,8 @@ import { type ArgumentsHost, Catch, type ExceptionFilter, HttpException } from '
 import type { FastifyReply } from 'fastify';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
-import { SAVE_FAILED } from '../../muting/acknowledgements/acknowledgements.ts';
-import { LIMIT_EXCEEDED } from '../../muting/acknowledgements/capacity.ts';
+import { SAVE_FAILED } from '../../on-call/acknowledgements/acknowledgements.ts';
+import { LIMIT_EXCEEDED } from '../../on-call/acknowledgements/capacity.ts';
 import { ApiError } from './api-error.ts';
 
 /** The status for each `CodedError` code that features throw to the client. Any other code is unexpected. */

@@ -6,7 +6,7 @@ import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { ClusterStatus } from '../../cluster/cluster.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import { MatcherParser } from '../../labels/matcher-parser.ts';
-import { ActiveReceivers } from '../../routing/active-receivers.ts';
+import { ActiveReceivers } from '../../generation/active-receivers.ts';
 import { Endpoint } from '../http/endpoint.ts';
 import type { QueryValues } from '../http/query-string.ts';
 import { ServerInfo } from '../server-info.ts';

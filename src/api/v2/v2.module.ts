@@ -5,7 +5,7 @@ import { ConfigModule } from '../../config/config.module.ts';
 import { LabelsModule } from '../../labels/labels.module.ts';
 import { PlannedSilencesModule } from '../../muting/planned-silences/planned-silences.module.ts';
 import { SilencesModule } from '../../muting/silences/silences.module.ts';
-import { RoutingModule } from '../../routing/routing.module.ts';
+import { RoutingModule } from '../../generation/routing.module.ts';
 import { AuditModule } from '../audit/audit.module.ts';
 import { ServerInfoModule } from '../server-info.module.ts';
 import { AlertIntake } from './alert-intake.ts';

@@ -1,8 +1,8 @@
 // Test files refer to shift notices as to alerts: `notice:NAME`, and `unconfirmed:NAME` for the report of an overdue check.
 import type { Config } from '../../config/config.ts';
 import type { Pairs } from '../../labels/pairs.ts';
-import { NOTICE_ALERT_NAMES } from '../../routing/notices/messages.ts';
-import type { ShiftNotices } from '../../routing/notices/shift-notices.ts';
+import { NOTICE_ALERT_NAMES } from '../../on-call/messages/notices/messages.ts';
+import type { ShiftNotices } from '../../on-call/messages/notices/shift-notices.ts';
 
 export function noticeNames({ extensions }: Config): readonly string[] {
   return (extensions?.schedules ?? [])

@@ -11,8 +11,8 @@ import type { UuidGenerator } from '../../base/uuid-generator.ts';
 import type { WatchedClock } from '../../base/watched-clock.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import { stubRecords } from '../../cluster/testing/stub-records.ts';
-import { AcknowledgementsMetrics } from '../../muting/acknowledgements/acknowledgements.metrics.ts';
-import { Acknowledgements } from '../../muting/acknowledgements/acknowledgements.ts';
+import { AcknowledgementsMetrics } from '../../on-call/acknowledgements/acknowledgements.metrics.ts';
+import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import { AcknowledgementGossip, REPEAT_INTERVAL_MS } from './acknowledgement-gossip.ts';
 
 const HOUR = 3_600_000;

@@ -4,8 +4,8 @@ import {
   decodeAcknowledgement,
   encodeAcknowledgement,
   isInEffect,
-} from '../../muting/acknowledgements/acknowledgement.ts';
-import type { Acknowledgements } from '../../muting/acknowledgements/acknowledgements.ts';
+} from '../../on-call/acknowledgements/acknowledgement.ts';
+import type { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import { decodeFragment, encodeFragments, Reassembler } from './fragments.ts';
 
 /** How often acknowledgements are broadcast again, for members that joined later or missed one. */

@@ -5,7 +5,7 @@ import type { ReplacedFile } from '../../base/node/replaced-file.ts';
 import {
   type Acknowledgement,
   decodeAcknowledgement,
-} from '../../muting/acknowledgements/acknowledgement.ts';
+} from '../../on-call/acknowledgements/acknowledgement.ts';
 
 /** Next to `state.db`; one encoded acknowledgement per line. */
 export const ACKNOWLEDGEMENTS_FILE = 'acknowledgements';

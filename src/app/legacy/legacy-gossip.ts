@@ -5,7 +5,7 @@ import { Clock } from '../../base/clock.ts';
 import { Scheduler } from '../../base/scheduler.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { Acknowledgements } from '../../muting/acknowledgements/acknowledgements.ts';
+import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import { AcknowledgementGossip } from './acknowledgement-gossip.ts';
 
 const REPEAT_CHECK_INTERVAL_MS = 15_000;

@@ -5,7 +5,7 @@ import { WatchedClock } from '../../base/watched-clock.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import { TestNetwork } from '../../cluster/link/testing/test-network.ts';
 import { OWN_META, tocsinMeta } from '../../cluster/membership.ts';
-import { Acknowledgements } from '../../muting/acknowledgements/acknowledgements.ts';
+import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import { NotifierAdapter } from '../../receivers/notifier-adapter.ts';
 import { MemoryDisk, MemoryStore } from '../../state/testing/memory-store.ts';
 import { startApplication } from '../lifecycle.ts';

@@ -6,10 +6,10 @@ import type { LabelSet } from '../../labels/label-set.ts';
 import type { Inhibitor } from '../../muting/inhibition/inhibitor.ts';
 import { Silences } from '../../muting/silences/silences.ts';
 import type { Flush, FlushReport, MutedRecord } from '../../notify/flush.ts';
-import { ActiveGroups } from '../../routing/active-groups.ts';
-import { ActiveRoutes } from '../../routing/active-routes.ts';
-import type { StepSummary } from '../../routing/recipient-reader.ts';
-import { Router } from '../../routing/router.ts';
+import { ActiveGroups } from '../../generation/active-groups.ts';
+import { ActiveRoutes } from '../../generation/active-routes.ts';
+import type { StepSummary } from '../../generation/recipient-reader.ts';
+import { Router } from '../../generation/router.ts';
 import type { VirtualServer } from '../virtual/virtual-server.ts';
 import {
   type Delivery,

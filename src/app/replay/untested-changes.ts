@@ -3,7 +3,7 @@ import type { Finding } from '../../cli/replay/replayer.ts';
 import { matchesAll } from '../../labels/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { isDeclared } from '../../receivers/schema.ts';
-import { membersOf } from '../../routing/on-call/schema.ts';
+import { membersOf } from '../../on-call/schedules/schema.ts';
 import type { Playback } from './playback.ts';
 import type { LocatedRoute, ReplayConfig } from './replay-config.ts';
 

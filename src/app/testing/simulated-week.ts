@@ -7,7 +7,7 @@ import type { HistoryEvent } from '../../history/history-event.ts';
 import type { HistoryStore } from '../../history/history-store.ts';
 import { History } from '../../history/history.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
-import { Acknowledgements } from '../../muting/acknowledgements/acknowledgements.ts';
+import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import type { Notification, Notifier, SendResult } from '../../notify/notifier.ts';
 import { type ClusterReplica, TestCluster } from './test-cluster.ts';
 

@@ -16,7 +16,7 @@ import type { HistoryStore } from '../../history/history-store.ts';
 import { LabelInterner } from '../../labels/interner.ts';
 import type { Notifier } from '../../notify/notifier.ts';
 import { failing } from '../../notify/testing/pipeline-lab.ts';
-import { Router } from '../../routing/router.ts';
+import { Router } from '../../generation/router.ts';
 import { MemoryDisk, MemoryStore } from '../../state/testing/memory-store.ts';
 import { type Application, startApplication } from '../lifecycle.ts';
 import type { Files } from './engine.ts';

@@ -12,7 +12,7 @@ import {
   PROTOCOL_VERSION,
   tocsinMeta,
 } from '../membership.ts';
-import type { Endpoint } from '../wire/messages.ts';
+import type { Endpoint } from '../gossip/wire/messages.ts';
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from './link-message.ts';
 
 /** Interval between heartbeats to each replica. */

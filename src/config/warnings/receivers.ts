@@ -1,5 +1,5 @@
 import { isDeclared } from '../../receivers/schema.ts';
-import { NoticeRecipients } from '../../routing/notices/recipients.ts';
+import { NoticeRecipients } from '../../on-call/messages/notices/recipients.ts';
 import type { Config } from '../config.ts';
 import type { UnlocatedWarning } from '../problem-locator.ts';
 import type { RoutesByReceiver } from './routes.ts';

@@ -2,9 +2,9 @@
 import { DAY_MS } from '../../base/duration.ts';
 import { toTimestamp } from '../../base/time-format.ts';
 import type { Zones } from '../../base/zones/zones.ts';
-import { covers, type Period, periodOf } from '../../routing/on-call/rotation.ts';
-import { Schedule } from '../../routing/on-call/schedule.ts';
-import type { RotationConfig, ScheduleConfig } from '../../routing/on-call/schema.ts';
+import { covers, type Period, periodOf } from '../../on-call/schedules/rotation.ts';
+import { Schedule } from '../../on-call/schedules/schedule.ts';
+import type { RotationConfig, ScheduleConfig } from '../../on-call/schedules/schema.ts';
 import type { Config } from '../config.ts';
 import type { Locators } from '../problem-locator.ts';
 import type { ConfigWarning } from '../problem.ts';

@@ -1,6 +1,6 @@
 import { escalationChain } from '../../notify/escalation-rule.ts';
 import { followUpsOf } from '../../receivers/check-follow-ups.ts';
-import { contactsOf } from '../../routing/on-call/check.ts';
+import { contactsOf } from '../../on-call/schedules/check.ts';
 import { type Route, RouteTree } from '../../routing/tree/route.ts';
 import type { Config } from '../config.ts';
 import type { Path } from '../problem.ts';

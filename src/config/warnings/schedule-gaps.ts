@@ -1,7 +1,7 @@
 import { DAY_MS } from '../../base/duration.ts';
 import { toTimestamp } from '../../base/time-format.ts';
 import type { Zones } from '../../base/zones/zones.ts';
-import { joinSegments, Schedule, type Segment } from '../../routing/on-call/schedule.ts';
+import { joinSegments, Schedule, type Segment } from '../../on-call/schedules/schedule.ts';
 import type { Config } from '../config.ts';
 import type { Locators } from '../problem-locator.ts';
 import type { ConfigWarning } from '../problem.ts';

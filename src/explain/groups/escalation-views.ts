@@ -1,10 +1,10 @@
 import { toTimestamp } from '../../base/time-format.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
-import type { UpcomingEscalation } from '../../routing/dispatch/escalation/upcoming.ts';
+import type { UpcomingEscalation } from '../../on-call/escalation/upcoming.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
-import type { GroupReader } from '../../routing/group-reader.ts';
-import type { RecipientReader } from '../../routing/recipient-reader.ts';
+import type { GroupReader } from '../../generation/group-reader.ts';
+import type { RecipientReader } from '../../generation/recipient-reader.ts';
 import type { FollowUpView, GroupStatus } from '../../contract/groups.ts';
 import type { ListedAlert } from '../alert-states.ts';
 import { recipientAt } from '../recipient-views.ts';

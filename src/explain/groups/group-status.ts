@@ -3,7 +3,7 @@ import { toTimestamp } from '../../base/time-format.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { LiveGroup } from '../../routing/dispatch/live-group.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
-import type { Acknowledgements } from '../../muting/acknowledgements/acknowledgements.ts';
+import type { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import type {
   DedupReason,
   OngoingFailure,
@@ -11,8 +11,8 @@ import type {
   IntegrationPreview,
   LastNotification,
 } from '../../notify/flush.ts';
-import { type GroupReader, idOf } from '../../routing/group-reader.ts';
-import type { StepSummary } from '../../routing/recipient-reader.ts';
+import { type GroupReader, idOf } from '../../generation/group-reader.ts';
+import type { StepSummary } from '../../generation/recipient-reader.ts';
 import type { GroupStatus, IntegrationStatus } from '../../contract/groups.ts';
 import { countByAcknowledgement, reasonView } from '../acknowledgement-views.ts';
 import { countStates, type ListedAlert, type MutedRoutes, mutesOf } from '../alert-states.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { finish } from '../../base/time-slices.ts';
 import { did } from '../../history/testing/events.ts';
-import type { Acknowledgement } from '../../muting/acknowledgements/acknowledgement.ts';
+import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledgement.ts';
 import { acknowledgementTimes } from './acknowledgement-times.ts';
 
 describe('acknowledgementTimes with an audit entry that names only some alerts', () => {

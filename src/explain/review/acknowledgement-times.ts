@@ -1,6 +1,6 @@
 import type { AuditDetail } from '../../contract/audit.ts';
 import type { RecordedAudit } from '../../history/history-store.ts';
-import type { Acknowledgement } from '../../muting/acknowledgements/acknowledgement.ts';
+import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledgement.ts';
 import type { Steps } from '../../base/time-slices.ts';
 
 export interface AcknowledgementTimes {

@@ -11,7 +11,7 @@ import type { HistoryGap } from '../../history/markers.ts';
 import { Calendar, dateOfDay } from '../../history/review/calendar.ts';
 import { ClusterTallies } from '../../history/review/cluster-tallies.ts';
 import type { TallyQuery } from '../../history/review/tally.ts';
-import { Acknowledgements } from '../../muting/acknowledgements/acknowledgements.ts';
+import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import { ANY_AUDIT } from '../history/history.service.ts';
 import { orUnavailable } from '../history/or-unavailable.ts';
 import { unavailablePeersField } from '../history/unavailable-peers.ts';

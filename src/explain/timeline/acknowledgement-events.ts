@@ -1,6 +1,6 @@
 import { toTimestamp } from '../../base/time-format.ts';
 import type { Span } from '../../history/history-store.ts';
-import { type Acknowledgement, expiryMs } from '../../muting/acknowledgements/acknowledgement.ts';
+import { type Acknowledgement, expiryMs } from '../../on-call/acknowledgements/acknowledgement.ts';
 import type { AcknowledgementUpdate } from '../../contract/acknowledgements.ts';
 import type { AuditEntry } from '../../contract/audit.ts';
 import type { TimelineEvent } from '../../contract/timeline.ts';

@@ -1,6 +1,6 @@
 import type { ReceiverDelivery, TimelineEvent } from '../../contract/timeline.ts';
 import { integrationMemberOf } from '../../notify/notifier.ts';
-import type { StepSummary } from '../../routing/recipient-reader.ts';
+import type { StepSummary } from '../../generation/recipient-reader.ts';
 import { personView, recipientView } from '../recipient-views.ts';
 
 /** Replaces the step IDs of a timeline with teams, people and methods. */

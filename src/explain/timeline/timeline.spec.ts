@@ -11,7 +11,7 @@ import { finish } from '../../base/time-slices.ts';
 import type { HistoryLimits, HistoryStore } from '../../history/history-store.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
 import { LabelInterner } from '../../labels/interner.ts';
-import { ReceiverMonitor } from '../../routing/receiver-monitor.ts';
+import { ReceiverMonitor } from '../../generation/receiver-monitor.ts';
 import { Engine } from '../../app/testing/engine.ts';
 
 const HOOK = `webhook_configs: [{ url: 'http://hook/' }]`;

@@ -14,9 +14,9 @@ import { HttpClients } from '../../http-client/http-clients.ts';
 import { AlertHasher } from '../../labels/alert-hash.ts';
 import { SilencesModule } from '../../muting/silences/silences.module.ts';
 import { Silences } from '../../muting/silences/silences.ts';
-import { ActiveRoutes } from '../../routing/active-routes.ts';
-import { Router } from '../../routing/router.ts';
-import { RoutingModule } from '../../routing/routing.module.ts';
+import { ActiveRoutes } from '../../generation/active-routes.ts';
+import { Router } from '../../generation/router.ts';
+import { RoutingModule } from '../../generation/routing.module.ts';
 import { HistoryRecorder } from '../history-recorder.ts';
 import { HistoryModule } from '../history.module.ts';
 import {

@@ -1,6 +1,6 @@
 import { type Alert, firingSinceOf } from '../../alerts/alert.ts';
 import { severityOf } from '../../alerts/severity.ts';
-import type { AnswerLinks, CallKind } from '../../muting/acknowledgements/answer-links.ts';
+import type { AnswerLinks, CallKind } from '../../on-call/acknowledgements/answer-links.ts';
 import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
 import { type Announcement, isAnnouncement } from '../announcement.ts';
 import { isTestNotification } from '../receiver-test.ts';

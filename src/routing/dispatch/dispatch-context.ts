@@ -1,6 +1,6 @@
 import type { Alert } from '../../alerts/alert.ts';
 import type { DispatcherOptions } from './dispatcher-options.ts';
-import type { Escalator } from './escalation/escalator.ts';
+import type { Escalator } from '../../on-call/escalation/escalator.ts';
 import type { GroupFlusher, RunningGroup } from './group-flusher.ts';
 import type { GroupRegistry } from './group-registry.ts';
 

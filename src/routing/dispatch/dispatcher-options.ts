@@ -9,8 +9,8 @@ import type { RouteTree } from '../tree/route.ts';
 import type { AggregationGroup } from './aggregation-group.ts';
 import type { DispatchMetrics } from './dispatch.metrics.ts';
 import type { DispatchJournal } from './durable/group-journal.ts';
-import type { EscalationDeps } from './escalation/deps.ts';
-import type { EscalationRoutes } from './escalation/escalation-routes.ts';
+import type { EscalationDeps } from '../../on-call/escalation/deps.ts';
+import type { EscalationRoutes } from '../../on-call/escalation/escalation-routes.ts';
 import type { RenderRouteLabels } from './route-labels.ts';
 
 /** Runs a flush through the notification pipeline. Never rejects. */

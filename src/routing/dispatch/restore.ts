@@ -8,7 +8,7 @@ import {
   type SavedGroup,
   type SavedGroups,
 } from './durable/saved-group.ts';
-import { restoredClocks } from './escalation/saved-clocks.ts';
+import { restoredClocks } from '../../on-call/escalation/saved-clocks.ts';
 import type { RunningGroup } from './group-flusher.ts';
 import type { GroupRegistry } from './group-registry.ts';
 import { groupingOf, routesByName } from './match-routes.ts';

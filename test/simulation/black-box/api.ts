@@ -10,7 +10,7 @@ import { finish } from '../../../src/base/time-slices.ts';
 import { ClusterConnection } from '../../../src/cluster/cluster-connection.ts';
 import type { Labels } from '../../../src/contract/common.ts';
 import { LabelInterner } from '../../../src/labels/interner.ts';
-import { wasShown } from '../../../src/muting/acknowledgements/coverage.ts';
+import { wasShown } from '../../../src/on-call/acknowledgements/coverage.ts';
 import type { ReplicaProcess } from '../replica/replica-process.ts';
 import type { Replica } from '../replica/replica.ts';
 import { alertId } from '../world/pager.ts';

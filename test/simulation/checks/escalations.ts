@@ -8,7 +8,7 @@ import { type Delivery, idOf, type TraceView } from './trace-view.ts';
 
 /** Time for an acknowledgement to reach every replica without faults. */
 const REPLICATION_MS = 3000;
-/** Delay of an overdue escalation after a restart (`GRACE_MS` in src/routing/dispatch/escalation). */
+/** Delay of an overdue escalation after a restart (`GRACE_MS` in src/on-call/escalation). */
 const GRACE_MS = 10_000;
 /** Timestamps are truncated to milliseconds. */
 const ROUNDING_MS = 5;

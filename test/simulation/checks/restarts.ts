@@ -7,7 +7,7 @@ import type { Delivery, TraceView } from './trace-view.ts';
 
 /** Time for a withdrawal to reach every replica without faults. */
 const REPLICATION_MS = 3000;
-/** A notification this shortly before the end counts (`SKEW_MS` in src/muting/acknowledgements). */
+/** A notification this shortly before the end counts (`SKEW_MS` in src/on-call/acknowledgements). */
 const TOLERANCE_MS = 10_000;
 const STEPS = ['team/0', 'phone/0', 'lead/0'];
 

@@ -1,7 +1,7 @@
 // The black-box scenario's alerts and faults, with a schedule that hands over every few minutes.
 import { MINUTE_MS, SECOND_MS } from '../../../src/base/duration.ts';
-import { Overrides } from '../../../src/routing/on-call/overrides.ts';
-import { Router } from '../../../src/routing/router.ts';
+import { Overrides } from '../../../src/on-call/schedules/overrides.ts';
+import { Router } from '../../../src/generation/router.ts';
 import { isReady } from '../black-box/api.ts';
 import { Clients } from '../black-box/clients.ts';
 import type { Feature } from '../black-box/features.ts';

@@ -3,13 +3,13 @@ import type { Application } from '../../../src/app/lifecycle.ts';
 import { Clock } from '../../../src/base/clock.ts';
 import { ClusterConnection, type PeerPosition } from '../../../src/cluster/cluster-connection.ts';
 import type { PeerLink } from '../../../src/cluster/link/peer-link.ts';
-import { Acknowledgements } from '../../../src/muting/acknowledgements/acknowledgements.ts';
+import { Acknowledgements } from '../../../src/on-call/acknowledgements/acknowledgements.ts';
 import { Silences } from '../../../src/muting/silences/silences.ts';
 import type { AlertMuter } from '../../../src/notify/flush.ts';
 import { NotificationLeaseLog } from '../../../src/notify/log/lease-log.ts';
 import { NotificationLog } from '../../../src/notify/log/notification-log.ts';
 import type { IntegrationLogs } from '../../../src/notify/dependencies.ts';
-import { IntegrationBuilder } from '../../../src/receivers/integration-builder.ts';
+import { IntegrationBuilder } from '../../../src/generation/integration-builder.ts';
 import { type Overrides, NO_OVERRIDES } from '../mutations.ts';
 import { intercept } from './intercept.ts';
 

@@ -5,7 +5,7 @@ import type { Trace, Span } from '../trace.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Timeline } from '../timeline.ts';
 import { linkUnder, type NetworkFault } from './network.ts';
-import type { LinkConditions } from '../../../src/cluster/transport/testing/memory-network.ts';
+import type { LinkConditions } from '../../../src/cluster/gossip/transport/testing/memory-network.ts';
 import type { Fault } from './faults.ts';
 import type { Pager } from './pager.ts';
 

@@ -1,9 +1,12 @@
 import type {
   MemoryNetwork,
   LinkConditions,
-} from '../../../src/cluster/transport/testing/memory-network.ts';
-import type { Transport, TransportHandler } from '../../../src/cluster/transport/transport.ts';
-import type { Endpoint, StreamMessage } from '../../../src/cluster/wire/messages.ts';
+} from '../../../src/cluster/gossip/transport/testing/memory-network.ts';
+import type {
+  Transport,
+  TransportHandler,
+} from '../../../src/cluster/gossip/transport/transport.ts';
+import type { Endpoint, StreamMessage } from '../../../src/cluster/gossip/wire/messages.ts';
 import type { MachineClock } from '../engine/machine-clock.ts';
 import type { Fault } from './faults.ts';
 

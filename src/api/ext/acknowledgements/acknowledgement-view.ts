@@ -1,7 +1,7 @@
 import { type Alert, displayedStartOf } from '../../../alerts/alert.ts';
 import { toTimestamp } from '../../../base/time-format.ts';
 import { updateView } from '../../../explain/acknowledgement-views.ts';
-import type { Acknowledgement } from '../../../muting/acknowledgements/acknowledgement.ts';
+import type { Acknowledgement } from '../../../on-call/acknowledgements/acknowledgement.ts';
 import type { AcknowledgementView } from '../../../contract/acknowledgements.ts';
 import { subjectFields } from '../../../explain/views.ts';
 

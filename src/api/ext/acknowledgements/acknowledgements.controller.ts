@@ -2,8 +2,8 @@ import { Body, Delete, Get, HttpCode, Param, Post, Query } from '@nestjs/common'
 import * as z from 'zod/mini';
 import type { Alert } from '../../../alerts/alert.ts';
 import { ActiveConfig } from '../../../config/active-config.ts';
-import { Acknowledgements } from '../../../muting/acknowledgements/acknowledgements.ts';
-import { ActiveGroups } from '../../../routing/active-groups.ts';
+import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
+import { ActiveGroups } from '../../../generation/active-groups.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import { acknowledgementState, Audit } from '../../audit/audit.ts';
@@ -24,8 +24,8 @@ import { invalid } from '../common/errors.ts';
 import { ExtController } from '../common/ext-controller.ts';
 import { singleParam } from '../common/query-params.ts';
 import { acknowledgementView } from './acknowledgement-view.ts';
-import { wasShown } from '../../../muting/acknowledgements/coverage.ts';
-import { AcknowledgementsService } from '../../../muting/acknowledgements/acknowledgements.service.ts';
+import { wasShown } from '../../../on-call/acknowledgements/coverage.ts';
+import { AcknowledgementsService } from '../../../on-call/acknowledgements/acknowledgements.service.ts';
 
 const listQuery = z.object({
   state: singleParam(z._default(z.enum(['active', 'ended']), 'active'), 'The state to list.'),

@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { ConfigModule } from '../../../config/config.module.ts';
-import { AcknowledgementsModule } from '../../../muting/acknowledgements/acknowledgements.module.ts';
-import { RoutingModule } from '../../../routing/routing.module.ts';
+import { AcknowledgementsModule } from '../../../on-call/acknowledgements/acknowledgements.module.ts';
+import { RoutingModule } from '../../../generation/routing.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
 import { AcknowledgementsController } from './acknowledgements.controller.ts';
 

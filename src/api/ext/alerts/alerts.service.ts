@@ -14,10 +14,10 @@ import {
   mutesOf,
 } from '../../../explain/alert-states.ts';
 import { MatcherParser } from '../../../labels/matcher-parser.ts';
-import { Acknowledgements } from '../../../muting/acknowledgements/acknowledgements.ts';
+import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
 import { Silences } from '../../../muting/silences/silences.ts';
-import { ActiveGroups } from '../../../routing/active-groups.ts';
-import { idOf } from '../../../routing/group-reader.ts';
+import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { idOf } from '../../../generation/group-reader.ts';
 import type {
   AlertDetail,
   AlertGroup,

@@ -1,7 +1,7 @@
 import type { LabelSet } from '../../../labels/label-set.ts';
 import { type Integration, integrationMemberOf } from '../../../notify/notifier.ts';
 import type { AggregationGroup } from '../../../routing/dispatch/aggregation-group.ts';
-import type { GroupReader } from '../../../routing/group-reader.ts';
+import type { GroupReader } from '../../../generation/group-reader.ts';
 
 type AlertTest = (labels: LabelSet) => boolean;
 

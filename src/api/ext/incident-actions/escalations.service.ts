@@ -5,14 +5,14 @@ import { Clock } from '../../../base/clock.ts';
 import { CodedError } from '../../../base/errors.ts';
 import type { EscalationPreview } from '../../../contract/incident-actions.ts';
 import { MutedRoutes, mutesOf } from '../../../explain/alert-states.ts';
-import { isInEffect } from '../../../muting/acknowledgements/acknowledgement.ts';
-import { AcknowledgementsService } from '../../../muting/acknowledgements/acknowledgements.service.ts';
-import { Acknowledgements } from '../../../muting/acknowledgements/acknowledgements.ts';
-import { ActiveGroups } from '../../../routing/active-groups.ts';
+import { isInEffect } from '../../../on-call/acknowledgements/acknowledgement.ts';
+import { AcknowledgementsService } from '../../../on-call/acknowledgements/acknowledgements.service.ts';
+import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
+import { ActiveGroups } from '../../../generation/active-groups.ts';
 import {
   type AlertStep,
   EscalationRequests,
-} from '../../../routing/dispatch/escalation/escalation-requests.ts';
+} from '../../../on-call/escalation/escalation-requests.ts';
 import type { Route } from '../../../routing/tree/route.ts';
 import type { Caller } from '../../access/caller.ts';
 import { acknowledgementState, Audit } from '../../audit/audit.ts';

@@ -14,8 +14,8 @@ import type { PagePreview, PageResponse } from '../../../contract/incident-actio
 import { MutedRoutes, mutesOf } from '../../../explain/alert-states.ts';
 import { LabelInterner } from '../../../labels/interner.ts';
 import type { LabelSet } from '../../../labels/label-set.ts';
-import { ActiveGroups } from '../../../routing/active-groups.ts';
-import { ActiveRoster } from '../../../routing/active-roster.ts';
+import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { ActiveRoster } from '../../../generation/active-roster.ts';
 import type { Caller } from '../../access/caller.ts';
 import { Audit } from '../../audit/audit.ts';
 import { digestOf, recipientsOf } from './previews.ts';

@@ -1,8 +1,8 @@
 import { toTimestamp } from '../../../base/time-format.ts';
 import type { IntegrationHealthView } from '../../../contract/receivers.ts';
 import { errorView, personView } from '../../../explain/recipient-views.ts';
-import type { HealthSummary } from '../../../routing/cluster-receiver-health.ts';
-import type { RecipientReader, StepSummary } from '../../../routing/recipient-reader.ts';
+import type { HealthSummary } from '../../../generation/cluster-receiver-health.ts';
+import type { RecipientReader, StepSummary } from '../../../generation/recipient-reader.ts';
 
 /** The steps of a team that reach one person by one method, such as on call and as the backup, share a row. */
 export function healthViews(

@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { RoutingModule } from '../../../routing/routing.module.ts';
+import { RoutingModule } from '../../../generation/routing.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
 import { ReceiversController } from './receivers.controller.ts';
 

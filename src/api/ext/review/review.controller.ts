@@ -5,7 +5,7 @@ import { zoneProblem } from '../../../base/zones/zones.ts';
 import { ReviewService } from '../../../explain/review/review.service.ts';
 import type { Span } from '../../../history/history-store.ts';
 import { MAX_ROWS } from '../../../history/review/tally-builder.ts';
-import { ActiveGroups } from '../../../routing/active-groups.ts';
+import { ActiveGroups } from '../../../generation/active-groups.ts';
 import { MatcherParser } from '../../../labels/matcher-parser.ts';
 import {
   DEFAULT_WORKING_HOURS,

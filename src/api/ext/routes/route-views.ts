@@ -4,9 +4,9 @@ import { MutedRoutes } from '../../../explain/alert-states.ts';
 import { personView } from '../../../explain/recipient-views.ts';
 import type { EscalationRule } from '../../../notify/escalation-rule.ts';
 import { integrationTypeOf } from '../../../notify/notifier.ts';
-import type { ActiveReceivers } from '../../../routing/active-receivers.ts';
+import type { ActiveReceivers } from '../../../generation/active-receivers.ts';
 import type { LiveGroup } from '../../../routing/dispatch/live-group.ts';
-import type { GroupReader } from '../../../routing/group-reader.ts';
+import type { GroupReader } from '../../../generation/group-reader.ts';
 import type { Route } from '../../../routing/tree/route.ts';
 import type {
   EscalationRuleView,

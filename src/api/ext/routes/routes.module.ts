@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
 import { ConfigModule } from '../../../config/config.module.ts';
-import { RoutingModule } from '../../../routing/routing.module.ts';
+import { RoutingModule } from '../../../generation/routing.module.ts';
 import { RoutesController } from './routes.controller.ts';
 
 @Module({ imports: [ConfigModule, RoutingModule], controllers: [RoutesController] })

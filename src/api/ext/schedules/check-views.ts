@@ -1,7 +1,7 @@
 import { toTimestamp } from '../../../base/time-format.ts';
 import type { ScheduleView, ShiftCheckView, ShiftView } from '../../../contract/schedules.ts';
-import type { ShiftCheck } from '../../../routing/notices/shift-notices.ts';
-import { contains, type Period } from '../../../routing/on-call/rotation.ts';
+import type { ShiftCheck } from '../../../on-call/messages/notices/shift-notices.ts';
+import { contains, type Period } from '../../../on-call/schedules/rotation.ts';
 
 const URGENCY = { overdue: 2, pending: 1, confirmed: 0 } as const;
 

@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { toTimestamp } from '../../../base/time-format.ts';
 import { finish } from '../../../base/time-slices.ts';
-import type { Segment } from '../../../routing/on-call/schedule.ts';
+import type { Segment } from '../../../on-call/schedules/schedule.ts';
 import { dutyChanges } from './duty-changes.ts';
 
 /** Each word is a segment of `lengthMs`: the initial of the member, then that of the backup. */

@@ -1,7 +1,7 @@
 import { toTimestamp } from '../../../base/time-format.ts';
 import type { Steps } from '../../../base/time-slices.ts';
 import type { DutyChange, OverridePreview } from '../../../contract/schedules.ts';
-import type { Segment } from '../../../routing/on-call/schedule.ts';
+import type { Segment } from '../../../on-call/schedules/schedule.ts';
 
 const MAX_CHANGES = 50;
 const DUTIES = [

@@ -5,8 +5,8 @@ import { Flags } from '../../../base/flags/flags.ts';
 import type { Secret } from '../../../base/secret.ts';
 import { ActiveConfig } from '../../../config/active-config.ts';
 import type { FeedsResponse } from '../../../contract/schedules.ts';
-import type { Roster } from '../../../routing/on-call/roster.ts';
-import type { Schedule } from '../../../routing/on-call/schedule.ts';
+import type { Roster } from '../../../on-call/schedules/roster.ts';
+import type { Schedule } from '../../../on-call/schedules/schedule.ts';
 import type { Feed } from './feed.ts';
 
 /** A hash that identifies the schedule, then the signature of the schedule and member. */

@@ -2,8 +2,8 @@ import { hash } from 'node:crypto';
 import { DAY_MS } from '../../../base/duration.ts';
 import { toTimestamp } from '../../../base/time-format.ts';
 import type { Steps } from '../../../base/time-slices.ts';
-import type { Roster } from '../../../routing/on-call/roster.ts';
-import type { Schedule } from '../../../routing/on-call/schedule.ts';
+import type { Roster } from '../../../on-call/schedules/roster.ts';
+import type { Schedule } from '../../../on-call/schedules/schedule.ts';
 import { shiftViews } from './schedule-views.ts';
 import { formatCalendar } from './icalendar.ts';
 

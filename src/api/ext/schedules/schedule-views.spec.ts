@@ -4,7 +4,7 @@ import { finish } from '../../../base/time-slices.ts';
 import { UTC } from '../../../base/zones/location.ts';
 import { Zones } from '../../../base/zones/zones.ts';
 import { loadConfig } from '../../../config/load.ts';
-import { Roster } from '../../../routing/on-call/roster.ts';
+import { Roster } from '../../../on-call/schedules/roster.ts';
 import { scheduleState, shiftViews } from './schedule-views.ts';
 
 const START_MS = Date.UTC(2027, 0, 4);

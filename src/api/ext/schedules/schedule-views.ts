@@ -1,15 +1,15 @@
 import { DAY_MS } from '../../../base/duration.ts';
 import { toTimestamp } from '../../../base/time-format.ts';
 import type { Steps } from '../../../base/time-slices.ts';
-import type { Override } from '../../../routing/on-call/override-kind.ts';
+import type { Override } from '../../../on-call/schedules/override-kind.ts';
 import {
   type Coverage,
   notifiedMember,
   type OnCallReceiver,
   type Roster,
-} from '../../../routing/on-call/roster.ts';
-import type { Period } from '../../../routing/on-call/rotation.ts';
-import { joinSegments, type Schedule } from '../../../routing/on-call/schedule.ts';
+} from '../../../on-call/schedules/roster.ts';
+import type { Period } from '../../../on-call/schedules/rotation.ts';
+import { joinSegments, type Schedule } from '../../../on-call/schedules/schedule.ts';
 import type { OverrideView, ScheduleView, ShiftView } from '../../../contract/schedules.ts';
 
 const UNTIL_HORIZON_MS = 35 * DAY_MS;

@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { ConfigModule } from '../../../config/config.module.ts';
-import { NoticesModule } from '../../../routing/notices/notices.module.ts';
-import { RoutingModule } from '../../../routing/routing.module.ts';
+import { NoticesModule } from '../../../on-call/messages/notices/notices.module.ts';
+import { RoutingModule } from '../../../generation/routing.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
 import { CalendarController } from './calendar.controller.ts';
 import { FeedLinks } from './feed-links.ts';

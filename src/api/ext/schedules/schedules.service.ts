@@ -5,17 +5,17 @@ import { DAY_MS } from '../../../base/duration.ts';
 import { CodedError, messageOf } from '../../../base/errors.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import { parseTimestamp } from '../../../base/timestamp.ts';
-import { ShiftNotices } from '../../../routing/notices/shift-notices.ts';
-import type { Override } from '../../../routing/on-call/override-kind.ts';
+import { ShiftNotices } from '../../../on-call/messages/notices/shift-notices.ts';
+import type { Override } from '../../../on-call/schedules/override-kind.ts';
 import {
   INVALID_OVERRIDE,
   type OverrideChange,
   type OverrideDraft,
   Overrides,
   type SwappedShift,
-} from '../../../routing/on-call/overrides.ts';
-import type { Schedule } from '../../../routing/on-call/schedule.ts';
-import { ActiveRoster } from '../../../routing/active-roster.ts';
+} from '../../../on-call/schedules/overrides.ts';
+import type { Schedule } from '../../../on-call/schedules/schedule.ts';
+import { ActiveRoster } from '../../../generation/active-roster.ts';
 import type { Caller } from '../../access/caller.ts';
 import { Audit } from '../../audit/audit.ts';
 import type { AuditedState } from '../../../contract/audit.ts';

@@ -4,7 +4,7 @@ import { toTimestamp } from '../../../base/time-format.ts';
 import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
 import { ConfigReloader } from '../../../config/reloader.ts';
 import { History } from '../../../history/history.ts';
-import { Acknowledgements } from '../../../muting/acknowledgements/acknowledgements.ts';
+import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
 import { Silences } from '../../../muting/silences/silences.ts';
 import { type ChangesResponse, changesResponseSchema } from '../../../contract/status.ts';
 import { Endpoint } from '../../http/endpoint.ts';

@@ -7,7 +7,7 @@ import { ActiveConfig } from '../../../config/active-config.ts';
 import { ConfigReloader } from '../../../config/reloader.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
 import { Silences } from '../../../muting/silences/silences.ts';
-import { ActiveGroups } from '../../../routing/active-groups.ts';
+import { ActiveGroups } from '../../../generation/active-groups.ts';
 import type { DatabaseStatus } from '../../../state/shared/shared-state.ts';
 import { type StatusResponse, statusResponseSchema } from '../../../contract/status.ts';
 import { Endpoint } from '../../http/endpoint.ts';

@@ -3,9 +3,9 @@ import { AlertSharingModule } from '../../../alerts/sharing/alert-sharing.module
 import { ConfigModule } from '../../../config/config.module.ts';
 import { ExplainModule } from '../../../explain/explain.module.ts';
 import { HistoryModule } from '../../../history/history.module.ts';
-import { AcknowledgementsModule } from '../../../muting/acknowledgements/acknowledgements.module.ts';
+import { AcknowledgementsModule } from '../../../on-call/acknowledgements/acknowledgements.module.ts';
 import { SilencesModule } from '../../../muting/silences/silences.module.ts';
-import { RoutingModule } from '../../../routing/routing.module.ts';
+import { RoutingModule } from '../../../generation/routing.module.ts';
 import { ServerInfoModule } from '../../server-info.module.ts';
 import { AlertsApiModule } from '../alerts/alerts.module.ts';
 import { ChangesController } from './changes.controller.ts';

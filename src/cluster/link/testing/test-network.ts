@@ -6,10 +6,10 @@ import { SeededRandom } from '../../../base/testing/seeded-random.ts';
 import { Cluster, type ClusterDelegate, type ClusterOptions } from '../../cluster.ts';
 import { ClusterMetrics } from '../../cluster.metrics.ts';
 import { Replicas } from '../../database/replicas.ts';
-import { Memberlist } from '../../memberlist.ts';
+import { Memberlist } from '../../gossip/memberlist.ts';
 import { type Membership, OWN_META } from '../../membership.ts';
-import { MemoryNetwork, PERFECT_LINK } from '../../transport/testing/memory-network.ts';
-import type { Endpoint } from '../../wire/messages.ts';
+import { MemoryNetwork, PERFECT_LINK } from '../../gossip/transport/testing/memory-network.ts';
+import type { Endpoint } from '../../gossip/wire/messages.ts';
 
 export const TRANSPORTS = ['gossip', 'database'] as const;
 

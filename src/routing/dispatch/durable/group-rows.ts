@@ -2,7 +2,7 @@ import type { MutedBy } from '../../../alerts/muting.ts';
 import { parseTexts } from '../../../labels/pairs-json.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import type { GroupRow } from '../../../state/change.ts';
-import type { SharedClock } from '../escalation/clock-kind.ts';
+import type { SharedClock } from '../../../on-call/escalation/clock-kind.ts';
 import type { FlushFailure } from '../group-failures.ts';
 import type { SavedClock, SavedGroup, SavedReport, SavedUndelivered } from './saved-group.ts';
 

@@ -3,7 +3,7 @@ import type { MutedBy } from '../../../alerts/muting.ts';
 import type { Pairs } from '../../../labels/pairs.ts';
 import type { FlushReport, Undelivered } from '../../../notify/flush.ts';
 import type { Route } from '../../tree/route.ts';
-import type { SharedClock } from '../escalation/clock-kind.ts';
+import type { SharedClock } from '../../../on-call/escalation/clock-kind.ts';
 import type { FlushFailure } from '../group-failures.ts';
 
 /** The persistent state of an aggregation group. Its alerts are stored separately. */

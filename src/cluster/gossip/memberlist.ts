@@ -1,0 +1,388 @@
+import { formatEndpoint } from '../../base/endpoint.ts';
+import type { Clock, Timer } from '../../base/clock.ts';
+import { CodedError, messageOf } from '../../base/errors.ts';
+import type { Logger } from '../../base/logger.ts';
+import type { Random } from '../../base/random.ts';
+import { wasPaused } from '../pause-detector.ts';
+import { isBatch } from '../link/batch.ts';
+import type { SwimEffect, SwimInput } from './swim/effects.ts';
+import type { Member } from './swim/member.ts';
+import {
+  ALERTMANAGER_DEFAULTS,
+  type SwimIdentity,
+  type SwimConfig,
+  type SwimOptions,
+} from './swim/options.ts';
+import { Swim } from './swim/swim.ts';
+import type { Transport } from './transport/transport.ts';
+import type { Endpoint, Ping, PushPull, StreamMessage } from './wire/messages.ts';
+import { MESSAGE_TYPE } from './wire/message-types.ts';
+import { decodePacket, encodePacket } from './wire/packet.ts';
+
+const MAX_CONCURRENT_JOINS = 8;
+const EMPTY = new Uint8Array();
+
+/** Identity, and overrides of `ALERTMANAGER_DEFAULTS`. */
+export interface MemberlistOptions extends SwimIdentity, Partial<SwimConfig> {}
+
+/** Callbacks to the application, like memberlist's delegates. Exceptions are logged and ignored. */
+export interface MemberlistDelegate {
+  /** A user message. `from` is set if it arrived in a packet, not on a stream. */
+  message(data: Uint8Array, from?: Endpoint): void;
+  /** Handles a peer link batch and returns the receipt. */
+  linkBatch(data: Uint8Array): Uint8Array;
+  /** Application state for a push/pull; may be empty. */
+  localState(join: boolean): Uint8Array;
+  /** Another member's application state; never empty. */
+  mergeState(state: Uint8Array, join: boolean): void;
+  /** A member joined or rejoined. Also called for this member at startup. */
+  joined(member: Member): void;
+  /** A member failed or left. Also called for this member when it leaves. */
+  left(member: Member, isAnnounced: boolean): void;
+  /** A member's metadata changed. */
+  updated(member: Member): void;
+  /** A member acknowledged a direct ping within the probe timeout. */
+  pinged(member: Member, roundTripMs: number): void;
+  /** An alive message was received, even an outdated one. */
+  aliveReceived(name: string): void;
+  /** User messages were added to an outgoing packet. */
+  sentBroadcasts(count: number, bytes: number): void;
+  /** An alive message with a known name but another address was rejected. */
+  conflict(known: Member, other: Member): void;
+}
+
+export interface MemberlistDeps {
+  readonly transport: Transport;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly delegate: MemberlistDelegate;
+}
+
+export interface JoinResult {
+  /** Number of endpoints that completed a push/pull. */
+  readonly joined: number;
+  /** One per failed endpoint, which the message names. */
+  readonly errors: readonly Error[];
+}
+
+/** Runs the `Swim` state machine: feeds it packets and ticks, and performs its effects. */
+export class Memberlist {
+  readonly #options: SwimOptions;
+  readonly #deps: MemberlistDeps;
+  readonly #swim: Swim;
+  #timer: Timer | undefined;
+  #timerDue = Infinity;
+  #stopped = false;
+  #leaving: Promise<void> | undefined;
+  #onLeaveSent: (() => void) | undefined;
+
+  constructor(options: MemberlistOptions, deps: MemberlistDeps) {
+    const bindPort = deps.transport.bound.port;
+    this.#options = { ...ALERTMANAGER_DEFAULTS, ...options, bindPort };
+    this.#deps = deps;
+    this.#swim = new Swim(this.#options, deps.random);
+  }
+
+  /** Starts as a cluster of one, until `join` succeeds or another member joins. */
+  start(): void {
+    this.#deps.transport.start({
+      packet: (bytes, from) => this.#receive(bytes, from),
+      request: (message) => this.#handleRequest(message),
+    });
+    this.#step({ kind: 'start' });
+  }
+
+  /** Exchanges the full state with each endpoint; never rejects. */
+  async join(endpoints: readonly Endpoint[]): Promise<JoinResult> {
+    const errors: Error[] = [];
+    let joined = 0;
+    const pending = [...endpoints];
+    const work = async (): Promise<void> => {
+      for (let to = pending.shift(); to !== undefined; to = pending.shift()) {
+        try {
+          await this.#exchangeState(to, true);
+          joined += 1;
+        } catch (error) {
+          errors.push(joinError(to, error));
+        }
+      }
+    };
+    await Promise.all(Array.from({ length: MAX_CONCURRENT_JOINS }, work));
+    return { joined, errors };
+  }
+
+  /** Alive and suspect members, including this one unless it has left. Unordered. */
+  members(): readonly Member[] {
+    return this.#swim.members();
+  }
+
+  /** Lifeguard's awareness score: 0 is healthy. */
+  get healthScore(): number {
+    return this.#swim.healthScore;
+  }
+
+  /**
+   * Queues a user message for gossip to every member except `receivedFrom`. A message that does not fit in a packet
+   * is logged and dropped.
+   */
+  broadcast(data: Uint8Array, receivedFrom?: Endpoint): void {
+    this.#step({ kind: 'broadcast', data, receivedFrom });
+  }
+
+  /** Number of queued user messages. */
+  get queued(): number {
+    return this.#swim.queued;
+  }
+
+  /** Drops the most-transmitted user messages until at most `max` are left. */
+  prune(max: number): void {
+    this.#swim.prune(max);
+  }
+
+  /** Sends a user message on a stream; rejects with a CodedError if it cannot be written. */
+  async sendReliable(member: Member, data: Uint8Array): Promise<void> {
+    const { streamTimeoutMs } = this.#options;
+    await this.#deps.transport.request(member.endpoint, { kind: 'user', data }, streamTimeoutMs);
+  }
+
+  /** Sends a user message on a stream and reads the response, which only Tocsin sends. */
+  async exchange(member: Member, data: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
+    const request = { kind: 'user', data, expectsResponse: true } as const;
+    const response = await this.#deps.transport.request(member.endpoint, request, timeoutMs);
+    if (response?.kind !== 'user')
+      throw new CodedError('gossip-answer', 'invalid response: expected a user message');
+    return response.data;
+  }
+
+  /** Announces the leave. Resolves once the announcement is fully retransmitted, or after `timeoutMs`. */
+  leave(timeoutMs: number): Promise<void> {
+    this.#leaving ??= this.#leave(timeoutMs);
+    return this.#leaving;
+  }
+
+  /** Closes the transport without announcing a leave. */
+  async stop(): Promise<void> {
+    this.#stopped = true;
+    this.#timer?.cancel();
+    this.#onLeaveSent?.();
+    await this.#deps.transport.close();
+  }
+
+  async #leave(timeoutMs: number): Promise<void> {
+    if (this.#stopped) return;
+    const { clock, logger } = this.#deps;
+    await new Promise<void>((resolve) => {
+      const timer = clock.after(timeoutMs, () => {
+        logger.warn('timed out announcing the leave; some peers will detect a failure instead', {
+          timeoutMs,
+        });
+        resolve();
+      });
+      this.#onLeaveSent = () => {
+        timer.cancel();
+        resolve();
+      };
+      this.#step({ kind: 'leave' });
+      this.#finishLeaveIfAlone();
+    });
+  }
+
+  #finishLeaveIfAlone(): void {
+    if (!this.#swim.hasPeers) this.#onLeaveSent?.();
+  }
+
+  #step(input: SwimInput): void {
+    if (this.#stopped) return;
+    const now = this.#deps.clock.monotonic();
+    for (const effect of this.#swim.step(input, now)) this.#perform(effect);
+    this.#scheduleTick(now);
+  }
+
+  /** Sets the timer for the next tick. */
+  #scheduleTick(now: number): void {
+    const { due } = this.#swim;
+    if (due === this.#timerDue || this.#stopped) return;
+    this.#timer?.cancel();
+    this.#timerDue = due;
+    if (due === Infinity) return;
+    // Rounded up: a timer that fires slightly early would find nothing due and be set again.
+    this.#timer = this.#deps.clock.after(Math.ceil(due - now), () => this.#onTimer(due));
+  }
+
+  #onTimer(due: number): void {
+    this.#timerDue = Infinity;
+    const { clock } = this.#deps;
+    if (!wasPaused(clock, due)) this.#step({ kind: 'tick' });
+    else this.#timer = clock.after(0, () => this.#step({ kind: 'tick' }));
+  }
+
+  #receive(bytes: Uint8Array, from: Endpoint): void {
+    try {
+      const messages = decodePacket(bytes, { label: this.#options.label });
+      this.#step({ kind: 'packet', messages, from });
+      for (const message of messages)
+        if (message.kind === 'alive') this.#aliveReceived(message.node);
+    } catch (error) {
+      this.#deps.logger.debug('dropping invalid packet', { from: formatEndpoint(from), error });
+    }
+  }
+
+  /** Returns the response to a stream request. A push/pull is merged after the local state has been returned. */
+  #handleRequest(message: StreamMessage): StreamMessage | undefined {
+    switch (message.kind) {
+      case 'ping':
+        if (message.node !== '' && message.node !== this.#options.name) return undefined;
+        return { kind: 'ack', seqNo: message.seqNo, payload: EMPTY };
+      case 'push/pull': {
+        const response = this.#localState(message.join);
+        this.#deps.clock.after(0, () => this.#mergeOrWarn(message));
+        return response;
+      }
+      case 'user':
+        return this.#handleUserMessage(message.data);
+      case 'ack':
+      case 'error':
+        return undefined;
+    }
+  }
+
+  #handleUserMessage(data: Uint8Array): StreamMessage | undefined {
+    if (!isBatch(data)) {
+      this.#callDelegate((delegate) => delegate.message(data));
+      return undefined;
+    }
+    const receipt = this.#callDelegate((delegate) => delegate.linkBatch(data));
+    return receipt === undefined ? undefined : { kind: 'user', data: receipt };
+  }
+
+  #mergeOrWarn(message: PushPull): void {
+    try {
+      this.#merge(message, message.join);
+    } catch (error) {
+      this.#deps.logger.warn('failed to merge push/pull', { error });
+    }
+  }
+
+  async #exchangeState(to: Endpoint, join: boolean): Promise<void> {
+    const { transport } = this.#deps;
+    const { streamTimeoutMs } = this.#options;
+    const response = await transport.request(to, this.#localState(join), streamTimeoutMs);
+    if (response?.kind === 'error') throw new CodedError('gossip-remote', response.error);
+    if (response?.kind !== 'push/pull')
+      throw new CodedError('gossip-answer', 'invalid response: expected a push/pull');
+    this.#merge(response, join);
+  }
+
+  #localState(join: boolean): PushPull {
+    const userState = this.#callDelegate((delegate) => delegate.localState(join)) ?? EMPTY;
+    return { kind: 'push/pull', join, members: this.#swim.state(), userState };
+  }
+
+  #merge({ members, userState }: PushPull, join: boolean): void {
+    if (this.#stopped) return;
+    const problem = this.#swim.incompatibility(members);
+    if (problem !== undefined) throw new CodedError('gossip-incompatible', problem);
+    this.#step({ kind: 'state', members });
+    for (const { name, state } of members) if (state === 'alive') this.#aliveReceived(name);
+    if (userState.length > 0)
+      this.#callDelegate((delegate) => delegate.mergeState(userState, join));
+  }
+
+  #perform(effect: SwimEffect): void {
+    switch (effect.kind) {
+      case 'send':
+        this.#send(effect.to, effect.parts, effect.crc);
+        break;
+      case 'stream ping':
+        void this.#streamPing(effect.to, effect.ping, effect.timeoutMs);
+        break;
+      case 'push/pull':
+        void this.#pushPull(effect.member);
+        break;
+      case 'deliver':
+        this.#callDelegate((delegate) => delegate.message(effect.data, effect.from));
+        break;
+      case 'joined':
+        this.#callDelegate((delegate) => delegate.joined(effect.member));
+        break;
+      case 'updated':
+        this.#callDelegate((delegate) => delegate.updated(effect.member));
+        break;
+      case 'left':
+        this.#callDelegate((delegate) =>
+          delegate.left(effect.member, effect.member.state === 'left'),
+        );
+        this.#finishLeaveIfAlone();
+        break;
+      case 'pinged':
+        this.#callDelegate((delegate) => delegate.pinged(effect.member, effect.roundTripMs));
+        break;
+      case 'conflict':
+        this.#callDelegate((delegate) => delegate.conflict(effect.known, effect.other));
+        break;
+      case 'leave sent':
+        this.#onLeaveSent?.();
+        break;
+      case 'log':
+        this.#deps.logger[effect.level](effect.message, effect.fields);
+        break;
+    }
+  }
+
+  #send(to: Endpoint, parts: readonly Uint8Array[], crc: boolean): void {
+    const { label, compress } = this.#options;
+    const broadcasts = parts.filter(([type]) => type === MESSAGE_TYPE.user);
+    if (broadcasts.length > 0) {
+      // The type byte is not part of the payload.
+      const bytes = broadcasts.reduce((sum, { length }) => sum + length - 1, 0);
+      this.#callDelegate((delegate) => delegate.sentBroadcasts(broadcasts.length, bytes));
+    }
+    for (const packet of encodePacket(parts, { label, compress, crc }))
+      this.#deps.transport.send(to, packet);
+  }
+
+  #aliveReceived(name: string): void {
+    this.#callDelegate((delegate) => delegate.aliveReceived(name));
+  }
+
+  async #streamPing(to: Endpoint, ping: Ping, timeoutMs: number): Promise<void> {
+    try {
+      const response = await this.#deps.transport.request(to, ping, timeoutMs);
+      if (response?.kind === 'ack' && response.seqNo === ping.seqNo)
+        this.#step({ kind: 'stream ack', seqNo: ping.seqNo });
+    } catch (error) {
+      this.#deps.logger.debug('stream ping failed', {
+        to: formatEndpoint(to),
+        error,
+      });
+    }
+  }
+
+  async #pushPull({ name, endpoint }: Member): Promise<void> {
+    try {
+      await this.#exchangeState(endpoint, false);
+    } catch (error) {
+      this.#deps.logger.warn('push/pull failed', {
+        member: name,
+        to: formatEndpoint(endpoint),
+        error,
+      });
+    }
+  }
+
+  /** An exception in the delegate is a bug, but no reason to leave the cluster. */
+  #callDelegate<T>(run: (delegate: MemberlistDelegate) => T): T | undefined {
+    try {
+      return run(this.#deps.delegate);
+    } catch (error) {
+      this.#deps.logger.error('unexpected error handling cluster event', { error });
+      return undefined;
+    }
+  }
+}
+
+function joinError(to: Endpoint, cause: unknown): Error {
+  const message = `failed to join ${formatEndpoint(to)}: ${messageOf(cause)}`;
+  return new CodedError('gossip-join', message, { cause });
+}

@@ -1,0 +1,175 @@
+import type { Duplex } from 'node:stream';
+import type { Clock } from '../../../base/clock.ts';
+import { formatEndpoint } from '../../../base/endpoint.ts';
+import { CodedError, messageOf } from '../../../base/errors.ts';
+import { labelHeader } from '../wire/label.ts';
+import type { Endpoint, StreamMessage } from '../wire/messages.ts';
+import { encodeStream } from '../wire/stream.ts';
+import { StreamDecoder } from '../wire/stream-decoder.ts';
+import { IdleStreams } from './idle-streams.ts';
+import { transportError } from './transport-error.ts';
+
+export interface StreamRequest {
+  readonly to: Endpoint;
+  readonly message: StreamMessage;
+  readonly timeoutMs: number;
+}
+
+export interface RequesterOptions {
+  readonly label: string;
+  readonly compress: boolean;
+}
+
+/** Sends requests to other members: on a new stream each, except for peer link batches, which reuse streams. */
+export class StreamRequester {
+  readonly #options: RequesterOptions;
+  readonly #clock: Clock;
+  readonly #idle: IdleStreams;
+  /** Abort callbacks of the streams in use. */
+  readonly #active = new Set<(error: CodedError) => void>();
+  #isClosed = false;
+
+  constructor(options: RequesterOptions, clock: Clock) {
+    this.#options = options;
+    this.#clock = clock;
+    this.#idle = new IdleStreams(clock);
+  }
+
+  /** `dial` opens a stream, and `writePreamble` precedes its first message. Rejects only with a CodedError. */
+  request(
+    { to, message, timeoutMs }: StreamRequest,
+    dial: () => Duplex,
+    writePreamble?: (socket: Duplex) => Promise<void>,
+  ): Promise<StreamMessage | undefined> {
+    return new Promise((resolve, reject) => {
+      const address = formatEndpoint(to);
+      const subject = `${message.kind} to ${address}`;
+      const isReusable = message.kind === 'user' && message.expectsResponse === true;
+      let socket: Duplex | undefined;
+      // Also runs after the promise has resolved: a stream without a response stays open until the peer has read it.
+      const fail = (error: CodedError): void => {
+        reject(error);
+        release();
+        socket?.destroy();
+      };
+      const timer = this.#clock.after(timeoutMs, () =>
+        fail(transportError('gossip-timeout', `${subject}: timed out after ${timeoutMs} ms`)),
+      );
+      const release = (): void => {
+        timer.cancel();
+        this.#active.delete(fail);
+      };
+      this.#active.add(fail);
+      try {
+        if (this.#isClosed) throw closedError(subject);
+        const bytes = this.#encode(message);
+        const idle = isReusable ? this.#idle.take(address) : undefined;
+        // The permanent listener keeps an error between two requests from ending the process.
+        const stream = idle ?? dial().on('error', () => undefined);
+        socket = stream;
+        const exchange = { socket, subject, message, fail };
+        readResponse(exchange, (response) => {
+          resolve(response);
+          release();
+          if (isReusable) this.#idle.add(address, stream);
+          else stream.destroy();
+        });
+        const preamble = idle === undefined ? writePreamble : undefined;
+        void writeRequest(exchange, bytes, { preamble, onSent: () => resolve(undefined) });
+      } catch (error) {
+        fail(toCodedError(subject, error));
+      }
+    });
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#idle.close();
+    for (const fail of [...this.#active]) fail(closedError('stream'));
+  }
+
+  #encode(message: StreamMessage): Uint8Array {
+    const { label } = this.#options;
+    const body = encodeStream(message, this.#options);
+    return label === '' ? body : Buffer.concat([labelHeader(label), body]);
+  }
+}
+
+interface Exchange {
+  readonly socket: Duplex;
+  /** Prefix of error messages. */
+  readonly subject: string;
+  readonly message: StreamMessage;
+  readonly fail: (error: CodedError) => void;
+}
+
+/** The valid kinds of response; empty if the message has no response. */
+function responseKinds(message: StreamMessage): readonly StreamMessage['kind'][] {
+  switch (message.kind) {
+    case 'push/pull':
+      return ['push/pull', 'error'];
+    case 'ping':
+      return ['ack'];
+    case 'user':
+      return message.expectsResponse === true ? ['user'] : [];
+    case 'ack':
+    case 'error':
+      return [];
+  }
+}
+
+function readResponse(
+  { socket, subject, message, fail }: Exchange,
+  onResponse: (response: StreamMessage) => void,
+): void {
+  const kinds = responseKinds(message);
+  const decoder = new StreamDecoder();
+  const onError = (error: unknown): void => fail(toCodedError(subject, error));
+  const onEnd = (): void =>
+    fail(transportError('gossip-broken-off', `${subject}: connection closed without a response`));
+  const onData = (chunk: Uint8Array): void => {
+    if (kinds.length === 0) return;
+    try {
+      const response = decoder.push(chunk);
+      if (response === undefined) return;
+      if (!kinds.includes(response.kind)) {
+        const detail = response.kind === 'error' ? response.error : response.kind;
+        throw transportError('gossip-broken-off', `${subject}: unexpected response: ${detail}`);
+      }
+      socket.off('data', onData).off('error', onError).off('end', onEnd).off('close', onEnd);
+      onResponse(response);
+    } catch (error) {
+      onError(error);
+    }
+  };
+  socket.on('data', onData).on('error', onError).on('end', onEnd).on('close', onEnd);
+}
+
+interface WriteOptions {
+  readonly preamble: ((socket: Duplex) => Promise<void>) | undefined;
+  /** Called only for a message without a response, once it is flushed. */
+  readonly onSent: () => void;
+}
+
+async function writeRequest(
+  { socket, subject, message, fail }: Exchange,
+  bytes: Uint8Array,
+  { preamble, onSent }: WriteOptions,
+): Promise<void> {
+  try {
+    await preamble?.(socket);
+    if (responseKinds(message).length === 0) socket.end(bytes, onSent);
+    else socket.write(bytes);
+  } catch (error) {
+    fail(toCodedError(subject, error));
+  }
+}
+
+function toCodedError(subject: string, error: unknown): CodedError {
+  if (error instanceof CodedError) return error;
+  return transportError('gossip-unreachable', `${subject}: ${messageOf(error)}`, { cause: error });
+}
+
+function closedError(subject: string): CodedError {
+  return transportError('gossip-closed', `${subject}: this member is shutting down`);
+}

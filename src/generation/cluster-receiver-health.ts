@@ -1,0 +1,105 @@
+import { Injectable } from '@nestjs/common';
+import * as z from 'zod/mini';
+import { severityOf } from '../alerts/severity.ts';
+import { Clock } from '../base/clock.ts';
+import { Logger } from '../base/logger.ts';
+import { TimeSlices } from '../base/time-slices.ts';
+import { ClusterConnection } from '../cluster/cluster-connection.ts';
+import { PeerQuery } from '../cluster/link/peer-query.ts';
+import { nameOf } from '../notify/notifier.ts';
+import type { IntegrationHealth } from '../routing/dispatch/receiver-health.ts';
+import { ReceiverMonitor } from './receiver-monitor.ts';
+
+const summarySchema = z.object({
+  receiver: z.string(),
+  name: z.string(),
+  index: z.int(),
+  failingSinceMs: z.optional(z.number()),
+  lastSuccessAtMs: z.optional(z.number()),
+  lastError: z.optional(z.string()),
+  undelivered: z.int(),
+  undeliveredCritical: z.int(),
+});
+
+/** `IntegrationHealth` with counts instead of alerts. */
+export type HealthSummary = Readonly<z.infer<typeof summarySchema>>;
+
+export interface ClusterHealth {
+  /** In the order of this replica's configuration. */
+  readonly integrations: readonly HealthSummary[];
+  readonly unavailablePeers: readonly string[];
+}
+
+/** Combines the receiver health of all replicas, each of which knows only its own attempts. */
+@Injectable()
+export class ClusterReceiverHealth {
+  readonly #query: PeerQuery<null, readonly HealthSummary[]> | undefined;
+
+  constructor(
+    private readonly monitor: ReceiverMonitor,
+    private readonly connection: ClusterConnection,
+    private readonly slices: TimeSlices,
+    clock: Clock,
+    logger: Logger,
+  ) {
+    const link = connection.cluster?.link;
+    this.#query =
+      link &&
+      new PeerQuery<null, readonly HealthSummary[]>({
+        link,
+        name: 'receiver-health',
+        querySchema: z.null(),
+        resultSchema: z.array(summarySchema),
+        run: () => this.#local(),
+        clock,
+        logger,
+      });
+  }
+
+  async read(): Promise<ClusterHealth> {
+    if (this.#query === undefined)
+      return { integrations: await this.#local(), unavailablePeers: [] };
+    const { results, unavailablePeers } = await this.#query.run(null);
+    const byName = Map.groupBy(
+      results.flatMap(({ result }) => result),
+      (each) => nameOf(each),
+    );
+    const own =
+      results.find(({ replica }) => replica === this.connection.cluster?.link.self)?.result ?? [];
+    return {
+      integrations: own.map((each) => (byName.get(nameOf(each)) ?? [each]).reduce(combine)),
+      unavailablePeers,
+    };
+  }
+
+  async #local(): Promise<readonly HealthSummary[]> {
+    return (await this.slices.run(this.monitor.receiverHealth())).map(summarize);
+  }
+}
+
+function summarize({ integration, undelivered, ...health }: IntegrationHealth): HealthSummary {
+  const { receiver, name, index } = integration;
+  const critical = [...undelivered].filter((labels) => severityOf(labels) === 'critical');
+  return {
+    receiver,
+    name,
+    index,
+    ...health,
+    undelivered: undelivered.size,
+    undeliveredCritical: critical.length,
+  };
+}
+
+/** Replicas fail on the same alerts, so their counts overlap and must not be added. */
+function combine(a: HealthSummary, b: HealthSummary): HealthSummary {
+  const isFailingLonger = (b.failingSinceMs ?? Infinity) < (a.failingSinceMs ?? Infinity);
+  const [worse, better] = isFailingLonger ? [b, a] : [a, b];
+  const isLater = (b.lastSuccessAtMs ?? -Infinity) > (a.lastSuccessAtMs ?? -Infinity);
+  return {
+    ...worse,
+    lastSuccessAtMs: (isLater ? b : a).lastSuccessAtMs,
+    lastError: worse.lastError ?? better.lastError,
+    undelivered: Math.max(a.undelivered, b.undelivered),
+    undeliveredCritical: Math.max(a.undeliveredCritical, b.undeliveredCritical),
+  };
+}

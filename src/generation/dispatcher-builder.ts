@@ -1,0 +1,141 @@
+import { Injectable } from '@nestjs/common';
+import { AlertStore } from '../alerts/alert-store.ts';
+import type { Alert } from '../alerts/alert.ts';
+import { HeapLimit } from '../alerts/heap-limit.ts';
+import { AlertSharing } from '../alerts/sharing/alert-sharing.ts';
+import { Clock } from '../base/clock.ts';
+import { Flags } from '../base/flags/flags.ts';
+import { Logger } from '../base/logger.ts';
+import { forEachInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
+import { type PeerPosition, ClusterConnection } from '../cluster/cluster-connection.ts';
+import { AlertHasher } from '../labels/alert-hash.ts';
+import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
+import type { Muters } from '../notify/flush.ts';
+import { applyMuters } from '../notify/mute.ts';
+import type { NotificationPipeline } from '../notify/notification-pipeline.ts';
+import type { TemplateLibrary } from '../templates/template-library.ts';
+import { DispatchMetrics } from '../routing/dispatch/dispatch.metrics.ts';
+import type { FlushHandler, ReconcileDeps } from '../routing/dispatch/dispatcher-options.ts';
+import { Dispatcher } from '../routing/dispatch/dispatcher.ts';
+import { ClockRecords } from '../on-call/escalation/clock-records.ts';
+import { EscalationRequests } from '../on-call/escalation/escalation-requests.ts';
+import type { EscalationDeps } from '../on-call/escalation/deps.ts';
+import type { EscalationRoutes } from '../on-call/escalation/escalation-routes.ts';
+import type { RenderRouteLabels } from '../routing/dispatch/route-labels.ts';
+import type { OnCallStage } from '../on-call/schedules/on-call-stage.ts';
+import { ShiftTracker } from '../on-call/schedules/shift-tracker.ts';
+import { RoutingJournal } from './routing-journal.ts';
+import type { RouteTree } from '../routing/tree/route.ts';
+
+/** The parts of a generation that its dispatcher works with. */
+export interface DispatcherDeps {
+  readonly tree: RouteTree;
+  /** The tree's routes and those of escalations. */
+  readonly routes: EscalationRoutes;
+  readonly pipeline: NotificationPipeline;
+  readonly onCall: OnCallStage;
+  readonly muters: Muters;
+  readonly library: TemplateLibrary;
+  readonly handle: FlushHandler;
+}
+
+/** Builds the dispatcher of each configuration. */
+@Injectable()
+export class DispatcherBuilder {
+  /** No group flushes before this monotonic time. */
+  readonly #notBeforeMs: number;
+
+  constructor(
+    private readonly store: AlertStore,
+    private readonly heapLimit: HeapLimit,
+    private readonly sharing: AlertSharing,
+    private readonly journal: RoutingJournal,
+    private readonly acknowledgements: Acknowledgements,
+    private readonly clockRecords: ClockRecords,
+    private readonly requests: EscalationRequests,
+    private readonly shifts: ShiftTracker,
+    private readonly metrics: DispatchMetrics,
+    private readonly connection: ClusterConnection,
+    private readonly slices: TimeSlices,
+    private readonly hasher: AlertHasher,
+    flags: Flags,
+    private readonly clock: Clock,
+    private readonly logger: Logger,
+  ) {
+    this.#notBeforeMs = clock.monotonic() + flags.dispatchStartDelayMs;
+  }
+
+  build(deps: DispatcherDeps): Dispatcher {
+    const { heapLimit, journal, metrics, clock, logger } = this;
+    const { peers } = this.connection;
+    const { tree, routes, library, handle } = deps;
+    const hasEscalations = routes.all.length > tree.routes.length;
+    return new Dispatcher({
+      routes: tree,
+      handle,
+      endFiring: (alert) => this.store.endFiring(alert),
+      journal,
+      metrics,
+      notBeforeMs: this.#notBeforeMs,
+      clock,
+      logger: logger.with({ component: 'dispatcher' }),
+      peerWaitMs: ({ claimKey, route }) =>
+        peers?.waitMs(claimKey, deps.pipeline.orderingOf(route.options.receiver)) ?? 0,
+      isHeapFull: () => heapLimit.isReached(),
+      warmUp: (alerts) => this.slices.run(this.#warmCaches(alerts, deps.muters)),
+      routeLabels: routeLabelRenderer(library, logger),
+      ...(hasEscalations && { escalation: { routes, deps: this.#escalationDeps(deps) } }),
+      ...(peers !== undefined && { reconcile: this.#reconcileDeps(deps, peers) }),
+    });
+  }
+
+  /** The flush still decides for itself, in one turn, so alerts and silences may change between these steps. */
+  #warmCaches(alerts: readonly Alert[], muters: Muters): Steps<void> {
+    const nowMs = this.clock.now();
+    return forEachInSteps(alerts, ({ labels }) => {
+      muters.inhibition?.decide(labels, nowMs);
+      muters.silences?.decide(labels, nowMs);
+      this.hasher.hash(labels);
+    });
+  }
+
+  #escalationDeps({ onCall, muters }: DispatcherDeps): EscalationDeps {
+    return {
+      clockRecords: this.clockRecords.isEnabled ? this.clockRecords : undefined,
+      requests: this.requests,
+      unmuted: (flush) => applyMuters(flush, muters).alerts,
+      acknowledged: (alert, nowMs) => this.acknowledgements.of(alert, nowMs) !== undefined,
+      restartedAtMs: (alert) => this.acknowledgements.restartedAtMs(alert, this.clock.now()),
+      notifiedFiring: (receiver, groupKey) => onCall.notifiedFiring(receiver, groupKey),
+      delivered: (receiver, groupKey) => onCall.delivered(receiver, groupKey),
+      handoverAtMs: ({ stepId, options }) => this.shifts.handoverAtMs(stepId ?? options.receiver),
+      // Members that share their alerts also share their clocks, so none has to be estimated.
+      isInformed: () =>
+        this.sharing.obstacles.length === 0 || (this.connection.peers?.isInformed() ?? true),
+      hasStalled: () => this.sharing.stall !== undefined,
+      escalated: (unless) => this.metrics.escalated(unless),
+    };
+  }
+
+  #reconcileDeps({ pipeline, muters }: DispatcherDeps, peers: PeerPosition): ReconcileDeps {
+    return {
+      logged: (receiver, groupKey, labels) => pipeline.log.logged(receiver, groupKey, labels),
+      unmuted: (flush) => applyMuters(flush, muters).alerts,
+      hasPeers: () => peers.hasPeers(),
+      put: (alerts) => this.store.put(alerts, this.clock.now(), 'internal'),
+    };
+  }
+}
+
+/** A label whose template fails is omitted and logged. */
+function routeLabelRenderer(library: TemplateLibrary, logger: Logger): RenderRouteLabels {
+  return ({ route, labels, alerts }) => {
+    const { receiver } = route.options;
+    const input = { receiver, groupLabels: labels, routeLabels: route.labels, reason: '', alerts };
+    const rendered = library.renderRouteLabels(input);
+    for (const { label, message } of rendered.failures) {
+      logger.error('failed to render route label', { label, receiver, err: message });
+    }
+    return rendered.labels;
+  };
+}

@@ -1,0 +1,135 @@
+import { Injectable } from '@nestjs/common';
+import { AlertStore } from '../alerts/alert-store.ts';
+import type { Alert } from '../alerts/alert.ts';
+import { Clock } from '../base/clock.ts';
+import { Pairs } from '../labels/pairs.ts';
+import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
+import { AckLinks } from '../on-call/acknowledgements/links.ts';
+import { withAckLink } from '../on-call/acknowledgements/with-ack-link.ts';
+import type { Flush, FlushReport } from '../notify/flush.ts';
+import { FlushTrace } from '../notify/flush-trace.ts';
+import { PipelineBuilder } from '../notify/pipeline-builder.ts';
+import { tracedFlushes } from '../notify/traced.ts';
+import { followUpsOf } from '../receivers/check-follow-ups.ts';
+import { IntegrationBuilder, type ReceiversConfig } from './integration-builder.ts';
+import { ReceiverTestPool } from '../receivers/receiver-test-pool.ts';
+import { isDeclared } from '../receivers/schema.ts';
+import { Tracing } from '../telemetry/tracing/tracing.ts';
+import { EscalationRoutes } from '../on-call/escalation/escalation-routes.ts';
+import { DispatcherBuilder } from './dispatcher-builder.ts';
+import type { Generation } from './generation.ts';
+import { MuterBuilder, type MutingConfig } from './muter-builder.ts';
+import { withMemberIntegrations } from '../on-call/schedules/member-integrations.ts';
+import { OnCallStage } from '../on-call/schedules/on-call-stage.ts';
+import { Overrides } from '../on-call/schedules/overrides.ts';
+import { Roster, type RosterConfig } from '../on-call/schedules/roster.ts';
+import { ShiftTracker } from '../on-call/schedules/shift-tracker.ts';
+import { Directory, type DirectoryConfig } from '../on-call/people/directory.ts';
+import { testTargets } from '../on-call/people/test-targets.ts';
+import { RecipientReader } from './recipient-reader.ts';
+import { respondersOf } from './responders.ts';
+import { RouteTree } from '../routing/tree/route.ts';
+import type { GivenRoute } from '../routing/tree/schema.ts';
+
+/** The part of a loaded configuration that routing reads. */
+export type RoutingConfig = ReceiversConfig &
+  MutingConfig & {
+    readonly config: RosterConfig & DirectoryConfig & { readonly route: GivenRoute };
+  };
+
+/** Called after each flush, with the generation that ran it. Must not throw. */
+export type FlushListener = (flush: Flush, report: FlushReport, generation: Generation) => void;
+
+/** Assembles a generation from the parts that each module builds. */
+@Injectable()
+export class GenerationBuilder {
+  readonly #flushesInProgress = new Set<Flush>();
+
+  constructor(
+    private readonly integrations: IntegrationBuilder,
+    private readonly muters: MuterBuilder,
+    private readonly pipelines: PipelineBuilder,
+    private readonly dispatchers: DispatcherBuilder,
+    private readonly acknowledgements: Acknowledgements,
+    private readonly links: AckLinks,
+    private readonly tracing: Tracing,
+    private readonly store: AlertStore,
+    private readonly overrides: Overrides,
+    private readonly tracker: ShiftTracker,
+    private readonly clock: Clock,
+  ) {}
+
+  /** Includes the flushes of previous generations. A flush leaves when its listeners are called. */
+  get flushesInProgress(): ReadonlySet<Flush> {
+    return this.#flushesInProgress;
+  }
+
+  /** Touches nothing that is running. @throws CodedError */
+  build(loaded: RoutingConfig, onFlush: FlushListener): Generation {
+    const { acknowledgements, tracker, clock } = this;
+    const { config, library } = loaded;
+    const directory = new Directory(config);
+    const tree = new RouteTree(config.route, directory.steps);
+    const routes = new EscalationRoutes(tree, followUpsOf(config.receivers));
+    const used = new Set(routes.all.map((route) => route.options.receiver));
+    const roster = new Roster(config, library.zones, this.overrides);
+    const build = (names: ReadonlySet<string>): Generation['integrations'] =>
+      this.integrations.build(loaded, names);
+    const own = build(used);
+    const integrations = withMemberIntegrations(own, roster, directory, build);
+    const { muters, inhibitor } = this.muters.build(loaded);
+    const acknowledged = (alert: Alert, nowMs: number): boolean =>
+      acknowledgements.of(alert, nowMs) !== undefined;
+    const pipeline = this.pipelines.build(integrations, muters, acknowledged);
+    const onCall = new OnCallStage({
+      roster,
+      directory,
+      tracker,
+      pipeline,
+      integrations,
+      rules: routes.rules,
+      restartedAtMs: (alert) => acknowledgements.restartedAtMs(alert, clock.now()),
+      findAlert: (labels) => this.store.get(labels),
+      clock,
+    });
+    const responders = respondersOf(() => generation, clock);
+    const untraced = async (due: Flush): Promise<FlushReport> => {
+      const flush = { ...onCall.assign(due), responders, trace: new FlushTrace() };
+      const person =
+        flush.onCall?.member ?? new RecipientReader(generation).stepOf(due.route.receiver)?.person;
+      this.#flushesInProgress.add(flush);
+      try {
+        const report = await onCall.handle(withAckLink(flush, this.links, person));
+        onFlush(flush, report, generation);
+        return report;
+      } finally {
+        this.#flushesInProgress.delete(flush);
+      }
+    };
+    const handle = config.tracing === undefined ? untraced : tracedFlushes(this.tracing, untraced);
+    const receivers = new Map(
+      config.receivers.filter(isDeclared).map(({ name, labels }) => [name, Pairs.of(labels)]),
+    );
+    const generation: Generation = {
+      dispatcher: this.dispatchers.build({
+        tree,
+        routes,
+        pipeline,
+        onCall,
+        muters,
+        library,
+        handle,
+      }),
+      pipeline,
+      onCall,
+      muters,
+      acknowledgements,
+      inhibitor,
+      directory,
+      receivers,
+      integrations,
+      testPool: new ReceiverTestPool(testTargets(config.receivers, own, build)),
+    };
+    return generation;
+  }
+}

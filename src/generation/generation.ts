@@ -1,0 +1,63 @@
+import { type Clock, sleep } from '../base/clock.ts';
+import type { ClockStep } from '../base/watched-clock.ts';
+import type { Pairs } from '../labels/pairs.ts';
+import type { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
+import type { Inhibitor } from '../muting/inhibition/inhibitor.ts';
+import type { Integration } from '../notify/notifier.ts';
+import type { Muters } from '../notify/flush.ts';
+import type { NotificationPipeline } from '../notify/notification-pipeline.ts';
+import { closeAll, type ReceiverTestPool } from '../receivers/receiver-test-pool.ts';
+import type { Dispatcher } from '../routing/dispatch/dispatcher.ts';
+import type { OnCallStage } from '../on-call/schedules/on-call-stage.ts';
+import type { Directory } from '../on-call/people/directory.ts';
+
+/** The routing tree, muters and integrations of one configuration: built completely, then swapped in. */
+export interface Generation {
+  readonly dispatcher: Dispatcher;
+  readonly pipeline: NotificationPipeline;
+  /** Run and preview flushes through this, not through `pipeline`: it selects the member on call. */
+  readonly onCall: OnCallStage;
+  readonly directory: Directory;
+  readonly muters: Muters;
+  readonly acknowledgements: Acknowledgements;
+  /** Undefined without inhibition rules. Must receive every alert before the dispatcher does. */
+  readonly inhibitor: Inhibitor | undefined;
+  /** Labels by receiver name, in the order of the configuration. */
+  readonly receivers: ReadonlyMap<string, Pairs>;
+  /** Keyed by the name of each receiver that a route uses. An on-call receiver also has those of all its members. */
+  readonly integrations: ReadonlyMap<string, readonly Integration[]>;
+  /** Lends integrations to receiver tests, including those of receivers that no route uses. */
+  readonly testPool: ReceiverTestPool;
+}
+
+export function applyClockStep({ dispatcher, pipeline }: Generation, step: ClockStep): void {
+  dispatcher.onClockStep(step);
+  pipeline.onClockStep(step);
+}
+
+/** Lets attempts in flight finish without retries, then closes the generation's connections. */
+export async function retireGeneration(generation: Generation): Promise<void> {
+  const { dispatcher, pipeline, testPool, integrations } = generation;
+  pipeline.retire();
+  await dispatcher.idle();
+  await testPool.idle();
+  await closeAll([...integrations.values()].flat());
+}
+
+/** Starts no further flush, and aborts sends that are still in flight after `graceMs`. */
+export async function stopGeneration(
+  generation: Generation,
+  clock: Clock,
+  graceMs: number,
+): Promise<void> {
+  const { dispatcher, pipeline, testPool } = generation;
+  testPool.abort();
+  dispatcher.stop();
+  pipeline.retire();
+  pipeline.beginShutdown();
+  const done = new AbortController();
+  const idle = dispatcher.idle().finally(() => done.abort());
+  await Promise.race([idle, sleep(clock, graceMs, done.signal)]);
+  pipeline.abort();
+  await retireGeneration(generation);
+}

@@ -1,0 +1,101 @@
+import type { LabelSet } from '../labels/label-set.ts';
+import type { Pairs } from '../labels/pairs.ts';
+import type { Flush, FlushPreview } from '../notify/flush.ts';
+import type { LogEvidence } from '../notify/flush-trace.ts';
+import { groupId } from '../notify/group-id.ts';
+import type { Integration } from '../notify/notifier.ts';
+import type { AggregationGroup } from '../routing/dispatch/aggregation-group.ts';
+import type { Dispatcher } from '../routing/dispatch/dispatcher.ts';
+import type { LiveGroup } from '../routing/dispatch/live-group.ts';
+import type { Generation } from './generation.ts';
+import { RecipientReader } from './recipient-reader.ts';
+import { RouteReader } from './route-reader.ts';
+import type { Route } from '../routing/tree/route.ts';
+
+export function idOf({ group }: Pick<LiveGroup, 'group'>): string {
+  return groupId(group.route.id, group.key);
+}
+
+/** Read-only access to the aggregation groups of one generation and to their notification state. */
+export class GroupReader {
+  readonly routes: RouteReader;
+  readonly recipients: RecipientReader;
+  readonly #generation: Generation;
+
+  constructor(generation: Generation) {
+    this.routes = new RouteReader(generation);
+    this.recipients = new RecipientReader(generation);
+    this.#generation = generation;
+  }
+
+  /** Undefined if escalation is not configured. */
+  get escalation(): Dispatcher['escalation'] {
+    return this.#generation.dispatcher.escalation;
+  }
+
+  /** The non-empty groups. */
+  all(): IterableIterator<LiveGroup> {
+    return this.#generation.dispatcher.liveGroups();
+  }
+
+  get(route: Route, groupLabels: Pairs): LiveGroup | undefined {
+    return this.#generation.dispatcher.liveGroup(route, groupLabels);
+  }
+
+  findById(id: string): LiveGroup | undefined {
+    for (const liveGroup of this.all()) if (idOf(liveGroup) === id) return liveGroup;
+    return undefined;
+  }
+
+  /** The groups that contain an alert. */
+  of(labels: LabelSet): readonly LiveGroup[] {
+    return this.routes.of(labels).flatMap((route) => {
+      const liveGroup = this.get(route, route.groupLabels(labels));
+      return liveGroup?.group.has(labels) === true ? [liveGroup] : [];
+    });
+  }
+
+  /** The route's labels, rendered for the group's current alerts. */
+  routeLabels(group: AggregationGroup): Pairs {
+    return this.#generation.dispatcher.routeLabels(group);
+  }
+
+  /** Predicts the next flush of a group, assuming that nothing changes until then. */
+  preview(
+    { group, nextFlushAtMs }: Pick<LiveGroup, 'group' | 'nextFlushAtMs'>,
+    nowMs: number,
+  ): FlushPreview {
+    const { dispatcher, onCall } = this.#generation;
+    return onCall.preview(dispatcher.flushNow(group), Math.max(nextFlushAtMs, nowMs));
+  }
+
+  /** Whether the member on call is not notified, because the group was acknowledged in an earlier shift. */
+  isWithheld(group: AggregationGroup): boolean {
+    const { dispatcher, onCall } = this.#generation;
+    return this.hasSchedule(group.route) && onCall.isWithheld(dispatcher.flushNow(group));
+  }
+
+  /** See `OnCallStage.restartsPaging`. */
+  restartsPaging({ options, isEscalation }: Route): boolean {
+    return this.#generation.onCall.restartsPaging(options.receiver, isEscalation);
+  }
+
+  /** See `Flush.awaitsTurn`. */
+  awaitsTurn(group: AggregationGroup): Flush['awaitsTurn'] {
+    return this.#generation.dispatcher.escalation?.turnOf(group).awaitsTurn;
+  }
+
+  hasSchedule(route: Route): boolean {
+    return this.#generation.onCall.roster.receivers.has(route.options.receiver);
+  }
+
+  /** The integrations that a flush would use now. With a schedule, they depend on the member on call. */
+  integrationsOf(route: Route): readonly Integration[] {
+    return this.#generation.onCall.activeIntegrations(route.options.receiver);
+  }
+
+  /** What the notification log records for a group, per integration. The group need not exist. */
+  evidence(route: Route, groupKey: string): readonly LogEvidence[] {
+    return this.#generation.pipeline.log.evidence(route.options.receiver, groupKey);
+  }
+}

@@ -1,0 +1,112 @@
+import { Injectable } from '@nestjs/common';
+import { Registry } from '@prometheus-io/client';
+import { Flags } from '../base/flags/flags.ts';
+import { Logger } from '../base/logger.ts';
+import { TimeSlices } from '../base/time-slices.ts';
+import { HttpClients } from '../http-client/http-clients.ts';
+import { AnswerLinks } from '../on-call/acknowledgements/answer-links.ts';
+import { AckLinks } from '../on-call/acknowledgements/links.ts';
+import { withDigestAckLink } from '../on-call/acknowledgements/with-ack-link.ts';
+import { type Integration, type Notifier, withNotify } from '../notify/notifier.ts';
+import { NotifyMetrics } from '../notify/notify.metrics.ts';
+import { tracedIntegrations, tracedSender } from '../notify/traced.ts';
+import { Tracing } from '../telemetry/tracing/tracing.ts';
+import type { TemplateLibrary } from '../templates/template-library.ts';
+import type { SpokenLanguage } from '../receivers/calls/phrases.ts';
+import { createReceiverDeps } from '../receivers/create-receiver-deps.ts';
+import type { ReceiverDeps } from '../receivers/deps.ts';
+import { RECEIVER_KINDS } from '../receivers/kinds.ts';
+import { throttleLargeGroups } from '../receivers/large-notifications.ts';
+import { NotifierAdapter } from '../receivers/notifier-adapter.ts';
+import { renderingMetrics } from '../receivers/receivers.metrics.ts';
+import { buildIntegrations } from '../receivers/registry.ts';
+import type { ReceiverConfig } from '../receivers/schema.ts';
+import { NotificationTexts } from '../receivers/texts/notification-texts.ts';
+
+type TextOptions = ConstructorParameters<typeof NotificationTexts>[0];
+
+/** The part of a loaded configuration that integrations are built from. */
+export interface ReceiversConfig {
+  readonly config: {
+    readonly receivers: readonly ReceiverConfig[];
+    readonly tracing: unknown;
+    readonly extensions?:
+      { readonly page?: { readonly language: SpokenLanguage | undefined } | undefined } | undefined;
+  };
+  readonly library: TemplateLibrary;
+  /** Where a template's text stands in the configuration, for error messages. */
+  readonly locateTemplate: TextOptions['locateTemplate'];
+}
+
+/** Builds the integrations of each configuration on the connections and metrics that they all share. */
+@Injectable()
+export class IntegrationBuilder {
+  readonly #shared: Omit<ReceiverDeps, 'templating' | 'calls'>;
+  readonly #texts: Omit<TextOptions, 'library' | 'locateTemplate'>;
+
+  constructor(
+    private readonly links: AckLinks,
+    private readonly answerLinks: AnswerLinks,
+    private readonly tracing: Tracing,
+    private readonly adapter: NotifierAdapter,
+    http: HttpClients,
+    slices: TimeSlices,
+    metrics: NotifyMetrics,
+    flags: Flags,
+    registry: Registry,
+    logger: Logger,
+  ) {
+    metrics.initializeTypes(RECEIVER_KINDS);
+    const externalUrl = flags.externalUrl.href;
+    this.#shared = createReceiverDeps(http, slices, externalUrl);
+    this.#texts = {
+      ...renderingMetrics(registry),
+      externalUrl,
+      logger,
+      fallback: flags.templatesFallback,
+    };
+  }
+
+  /**
+   * The integrations of the named receivers, by receiver name. Opens no connection.
+   * @throws CodedError if one cannot be built
+   */
+  build(
+    { config, library, locateTemplate }: ReceiversConfig,
+    names: ReadonlySet<string>,
+  ): ReadonlyMap<string, readonly Integration[]> {
+    const isTraced = config.tracing !== undefined;
+    const built = buildIntegrations(
+      config.receivers.filter(({ name }) => names.has(name)),
+      {
+        ...this.#shared,
+        templating: new NotificationTexts({ ...this.#texts, library, locateTemplate }),
+        calls: { language: config.extensions?.page?.language ?? 'en', links: this.answerLinks },
+        createHttpSender: (httpConfig) => {
+          const sender = this.#shared.createHttpSender(httpConfig);
+          return isTraced ? tracedSender(this.tracing, sender) : sender;
+        },
+      },
+      this.adapter,
+    );
+    const adapted = new Map(
+      Array.from(built, ([name, integrations]) => [
+        name,
+        integrations.map((each) => ({
+          ...each,
+          notifier: linkingDigests(each.notifier, this.links),
+        })),
+      ]),
+    );
+    return throttleLargeGroups(
+      isTraced ? tracedIntegrations(this.tracing, adapted) : adapted,
+      this.#shared.clock,
+    );
+  }
+}
+
+function linkingDigests(notifier: Notifier, links: AckLinks): Notifier {
+  return withNotify(notifier, (notification, signal) =>
+    notifier.notify(withDigestAckLink(notification, links), signal),
+  );
+}

@@ -1,0 +1,178 @@
+import { Injectable } from '@nestjs/common';
+import { AlertStore } from '../alerts/alert-store.ts';
+import type { Alert } from '../alerts/alert.ts';
+import type { HeapLimit } from '../alerts/heap-limit.ts';
+import { Clock } from '../base/clock.ts';
+import { messageOf } from '../base/errors.ts';
+import { Logger } from '../base/logger.ts';
+import type { Commit, Reloadable } from '../base/reloadable.ts';
+import { forEachInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
+import type { ClockStep } from '../base/watched-clock.ts';
+import { LabelInterner } from '../labels/interner.ts';
+import { Inhibition } from '../muting/inhibition/inhibition.ts';
+import type { Flush } from '../notify/flush.ts';
+import { NotifyMetrics } from '../notify/notify.metrics.ts';
+import type { StoredState } from '../state/change.ts';
+import type { Dispatcher } from '../routing/dispatch/dispatcher.ts';
+import { type FlushListener, GenerationBuilder, type RoutingConfig } from './generation-builder.ts';
+import { applyClockStep, type Generation, retireGeneration, stopGeneration } from './generation.ts';
+import { type RestoredRouting, RoutingJournal } from './routing-journal.ts';
+
+/** Feeds the alert store into the active generation, and hands its groups to the next one on a reload. */
+@Injectable()
+export class Router implements Reloadable<RoutingConfig> {
+  readonly #flushListeners: FlushListener[] = [];
+  /** Previous generations whose sends are still in flight. */
+  readonly #retiring = new Set<Generation>();
+  #generation: Generation | undefined;
+  /** Held from `restore` until the first generation takes it. */
+  #restored: RestoredRouting | undefined;
+  /** Pending while groups move to a new generation. */
+  #takeover: Promise<void> = Promise.resolve();
+
+  constructor(
+    private readonly builder: GenerationBuilder,
+    private readonly store: AlertStore,
+    private readonly interner: LabelInterner,
+    private readonly inhibition: Inhibition,
+    private readonly journal: RoutingJournal,
+    private readonly notifyMetrics: NotifyMetrics,
+    private readonly slices: TimeSlices,
+    private readonly clock: Clock,
+    private readonly logger: Logger,
+  ) {
+    store.subscribe('dispatcher', (alerts) => this.#generation?.dispatcher.accept(alerts));
+    store.useGroups(() => this.#generation?.dispatcher);
+  }
+
+  /**
+   * For this directory only. Other code injects `ActiveRoutes`, `ActiveGroups`, `ActiveReceivers` or `ActiveRoster`.
+   * @throws Error before the first configuration is loaded
+   */
+  get generation(): Generation {
+    if (this.#generation === undefined) throw new Error('no configuration is loaded yet');
+    return this.#generation;
+  }
+
+  get flushesInProgress(): ReadonlySet<Flush> {
+    return this.builder.flushesInProgress;
+  }
+
+  onFlush(listener: FlushListener): void {
+    this.#flushListeners.push(listener);
+  }
+
+  /** Loads the alerts and groups of the previous process. Call it before the first configuration. */
+  async restore(stored: StoredState, heapLimit: HeapLimit): Promise<RestoredRouting> {
+    const { journal, interner, store, clock } = this;
+    const target = { interner, store, heapLimit, nowMs: clock.now() };
+    this.#restored = await this.slices.run(journal.restore(target, stored));
+    return this.#restored;
+  }
+
+  async prepare(loaded: RoutingConfig): Promise<Commit> {
+    const next = this.builder.build(loaded, (...flushed) => {
+      for (const listener of this.#flushListeners) listener(...flushed);
+    });
+    await this.slices.run(warmCaches(next, this.store.values()));
+    return () => this.#activate(next);
+  }
+
+  /** Drops resolved alerts from the store. Those that are not notified yet stay, so that a starting peer can fetch them. */
+  collectAlerts(nowMs: number): void {
+    const { dispatcher } = this.generation;
+    this.store.collect(nowMs, (labels) => dispatcher.holds(labels));
+    this.interner.sweep(
+      (labels) => this.store.get(labels) !== undefined || dispatcher.holds(labels),
+    );
+  }
+
+  /** The wall clock was set: delays keep their length, and resolved alerts stay resolved. */
+  onClockStep(step: ClockStep): void {
+    if (step.afterMs < step.beforeMs) this.store.collect(step.beforeMs);
+    this.store.onClockStep(step, alertsOf(this.generation.dispatcher));
+    applyClockStep(this.generation, step);
+  }
+
+  /** Stops dispatching. Sends in flight, including those of previous generations, get `graceMs` to finish. */
+  async stop(graceMs: number): Promise<void> {
+    await Promise.allSettled([this.#takeover]);
+    const all = [...this.#retiring, this.generation];
+    await Promise.all(all.map((each) => stopGeneration(each, this.clock, graceMs)));
+  }
+
+  /** Records are restored before the first generation, which checks them itself. */
+  checkEscalationRequests(): void {
+    this.#generation?.dispatcher.checkEscalationRequests();
+  }
+
+  /** Starts no further flush, without waiting for sends in flight. */
+  kill(): void {
+    this.generation.dispatcher.stop();
+  }
+
+  /** The next generation is active at once; resolves when it has taken over all alerts. */
+  async #activate(next: Generation): Promise<void> {
+    const previous = this.#generation;
+    this.#generation = next;
+    this.notifyMetrics.initialiseFor([...next.integrations.values()].flat());
+    if (previous === undefined) {
+      await this.slices.run(this.#begin(next));
+      return;
+    }
+    this.#takeover = this.#takeOver(next, previous);
+    await this.#takeover;
+    this.#retire(previous);
+  }
+
+  *#begin({ inhibitor, dispatcher }: Generation): Steps<void> {
+    yield* this.inhibition.activate(inhibitor);
+    if (this.#restored !== undefined)
+      yield* dispatcher.restore(this.#restored.groups, this.#restored.open);
+    this.#restored = undefined;
+    this.journal.follow(this.store, (labels) => this.generation.dispatcher.holds(labels));
+  }
+
+  /** No group flushes until the inhibitor knows all source alerts and every alert is in its new groups. */
+  #takeOver({ inhibitor, dispatcher }: Generation, previous: Generation): Promise<void> {
+    const regrouping = dispatcher.takeOver(previous.dispatcher, this.store.values());
+    return this.slices
+      .run(this.inhibition.activate(inhibitor))
+      .finally(() => this.slices.run(regrouping));
+  }
+
+  #retire(previous: Generation): void {
+    this.#retiring.add(previous);
+    void retireGeneration(previous)
+      .catch((error: unknown) => {
+        this.logger.warn('failed to close the previous configuration', {
+          err: messageOf(error),
+        });
+      })
+      .finally(() => {
+        this.#retiring.delete(previous);
+        // Only now, because the attempts that were in flight can record failures too.
+        const { pipeline, dispatcher } = this.generation;
+        pipeline.retainGroups(receiverGroupsOf(dispatcher));
+      });
+  }
+}
+
+/** Routes and inhibition rules cache their matches. Filling the caches first keeps the takeover short. */
+function warmCaches({ dispatcher, inhibitor }: Generation, alerts: Iterable<Alert>): Steps<void> {
+  return forEachInSteps(alerts, (alert) => {
+    dispatcher.routes.match(alert.labels);
+    inhibitor?.accept([alert]);
+  });
+}
+
+function* receiverGroupsOf(
+  dispatcher: Dispatcher,
+): Generator<{ readonly receiver: string; readonly groupKey: string }> {
+  for (const { route, key } of dispatcher.groups())
+    yield { receiver: route.options.receiver, groupKey: key };
+}
+
+function* alertsOf(dispatcher: Dispatcher): Generator<Alert> {
+  for (const group of dispatcher.groups()) yield* group.alerts();
+}

@@ -1,0 +1,80 @@
+import { Injectable } from '@nestjs/common';
+import type { AlertStore } from '../alerts/alert-store.ts';
+import type { Alert } from '../alerts/alert.ts';
+import {
+  AlertJournal,
+  type RestoredAlerts,
+  type RestoreTarget,
+} from '../alerts/durable/alert-journal.ts';
+import { Clock } from '../base/clock.ts';
+import { Logger } from '../base/logger.ts';
+import type { Steps } from '../base/time-slices.ts';
+import type { LabelSet } from '../labels/label-set.ts';
+import { ChangeQueue } from '../state/change-queue.ts';
+import type { ProcessRun, StoredState } from '../state/change.ts';
+import {
+  type DispatchJournal,
+  GroupJournal,
+  type JournaledGroup,
+} from '../routing/dispatch/durable/group-journal.ts';
+import type { SavedGroups } from '../routing/dispatch/durable/saved-group.ts';
+
+/** The alerts and aggregation groups that the previous process left on disk. */
+export interface RestoredRouting extends RestoredAlerts {
+  readonly groups: SavedGroups;
+}
+
+/** Keeps alerts and aggregation groups on disk. They are local to a replica, unlike shared records. */
+@Injectable()
+export class RoutingJournal implements DispatchJournal {
+  readonly #alerts: AlertJournal;
+  readonly #groups: GroupJournal;
+  #isHeld: (labels: LabelSet) => boolean = () => false;
+
+  constructor(
+    private readonly queue: ChangeQueue,
+    clock: Clock,
+    logger: Logger,
+  ) {
+    this.#alerts = new AlertJournal({ clock, logger, isHeld: (labels) => this.#isHeld(labels) });
+    this.#groups = new GroupJournal(logger);
+  }
+
+  /** The processes before this one, oldest first, once `restore` has run. */
+  get previousRuns(): readonly ProcessRun[] {
+    return this.#alerts.previousRuns;
+  }
+
+  /** Puts the alerts back into the store without notifying its subscribers. */
+  *restore(target: RestoreTarget, stored: StoredState): Steps<RestoredRouting> {
+    const alerts = yield* this.#alerts.restore(target, stored);
+    // Empty groups would take the heap space that dropping alerts has saved. Groups too are stored oldest first.
+    const keptShare = alerts.dropped === 0 ? 1 : alerts.count / (alerts.count + alerts.dropped);
+    const groups = stored.groups.slice(0, Math.ceil(keptShare * stored.groups.length));
+    return {
+      ...alerts,
+      groups: { ...this.#groups.restore({ ...stored, groups }), lastAliveMs: alerts.lastAliveMs },
+    };
+  }
+
+  /** Starts tracking changes. Call it once groups hold the restored alerts; `isHeld` asks the groups. */
+  follow(store: AlertStore, isHeld: (labels: LabelSet) => boolean): void {
+    this.#isHeld = isHeld;
+    this.#alerts.follow(store);
+    this.queue.follow(this.#alerts);
+    this.queue.follow(this.#groups);
+  }
+
+  changed(group: JournaledGroup): void {
+    this.#groups.changed(group);
+  }
+
+  partlyNotified(alert: Alert, route: string): void {
+    this.#groups.partlyNotified(alert, route);
+  }
+
+  released(labels: readonly LabelSet[]): void {
+    this.#alerts.released(labels);
+    this.#groups.released(labels);
+  }
+}

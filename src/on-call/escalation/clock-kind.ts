@@ -1,0 +1,52 @@
+import * as z from 'zod/mini';
+import { jsonCodec } from '../../base/json-codec.ts';
+import {
+  compareByEncoding,
+  type RecordFormat,
+  type RecordKind,
+} from '../../state/records/record-kind.ts';
+import { msToNs } from '../../state/records/records.ts';
+
+/** Keeps a record below 2 MiB. Further alerts of the group have local clocks only. */
+export const MAX_SHARED_CLOCKS = 10_000;
+/** A group whose record has expired writes it again at its next flush. */
+const RETENTION_MS = 5 * 86_400_000;
+
+const sharedClockSchema = z.object({
+  fingerprint: z.string(),
+  /** Identifies the firing that the clock belongs to. */
+  firingSinceMs: z.number(),
+  /** Incremented when the clock pauses, resumes or is acknowledged. */
+  revision: z.int(),
+  /** Absent while the alert is acknowledged. */
+  sinceMs: z.optional(z.number()),
+  /** Present while the clock is paused. */
+  mutedAtMs: z.optional(z.number()),
+});
+
+const groupClocksSchema = z.object({
+  /** Hash of the route name, the receiver and the group key. */
+  group: z.string(),
+  changedAtMs: z.int(),
+  /** Empty once all alerts have resolved. */
+  clocks: z.array(sharedClockSchema).check(z.maxLength(MAX_SHARED_CLOCKS)),
+});
+
+/** An `EscalationClock` in wall-clock milliseconds. */
+export type SharedClock = Readonly<z.infer<typeof sharedClockSchema>>;
+export type GroupClocks = Readonly<z.infer<typeof groupClocksSchema>>;
+
+const FORMAT: RecordFormat<GroupClocks> = {
+  name: 'escalation-clocks',
+  key: ({ group }) => group,
+  versionNs: ({ changedAtMs }) => msToNs(changedAtMs),
+  expiresAtNs: ({ changedAtMs }) => msToNs(changedAtMs + RETENTION_MS),
+  // Checksums depend on the key order.
+  ...jsonCodec(groupClocksSchema, { isCanonical: true }),
+};
+
+export const ESCALATION_CLOCKS_KIND: RecordKind<GroupClocks> = {
+  ...FORMAT,
+  compareContent: compareByEncoding(FORMAT),
+  durability: 'disk',
+};

@@ -1,0 +1,109 @@
+import { Injectable } from '@nestjs/common';
+import type { Alert } from '../../alerts/alert.ts';
+import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
+import { Clock } from '../../base/clock.ts';
+import { CodedError, messageOf } from '../../base/errors.ts';
+import type { RecordCollection } from '../../cluster/records/record-collection.ts';
+import { Records } from '../../cluster/records/records.ts';
+import { type Acknowledgement, isInEffect } from '../acknowledgements/acknowledgement.ts';
+import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+import { isOfFiring, scopeOf } from '../acknowledgements/coverage.ts';
+import type { Route } from '../../routing/tree/route.ts';
+import { ESCALATION_REQUEST_KIND, type EscalationRequest, requestKey } from './request-kind.ts';
+
+export interface AlertStep {
+  readonly alert: Alert;
+  /** An escalation route. */
+  readonly route: Route;
+}
+
+/** The replicated requests to escalate now. Outlives reloads. */
+@Injectable()
+export class EscalationRequests {
+  readonly #records: RecordCollection<EscalationRequest>;
+  #listener: (() => void) | undefined;
+  #isChangePending = false;
+
+  constructor(
+    records: Records,
+    private readonly acknowledgements: Acknowledgements,
+    private readonly clock: Clock,
+  ) {
+    this.#records = records.collection(ESCALATION_REQUEST_KIND);
+    this.#records.onMerge(() => this.#changed());
+    // A request takes effect when its acknowledgements end, and the records arrive in any order.
+    acknowledgements.onNewVersion(() => this.#changed());
+  }
+
+  get isEmpty(): boolean {
+    return this.#records.size === 0;
+  }
+
+  /** Calls `listener` once per batch of changes that may have made a step due. */
+  onChange(listener: () => void): void {
+    this.#listener = listener;
+  }
+
+  /** The request for the alert's current firing, even if it has been canceled. */
+  find({ alert, route }: AlertStep): EscalationRequest | undefined {
+    const request = this.#records.get(requestKey(alert.labels.fingerprint, stepOf(route)));
+    return request && hadBegunBy(firingOf(alert), request.firedBeforeMs) ? request : undefined;
+  }
+
+  isDue(step: AlertStep): boolean {
+    const request = this.find(step);
+    if (request === undefined) return false;
+    return this.acknowledgementsOf(step.alert).every(
+      (each) => request.acknowledgements.includes(each.id) && !isInEffect(each, this.clock.now()),
+    );
+  }
+
+  /** Of the current firing, including those that have ended. */
+  acknowledgementsOf(alert: Alert): readonly Acknowledgement[] {
+    return this.acknowledgements
+      .naming(alert.labels.fingerprint)
+      .filter((each) => isOfFiring(each, alert));
+  }
+
+  /** @throws CodedError `storage` */
+  async save(
+    steps: readonly AlertStep[],
+    details: Pick<EscalationRequest, 'digest' | 'by'>,
+  ): Promise<void> {
+    const nowMs = this.clock.now();
+    const requests = steps.map(({ alert, route }): EscalationRequest => {
+      const { fingerprint } = alert.labels;
+      const step = stepOf(route);
+      const previousMs = this.#records.get(requestKey(fingerprint, step))?.atMs ?? 0;
+      return {
+        fingerprint,
+        step,
+        firedBeforeMs: scopeOf([alert], nowMs, 0).firedBeforeMs,
+        acknowledgements: this.acknowledgementsOf(alert).map(({ id }) => id),
+        ...details,
+        atMs: Math.max(Math.floor(nowMs), previousMs + 1),
+      };
+    });
+    try {
+      await this.#records.save(requests, nowMs);
+    } catch (error) {
+      throw new CodedError('storage', `failed to save the escalation: ${messageOf(error)}`, {
+        cause: error,
+      });
+    }
+    this.#changed();
+  }
+
+  #changed(): void {
+    if (this.isEmpty || this.#isChangePending) return;
+    this.#isChangePending = true;
+    this.clock.after(0, () => {
+      this.#isChangePending = false;
+      this.#listener?.();
+    });
+  }
+}
+
+function stepOf({ stepId, options }: Route): string {
+  return stepId ?? options.receiver;
+}

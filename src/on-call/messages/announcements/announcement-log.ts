@@ -1,0 +1,66 @@
+import { hash } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import * as z from 'zod/mini';
+import { Clock } from '../../../base/clock.ts';
+import { DAY_MS } from '../../../base/duration.ts';
+import { jsonCodec } from '../../../base/json-codec.ts';
+import type { RecordCollection } from '../../../cluster/records/record-collection.ts';
+import { Records } from '../../../cluster/records/records.ts';
+import {
+  compareByEncoding,
+  type RecordFormat,
+  type RecordKind,
+} from '../../../state/records/record-kind.ts';
+import { msToNs } from '../../../state/records/records.ts';
+
+/** The end of an acknowledgement that was announced earlier than this is not announced. */
+const RETENTION_MS = 30 * DAY_MS;
+
+const recordSchema = z.object({ key: z.string(), atMs: z.int() });
+type AnnouncementRecord = Readonly<z.infer<typeof recordSchema>>;
+
+const FORMAT: RecordFormat<AnnouncementRecord> = {
+  name: 'announcement',
+  key: ({ key }) => key,
+  versionNs: ({ atMs }) => msToNs(atMs),
+  expiresAtNs: ({ atMs }) => msToNs(atMs + RETENTION_MS),
+  ...jsonCodec(recordSchema, { isCanonical: true }),
+};
+
+const ANNOUNCEMENT_KIND: RecordKind<AnnouncementRecord> = {
+  ...FORMAT,
+  compareContent: compareByEncoding(FORMAT),
+  durability: 'disk',
+};
+
+/** An event of an acknowledgement. A handover is identified by the start of its shift. */
+export type Topic = 'acknowledged' | 'ended' | `handover ${number}`;
+
+type Entry = [topic: Topic, audienceKey: string, acknowledgementId: string];
+
+/** The announcements that any replica has sent. */
+@Injectable()
+export class AnnouncementLog {
+  readonly #records: RecordCollection<AnnouncementRecord>;
+
+  constructor(
+    records: Records,
+    private readonly clock: Clock,
+  ) {
+    this.#records = records.collection(ANNOUNCEMENT_KIND);
+  }
+
+  has(...entry: Entry): boolean {
+    return this.#records.get(keyOf(entry)) !== undefined;
+  }
+
+  add(...entry: Entry): void {
+    const atMs = Math.floor(this.clock.now());
+    this.#records.put({ key: keyOf(entry), atMs }, atMs);
+  }
+}
+
+/** Hashed, because an audience's key contains addresses. */
+function keyOf(entry: Entry): string {
+  return hash('sha256', JSON.stringify(entry)).slice(0, 32);
+}

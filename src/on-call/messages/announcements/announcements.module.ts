@@ -1,0 +1,25 @@
+import { Module } from '@nestjs/common';
+import { ClusterModule } from '../../../cluster/cluster.module.ts';
+import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.module.ts';
+import { DeliveryModule } from '../../../notify/delivery/delivery.module.ts';
+import { RoutingModule } from '../../../generation/routing.module.ts';
+import { AnnouncementLog } from './announcement-log.ts';
+import { AnnouncementSender } from './announcement-sender.ts';
+import { AnnouncementsMetrics } from './announcements.metrics.ts';
+import { Announcer } from './announcer.ts';
+import { ClusterAnnouncer } from './cluster-announcer.ts';
+import { IdleSender } from './idle-sender.ts';
+
+@Module({
+  imports: [AcknowledgementsModule, ClusterModule, DeliveryModule, RoutingModule],
+  providers: [
+    AnnouncementsMetrics,
+    AnnouncementLog,
+    IdleSender,
+    AnnouncementSender,
+    Announcer,
+    ClusterAnnouncer,
+  ],
+  exports: [Announcer, IdleSender],
+})
+export class AnnouncementsModule {}

@@ -1,0 +1,145 @@
+import type { Alert } from '../../../alerts/alert.ts';
+import { forEachInSteps, type Steps } from '../../../base/time-slices.ts';
+import { Pairs } from '../../../labels/pairs.ts';
+import type { Acknowledgement } from '../../acknowledgements/acknowledgement.ts';
+import { ACK_URL } from '../../acknowledgements/with-ack-link.ts';
+import { type Integration, nameOf, type Notification } from '../../../notify/notifier.ts';
+import { acceptsAnnouncements, acceptsHandovers } from '../../../receivers/announcement.ts';
+import type { AggregationGroup } from '../../../routing/dispatch/aggregation-group.ts';
+import type { Generation } from '../../../generation/generation.ts';
+import { RecipientReader } from '../../../generation/recipient-reader.ts';
+
+/** The readers of one integration. There are several if its channel or recipients are a template. */
+export interface Audience {
+  readonly key: string;
+  readonly integration: Integration;
+  /** Renders to the same destination as the notifications that the audience received. */
+  readonly notification: Notification;
+  /** The alerts to announce. */
+  readonly alerts: Map<Acknowledgement, Set<Alert>>;
+  /** The groups that a takeover link may cover. */
+  readonly groupKeys: Set<string>;
+}
+
+interface AudienceQuery {
+  readonly receivers: ReadonlySet<string>;
+  readonly acknowledgementsOf: (alert: Alert) => readonly Acknowledgement[];
+  readonly nowMs: number;
+}
+
+/** Who was notified of the alerts of these acknowledgements by any replica, according to the notification log. */
+export function* findAudiences(
+  generation: Generation,
+  query: AudienceQuery,
+): Steps<readonly Audience[]> {
+  const { dispatcher, pipeline } = generation;
+  const audiences = new Audiences(generation, query);
+  const recipients = new RecipientReader(generation);
+  for (const group of [...dispatcher.groups()]) {
+    yield;
+    const { receiver } = group.route.options;
+    const { team = receiver, via = team } = recipients.stepOf(receiver) ?? {};
+    if (!query.receivers.has(team) && !query.receivers.has(via)) continue;
+    const firing: Alert[] = [];
+    group.forEachFiring(query.nowMs, (alert) => firing.push(alert));
+    if (!firing.some((alert) => query.acknowledgementsOf(alert).length > 0)) continue;
+    for (const evidence of pipeline.log.evidence(receiver, group.key)) {
+      if (!acceptsAnnouncements(evidence.integration)) continue;
+      const notified = firing.filter(({ labels }) => evidence.statusOf(labels) === 'firing');
+      yield* audiences.add(evidence.integration, group, notified);
+    }
+  }
+  return audiences.all;
+}
+
+/**
+ * The members on call who have not been paged in this shift, because all alerts of a group are acknowledged. Each alert
+ * goes to the first step that has the member and can show an announcement. `receivers` holds step IDs for steps.
+ */
+export function* findNewMembers(
+  generation: Generation,
+  query: AudienceQuery,
+): Steps<readonly Audience[]> {
+  const { dispatcher, onCall } = generation;
+  const audiences = new Audiences(generation, query);
+  const covered = new Set<string>();
+  const groups = [...dispatcher.groups()]
+    .filter(({ route }) => query.receivers.has(route.stepId ?? route.options.receiver))
+    .sort((a, b) => a.route.index - b.route.index);
+  for (const group of groups) {
+    yield;
+    const { options, stepId, isEscalation } = group.route;
+    const shift = onCall.roster.shiftAt(options.receiver, query.nowMs);
+    const isBackup = onCall.roster.receivers.get(options.receiver)?.config.next === true;
+    if (shift?.member === undefined || isBackup) continue;
+    const preview = onCall.preview(dispatcher.flushNow(group), query.nowMs);
+    const keyOf = ({ labels }: Alert): string => JSON.stringify([shift.member, labels.fingerprint]);
+    const open = preview.alerts.flatMap(({ alert, status }) =>
+      status === 'firing' && !covered.has(keyOf(alert)) ? [alert] : [],
+    );
+    const unpaged = preview.integrations.filter(
+      ({ integration, reason, isWithheld, last }) =>
+        integration.member === shift.member &&
+        acceptsHandovers(integration, stepId !== undefined && !isEscalation) &&
+        (isWithheld ||
+          (reason === 'acknowledged' &&
+            (last?.notifiedAtMs ?? last?.timestampMs ?? 0) < shift.startsAtMs)),
+    );
+    for (const { integration } of unpaged) yield* audiences.add(integration, group, open);
+    if (unpaged.length > 0) for (const alert of open) covered.add(keyOf(alert));
+  }
+  return audiences.all;
+}
+
+/** Combines the groups that have the same readers. */
+class Audiences {
+  readonly #byKey = new Map<string, Audience>();
+  readonly #generation: Generation;
+  readonly #query: AudienceQuery;
+
+  constructor(generation: Generation, query: AudienceQuery) {
+    this.#generation = generation;
+    this.#query = query;
+  }
+
+  get all(): readonly Audience[] {
+    return [...this.#byKey.values()];
+  }
+
+  *add(integration: Integration, group: AggregationGroup, alerts: readonly Alert[]): Steps<void> {
+    if (alerts.length === 0) return;
+    const { acknowledgementsOf, nowMs } = this.#query;
+    const notification: Notification = {
+      receiver: group.route.options.receiver,
+      // Not the group's key: integrations keep delivery state per key, which must stay that of the page.
+      groupKey: `tocsin-announcement/${nowMs}/${group.key}`,
+      groupLabels: group.labels,
+      routeLabels: withMember(this.#generation.dispatcher.routeLabels(group), integration),
+      reason: 'unknown',
+      alerts: alerts.map((alert) => ({ alert, status: 'firing' })),
+      nowMs,
+    };
+    const destination = integration.notifier.destinationOf?.(notification);
+    const key = JSON.stringify([nameOf(integration), destination?.key, destination?.readers]);
+    const audience: Audience = this.#byKey.get(key) ?? {
+      key,
+      integration,
+      notification,
+      alerts: new Map(),
+      groupKeys: new Set(),
+    };
+    this.#byKey.set(key, audience);
+    if (!notification.routeLabels.has(ACK_URL)) audience.groupKeys.add(group.key);
+    yield* forEachInSteps(alerts, (alert) => {
+      for (const each of acknowledgementsOf(alert))
+        audience.alerts.set(each, (audience.alerts.get(each) ?? new Set<Alert>()).add(alert));
+    });
+  }
+}
+
+/** A member's address may be a template of the `on_call` route label. */
+function withMember(routeLabels: Pairs, { member }: Integration): Pairs {
+  return member === undefined
+    ? routeLabels
+    : Pairs.of({ on_call: member, ...routeLabels.toRecord() });
+}

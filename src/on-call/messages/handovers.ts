@@ -1,0 +1,126 @@
+import { Injectable } from '@nestjs/common';
+import type { Timer } from '../../base/clock.ts';
+import { Logger } from '../../base/logger.ts';
+import type { Commit, Reloadable } from '../../base/reloadable.ts';
+import { WatchedClock } from '../../base/watched-clock.ts';
+import { ClusterConnection } from '../../cluster/cluster-connection.ts';
+import { Router } from '../../generation/router.ts';
+import { Overrides } from '../schedules/overrides.ts';
+import type { Shift } from '../schedules/roster.ts';
+import { ShiftTracker } from '../schedules/shift-tracker.ts';
+
+/** Flushes the groups of an on-call receiver as soon as its member changes. Must be committed after the router. */
+@Injectable()
+export class Handovers implements Reloadable<unknown> {
+  #timer: Timer | undefined;
+  #isStarted = false;
+  /** Whether the next check is for overrides that this replica fetched at startup. */
+  #isCatchingUp = false;
+  readonly #listeners: ((receiver: string) => void)[] = [];
+  /** The overrides whose schedule or member is unknown and that have been logged, by schedule and ID. */
+  #ignored = new Set<string>();
+
+  constructor(
+    private readonly router: Router,
+    private readonly tracker: ShiftTracker,
+    private readonly overrides: Overrides,
+    connection: ClusterConnection,
+    private readonly clock: WatchedClock,
+    private readonly logger: Logger,
+  ) {
+    overrides.onChange(() => {
+      this.#isCatchingUp ||= !connection.isCaughtUp;
+      this.#checkSoon();
+    });
+    clock.onStep(() => this.#checkSoon());
+  }
+
+  /** Calls `listener` with the receiver or step ID at each handover, and at startup for those that it may have missed. */
+  onHandover(listener: (receiver: string) => void): void {
+    this.#listeners.push(listener);
+  }
+
+  prepare(): Commit {
+    return () => {
+      if (!this.#isStarted) this.#start();
+      this.#check();
+    };
+  }
+
+  /** Catches up on the handovers that happened while the process was down. */
+  #start(): void {
+    const shifts = this.#currentShifts();
+    this.#isStarted = true;
+    this.tracker.resume(shifts);
+    for (const [receiver, { startsAtMs }] of shifts)
+      if (startsAtMs > -Infinity) this.#handOver(receiver, startsAtMs);
+  }
+
+  #handOver(receiver: string, flushedBeforeMs: number): void {
+    this.router.generation.dispatcher.flushEarly(
+      ({ route }) => (route.stepId ?? route.options.receiver) === receiver,
+      flushedBeforeMs,
+    );
+    for (const listener of this.#listeners) listener(receiver);
+  }
+
+  /** Deferred, so that a batch of overrides from a peer causes one check, and no handover to a superseded member. */
+  #checkSoon(): void {
+    if (this.#isStarted) this.#checkAfter(0);
+  }
+
+  #checkAfter(delayMs: number): void {
+    this.#timer?.cancel();
+    if (delayMs < Infinity) this.#timer = this.clock.after(delayMs, () => this.#check());
+  }
+
+  #check(): void {
+    const shifts = this.#currentShifts();
+    const stepIds = new Set(
+      Array.from(this.router.generation.directory.steps.values(), ({ id }) => id),
+    );
+    // A step that a reload has added is no handover.
+    this.tracker.resume(new Map([...shifts].filter(([id]) => stepIds.has(id))));
+    for (const { receiver, from, to } of this.tracker.update(shifts, this.#isCatchingUp)) {
+      this.logger.info('on-call handover', { receiver, from: from ?? '', to: to ?? '' });
+      this.#handOver(receiver, Infinity);
+    }
+    this.#isCatchingUp = false;
+    const endsAtMs = Math.min(...Array.from(shifts.values(), (shift) => shift.endsAtMs));
+    this.#checkAfter(endsAtMs - this.clock.now());
+    this.#logIgnoredOverrides();
+  }
+
+  #currentShifts(): ReadonlyMap<string, Shift> {
+    const { onCall, directory } = this.router.generation;
+    const { roster } = onCall;
+    const nowMs = this.clock.now();
+    const shifts = new Map<string, Shift>();
+    for (const receiver of roster.receivers.keys()) {
+      const shift = roster.shiftAt(receiver, nowMs);
+      if (shift !== undefined) shifts.set(directory.steps.get(receiver)?.id ?? receiver, shift);
+    }
+    return shifts;
+  }
+
+  #logIgnoredOverrides(): void {
+    const ignored = new Set<string>();
+    const { schedules } = this.router.generation.onCall.roster;
+    for (const { schedule, id, member, endsAtMs } of this.overrides.pending()) {
+      const leavesAtMs = schedules.get(schedule)?.leavesAtMs(member);
+      if (leavesAtMs !== undefined && leavesAtMs >= endsAtMs) continue;
+      const key = JSON.stringify([schedule, id]);
+      ignored.add(key);
+      if (!this.#ignored.has(key))
+        this.logger.warn(ignoredMessage(leavesAtMs, this.clock.now()), { schedule, id, member });
+    }
+    this.#ignored = ignored;
+  }
+}
+
+function ignoredMessage(leavesAtMs: number | undefined, nowMs: number): string {
+  if (leavesAtMs === undefined) return 'schedule not found; ignoring override';
+  return leavesAtMs > nowMs
+    ? 'member is leaving the schedule; ignoring override after their last rotation ends'
+    : 'member is not in the schedule; ignoring override';
+}

@@ -1,0 +1,23 @@
+import { Module } from '@nestjs/common';
+import { ClusterModule } from '../../../cluster/cluster.module.ts';
+import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.module.ts';
+import { NotificationLogModule } from '../../../notify/log/notification-log.module.ts';
+import { AnnouncementsModule } from '../announcements/announcements.module.ts';
+import { RoutingModule } from '../../../generation/routing.module.ts';
+import { NoticeDispatcher } from './notice-dispatcher.ts';
+import { NoticeSender } from './notice-sender.ts';
+import { NoticesMetrics } from './notices.metrics.ts';
+import { ShiftNotices } from './shift-notices.ts';
+
+@Module({
+  imports: [
+    AcknowledgementsModule,
+    AnnouncementsModule,
+    ClusterModule,
+    NotificationLogModule,
+    RoutingModule,
+  ],
+  providers: [ShiftNotices, NoticesMetrics, NoticeSender, NoticeDispatcher],
+  exports: [ShiftNotices, NoticeDispatcher],
+})
+export class NoticesModule {}

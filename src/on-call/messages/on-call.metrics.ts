@@ -1,0 +1,26 @@
+import { Injectable } from '@nestjs/common';
+import { Gauge, Registry } from '@prometheus-io/client';
+import { Clock } from '../../base/clock.ts';
+import { Router } from '../../generation/router.ts';
+
+@Injectable()
+export class OnCallMetrics {
+  constructor(router: Router, registry: Registry, clock: Clock) {
+    const gauge: Gauge<string> = new Gauge({
+      name: 'tocsin_on_call',
+      help: 'Whether a member of a schedule is on call. All members are 0 in a gap.',
+      labelNames: ['schedule', 'member'],
+      registers: [registry],
+      collect: () => {
+        const { roster } = router.generation.onCall;
+        const nowMs = clock.now();
+        gauge.reset();
+        for (const [name, schedule] of roster.schedules) {
+          const [current] = roster.coverage(schedule, { startsAtMs: nowMs, endsAtMs: nowMs + 1 });
+          for (const member of schedule.members)
+            gauge.set({ schedule: name, member }, Number(member === current?.member));
+        }
+      },
+    });
+  }
+}
