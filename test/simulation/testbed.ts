@@ -2,6 +2,7 @@ import { MemoryNetwork } from '../../src/cluster/gossip/transport/testing/memory
 import type { LoadedConfig } from '../../src/config/config-source.ts';
 import type { HistoryStore } from '../../src/history/history-store.ts';
 import { memoryHistory } from '../../src/history/memory-history.ts';
+import { faultyHistory } from '../../src/history/testing/faulty-history.ts';
 import type { AlertHash } from '../../src/labels/alert-hash.ts';
 import {
   MemoryConnection,
@@ -13,7 +14,7 @@ import type { SeededRandom } from './engine/seeded-random.ts';
 import type { Trace } from './trace.ts';
 import type { Overrides } from './mutations.ts';
 import { numberOf } from './replica/membership.ts';
-import { Replica, type DatabaseEnvironment } from './replica/replica.ts';
+import { Replica, type DatabaseEnvironment, type Environment } from './replica/replica.ts';
 import { Timeline } from './timeline.ts';
 import { FaultRunner } from './world/fault-runner.ts';
 import { HttpNetwork } from './world/http.ts';
@@ -59,7 +60,7 @@ export class Testbed {
       hash,
       overrides,
       verbose,
-      historyOf: keepsHistory === true ? this.#histories(overrides) : () => undefined,
+      historyOf: keepsHistory === true ? this.#histories(database, overrides) : () => undefined,
     };
     this.replicas = Array.from(
       { length: trace.plan.replicas },
@@ -82,14 +83,14 @@ export class Testbed {
   }
 
   /** With gossip, a history lasts as long as its disk. With a database, all replicas share one. */
-  #histories(overrides: Overrides): (disk: object) => HistoryStore {
+  #histories(database: MemoryDatabase, overrides: Overrides): Environment['historyOf'] {
     const stores = new WeakMap<object, HistoryStore>();
-    return (disk) => {
-      const owner = this.#trace.plan.database ? this : disk;
+    return (disk, clock) => {
+      const owner = this.#trace.plan.database ? database : disk;
       const store =
         stores.get(owner) ?? overrides.history(memoryHistory(new MachineClock(this.schedule)));
       stores.set(owner, store);
-      return store;
+      return faultyHistory(store, owner.faults, clock);
     };
   }
 

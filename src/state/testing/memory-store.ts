@@ -4,11 +4,14 @@ import { type EncodedRecord, recordKey } from '../records/encoded-record.ts';
 import { logRecordKey } from '../records/wire/mesh-entry.ts';
 import type { Change, FoundAlert, GroupRow, ProcessRun, PartRow, StoredState } from '../change.ts';
 import type { StateStore } from '../state-store.ts';
+import { StorageFaults } from './storage-faults.ts';
 
 /** An in-memory disk, which outlives the stores that write to it. */
 export class MemoryDisk {
   /** The small files next to the database, by name. */
   readonly files = new Map<string, string>();
+  /** They affect commits. A starting process can always read the stored state. */
+  readonly faults = new StorageFaults();
   readonly #silences = new Map<string, StoredState['silences'][number]>();
   readonly #notifications = new Map<string, StoredState['notifications'][number]>();
   readonly #records = new Map<string, EncodedRecord>();
@@ -152,6 +155,11 @@ export class MemoryStore implements StateStore {
     await new Promise<void>((resolve) => {
       clock.after(commitMs(), resolve);
     });
+    await disk.faults.run('write', clock, () => this.#write(changes));
+  }
+
+  async #write(changes: readonly Change[]): Promise<void> {
+    const { disk } = this.#options;
     if (this.#isCrashed) await new Promise(() => undefined);
     if (this.refuses(changes)) throw new Error('no space left on device');
     if (this.#isDamaged) {

@@ -44,11 +44,14 @@ export class DiskWriter implements StateStore {
   #write(write: () => void): Promise<void> {
     const nowMs = this.#clock.monotonic();
     this.#freeAtMs = Math.max(this.#freeAtMs, nowMs) + this.#commitMs();
-    return new Promise((resolve) => {
+    return new Promise((resolve, reject) => {
       if (this.#confirmsEarly) this.#clock.after(0, resolve);
-      this.#clock.after(this.#freeAtMs - nowMs, () => {
+      const finish = async (): Promise<void> => {
         write();
         this.#clock.after(0, resolve);
+      };
+      this.#clock.after(this.#freeAtMs - nowMs, () => {
+        this.#disk.faults.run('write', this.#clock, finish).catch(reject);
       });
     });
   }

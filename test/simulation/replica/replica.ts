@@ -15,6 +15,7 @@ import type { HttpNetwork } from '../world/http.ts';
 import { ProcessTransport } from '../world/network.ts';
 import type { DatabaseAccess } from './database.ts';
 import { MemoryDisk } from '../../../src/state/testing/memory-store.ts';
+import type { StorageFault } from '../../../src/state/testing/storage-faults.ts';
 import { ReplicaProcess } from './replica-process.ts';
 import { endpointOf } from './membership.ts';
 
@@ -32,7 +33,7 @@ export interface Environment {
   readonly verbose: boolean;
   readonly network: MemoryNetwork;
   /** The history store of a process on this disk. Undefined discards the history. */
-  readonly historyOf: (disk: MemoryDisk) => HistoryStore | undefined;
+  readonly historyOf: (disk: MemoryDisk, clock: MachineClock) => HistoryStore | undefined;
   /** Undefined with gossip. */
   readonly shared: DatabaseEnvironment | undefined;
 }
@@ -111,7 +112,7 @@ export class Replica {
       clock,
       random: this.#random.fork(`life ${this.#processes++}`),
       disk: this.#disk,
-      history: this.#environment.historyOf(this.#disk),
+      history: this.#environment.historyOf(this.#disk, clock),
       pager,
       hash,
       config: () => this.config(),
@@ -133,8 +134,18 @@ export class Replica {
 
   /** The next process starts with an empty disk. */
   replaceDisk(): void {
+    const fault = this.#disk.faults.current;
     this.#disk = new MemoryDisk();
+    this.#disk.faults.set(fault);
     this.#environment.timeline.add(this.name, 'LOSES ITS DISK');
+  }
+
+  /** Undefined ends the fault. */
+  setDiskFault(fault: StorageFault | undefined): void {
+    this.#disk.faults.set(fault);
+    const { timeline } = this.#environment;
+    if (fault === undefined) timeline.add(this.name, 'fault ended: disk fault');
+    else timeline.add(this.name, 'DISK FAULT', JSON.stringify(fault));
   }
 
   /** Kills the process. Uncommitted writes are lost. */
@@ -232,7 +243,10 @@ export class Replica {
       post: (to, bytes) => http.post({ replica, clock }, to, bytes),
       file: {
         read: () => this.#disk.files.get('replicas'),
-        write: async (text) => void this.#disk.files.set('replicas', text),
+        write: (text) =>
+          this.#disk.faults.run('write', clock, async () => {
+            this.#disk.files.set('replicas', text);
+          }),
       },
       listen: (hear) => http.listen(replica, { clock, hear }),
     };

@@ -85,7 +85,7 @@ export class FaultRunner {
   }
 
   #begin(fault: Fault): void {
-    const { schedule, trace, pager, timeline, database } = this.#targets;
+    const { schedule, trace, pager, timeline, database, replicas } = this.#targets;
     const span: Span = { fromMs: schedule.nowMs, toMs: schedule.nowMs + fault.forMs };
     trace.faults.push({ fault, span });
     const until = (end: () => void): void => void schedule.after(fault.forMs, end);
@@ -139,6 +139,21 @@ export class FaultRunner {
         this.#database.add(fault);
         until(() => {
           this.#database.delete(fault);
+          timeline.add('', `fault ended: ${fault.kind}`);
+        });
+        break;
+      case 'disk fault':
+        for (const replica of replicas) {
+          if ((fault.replica ?? replica.number) !== replica.number) continue;
+          replica.setDiskFault(fault.fault);
+          until(() => replica.setDiskFault(undefined));
+        }
+        break;
+      case 'database fault':
+        timeline.add('', 'DATABASE FAULT', JSON.stringify(fault.fault));
+        database.faults.set(fault.fault);
+        until(() => {
+          database.faults.set(undefined);
           timeline.add('', `fault ended: ${fault.kind}`);
         });
         break;

@@ -1,3 +1,4 @@
+import type { StorageFault } from '../../../src/state/testing/storage-faults.ts';
 import type { SeededRandom } from '../engine/seeded-random.ts';
 
 const SECOND = 1000;
@@ -45,6 +46,13 @@ export type Fault = { readonly atMs: number; readonly forMs: number } &
         readonly replica: ReplicaNumber | undefined;
       }
     | { readonly kind: 'database is slow'; readonly maxMs: number }
+    /** An undefined `replica` affects all replicas. A replacement disk has the same fault. */
+    | {
+        readonly kind: 'disk fault';
+        readonly replica: ReplicaNumber | undefined;
+        readonly fault: StorageFault;
+      }
+    | { readonly kind: 'database fault'; readonly fault: StorageFault }
     /** When the fault ends, the database loses everything written since it began. */
     | { readonly kind: 'database rolls back' }
     /** The replicas reload their configuration one after the other. */

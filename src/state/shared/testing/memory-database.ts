@@ -9,6 +9,7 @@ import {
   type SharedWrite,
 } from '../shared-database.ts';
 import { compareVersions, type EncodedRecord, recordKey } from '../../records/encoded-record.ts';
+import { StorageFaults } from '../../testing/storage-faults.ts';
 
 const PAGE = 500;
 
@@ -36,6 +37,11 @@ export interface DatabaseState {
  */
 export class MemoryDatabase {
   readonly clock: Clock;
+  /**
+   * As in PostgreSQL, a full database still renews leases, which update a row in place. A slow one causes no timeout,
+   * because the limit applies to each response within a transaction. Requests to a hung one time out.
+   */
+  readonly faults = new StorageFaults();
   #rows = new Map<string, Row>();
   #replicas = new Map<string, Replica>();
   #next = 1;
@@ -135,10 +141,8 @@ export class MemoryConnection implements SharedDatabase {
   async write(write: SharedWrite): Promise<number> {
     let commit = (): number => 0;
     let found = 0;
-    await this.#ask('write', [
-      () => (commit = this.#database.begin(write)),
-      () => (found = commit()),
-    ]);
+    const steps = [() => (commit = this.#database.begin(write)), () => (found = commit())];
+    await this.#ask('write', steps, { needsSpace: write.records.length > 0 });
     return found;
   }
 
@@ -171,8 +175,20 @@ export class MemoryConnection implements SharedDatabase {
     return Promise.resolve();
   }
 
+  #ask(
+    what: 'read' | 'write',
+    steps: readonly (() => void)[],
+    { needsSpace = false } = {},
+  ): Promise<void> {
+    const { faults } = this.#database;
+    const kind = faults.current?.kind;
+    const request = (): Promise<void> => this.#request(what, steps);
+    if (kind === 'hung' || (kind === 'full' && !needsSpace)) return request();
+    return faults.run(what, this.#reach.clock, request);
+  }
+
   /** Runs the steps with a delay between them on the database's clock, and responds after the last. */
-  #ask(what: 'read' | 'write', steps: readonly (() => void)[]): Promise<void> {
+  #request(what: 'read' | 'write', steps: readonly (() => void)[]): Promise<void> {
     const { clock, delayMs, refusal } = this.#reach;
     return new Promise((resolve, reject) => {
       let isOver = false;
@@ -184,7 +200,7 @@ export class MemoryConnection implements SharedDatabase {
       };
       const timeout = clock.after(TIMEOUT_MS, () => end(() => reject(new Error('timed out'))));
       const wait = (then: () => void): void => {
-        const ms = delayMs();
+        const ms = this.#database.faults.current?.kind === 'hung' ? Infinity : delayMs();
         if (ms !== Infinity) this.#database.clock.after(ms, then);
       };
       const answer = (act: () => void): void => void clock.after(0, () => end(act));
