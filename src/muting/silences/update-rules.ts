@@ -1,3 +1,4 @@
+import { compareBytewise } from '../../base/compare.ts';
 import type { SilenceRecord } from '../../state/records/records.ts';
 import { sameMatcherSets, stateAt } from './silence.ts';
 import type { SilenceInput } from './validate.ts';
@@ -49,6 +50,29 @@ function wholeSeconds(ns: bigint): bigint {
  */
 export function nextVersionNs(existing: SilenceRecord | undefined, nowNs: bigint): bigint {
   return existing === undefined || existing.updatedAtNs < nowNs ? nowNs : existing.updatedAtNs + 1n;
+}
+
+/** The record that stores `input`, as the next version of `existing` if there is one. */
+export function updatedRecord(
+  { id, matcherSets, startsAtNs, endsAtNs, createdBy, comment, annotations }: SilenceInput,
+  existing: SilenceRecord | undefined,
+  nowNs: bigint,
+  retentionNs: bigint,
+): SilenceRecord {
+  return {
+    ...(existing?.unknown !== undefined && { unknown: existing.unknown }),
+    id,
+    matcherSets,
+    startsAtNs,
+    endsAtNs,
+    updatedAtNs: nextVersionNs(existing, nowNs),
+    createdBy,
+    comment,
+    annotations: Object.fromEntries(
+      Object.entries(annotations).sort(([a], [b]) => compareBytewise(a, b)),
+    ),
+    expiresAtNs: endsAtNs + retentionNs,
+  };
 }
 
 /** The record expired at `nowNs`; a pending silence never starts. Undefined if already expired. */
