@@ -1,4 +1,4 @@
-import { formatEndpoint } from '../base/endpoint.ts';
+import { type Endpoint, formatEndpoint } from '../base/endpoint.ts';
 import type { Registry } from '@prometheus-io/client';
 import { isLoopback } from '../access/networks.ts';
 import type { Clock } from '../base/clock.ts';
@@ -19,7 +19,6 @@ import { openTlsTransport } from '../cluster/gossip/transport/tls/tls-transport.
 import type { Transport } from '../cluster/gossip/transport/transport.ts';
 import type { TransportObserver } from '../cluster/gossip/transport/observer.ts';
 import { makeUlid } from '../cluster/gossip/transport/ulid.ts';
-import type { Endpoint } from '../cluster/gossip/wire/messages.ts';
 import { redactedMessage } from '../config/problem.ts';
 import { loadClusterTls, verifiesClients } from './cluster-tls.ts';
 import type { Options } from './options.ts';

@@ -1,3 +1,9 @@
+export interface Endpoint {
+  /** An IP literal. */
+  readonly host: string;
+  readonly port: number;
+}
+
 /** Go's `net.JoinHostPort`: `10.0.0.1:9094`, `[fd00::1]:9094`. */
 export function formatEndpoint({
   host,

@@ -4,11 +4,12 @@ import { Registry } from '@prometheus-io/client';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
 import { type Claim, decodeClaim, encodeClaim } from './claims/legacy/claim-message.ts';
-import { CLAIMS_KEY, Cluster, type ClusterOptions } from './cluster.ts';
+import { Cluster, type ClusterOptions } from './cluster.ts';
+import { CLAIMS_KEY } from './claims/legacy/gossiped-claims.ts';
 import { ClusterMetrics } from './cluster.metrics.ts';
 import type { ClusterMember } from './membership.ts';
 import { decodeFullState, decodePart, encodePart } from './part.ts';
-import type { HostPort } from './peer-addresses.ts';
+import type { HostPort } from './gossip/peer-addresses.ts';
 import { RecordState } from './record-state.ts';
 import { FakeMembership, member, foreignPeer } from './testing/fake-membership.ts';
 

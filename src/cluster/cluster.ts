@@ -1,10 +1,11 @@
-import { formatEndpoint } from '../base/endpoint.ts';
+import { type Endpoint, formatEndpoint } from '../base/endpoint.ts';
 import { type Clock, sleep, type Timer, wallTimeOf } from '../base/clock.ts';
 import type { Resolver } from '../base/dns/resolver.ts';
 import type { Logger } from '../base/logger.ts';
 import { ClockScheduler, type Scheduler } from '../base/scheduler.ts';
+import { Broadcaster, PRUNE_INTERVAL_MS } from './broadcaster.ts';
 import { CatchUp } from './catch-up.ts';
-import { decodeClaim, encodeClaim } from './claims/legacy/claim-message.ts';
+import { gossipedClaims } from './claims/legacy/gossiped-claims.ts';
 import { Claims } from './claims/claims.ts';
 import { Leases } from './claims/leases.ts';
 import { HEARTBEAT_INTERVAL_MS, PauseDetector } from './pause-detector.ts';
@@ -12,22 +13,19 @@ import { PeerWait } from './peer-wait.ts';
 import type { ClusterMetrics } from './cluster.metrics.ts';
 import { FailedPeers } from './failed-peers.ts';
 import { PeerLink } from './link/peer-link.ts';
-import { type ClusterMember, type Membership } from './membership.ts';
-import type { HostPort } from './peer-addresses.ts';
+import { memberEvents } from './member-events.ts';
+import type { ClusterDelegate, Membership } from './membership.ts';
+import type { HostPort } from './gossip/peer-addresses.ts';
 import {
   type ReconnectOptions,
   PeerConnector,
   type PeerConnectorOptions,
-} from './peer-connector.ts';
-import { encodePart } from './part.ts';
+} from './gossip/peer-connector.ts';
 import type { RecordState } from './record-state.ts';
-import { SendingClaims } from './claims/legacy/sending-claims.ts';
 import { SendingOrder } from './sending-order.ts';
 import { Settling } from './settling.ts';
 import { type Stall, STALL_CHECK_INTERVAL_MS, StallDetector } from './stall-detector.ts';
-import { StateChannel } from './state-channel.ts';
 import { StateExchange } from './state-exchange.ts';
-import type { Endpoint } from './gossip/wire/messages.ts';
 
 /** Settle poll interval, in gossip intervals. */
 const SETTLE_ROUNDS = 10;
@@ -40,13 +38,6 @@ const PROPAGATION_ROUNDS = 10;
  * coincide with other timers.
  */
 const SPACING_ROUNDS = 3.5;
-/** Gossip key of legacy claims. Alertmanager ignores it. */
-export const CLAIMS_KEY = 'tocsin/claims';
-/** How long a legacy claim holds back other replicas: half of the minimum flush timeout. */
-const HOLD_MS = 5000;
-/** Limit of the broadcast queue, enforced every `PRUNE_INTERVAL_MS`. */
-const MAX_QUEUED = 4096;
-const PRUNE_INTERVAL_MS = 900_000;
 /** How long queued messages may take to drain before the leave is announced. */
 const DRAIN_TIMEOUT_MS = 3000;
 
@@ -58,22 +49,6 @@ export interface ClusterOptions extends ReconnectOptions {
   readonly peerTimeoutMs: number;
   readonly gossipIntervalMs: number;
   readonly settleTimeoutMs: number;
-}
-
-/** Callbacks from the `Membership`. None of them throws. */
-export interface ClusterDelegate {
-  message(data: Uint8Array, from?: Endpoint): void;
-  /** Handles a peer link batch and returns the receipt. */
-  linkBatch(data: Uint8Array): Uint8Array;
-  localState(join: boolean): Uint8Array;
-  mergeState(state: Uint8Array, join: boolean): void;
-  joined(member: ClusterMember): void;
-  left(member: ClusterMember, isAnnounced: boolean): void;
-  updated(member: ClusterMember): void;
-  pinged(member: ClusterMember, roundTripMs: number): void;
-  aliveReceived(name: string): void;
-  sentBroadcasts(count: number, bytes: number): void;
-  conflict(known: ClusterMember, other: ClusterMember): void;
 }
 
 export interface ClusterDeps {
@@ -104,6 +79,7 @@ export class Cluster {
   readonly #deps: ClusterDeps;
   readonly #membership: Membership;
   readonly #exchange: StateExchange;
+  readonly #broadcaster: Broadcaster;
   readonly #failed = new FailedPeers();
   readonly #tasks: Timer[] = [];
   readonly #settling: Settling;
@@ -121,6 +97,12 @@ export class Cluster {
     this.#stalls = new StallDetector(clock);
     this.#exchange = new StateExchange(metrics, logger);
     this.#membership = deps.membership(this.#createDelegate());
+    this.#broadcaster = new Broadcaster({
+      ...deps,
+      self: name,
+      membership: this.#membership,
+      exchange: this.#exchange,
+    });
     this.link = new PeerLink({
       self: name,
       transport: this.#membership,
@@ -148,10 +130,18 @@ export class Cluster {
       peerTimeoutMs,
       hasStalled: () => this.stall !== undefined,
     });
+    const legacyClaims = gossipedClaims(this.#broadcaster, {
+      self: name,
+      clock,
+      order: this.order,
+      responseMs: spacingMs,
+      peerTimeoutMs,
+      pollMs: gossipIntervalMs,
+    });
     this.peers = new PeerWait({
       clock,
       order: this.order,
-      claims: new Claims(this.leases, this.#createLegacyClaims(spacingMs)),
+      claims: new Claims(this.leases, legacyClaims),
       pauses: this.#pauses,
       settling: {
         wait: async (signal) => {
@@ -169,34 +159,12 @@ export class Cluster {
 
   /** Registers replicated state; call it before `start`. Returns a function that broadcasts one record. */
   share<T extends object>(state: RecordState<T>): (record: T) => void {
-    const { clock, logger, metrics } = this.#deps;
-    const channel = new StateChannel({
-      key: state.key,
-      self: this.#options.name,
-      membership: this.#membership,
-      metrics: metrics.channel(state.key),
-      clock,
-      logger,
-    });
-    this.#exchange.add(state, channel);
-    return (record) => {
-      const encoded = state.encodeOne(record);
-      if (encoded !== undefined) channel.broadcast(encoded);
-    };
+    return this.#broadcaster.share(state);
   }
 
-  /**
-   * Registers a best-effort gossip channel for small messages, under a key that Alertmanager ignores; call it before
-   * `start`. `receive` returns whether a message was new. New messages are relayed, because the origin does not reach
-   * every member. Returns the broadcast function. New features should use `link` instead.
-   */
+  /** See `Broadcaster.channel`; call it before `start`. New features should use `link` instead. */
   gossipChannel(key: string, receive: (data: Uint8Array) => boolean): (data: Uint8Array) => void {
-    const broadcast = (data: Uint8Array, receivedFrom?: Endpoint): void =>
-      this.#membership.broadcast(encodePart({ key, data }), receivedFrom);
-    this.#exchange.listen(key, (data, from) => {
-      if (receive(data)) broadcast(data, from);
-    });
-    return broadcast;
+    return this.#broadcaster.channel(key, receive);
   }
 
   /** Joining and settling continue in the background. Replicated state must be restored first. */
@@ -208,7 +176,7 @@ export class Cluster {
     this.#isStarted = true;
     this.#membership.start(scheduler);
     this.#membersChanged();
-    every('prune', PRUNE_INTERVAL_MS, () => this.#prune());
+    every('prune', PRUNE_INTERVAL_MS, () => this.#broadcaster.prune());
     this.#pauses.heartbeat();
     every('heartbeat', HEARTBEAT_INTERVAL_MS, () => this.#pauses.heartbeat());
     this.#stalls.check();
@@ -295,22 +263,6 @@ export class Cluster {
     return this.#membership.join(others.map(({ endpoint }) => endpoint));
   }
 
-  #createLegacyClaims(responseMs: number): SendingClaims {
-    const { clock } = this.#deps;
-    const { name, peerTimeoutMs, gossipIntervalMs } = this.#options;
-    const broadcast = this.gossipChannel(CLAIMS_KEY, (data) => claims.receive(decodeClaim(data)));
-    const claims = new SendingClaims({
-      self: name,
-      clock,
-      order: this.order,
-      broadcast: (claim) => broadcast(encodeClaim(claim)),
-      responseMs,
-      holdMs: Math.min(HOLD_MS, peerTimeoutMs),
-      pollMs: gossipIntervalMs,
-    });
-    return claims;
-  }
-
   /** The latest notification log entries are what keeps another replica from sending duplicates. */
   async #drainQueues(timeoutMs: number): Promise<void> {
     const { clock } = this.#deps;
@@ -325,55 +277,20 @@ export class Cluster {
     }
   }
 
-  #prune(): void {
-    const { logger, metrics } = this.#deps;
-    const { queued } = this.#membership;
-    if (queued <= MAX_QUEUED) return;
-    logger.warn('dropping messages because too many are queued', {
-      current: queued,
-      limit: MAX_QUEUED,
-    });
-    this.#membership.prune(MAX_QUEUED);
-    metrics.pruned(queued - MAX_QUEUED);
-  }
-
   #createDelegate(): ClusterDelegate {
-    const { clock, logger, metrics } = this.#deps;
-    const log = (event: string, { name, endpoint }: ClusterMember): void =>
-      logger.debug(event, { peer: name, addr: formatEndpoint(endpoint) });
     return {
+      ...memberEvents({
+        ...this.#deps,
+        self: this.#options.name,
+        failed: this.#failed,
+        isMember: (name) => this.order.knows(name),
+        onChange: () => this.#membersChanged(),
+      }),
       message: (data, from) => this.#exchange.receiveUpdate(data, from),
       linkBatch: (data) => this.link.receive(data),
       localState: () => this.#exchange.fullState(),
       mergeState: (state) => this.#exchange.receiveFullState(state),
-      joined: (member) => {
-        log('peer joined', member);
-        metrics.member('joined');
-        this.#failed.remove(member);
-        this.#membersChanged();
-      },
-      left: (member, isAnnounced) => {
-        this.#membersChanged();
-        if (member.name === this.#options.name) return;
-        log('peer left', member);
-        metrics.member('left');
-        this.#failed.add(member, clock.monotonic(), isAnnounced);
-      },
-      updated: (member) => {
-        log('peer updated', member);
-        metrics.member('update');
-        this.#membersChanged();
-      },
-      pinged: (member, roundTripMs) => metrics.pinged(member.name, roundTripMs / 1000),
-      aliveReceived: (name) => {
-        // Packets can contain arbitrary names, which must not become label values.
-        if (this.order.knows(name)) metrics.alive(name);
-      },
-      sentBroadcasts: (count, bytes) => metrics.sent('update', count, bytes),
-      conflict: (known) => {
-        logger.warn('Found conflicting peer IDs', { peer: known.name });
-        metrics.conflict();
-      },
+      sentBroadcasts: (count, bytes) => this.#deps.metrics.sent('update', count, bytes),
     };
   }
 

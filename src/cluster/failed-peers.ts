@@ -1,6 +1,5 @@
-import { formatEndpoint } from '../base/endpoint.ts';
+import { type Endpoint, formatEndpoint } from '../base/endpoint.ts';
 import { type ClusterMember } from './membership.ts';
-import type { Endpoint } from './gossip/wire/messages.ts';
 
 /** An address where a member is expected but missing. */
 export interface FailedPeer {

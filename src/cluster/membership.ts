@@ -1,5 +1,5 @@
+import type { Endpoint } from '../base/endpoint.ts';
 import type { Scheduler } from '../base/scheduler.ts';
-import type { Endpoint } from './gossip/wire/messages.ts';
 
 export interface ClusterMember {
   readonly name: string;
@@ -31,6 +31,22 @@ export interface Membership {
   exchange(member: ClusterMember, data: Uint8Array, timeoutMs: number): Promise<Uint8Array>;
   leave(timeoutMs: number): Promise<void>;
   stop(): Promise<void>;
+}
+
+/** Callbacks from the `Membership`. None of them throws. */
+export interface ClusterDelegate {
+  message(data: Uint8Array, from?: Endpoint): void;
+  /** Handles a peer link batch and returns the receipt. */
+  linkBatch(data: Uint8Array): Uint8Array;
+  localState(join: boolean): Uint8Array;
+  mergeState(state: Uint8Array, join: boolean): void;
+  joined(member: ClusterMember): void;
+  left(member: ClusterMember, isAnnounced: boolean): void;
+  updated(member: ClusterMember): void;
+  pinged(member: ClusterMember, roundTripMs: number): void;
+  aliveReceived(name: string): void;
+  sentBroadcasts(count: number, bytes: number): void;
+  conflict(known: ClusterMember, other: ClusterMember): void;
 }
 
 const PROTOCOL_PREFIX = 'tocsin/';

@@ -1,10 +1,10 @@
 import type { Clock } from '../base/clock.ts';
+import type { Endpoint } from '../base/endpoint.ts';
 import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import type { ChannelMetrics } from './cluster.metrics.ts';
 import type { ClusterMember, Membership } from './membership.ts';
 import { encodePart } from './part.ts';
-import type { Endpoint } from './gossip/wire/messages.ts';
 
 /** Half of memberlist's packet size. Larger messages are sent on streams. */
 const MAX_GOSSIP_BYTES = 700;

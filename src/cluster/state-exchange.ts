@@ -1,10 +1,10 @@
+import type { Endpoint } from '../base/endpoint.ts';
 import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import type { ClusterMetrics } from './cluster.metrics.ts';
 import { decodeFullState, decodePart, encodeFullState, type Part } from './part.ts';
 import type { ReplicatedState } from './record-state.ts';
 import { isOversize, type StateChannel } from './state-channel.ts';
-import type { Endpoint } from './gossip/wire/messages.ts';
 
 /** memberlist's state limit since 0.6.0, minus room for the envelope. */
 const MAX_STATE_BYTES = 20 * 1024 * 1024 - 1024;

@@ -3,7 +3,7 @@ import type { Clock } from '../../base/clock.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { ClockScheduler } from '../../base/scheduler.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
-import type { ClusterDelegate } from '../cluster.ts';
+import type { ClusterDelegate } from '../membership.ts';
 import { type ListedReplica, Replicas } from './replicas.ts';
 
 const NAMES = ['a', 'b', 'c'];

@@ -1,18 +1,17 @@
-import { formatEndpoint } from '../../base/endpoint.ts';
+import { type Endpoint, formatEndpoint } from '../../base/endpoint.ts';
 import type { Clock, Timer } from '../../base/clock.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { Scheduler } from '../../base/scheduler.ts';
 import { MAX_MESSAGE_BYTES } from '../../state/records/wire/stream.ts';
-import type { ClusterDelegate } from '../cluster.ts';
 import { type QueuedMessage, ReplicaLink } from '../link/replica-link.ts';
 import {
+  type ClusterDelegate,
   type ClusterMember,
   type Membership,
   PROTOCOL_VERSION,
   tocsinMeta,
 } from '../membership.ts';
-import type { Endpoint } from '../gossip/wire/messages.ts';
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from './link-message.ts';
 
 /** Interval between heartbeats to each replica. */

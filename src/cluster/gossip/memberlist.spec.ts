@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
+import type { Endpoint } from '../../base/endpoint.ts';
 import { fc } from '../../base/testing/properties.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
@@ -11,7 +12,7 @@ import {
   PERFECT_LINK,
 } from './transport/testing/memory-network.ts';
 import type { Transport, TransportHandler } from './transport/transport.ts';
-import type { Endpoint, PushPullMember } from './wire/messages.ts';
+import type { PushPullMember } from './wire/messages.ts';
 
 let clock: ManualClock;
 let network: MemoryNetwork;

@@ -1,4 +1,4 @@
-import { formatEndpoint } from '../../base/endpoint.ts';
+import { type Endpoint, formatEndpoint } from '../../base/endpoint.ts';
 import type { Clock, Timer } from '../../base/clock.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
@@ -15,7 +15,7 @@ import {
 } from './swim/options.ts';
 import { Swim } from './swim/swim.ts';
 import type { Transport } from './transport/transport.ts';
-import type { Endpoint, Ping, PushPull, StreamMessage } from './wire/messages.ts';
+import type { Ping, PushPull, StreamMessage } from './wire/messages.ts';
 import { MESSAGE_TYPE } from './wire/message-types.ts';
 import { decodePacket, encodePacket } from './wire/packet.ts';
 

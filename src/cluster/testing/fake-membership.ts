@@ -1,7 +1,10 @@
-import { formatEndpoint } from '../../base/endpoint.ts';
-import type { ClusterDelegate } from '../cluster.ts';
-import { type ClusterMember, type Membership, OWN_META } from '../membership.ts';
-import type { Endpoint } from '../gossip/wire/messages.ts';
+import { type Endpoint, formatEndpoint } from '../../base/endpoint.ts';
+import {
+  type ClusterDelegate,
+  type ClusterMember,
+  type Membership,
+  OWN_META,
+} from '../membership.ts';
 
 const NO_META = new Uint8Array();
 

@@ -1,12 +1,13 @@
 import type { Clock } from '../../../src/base/clock.ts';
+import type { Endpoint } from '../../../src/base/endpoint.ts';
 import type { Logger } from '../../../src/base/logger.ts';
-import { CLAIMS_KEY, Cluster, type ClusterDelegate } from '../../../src/cluster/cluster.ts';
+import { Cluster } from '../../../src/cluster/cluster.ts';
+import { CLAIMS_KEY } from '../../../src/cluster/claims/legacy/gossiped-claims.ts';
 import { ClusterMetrics } from '../../../src/cluster/cluster.metrics.ts';
 import { Memberlist } from '../../../src/cluster/gossip/memberlist.ts';
-import { OWN_META } from '../../../src/cluster/membership.ts';
+import { type ClusterDelegate, OWN_META } from '../../../src/cluster/membership.ts';
 import { decodePart } from '../../../src/cluster/part.ts';
 import type { Transport } from '../../../src/cluster/gossip/transport/transport.ts';
-import type { Endpoint } from '../../../src/cluster/gossip/wire/messages.ts';
 import type { Registry } from '@prometheus-io/client';
 import type { SeededRandom } from '../engine/seeded-random.ts';
 import type { Settings } from '../plan.ts';

@@ -6,7 +6,8 @@ import type {
   Transport,
   TransportHandler,
 } from '../../../src/cluster/gossip/transport/transport.ts';
-import type { Endpoint, StreamMessage } from '../../../src/cluster/gossip/wire/messages.ts';
+import type { StreamMessage } from '../../../src/cluster/gossip/wire/messages.ts';
+import type { Endpoint } from '../../../src/base/endpoint.ts';
 import type { MachineClock } from '../engine/machine-clock.ts';
 import type { Fault } from './faults.ts';
 

@@ -1,5 +1,6 @@
 import { encodeMessage } from '../wire/write-message.ts';
-import type { Alive, Dead, Endpoint, PacketMessage, Suspect } from '../wire/messages.ts';
+import type { Alive, Dead, PacketMessage, Suspect } from '../wire/messages.ts';
+import type { Endpoint } from '../../../base/endpoint.ts';
 import { BroadcastQueue, retransmitLimit } from './broadcast-queue.ts';
 import type { MemberTable } from './member-table.ts';
 import type { SwimOptions } from './options.ts';

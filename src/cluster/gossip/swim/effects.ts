@@ -1,5 +1,6 @@
+import type { Endpoint } from '../../../base/endpoint.ts';
 import type { LogFields, LogLevel } from '../../../base/logger.ts';
-import type { Endpoint, PacketMessage, Ping, PushPullMember } from '../wire/messages.ts';
+import type { PacketMessage, Ping, PushPullMember } from '../wire/messages.ts';
 import type { Member } from './member.ts';
 
 /** An event for the state machine. */

@@ -1,4 +1,5 @@
-import type { Alive, Dead, Endpoint, Suspect, UserMessage } from '../wire/messages.ts';
+import type { Alive, Dead, Suspect, UserMessage } from '../wire/messages.ts';
+import type { Endpoint } from '../../../base/endpoint.ts';
 
 type ReceivedUserMessage = UserMessage & { readonly from: Endpoint };
 

@@ -1,4 +1,5 @@
-import type { Endpoint, MemberState } from '../wire/messages.ts';
+import type { MemberState } from '../wire/messages.ts';
+import type { Endpoint } from '../../../base/endpoint.ts';
 
 /** Immutable snapshot of a member, as seen by this replica. */
 export interface Member {

@@ -1,4 +1,5 @@
-import type { Alive, Dead, Endpoint, Suspect } from '../wire/messages.ts';
+import type { Alive, Dead, Suspect } from '../wire/messages.ts';
+import type { Endpoint } from '../../../base/endpoint.ts';
 import type { Awareness } from './awareness.ts';
 import type { Broadcasts } from './broadcasts.ts';
 import { isValidAlive, sameBytes, sameEndpoint, sameVersions } from './validation.ts';

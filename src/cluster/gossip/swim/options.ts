@@ -1,4 +1,5 @@
-import type { Endpoint, Versions } from '../wire/messages.ts';
+import type { Versions } from '../wire/messages.ts';
+import type { Endpoint } from '../../../base/endpoint.ts';
 
 /** Protocol parameters, as in memberlist's `Config`. An interval of 0 disables the activity. */
 export interface SwimConfig {

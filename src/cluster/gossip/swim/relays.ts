@@ -1,4 +1,5 @@
-import type { Endpoint, IndirectPing, PacketMessage, Ping } from '../wire/messages.ts';
+import type { IndirectPing, PacketMessage, Ping } from '../wire/messages.ts';
+import type { Endpoint } from '../../../base/endpoint.ts';
 import type { Broadcasts } from './broadcasts.ts';
 import type { Effects } from './effects.ts';
 import type { SwimOptions } from './options.ts';

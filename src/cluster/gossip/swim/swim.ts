@@ -1,5 +1,6 @@
+import type { Endpoint } from '../../../base/endpoint.ts';
 import type { Random } from '../../../base/random.ts';
-import type { Endpoint, PacketMessage, PushPullMember } from '../wire/messages.ts';
+import type { PacketMessage, PushPullMember } from '../wire/messages.ts';
 import { Awareness } from './awareness.ts';
 import { Broadcasts } from './broadcasts.ts';
 import { Effects, type SwimEffect, type SwimInput } from './effects.ts';

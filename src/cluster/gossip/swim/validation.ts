@@ -1,4 +1,5 @@
-import type { Alive, Endpoint } from '../wire/messages.ts';
+import type { Alive } from '../wire/messages.ts';
+import type { Endpoint } from '../../../base/endpoint.ts';
 
 /** A longer name would leave too little space in a packet. */
 const MAX_NAME_LENGTH = 256;

@@ -1,8 +1,8 @@
 import { BlockList, isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import type { Endpoint } from '../../../base/endpoint.ts';
 import { CodedError } from '../../../base/errors.ts';
 import { canonicalAddress } from '../wire/address.ts';
-import type { Endpoint } from '../wire/messages.ts';
 
 export interface MachineAddress {
   readonly address: string;

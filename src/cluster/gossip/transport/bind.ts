@@ -1,9 +1,8 @@
-import { formatEndpoint } from '../../../base/endpoint.ts';
+import { type Endpoint, formatEndpoint } from '../../../base/endpoint.ts';
 import { createSocket, type Socket as DatagramSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer, isIPv6, type Server } from 'node:net';
 import { type CodedError, messageOf } from '../../../base/errors.ts';
-import type { Endpoint } from '../wire/messages.ts';
 import { transportError } from './transport-error.ts';
 
 /** Attempts to find a port that is free for both TCP and UDP. */

@@ -1,5 +1,5 @@
 import { canonicalAddress } from '../wire/address.ts';
-import type { Endpoint } from '../wire/messages.ts';
+import type { Endpoint } from '../../../base/endpoint.ts';
 
 /** Converts a socket's remote address, turning an IPv4-mapped address into IPv4. */
 export function endpointOf(address: string | undefined, port: number | undefined): Endpoint {

@@ -1,10 +1,10 @@
-import { formatEndpoint } from '../../../base/endpoint.ts';
+import { type Endpoint, formatEndpoint } from '../../../base/endpoint.ts';
 import type { Socket as DatagramSocket } from 'node:dgram';
 import { connect, isIP, isIPv6, type Server } from 'node:net';
 import type { Clock } from '../../../base/clock.ts';
 import { CodedError, messageOf } from '../../../base/errors.ts';
 import { wireError } from '../wire/wire-error.ts';
-import type { Endpoint, StreamMessage } from '../wire/messages.ts';
+import type { StreamMessage } from '../wire/messages.ts';
 import { bindSockets, type BoundSockets } from './bind.ts';
 import { asIPv6, endpointOf } from './endpoints.ts';
 import type { TransportObserver } from './observer.ts';

@@ -1,9 +1,9 @@
 import type { Duplex } from 'node:stream';
 import type { Clock } from '../../../base/clock.ts';
-import { formatEndpoint } from '../../../base/endpoint.ts';
+import { type Endpoint, formatEndpoint } from '../../../base/endpoint.ts';
 import { CodedError, messageOf } from '../../../base/errors.ts';
 import { labelHeader } from '../wire/label.ts';
-import type { Endpoint, StreamMessage } from '../wire/messages.ts';
+import type { StreamMessage } from '../wire/messages.ts';
 import { encodeStream } from '../wire/stream.ts';
 import { StreamDecoder } from '../wire/stream-decoder.ts';
 import { IdleStreams } from './idle-streams.ts';

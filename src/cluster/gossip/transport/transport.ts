@@ -1,4 +1,5 @@
-import type { Endpoint, StreamMessage } from '../wire/messages.ts';
+import type { StreamMessage } from '../wire/messages.ts';
+import type { Endpoint } from '../../../base/endpoint.ts';
 
 /** Callbacks for incoming traffic. Neither may throw. */
 export interface TransportHandler {

@@ -4,11 +4,7 @@
  * are unsigned 32-bit integers.
  */
 
-export interface Endpoint {
-  /** An IP literal. */
-  readonly host: string;
-  readonly port: number;
-}
+import type { Endpoint } from '../../../base/endpoint.ts';
 
 /** Reply address of a ping. Old peers omit it and get the ack at the packet's source address. */
 export interface PingSource extends Endpoint {

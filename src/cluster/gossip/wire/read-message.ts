@@ -1,15 +1,7 @@
 import { formatAddress } from './address.ts';
 import { MESSAGE_TYPE } from './message-types.ts';
-import type {
-  Ack,
-  Alive,
-  Dead,
-  Endpoint,
-  PacketMessage,
-  Ping,
-  PingSource,
-  Suspect,
-} from './messages.ts';
+import type { Ack, Alive, Dead, PacketMessage, Ping, PingSource, Suspect } from './messages.ts';
+import type { Endpoint } from '../../../base/endpoint.ts';
 import { MsgpackReader } from './msgpack-reader.ts';
 import { STRUCTS } from './structs.ts';
 import { wireError } from './wire-error.ts';

@@ -4,13 +4,13 @@ import type {
   Ack,
   Alive,
   Dead,
-  Endpoint,
   IndirectPing,
   PacketMessage,
   Ping,
   PingSource,
   Suspect,
 } from './messages.ts';
+import type { Endpoint } from '../../../base/endpoint.ts';
 import { MsgpackWriter } from './msgpack-writer.ts';
 
 /**

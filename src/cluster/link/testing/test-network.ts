@@ -1,15 +1,15 @@
 import { Registry } from '@prometheus-io/client';
 import type { Clock } from '../../../base/clock.ts';
+import type { Endpoint } from '../../../base/endpoint.ts';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../../base/testing/memory-logger.ts';
 import { SeededRandom } from '../../../base/testing/seeded-random.ts';
-import { Cluster, type ClusterDelegate, type ClusterOptions } from '../../cluster.ts';
+import { Cluster, type ClusterOptions } from '../../cluster.ts';
 import { ClusterMetrics } from '../../cluster.metrics.ts';
 import { Replicas } from '../../database/replicas.ts';
 import { Memberlist } from '../../gossip/memberlist.ts';
-import { type Membership, OWN_META } from '../../membership.ts';
+import { type ClusterDelegate, type Membership, OWN_META } from '../../membership.ts';
 import { MemoryNetwork, PERFECT_LINK } from '../../gossip/transport/testing/memory-network.ts';
-import type { Endpoint } from '../../gossip/wire/messages.ts';
 
 export const TRANSPORTS = ['gossip', 'database'] as const;
 

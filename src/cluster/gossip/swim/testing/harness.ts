@@ -1,6 +1,7 @@
+import type { Endpoint } from '../../../../base/endpoint.ts';
 import type { Random } from '../../../../base/random.ts';
 import { FixedRandom } from '../../../../base/testing/fixed-random.ts';
-import type { Alive, Endpoint, PacketMessage, PushPullMember } from '../../wire/messages.ts';
+import type { Alive, PacketMessage, PushPullMember } from '../../wire/messages.ts';
 import { decodePacket, encodePacket } from '../../wire/packet.ts';
 import type { SwimEffect, SwimInput } from '../effects.ts';
 import { ALERTMANAGER_DEFAULTS, type SwimOptions } from '../options.ts';

@@ -1,7 +1,8 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
+import type { Endpoint } from '../../../../base/endpoint.ts';
 import type { Random } from '../../../../base/random.ts';
 import { ManualClock } from '../../../../base/testing/manual-clock.ts';
-import type { Endpoint, StreamMessage } from '../../wire/messages.ts';
+import type { StreamMessage } from '../../wire/messages.ts';
 import { type LinkConditions, MemoryNetwork, PERFECT_LINK } from './memory-network.ts';
 import type { Transport } from '../transport.ts';
 

@@ -1,7 +1,7 @@
-import { formatEndpoint } from '../../../../base/endpoint.ts';
+import { type Endpoint, formatEndpoint } from '../../../../base/endpoint.ts';
 import type { Clock } from '../../../../base/clock.ts';
 import type { Random } from '../../../../base/random.ts';
-import type { Endpoint, StreamMessage } from '../../wire/messages.ts';
+import type { StreamMessage } from '../../wire/messages.ts';
 import { transportError, type TransportErrorCode } from '../transport-error.ts';
 import type { Transport, TransportHandler } from '../transport.ts';
 

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { canonicalAddress } from '../../wire/address.ts';
-import type { Endpoint } from '../../wire/messages.ts';
+import type { Endpoint } from '../../../../base/endpoint.ts';
 import { wireError } from '../../wire/wire-error.ts';
 import { isUnspecified } from '../advertise.ts';
 

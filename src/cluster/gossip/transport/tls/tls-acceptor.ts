@@ -1,4 +1,4 @@
-import { formatEndpoint } from '../../../../base/endpoint.ts';
+import { type Endpoint, formatEndpoint } from '../../../../base/endpoint.ts';
 import type { Server, Socket } from 'node:net';
 import {
   createServer,
@@ -8,7 +8,6 @@ import {
 } from 'node:tls';
 import type { Clock } from '../../../../base/clock.ts';
 import { CodedError, messageOf } from '../../../../base/errors.ts';
-import type { Endpoint } from '../../wire/messages.ts';
 import { endpointOf } from '../endpoints.ts';
 import type { TransportObserver } from '../observer.ts';
 import type { StreamAcceptor } from '../stream-acceptor.ts';

@@ -1,10 +1,10 @@
-import { formatEndpoint } from '../../../../base/endpoint.ts';
+import { type Endpoint, formatEndpoint } from '../../../../base/endpoint.ts';
 import type { Duplex } from 'node:stream';
 import { isIP } from 'node:net';
 import { connect, type ConnectionOptions } from 'node:tls';
 import type { Clock } from '../../../../base/clock.ts';
 import { CodedError, messageOf } from '../../../../base/errors.ts';
-import type { Endpoint, StreamMessage } from '../../wire/messages.ts';
+import type { StreamMessage } from '../../wire/messages.ts';
 import { wireError } from '../../wire/wire-error.ts';
 import { bindServer } from '../bind.ts';
 import type { NodeTransportOptions } from '../node-transport.ts';

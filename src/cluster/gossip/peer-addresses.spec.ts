@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Resolver } from '../base/dns/resolver.ts';
-import { orAborted } from '../base/timeout.ts';
-import { ManualClock } from '../base/testing/manual-clock.ts';
+import type { Resolver } from '../../base/dns/resolver.ts';
+import { orAborted } from '../../base/timeout.ts';
+import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { parseHostPort, resolvePeers } from './peer-addresses.ts';
 
 describe('parseHostPort', () => {

@@ -1,9 +1,8 @@
-import type { Clock } from '../base/clock.ts';
-import type { Resolver } from '../base/dns/resolver.ts';
-import { splitHostPort } from '../base/endpoint.ts';
-import { CodedError, messageOf } from '../base/errors.ts';
-import { withTimeout } from '../base/timeout.ts';
-import type { Endpoint } from './gossip/wire/messages.ts';
+import type { Clock } from '../../base/clock.ts';
+import type { Resolver } from '../../base/dns/resolver.ts';
+import { type Endpoint, splitHostPort } from '../../base/endpoint.ts';
+import { CodedError, messageOf } from '../../base/errors.ts';
+import { withTimeout } from '../../base/timeout.ts';
 
 /** A `host:port` from a flag. Unlike in an `Endpoint`, the host may be a DNS name. */
 export interface HostPort {

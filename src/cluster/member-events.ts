@@ -1,0 +1,58 @@
+import type { Clock } from '../base/clock.ts';
+import { formatEndpoint } from '../base/endpoint.ts';
+import type { Logger } from '../base/logger.ts';
+import type { ClusterMetrics } from './cluster.metrics.ts';
+import type { FailedPeers } from './failed-peers.ts';
+import type { ClusterDelegate, ClusterMember } from './membership.ts';
+
+type MemberEvents = Pick<
+  ClusterDelegate,
+  'joined' | 'left' | 'updated' | 'pinged' | 'aliveReceived' | 'conflict'
+>;
+
+interface MemberEventsOptions {
+  readonly self: string;
+  readonly failed: FailedPeers;
+  readonly isMember: (name: string) => boolean;
+  /** Called after the member list has changed. */
+  readonly onChange: () => void;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly metrics: ClusterMetrics;
+}
+
+/** Logs and counts membership events, and tracks the failed peers. */
+export function memberEvents(options: MemberEventsOptions): MemberEvents {
+  const { self, failed, isMember, onChange, clock, logger, metrics } = options;
+  const log = (event: string, { name, endpoint }: ClusterMember): void =>
+    logger.debug(event, { peer: name, addr: formatEndpoint(endpoint) });
+  return {
+    joined: (member) => {
+      log('peer joined', member);
+      metrics.member('joined');
+      failed.remove(member);
+      onChange();
+    },
+    left: (member, isAnnounced) => {
+      onChange();
+      if (member.name === self) return;
+      log('peer left', member);
+      metrics.member('left');
+      failed.add(member, clock.monotonic(), isAnnounced);
+    },
+    updated: (member) => {
+      log('peer updated', member);
+      metrics.member('update');
+      onChange();
+    },
+    pinged: (member, roundTripMs) => metrics.pinged(member.name, roundTripMs / 1000),
+    aliveReceived: (name) => {
+      // Packets can contain arbitrary names, which must not become label values.
+      if (isMember(name)) metrics.alive(name);
+    },
+    conflict: (known) => {
+      logger.warn('Found conflicting peer IDs', { peer: known.name });
+      metrics.conflict();
+    },
+  };
+}
