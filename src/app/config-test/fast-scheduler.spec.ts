@@ -29,9 +29,8 @@ it('finds the frequent tasks of a server without extensions optional', async () 
   await VirtualServer.start(clock, { config, scheduler, notifiers: new NotifierAdapter() });
   const optional = every.mock.calls.filter(([, , , options]) => options?.isOptional?.() === true);
   expect(optional.map(([name]) => name).sort()).toEqual([
-    'acknowledgement announcements',
     'acknowledgement expiry',
-    'cluster announcements',
+    'announcements',
     'expected alerts',
     'heap limit',
     'planned silences',

@@ -1,85 +1,88 @@
 import { Injectable } from '@nestjs/common';
 import type { Alert } from '../../../alerts/alert.ts';
-import { Clock } from '../../../base/clock.ts';
-import { MINUTE_MS } from '../../../base/duration.ts';
 import { Logger } from '../../../base/logger.ts';
 import { type Acknowledgement, expiryMs } from '../../acknowledgements/acknowledgement.ts';
 import { lastTakeover } from '../../acknowledgements/updates.ts';
-import { type Integration, nameOf } from '../../../notify/notifier.ts';
+import { nameOf, type SendResult } from '../../../notify/notifier.ts';
 import type {
   AnnouncedAcknowledgement,
   AnnouncedEvent,
   Announcement,
 } from '../../../receivers/announcement.ts';
 import type { Generation } from '../../../generation/generation.ts';
+import type { OutboxMessage } from '../outbox.ts';
 import { AnnouncementsMetrics } from './announcements.metrics.ts';
 import type { Audience } from './audiences.ts';
 import { IdleSender } from './idle-sender.ts';
 import { pagedPeople } from '../../../generation/responders.ts';
 
-export const INTERVAL_MS = 5000;
-export const MAX_MESSAGES_PER_INTERVAL = 10;
-export const MAX_PENDING = 1000;
-export const MAX_WAIT_MS = 15 * MINUTE_MS;
-/** Between two messages of one kind to one audience. Events in between share the next message. */
-const COOLDOWN_MS = MINUTE_MS;
+const RATE_LIMITED: SendResult = {
+  kind: 'failed',
+  retry: true,
+  reason: 'rateLimited',
+  message: 'destination is rate limited',
+};
 
-/** Makes one attempt per announcement, outside the pipeline and the notification log. */
+/** An announcement to one audience. */
+export interface Message {
+  readonly audience: Audience;
+  readonly event: AnnouncedEvent;
+  /** The keys of its pending events. */
+  readonly causes: readonly string[];
+  /** Called at the start of each attempt. */
+  readonly onStart?: () => void;
+  /** Called once the message is sent, or has failed and is not retried. */
+  readonly onDone: () => void;
+}
+
+/** Builds and sends announcements, outside the pipeline and the notification log. */
 @Injectable()
 export class AnnouncementSender {
   readonly #logger: Logger;
-  /** When each cooldown ends; monotonic. */
-  readonly #cooldowns = new Map<string, number>();
 
   constructor(
     private readonly sender: IdleSender,
     private readonly metrics: AnnouncementsMetrics,
-    private readonly clock: Clock,
     logger: Logger,
   ) {
     this.#logger = logger.with({ component: 'acknowledgements' });
   }
 
-  /**
-   * Starts sending, unless the destination is busy or rate limited: an announcement never competes with a page.
-   * `onDone` is not called after a failure that is safe to retry.
-   */
-  trySend(
+  prepare(generation: Generation, message: Message): OutboxMessage {
+    const { audience, event, onDone } = message;
+    return {
+      key: audience.key,
+      start: () => this.#start(generation, message),
+      onResult: (result, isFinal) => {
+        this.metrics.count(result.kind);
+        if (result.kind === 'failed')
+          this.#logger.warn('failed to send announcement', {
+            integration: nameOf(audience.integration),
+            event: event.kind,
+            err: result.message,
+          });
+        if (isFinal) onDone();
+      },
+    };
+  }
+
+  #start(
     generation: Generation,
-    { key, integration, notification, alerts }: Audience,
-    event: AnnouncedEvent,
-    onDone?: () => void,
-  ): boolean {
-    const nowMs = this.clock.monotonic();
-    for (const [each, endMs] of this.#cooldowns) if (endMs <= nowMs) this.#cooldowns.delete(each);
-    if (this.#cooldowns.has(event.kind + key)) return false;
+    { audience, event, onStart }: Message,
+  ): Promise<SendResult> | undefined {
+    const { integration, notification, alerts } = audience;
     const acknowledgements = Array.from(alerts, (each) =>
       announced(...each, notification.nowMs, generation),
     );
-    const announcement = { ...notification, event, acknowledgements };
-    if (!this.sender.isIdle(integration, announcement)) return false;
-    this.#cooldowns.set(event.kind + key, nowMs + COOLDOWN_MS);
+    const announcement: Announcement = { ...notification, event, acknowledgements };
+    if (!this.sender.isIdle(integration, announcement)) return undefined;
+    onStart?.();
     // The pool keeps the integration open across a reload, and aborts the request at shutdown.
-    void generation.testPool.use(integration.receiver, async (_all, signal) => {
-      if ((await this.#send(integration, announcement, signal)) === 'done') onDone?.();
-    });
-    return true;
-  }
-
-  async #send(
-    integration: Integration,
-    announcement: Announcement,
-    shutdown: AbortSignal,
-  ): Promise<'done' | 'retryable'> {
-    const result = await this.sender.send(integration, announcement, shutdown);
-    this.metrics.count(result?.kind ?? 'failed');
-    if (result?.kind === 'sent') return 'done';
-    this.#logger.warn('failed to send announcement', {
-      integration: nameOf(integration),
-      event: announcement.event.kind,
-      err: result?.message,
-    });
-    return result?.retry === false || result?.isOutcomeUnknown === true ? 'done' : 'retryable';
+    return generation.testPool.use(
+      integration.receiver,
+      async (_all, signal) =>
+        (await this.sender.send(integration, announcement, signal)) ?? RATE_LIMITED,
+    );
   }
 }
 

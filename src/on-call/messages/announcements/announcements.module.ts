@@ -7,19 +7,11 @@ import { AnnouncementLog } from './announcement-log.ts';
 import { AnnouncementSender } from './announcement-sender.ts';
 import { AnnouncementsMetrics } from './announcements.metrics.ts';
 import { Announcer } from './announcer.ts';
-import { ClusterAnnouncer } from './cluster-announcer.ts';
 import { IdleSender } from './idle-sender.ts';
 
 @Module({
   imports: [AcknowledgementsModule, ClusterModule, DeliveryModule, RoutingModule],
-  providers: [
-    AnnouncementsMetrics,
-    AnnouncementLog,
-    IdleSender,
-    AnnouncementSender,
-    Announcer,
-    ClusterAnnouncer,
-  ],
+  providers: [AnnouncementsMetrics, AnnouncementLog, IdleSender, AnnouncementSender, Announcer],
   exports: [Announcer, IdleSender],
 })
 export class AnnouncementsModule {}

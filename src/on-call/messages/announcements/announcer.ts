@@ -1,22 +1,32 @@
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../../../base/clock.ts';
+import { MINUTE_MS } from '../../../base/duration.ts';
 import type { Commit, Reloadable } from '../../../base/reloadable.ts';
 import { Scheduler } from '../../../base/scheduler.ts';
-import { TimeSlices } from '../../../base/time-slices.ts';
+import { type Steps, TimeSlices } from '../../../base/time-slices.ts';
+import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
+import { Pairs } from '../../../labels/pairs.ts';
+import { endMsOf } from '../../acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../../acknowledgements/acknowledgements.ts';
+import { AckLinks } from '../../acknowledgements/links.ts';
 import type { AcknowledgeConfig } from '../../acknowledgements/schema.ts';
+import { ACK_URL, linkedPerson } from '../../acknowledgements/with-ack-link.ts';
+import { AcknowledgementEnds } from '../acknowledgement-ends.ts';
 import type { Generation } from '../../../generation/generation.ts';
+import { Handovers } from '../handovers.ts';
 import { Router } from '../../../generation/router.ts';
-import { AnnouncementLog } from './announcement-log.ts';
-import {
-  AnnouncementSender,
-  INTERVAL_MS,
-  MAX_MESSAGES_PER_INTERVAL,
-  MAX_PENDING,
-  MAX_WAIT_MS,
-} from './announcement-sender.ts';
+import { Outbox, OUTBOX_INTERVAL_MS } from '../outbox.ts';
+import { AnnouncementLog, type Topic } from './announcement-log.ts';
+import { AnnouncementSender, type Message } from './announcement-sender.ts';
 import { AnnouncementsMetrics } from './announcements.metrics.ts';
-import { type Audience, findAudiences } from './audiences.ts';
+import { type Audience, findAudiences, findNewMembers } from './audiences.ts';
+import { type EventsByKey, MAX_WAIT_MS, PendingEvents } from './pending-events.ts';
+
+/** Selects the sending order. One key for all events, so that one replica combines them. */
+const ORDER_KEY = 'tocsin-announcement';
+const MAX_PENDING_ACKNOWLEDGEMENTS = 1000;
+/** Events within the cooldown share the next message to their audience. */
+const POLICY = { maxUnknownOutcomes: 1, cooldownMs: MINUTE_MS };
 
 interface Loaded {
   readonly config: {
@@ -24,42 +34,50 @@ interface Loaded {
   };
 }
 
-interface Pending {
-  /** Monotonic. */
-  readonly sinceMs: number;
-  /** The keys of the audiences that already have the announcement. */
-  readonly announced: Set<string>;
+/** One type of announcement. */
+interface Queue {
+  readonly events: PendingEvents;
+  readonly outbox: Outbox;
+  /** Whether every replica notices its events. Each one then waits for its turn, and sends what the log lacks. */
+  readonly isShared: boolean;
+  readonly findUnsent: (generation: Generation, events: EventsByKey) => Steps<readonly Message[]>;
 }
 
-/**
- * Tells the receivers in `acknowledge.announce_to` who acknowledged or took over their alerts. Only the replica that
- * handled the request announces it, so the cluster needs no coordination, and a restart loses what is pending.
- */
+/** Announces acknowledgements and their ends to `acknowledge.announce_to`, and open incidents at a handover. */
 @Injectable()
 export class Announcer implements Reloadable<Loaded> {
-  /** By acknowledgement ID. */
-  readonly #pending = new Map<string, Pending>();
   #receivers: ReadonlySet<string> = new Set();
 
   constructor(
     acknowledgements: Acknowledgements,
+    ends: AcknowledgementEnds,
+    handovers: Handovers,
     private readonly router: Router,
     private readonly sender: AnnouncementSender,
     private readonly log: AnnouncementLog,
+    private readonly links: AckLinks,
+    private readonly connection: ClusterConnection,
     private readonly metrics: AnnouncementsMetrics,
     private readonly slices: TimeSlices,
     private readonly clock: Clock,
     scheduler: Scheduler,
   ) {
-    acknowledgements.onNewOwner((id) => this.#enqueue(id));
-    scheduler.every('acknowledgement announcements', INTERVAL_MS, () => this.#announce(), {
-      isOptional: () => true,
+    const limit = MAX_PENDING_ACKNOWLEDGEMENTS;
+    const owned = this.#queue(this.#ownerMessages, { isShared: false, limit });
+    const ended = this.#queue(this.#endMessages, { isShared: true, limit });
+    // Keyed by receiver or step ID, so the configuration limits their number.
+    const handedOver = this.#queue(this.#handoverMessages, { isShared: true, limit: Infinity });
+    acknowledgements.onNewOwner((id) => {
+      if (this.#receivers.size > 0) owned.events.add(id);
     });
-  }
-
-  /** `acknowledge.announce_to`. */
-  get receivers(): ReadonlySet<string> {
-    return this.#receivers;
+    ends.onEnd((acknowledgement) => {
+      const isRecent = clock.now() - endMsOf(acknowledgement) <= MAX_WAIT_MS;
+      if (this.#receivers.size > 0 && isRecent) ended.events.add(acknowledgement.id);
+    });
+    handovers.onHandover((receiver) => handedOver.events.add(receiver));
+    const announce = (): Promise<unknown> =>
+      Promise.all([owned, handedOver, ended].map((queue) => this.#announce(queue)));
+    scheduler.every('announcements', OUTBOX_INTERVAL_MS, announce, { isOptional: () => true });
   }
 
   prepare({ config }: Loaded): Commit {
@@ -68,64 +86,125 @@ export class Announcer implements Reloadable<Loaded> {
     };
   }
 
-  #enqueue(id: string): void {
-    if (this.#receivers.size === 0) return;
-    if (this.#pending.size >= MAX_PENDING && !this.#pending.has(id)) this.metrics.count('dropped');
-    else this.#pending.set(id, { sinceMs: this.clock.monotonic(), announced: new Set() });
+  #queue(
+    findUnsent: Queue['findUnsent'],
+    { isShared, limit }: { readonly isShared: boolean; readonly limit: number },
+  ): Queue {
+    const { clock, metrics } = this;
+    return {
+      events: new PendingEvents({ limit, clock, onDropped: () => metrics.count('dropped') }),
+      outbox: new Outbox(POLICY, clock),
+      isShared,
+      findUnsent: findUnsent.bind(this),
+    };
   }
 
-  async #announce(): Promise<void> {
-    if (this.#pending.size === 0) return;
+  async #announce({ events, outbox, isShared, findUnsent }: Queue): Promise<void> {
+    if (events.isEmpty || (isShared && !this.connection.isReady)) return;
+    const due = events.olderThan(isShared ? (this.connection.peers?.waitMs(ORDER_KEY) ?? 0) : 0);
+    if (due.size === 0) return;
     const { generation } = this.router;
-    const batch = new Map(this.#pending);
-    const nowMs = this.clock.now();
-    const audiences = await this.slices.run(
-      findAudiences(generation, {
-        receivers: this.#receivers,
-        acknowledgementsOf: (alert) =>
-          [...generation.acknowledgements.allOf(alert, nowMs)].filter(({ id }) => batch.has(id)),
-        nowMs,
-      }),
-    );
+    const unsent = await this.slices.run(findUnsent(generation, due));
     // A reload closes the integrations of the previous generation.
     if (generation !== this.router.generation) return;
-    const deferred = this.#sendAll(generation, audiences, batch);
-    for (const [id, pending] of batch) {
-      const isOverdue = this.clock.monotonic() - pending.sinceMs >= MAX_WAIT_MS;
-      if (deferred.has(id) && !isOverdue) continue;
-      if (deferred.has(id)) this.metrics.count('dropped');
-      // A takeover may have replaced the entry meanwhile.
-      if (this.#pending.get(id) === pending) this.#pending.delete(id);
-    }
+    events.settle(due, new Set(unsent.flatMap(({ causes }) => causes)));
+    await outbox.deliver(unsent.map((message) => this.sender.prepare(generation, message)));
   }
 
-  /** Returns the IDs of the acknowledgements that an audience is still waiting for. */
-  #sendAll(
-    generation: Generation,
-    audiences: readonly Audience[],
-    batch: ReadonlyMap<string, Pending>,
-  ): ReadonlySet<string> {
-    const deferred = new Set<string>();
-    let messages = 0;
-    for (const audience of audiences) {
-      const { key, alerts } = audience;
-      const due = [...alerts].filter(([{ id }]) => batch.get(id)?.announced.has(key) === false);
-      if (due.length === 0) continue;
-      const isSent =
-        messages < MAX_MESSAGES_PER_INTERVAL &&
-        this.sender.trySend(
-          generation,
-          { ...audience, alerts: new Map(due) },
-          { kind: 'acknowledged' },
-        );
-      if (isSent) {
-        messages++;
-        for (const [{ id }] of due) this.log.add('acknowledged', key, id);
-      }
-      for (const [{ id }] of due)
-        if (isSent) batch.get(id)?.announced.add(key);
-        else deferred.add(id);
-    }
-    return deferred;
+  *#ownerMessages(generation: Generation, events: EventsByKey): Steps<readonly Message[]> {
+    const nowMs = this.clock.now();
+    const audiences = yield* findAudiences(generation, {
+      receivers: this.#receivers,
+      acknowledgementsOf: (alert) =>
+        [...generation.acknowledgements.allOf(alert, nowMs)].filter(({ id }) => events.has(id)),
+      nowMs,
+    });
+    // The log cannot tell: a takeover has the ID of the acknowledgement that was announced before.
+    const unsent = narrow(audiences, (key, id) => events.get(id)?.done.has(key) === false);
+    return unsent.map((audience) => ({
+      audience,
+      event: { kind: 'acknowledged' },
+      causes: idsOf(audience),
+      // Logged first, so that the end is announced even if it, or a crash, occurs during the request.
+      onStart: () => this.#record('acknowledged', audience),
+      onDone: () => {
+        for (const id of idsOf(audience)) events.get(id)?.done.add(audience.key);
+      },
+    }));
   }
+
+  *#endMessages(generation: Generation, events: EventsByKey): Steps<readonly Message[]> {
+    const nowMs = this.clock.now();
+    const audiences = yield* findAudiences(generation, {
+      receivers: this.#receivers,
+      acknowledgementsOf: (alert) =>
+        generation.acknowledgements.endedOf(alert, nowMs).filter(({ id }) => events.has(id)),
+      nowMs,
+    });
+    const unsent = narrow(
+      audiences,
+      (key, id) => this.log.has('acknowledged', key, id) && !this.log.has('ended', key, id),
+    );
+    return unsent.map((audience) => ({
+      audience,
+      event: { kind: 'ended' },
+      causes: idsOf(audience),
+      onDone: () => this.#record('ended', audience),
+    }));
+  }
+
+  *#handoverMessages(generation: Generation, events: EventsByKey): Steps<readonly Message[]> {
+    const { roster } = generation.onCall;
+    const nowMs = this.clock.now();
+    const audiences = yield* findNewMembers(generation, {
+      receivers: new Set(events.keys()),
+      acknowledgementsOf: (alert) => [generation.acknowledgements.of(alert, nowMs) ?? []].flat(),
+      nowMs,
+    });
+    return audiences.flatMap((audience): Message[] => {
+      const { key, integration } = audience;
+      const { receiver, stepId = receiver } = integration;
+      const topic = `handover ${roster.shiftAt(receiver, nowMs)?.startsAtMs ?? 0}` as const;
+      if (idsOf(audience).every((id) => this.log.has(topic, key, id))) return [];
+      const schedule = roster.receivers.get(receiver)?.config.schedule ?? receiver;
+      const event = { kind: 'handover', schedule } as const;
+      const onDone = (): void => this.#record(topic, audience);
+      return [{ audience: this.#withTakeoverLink(audience), event, causes: [stepId], onDone }];
+    });
+  }
+
+  #record(topic: Topic, audience: Audience): void {
+    for (const id of idsOf(audience)) this.log.add(topic, audience.key, id);
+  }
+
+  /** A route that sets the link's label, for example to hide the link, takes precedence. */
+  #withTakeoverLink(audience: Audience): Audience {
+    const {
+      notification,
+      groupKeys,
+      integration: { member = '' },
+    } = audience;
+    const url = this.links.areOn && this.links.digestUrlOf([...groupKeys], notification.nowMs);
+    if (!url) return audience;
+    const labels = {
+      [ACK_URL]: `${url}?p=${linkedPerson(member)}`,
+      ...notification.routeLabels.toRecord(),
+    };
+    return { ...audience, notification: { ...notification, routeLabels: Pairs.of(labels) } };
+  }
+}
+
+/** Keeps the acknowledgements that `isUnsent` selects, and the audiences that have any. */
+function narrow(
+  audiences: readonly Audience[],
+  isUnsent: (audienceKey: string, acknowledgementId: string) => boolean,
+): readonly Audience[] {
+  return audiences.flatMap((audience) => {
+    const unsent = [...audience.alerts].filter(([{ id }]) => isUnsent(audience.key, id));
+    return unsent.length === 0 ? [] : { ...audience, alerts: new Map(unsent) };
+  });
+}
+
+function idsOf({ alerts }: Audience): readonly string[] {
+  return Array.from(alerts.keys(), ({ id }) => id);
 }

@@ -8,10 +8,9 @@ import { Scheduler } from '../../../base/scheduler.ts';
 import { type Steps, TimeSlices } from '../../../base/time-slices.ts';
 import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
 import { AckLinks } from '../../acknowledgements/links.ts';
-import { nameOf } from '../../../notify/notifier.ts';
-import { isRetryable } from '../../../notify/retry-rules.ts';
+import { nameOf, type SendResult } from '../../../notify/notifier.ts';
 import type { IntegrationConfig } from '../../../receivers/schema.ts';
-import { INTERVAL_MS, MAX_MESSAGES_PER_INTERVAL } from '../announcements/announcement-sender.ts';
+import { Outbox, OUTBOX_INTERVAL_MS, type OutboxMessage } from '../outbox.ts';
 import { Overrides } from '../../schedules/overrides.ts';
 import { groupKeyOf, type NoticeMessage, notificationOf } from './messages.ts';
 import { NoticeSender } from './notice-sender.ts';
@@ -20,11 +19,10 @@ import { acceptsNotices, NoticeRecipients, type RecipientsConfig } from './recip
 import { ShiftNotices } from './shift-notices.ts';
 import type { Language } from './texts.ts';
 
-const RETRY_INTERVAL_MS = MINUTE_MS;
 /** How long a message is retried after it became due. */
 const TTL_MS = { notice: HOUR_MS, unconfirmed: DAY_MS } as const;
 /** Each attempt without a response may have rung a phone. */
-const MAX_UNKNOWN_OUTCOMES = 2;
+const POLICY = { maxUnknownOutcomes: 2, cooldownMs: Infinity };
 
 interface Loaded {
   readonly config: RecipientsConfig & {
@@ -39,20 +37,13 @@ interface Delivery extends NoticeMessage {
   readonly integration: IntegrationConfig;
 }
 
-interface Attempts {
-  /** Monotonic. Infinity during an attempt, and after the last one. */
-  nextAtMs: number;
-  unknownOutcomes: number;
-}
-
-/** Finds the messages that no replica has sent, and schedules their attempts. */
+/** Finds the messages that no replica has sent, and passes them to an outbox. */
 @Injectable()
 export class NoticeDispatcher implements Reloadable<Loaded> {
   readonly #logger: Logger;
+  readonly #outbox: Outbox;
   #recipients = new NoticeRecipients({ receivers: [] });
   #language: Language = 'en';
-  /** By group key and integration. */
-  #attempts = new Map<string, Attempts>();
   /** The minute since the epoch that needs no further evaluation. Undefined after a change, or while a message is unsent. */
   #evaluatedMinute: number | undefined;
 
@@ -70,8 +61,9 @@ export class NoticeDispatcher implements Reloadable<Loaded> {
     logger: Logger,
   ) {
     this.#logger = logger.with({ component: 'shift-notices' });
+    this.#outbox = new Outbox(POLICY, clock);
     overrides.onChange(() => (this.#evaluatedMinute = undefined));
-    scheduler.every('shift notices', INTERVAL_MS, () => this.#dispatch(), {
+    scheduler.every('shift notices', OUTBOX_INTERVAL_MS, () => this.#dispatch(), {
       isOptional: () => notices.schedules.length === 0,
     });
   }
@@ -100,19 +92,7 @@ export class NoticeDispatcher implements Reloadable<Loaded> {
     if (this.#evaluatedMinute !== minute) return;
     if (unsent.length > 0) this.#evaluatedMinute = undefined;
     const deliveries = unsent.filter((each) => dueAtMs(each) <= this.clock.now());
-    const nowMs = this.clock.monotonic();
-    const first = { nextAtMs: nowMs + this.sender.peerWaitMs, unknownOutcomes: 0 };
-    const pending = deliveries.map((delivery) => {
-      const key = `${groupKeyOf(delivery)} ${integrationName(delivery)}`;
-      return { key, delivery, attempts: this.#attempts.get(key) ?? { ...first } };
-    });
-    this.#attempts = new Map(pending.map(({ key, attempts }) => [key, attempts]));
-    // Longest wait first, so that a busy destination cannot starve the others.
-    const due = pending
-      .filter(({ attempts }) => attempts.nextAtMs <= nowMs)
-      .sort((a, b) => a.attempts.nextAtMs - b.attempts.nextAtMs)
-      .slice(0, MAX_MESSAGES_PER_INTERVAL);
-    await Promise.all(due.map(({ delivery, attempts }) => this.#attempt(delivery, attempts)));
+    await this.#outbox.deliver(deliveries.map((each) => this.#prepare(each)));
   }
 
   /** Includes the reports of pending checks, which are not due yet. */
@@ -147,9 +127,24 @@ export class NoticeDispatcher implements Reloadable<Loaded> {
     return this.sender.wasSent(groupKeyOf(delivery), delivery.integration);
   }
 
-  async #attempt(delivery: Delivery, attempts: Attempts): Promise<void> {
-    const { kind, receiver, integration } = delivery;
+  #prepare(delivery: Delivery): OutboxMessage {
     const { schedule, notice, member } = delivery.notice.record;
+    const integration = integrationName(delivery);
+    const fields = { schedule, notice, member, type: delivery.kind, integration };
+    return {
+      key: `${groupKeyOf(delivery)} ${integration}`,
+      waitMs: this.sender.peerWaitMs,
+      start: () => this.#send(delivery),
+      onResult: (result) => {
+        this.metrics.count(result.kind);
+        if (result.kind === 'sent') this.#logger.info('shift notice sent', fields);
+        else this.#logger.warn('failed to send shift notice', { ...fields, err: result.message });
+      },
+    };
+  }
+
+  async #send(delivery: Delivery): Promise<SendResult | undefined> {
+    const { receiver, integration } = delivery;
     const ofNotice = this.#deliveries({ ...delivery, kind: 'notice' });
     const notification = notificationOf(delivery, {
       receiver,
@@ -159,22 +154,7 @@ export class NoticeDispatcher implements Reloadable<Loaded> {
       wasNoticeSent: ofNotice.some((each) => this.#wasSent(each)),
       nowMs: this.clock.now(),
     });
-    attempts.nextAtMs = Infinity;
-    const result = await this.sender.send(notification, integration);
-    if (result === undefined) {
-      attempts.nextAtMs = this.clock.monotonic();
-      return;
-    }
-    this.metrics.count(result.kind);
-    const fields = { schedule, notice, member, type: kind, integration: integrationName(delivery) };
-    if (result.kind === 'sent') {
-      this.#logger.info('shift notice sent', fields);
-      return;
-    }
-    this.#logger.warn('failed to send shift notice', { ...fields, err: result.message });
-    if (result.isOutcomeUnknown) attempts.unknownOutcomes++;
-    if (isRetryable(result) && attempts.unknownOutcomes < MAX_UNKNOWN_OUTCOMES)
-      attempts.nextAtMs = this.clock.monotonic() + RETRY_INTERVAL_MS;
+    return this.sender.send(notification, integration);
   }
 }
 

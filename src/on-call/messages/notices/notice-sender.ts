@@ -2,7 +2,6 @@ import { hash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../../../base/clock.ts';
 import { DAY_MS, MINUTE_MS } from '../../../base/duration.ts';
-import { messageOf } from '../../../base/errors.ts';
 import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
 import { encodeAttempt, leaseKeyOf } from '../../../notify/log/lease-log.ts';
 import { NotificationLog } from '../../../notify/log/notification-log.ts';
@@ -42,20 +41,16 @@ export class NoticeSender {
     return (this.log.of(logReceiverOf(target)).query(groupKey)?.firing.length ?? 0) > 0;
   }
 
-  /** Resolves to undefined if the destination is busy, or a peer has sent or is sending the message. Never rejects. */
+  /** Resolves to undefined if the destination is busy, or a peer has sent or is sending the message. */
   async send(message: ShiftNotice, target: Target): Promise<SendResult | undefined> {
     // A webhook is read by a program, so its custom payload is rendered as for any alert.
     const { notice, ...plain } = message;
     const notification = target.kind === 'webhook' ? plain : { ...plain, notice };
-    try {
-      // The pool keeps the integration open across a reload, and aborts the request at shutdown.
-      return await this.router.generation.testPool.use(message.receiver, async (all, signal) => {
-        const found = all.find(({ name, index }) => name === target.kind && index === target.index);
-        return found && this.#sendWithLease(found, notification, target, signal);
-      });
-    } catch (error) {
-      return { kind: 'failed', retry: true, reason: 'other', message: messageOf(error) };
-    }
+    // The pool keeps the integration open across a reload, and aborts the request at shutdown.
+    return this.router.generation.testPool.use(message.receiver, async (all, signal) => {
+      const found = all.find(({ name, index }) => name === target.kind && index === target.index);
+      return found && this.#sendWithLease(found, notification, target, signal);
+    });
   }
 
   async #sendWithLease(
