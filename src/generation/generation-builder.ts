@@ -12,7 +12,7 @@ import { PipelineBuilder } from '../notify/pipeline-builder.ts';
 import { tracedFlushes } from '../notify/traced.ts';
 import { followUpsOf } from '../receivers/check-follow-ups.ts';
 import { IntegrationBuilder, type ReceiversConfig } from './integration-builder.ts';
-import { ReceiverTestPool } from '../receivers/receiver-test-pool.ts';
+import { IntegrationPool } from '../receivers/integration-pool.ts';
 import { isDeclared } from '../receivers/schema.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
 import { EscalationRoutes } from '../on-call/escalation/escalation-routes.ts';
@@ -128,7 +128,7 @@ export class GenerationBuilder {
       directory,
       receivers,
       integrations,
-      testPool: new ReceiverTestPool(testTargets(config.receivers, own, build)),
+      integrationPool: new IntegrationPool(testTargets(config.receivers, own, build)),
     };
     return generation;
   }

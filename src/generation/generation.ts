@@ -6,7 +6,7 @@ import type { Inhibitor } from '../muting/inhibition/inhibitor.ts';
 import type { Integration } from '../notify/notifier.ts';
 import type { Muters } from '../notify/flush.ts';
 import type { NotificationPipeline } from '../notify/notification-pipeline.ts';
-import { closeAll, type ReceiverTestPool } from '../receivers/receiver-test-pool.ts';
+import { closeAll, type IntegrationPool } from '../receivers/integration-pool.ts';
 import type { Dispatcher } from '../routing/dispatch/dispatcher.ts';
 import type { OnCallStage } from '../on-call/schedules/on-call-stage.ts';
 import type { Directory } from '../on-call/people/directory.ts';
@@ -26,8 +26,8 @@ export interface Generation {
   readonly receivers: ReadonlyMap<string, Pairs>;
   /** Keyed by the name of each receiver that a route uses. An on-call receiver also has those of all its members. */
   readonly integrations: ReadonlyMap<string, readonly Integration[]>;
-  /** Lends integrations to receiver tests, including those of receivers that no route uses. */
-  readonly testPool: ReceiverTestPool;
+  /** Lends integrations to tests, announcements and notices, including those of receivers that no route uses. */
+  readonly integrationPool: IntegrationPool;
 }
 
 export function applyClockStep({ dispatcher, pipeline }: Generation, step: ClockStep): void {
@@ -37,10 +37,10 @@ export function applyClockStep({ dispatcher, pipeline }: Generation, step: Clock
 
 /** Lets attempts in flight finish without retries, then closes the generation's connections. */
 export async function retireGeneration(generation: Generation): Promise<void> {
-  const { dispatcher, pipeline, testPool, integrations } = generation;
+  const { dispatcher, pipeline, integrationPool, integrations } = generation;
   pipeline.retire();
   await dispatcher.idle();
-  await testPool.idle();
+  await integrationPool.idle();
   await closeAll([...integrations.values()].flat());
 }
 
@@ -50,8 +50,8 @@ export async function stopGeneration(
   clock: Clock,
   graceMs: number,
 ): Promise<void> {
-  const { dispatcher, pipeline, testPool } = generation;
-  testPool.abort();
+  const { dispatcher, pipeline, integrationPool } = generation;
+  integrationPool.abort();
   dispatcher.stop();
   pipeline.retire();
   pipeline.beginShutdown();

@@ -54,7 +54,7 @@ import { RoutingMetrics } from './routing.metrics.ts';
       ReceiverTester,
       [Router, Clock, Logger],
       (router, clock, logger) =>
-        new ReceiverTester({ clock, logger, source: () => router.generation.testPool }),
+        new ReceiverTester({ clock, logger, source: () => router.generation.integrationPool }),
     ),
   ],
   exports: [

@@ -1,5 +1,5 @@
 import { type Integration, integrationTypeOf } from '../../notify/notifier.ts';
-import type { PooledReceivers } from '../../receivers/receiver-test-pool.ts';
+import type { PooledReceivers } from '../../receivers/integration-pool.ts';
 import type { TestSelection } from '../../receivers/receiver-test.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
 

@@ -78,7 +78,7 @@ export class AnnouncementSender {
     if (!this.sender.isIdle(integration, announcement)) return undefined;
     onStart?.();
     // The pool keeps the integration open across a reload, and aborts the request at shutdown.
-    return generation.testPool.use(
+    return generation.integrationPool.use(
       integration.receiver,
       async (_all, signal) =>
         (await this.sender.send(integration, announcement, signal)) ?? RATE_LIMITED,

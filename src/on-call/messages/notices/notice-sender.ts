@@ -47,7 +47,7 @@ export class NoticeSender {
     const { notice, ...plain } = message;
     const notification = target.kind === 'webhook' ? plain : { ...plain, notice };
     // The pool keeps the integration open across a reload, and aborts the request at shutdown.
-    return this.router.generation.testPool.use(message.receiver, async (all, signal) => {
+    return this.router.generation.integrationPool.use(message.receiver, async (all, signal) => {
       const found = all.find(({ name, index }) => name === target.kind && index === target.index);
       return found && this.#sendWithLease(found, notification, target, signal);
     });

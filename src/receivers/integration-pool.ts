@@ -13,7 +13,7 @@ export interface PooledReceivers {
 }
 
 /** Lends integrations for use outside routing, and tracks when all are returned. */
-export class ReceiverTestPool implements ReceiverSource {
+export class IntegrationPool implements ReceiverSource {
   readonly #receivers: PooledReceivers;
   readonly #pending = new Set<Promise<unknown>>();
   readonly #end = new AbortController();

@@ -1,8 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Integration } from '../notify/notifier.ts';
-import { ReceiverTestPool } from './receiver-test-pool.ts';
+import { IntegrationPool } from './integration-pool.ts';
 
-function testPool(): { readonly testPool: ReceiverTestPool; readonly closed: string[] } {
+function integrationPool(): {
+  readonly integrationPool: IntegrationPool;
+  readonly closed: string[];
+} {
   const closed: string[] = [];
   const make = (receiver: string): readonly Integration[] => {
     if (receiver === 'broken') throw new Error('no certificate');
@@ -16,12 +19,12 @@ function testPool(): { readonly testPool: ReceiverTestPool; readonly closed: str
     inUse: (name: string) => (name === 'used' ? used : undefined),
     make,
   };
-  return { testPool: new ReceiverTestPool(receivers), closed };
+  return { integrationPool: new IntegrationPool(receivers), closed };
 }
 
 describe('integrations used for receiver tests', () => {
   it('stay open if running, and are closed if built for the test', async () => {
-    const { testPool: all, closed } = testPool();
+    const { integrationPool: all, closed } = integrationPool();
     const use = (name: string): Promise<string | undefined> | undefined =>
       all.use(name, async ([first]) => first?.receiver);
     expect([await use('used'), closed]).toEqual(['used', []]);
@@ -31,14 +34,14 @@ describe('integrations used for receiver tests', () => {
   });
 
   it('are closed and released even if the test fails', async () => {
-    const { testPool: all, closed } = testPool();
+    const { integrationPool: all, closed } = integrationPool();
     await expect(all.use('spare', () => Promise.reject(new Error('x')))).rejects.toThrow('x');
     expect(closed).toEqual(['spare']);
     await all.idle();
   });
 
   it('can be aborted and awaited', async () => {
-    const { testPool: all } = testPool();
+    const { integrationPool: all } = integrationPool();
     const order: string[] = [];
     const lent = all.use('used', async (_, signal) => {
       await new Promise((resolve) => signal.addEventListener('abort', resolve));
