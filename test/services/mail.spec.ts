@@ -46,13 +46,28 @@ describe.each([
     expect(recipients(harness)).toEqual(['a@example.org, b@example.org', 'new@example.org']);
   });
 
-  it('sends each group of a storm once to the other recipients while a mailbox is full', async () => {
-    const harness = lab('a@example.org, full@example.org', ports);
-    const groups = Array.from({ length: 100 }, (_, i) => `Storm${1000 + i}`);
-    await harness.notifyOfMany(groups, 5 * MINUTE_MS);
-    const texts = harness.service.shown.map(({ text }) => text);
-    const mailsOf = (group: string): number => texts.filter((text) => text.includes(group)).length;
-    expect(groups.filter((group) => mailsOf(group) !== 1)).toEqual([]);
+  it.each(['full', 'gone'])(
+    'sends each group of a storm once to the other recipients if a mailbox is %s',
+    async (mailbox) => {
+      const harness = lab(`a@example.org, ${mailbox}@example.org`, ports);
+      const groups = Array.from({ length: 100 }, (_, i) => `Storm${1000 + i}`);
+      await harness.notifyOfMany(groups, 5 * MINUTE_MS);
+      const texts = harness.service.shown.map(({ text }) => text);
+      const mailsOf = (group: string): number =>
+        texts.filter((text) => text.includes(group)).length;
+      expect(groups.filter((group) => mailsOf(group) !== 1)).toEqual([]);
+    },
+  );
+
+  it('retries an unknown recipient for a few seconds, and only in the first notification', async () => {
+    const harness = lab('a@example.org, gone@example.org', ports);
+    const group = alerts(1, harness.clock.now());
+    const [first] = (await harness.notify(group, { forMs: 15_000 })).integrations;
+    expect(first).toMatchObject({ kind: 'sent' });
+    expect(first).not.toMatchObject({ attempts: 1 });
+    const second = await harness.notify(group, { group: 'other' });
+    expect(second.integrations).toMatchObject([{ kind: 'sent', attempts: 1 }]);
+    expect(recipients(harness)).toEqual(['a@example.org', 'a@example.org']);
   });
 
   it('notifies the other recipients again when the group changes', async () => {

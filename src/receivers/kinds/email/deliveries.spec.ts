@@ -2,13 +2,7 @@ import { beforeEach, describe, expect, it } from '@jest/globals';
 import { MINUTE_MS } from '../../../base/duration.ts';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
 import { aFlushedAlert, aNotification } from '../../testing/notifications.ts';
-import {
-  Deliveries,
-  type DeliveryStatus,
-  type GroupContent,
-  groupContent,
-  type Batch,
-} from './deliveries.ts';
+import { Deliveries, type GroupContent, groupContent, type Batch } from './deliveries.ts';
 
 const CONTENT: GroupContent = { integration: 'i', groupKey: 'g', alerts: 'x' };
 const TO = ['a', 'b'];
@@ -32,7 +26,7 @@ interface Attempt {
 /** Attempts delivery to all pending recipients; returns them and the resulting status. */
 function attempt({ contents = [CONTENT], to = TO, deferred = [], rejected = [] }: Attempt = {}): {
   readonly batches: readonly Batch[];
-  readonly reach: DeliveryStatus;
+  readonly isSent: boolean;
 } {
   const batches = deliveries.pendingBatches(contents, to);
   const all = batches.flatMap((batch) => {
@@ -42,21 +36,17 @@ function attempt({ contents = [CONTENT], to = TO, deferred = [], rejected = [] }
     deliveries.recordAttempt(batch, { rejections });
     return rejections;
   });
-  const temporary = all.filter((rejection) => rejection.temporary);
-  return { batches, reach: deliveries.status(contents, temporary) };
+  return { batches, isSent: deliveries.finish(contents, all) };
 }
 
 describe('a partially delivered notification', () => {
-  it('is pending only for temporarily rejected recipients', () => {
+  it('is pending only for rejected recipients', () => {
     const to = ['a', 'b', 'c', 'a'];
     expect(attempt({ to, deferred: ['b'], rejected: ['c'] })).toMatchObject({
       batches: [{ to: ['a', 'b', 'c'] }],
-      reach: { kind: 'waiting', rejections: [{ address: 'b' }] },
+      isSent: false,
     });
-    expect(attempt({ to })).toMatchObject({
-      batches: [{ to: ['b'] }],
-      reach: { kind: 'sent', rejections: [{ address: 'c' }] },
-    });
+    expect(attempt({ to })).toMatchObject({ batches: [{ to: ['b', 'c'] }], isSent: true });
   });
 
   it('starts over when the content changes', () => {
@@ -74,12 +64,12 @@ describe('a partially delivered notification', () => {
     ];
     attempt({ contents: [g], deferred: ['b'] });
     attempt({ contents: [h], deferred: ['a', 'b'] });
-    const { batches, reach } = attempt({ contents: [g, h, i], to: ['a', 'b', 'c'] });
+    const { batches, isSent } = attempt({ contents: [g, h, i], to: ['a', 'b', 'c'] });
     expect(batches).toEqual([
       { contents: [h, i], to: ['a'] },
       { contents: [g, h, i], to: ['b', 'c'] },
     ]);
-    expect(reach).toEqual({ kind: 'sent', rejections: [] });
+    expect(isSent).toBe(true);
   });
 
   it('is forgotten once fully delivered, so that it can be repeated', () => {
@@ -96,26 +86,32 @@ describe('a partially delivered notification', () => {
 
   it('waits 15 minutes for a temporarily rejected recipient', async () => {
     for (let minute = 0; minute < 15; minute++) {
-      expect(attempt({ deferred: ['b'] }).reach.kind).toBe('waiting');
+      expect(attempt({ deferred: ['b'] }).isSent).toBe(false);
       await clock.advance(MINUTE_MS);
     }
-    const sent = { kind: 'sent', rejections: [{ address: 'b', temporary: true }] };
-    expect(attempt({ deferred: ['b'] }).reach).toMatchObject(sent);
+    expect(attempt({ deferred: ['b'] }).isSent).toBe(true);
     const next = { ...CONTENT, groupKey: 'h' };
-    expect(attempt({ contents: [next], deferred: ['b'] }).reach).toMatchObject(sent);
+    expect(attempt({ contents: [next], deferred: ['b'] }).isSent).toBe(true);
     attempt();
-    expect(attempt({ deferred: ['b'] }).reach.kind).toBe('waiting');
+    expect(attempt({ deferred: ['b'] }).isSent).toBe(false);
   });
 
-  it('waits indefinitely if no recipient has received it', async () => {
+  it('waits five seconds for a permanently rejected recipient, and not again for the next notification', async () => {
+    attempt({ deferred: ['b'] });
+    await clock.advance(MINUTE_MS);
+    for (let second = 0; second < 5; second++) {
+      expect(attempt({ rejected: ['b'] }).isSent).toBe(false);
+      await clock.advance(1000);
+    }
+    expect(attempt({ rejected: ['b'] }).isSent).toBe(true);
+    expect(attempt({ rejected: ['b'] })).toMatchObject({ batches: [{ to: TO }], isSent: true });
+  });
+
+  it.each(['deferred', 'rejected'])('waits indefinitely if all recipients are %s', async (how) => {
     for (let minute = 0; minute < 30; minute++) {
-      expect(attempt({ deferred: TO }).reach.kind).toBe('waiting');
+      expect(attempt({ [how]: TO }).isSent).toBe(false);
       await clock.advance(MINUTE_MS);
     }
-  });
-
-  it('fails if every recipient is permanently rejected', () => {
-    expect(attempt({ rejected: TO }).reach).toMatchObject({ kind: 'rejected' });
   });
 });
 

@@ -4,8 +4,13 @@ import type { Notification } from '../../../notify/notifier.ts';
 import { ExpiringCache } from './expiring-cache.ts';
 import type { Delivery, Rejection } from './smtp-sender.ts';
 
-/** How long a temporarily rejected recipient is retried after others have the email. Greylisting takes minutes. */
-const RECIPIENT_RETRY_MS = 15 * 60_000;
+/** How long a recipient is retried after a 4xx once others have the email. Greylisting takes minutes. */
+const TEMPORARY_RETRY_MS = 15 * 60_000;
+/**
+ * The same after a 5xx, which one faulty server of a pool may send. It is short, because the notification is not
+ * recorded meanwhile: peers would send it again, and escalation would treat it as undelivered.
+ */
+const PERMANENT_RETRY_MS = 5000;
 
 /** Identifies the content of a notification for one group. */
 export interface GroupContent {
@@ -26,15 +31,6 @@ export interface Batch {
 interface Progress {
   readonly alerts: string;
   readonly received: ReadonlySet<string>;
-  /** Permanent rejections, by address. */
-  readonly rejected: ReadonlyMap<string, Rejection>;
-}
-
-/** The overall delivery status of a notification. */
-export interface DeliveryStatus {
-  readonly kind: 'sent' | 'rejected' | 'waiting';
-  /** Recipients that were not reached. */
-  readonly rejections: readonly Rejection[];
 }
 
 /**
@@ -45,13 +41,13 @@ export class Deliveries {
   readonly #clock: Clock;
   /** Keyed by integration and group. */
   readonly #unfinished: ExpiringCache<Progress>;
-  /** Monotonic time of the first temporary rejection, by address. */
-  readonly #deferredSince: ExpiringCache<number>;
+  /** Monotonic times of the first rejections since the last delivery, by address. */
+  readonly #rejectedSince: ExpiringCache<{ temporaryMs?: number; permanentMs?: number }>;
 
   constructor(clock: Clock) {
     this.#clock = clock;
     this.#unfinished = new ExpiringCache(clock);
-    this.#deferredSince = new ExpiringCache(clock);
+    this.#rejectedSince = new ExpiringCache(clock);
   }
 
   /** The emails still to send: one for a new notification, none if every recipient has it. */
@@ -62,9 +58,7 @@ export class Deliveries {
     const known = contents.map((each) => ({ each, ...this.#progress(each) }));
     const pendingBatches = new Map<string, { contents: readonly GroupContent[]; to: string[] }>();
     for (const address of new Set(recipients)) {
-      const left = known.filter(
-        ({ received, rejected }) => !received.has(address) && !rejected.has(address),
-      );
+      const left = known.filter(({ received }) => !received.has(address));
       if (left.length === 0) continue;
       const key = left.map(({ each }) => each.groupKey).join('\n');
       const share = pendingBatches.get(key) ?? { contents: left.map(({ each }) => each), to: [] };
@@ -78,49 +72,39 @@ export class Deliveries {
   recordAttempt({ contents, to }: Batch, { rejections }: Delivery): void {
     const missing = new Set(rejections.map(({ address }) => address));
     const reached = to.filter((address) => !missing.has(address));
-    const lost = rejections.filter(({ temporary }) => !temporary);
-    for (const address of reached) this.#deferredSince.delete(address);
+    for (const address of reached) this.#rejectedSince.delete(address);
     for (const each of contents) {
-      const { alerts, received, rejected } = this.#progress(each);
-      this.#unfinished.set(keyOf(each), {
-        alerts,
-        received: new Set([...received, ...reached]),
-        rejected: new Map([
-          ...rejected,
-          ...lost.map((rejection) => [rejection.address, rejection] as const),
-        ]),
-      });
+      const { alerts, received } = this.#progress(each);
+      this.#unfinished.set(keyOf(each), { alerts, received: new Set([...received, ...reached]) });
     }
   }
 
-  /** The status after all batches were attempted. `later` lists the temporary rejections. */
-  status(contents: readonly GroupContent[], deferred: readonly Rejection[]): DeliveryStatus {
-    const known = contents.map((each) => this.#progress(each));
-    const isWithinRetryWindow = deferred
-      .map(({ address }) => this.#isRecentlyDeferred(address))
-      .includes(true);
-    const isUndelivered = known.some(({ received }) => received.size === 0);
-    if (deferred.length > 0 && (isWithinRetryWindow || isUndelivered))
-      return { kind: 'waiting', rejections: deferred };
+  /**
+   * Call it after all batches were attempted. Returns whether the notification counts as sent despite their
+   * `rejections`, and then forgets it. One that nobody has received never does.
+   */
+  finish(contents: readonly GroupContent[], rejections: readonly Rejection[]): boolean {
+    const retried = rejections.filter((rejection) => this.#isWithinRetryWindow(rejection));
+    const isUndelivered = contents.some((each) => this.#progress(each).received.size === 0);
+    if (retried.length > 0 || isUndelivered) return false;
     for (const each of contents) this.#unfinished.delete(keyOf(each));
-    const rejected = new Map(known.flatMap((each) => [...each.rejected]));
-    return {
-      kind: isUndelivered ? 'rejected' : 'sent',
-      rejections: [...rejected.values(), ...deferred],
-    };
+    return true;
   }
 
   #progress(contents: GroupContent): Progress {
     const known = this.#unfinished.get(keyOf(contents));
     const { alerts } = contents;
-    return known?.alerts === alerts ? known : { alerts, received: new Set(), rejected: new Map() };
+    return known?.alerts === alerts ? known : { alerts, received: new Set() };
   }
 
-  #isRecentlyDeferred(address: string): boolean {
+  /** The window belongs to the address, so that one that is always rejected does not delay every notification. */
+  #isWithinRetryWindow({ address, temporary }: Rejection): boolean {
     const nowMs = this.#clock.monotonic();
-    const sinceMs = this.#deferredSince.get(address) ?? nowMs;
-    this.#deferredSince.set(address, sinceMs);
-    return nowMs - sinceMs < RECIPIENT_RETRY_MS;
+    const since = this.#rejectedSince.get(address) ?? {};
+    this.#rejectedSince.set(address, since);
+    return temporary
+      ? nowMs - (since.temporaryMs ??= nowMs) < TEMPORARY_RETRY_MS
+      : nowMs - (since.permanentMs ??= nowMs) < PERMANENT_RETRY_MS;
   }
 }
 

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
+import { sleep } from '../../../base/clock.ts';
 import { MINUTE_MS } from '../../../base/duration.ts';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
 import { Logins } from './logins.ts';
@@ -36,6 +37,19 @@ describe('a rejected login', () => {
     expect(minutes).toEqual([0, 1, 3, 7, 15, 30, 45]);
   });
 
+  it('is first retried twice within seconds if the password has worked, even days ago', async () => {
+    await login();
+    await clock.advance(3 * 24 * 60 * MINUTE_MS);
+    const seconds: number[] = [];
+    for (let second = 0; second < 200; second += 2) {
+      const before = attempts;
+      await expect(login(535)).rejects.toThrow('535 no');
+      if (attempts > before) seconds.push(second);
+      await clock.advance(2000);
+    }
+    expect(seconds).toEqual([0, 2, 12, 72, 192]);
+  });
+
   it('fails all concurrent logins', async () => {
     const all = await Promise.allSettled(Array.from({ length: 50 }, () => login(550)));
     expect(all.every(({ status }) => status === 'rejected')).toBe(true);
@@ -57,8 +71,13 @@ describe('a rejected login', () => {
 
   it('counts once for concurrent logins after a password expires', async () => {
     await login();
-    await Promise.allSettled([login(535), login(535), login(535)]);
-    await clock.advance(MINUTE_MS);
+    const slow = logins.run('a', signal, async () => {
+      await sleep(clock, 3000, signal);
+      throw new SmtpError('535 no', { retry: true, replyCode: 535 });
+    });
+    const all = Promise.allSettled([slow, login(535), login(535), login(535)]);
+    await clock.advance(3000);
+    expect((await all).map(({ status }) => status)).not.toContain('fulfilled');
     await login();
     expect(attempts).toBe(5);
   });

@@ -4,6 +4,8 @@ import { ExpiringCache } from './expiring-cache.ts';
 import { abortedError, isConnectionLimit } from './smtp-error.ts';
 import { SmtpError } from './smtp-sender.ts';
 
+/** The first pauses for credentials that have worked: a server that cannot reach its directory rejects them too. */
+const PROMPT_PAUSES_MS = [2000, 10_000];
 /** Backoff after a rejected login. Doubles with each further rejection. */
 const FIRST_PAUSE_MS = 60_000;
 /** Servers lock an account after five to ten failed logins in 15 minutes. */
@@ -16,9 +18,10 @@ const MAX_WAIT_MS = 60_000;
 const LOGIN_WAIT_MS = 10_000;
 
 interface Account {
-  isVerified: boolean;
+  hasWorked: boolean;
   /** The login that is verifying the credentials. Others wait for it. */
   pendingLogin: Promise<void> | undefined;
+  /** Since the last successful login. */
   rejections: number;
   pausedUntilMs: number;
   error: SmtpError | undefined;
@@ -31,7 +34,8 @@ export class Logins {
 
   constructor(clock: Clock) {
     this.#clock = clock;
-    this.#accounts = new ExpiringCache(clock);
+    // Days can pass between two emails.
+    this.#accounts = new ExpiringCache(clock, Infinity);
   }
 
   /**
@@ -43,10 +47,11 @@ export class Logins {
     while (account.pendingLogin !== undefined) await this.#waitFor(account.pendingLogin, signal);
     this.#throwIfPaused(account);
     const attempt = login();
-    if (!account.isVerified) this.#blockOthers(account, attempt);
+    const { hasWorked, rejections } = account;
+    if (!hasWorked || rejections > 0) this.#blockOthers(account, attempt);
     try {
       await attempt;
-      account.isVerified = true;
+      account.hasWorked = true;
       account.rejections = 0;
       account.error = undefined;
     } catch (error) {
@@ -56,8 +61,10 @@ export class Logins {
         isConnectionLimit(error)
       )
         throw error;
-      this.#recordRejection(account, error);
+      // Concurrent rejections count as one.
+      if (account.rejections <= rejections) this.#recordRejection(account, error);
       this.#throwIfPaused(account);
+      throw error;
     }
   }
 
@@ -65,7 +72,7 @@ export class Logins {
     const known = this.#accounts.get(key);
     if (known !== undefined) return known;
     const created: Account = {
-      isVerified: false,
+      hasWorked: false,
       pendingLogin: undefined,
       rejections: 0,
       pausedUntilMs: 0,
@@ -95,14 +102,13 @@ export class Logins {
     });
   }
 
-  /** Concurrent rejections count as one. */
   #recordRejection(account: Account, error: SmtpError): void {
-    const nowMs = this.#clock.monotonic();
-    account.isVerified = false;
+    const prompt = account.hasWorked ? PROMPT_PAUSES_MS : [];
+    const pauseMs =
+      prompt[account.rejections] ??
+      Math.min(MAX_PAUSE_MS, FIRST_PAUSE_MS * 2 ** (account.rejections - prompt.length));
     account.error = error;
-    if (nowMs < account.pausedUntilMs) return;
-    account.pausedUntilMs =
-      nowMs + Math.min(MAX_PAUSE_MS, FIRST_PAUSE_MS * 2 ** account.rejections);
+    account.pausedUntilMs = this.#clock.monotonic() + pauseMs;
     account.rejections++;
   }
 

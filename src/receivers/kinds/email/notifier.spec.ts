@@ -238,32 +238,37 @@ describe('rejected recipients', () => {
     count: number,
     respond: NonNullable<SmtpOptions['respond']>,
   ): Promise<World & { readonly results: readonly SendResult[] }> {
-    const made = await world({ server: { respond } });
+    const clock = new ManualClock();
+    const made = await world({ server: { respond }, clock });
     const results: SendResult[] = [];
     for (let i = 0; i < count; i++) {
       results.push(await made.notifier.notify(aNotification(), signal));
+      await clock.advance(5000);
     }
     return { ...made, results };
   }
 
-  it('are the only ones retried after a temporary rejection', async () => {
-    let requests = 0;
-    const { server, results } = await attempts(2, (line) =>
-      line.startsWith('RCPT TO:<b@') && requests++ === 0 ? '450 4.2.0 come back' : undefined,
-    );
-    expect(results).toEqual([
-      {
-        kind: 'failed',
-        retry: true,
-        reason: 'other',
-        message: 'send RCPT command: b@example.org: 450 4.2.0 come back',
-      },
-      { kind: 'sent' },
-    ]);
-    expect(server.mails.map(({ to }) => to)).toEqual([['a@example.org'], ['b@example.org']]);
-    const ids = server.mails.map(({ data }) => /^Message-ID: .*$/m.exec(data)?.[0]);
-    expect(new Set(ids).size).toBe(1);
-  });
+  it.each(['450 4.2.0 come back', '550 5.7.1 no relay'])(
+    'are the only ones retried after %s',
+    async (reply) => {
+      let requests = 0;
+      const { server, results } = await attempts(2, (line) =>
+        line.startsWith('RCPT TO:<b@') && requests++ === 0 ? reply : undefined,
+      );
+      expect(results).toEqual([
+        {
+          kind: 'failed',
+          retry: true,
+          reason: 'other',
+          message: `send RCPT command: b@example.org: ${reply}`,
+        },
+        { kind: 'sent' },
+      ]);
+      expect(server.mails.map(({ to }) => to)).toEqual([['a@example.org'], ['b@example.org']]);
+      const ids = server.mails.map(({ data }) => /^Message-ID: .*$/m.exec(data)?.[0]);
+      expect(new Set(ids).size).toBe(1);
+    },
+  );
 
   it('are remembered across a reload', async () => {
     let isLater = true;
@@ -277,10 +282,11 @@ describe('rejected recipients', () => {
   });
 
   it('neither block the others nor cause duplicates if permanent', async () => {
-    const { server, results } = await attempts(1, (line) =>
+    const { server, results } = await attempts(2, (line) =>
       line.startsWith('RCPT TO:<b@') ? '550 5.1.1 gone' : undefined,
     );
     expect(results).toEqual([
+      expect.objectContaining({ kind: 'failed', retry: true }),
       {
         kind: 'sent',
         warnings: [{ code: 'other', detail: 'send RCPT command: b@example.org: 550 5.1.1 gone' }],
@@ -289,12 +295,12 @@ describe('rejected recipients', () => {
     expect(server.mails.map(({ to }) => to)).toEqual([['a@example.org']]);
   });
 
-  it('fail the notification permanently if all are permanent', async () => {
-    const { server, results } = await attempts(1, (line) =>
+  it('are retried as in Alertmanager if nobody has the email', async () => {
+    const { server, results } = await attempts(3, (line) =>
       line.startsWith('RCPT') ? '550 no' : undefined,
     );
     const message = 'send RCPT command: a@example.org: 550 no; b@example.org: 550 no';
-    expect(results).toEqual([{ kind: 'failed', retry: false, reason: 'other', message }]);
+    expect(results.at(-1)).toEqual({ kind: 'failed', retry: true, reason: 'other', message });
     expect(server.mails).toEqual([]);
   });
 });
@@ -348,7 +354,7 @@ describe('the notifier contract for email', () => {
   it.each([
     ['AUTH', { retry: true, reason: 'authError', pauseMs: 60_000 }],
     ['MAIL', { retry: true, reason: 'other' }],
-    ['RCPT', { retry: false, reason: 'other' }],
+    ['RCPT', { retry: true, reason: 'other' }],
     ['DATA', { retry: true, reason: 'other' }],
     ['mail', { retry: true, reason: 'other' }],
   ])(

@@ -7,13 +7,7 @@ import { destinationsOf } from '../../http/destination.ts';
 import { groupKeyHash } from '../../payload/group-key-hash.ts';
 import { finalFailure, resultOfError } from '../../http/retry.ts';
 import { parseAddresses } from './addresses.ts';
-import {
-  type Deliveries,
-  type DeliveryStatus,
-  type GroupContent,
-  groupContent,
-  type Batch,
-} from './deliveries.ts';
+import { type Deliveries, type GroupContent, groupContent, type Batch } from './deliveries.ts';
 import { ExpiringCache } from './expiring-cache.ts';
 import { mailTexts, type MailTexts } from './mail-texts.ts';
 import { composeMessage } from './message.ts';
@@ -70,7 +64,7 @@ export class EmailNotifier implements Notifier {
     const contents = (notification.digest ?? [notification]).map((each) =>
       groupContent(this.#id, each),
     );
-    const deferred: Rejection[] = [];
+    const rejections: Rejection[] = [];
     const { idempotencyKey: key } = notification;
     const dateMs =
       (key === undefined ? undefined : this.#datesMs.get(key)) ?? this.#deps.clock.now();
@@ -82,9 +76,9 @@ export class EmailNotifier implements Notifier {
           ? this.#send(notification, batch, dateMs, signal, mail)
           : this.#send(partOf(notification, batch), batch, dateMs, signal));
         this.#deliveries.recordAttempt(batch, delivery);
-        deferred.push(...delivery.rejections.filter(({ temporary }) => temporary));
+        rejections.push(...delivery.rejections);
       }
-      return resultOf(this.#deliveries.status(contents, deferred));
+      return resultOf(this.#deliveries.finish(contents, rejections), rejections);
     } catch (error) {
       const result = resultOfFailure(error, signal);
       if (key !== undefined && result.kind === 'failed' && result.isOutcomeUnknown === true)
@@ -187,18 +181,12 @@ function partOf(notification: Notification, { contents }: Batch): Notification {
 }
 
 /** A rejected recipient must neither block the others nor cause duplicates for them. */
-function resultOf({ kind, rejections }: DeliveryStatus): SendResult {
+function resultOf(isSent: boolean, rejections: readonly Rejection[]): SendResult {
   const message = `send RCPT command: ${rejections.map(formatRejection).join('; ')}`;
-  switch (kind) {
-    case 'sent':
-      return rejections.length === 0
-        ? { kind }
-        : { kind, warnings: [{ code: 'other', detail: message }] };
-    case 'waiting':
-      return { kind: 'failed', retry: true, reason: 'other', message };
-    case 'rejected':
-      return finalFailure(message);
-  }
+  if (!isSent) return { kind: 'failed', retry: true, reason: 'other', message };
+  return rejections.length === 0
+    ? { kind: 'sent' }
+    : { kind: 'sent', warnings: [{ code: 'other', detail: message }] };
 }
 
 function resultOfFailure(error: unknown, signal: AbortSignal): SendResult {

@@ -49,8 +49,8 @@ const MAIL = { smarthost: 'mail.test:25', from: 'Alerts <am@example.org>', requi
 
 export const setups: readonly ServiceSetup[] = [
   {
-    name: 'text and the default HTML, with one unknown recipient',
-    item: { ...MAIL, to: 'Team: a@example.org, gone@example.org;', text: ALERT_LIST },
+    name: 'text and the default HTML, with an address group',
+    item: { ...MAIL, to: 'Team: a@example.org, b@example.org;', text: ALERT_LIST },
     service: mail,
   },
   {
