@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import type { Recipient } from '../contract/recipients.ts';
-import { integrationMemberOf } from '../notify/notifier.ts';
+import type { Integration } from '../notify/notifier.ts';
 import type { RecipientReader, StepSummary } from '../generation/recipient-reader.ts';
 
 const STEP_ID_LENGTH = 12;
@@ -34,10 +34,9 @@ export function recipientAt(
 
 /** Empty for a receiver's own integration. */
 export function personView(
-  integration: string,
+  { person }: Pick<Integration, 'person'>,
   step: StepSummary | undefined,
 ): Pick<Recipient, 'person' | 'method'> {
-  const person = integrationMemberOf(integration);
   if (person === undefined) return {};
   return { person, ...(step?.method !== undefined && { method: step.method }) };
 }

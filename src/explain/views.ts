@@ -8,6 +8,7 @@ import { MAX_SHOWN } from '../history/flush-event.ts';
 import { parseLegacyWarnings } from '../history/legacy-warnings.ts';
 import type { RecordedOutcome } from '../history/restart-cause.ts';
 import { subjectOf } from '../labels/alert-subject.ts';
+import { parseIntegrationName } from '../notify/notifier.ts';
 import type { StepSummary } from '../generation/recipient-reader.ts';
 import { reasonView } from './acknowledgement-views.ts';
 import { errorView, personView } from './recipient-views.ts';
@@ -55,7 +56,7 @@ export function outcomeView(
   const base = {
     integration,
     index,
-    ...personView(integration, step),
+    ...personView(parseIntegrationName(integration), step),
     ...reasonView(outcome.reason),
     ...(restartedBy && { restartedBy }),
     kind,

@@ -1,7 +1,7 @@
 import type { Alert } from '../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../alerts/firing/firing.ts';
 import type { Clock } from '../base/clock.ts';
-import { integrationMemberOf, integrationTypeOf, type Responders } from '../notify/notifier.ts';
+import type { Responders } from '../notify/notifier.ts';
 import type { Generation } from './generation.ts';
 import { GroupReader } from './group-reader.ts';
 
@@ -51,11 +51,8 @@ function pagesOf(generation: Generation, alert: Alert): readonly Page[] {
         (entry) =>
           entry.statusOf(alert.labels) === 'firing' && hadBegunBy(firingOf(alert), entry.atMs),
       )
-      .flatMap(({ integration: { name }, atMs }) => {
-        const person = integrationMemberOf(name);
-        return person === undefined
-          ? []
-          : { person, method: method ?? integrationTypeOf(name), atMs };
-      });
+      .flatMap(({ integration: { person, type }, atMs }) =>
+        person === undefined ? [] : { person, method: method ?? type, atMs },
+      );
   });
 }

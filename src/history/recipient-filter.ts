@@ -1,4 +1,4 @@
-import { integrationMemberOf } from '../notify/notifier.ts';
+import { parseIntegrationName } from '../notify/notifier.ts';
 import type { FlushDetail } from './flush-event.ts';
 import type {
   FlushQuery,
@@ -35,7 +35,7 @@ export function isForRecipients(
   const results = [
     { person: onCall?.member ?? step?.person, kind: muted.length > 0 ? 'muted' : 'skipped' },
     ...integrations.map(({ integration, kind }) => ({
-      person: integrationMemberOf(integration),
+      person: parseIntegrationName(integration).person,
       kind,
     })),
   ];

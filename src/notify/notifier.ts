@@ -162,9 +162,13 @@ export function withNotify(notifier: Notifier, notify: Notifier['notify']): Noti
 
 /** A configured notifier. Its receiver, name and index identify it in the notification log. */
 export interface Integration {
-  /** The integration type, such as `webhook`. With `member`, see `memberIntegrationName`. */
+  /** The type, or `personIntegrationName` with a person. It is stored and replicated, so it must not change. */
   readonly name: string;
-  /** Set if an on-call receiver has this integration from a member of its schedule. */
+  /** Such as `webhook`. */
+  readonly type: string;
+  /** Set if the receiver has this integration from a person: a member of its schedule, or a step's fixed recipient. */
+  readonly person?: string;
+  /** The person, if they are notified only while they are on call. */
   readonly member?: string;
   /** Set for the recipients of an escalation step. Replaces `receiver` in the notification log and in leases. */
   readonly stepId?: string;
@@ -181,20 +185,15 @@ export interface Integration {
   readonly notifier: Notifier;
 }
 
-/** The name of a member's integration in an on-call receiver, such as `alice/webhook`. */
-export function memberIntegrationName(member: string, type: string): string {
-  return `${member}/${type}`;
+/** The name of a person's integration in another receiver, such as `alice/webhook`. */
+export function personIntegrationName(person: string, type: string): string {
+  return `${person}/${type}`;
 }
 
-/** The person of the integration with this name. Undefined for a receiver's own integration. */
-export function integrationMemberOf(name: string): string | undefined {
+/** For names without an `Integration`: those in the history, in peers' reports and in requests. */
+export function parseIntegrationName(name: string): Pick<Integration, 'type' | 'person'> {
   const slash = name.lastIndexOf('/');
-  return slash < 0 ? undefined : name.slice(0, slash);
-}
-
-/** The type of the integration with this name. */
-export function integrationTypeOf(name: string): string {
-  return name.slice(name.lastIndexOf('/') + 1);
+  return slash < 0 ? { type: name } : { type: name.slice(slash + 1), person: name.slice(0, slash) };
 }
 
 /** The name used in logs, such as `team/webhook[0]`. */

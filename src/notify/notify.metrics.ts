@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Counter, Gauge, Histogram, Registry } from '@prometheus-io/client';
 import type { MutedBy } from '../alerts/muting.ts';
 import { Flags } from '../base/flags/flags.ts';
-import { type FailureReason, integrationTypeOf } from './notifier.ts';
+import type { FailureReason, Integration } from './notifier.ts';
 
 const FAILURE_REASONS: readonly FailureReason[] = [
   'other',
@@ -124,9 +124,7 @@ export class NotifyMetrics {
   }
 
   /** Resets the series for a new configuration, if they are labeled by receiver. */
-  initialiseFor(
-    integrations: Iterable<{ readonly name: string; readonly receiver: string }>,
-  ): void {
+  initialiseFor(integrations: Iterable<Pick<Integration, 'type' | 'receiver'>>): void {
     if (!this.#withReceiver) return;
     this.#waiting.clear();
     for (const metric of [
@@ -139,12 +137,11 @@ export class NotifyMetrics {
     ]) {
       metric.reset();
     }
-    for (const { name, receiver } of integrations)
-      this.#initialize({ integration: integrationTypeOf(name), receiver_name: receiver });
+    for (const { type, receiver } of integrations)
+      this.#initialize({ integration: type, receiver_name: receiver });
   }
 
-  of({ name, receiver }: { readonly name: string; readonly receiver: string }): IntegrationMetrics {
-    const integration = integrationTypeOf(name);
+  of({ type: integration, receiver }: Pick<Integration, 'type' | 'receiver'>): IntegrationMetrics {
     const labels: Labels = this.#withReceiver
       ? { integration, receiver_name: receiver }
       : { integration };

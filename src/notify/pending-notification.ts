@@ -1,7 +1,6 @@
 import {
   type FlushedAlert,
   type Integration,
-  integrationMemberOf,
   type MuteAction,
   nameOf,
   type Notification,
@@ -101,7 +100,7 @@ export function notificationOf(pending: PendingNotification): Notification {
     target.integration.sendResolved || status === 'firing';
   return {
     receiver: flush.route.receiver,
-    person: integrationMemberOf(target.integration.name),
+    person: target.integration.person,
     responders: flush.responders,
     groupKey: flush.groupKey,
     groupLabels: flush.groupLabels,

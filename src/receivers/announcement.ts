@@ -1,4 +1,4 @@
-import { type Integration, integrationTypeOf, type Notification } from '../notify/notifier.ts';
+import type { Integration, Notification } from '../notify/notifier.ts';
 
 /** Chat and email. Pagers, SMS, push services and generic HTTP requests may ring a phone or open an incident. */
 const ANNOUNCING_KINDS: ReadonlySet<string> = new Set([
@@ -49,12 +49,9 @@ export function isAnnouncement(notification: Notification): notification is Anno
 
 /** The first of a team's `escalation.steps` is its chosen way to reach a person, even if that is a phone. */
 export function acceptsHandovers(integration: Integration, isFirstStep: boolean): boolean {
-  return (
-    acceptsAnnouncements(integration) ||
-    (isFirstStep && PHONE_KINDS.has(integrationTypeOf(integration.name)))
-  );
+  return acceptsAnnouncements(integration) || (isFirstStep && PHONE_KINDS.has(integration.type));
 }
 
-export function acceptsAnnouncements({ name }: Pick<Integration, 'name'>): boolean {
-  return ANNOUNCING_KINDS.has(integrationTypeOf(name));
+export function acceptsAnnouncements({ type }: Pick<Integration, 'type'>): boolean {
+  return ANNOUNCING_KINDS.has(type);
 }

@@ -11,7 +11,7 @@ function integrationPool(): {
     if (receiver === 'broken') throw new Error('no certificate');
     const notify = async () => ({ kind: 'sent' }) as const;
     const notifier = { notify, close: async () => void closed.push(receiver) };
-    return [{ name: 'webhook', index: 0, receiver, sendResolved: true, notifier }];
+    return [{ name: 'webhook', type: 'webhook', index: 0, receiver, sendResolved: true, notifier }];
   };
   const used = make('used');
   const receivers = {

@@ -11,6 +11,7 @@ it('sends large groups one per event loop turn, and small ones immediately', asy
   const notified: number[] = [];
   const integration = (index: number): Integration => ({
     name: 'webhook',
+    type: 'webhook',
     index,
     receiver: 'r',
     sendResolved: true,

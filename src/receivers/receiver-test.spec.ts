@@ -10,7 +10,14 @@ import {
 } from './receiver-test.ts';
 
 function integration(notify: Notifier['notify'], index = 0): Integration {
-  return { name: 'webhook', index, receiver: 'team', sendResolved: true, notifier: { notify } };
+  return {
+    name: 'webhook',
+    type: 'webhook',
+    index,
+    receiver: 'team',
+    sendResolved: true,
+    notifier: { notify },
+  };
 }
 
 /** A tester whose only receiver is `team`. */

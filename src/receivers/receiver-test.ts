@@ -4,7 +4,7 @@ import { CodedError, messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { LabelSet } from '../labels/label-set.ts';
 import { Pairs } from '../labels/pairs.ts';
-import { integrationTypeOf } from '../notify/notifier.ts';
+import { parseIntegrationName } from '../notify/notifier.ts';
 import type { Integration, Notification, SendResult } from '../notify/notifier.ts';
 import { formatWarnings } from '../notify/warnings.ts';
 
@@ -95,7 +95,7 @@ export class ReceiverTester {
     }
     this.#running++;
     try {
-      const wanted = selection.integration && integrationTypeOf(selection.integration);
+      const wanted = selection.integration && parseIntegrationName(selection.integration).type;
       const isWanted = ({ name, index }: Integration): boolean =>
         wanted === undefined || wanted === `${name}[${index}]`;
       const integrations = await this.#options

@@ -72,7 +72,7 @@ function integrationOf(
   try {
     // Safe: the definition and the configuration are selected by the same `kind`.
     const definition: Pick<ReceiverDefinition<never>, 'build'> = RECEIVERS[kind];
-    const integration = { name: kind, index, receiver, sendResolved };
+    const integration = { name: kind, type: kind, index, receiver, sendResolved };
     const createReal = (): Notifier => definition.build(config.config as never, deps);
     return { ...integration, notifier: adapter.notifierOf(integration, createReal) };
   } catch (error) {

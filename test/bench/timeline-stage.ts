@@ -44,6 +44,7 @@ export const TIMELINE_ROWS: readonly Row[] = [
 
 const WEBHOOK: Integration = {
   name: 'webhook',
+  type: 'webhook',
   index: 0,
   receiver: 'bench',
   sendResolved: true,

@@ -142,7 +142,7 @@ function announcementOf(count: number, by: string, comment: string): Announcemen
   };
 }
 
-describe.each(CHAT_FORMATS.filter(({ kind }) => acceptsAnnouncements({ name: kind })))(
+describe.each(CHAT_FORMATS.filter(({ kind }) => acceptsAnnouncements({ type: kind })))(
   'an announcement to $kind $name',
   (format) => {
     it('escapes the name and the comment', async () => {

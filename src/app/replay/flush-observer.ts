@@ -6,6 +6,7 @@ import type { LabelSet } from '../../labels/label-set.ts';
 import type { Inhibitor } from '../../muting/inhibition/inhibitor.ts';
 import { Silences } from '../../muting/silences/silences.ts';
 import type { Flush, FlushReport, MutedRecord } from '../../notify/flush.ts';
+import { parseIntegrationName } from '../../notify/notifier.ts';
 import { ActiveGroups } from '../../generation/active-groups.ts';
 import { ActiveRoutes } from '../../generation/active-routes.ts';
 import type { StepSummary } from '../../generation/recipient-reader.ts';
@@ -165,7 +166,7 @@ function* targetsByRouteId(
 }
 
 function withPerson(target: RouteTarget, integration: string): Target {
-  const contact = personView(integration, target.step);
+  const contact = personView(parseIntegrationName(integration), target.step);
   if (contact.person === undefined) return target;
   return { ...target, recipient: { ...target.recipient, ...contact } };
 }

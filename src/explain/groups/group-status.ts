@@ -139,7 +139,7 @@ function integrationStatus(
   return {
     integration: name,
     index,
-    ...personView(name, step),
+    ...personView(integration, step),
     sendResolved,
     ...(last === undefined
       ? {}

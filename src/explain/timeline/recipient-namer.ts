@@ -1,5 +1,5 @@
 import type { ReceiverDelivery, TimelineEvent } from '../../contract/timeline.ts';
-import { integrationMemberOf } from '../../notify/notifier.ts';
+import { parseIntegrationName } from '../../notify/notifier.ts';
 import type { StepSummary } from '../../generation/recipient-reader.ts';
 import { personView, recipientView } from '../recipient-views.ts';
 
@@ -18,7 +18,7 @@ export class RecipientNamer {
       ...recipientView(delivery.receiver, step),
       integrations: delivery.integrations.map((each) => ({
         ...each,
-        ...personView(each.integration, step),
+        ...personView(parseIntegrationName(each.integration), step),
       })),
     };
   }
@@ -28,7 +28,7 @@ export class RecipientNamer {
       receiver,
       receivers,
       integration = '',
-      person = integrationMemberOf(integration),
+      person = parseIntegrationName(integration).person,
     } = event;
     const teams = receivers?.map((name) => this.#steps.get(name)?.team ?? name);
     return {

@@ -138,6 +138,7 @@ describe('eventJson matches Alertmanager', () => {
 
 const webhook: Integration = {
   name: 'webhook',
+  type: 'webhook',
   index: 0,
   receiver: 'all',
   sendResolved: true,

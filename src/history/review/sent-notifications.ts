@@ -1,5 +1,5 @@
 // Extracts the notifications from recorded flushes. With SQLite this runs in the worker thread.
-import { integrationMemberOf } from '../../notify/notifier.ts';
+import { parseIntegrationName } from '../../notify/notifier.ts';
 import type { RecordedAttempts } from '../alert-outcomes.ts';
 import type { FlushDetail } from '../flush-event.ts';
 import { FINGERPRINT_BYTES, MAX_LISTED_ALERTS } from '../flush-filter.ts';
@@ -55,7 +55,7 @@ export class SentNotifications {
       const { outcome, firing, count, lastAtMs } = each;
       if (outcome === 'failed' || firing === undefined) continue;
       const traits = {
-        person: integrationMemberOf(each.integration),
+        person: parseIntegrationName(each.integration).person,
         via: detail.step?.via,
         isEscalation: isEscalation(flush, detail),
         isConfirmed: outcome === 'sent',

@@ -49,6 +49,7 @@ export function integration(
   };
   return {
     name: 'webhook',
+    type: 'webhook',
     index: 0,
     receiver: 'r',
     sendResolved: true,

@@ -1,4 +1,4 @@
-import { type Integration, integrationTypeOf } from '../../notify/notifier.ts';
+import { type Integration, parseIntegrationName } from '../../notify/notifier.ts';
 import type { PooledReceivers } from '../../receivers/integration-pool.ts';
 import type { TestSelection } from '../../receivers/receiver-test.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
@@ -21,7 +21,7 @@ export function testTargets(
       return receivers.filter(
         ({ contact }) => contact?.person === name && contact.method === (method ?? contact.method),
       );
-    const member = integration.slice(0, -integrationTypeOf(integration).length - 1);
+    const { person: member = '' } = parseIntegrationName(integration);
     if (member === '') return [receiver];
     const contact = receiver.onCall && byName.get(member + receiver.onCall.suffix);
     return contact === undefined ? [] : [contact];

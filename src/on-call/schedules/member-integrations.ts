@@ -1,7 +1,7 @@
 import {
   type Integration,
-  memberIntegrationName,
   type Notifier,
+  personIntegrationName,
   withNotify,
 } from '../../notify/notifier.ts';
 import type { Directory } from '../people/directory.ts';
@@ -36,7 +36,7 @@ export function withMemberIntegrations(
         (built.get(from) ?? []).map((each) => ({
           ...each,
           receiver,
-          ...(person !== undefined && { name: memberIntegrationName(person, each.name) }),
+          ...(person !== undefined && { person, name: personIntegrationName(person, each.type) }),
           ...(step && { stepId: step.id, notifier: notifyingAs(step.team, each.notifier) }),
         }));
       const named = step?.target.kind === 'person' ? step.target.person : undefined;

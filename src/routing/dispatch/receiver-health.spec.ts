@@ -126,7 +126,14 @@ class Stage {
 
   #one(name: string): Integration {
     const notify = async (): Promise<SendResult> => this.results[name] ?? { kind: 'sent' };
-    return { name, index: 0, receiver: 'team', sendResolved: true, notifier: { notify } };
+    return {
+      name,
+      type: name,
+      index: 0,
+      receiver: 'team',
+      sendResolved: true,
+      notifier: { notify },
+    };
   }
 }
 

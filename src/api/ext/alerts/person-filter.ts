@@ -1,5 +1,5 @@
 import type { LabelSet } from '../../../labels/label-set.ts';
-import { type Integration, integrationMemberOf } from '../../../notify/notifier.ts';
+import type { Integration } from '../../../notify/notifier.ts';
 import type { AggregationGroup } from '../../../routing/dispatch/aggregation-group.ts';
 import type { GroupReader } from '../../../generation/group-reader.ts';
 
@@ -8,7 +8,7 @@ type AlertTest = (labels: LabelSet) => boolean;
 /** Selects the alerts whose groups address a person now, and those that the person got in an earlier shift. */
 export function personFilter(person: string | undefined, groups: GroupReader): AlertTest {
   if (person === undefined) return () => true;
-  const isOwn = ({ name }: Integration): boolean => integrationMemberOf(name) === person;
+  const isOwn = (integration: Integration): boolean => integration.person === person;
   const testOf = ({ route, key }: AggregationGroup): AlertTest => {
     if (groups.integrationsOf(route).some(isOwn)) return () => true;
     const entries = groups.evidence(route, key).filter(({ integration }) => isOwn(integration));

@@ -3,6 +3,7 @@ import type { IntegrationHealthView } from '../../../contract/receivers.ts';
 import { errorView, personView } from '../../../explain/recipient-views.ts';
 import type { HealthSummary } from '../../../generation/cluster-receiver-health.ts';
 import type { RecipientReader, StepSummary } from '../../../generation/recipient-reader.ts';
+import { parseIntegrationName } from '../../../notify/notifier.ts';
 
 /** The steps of a team that reach one person by one method, such as on call and as the backup, share a row. */
 export function healthViews(
@@ -25,7 +26,7 @@ function healthView(health: HealthSummary, step: StepSummary | undefined): Integ
     receiver: step?.via ?? step?.team ?? health.receiver,
     integration: health.name,
     index: health.index,
-    ...personView(health.name, step),
+    ...personView(parseIntegrationName(health.name), step),
     ...(failingSinceMs === undefined ? {} : { failingSince: toTimestamp(failingSinceMs) }),
     ...(lastSuccessAtMs === undefined ? {} : { lastSuccessAt: toTimestamp(lastSuccessAtMs) }),
     ...(lastError === undefined ? {} : { lastError: errorView(lastError, step) }),

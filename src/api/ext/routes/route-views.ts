@@ -1,9 +1,7 @@
 import { isShown } from '../../../alerts/alert.ts';
 import type { Settings } from '../../../config/active-config.ts';
 import { MutedRoutes } from '../../../explain/alert-states.ts';
-import { personView } from '../../../explain/recipient-views.ts';
 import type { EscalationRule } from '../../../notify/escalation-rule.ts';
-import { integrationTypeOf } from '../../../notify/notifier.ts';
 import type { ActiveReceivers } from '../../../generation/active-receivers.ts';
 import type { LiveGroup } from '../../../routing/dispatch/live-group.ts';
 import type { GroupReader } from '../../../generation/group-reader.ts';
@@ -105,7 +103,12 @@ function receiverViews(
   return Array.from(receivers.labels, ([name, labels]) => {
     const asMember = recipients
       .contactIntegrations(name)
-      .map((each) => ({ ...each, name: integrationTypeOf(each.name) }));
+      .map(({ type, index, sendResolved }) => ({
+        name: type,
+        person: undefined,
+        index,
+        sendResolved,
+      }));
     const own = borrowed.get(name) ?? integrations.get(name);
     const steps = escalations.get(name)?.map((step) => stepView(name, step));
     const rules =
@@ -114,10 +117,10 @@ function receiverViews(
       name,
       labels: labels.toRecord(),
       used: own !== undefined || asMember.length > 0,
-      integrations: (own ?? asMember).map(({ name: integration, index, sendResolved }) => ({
+      integrations: (own ?? asMember).map(({ name: integration, person, index, sendResolved }) => ({
         integration,
         index,
-        ...personView(integration, undefined),
+        ...(person !== undefined && { person }),
         sendResolved,
       })),
       ...(rules.length > 0 && { followUps: rules.map(escalationRuleView) }),

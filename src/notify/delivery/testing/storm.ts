@@ -57,6 +57,7 @@ export class Storm {
     const integrations = Object.entries(receivers).map(([receiver, notifiers]) => {
       const items = notifiers.map((notifier, index): Integration => ({
         name: 'webhook',
+        type: 'webhook',
         index,
         receiver,
         sendResolved: true,

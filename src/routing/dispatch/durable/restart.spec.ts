@@ -169,6 +169,7 @@ class Life {
   #integration(index: number, durationMs: number): Integration {
     return {
       name: 'webhook',
+      type: 'webhook',
       index,
       receiver: 'r',
       sendResolved: true,
