@@ -69,7 +69,7 @@ describe.each(TRANSPORTS)('leases over %s', (transport) => {
     };
     const integrations = [
       integration([], { notifier: webhook }),
-      integration([], { name: 'email', notifier: email }),
+      integration([], { name: 'email', type: 'email', notifier: email }),
     ];
     lab.registry = new Registry();
     const pipeline = lab.pipeline(integrations, {}, cluster.peers, log);

@@ -31,6 +31,8 @@ export interface Responders {
 
 /** The input of a `Notifier`. */
 export interface Notification {
+  /** Selects the texts. Flushes and digests are `alerts`. */
+  readonly kind: 'alerts' | 'test' | 'announcement' | 'shift-notice' | 'relay';
   readonly receiver: string;
   /** Set if the integration belongs to a person. */
   readonly person?: string | undefined;

@@ -99,6 +99,7 @@ export function notificationOf(pending: PendingNotification): Notification {
   const isWanted = ({ status }: FlushedAlert): boolean =>
     target.integration.sendResolved || status === 'firing';
   return {
+    kind: 'alerts',
     receiver: flush.route.receiver,
     person: target.integration.person,
     responders: flush.responders,

@@ -39,12 +39,13 @@ export interface AnnouncedAcknowledgement {
 
 /** A message about acknowledgements. The fields of the notification determine only its destination and takeover link. */
 export interface Announcement extends Notification {
+  readonly kind: 'announcement';
   readonly event: AnnouncedEvent;
   readonly acknowledgements: readonly AnnouncedAcknowledgement[];
 }
 
 export function isAnnouncement(notification: Notification): notification is Announcement {
-  return 'acknowledgements' in notification;
+  return notification.kind === 'announcement';
 }
 
 /** The first of a team's `escalation.steps` is its chosen way to reach a person, even if that is a phone. */

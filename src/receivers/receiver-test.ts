@@ -15,7 +15,6 @@ const GRACE_MS = 1000;
 export const MAX_TESTS = 4;
 /** The duration of the test alert. */
 const FIRING_MS = 300_000;
-const GROUP_KEY_PREFIX = 'tocsin-test/';
 
 /** Narrows a test. Without any of these, it covers a receiver's own integrations, or all methods of a person. */
 export interface TestSelection {
@@ -193,10 +192,6 @@ function withinGrace(
   return Promise.race([sent, late]).finally(() => done.abort());
 }
 
-export function isTestNotification({ groupKey }: Notification): boolean {
-  return groupKey.startsWith(GROUP_KEY_PREFIX);
-}
-
 /** One alert whose labels and annotations all identify it as a test. */
 function testNotification(receiver: string, nowMs: number): Notification {
   const labels = LabelSet.of({ alertname: 'TocsinTest', severity: 'info', test: 'true' });
@@ -216,10 +211,11 @@ function testNotification(receiver: string, nowMs: number): Notification {
     timeout: true,
   };
   return {
+    kind: 'test',
     receiver,
     // Real group keys start with a brace, so this cannot collide. It is constant, so that tests do not pile up
     // incidents.
-    groupKey: GROUP_KEY_PREFIX + receiver,
+    groupKey: `tocsin-test/${receiver}`,
     groupLabels: Pairs.of({ alertname: 'TocsinTest' }),
     routeLabels: Pairs.empty,
     reason: 'first notification',

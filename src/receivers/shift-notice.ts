@@ -12,9 +12,10 @@ export interface NoticeContent {
 
 /** A message about an on-call shift. Its alert exists only in this notification. */
 export interface ShiftNotice extends Notification {
+  readonly kind: 'shift-notice';
   readonly notice: NoticeContent;
 }
 
 export function isShiftNotice(notification: Notification): notification is ShiftNotice {
-  return 'notice' in notification;
+  return notification.kind === 'shift-notice';
 }

@@ -137,6 +137,7 @@ function announcementOf(count: number, by: string, comment: string): Announcemen
   };
   return {
     ...notification,
+    kind: 'announcement',
     event: { kind: 'acknowledged' },
     acknowledgements: Array.from({ length: count }, () => each),
   };
@@ -190,6 +191,7 @@ it('does not mention everyone in an announcement to DingTalk', async () => {
 describe.each(CHAT_FORMATS)('a shift check to $kind $name', (format) => {
   const checkOf = (title: string, line: string): ShiftNotice => ({
     ...group(1, 'down', { owner: '42' }),
+    kind: 'shift-notice',
     notice: { isCheck: true, title, lines: [line], link: { text: 'Confirm shift', url: ACK_URL } },
   });
 
@@ -213,6 +215,7 @@ describe.each(CASES.filter(({ kind }) => kind === 'pushover'))('Pushover to $nam
   ])('sends %s', async (_title, isCheck, settings, priority) => {
     const notice: ShiftNotice = {
       ...group(1, 'down'),
+      kind: 'shift-notice',
       notice: { isCheck, title: 'bob is on call', lines: [], link: { text: 'View', url: ACK_URL } },
     };
     expect((await send(each, notice, settings)).fields).toContainEqual(['priority', priority]);

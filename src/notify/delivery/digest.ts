@@ -81,6 +81,7 @@ function digestOf(
   const receiver = digest[0]?.receiver ?? '';
   const idempotencyKey = combinedKey(digest);
   return {
+    kind: 'alerts',
     receiver,
     ...(idempotencyKey !== undefined && { idempotencyKey }),
     // Cannot collide with a group key, which starts with a brace. Constant, so that emails form one thread.

@@ -98,6 +98,7 @@ describe('the acknowledgement link of a digest', () => {
     groups: new Set(keys.map(linkedGroup)),
   });
   const group = (groupKey: string, routeLabels: Record<string, string> = {}): Notification => ({
+    kind: 'alerts',
     receiver: 'team',
     groupKey,
     groupLabels: Pairs.empty,

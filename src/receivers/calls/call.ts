@@ -3,7 +3,6 @@ import { severityOf } from '../../alerts/severity.ts';
 import type { AnswerLinks, CallKind } from '../../on-call/acknowledgements/answer-links.ts';
 import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
 import { type Announcement, isAnnouncement } from '../announcement.ts';
-import { isTestNotification } from '../receiver-test.ts';
 import { isShiftNotice } from '../shift-notice.ts';
 import { rankOf } from '../texts/worst-first.ts';
 import { PHRASES, type Phrases, type SpokenLanguage } from './phrases.ts';
@@ -67,7 +66,7 @@ function contentOf(notification: Notification, { language, links }: CallDeps): C
     return { heading: title, ...(isCheck && { kind: 'check' }) };
   }
   if (isAnnouncement(notification)) return handoverOf(notification, phrases);
-  if (isTestNotification(notification)) return { heading: phrases.test, kind: 'test' };
+  if (notification.kind === 'test') return { heading: phrases.test, kind: 'test' };
   const firing = notification.alerts.filter(({ status }) => status === 'firing');
   if (firing.length === 0)
     return { heading: phrases.resolution(spokenTitle(worstOf(notification.alerts), phrases)) };

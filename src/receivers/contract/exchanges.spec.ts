@@ -93,6 +93,7 @@ function anAlert(status: FlushedAlert['status'], instance: string, generatorUrl:
 
 function notificationOf({ receiver, status }: Exchange): Notification {
   return {
+    kind: 'alerts',
     receiver,
     groupKey: '{}/{}:{alertname="Down"}',
     groupLabels: Pairs.of({ alertname: 'Down' }),

@@ -18,6 +18,7 @@ import type { RelayApplication, RelayConfig } from './schema.ts';
 
 /** A placeholder: relayed messages have no group or alerts. */
 const NO_GROUP: Notification = {
+  kind: 'relay',
   receiver: '',
   groupKey: '',
   groupLabels: Pairs.empty,

@@ -28,6 +28,7 @@ export function aFlushedAlert(
 /** A notification with one firing alert by default. */
 export function aNotification(changes: Partial<Notification> = {}): Notification {
   return {
+    kind: 'alerts',
     receiver: 'team',
     groupKey: '{}:{alertname="Down"}',
     groupLabels: Pairs.of({ alertname: 'Down' }),

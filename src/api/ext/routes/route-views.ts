@@ -101,14 +101,12 @@ function receiverViews(
     ).filter(([, used]) => used !== undefined),
   );
   return Array.from(receivers.labels, ([name, labels]) => {
-    const asMember = recipients
-      .contactIntegrations(name)
-      .map(({ type, index, sendResolved }) => ({
-        name: type,
-        person: undefined,
-        index,
-        sendResolved,
-      }));
+    const asMember = recipients.contactIntegrations(name).map(({ type, index, sendResolved }) => ({
+      name: type,
+      person: undefined,
+      index,
+      sendResolved,
+    }));
     const own = borrowed.get(name) ?? integrations.get(name);
     const steps = escalations.get(name)?.map((step) => stepView(name, step));
     const rules =

@@ -74,7 +74,12 @@ export class AnnouncementSender {
     const acknowledgements = Array.from(alerts, (each) =>
       announced(...each, notification.nowMs, generation),
     );
-    const announcement: Announcement = { ...notification, event, acknowledgements };
+    const announcement: Announcement = {
+      ...notification,
+      kind: 'announcement',
+      event,
+      acknowledgements,
+    };
     if (!this.sender.isIdle(integration, announcement)) return undefined;
     onStart?.();
     // The pool keeps the integration open across a reload, and aborts the request at shutdown.

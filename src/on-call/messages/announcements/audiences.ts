@@ -110,6 +110,7 @@ class Audiences {
     if (alerts.length === 0) return;
     const { acknowledgementsOf, nowMs } = this.#query;
     const notification: Notification = {
+      kind: 'alerts',
       receiver: group.route.options.receiver,
       // Not the group's key: integrations keep delivery state per key, which must stay that of the page.
       groupKey: `tocsin-announcement/${nowMs}/${group.key}`,

@@ -50,6 +50,7 @@ export function notificationOf(message: NoticeMessage, context: MessageContext):
     timeout: true,
   };
   return {
+    kind: 'shift-notice',
     receiver,
     groupKey: groupKeyOf(message),
     groupLabels: Pairs.of(labels),

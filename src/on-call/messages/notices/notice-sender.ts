@@ -44,8 +44,8 @@ export class NoticeSender {
   /** Resolves to undefined if the destination is busy, or a peer has sent or is sending the message. */
   async send(message: ShiftNotice, target: Target): Promise<SendResult | undefined> {
     // A webhook is read by a program, so its custom payload is rendered as for any alert.
-    const { notice, ...plain } = message;
-    const notification = target.kind === 'webhook' ? plain : { ...plain, notice };
+    const notification: Notification =
+      target.kind === 'webhook' ? { ...message, kind: 'alerts' } : message;
     // The pool keeps the integration open across a reload, and aborts the request at shutdown.
     return this.router.generation.integrationPool.use(message.receiver, async (all, signal) => {
       const found = all.find(({ name, index }) => name === target.kind && index === target.index);

@@ -65,6 +65,7 @@ function flushed(given: GoldenAlert): FlushedAlert {
 function payloadOf({ notification, alerts, maxAlerts, externalUrl }: GoldenCase): string {
   const payload = new WebhookPayload({ maxAlerts, externalUrl });
   const printed = payload.serialize({
+    kind: 'alerts',
     ...notification,
     groupLabels: Pairs.of(notification.groupLabels),
     routeLabels: Pairs.of(notification.routeLabels),
