@@ -1,6 +1,7 @@
 /** The codes that `check-config --ignore` accepts. docs/guides/checking-configuration.md describes each. */
 export const WARNING_CODES: readonly string[] = [
   'certificate_unusable',
+  'escalation_repeat_delayed',
   'fallback_of_same_kind',
   'follow_up_after_paging',
   'group_label_empty',
@@ -24,6 +25,7 @@ export const WARNING_CODES: readonly string[] = [
   'schedule_gap',
   'secret_whitespace',
   'service_ends',
+  'step_holds_later_steps',
   'template_may_fail',
   'undefined_name',
   'url_fragment',

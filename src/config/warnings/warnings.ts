@@ -4,6 +4,7 @@ import type { Config } from '../config.ts';
 import type { Locators, ProblemLocator, UnlocatedWarning } from '../problem-locator.ts';
 import { type ConfigWarning, formatPath } from '../problem.ts';
 import { scalarsOf } from '../scalars.ts';
+import { escalationWarnings } from './escalation.ts';
 import { groupLabelWarnings } from './group-labels.ts';
 import { inhibitRuleWarnings } from './inhibit-rules.ts';
 import { integrationValueWarnings } from './integration-values.ts';
@@ -56,6 +57,7 @@ export function* warningsOf(
   if (extensions === undefined) return { warnings, notes };
   const inExtensions = [
     ...serviceShutdownWarnings(receivers.extensions),
+    ...escalationWarnings(receivers.extensions, config, routes),
     ...(yield* scalarWarnings(extensions, mode, used)),
   ];
   return {

@@ -15,6 +15,8 @@ export const warningTexts = {
   'warnings.repeat_below_group_interval': 'Repeat interval too short',
   'warnings.repeat_beyond_retention': 'Repeat interval too long',
   'warnings.follow_up_after_paging': 'Acknowledgements do not sync',
+  'warnings.escalation_repeat_delayed': 'Escalation repeats are delayed',
+  'warnings.step_holds_later_steps': 'Step holds later steps',
   'warnings.fallback_of_same_kind': 'Fallback uses the same service',
   'warnings.service_ends': 'Service is shutting down',
   'warnings.member_follow_ups': 'Escalation rules of a member do not apply',
