@@ -179,3 +179,20 @@ it('reports the same page and the same firing on three replicas', async () => {
   ];
   expect(await views).toEqual([expected, expected, expected]);
 });
+
+it('adds no history entry for the flushes of an acknowledged step that would repeat', async () => {
+  const extensions = FILES.extensions.replace('by: call }', 'by: call, repeat_interval: 5m }');
+  const engine = await Engine.start({ ...FILES, extensions }, '2026-03-02T02:00:00Z', {
+    history: (clock) => memoryHistory(clock),
+  });
+  const entriesAt = async (time: string): Promise<number> => {
+    await engine.until(time);
+    const query = { ...ANY_FLUSH, limit: 100 };
+    return (await engine.settle(engine.app.get(HistoryService).flushes(query))).flushes.length;
+  };
+  engine.fire('DiskFull', OPS);
+  await engine.until('02:06');
+  await engine.acknowledge('DiskFull');
+  const before = await entriesAt('02:15');
+  expect(await entriesAt('02:45')).toBe(before);
+});

@@ -64,7 +64,7 @@ export function alertOutcomes(
     ...(attempts.length > 0 && {
       attempts: attempts.map((each) => recordedAttempts(each, positions)),
     }),
-    ...(evidence.length > 0 && { logged: evidence.map((each) => recordedEvidence(each, listed)) }),
+    ...(evidence.length > 0 && { logged: distinctEvidence(evidence, listed) }),
     ...(muted.length > 0 && { muted: recordedMutes(muted, positions) }),
   };
 }
@@ -87,6 +87,16 @@ function recordedAttempts(
     ...byStatus(found),
     ...(omittedPositions.length > 0 && { omitted: positionSet(omittedPositions) }),
   };
+}
+
+/** A flush reads a log entry again after any change, such as a renewal, which is not another notification. */
+function distinctEvidence(
+  evidence: readonly LogEvidence[],
+  listed: readonly LabelSet[],
+): readonly RecordedEvidence[] {
+  const all = evidence.map((each) => recordedEvidence(each, listed));
+  if (all.length === 1) return all;
+  return [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
 }
 
 function recordedEvidence(evidence: LogEvidence, listed: readonly LabelSet[]): RecordedEvidence {
