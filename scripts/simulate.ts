@@ -1,7 +1,7 @@
 // Simulates whole clusters under faults: npm run simulate -- --help
 import { parseArgs } from 'node:util';
 import { createAlertHash } from '../src/labels/alert-hash.ts';
-import { FEATURES } from '../test/simulation/black-box/features.ts';
+import { type Feature, FEATURE_GROUPS, FEATURES } from '../test/simulation/black-box/features.ts';
 import { BlackBoxReport, printBlackBoxOutcome } from '../test/simulation/black-box/report.ts';
 import { simulateBlackBox } from '../test/simulation/black-box/scenario.ts';
 import { Configurations } from '../test/simulation/replica/configuration.ts';
@@ -24,7 +24,9 @@ White-box scenario (the default):
 Black-box scenario (--black-box):
   --only       use exactly these features: ${FEATURES.join(', ')}
   --with       also use these features
-  --without    never use these features`;
+  --without    never use these features
+
+These names stand for groups of features: ${[...FEATURE_GROUPS.keys()].join(', ')}`;
 
 /** Interval between progress reports. */
 const PROGRESS_MS = 10_000;
@@ -59,6 +61,11 @@ function parseList<T extends string>(flag: string, text: string, known: readonly
   process.exit(2);
 }
 
+function parseFeatures(flag: string, text: string): Feature[] {
+  const names = text.split(',').flatMap<string>((name) => FEATURE_GROUPS.get(name) ?? [name]);
+  return parseList(flag, names.join(), FEATURES);
+}
+
 function printOutcome({ plan, violations, timeline, hash }: Outcome): void {
   console.log(`\n=== seed ${plan.seed}: ${violations.length} violations, hash ${hash}`);
   const { settings, alerts, silences, faults, ...rest } = plan;
@@ -88,9 +95,9 @@ async function runBlackBox(seed: number, report: BlackBoxReport): Promise<void> 
   const outcome = await simulateBlackBox(seed, shared, {
     verbose,
     database,
-    with: parseList('with', values.with, FEATURES),
-    without: parseList('without', without, FEATURES),
-    ...(only !== undefined && { only: parseList('only', only, FEATURES) }),
+    with: parseFeatures('with', values.with),
+    without: parseFeatures('without', without),
+    ...(only !== undefined && { only: parseFeatures('only', only) }),
   });
   report.add(outcome);
   if (outcome.violations.length > 0 || timeline)

@@ -7,11 +7,10 @@ import { type PostedAlert, Prometheus } from '../world/prometheus.ts';
 import { acknowledge, postToSource } from './api.ts';
 import { HEARTBEAT } from './configuration.ts';
 import { LoadBalancer } from './load-balancer.ts';
-import type { AcknowledgementRequest, Post } from './observations.ts';
+import { type AcknowledgementRequest, type Post, REQUEST_TIMEOUT_MS } from './observations.ts';
 import type { BlackBoxPlan, SourceAlertSpec } from './plan.ts';
 import type { Sender } from './senders.ts';
 
-const REQUEST_TIMEOUT_MS = 5000;
 const RETRY_DELAY_MS = 1000;
 
 type Handler<T> = (process: ReplicaProcess, request: { isAbandoned: boolean }) => Promise<T>;

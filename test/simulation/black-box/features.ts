@@ -35,12 +35,29 @@ const TIMING_PROBABILITIES = {
   'slow-network': 0.15,
 } as const;
 
-const FEATURE_PROBABILITIES = { ...BASIC_PROBABILITIES, ...TIMING_PROBABILITIES };
+const HOST_PROBABILITIES = {
+  'disk-faults': 0.15,
+  'database-faults': 0.15,
+  'clock-skew': 0.1,
+} as const;
+
+const FEATURE_PROBABILITIES = {
+  ...BASIC_PROBABILITIES,
+  ...TIMING_PROBABILITIES,
+  ...HOST_PROBABILITIES,
+};
 
 export type Feature = keyof typeof FEATURE_PROBABILITIES;
 export const FEATURES = Object.keys(FEATURE_PROBABILITIES) as readonly Feature[];
 /** The features that delay, repeat or reorder messages, or remove the peers. */
 export const TIMING_FEATURES = Object.keys(TIMING_PROBABILITIES) as readonly Feature[];
+export const HOST_FEATURES = Object.keys(HOST_PROBABILITIES) as readonly Feature[];
+export const FEATURE_GROUPS: ReadonlyMap<string, readonly Feature[]> = new Map([
+  ['timing', TIMING_FEATURES],
+  ['host', HOST_FEATURES],
+]);
+
+const DATABASE_FEATURES: readonly Feature[] = ['database-outages', 'database-faults'];
 
 /** A single server has no peers, and no design survives the loss of its disk. */
 const CLUSTER_FEATURES: readonly Feature[] = [
@@ -50,6 +67,7 @@ const CLUSTER_FEATURES: readonly Feature[] = [
   'failing-gateway',
   'long-partition',
   'slow-network',
+  'clock-skew',
 ];
 
 export interface FeatureOptions {
@@ -71,7 +89,7 @@ export function chooseFeatures(
     (feature) =>
       (isDrawn(feature) || added.includes(feature)) &&
       !without.includes(feature) &&
-      (database || feature !== 'database-outages'),
+      (database || !DATABASE_FEATURES.includes(feature)),
   );
   return features.includes('single-server')
     ? features.filter((feature) => !CLUSTER_FEATURES.includes(feature))

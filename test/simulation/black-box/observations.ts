@@ -1,6 +1,9 @@
 // The oracle's only input. All of it is visible from outside the replicas. Times are virtual milliseconds.
 import type { BlackBoxPlan } from './plan.ts';
 
+/** A client gives up on a request after this time. */
+export const REQUEST_TIMEOUT_MS = 5000;
+
 /** One alert in one request. */
 export interface Post {
   readonly id: string;
@@ -53,6 +56,8 @@ export interface Downtime {
   /** When the successor started, if it had an empty disk. */
   emptyStartMs?: number;
   readonly fromMs: number;
+  /** When the process had exited. */
+  exitMs?: number;
   toMs: number;
   /** When the next process started. It flushes from then on, although it sends only once it has settled. */
   startMs?: number;

@@ -1,10 +1,10 @@
 import type { LoadedConfig } from '../../../src/config/config-source.ts';
-import { overlapsAny } from '../checks/intervals.ts';
+import { type Interval, overlapsAny } from '../checks/intervals.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Testbed } from '../testbed.ts';
 import { isReady } from './api.ts';
 import type { Downtime } from './observations.ts';
-import { partitionsOf } from './oracle/conditions.ts';
+import { partitionsOf, unsavedPeriods } from './oracle/conditions.ts';
 import type { BlackBoxPlan, Disruption } from './plan.ts';
 
 const READINESS_PROBE_MS = 500;
@@ -52,10 +52,7 @@ export class Orchestrator {
 
   async #restart(replica: Replica, { kind, downMs, losesDisk }: Disruption): Promise<void> {
     const { schedule } = this.#testbed;
-    // A partitioned replica may hold the only copy of an alert, and no design survives the loss of that.
-    const partitions = losesDisk ? partitionsOf(this.#plan, this.downtimes) : [];
-    while (overlapsAny([schedule.nowMs, schedule.nowMs], partitions))
-      await schedule.sleep(READINESS_PROBE_MS);
+    while (this.#wouldLoseOnlyCopy(replica, losesDisk)) await schedule.sleep(READINESS_PROBE_MS);
 
     const downtime: Downtime = {
       replica: replica.number,
@@ -70,6 +67,7 @@ export class Orchestrator {
       await replica.stop();
       replica.config = this.#newConfig;
     }
+    downtime.exitMs = schedule.nowMs;
     if (losesDisk) replica.replaceDisk();
     await schedule.sleep(downMs);
     downtime.startMs = schedule.nowMs;
@@ -77,5 +75,14 @@ export class Orchestrator {
     replica.start();
     while (!isReady(replica)) await schedule.sleep(READINESS_PROBE_MS);
     downtime.toMs = schedule.nowMs;
+  }
+
+  /** A single or partitioned replica may hold the only copy of an alert, and no design survives the loss of that. */
+  #wouldLoseOnlyCopy({ number }: Replica, losesDisk: boolean): boolean {
+    const { nowMs } = this.#testbed.schedule;
+    const now: Interval = [nowMs, nowMs];
+    const isAlone =
+      this.#plan.replicas === 1 || overlapsAny(now, partitionsOf(this.#plan, this.downtimes));
+    return isAlone && (losesDisk || overlapsAny(now, unsavedPeriods(this.#plan, number)));
   }
 }

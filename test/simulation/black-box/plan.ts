@@ -2,6 +2,7 @@ import type { SeededRandom } from '../engine/seeded-random.ts';
 import type { AlertSpec, Plan, Settings } from '../plan.ts';
 import type { Fault } from '../world/faults.ts';
 import { chooseFeatures, type Feature, type FeatureOptions } from './features.ts';
+import { makeClockSkew, makeStorageFault } from './host-faults.ts';
 import { makeRefirings } from './refirings.ts';
 import { makeSenders, type Sender } from './senders.ts';
 
@@ -94,6 +95,12 @@ export function makeBlackBoxPlan(
     isSkewed: features.includes('skewed-sender'),
     reusesStartsAt: features.includes('reused-starts-at'),
   });
+  const disruptions = [
+    ...planFor('request-crashes', (each) => makeRequestCrashes(each, losesDisk)),
+    ...planFor('crashes', (each) => makeCrashes(each, replicas, losesDisk)),
+    ...planFor('rollouts', (each) => [makeRollout(each, losesDisk)]),
+  ].sort((a, b) => a.atMs - b.atMs);
+  const downAtMs = disruptions.map(({ atMs, downMs }) => atMs + downMs / 2);
   return {
     seed,
     features,
@@ -120,11 +127,7 @@ export function makeBlackBoxPlan(
         atMs: acknowledgeAtMs,
       })),
     ),
-    disruptions: [
-      ...planFor('request-crashes', (each) => makeRequestCrashes(each, losesDisk)),
-      ...planFor('crashes', (each) => makeCrashes(each, replicas, losesDisk)),
-      ...planFor('rollouts', (each) => [makeRollout(each, losesDisk)]),
-    ].sort((a, b) => a.atMs - b.atMs),
+    disruptions,
     faults: [
       ...planFor<Fault>('digests', () => [
         { kind: 'receiver is rate limited', everyMs: 5 * SECOND, atMs: stormMs, forMs: 2 * MINUTE },
@@ -191,6 +194,17 @@ export function makeBlackBoxPlan(
       ...planFor<Fault>('slow-network', (each) => [
         { kind: 'network is slow', maxMs: each.between(100, 300), atMs: 0, forMs: ACTIVE_MS },
       ]),
+      ...planFor<Fault>('disk-faults', (each) => [
+        {
+          ...makeStorageFault(each, downAtMs),
+          kind: 'disk fault',
+          replica: each.chance(0.5) ? anyReplica(each, replicas) : undefined,
+        },
+      ]),
+      ...planFor<Fault>('database-faults', (each) => [
+        { ...makeStorageFault(each, downAtMs), kind: 'database fault' },
+      ]),
+      ...planFor('clock-skew', (each) => [makeClockSkew(each, replicas)]),
     ],
     silences: [],
     acknowledgements: [],

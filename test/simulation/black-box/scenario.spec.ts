@@ -4,7 +4,7 @@ import { createAlertHash } from '../../../src/labels/alert-hash.ts';
 import { NO_OVERRIDES } from '../mutations.ts';
 import { Configurations } from '../replica/configuration.ts';
 import type { Shared } from '../simulation.ts';
-import { TIMING_FEATURES } from './features.ts';
+import { HOST_FEATURES, TIMING_FEATURES } from './features.ts';
 import { type BlackBoxOptions, simulateBlackBox } from './scenario.ts';
 
 // CI runs the simulation at the lowest priority, so a test can wait minutes for the CPU.
@@ -15,8 +15,13 @@ beforeAll(async () => {
   shared = { hash: await createAlertHash(), configurations: new Configurations() };
 });
 
-async function expectNoViolations(seed: number, options?: BlackBoxOptions): Promise<void> {
-  const { violations, observations } = await simulateBlackBox(seed, shared, options);
+/** The seeds of this file have their situation only without the host features. */
+async function expectNoViolations(seed: number, options: BlackBoxOptions = {}): Promise<void> {
+  const without = [...(options.without ?? []), ...HOST_FEATURES];
+  const { violations, observations } = await simulateBlackBox(seed, shared, {
+    ...options,
+    without,
+  });
   expect(violations).toEqual([]);
   expect(observations.deliveries).not.toEqual([]);
 }
@@ -24,7 +29,7 @@ async function expectNoViolations(seed: number, options?: BlackBoxOptions): Prom
 /** The named seeds have their situation only without these features. */
 const BASIC = { without: TIMING_FEATURES };
 
-// To reproduce a failure: npm run simulate -- --black-box --timeline --seed N [--database]
+// To reproduce a failure: npm run simulate -- --black-box --timeline --without host --seed N [--database]
 describe('a cluster behind a load balancer', () => {
   it.each([1, 5, 10, 16, 18, 19, 22])(
     'behaves like one server with gossip, seed %i',

@@ -77,7 +77,9 @@ export async function simulateBlackBox(
     downtimes: orchestrator.downtimes,
   };
   const findings = judge(observations);
-  findings.push(...checkTimelines(observations, await readTimelines(testbed)));
+  // A timeline's timestamps are on the clocks of the replicas that recorded them.
+  if (!plan.features.includes('clock-skew'))
+    findings.push(...checkTimelines(observations, await readTimelines(testbed)));
   return {
     observations,
     violations: findings.filter(({ cause }) => cause === undefined),

@@ -22,6 +22,18 @@ const SETTLE_MS = 15_000;
 const STARTUP_MS = 500;
 /** Allowance for claims, requests and commits. */
 const SEND_MS = 3000;
+/** The most that a disk fault may delay a notification. */
+const DISK_WAIT_MS = 5000;
+/** After a disk fault: the longest backoff between writes. */
+const WRITE_RETRY_MS = 10_000;
+
+/** The faults that do not allow a failover's delay. */
+const BENIGN_FAULTS: readonly Fault['kind'][] = [
+  'posts are lost',
+  'receiver hangs',
+  'disk fault',
+  'clock',
+];
 
 /** The periods in which a replica may lack what another one knows. A restart at that time prolongs the period. */
 export function partitionsOf(plan: BlackBoxPlan, downtimes: readonly Downtime[]): Interval[] {
@@ -42,13 +54,23 @@ function isolatedStarts(plan: BlackBoxPlan, downtimes: readonly Downtime[]): Int
     const outages = faultPeriods(
       plan,
       (fault) =>
-        (fault.kind === 'database is down' || fault.kind === 'database hangs') &&
-        (fault.replica ?? replica) === replica,
+        fault.kind === 'database fault' ||
+        ((fault.kind === 'database is down' || fault.kind === 'database hangs') &&
+          (fault.replica ?? replica) === replica),
     );
     const outage = outages.find((each) =>
       overlaps(each, [emptyStartMs, emptyStartMs + STARTUP_MS]),
     );
     return outage === undefined ? [] : [[emptyStartMs, outage[1]]];
+  });
+}
+
+/** When a replica may have changes that are not on its disk. */
+export function unsavedPeriods({ faults }: BlackBoxPlan, replica: number): Interval[] {
+  return faults.flatMap((each): Interval[] => {
+    if (each.kind !== 'disk fault' || (each.replica ?? replica) !== replica) return [];
+    const catchUpMs = each.fault.kind === 'slow' ? each.fault.delayMs : WRITE_RETRY_MS;
+    return [[each.atMs, each.atMs + each.forMs + catchUpMs + SEND_MS]];
   });
 }
 
@@ -77,7 +99,7 @@ export class Conditions {
       [0, SETTLE_MS],
       ...this.partitions,
       ...downtimes.map(({ fromMs, toMs }): Interval => [fromMs, toMs + SETTLE_MS]),
-      ...faultPeriods(plan, ({ kind }) => kind !== 'posts are lost' && kind !== 'receiver hangs'),
+      ...faultPeriods(plan, ({ kind }) => !BENIGN_FAULTS.includes(kind)),
     ]);
     this.#hanging = faultPeriods(plan, ({ kind }) => kind === 'receiver hangs');
   }
@@ -126,7 +148,9 @@ export class Conditions {
   #deadlineMs(atMs: number, waitMs: number): number {
     const healthyMs = atMs + this.flushDelayMs + waitMs + SEND_MS;
     const isDegraded = overlapsAny([atMs - this.failoverMs, healthyMs], this.#degraded);
-    return isDegraded ? atMs + this.failoverMs : healthyMs;
+    const deadlineMs = isDegraded ? atMs + this.failoverMs : healthyMs;
+    const diskFaults = faultPeriods(this.#plan, ({ kind }) => kind === 'disk fault');
+    return deadlineMs + (overlapsAny([atMs, deadlineMs], diskFaults) ? DISK_WAIT_MS : 0);
   }
 
   isPartitioned(during: Interval): boolean {
@@ -162,6 +186,22 @@ export class Conditions {
     );
   }
 
+  downtimesOf(replica: number): Interval[] {
+    return this.#downtimes
+      .filter((each) => each.replica === replica)
+      .map(({ fromMs, toMs }) => [fromMs, toMs]);
+  }
+
+  /** When a replica's disk or the database is full, read-only, slow or hung. */
+  storageFaultsOf(replica: number): Interval[] {
+    return faultPeriods(
+      this.#plan,
+      (fault) =>
+        fault.kind === 'database fault' ||
+        (fault.kind === 'disk fault' && (fault.replica ?? replica) === replica),
+    );
+  }
+
   /** When a replica is paused or starved. */
   stallsOf(replica: number): Interval[] {
     return faultPeriods(
@@ -174,9 +214,7 @@ export class Conditions {
   /** When a replica is down, stalled or cannot reach the receivers. */
   outagesOf(replica: number): Interval[] {
     return [
-      ...this.#downtimes
-        .filter((each) => each.replica === replica)
-        .map(({ fromMs, toMs }): Interval => [fromMs, toMs]),
+      ...this.downtimesOf(replica),
       ...faultPeriods(
         this.#plan,
         (fault) =>

@@ -9,6 +9,8 @@ export type FindingKind =
   | 'acknowledged repeat'
   | 'acknowledgement rejected'
   | 'duplicate'
+  | 'request failed'
+  | 'slow restart'
   | 'timeline claims a delivery'
   | 'timeline denies a delivery'
   | 'timeline invents a gap';

@@ -1,6 +1,7 @@
 import type { Observations } from '../observations.ts';
 import { checkAcknowledgements } from './acknowledgements.ts';
 import { alertHistories } from './alert-history.ts';
+import { checkAvailability } from './availability.ts';
 import { Conditions } from './conditions.ts';
 import { checkDuplicates } from './duplicates.ts';
 import { checkFalseNotifications } from './false-notifications.ts';
@@ -15,7 +16,13 @@ export function judge(observations: Observations): Finding[] {
     conditions,
     alerts: alertHistories(observations, conditions),
   };
-  return [checkMissing, checkFalseNotifications, checkAcknowledgements, checkDuplicates]
+  return [
+    checkMissing,
+    checkFalseNotifications,
+    checkAcknowledgements,
+    checkDuplicates,
+    checkAvailability,
+  ]
     .flatMap((check) => check(evidence))
     .sort((a, b) => a.atMs - b.atMs);
 }
