@@ -229,6 +229,19 @@ tests:
         exp_samples:
           - { labels: '{alertname="TocsinHeapLimitReached", instance="a"}', value: 1 }
 
+  - name: a lasting clock skew alerts in either direction, and one delayed message does not
+    interval: 1m
+    input_series:
+      - series: tocsin_cluster_clock_offset_seconds{job="tocsin", instance="a", peer="b"}
+        values: -120x60
+      - series: tocsin_cluster_clock_offset_seconds{job="tocsin", instance="c", peer="d"}
+        values: 0x13 9 9 0x45
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="TocsinClockSkew", instance="a"}', value: 1 }
+
   - name: skipped references alert only on the replica that has them
     interval: 1m
     input_series:

@@ -100,7 +100,7 @@ async function serverMetrics(...flags: readonly string[]): Promise<Metric[]> {
 function registerClusterMetrics(registry: Registry): void {
   const metrics = new ClusterMetrics(registry, 'replica');
   metrics.watch({} as ObservedCluster);
-  metrics.link.watch({ peers: [], queuedBytes: 0 });
+  metrics.link.watch({ peers: [], queuedBytes: 0, clocks: { offsetsMs: new Map() } });
 }
 
 function registerSharedDatabaseMetrics(registry: Registry): void {

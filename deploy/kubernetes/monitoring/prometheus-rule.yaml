@@ -91,6 +91,15 @@ spec:
             summary: A Tocsin replica cannot reach a peer.
             description: '{{ $labels.instance }} has been unable to reach {{ $value }} peers for 15 minutes.'
 
+        - alert: TocsinClockSkew
+          expr: max by (job, instance) (abs(tocsin_cluster_clock_offset_seconds)) > 5
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: The clocks of Tocsin replicas differ.
+            description: 'The clock of {{ $labels.instance }} differs from that of a peer by {{ $value | humanizeDuration }}. Notifications may be duplicated or falsely resolved. Check NTP on every replica.'
+
         - alert: TocsinNotificationsFailing
           expr: |
             sum by (job, instance, integration) (rate(alertmanager_notifications_failed_total[15m]))

@@ -3,7 +3,7 @@ import { CodedError, messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { Channel } from '../../cluster/link/channel.ts';
 import type { PeerLink } from '../../cluster/link/peer-link.ts';
-import { type AlertSummary, clockSkewMs, toLocalTime } from './alert-summary.ts';
+import { type AlertSummary, toLocalTime } from './alert-summary.ts';
 import {
   type AlertCopy,
   decodeMessage,
@@ -33,7 +33,7 @@ const COPIES_PER_MESSAGE_CHARS = 512 * 1024;
 
 export interface AlertReplicatorOptions {
   readonly alerts: SharedAlerts;
-  readonly link: Pick<PeerLink, 'channel' | 'peers' | 'clockOffsetMs'>;
+  readonly link: Pick<PeerLink, 'channel' | 'peers' | 'clocks'>;
   /** Whether this replica has every alert that its peers have. */
   readonly isInformed: () => boolean;
   readonly clock: Clock;
@@ -276,7 +276,7 @@ export class AlertReplicator {
   }
 
   #skewMs(peer: string): number {
-    return clockSkewMs(this.#options.link.clockOffsetMs(peer));
+    return this.#options.link.clocks.skewOfPeerMs(peer);
   }
 
   #summariesOf(keys: Iterable<number>): AlertSummary[] {

@@ -4,9 +4,6 @@ import { firingOf, shiftedFiring } from '../firing/firing.ts';
 import { type Report, senderTimesOf, statusOf } from '../firing/sender-times.ts';
 import { storedIdentity } from '../source-identity.ts';
 
-/** A smaller clock offset is attributed to latency. */
-const MAX_LATENCY_MS = 5000;
-
 /** Version metadata of an alert. Replicas compare it to find the current copy. */
 export interface AlertSummary extends Report {
   /** See `keyOf`. */
@@ -45,11 +42,6 @@ export function supersedes(a: AlertSummary, b: AlertSummary): boolean {
 
 export function isSameTime(aMs: number, bMs: number): boolean {
   return Math.abs(aMs - bMs) <= TIME_TOLERANCE_MS;
-}
-
-/** How far this replica's clock is ahead of the peer's; 0 unless the difference is significant. */
-export function clockSkewMs(offsetMs: number): number {
-  return Math.abs(offsetMs) > MAX_LATENCY_MS ? offsetMs : 0;
 }
 
 /**

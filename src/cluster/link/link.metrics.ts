@@ -8,6 +8,7 @@ type Direction = 'sent' | 'received';
 export interface ObservedLink {
   readonly peers: readonly unknown[];
   readonly queuedBytes: number;
+  readonly clocks: { readonly offsetsMs: ReadonlyMap<string, number> };
 }
 
 export class LinkMetrics {
@@ -55,6 +56,16 @@ export class LinkMetrics {
       });
     gauge('peers', 'Number of other members that support the peer link.', () => link.peers.length);
     gauge('queued_bytes', 'Payload bytes waiting in the send queues.', () => link.queuedBytes);
+    new Gauge({
+      name: 'tocsin_cluster_clock_offset_seconds',
+      help: "How far this replica's clock is ahead of the peer's, plus network latency.",
+      labelNames: ['peer'],
+      registers: [this.#registry],
+      collect() {
+        this.reset();
+        for (const [peer, offsetMs] of link.clocks.offsetsMs) this.set({ peer }, offsetMs / 1000);
+      },
+    });
   }
 
   /** Exports the series of a channel before its first message. */

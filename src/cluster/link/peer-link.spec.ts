@@ -197,7 +197,7 @@ describe.each(TRANSPORTS)('PeerLink over %s', (transport) => {
     network.fault = () => 'none';
     await advance(15_000);
     expect(b.received).toEqual(['delayed']);
-    expect(b.cluster.link.clockOffsetMs('a')).toBeLessThan(100);
+    expect(b.cluster.link.clocks.offsetsMs.get('a')).toBeLessThan(100);
   });
 
   it('reports a partitioned peer as left, then as joined', async () => {

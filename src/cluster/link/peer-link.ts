@@ -1,6 +1,4 @@
-import type { Clock } from '../../base/clock.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
-import type { Logger } from '../../base/logger.ts';
 import { type ClusterMember, type MemberKind, memberKind, type Membership } from '../membership.ts';
 import {
   decodeBatch,
@@ -14,19 +12,16 @@ import {
 import { type Channel, type ChannelOptions, MAX_PAYLOAD_BYTES, type Priority } from './channel.ts';
 import { DuplicateFilter } from './duplicate-filter.ts';
 import type { LinkMetrics } from './link.metrics.ts';
+import { PeerClocks, type PeerClocksOptions } from './peer-clocks.ts';
 import { noPeerError, Peer } from './peer.ts';
 
 /** Timeout of one attempt to send a batch. A stalled connection must not hold up claims for long. */
 const BATCH_TIMEOUT_MS: Readonly<Record<Priority, number>> = { high: 2000, bulk: 10_000 };
 
-export interface PeerLinkOptions {
+export interface PeerLinkOptions extends PeerClocksOptions {
   /** Member name of this replica. */
   readonly self: string;
   readonly transport: Pick<Membership, 'exchange'>;
-  /** How long a batch that is read now may have waited through a stall. */
-  readonly maxRequestWaitMs: () => number;
-  readonly clock: Clock;
-  readonly logger: Logger;
   readonly metrics: LinkMetrics;
 }
 
@@ -38,6 +33,7 @@ export interface UnlinkedMember {
 
 /** Reliable, ordered messages and requests between Tocsin replicas, on named channels. See ../README.md. */
 export class PeerLink {
+  readonly clocks: PeerClocks;
   readonly #options: PeerLinkOptions;
   /** The start time is enough to distinguish successive processes with the same member name. */
   readonly #session: number;
@@ -51,6 +47,7 @@ export class PeerLink {
   constructor(options: PeerLinkOptions) {
     this.#options = options;
     this.#session = options.clock.now();
+    this.clocks = new PeerClocks(options);
     options.metrics.watch(this);
   }
 
@@ -76,11 +73,6 @@ export class PeerLink {
 
   get queuedBytes(): number {
     return [...this.#peers.values()].reduce((sum, peer) => sum + peer.queuedBytes, 0);
-  }
-
-  /** How far this replica's wall clock is ahead of the peer's, plus the latency of the peer's latest batch. */
-  clockOffsetMs(peer: string): number {
-    return this.#peers.get(peer)?.clockOffsetMs ?? 0;
   }
 
   /** Registers a channel. Call it before the cluster starts: earlier messages and peer events are not replayed. */
@@ -115,7 +107,10 @@ export class PeerLink {
     const linked = new Map<string, ClusterMember>();
     const unlinked: UnlinkedMember[] = [];
     for (const member of members) {
-      if (member.name === self) continue;
+      if (member.name === self) {
+        this.clocks.setSelf(member);
+        continue;
+      }
       const kind = memberKind(member);
       if (kind !== 'linked') unlinked.push({ name: member.name, kind });
       else if (isAnnounced) linked.set(member.name, member);
@@ -177,6 +172,7 @@ export class PeerLink {
 
   #removePeer(peer: Peer): void {
     this.#peers.delete(peer.name);
+    this.clocks.forget(peer.name);
     peer.close();
     for (const channel of this.#channels.keys())
       this.#invoke(channel, ({ onPeerLeft }) => onPeerLeft?.(peer.name));
@@ -188,13 +184,6 @@ export class PeerLink {
     if (peer.session === session) return peer;
     this.#removePeer(peer);
     return this.#addPeer(peer.member, session);
-  }
-
-  /** Keeps the known offset as far as a stall explains the difference: waiting time must not count as clock skew. */
-  #observeClock(peer: Peer, sentAtMs: number): void {
-    const { clock, maxRequestWaitMs } = this.#options;
-    const maxMs = clock.now() - sentAtMs;
-    peer.clockOffsetMs = Math.min(maxMs, Math.max(peer.clockOffsetMs, maxMs - maxRequestWaitMs()));
   }
 
   async #transmit(peer: Peer, priority: Priority, frames: readonly Frame[]): Promise<void> {
@@ -230,7 +219,7 @@ export class PeerLink {
     // The sender retries until membership has converged.
     if (sender === undefined) return { accepted: false, reason: 'sender is not a known member' };
     const peer = this.#observeSession(sender, batch.fromSession);
-    this.#observeClock(peer, batch.sentAtMs);
+    this.clocks.observe(peer.member, batch.sentAtMs);
     peer.resume();
     // Frames for a previous process are skipped. The receipt reveals the restart to the sender.
     if (batch.toSession === this.#session || batch.toSession === UNKNOWN_SESSION)

@@ -28,8 +28,6 @@ export interface PeerDeps {
 export class Peer {
   member: ClusterMember;
   session = UNKNOWN_SESSION;
-  /** See `PeerLink.clockOffsetMs`. */
-  clockOffsetMs = 0;
   readonly #deps: PeerDeps;
   readonly #queues: Readonly<Record<Priority, ReplicaLink<QueuedFrame>>>;
   /** Completion callbacks by the sequence number of the request. */
