@@ -16,7 +16,7 @@ const INTEGRATION_IN_SRC = [
   'src/app/**/!(firings).spec.ts',
   'src/cli/commands/test.spec.ts',
   'src/explain/{explain,timeline/timeline}.spec.ts',
-  'src/state/{disk-failures,open-state}.spec.ts',
+  'src/state/{corruption,disk-failures,open-state}.spec.ts',
 ];
 
 const specsIn = (...directories: readonly string[]): string[] =>

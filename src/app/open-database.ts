@@ -1,17 +1,16 @@
 import type { RequestListener } from 'node:http';
-import { join } from 'node:path';
 import type { Registry } from '@prometheus-io/client';
 import type { Clock } from '../base/clock.ts';
 import { type Endpoint, formatEndpoint } from '../base/endpoint.ts';
 import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { NodeRandom } from '../base/node/node-random.ts';
-import { ReplacedFile } from '../base/node/replaced-file.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { ClusterMetrics } from '../cluster/cluster.metrics.ts';
 import { advertisedEndpoint } from '../cluster/gossip/transport/advertise.ts';
 import { makeUlid } from '../cluster/gossip/transport/ulid.ts';
 import { countedDatabase, registerDatabaseMetrics } from '../state/shared/counted-database.ts';
+import type { Storage } from '../state/storage.ts';
 import { DatabaseCluster } from '../cluster/database/database-cluster.ts';
 import { openCluster, openGossipAddress } from './open-cluster.ts';
 import type { Options } from './options.ts';
@@ -32,6 +31,7 @@ interface Deps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly registry: Registry;
+  readonly storage: Storage;
   /** Whether the web server has TLS. */
   readonly isSecure: boolean;
 }
@@ -58,7 +58,7 @@ function replicasPath({ routePrefix }: Pick<Options, 'routePrefix'>): string {
  */
 async function openDatabase(
   options: Options,
-  { clock, logger, registry, isSecure }: Deps,
+  { clock, logger, registry, storage, isSecure }: Deps,
 ): Promise<DatabaseCluster | undefined> {
   if (options.database === undefined) return undefined;
   // Most installations never load the PostgreSQL client.
@@ -85,7 +85,7 @@ async function openDatabase(
       post: replicaPost(),
       metrics: new ClusterMetrics(registry, name),
       database: countedDatabase(new PostgresDatabase(options.database.address), registry),
-      file: new ReplacedFile(join(options.storagePath, 'tocsin', 'replicas')),
+      file: storage.file('replicas'),
     },
   );
   registerDatabaseMetrics(cluster.state, registry);

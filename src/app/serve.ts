@@ -18,6 +18,8 @@ import { WatchedClock } from '../base/watched-clock.ts';
 import { redactedMessage } from '../config/problem.ts';
 import type { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { ConfigReloader } from '../config/reloader.ts';
+import { openStorage } from '../state/open-storage.ts';
+import { StorageMetrics } from '../state/storage.metrics.ts';
 import { createLogger } from '../telemetry/logger.ts';
 import { createMetricsRegistry } from '../telemetry/registry.ts';
 import { traceRequest } from '../telemetry/tracing/trace-request.ts';
@@ -58,9 +60,11 @@ export async function serve(options: Options, started?: () => void): Promise<num
     // First, because unreadable certificates and keys are the most common reason for a failed start.
     const webConfig = openWebConfig(options, clock, logger);
     const isSecure = webConfig.current.tls !== undefined;
-    cluster = await openClusterConnection(options, { clock, logger, registry, isSecure });
+    const metrics = new StorageMetrics(registry);
+    const storage = await openStorage({ directory: options.storagePath, clock, logger, metrics });
+    cluster = await openClusterConnection(options, { clock, logger, registry, storage, isSecure });
     const app = await createHttpApp({
-      ...(await serverAdapters(options, { clock, logger, output, registry, cluster })),
+      ...(await serverAdapters(options, { clock, logger, output, registry, cluster, storage })),
       basicUsers: { hashes: () => webConfig.current.config.users },
     });
     const { auth, tlsSettings } = webAccess(app, webConfig, options);

@@ -1,8 +1,6 @@
-import { join } from 'node:path';
 import { machineZone } from '../base/node/machine-zone.ts';
 import { NodeHeap } from '../base/node/node-heap.ts';
 import { NodeRandom } from '../base/node/node-random.ts';
-import { ReplacedFile } from '../base/node/replaced-file.ts';
 import { processEnvironment } from '../base/node/runtime.ts';
 import { NodeTemplateFiles } from '../base/node/template-files.ts';
 import { TimeSlices } from '../base/time-slices.ts';
@@ -11,16 +9,13 @@ import { openHistoryStore } from '../history/open-history-store.ts';
 import { createAlertHash } from '../labels/alert-hash.ts';
 import { matcherModeOf } from '../labels/matcher-parser.ts';
 import { NotifierAdapter } from '../receivers/notifier-adapter.ts';
-import { openState } from '../state/open-state.ts';
-import { StorageMetrics } from '../state/storage.metrics.ts';
-import type { Storage } from '../state/storage.ts';
 import type { Adapters } from './adapters.module.ts';
 import type { Options } from './options.ts';
 
-/** The adapters that `serve` opens itself, because it needs them when the start fails. */
-type Opened = Pick<Adapters, 'clock' | 'logger' | 'output' | 'registry' | 'cluster'>;
+/** The adapters that `serve` opens itself, because the cluster connection or a failed start needs them. */
+type Opened = Pick<Adapters, 'clock' | 'logger' | 'output' | 'registry' | 'cluster' | 'storage'>;
 
-/** The real disk, configuration files and notifiers. @throws CodedError */
+/** The real history, configuration files and notifiers. @throws CodedError */
 export async function serverAdapters(options: Options, opened: Opened): Promise<Adapters> {
   const { clock, logger } = opened;
   const slices = new TimeSlices(clock);
@@ -33,7 +28,6 @@ export async function serverAdapters(options: Options, opened: Opened): Promise<
     hasher: { hash: await createAlertHash() },
     config: fileConfigSource(options, opened, slices),
     history: await openHistoryStore(options, options.database?.address, clock, logger),
-    storage: openStorage(options.storagePath, opened),
     notifiers: new NotifierAdapter(),
   };
 }
@@ -55,20 +49,5 @@ function fileConfigSource(options: Options, { clock }: Opened, slices: TimeSlice
   const retentionMs = options.dataRetentionMs;
   return {
     load: () => loadConfigFiles(files, mode, { retentionMs, nowMs: clock.now() }, templates),
-  };
-}
-
-function openStorage(directory: string, { clock, logger, registry }: Opened): Storage {
-  const { store, opening } = openState({
-    directory,
-    clock,
-    logger,
-    metrics: new StorageMetrics(registry),
-  });
-  return {
-    store,
-    opening,
-    directory,
-    file: (name) => new ReplacedFile(join(directory, 'tocsin', name)),
   };
 }

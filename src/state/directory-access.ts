@@ -7,12 +7,27 @@ import {
   openSync,
   statSync,
 } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { rm, writeFile } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
 import { CodedError, messageOf } from '../base/errors.ts';
 import { processUser } from '../base/node/runtime.ts';
 
-/** Error code for an unusable data directory. */
-export const OPEN_FAILED = 'storage-open';
+/** Error code for a disk that cannot be written now. Startup continues, and commits are retried. */
+export const WRITE_FAILED = 'storage-write';
+/** Error code for a wrong path, owner or mode, which stops startup. */
+const OPEN_FAILED = 'storage-open';
+const SETUP_ERRORS = ['EACCES', 'EPERM', 'EEXIST', 'EISDIR', 'ENOTDIR', 'ELOOP'];
+
+/** Resolves once the disk has responded to a write in the directory, even with an error. */
+export async function touch(directory: string): Promise<void> {
+  const path = join(directory, 'probe');
+  try {
+    await writeFile(path, '');
+    await rm(path);
+  } catch {
+    // The caller's own use of the directory reports the error.
+  }
+}
 
 /** Creates the directory if needed. @throws CodedError that names the path and the fix */
 export function prepareDirectory(directory: string): void {
@@ -40,9 +55,11 @@ export function expectWritable(files: readonly string[]): void {
 
 function noAccess(path: string, error: unknown): CodedError {
   const denied = resolve(nearestExisting(path));
-  const owner = statSync(denied, { throwIfNoEntry: false })?.uid;
+  const owner = existsSync(denied) ? statSync(denied).uid : undefined;
   const remedy = remedyFor(codeOf(error), denied, { owner, user: processUser() });
-  return new CodedError(OPEN_FAILED, `cannot write to ${denied}: ${remedy ?? messageOf(error)}`);
+  const isSetupError = SETUP_ERRORS.includes(codeOf(error) ?? '');
+  const message = `cannot write to ${denied}: ${remedy ?? messageOf(error)}`;
+  return new CodedError(isSetupError ? OPEN_FAILED : WRITE_FAILED, message);
 }
 
 /** The cause and fix of a file system error; undefined if unknown. */

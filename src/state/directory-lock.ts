@@ -6,8 +6,7 @@ import { DatabaseSync } from 'node:sqlite';
 import { CodedError, messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { expectWritable } from './directory-access.ts';
-
-const SQLITE_BUSY = 5;
+import { primaryCodeOf, SQLITE_BUSY } from './sqlite/result-codes.ts';
 
 export interface DirectoryLock {
   release(): void;
@@ -18,10 +17,16 @@ export interface DirectoryLock {
  * volume also see, and the socket that release 0.1 uses.
  * @throws CodedError `storage-in-use`
  */
-export function lockDirectory(directory: string, logger: Logger): DirectoryLock {
+export function lockDirectory(
+  directory: string,
+  logger: Logger,
+  { hasFileLocks } = { hasFileLocks: true },
+): DirectoryLock {
   const socket = lockBySocket(directory);
   try {
-    const file = lockByFile(directory, logger);
+    const file = hasFileLocks
+      ? lockByFile(directory, logger)
+      : unlocked(directory, 'the file system does not support file locks', logger);
     return {
       release: () => {
         file.release();
@@ -34,32 +39,26 @@ export function lockDirectory(directory: string, logger: Logger): DirectoryLock 
   }
 }
 
-/** Uses an empty SQLite database, because Node has no file locks. A file system without locks only causes a warning. */
+/** Uses an empty SQLite database, because Node has no file locks. */
 function lockByFile(directory: string, logger: Logger): DirectoryLock {
   const path = join(directory, 'lock');
   expectWritable([path]);
-  const file = new DatabaseSync(path);
+  let file: DatabaseSync | undefined;
   try {
+    file = new DatabaseSync(path);
     file.exec('PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE');
+    return { release: () => file?.close() };
   } catch (error) {
-    file.close();
-    if (isBusy(error)) throw inUse(directory);
-    logger.warn('cannot lock the data directory; make sure that no other process uses it', {
-      directory,
-      err: messageOf(error),
-    });
-    return { release: () => undefined };
+    file?.close();
+    if (primaryCodeOf(error) === SQLITE_BUSY) throw inUse(directory);
+    return unlocked(directory, messageOf(error), logger);
   }
-  return { release: () => file.close() };
 }
 
-function isBusy(error: unknown): boolean {
-  return (
-    typeof error === 'object' &&
-    error !== null &&
-    'errcode' in error &&
-    error.errcode === SQLITE_BUSY
-  );
+function unlocked(directory: string, err: string, logger: Logger): DirectoryLock {
+  const fields = { directory, err };
+  logger.warn('cannot lock the data directory; make sure that no other process uses it', fields);
+  return { release: () => undefined };
 }
 
 /** Binds an abstract socket named after the directory's device and inode. Works on Linux, within one network namespace. */

@@ -1,14 +1,17 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { CodedError } from '../base/errors.ts';
 import { encodeMeshEntry } from './records/wire/mesh-entry.ts';
 import { encodeMeshSilence } from './records/wire/mesh-silence.ts';
 import { hadAccessControl } from './access-marker.ts';
 import { writeAlertmanagerFiles } from './alertmanager-files.ts';
-import { NOTHING_STORED, type StoredRecords, type StoredState } from './change.ts';
+import type { StoredRecords, StoredState } from './change.ts';
 import { readLegacyStore } from './lmdb/legacy-store.ts';
 import { lmdbStateFile, stateFile } from './open-state.ts';
-import { isCorruption, loadRecords } from './sqlite/load.ts';
+import { connectToRead, missingFeature } from './sqlite/connection.ts';
+import { loadRecords } from './sqlite/load.ts';
+import { isCorruption, primaryCodeOf, SQLITE_BUSY } from './sqlite/result-codes.ts';
 import { versionOf } from './sqlite/schema.ts';
 
 export interface ExportOptions {
@@ -59,16 +62,28 @@ export function readRecords(
   if (!existsSync(path) && existsSync(lmdbPath))
     return readLegacyStore(readFileSync(lmdbPath), unread).stored;
   if (!existsSync(path)) throw new CodedError('export-nothing', `state store not found: ${path}`);
-  const db = new DatabaseSync(path, { timeout: BUSY_TIMEOUT_MS });
   try {
-    // Read one consistent snapshot.
-    db.exec('BEGIN');
-    return versionOf(db) === 0 ? NOTHING_STORED : loadRecords(db);
+    using db = openSnapshot(path);
+    if (versionOf(db) === 0) throw new CodedError('storage-damaged', 'the file is empty');
+    return loadRecords(db);
   } catch (error) {
     if (!isCorruption(error)) throw error;
     const remedy = 'start the server once to recover the readable data';
     throw new CodedError('storage-damaged', `the state store ${path} is corrupt; ${remedy}`);
-  } finally {
+  }
+}
+
+function openSnapshot(path: string): DatabaseSync {
+  const db = new DatabaseSync(path, { timeout: BUSY_TIMEOUT_MS });
+  try {
+    db.exec('BEGIN');
+    versionOf(db);
+    return db;
+  } catch (error) {
     db.close();
+    if (primaryCodeOf(error) === SQLITE_BUSY && missingFeature(dirname(path)) !== 'file locks')
+      throw new CodedError('storage-in-use', `the state store ${path} is locked; stop the server`);
+    // The file system is full or read-only, or lacks shared memory or locks.
+    return connectToRead(path);
   }
 }

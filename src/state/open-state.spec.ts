@@ -1,10 +1,8 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { MemoryLogger } from '../base/testing/memory-logger.ts';
-import { seeded } from '../../test/support/seeded.ts';
 import type { Change } from './change.ts';
 import { type OpenState, stateFile } from './open-state.ts';
 import { aNotification, anAlert, aSilence } from './testing/changes.ts';
@@ -21,8 +19,8 @@ afterEach(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-function opened(logger?: MemoryLogger): OpenState {
-  const state = openTestState(directory, logger);
+function opened(): OpenState {
+  const state = openTestState(directory);
   open.push(state);
   return state;
 }
@@ -149,81 +147,4 @@ describe('opening fails', () => {
     writeFileSync(join(directory, 'tocsin'), 'in the way');
     expect(() => openTestState(directory)).toThrow('cannot write to');
   });
-});
-
-describe('a corrupt store', () => {
-  const COUNT = 3000;
-  /** The first page after the schema and the root pages of the tables. */
-  const ALERT_PAGE = 11;
-
-  async function fill(): Promise<Buffer> {
-    const alerts = Array.from({ length: COUNT }, (_, i) => anAlert(i + 1, `${i}`.repeat(50)));
-    const silences = Array.from({ length: 100 }, (_, i) => aSilence(`${i}`));
-    await after(
-      alerts,
-      silences.map((record) => ({ kind: 'silence', record })),
-    );
-    await open.pop()?.store.close();
-    return readFileSync(stateFile(directory));
-  }
-
-  it('is moved aside and rebuilt from the readable data', async () => {
-    const whole = await fill();
-    const damaged = Buffer.from(whole);
-    damaged.fill(0xee, 16384 * ALERT_PAGE, 16384 * (ALERT_PAGE + 1));
-    writeFileSync(stateFile(directory), damaged);
-    const logger = new MemoryLogger();
-    const { opening } = opened(logger);
-    expect(opening.how).toBe('salvaged');
-    const { alerts, silences } = takeAll(opening);
-    expect(silences).toHaveLength(100);
-    expect(alerts.length).toBeLessThan(COUNT);
-    expect(alerts.length).toBeGreaterThan(COUNT - 100);
-    const aside = readdirSync(join(directory, 'tocsin')).find((name) => name.includes('.damaged-'));
-    expect(readFileSync(join(directory, 'tocsin', aside ?? '')).equals(damaged)).toBe(true);
-    expect(logger.lines).toMatchObject([
-      { level: 'error', fields: { kept_as: join(directory, 'tocsin', aside ?? '') } },
-    ]);
-    await open.pop()?.store.close();
-    expect(takeAll(opened().opening).alerts).toEqual(alerts);
-  });
-
-  it('is also rebuilt at runtime', async () => {
-    const damaged = await fill();
-    damaged.fill(0xee, 16384 * ALERT_PAGE, 16384 * (ALERT_PAGE + 1));
-    const logger = new MemoryLogger();
-    const { opening, store } = opened(logger);
-    expect(opening.how).toBe('clean');
-    writeFileSync(stateFile(directory), damaged);
-    const changes = takeAll(opening).alerts.map(({ id }) => anAlert(id, 'changed'));
-    await expect(store.commit([changes])).rejects.toMatchObject({
-      code: 'storage-salvaged',
-      message: expect.stringContaining('malformed'),
-    });
-    expect(logger.lines).toMatchObject([{ level: 'error', fields: { silences: 100 } }]);
-    await store.commit([changes]);
-    await open.pop()?.store.close();
-    const after = takeAll(opened().opening);
-    expect(after.alerts).toHaveLength(COUNT);
-    expect(after.silences).toHaveLength(100);
-  });
-
-  it('opens and accepts writes after random corruption', async () => {
-    const whole = await fill();
-    const random = seeded(7);
-    for (let file = 0; file < 40; file++) {
-      rmSync(join(directory, 'tocsin'), { recursive: true });
-      mkdirSync(join(directory, 'tocsin'));
-      const damaged = Buffer.from(whole);
-      const length = 1 + Math.floor(random() * 2000);
-      const at = Math.floor(random() * (damaged.length - length));
-      for (let i = at; i < at + length; i++) damaged[i] = Math.floor(random() * 256);
-      writeFileSync(stateFile(directory), damaged);
-      const { opening, store } = openTestState(directory);
-      const { silences } = takeAll(opening);
-      for (const silence of silences) expect(silence).toEqual(aSilence(silence.id));
-      await store.commit([[anAlert(COUNT + 1)]]);
-      await store.close();
-    }
-  }, 120_000);
 });

@@ -2,7 +2,8 @@ import { existsSync, renameSync, rmSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import type { Clock } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
-import { isCorruption } from '../../state/sqlite/load.ts';
+import { connect } from '../../state/sqlite/connection.ts';
+import { isCorruption } from '../../state/sqlite/result-codes.ts';
 import { freeBytes } from '../../state/free-bytes.ts';
 import { RejectedDataError } from '../../state/write-errors.ts';
 import type { AuditQuery, FiringQuery, FlushQuery, HistoryLimits } from '../history-store.ts';
@@ -16,8 +17,6 @@ import { createSchema, VERSION } from './schema.ts';
 
 /** SQLite's path for a database without a file. */
 export const IN_MEMORY = ':memory:';
-/** How long a write waits for the lock of an external tool. */
-const BUSY_TIMEOUT_MS = 2000;
 /** How long one query may occupy the thread before it returns a partial page. */
 const SLICE_MS = 50;
 const CACHE_KIB = 8192;
@@ -163,7 +162,7 @@ export class HistoryFile {
 
   #openDatabase(): OpenDatabase {
     const { path } = this.#options;
-    let db = connect(path);
+    let db = path === IN_MEMORY ? new DatabaseSync(path) : connect(path);
     try {
       if (pragma(db, 'user_version') > VERSION) {
         db.close();
@@ -259,12 +258,6 @@ function timeOfOldest(db: DatabaseSync, count: number): number {
     return row === undefined ? [] : [Number(row['time'])];
   });
   return times.length === 0 ? -Infinity : Math.min(...times);
-}
-
-function connect(path: string): DatabaseSync {
-  const db = new DatabaseSync(path, { timeout: BUSY_TIMEOUT_MS });
-  db.exec('PRAGMA journal_size_limit = 16777216');
-  return db;
 }
 
 function pragma(db: DatabaseSync, name: string): number {

@@ -1,12 +1,10 @@
 import { closeSync, fsyncSync, openSync, renameSync, rmSync } from 'node:fs';
-import { DatabaseSync } from 'node:sqlite';
+import type { DatabaseSync } from 'node:sqlite';
 import type { Change, StoredState } from '../change.ts';
 import { Calls } from './calls.ts';
+import { AUXILIARY_SUFFIXES, connect, removeDatabase } from './connection.ts';
 import { addMissingTables, createTables, prepareNew, TABLES } from './schema.ts';
 import { callsOf } from './statements.ts';
-
-/** Suffixes of SQLite's auxiliary files. */
-export const AUXILIARY_SUFFIXES = ['-wal', '-shm', '-journal'] as const;
 
 /**
  * Builds a store and renames it into place, so a crash leaves the previous file intact. No connection to that file may
@@ -14,18 +12,21 @@ export const AUXILIARY_SUFFIXES = ['-wal', '-shm', '-journal'] as const;
  */
 export function buildStore(path: string, stored: StoredState, before?: () => void): void {
   const built = `${path}.new`;
-  for (const end of ['', ...AUXILIARY_SUFFIXES]) rmSync(`${built}${end}`, { force: true });
-  const db = new DatabaseSync(built);
+  removeDatabase(built);
   try {
+    using db = connect(built);
     // Synced once at the end: each fsync is expensive on a slow disk.
     db.exec('PRAGMA synchronous = OFF');
     prepareNew(db);
     db.exec('BEGIN');
     createTables(db);
     fill(db, stored);
-    db.exec('COMMIT');
-  } finally {
-    db.close();
+    // Closing would ignore a failed checkpoint, and leave the data in a WAL that is not renamed.
+    db.exec('COMMIT; PRAGMA wal_checkpoint(TRUNCATE)');
+  } catch (error) {
+    // Frees the space on a full disk.
+    removeDatabase(built);
+    throw error;
   }
   sync(built);
   before?.();
@@ -36,16 +37,12 @@ export function buildStore(path: string, stored: StoredState, before?: () => voi
 
 /** Replaces the contents of a store in one transaction. */
 export function replaceStored(path: string, stored: StoredState): void {
-  const db = new DatabaseSync(path);
-  try {
-    db.exec('PRAGMA synchronous = FULL; BEGIN IMMEDIATE');
-    addMissingTables(db);
-    for (const table of TABLES) db.exec(`DELETE FROM ${table}`);
-    fill(db, stored);
-    db.exec('COMMIT');
-  } finally {
-    db.close();
-  }
+  using db = connect(path);
+  db.exec('PRAGMA synchronous = FULL; BEGIN IMMEDIATE');
+  addMissingTables(db);
+  for (const table of TABLES) db.exec(`DELETE FROM ${table}`);
+  fill(db, stored);
+  db.exec('COMMIT');
 }
 
 /** Calls fsync on a file or directory. */

@@ -1,4 +1,4 @@
-import type { DatabaseSync } from 'node:sqlite';
+import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { CodedError } from '../../base/errors.ts';
 import type {
   FoundAlert,
@@ -9,32 +9,16 @@ import type {
   StoredState,
 } from '../change.ts';
 import { notificationOf, recordOf, type Row, silenceOf } from './record-rows.ts';
-import { hasTable } from './schema.ts';
-
-/** SQLITE_CORRUPT and SQLITE_NOTADB. */
-const CORRUPTION_CODES: readonly unknown[] = [11, 26];
+import { hasNanoseconds, hasTable } from './schema.ts';
 
 /** Alert rows per query. Few, because a page is read before the heap limit is checked, and rows can be large. */
 const PAGE = 20;
 
-/** `key` names the columns of the primary key. */
-type ReadTable = (table: string, key: readonly string[]) => Row[];
-
-export function isCorruption(error: unknown): boolean {
-  if (error instanceof CodedError) return error.code === 'storage-damaged';
-  // No `instanceof`: under Jest, Node's errors come from another realm.
-  if (typeof error !== 'object' || error === null || !('errcode' in error)) return false;
-  // The low byte of an extended result code is the primary code.
-  return CORRUPTION_CODES.includes(Number(error.errcode) & 0xff);
-}
-
-export type SalvagedState = StoredState & { readonly alerts: readonly FoundAlert[] };
-
 /** Skips alerts and groups. @throws if any row is corrupt */
 export function loadRecords(db: DatabaseSync): StoredRecords & Pick<StoredState, 'numbers'> {
   return {
-    silences: read(db, 'SELECT * FROM silence').map(silenceOf),
-    notifications: read(db, 'SELECT * FROM notification').map(notificationOf),
+    silences: readTable(db, 'silence').map(silenceOf),
+    notifications: readTable(db, 'notification').map(notificationOf),
     records: readTable(db, 'record').map(recordOf),
     numbers: new Map(readTable(db, 'meta').map(numberOf)),
   };
@@ -43,12 +27,15 @@ export function loadRecords(db: DatabaseSync): StoredRecords & Pick<StoredState,
 /** Alerts are read lazily. @throws if any part is corrupt */
 export function load(db: DatabaseSync): StoredState {
   checkIntegrity(db);
-  const small = stored(
-    (table) => readTable(db, table),
-    (row, of) => [of(row)],
+  const small = storedState((table, decode) => readTable(db, table).map(decode));
+  const alertCount = Number(db.prepare('SELECT count(*) AS count FROM alert').get()?.['count']);
+  // Prepared now, so that a corrupt schema is found before the alerts are read.
+  const page = db.prepare(
+    `SELECT id, labels, annotations, url, life, starts, ends, updated, detail, timeout,
+       resent OR EXISTS (SELECT 1 FROM alert_resent r WHERE r.id = alert.id), notified
+     FROM alert WHERE id > ? ORDER BY id LIMIT ${PAGE}`,
   );
-  const alertCount = Number(read(db, 'SELECT count(*) AS count FROM alert')[0]?.['count']);
-  return { ...small, alerts: allAlerts(db), alertCount };
+  return { ...small, alerts: allAlerts(page), alertCount };
 }
 
 /** Checks the structure of all pages, in about 0.1 s for 200,000 alerts. */
@@ -57,129 +44,37 @@ function checkIntegrity(db: DatabaseSync): void {
   if (found !== 'ok') throw new CodedError('storage-damaged', String(found));
 }
 
-function* allAlerts(db: DatabaseSync): Generator<FoundAlert> {
-  const page = alertsWhere(db, `id > ? ORDER BY id LIMIT ${PAGE}`);
+function* allAlerts(page: StatementSync): Generator<FoundAlert> {
+  // Arrays take half the time of objects.
+  page.setReturnArrays(true);
   for (let last = -1; ;) {
-    const alerts = page(last);
+    const alerts = (page.all(last) as unknown as readonly AlertColumns[]).map(alertOf);
     yield* alerts;
     if (alerts.length < PAGE) return;
     last = alerts.at(-1)?.id ?? Infinity;
   }
 }
 
-/** Reads rows as arrays, which takes half the time. */
-function alertsWhere(
-  db: DatabaseSync,
-  condition: string,
-): (...values: readonly number[]) => FoundAlert[] {
-  const statement = db.prepare(
-    `SELECT id, labels, annotations, url, life, starts, ends, updated, detail, timeout,
-       resent OR EXISTS (SELECT 1 FROM alert_resent r WHERE r.id = alert.id), notified
-     FROM alert WHERE ${condition}`,
-  );
-  statement.setReturnArrays(true);
-  return (...values) =>
-    (statement.all(...values) as unknown as readonly AlertColumns[]).map(alertOf);
-}
-
-/**
- * Reads as much of a corrupt store as possible. Tables with integer keys are bisected around the corruption; the others
- * are read from both ends up to the first corrupt page.
- */
-export function loadReadable(db: DatabaseSync): SalvagedState {
-  const readable: ReadTable = (table, key) => {
-    const [id = ''] = key;
-    if (id !== 'id' || table === 'silence') return fromBothEnds(db, table, key);
-    const sql = `SELECT * FROM ${table} WHERE id BETWEEN ? AND ?`;
-    return byRanges(db, table, (from, to) => read(db, sql, from, to));
-  };
-  const small = stored(readable, (row, of) => {
-    try {
-      return [of(row)];
-    } catch {
-      return [];
-    }
-  });
-  const alerts = byRanges(db, 'alert', (from, to) =>
-    alertsWhere(db, 'id BETWEEN ? AND ?')(from, to),
-  );
-  return { ...small, alerts };
-}
-
-function stored(
-  rows: ReadTable,
-  decode: <T>(row: Row, of: (row: Row) => T) => T[],
+/** Everything but the alerts. `table` reads and decodes the rows of a table. */
+export function storedState(
+  table: <T>(name: string, decode: (row: Row) => T) => T[],
 ): Omit<StoredState, 'alerts'> {
-  const table = <T>(name: string, key: readonly string[], of: (row: Row) => T): T[] =>
-    rows(name, key).flatMap((row) => decode(row, of));
   return {
-    silences: table('silence', ['id'], silenceOf),
-    notifications: table(
-      'notification',
-      ['group_key', 'receiver', 'integration', 'idx'],
-      notificationOf,
-    ),
-    records: table('record', ['kind', 'id'], recordOf),
-    groups: table('alert_group', ['id'], groupOf),
-    parts: table('alert_part', ['fingerprint'], partOf),
-    numbers: new Map(table('meta', ['name'], numberOf)),
-    lives: table('life', ['id'], processRunOf),
+    silences: table('silence', silenceOf),
+    notifications: table('notification', notificationOf),
+    records: table('record', recordOf),
+    groups: table('alert_group', groupOf),
+    parts: table('alert_part', partOf),
+    numbers: new Map(table('meta', numberOf)),
+    lives: table('life', processRunOf),
   };
 }
 
 function readTable(db: DatabaseSync, table: string): Row[] {
   if (table === 'record' && !hasTable(db, table)) return [];
-  return read(db, `SELECT * FROM ${table}`);
-}
-
-function read(db: DatabaseSync, sql: string, ...values: readonly number[]): Row[] {
-  const statement = db.prepare(sql);
-  // Nanosecond timestamps need bigints. The other tables are larger and do not.
-  statement.setReadBigInts(/ (silence|notification|record)\b/.test(sql));
-  return statement.all(...values);
-}
-
-/** Bisects unreadable ranges down to single rows. */
-function byRanges<T>(
-  db: DatabaseSync,
-  table: string,
-  read: (from: number, to: number) => T[],
-): T[] {
-  const range = (from: number, to: number): T[] => {
-    try {
-      return read(from, to);
-    } catch {
-      if (from >= to) return [];
-      const middle = Math.floor((from + to) / 2);
-      return [...range(from, middle), ...range(middle + 1, to)];
-    }
-  };
-  return range(0, highestId(db, table));
-}
-
-/** Falls back to an upper bound if the last page is corrupt. */
-function highestId(db: DatabaseSync, table: string): number {
-  try {
-    return Number(read(db, `SELECT max(id) AS id FROM ${table}`)[0]?.['id'] ?? 0);
-  } catch {
-    return 2 ** 32;
-  }
-}
-
-function fromBothEnds(db: DatabaseSync, table: string, key: readonly string[]): Row[] {
-  const found = new Map<string, Row>();
-  for (const order of ['ASC', 'DESC']) {
-    const by = key.map((column) => `${column} ${order}`).join();
-    try {
-      const statement = db.prepare(`SELECT * FROM ${table} ORDER BY ${by}`);
-      statement.setReadBigInts(true);
-      for (const row of statement.iterate() as Iterable<Row>)
-        found.set(JSON.stringify(key.map((column) => String(row[column]))), row);
-    } catch {
-      // Keep the rows read so far.
-    }
-  }
-  return [...found.values()];
+  const statement = db.prepare(`SELECT * FROM ${table}`);
+  statement.setReadBigInts(hasNanoseconds(table));
+  return statement.all();
 }
 
 type AlertColumns = readonly [

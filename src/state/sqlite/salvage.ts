@@ -1,71 +1,67 @@
-import { copyFileSync, existsSync, linkSync, renameSync } from 'node:fs';
-import { DatabaseSync } from 'node:sqlite';
-import type { Logger } from '../../base/logger.ts';
-import { AUXILIARY_SUFFIXES, buildStore } from './build.ts';
-import { isCorruption, loadReadable, type SalvagedState } from './load.ts';
+import { copyFileSync, existsSync, linkSync, renameSync, statSync } from 'node:fs';
+import { type FoundAlert, NOTHING_STORED, type StoredState } from '../change.ts';
+import { buildStore } from './build.ts';
+import { AUXILIARY_SUFFIXES, connectToRead } from './connection.ts';
+import { storedState } from './load.ts';
+import { readableRows } from './readable-rows.ts';
+import type { Row } from './record-rows.ts';
+import { isCorruption } from './result-codes.ts';
 
-/** The result of recovering a corrupt store. */
-export interface Salvage {
-  readonly file: string;
-  readonly damage: string;
-  /** The new name of the corrupt file. */
-  readonly keptAs: string;
-  readonly silences: number;
-  readonly notifications: number;
-  readonly alerts: number;
+/** The tables whose loss an operator can notice, by their names in the log. */
+const CONTENTS: Readonly<Record<string, string>> = {
+  silence: 'silences',
+  record: 'acknowledgements and other records',
+  notification: 'notification log',
+  alert: 'alerts',
+  alert_group: 'groups',
+};
+
+export interface Salvaged {
+  readonly stored: StoredState & { readonly alerts: readonly FoundAlert[] };
+  /** The types of data that could not be read completely. */
+  readonly incomplete: readonly string[];
+}
+
+/** Reads as much of a corrupt store as possible, in bounded time, without changing it. */
+export function readSalvageable(path: string): Salvaged {
+  const nothing = {
+    stored: { ...NOTHING_STORED, alerts: [] },
+    incomplete: Object.values(CONTENTS),
+  };
+  if (statSync(path).size === 0) return nothing;
+  try {
+    using db = connectToRead(path);
+    const incomplete = new Set<string>();
+    const table = <T>(name: string, decode: (row: Row) => T): T[] => {
+      const { rows, isComplete } = readableRows(db, name);
+      const decoded = rows.flatMap((row) => decodedOrNone(row, decode));
+      if (!isComplete || decoded.length < rows.length) incomplete.add(name);
+      return decoded;
+    };
+    const resent = new Set(table('alert_resent', (row) => row['id']));
+    const alerts = table('alert', (row) => alertOf(row, resent.has(row['id'])));
+    return {
+      stored: { ...storedState(table), alerts },
+      incomplete: [...incomplete].flatMap((name) => CONTENTS[name] ?? []),
+    };
+  } catch (error) {
+    if (isCorruption(error)) return nothing;
+    throw error;
+  }
 }
 
 /**
- * Builds a new store from the readable data of a corrupt one, which is kept under a name with the wall-clock time
- * `nowMs`. No connection may be open.
+ * Replaces a corrupt store by one with its readable data. No connection may be open.
+ * @returns the new name of the corrupt file, which includes the wall-clock time `nowMs`
  */
-export function salvage(path: string, damage: string, nowMs: number): Salvage {
+export function salvage(path: string, nowMs: number): string {
   const keptAs = `${path}.damaged-${new Date(nowMs).toISOString()}`;
-  const found = readSalvageable(path);
-  buildStore(path, found ?? NOTHING_READ, () => {
+  buildStore(path, readSalvageable(path).stored, () => {
     keepAside(path, keptAs);
     for (const end of AUXILIARY_SUFFIXES)
       if (existsSync(`${path}${end}`)) renameSync(`${path}${end}`, `${keptAs}${end}`);
   });
-  const { silences, notifications, alerts } = found ?? NOTHING_READ;
-  return {
-    file: path,
-    damage,
-    keptAs,
-    silences: silences.length,
-    notifications: notifications.length,
-    alerts: alerts.length,
-  };
-}
-
-export function logSalvage(logger: Logger, { keptAs, notifications, ...rest }: Salvage): void {
-  const fields = { ...rest, kept_as: keptAs, notification_log: notifications };
-  logger.error('state database corrupt; moved aside and rebuilt from the readable data', fields);
-}
-
-const NOTHING_READ: SalvagedState = {
-  silences: [],
-  notifications: [],
-  records: [],
-  alerts: [],
-  groups: [],
-  parts: [],
-  numbers: new Map(),
-  lives: [],
-};
-
-function readSalvageable(path: string): SalvagedState | undefined {
-  try {
-    const db = new DatabaseSync(path);
-    try {
-      return loadReadable(db);
-    } finally {
-      db.close();
-    }
-  } catch (error) {
-    if (isCorruption(error)) return undefined;
-    throw error;
-  }
+  return keptAs;
 }
 
 /** Links or copies instead of renaming, so that `path` exists at all times. */
@@ -75,4 +71,24 @@ export function keepAside(path: string, aside: string): void {
   } catch {
     copyFileSync(path, aside);
   }
+}
+
+function decodedOrNone<T>(row: Row, decode: (row: Row) => T): T[] {
+  try {
+    return [decode(row)];
+  } catch {
+    return [];
+  }
+}
+
+function alertOf(row: Row, wasResent: boolean): FoundAlert {
+  const { id, labels, annotations, url, life, starts, ends, updated, detail } = row as Row &
+    FoundAlert &
+    Pick<FoundAlert['times'], 'starts' | 'ends' | 'updated' | 'detail'>;
+  const flags = {
+    timeout: row['timeout'] === 1,
+    resent: wasResent || row['resent'] === 1,
+    notified: row['notified'] === 1,
+  };
+  return { id, labels, annotations, url, life, times: { starts, ends, updated, detail, ...flags } };
 }

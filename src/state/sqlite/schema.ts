@@ -48,6 +48,11 @@ export function addMissingTables(db: DatabaseSync): void {
   db.exec(ADDED_TABLES);
 }
 
+/** Nanosecond timestamps are read as bigints. The other tables are larger and do not need them. */
+export function hasNanoseconds(table: string): boolean {
+  return ['silence', 'notification', 'record'].includes(table);
+}
+
 export function hasTable(db: DatabaseSync, name: string): boolean {
   return db.prepare('SELECT 1 FROM sqlite_schema WHERE name = ?').get(name) !== undefined;
 }

@@ -4,15 +4,11 @@ import type { Logger } from '../../base/logger.ts';
 import { moduleUrl } from '../../base/node/module-url.ts';
 import { WorkerClient } from '../../base/node/worker-client.ts';
 import type { Change } from '../change.ts';
-import { freeBytes } from '../free-bytes.ts';
+import { WRITE_FAILED } from '../directory-access.ts';
 import type { StateStore } from '../state-store.ts';
 import type { StorageMetrics } from '../storage.metrics.ts';
-import { logSalvage } from './salvage.ts';
 import { type Call, callsOf } from './statements.ts';
 import type { WriteReply, WriteRequest, WriterOptions } from './writer.ts';
-
-/** With less free space, a failed write is attributed to a full disk, whatever SQLite reports. */
-const LOW_SPACE_BYTES = 1024 * 1024;
 
 const THREAD = moduleUrl({
   from: import.meta.url,
@@ -23,6 +19,10 @@ const THREAD = moduleUrl({
 export interface SqliteStoreOptions extends WriterOptions {
   /** The `ProcessRun.id` of this process. */
   readonly life: number;
+  /** Whether the file must be salvaged before the first commit. */
+  readonly isCorrupt: boolean;
+  /** Runs before each commit, which fails if it rejects. */
+  readonly prepare: () => Promise<void>;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: StorageMetrics;
@@ -32,9 +32,11 @@ export interface SqliteStoreOptions extends WriterOptions {
 export class SqliteStore implements StateStore {
   readonly #options: SqliteStoreOptions;
   readonly #worker: WorkerClient<WriteRequest, WriteReply>;
+  #isCorrupt: boolean;
 
   constructor(options: SqliteStoreOptions) {
     this.#options = options;
+    this.#isCorrupt = options.isCorrupt;
     this.#worker = new WorkerClient({
       name: 'state',
       url: THREAD,
@@ -44,48 +46,57 @@ export class SqliteStore implements StateStore {
   }
 
   async commit(pages: Iterable<readonly Change[]>): Promise<void> {
-    const { clock, logger, metrics, path } = this.#options;
+    const { clock, metrics, prepare } = this.#options;
     const begin = clock.monotonic();
-    const reply = await this.#commit(pages);
-    if (reply.kind === 'written') {
-      metrics.committed((clock.monotonic() - begin) / 1000, reply.bytes);
-      return;
+    try {
+      await prepare();
+      if (this.#isCorrupt) await this.#send({ kind: 'salvage' });
+      const bytes = await this.#commit(pages);
+      metrics.committed((clock.monotonic() - begin) / 1000, bytes);
+    } catch (error) {
+      metrics.failed();
+      throw error;
     }
-    metrics.failed();
-    if (reply.salvage !== undefined) logSalvage(logger, reply.salvage);
-    const isFull = freeBytes(path) < LOW_SPACE_BYTES;
-    const why = isFull ? `${reply.reason}: no space left on device` : reply.reason;
-    const code = reply.salvage === undefined ? 'storage-write' : 'storage-salvaged';
-    throw new CodedError(code, `cannot write to ${path}: ${why}`);
-  }
-
-  /** Reads one page ahead, to mark the last one. */
-  async #commit(pages: Iterable<readonly Change[]>): Promise<WriteReply> {
-    const { life } = this.#options;
-    let held: readonly Call[] | undefined;
-    let isFirst = true;
-    for (const changes of pages) {
-      if (held !== undefined) {
-        const reply = await this.#write({ calls: held, isFirst, isLast: false });
-        if (reply.kind === 'failed') return reply;
-        isFirst = false;
-      }
-      held = changes.flatMap((change) => callsOf(change, life));
-    }
-    return this.#write({ calls: held ?? [], isFirst, isLast: true });
   }
 
   close(): Promise<void> {
     return this.#worker.close();
   }
 
-  async #write(request: WriteRequest): Promise<WriteReply> {
-    try {
-      return await this.#worker.call(request);
-    } catch (error) {
+  /** Reads one page ahead, to mark the last one. Returns the size of the store in bytes. */
+  async #commit(pages: Iterable<readonly Change[]>): Promise<number> {
+    const { life } = this.#options;
+    let held: readonly Call[] | undefined;
+    let isFirst = true;
+    for (const changes of pages) {
+      if (held !== undefined) {
+        await this.#send({ kind: 'page', calls: held, isFirst, isLast: false });
+        isFirst = false;
+      }
+      held = changes.flatMap((change) => callsOf(change, life));
+    }
+    const reply = await this.#send({ kind: 'page', calls: held ?? [], isFirst, isLast: true });
+    return reply.kind === 'written' ? reply.bytes : 0;
+  }
+
+  /** @throws CodedError if the request failed */
+  async #send(request: WriteRequest): Promise<WriteReply> {
+    const { logger, path } = this.#options;
+    const reply = await this.#worker.call(request).catch(async (error: unknown) => {
       // The connection may be inside a transaction; the next commit starts a new thread.
       await this.#worker.terminate();
-      return { kind: 'failed', reason: messageOf(error) };
+      return { kind: 'failed', reason: messageOf(error), isCorrupt: false } as const;
+    });
+    if (reply.kind === 'salvaged') {
+      this.#isCorrupt = false;
+      logger.warn('corrupt state database moved aside and rebuilt', { kept_as: reply.keptAs });
     }
+    if (reply.kind !== 'failed') return reply;
+    const message = `cannot write to ${path}: ${reply.reason}`;
+    if (!reply.isCorrupt) throw new CodedError(WRITE_FAILED, message);
+    this.#isCorrupt = true;
+    const fields = { file: path, damage: reply.reason };
+    logger.error('state database corrupt; rewriting it from memory', fields);
+    throw new CodedError('storage-salvaged', message);
   }
 }

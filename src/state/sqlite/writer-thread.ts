@@ -6,6 +6,6 @@ import { SqliteWriter, type WriteRequest, type WriterOptions } from './writer.ts
 
 const writer = new SqliteWriter(workerData as WriterOptions, new NodeClock());
 serveRequests({
-  handle: (request: WriteRequest) => writer.write(request),
+  handle: (request: WriteRequest) => writer.handle(request),
   close: () => writer.close(),
 });

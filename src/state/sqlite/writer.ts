@@ -1,94 +1,104 @@
 import { existsSync, statSync } from 'node:fs';
-import { DatabaseSync } from 'node:sqlite';
+import type { DatabaseSync } from 'node:sqlite';
 import type { Clock } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
+import { CodedError, messageOf } from '../../base/errors.ts';
 import { NOTHING_STORED } from '../change.ts';
+import { freeBytes } from '../free-bytes.ts';
 import { buildStore } from './build.ts';
 import { Calls } from './calls.ts';
-import { isCorruption } from './load.ts';
-import { type Salvage, salvage } from './salvage.ts';
+import { connect } from './connection.ts';
+import { isCorruption, primaryCodeOf, SQLITE_IOERR } from './result-codes.ts';
+import { salvage } from './salvage.ts';
 import { addMissingTables, versionOf } from './schema.ts';
 import type { Call } from './statements.ts';
 
-/** How long a commit waits for another program's lock. */
-const BUSY_TIMEOUT_MS = 2000;
+/** With less free space, a failed write is attributed to a full disk, whatever SQLite reports. */
+const LOW_SPACE_BYTES = 1024 * 1024;
 
 /** One page of a transaction. */
-export interface WriteRequest {
+export interface Page {
+  readonly kind: 'page';
   readonly calls: readonly Call[];
   readonly isFirst: boolean;
   readonly isLast: boolean;
 }
 
+export type WriteRequest = Page | { readonly kind: 'salvage' };
+
 /** A failure rolls back the whole transaction. */
 export type WriteReply =
   | { readonly kind: 'written'; readonly bytes: number }
-  | {
-      readonly kind: 'failed';
-      readonly reason: string;
-      /** Set if the file was corrupt and has been replaced. */
-      readonly salvage?: Salvage;
-    };
+  | { readonly kind: 'salvaged'; readonly keptAs: string }
+  | { readonly kind: 'failed'; readonly reason: string; readonly isCorrupt: boolean };
 
 export interface WriterOptions {
   readonly path: string;
 }
 
-/** Runs in the worker thread. */
+interface Connection {
+  readonly db: DatabaseSync;
+  readonly calls: Calls;
+  hasAllTables: boolean;
+}
+
+/** Runs in the worker thread. The first write creates the file. */
 export class SqliteWriter {
   readonly #path: string;
   readonly #clock: Pick<Clock, 'now'>;
-  #db: DatabaseSync;
-  #calls: Calls;
-  #hasAllTables = false;
+  #connection: Connection | undefined;
 
   constructor({ path }: WriterOptions, clock: Pick<Clock, 'now'>) {
     this.#path = path;
     this.#clock = clock;
-    if (isNew(path)) buildStore(path, NOTHING_STORED);
-    this.#db = connect(path);
-    this.#calls = new Calls(this.#db);
   }
 
-  write({ calls, isFirst, isLast }: WriteRequest): WriteReply {
+  handle(request: WriteRequest): WriteReply {
     try {
-      if (isFirst) this.#begin();
-      // The earlier pages went to a worker that has crashed.
-      else if (!this.#db.isTransaction)
-        throw new Error('the transaction was interrupted by a worker restart');
-      for (const call of calls) this.#calls.run(call);
-      if (isLast) this.#commit();
-      return { kind: 'written', bytes: isLast ? this.#size() : 0 };
+      if (request.kind === 'page') return this.#write(request);
+      this.close();
+      return { kind: 'salvaged', keptAs: salvage(this.#path, this.#clock.now()) };
     } catch (error) {
+      const db = this.#connection?.db;
+      // An I/O error can outlast its cause on the same descriptors, as after a remount. Closing also rolls back.
+      if (primaryCodeOf(error) === SQLITE_IOERR) this.close();
       // On a full disk, SQLite has already rolled back.
-      if (this.#db.isTransaction) this.#db.exec('ROLLBACK');
-      const reason = messageOf(error);
-      return isCorruption(error)
-        ? { kind: 'failed', reason, salvage: this.#salvage(reason) }
-        : { kind: 'failed', reason };
+      else if (db?.isTransaction === true) db.exec('ROLLBACK');
+      const cause = freeBytes(this.#path) < LOW_SPACE_BYTES ? ': no space left on device' : '';
+      const reason = `${messageOf(error)}${cause}`;
+      return { kind: 'failed', reason, isCorrupt: isCorruption(error) };
     }
   }
 
-  #begin(): void {
-    this.#db.exec('BEGIN IMMEDIATE');
-    if (!this.#hasAllTables) addMissingTables(this.#db);
-  }
-
-  #commit(): void {
-    this.#db.exec('COMMIT');
-    this.#hasAllTables = true;
-  }
-
-  #salvage(damage: string): Salvage {
-    this.#db.close();
-    const done = salvage(this.#path, damage, this.#clock.now());
-    this.#db = connect(this.#path);
-    this.#calls = new Calls(this.#db);
-    return done;
-  }
-
   close(): void {
-    this.#db.close();
+    this.#connection?.db.close();
+    this.#connection = undefined;
+  }
+
+  #write({ calls, isFirst, isLast }: Page): WriteReply {
+    const connection = (this.#connection ??= this.#connect());
+    const { db } = connection;
+    if (isFirst) db.exec('BEGIN IMMEDIATE');
+    // The earlier pages went to a worker that has crashed.
+    if (!db.isTransaction) throw new Error('the transaction was interrupted by a worker restart');
+    if (isFirst && !connection.hasAllTables) addMissingTables(db);
+    for (const call of calls) connection.calls.run(call);
+    if (!isLast) return { kind: 'written', bytes: 0 };
+    db.exec('COMMIT');
+    connection.hasAllTables = true;
+    return { kind: 'written', bytes: this.#size() };
+  }
+
+  #connect(): Connection {
+    if (!existsSync(this.#path)) buildStore(this.#path, NOTHING_STORED);
+    const db = connect(this.#path);
+    try {
+      db.exec('PRAGMA synchronous = FULL');
+      if (versionOf(db) === 0) throw new CodedError('storage-damaged', 'the file is empty');
+      return { db, calls: new Calls(db), hasAllTables: false };
+    } catch (error) {
+      db.close();
+      throw error;
+    }
   }
 
   #size(): number {
@@ -96,22 +106,5 @@ export class SqliteWriter {
       (sum, file) => sum + (statSync(file, { throwIfNoEntry: false })?.size ?? 0),
       0,
     );
-  }
-}
-
-function connect(path: string): DatabaseSync {
-  const db = new DatabaseSync(path, { timeout: BUSY_TIMEOUT_MS });
-  db.exec('PRAGMA synchronous = FULL; PRAGMA journal_size_limit = 16777216');
-  return db;
-}
-
-/** Whether the file is missing or empty. */
-function isNew(path: string): boolean {
-  if (!existsSync(path)) return true;
-  const db = new DatabaseSync(path);
-  try {
-    return versionOf(db) === 0;
-  } finally {
-    db.close();
   }
 }
