@@ -120,7 +120,31 @@ describe('a replica that returns with a firing alert on its disk', () => {
   });
 
   it('keeps it without peers', async () => {
+    const engine = await restarted(RESENT_MS, 50 * MINUTE, false);
+    expect(await pages(engine)).toContain('02:51:10 phone A');
+  });
+});
+
+describe('a server that starts from an old backup', () => {
+  it.each([
+    ['a single server', RESENT_MS, false],
+    ['a replica', 2 * HOUR, true],
+  ])('does not page an alert that has expired, as %s', async (_, lifetimeMs, hasPeers) => {
+    const engine = await restarted(lifetimeMs, 24 * HOUR, hasPeers);
+    await engine.clock.advance(10 * MINUTE);
+    expect(engine.notified).toEqual([FIRST_PAGE]);
+    expect(await pages(await engine.crash(0))).toEqual([FIRST_PAGE]);
+  });
+
+  it('pages an alert that its sender resends', async () => {
     const engine = await restarted(RESENT_MS, 24 * HOUR, false);
+    await engine.until('02:01:20');
+    post(engine, RESENT_MS);
+    expect((await pages(engine)).slice(0, 2)).toEqual([FIRST_PAGE, '02:01:20 chat A']);
+  });
+
+  it('pages an alert whose end time has not passed', async () => {
+    const engine = await restarted(POSTED_ONCE_MS, 24 * HOUR, false);
     expect(await pages(engine)).toContain('02:01:00 chat A');
   });
 });

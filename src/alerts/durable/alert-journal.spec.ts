@@ -14,6 +14,7 @@ import { MemoryDisk, MemoryStore } from '../../state/testing/memory-store.ts';
 import type { Alert } from '../alert.ts';
 import { AlertStore } from '../alert-store.ts';
 import { AlertsMetrics } from '../alerts.metrics.ts';
+import { ID_ANNOTATION } from '../source-identity.ts';
 import { AlertBuilder, type AlertOverrides } from '../testing/builders.ts';
 import { noHeapLimit } from '../testing/heap-limit.ts';
 import { AlertJournal, type RestoredAlerts } from './alert-journal.ts';
@@ -206,6 +207,21 @@ describe('an end time that passes during downtime', () => {
     await clock.advance(10 * SECOND);
     const after = await before.crash(MINUTE);
     expect([...after.store.values()][0]?.endsAtMs).toBe(start + 10 * SECOND);
+  });
+
+  it('drops the alert after a long downtime, unless a source sent it or its resolution is due', async () => {
+    const before = new Process();
+    before.put('once');
+    before.put('resent');
+    before.put('source', { annotations: { [ID_ANNOTATION]: 'grafana/id/1' } });
+    before.put('resolved', { endsAtMs: start + MINUTE });
+    for (let minute = 0; minute < 3; minute++) {
+      await clock.advance(MINUTE);
+      before.put('resent');
+    }
+    const after = await before.crash(61 * MINUTE);
+    expect(after.open).toEqual(['resolved', 'source']);
+    expect(after.logger.lines).toMatchObject([{ level: 'warn', fields: { alerts: 2 } }]);
   });
 
   it('is extended again by a second downtime', async () => {

@@ -9,7 +9,7 @@ import type { Change, ProcessRun, StoredState } from '../../state/change.ts';
 import { type Alert, isResolvedAt, ZERO_TIME_MS } from '../alert.ts';
 import type { AlertStore } from '../alert-store.ts';
 import type { HeapLimit } from '../heap-limit.ts';
-import { alertOf, alertRow, isFromSource } from './alert-rows.ts';
+import { alertOf, alertRow, isFromSource, isStale } from './alert-rows.ts';
 
 /** Changes serialized per event loop turn. */
 const PAGE_SIZE = 500;
@@ -139,8 +139,14 @@ export class AlertJournal {
     const found = new Map<LabelSet, Alert>();
     const notified = new Set<Alert>();
     let dropped = 0;
+    let stale = 0;
     yield* forEachInSteps(alerts, (row) => {
       this.#nextId = Math.max(this.#nextId, row.id + 1);
+      if (isStale(row, lives, nowMs)) {
+        this.#pending.deleted.push(row.id);
+        stale++;
+        return;
+      }
       if (!heapLimit.canRestore(found.size * bytesPerAlert, isFromSource(row))) {
         this.#pending.deleted.push(row.id);
         dropped++;
@@ -159,6 +165,11 @@ export class AlertJournal {
         this.#options.logger.error('failed to read stored alert; skipping it', fields);
       }
     });
+    if (stale > 0)
+      this.#options.logger.warn(
+        'stored alerts expired during a long downtime; waiting for senders to resend them',
+        { alerts: stale },
+      );
     return { found, notified, dropped };
   }
 

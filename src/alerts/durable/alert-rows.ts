@@ -2,7 +2,7 @@ import type { TimeDetail } from '../../base/time-format.ts';
 import { parseTexts } from '../../labels/pairs-json.ts';
 import type { LabelInterner } from '../../labels/interner.ts';
 import type { AlertRow, AlertTimes, FoundAlert, ProcessRun } from '../../state/change.ts';
-import { type Alert, versionOf, ZERO_TIME_MS } from '../alert.ts';
+import { type Alert, MAX_RESENT_LIFETIME_MS, versionOf, ZERO_TIME_MS } from '../alert.ts';
 import { endAfterStep } from '../end-after-step.ts';
 import { firingOf, shiftedFiring } from '../firing/firing.ts';
 import { ID_ANNOTATION } from '../source-identity.ts';
@@ -53,6 +53,17 @@ function detailsOf(alert: Alert): Details {
 /** Searches the JSON text, so that a row which is then dropped is never parsed. */
 export function isFromSource({ annotations }: FoundAlert): boolean {
   return annotations.includes(`"${ID_ANNOTATION}":`);
+}
+
+/**
+ * Whether the alert was firing at `lastAliveMs` and expired during a long downtime, as in an old backup. It has probably
+ * resolved, and its sender resends it otherwise. A source may never resend, so its alerts are never stale.
+ */
+export function isStale(row: FoundAlert, lives: readonly ProcessRun[], nowMs: number): boolean {
+  const lastAliveMs = lives.at(-1)?.aliveMs ?? nowMs;
+  if (nowMs - lastAliveMs <= MAX_RESENT_LIFETIME_MS || isFromSource(row)) return false;
+  const endsAtMs = endAfterDowntime(row, lives, lastAliveMs);
+  return lastAliveMs < endsAtMs && endsAtMs <= nowMs;
 }
 
 /** Restores an alert for a process that starts at `nowMs`. @throws SyntaxError on invalid JSON */
