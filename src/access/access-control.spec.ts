@@ -58,7 +58,7 @@ function start(
         throw new Error('the provider must not be contacted');
       },
     }),
-    stub<ChangeQueue>({ keep: () => Promise.resolve() }),
+    stub<ChangeQueue>({ keep: () => undefined }),
     testFlags({ externalUrl: { href: 'https://example.org/tocsin' } }),
     clock,
     new NodeRandom(),

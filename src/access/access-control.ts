@@ -6,7 +6,6 @@ import { Logger } from '../base/logger.ts';
 import { Random } from '../base/random.ts';
 import type { Commit, Reloadable } from '../base/reloadable.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
-import { inBackground } from '../cluster/records/journal.ts';
 import { HttpClients } from '../http-client/http-clients.ts';
 import { accessMarker } from '../state/access-marker.ts';
 import { ChangeQueue } from '../state/change-queue.ts';
@@ -108,7 +107,7 @@ export class AccessControl implements Reloadable<LoadedAccess> {
       void this.#policy?.sso?.client.close();
       this.#policy = policy;
       this.#silenceRules = extensions?.silenceRules;
-      inBackground(this.changes.keep('access', accessMarker(policy !== undefined)));
+      this.changes.keep('access', accessMarker(policy !== undefined));
       if (access !== undefined) this.#warnAboutBasicUsers(access);
       else if (openGossipAddress !== undefined && this.hasPasswords)
         this.#logger.warn(

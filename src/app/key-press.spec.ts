@@ -1,5 +1,4 @@
 import { describe, expect, it } from '@jest/globals';
-import { Registry } from '@prometheus-io/client';
 import type { Caller } from '../api/access/caller.ts';
 import { EscalationsService } from '../api/ext/incident-actions/escalations.service.ts';
 import { PagesService } from '../api/ext/incident-actions/pages.service.ts';
@@ -118,14 +117,16 @@ describe('a key press under faults', () => {
     expect([await lab.pressOne(), lab.owners]).toEqual([ONE, BY_ALICE]);
   });
 
-  it('reports a failed write, and the backup hears who has not acknowledged', async () => {
+  it.each(['full', 'hung'] as const)('stops the escalation on a %s disk', async (kind) => {
     const lab = await ringing(DISK);
-    const { storage, app } = lab.replica('c').parts;
-    storage.refuses = () => true;
-    expect([await lab.pressOne(), lab.owners]).toEqual([FAILURE, {}]);
-    expect(await app.get(Registry).getSingleMetricAsString('tocsin_answers_total')).toContain(
-      '{outcome="failed"} 1',
-    );
+    lab.replica('c').parts.disk.faults.set({ kind });
+    expect([await lab.pressOne(), lab.owners]).toEqual([ONE, BY_ALICE]);
+    await lab.cluster.advance(4 * MINUTE_MS);
+    expect(recipientsOf(lab)).not.toContain('bob');
+  });
+
+  it('tells the backup who has not acknowledged', async () => {
+    const lab = await ringing(DISK);
     await lab.cluster.advance(4 * MINUTE_MS);
     expect(lab.answer(1).heard).toBe(
       'Critical alert: Disk Full on db-1. alice was paged and has not acknowledged. Press 1 to acknowledge.',
@@ -255,8 +256,7 @@ describe('other calls', () => {
       /bob is on call for ops from Tuesday .*\. Press 1 to confirm\.$/,
     );
     lab.replica('c').parts.storage.refuses = () => true;
-    expect(await lab.pressOne()).toBe('Your shift could not be confirmed. Please tell your team.');
-    expect([await lab.pressOne(0, 'b'), lab.owners]).toEqual(['Your shift is confirmed.', {}]);
+    expect([await lab.pressOne(), lab.owners]).toEqual(['Your shift is confirmed.', {}]);
     await lab.cluster.advance(6 * MINUTE_MS);
     expect(recipientsOf(lab)).not.toContain('ops');
     expect(lab.answer(-1)).toMatchObject({

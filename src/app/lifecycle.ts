@@ -5,6 +5,7 @@ import { AccessControl } from '../access/access-control.ts';
 import { ExpectedAlerts } from '../alerts/expected/expected-alerts.ts';
 import { HeapLimit } from '../alerts/heap-limit.ts';
 import { AlertSharing } from '../alerts/sharing/alert-sharing.ts';
+import { settlesWithin } from '../base/clock.ts';
 import { Logger } from '../base/logger.ts';
 import { Scheduler } from '../base/scheduler.ts';
 import { WatchedClock } from '../base/watched-clock.ts';
@@ -28,6 +29,9 @@ const SEND_DEADLINE_MS = 20_000;
 /** Deadline for leaving the cluster after a stop signal, so that the final writes fit in 30 seconds. */
 const LEAVE_DEADLINE_MS = 25_000;
 const LEAVE_TIMEOUT_MS = 10_000;
+/** The final writes get until this deadline after a stop signal, but only the timeout if a store is failing. */
+const WRITE_DEADLINE_MS = 29_000;
+const FAILING_STORE_TIMEOUT_MS = 10_000;
 
 export type Application = Pick<INestApplicationContext, 'get'>;
 
@@ -46,11 +50,11 @@ export async function startApplication(app: Application): Promise<void> {
   app.get(Scheduler).start();
 }
 
-/** `close` closes the HTTP listeners. */
+/** `close` closes the HTTP listeners. Resolves with false if a store is still busy, which may block the exit. */
 export async function stopApplication(
   app: Application,
   close?: () => Promise<void>,
-): Promise<void> {
+): Promise<boolean> {
   const clock = app.get(WatchedClock);
   const signaledAtMs = clock.monotonic();
   const leftOf = (limitMs: number): number =>
@@ -75,9 +79,28 @@ export async function stopApplication(
     app.get(Tracing).stop(),
     app.get(AccessControl).stop(),
   ]);
-  await Promise.all([app.get(ChangeQueue).stop(), app.get(History).stop()]);
-  await app.get(Storage).store.close();
-  await connection.close();
+  const [isClosed] = await Promise.all([
+    closeStores(app, leftOf(WRITE_DEADLINE_MS)),
+    connection.close(),
+  ]);
+  return isClosed;
+}
+
+/** @throws if closing a store fails */
+async function closeStores(app: Application, timeoutMs: number): Promise<boolean> {
+  const [clock, queue, history] = [app.get(WatchedClock), app.get(ChangeQueue), app.get(History)];
+  const closing = Promise.all([
+    queue.stop().then(() => app.get(Storage).store.close()),
+    history.stop(),
+  ]);
+  const firstMs = Math.min(FAILING_STORE_TIMEOUT_MS, timeoutMs);
+  const isClosed =
+    (await settlesWithin(clock, firstMs, closing)) ||
+    ((queue.problem ?? history.problem) === undefined &&
+      (await settlesWithin(clock, timeoutMs - firstMs, closing)));
+  if (isClosed) await closing;
+  else app.get(Logger).error('storage did not respond at shutdown; recent changes may be lost');
+  return isClosed;
 }
 
 async function restoreState(app: Application): Promise<void> {

@@ -1,7 +1,6 @@
 import type { INestApplicationContext } from '@nestjs/common';
 import { Clock } from '../base/clock.ts';
 import { type LogFields, Logger } from '../base/logger.ts';
-import { inBackground } from '../cluster/records/journal.ts';
 import { Records } from '../cluster/records/records.ts';
 import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
 import { Silences } from '../muting/silences/silences.ts';
@@ -63,5 +62,5 @@ function importAcknowledgements(app: Application, { numbers }: StoredState): voi
 
 /** Never committed before the imported records, so after a crash the next start imports again. */
 function markImported(app: Application, name: string, value: number): void {
-  inBackground(app.get(ChangeQueue).keep(`number ${name}`, { kind: 'number', name, value }));
+  app.get(ChangeQueue).keep(`number ${name}`, { kind: 'number', name, value });
 }

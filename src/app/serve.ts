@@ -9,6 +9,7 @@ import { BUILD_INFO } from '../base/build-info.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Logger } from '../base/logger.ts';
 import { enableSteadyStateGc } from '../base/node/collector.ts';
+import { forceExit } from '../base/node/force-exit.ts';
 import { NodeClock } from '../base/node/node-clock.ts';
 import { memoryLimitBytes, processEnvironment, processId } from '../base/node/runtime.ts';
 import { onSignals, type SignalHandlers } from '../base/node/signals.ts';
@@ -85,7 +86,11 @@ export async function serve(options: Options, started?: () => void): Promise<num
     enableSteadyStateGc();
     await untilStopped(() => app.get(Audit).reload(app.get(ConfigReloader)), clock, logger);
     allowExit = stayAlive();
-    await stopApplication(app, () => closeServers(servers, clock, CLOSE_TIMEOUT_MS));
+    const close = (): Promise<void> => closeServers(servers, clock, CLOSE_TIMEOUT_MS);
+    if (!(await stopApplication(app, close))) {
+      output.flush();
+      forceExit(1);
+    }
     await app.close();
     logger.info('Stopped');
     return 0;

@@ -419,14 +419,11 @@ describe.each(TRANSPORTS)('a check on three replicas over %s', (transport) => {
     expect(calls).toEqual(expected);
   });
 
-  it('can be confirmed after a failed write', async () => {
+  it('can be confirmed although the write fails', async () => {
     const { cluster, replicas } = await start();
     await cluster.advance(3 * MINUTE_MS);
     const { app, storage } = replicas[0].parts;
     storage.refuses = () => true;
-    await Promise.all([expect(confirm(app)).rejects.toThrow(), cluster.advance(1000)]);
-    expect(checksOf(app)).toMatchObject([{ status: 'pending' }]);
-    storage.refuses = () => false;
     await Promise.all([confirm(app), cluster.advance(1000)]);
     expect(checksOf(app)).toMatchObject([{ status: 'confirmed' }]);
   });

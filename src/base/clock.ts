@@ -35,6 +35,22 @@ export function sleep(clock: Clock, delayMs: number, signal: AbortSignal): Promi
   });
 }
 
+/** Whether `work` resolves or rejects within `timeoutMs`. It continues afterwards, and its outcome is ignored. */
+export function settlesWithin(
+  clock: Clock,
+  timeoutMs: number,
+  work: Promise<unknown>,
+): Promise<boolean> {
+  return new Promise((resolve) => {
+    const timer = clock.after(timeoutMs, () => resolve(false));
+    const settled = (): void => {
+      timer.cancel();
+      resolve(true);
+    };
+    work.then(settled, settled);
+  });
+}
+
 /** Resolves after the callbacks that are already due. */
 export function nextTurn(clock: Clock): Promise<void> {
   return new Promise((resolve) => clock.after(0, resolve));

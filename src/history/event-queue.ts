@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '../base/clock.ts';
-import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { RejectedDataError } from '../state/write-errors.ts';
+import { WriteMonitor, type WriteProblem } from '../state/write-monitor.ts';
 import type { HistoryEvent } from './history-event.ts';
 import type { HistoryMetrics } from './history.metrics.ts';
 import type { HistoryStore } from './history-store.ts';
@@ -19,14 +19,16 @@ const MAX_WEIGHT = 64 * 1024 * 1024;
 /** A queue of this size is written even during a storm, so that the delay causes no overflow. */
 const MAX_DELAYED_WEIGHT = MAX_WEIGHT / 8;
 
+const MESSAGES = { failing: 'history write failed; retrying', recovered: 'history writes resumed' };
+
 /** Events that are built lazily, at write time. */
 interface Entry {
   readonly make: () => readonly HistoryEvent[];
   readonly count: number;
   /** Approximate bytes held while queued. */
   readonly weight: number;
-  /** Called once they are written or dropped, or the store is failing. */
-  readonly tried?: () => void;
+  /** Whether a caller waits for them. */
+  readonly isUrgent?: boolean;
 }
 
 export interface EventQueueOptions {
@@ -47,6 +49,7 @@ export interface EventQueueOptions {
 export class EventQueue {
   readonly #options: EventQueueOptions;
   readonly #delay: WriteDelay;
+  readonly #monitor: WriteMonitor;
   #urgent: Entry[] = [];
   #waiting: Entry[] = [];
   /** Index of the first unwritten entry of `#waiting`. */
@@ -65,14 +68,22 @@ export class EventQueue {
 
   constructor(options: EventQueueOptions) {
     this.#options = options;
+    this.#monitor = new WriteMonitor(MESSAGES, options.clock, options.logger);
     this.#delay = new WriteDelay(options.clock, () => {
       options.beforeWrite();
+      // Only another write can show that the store has recovered.
+      if (this.problem !== undefined && this.#size === 0) this.add(1, 0, () => []);
       this.#flushOrRetryLater();
     });
   }
 
   get size(): number {
     return this.#size;
+  }
+
+  /** Set while writes fail or are overdue. */
+  get problem(): WriteProblem | undefined {
+    return this.#monitor.problem;
   }
 
   /** Whether any write has succeeded. */
@@ -95,16 +106,18 @@ export class EventQueue {
     this.#delay.add(1);
   }
 
-  /** Writes an event ahead of the queue. If the store is failing, queues it and resolves anyway. */
-  addNow(event: HistoryEvent): Promise<void> {
-    return new Promise((resolve) => {
-      const weight = JSON.stringify(event).length;
-      const waiting = { make: () => [event], count: 1, weight, tried: resolve };
-      this.#urgent.push(waiting);
-      this.#measure(waiting, 1);
-      if (this.#isBackingOff()) this.#backOff();
-      else void this.flush();
-    });
+  /** Writes an event ahead of the queue, and waits for it; see `WriteMonitor`. */
+  async addNow(event: HistoryEvent): Promise<void> {
+    const weight = JSON.stringify(event).length;
+    const entry = { make: () => [event], count: 1, weight, isUrgent: true };
+    // Only the ordinary queue has a size limit.
+    if (this.#urgent.length < PART_SIZE || this.problem === undefined) {
+      this.#urgent.push(entry);
+      this.#measure(entry, 1);
+    } else this.add(1, weight, entry.make);
+    const written = this.#monitor.wait();
+    this.#flushOrRetryLater();
+    await written;
   }
 
   /** Resolves when all events are written or the store is failing. */
@@ -145,52 +158,61 @@ export class EventQueue {
   }
 
   async #write(): Promise<void> {
-    const { store, isIncomplete } = this.#options;
+    const { clock, metrics } = this.#options;
     const next = this.#take();
+    const hasAllUrgent = this.#urgent.length === 0;
     try {
-      const { isNew } = await store.append(partsOf(next));
+      await this.#monitor.write(async () => (await this.#append(next)) && hasAllUrgent);
+      this.#failures = 0;
+    } catch {
+      metrics.failed();
+      const waitMs = Math.min(FIRST_RETRY_MS * 2 ** this.#failures++, MAX_RETRY_MS);
+      this.#retryAtMs = clock.monotonic() + waitMs;
+      this.#requeue(next);
+      this.#wake(waitMs);
+    }
+    if (this.problem !== undefined) this.#delay.add(0);
+  }
+
+  /** Returns false if the store has rejected the batch and it is queued again in smaller parts. */
+  async #append(batch: readonly Entry[]): Promise<boolean> {
+    const { store, isIncomplete } = this.#options;
+    try {
+      const { isNew } = await store.append(partsOf(batch));
       if (isNew || this.#hasLost) isIncomplete(this.#hasLost ? 'overflow' : 'new store');
       this.#hasLost = false;
       this.#hasWritten = true;
-      if (this.#failures > 0) this.#options.logger.info('history writes resumed');
-      this.#failures = 0;
       this.#batchLimit = Math.min(2 * this.#batchLimit, MAX_BATCH);
+      return true;
     } catch (error) {
-      const count = next.reduce((sum, entry) => sum + entry.count, 0);
+      const count = batch.reduce((sum, entry) => sum + entry.count, 0);
       this.#batchLimit = Math.max(1, Math.ceil(count / 2));
-      if (error instanceof RejectedDataError) {
-        this.#isolate(next, error);
-        return;
-      }
-      this.#requeue(next.map(unawaited));
-      this.#onFailure(error);
+      if (error instanceof RejectedDataError) return this.#isolate(batch, error);
+      throw error;
     }
-    for (const { tried } of next) tried?.();
   }
 
-  /** Retries a rejected batch in smaller parts, without backoff, or drops it if it cannot be divided. */
-  #isolate(batch: readonly Entry[], error: RejectedDataError): void {
+  /** Retries a rejected batch in smaller parts, without backoff. Drops it and returns true if it cannot be divided. */
+  #isolate(batch: readonly Entry[], error: RejectedDataError): boolean {
     const parts = batch.flatMap((entry) =>
       batch.length === 1 && entry.count > 1 ? splitEntry(entry) : [entry],
     );
     if (parts.length > 1) {
       this.#requeue(parts);
-      return;
+      return false;
     }
     const { clock, logger, metrics } = this.#options;
-    for (const { count, tried } of batch) {
-      metrics.lost(count);
-      tried?.();
-    }
-    if (clock.monotonic() - this.#dropLoggedAtMs < DROP_LOG_INTERVAL_MS) return;
+    for (const { count } of batch) metrics.lost(count);
+    if (clock.monotonic() - this.#dropLoggedAtMs < DROP_LOG_INTERVAL_MS) return true;
     this.#dropLoggedAtMs = clock.monotonic();
     logger.error('history event cannot be stored; dropping it', { err: error.message });
+    return true;
   }
 
   /** Puts entries back at the front. Those that a caller waits for stay urgent. */
   #requeue(entries: readonly Entry[]): void {
-    this.#urgent.unshift(...entries.filter(({ tried }) => tried !== undefined));
-    const others = entries.filter(({ tried }) => tried === undefined);
+    this.#urgent.unshift(...entries.filter(({ isUrgent }) => isUrgent === true));
+    const others = entries.filter(({ isUrgent }) => isUrgent !== true);
     this.#waiting = others.concat(this.#waiting.slice(this.#from));
     this.#from = 0;
     for (const entry of entries) this.#measure(entry, 1);
@@ -229,32 +251,6 @@ export class EventQueue {
     this.#hasLost = true;
     this.#options.metrics.lost(size - this.size);
   }
-
-  #onFailure(error: unknown): void {
-    const { clock, logger, metrics } = this.#options;
-    metrics.failed();
-    this.#retryAtMs =
-      clock.monotonic() + Math.min(FIRST_RETRY_MS * 2 ** this.#failures, MAX_RETRY_MS);
-    // Logged once, because an outage may last for days.
-    if (this.#failures++ === 0)
-      logger.error('history write failed; retrying', {
-        err: messageOf(error),
-      });
-    this.#backOff();
-  }
-
-  /** Releases waiting callers, so that no request blocks for the duration of an outage. */
-  #backOff(): void {
-    const urgent = this.#urgent;
-    this.#urgent = [];
-    this.#waiting.push(...urgent.map(unawaited));
-    for (const { tried } of urgent) tried?.();
-    this.#wake(this.#retryAtMs - this.#options.clock.monotonic());
-  }
-}
-
-function unawaited({ make, count, weight }: Entry): Entry {
-  return { make, count, weight };
 }
 
 function makeEvents(make: Entry['make']): readonly HistoryEvent[] {

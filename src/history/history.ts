@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { type Alert, displayedEndOf, isResolvedAt } from '../alerts/alert.ts';
 import type { AlertStore } from '../alerts/alert-store.ts';
-import { Clock, sleep, type Timer } from '../base/clock.ts';
+import { Clock, settlesWithin, type Timer } from '../base/clock.ts';
 import { messageOf } from '../base/errors.ts';
 import { Flags } from '../base/flags/flags.ts';
 import { Logger } from '../base/logger.ts';
@@ -24,6 +24,7 @@ import { PendingStarts } from './pending-starts.ts';
 import type { ReplicaPosition } from '../cluster/database/database-cluster.ts';
 import { LEASE_MS } from '../state/shared/shared-database.ts';
 import type { ProcessRun } from '../state/change.ts';
+import type { WriteProblem } from '../state/write-monitor.ts';
 import { EventQueue } from './event-queue.ts';
 import { firingEvent, isResolvedBySender, unseenEndMs } from './firing-event.ts';
 import { flushEvent, type NamedFlush } from './flush-event.ts';
@@ -125,6 +126,11 @@ export class History {
     });
     this.#pendingStarts = new PendingStarts((alerts) => this.#enqueueStarts(alerts));
     metrics.waiting(() => this.#queue.size + this.#pendingStarts.size);
+  }
+
+  /** Set while writes fail or are overdue. */
+  get problem(): WriteProblem | undefined {
+    return this.#queue.problem;
   }
 
   /** Grows with every flush. */
@@ -250,7 +256,7 @@ export class History {
     return this.store.notifications(query);
   }
 
-  /** Records a user action. Resolves once it is on disk, or after the write has failed and been logged. */
+  /** Records a user action. Waits for the write; see `WriteMonitor`. */
   audited(event: AuditEvent): Promise<void> {
     return this.#queue.addNow(event);
   }
@@ -391,8 +397,6 @@ export class History {
 
   async #flushQueue(): Promise<void> {
     this.#pendingStarts.flush();
-    const done = new AbortController();
-    const written = this.#queue.flush().finally(() => done.abort());
-    await Promise.race([written, sleep(this.clock, FLUSH_WAIT_MS, done.signal)]);
+    await settlesWithin(this.clock, FLUSH_WAIT_MS, this.#queue.flush());
   }
 }

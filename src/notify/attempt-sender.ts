@@ -1,4 +1,3 @@
-import { sleep } from '../base/clock.ts';
 import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import type { NotificationWarning } from '../contract/history.ts';
@@ -18,9 +17,6 @@ import { expiryMsOf, logEntryOf, notificationOf } from './pending-notification.t
 import { record, recordUndelivered } from './record.ts';
 import { isOverdue, isRetryable } from './retry-rules.ts';
 import { formatWarnings } from './warnings.ts';
-
-/** A stalled disk must not delay a notification for longer. */
-const MAX_WRITE_AHEAD_MS = 1000;
 
 export type Sent = Extract<SendOutcome, { kind: 'sent' }>;
 
@@ -92,7 +88,7 @@ export class AttemptSender {
     const note = target.log.writeAhead(flush.groupKey, description, clock.now());
     // After a crash, an unrecorded resolution would suppress the next firing, and leave it acknowledged.
     if (notification.alerts.some(({ status }) => status === 'resolved'))
-      await Promise.all([note && this.#waitForDisk(note.saved), sharing?.announceNow()]);
+      await Promise.all([note?.saved, sharing?.announceNow()]);
     const { result, groups, late } = await attempt.send(notification, (each) =>
       this.#request(each),
     );
@@ -109,12 +105,6 @@ export class AttemptSender {
     if (late === undefined) this.claim?.end();
     else this.#deps.lateResponses.add(pending, this.#recordLate(late, start));
     return failure;
-  }
-
-  #waitForDisk(saved: Promise<void>): Promise<void> {
-    const written = new AbortController();
-    void saved.then(() => written.abort());
-    return sleep(this.#deps.clock, MAX_WRITE_AHEAD_MS, written.signal);
   }
 
   async #request(notification: Notification): Promise<SendResult> {

@@ -62,20 +62,21 @@ beforeEach(() => {
   queue.follow(alerts);
 });
 
-const save = (id: string): Promise<void> => queue.save([{ kind: 'silence', record: aSilence(id) }]);
-const keep = (resolved: readonly bigint[] = [], groupKey = 'g'): Promise<void> =>
-  queue.keep(groupKey, {
+const write = (key: string, change: Change): Promise<boolean> => {
+  queue.keep(key, change);
+  return queue.flush();
+};
+const save = (id: string): Promise<boolean> => write(id, { kind: 'silence', record: aSilence(id) });
+const keep = (resolved: readonly bigint[] = [], groupKey = 'g'): Promise<boolean> =>
+  write(groupKey, {
     kind: 'notification',
     record: aNotification(groupKey, { resolved: BigUint64Array.from(resolved) }),
   });
 const silences = (): string[] => disk.stored.silences.map(({ id }) => id);
 const kinds = (): string[][] => store.commits.map((changes) => changes.map(({ kind }) => kind));
-const outcome = async (promise: Promise<void>): Promise<string> => {
-  let is = 'open';
-  promise.then(
-    () => (is = 'written'),
-    () => (is = 'refused'),
-  );
+const outcome = async (isDurable: Promise<boolean>): Promise<string> => {
+  let is = 'waiting';
+  void isDurable.then((result) => (is = result ? 'written' : 'queued'));
   await clock.advance(0);
   return is;
 };
@@ -90,7 +91,7 @@ describe('a pending change', () => {
     queue.start();
     await clock.advance(0);
     await Promise.all([saved, kept]);
-    expect(kinds()).toEqual([['alive', 'notification', 'silence', 'alert']]);
+    expect(kinds()).toEqual([['alive', 'silence', 'notification', 'alert']]);
   });
 
   it('is written within a second if no caller waits', async () => {
@@ -145,7 +146,6 @@ describe('a pending change', () => {
 
 describe('a corrupt store', () => {
   it('is rewritten from memory without overwriting newer changes', async () => {
-    // A saved change takes effect in memory once it is on disk.
     queue.remember(() => [
       { kind: 'silence', record: aSilence('a', { comment: 'former' }) },
       { kind: 'notification', record: aNotification('g') },
@@ -158,7 +158,7 @@ describe('a corrupt store', () => {
     await clock.advance(1000);
     expect(disk.stored).toMatchObject({ silences: [], notifications: [], alerts: [] });
     const record = aSilence('a', { comment: 'newer' });
-    clock.after(1000, () => void queue.save([{ kind: 'silence', record }]));
+    clock.after(1000, () => queue.keep('a', { kind: 'silence', record }));
     await clock.advance(1000);
     expect(kinds().at(-1)).toEqual([
       'alive',
@@ -182,33 +182,32 @@ describe('a failed commit', () => {
     store.refuses = () => true;
   });
 
-  it('is retried when space is available, except for rejected saves', async () => {
+  it('is retried when space is available', async () => {
     alerts.come(1);
-    expect(await outcome(save('a'))).toBe('refused');
-    expect(await outcome(keep([1n]))).toBe('refused');
+    expect(await outcome(save('a'))).toBe('queued');
+    expect(await outcome(keep([1n]))).toBe('queued');
     await clock.advance(60_000);
     store.refuses = () => false;
     await clock.advance(10_000);
     expect(disk.stored.alerts).toHaveLength(1);
     expect(disk.stored.notifications).toHaveLength(1);
-    expect(silences()).toEqual([]);
+    expect([silences(), queue.problem]).toEqual([['a'], undefined]);
     expect(logger.lines.at(-1)?.message).toBe('state writes have recovered');
-    expect(logger.lines.filter(({ level }) => level === 'error').length).toBeLessThan(12);
+    expect(logger.lines.filter(({ level }) => level === 'error')).toHaveLength(1);
   });
 
   it('does not block small independent changes', async () => {
     store.refuses = (changes) => changes.some(({ kind }) => kind === 'alert');
     alerts.come(1);
-    expect(await outcome(save('a'))).toBe('written');
-    expect(await outcome(keep([], 'firing'))).toBe('written');
-    expect(disk.stored.alerts).toHaveLength(0);
+    await Promise.all([save('a'), keep([], 'firing'), clock.advance(0)]);
+    expect(disk.stored).toMatchObject({ silences: [{}], notifications: [{}], alerts: [] });
   });
 
   it('holds back a resolved notification until its alerts are written', async () => {
     store.refuses = (changes) => changes.some(({ kind }) => kind === 'alert');
     alerts.come(1);
-    expect(await outcome(keep([7n]))).toBe('refused');
-    expect(await outcome(keep([7n], 'other'))).toBe('refused');
+    expect(await outcome(keep([7n]))).toBe('queued');
+    expect(await outcome(keep([7n], 'other'))).toBe('queued');
     expect(disk.stored.notifications).toHaveLength(0);
     store.refuses = () => false;
     await clock.advance(10_000);
@@ -218,17 +217,17 @@ describe('a failed commit', () => {
   it('holds back import and shutdown markers', async () => {
     store.refuses = (changes) => changes.some(({ kind }) => kind === 'alert');
     alerts.come(1);
-    const noted = queue.keep('imported', { kind: 'number', name: 'imported', value: 1 });
-    expect(await outcome(noted)).toBe('refused');
+    const noted = write('imported', { kind: 'number', name: 'imported', value: 1 });
+    expect(await outcome(noted)).toBe('queued');
     await Promise.all([queue.stop(), clock.advance(0)]);
     const { numbers, lives } = disk.stored;
     expect([numbers.size, lives.at(-1)?.isClosed]).toEqual([0, false]);
   });
 
   it('never overwrites a later change', async () => {
-    expect(await outcome(keep([1n]))).toBe('refused');
+    expect(await outcome(keep([1n]))).toBe('queued');
     store.refuses = () => false;
-    expect(await outcome(keep([]))).toBe('written');
+    expect(await outcome(keep([]))).toBe('queued');
     await clock.advance(10_000);
     expect(disk.stored.notifications).toEqual([aNotification('g')]);
   });
@@ -245,10 +244,10 @@ describe('flush', () => {
     expect(await onDisk).toBe(1);
   });
 
-  it('rejects if the alerts cannot be written', async () => {
+  it('resolves with false if the alerts cannot be written', async () => {
     store.commit = () => Promise.reject(new Error('disk full'));
     queue.start();
     alerts.come(1);
-    expect(await outcome(queue.flush())).toBe('refused');
+    expect(await outcome(queue.flush())).toBe('queued');
   });
 });

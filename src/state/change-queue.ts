@@ -1,10 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import { Clock, nextTurn, type Timer } from '../base/clock.ts';
-import { CodedError, messageOf } from '../base/errors.ts';
+import { CodedError } from '../base/errors.ts';
 import { Logger } from '../base/logger.ts';
 import { Scheduler } from '../base/scheduler.ts';
 import type { Change } from './change.ts';
 import { Storage } from './storage.ts';
+import { WriteMonitor, type WriteProblem } from './write-monitor.ts';
 
 /** Maximum delay of a change that no caller waits for. */
 const INTERVAL_MS = 1000;
@@ -14,7 +15,12 @@ const MAX_IDLE_MS = 5000;
 const PAGE = 500;
 /** Backoff between attempts while writes fail. */
 const FIRST_RETRY_MS = 1000;
-const MAX_RETRY_MS = 10_000;
+const MAX_RETRY_MS = 5000;
+
+const MESSAGES = {
+  failing: 'failed to write state; recent changes would be lost in a crash',
+  recovered: 'state writes have recovered',
+};
 
 /** A feature that tracks its own unwritten changes. */
 export interface ChangeSource {
@@ -28,22 +34,6 @@ export interface ChangeSource {
   lost(): void;
 }
 
-interface Waiter {
-  readonly resolve: () => void;
-  readonly reject: (error: Error) => void;
-}
-
-/** Changes that take effect only if they are written, atomically. */
-interface Save extends Waiter {
-  readonly changes: readonly Change[];
-}
-
-/** A change that is already in effect in memory. */
-interface Kept {
-  readonly change: Change;
-  readonly waiting: readonly Waiter[];
-}
-
 /**
  * Orders all writes to the local store. Each commit includes every pending change, so no change reaches the disk before
  * an earlier one. Changes of a failed commit stay queued.
@@ -51,10 +41,9 @@ interface Kept {
 @Injectable()
 export class ChangeQueue {
   readonly #sources: ChangeSource[] = [];
-  #saves: Save[] = [];
+  readonly #monitor: WriteMonitor;
   /** Pending changes by key. Only the latest change of each key is written. */
-  #kept = new Map<string, Kept>();
-  #flushes: Waiter[] = [];
+  #kept = new Map<string, Change>();
   /** All in-memory records, for rewriting a corrupt store. */
   #records: () => Iterable<Change> = () => [];
   #needsRewrite = false;
@@ -70,8 +59,15 @@ export class ChangeQueue {
     private readonly storage: Storage,
     private readonly scheduler: Scheduler,
     private readonly clock: Clock,
-    private readonly logger: Logger,
-  ) {}
+    logger: Logger,
+  ) {
+    this.#monitor = new WriteMonitor(MESSAGES, clock, logger);
+  }
+
+  /** Set while the disk lacks changes that are in effect. */
+  get problem(): WriteProblem | undefined {
+    return this.#monitor.problem;
+  }
 
   /** Includes the source's changes in every commit. */
   follow(source: ChangeSource): void {
@@ -83,35 +79,16 @@ export class ChangeQueue {
     this.#records = records;
   }
 
-  /** Resolves once the changes are on disk. After a rejection they are never written. */
-  save(changes: readonly Change[]): Promise<void> {
-    return new Promise((resolve, reject) => {
-      this.#saves.push({ changes, resolve, reject });
-      this.#requestCommit();
-    });
+  /** Queues a change that is already in effect. */
+  keep(key: string, change: Change): void {
+    this.#kept.set(key, change);
+    this.#requestCommit();
   }
 
-  /**
-   * Writes a change that is already in effect. Resolves once it, or a later change with the same key, is on disk. After a
-   * rejection it stays queued and is retried.
-   */
-  keep(key: string, change: Change): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const waiting = this.#kept.get(key)?.waiting ?? [];
-      this.#kept.set(key, { change, waiting: [...waiting, { resolve, reject }] });
-      this.#requestCommit();
-    });
-  }
-
-  /**
-   * Resolves once the changes that the followed sources hold now are on disk. After a rejection they stay queued and are
-   * retried.
-   */
-  flush(): Promise<void> {
-    return new Promise((resolve, reject) => {
-      this.#flushes.push({ resolve, reject });
-      this.#requestCommit();
-    });
+  /** Resolves with whether all changes so far, including those of the sources, are on disk; see `WriteMonitor`. */
+  flush(): Promise<boolean> {
+    this.#requestCommit();
+    return this.#monitor.wait();
   }
 
   /** Nothing is written before this call. */
@@ -122,12 +99,13 @@ export class ChangeQueue {
     this.#requestCommit();
   }
 
-  /** Commits pending changes and records a clean shutdown. */
+  /** Commits pending changes and records a clean shutdown. Never resolves on a hung disk. */
   async stop(): Promise<void> {
     if (!this.#isStarted) return;
     this.#timer?.cancel();
+    await this.#running;
     this.#retryAtMs = 0;
-    await this.keep('closed', { kind: 'closed' }).catch(() => undefined);
+    this.keep('closed', { kind: 'closed' });
     await this.#running;
   }
 
@@ -136,11 +114,10 @@ export class ChangeQueue {
   }
 
   #isCommitDue(): boolean {
-    const nowMs = this.clock.monotonic();
-    if (nowMs < this.#retryAtMs) return false;
-    const isIdle = nowMs - this.#lastCommitMs >= MAX_IDLE_MS;
+    const isIdle = this.clock.monotonic() - this.#lastCommitMs >= MAX_IDLE_MS;
     return (
       isIdle ||
+      this.problem !== undefined ||
       this.#needsRewrite ||
       this.#kept.size > 0 ||
       this.#sources.some(({ hasPendingChanges }) => hasPendingChanges)
@@ -149,11 +126,15 @@ export class ChangeQueue {
 
   #requestCommit(): void {
     this.#isCommitRequested = true;
-    if (this.#isStarted) this.#running ??= this.#run();
+    if (this.#isStarted && !this.#isBackingOff()) this.#running ??= this.#run();
+  }
+
+  #isBackingOff(): boolean {
+    return this.clock.monotonic() < this.#retryAtMs;
   }
 
   async #run(): Promise<void> {
-    while (this.#isCommitRequested) {
+    while (this.#isCommitRequested && !this.#isBackingOff()) {
       // Batches the changes of this event loop turn with those queued during the previous commit.
       await nextTurn(this.clock);
       this.#isCommitRequested = false;
@@ -163,95 +144,60 @@ export class ChangeQueue {
   }
 
   async #commitNext(): Promise<void> {
-    const saves = this.#saves;
     const kept = this.#kept;
-    const flushes = this.#flushes;
-    this.#saves = [];
     this.#kept = new Map();
-    this.#flushes = [];
-    const isDue = this.clock.monotonic() >= this.#retryAtMs;
-    const failure = isDue
-      ? await this.#write(saves, kept, this.#sources)
-      : new CodedError('storage-write', 'earlier alert changes could not be written');
-    if (failure === undefined) {
-      for (const { resolve } of [...saves, ...flushes]) resolve();
-      for (const { waiting } of kept.values()) for (const { resolve } of waiting) resolve();
-      return;
-    }
-    for (const { reject } of flushes) reject(failure);
-    await this.#writeWithoutAlerts(saves, kept, failure);
-  }
-
-  /** On a nearly full disk, small changes that are safe without the alerts may still fit. */
-  async #writeWithoutAlerts(
-    saves: readonly Save[],
-    kept: ReadonlyMap<string, Kept>,
-    failure: Error,
-  ): Promise<void> {
-    const safe = new Map([...kept].filter(([, { change }]) => isSafeAlone(change)));
-    const retryFailure =
-      saves.length + safe.size === 0 ? failure : await this.#write(saves, safe, []);
-    for (const { resolve, reject } of saves)
-      if (retryFailure === undefined) resolve();
-      else reject(retryFailure);
-    for (const [key, { change, waiting }] of kept) {
-      if (retryFailure === undefined && safe.has(key)) {
-        for (const { resolve } of waiting) resolve();
-        continue;
-      }
-      for (const { reject } of waiting) reject(retryFailure ?? failure);
-      if (!this.#kept.has(key)) this.#kept.set(key, { change, waiting: [] });
-    }
-  }
-
-  /** Returns the error if the commit failed. */
-  async #write(
-    saves: readonly Save[],
-    kept: ReadonlyMap<string, Kept>,
-    sources: readonly ChangeSource[],
-  ): Promise<Error | undefined> {
-    const alive: Change = { kind: 'alive', atMs: this.clock.now() };
-    const records = [...kept.values()].map(({ change }) => change);
-    const saved = saves.flatMap(({ changes }) => changes);
-    const all = sources.length > 0 && this.#needsRewrite;
-    // Written first, so that pending changes overwrite them.
-    const rewritten = all ? this.#records() : [];
-    // Taken synchronously: a notification must not reach the disk before the current state of its alerts.
-    const taken = sources.map((source) => source.take());
     try {
-      await this.storage.store.commit(pagesOf([[alive], rewritten, records, saved], taken));
-    } catch (error) {
-      for (const source of sources) source.settled(false);
-      if (error instanceof CodedError && error.code === 'storage-salvaged') this.#lost();
-      if (sources.length > 0) this.#onFailure(error);
-      return error instanceof Error ? error : new Error(messageOf(error));
+      await this.#monitor.write(() => this.#writeAll(kept).then(() => true));
+      this.#failures = 0;
+    } catch {
+      const waitMs = Math.min(FIRST_RETRY_MS * 2 ** this.#failures++, MAX_RETRY_MS);
+      this.#retryAtMs = this.clock.monotonic() + waitMs;
+      await this.#writeWithoutAlerts(kept);
+      this.#kept = new Map([...kept, ...this.#kept]);
     }
-    for (const source of sources) source.settled(true);
-    if (all) this.#needsRewrite = false;
-    this.#lastCommitMs = this.clock.monotonic();
-    if (sources.length > 0) this.#onSuccess();
-    return undefined;
   }
 
-  #lost(): void {
+  async #writeAll(kept: ReadonlyMap<string, Change>): Promise<void> {
+    // Written first, so that pending changes overwrite them.
+    const rewritten = this.#needsRewrite ? this.#records() : [];
+    // Taken synchronously: a notification must not reach the disk before the current state of its alerts.
+    const taken = this.#sources.map((source) => source.take());
+    try {
+      await this.#commit([rewritten, kept.values()], taken);
+    } catch (error) {
+      for (const source of this.#sources) source.settled(false);
+      this.#rewriteIfCorrupt(error);
+      throw error;
+    }
+    for (const source of this.#sources) source.settled(true);
+    this.#needsRewrite = false;
+  }
+
+  /** On a nearly full disk, small changes that are safe without the alerts may still fit. Removes those that did. */
+  async #writeWithoutAlerts(kept: Map<string, Change>): Promise<void> {
+    const safe = new Map([...kept].filter(([, change]) => isSafeAlone(change)));
+    if (safe.size === 0) return;
+    try {
+      await this.#commit([safe.values()], []);
+      for (const key of safe.keys()) kept.delete(key);
+    } catch (error) {
+      this.#rewriteIfCorrupt(error);
+    }
+  }
+
+  async #commit(
+    changes: readonly Iterable<Change>[],
+    taken: readonly Iterable<readonly Change[]>[],
+  ): Promise<void> {
+    const alive: Change = { kind: 'alive', atMs: this.clock.now() };
+    await this.storage.store.commit(pagesOf([[alive], ...changes], taken));
+    this.#lastCommitMs = this.clock.monotonic();
+  }
+
+  #rewriteIfCorrupt(error: unknown): void {
+    if (!(error instanceof CodedError && error.code === 'storage-salvaged')) return;
     this.#needsRewrite = true;
     for (const source of this.#sources) source.lost();
-  }
-
-  #onFailure(error: unknown): void {
-    const waitMs = Math.min(FIRST_RETRY_MS * 2 ** this.#failures, MAX_RETRY_MS);
-    this.#failures++;
-    this.#retryAtMs = this.clock.monotonic() + waitMs;
-    this.logger.error('failed to write state; recent changes would be lost in a crash', {
-      err: messageOf(error),
-      retry_in_seconds: waitMs / 1000,
-    });
-  }
-
-  #onSuccess(): void {
-    if (this.#failures > 0) this.logger.info('state writes have recovered');
-    this.#failures = 0;
-    this.#retryAtMs = 0;
   }
 }
 

@@ -106,7 +106,7 @@ withPostgres(() => {
     await history.stop();
   });
 
-  it('never applies a failed write after a synchronous standby returns', async () => {
+  it('writes unconfirmed changes again after a synchronous standby returns', async () => {
     const setStandby = async (name: string): Promise<void> => {
       postgres.sql(`ALTER SYSTEM SET synchronous_standby_names = '${name}'`);
       postgres.sql('SELECT pg_reload_conf()');
@@ -116,16 +116,18 @@ withPostgres(() => {
     await state.load();
     await setStandby('missing');
     try {
-      await state.write([put('accepted')]);
+      expect(await state.write([put('first')])).toBe(false);
+      expect(await state.write([put('second')])).toBe(false);
+      for (let i = 0; i < 100 && state.status.kind === 'ready'; i++) await wait(50);
       expect(state.status).toMatchObject({ reason: expect.stringContaining('not confirmed') });
-      await expect(state.write([put('failed')])).rejects.toThrow('cannot write to the database');
-      expect(await state.poll()).toBe(false);
+      await state.poll();
       // The unconfirmed commit and the reading connection.
       await expectEventually(backends('standby'), '2');
     } finally {
       await setStandby('');
     }
-    await expectEventually(SILENCE_IDS, 'accepted', 'standby');
+    await state.poll();
+    await expectEventually(SILENCE_IDS, 'first,second', 'standby');
     await state.stop();
   });
 });

@@ -203,14 +203,7 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
       await postgres.kill();
       await fire('away');
       await sink.waitUntil(() => notifiedOf('away') > 0, 20 * SECOND);
-      await eventually(
-        async () => {
-          const { status, text } = await silence(first(), 'refused');
-          return status === 500 && /cannot write to the database: .*ECONNREFUSED/.test(text);
-        },
-        'a silence is refused with the reason',
-        WAIT_MS,
-      );
+      expect(await silence(first(), 'unsaved')).toMatchObject({ status: 200 });
       expect(await httpRequest(`${first()}/-/ready`)).toMatchObject({
         status: 200,
         text: expect.stringContaining('the database has been unreachable since'),
@@ -233,7 +226,7 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
         WAIT_MS,
       );
       await eventually(
-        async () => (await silencesAt(last())).length === 3,
+        async () => (await silencesAt(last())).length === 4,
         'all silences',
         WAIT_MS,
       );

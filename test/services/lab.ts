@@ -110,7 +110,6 @@ export class Lab {
       new NotificationLogMetrics(registry),
       testFlags({ dataRetentionMs: 86_400_000 }),
       steplessClock(clock),
-      logger,
     );
     this.#pipeline = new NotificationPipeline(
       integrations,

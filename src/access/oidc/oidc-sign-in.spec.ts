@@ -44,7 +44,7 @@ async function signIn(scenario: Scenario): Promise<Outcome> {
     NO_BASIC_USERS,
     new ClusterConnection(),
     stub<HttpClients>({ create: () => provider }),
-    stub<ChangeQueue>({ keep: () => Promise.resolve() }),
+    stub<ChangeQueue>({ keep: () => undefined }),
     testFlags({ externalUrl: { href: 'https://tocsin.example.org' } }),
     clock,
     new NodeRandom(),

@@ -43,7 +43,7 @@ class Replica {
   readonly published: SenderRecord[] = [];
   readonly senders = new RecordCollection(
     SENDER_KIND,
-    { keep: () => Promise.resolve(), save: () => Promise.resolve(), remove: () => undefined },
+    { keep: () => undefined, save: () => Promise.resolve(true), remove: () => undefined },
     (sender) => this.published.push(sender),
   );
   readonly builder: AlertBuilder;

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { Clock } from '../../base/clock.ts';
+import { Clock, settlesWithin } from '../../base/clock.ts';
 import { Flags } from '../../base/flags/flags.ts';
 import { Logger } from '../../base/logger.ts';
 import { Scheduler } from '../../base/scheduler.ts';
@@ -153,27 +153,21 @@ export class AlertSharing {
     this.#enabled?.sourceRecords.flush();
   }
 
-  /**
-   * Replicates alerts that a source has posted. Resolves with true once a peer or the database has them, and with false
-   * if none had changed or after one second. Never rejects.
-   */
-  replicate(labelSets: Iterable<LabelSet>): Promise<boolean> {
-    if (this.#enabled === undefined) return Promise.resolve(false);
+  /** Replicates alerts that a source has posted. Resolves once a peer or the database has them, or after one second. */
+  async replicate(labelSets: Iterable<LabelSet>): Promise<void> {
+    if (this.#enabled === undefined) return;
     const { replicator, sourceRecords, journal } = this.#enabled;
     const records = [...labelSets].flatMap((each) => sourceRecords.update(keyOf(each)) ?? []);
-    if (records.length === 0) return Promise.resolve(false);
+    if (records.length === 0) return;
     // The push precedes the records on the link, because the record of an end lacks the final annotations.
     const writes = [replicator.push(records.map(({ summary }) => summary.key))];
-    if (this.connection.database !== undefined) writes.push(journal.save(records));
     for (const record of records) sourceRecords.put(record);
-    return new Promise((resolve) => {
-      const timer = this.clock.after(REPLICATION_TIMEOUT_MS, () => resolve(false));
-      void Promise.any(writes)
-        .then(
-          () => resolve(true),
-          () => resolve(false),
-        )
-        .finally(() => timer.cancel());
-    });
+    if (this.connection.database !== undefined)
+      writes.push(journal.save(records).then(expectSaved));
+    await settlesWithin(this.clock, REPLICATION_TIMEOUT_MS, Promise.any(writes));
   }
+}
+
+function expectSaved(isSaved: boolean): void {
+  if (!isSaved) throw new Error('source alerts not saved');
 }

@@ -33,7 +33,6 @@ let clock: ManualClock;
 let interner: LabelInterner;
 let store: AlertStore;
 let intake: SourceIntake;
-let flush: () => Promise<void>;
 
 /** Starts with nothing but the alerts of the previous store, as after a restart or on another replica. */
 function start(perNameLimit = 0, previous?: AlertStore): void {
@@ -49,10 +48,10 @@ function start(perNameLimit = 0, previous?: AlertStore): void {
     store,
     noHeapLimit(),
     new SourceAlertIndex(store),
-    stub<AlertSharing>({ replicate: () => Promise.resolve(false) }),
+    stub<AlertSharing>({ replicate: () => Promise.resolve() }),
     interner,
     metrics,
-    stub<ChangeQueue>({ flush: () => flush() }),
+    stub<ChangeQueue>({ flush: () => Promise.resolve(true) }),
     clock,
     slices,
   );
@@ -61,7 +60,6 @@ function start(perNameLimit = 0, previous?: AlertStore): void {
 beforeEach(() => {
   clock = new ManualClock(Date.parse('2026-03-01T10:00:00Z'));
   interner = new LabelInterner();
-  flush = () => Promise.resolve();
   start();
 });
 
@@ -335,11 +333,5 @@ describe('a request fails', () => {
     await expect(send('grafana', webhook('firing', a, b))).rejects.toMatchObject({
       code: 'source.limit',
     });
-  });
-
-  it('if the disk write fails; the alert fires anyway', async () => {
-    flush = () => Promise.reject(new Error('disk full'));
-    await expect(send('kuma', kuma(0))).rejects.toMatchObject({ code: 'source.storage' });
-    expect(firing()).toHaveLength(1);
   });
 });

@@ -5,7 +5,7 @@ import { AlertStore } from '../alert-store.ts';
 import { AlertsMetrics } from '../alerts.metrics.ts';
 import { HeapLimit, heapLimitMessage } from '../heap-limit.ts';
 import { Clock } from '../../base/clock.ts';
-import { CodedError, messageOf } from '../../base/errors.ts';
+import { CodedError } from '../../base/errors.ts';
 import { forEachInSteps, type Steps, TimeSlices } from '../../base/time-slices.ts';
 import { LabelInterner } from '../../labels/interner.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
@@ -70,9 +70,9 @@ export class SourceIntake {
   }
 
   /**
-   * Resolves once the alerts are on disk and, in a cluster, replicated (see `AlertSharing.replicate`).
-   * @throws CodedError `source.storage` if they are only in this replica's memory, or `source.heap-limit` or
-   * `source.limit` if some were over a limit; the others are stored. `source.stalled` if they may have had no effect
+   * Waits for the disk (`ChangeQueue.flush`) and, in a cluster, for replication (`AlertSharing.replicate`).
+   * @throws CodedError `source.heap-limit` or `source.limit` if some alerts were over a limit; the others are stored.
+   * `source.stalled` if they may have had no effect
    */
   async accept(
     source: SourceConfig,
@@ -90,7 +90,7 @@ export class SourceIntake {
     const rejected = await applied;
     const isLate = wasLate || hasWaited();
     if (rejected.heapLimit > 0) this.heapLimit.recordRejected('source', rejected.heapLimit);
-    await this.#save(updated, 'alerts accepted but not written to disk; retry the request');
+    await this.#save(updated);
     if (isLate)
       throw new CodedError(
         'source.stalled',
@@ -108,26 +108,15 @@ export class SourceIntake {
       );
   }
 
-  /**
-   * Ends a firing alert as if its source had sent a recovery.
-   * @throws CodedError `source.storage` if the change is only in this replica's memory
-   */
+  /** Ends a firing alert as if its source had sent a recovery. */
   async resolve(alert: Alert): Promise<void> {
     const nowMs = this.clock.now();
     this.store.put([ended(alert, nowMs)], nowMs);
-    await this.#save([alert.labels], 'alert resolved but not written to disk');
+    await this.#save([alert.labels]);
   }
 
-  /** Succeeds if either the local disk or a peer has the alerts. */
-  async #save(labelSets: Iterable<LabelSet>, failure: string): Promise<void> {
-    const replicated = this.sharing.replicate(labelSets);
-    try {
-      await this.changes.flush();
-    } catch (error) {
-      const message = `${failure}: ${messageOf(error)}`;
-      if (!(await replicated)) throw new CodedError('source.storage', message, { cause: error });
-    }
-    await replicated;
+  async #save(labelSets: Iterable<LabelSet>): Promise<void> {
+    await Promise.all([this.sharing.replicate(labelSets), this.changes.flush()]);
   }
 
   *#applyAll(

@@ -1,7 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { CodedError } from '../../base/errors.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
-import { SAVE_FAILED } from '../../on-call/acknowledgements/acknowledgements.ts';
 import { LIMIT_EXCEEDED } from '../../on-call/acknowledgements/capacity.ts';
 import { ErrorFilter } from './error.filter.ts';
 
@@ -10,8 +9,6 @@ it.each([
   [LIMIT_EXCEEDED, 400],
   ['not_found', 404],
   ['conflict', 409],
-  [SAVE_FAILED, 500],
-  ['storage', 503],
   ['unavailable', 503],
 ])('maps the error code %s to status %d', (code, expected) => {
   const logger = new MemoryLogger();

@@ -2,7 +2,6 @@ import { type ArgumentsHost, Catch, type ExceptionFilter, HttpException } from '
 import type { FastifyReply } from 'fastify';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
-import { SAVE_FAILED } from '../../on-call/acknowledgements/acknowledgements.ts';
 import { LIMIT_EXCEEDED } from '../../on-call/acknowledgements/capacity.ts';
 import { ApiError } from './api-error.ts';
 
@@ -12,8 +11,6 @@ const STATUS_BY_CODE: Readonly<Record<string, number>> = {
   [LIMIT_EXCEEDED]: 400,
   not_found: 404,
   conflict: 409,
-  [SAVE_FAILED]: 500,
-  storage: 503,
   unavailable: 503,
 };
 

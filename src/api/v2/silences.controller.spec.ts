@@ -102,15 +102,6 @@ describe('POST of a silence', () => {
     expect(journal.records.has('s1')).toBe(true);
   });
 
-  it('returns 500 with the reason when the disk is full', async () => {
-    const { controller, journal, logger } = open();
-    journal.error = new Error('ENOSPC: no space left on device');
-    const { status, body } = await rejection(controller.post(BODY, CALLER));
-    expect(status).toBe(500);
-    expect(body).toBe('"silence could not be stored: ENOSPC: no space left on device"\n');
-    expect(logger.lines).toMatchObject([{ level: 'error', message: 'Failed to create silence' }]);
-  });
-
   it.each<[string, Partial<SilencesOptions>, string]>([
     ['there are too many', { maxSilences: 1 }, 'exceeded maximum number of silences: 1 (limit: 1)'],
     [
@@ -139,17 +130,6 @@ describe('the log', () => {
 });
 
 describe('DELETE of a silence', () => {
-  it('returns 500 and keeps the silence when the disk is full', async () => {
-    const { controller, journal, silences } = open();
-    await controller.post(BODY, CALLER);
-    journal.error = new Error('full');
-    const reply = new Reply();
-    expect(await rejection(controller.expire('s1', CALLER, reply.asReply))).toMatchObject({
-      status: 500,
-    });
-    expect(silences.get('s1', NOW)?.state).toBe('active');
-  });
-
   it('returns 404 without a body for an unknown silence', async () => {
     const reply = new Reply();
     await open().controller.expire('x', CALLER, reply.asReply);

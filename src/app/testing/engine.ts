@@ -161,6 +161,10 @@ export class Engine {
     return this.#machine.notifications;
   }
 
+  get disk(): MemoryDisk {
+    return this.#machine.disk;
+  }
+
   get clock(): ManualClock {
     return this.#machine.clock;
   }

@@ -85,9 +85,12 @@ class Replica {
         post: (address, bytes) => this.#post(new URL(address).hostname, bytes),
       },
     );
-    const written = (): Promise<void> => Promise.resolve();
     this.#records = new Records(
-      stub<ChangeQueue>({ save: written, keep: written, remember: () => undefined }),
+      stub<ChangeQueue>({
+        flush: () => Promise.resolve(true),
+        keep: () => undefined,
+        remember: () => undefined,
+      }),
       new ClusterConnection(this.cluster.cluster, this.cluster),
       new ClockScheduler(clock, logger),
       testFlags({ dataMaintenanceIntervalMs: DAY_MS }),
@@ -101,7 +104,6 @@ class Replica {
       metrics,
       testFlags({ dataRetentionMs: DAY_MS }),
       steplessClock(clock),
-      logger,
     );
   }
 

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import type { ReplacedFile } from '../../base/node/replaced-file.ts';
-import { type Clock, sleep } from '../../base/clock.ts';
+import { type Clock, settlesWithin } from '../../base/clock.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { Random } from '../../base/random.ts';
@@ -21,6 +21,8 @@ const ROUND_MS = 200;
 const FORGET_MS = 60_000;
 /** The lease assumed for cached peers if the database is unreachable at startup. */
 const CACHED_PEER_LEASE_MS = 10_000;
+/** How long startup waits for the records of a slow database. Polling reads them later. */
+const LOAD_TIMEOUT_MS = 10_000;
 /** Timeout for the final writes at shutdown. */
 const CLOSE_TIMEOUT_MS = 3000;
 
@@ -126,17 +128,20 @@ export class DatabaseCluster {
     this.peers = new RefreshingPeers(this.cluster.peers, this.#sharedLog(), clock);
   }
 
-  /**
-   * Loads the records that `start` merges. If the database is unreachable, which is logged, falls back to the peer
-   * cache.
-   */
+  /** Loads the records that `start` merges. If the database is unreachable or too slow, falls back to the peer cache. */
   async load(): Promise<void> {
-    try {
-      this.#loadedRecords = await this.state.load();
+    const { clock, logger } = this.#deps;
+    let records: readonly EncodedRecord[] = [];
+    const loading = (async (): Promise<void> => {
+      records = await this.state.load();
       await this.#loadKey();
-    } catch {
-      this.#loadPeerCache();
+    })();
+    if (!(await settlesWithin(clock, LOAD_TIMEOUT_MS, loading))) {
+      logger.warn('database too slow; starting with the state on the local disk');
+      this.state.readAgain();
     }
+    this.#loadedRecords = records;
+    if (this.#key === undefined) this.#loadPeerCache();
   }
 
   /** Joins the cluster. Call it after the local records have been restored from disk. */
@@ -149,8 +154,7 @@ export class DatabaseCluster {
 
   /** Finishes pending writes and releases the lease. */
   async close(): Promise<void> {
-    const never = new AbortController().signal;
-    await Promise.race([this.state.stop(), sleep(this.#deps.clock, CLOSE_TIMEOUT_MS, never)]);
+    await settlesWithin(this.#deps.clock, CLOSE_TIMEOUT_MS, this.state.stop());
   }
 
   /** Identifies this replica to the history. */

@@ -36,9 +36,9 @@ function open(durability: RecordKind<Note>['durability']): RecordJournal<Note> {
   const writeBehind = (changes: readonly SharedChange[]): void => {
     if (!isUnreachable) inDatabase.push(...changes.map(changeKey));
   };
-  const write = async (changes: readonly SharedChange[]): Promise<void> => {
-    if (isUnreachable) throw new Error('database unreachable');
+  const write = async (changes: readonly SharedChange[]): Promise<boolean> => {
     writeBehind(changes);
+    return !isUnreachable;
   };
   return createJournal({ ...NOTE_KIND, durability }, queue, { write, writeBehind });
 }
@@ -46,28 +46,26 @@ function open(durability: RecordKind<Note>['durability']): RecordJournal<Note> {
 const onDisk = (): string[] => disk.stored.records.map(({ id }) => id);
 
 describe('a journal with a shared database', () => {
-  it('saves to the database first and to the disk in the background', async () => {
-    await open('database').save([aNote('one')]);
-    expect([inDatabase, onDisk()]).toEqual([['note one'], []]);
-    await clock.advance(10);
-    expect(onDisk()).toEqual(['one']);
-  });
-
-  it('writes nothing to the disk if the database rejects the save', async () => {
-    isUnreachable = true;
-    await expect(open('database').save([aNote('one')])).rejects.toThrow('database unreachable');
-    await clock.advance(5000);
-    expect(onDisk()).toEqual([]);
-  });
-
-  it('saves a kind with disk durability during a database outage', async () => {
-    isUnreachable = true;
-    await Promise.all([open('disk').save([aNote('one')]), clock.advance(10)]);
-    expect(onDisk()).toEqual(['one']);
-  });
+  it.each([
+    ['database', false, true],
+    ['database', true, false],
+    ['disk', false, true],
+    ['disk', true, true],
+  ] as const)(
+    'saves a kind with %s durability to disk (outage: %s; durable: %s)',
+    async (durability, isOutage, isDurable) => {
+      isUnreachable = isOutage;
+      const saved = open(durability)
+        .save([aNote('one')])
+        .then((result) => [result, inDatabase, onDisk()]);
+      await clock.advance(10);
+      expect(await saved).toEqual([isDurable, isOutage ? [] : ['note one'], ['one']]);
+    },
+  );
 
   it('writes a record from a peer to both', async () => {
-    await Promise.all([open('database').keep(aNote('one')), clock.advance(10)]);
+    open('database').keep(aNote('one'));
+    await clock.advance(10);
     expect([inDatabase, onDisk()]).toEqual([['note one'], ['one']]);
   });
 });

@@ -8,36 +8,32 @@ import type { SharedState } from '../../state/shared/shared-state.ts';
 /** Writes one kind to the local disk and, if there is one, the shared database. */
 export function createJournal<T, Id>(
   kind: RecordKind<T, Id>,
-  queue: Pick<ChangeQueue, 'save' | 'keep'>,
+  queue: Pick<ChangeQueue, 'keep' | 'flush'>,
   database: Pick<SharedState, 'write' | 'writeBehind'> | undefined,
 ): RecordJournal<T, Id> {
-  const keepOnDisk = (record: T): Promise<void> =>
+  const keepOnDisk = (record: T): void =>
     queue.keep(`${kind.name} ${kind.key(record)}`, putChange(kind, record));
+  const keep = (record: T): void => {
+    database?.writeBehind([sharedPut(kind, record)]);
+    keepOnDisk(record);
+  };
   return {
+    keep,
     save: async (records) => {
-      if (database !== undefined && kind.durability === 'database') {
-        // A local disk may be lost with its replica, so the response waits for the database.
-        await database.write(records.map((record) => sharedPut(kind, record)));
-        for (const record of records) inBackground(keepOnDisk(record));
-        return;
+      if (database === undefined || kind.durability === 'disk') {
+        for (const record of records) keep(record);
+        return queue.flush();
       }
-      await queue.save(records.map((record) => putChange(kind, record)));
-      database?.writeBehind(records.map((record) => sharedPut(kind, record)));
-    },
-    keep: (record) => {
-      database?.writeBehind([sharedPut(kind, record)]);
-      return keepOnDisk(record);
+      for (const record of records) keepOnDisk(record);
+      // A local disk may be lost with its replica.
+      const shared = database.write(records.map((record) => sharedPut(kind, record)));
+      return (await Promise.all([queue.flush(), shared])).every(Boolean);
     },
     remove: (ids) => {
       for (const id of ids) {
         database?.writeBehind([sharedRemoval(kind, id)]);
-        inBackground(queue.keep(`${kind.name} ${keyOfId(kind, id)}`, removeChange(kind, id)));
+        queue.keep(`${kind.name} ${keyOfId(kind, id)}`, removeChange(kind, id));
       }
     },
   };
-}
-
-/** The queue logs a failed write and retries it. */
-export function inBackground(written: Promise<void>): void {
-  written.catch(() => undefined);
 }

@@ -21,9 +21,12 @@ function start(network: TestNetwork, name: string, stored: readonly Note[] = [])
   const { clock } = network;
   const { cluster, logger } = network.create(name);
   const scheduler = new ClockScheduler(clock, logger);
-  const written = (): Promise<void> => Promise.resolve();
   const records = new Records(
-    stub<ChangeQueue>({ save: written, keep: written, remember: () => undefined }),
+    stub<ChangeQueue>({
+      flush: () => Promise.resolve(true),
+      keep: () => undefined,
+      remember: () => undefined,
+    }),
     new ClusterConnection(cluster),
     scheduler,
     testFlags({ dataMaintenanceIntervalMs: 900_000 }),

@@ -6,12 +6,14 @@ import type { RecordSet } from './record-set.ts';
 /** A ready-made `RecordSet` for features without indexes of their own. Create it with `Records.collection`. */
 export class RecordCollection<T> implements RecordSet<T> {
   readonly #records: ReplicatedMap<T>;
+  readonly #key: (record: T) => string;
   readonly #journal: RecordJournal<T>;
   readonly #publish: (record: T) => void;
   readonly #mergeListeners: ((record: T) => void)[] = [];
 
   constructor(kind: RecordKind<T>, journal: RecordJournal<T>, publish: (record: T) => void) {
     this.#records = new ReplicatedMap(kind);
+    this.#key = (record) => kind.key(record);
     this.#journal = journal;
     this.#publish = publish;
   }
@@ -33,10 +35,10 @@ export class RecordCollection<T> implements RecordSet<T> {
     if (this.#apply(record, nowMs)) this.#publish(record);
   }
 
-  /** Like `put`, but applies the changes only once all are stored. @throws if the write fails */
+  /** Like `put`, and waits for `RecordJournal.save`. */
   async save(records: readonly T[], nowMs: number): Promise<void> {
-    await this.#journal.save(records);
     for (const record of records) this.put(record, nowMs);
+    await this.#journal.save(records.map((record) => this.get(this.#key(record)) ?? record));
   }
 
   /** Calls `listener` with each new record from a peer or the database. */
@@ -61,8 +63,7 @@ export class RecordCollection<T> implements RecordSet<T> {
 
   #apply(record: T, nowMs: number): boolean {
     if (!this.#records.merge(record, msToNs(nowMs))) return false;
-    // The journal logs a failed write and retries it.
-    this.#journal.keep(record).catch(() => undefined);
+    this.#journal.keep(record);
     return true;
   }
 }

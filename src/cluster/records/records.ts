@@ -13,7 +13,7 @@ import { msToNs, type RecordJournal } from '../../state/records/records.ts';
 import type { Cluster } from '../cluster.ts';
 import { ClusterConnection } from '../cluster-connection.ts';
 import { RecordState } from '../record-state.ts';
-import { createJournal, inBackground } from './journal.ts';
+import { createJournal } from './journal.ts';
 import { LinkReplicator } from './link-replicator.ts';
 import { RecordCollection } from './record-collection.ts';
 import type { RecordSet } from './record-set.ts';
@@ -98,7 +98,7 @@ export class Records {
       const key = recordKey(encoded);
       if (record !== undefined) decoded.get(encoded.kind)?.push(record);
       else if (encoded.expires > msToNs(this.clock.now())) this.#unknown.set(key, encoded);
-      else inBackground(this.queue.keep(key, { kind: 'record-gone', of: encoded }));
+      else this.queue.keep(key, { kind: 'record-gone', of: encoded });
     }
     for (const { kind, set } of this.registrations)
       set.restore(kind.table?.read(stored) ?? decoded.get(kind.name) ?? [], this.clock.now());

@@ -4,8 +4,8 @@ import type { RecordCollection } from '../records/record-collection.ts';
 import type { Records } from '../records/records.ts';
 
 const DISCARDING_JOURNAL = {
-  save: () => Promise.resolve(),
-  keep: () => Promise.resolve(),
+  save: () => Promise.resolve(true),
+  keep: () => undefined,
   remove: () => undefined,
 };
 

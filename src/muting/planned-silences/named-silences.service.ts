@@ -26,7 +26,7 @@ export class NamedSilencesService {
       );
   }
 
-  /** Call `checkWritable` first. @throws CodedError `invalid`, `storage` */
+  /** Call `checkWritable` first. @throws CodedError `invalid` */
   async put(
     silence: PlannedSilence,
   ): Promise<{ readonly previous: PlannedSilence | undefined; readonly isChanged: boolean }> {
@@ -46,7 +46,7 @@ export class NamedSilencesService {
     return upcoming;
   }
 
-  /** `authorize` throws to reject the removal. @throws CodedError `conflict`, `not_found`, `invalid`, `storage` */
+  /** `authorize` throws to reject the removal. @throws CodedError `conflict`, `not_found`, `invalid` */
   async remove(name: string, authorize: () => void): Promise<PlannedSilence> {
     this.checkWritable(name);
     // Picks up a silence that another replica has just accepted, so that it is removed too.

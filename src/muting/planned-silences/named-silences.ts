@@ -36,7 +36,7 @@ export class NamedSilences {
 
   /**
    * Creates or replaces a definition; idempotent. Resolves with the previous definition once the
-   * new one is on disk. Rejects with a CodedError `invalid` or `storage`.
+   * new one is on disk. Rejects with a CodedError `invalid`.
    */
   async put(silence: PlannedSilence, nowMs: number): Promise<PlannedSilence | undefined> {
     const previous = this.get(silence.name);

@@ -152,7 +152,7 @@ export class PlannedSilenceReconciler {
 
   /**
    * Skips an occurrence that has no silence yet, by storing it as expired. Resolves with whether
-   * the occurrence exists. Rejects with a CodedError `storage`.
+   * the occurrence exists. Rejects with a CodedError `invalid`.
    */
   async skip(id: string, upcoming: readonly Upcoming[], nowMs: number): Promise<boolean> {
     for (const { silence, next } of upcoming) {

@@ -9,10 +9,6 @@ import type { Silence } from './silence.ts';
 export class SilenceAdmission {
   readonly #store: SilenceStore;
   readonly #limits: SilenceLimits;
-  /** New silences that are being saved and are not in the store yet. */
-  #creating = 0;
-  /** Silences that are being saved. Their regular expressions already count toward the limit. */
-  readonly #saving = new Set<Silence>();
 
   constructor(store: SilenceStore, limits: SilenceLimits) {
     this.#store = store;
@@ -22,7 +18,7 @@ export class SilenceAdmission {
   /** Throws if there is no space for another silence. */
   checkCount(): void {
     const { maxSilences } = this.#limits;
-    const count = this.#store.size + this.#creating;
+    const count = this.#store.size;
     if (maxSilences <= 0 || count < maxSilences) return;
     throw new CodedError(
       'invalid',
@@ -52,34 +48,13 @@ export class SilenceAdmission {
     );
   }
 
-  /** Saves `records`, which add `silence` and end those that it replaces, if its regular expressions fit. */
-  async save(silence: Silence, records: readonly SilenceRecord[]): Promise<void> {
-    const exceeded = exceededPatternTotal(silence, this.#storedAndSaving(), {
-      replacedIds: records.map(({ id }) => id),
+  /** Throws unless the regular expressions of `silence` fit. It replaces its previous version and `replacedId`. */
+  checkPatterns(silence: Silence, replacedId = silence.id): void {
+    const exceeded = exceededPatternTotal(silence, this.#store.values(), {
+      replacedIds: [silence.id, replacedId],
       limit: this.#limits.maxPatternSize,
       nowMs: nsToMs(silence.record.updatedAtNs),
     });
     if (exceeded !== undefined) throw new CodedError('invalid', exceeded);
-    this.#saving.add(silence);
-    try {
-      await this.#store.save(records);
-    } finally {
-      this.#saving.delete(silence);
-    }
-  }
-
-  /** Like `save`, for a new silence, which counts toward the maximum number meanwhile. */
-  async saveNew(silence: Silence, records: readonly SilenceRecord[]): Promise<void> {
-    this.#creating++;
-    try {
-      await this.save(silence, records);
-    } finally {
-      this.#creating--;
-    }
-  }
-
-  *#storedAndSaving(): Iterable<Silence> {
-    yield* this.#store.values();
-    yield* this.#saving;
   }
 }

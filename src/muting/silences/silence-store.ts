@@ -1,11 +1,9 @@
 import type { MuteDecision } from '../../alerts/muting.ts';
-import { CodedError, messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { msToNs, type RecordJournal, type SilenceRecord } from '../../state/records/records.ts';
 import { ReplicatedMap } from '../../state/records/replicated-map.ts';
 import { AlertSilencer } from './alert-silencer.ts';
-import { PendingWrites } from './pending-writes.ts';
 import { SILENCE_KIND } from './silence-kind.ts';
 import { Silence } from './silence.ts';
 import type { CompileStage, SilencesMetrics } from './silences.metrics.ts';
@@ -15,8 +13,6 @@ export class SilenceStore {
   readonly #records = new ReplicatedMap(SILENCE_KIND);
   readonly #silences = new Map<string, Silence>();
   readonly #silencer: AlertSilencer;
-  readonly #writes = new PendingWrites();
-  /** Saves are atomic and applied in call order. */
   readonly #journal: RecordJournal<SilenceRecord>;
   readonly #metrics: SilencesMetrics;
   readonly #logger: Logger;
@@ -62,20 +58,9 @@ export class SilenceStore {
     return Silence.of(record, this.#silences.get(record.id));
   }
 
-  /** Runs `change` after earlier changes of the same silence. */
-  serialize<T>(id: string, change: () => Promise<T>): Promise<T> {
-    return this.#writes.serialize(id, change, () => this.#saveAsync(id));
-  }
-
-  /** Saves records without applying them. Rejects with a CodedError `storage`. */
+  /** Saves records that are in effect; see `RecordJournal.save`. */
   async save(records: readonly SilenceRecord[]): Promise<void> {
-    try {
-      await this.#journal.save(records);
-    } catch (error) {
-      throw new CodedError('storage', `silence could not be stored: ${messageOf(error)}`, {
-        cause: error,
-      });
-    }
+    await this.#journal.save(records);
   }
 
   /** Applies a silence unless a later version exists. Returns whether it was applied. */
@@ -92,26 +77,18 @@ export class SilenceStore {
   merge(record: SilenceRecord, nowMs: number): boolean {
     if (!this.#records.merge(record, msToNs(nowMs))) return false;
     this.#updateIndex(this.compile(record), 'index');
-    if (!this.#writes.overtake(record.id)) this.#saveAsync(record.id);
+    this.#journal.keep(record);
     return true;
   }
 
   /** Removes silences past retention and returns their number. */
   collect(nowMs: number): number {
-    const ids = this.#records.collect(msToNs(nowMs), (id) => this.#writes.has(id));
+    const ids = this.#records.collect(msToNs(nowMs));
     if (ids.length === 0) return 0;
     for (const id of ids) this.#silences.delete(id);
     this.#silencer.remove(ids);
     this.#journal.remove(ids);
     return ids.length;
-  }
-
-  #saveAsync(id: string): void {
-    const record = this.#records.get(id);
-    if (record === undefined) return;
-    this.#journal.keep(record).catch((error: unknown) => {
-      this.#logger.error('failed to save silence; will retry', { silence_id: id, err: error });
-    });
   }
 
   #updateIndex(silence: Silence, stage: CompileStage): void {

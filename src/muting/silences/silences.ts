@@ -15,7 +15,7 @@ import { SilenceAdmission } from './silence-admission.ts';
 import { SILENCE_KIND } from './silence-kind.ts';
 import { SilenceLimits } from './silence-limits.ts';
 import { SilenceStore } from './silence-store.ts';
-import { type SilenceState, stateAt } from './silence.ts';
+import { type Silence, type SilenceState, stateAt } from './silence.ts';
 import { SilencesMetrics } from './silences.metrics.ts';
 import { canUpdate, expiredRecord, updatedRecord } from './update-rules.ts';
 import { GO_ZERO_TIME_NS, silenceProblem, type SilenceInput } from './validate.ts';
@@ -32,10 +32,7 @@ export type SilenceListener = (
 
 const NO_LISTENER: SilenceListener = () => undefined;
 
-/**
- * Queries and changes of silences. A user's change is saved, then takes effect,
- * then resolves. A change that cannot be saved has no effect.
- */
+/** Queries and changes of silences. A user's change takes effect at once, and resolves like `RecordJournal.save`. */
 @Injectable()
 export class Silences {
   readonly #retentionNs: bigint;
@@ -140,7 +137,7 @@ export class Silences {
   /**
    * Creates or updates a silence and resolves with its ID. An update that would rewrite history
    * expires the silence and creates a new one. `listener` receives each change first. Rejects with
-   * a CodedError `invalid`, `not_found` or `storage`.
+   * a CodedError `invalid` or `not_found`.
    */
   async set(input: SilenceInput, nowMs: number, listener = NO_LISTENER): Promise<string> {
     const nowNs = msToNs(nowMs);
@@ -148,14 +145,22 @@ export class Silences {
     const problem = silenceProblem(wanted, (name) => this.matchers.isValidLabelName(name));
     if (problem !== undefined) throw new CodedError('invalid', `invalid silence: ${problem}`);
     if (wanted.id === '') return this.#create(wanted, undefined, nowNs, listener);
-    return this.#store.serialize(wanted.id, () => this.#change(wanted, nowNs, listener));
+    const existing = this.#getOrThrow(wanted.id);
+    if (!canUpdate(existing, wanted, nowNs)) return this.#create(wanted, existing, nowNs, listener);
+    const record = updatedRecord(wanted, existing, nowNs, this.#retentionNs);
+    const silence = this.#admission.compile(record);
+    this.#admission.checkPatterns(silence);
+    this.#apply('update silence', silence, listener);
+    await this.#store.save([record]);
+    return record.id;
   }
 
-  /**
-   * Does nothing if the silence has expired. Rejects with a CodedError `not_found` or `storage`.
-   */
+  /** Does nothing if the silence has expired. Rejects with a CodedError `not_found`. */
   async expire(id: string, nowMs: number, listener = NO_LISTENER): Promise<void> {
-    await this.#store.serialize(id, () => this.#expire(id, msToNs(nowMs), listener));
+    const ended = expiredRecord(this.#getOrThrow(id), msToNs(nowMs), this.#retentionNs);
+    if (ended === undefined) return;
+    this.#apply('expire silence', this.#store.compile(ended), listener);
+    await this.#store.save([ended]);
   }
 
   /**
@@ -184,17 +189,12 @@ export class Silences {
     this.#emitChange(isExpired ? 'expire silence' : 'update silence', record, previous, listener);
   }
 
-  /**
-   * Stores a silence of zero duration, unless a later version exists. Resolves when it is on disk.
-   * Rejects with a CodedError `invalid` or `storage`.
-   */
+  /** Stores a silence of zero duration, unless a later version exists. Rejects with a CodedError `invalid`. */
   async keepEnded(record: SilenceRecord): Promise<void> {
-    const previous = this.#store.get(record.id)?.record;
-    if (previous === undefined) this.#admission.checkCount();
+    if (this.#store.get(record.id) === undefined) this.#admission.checkCount();
     const silence = this.#admission.compile(record);
-    await this.#store.serialize(record.id, () => this.#admission.save(silence, [record]));
-    if (this.#store.applyIfNewer(silence))
-      this.#emitChange('expire silence', record, previous, NO_LISTENER);
+    this.#admission.checkPatterns(silence);
+    if (this.#apply('expire silence', silence, NO_LISTENER)) await this.#store.save([record]);
   }
 
   /** Loads the journal's records and deletes those past retention. */
@@ -211,20 +211,6 @@ export class Silences {
   /** Removes silences past retention and returns their number. */
   collect(nowMs: number): number {
     return this.#store.collect(nowMs);
-  }
-
-  async #change(wanted: SilenceInput, nowNs: bigint, listener: SilenceListener): Promise<string> {
-    for (;;) {
-      const existing = this.#getOrThrow(wanted.id);
-      if (!canUpdate(existing, wanted, nowNs))
-        return this.#create(wanted, existing, nowNs, listener);
-      const record = updatedRecord(wanted, existing, nowNs, this.#retentionNs);
-      const silence = this.#admission.compile(record);
-      await this.#admission.save(silence, [record]);
-      if (!this.#store.applyIfNewer(silence)) continue; // A peer's change won: retry on top of it.
-      this.#emitChange('update silence', record, existing, listener);
-      return record.id;
-    }
   }
 
   async #create(
@@ -244,27 +230,19 @@ export class Silences {
     );
     const silence = this.#admission.compile(record);
     const ended = previous && expiredRecord(previous, nowNs, this.#retentionNs);
-    await this.#admission.saveNew(silence, ended === undefined ? [record] : [ended, record]);
-    this.#store.applyIfNewer(silence);
-    if (ended !== undefined) {
-      if (this.#store.applyIfNewer(this.#store.compile(ended)))
-        this.#emitChange('expire silence', ended, previous, listener);
-      else await this.#expire(ended.id, nowNs, listener);
-    }
-    this.#emitChange('create silence', record, undefined, listener);
+    this.#admission.checkPatterns(silence, ended?.id);
+    if (ended !== undefined) this.#apply('expire silence', this.#store.compile(ended), listener);
+    this.#apply('create silence', silence, listener);
+    await this.#store.save(ended === undefined ? [record] : [ended, record]);
     return id;
   }
 
-  async #expire(id: string, nowNs: bigint, listener: SilenceListener): Promise<void> {
-    for (;;) {
-      const existing = this.#getOrThrow(id);
-      const ended = expiredRecord(existing, nowNs, this.#retentionNs);
-      if (ended === undefined) return;
-      await this.#store.save([ended]);
-      if (!this.#store.applyIfNewer(this.#store.compile(ended))) continue; // A peer's change won: expire that version too.
-      this.#emitChange('expire silence', ended, existing, listener);
-      return;
-    }
+  /** Returns false if a later version exists. */
+  #apply(change: SilenceChange, silence: Silence, listener: SilenceListener): boolean {
+    const previous = this.#store.get(silence.id)?.record;
+    if (!this.#store.applyIfNewer(silence)) return false;
+    this.#emitChange(change, silence.record, previous, listener);
+    return true;
   }
 
   #getOrThrow(id: string): SilenceRecord {

@@ -53,7 +53,7 @@ export class NotificationLogMetrics {
     );
     this.#saveErrors = counter(
       'tocsin_notification_log_save_errors_total',
-      'Number of notification log entries that could not be saved.',
+      'Number of notification log entries whose write failed or timed out. They are written later.',
     );
   }
 

@@ -1,7 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
-import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { steplessClock } from '../../base/testing/stepless-clock.ts';
 import { testFlags } from '../../base/testing/test-flags.ts';
 import { stubRecords } from '../../cluster/testing/stub-records.ts';
@@ -26,9 +25,13 @@ class Journal implements LogJournal {
   finish: () => void = () => undefined;
   slow = false;
 
-  async keep(record: LogRecord): Promise<void> {
+  async save(records: readonly LogRecord[]): Promise<boolean> {
     if (this.slow) await new Promise<void>((resolve) => (this.finish = resolve));
-    if (this.failing) throw new Error('no space left on device');
+    if (!this.failing) for (const record of records) this.keep(record);
+    return !this.failing;
+  }
+
+  keep(record: LogRecord): void {
     this.records.set(logRecordKey(record), record);
   }
 
@@ -38,11 +41,9 @@ class Journal implements LogJournal {
 }
 
 let journal: Journal;
-let logger: MemoryLogger;
 let registry: Registry;
 beforeEach(() => {
   journal = new Journal();
-  logger = new MemoryLogger();
   registry = new Registry();
 });
 const open = (): NotificationLog =>
@@ -51,7 +52,6 @@ const open = (): NotificationLog =>
     new NotificationLogMetrics(registry),
     testFlags({ dataRetentionMs: RETENTION }),
     steplessClock(new ManualClock()),
-    logger,
   );
 const record = (
   log: ReceiverLog,
@@ -205,14 +205,11 @@ describe('an entry being saved', () => {
     expect(journal.records.size).toBe(1);
   });
 
-  it('stays in memory if the write fails, which is logged and counted', async () => {
+  it('stays in memory if the write fails, which is counted', async () => {
     const log = open().of(RECEIVER);
     journal.failing = true;
     await record(log, NOW);
     expect(log.query('g')).toBeDefined();
-    expect(logger.lines).toMatchObject([
-      { level: 'error', fields: { aggrGroup: 'g', err: 'no space left on device' } },
-    ]);
     expect(await registry.metrics()).toContain('tocsin_notification_log_save_errors_total 1');
   });
 });

@@ -1,6 +1,5 @@
 import { Injectable } from '@nestjs/common';
 import { Flags } from '../../base/flags/flags.ts';
-import { Logger } from '../../base/logger.ts';
 import { type ClockStep, WatchedClock } from '../../base/watched-clock.ts';
 import { Records } from '../../cluster/records/records.ts';
 import { type LogReceiverRecord, type LogRecord, msToNs } from '../../state/records/records.ts';
@@ -23,7 +22,6 @@ export class NotificationLog {
     metrics: NotificationLogMetrics,
     flags: Flags,
     clock: WatchedClock,
-    logger: Logger,
   ) {
     this.#options = {
       retentionMs: flags.dataRetentionMs,
@@ -31,7 +29,6 @@ export class NotificationLog {
       localJournal: records.localJournal(NOTIFICATION_KIND),
       clock,
       metrics,
-      logger: logger.with({ component: 'nflog' }),
       recorded: (record) => {
         for (const listener of this.#listeners) listener(record);
       },

@@ -1,6 +1,4 @@
 import type { Clock } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
-import type { Logger } from '../../base/logger.ts';
 import {
   type LogReceiverRecord,
   type LogRecord,
@@ -32,7 +30,7 @@ import { entryOf, type LogEntry, type ReceiverData, withNotes, withoutNotes } fr
 import type { NotificationLogMetrics } from './notification-log.metrics.ts';
 import type { UnconfirmedAttempt, WriteAhead } from './unconfirmed.ts';
 
-export type LogJournal = Pick<RecordJournal<LogRecord, LogRecordId>, 'keep' | 'remove'>;
+export type LogJournal = RecordJournal<LogRecord, LogRecordId>;
 
 export interface ReceiverLogOptions {
   /** `--data.retention`. */
@@ -43,7 +41,6 @@ export interface ReceiverLogOptions {
   readonly localJournal: LogJournal;
   readonly clock: Pick<Clock, 'monotonic'>;
   readonly metrics: NotificationLogMetrics;
-  readonly logger: Logger;
   /** Called with each entry that this replica writes. */
   readonly recorded: (record: LogRecord) => void;
 }
@@ -107,7 +104,7 @@ export class ReceiverLog {
 
   /**
    * Records a notification. The entry is visible, and passed to listeners, synchronously. Resolves
-   * when it is on disk or the write has failed; a failure is logged and counted.
+   * like `RecordJournal.save`.
    */
   record(groupKey: string, sent: SentNotification, nowMs: number): Promise<void> {
     const { retention = 'nothing' } = sent;
@@ -149,15 +146,12 @@ export class ReceiverLog {
     const noted = this.#unconfirmedEntry(groupKey, attempt, nowMs);
     if (noted === undefined) return undefined;
     const { localJournal } = this.#options;
-    // The journal logs a failed write and retries it.
-    const keep = (entry: LogEntry): Promise<void> =>
-      localJournal.keep(entry).catch(() => undefined);
     return {
-      saved: keep(noted),
+      saved: localJournal.save([noted]),
       discard: () => {
         const entry = this.#entries.get(groupKey);
         if (entry === undefined) localJournal.remove([{ groupKey, receiver: this.#receiver }]);
-        else void keep(entry);
+        else localJournal.keep(entry);
       },
     };
   }
@@ -215,7 +209,7 @@ export class ReceiverLog {
     const existing = this.#entries.get(record.groupKey);
     const entry = entryOf(record, nsToMs(nowNs));
     const isAccepted = this.#entries.merge(entry, nowNs);
-    if (isAccepted) void this.#save(entry);
+    if (isAccepted) this.#options.journal.keep(entry);
     if (existing === undefined || record.expiresAtNs < nowNs) return isAccepted;
     const [winner, loser] = isAccepted ? [entry, existing] : [existing, entry];
     const delivery = joinStates(winner.delivery, loser.delivery);
@@ -285,29 +279,11 @@ export class ReceiverLog {
     return expiryMs > 0 ? Math.min(expiryMs, retentionMs) : retentionMs;
   }
 
-  #write(entry: LogEntry): Promise<void> {
+  async #write(entry: LogEntry): Promise<void> {
+    const { journal, metrics, recorded } = this.#options;
     this.#entries.set(entry);
-    this.#options.recorded(entry);
-    return this.#save(entry);
-  }
-
-  async #save(entry: LogEntry): Promise<void> {
-    const { journal, metrics, logger } = this.#options;
-    try {
-      await journal.keep(entry);
-    } catch (error) {
-      metrics.saveFailed();
-      const { groupName, integration, index } = this.#receiver;
-      logger.error(
-        'failed to save notification log entry; a crash may cause a duplicate notification',
-        {
-          aggrGroup: entry.groupKey,
-          receiver: groupName,
-          integration: `${integration}[${index}]`,
-          err: messageOf(error),
-        },
-      );
-    }
+    recorded(entry);
+    if (!(await journal.save([entry]))) metrics.saveFailed();
   }
 }
 

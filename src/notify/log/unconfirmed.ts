@@ -27,8 +27,8 @@ export interface UnconfirmedAttempt extends AttemptIdentity, UnknownRequest {
 
 /** The note of an attempt in flight, which is only on the local disk. */
 export interface WriteAhead {
-  /** Resolves when the note is on disk or the write failed; never rejects. */
-  readonly saved: Promise<void>;
+  /** See `RecordJournal.save`. */
+  readonly saved: Promise<boolean>;
   /** Call it if the receiver certainly did not accept the attempt. */
   discard(): void;
 }

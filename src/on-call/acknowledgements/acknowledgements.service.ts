@@ -72,14 +72,14 @@ export class AcknowledgementsService {
     return this.acknowledgements.record(id)?.endedAtMs !== undefined;
   }
 
-  /** @throws CodedError `conflict`, `LIMIT_EXCEEDED`, `SAVE_FAILED` */
+  /** @throws CodedError `conflict`, `LIMIT_EXCEEDED` */
   async acknowledge(request: AcknowledgeRequest): Promise<Acknowledgement> {
     const created = await this.acknowledgements.add(request, this.clock.now());
     if (created === undefined) throw new CodedError('conflict', 'none of these alerts is firing');
     return created;
   }
 
-  /** @throws CodedError `not_found`, `LIMIT_EXCEEDED`, `SAVE_FAILED` */
+  /** @throws CodedError `not_found`, `LIMIT_EXCEEDED` */
   async update(id: string, request: UpdateRequest): Promise<UpdateResult> {
     const result = this.coveredAlerts().has(id)
       ? await this.acknowledgements.update(id, request, this.clock.now())
@@ -88,7 +88,7 @@ export class AcknowledgementsService {
     return result;
   }
 
-  /** @throws CodedError `not_found`, `SAVE_FAILED` */
+  /** @throws CodedError `not_found` */
   async withdraw(id: string): Promise<Acknowledgement> {
     const ended = await this.acknowledgements.withdraw(id, this.clock.now());
     if (ended === undefined) throw new CodedError('not_found', 'active acknowledgement not found');
@@ -98,7 +98,7 @@ export class AcknowledgementsService {
   /**
    * Acknowledges the selected alerts of a link that are still unacknowledged, so a repeated submission has no effect.
    * It then returns the user's existing acknowledgement, if there is one.
-   * @throws CodedError `LIMIT_EXCEEDED`, `SAVE_FAILED`
+   * @throws CodedError `LIMIT_EXCEEDED`
    */
   async acknowledgeByLink(
     linked: readonly Alert[],
@@ -125,7 +125,7 @@ export class AcknowledgementsService {
     return new Set(within.map(([id]) => id));
   }
 
-  /** Undefined unless the acknowledgement covers a linked alert and the user can undo it. @throws CodedError `SAVE_FAILED` */
+  /** Undefined unless the acknowledgement covers a linked alert and the user can undo it. */
   async undoByLink(
     linked: readonly Alert[],
     id: string,

@@ -34,16 +34,16 @@ const alert = (instance: string, rest: Partial<Alert> = {}): Alert => ({
 /** A replica whose storage survives restarts. */
 class Replica {
   readonly #disk = new Map<string, Acknowledgement>();
-  isFull = false;
   all = this.#open();
 
   #open(): Acknowledgements {
-    const save = async (records: readonly Acknowledgement[]): Promise<void> => {
-      if (this.isFull) throw new Error('no space left on device');
-      for (const record of records) this.#disk.set(record.id, record);
+    const keep = (record: Acknowledgement): void => void this.#disk.set(record.id, record);
+    const save = (records: readonly Acknowledgement[]): Promise<boolean> => {
+      records.forEach(keep);
+      return Promise.resolve(true);
     };
     const all = new Acknowledgements(
-      stubRecords({ save, keep: (record) => save([record]), remove: () => undefined }),
+      stubRecords({ save, keep, remove: () => undefined }),
       stub<AlertStore>({}),
       stub<UuidGenerator>({ next: () => `id-${++ids}` }),
       new AcknowledgementsMetrics(new Registry()),
@@ -98,12 +98,9 @@ describe('an acknowledgement', () => {
     expect(await new Replica().all.add({ ...ANN, alerts: [over] }, clock.now())).toBeUndefined();
   });
 
-  it('survives a restart, and has no effect if saving fails', async () => {
+  it('survives a restart', async () => {
     const replica = new Replica();
     await replica.all.add({ ...ANN, alerts: [alert('1')] }, clock.now());
-    replica.isFull = true;
-    const failed = replica.all.add({ ...ANN, alerts: [alert('2')] }, clock.now());
-    await expect(failed).rejects.toThrow('no space left');
     for (let start = 0; start < 2; start++) {
       expect([replica.covers(alert('1')), replica.covers(alert('2'))]).toEqual([true, false]);
       replica.restart();

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { AlertStore } from '../../alerts/alert-store.ts';
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
-import { CodedError, messageOf } from '../../base/errors.ts';
 import { Flags } from '../../base/flags/flags.ts';
 import { UuidGenerator } from '../../base/uuid-generator.ts';
 import { type ClockStep, WatchedClock } from '../../base/watched-clock.ts';
@@ -24,9 +23,6 @@ import { AcknowledgementsMetrics } from './acknowledgements.metrics.ts';
 import { checkCapacity, checkUpdateCapacity, toEvict } from './capacity.ts';
 import { covers, isOfFiring, scopeOf } from './coverage.ts';
 import { applyUpdate, mergeVersions, type UpdateRequest } from './updates.ts';
-
-/** The code of the error for a change that could not be saved, and therefore has no effect. */
-export const SAVE_FAILED = 'acknowledgement-storage';
 
 /** Short, because collection also evicts ended acknowledgements beyond the limits. */
 const COLLECT_INTERVAL_MS = 15_000;
@@ -61,13 +57,10 @@ export class Acknowledgements {
   /** Sum of all wall-clock steps. Positive is forward. */
   #stepsMs = 0;
   readonly #byAlert = new AcknowledgementIndex();
-  /** New acknowledgements that are being saved; they count towards the limits. */
-  readonly #saving = new Set<Acknowledgement>();
   #version = 0;
   readonly #listeners: ((acknowledgement: Acknowledgement) => void)[] = [];
   readonly #ownerListeners: ((id: string) => void)[] = [];
   readonly #versionListeners: (() => void)[] = [];
-  /** An acknowledgement takes effect only after it is saved. */
   readonly #journal: RecordJournal<Acknowledgement>;
 
   constructor(
@@ -143,7 +136,7 @@ export class Acknowledgements {
 
   /**
    * Acknowledges the firing alerts; returns undefined if none is firing. Repeating a request extends the existing
-   * acknowledgement. Rejects with a CodedError `LIMIT_EXCEEDED` or `SAVE_FAILED`.
+   * acknowledgement. Rejects with a CodedError `LIMIT_EXCEEDED`.
    */
   async add(request: AcknowledgeRequest, nowMs: number): Promise<Acknowledgement | undefined> {
     const { alerts, by, via, comment, forMs } = request;
@@ -241,8 +234,7 @@ export class Acknowledgements {
     if (!this.#records.merge(acknowledgement, msToNs(nowMs))) return false;
     this.#index(acknowledgement, known);
     this.#updateLocalView(acknowledgement, nowMs - this.#stepsMs);
-    // The journal logs a failed write and retries it.
-    this.#journal.keep(acknowledgement).catch(() => undefined);
+    this.#journal.keep(acknowledgement);
     if (acknowledgement !== received)
       for (const listener of this.#listeners) listener(acknowledgement);
     return true;
@@ -313,15 +305,10 @@ export class Acknowledgements {
   }
 
   async #create(acknowledgement: Acknowledgement, nowMs: number): Promise<Acknowledgement> {
-    const all = [...this.#records.values(), ...this.#saving, acknowledgement];
+    const all = [...this.#records.values(), acknowledgement];
     checkCapacity(all, nowMs);
     this.#delete(toEvict(all, nowMs));
-    this.#saving.add(acknowledgement);
-    try {
-      return await this.#change(acknowledgement, nowMs);
-    } finally {
-      this.#saving.delete(acknowledgement);
-    }
+    return this.#change(acknowledgement, nowMs);
   }
 
   #delete(records: readonly Acknowledgement[]): void {
@@ -341,23 +328,10 @@ export class Acknowledgements {
   }
 
   async #change(acknowledgement: Acknowledgement, nowMs: number): Promise<Acknowledgement> {
-    // Computed first, because the clock may step during the write.
-    const firstSeenMs = nowMs - this.#stepsMs;
-    try {
-      await this.#journal.save([acknowledgement]);
-    } catch (error) {
-      throw new CodedError(SAVE_FAILED, `failed to save acknowledgement: ${messageOf(error)}`, {
-        cause: error,
-      });
-    }
-    // Another request or a peer may have changed the record during the write.
-    const current = this.#records.get(acknowledgement.id);
-    const merged =
-      current === undefined ? acknowledgement : mergeVersions(acknowledgement, current);
-    if (merged !== acknowledgement) this.#journal.keep(merged).catch(() => undefined);
-    this.#set(merged, firstSeenMs);
-    for (const listener of this.#listeners) listener(merged);
-    return merged;
+    this.#set(acknowledgement, nowMs - this.#stepsMs);
+    for (const listener of this.#listeners) listener(acknowledgement);
+    await this.#journal.save([acknowledgement]);
+    return acknowledgement;
   }
 
   #set(acknowledgement: Acknowledgement, firstSeenMs: number): void {

@@ -27,8 +27,8 @@ const ANN = { by: 'ann', via: 'api', comment: '', forMs: 12 * HOUR, alerts: [A, 
 function open(): Acknowledgements {
   let ids = 0;
   const journal = {
-    save: () => Promise.resolve(),
-    keep: () => Promise.resolve(),
+    save: () => Promise.resolve(true),
+    keep: () => undefined,
     remove: () => undefined,
   };
   return new Acknowledgements(

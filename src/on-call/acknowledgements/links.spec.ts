@@ -19,8 +19,8 @@ function records(
   publish: (record: DigestRecord) => void = () => undefined,
 ): RecordCollection<DigestRecord> {
   const journal = {
-    keep: () => Promise.resolve(),
-    save: () => Promise.resolve(),
+    keep: () => undefined,
+    save: () => Promise.resolve(true),
     remove: () => undefined,
   };
   return new RecordCollection(DIGEST_GROUPS_KIND, journal, publish);

@@ -16,9 +16,9 @@ const SCHEDULE = stub<Schedule>({
   leavesAtMs: (member) => (member === 'leaver' ? START_MS + HOUR_MS : Infinity),
 });
 
-function setUp(save = (): Promise<void> => Promise.resolve()) {
+function setUp(save = (): Promise<boolean> => Promise.resolve(true)) {
   const clock = new ManualClock(START_MS);
-  const journal = { save, keep: () => Promise.resolve(), remove: () => undefined };
+  const journal = { save, keep: () => undefined, remove: () => undefined };
   const records = new RecordCollection(OVERRIDE_KIND, journal, () => undefined);
   const overrides = new Overrides(recordsWith(records), clock);
   const put = (fields: Partial<OverrideDraft> = {}) =>
@@ -76,7 +76,7 @@ describe('Overrides', () => {
     let writes = 0;
     const { overrides } = setUp(() => {
       writes++;
-      return Promise.resolve();
+      return Promise.resolve(true);
     });
     const swap = (startHour: number, endHour: number) =>
       overrides.swap(SCHEDULE, {
@@ -113,10 +113,10 @@ describe('Overrides', () => {
     expect(overrides.pending('db')).toEqual([]);
   });
 
-  it('has no effect if the write fails', async () => {
-    const { overrides, put } = setUp(() => Promise.reject(new Error('disk full')));
-    await expect(put()).rejects.toThrow('disk full');
-    expect(overrides.of('db')).toEqual([]);
+  it('takes effect although the write fails', async () => {
+    const { overrides, put } = setUp(() => Promise.resolve(false));
+    const { after } = await put();
+    expect(overrides.of('db')).toEqual([after]);
   });
 
   it('limits new overrides, but not changes to existing ones', async () => {

@@ -67,7 +67,6 @@ class Stage {
           new NotificationLogMetrics(registry),
           testFlags({ dataRetentionMs: 3_600_000 }),
           steplessClock(clock),
-          logger,
         ),
       },
     );

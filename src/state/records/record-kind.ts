@@ -16,9 +16,9 @@ export interface RecordFormat<T, Id = string> extends Omit<ReplicatedRules<T>, '
 /** A type of record that survives restarts and is shared by all replicas. */
 export interface RecordKind<T, Id = string> extends RecordFormat<T, Id>, ReplicatedRules<T> {
   /**
-   * The store that `RecordJournal.save` waits for; the other one is written in the background.
-   * - `disk`: the local disk, so that saving works during a database outage.
-   * - `database`: the database of `--storage.url`, or the local disk without one.
+   * The stores that `RecordJournal.save` waits for.
+   * - `disk`: the local disk. The database of `--storage.url` is written in the background.
+   * - `database`: both.
    */
   readonly durability: 'disk' | 'database';
   /** Alertmanager's state key. With one, the kind replicates by gossip instead of the peer link. */

@@ -64,12 +64,12 @@ export interface MutedHashes {
 
 export type LogRecordId = Pick<LogRecord, 'groupKey' | 'receiver'>;
 
-/** Persists the records of one kind. */
+/** Persists the records of one kind. They are already in effect, and a failed write is retried in the background. */
 export interface RecordJournal<T, Id = string> {
-  /** Writes records atomically, before they take effect. After a rejection they are never written. */
-  save(records: readonly T[]): Promise<void>;
-  /** Writes a record that is already in effect. After a rejection, the write is retried in the background. */
-  keep(record: T): Promise<void>;
+  /** Writes records in one commit, and resolves with whether they are durable; see `WriteMonitor`. Never rejects. */
+  save(records: readonly T[]): Promise<boolean>;
+  /** Writes a record in the background. */
+  keep(record: T): void;
   /** Deletes records in the background. */
   remove(ids: readonly Id[]): void;
 }

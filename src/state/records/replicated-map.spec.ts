@@ -88,11 +88,11 @@ describe('a replicated map', () => {
     expect(map.get(record.key)).toEqual(taken ? record : aNote());
   });
 
-  it('drops expired records unless they are kept', () => {
+  it('drops expired records', () => {
     const map = open([aNote(), aNote({ key: 'b' }), aNote({ key: 'c', expiresAtNs: NOW + 1n })]);
     expect(map.collect(NOW - 1n)).toEqual([]);
-    expect(map.collect(NOW, (key) => key === 'b')).toEqual(['a']);
-    expect(map.size).toBe(2);
-    expect(map.collect(NOW + 1n)).toEqual(['b', 'c']);
+    expect(map.collect(NOW)).toEqual(['a', 'b']);
+    expect(map.size).toBe(1);
+    expect(map.collect(NOW + 1n)).toEqual(['c']);
   });
 });

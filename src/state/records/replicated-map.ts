@@ -59,11 +59,11 @@ export class ReplicatedMap<T> {
     return this.#rules.compareContent(a, b);
   }
 
-  /** Drops expired records unless `isKept`, and returns their keys. */
-  collect(nowNs: bigint, isKept: (key: string) => boolean = () => false): string[] {
+  /** Drops expired records, and returns their keys. */
+  collect(nowNs: bigint): string[] {
     const dropped: string[] = [];
     for (const [key, record] of this.#records) {
-      if (this.#rules.expiresAtNs(record) > nowNs || isKept(key)) continue;
+      if (this.#rules.expiresAtNs(record) > nowNs) continue;
       this.#records.delete(key);
       dropped.push(key);
     }

@@ -56,16 +56,15 @@ class Replica {
     });
   }
 
-  /** A write-through change: it is not applied if the database rejects it. */
-  async save(record: EncodedRecord): Promise<void> {
-    await this.state.write([put(record)]);
+  /** Resolves with whether the record is durable. */
+  save(record: EncodedRecord): Promise<boolean> {
     this.#records.set(record.id, record);
+    return this.state.write([put(record)]);
   }
 
-  /** A background write of a change that is already applied. */
-  async keep(record: EncodedRecord): Promise<void> {
+  keep(record: EncodedRecord): void {
     this.#records.set(record.id, record);
-    await this.state.write([put(record)]).catch(() => undefined);
+    this.state.writeBehind([put(record)]);
   }
 
   get knows(): string[] {
@@ -138,14 +137,8 @@ describe('a write by one replica', () => {
     await ends(a.save(silence('one', 3n)), 10);
     b.delayMs = 1;
     const removed = b.state.write([{ kind: 'gone', of: { kind: 'silence', id: 'one' } }]);
-    await ends(
-      removed.catch(() => undefined),
-      20,
-    );
-    await ends(
-      b.state.write([put(silence('one', 2n))]).catch(() => undefined),
-      20,
-    );
+    await ends(removed, 20);
+    await ends(b.state.write([put(silence('one', 2n))]), 20);
     expect(database.read(undefined, undefined).records[0]?.version).toBe(3n);
   });
 });
@@ -175,16 +168,16 @@ describe('while the database is unreachable', () => {
     await clock.advance(2000);
   });
 
-  it('a write fails immediately with the reason', async () => {
-    const rejected = a.save(silence('new'));
-    await expect(ends(rejected, 0)).rejects.toThrow(
-      'cannot write to the database: connect ECONNREFUSED 127.0.0.1:5432',
-    );
+  it('a write does not wait, and is reported as unsaved until the database has it', async () => {
+    expect(await a.save(silence('new'))).toBe(false);
     expect(a.state.status).toMatchObject({ kind: 'away', reason: a.refusal });
+    a.refusal = undefined;
+    while (a.state.problem !== undefined) await clock.advance(1);
+    expect(stored()).toEqual(['before', 'new']);
   });
 
   it('records in memory are written after recovery by any replica', async () => {
-    await a.keep(silence('kept'));
+    a.keep(silence('kept'));
     a.refusal = b.refusal = undefined;
     await clock.advance(8000);
     expect(stored()).toEqual(['before', 'kept']);
@@ -193,13 +186,15 @@ describe('while the database is unreachable', () => {
     const lines = a.logger.lines.map(({ level, message }) => `${level}: ${message}`);
     expect(lines).toEqual([
       'error: database unreachable; using in-memory state',
+      'error: failed to write to the database; changes are kept on this replica',
       'info: database reachable again',
+      'info: database writes have recovered',
       'info: database resynchronized',
     ]);
   });
 
   it('resynchronization runs in batches between other writes', async () => {
-    for (let i = 0; i < 2000; i++) await a.keep(silence(`kept-${i}`));
+    for (let i = 0; i < 2000; i++) a.keep(silence(`kept-${i}`));
     a.refusal = b.refusal = undefined;
     await clock.advance(3100);
     const after = database.written;
@@ -208,6 +203,38 @@ describe('while the database is unreachable', () => {
     expect(stored().length).toBeLessThan(2000);
     await clock.advance(5000);
     expect(database.state.rows.size).toBe(2002);
+  });
+});
+
+describe('a database with a full disk', () => {
+  it.each(['save', 'keep'] as const)(
+    'stays down after a failed %s although leases are renewed, and gets every record later',
+    async (method) => {
+      database.faults.set({ kind: 'full' });
+      void a[method](silence('one'));
+      const statuses = new Set<string>();
+      for (let i = 0; i < 600; i++) {
+        await clock.advance(100);
+        statuses.add(a.state.status.kind);
+      }
+      expect([[...statuses], a.others]).toEqual([['away'], ['a', 'b']]);
+      a.keep(silence('two'));
+      database.faults.set(undefined);
+      await clock.advance(5000);
+      expect([stored(), a.state.status.kind]).toEqual([['one', 'two'], 'ready']);
+    },
+  );
+});
+
+describe('a slow database', () => {
+  it('delays only the first write, by two seconds', async () => {
+    database.faults.set({ kind: 'slow', delayMs: 5000 });
+    expect(await ends(a.save(silence('one')), 2000)).toBe(false);
+    await clock.advance(30_000);
+    expect(await a.save(silence('two'))).toBe(false);
+    database.faults.set(undefined);
+    await clock.advance(15_000);
+    expect([stored(), a.state.problem]).toEqual([['one', 'two'], undefined]);
   });
 });
 
@@ -221,12 +248,6 @@ describe('a record that the database rejects', () => {
   });
   const batch = ['a', 'b', 'bad', 'c', 'd'].map((id) => silence(id));
 
-  it('fails an atomic write without marking the database unreachable', async () => {
-    await expect(ends(a.state.write(batch.map(put)), 10)).rejects.toThrow('out of range');
-    expect(stored()).toEqual([]);
-    expect(a.state.status).toEqual({ kind: 'ready' });
-  });
-
   it('does not block the rest of a background write', async () => {
     a.state.writeBehind(batch.map(put));
     await clock.advance(2000);
@@ -237,7 +258,7 @@ describe('a record that the database rejects', () => {
   it('does not block resynchronization after an outage', async () => {
     a.refusal = 'no route to host';
     await clock.advance(2000);
-    for (const record of batch) await a.keep(record);
+    for (const record of batch) a.keep(record);
     a.refusal = undefined;
     await clock.advance(8000);
     expect(b.knows).toEqual(['a', 'b', 'c', 'd']);
@@ -247,7 +268,7 @@ describe('a record that the database rejects', () => {
 
 describe('an unconfirmed commit', () => {
   it.each([0, 200, 400, 600, 800, 1000])(
-    'succeeds, and is written again if it was lost (%i ms into the poll cycle)',
+    'is written again if it was lost (%i ms into the poll cycle)',
     async (offsetMs) => {
       await clock.advance(10_000);
       a.delayMs = 100;
@@ -283,7 +304,7 @@ describe('a database restored from a backup', () => {
 
 describe('startup', () => {
   it('loads all records', async () => {
-    for (let i = 0; i < 1200; i++) void a.keep(silence(`kept-${i}`));
+    for (let i = 0; i < 1200; i++) a.keep(silence(`kept-${i}`));
     await clock.advance(3000);
     const c = new Replica('c', database, clock);
     expect(await ends(c.state.load(), 100)).toHaveLength(1200);

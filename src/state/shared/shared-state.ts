@@ -1,7 +1,8 @@
 import { type Clock, nextTurn, sleep } from '../../base/clock.ts';
-import { CodedError, messageOf } from '../../base/errors.ts';
+import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
-import { RejectedDataError, UnconfirmedCommitError } from '../write-errors.ts';
+import { RejectedDataError } from '../write-errors.ts';
+import { WriteMonitor, type WriteProblem } from '../write-monitor.ts';
 import { KnownVersions } from './known-versions.ts';
 import type { Mark, OwnReplica, ReplicaRow, SharedDatabase } from './shared-database.ts';
 import type { RecordVersion, EncodedRecord } from '../records/encoded-record.ts';
@@ -18,10 +19,17 @@ const PAUSE_MS = 100;
 /** Jitter before resynchronization, because all replicas reconnect at the same time. */
 const JITTER_MS = 3000;
 
+const MESSAGES = {
+  failing: 'failed to write to the database; changes are kept on this replica',
+  recovered: 'database writes have recovered',
+};
+
 export type DatabaseStatus =
   | { readonly kind: 'ready' }
   /** Unreachable or rejecting writes since `sinceMs`, in wall-clock milliseconds. */
   | { readonly kind: 'away'; readonly sinceMs: number; readonly reason: string };
+
+type Failure = Extract<DatabaseStatus, { readonly kind: 'away' }>;
 
 /** The in-memory side of the shared state. */
 export interface LocalState {
@@ -51,6 +59,7 @@ export class SharedState {
   readonly #options: SharedStateOptions;
   readonly #stopped = new AbortController();
   readonly #known = new KnownVersions();
+  readonly #monitor: WriteMonitor;
   #local: LocalState | undefined;
   #mark: Mark | undefined;
   /** Sequence numbers of the last write started, and of the last one known to be durable. */
@@ -63,19 +72,28 @@ export class SharedState {
   #renewedAtMs = -Infinity;
   #sweptAtMs = 0;
   #readAtMs = -Infinity;
-  #outage: (DatabaseStatus & { readonly kind: 'away' }) | undefined;
+  /** Set while polls fail. */
+  #outage: Failure | undefined;
+  /** Set while records cannot be written. On a full disk, polls and lease renewals still succeed. */
+  #writeFailure: Failure | undefined;
   #polling: Promise<boolean> | undefined;
   #resyncs = 0;
-  /** Background changes that wait for the running write, by record key. */
-  #behind = new Map<string, SharedChange>();
+  /** The latest unwritten change of each record. */
+  #pending = new Map<string, SharedChange>();
   #writing: Promise<void> | undefined;
 
   constructor(options: SharedStateOptions) {
     this.#options = options;
+    this.#monitor = new WriteMonitor(MESSAGES, options.clock, options.logger);
   }
 
   get status(): DatabaseStatus {
-    return this.#outage ?? { kind: 'ready' };
+    return this.#outage ?? this.#writeFailure ?? { kind: 'ready' };
+  }
+
+  /** Set while the database lacks changes that are in effect. */
+  get problem(): WriteProblem | undefined {
+    return this.#monitor.problem;
   }
 
   /** Everything committed before this monotonic time has been read. */
@@ -89,8 +107,9 @@ export class SharedState {
     const beganMs = this.#options.clock.monotonic();
     try {
       await this.#write([], []);
-      await this.#read((page) => records.push(...page));
-      this.#readAtMs = beganMs;
+      await this.#read(undefined, (page) => records.push(...page));
+      // After `start`, no caller takes these records.
+      if (this.#local === undefined) this.#readAtMs = beganMs;
     } catch (error) {
       this.#markUnreachable(error);
       throw error;
@@ -104,27 +123,24 @@ export class SharedState {
     this.#schedulePoll(0);
   }
 
-  /**
-   * Writes changes that the caller applies only on success. A rejected write must never take effect later, so an unconfirmed commit
-   * (a lost response, an unreachable synchronous standby) counts as success: the caller applies and audits the change, and
-   * resynchronization writes it again if the database turns out to lack it.
-   */
-  async write(changes: readonly SharedChange[]): Promise<void> {
-    try {
-      await this.#writeChanges(changes);
-    } catch (error) {
-      if (error instanceof UnconfirmedCommitError) return;
-      throw new CodedError('storage-write', `cannot write to the database: ${messageOf(error)}`);
-    }
+  /** Writes changes that are already in effect, and resolves with whether they are durable; see `WriteMonitor`. */
+  write(changes: readonly SharedChange[]): Promise<boolean> {
+    for (const change of changes) this.#pending.set(changeKey(change), change);
+    if (this.status.kind === 'ready') void this.#flush();
+    return this.#monitor.wait();
   }
 
-  /**
-   * Writes changes that are already in effect, batched and in the background. After a failure, resynchronization writes
-   * them.
-   */
+  /** Like `write`, in the background. While the database is failing, it leaves them to resynchronization. */
   writeBehind(changes: readonly SharedChange[]): void {
-    for (const change of changes) this.#behind.set(changeKey(change), change);
-    this.#writing ??= this.#writeAllBehind().finally(() => (this.#writing = undefined));
+    const isReady = this.status.kind === 'ready';
+    for (const change of changes) {
+      const key = changeKey(change);
+      // During an outage, the queue must not outgrow the records in memory.
+      if (isReady || (change.kind === 'put' && this.#pending.has(key)))
+        this.#pending.set(key, change);
+      else this.#pending.delete(key);
+    }
+    if (isReady) void this.#flush();
   }
 
   /** Makes the next poll read everything, including records that looked expired before a clock step. */
@@ -143,6 +159,7 @@ export class SharedState {
     const { database, replica, logger } = this.#options;
     this.#stopped.abort();
     await Promise.all([this.#polling, this.#writing]);
+    if (this.#pending.size > 0 && this.#outage === undefined) await this.#flush();
     try {
       if (this.#outage === undefined) await database.leave(replica.name);
     } catch (error) {
@@ -161,17 +178,9 @@ export class SharedState {
 
   async #writeChanges(changes: readonly SharedChange[]): Promise<void> {
     const { records, gone } = this.#known.pendingWritesFor(changes);
-    if (records.length + gone.length === 0) return;
-    // Fail fast instead of making every caller wait for the same timeout.
-    if (this.#outage !== undefined) throw new Error(this.#outage.reason);
-    try {
-      for (const batch of batchesOf(records)) await this.#write(batch, []);
-      for (let at = 0; at < gone.length; at += BATCH_RECORDS)
-        await this.#write([], gone.slice(at, at + BATCH_RECORDS));
-    } catch (error) {
-      if (!(error instanceof RejectedDataError)) this.#markUnreachable(error);
-      throw error;
-    }
+    for (const batch of batchesOf(records)) await this.#write(batch, []);
+    for (let at = 0; at < gone.length; at += BATCH_RECORDS)
+      await this.#write([], gone.slice(at, at + BATCH_RECORDS));
   }
 
   /** Bisects a rejected batch, so that one record cannot block the others. A skipped record stays in effect locally. */
@@ -193,13 +202,35 @@ export class SharedState {
     }
   }
 
-  async #writeAllBehind(): Promise<void> {
-    while (this.#behind.size > 0) {
+  /** Writes the pending changes. Resolves when none is left or a write has failed. */
+  #flush(): Promise<void> {
+    return (this.#writing ??= this.#writeAllPending());
+  }
+
+  async #writeAllPending(): Promise<void> {
+    do {
       // Batches the changes of one event loop turn.
       await nextTurn(this.#options.clock);
-      const changes = [...this.#behind.values()];
-      this.#behind = new Map();
-      await this.#writeSkippingRejected(changes).catch(() => undefined);
+      await this.#writePending();
+    } while (this.#pending.size > 0 && this.status.kind === 'ready');
+    this.#writing = undefined;
+  }
+
+  async #writePending(): Promise<void> {
+    const changes = this.#pending;
+    this.#pending = new Map();
+    try {
+      await this.#monitor.write(async () => {
+        await this.#writeSkippingRejected([...changes.values()]);
+        // Only a completed write shows that the database has recovered.
+        if (this.problem !== undefined && changes.size === 0) await this.#write([], []);
+        return true;
+      });
+      if (this.#writeFailure !== undefined) this.readAgain();
+      this.#writeFailure = undefined;
+    } catch (error) {
+      this.#pending = new Map([...changes, ...this.#pending]);
+      this.#writeFailure = this.#failureOf(error);
     }
   }
 
@@ -212,13 +243,14 @@ export class SharedState {
       // After a restore or failover, transaction IDs are reused, so the mark is invalid.
       if (wasUnreachable || this.#hasLostWrites || this.#needsFullRead) this.#mark = undefined;
       this.#needsFullRead = false;
-      const isFullRead = this.#mark === undefined;
+      const since = this.#mark;
       const rows = await database.replicas();
-      await this.#read((page) => this.#local?.merge(page));
+      await this.#read(since, (page) => this.#local?.merge(page));
       this.#readAtMs = beganMs;
       this.#local?.replicas(rows, beganMs);
       this.#markReachable();
-      if (isFullRead) void this.#resync();
+      if (this.problem !== undefined) void this.#flush();
+      if (since === undefined) void this.#resync();
       await this.#sweep(beganMs);
       return true;
     } catch (error) {
@@ -234,14 +266,16 @@ export class SharedState {
     this.readAgain();
   }
 
-  async #read(take: (page: readonly EncodedRecord[]) => void): Promise<void> {
+  async #read(
+    since: Mark | undefined,
+    take: (page: readonly EncodedRecord[]) => void,
+  ): Promise<void> {
     const { database } = this.#options;
-    const isFullRead = this.#mark === undefined;
-    if (isFullRead) this.#known.clear();
+    if (since === undefined) this.#known.clear();
     let after: EncodedRecord | undefined;
     let mark: Mark | undefined;
     for (;;) {
-      const page = await database.read(this.#mark, after);
+      const page = await database.read(since, after);
       mark ??= page.mark;
       this.#known.add(page.records);
       if (page.records.length > 0) take(page.records);
@@ -271,29 +305,30 @@ export class SharedState {
     const { signal } = this.#stopped;
     await sleep(clock, chance() * JITTER_MS, signal);
     let count = 0;
-    try {
-      for (const batch of batchesOf(this.#local?.all() ?? [])) {
-        if (signal.aborted || resync !== this.#resyncs) return;
-        const changes = batch.map((record) => ({ kind: 'put', record }) as const);
-        count += this.#known.pendingWritesFor(changes).records.length;
-        await this.#writeSkippingRejected(changes);
-        await sleep(clock, PAUSE_MS, signal);
-      }
-    } catch (error) {
-      logger.debug('database resynchronization failed; will retry', { err: messageOf(error) });
-      return;
+    for (const batch of batchesOf(this.#local?.all() ?? [])) {
+      if (signal.aborted || resync !== this.#resyncs) return;
+      const changes = batch.map((record) => ({ kind: 'put', record }) as const);
+      count += this.#known.pendingWritesFor(changes).records.length;
+      this.writeBehind(changes);
+      await this.#writing;
+      // Recovery starts another resynchronization.
+      if (this.status.kind !== 'ready') return;
+      await sleep(clock, PAUSE_MS, signal);
     }
     if (count > 0) logger.info('database resynchronized', { records: count });
   }
 
+  #failureOf(error: unknown): Failure {
+    const sinceMs = (this.#outage ?? this.#writeFailure)?.sinceMs ?? this.#options.clock.now();
+    return { kind: 'away', sinceMs, reason: messageOf(error) };
+  }
+
   #markUnreachable(error: unknown): void {
-    const { clock, logger } = this.#options;
-    const reason = messageOf(error);
-    // A poll that is already running may clear the status without offering the failed write again.
-    this.#needsFullRead = true;
+    const { logger } = this.#options;
     if (this.#outage === undefined)
-      logger.error('database unreachable; using in-memory state', { err: reason });
-    this.#outage = { kind: 'away', sinceMs: this.#outage?.sinceMs ?? clock.now(), reason };
+      logger.error('database unreachable; using in-memory state', { err: messageOf(error) });
+    this.#outage = this.#failureOf(error);
+    this.#monitor.failed(error);
   }
 
   #markReachable(): void {

@@ -2,41 +2,37 @@ import type { LogFields, Logger, LogLevel } from '../../../src/base/logger.ts';
 import type { Records } from '../../../src/cluster/records/records.ts';
 import { SILENCE_KIND } from '../../../src/muting/silences/silence-kind.ts';
 import { NOTIFICATION_KIND } from '../../../src/notify/log/notification-kind.ts';
-import type { LogRecord, SilenceRecord } from '../../../src/state/records/records.ts';
+import type {
+  LogRecord,
+  RecordJournal,
+  SilenceRecord,
+} from '../../../src/state/records/records.ts';
 import { intercept } from './intercept.ts';
 
 /** Receives a replica's internal events. */
 export interface ReplicaObserver {
   /** A notification log entry took effect. */
   logged(record: LogRecord): void;
-  /** A local silence is being saved, or one from a peer took effect. */
+  /** A silence took effect. */
   silenced(record: SilenceRecord): void;
-  /** Saving a silence failed, so it never took effect. */
-  notSilenced(record: SilenceRecord): void;
   line(level: LogLevel, message: string, fields: LogFields): void;
 }
 
 /** Reports records when they are handed to the journals, which is when they take effect. */
 export function observeJournals(records: Records, observer: ReplicaObserver): void {
-  intercept(records.journal(NOTIFICATION_KIND), ['keep'], ({ keep }) => ({
-    keep: (record) => {
-      observer.logged(record);
-      return keep(record);
-    },
-  }));
-  intercept(records.journal(SILENCE_KIND), ['save', 'keep'], ({ save, keep }) => ({
-    save: async (silences) => {
-      for (const record of silences) observer.silenced(record);
-      try {
-        await save(silences);
-      } catch (error) {
-        for (const record of silences) observer.notSilenced(record);
-        throw error;
-      }
+  observe(records.journal(NOTIFICATION_KIND), (record) => observer.logged(record));
+  observe(records.journal(SILENCE_KIND), (record) => observer.silenced(record));
+}
+
+function observe<T, Id>(journal: RecordJournal<T, Id>, report: (record: T) => void): void {
+  intercept(journal, ['save', 'keep'], ({ save, keep }) => ({
+    save: (records) => {
+      for (const record of records) report(record);
+      return save(records);
     },
     keep: (record) => {
-      observer.silenced(record);
-      return keep(record);
+      report(record);
+      keep(record);
     },
   }));
 }

@@ -282,14 +282,6 @@ export class Replica {
           `${record.id.slice(0, 4)} of ${record.updatedAtNs}: ${record.startsAtNs} to ${record.endsAtNs}`,
         );
       },
-      notSilenced: (record) => {
-        trace.silenced.splice(
-          trace.silenced.findLastIndex(
-            (each) => each.replica === replica && each.record === record,
-          ),
-          1,
-        );
-      },
       line: (level, message, fields) => {
         timeline.add(this.name, level, `${message} ${JSON.stringify(fields, plain)}`);
       },

@@ -50,7 +50,7 @@ export class EscalationsService {
     return this.#plan(alerts).preview;
   }
 
-  /** A retry has no effect. @throws CodedError `conflict`, `storage`, `SAVE_FAILED` */
+  /** A retry has no effect. @throws CodedError `conflict` */
   async escalate(
     alerts: readonly Alert[],
     { preview, by, authorize }: Confirmation,

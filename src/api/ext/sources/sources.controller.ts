@@ -24,7 +24,6 @@ import { ExtController } from '../common/ext-controller.ts';
 const RETRYABLE = new Map([
   ['source.limit', 429],
   ['source.stalled', 503],
-  ['source.storage', 503],
 ]);
 
 const WEBHOOK_ENDPOINT: EndpointOptions = {
@@ -38,7 +37,7 @@ const WEBHOOK_ENDPOINT: EndpointOptions = {
     401: 'The token is missing or invalid.',
     404: 'The source does not exist.',
     429: 'The source has reached its alert limit.',
-    503: 'The alerts could not be saved, or the server is near its heap limit.',
+    503: 'The server is near its heap limit, or was stalled.',
   },
 };
 

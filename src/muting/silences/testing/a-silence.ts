@@ -41,22 +41,19 @@ export function equal(name: string, value: string): MatcherRecord {
   return { operator: '=', name, value };
 }
 
-/** An in-memory journal. `hold` blocks saves, and `error` fails the next one. */
+/** An in-memory journal. `hold` blocks saves. */
 export class MemoryJournal implements RecordJournal<SilenceRecord> {
   readonly records = new Map<string, SilenceRecord>();
-  error: Error | undefined;
   #held: (() => void)[] | undefined;
 
-  async save(records: readonly SilenceRecord[]): Promise<void> {
+  async save(records: readonly SilenceRecord[]): Promise<boolean> {
+    for (const record of records) this.keep(record);
     if (this.#held !== undefined) await new Promise<void>((resolve) => this.#held?.push(resolve));
-    const { error } = this;
-    this.error = undefined;
-    if (error !== undefined) throw error;
-    for (const record of records) this.records.set(record.id, record);
+    return true;
   }
 
-  keep(record: SilenceRecord): Promise<void> {
-    return this.save([record]);
+  keep(record: SilenceRecord): void {
+    this.records.set(record.id, record);
   }
 
   remove(keys: readonly string[]): void {

@@ -108,7 +108,6 @@ class Life {
       new NotificationLogMetrics(new Registry()),
       testFlags({ dataRetentionMs: 1000 * 60 * MINUTE }),
       steplessClock(clock),
-      logger,
     );
     this.#log.restore(stored.notifications, clock.now());
     queue.remember(() =>
