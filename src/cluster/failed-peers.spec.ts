@@ -18,6 +18,13 @@ describe('FailedPeers', () => {
     },
   );
 
+  it('forgets the previous address of a member that returns at another one', () => {
+    const failed = new FailedPeers();
+    failed.add(member, 100, false);
+    failed.remove({ ...member, endpoint: { ...endpoint, host: '10.0.0.9' } });
+    expect([failed.size, failed.unreachableSinceMs]).toEqual([0, Infinity]);
+  });
+
   it('counts an address that never responded as unreachable only while it is configured', () => {
     const failed = new FailedPeers();
     failed.addConfigured(endpoint, 100);

@@ -51,8 +51,10 @@ export class FailedPeers {
     this.#peers.set(formatEndpoint(endpoint), { endpoint, name, sinceMs: nowMs, hasLeft });
   }
 
-  remove({ endpoint }: ClusterMember): void {
+  /** Also removes the previous address of a member that has returned at another one. */
+  remove({ name, endpoint }: ClusterMember): void {
     this.#peers.delete(formatEndpoint(endpoint));
+    for (const [address, peer] of this.#peers) if (peer.name === name) this.#peers.delete(address);
   }
 
   /** Removes and returns the peers that have been missing for `timeoutMs`. */

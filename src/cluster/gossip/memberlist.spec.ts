@@ -261,6 +261,56 @@ describe('failure detection', () => {
   });
 });
 
+describe('a fixed name', () => {
+  const hostsOf = (replicas: readonly Replica[], name: string): (string | undefined)[] =>
+    replicas.map(({ list }) => list.members().find((each) => each.name === name)?.endpoint.host);
+
+  it.each([500, 3000, 5500, 12_000])(
+    'moves to the address of a member that restarts %d ms after a crash, once the crash is detected',
+    async (downMs) => {
+      const replicas = await cluster(3);
+      const peers = replicas.slice(0, 2);
+      await last(replicas).list.stop();
+      await clock.advance(downMs);
+      void replica(9, { name: 'm3' }).list.join([endpoint(1)]);
+      await clock.advance(Math.max(1000, 8000 - downMs));
+      expect(hostsOf(peers, 'm3')).toEqual(['10.0.0.9', '10.0.0.9']);
+      const detected = deaths(peers);
+      await clock.advance(180_000);
+      expect(deaths(peers)).toEqual(detected);
+    },
+  );
+
+  it('stays with the first of two running members, and moves when that one stops', async () => {
+    const replicas = await cluster(3);
+    const peers = replicas.slice(0, 2);
+    void replica(9, { name: 'm3' }).list.join([endpoint(1), endpoint(2)]);
+    await clock.advance(300_000);
+    expect(deaths(replicas)).toEqual([]);
+    expect(hostsOf(peers, 'm3')).toEqual(['10.0.0.3', '10.0.0.3']);
+    await last(replicas).list.stop();
+    await clock.advance(8000);
+    expect(hostsOf(peers, 'm3')).toEqual(['10.0.0.9', '10.0.0.9']);
+  });
+
+  it('does not return to a member that lost it while it was unreachable', async () => {
+    const replicas = await cluster(3);
+    const peers = replicas.slice(0, 2);
+    void replica(9, { name: 'm3' }).list.join([endpoint(1), endpoint(2)]);
+    await clock.advance(1000);
+    network.link = (from, to) => ({
+      ...PERFECT_LINK,
+      loss: [from.host, to.host].includes('10.0.0.3') ? 1 : 0,
+    });
+    await clock.advance(10_000);
+    network.link = () => PERFECT_LINK;
+    void last(replicas).list.join([endpoint(1), endpoint(2)]);
+    await clock.advance(300_000);
+    expect(deaths(peers)).toEqual(['m3 dead', 'm3 dead']);
+    expect(hostsOf(peers, 'm3')).toEqual(['10.0.0.9', '10.0.0.9']);
+  });
+});
+
 describe('an unreliable network', () => {
   it.each([
     ['a tenth lost, 50 to 150 ms', 3, 0.1, 50, 150],

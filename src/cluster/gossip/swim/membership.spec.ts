@@ -118,7 +118,6 @@ describe('a known name at another address', () => {
   it.each([
     ['alive', () => undefined],
     ['suspect', () => harness.receive(suspect(1))],
-    ['dead', () => harness.receive(dead(1))],
   ])('is a conflict while the member is %s', (_, prepare) => {
     harness.addMembers(1);
     prepare();
@@ -141,14 +140,22 @@ describe('a known name at another address', () => {
     expect(harness.known('m1')).toMatchObject({ state: 'alive', endpoint: at(77) });
   });
 
-  it('is accepted after the reclaim time of a dead member, if one is set', () => {
-    harness = new SwimHarness({ deadNodeReclaimMs: 5000 });
+  it('is accepted once the member is dead', () => {
     harness.addMembers(1);
     harness.receive(dead(1));
-    harness.advance(5000);
-    expect(harness.receive(moved)).toMatchObject([{ kind: 'conflict' }]);
-    harness.advance(1);
-    expect(harness.receive(moved)).toMatchObject([{ kind: 'joined' }]);
+    expect(harness.receive(moved)).toMatchObject([
+      { kind: 'joined', member: { endpoint: at(77) } },
+    ]);
+  });
+
+  it('is contacted when the member dies, but not accepted without a response', () => {
+    harness.addMembers(1);
+    harness.receive(moved);
+    expect(harness.receive(dead(1))).toMatchObject([
+      { kind: 'left' },
+      { kind: 'push/pull', member: { endpoint: at(77) } },
+    ]);
+    expect(harness.known('m1')).toMatchObject({ state: 'dead', endpoint: at(1) });
   });
 
   it("is a conflict without a refutation if it is this member's name", () => {

@@ -30,6 +30,8 @@ export class SwimMembership {
   readonly #awareness: Awareness;
   readonly #effects: Effects;
   readonly #suspicions = new Map<string, Suspicion>();
+  /** The latest member that announced another address under the name of an alive or suspect member. */
+  readonly #claimants = new Map<string, Member>();
   #incarnation = 1;
   #leaving = false;
   #hasLoggedFull = false;
@@ -128,6 +130,7 @@ export class SwimMembership {
     const member = { ...known, incarnation: message.incarnation, state, changedAt: now } as const;
     this.#members.set(member);
     this.#effects.push({ kind: 'left', member });
+    this.#contactClaimant(member.name);
   }
 
   /** Declares members dead whose suspicion has timed out. */
@@ -171,8 +174,10 @@ export class SwimMembership {
 
   #update(alive: Alive, known: MemberRecord, now: number): void {
     const moved = !sameEndpoint(known.endpoint, alive.endpoint);
-    if (moved && !this.#canReclaim(known, now)) {
-      this.#effects.push({ kind: 'conflict', known, other: memberOf(alive) });
+    if (moved && !isGone(known)) {
+      const other = memberOf(alive);
+      this.#claimants.set(alive.node, other);
+      this.#effects.push({ kind: 'conflict', known, other });
       return;
     }
     if (alive.incarnation <= known.incarnation && !moved) return;
@@ -185,13 +190,14 @@ export class SwimMembership {
     else if (!sameBytes(known.meta, alive.meta)) this.#effects.push({ kind: 'updated', member });
   }
 
-  /** Whether the name may be reclaimed from another address. */
-  #canReclaim(known: MemberRecord, now: number): boolean {
-    const { deadNodeReclaimMs } = this.#options;
-    if (known.state === 'left') return true;
-    return (
-      known.state === 'dead' && deadNodeReclaimMs > 0 && now - known.changedAt > deadNodeReclaimMs
-    );
+  /**
+   * A member that restarts at another address is rejected until its previous process is declared dead, and does not
+   * announce itself again. Its claim may also be outdated, so it gets the name only by responding to a push/pull.
+   */
+  #contactClaimant(name: string): void {
+    const member = this.#claimants.get(name);
+    this.#claimants.delete(name);
+    if (member !== undefined) this.#effects.push({ kind: 'push/pull', member });
   }
 
   /** Other members may remember a previous process with this name. */

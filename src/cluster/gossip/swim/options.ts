@@ -35,8 +35,6 @@ export interface SwimConfig {
   readonly compress: boolean;
   /** Fall back to a ping over a stream when a ping by packet fails. */
   readonly streamPings: boolean;
-  /** Time after which a dead member's name may be reclaimed from another address; 0 means never. */
-  readonly deadNodeReclaimMs: number;
   /** Limit of each inbox queue. Larger than memberlist's 1024, to absorb a burst while the process is busy. */
   readonly handoffQueueDepth: number;
   /** Includes dead members. Further members are ignored. */
@@ -81,7 +79,6 @@ export const ALERTMANAGER_DEFAULTS: SwimConfig = {
   packetSize: 1400,
   compress: true,
   streamPings: true,
-  deadNodeReclaimMs: 0,
   handoffQueueDepth: 16_384,
   maxMembers: 4096,
   maxPendingRelays: 1024,
