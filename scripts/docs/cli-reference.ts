@@ -14,6 +14,7 @@ const FEATURE_HELP: Readonly<Record<Feature, string>> = {
   'utf8-strict-mode': 'Parses matchers with the UTF-8 rules only.',
   'auto-gomemlimit': 'Has no effect. Accepted for compatibility with Alertmanager.',
   'event-recorder': 'Enables the [event recorder](../guides/event-recorder.md).',
+  'muted-alerts-in-nflog': 'Has no effect. Accepted for compatibility with Alertmanager.',
 };
 
 /** Related pages, by command. */

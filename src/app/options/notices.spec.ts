@@ -17,6 +17,12 @@ describe('the notices at the start', () => {
     expect(noticesOf('--cluster.listen-address=', '--cluster.label=x')).toEqual([]);
   });
 
+  it('say that the muted-alerts-in-nflog feature of Alertmanager 0.35 has no effect', () => {
+    expect(noticesOf('--enable-feature=muted-alerts-in-nflog')).toEqual([
+      ['warn', expect.stringContaining('has no effect: set mute_action'), undefined],
+    ]);
+  });
+
   it('name each flag that was given and does nothing', () => {
     const line = 'Flag is accepted but has no effect';
     expect(

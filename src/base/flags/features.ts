@@ -1,6 +1,6 @@
 import { CodedError } from '../errors.ts';
 
-/** The values of `--enable-feature`, with Alertmanager 0.34's log message for each. */
+/** The values of `--enable-feature`, with the message that each logs at startup. */
 export const FEATURES = {
   'alert-names-in-metrics': 'Alert names in metrics enabled',
   'receiver-name-in-metrics': 'Experimental receiver name in metrics enabled',
@@ -9,6 +9,8 @@ export const FEATURES = {
   'utf8-strict-mode': 'UTF-8 strict mode enabled',
   'auto-gomemlimit': 'Feature auto-gomemlimit has no effect: there is no Go memory limit to set',
   'event-recorder': 'Experimental event recorder enabled',
+  'muted-alerts-in-nflog':
+    'Feature muted-alerts-in-nflog has no effect: set mute_action in the extensions file instead',
 } as const satisfies Readonly<Record<string, string>>;
 
 /** A feature that `--enable-feature` can name. */

@@ -323,7 +323,7 @@ export const FLAGS = {
     name: 'enable-feature',
     kind: 'string',
     default: '',
-    help: 'Comma-separated features to enable: alert-names-in-metrics, receiver-name-in-metrics, group-key-in-metrics, classic-mode, utf8-strict-mode, auto-gomemlimit, event-recorder.',
+    help: 'Comma-separated features to enable: alert-names-in-metrics, receiver-name-in-metrics, group-key-in-metrics, classic-mode, utf8-strict-mode, auto-gomemlimit, event-recorder, muted-alerts-in-nflog.',
   },
   logLevel: {
     name: 'log.level',
