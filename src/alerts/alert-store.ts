@@ -6,7 +6,7 @@ import type { LabelSet } from '../labels/label-set.ts';
 import { type Alert, alertName, type Firing, isResolvedAt } from './alert.ts';
 import { AlertsMetrics } from './alerts.metrics.ts';
 import { endAfterStep } from './end-after-step.ts';
-import { endedFiring, shiftedFiring } from './firing/firing.ts';
+import { endedFiring, NO_FIRING, shiftedFiring } from './firing/firing.ts';
 import { firingAssigner, type GroupedFirings, lastFiring, unseenEnd } from './firing/new-firing.ts';
 import { LimitBucket } from './limit-bucket.ts';
 import { mergeIncoming } from './merge.ts';
@@ -61,6 +61,8 @@ export class AlertStore {
   #replication: Replication | undefined;
   #startupEndMs: number | undefined;
   #lastAliveMs = -Infinity;
+  /** Fingerprints of the alerts that were collected during startup. They have ended, whatever start a sender gives later. */
+  readonly #collectedDuringStartup = new Set<string>();
   /** Zero or less disables the limit. */
   readonly #perNameLimit: number;
   readonly #logger: Logger;
@@ -150,7 +152,8 @@ export class AlertStore {
       // storing parsed alerts would put every later resend in the old generation until a full GC.
       let alert = mergeIncoming(held === undefined || end ? incoming : held, incoming, nowMs);
       if (version !== alert.updatedAtMs) alert = { ...alert, version };
-      alert.firing = assignFiring(alert, end ?? this.lastFiring(alert.labels, nowMs));
+      const last = end ?? this.lastFiring(alert.labels, nowMs) ?? this.#collectedFiring(alert);
+      alert.firing = assignFiring(alert, last);
       if (!this.#admit(alert, nowMs)) continue;
       this.#alerts.set(alert.labels, alert);
       stored.push(alert);
@@ -163,6 +166,11 @@ export class AlertStore {
   #earliestStartMs(nowMs: number): number {
     this.#startupEndMs ??= nowMs + STARTUP_MS;
     return nowMs < this.#startupEndMs ? this.#lastAliveMs : nowMs;
+  }
+
+  #collectedFiring({ labels }: Alert): Firing | undefined {
+    const collected = this.#collectedDuringStartup;
+    return collected.size > 0 && collected.has(labels.fingerprint) ? NO_FIRING : undefined;
   }
 
   /** The firing that an update of the alert continues or follows. */
@@ -246,6 +254,8 @@ export class AlertStore {
       this.#alerts.delete(alert.labels);
       collected.push(alert);
     }
+    if (nowMs >= (this.#startupEndMs ?? -Infinity)) this.#collectedDuringStartup.clear();
+    else for (const { labels } of collected) this.#collectedDuringStartup.add(labels.fingerprint);
     for (const listener of this.#collectListeners) listener(collected);
     return collected.length;
   }

@@ -126,6 +126,17 @@ describe('an acknowledgement', () => {
     expect([a.firingNames, isAcknowledged(a)]).toEqual([['Disk'], false]);
   });
 
+  it('stays ended if a server without sharing collects its alert just after startup', async () => {
+    cluster = new TestCluster('gossip', FILES);
+    a = await cluster.start('a', { flags: ['--no-cluster.share-alerts'] });
+    const first = await post([a], fires());
+    await acknowledge();
+    await post([a], resolves(first));
+    a.parts.app.get(Router).collectAlerts(cluster.nowMs);
+    await post([a], fires(first.startsAtMs), MINUTE);
+    expect(paged()).toEqual(['chat', 'chat', 'phone']);
+  });
+
   it('stays ended if its alert was collected before a restart', async () => {
     await startServer();
     const first = await post([a], fires());
