@@ -12,6 +12,7 @@ import { loadConfigInSteps, type LoadOptions } from './load.ts';
 import type { Locators } from './problem-locator.ts';
 import type { ConfigWarning } from './problem.ts';
 import { templateWarnings } from './warnings/templates.ts';
+import { unreadableFileWarnings } from './warnings/unreadable-files.ts';
 import type { TemplateFiles } from '../templates/glob.ts';
 import { readTemplateFiles } from '../templates/template-files.ts';
 import { type LibraryOptions, TemplateLibrary } from '../templates/template-library.ts';
@@ -96,15 +97,15 @@ export async function loadConfigFiles(
   templates: TemplateOptions,
 ): Promise<LoadedConfig> {
   const options = { mode, ...times, skipUndefinedReferences: true, readFile };
-  const { config, warnings, texts, library, sources, locateTemplate } = await loadWithoutSecrets(
-    files,
-    options,
-    templates,
-  );
+  const loaded = await loadWithoutSecrets(files, options, templates);
+  const { config, warnings, texts, library, sources, locateTemplate } = loaded;
+  const { clock } = templates;
+  const unreadable = await unreadableFileWarnings(loaded, { readText: readTextFile, clock });
   // Omits the locators, which would keep the parsed YAML in memory.
   return {
     config,
-    warnings,
+    // First, because the API returns only the first warnings.
+    warnings: [...unreadable, ...warnings],
     texts,
     library,
     sources,

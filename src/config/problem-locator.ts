@@ -35,14 +35,14 @@ const REFERENCE_IN_FLOW = /^[^'"[{]*(?<!\$)[[{][^'"]*\$\{/;
 
 /** Adds the file, line and column to issues and warnings, and keeps expanded values out of their messages. */
 export class ProblemLocator {
-  readonly #file: string;
+  readonly file: string;
   readonly document: YamlDocument;
   readonly #expander: EnvExpander | undefined;
   #lines: Lines | undefined;
 
   constructor(file: string, document: YamlDocument, expander?: EnvExpander) {
     this.#expander = expander;
-    this.#file = file;
+    this.file = file;
     this.document = document;
   }
 
@@ -78,7 +78,7 @@ export class ProblemLocator {
     const isExpanded = this.expandsEnv && !this.document.text.includes(excerpt ?? '');
     const message = isExpanded ? redacted : problem.message + hint;
     return this.#complete(
-      { code, message, file: this.#file, ...position, path: '' },
+      { code, message, file: this.file, ...position, path: '' },
       { message: redacted, path: '' },
     );
   }
@@ -138,6 +138,6 @@ export class ProblemLocator {
   #locate(path: Path, atKey: boolean): Pick<ConfigProblem, 'file' | 'line' | 'column' | 'path'> {
     const { sources, tree } = this.document;
     const position = this.#positionAt(sources.locate(tree, path, atKey));
-    return { file: this.#file, ...position, path: formatPath(path) };
+    return { file: this.file, ...position, path: formatPath(path) };
   }
 }

@@ -74,3 +74,14 @@ describe('configuration warnings on the Routes page', () => {
     await page.close();
   });
 });
+
+it('the Status page shows a secret file that is unreadable, and no other warning', async () => {
+  const receiver = '{ name: team, webhook_configs: [{ url_file: /missing/url }] }';
+  await reload(MISTAKEN.replace('{ name: team }', receiver));
+  expect(world.server.program.output).toMatch(/level=WARN msg="cannot read \/missing\/url: ENOENT/);
+  const { page } = await browser.open(world.at('#/status'));
+  const panel = page.locator('.config-warnings');
+  await panel.getByText('1 configuration warning').waitFor();
+  expect(await panel.innerText()).toMatch(/Secret file is unreadable\n.*\/missing\/url/);
+  await page.close();
+});

@@ -18,6 +18,7 @@ import { certificateWarnings } from '../../config/warnings/certificates.ts';
 import { rotationWarnings } from '../../config/warnings/rotations.ts';
 import { scheduleGapWarnings } from '../../config/warnings/schedule-gaps.ts';
 import { WARNING_CODES } from '../../config/warnings/codes.ts';
+import { unreadableFileWarnings } from '../../config/warnings/unreadable-files.ts';
 import { matcherModeOf } from '../../labels/matcher-parser.ts';
 import { isDeclared } from '../../receivers/schema.ts';
 import { type Command, defineCommand, UsageError } from '../command.ts';
@@ -118,7 +119,8 @@ async function load(files: ConfigFiles, options: CheckOptions): Promise<ConfigWi
     throw new Error(`${messageOf(error)}\n${hint}`, { cause: error });
   }
   const certificates = certificateWarnings(loaded, readTextFileSync);
-  return { ...loaded, warnings: [...warnings, ...certificates] };
+  const unreadable = await unreadableFileWarnings(loaded, { readText: readTextFile, clock });
+  return { ...loaded, warnings: [...warnings, ...certificates, ...unreadable] };
 }
 
 function parseCodes(lists: readonly string[]): ReadonlySet<string> {

@@ -3,6 +3,7 @@ export const WARNING_CODES: readonly string[] = [
   'certificate_unusable',
   'escalation_repeat_delayed',
   'fallback_of_same_kind',
+  'file_unreadable',
   'follow_up_after_paging',
   'group_label_empty',
   'inhibit_rule_unscoped',

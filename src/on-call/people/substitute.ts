@@ -51,7 +51,7 @@ export function substitute(node: Tree, fields: ReadonlyMap<string, string>): Tre
   return Object.assign(Object.create(null), node, Object.fromEntries(entries), last) as Tree;
 }
 
-function substituteText(text: string, fields: ReadonlyMap<string, string>): string {
+export function substituteText(text: string, fields: ReadonlyMap<string, string>): string {
   return text.replace(REFERENCE, (_match, field: string) => fields.get(field) ?? '');
 }
 

@@ -5,6 +5,7 @@ export const warningTexts = {
   'warnings.omitted': '{n} more not shown. Run tocsin check-config, or see the server log.',
   'warnings.location': '{file}, line {line}',
   'warnings.other': 'Possible mistake',
+  'warnings.file_unreadable': 'Secret file is unreadable',
   'warnings.route_unreachable': 'Unreachable route',
   'warnings.matcher_suspect': 'Suspicious matcher',
   'warnings.matcher_deprecated_syntax': 'Deprecated matcher syntax',

@@ -7,6 +7,8 @@ export const warningTexts: Readonly<Record<keyof typeof english, string>> = {
   'warnings.omitted': '另有 {n} 条未显示。请运行 tocsin check-config 或查看服务器日志。',
   'warnings.location': '{file} 第 {line} 行',
   'warnings.other': '配置可能有误',
+  'warnings.file_unreadable':
+    '无法读取密钥文件：请让运行 Tocsin 的用户可以读取该文件，然后重新加载配置',
   'warnings.route_unreachable':
     '路由不可达：请调整路由顺序、为前面的路由设置 continue: true，或修改匹配器',
   'warnings.matcher_suspect': '匹配器可能有误：请改用下方建议的写法',

@@ -10,7 +10,11 @@ import './config-warnings.css';
 const MAX_EXPANDED = 5;
 
 /** The warnings about the configuration in effect. Renders nothing if there are none. */
-export function ConfigWarnings({ of }: { readonly of: RoutesResponse }): ReactElement | null {
+export function ConfigWarnings({
+  of,
+}: {
+  readonly of: Pick<RoutesResponse, 'warnings' | 'warningCount'>;
+}): ReactElement | null {
   const t = useT();
   // During a rolling upgrade, a load balancer can send the request to a replica that lacks these fields.
   const { warnings = [], warningCount = 0 } = of as Partial<RoutesResponse>;

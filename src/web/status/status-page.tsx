@@ -2,8 +2,9 @@ import type { ReactElement } from 'react';
 import type { StatusResponse } from '../../contract/status.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { formatDuration } from '../base/time.ts';
-import { useReloadFailures, useStatus } from '../queries/server.ts';
+import { useReloadFailures, useRoutes, useStatus } from '../queries/server.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
+import { ConfigWarnings } from '../routes/config-warnings.tsx';
 import { Fact } from '../ui/fact.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
@@ -23,6 +24,7 @@ export function StatusPage(): ReactElement {
     <div className="page">
       <h1>{t('nav.status')}</h1>
       <ReloadFailures />
+      <UnreadableFiles />
       <div className="status-cards">
         <Server of={data} />
         <Cluster status={data} />
@@ -58,6 +60,13 @@ function ReloadFailures(): readonly ReactElement[] {
       </div>
     </div>
   ));
+}
+
+/** The other configuration warnings are only on the Routes page. */
+function UnreadableFiles(): ReactElement {
+  const { warnings: all = [] } = useRoutes().data ?? {};
+  const warnings = all.filter(({ code }) => code === 'file_unreadable');
+  return <ConfigWarnings of={{ warnings, warningCount: warnings.length }} />;
 }
 
 function Server({ of }: { readonly of: StatusResponse }): ReactElement {

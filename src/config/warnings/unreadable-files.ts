@@ -1,0 +1,91 @@
+import { dirname, join } from 'node:path';
+import type { Clock } from '../../base/clock.ts';
+import { messageOf } from '../../base/errors.ts';
+import { orAborted, withTimeout } from '../../base/timeout.ts';
+import type { ReadText } from '../../http-client/file-texts.ts';
+import { substituteText } from '../../on-call/people/substitute.ts';
+import { redactFields } from '../../receivers/redact-fields.ts';
+import type { Config } from '../config.ts';
+import type { Locators, ProblemLocator } from '../problem-locator.ts';
+import type { ConfigWarning, Path } from '../problem.ts';
+import { scalarsOf } from '../scalars.ts';
+import { routesByReceiver, routesOf } from './routes.ts';
+
+/** A hung file system must not block startup or a reload. */
+export const READ_TIMEOUT_MS = 5000;
+const TIMEOUT_MESSAGE = `no response within ${READ_TIMEOUT_MS / 1000}s, so the remaining files were not checked`;
+
+type Fields = ReadonlyMap<string, string>;
+
+/** Where the configuration names a file. */
+interface Reference {
+  readonly locator: ProblemLocator;
+  readonly path: Path;
+  /** The personal data in the file's name, which the warning must not quote. */
+  readonly personal: Fields;
+}
+
+/** Reads the files that are otherwise first read when a notification or a source needs them. One warning per file. */
+export async function unreadableFileWarnings(
+  { config, locators }: { readonly config: Config; readonly locators: Locators },
+  { readText, clock }: { readonly readText: ReadText; readonly clock: Clock },
+): Promise<readonly ConfigWarning[]> {
+  const warnings: ConfigWarning[] = [];
+  const never = new AbortController().signal;
+  // One at a time, because each hung read occupies a thread of Node's pool.
+  for (const [file, { locator, path, personal }] of referencesOf(config, locators)) {
+    try {
+      await withTimeout(clock, READ_TIMEOUT_MS, TIMEOUT_MESSAGE, never, (signal) =>
+        orAborted(readText(file), signal),
+      );
+    } catch (error) {
+      const reason = messageOf(error).replace(/, (?:open '.*'|read)$/s, '');
+      const problem = redactFields(`cannot read ${file}: ${reason}`, personal);
+      const message = `${problem}; make the file readable for the user that runs Tocsin, then reload`;
+      warnings.push(locator.warning({ code: 'file_unreadable', message, path }));
+      if (reason === TIMEOUT_MESSAGE) break;
+    }
+  }
+  return warnings;
+}
+
+/**
+ * The YAML has the locations, but also overridden defaults and users' own keys that end in `_file`. The resolved
+ * configuration has the paths in effect, of which only some are relative to the YAML file. A file must be in both.
+ */
+function referencesOf(config: Config, locators: Locators): ReadonlyMap<string, Reference> {
+  const used = routesByReceiver(config, routesOf(config));
+  const receivers = config.receivers.filter(({ name }) => used.has(name));
+  const { extensions, tracing, eventRecorder } = config;
+  const inEffect = new Set<string>();
+  const integrations = receivers.flatMap((receiver) => receiver.integrations);
+  collectFiles(
+    [integrations, extensions?.sources, extensions?.relay, tracing, eventRecorder],
+    inEffect,
+  );
+  const contacts = receivers.flatMap(({ contact }) => contact ?? []);
+
+  const references = new Map<string, Reference>();
+  for (const locator of [locators.main, locators.extensions ?? []].flat())
+    for (const { scalar, path } of scalarsOf(locator.document.tree)) {
+      if (!String(path.at(-1)).endsWith('_file') && path.at(-2) !== 'files') continue;
+      const add = (text: string, personal: Fields): void => {
+        for (const file of [text, join(dirname(locator.file), text)])
+          if (inEffect.has(file) && !references.has(file))
+            references.set(file, { locator, path, personal });
+      };
+      add(scalar.text, new Map());
+      if (scalar.text.includes('${person.'))
+        for (const { person, fields = new Map<string, string>() } of contacts)
+          add(substituteText(scalar.text, new Map([...fields, ['name', person]])), fields);
+    }
+  return references;
+}
+
+/** Relies on the naming rule for paths: `file`, `files` or `…File`. A new receiver type therefore needs no code here. */
+function collectFiles(value: unknown, files: Set<string>, name = ''): void {
+  if (typeof value === 'string' && /^files?$|File$/.test(name)) files.add(value);
+  if (Array.isArray(value)) for (const item of value) collectFiles(item, files, name);
+  else if (typeof value === 'object' && value !== null)
+    for (const [key, child] of Object.entries(value)) collectFiles(child, files, key);
+}
