@@ -1,7 +1,7 @@
 import type { Steps } from '../../base/time-slices.ts';
 import { alertmanagerAlerts } from './alertmanager.ts';
 import { Fields, withoutEmpty } from './fields.ts';
-import { overrideLabels } from './labels.ts';
+import { labelsKey, overrideLabels } from './labels.ts';
 import {
   type Decoded,
   invalidValue,
@@ -32,8 +32,11 @@ function unifiedAlert(alert: SourceAlert, item: Fields, org: string): SourceAler
     (labels['alertname'] === 'TestAlert' && labels['instance'] === 'Grafana') ||
     item.text('valueString') === TEST_VALUE_STRING;
   const values = Object.entries(item.texts('values')).map(([name, value]) => `${name}=${value}`);
+  const rule = ruleUidOf(item);
   return {
     ...alert,
+    // Rules can have equal titles and labels. Not `fingerprint`, which also changes with a rule's notification settings.
+    ...(rule !== '' && { id: JSON.stringify([org, rule, labelsKey(labels)]), hadNoId: true }),
     scope: org,
     annotations: {
       // `__name__` annotations are internal to Grafana; the links carry the same information.
@@ -47,6 +50,14 @@ function unifiedAlert(alert: SourceAlert, item: Fields, org: string): SourceAler
     },
     ttlMs: isTest ? TEST_ALERT_TTL_MS : undefined,
   };
+}
+
+/** Older Grafana versions have the UID only in the link to the rule. Empty if the alert has no rule. */
+function ruleUidOf(item: Fields): string {
+  const link = /\/alerting\/(?:grafana\/)?([\w-]+)\/(?:view|edit)\b/.exec(
+    item.text('generatorURL'),
+  );
+  return item.text('ruleUID') || (link?.[1] ?? '');
 }
 
 /** One alert per rule: `evalMatches` is empty on recovery, so its tags cannot be labels. */

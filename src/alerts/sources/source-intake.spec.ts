@@ -223,6 +223,51 @@ describe('alerts that are distinct at the sender stay distinct', () => {
   });
 });
 
+describe('Grafana rules with equal titles and labels', () => {
+  const labels = { alertname: 'A' };
+  const message = (status: string, rule: object = {}, orgId = 1): unknown => ({
+    orgId,
+    alerts: [{ status, labels, ...rule }],
+  });
+  const link = (path: string): object => ({ generatorURL: `https://g.example/alerting/${path}` });
+
+  it.each([
+    ['ruleUID', { ruleUID: 'a' }, { ruleUID: 'b' }],
+    ['the link', link('grafana/a/view?orgId=1'), link('grafana/b/view?orgId=1')],
+    ["Grafana 8's link", link('a/edit'), link('b/edit')],
+  ])('are told apart by %s, and only the second gets a label', async (_, first, second) => {
+    await send('grafana', message('firing', first));
+    await send('grafana', message('firing', second));
+    const own = { ...labels, env: 'prod', source: 'grafana' };
+    expect(firing()).toEqual([own, { ...own, source_alert_id: expect.any(String) }]);
+    await send('grafana', message('resolved', second));
+    await send('grafana', message('resolved', second));
+    expect(firing()).toEqual([own]);
+  });
+
+  it('keep their identity when a Grafana upgrade adds ruleUID', async () => {
+    await send('grafana', message('firing', link('grafana/a/view')));
+    await send('grafana', message('resolved', { ruleUID: 'a', fingerprint: 'changed' }));
+    expect(firing()).toEqual([]);
+  });
+
+  // Without a rule, a message gets the identity that releases up to 0.5 gave every Grafana alert.
+  it.each([true, false])(
+    'resolve if they were stored by labels (resent since: %s)',
+    async (isResent) => {
+      for (const org of [1, 2]) await send('grafana', message('firing', {}, org));
+      const stored = firing();
+      if (isResent) await send('grafana', message('firing', { ruleUID: 'a' }, 2));
+      expect(firing()).toEqual(stored);
+      await send('grafana', message('resolved', { ruleUID: 'a' }, 2));
+      await send('grafana', message('resolved', { ruleUID: 'a' }, 2));
+      expect(firing()).toEqual([stored[0]]);
+      await send('grafana', message('resolved', { ruleUID: 'a' }, 1));
+      expect(firing()).toEqual([]);
+    },
+  );
+});
+
 describe('CloudWatch messages out of order', () => {
   const alarm = (state: string, ageMs: number): unknown =>
     cloudWatch(state, { StateChangeTime: ago(ageMs) });

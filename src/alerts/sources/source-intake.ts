@@ -159,8 +159,11 @@ export class SourceIntake {
 
     const own = this.interner.intern(incoming.labels);
     // The store has one alert per label set, so a second alert with the same labels needs a label that sets it apart.
-    const distinct = this.interner.intern({ ...incoming.labels, [ID_ANNOTATION]: identity });
+    const distinctBy = (id: string): LabelSet =>
+      this.interner.intern({ ...incoming.labels, [ID_ANNOTATION]: id });
+    const distinct = distinctBy(identity);
     const labelSets = [own, distinct, this.interner.intern(incoming.legacyLabels)];
+    if (incoming.legacyIdentity !== undefined) labelSets.push(distinctBy(incoming.legacyIdentity));
     const matches = stored.find(incoming, labelSets);
     const isTaken = stored.isFiring(own);
     const isFull = source.maxAlerts > 0 && stored.hasFiring(source.maxAlerts);

@@ -25,6 +25,8 @@ export interface SourceDeps {
 export interface IncomingAlert extends SourceAlert {
   /** See `ID_ANNOTATION`. */
   readonly identity: string;
+  /** See `hadNoId`. */
+  readonly legacyIdentity?: string | undefined;
   readonly legacyLabels: StringMap;
   readonly ttlMs: number;
   readonly generatorUrl: string;
@@ -102,6 +104,7 @@ export class Source {
     return {
       ...alert,
       identity: identityOf(name, alert),
+      legacyIdentity: alert.hadNoId === true ? identityOf(name, { ...alert, id: '' }) : undefined,
       labels: sanitize(overrideLabels(alert.labels, labels), isValidName),
       legacyLabels: withoutEmpty({ ...(alert.legacyLabels ?? alert.labels), ...labels }),
       annotations: sanitize(alert.annotations, isValidName),

@@ -74,17 +74,20 @@ export class StoredAlerts {
 
   /** The firing alerts that a message refers to. `labelSets` are the label sets it may be stored under. */
   find(
-    { identity, keyLabels = [] }: IncomingAlert,
+    { identity, legacyIdentity, keyLabels = [] }: IncomingAlert,
     labelSets: readonly LabelSet[],
   ): readonly Alert[] {
-    this.#loadIdentity(identity);
     this.#load(labelSets);
-    const identified = this.#alertsOf(this.#byIdentity.get(identity) ?? []);
-    if (identified.length > 0) return identified;
+    for (const each of [identity, legacyIdentity ?? []].flat()) {
+      this.#loadIdentity(each);
+      const identified = this.#alertsOf(this.#byIdentity.get(each) ?? []);
+      if (identified.length > 0) return identified;
+    }
 
     // Labels decide only if the two identities cannot be compared: one side has the sender's ID and the other has not.
     const isIncomparable = (stored: string): boolean =>
-      stored === '' || hasSenderId(stored) !== hasSenderId(identity);
+      stored === '' ||
+      (legacyIdentity === undefined && hasSenderId(stored) !== hasSenderId(identity));
     const exact = this.#alertsOf(new Set(labelSets)).filter((alert) =>
       isIncomparable(storedIdentity(alert)),
     );
