@@ -15,7 +15,7 @@ import { ConfigReloader } from '../config/reloader.ts';
 import { EventRecording } from '../history/event-recorder/event-recording.ts';
 import { History } from '../history/history.ts';
 import { Router } from '../generation/router.ts';
-import { RoutingJournal } from '../generation/routing-journal.ts';
+import { type RestoredRouting, RoutingJournal } from '../generation/routing-journal.ts';
 import { ChangeQueue } from '../state/change-queue.ts';
 import { Storage } from '../state/storage.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
@@ -40,10 +40,10 @@ export type Application = Pick<INestApplicationContext, 'get'>;
  * @throws CodedError if the configuration is invalid
  */
 export async function startApplication(app: Application): Promise<void> {
-  await restoreState(app);
+  const { dropped, stale } = await restoreState(app);
   await app.get(ConfigReloader).reload();
   app.get(AlertSharing).start();
-  repairHistory(app);
+  repairHistory(app, dropped + stale > 0);
   watchClock(app);
   app.get(ChangeQueue).start();
   app.get(Records).start();
@@ -103,11 +103,12 @@ async function closeStores(app: Application, timeoutMs: number): Promise<boolean
   return isClosed;
 }
 
-async function restoreState(app: Application): Promise<void> {
+async function restoreState(app: Application): Promise<RestoredRouting> {
   const { opening } = app.get(Storage);
   const stored = opening.take();
   const records = restoreRecords(app, stored);
-  const { count, groups, absenceMs } = await app.get(Router).restore(stored, app.get(HeapLimit));
+  const restored = await app.get(Router).restore(stored, app.get(HeapLimit));
+  const { count, groups, absenceMs } = restored;
   app.get(Logger)[opening.how === 'salvaged' ? 'warn' : 'info']('State is restored', {
     store: opening.how,
     ...records,
@@ -115,20 +116,22 @@ async function restoreState(app: Application): Promise<void> {
     groups: groups.groups.length,
     absence_seconds: absenceMs / 1000,
   });
+  return restored;
 }
 
 /**
- * A crash loses the last flushes. After one, or with a shared history, alerts may also be recorded as firing
- * that no longer are.
+ * A crash loses the last flushes. After one, after dropping stored alerts, or with a shared history, alerts may also be
+ * recorded as firing that no longer are.
  */
-function repairHistory(app: Application): void {
+function repairHistory(app: Application, hasDroppedAlerts: boolean): void {
   const history = app.get(History);
   const { previousRuns } = app.get(RoutingJournal);
   const previousProcess = previousRuns.at(-1);
   history.resume(previousRuns);
   if (app.get(ClusterConnection).database !== undefined)
     void history.endMissed(app.get(WatchedClock).now());
-  else if (previousProcess?.isClosed === false) void history.endMissed(previousProcess.aliveMs);
+  else if (previousProcess !== undefined && (!previousProcess.isClosed || hasDroppedAlerts))
+    void history.endMissed(previousProcess.aliveMs);
 }
 
 function watchClock(app: Application): void {

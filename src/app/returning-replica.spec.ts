@@ -1,7 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { isResolvedAt } from '../alerts/alert.ts';
+import { HistoryStore } from '../history/history-store.ts';
+import { memoryHistory } from '../history/memory-history.ts';
 import { encodeHashes } from '../notify/log/hash-list.ts';
 import type { ReceiverData } from '../notify/notifier.ts';
+import { ChangeQueue } from '../state/change-queue.ts';
 import { msToNs } from '../state/records/records.ts';
 import { Engine } from './testing/engine.ts';
 
@@ -134,6 +137,22 @@ describe('a server that starts from an old backup', () => {
     await engine.clock.advance(10 * MINUTE);
     expect(engine.notified).toEqual([FIRST_PAGE]);
     expect(await pages(await engine.crash(0))).toEqual([FIRST_PAGE]);
+  });
+
+  it('ends the firing of an expired alert in the history, also after a clean shutdown', async () => {
+    const engine = await Engine.start(FILES, '2026-03-02T02:00:00Z', { history: memoryHistory });
+    post(engine, RESENT_MS);
+    await engine.until('02:01:00');
+    await engine.settle(engine.app.get(ChangeQueue).stop());
+    const restored = await engine.crash(24 * HOUR);
+    await restored.clock.advance(MINUTE);
+    const query = { fromMs: 0, toMs: Infinity, fingerprint: undefined, conditions: [] };
+    const firings = restored.app
+      .get(HistoryStore)
+      .firings({ ...query, before: undefined, limit: 9 });
+    expect((await restored.settle(firings)).rows).toMatchObject([
+      { endsMs: Date.parse('2026-03-02T02:01:00Z') },
+    ]);
   });
 
   it('pages an alert that its sender resends', async () => {

@@ -47,6 +47,8 @@ export interface RestoredAlerts {
   readonly count: number;
   /** Number of alerts that exceeded the heap limit. */
   readonly dropped: number;
+  /** Number of alerts that expired during a long downtime. */
+  readonly stale: number;
   /** The alerts to dispatch again: firing, or resolved but not yet notified. */
   readonly open: readonly Alert[];
   /** The downtime. 0 if it is unknown because the clock was set back. */
@@ -62,6 +64,7 @@ interface ReadAlerts {
   /** The alerts whose resolution was notified. */
   readonly notified: ReadonlySet<Alert>;
   readonly dropped: number;
+  readonly stale: number;
 }
 
 interface PendingChanges {
@@ -105,7 +108,7 @@ export class AlertJournal {
   *restore(target: RestoreTarget, stored: StoredAlerts): Steps<RestoredAlerts> {
     const { store, heapLimit, nowMs } = target;
     this.#store = store;
-    const { found, notified, dropped } = yield* this.#read(target, stored);
+    const { found, notified, dropped, stale } = yield* this.#read(target, stored);
     if (dropped > 0) heapLimit.recordRejected('storage', dropped);
     yield* forEachInSteps(found.values(), (alert) => store.restore([alert], nowMs));
     const open: Alert[] = [];
@@ -126,7 +129,7 @@ export class AlertJournal {
     const lastAliveMs = stored.lives.at(-1)?.aliveMs;
     store.beginStartup(nowMs, lastAliveMs);
     const absenceMs = Math.max(0, nowMs - (lastAliveMs ?? nowMs));
-    return { count: store.size, dropped, open, absenceMs, lastAliveMs };
+    return { count: store.size, dropped, stale, open, absenceMs, lastAliveMs };
   }
 
   /**
@@ -170,7 +173,7 @@ export class AlertJournal {
         'stored alerts expired during a long downtime; waiting for senders to resend them',
         { alerts: stale },
       );
-    return { found, notified, dropped };
+    return { found, notified, dropped, stale };
   }
 
   /** Subscribes to the store. Call after dispatching the alerts that `restore` returned. */
