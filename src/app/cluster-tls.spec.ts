@@ -8,7 +8,7 @@ import { openTlsTransport } from '../cluster/gossip/transport/tls/tls-transport.
 import type { ClusterTls } from '../cluster/gossip/transport/tls/cluster-tls.ts';
 import type { Transport } from '../cluster/gossip/transport/transport.ts';
 import { ConfigError } from '../config/problem.ts';
-import { trustIn } from '../base/node/tls/trust-anchors.ts';
+import { anchorsIn, trustIn } from '../base/node/tls/trust-anchors.ts';
 import { fixture, fixturePath } from '../receivers/testing/certificates.ts';
 import { loadClusterTls, verifiesClients } from './cluster-tls.ts';
 import { openGossipAddress } from './open-cluster.ts';
@@ -61,7 +61,7 @@ tls_client_config:
     expect(tls.clientAuth).toEqual({ requestCert: true, rejectUnauthorized: true });
     expect(await tls.server()).toMatchObject({
       minVersion: 'TLSv1.2',
-      ca: trustIn(fixture('ca')).ca,
+      ca: trustIn(anchorsIn(fixture('ca'))).ca,
     });
     expect(await tls.client('10.0.0.1')).toMatchObject({ servername: 'webhook.test' });
   });

@@ -45,6 +45,7 @@ export function webAccess(app: Application, file: WebConfigFile, options: Option
   const links = app.get(AckLinks);
   const sources = app.get(Sources);
   const access = app.get(AccessControl);
+  const rejections = app.get(Rejections);
   const { config, tls } = file.current;
   const auth = new WebAuth({
     routePrefix: options.routePrefix,
@@ -64,16 +65,17 @@ export function webAccess(app: Application, file: WebConfigFile, options: Option
     trusted: { own: originOf(options.externalUrl.href), others: new Set(options.webAllowOrigins) },
     cors: new CorsPolicy(options, () => access.policy !== undefined),
     clock,
-    rejections: app.get(Rejections),
+    rejections,
     logger: app.get(Logger).with({ component: 'web' }),
   });
-  const tlsSettings =
+  const tlsSettings: TlsSettings | undefined =
     tls === undefined
       ? undefined
       : {
           http2: config.http2,
           material: () => file.current.tls ?? tls,
           allowsUncertified: () => links.areOn,
+          onRejected: (socket, problem) => rejections.recordCertificate(socket, problem),
         };
   return { auth, tlsSettings };
 }

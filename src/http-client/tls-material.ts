@@ -2,9 +2,9 @@ import { constants } from 'node:crypto';
 import { DEFAULT_CIPHERS, type SecureContext, type SecureVersion } from 'node:tls';
 import { compact } from '../base/compact.ts';
 import { messageOf } from '../base/errors.ts';
-import type { SecureContexts } from '../base/node/tls/secure-contexts.ts';
+import type { ClientContext, SecureContexts } from '../base/node/tls/secure-contexts.ts';
 import { type ServerIdentity, serverIdentity } from '../base/node/tls/server-name.ts';
-import { trustIn } from '../base/node/tls/trust-anchors.ts';
+import { anchorsIn } from '../base/node/tls/trust-anchors.ts';
 import type { FileTexts } from './file-texts.ts';
 import { requestError } from './http-error.ts';
 import type { HttpError } from './http-sender.ts';
@@ -105,14 +105,13 @@ export function tlsOptions(
     // Allows servers that predate RFC 5746. Renegotiation is never requested.
     secureOptions: constants.SSL_OP_LEGACY_SERVER_CONNECT,
   });
-  if (texts.ca !== undefined && trustIn(texts.ca).ca.length === 0)
+  if (texts.ca !== undefined && anchorsIn(texts.ca).length === 0)
     throw requestError(
       'http_tls',
       `unable to use specified CA cert ${describeSource(config.caFile)}`,
     );
-  let secureContext: SecureContext | undefined;
   try {
-    if (texts.cert !== undefined || texts.key !== undefined) secureContext = contexts.get(options);
+    if (texts.cert !== undefined || texts.key !== undefined) contexts.get(options).current();
   } catch (error) {
     const where = `(${describeSource(config.certFile)}) & key (${describeSource(config.keyFile)})`;
     throw requestError(
@@ -120,11 +119,16 @@ export function tlsOptions(
       `unable to use specified client cert ${where}: ${messageOf(error)}`,
     );
   }
-  return (host) => ({
-    secureContext: (secureContext ??= contexts.get(options)),
-    ...(insecureSkipVerify && { rejectUnauthorized: false }),
-    ...serverIdentity(serverName === undefined || serverName === '' ? host : serverName),
-  });
+  let context: ClientContext | undefined;
+  return (host) => {
+    context ??= contexts.get(options);
+    const name = serverName === undefined || serverName === '' ? host : serverName;
+    return {
+      secureContext: context.current(),
+      ...(insecureSkipVerify && { rejectUnauthorized: false }),
+      ...serverIdentity(name, context.checkChain),
+    };
+  };
 }
 
 function unreadable(what: string, why: string): HttpError {

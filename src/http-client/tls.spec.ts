@@ -76,6 +76,16 @@ describe('TLS', () => {
     expect(server.received).toHaveLength(0);
   });
 
+  it('does not advise an option of Node.js for an untrusted certificate', async () => {
+    const server = await startTestServer({
+      cert: fixture('old-device'),
+      key: fixture('old-device-key'),
+    });
+    await expect(sending(trusting).send(post(server.origin))).rejects.toThrow(
+      /: self-signed certificate$/,
+    );
+  });
+
   it('accepts a legacy device with a short key that is configured as its own CA', async () => {
     const own = { cert: fixture('old-device'), key: fixture('old-device-key') };
     const server = opened.add(await startServer({ tls: own }));

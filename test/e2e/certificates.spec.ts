@@ -30,10 +30,13 @@ interface Case {
   /** The text of the CA file. */
   readonly trusted: string;
   readonly serverName?: string;
+  readonly minVersion?: string;
 }
 
 const TIMEOUT_MS = 120_000;
 const LOCALHOST = 'subjectAltName=DNS:localhost';
+/** Lets the test's own side present certificates that are signed with SHA-1. */
+const ANY_SIGNATURE = 'DEFAULT@SECLEVEL=0';
 const BAD_BLOCK = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n';
 
 let directory: string;
@@ -69,6 +72,12 @@ function createCases(): void {
     issuer: root,
     extensions: ['basicConstraints=critical,CA:TRUE,pathlen:0'],
   });
+  const renewed = create({ issuer: root, extensions: CA_EXTENSIONS, renews: expiredCa });
+  const undeclared = create({ extensions: ['keyUsage=keyCertSign,digitalSignature', LOCALHOST] });
+  const version1 = create({ extensions: [] });
+  const sha1 = (issuer?: Certificate, extensions = CA_EXTENSIONS) =>
+    create({ issuer, extensions, digest: 'sha1' });
+  const [sha1Root, sha1Ca] = [sha1(), sha1(root)];
   anchorCases = [
     accepted('root CA', usual, root),
     accepted('intermediate CA', usual, issuing),
@@ -81,6 +90,25 @@ function createCases(): void {
       usual,
       `subject=a\n${issuing.cert}`.replaceAll('\n', '\r\n'),
     ),
+    accepted(
+      'expired copy of a renewed intermediate CA',
+      leaf(renewed),
+      expiredCa.cert + root.cert,
+    ),
+    accepted('version 1 root CA', leaf(version1), version1),
+    accepted('self-signed without basic constraints', undeclared),
+    rejected('issuer without basic constraints', leaf(undeclared), undeclared),
+    rejected(
+      'own certificate with an unknown critical extension',
+      leaf(issuing, LOCALHOST, '1.2.3.4=critical,ASN1:NULL'),
+    ),
+    ...[
+      accepted('TLS 1.0 allowed, SHA-256', usual, root),
+      accepted('TLS 1.0 allowed, root CA with SHA-1', leaf(ca(sha1Root)), sha1Root),
+      accepted('TLS 1.0 allowed, trusted intermediate CA with SHA-1', leaf(sha1Ca), sha1Ca),
+      rejected('TLS 1.0 allowed, intermediate CA with SHA-1', leaf(sha1Ca), root),
+      rejected('TLS 1.0 allowed, SHA-1', sha1(issuing, [LOCALHOST]), root),
+    ].map((each) => ({ ...each, minVersion: 'TLS10' })),
     rejected('another root CA', usual, ca()),
     rejected('another intermediate CA of the same root', usual, ca(root)),
     rejected('another certificate of the same CA', usual, leaf(issuing)),
@@ -132,16 +160,16 @@ async function deliveries(
   for (const { presented } of cases)
     mocks.push(
       cleanup.adopt(
-        await startMock({ tls: { cert: presented.chain, key: presented.key } }),
+        await startMock({
+          tls: { cert: presented.chain, key: presented.key, ciphers: ANY_SIGNATURE },
+        }),
         (each) => each.close(),
       ),
     );
   const hooks = mocks.map(({ origin }, i) => {
     const ca_file = env === undefined ? file(`ca-${i}.pem`, cases[i]?.trusted ?? '') : undefined;
-    return {
-      url: origin,
-      http_config: { tls_config: { ca_file, server_name: cases[i]?.serverName } },
-    };
+    const { serverName: server_name, minVersion: min_version } = cases[i] ?? {};
+    return { url: origin, http_config: { tls_config: { ca_file, server_name, min_version } } };
   });
   const route = { receiver: 'all', group_wait: '0s' };
   const config = JSON.stringify({ route, receivers: [{ name: 'all', webhook_configs: hooks }] });
@@ -164,12 +192,13 @@ async function deliveries(
 async function logins(program: ServerProgram, cases: readonly Case[]) {
   const own = issue(directory, 'server', { issuer: root, extensions: [LOCALHOST] });
   const outcomes: Record<string, boolean> = {};
-  for (const { name, presented, trusted } of cases) {
+  for (const { name, presented, trusted, minVersion } of cases) {
     const tls_server_config = {
       cert_file: own.certFile,
       key_file: own.keyFile,
       client_ca_file: file('client-ca.pem', trusted),
       client_auth_type: 'RequireAndVerifyClientCert',
+      min_version: minVersion,
     };
     const port = await freePort();
     const flags = {
@@ -207,6 +236,7 @@ function isServed(port: number, { chain: cert, key }: Certificate): Promise<bool
       ca: root.cert,
       cert,
       key,
+      ciphers: ANY_SIGNATURE,
     });
     socket.write('GET /-/healthy HTTP/1.0\r\n\r\n');
     socket.once('data', (data) => resolve(data.includes(' 200 ')));

@@ -1,7 +1,11 @@
 import { execFile, execFileSync } from 'node:child_process';
-import { copyFile, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { once } from 'node:events';
+import { copyFile, readFile, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import type { IncomingMessage } from 'node:http';
+import { Agent, get } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { TLSSocket } from 'node:tls';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { eventually } from '../support/eventually.ts';
 import { freePort } from '../support/ports.ts';
@@ -213,6 +217,23 @@ describe('curl over TLS', () => {
   );
 
   it(
+    'logs and counts rejected client certificates',
+    async () => {
+      const policy = 'client_auth_type: RequireAndVerifyClientCert, client_ca_file: ca.crt';
+      const url = await start(`${TLS}, ${policy} }\n`);
+      for (const client of [[], SELF, SELF]) await curl(`${url}/api/v2/alerts`, ...client);
+      const { out } = await run('curl', ['-s', '--cacert', 'ca.crt', ...CLIENT, `${url}/metrics`]);
+      expect(out).toContain('tocsin_web_refused_total{reason="no_certificate"} 3\n');
+      expect(out).toContain('tocsin_web_refused_senders_total 2\n');
+      expect(running?.program.output.match(/level=WARN.*client certificate rejected.*/g)).toEqual([
+        expect.stringMatching(/address=127\.0\.0\.1 err="no certificate"/),
+        expect.stringMatching(/subject="?CN=self"? err="self-signed certificate"/),
+      ]);
+    },
+    LIMIT_MS,
+  );
+
+  it(
     'has people open links in messages without a certificate, and nothing else',
     async () => {
       await writeFile(join(directory, 'link.key'), 'k'.repeat(32));
@@ -228,6 +249,25 @@ describe('curl over TLS', () => {
           expect([await status(path), await status(path, ...SELF)]).toEqual(['403', '403']);
         expect(await status('/api/v2/status', ...CLIENT)).toBe('200');
       }
+    },
+    LIMIT_MS,
+  );
+
+  it.each(['TLSv1.2', 'TLSv1.3'] as const)(
+    'does not resume a %s session, whose client certificate may have expired',
+    async (maxVersion) => {
+      const policy = 'client_auth_type: RequireAndVerifyClientCert, client_ca_file: ca.crt';
+      const url = await start(`${TLS}, ${policy} }\n`);
+      const read = (name: string): Promise<Buffer> => readFile(join(directory, name));
+      const [ca, cert, key] = await Promise.all(['ca.crt', 'client.crt', 'client.key'].map(read));
+      const agent = new Agent({ ca, cert, key, maxVersion });
+      const isResumed = async (): Promise<boolean> => {
+        const [response] = (await once(get(url, { agent }), 'response')) as [IncomingMessage];
+        const isReused = (response.socket as TLSSocket).isSessionReused();
+        await once(response.resume(), 'end');
+        return isReused;
+      };
+      expect([await isResumed(), await isResumed()]).toEqual([false, false]);
     },
     LIMIT_MS,
   );

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { join } from 'node:path';
@@ -26,13 +27,17 @@ export interface CertificateRequest {
   /** In the syntax of `openssl req -addext`. */
   readonly extensions: readonly string[];
   readonly isExpired?: boolean;
+  /** The signature's hash. Defaults to `sha256`. */
+  readonly digest?: string;
+  /** A certificate whose subject and key are kept. */
+  readonly renews?: Certificate;
 }
 
 /** Issues a certificate with openssl. `name` is its common name, and names its files in `directory`. */
 export function issue(
   directory: string,
   name: string,
-  { issuer, extensions, isExpired }: CertificateRequest,
+  { issuer, extensions, isExpired, digest = 'sha256', renews }: CertificateRequest,
 ): Certificate {
   const [certFile, keyFile, chainFile] = ['crt', 'key', 'chain'].map((suffix) =>
     join(directory, `${name}.${suffix}`),
@@ -43,13 +48,17 @@ export function issue(
       encoding: 'utf8',
       stdio: 'pipe',
     });
-  const request = openssl('req -new -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256', [
-    ...['-config', devNull, '-subj', `/CN=${name}`, '-keyout', keyFile],
+  const key = renews
+    ? ['-key', renews.keyFile]
+    : ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256'];
+  const subject = renews ? new X509Certificate(renews.cert).subject : `CN=${name}`;
+  const request = openssl('req -new -nodes', [
+    ...[...key, '-config', devNull, '-subj', `/${subject}`, '-keyout', keyFile],
     ...extensions.flatMap((each) => ['-addext', each]),
   ]);
   const signer = issuer ? ['-CA', issuer.certFile, '-CAkey', issuer.keyFile] : ['-key', keyFile];
   const cert = openssl(
-    `x509 -req -copy_extensions copy -days ${isExpired === true ? -1 : 2}`,
+    `x509 -req -${digest} -copy_extensions copy -days ${isExpired === true ? -1 : 2}`,
     signer,
     request,
   );

@@ -5,18 +5,10 @@ import { once } from 'node:events';
 import { expect, it } from '@jest/globals';
 import { NodeClock } from '../../base/node/node-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
-import { CERTIFICATE, KEY } from '../web-auth/testing/certificates.ts';
-import type { TlsMaterial } from '../web-auth/tls-material.ts';
+import { CERTIFICATE } from '../web-auth/testing/certificates.ts';
+import { TLS } from '../web-auth/testing/tls-settings.ts';
 import { closeServers, listenOn, MAX_HEAD_BYTES } from './listeners.ts';
 import type { TlsSettings } from './secure-server.ts';
-
-const MATERIAL: TlsMaterial = {
-  context: { cert: CERTIFICATE, key: KEY },
-  clientAuth: 'NoClientCert',
-  clientAllowedSans: undefined,
-  pinnedClients: new Set(),
-};
-const TLS = { material: () => MATERIAL, allowsUncertified: () => false };
 
 it.each<[string, TlsSettings | undefined]>([
   ['plain HTTP', undefined],

@@ -7,18 +7,12 @@ import { connect as connectTls } from 'node:tls';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { NodeClock } from '../../base/node/node-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
-import { CERTIFICATE, KEY } from '../web-auth/testing/certificates.ts';
-import type { TlsMaterial } from '../web-auth/tls-material.ts';
+import { CERTIFICATE } from '../web-auth/testing/certificates.ts';
+import { TLS } from '../web-auth/testing/tls-settings.ts';
 import { hasDisconnected } from './disconnect.ts';
 import { closeServers, type Listener, listenOn } from './listeners.ts';
 
 const REQUEST = 'POST / HTTP/1.1\r\nHost: tocsin\r\nContent-Length: 2\r\n\r\n{}';
-const MATERIAL: TlsMaterial = {
-  context: { cert: CERTIFICATE, key: KEY },
-  clientAuth: 'NoClientCert',
-  clientAllowedSans: undefined,
-  pinnedClients: new Set(),
-};
 
 let servers: readonly Listener[] = [];
 afterEach(() => closeServers(servers, new NodeClock(), 0));
@@ -27,7 +21,7 @@ async function listen(tls?: { readonly http2: boolean }) {
   const { promise, resolve } = Promise.withResolvers<[IncomingMessage, ServerResponse]>();
   servers = await listenOn([{ host: '127.0.0.1', port: 0, text: '' }], {
     handle: (...exchange) => resolve(exchange),
-    tlsSettings: tls && { ...tls, material: () => MATERIAL, allowsUncertified: () => false },
+    tlsSettings: tls && { ...tls, ...TLS },
     logger: new MemoryLogger(),
   });
   return { port: (servers[0]?.address() as AddressInfo).port, exchange: promise };

@@ -5,18 +5,12 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { NodeClock } from '../../base/node/node-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
-import { CERTIFICATE, KEY } from '../web-auth/testing/certificates.ts';
-import type { TlsMaterial } from '../web-auth/tls-material.ts';
+import { CERTIFICATE } from '../web-auth/testing/certificates.ts';
+import { TLS } from '../web-auth/testing/tls-settings.ts';
 import { closeServers, type Listener, listenOn } from './listeners.ts';
 
 const MIB = 1024 * 1024;
 const LARGE_BODY = Buffer.alloc(4 * MIB);
-const MATERIAL: TlsMaterial = {
-  context: { cert: CERTIFICATE, key: KEY },
-  clientAuth: 'NoClientCert',
-  clientAllowedSans: undefined,
-  pinnedClients: new Set(),
-};
 
 const handle: RequestListener = ({ url }, response) => {
   if (url === '/large') response.end(LARGE_BODY);
@@ -35,7 +29,7 @@ afterEach(async () => {
 async function openSession(): Promise<void> {
   servers = await listenOn([{ host: '127.0.0.1', port: 0, text: '' }], {
     handle,
-    tlsSettings: { material: () => MATERIAL, allowsUncertified: () => false, http2: true },
+    tlsSettings: { ...TLS, http2: true },
     logger: new MemoryLogger(),
   });
   const { port } = servers[0]?.address() as AddressInfo;

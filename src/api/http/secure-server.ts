@@ -48,6 +48,8 @@ export interface TlsSettings {
   readonly http2: boolean;
   /** Whether clients without a valid certificate may connect, which lets them open acknowledgement links only. */
   readonly allowsUncertified: () => boolean;
+  /** Called before a connection is closed because of its client certificate. */
+  readonly onRejected: (socket: TLSSocket, problem: string) => void;
 }
 
 export interface Connections {
@@ -58,14 +60,14 @@ export interface Connections {
 
 /** An HTTPS server whose certificates and client authentication can change at run time. */
 export function createSecureServer(
-  { material, http2, allowsUncertified }: TlsSettings,
+  { material, http2, allowsUncertified, onRejected }: TlsSettings,
   { keepAliveTimeout, ...options }: ServerOptions & { readonly keepAliveTimeout: number },
   handle: RequestListener,
   logger: Logger,
 ): TlsServer & { readonly connections: Connections } {
   let current = material();
-  const clientOptions = clientCertificateOptions(current, allowsUncertified());
-  const secured = { ...options, keepAliveTimeout, ...current.context, ...clientOptions };
+  // Node would close the connection of a rejected client without reporting its address or the reason.
+  const secured = { ...options, keepAliveTimeout, ...current.context, rejectUnauthorized: false };
   const sessions = new Set<ServerHttp2Session>();
   const server: TlsServer = http2
     ? createHttp2({ ...secured, ...HTTP2 })
@@ -82,7 +84,7 @@ export function createSecureServer(
   // Runs before the handshake.
   server.prependListener('connection', () => {
     const latest = material();
-    Object.assign(server, clientCertificateOptions(latest, allowsUncertified()));
+    Object.assign(server, { requestCert: clientCertificateOptions(latest).requestCert });
     if (latest === current) return;
     current = latest;
     server.setSecureContext(latest.context);
@@ -91,9 +93,9 @@ export function createSecureServer(
   // Runs before the HTTP server sees the connection.
   server.prependListener('secureConnection', (socket) => {
     const problem = certificateProblem(current, socket);
-    if (problem !== undefined && allowsUncertified()) markUncertified(socket);
+    if (problem !== undefined && allowsUncertified()) markUncertified(socket, problem);
     else if (problem !== undefined) {
-      logger.debug('TLS client rejected', { remote: socket.remoteAddress ?? '', err: problem });
+      onRejected(socket, problem);
       socket.destroy();
       return;
     }

@@ -9,15 +9,20 @@ import type { ClientAuth } from './server-tls.ts';
 type Client = 'none' | 'strange' | 'vouched for';
 
 function problem(clientAuth: ClientAuth, client: Client, sans?: readonly string[]): boolean {
-  const certificate = { subjectAltName: 'DNS:a.b, IP Address:10.0.0.1' };
+  const certificate = { subjectaltname: 'DNS:a.b, IP Address:10.0.0.1', fingerprint256: 'AB' };
   const socket = {
     authorized: client === 'vouched for',
     authorizationError: new Error('SELF_SIGNED'),
-    getPeerX509Certificate: () => (client === 'none' ? undefined : certificate),
+    getPeerCertificate: () => (client === 'none' ? {} : certificate),
   };
   return (
     certificateProblem(
-      { clientAuth, clientAllowedSans: sans, pinnedClients: new Set() },
+      {
+        clientAuth,
+        clientAllowedSans: sans,
+        pinnedClients: new Set(),
+        checkChain: () => undefined,
+      },
       socket,
     ) !== undefined
   );
@@ -50,9 +55,7 @@ describe("a client's certificate", () => {
     const demand = (clientAuth: ClientAuth): unknown =>
       clientCertificateOptions({
         clientAuth,
-        clientAllowedSans: undefined,
         pinnedClients: new Set(),
-        context: {},
       });
     expect(demand('NoClientCert')).toEqual({ requestCert: false, rejectUnauthorized: false });
     expect(demand('VerifyClientCertIfGiven')).toEqual({

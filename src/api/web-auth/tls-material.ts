@@ -1,9 +1,11 @@
+import { constants } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
 import type { SecureContextOptions, SecureVersion } from 'node:tls';
 import { compact } from '../../base/compact.ts';
 import { messageOf } from '../../base/errors.ts';
+import { type ChainCheck, chainCheck } from '../../base/node/tls/chain-check.ts';
 import { systemCertificates } from '../../base/node/tls/system-certificates.ts';
-import { clientTrustIn } from '../../base/node/tls/trust-anchors.ts';
+import { anchorsIn, trustIn } from '../../base/node/tls/trust-anchors.ts';
 import { opensslCiphers, opensslCurves, type Version } from './tls-names.ts';
 import type { ClientAuth, ServerTls } from './server-tls.ts';
 
@@ -20,8 +22,12 @@ export interface TlsMaterial {
   readonly clientAuth: ClientAuth;
   /** Undefined if unrestricted. */
   readonly clientAllowedSans: readonly string[] | undefined;
-  /** The SHA-256 fingerprints of the clients' own certificates in the client CA file. */
+  /**
+   * The SHA-256 fingerprints of the clients' own certificates in the client CA file. OpenSSL does not recognize them,
+   * because Node ignores `allowPartialTrustChain` in a server.
+   */
   readonly pinnedClients: ReadonlySet<string>;
+  readonly checkChain: ChainCheck;
 }
 
 /** Reports a problem with a key of `tls_server_config`. */
@@ -54,7 +60,7 @@ export function tlsMaterial(
   if (unreadable.length > 0) return undefined;
   const isVerified =
     tls.clientAuth === 'VerifyClientCertIfGiven' || tls.clientAuth === 'RequireAndVerifyClientCert';
-  const trust = clientTrustIn(ca ?? (isVerified ? systemCertificates() : ''));
+  const anchors = anchorsIn(ca ?? (isVerified ? systemCertificates() : ''));
   if (ca !== undefined && !ca.includes('-----BEGIN ')) {
     report(
       'invalid client CA: expected a PEM certificate',
@@ -65,12 +71,14 @@ export function tlsMaterial(
   const context: SecureContextOptions = compact({
     cert,
     key,
-    ca: trust.ca,
+    ca: trustIn(anchors).ca,
     ciphers: opensslCiphers(tls.cipherSuites, tls.minVersion),
     ecdhCurve: opensslCurves(tls.curves),
     minVersion: OPENSSL_VERSIONS[tls.minVersion],
     maxVersion: OPENSSL_VERSIONS[tls.maxVersion],
     honorCipherOrder: tls.preferServerCipherSuites,
+    // Resuming a session would skip the verification of the client's certificate.
+    secureOptions: tls.clientAuth === 'NoClientCert' ? undefined : constants.SSL_OP_NO_TICKET,
   });
   try {
     createSecureContext(context);
@@ -79,5 +87,8 @@ export function tlsMaterial(
     return undefined;
   }
   const { clientAuth, clientAllowedSans } = tls;
-  return { context, clientAuth, clientAllowedSans, pinnedClients: trust.pinned };
+  const clients = anchors.filter(({ isClient }) => isClient);
+  const pinnedClients = new Set(clients.map(({ fingerprint }) => fingerprint));
+  const checkChain = chainCheck(anchors, context.ciphers);
+  return { context, clientAuth, clientAllowedSans, pinnedClients, checkChain };
 }

@@ -22,14 +22,14 @@ export class WebAuthMetrics {
   constructor(registry: Registry) {
     this.#rejected = new Counter({
       name: 'tocsin_web_refused_total',
-      help: 'Total number of rejected requests, by reason: missing or invalid credentials, insufficient permissions, too many failed logins, the rate limit, a cross-origin request or a missing client certificate.',
+      help: 'Total number of rejected requests, by reason: missing or invalid credentials, insufficient permissions, too many failed logins, the rate limit, a cross-origin request or a missing or invalid client certificate.',
       labelNames: ['reason'],
       registers: [registry],
     });
     for (const reason of REASONS) this.#rejected.inc({ reason }, 0);
     this.#rejectedSenders = new Counter({
       name: 'tocsin_web_refused_senders_total',
-      help: 'Total number of rejected requests to routes of the sender role, such as posting alerts.',
+      help: 'Total number of rejected requests to routes of the sender role, such as posting alerts, and of connections with an invalid client certificate.',
       registers: [registry],
     });
   }

@@ -10,7 +10,7 @@ import { originForm, pathWithin } from '../http/request-path.ts';
 import type { Resource, RouteTable } from '../http/route-table.ts';
 import { BASIC_CHALLENGE, BEARER_CHALLENGE, readBasicAuth } from './basic-auth.ts';
 import { decoyOf } from './bcrypt-hash.ts';
-import { isUncertified } from './client-certificate.ts';
+import { uncertifiedReason } from './client-certificate.ts';
 import { isCrossSite, type TrustedOrigins } from './cross-site.ts';
 import type { RejectionReason } from './web-auth.metrics.ts';
 import type { CheckResult, Credentials, PasswordCheck } from './password-check.ts';
@@ -55,11 +55,6 @@ const UNAUTHORIZED_IN_REALM: Rejection = {
   headers: { 'www-authenticate': BASIC_CHALLENGE },
 };
 const INTERNAL_ERROR: Rejection = { status: 500, reason: undefined, text: 'Internal Server Error' };
-const UNCERTIFIED: Rejection = {
-  status: 403,
-  reason: 'no_certificate',
-  text: 'A client certificate is required',
-};
 const CROSS_SITE: Rejection = {
   status: 403,
   reason: 'cross_site',
@@ -99,8 +94,10 @@ export class WebAuth {
     const exchange = { request, response, resource, next };
     const access = resource?.options.access;
     const isLink = access === 'link';
-    if (!isLink && isUncertified(request.socket)) {
-      this.#reject(exchange, UNCERTIFIED);
+    const problem = isLink ? undefined : uncertifiedReason(request.socket);
+    if (problem !== undefined) {
+      const text = `A valid client certificate is required (${problem})`;
+      this.#reject(exchange, { status: 403, reason: 'no_certificate', text });
       return;
     }
     if (access === 'probe') {

@@ -48,6 +48,7 @@ export interface ServerOptions {
     readonly cert?: string;
     readonly key?: string;
     readonly clientCa?: string;
+    readonly ciphers?: string;
     readonly ecdhCurve?: string;
     readonly maxVersion?: 'TLSv1.2';
     readonly settings?: { readonly maxConcurrentStreams: number };

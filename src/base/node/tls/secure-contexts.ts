@@ -1,6 +1,7 @@
 import { createSecureContext, type SecureContext, type SecureContextOptions } from 'node:tls';
+import { type ChainCheck, chainCheck } from './chain-check.ts';
 import { systemCertificates } from './system-certificates.ts';
-import { type Trust, trustIn } from './trust-anchors.ts';
+import { type Anchor, anchorsIn, type Trust, trustIn } from './trust-anchors.ts';
 
 /** Bounds the cache while certificates rotate. */
 const MAX_CACHED = 32;
@@ -19,11 +20,38 @@ export interface ContextOptions extends SecureContextOptions {
   readonly ca?: string;
 }
 
+/** The TLS context of a client, which is rebuilt whenever one of its anchors has expired. */
+export class ClientContext {
+  readonly checkChain: ChainCheck;
+  readonly #options: ContextOptions;
+  readonly #anchors: readonly Anchor[];
+  #built: { readonly context: SecureContext; readonly untilMs: number } | undefined;
+
+  constructor(options: ContextOptions, anchors: readonly Anchor[]) {
+    this.checkChain = chainCheck(anchors, options.ciphers);
+    this.#options = options;
+    this.#anchors = anchors;
+  }
+
+  /** @throws Error if the certificate or key is invalid */
+  current(nowMs: number = Date.now()): SecureContext {
+    if (this.#built === undefined || nowMs > this.#built.untilMs) {
+      const trust = trustIn(this.#anchors, nowMs);
+      const expiriesMs = this.#anchors.map(({ validToMs }) => validToMs);
+      this.#built = {
+        context: createSecureContext({ ecdhCurve: GROUPS, ...this.#options, ...trust }),
+        untilMs: Math.min(...expiriesMs.filter((ms) => ms >= nowMs)),
+      };
+    }
+    return this.#built.context;
+  }
+}
+
 /** The TLS contexts of clients. Equal settings share one, because each holds its own copy of the CA certificates. */
 export class SecureContexts {
   readonly #readSystem: () => string;
-  readonly #cached = new Map<string, SecureContext>();
-  #system: Trust | undefined;
+  readonly #cached = new Map<string, ClientContext>();
+  #system: readonly Anchor[] | undefined;
 
   constructor(readSystem: () => string = systemCertificates) {
     this.#readSystem = readSystem;
@@ -31,19 +59,22 @@ export class SecureContexts {
 
   /** The system's CA certificates, which are read on first use. */
   get system(): Trust {
-    return (this.#system ??= trustIn(this.#readSystem()));
+    return trustIn(this.#systemAnchors());
   }
 
-  /** @throws Error if the certificate or key is invalid */
-  get(options: ContextOptions): SecureContext {
+  get(options: ContextOptions): ClientContext {
     const key = JSON.stringify(options);
     let context = this.#cached.get(key);
     if (context === undefined) {
-      const trust = options.ca === undefined ? this.system : trustIn(options.ca);
-      context = createSecureContext({ ecdhCurve: GROUPS, ...options, ...trust });
+      const anchors = options.ca === undefined ? this.#systemAnchors() : anchorsIn(options.ca);
+      context = new ClientContext(options, anchors);
       if (this.#cached.size >= MAX_CACHED) this.#cached.clear();
       this.#cached.set(key, context);
     }
     return context;
+  }
+
+  #systemAnchors(): readonly Anchor[] {
+    return (this.#system ??= anchorsIn(this.#readSystem()));
   }
 }

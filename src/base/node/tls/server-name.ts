@@ -1,5 +1,7 @@
 import { isIP } from 'node:net';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
+import { CodedError } from '../../errors.ts';
+import type { ChainCheck } from './chain-check.ts';
 
 /** The TLS options that name a server and verify its certificate against that name. */
 export interface ServerIdentity {
@@ -8,11 +10,16 @@ export interface ServerIdentity {
 }
 
 /** SNI has no IP addresses and no final dot (RFC 6066, section 3). Go's servers reject a name with one. */
-export function serverIdentity(host: string): ServerIdentity {
+export function serverIdentity(host: string, checkChain?: ChainCheck): ServerIdentity {
   const name = host.replace(/^\[(.*)\]$/, '$1').replace(/\.$/, '');
   return {
     ...(isIP(name) === 0 && { servername: name }),
-    checkServerIdentity: (_host, certificate) => verifyServerName(name, certificate),
+    checkServerIdentity: (_host, certificate) => {
+      const problem = checkChain?.(certificate);
+      return problem === undefined
+        ? verifyServerName(name, certificate)
+        : new CodedError('CERT_REJECTED', problem);
+    },
   };
 }
 

@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto';
+import { hasUnknownCriticalExtension, isVersion1 } from './certificate-fields.ts';
 
 const PEM_CERTIFICATE = /-----BEGIN ((?:TRUSTED )?CERTIFICATE)-----[^-]+-----END \1-----/g;
 
@@ -14,46 +15,30 @@ export interface Trust {
   readonly allowPartialTrustChain: true;
 }
 
-/**
- * Trusts the certificates of a PEM bundle as Go does. Each is a trust anchor, whether it is a root, an intermediate or
- * the peer's own certificate, and invalid blocks are skipped. By default, OpenSSL accepts only self-signed anchors,
- * and stops reading at an invalid block.
- */
-export function trustIn(bundle: string): Trust {
-  return { ca: entriesOf(bundle).map(asAnchor), allowPartialTrustChain: true };
-}
-
-/** The trust of a server in client certificates. */
-export interface ClientTrust {
-  /** For the TLS context. */
-  readonly ca: string[];
-  /** The SHA-256 fingerprints of the clients' own certificates, which the caller has to recognize. */
-  readonly pinned: ReadonlySet<string>;
-}
-
-/**
- * `trustIn` for a server, where Node ignores `allowPartialTrustChain`. Without it, OpenSSL neither recognizes a client's
- * own certificate, nor checks whether an intermediate anchor has expired.
- */
-export function clientTrustIn(bundle: string): ClientTrust {
-  const entries = entriesOf(bundle).filter(
-    ({ certificate }) => certificate.validToDate.getTime() > Date.now(),
-  );
-  const clients = entries
-    .map(({ certificate }) => certificate)
-    .filter((each) => !each.ca && allows(each, CLIENT_AUTH.id));
-  return { ca: entries.map(asAnchor), pinned: new Set(clients.map((each) => each.fingerprint256)) };
-}
-
-interface Entry {
+/** A trusted certificate. It keeps no `X509Certificate`, because a system has hundreds. */
+export interface Anchor {
+  /** With OpenSSL's trust settings. */
   readonly pem: string;
-  readonly certificate: X509Certificate;
+  readonly subject: string;
+  /** SHA-256. */
+  readonly fingerprint: string;
+  readonly validFromMs: number;
+  readonly validToMs: number;
+  /** Whether Go accepts certificates that it has signed. */
+  readonly canIssue: boolean;
+  /** Whether a client may present this certificate itself. */
+  readonly isClient: boolean;
 }
 
-function entriesOf(bundle: string): Entry[] {
+/**
+ * Reads a PEM bundle as Go does. Each certificate is a trust anchor, whether it is a root, an intermediate or the
+ * peer's own certificate, and invalid blocks are skipped. By default, OpenSSL accepts only self-signed anchors, and
+ * stops reading at an invalid block.
+ */
+export function anchorsIn(bundle: string): readonly Anchor[] {
   return [...new Set(bundle.match(PEM_CERTIFICATE))].flatMap((pem) => {
     try {
-      return { pem, certificate: new X509Certificate(pem) };
+      return anchorOf(pem, new X509Certificate(pem));
     } catch {
       return [];
     }
@@ -61,11 +46,35 @@ function entriesOf(bundle: string): Entry[] {
 }
 
 /**
+ * Omits expired anchors, because OpenSSL stops at the first anchor, whereas Go also tries other paths. If all have
+ * expired, they stay, so that the error names the cause.
+ */
+export function trustIn(anchors: readonly Anchor[], nowMs: number = Date.now()): Trust {
+  const unexpired = anchors.filter(({ validToMs }) => validToMs >= nowMs);
+  const ca = (unexpired.length > 0 ? unexpired : anchors).map(({ pem }) => pem);
+  return { ca, allowPartialTrustChain: true };
+}
+
+function anchorOf(pem: string, certificate: X509Certificate): Anchor {
+  const { ca, subject, fingerprint256, validFromDate, validToDate } = certificate;
+  return {
+    pem: withTrustSettings(pem, certificate),
+    subject,
+    fingerprint: fingerprint256,
+    validFromMs: validFromDate.getTime(),
+    validToMs: validToDate.getTime(),
+    canIssue: ca || isVersion1(certificate),
+    isClient:
+      !ca && allows(certificate, CLIENT_AUTH.id) && !hasUnknownCriticalExtension(certificate),
+  };
+}
+
+/**
  * Adds OpenSSL's trust settings (`openssl x509 -addtrust`), which make an intermediate CA an anchor in a server too. They
  * also waive the check of the anchor's key usage, which Go does not make, and which fails for a server that uses its
  * self-signed CA certificate. The extended key usage still applies.
  */
-function asAnchor({ pem, certificate }: Entry): string {
+function withTrustSettings(pem: string, certificate: X509Certificate): string {
   const purposes = [SERVER_AUTH, CLIENT_AUTH].filter(({ id }) => allows(certificate, id));
   if (purposes.length === 0 || pem.includes('BEGIN TRUSTED')) return pem;
   const settings = sequence(sequence(Buffer.from(purposes.map(({ der }) => der).join(''), 'hex')));
