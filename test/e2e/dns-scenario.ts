@@ -3,7 +3,11 @@ import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startSmtpServer } from '../../src/receivers/testing/smtp-server.ts';
-import { startDeadNameserver, startDnsmasq } from '../support/dnsmasq.ts';
+import {
+  startDeadNameserver,
+  startDnsmasq,
+  startNonRecursiveNameserver,
+} from '../support/dnsmasq.ts';
 import { eventually } from '../support/eventually.ts';
 import { postJson } from '../support/http.ts';
 import { mountResolverFiles, reportResult } from '../support/namespaces.ts';
@@ -11,7 +15,7 @@ import { ChildProgram, type ProcessExit, untilReady } from '../support/process.t
 import { subjectProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 
-/** dnsmasq listens on 127.0.0.53. The nameserver on 127.0.0.54 never responds. */
+/** dnsmasq listens on 127.0.0.53. The nameserver on 127.0.0.54 never responds, and that on 127.0.0.55 does not recurse. */
 export interface Scenario {
   readonly resolvConf: string;
   readonly hosts?: string;
@@ -74,6 +78,7 @@ await reportResult(async (): Promise<Outcome> => {
   mountResolverFiles(scenario.resolvConf, scenario.hosts);
   const dnsmasq = await startDnsmasq('127.0.0.53', scenario.dnsmasq ?? []);
   const deadNameserver = await startDeadNameserver('127.0.0.54');
+  await startNonRecursiveNameserver('127.0.0.55');
   const sink = await WebhookSink.start();
   const smtp = await startSmtpServer({ tls: 'none' });
   const delivered = (): string[] => [

@@ -130,6 +130,17 @@ describeWithProgram('name resolution', 'dnsmasq, as root', dnsmasqProgram(), () 
     expect(new Set(dnsmasqLog.match(/\[\d+\]: query\[A\] large/g)).size).toBeGreaterThan(1);
   });
 
+  it('resolves a name if the first nameserver does not recurse', async () => {
+    const receivers = receiversAt('hook.example.test');
+    const { delivered } = await run({
+      resolvConf: `nameserver 127.0.0.55\n${DNSMASQ}`,
+      dnsmasq: [record('hook.example.test')],
+      receivers,
+      steps: deliver(receivers),
+    });
+    expect(delivered).toEqual(receivers);
+  });
+
   it('delivers to 20 webhook and 20 email receivers while the first nameserver is down', async () => {
     const hosts = numberedHosts(20, 'example.test');
     const receivers = receiversAt(...hosts);

@@ -49,3 +49,14 @@ export async function startDeadNameserver(address: string): Promise<DeadNameserv
   await once(socket.bind(53, address), 'listening');
   return { queries: (label = '') => packets.filter((packet) => packet.includes(label)).length };
 }
+
+/** Sends empty answers without the flag for recursion, until the process exits. */
+export async function startNonRecursiveNameserver(address: string): Promise<void> {
+  assertIsolated();
+  const socket = createSocket('udp4', (packet, from) => {
+    // The QR bit turns the query into its response.
+    packet.writeUInt8(packet.readUInt8(2) | 0x80, 2);
+    socket.send(packet, from.port, from.address);
+  }).unref();
+  await once(socket.bind(53, address), 'listening');
+}

@@ -1,7 +1,11 @@
-export type RecordType = 'A' | 'AAAA';
+export type RecordType = 'A' | 'AAAA' | 'CNAME';
 
-/** No addresses means that the name or its record does not exist. */
-export type Answer = { readonly addresses: readonly string[] } | { readonly failure: string };
+export type Answer =
+  /** Empty if the name or its record does not exist. */
+  ({ readonly addresses: readonly string[] } | { readonly failure: string }) & {
+    /** Whether the C library may read the same response differently. */
+    readonly isInconclusive?: boolean;
+  };
 
 /** The operating system, as the resolver needs it. */
 export interface NameServices {

@@ -20,6 +20,8 @@ export interface ResolvConf {
   readonly attempts: number;
   readonly rotate: boolean;
   readonly queriesIpv6: boolean;
+  /** Whether the AAAA query waits for the A query, for networks that lose one of two simultaneous queries. */
+  readonly isSequential: boolean;
 }
 
 /** Without a `search` or `domain` line, the search list is the domain of `hostname`. */
@@ -53,6 +55,7 @@ export function parseResolvConf(text: string, hostname: string): ResolvConf {
     attempts: numeric('attempts'),
     rotate: options.includes('rotate'),
     queriesIpv6: !options.includes('no-aaaa'),
+    isSequential: options.includes('single-request') || options.includes('single-request-reopen'),
   };
 }
 

@@ -6,6 +6,7 @@ import type { Answer, NameServices, RecordType } from './name-services.ts';
 import { StubResolver } from './stub-resolver.ts';
 
 const [DEAD, FAILING, HEALTHY] = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
+const [NOT_RECURSIVE, UDP_ONLY] = ['10.0.0.4', '10.0.0.5'];
 const ZONE: Readonly<Record<string, readonly string[]>> = {
   'A hooks.example.org': ['192.0.2.1'],
   'A hooks.monitoring.svc': ['192.0.2.2'],
@@ -20,6 +21,7 @@ class Machine implements NameServices {
   readonly files = { resolvConf: `nameserver ${HEALTHY}`, hosts: '', nsswitch: '' };
   /** The A queries, as `name@nameserver`. */
   readonly asked: string[] = [];
+  readonly types: RecordType[] = [];
   readonly lookedUp: string[] = [];
   hasIpv6 = false;
 
@@ -37,9 +39,12 @@ class Machine implements NameServices {
     type: RecordType,
     signal: AbortSignal,
   ): Promise<Answer> {
+    this.types.push(type);
     if (type === 'A') this.asked.push(`${name}@${nameserver}`);
     if (nameserver === FAILING) return { failure: 'SERVFAIL' };
-    if (nameserver !== DEAD && !name.endsWith('slow.example'))
+    if (nameserver === NOT_RECURSIVE) return { addresses: [], isInconclusive: true };
+    const isTooLarge = nameserver === UDP_ONLY && type !== 'CNAME';
+    if (nameserver !== DEAD && !isTooLarge && !name.endsWith('slow.example'))
       return { addresses: ZONE[`${type} ${name}`] ?? [] };
     await sleep(this.clock, 3_600_000, signal);
     return { failure: 'ECANCELLED' };
@@ -47,7 +52,8 @@ class Machine implements NameServices {
 
   async lookUp(host: string): Promise<readonly string[]> {
     this.lookedUp.push(host);
-    return host === 'printer.local' ? ['192.0.2.9'] : [];
+    if (host === 'hanging.example.org') await new Promise(() => undefined);
+    return host === 'printer.local' || host === 'fallback.example.org' ? ['192.0.2.9'] : [];
   }
 
   /** The addresses or the error message, and the seconds that the lookup took. */
@@ -103,12 +109,12 @@ describe('a lookup', () => {
     [
       nameservers(DEAD, FAILING),
       failed(`nameserver ${DEAD}: timeout; nameserver ${FAILING}: SERVFAIL`),
-      10,
+      11,
     ],
     [
       [...nameservers(DEAD), 'options attempts:3 timeout:10'],
       failed(`nameserver ${DEAD}: timeout`),
-      30,
+      31,
     ],
   ])('with %j gives %j after %i s', async (lines, result, seconds) => {
     expect(await new Machine(conf(...lines)).resolve('hooks.example.org')).toEqual([
@@ -135,6 +141,17 @@ describe('a lookup', () => {
   ])('with a global IPv6 address (%p) and %j gives %j', async (hasIpv6, options, addresses) => {
     const machine = Object.assign(new Machine(conf(...nameservers(HEALTHY), options)), { hasIpv6 });
     expect(await machine.resolve('dual.example.org')).toEqual([addresses, 0]);
+  });
+
+  it.each([
+    ['', 2],
+    ['single-request', 1],
+    ['single-request-reopen', 1],
+  ])('with the options %j sends %i queries at a time', async (options, count) => {
+    const machine = new Machine(conf(...nameservers(DEAD), `options ${options}`));
+    void machine.start('hooks.example.org');
+    await machine.clock.advance(1000);
+    expect(machine.types).toEqual(['A', 'AAAA'].slice(0, count));
   });
 
   it('is not delayed by slow names', async () => {
@@ -165,6 +182,37 @@ describe('a lookup', () => {
     await machine.clock.advance(0);
     expect(machine.clock.pendingCount).toBe(0);
     expect(machine.asked).toHaveLength(1);
+  });
+});
+
+describe('the C library', () => {
+  it.each([
+    ['an empty answer', [NOT_RECURSIVE, HEALTHY], 0],
+    ['a timeout of a nameserver that answers a smaller query', [UDP_ONLY], 10],
+  ])('resolves a name after %s', async (_name, addresses, seconds) => {
+    const machine = new Machine(conf(...nameservers(...addresses)));
+    expect(await machine.resolve('fallback.example.org')).toEqual([['192.0.2.9'], seconds]);
+  });
+
+  it.each([[[HEALTHY]], [[FAILING]], [[DEAD]], [[DEAD, HEALTHY]], [[UDP_ONLY, DEAD]]])(
+    'is not asked after the nameservers %j',
+    async (addresses) => {
+      const machine = new Machine(conf(...nameservers(...addresses)));
+      await machine.resolve('fallback.example.org');
+      expect(machine.lookedUp).toEqual([]);
+    },
+  );
+
+  it('runs one lookup of a name at a time, even if its callers stop waiting', async () => {
+    const machine = new Machine(conf(...nameservers(NOT_RECURSIVE)));
+    for (let i = 0; i < 3; i++) {
+      const deadline = new AbortController();
+      const result = machine.start('hanging.example.org', deadline.signal);
+      await machine.clock.advance(1000);
+      deadline.abort();
+      await result;
+    }
+    expect(machine.lookedUp).toEqual(['hanging.example.org']);
   });
 });
 

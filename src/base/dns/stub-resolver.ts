@@ -32,6 +32,8 @@ export class StubResolver implements Resolver {
   readonly #services: NameServices;
   readonly #clock: Clock;
   readonly #pending = new Map<string, Lookup>();
+  /** Calls of `getaddrinfo`, which outlive a cancelled lookup. Sharing them limits a name to one thread. */
+  readonly #systemLookups = new Map<string, Promise<readonly string[]>>();
   #settings: { readonly value: Promise<Settings>; readonly expiresAtMs: number } | undefined;
   #lookups = 0;
 
@@ -72,14 +74,23 @@ export class StubResolver implements Resolver {
       if (source === 'dns') found = await dns.addresses(host);
       if (found.length > 0) return found;
     }
-    // Only the C library knows sources such as mDNS. After a timeout, it would wait for the same nameservers again.
+    // Only the C library knows sources such as mDNS. It would wait for a silent nameserver again, and hold a thread.
     const hasOtherSources = sources.some((source) => source !== 'files' && source !== 'dns');
-    if (hasOtherSources && !dns.hasTimedOut && !signal.aborted) {
-      const found = await this.#services.lookUp(host);
+    const mayHelp = hasOtherSources || dns.isInconclusive;
+    if (mayHelp && !(await dns.hasSilentNameserver()) && !signal.aborted) {
+      const found = await this.#systemLookup(host);
       if (found.length > 0) return found;
     }
     if (dns.failures.size === 0) throw new DnsError('ENOTFOUND', host, 'no such host');
     throw new DnsError('EAI_AGAIN', host, [...dns.failures].join('; '));
+  }
+
+  #systemLookup(host: string): Promise<readonly string[]> {
+    const result =
+      this.#systemLookups.get(host) ??
+      this.#services.lookUp(host).finally(() => this.#systemLookups.delete(host));
+    this.#systemLookups.set(host, result);
+    return result;
   }
 
   #rotated(conf: ResolvConf): ResolvConf {

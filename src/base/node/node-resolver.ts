@@ -1,4 +1,11 @@
-import { lookup, NODATA, NOTFOUND, Resolver as DnsClient } from 'node:dns/promises';
+import {
+  lookup,
+  NODATA,
+  NOTFOUND,
+  REFUSED,
+  Resolver as DnsClient,
+  SERVFAIL,
+} from 'node:dns/promises';
 import { readFile } from 'node:fs/promises';
 import { hostname, networkInterfaces } from 'node:os';
 import type { Clock } from '../clock.ts';
@@ -60,12 +67,17 @@ const NODE_NAME_SERVICES: NameServices = {
       });
       client.setServers([nameserver]);
       signal.addEventListener('abort', () => client.cancel());
-      return { addresses: await (type === 'A' ? client.resolve4(name) : client.resolve6(name)) };
+      return { addresses: await client.resolve(name, type) };
     } catch (error) {
       const { code = 'failed' } = error as NodeJS.ErrnoException;
-      return code === NOTFOUND || code === NODATA
-        ? { addresses: [] }
-        : { failure: FAILURES[code] ?? code };
+      if (code === NOTFOUND) return { addresses: [] };
+      // Node hides the flags that distinguish a missing record from a nameserver that does not recurse.
+      if (code === NODATA) return { addresses: [], isInconclusive: true };
+      // It also rejects some responses that the C library accepts.
+      return {
+        failure: FAILURES[code] ?? code,
+        isInconclusive: code !== SERVFAIL && code !== REFUSED,
+      };
     }
   },
 
