@@ -9,6 +9,8 @@ import { orAborted, withTimeout } from '../base/timeout.ts';
 
 /** How often a server may refuse a request before the attempt fails. A routine GOAWAY does not count. */
 const MAX_REFUSALS = 3;
+/** How long requests rely on one connection attempt. A load balancer may have sent it to a backend that hangs. */
+const SHARED_ATTEMPT_MS = 1000;
 
 export interface Http2PoolDeps {
   readonly clock: Clock;
@@ -20,11 +22,14 @@ export interface Http2PoolDeps {
   readonly closing: AbortSignal;
 }
 
-/** The HTTP/2 connections to one origin. There is only one, unless requests use all its streams. */
+/** The HTTP/2 connections to one origin. There is usually one, unless requests use all its streams. */
 export class Http2Pool {
   readonly #origin: string;
   readonly #deps: Http2PoolDeps;
   readonly #sessions = new Set<Http2Session>();
+  /** Wakes each request that waits for a connection. */
+  readonly #waiting = new Set<() => void>();
+  /** The connection attempt that further requests share. */
   #opening: Promise<void> | undefined;
   #isSupported = true;
 
@@ -40,8 +45,7 @@ export class Http2Pool {
       signal.throwIfAborted();
       const session = [...this.#sessions].find((each) => each.hasRoom);
       if (session === undefined) {
-        this.#opening ??= this.#open().finally(() => (this.#opening = undefined));
-        await orAborted(this.#opening, signal);
+        await this.#waitForConnection(signal);
         continue;
       }
       try {
@@ -60,6 +64,36 @@ export class Http2Pool {
 
   close(): void {
     for (const session of this.#sessions) session.destroy();
+  }
+
+  /** Resolves once any connection has opened. Starts a second attempt if the first is slow, but fails only with the first. */
+  async #waitForConnection(signal: AbortSignal): Promise<void> {
+    const { promise, resolve, reject } = Promise.withResolvers<undefined>();
+    const wake = (): void => resolve(undefined);
+    this.#waiting.add(wake);
+    this.#sharedAttempt().catch(reject);
+    const timer = this.#deps.clock.after(SHARED_ATTEMPT_MS, () => {
+      this.#sharedAttempt().catch(() => undefined);
+    });
+    try {
+      await orAborted(promise, signal);
+    } finally {
+      timer.cancel();
+      this.#waiting.delete(wake);
+    }
+  }
+
+  #sharedAttempt(): Promise<void> {
+    if (this.#opening !== undefined) return this.#opening;
+    const stopSharing = (): void => {
+      timer.cancel();
+      if (this.#opening === attempt) this.#opening = undefined;
+    };
+    const timer = this.#deps.clock.after(SHARED_ATTEMPT_MS, stopSharing);
+    const attempt = this.#open()
+      .finally(stopSharing)
+      .then(() => this.#waiting.forEach((wake) => wake()));
+    return (this.#opening = attempt);
   }
 
   async #open(): Promise<void> {

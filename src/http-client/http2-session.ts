@@ -94,6 +94,7 @@ export class Http2Session {
     try {
       await Promise.race([once(session, 'remoteSettings', { signal }), closed]);
       if (!opened.hasRoom) throw requestError('http_closed', 'connection closed by the server');
+      session.unref();
       return opened;
     } catch (error) {
       opened.destroy();
@@ -160,10 +161,7 @@ export class Http2Session {
     const { clock } = this.#deps;
     const bytesRead = this.#socket.bytesRead;
     return clock.after(CHECK_INTERVAL_MS, () => {
-      const session = this.#session;
-      const canPing = !session.closed && !session.destroyed;
-      // After a GOAWAY, Node sends no PING. Requests that are still running then depend on their own deadlines.
-      const isSilent = this.#socket.bytesRead === bytesRead && (canPing || this.#streams === 0);
+      const isSilent = this.#socket.bytesRead === bytesRead;
       if (isSilent && wasSilent) {
         this.destroy(requestError('ETIMEDOUT', 'connection lost: no response to HTTP/2 PING'));
         return;
@@ -171,8 +169,16 @@ export class Http2Session {
       this.#check = this.#scheduleCheck(isSilent);
       if (this.#streams === 0 && clock.monotonic() - this.#lastUsedMs >= IDLE_TIMEOUT_MS)
         this.retire();
-      else if (isSilent && canPing) session.ping(() => undefined);
+      else if (isSilent) this.#probe();
     });
+  }
+
+  #probe(): void {
+    const session = this.#session;
+    if (session.destroyed) return;
+    // After a GOAWAY, Node sends no PING. A server must also acknowledge SETTINGS (RFC 9113, section 6.5.3).
+    if (session.closed) session.settings({});
+    else session.ping(() => undefined);
   }
 }
 

@@ -1,9 +1,11 @@
+import { once } from 'node:events';
 import {
   constants,
   createSecureServer,
   type IncomingHttpHeaders,
   type ServerHttp2Stream,
 } from 'node:http2';
+import { createServer } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { resultOfError } from '../receivers/http/retry.ts';
@@ -219,6 +221,35 @@ describe('a connection', () => {
       isOutcomeUnknown: true,
     });
     expect(await outcomeOf(server.origin)).toBe(200);
+  });
+
+  it('fails its requests within 45 seconds of going silent after a GOAWAY', async () => {
+    const server = await rawServer((stream) => stream.goAway(stream.id));
+    const outcome = outcomeOf(server.origin);
+    while (server.streams.length === 0) await turns(1);
+    await advance(60);
+    server.freeze();
+    await advance(45);
+    expect(await outcome).toMatchObject({ retry: true, isOutcomeUnknown: true });
+  });
+
+  it('delays requests by one second if its handshake hangs', async () => {
+    const backend = createSecureServer(
+      { cert: fixture('server'), key: fixture('server-key') },
+      (_, response) => response.end(),
+    );
+    let isFirst = true;
+    const balancer = createServer({ pauseOnConnect: true }, (socket) => {
+      if (!isFirst) backend.emit('connection', socket);
+      isFirst = false;
+    });
+    const { port, connections } = opened.add(await listen(balancer));
+    const outcomes = [outcomeOf(`https://localhost:${port}`)];
+    await once(balancer, 'connection');
+    outcomes.push(outcomeOf(`https://localhost:${port}`));
+    await clock.advance(1000);
+    expect(await Promise.all(outcomes)).toEqual([200, 200]);
+    expect(connections()).toBe(2);
   });
 
   it('is replaced before the next request if it goes silent while idle', async () => {
