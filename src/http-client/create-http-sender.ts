@@ -6,6 +6,7 @@ import { type Credentials, staticCredentials } from './credentials.ts';
 import { FileTexts, type ReadText } from './file-texts.ts';
 import { ExtraHeaders } from './header-values.ts';
 import type { HttpSender } from './http-sender.ts';
+import type { IdleConnections } from './idle-connections.ts';
 import { OAuth2Credentials } from './oauth2-credentials.ts';
 import { type Environment, proxyRules } from './proxy-rules.ts';
 import { DEFAULT_HTTP_CONFIG, type HttpConfig, type OAuth2 } from './schema.ts';
@@ -25,6 +26,7 @@ export interface HttpSenderDeps {
   readonly userAgent: string;
   readonly resolver: Resolver;
   readonly secureContexts: SecureContexts;
+  readonly idleConnections: IdleConnections;
 }
 
 /**

@@ -8,6 +8,7 @@ import { aSender, post } from '../receivers/testing/senders.ts';
 import { type Responder, startServer, type TestServer } from '../receivers/testing/test-server.ts';
 import { Opened, turns } from '../receivers/testing/using.ts';
 import { HttpError, RESPONSE_BODY_LIMIT, type HttpSender } from './http-sender.ts';
+import { IdleConnections } from './idle-connections.ts';
 
 const opened = new Opened();
 afterEach(() => opened.closeAll());
@@ -157,6 +158,28 @@ describe('a request', () => {
     await new Promise((resolve) => socket?.once('close', resolve).destroy());
     await turns(5);
     expect((await sender.send(post(server.origin))).status).toBe(200);
+  });
+
+  it('closes the oldest idle connection of any sender beyond a quarter of the file descriptors', async () => {
+    const idleConnections = new IdleConnections(8);
+    const held = Promise.withResolvers<() => void>();
+    const busy = await startTestServer(({ url }, response) => {
+      if (url === '/hold') held.resolve(() => response.end());
+      else response.end();
+    });
+    const busySender = createSender({}, { idleConnections });
+    await busySender.send(post(busy.origin));
+    const pending = busySender.send(post(`${busy.origin}/hold`));
+    const respond = await held.promise;
+
+    const [oldest, kept] = [await startTestServer(), await startTestServer()];
+    const sender = createSender({}, { idleConnections });
+    for (const { origin } of [oldest, kept]) await sender.send(post(origin));
+    respond();
+    expect((await pending).status).toBe(200);
+    await oldest.disconnected();
+    await sender.send(post(kept.origin));
+    expect([busy.connections(), kept.connections()]).toEqual([1, 1]);
   });
 
   it('truncates a long response and keeps the connection', async () => {

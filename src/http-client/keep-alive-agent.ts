@@ -1,7 +1,8 @@
-import { Agent, type ClientRequestArgs, type IncomingMessage } from 'node:http';
+import { Agent, type ClientRequest, type ClientRequestArgs, type IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { Clock, Timer } from '../base/clock.ts';
+import type { IdleConnections } from './idle-connections.ts';
 
 /** How long an idle connection is kept open. */
 export const IDLE_TIMEOUT_MS = 300_000;
@@ -19,15 +20,17 @@ const ROUTE = 'route';
  */
 export class KeepAliveAgent extends Agent {
   readonly #clock: Clock;
+  readonly #idle: IdleConnections;
   readonly #connect: () => Promise<Duplex>;
   /** Open connections that have had no request, so Node does not know them. */
   readonly #unused = new Map<Duplex, Timer>();
   /** Starts each request that has no connection yet, oldest first. */
   readonly #waiting = new Set<() => void>();
 
-  constructor(clock: Clock, connect: () => Promise<Duplex>) {
+  constructor(clock: Clock, idle: IdleConnections, connect: () => Promise<Duplex>) {
     super({ keepAlive: true, maxFreeSockets: MAX_IDLE });
     this.#clock = clock;
+    this.#idle = idle;
     this.#connect = connect;
   }
 
@@ -73,7 +76,11 @@ export class KeepAliveAgent extends Agent {
   ): undefined {
     const unused = [...this.#unused.keys()].find(isOpen);
     (unused === undefined ? this.#connect() : Promise.resolve(this.#take(unused))).then(
-      (socket) => callback?.(null, socket),
+      (socket) =>
+        callback?.(
+          null,
+          socket.once('close', () => this.#idle.delete(socket)),
+        ),
       (error: unknown) => callback?.(error as Error, undefined as never),
     );
   }
@@ -106,7 +113,14 @@ export class KeepAliveAgent extends Agent {
     if (socket.timeout === undefined) socket.setTimeout(IDLE_TIMEOUT_MS);
     // Node lists the connection as free after this call.
     if (this.#waiting.size > 0) queueMicrotask(() => this.#startWaiting());
-    return socket.timeout !== 0;
+    if (socket.timeout === 0) return false;
+    this.#idle.add(socket);
+    return true;
+  }
+
+  override reuseSocket(socket: Duplex, request: ClientRequest): void {
+    this.#idle.delete(socket);
+    super.reuseSocket(socket, request);
   }
 
   override getName(): string {

@@ -1,11 +1,12 @@
 import { ALERTMANAGER_VERSION, BUILD_INFO } from '../base/build-info.ts';
 import type { Clock } from '../base/clock.ts';
 import { nodeResolver } from '../base/node/node-resolver.ts';
-import { processEnvironment } from '../base/node/runtime.ts';
+import { descriptorLimit, processEnvironment } from '../base/node/runtime.ts';
 import { readTextFile, readTextFileSync } from '../base/node/text-file.ts';
 import type { Random } from '../base/random.ts';
 import { SecureContexts } from '../base/node/tls/secure-contexts.ts';
 import type { HttpSenderDeps } from './create-http-sender.ts';
+import { IdleConnections } from './idle-connections.ts';
 
 /** The real network, files and environment, for the server and the CLI. */
 export function nodeSenderDeps(clock: Clock, random: Random): HttpSenderDeps {
@@ -18,5 +19,6 @@ export function nodeSenderDeps(clock: Clock, random: Random): HttpSenderDeps {
     userAgent: `Alertmanager/${ALERTMANAGER_VERSION} (Tocsin/${BUILD_INFO.version})`,
     resolver: nodeResolver(clock),
     secureContexts: new SecureContexts(),
+    idleConnections: new IdleConnections(descriptorLimit()),
   };
 }

@@ -3,12 +3,14 @@ import type { DialDeps } from './dial.ts';
 import type { FileTexts } from './file-texts.ts';
 import { encodeHeaderValue } from './header-values.ts';
 import { canonicalHeader } from './headers-schema.ts';
+import type { IdleConnections } from './idle-connections.ts';
 import type { HttpConfig } from './schema.ts';
 import { readTls, tlsOptions, type TlsTexts, usesTlsFiles } from './tls-material.ts';
 import { Transport } from './transport.ts';
 
 export interface TransportDeps extends DialDeps {
   readonly secureContexts: SecureContexts;
+  readonly idleConnections: IdleConnections;
 }
 
 /** Supplies the transport for the current certificates. A changed file means new connections. */
@@ -55,7 +57,7 @@ export class TlsTransports {
 
   #createTransport(texts: TlsTexts): Transport {
     const { tls, enableHttp2: allowHttp2, proxy } = this.#config;
-    const { clock, resolver, secureContexts } = this.#deps;
+    const { clock, resolver, secureContexts, idleConnections } = this.#deps;
     const connectHeaders = Object.entries(proxy.proxyConnectHeader).flatMap(([name, values]) =>
       values.flatMap((value) => [canonicalHeader(name), encodeHeaderValue(value.reveal())]),
     );
@@ -65,6 +67,7 @@ export class TlsTransports {
       connectHeaders,
       clock,
       resolver,
+      idleConnections,
     });
   }
 }

@@ -8,6 +8,7 @@ import {
   type RequestContent,
 } from './http-sender.ts';
 import { Http2Pool } from './http2-pool.ts';
+import type { IdleConnections } from './idle-connections.ts';
 import { KeepAliveAgent } from './keep-alive-agent.ts';
 import { RequestPacer } from './request-pacer.ts';
 import { ResponseReader, StaleConnectionError, type WireRequest } from './response-reader.ts';
@@ -30,6 +31,7 @@ export interface PreparedRequest {
 export interface TransportOptions extends RouteOptions {
   /** Whether to use HTTP/2 with servers that support it. */
   readonly allowHttp2: boolean;
+  readonly idleConnections: IdleConnections;
 }
 
 /** Connection pools by route, all with the same TLS settings. */
@@ -77,7 +79,9 @@ class Connections {
     this.#route = route;
     this.#options = options;
     this.#pacer = new RequestPacer(options.clock);
-    this.#http1 = new KeepAliveAgent(options.clock, () => this.#connect(['http/1.1']));
+    this.#http1 = new KeepAliveAgent(options.clock, options.idleConnections, () =>
+      this.#connect(['http/1.1']),
+    );
     // Proxies are always contacted over HTTP/1.1.
     if (!options.allowHttp2 || route.kind === 'forward' || !route.origin.startsWith('https:'))
       return;

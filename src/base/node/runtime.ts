@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+
 /** The runtime and platform, using Go's names: `linux`, `amd64`. */
 export interface Runtime {
   /** `node26.10.0` */
@@ -27,6 +29,16 @@ export function memoryLimitBytes(): number | undefined {
   const bytes = process.constrainedMemory();
   // Depending on the system, no limit is reported as 0 or as 2^64.
   return bytes > 0 && bytes < Number.MAX_SAFE_INTEGER ? bytes : undefined;
+}
+
+/** The limit on open files, which Node raises to the hard limit at startup. Infinity if it is unknown. */
+export function descriptorLimit(): number {
+  try {
+    const limits = readFileSync('/proc/self/limits', 'utf8');
+    return Number(/^Max open files +(\d+)/m.exec(limits)?.[1] ?? Infinity);
+  } catch {
+    return Infinity;
+  }
 }
 
 /** The options of Node.js itself, from `NODE_OPTIONS` and its command line. */

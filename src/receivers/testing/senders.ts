@@ -5,14 +5,19 @@ import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { SecureContexts } from '../../base/node/tls/secure-contexts.ts';
 import { createHttpSender, type HttpSenderDeps } from '../../http-client/create-http-sender.ts';
 import type { HttpRequest, HttpSender } from '../../http-client/http-sender.ts';
+import { IdleConnections } from '../../http-client/idle-connections.ts';
 import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../http-client/schema.ts';
 import { fixture } from './certificates.ts';
 
 /** Every host name is on loopback, and the system trusts only the intermediate CA of the test servers. */
-export function testNetwork(): Pick<HttpSenderDeps, 'resolver' | 'secureContexts'> {
+export function testNetwork(): Pick<
+  HttpSenderDeps,
+  'resolver' | 'secureContexts' | 'idleConnections'
+> {
   return {
     resolver: { addresses: (host) => Promise.resolve([isIP(host) === 0 ? '127.0.0.1' : host]) },
     secureContexts: new SecureContexts(() => fixture('issuing-ca')),
+    idleConnections: new IdleConnections(Infinity),
   };
 }
 
