@@ -3,26 +3,30 @@ import { nodeAt } from '../../base/yaml/source.ts';
 import type { Statement } from '../../templates/engine/nodes.ts';
 import { parse } from '../../templates/engine/parse/parse.ts';
 import type { ProblemLocator, UnlocatedWarning } from '../problem-locator.ts';
-import type { RoutesByReceiver } from './routes.ts';
+import type { Route } from '../../routing/tree/route.ts';
 import type { ScalarAt } from '../scalars.ts';
 
-/** Warns if a receiver's inline template prints a group label that none of its routes groups by. */
+/** The routes that lead to each item of the lists `receivers` and `contact_methods`, by list and name. */
+export type RoutesBySection = Readonly<Record<string, ReadonlyMap<string, readonly Route[]>>>;
+
+/** Warns if an inline template prints a group label that none of its routes groups by. */
 export function groupLabelWarnings(
   { scalar, path }: ScalarAt,
   { document }: ProblemLocator,
-  used: RoutesByReceiver,
+  used: RoutesBySection,
 ): readonly UnlocatedWarning[] {
-  if (path[0] !== 'receivers' || !scalar.text.includes('.GroupLabels.')) return [];
-  const receiver = nodeAt(document.tree, [...path.slice(0, 2), 'name']);
-  const routes = receiver instanceof Scalar ? used.get(receiver.text) : undefined;
+  if (!scalar.text.includes('.GroupLabels.')) return [];
+  const owner = nodeAt(document.tree, [...path.slice(0, 2), 'name']);
+  const routes = owner instanceof Scalar ? used[String(path[0])]?.get(owner.text) : undefined;
   if (routes === undefined) return [];
+  const noun = path[0] === 'receivers' ? 'receiver' : 'contact method';
   return [...new Set(topLevelStatements(scalar.text).flatMap(printedGroupLabel))]
     .filter(
       (name) => !routes.some(({ options }) => options.groupByAll || options.groupBy.has(name)),
     )
     .map((name) => ({
       code: 'group_label_empty',
-      message: `.GroupLabels.${name} is always empty, because no route to this receiver groups by ${name}; add it to group_by, or use .CommonLabels.${name}`,
+      message: `.GroupLabels.${name} is always empty, because no route to this ${noun} groups by ${name}; add it to group_by, or use .CommonLabels.${name}`,
       path,
     }));
 }

@@ -12,7 +12,7 @@ const URL_KEY = /^(?!pushover_)\w+\.(?:api_|webhook_)?url$/;
 /** Warns about a value of an integration that is not sent as written. The messages quote none, as it may be a secret. */
 export function integrationValueWarnings({ scalar, path }: ScalarAt): readonly UnlocatedWarning[] {
   const [section, , list, , name] = path;
-  if (section !== 'receivers') return [];
+  if (section !== 'receivers' && section !== 'contact_methods') return [];
   const key = `${list}.${name}`;
   if (JSON_KEY.test(key) && changesInJson(scalar)) {
     const type = typeof scalar.value === 'boolean' ? 'boolean' : 'number';

@@ -48,3 +48,14 @@ export function routesByReceiver(config: Config, routes: readonly RouteAt[]): Ro
   }
   return byReceiver;
 }
+
+/** The routes that lead to anyone by each contact method. Unused methods are absent. */
+export function routesByMethod(config: Config, used: RoutesByReceiver): RoutesByReceiver {
+  const byMethod = new Map<string, Set<Route>>();
+  for (const { name, contact } of config.receivers) {
+    if (contact === undefined) continue;
+    for (const route of used.get(name) ?? [])
+      byMethod.set(contact.method, (byMethod.get(contact.method) ?? new Set()).add(route));
+  }
+  return new Map([...byMethod].map(([method, routes]) => [method, [...routes]]));
+}

@@ -1,11 +1,17 @@
 import { type IntegrationConfig, listKey, type ReceiverConfig } from '../../receivers/schema.ts';
 import type { UnlocatedWarning } from '../problem-locator.ts';
+import type { Path } from '../problem.ts';
+
+export interface ReceiverAt {
+  readonly receiver: ReceiverConfig;
+  readonly path: Path;
+}
 
 const CONNECTOR_HOST = /\.office(?:365)?\.com$/;
 
 /** Warns about services with an announced shutdown date. `receivers` are those of one file. */
 export function serviceShutdownWarnings(
-  receivers: readonly ReceiverConfig[],
+  receivers: readonly ReceiverAt[],
 ): readonly UnlocatedWarning[] {
   const message =
     'Opsgenie shuts down on 5 April 2027; set api_url to the compatible Jira Service Management API: https://api.atlassian.com/jsm/ops/integration/';
@@ -16,9 +22,7 @@ export function serviceShutdownWarnings(
  * Teams integrations that may use an Office 365 connector. These are notes, so that `check-config --strict` keeps
  * passing, and because a `webhook_url_file` may hold a Workflows URL.
  */
-export function teamsConnectorNotes(
-  receivers: readonly ReceiverConfig[],
-): readonly UnlocatedWarning[] {
+export function teamsConnectorNotes(receivers: readonly ReceiverAt[]): readonly UnlocatedWarning[] {
   const message =
     'Microsoft retired Office 365 connectors in May 2026; create a webhook with the Workflows app in Teams, and use its URL in msteamsv2_configs';
   return findings(receivers, mayUseConnector, message);
@@ -37,15 +41,15 @@ function mayUseConnector(integration: IntegrationConfig): boolean {
 }
 
 function findings(
-  receivers: readonly ReceiverConfig[],
+  receivers: readonly ReceiverAt[],
   isAffected: (integration: IntegrationConfig) => boolean,
   message: string,
 ): readonly UnlocatedWarning[] {
-  return receivers.flatMap(({ integrations }, receiver) =>
-    integrations.filter(isAffected).map(({ kind, index }) => ({
+  return receivers.flatMap(({ receiver, path }) =>
+    receiver.integrations.filter(isAffected).map(({ kind, index }) => ({
       code: 'service_ends',
       message,
-      path: ['receivers', receiver, listKey(kind), index],
+      path: [...path, listKey(kind), index],
     })),
   );
 }

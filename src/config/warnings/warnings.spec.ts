@@ -274,3 +274,22 @@ describe('url_fragment', () => {
     expect(integrationFindings(kind, settings)).toEqual([]);
   });
 });
+
+it('checks a contact method like a receiver, once for all people', () => {
+  const main = `route: { receiver: ops, group_by: [a] }\nreceivers: [{ name: ops, ${HOOK} }]`;
+  const text = `people: [{ name: alice }, { name: bob }]
+receivers: [{ name: ops, escalation: { steps: [{ by: sms, to: alice }, { after: 5m, by: sms, to: bob }] } }]
+contact_methods:
+- name: sms
+  opsgenie_configs: [{ api_key: k }]
+  http_configs:
+  - url: http://x/?password=a#b
+    json: { from: +15555550100, text: '{{ .Text }}' }
+    message: '{{ .GroupLabels.a }} {{ .GroupLabels.b }}'`;
+  expect(findings(main, extensions(text))).toEqual([
+    expect.stringMatching(/^b.yml:5 service_ends/),
+    expect.stringMatching(/^b.yml:7 url_fragment/),
+    expect.stringMatching(/^b.yml:8 json_value_changed/),
+    expect.stringMatching(/^b.yml:9 group_label_empty: .GroupLabels.b .* this contact method/),
+  ]);
+});

@@ -5,15 +5,19 @@ import type { Locators, ProblemLocator, UnlocatedWarning } from '../problem-loca
 import { type ConfigWarning, formatPath } from '../problem.ts';
 import { scalarsOf } from '../scalars.ts';
 import { escalationWarnings } from './escalation.ts';
-import { groupLabelWarnings } from './group-labels.ts';
+import { groupLabelWarnings, type RoutesBySection } from './group-labels.ts';
 import { inhibitRuleWarnings } from './inhibit-rules.ts';
 import { integrationValueWarnings } from './integration-values.ts';
 import { intervalWarnings } from './intervals.ts';
 import { matcherWarnings } from './matchers.ts';
 import { receiverNotes } from './receivers.ts';
-import { type RoutesByReceiver, routesByReceiver, routesOf } from './routes.ts';
+import { routesByMethod, routesByReceiver, routesOf } from './routes.ts';
 import { secretWarnings } from './secrets.ts';
-import { serviceShutdownWarnings, teamsConnectorNotes } from './service-shutdowns.ts';
+import {
+  type ReceiverAt,
+  serviceShutdownWarnings,
+  teamsConnectorNotes,
+} from './service-shutdowns.ts';
 import { type UnreachableRoute, unreachableRoutes } from './unreachable-routes.ts';
 import { variableWarnings } from './variables.ts';
 
@@ -42,34 +46,48 @@ export function* warningsOf(
   const used = routesByReceiver(config, routes);
   yield;
   const unreachable = yield* unreachableRoutes(config.route);
+  const inMainFile = receiversAt(receivers.main);
   const inMain = [
     ...unreachable.map((route) => unreachableWarning(route, main)),
     ...routes.flatMap((route) => intervalWarnings(route, retentionMs)),
     ...inhibitRuleWarnings(config),
-    ...serviceShutdownWarnings(receivers.main),
-    ...(yield* scalarWarnings(main, mode, used)),
+    ...serviceShutdownWarnings(inMainFile),
+    ...(yield* scalarWarnings(main, mode, { receivers: used })),
   ];
   const warnings = locate(inMain, main);
-  const notes = locate(
-    [...receiverNotes(config, used), ...teamsConnectorNotes(receivers.main)],
-    main,
-  );
+  const notes = locate([...receiverNotes(config, used), ...teamsConnectorNotes(inMainFile)], main);
   if (extensions === undefined) return { warnings, notes };
+  const inExtensionsFile = [...receiversAt(receivers.extensions), ...contactsAt(config)];
+  const bySection = { receivers: used, contact_methods: routesByMethod(config, used) };
   const inExtensions = [
-    ...serviceShutdownWarnings(receivers.extensions),
+    ...serviceShutdownWarnings(inExtensionsFile),
     ...escalationWarnings(receivers.extensions, config, routes),
-    ...(yield* scalarWarnings(extensions, mode, used)),
+    ...(yield* scalarWarnings(extensions, mode, bySection)),
   ];
   return {
     warnings: [...warnings, ...locate(inExtensions, extensions)],
-    notes: [...notes, ...locate(teamsConnectorNotes(receivers.extensions), extensions)],
+    notes: [...notes, ...locate(teamsConnectorNotes(inExtensionsFile), extensions)],
   };
+}
+
+function receiversAt(receivers: Config['receivers']): readonly ReceiverAt[] {
+  return receivers.map((receiver, index) => ({ receiver, path: ['receivers', index] }));
+}
+
+/** The receiver of each person and contact method, at the path of the method. */
+function contactsAt({ receivers, extensions }: Config): readonly ReceiverAt[] {
+  const methods = extensions?.contactMethods.map(({ name }) => name) ?? [];
+  return receivers.flatMap((receiver) => {
+    const { contact } = receiver;
+    if (contact === undefined || contact.copyOf !== undefined) return [];
+    return { receiver, path: ['contact_methods', methods.indexOf(contact.method)] };
+  });
 }
 
 function* scalarWarnings(
   locator: ProblemLocator,
   mode: MatcherMode,
-  used: RoutesByReceiver,
+  used: RoutesBySection,
 ): Steps<readonly UnlocatedWarning[]> {
   const warnings: UnlocatedWarning[] = [];
   let count = 0;
