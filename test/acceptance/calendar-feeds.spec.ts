@@ -144,7 +144,8 @@ describe('a feed rendered at a fixed time', () => {
     const uids = (now: string): readonly string[] => render(now).match(/^UID:.*/gm) ?? [];
     const before = uids('2025-03-19T12:00Z');
     expect(new Set(before).size).toBe(14);
-    expect(uids('2025-03-26T12:00Z').slice(0, -1)).toEqual(before.slice(1));
+    // The last event ends with the feed's period, so its end moves.
+    expect(uids('2025-03-26T12:00Z').slice(0, -2)).toEqual(before.slice(1, -1));
   });
 });
 
@@ -168,6 +169,18 @@ describe('a feed URL with access control', () => {
     });
     expect(await read('carol')).toEqual([{ summary: 'carol on call for ops', startMs, endMs }]);
     await expectAgreesWithApi(await read());
+  });
+
+  it('gives a shift a new UID when its end moves', async () => {
+    const url = await urlOf('carol');
+    const startMs = (Math.floor(Date.now() / DAY_MS) + 10) * DAY_MS;
+    const uidsWith = async (days: number): Promise<unknown> => {
+      const period = { startsAt: new Date(startMs), endsAt: new Date(startMs + days * DAY_MS) };
+      await admin('PUT', `${SCHEDULES}/ops/overrides/cover`, { member: 'carol', ...period });
+      return (await (await fetch(url)).text()).match(/^UID:.*/gm)?.join();
+    };
+    const uids = [await uidsWith(1), await uidsWith(2), await uidsWith(1)];
+    expect(uids.map((uid) => uids.indexOf(uid))).toEqual([0, 1, 0]);
   });
 
   it('is rejected if it is altered', async () => {

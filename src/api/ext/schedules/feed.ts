@@ -29,7 +29,8 @@ export function* renderFeed(roster: Roster, feed: Feed, nowMs: number): Steps<st
     .filter(({ endsAt }) => Date.parse(endsAt) > nowMs)
     .slice(0, MAX_EVENTS)
     .map(({ member = '', startsAt, endsAt, continues }) => ({
-      uid: `${hash('sha256', JSON.stringify([name, member, startsAt])).slice(0, 32)}@tocsin`,
+      // A client may ignore a changed event without a higher SEQUENCE, and a feed has no history to derive one from.
+      uid: `${hash('sha256', JSON.stringify([name, member, startsAt, endsAt])).slice(0, 32)}@tocsin`,
       summary: `${member} on call for ${name}${continues ? ' (continues)' : ''}`,
       startsAt,
       endsAt,
