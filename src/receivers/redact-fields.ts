@@ -37,7 +37,7 @@ export function redactingFields(notifier: Notifier, fields: Fields): Notifier {
   });
 }
 
-/** Also matches a reformatted phone number, an encoded value, and each address in a list. */
+/** Also matches a reformatted phone number, an encoded value, each address in a list, and the host of a URL. */
 function patternOf(value: string): string {
   if (PHONE_NUMBER.test(value)) return `\\+?${(value.match(/\d/g) ?? []).join('[ ().-]{0,2}')}`;
   const addresses = value.split(/[\s<>,]/).filter((part) => /.@./.test(part));
@@ -47,6 +47,16 @@ function patternOf(value: string): string {
     JSON.stringify(value).slice(1, -1),
     ...addresses,
   ];
-  const pattern = spellings.map((each) => each.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|');
+  const host = /^https?:/i.test(value)
+    ? URL.parse(value)?.hostname.replace(/^\[|\]$/g, '')
+    : undefined;
+  const pattern = [
+    ...spellings.map(escape),
+    ...(host === undefined ? [] : [`(?<![\\w.-])${escape(host)}(?![\\w-])`]),
+  ].join('|');
   return value.length < MIN_SUBSTRING_LENGTH ? `(?<!\\w)(?:${pattern})(?!\\w)` : pattern;
+}
+
+function escape(text: string): string {
+  return text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
 }
