@@ -6,17 +6,15 @@ import { AcknowledgementsModule } from '../on-call/acknowledgements/acknowledgem
 import { InhibitionModule } from '../muting/inhibition/inhibition.module.ts';
 import { SilencesModule } from '../muting/silences/silences.module.ts';
 import { NotifyModule } from '../notify/notify.module.ts';
+import { EscalationModule } from '../on-call/escalation/escalation.module.ts';
+import { SchedulesModule } from '../on-call/schedules/schedules.module.ts';
 import { ReceiversModule } from './receivers.module.ts';
 import { StateModule } from '../state/state.module.ts';
 import { TracingModule } from '../telemetry/tracing/tracing.module.ts';
 import { DispatchMetrics } from '../routing/dispatch/dispatch.metrics.ts';
-import { ClockRecords } from '../on-call/escalation/clock-records.ts';
-import { EscalationRequests } from '../on-call/escalation/escalation-requests.ts';
 import { DispatcherBuilder } from './dispatcher-builder.ts';
 import { GenerationBuilder } from './generation-builder.ts';
 import { MuterBuilder } from './muter-builder.ts';
-import { Overrides } from '../on-call/schedules/overrides.ts';
-import { ShiftTracker } from '../on-call/schedules/shift-tracker.ts';
 import { RoutingJournal } from './routing-journal.ts';
 
 /** Turns a configuration into a routing tree, a dispatcher and a notification pipeline. */
@@ -26,32 +24,16 @@ import { RoutingJournal } from './routing-journal.ts';
     AlertSharingModule,
     AlertsModule,
     ClusterModule,
+    EscalationModule,
     InhibitionModule,
     NotifyModule,
     ReceiversModule,
+    SchedulesModule,
     SilencesModule,
     StateModule,
     TracingModule,
   ],
-  providers: [
-    DispatchMetrics,
-    RoutingJournal,
-    ClockRecords,
-    EscalationRequests,
-    Overrides,
-    ShiftTracker,
-    MuterBuilder,
-    DispatcherBuilder,
-    GenerationBuilder,
-  ],
-  exports: [
-    ClockRecords,
-    EscalationRequests,
-    DispatchMetrics,
-    GenerationBuilder,
-    Overrides,
-    RoutingJournal,
-    ShiftTracker,
-  ],
+  providers: [DispatchMetrics, RoutingJournal, MuterBuilder, DispatcherBuilder, GenerationBuilder],
+  exports: [EscalationModule, SchedulesModule, DispatchMetrics, GenerationBuilder, RoutingJournal],
 })
 export class GenerationModule {}

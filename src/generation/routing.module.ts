@@ -9,7 +9,6 @@ import { AcknowledgementsModule } from '../on-call/acknowledgements/acknowledgem
 import { InhibitionModule } from '../muting/inhibition/inhibition.module.ts';
 import { NotifyModule } from '../notify/notify.module.ts';
 import { ReceiverTester } from '../receivers/receiver-test.ts';
-import { AcknowledgementEnds } from '../on-call/messages/acknowledgement-ends.ts';
 import { ActiveGroups } from './active-groups.ts';
 import { ActiveReceivers } from './active-receivers.ts';
 import { ActiveRoster } from './active-roster.ts';
@@ -17,8 +16,6 @@ import { ActiveRoutes } from './active-routes.ts';
 import { ClusterReceiverHealth } from './cluster-receiver-health.ts';
 import { GenerationModule } from './generation.module.ts';
 import { HeapLimitCollector } from './heap-limit-collector.ts';
-import { Handovers } from '../on-call/messages/handovers.ts';
-import { OnCallMetrics } from '../on-call/messages/on-call.metrics.ts';
 import { ReceiverMonitor } from './receiver-monitor.ts';
 import { Router } from './router.ts';
 import { RoutingMaintenance } from './routing-maintenance.ts';
@@ -46,9 +43,6 @@ import { RoutingMetrics } from './routing.metrics.ts';
     RoutingMaintenance,
     HeapLimitCollector,
     RoutingMetrics,
-    Handovers,
-    AcknowledgementEnds,
-    OnCallMetrics,
     // A factory, because receivers are a layer below routing and cannot import `Router`.
     provide(
       ReceiverTester,
@@ -63,8 +57,6 @@ import { RoutingMetrics } from './routing.metrics.ts';
     ActiveReceivers,
     ActiveRoster,
     ActiveRoutes,
-    Handovers,
-    AcknowledgementEnds,
     ClusterReceiverHealth,
     ReceiverMonitor,
     ReceiverTester,

@@ -3,6 +3,7 @@ import { type Alert, firingSinceOf } from '../../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
 import { Clock } from '../../base/clock.ts';
 import { HOUR_MS } from '../../base/duration.ts';
+import type { CallKind, CallLinks, OutgoingCall } from '../../receivers/calls/call-links.ts';
 import { endMsOf } from './acknowledgement.ts';
 import { Acknowledgements } from './acknowledgements.ts';
 import { MAX_ACKNOWLEDGED_ALERTS } from './capacity.ts';
@@ -21,19 +22,6 @@ const MIN_TOKEN_LENGTH = ALERTS_END + 32;
 /** A list of one 16-digit ID is written into the token, so that the usual call does not depend on replication. */
 const INLINE_PREFIX = '0'.repeat(DIGEST_ID_LENGTH - 16);
 const EMPTY_LIST = '0'.repeat(DIGEST_ID_LENGTH);
-
-export type CallKind = 'page' | 'check' | 'test';
-
-export interface OutgoingCall {
-  /** The person, or else the receiver. */
-  readonly recipient: string;
-  /** Empty in the test of a receiver. */
-  readonly groupKeys: readonly string[];
-  /** Empty in a test and in a shift check. */
-  readonly alerts: readonly Alert[];
-  /** The time of the flush, so that its retries have the same URL. */
-  readonly nowMs: number;
-}
 
 export interface AnsweredCall {
   readonly kind: CallKind;
@@ -59,7 +47,7 @@ export function isAnswerToken(token: string): boolean {
  * whose response was lost, and is overwritten by the next call.
  */
 @Injectable()
-export class AnswerLinks {
+export class AnswerLinks implements CallLinks {
   constructor(
     private readonly links: AckLinks,
     private readonly lists: DigestGroups,

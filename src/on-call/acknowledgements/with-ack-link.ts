@@ -1,11 +1,9 @@
 import { hash } from 'node:crypto';
+import { ACK_URL } from '../../receivers/texts/ack-url.ts';
 import type { AckLinks } from './links.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import type { Flush } from '../../notify/flush.ts';
 import type { Notification } from '../../notify/notifier.ts';
-
-/** The route label that holds the link. */
-export const ACK_URL = 'ack_url';
 
 const PERSON_DIGITS = 8;
 

@@ -1,10 +1,10 @@
 import { type Alert, firingSinceOf } from '../../alerts/alert.ts';
 import { severityOf } from '../../alerts/severity.ts';
-import type { AnswerLinks, CallKind } from '../../on-call/acknowledgements/answer-links.ts';
 import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
 import { type Announcement, isAnnouncement } from '../announcement.ts';
 import { isShiftNotice } from '../shift-notice.ts';
 import { rankOf } from '../texts/worst-first.ts';
+import type { CallKind, CallLinks } from './call-links.ts';
 import { PHRASES, type Phrases, type SpokenLanguage } from './phrases.ts';
 import { type Script, shortName, speechOf, spokenAuthor } from './speech.ts';
 import { spokenSummary, spokenTitle } from './spoken-alert.ts';
@@ -16,7 +16,7 @@ const MAX_UNANSWERED_PEOPLE = 3;
 
 export interface CallDeps {
   readonly language: SpokenLanguage;
-  readonly links: Pick<AnswerLinks, 'urlOf' | 'isAcknowledged'>;
+  readonly links: CallLinks;
 }
 
 /** The request template fields of a phone call. */

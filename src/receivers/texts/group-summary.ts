@@ -8,10 +8,10 @@ import {
 } from '../../labels/alert-subject.ts';
 import { commonPairs } from '../../labels/common-pairs.ts';
 import type { Pairs } from '../../labels/pairs.ts';
-import { ACK_URL } from '../../on-call/acknowledgements/with-ack-link.ts';
 import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
 import { truncateRunes } from '../payload/truncate.ts';
 import { unlessEmpty } from '../payload/unless-empty.ts';
+import { ACK_URL } from './ack-url.ts';
 import { groupLink } from './alerts-link.ts';
 import { rankOf } from './worst-first.ts';
 

@@ -3,6 +3,7 @@ import { ClusterModule } from '../../../cluster/cluster.module.ts';
 import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.module.ts';
 import { DeliveryModule } from '../../../notify/delivery/delivery.module.ts';
 import { RoutingModule } from '../../../generation/routing.module.ts';
+import { OnCallModule } from '../on-call.module.ts';
 import { AnnouncementLog } from './announcement-log.ts';
 import { AnnouncementSender } from './announcement-sender.ts';
 import { AnnouncementsMetrics } from './announcements.metrics.ts';
@@ -10,7 +11,7 @@ import { Announcer } from './announcer.ts';
 import { IdleSender } from './idle-sender.ts';
 
 @Module({
-  imports: [AcknowledgementsModule, ClusterModule, DeliveryModule, RoutingModule],
+  imports: [AcknowledgementsModule, ClusterModule, DeliveryModule, OnCallModule, RoutingModule],
   providers: [AnnouncementsMetrics, AnnouncementLog, IdleSender, AnnouncementSender, Announcer],
   exports: [Announcer, IdleSender],
 })

@@ -1,8 +1,8 @@
 import type { Alert } from '../../../alerts/alert.ts';
 import { forEachInSteps, type Steps } from '../../../base/time-slices.ts';
 import { Pairs } from '../../../labels/pairs.ts';
+import { ACK_URL } from '../../../receivers/texts/ack-url.ts';
 import type { Acknowledgement } from '../../acknowledgements/acknowledgement.ts';
-import { ACK_URL } from '../../acknowledgements/with-ack-link.ts';
 import { type Integration, nameOf, type Notification } from '../../../notify/notifier.ts';
 import { acceptsAnnouncements, acceptsHandovers } from '../../../receivers/announcement.ts';
 import type { AggregationGroup } from '../../../routing/dispatch/aggregation-group.ts';

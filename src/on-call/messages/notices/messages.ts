@@ -1,8 +1,8 @@
 import { toTimestamp } from '../../../base/time-format.ts';
 import { LabelSet } from '../../../labels/label-set.ts';
 import { Pairs } from '../../../labels/pairs.ts';
-import { ACK_URL } from '../../acknowledgements/with-ack-link.ts';
 import type { NoticeContent, ShiftNotice } from '../../../receivers/shift-notice.ts';
+import { ACK_URL } from '../../../receivers/texts/ack-url.ts';
 import { noticeKey } from './notice-kind.ts';
 import type { OpenNotice } from './shift-notices.ts';
 import { formatTime, type Language, NOTICE_TEXTS, shiftFacts } from './texts.ts';

@@ -4,6 +4,7 @@ import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.
 import { NotificationLogModule } from '../../../notify/log/notification-log.module.ts';
 import { AnnouncementsModule } from '../announcements/announcements.module.ts';
 import { RoutingModule } from '../../../generation/routing.module.ts';
+import { OnCallModule } from '../on-call.module.ts';
 import { NoticeDispatcher } from './notice-dispatcher.ts';
 import { NoticeSender } from './notice-sender.ts';
 import { NoticesMetrics } from './notices.metrics.ts';
@@ -15,6 +16,7 @@ import { ShiftNotices } from './shift-notices.ts';
     AnnouncementsModule,
     ClusterModule,
     NotificationLogModule,
+    OnCallModule,
     RoutingModule,
   ],
   providers: [ShiftNotices, NoticesMetrics, NoticeSender, NoticeDispatcher],
