@@ -1,9 +1,9 @@
-// Escalation clocks across replicas: the shipped modules on virtual time.
+// Incidents across replicas: the shipped modules on virtual time.
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { Records } from '../cluster/records/records.ts';
 import { Silences } from '../muting/silences/silences.ts';
 import { equal } from '../muting/silences/testing/a-silence.ts';
-import { ESCALATION_CLOCKS_KIND } from '../on-call/escalation/clock-kind.ts';
+import { INCIDENT_KIND } from '../on-call/escalation/incident-kind.ts';
 import { msToNs } from '../state/records/records.ts';
 import { type ClusterReplica, TestCluster } from './testing/test-cluster.ts';
 
@@ -55,11 +55,11 @@ const escalations = (): number[] =>
 
 function recordsOf({ parts: { app } }: ClusterReplica): object[] {
   return [...app.get(Records).registrations]
-    .filter(({ kind }) => kind.name === ESCALATION_CLOCKS_KIND.name)
+    .filter(({ kind }) => kind.name === INCIDENT_KIND.name)
     .flatMap(({ set }) => [...set.values()]);
 }
 
-describe('escalation clocks in a cluster', () => {
+describe('an incident in a cluster', () => {
   it('escalates on time after a rollout onto empty disks', async () => {
     const hourAgoMs = startMs - 60 * MINUTE;
     const a = await cluster.start('a');
@@ -91,7 +91,7 @@ describe('escalation clocks in a cluster', () => {
     post(replicas, startMs);
     await until(1);
     const before = replicas.map(recordsOf);
-    await until(6);
+    await until(4.4);
     expect(before.map((records) => records.length)).toEqual([1, 1]);
     expect(replicas.map(recordsOf)).toEqual(before);
   });

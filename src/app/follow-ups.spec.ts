@@ -85,14 +85,14 @@ const CASES: Readonly<Record<string, Case>> = {
     },
     notified: ['02:00:30 chat A', '02:07:30 phone A', '02:12:30 phone -A', '02:20:00 phone A'],
   },
-  'gives an alert that joins a group its own escalation timer': {
+  'escalates an alert that joins a group with the running timer': {
     files: files({ chat: [next('phone', '7m')] }),
     run: async (engine) => {
       engine.fire('A');
       await engine.until('02:03:00');
       engine.fire('B');
     },
-    notified: ['02:00:30 chat A', '02:05:30 chat A B', '02:07:30 phone A', '02:12:30 phone A B'],
+    notified: ['02:00:30 chat A', '02:05:30 chat A B', '02:07:30 phone A B'],
   },
   'restarts the timer when an alert is unacknowledged': {
     files: files({ chat: [next('phone')] }),
@@ -337,8 +337,7 @@ const CASES: Readonly<Record<string, Case>> = {
       await engine.until('02:33:00');
       engine.fire('A');
     },
-    // `chat` and `phone` still show the alert as firing.
-    notified: ['02:00:30 chat A', '02:17:30 phone A', '03:20:00 lead A'],
+    notified: ['02:00:30 chat A', '02:17:30 phone A', '02:33:30 chat A', '02:50:30 phone A', '03:20:30 lead A'],
   },
   'does not postpone an escalation that is due just after a reload': {
     files: CHAIN,

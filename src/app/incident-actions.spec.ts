@@ -168,7 +168,7 @@ describe('Escalate now', () => {
     await settle(confirm('a', seen));
     expect(await until(13)).toEqual([
       '11 bob/call firing,firing not acknowledged for 10m',
-      '12 carol/call firing not acknowledged for 10m',
+      '12 carol/call firing,firing not acknowledged for 10m',
     ]);
   });
 

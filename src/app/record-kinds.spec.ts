@@ -18,7 +18,8 @@ import { TestNetwork } from '../cluster/link/testing/test-network.ts';
 import { Records } from '../cluster/records/records.ts';
 import type { DigestRecord } from '../on-call/acknowledgements/digest-groups.ts';
 import type { Acknowledgement } from '../on-call/acknowledgements/acknowledgement.ts';
-import type { GroupClocks } from '../on-call/escalation/clock-kind.ts';
+import type { IncidentRecord } from '../on-call/escalation/incident-kind.ts';
+import type { GroupClocks } from '../on-call/escalation/legacy/clock-kind.ts';
 import type { EscalationRequest } from '../on-call/escalation/request-kind.ts';
 import type { Override } from '../on-call/schedules/override-kind.ts';
 import { NotifierAdapter } from '../receivers/notifier-adapter.ts';
@@ -80,6 +81,27 @@ const SAMPLES: Readonly<Record<string, object>> = {
     by: 'Zoë',
     atMs: END_MS - 5 * 86_400_000,
   } satisfies EscalationRequest,
+  incident: {
+    key: '7seZKI1lTDTrLKx2',
+    version: END_MS - 5 * 86_400_000 + 1,
+    changedAtMs: END_MS - 5 * 86_400_000,
+    clockId: '10.0.0.2:9094',
+    groupKey: '{}:{alertname="磁盘已满"}',
+    steps: new Map([['ops/call/backup:运维', { position: 1, channel: 'call' }]]),
+    chainLength: 3,
+    incident: new Map([
+      [
+        'ops/call/backup:运维',
+        {
+          announced: new Map([
+            ['00000000000000ff', { atMs: NOW_MS, sinceMs: NOW_MS + 1, revision: 2, resumedAtMs: NOW_MS + 2, isFlap: false }],
+          ]),
+          timers: new Map([['d0 ops/fallback', { sinceMs: NOW_MS, clearedAtMs: 0 }]]),
+          cause: { from: 'ops', unless: 'acknowledged', afterMs: 300_000, atMs: NOW_MS, requestedBy: 'Zoë' },
+        },
+      ],
+    ]),
+  } satisfies IncidentRecord,
   'escalation-clocks': {
     group: '9f2c4e0d7a1b3c5e9f2c4e0d7a1b3c5e',
     changedAtMs: NOW_MS,

@@ -113,9 +113,9 @@ function handWritten(steps: readonly Step[]): Setup {
 
 /** Gives hand-written rules the one behaviour of steps that `follow_ups` has no key for. */
 function withHandoverRestarts(engine: Engine): Engine {
-  const { dispatcher, directory } = engine.router.generation;
+  const { escalator, directory } = engine.router.generation;
   if (directory.steps.size > 0) return engine;
-  for (const rule of [...(dispatcher.escalation?.rules.values() ?? [])].flat())
+  for (const rule of [...(escalator?.view.rules.values() ?? [])].flat())
     Object.assign(rule, { restartsAtHandover: true });
   return engine;
 }

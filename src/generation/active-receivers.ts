@@ -25,6 +25,6 @@ export class ActiveReceivers {
   }
 
   escalationRules(name: string): readonly EscalationRule[] {
-    return this.router.generation.dispatcher.escalation?.rules.get(name) ?? [];
+    return this.router.generation.escalator?.view.rules.get(name) ?? [];
   }
 }

@@ -2,38 +2,29 @@ import { Injectable } from '@nestjs/common';
 import { AlertStore } from '../alerts/alert-store.ts';
 import type { Alert } from '../alerts/alert.ts';
 import { HeapLimit } from '../alerts/heap-limit.ts';
-import { AlertSharing } from '../alerts/sharing/alert-sharing.ts';
 import { Clock } from '../base/clock.ts';
 import { Flags } from '../base/flags/flags.ts';
 import { Logger } from '../base/logger.ts';
 import { forEachInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
 import { type PeerPosition, ClusterConnection } from '../cluster/cluster-connection.ts';
 import { AlertHasher } from '../labels/alert-hash.ts';
-import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
 import type { Muters } from '../notify/flush.ts';
 import { applyMuters } from '../notify/mute.ts';
 import type { NotificationPipeline } from '../notify/notification-pipeline.ts';
+import type { GroupExtension } from '../routing/dispatch/group-extension.ts';
 import type { TemplateLibrary } from '../templates/template-library.ts';
 import { DispatchMetrics } from '../routing/dispatch/dispatch.metrics.ts';
 import type { FlushHandler, ReconcileDeps } from '../routing/dispatch/dispatcher-options.ts';
 import { Dispatcher } from '../routing/dispatch/dispatcher.ts';
-import { ClockRecords } from '../on-call/escalation/clock-records.ts';
-import { EscalationRequests } from '../on-call/escalation/escalation-requests.ts';
-import type { EscalationDeps } from '../on-call/escalation/deps.ts';
-import type { EscalationRoutes } from '../on-call/escalation/escalation-routes.ts';
 import type { RenderRouteLabels } from '../routing/dispatch/route-labels.ts';
-import type { OnCallStage } from '../on-call/schedules/on-call-stage.ts';
-import { ShiftTracker } from '../on-call/schedules/shift-tracker.ts';
 import { RoutingJournal } from './routing-journal.ts';
 import type { RouteTree } from '../routing/tree/route.ts';
 
 /** The parts of a generation that its dispatcher works with. */
 export interface DispatcherDeps {
   readonly tree: RouteTree;
-  /** The tree's routes and those of escalations. */
-  readonly routes: EscalationRoutes;
+  readonly extension: GroupExtension | undefined;
   readonly pipeline: NotificationPipeline;
-  readonly onCall: OnCallStage;
   readonly muters: Muters;
   readonly library: TemplateLibrary;
   readonly handle: FlushHandler;
@@ -48,12 +39,7 @@ export class DispatcherBuilder {
   constructor(
     private readonly store: AlertStore,
     private readonly heapLimit: HeapLimit,
-    private readonly sharing: AlertSharing,
     private readonly journal: RoutingJournal,
-    private readonly acknowledgements: Acknowledgements,
-    private readonly clockRecords: ClockRecords,
-    private readonly requests: EscalationRequests,
-    private readonly shifts: ShiftTracker,
     private readonly metrics: DispatchMetrics,
     private readonly connection: ClusterConnection,
     private readonly slices: TimeSlices,
@@ -68,8 +54,7 @@ export class DispatcherBuilder {
   build(deps: DispatcherDeps): Dispatcher {
     const { heapLimit, journal, metrics, clock, logger } = this;
     const { peers } = this.connection;
-    const { tree, routes, library, handle } = deps;
-    const hasEscalations = routes.all.length > tree.routes.length;
+    const { tree, extension, library, handle } = deps;
     return new Dispatcher({
       routes: tree,
       handle,
@@ -84,7 +69,7 @@ export class DispatcherBuilder {
       isHeapFull: () => heapLimit.isReached(),
       warmUp: (alerts) => this.slices.run(this.#warmCaches(alerts, deps.muters)),
       routeLabels: routeLabelRenderer(library, logger),
-      ...(hasEscalations && { escalation: { routes, deps: this.#escalationDeps(deps) } }),
+      extension,
       ...(peers !== undefined && { reconcile: this.#reconcileDeps(deps, peers) }),
     });
   }
@@ -97,24 +82,6 @@ export class DispatcherBuilder {
       muters.silences?.decide(labels, nowMs);
       this.hasher.hash(labels);
     });
-  }
-
-  #escalationDeps({ onCall, muters }: DispatcherDeps): EscalationDeps {
-    return {
-      clockRecords: this.clockRecords.isEnabled ? this.clockRecords : undefined,
-      requests: this.requests,
-      unmuted: (flush) => applyMuters(flush, muters).alerts,
-      acknowledged: (alert, nowMs) => this.acknowledgements.of(alert, nowMs) !== undefined,
-      restartedAtMs: (alert) => this.acknowledgements.restartedAtMs(alert, this.clock.now()),
-      notifiedFiring: (receiver, groupKey) => onCall.notifiedFiring(receiver, groupKey),
-      delivered: (receiver, groupKey) => onCall.delivered(receiver, groupKey),
-      handoverAtMs: ({ stepId, options }) => this.shifts.handoverAtMs(stepId ?? options.receiver),
-      // Members that share their alerts also share their clocks, so none has to be estimated.
-      isInformed: () =>
-        this.sharing.obstacles.length === 0 || (this.connection.peers?.isInformed() ?? true),
-      hasStalled: () => this.sharing.stall !== undefined,
-      escalated: (unless) => this.metrics.escalated(unless),
-    };
   }
 
   #reconcileDeps({ pipeline, muters }: DispatcherDeps, peers: PeerPosition): ReconcileDeps {

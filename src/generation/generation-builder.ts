@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { AlertStore } from '../alerts/alert-store.ts';
 import type { Alert } from '../alerts/alert.ts';
 import { Clock } from '../base/clock.ts';
 import { Pairs } from '../labels/pairs.ts';
@@ -10,12 +9,13 @@ import type { Flush, FlushReport } from '../notify/flush.ts';
 import { FlushTrace } from '../notify/flush-trace.ts';
 import { PipelineBuilder } from '../notify/pipeline-builder.ts';
 import { tracedFlushes } from '../notify/traced.ts';
+import { Chains } from '../on-call/escalation/chain.ts';
+import { EscalatorBuilder } from '../on-call/escalation/escalator-builder.ts';
 import { followUpsOf } from '../receivers/check-follow-ups.ts';
 import { IntegrationBuilder, type ReceiversConfig } from './integration-builder.ts';
 import { IntegrationPool } from '../receivers/integration-pool.ts';
 import { isDeclared } from '../receivers/schema.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
-import { EscalationRoutes } from '../on-call/escalation/escalation-routes.ts';
 import { DispatcherBuilder } from './dispatcher-builder.ts';
 import type { Generation } from './generation.ts';
 import { MuterBuilder, type MutingConfig } from './muter-builder.ts';
@@ -53,7 +53,7 @@ export class GenerationBuilder {
     private readonly acknowledgements: Acknowledgements,
     private readonly links: AckLinks,
     private readonly tracing: Tracing,
-    private readonly store: AlertStore,
+    private readonly escalators: EscalatorBuilder,
     private readonly overrides: Overrides,
     private readonly tracker: ShiftTracker,
     private readonly clock: Clock,
@@ -70,8 +70,8 @@ export class GenerationBuilder {
     const { config, library } = loaded;
     const directory = new Directory(config);
     const tree = new RouteTree(config.route, directory.steps);
-    const routes = new EscalationRoutes(tree, followUpsOf(config.receivers));
-    const used = new Set(routes.all.map((route) => route.options.receiver));
+    const chains = new Chains(tree, followUpsOf(config.receivers));
+    const used = new Set(chains.routes.map((route) => route.options.receiver));
     const roster = new Roster(config, library.zones, this.overrides);
     const build = (names: ReadonlySet<string>): Generation['integrations'] =>
       this.integrations.build(loaded, names);
@@ -87,9 +87,8 @@ export class GenerationBuilder {
       tracker,
       pipeline,
       integrations,
-      rules: routes.rules,
+      rules: chains.rules,
       restartedAtMs: (alert) => acknowledgements.restartedAtMs(alert, clock.now()),
-      findAlert: (labels) => this.store.get(labels),
       clock,
     });
     const responders = respondersOf(() => generation, clock);
@@ -110,16 +109,17 @@ export class GenerationBuilder {
     const receivers = new Map(
       config.receivers.filter(isDeclared).map(({ name, labels }) => [name, Pairs.of(labels)]),
     );
+    const escalator = this.escalators.build({ chains, directory, pipeline, onCall, muters });
     const generation: Generation = {
       dispatcher: this.dispatchers.build({
         tree,
-        routes,
+        extension: escalator,
         pipeline,
-        onCall,
         muters,
         library,
         handle,
       }),
+      escalator,
       pipeline,
       onCall,
       muters,

@@ -6,6 +6,7 @@ import type { Inhibitor } from '../muting/inhibition/inhibitor.ts';
 import type { Integration } from '../notify/notifier.ts';
 import type { Muters } from '../notify/flush.ts';
 import type { NotificationPipeline } from '../notify/notification-pipeline.ts';
+import type { Escalator } from '../on-call/escalation/escalator.ts';
 import { closeAll, type IntegrationPool } from '../receivers/integration-pool.ts';
 import type { Dispatcher } from '../routing/dispatch/dispatcher.ts';
 import type { OnCallStage } from '../on-call/schedules/on-call-stage.ts';
@@ -14,6 +15,8 @@ import type { Directory } from '../on-call/people/directory.ts';
 /** The routing tree, muters and integrations of one configuration: built completely, then swapped in. */
 export interface Generation {
   readonly dispatcher: Dispatcher;
+  /** Undefined if no route escalates. */
+  readonly escalator: Escalator | undefined;
   readonly pipeline: NotificationPipeline;
   /** Run and preview flushes through this, not through `pipeline`: it selects the member on call. */
   readonly onCall: OnCallStage;

@@ -4,8 +4,8 @@ import type { Flush, FlushPreview } from '../notify/flush.ts';
 import type { LogEvidence } from '../notify/flush-trace.ts';
 import { groupId } from '../notify/group-id.ts';
 import type { Integration } from '../notify/notifier.ts';
+import type { EscalationView } from '../on-call/escalation/escalation-view.ts';
 import type { AggregationGroup } from '../routing/dispatch/aggregation-group.ts';
-import type { Dispatcher } from '../routing/dispatch/dispatcher.ts';
 import type { LiveGroup } from '../routing/dispatch/live-group.ts';
 import type { Generation } from './generation.ts';
 import { RecipientReader } from './recipient-reader.ts';
@@ -29,8 +29,8 @@ export class GroupReader {
   }
 
   /** Undefined if escalation is not configured. */
-  get escalation(): Dispatcher['escalation'] {
-    return this.#generation.dispatcher.escalation;
+  get escalation(): EscalationView | undefined {
+    return this.#generation.escalator?.view;
   }
 
   /** The non-empty groups. */
@@ -82,7 +82,7 @@ export class GroupReader {
 
   /** See `Flush.awaitsTurn`. */
   awaitsTurn(group: AggregationGroup): Flush['awaitsTurn'] {
-    return this.#generation.dispatcher.escalation?.turnOf(group).awaitsTurn;
+    return this.escalation?.turnTest(group);
   }
 
   hasSchedule(route: Route): boolean {

@@ -1,6 +1,6 @@
 import type { Alert } from '../alerts/alert.ts';
-import { firingOf, hadBegunBy } from '../alerts/firing/firing.ts';
 import type { Clock } from '../base/clock.ts';
+import { hasNotified } from '../notify/flush-trace.ts';
 import type { Responders } from '../notify/notifier.ts';
 import type { Generation } from './generation.ts';
 import { GroupReader } from './group-reader.ts';
@@ -47,10 +47,7 @@ function pagesOf(generation: Generation, alert: Alert): readonly Page[] {
     const method = groups.recipients.stepOf(route.options.receiver)?.method;
     return groups
       .evidence(route, key)
-      .filter(
-        (entry) =>
-          entry.statusOf(alert.labels) === 'firing' && hadBegunBy(firingOf(alert), entry.atMs),
-      )
+      .filter((entry) => hasNotified(entry, alert))
       .flatMap(({ integration: { person, type }, atMs }) =>
         person === undefined ? [] : { person, method: method ?? type, atMs },
       );

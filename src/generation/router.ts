@@ -97,13 +97,14 @@ export class Router implements Reloadable<RoutingConfig> {
   /** Stops dispatching. Sends in flight, including those of previous generations, get `graceMs` to finish. */
   async stop(graceMs: number): Promise<void> {
     await Promise.allSettled([this.#takeover]);
+    this.escalator?.exportClocks();
     const all = [...this.#retiring, this.generation];
     await Promise.all(all.map((each) => stopGeneration(each, this.clock, graceMs)));
   }
 
-  /** Records are restored before the first generation, which checks them itself. */
-  checkEscalationRequests(): void {
-    this.#generation?.dispatcher.checkEscalationRequests();
+  /** Undefined before the first configuration too, when records are restored. */
+  get escalator(): Generation['escalator'] {
+    return this.#generation?.escalator;
   }
 
   /** Starts no further flush, without waiting for sends in flight. */

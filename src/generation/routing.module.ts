@@ -14,6 +14,7 @@ import { ActiveReceivers } from './active-receivers.ts';
 import { ActiveRoster } from './active-roster.ts';
 import { ActiveRoutes } from './active-routes.ts';
 import { ClusterReceiverHealth } from './cluster-receiver-health.ts';
+import { EscalationTriggers } from './escalation-triggers.ts';
 import { GenerationModule } from './generation.module.ts';
 import { HeapLimitCollector } from './heap-limit-collector.ts';
 import { ReceiverMonitor } from './receiver-monitor.ts';
@@ -41,6 +42,7 @@ import { RoutingMetrics } from './routing.metrics.ts';
     ReceiverMonitor,
     ClusterReceiverHealth,
     RoutingMaintenance,
+    EscalationTriggers,
     HeapLimitCollector,
     RoutingMetrics,
     // A factory, because receivers are a layer below routing and cannot import `Router`.

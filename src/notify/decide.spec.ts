@@ -214,7 +214,7 @@ function decisionFor(given: Case): { reason: DedupReason; content: string } {
     unless: given.isFallback ? 'delivered' : 'acknowledged',
     afterMs: 0,
   } as const;
-  const claim = given.isEscalation && { claimKey: '> phone', escalation };
+  const claim = given.isEscalation && { escalation, pagesEachFiring: () => true };
   const shift = given.shift !== undefined && {
     onCall: {
       member: 'm',

@@ -19,10 +19,10 @@ export interface Situation {
     | 'nowMs'
     | 'timeoutMs'
     | 'alerts'
-    | 'claimKey'
     | 'escalation'
     | 'onCall'
     | 'restartedAtMs'
+    | 'pagesEachFiring'
     | 'awaitsTurn'
   >;
   /** The alerts of the flush that were not muted. */
@@ -175,15 +175,16 @@ class Decider {
     const { showsFiring, firingAtMs } = each.delivery;
     if (!showsFiring) return !this.#isCanceled(each);
     const { sendResolved, staleResolutionMs } = this.#rules;
-    return sendResolved
-      ? staleResolutionMs(each.flushed.alert) > firingAtMs
-      : this.#isEscalatedAgain(each);
+    if (sendResolved && staleResolutionMs(each.flushed.alert) > firingAtMs) return true;
+    return this.#isEscalatedAgain(each);
   }
 
-  /** Without send_resolved, the entry still lists the previous firing, which must not suppress this one's escalation. */
+  /** After a resolution that was muted or not sent, the entry still lists the previous firing. */
   #isEscalatedAgain({ flushed: { alert } }: Candidate): boolean {
-    if (this.#situation.flush.claimKey === undefined) return false;
-    return !hadBegunBy(firingOf(alert), this.#notifiedAtMs) && !this.#isOnHold(alert);
+    const { pagesEachFiring } = this.#situation.flush;
+    if (pagesEachFiring === undefined || hadBegunBy(firingOf(alert), this.#notifiedAtMs))
+      return false;
+    return pagesEachFiring(alert) && !this.#isOnHold(alert);
   }
 
   #isResolutionDue(each: Candidate, wasFiring: boolean): boolean {
@@ -266,7 +267,7 @@ class Decider {
 
   /** An acknowledgement also cancels an escalation that is already being flushed. */
   #isCanceled({ flushed, isFiring, delivery }: Candidate): boolean {
-    if (this.#situation.flush.claimKey === undefined || !isFiring) return false;
+    if (this.#situation.flush.escalation === undefined || !isFiring) return false;
     return !delivery.showsFiring && this.#isOnHold(flushed.alert);
   }
 

@@ -30,8 +30,6 @@ export type EscalationRules = ReadonlyMap<string, readonly EscalationRule[]>;
 export interface EscalationStep {
   readonly from: string;
   readonly rule: EscalationRule;
-  /** The user who escalated before the rule was due. */
-  readonly requestedBy?: string;
 }
 
 /** All steps reachable from a receiver, breadth first. Each appears once, even in a cycle. */

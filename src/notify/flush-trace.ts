@@ -1,3 +1,5 @@
+import type { Alert } from '../alerts/alert.ts';
+import { firingOf, hadBegunBy } from '../alerts/firing/firing.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { FlushedAlert, Integration, SendResult } from './notifier.ts';
 
@@ -29,6 +31,12 @@ export interface LogEvidence {
   readonly isUnconfirmed: boolean;
   /** Undefined if the notification did not contain the alert. */
   statusOf(labels: LabelSet): FlushedAlert['status'] | undefined;
+}
+
+/** Whether the notification listed the alert's current firing, at `fromMs` or later. The only rule for that question. */
+export function hasNotified(entry: LogEvidence, alert: Alert, fromMs = -Infinity): boolean {
+  if (entry.atMs < fromMs || !hadBegunBy(firingOf(alert), entry.atMs)) return false;
+  return entry.statusOf(alert.labels) === 'firing';
 }
 
 /** Collects the exact content of a flush's notifications, for the timelines of its alerts. */

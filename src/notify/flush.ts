@@ -56,7 +56,9 @@ export interface Flush {
   readonly onCall?: FlushShift;
   /** See `Acknowledgements.restartedAtMs`. Set for receivers with escalation or a schedule. */
   readonly restartedAtMs?: (alert: Alert) => number;
-  /** Whether the alert's escalation has restarted, and has not reached this escalation group again. */
+  /** Whether a new firing notifies even if the log still lists the previous one. Set for receivers with escalation. */
+  readonly pagesEachFiring?: (alert: Alert) => boolean;
+  /** Whether the escalation has yet to reach this group with the alert, for example after an acknowledgement has ended. */
   readonly awaitsTurn?: (alert: Alert) => boolean;
   readonly responders?: Responders;
   /** Receives the content and outcome of each attempt. */

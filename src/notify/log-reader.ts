@@ -4,7 +4,8 @@ import type { LogEvidence } from './flush-trace.ts';
 import type { Flush, FlushShift } from './flush.ts';
 import { deliveryOf, listedStatusOf } from './log/alert-delivery.ts';
 import type { LogEntry } from './log/log-entry.ts';
-import { mayShowPredicate, notifiedFiringPredicate } from './mute-action.ts';
+import { mayShowPredicate } from './mute-action.ts';
+import type { Integration } from './notifier.ts';
 import { muteActionOf, type Subject, type Target } from './pending-notification.ts';
 
 type Hash = PipelineDependencies['hash'];
@@ -13,11 +14,9 @@ type Hash = PipelineDependencies['hash'];
 export interface NotifiedFiring {
   /** Number of integrations in the receiver. */
   readonly integrations: number;
-  /** Wall-clock time of the oldest entry that lists firing alerts; undefined if there is none. */
-  readonly sinceMs: number | undefined;
-  /** Number of integrations that any replica last notified of the alert as firing, at `fromMs` or later. */
-  count(labels: LabelSet, fromMs?: number): number;
-  /** Whether the receiver may show the alert as firing. Unlike `count`, covers unknown outcomes and displaced entries. */
+  /** One for each integration that has had a notification. See `hasNotified`. */
+  readonly entries: readonly LogEvidence[];
+  /** Whether the receiver may show the alert as firing. Also covers unknown outcomes and displaced entries. */
   mayShow(labels: LabelSet): boolean;
 }
 
@@ -49,19 +48,14 @@ export class LogReader {
     const targets = this.#targetsOf(receiver).filter(
       ({ integration }) => only === undefined || integration.member === only.member,
     );
-    const entries = targets.flatMap(({ log }) => log.query(groupKey) ?? []);
-    const firing = entries.filter((entry) => entry.firing.length > 0);
-    const tests = firing.map((entry) => ({
-      atMs: entry.notifiedAtMs ?? entry.timestampMs,
-      lists: notifiedFiringPredicate(entry),
-    }));
-    const times = firing.map(({ timestampMs }) => timestampMs);
-    const shown = entries.map(mayShowPredicate);
+    const logged = targets.flatMap(({ integration, log }) => {
+      const entry = log.query(groupKey);
+      return entry === undefined ? [] : { integration, entry };
+    });
+    const shown = logged.map(({ entry }) => mayShowPredicate(entry));
     return {
       integrations: targets.length,
-      sinceMs: times.length === 0 ? undefined : Math.min(...times),
-      count: (labels, fromMs = -Infinity) =>
-        tests.filter(({ atMs, lists }) => atMs >= fromMs && lists(hash(labels))).length,
+      entries: logged.map(({ integration, entry }) => entryEvidence(integration, entry, hash)),
       mayShow: (labels) => shown.some((mayShow) => mayShow(hash(labels))),
     };
   }
@@ -104,12 +98,15 @@ export function traceLogEntry({ target, flush }: Subject, hash: Hash): void {
 
 function evidenceOf({ integration, log }: Target, groupKey: string, hash: Hash): LogEvidence[] {
   const entry = log.query(groupKey);
-  if (entry === undefined) return [];
+  return entry === undefined ? [] : [entryEvidence(integration, entry, hash)];
+}
+
+function entryEvidence(integration: Integration, entry: LogEntry, hash: Hash): LogEvidence {
   const statusOf: LogEvidence['statusOf'] = (labels) => {
     const status = listedStatusOf(entry, hash(labels));
     // Without send_resolved, the log also lists resolved alerts that were not sent.
     return integration.sendResolved || status === 'firing' ? status : undefined;
   };
   const atMs = entry.notifiedAtMs ?? entry.timestampMs;
-  return [{ integration, atMs, isUnconfirmed: entry.unconfirmed !== undefined, statusOf }];
+  return { integration, atMs, isUnconfirmed: entry.unconfirmed !== undefined, statusOf };
 }

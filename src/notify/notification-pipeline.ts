@@ -1,3 +1,4 @@
+import type { Alert } from '../alerts/alert.ts';
 import type { ClockStep } from '../base/watched-clock.ts';
 import type { Ordering } from '../cluster/sending-order.ts';
 import type { LabelSet } from '../labels/label-set.ts';
@@ -18,6 +19,7 @@ import {
   shouldNotify,
 } from './flush.ts';
 import { IdempotencyKeys } from './idempotency-keys.ts';
+import { type EntrySource, inheritEntry } from './inherit-entries.ts';
 import { LateResponses } from './late-responses.ts';
 import { LogReader } from './log-reader.ts';
 import { applyMuters, countMuted, type MuteResult } from './mute.ts';
@@ -85,6 +87,16 @@ export class NotificationPipeline {
         items.map((item) => targetOf(item, deps)),
       ]),
     );
+  }
+
+  /** Carries the notifications of alerts over to the group that they have moved to. */
+  inherit(
+    { receiver, groupKey }: { readonly receiver: string; readonly groupKey: string },
+    from: EntrySource,
+    alerts: readonly Alert[],
+  ): void {
+    for (const target of this.#targets.get(receiver) ?? [])
+      inheritEntry(target, groupKey, from, alerts, this.#deps);
   }
 
   /** Handles one flush. Never rejects; ends at the flush's deadline, or soon after `abort`. */

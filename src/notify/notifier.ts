@@ -36,6 +36,8 @@ export interface Notification {
   readonly receiver: string;
   /** Set if the integration belongs to a person. */
   readonly person?: string | undefined;
+  /** The user whose "Escalate now" reached this step. */
+  readonly requestedBy?: string | undefined;
   readonly responders?: Responders | undefined;
   readonly groupKey: string;
   readonly groupLabels: Pairs;

@@ -102,6 +102,7 @@ export function notificationOf(pending: PendingNotification): Notification {
     kind: 'alerts',
     receiver: flush.route.receiver,
     person: target.integration.person,
+    requestedBy: flush.escalation?.requestedBy,
     responders: flush.responders,
     groupKey: flush.groupKey,
     groupLabels: flush.groupLabels,

@@ -1,7 +1,7 @@
 import { toTimestamp } from '../../base/time-format.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
-import type { UpcomingEscalation } from '../../on-call/escalation/upcoming.ts';
+import type { UpcomingEscalation } from '../../on-call/escalation/escalation-view.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { GroupReader } from '../../generation/group-reader.ts';
 import type { RecipientReader } from '../../generation/recipient-reader.ts';
@@ -11,14 +11,14 @@ import { recipientAt } from '../recipient-views.ts';
 
 /**
  * The pending escalations of an aggregation group, and the receiver that it escalated from.
- * Each alert has its own timer, so a view of one alert passes its labels as `only`.
+ * A view of one alert passes its labels as `only`.
  */
 export function escalationFields(
   group: AggregationGroup,
   { escalation, recipients }: GroupReader,
   only?: LabelSet,
 ): Pick<GroupStatus, 'followUps' | 'followUpOf'> {
-  const followUpOf = escalation?.reasonOf(group)?.from;
+  const followUpOf = escalation?.causeOf(group)?.from;
   const isWanted = (labels: LabelSet): boolean => only === undefined || labels === only;
   return {
     ...fieldOf(escalation?.upcoming(group, isWanted) ?? [], recipients),

@@ -1,5 +1,6 @@
 import type { Alert } from '../../alerts/alert.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
+import { hasNotified } from '../../notify/flush-trace.ts';
 import { shouldNotify } from '../../notify/flush.ts';
 import { failureOf } from '../../routing/dispatch/group-failures.ts';
 import type { LiveGroup } from '../../routing/dispatch/live-group.ts';
@@ -9,7 +10,6 @@ import type { Recipient } from '../../contract/recipients.ts';
 import type { ListedAlert, MutedRoutes } from '../alert-states.ts';
 import { recipientAt, recipientView } from '../recipient-views.ts';
 import type { GroupSource } from './group-status.ts';
-import { precedesFiring } from './precedes-firing.ts';
 
 /** The worst first. */
 const STATES: readonly GroupReceiver['state'][] = [
@@ -85,7 +85,7 @@ function* receiverOf(
   yield* forEachInSteps(firing, (alert) => {
     if (unsent.length > 0 && sent.length > 0) return;
     const listed = evidence.filter((each) => each.statusOf(alert.labels) === 'firing');
-    const notified = listed.filter((each) => !precedesFiring(each, alert));
+    const notified = listed.filter((each) => hasNotified(each, alert));
     if (notified.length > 0) sent.push(alert);
     if (listed.length < integrations.length) unsent.push(alert);
     else if (notified.length < listed.length) refired.push(alert);

@@ -4,6 +4,7 @@ import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { AlertGroup } from '../../contract/alerts.ts';
 import type { Recipient } from '../../contract/recipients.ts';
 import { matchesAll } from '../../labels/matcher.ts';
+import { hasNotified } from '../../notify/flush-trace.ts';
 import { endMsOf } from '../../on-call/acknowledgements/acknowledgement.ts';
 import type { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
@@ -12,14 +13,13 @@ import type { Route } from '../../routing/tree/route.ts';
 import type { ListedAlert, MutedRoutes } from '../alert-states.ts';
 import { recipientView } from '../recipient-views.ts';
 import type { GroupSource } from './group-status.ts';
-import { precedesFiring } from './precedes-firing.ts';
 
 export interface PageSource extends GroupSource {
   readonly acknowledgements: Pick<Acknowledgements, 'of' | 'endedOf' | 'restartedAtMs'>;
 }
 
 /**
- * Summarizes the firing alerts that wait for an acknowledgement. Reads the notification log and the acknowledgements,
+ * Summarizes the firing alerts that wait for an acknowledgement. Reads incidents, the notification log and acknowledgements,
  * which are replicated and in memory, so replicas agree and a list needs no history query.
  */
 export function* unansweredPage(
@@ -46,6 +46,9 @@ export function* unansweredPage(
     }
   });
   if (count === 0) return {};
+  // The alerts that started the incident may have been replaced.
+  for (const group of members.keys())
+    sinceMs = Math.min(sinceMs, groups.escalation.unansweredSinceMs(group));
   const paged = yield* pagedRecipients(members, source);
   return { unanswered: { since: toTimestamp(sinceMs), alerts: count, paged } };
 }
@@ -81,9 +84,7 @@ function* pagedRecipients(
       const { member } = entry.integration;
       const id = JSON.stringify([receiver, member]);
       const isPaged = (alert: Alert): boolean =>
-        !precedesFiring(entry, alert) &&
-        entry.atMs >= acknowledgements.restartedAtMs(alert, nowMs) &&
-        entry.statusOf(alert.labels) === 'firing';
+        hasNotified(entry, alert, acknowledgements.restartedAtMs(alert, nowMs));
       yield* forEachInSteps(alerts, (alert) => {
         if (!paged.has(id) && isPaged(alert))
           paged.set(id, recipientView(receiver, groups.recipients.stepOf(receiver), member));

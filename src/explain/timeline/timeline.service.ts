@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { displayedEndOf, displayedStartOf, isResolvedAt } from '../../alerts/alert.ts';
 import { AlertStore } from '../../alerts/alert-store.ts';
+import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
 import { Clock } from '../../base/clock.ts';
 import { toTimestamp } from '../../base/time-format.ts';
 import type { Span } from '../../history/history-store.ts';
@@ -14,7 +15,6 @@ import { ActiveGroups } from '../../generation/active-groups.ts';
 import type { AuditEntry } from '../../contract/audit.ts';
 import type { Timeline, TimelineEvent, TimelineGap } from '../../contract/timeline.ts';
 import { MutedRoutes } from '../alert-states.ts';
-import { precedesFiring } from '../groups/precedes-firing.ts';
 import { unavailablePeersField } from '../history/unavailable-peers.ts';
 import { HistoryService } from '../history/history.service.ts';
 import { muteView } from '../views.ts';
@@ -168,7 +168,7 @@ export class TimelineService {
       const alert = this.store.get(labels);
       return entries.map((entry) => ({
         ...entry,
-        isPreviousFiring: alert === undefined || precedesFiring(entry, alert),
+        isPreviousFiring: alert === undefined || !hadBegunBy(firingOf(alert), entry.atMs),
       }));
     }
     const span = { fromMs: Math.min(previous.startsMs, oldest.atMs), toMs: startsMs };

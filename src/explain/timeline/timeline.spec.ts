@@ -584,7 +584,7 @@ describe('the pending escalations of an alert', () => {
     return (followUps ?? []).map(({ receiver, dueAt }) => words(receiver, timeOf(dueAt)));
   }
 
-  it('exclude those of other alerts in its group', async () => {
+  it('are those of its incident, unless it is acknowledged', async () => {
     const extensions =
       'receivers: [{ name: chat, follow_ups: [{ unless: acknowledged, after: 10m, receiver: pager }] }]';
     const engine = await start('receiver: chat', { extensions });
@@ -595,7 +595,7 @@ describe('the pending escalations of an alert', () => {
     await engine.until('02:06:00');
     expect(await escalationsOf(engine, 'A')).toEqual([]);
     expect(await escalationsOf(engine, 'B')).toEqual(['pager 02:10:30']);
-    expect(await escalationsOf(engine, 'C')).toEqual(['pager 02:15:30']);
+    expect(await escalationsOf(engine, 'C')).toEqual(['pager 02:10:30']);
   });
 });
 

@@ -221,6 +221,11 @@ export class Acknowledgements {
     }, -Infinity);
   }
 
+  /** False if no stored acknowledgement names the alert. */
+  mayName(labels: Alert['labels']): boolean {
+    return this.#byAlert.mayHave(labels);
+  }
+
   /** All stored acknowledgements that name an alert, including ended ones and those of earlier firings. */
   naming(fingerprint: string): readonly Acknowledgement[] {
     const ids = [...this.#byAlert.get(fingerprint)];

@@ -1,28 +1,31 @@
-import type { Alert } from '../../alerts/alert.ts';
-import type { FlushedAlert } from '../../notify/notifier.ts';
-import type { Flush } from '../../notify/flush.ts';
+import type { Clock } from '../../base/clock.ts';
 import type { EscalationCondition } from '../../notify/escalation-rule.ts';
-import type { NotifiedFiring } from '../../notify/log-reader.ts';
-import type { Route } from '../../routing/tree/route.ts';
-import type { ClockRecords } from './clock-records.ts';
+import type { Muters } from '../../notify/flush.ts';
+import type { NotificationPipeline } from '../../notify/notification-pipeline.ts';
+import type { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+import type { Directory } from '../people/directory.ts';
+import type { OnCallStage } from '../schedules/on-call-stage.ts';
+import type { Chains } from './chain.ts';
 import type { EscalationRequests } from './escalation-requests.ts';
+import type { IncidentRecords } from './incident-records.ts';
+import type { LegacyClocks } from './legacy/legacy-clocks.ts';
 
-export interface EscalationDeps {
-  /** Undefined without a cluster. */
-  readonly clockRecords?: ClockRecords | undefined;
-  readonly requests: Pick<EscalationRequests, 'isEmpty' | 'find' | 'isDue'>;
-  /** The alerts of a flush that remain after muting. */
-  unmuted(flush: Flush): readonly FlushedAlert[];
-  acknowledged(alert: Alert, nowMs: number): boolean;
-  /** See `Acknowledgements.restartedAtMs`. */
-  restartedAtMs(alert: Alert): number;
-  /** Reads the notification log, which covers all replicas. */
-  notifiedFiring(receiver: string, groupKey: string): NotifiedFiring;
-  /** Like `notifiedFiring`, but for an on-call receiver it covers only the current member. */
-  delivered(receiver: string, groupKey: string): NotifiedFiring;
-  /** When the route's on-call member last changed; monotonic. -Infinity if it has no schedule. */
-  handoverAtMs(route: Route): number;
-  /** Whether this replica would know if a peer had notified an alert earlier. */
+/** The parts of a generation that escalation works with. */
+export interface EscalationConfig {
+  readonly chains: Chains;
+  readonly directory: Directory;
+  readonly pipeline: NotificationPipeline;
+  readonly onCall: OnCallStage;
+  readonly muters: Muters;
+}
+
+export interface EscalationDeps extends EscalationConfig {
+  readonly records: IncidentRecords;
+  readonly legacy: LegacyClocks;
+  readonly requests: EscalationRequests;
+  readonly acknowledgements: Acknowledgements;
+  readonly clock: Clock;
+  /** Whether this replica has all alerts, and would know if a peer had notified one earlier. */
   isInformed(): boolean;
   /** Whether this replica has just stalled while its peers kept running. */
   hasStalled(): boolean;

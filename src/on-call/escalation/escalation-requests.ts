@@ -2,13 +2,13 @@ import { Injectable } from '@nestjs/common';
 import type { Alert } from '../../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
 import { Clock } from '../../base/clock.ts';
-import { CodedError, messageOf } from '../../base/errors.ts';
 import type { RecordCollection } from '../../cluster/records/record-collection.ts';
 import { Records } from '../../cluster/records/records.ts';
 import { type Acknowledgement, isInEffect } from '../acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
 import { isOfFiring, scopeOf } from '../acknowledgements/coverage.ts';
 import type { Route } from '../../routing/tree/route.ts';
+import { stepIdOf } from './chain.ts';
 import { ESCALATION_REQUEST_KIND, type EscalationRequest, requestKey } from './request-kind.ts';
 
 export interface AlertStep {
@@ -22,7 +22,6 @@ export interface AlertStep {
 export class EscalationRequests {
   readonly #records: RecordCollection<EscalationRequest>;
   #listener: (() => void) | undefined;
-  #isChangePending = false;
 
   constructor(
     records: Records,
@@ -30,23 +29,21 @@ export class EscalationRequests {
     private readonly clock: Clock,
   ) {
     this.#records = records.collection(ESCALATION_REQUEST_KIND);
-    this.#records.onMerge(() => this.#changed());
-    // A request takes effect when its acknowledgements end, and the records arrive in any order.
-    acknowledgements.onNewVersion(() => this.#changed());
+    this.#records.onMerge(() => this.#listener?.());
   }
 
   get isEmpty(): boolean {
     return this.#records.size === 0;
   }
 
-  /** Calls `listener` once per batch of changes that may have made a step due. */
+  /** Calls `listener` when any replica has saved a request. */
   onChange(listener: () => void): void {
     this.#listener = listener;
   }
 
   /** The request for the alert's current firing, even if it has been canceled. */
   find({ alert, route }: AlertStep): EscalationRequest | undefined {
-    const request = this.#records.get(requestKey(alert.labels.fingerprint, stepOf(route)));
+    const request = this.#records.get(requestKey(alert.labels.fingerprint, stepIdOf(route)));
     return request && hadBegunBy(firingOf(alert), request.firedBeforeMs) ? request : undefined;
   }
 
@@ -65,7 +62,6 @@ export class EscalationRequests {
       .filter((each) => isOfFiring(each, alert));
   }
 
-  /** @throws CodedError `storage` */
   async save(
     steps: readonly AlertStep[],
     details: Pick<EscalationRequest, 'digest' | 'by'>,
@@ -73,7 +69,7 @@ export class EscalationRequests {
     const nowMs = this.clock.now();
     const requests = steps.map(({ alert, route }): EscalationRequest => {
       const { fingerprint } = alert.labels;
-      const step = stepOf(route);
+      const step = stepIdOf(route);
       const previousMs = this.#records.get(requestKey(fingerprint, step))?.atMs ?? 0;
       return {
         fingerprint,
@@ -84,26 +80,7 @@ export class EscalationRequests {
         atMs: Math.max(Math.floor(nowMs), previousMs + 1),
       };
     });
-    try {
-      await this.#records.save(requests, nowMs);
-    } catch (error) {
-      throw new CodedError('storage', `failed to save the escalation: ${messageOf(error)}`, {
-        cause: error,
-      });
-    }
-    this.#changed();
+    await this.#records.save(requests, nowMs);
+    this.#listener?.();
   }
-
-  #changed(): void {
-    if (this.isEmpty || this.#isChangePending) return;
-    this.#isChangePending = true;
-    this.clock.after(0, () => {
-      this.#isChangePending = false;
-      this.#listener?.();
-    });
-  }
-}
-
-function stepOf({ stepId, options }: Route): string {
-  return stepId ?? options.receiver;
 }

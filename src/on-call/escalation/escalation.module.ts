@@ -1,13 +1,16 @@
 import { Module } from '@nestjs/common';
+import { AlertSharingModule } from '../../alerts/sharing/alert-sharing.module.ts';
 import { ClusterModule } from '../../cluster/cluster.module.ts';
 import { AcknowledgementsModule } from '../acknowledgements/acknowledgements.module.ts';
-import { ClockRecords } from './clock-records.ts';
 import { EscalationRequests } from './escalation-requests.ts';
+import { EscalatorBuilder } from './escalator-builder.ts';
+import { IncidentRecords } from './incident-records.ts';
+import { LegacyClocks } from './legacy/legacy-clocks.ts';
 
 /** Escalates incidents that are not acknowledged or not delivered in time. */
 @Module({
-  imports: [AcknowledgementsModule, ClusterModule],
-  providers: [ClockRecords, EscalationRequests],
-  exports: [ClockRecords, EscalationRequests],
+  imports: [AcknowledgementsModule, AlertSharingModule, ClusterModule],
+  providers: [IncidentRecords, LegacyClocks, EscalatorBuilder, EscalationRequests],
+  exports: [IncidentRecords, EscalatorBuilder, EscalationRequests],
 })
 export class EscalationModule {}

@@ -1,5 +1,5 @@
-import { type Alert, firingSinceOf } from '../../alerts/alert.ts';
-import { type Clock, sleep } from '../../base/clock.ts';
+import type { Alert } from '../../alerts/alert.ts';
+import { type Clock, sleep, wallTimeOf } from '../../base/clock.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import type { EscalationRules } from '../../notify/escalation-rule.ts';
@@ -24,7 +24,6 @@ interface OnCallStageDeps {
   readonly integrations: ReadonlyMap<string, readonly Integration[]>;
   readonly rules: EscalationRules;
   readonly restartedAtMs: (alert: Alert) => number;
-  readonly findAlert: (labels: LabelSet) => Alert | undefined;
   readonly clock: Clock;
 }
 
@@ -49,7 +48,7 @@ export class OnCallStage {
 
   /** Addresses a flush to the member who is on call now. A configured `on_call` route label takes precedence. */
   assign(due: Flush): Flush {
-    if (!this.restartsPaging(due.route.receiver, due.claimKey !== undefined)) return due;
+    if (!this.restartsPaging(due.route.receiver, due.escalation !== undefined)) return due;
     const flush = { ...due, restartedAtMs: this.#deps.restartedAtMs };
     const shift = this.roster.shiftAt(flush.route.receiver, this.#deps.clock.now());
     if (shift === undefined) return flush;
@@ -104,27 +103,22 @@ export class OnCallStage {
     return this.#integrationsOf(receiver, this.#memberOf(receiver));
   }
 
-  /**
-   * See `LogReader.notifiedFiring`. With a schedule or `send_resolved: false`, one integration's entry can list
-   * a firing whose resolution another has received. `count` then ignores entries from before the alert's current firing,
-   * which would escalate it immediately.
-   */
-  notifiedFiring(receiver: string, groupKey: string): NotifiedFiring {
-    const { pipeline, findAlert, integrations } = this.#deps;
-    const all = pipeline.log.notifiedFiring(receiver, groupKey);
-    const sendsResolved = (integrations.get(receiver) ?? []).every((each) => each.sendResolved);
-    if (sendsResolved && !this.roster.receivers.has(receiver)) return all;
-    const entries = pipeline.log.evidence(receiver, groupKey);
-    const count = (labels: LabelSet, fromMs = -Infinity): number => {
-      const alert = findAlert(labels);
-      const sinceMs = alert === undefined ? fromMs : Math.max(firingSinceOf(alert), fromMs);
-      return entries.filter((each) => each.atMs >= sinceMs && each.statusOf(labels) === 'firing')
-        .length;
-    };
-    return { ...all, count };
+  /** When the receiver's member last changed, or -Infinity. */
+  handoverAtMs(receiver: string): number {
+    const { tracker, directory, clock } = this.#deps;
+    const shift = this.roster.shiftAt(receiver, clock.now());
+    const trackedMs = tracker.handoverAtMs(directory.steps.get(receiver)?.id ?? receiver);
+    // At the moment of a handover, the tracker may not have been updated yet.
+    return Math.max(wallTimeOf(trackedMs, clock), shift?.startsAtMs ?? -Infinity);
   }
 
-  /** Like `notifiedFiring`, but covers only the active integrations. An escalation step without a recipient is undelivered. */
+  /** When the current shift began, if nobody was on call before it. Otherwise -Infinity. */
+  gapEndedAtMs(receiver: string): number {
+    const shift = this.roster.shiftAt(receiver, this.#deps.clock.now());
+    return shift?.followsGap === true ? shift.startsAtMs : -Infinity;
+  }
+
+  /** Like `LogReader.notifiedFiring`, but covers only the active integrations. An escalation step without a recipient is undelivered. */
   delivered(receiver: string, groupKey: string): NotifiedFiring {
     const { pipeline, directory } = this.#deps;
     const step = directory.steps.get(receiver);
@@ -133,7 +127,7 @@ export class OnCallStage {
     const own = pipeline.log.notifiedFiring(step.team, groupKey, { member: undefined });
     // The fallback would repeat what the first step has sent to the team's own integrations.
     if (step.isLast && !this.#hasRecipient(step.team)) return own;
-    return { ...own, integrations: 1, count: () => 0 };
+    return { ...own, integrations: 1, entries: [] };
   }
 
   #hasRecipient(step: string): boolean {

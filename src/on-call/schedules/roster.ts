@@ -37,6 +37,7 @@ export interface OnCallReceiver {
 export interface Shift extends Period {
   /** Undefined in a gap. */
   readonly member: string | undefined;
+  readonly followsGap: boolean;
 }
 
 /** A segment in which a member or backup whom no receiver can notify counts as a gap. */
@@ -114,10 +115,15 @@ export class Roster {
     if (cached?.revision === revision && contains(cached, nowMs)) return cached;
     const period = { startsAtMs: nowMs - LOOKBACK_MS, endsAtMs: nowMs + LOOKAHEAD_MS };
     const memberOf = (segment: Segment): string | undefined => notifiedMember(onCall, segment);
+    let followsGap = false;
     for (const segment of joinSegments(this.segments(onCall.schedule, period), memberOf)) {
-      if (!contains(segment, nowMs)) continue;
+      const member = memberOf(segment);
+      if (!contains(segment, nowMs)) {
+        followsGap = member === undefined;
+        continue;
+      }
       const startsAtMs = segment.startsAtMs > period.startsAtMs ? segment.startsAtMs : -Infinity;
-      const shift = { startsAtMs, endsAtMs: segment.endsAtMs, member: memberOf(segment), revision };
+      const shift = { startsAtMs, endsAtMs: segment.endsAtMs, member, followsGap, revision };
       this.#shifts.set(receiver, shift);
       return shift;
     }

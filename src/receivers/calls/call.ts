@@ -74,7 +74,7 @@ function contentOf(notification: Notification, { language, links }: CallDeps): C
   const open = firing.filter(({ alert }) => !links.isAcknowledged(alert));
   const announced = open.length > 0 ? open : firing;
   const worst = worstOf(announced);
-  const requester = /^requested by (.+)/.exec(notification.routeLabels.get('follow_up'))?.[1];
+  const requester = notification.requestedBy;
   const unanswered = open.length > 0 ? unansweredPeople(notification, worst, requester) : [];
   return {
     heading: phrases.firing(severityOf(worst.labels), spokenTitle(worst, phrases)),

@@ -1,7 +1,6 @@
 import type { Alert } from '../../alerts/alert.ts';
 import type { DispatcherOptions } from './dispatcher-options.ts';
-import type { Escalator } from '../../on-call/escalation/escalator.ts';
-import type { GroupFlusher, RunningGroup } from './group-flusher.ts';
+import type { GroupFlusher } from './group-flusher.ts';
 import type { GroupRegistry } from './group-registry.ts';
 
 /** The internals of a dispatcher that a restore or a takeover works on. */
@@ -9,7 +8,6 @@ export interface DispatchContext {
   readonly options: DispatcherOptions;
   readonly registry: GroupRegistry;
   readonly flusher: GroupFlusher;
-  readonly escalator: Escalator<RunningGroup> | undefined;
   /** Routes alerts into groups. */
   readonly accept: (alerts: readonly Alert[]) => void;
 }

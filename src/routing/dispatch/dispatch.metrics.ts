@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Counter, Gauge, Registry } from '@prometheus-io/client';
 import { Flags } from '../../base/flags/flags.ts';
-import { ESCALATION_CONDITIONS, type EscalationCondition } from '../../notify/escalation-rule.ts';
 import { PlainSummary } from '../../telemetry/plain-summary.ts';
 
 /** How many alerts are in each state. */
@@ -24,7 +23,6 @@ export class DispatchMetrics {
   readonly withGroupKey: boolean;
   readonly #groups: Gauge<string>;
   readonly #processing: PlainSummary;
-  readonly #escalations: Counter<string>;
   #counter: AlertCounter | undefined;
 
   constructor(registry: Registry, { features }: Flags) {
@@ -57,13 +55,6 @@ export class DispatchMetrics {
       'alertmanager_dispatcher_alert_processing_duration_seconds',
       'Summary of latencies for the processing of alerts.',
     );
-    this.#escalations = new Counter({
-      name: 'tocsin_follow_ups_total',
-      help: 'Number of escalations, by cause: the alert was not acknowledged or not delivered.',
-      labelNames: ['unless'],
-      registers,
-    });
-    for (const unless of ESCALATION_CONDITIONS) this.#escalations.inc({ unless }, 0);
     for (const name of ['limit_reached', 'creation_retries', 'creation_given_up']) {
       new Counter({
         name: `alertmanager_dispatcher_aggregation_group_${name}_total`,
@@ -75,10 +66,6 @@ export class DispatchMetrics {
 
   countAlertsBy(counter: AlertCounter): void {
     this.#counter = counter;
-  }
-
-  escalated(unless: EscalationCondition): void {
-    this.#escalations.inc({ unless });
   }
 
   setGroups(count: number): void {

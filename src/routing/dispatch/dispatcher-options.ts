@@ -9,8 +9,7 @@ import type { RouteTree } from '../tree/route.ts';
 import type { AggregationGroup } from './aggregation-group.ts';
 import type { DispatchMetrics } from './dispatch.metrics.ts';
 import type { DispatchJournal } from './durable/group-journal.ts';
-import type { EscalationDeps } from '../../on-call/escalation/deps.ts';
-import type { EscalationRoutes } from '../../on-call/escalation/escalation-routes.ts';
+import type { GroupExtension } from './group-extension.ts';
 import type { RenderRouteLabels } from './route-labels.ts';
 
 /** Runs a flush through the notification pipeline. Never rejects. */
@@ -49,8 +48,7 @@ export interface DispatcherOptions {
   readonly journal?: DispatchJournal;
   /** Absent without a cluster. */
   readonly reconcile?: ReconcileDeps;
-  /** Absent if no receiver has escalation rules. */
-  readonly escalation?: { readonly routes: EscalationRoutes; readonly deps: EscalationDeps };
+  readonly extension?: GroupExtension | undefined;
   /** If absent, route labels are used without template expansion. */
   readonly routeLabels?: RenderRouteLabels;
 }

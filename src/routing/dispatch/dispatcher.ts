@@ -12,13 +12,12 @@ import type { DispatchContext } from './dispatch-context.ts';
 import type { CountedAlerts } from './dispatch.metrics.ts';
 import type { DispatcherOptions } from './dispatcher-options.ts';
 import type { SavedGroups } from './durable/saved-group.ts';
-import { Escalator } from '../../on-call/escalation/escalator.ts';
-import type { EscalationView } from '../../on-call/escalation/upcoming.ts';
 import { flushOf } from './flush-of.ts';
 import { type FlushHooks, GroupFlusher, type RunningGroup } from './group-flusher.ts';
+import { groupOperations } from './group-operations.ts';
 import { GroupRegistry } from './group-registry.ts';
 import type { LiveGroup } from './live-group.ts';
-import { heldAlert, membershipIn } from './membership.ts';
+import { heldAlert, joinerFor, membershipIn } from './membership.ts';
 import { loggedResolutionMs, reconcileGroup } from './reconcile.ts';
 import { restoreGroups } from './restore.ts';
 import { RestoredAlerts } from './restored-alerts.ts';
@@ -30,7 +29,6 @@ export class Dispatcher {
   readonly #options: DispatcherOptions;
   readonly #registry: GroupRegistry;
   readonly #flusher: GroupFlusher;
-  readonly #escalator: Escalator<RunningGroup> | undefined;
   /** The dispatcher being replaced. Set only during `takeOver`. */
   #previous: Dispatcher | undefined;
   #restored: RestoredAlerts | undefined;
@@ -38,29 +36,27 @@ export class Dispatcher {
 
   constructor(options: DispatcherOptions) {
     this.#options = options;
-    const routes = options.escalation?.routes.all ?? options.routes.routes;
+    const routes = options.extension?.routes ?? options.routes.routes;
     this.#registry = new GroupRegistry(routes, options);
-    this.#escalator = this.#createEscalator();
     const hooks: FlushHooks = {
-      beforeSnapshot: (running) => this.#reconcile(running),
+      beforeSnapshot: (running) => {
+        this.#reconcile(running);
+        options.extension?.beforeSnapshot(running.group);
+      },
       siblingRoutes: (running) => this.#registry.siblingRoutes(running),
       dropped: (running, alerts) => this.#registry.release(running, alerts),
     };
-    this.#flusher = new GroupFlusher(options, hooks, this.#escalator);
+    this.#flusher = new GroupFlusher(options, hooks);
+    options.extension?.attach(groupOperations(this.#context));
   }
 
   get routes(): RouteTree {
     return this.#options.routes;
   }
 
-  /** The tree's routes followed by the escalation routes. */
+  /** The tree's routes followed by those of the extension. */
   get allRoutes(): readonly Route[] {
     return this.#registry.routes;
-  }
-
-  /** Undefined if escalation is not configured. */
-  get escalation(): EscalationView | undefined {
-    return this.#escalator;
   }
 
   /** Routes new and updated alerts into their groups. */
@@ -76,17 +72,23 @@ export class Dispatcher {
 
   #route(alert: Alert, nowMs: number): void {
     const { memberships } = this.#registry;
-    const previous = memberships.get(alert.labels);
-    const current =
-      previous && (this.#escalator?.membershipAfterUpdate(alert, previous) ?? previous);
-    if (current !== previous && current !== undefined) memberships.set(alert.labels, current);
+    const { extension } = this.#options;
+    if (extension !== undefined)
+      for (const { group } of this.#registry.groupsOf(alert.labels))
+        extension.beforeInsert(group, alert);
+    const current = memberships.get(alert.labels);
     // Fast path: a resend updates the groups that the alert is already in.
     if (current?.groups.every((running) => this.#join(running, alert, nowMs)) === true) return;
     const routes = this.#options.routes.match(alert.labels);
     const routed = membershipIn(routes, (route) => this.#insert(alert, route, nowMs));
+    // Routing does not find the groups of derived routes again.
+    const derived = current?.groups.filter(
+      ({ group }) => group.route.source !== undefined && group.has(alert.labels),
+    );
+    for (const { group } of derived ?? []) group.insert(alert);
     memberships.set(
       alert.labels,
-      this.#escalator?.keepPreviousGroups(alert, current, routed) ?? routed,
+      derived?.reduce((all, each) => joinerFor(each)(all), routed) ?? routed,
     );
     // A person is waiting for the response, so neither group_wait nor group_interval applies.
     if (isNewPage(alert, nowMs))
@@ -98,6 +100,8 @@ export class Dispatcher {
     const existing = this.#registry.index.get(route.index, labels);
     if (existing !== undefined && this.#hasNotifiedResolved(existing, alert, nowMs))
       return existing;
+    if (existing?.group.has(alert.labels) === false)
+      this.#options.extension?.beforeInsert(existing.group, alert);
     if (existing !== undefined && this.#join(existing, alert, nowMs)) return existing;
     const created = this.#registry.replace(route, labels, this.#flusher);
     created.group.insert(alert);
@@ -171,7 +175,7 @@ export class Dispatcher {
     const nowMs = this.#options.clock.now();
     const effect = { nowMs, alerts: group.snapshot(nowMs) };
     const flush = flushOf(group, effect, group.route.labels, this.#options.peerWaitMs(group));
-    return { ...flush, ...this.#escalator?.turnOf(group) };
+    return this.#options.extension?.extendFlush(group, flush) ?? flush;
   }
 
   /** One receiver per route of the alert, in route order, so names can repeat. */
@@ -232,6 +236,7 @@ export class Dispatcher {
     const { promise, resolve } = Promise.withResolvers<undefined>();
     previous.#stopped = true;
     previous.#flusher.stop();
+    previous.#options.extension?.stop();
     for (const flusher of [previous.#flusher, this.#flusher]) flusher.pause(promise);
     this.#previous = previous;
     this.#restored = previous.#restored;
@@ -289,19 +294,8 @@ export class Dispatcher {
   stop(): void {
     this.#stopped = true;
     this.#flusher.stop();
-    for (const { timer, escalationTimer: dueTimer } of this.#registry.index.values()) {
-      timer?.cancel();
-      dueTimer?.cancel();
-    }
-  }
-
-  /** Merges the escalation clocks of a group with their shared record. */
-  syncClocks(recordKey: string): void {
-    this.#escalator?.timers.syncClocks(recordKey);
-  }
-
-  checkEscalationRequests(): void {
-    for (const running of this.#registry.index.values()) this.#escalator?.checkRequests(running);
+    this.#options.extension?.stop();
+    for (const { timer } of this.#registry.index.values()) timer?.cancel();
   }
 
   #reconcile({ group }: RunningGroup): void {
@@ -309,30 +303,11 @@ export class Dispatcher {
     reconcileGroup(this.#context, this.#restored, group, () => this.flushNow(group));
   }
 
-  #createEscalator(): Escalator<RunningGroup> | undefined {
-    const { clock, escalation, journal } = this.#options;
-    if (escalation === undefined) return undefined;
-    return new Escalator(escalation.routes, clock, escalation.deps, {
-      memberships: this.#registry.memberships,
-      groupAt: (route, labels) => {
-        const running = this.#registry.index.get(route.index, labels);
-        return running?.group.destroyed === true ? undefined : running;
-      },
-      create: (route, labels) => this.#registry.replace(route, labels, this.#flusher),
-      flushSoon: (running) => this.#flusher.restart(running, 0),
-      flushNow: (group) => this.flushNow(group),
-      peerWaitMs: this.#options.peerWaitMs,
-      due: (running, dueMs) => running.flusher.escalate(running, dueMs),
-      changed: (running) => journal?.changed(running),
-    });
-  }
-
   get #context(): DispatchContext {
     return {
       options: this.#options,
       registry: this.#registry,
       flusher: this.#flusher,
-      escalator: this.#escalator,
       accept: (alerts) => this.accept(alerts),
     };
   }

@@ -9,8 +9,6 @@ import type { DispatcherOptions } from './dispatcher-options.ts';
 import type { JournaledGroup } from './durable/group-journal.ts';
 import { flushOf, runFlush } from './flush-of.ts';
 import { FlushWindows } from './flush-window.ts';
-import type { EscalationState } from '../../on-call/escalation/escalation-state.ts';
-import type { Escalator } from '../../on-call/escalation/escalator.ts';
 import type { LiveGroup } from './live-group.ts';
 import type { MemberGroup } from './membership.ts';
 import { hasTemplates } from './route-labels.ts';
@@ -19,8 +17,7 @@ import { hasTemplates } from './route-labels.ts';
 const LARGE_GROUP_SIZE = 128;
 
 /** An aggregation group with its runtime state. */
-export interface RunningGroup
-  extends JournaledGroup, LiveGroup, EscalationState, MemberGroup<RunningGroup> {
+export interface RunningGroup extends JournaledGroup, LiveGroup, MemberGroup<RunningGroup> {
   readonly group: AggregationGroup;
   /** Stable across reloads; see `routesByName`. */
   readonly routeName: string;
@@ -51,7 +48,6 @@ export interface FlushHooks {
 export class GroupFlusher {
   readonly #options: DispatcherOptions;
   readonly #hooks: FlushHooks;
-  readonly #escalator: Escalator<RunningGroup> | undefined;
   readonly #windows: FlushWindows;
   readonly #inFlight = new Set<Promise<void>>();
   /**
@@ -62,15 +58,14 @@ export class GroupFlusher {
   #pause: Promise<unknown> | undefined;
   #stopped = false;
 
-  constructor(
-    options: DispatcherOptions,
-    hooks: FlushHooks,
-    escalator: Escalator<RunningGroup> | undefined,
-  ) {
+  constructor(options: DispatcherOptions, hooks: FlushHooks) {
     this.#options = options;
     this.#hooks = hooks;
-    this.#escalator = escalator;
     this.#windows = new FlushWindows(options.clock, options.isHeapFull);
+  }
+
+  get extension(): DispatcherOptions['extension'] {
+    return this.#options.extension;
   }
 
   /** Schedules the next flush as for a new group, ending the retries of a lingering one. */
@@ -87,18 +82,11 @@ export class GroupFlusher {
   }
 
   renderRouteLabels(group: AggregationGroup, alerts: readonly FlushedAlert[]): Pairs {
-    const { routeLabels } = this.#options;
+    const { routeLabels, extension } = this.#options;
     const { route, labels } = group;
     const isPlain = routeLabels === undefined || !hasTemplates(route);
     const rendered = isPlain ? route.labels : routeLabels({ route, labels, alerts });
-    return this.#escalator?.withReason(group, rendered) ?? rendered;
-  }
-
-  /** Handles a group's escalation timer. */
-  escalate(running: RunningGroup, dueMs: number): void {
-    if (this.#pause !== undefined)
-      void this.#pause.then(() => running.flusher.escalate(running, dueMs));
-    else if (!this.#stopped && !running.ended) this.#escalator?.escalate(running, dueMs);
+    return extension?.extendRouteLabels(group, rendered) ?? rendered;
   }
 
   /** Makes the next flush with the same key wait for this removed group's flush in progress. */
@@ -170,7 +158,6 @@ export class GroupFlusher {
   #tick(running: RunningGroup, nowMs: number): void {
     if (this.#stopped || running.ended) return;
     this.#hooks.beforeSnapshot(running);
-    this.#escalator?.beforeFlush(running, nowMs);
     this.#perform(running, running.group.tick(nowMs));
     if (running.group.destroyed) this.#options.journal?.changed(running);
   }
@@ -186,16 +173,15 @@ export class GroupFlusher {
           this.#track(running, this.#flush(running, effect));
           break;
         case 'dropped':
-          this.#endFirings(running, effect.alerts);
+          this.#endFirings(effect.alerts);
           this.#hooks.dropped(running, effect.alerts);
           break;
       }
     }
   }
 
-  #endFirings(running: RunningGroup, alerts: readonly Alert[]): void {
+  #endFirings(alerts: readonly Alert[]): void {
     for (const alert of alerts) this.#options.endFiring(alert);
-    this.#escalator?.timers.endClocks(running, alerts);
   }
 
   #completeFlush(running: RunningGroup, report: FlushReport, nowMs: number): void {
@@ -220,19 +206,17 @@ export class GroupFlusher {
     running: RunningGroup,
     effect: Extract<GroupEffect, { kind: 'flush' }>,
   ): Promise<void> {
-    const { clock, logger, handle, peerWaitMs } = this.#options;
+    const { clock, logger, handle, peerWaitMs, extension } = this.#options;
     const { group } = running;
     const routeLabels = this.renderRouteLabels(group, effect.alerts);
     const flush = flushOf(group, effect, routeLabels, peerWaitMs(group));
     const onDecision = (current: readonly FlushedAlert[], isNotifying: boolean): void =>
-      running.flusher.#endFirings(running, reportedEnds(effect.alerts, current, isNotifying));
+      this.#endFirings(reportedEnds(effect.alerts, current, isNotifying));
     const predecessor = this.#predecessors.get(group.claimKey);
     // Only a peer wait replaces the snapshot. Otherwise the flush may report it after an alert has fired again.
     if (flush.peerWaitMs === 0 || predecessor !== undefined) onDecision(effect.alerts, true);
-    this.#escalator?.onFlush(running, flush);
+    extension?.onFlush(group, flush.peerWaitMs ?? 0);
     const alertsNow = (): readonly FlushedAlert[] => {
-      // A peer may have escalated more alerts in the meantime. Their resolution must be sent too.
-      this.#escalator?.escalationGroups.syncFromLog(running, clock.now());
       running.flusher.#hooks.beforeSnapshot(running);
       return group.snapshot(clock.now());
     };
@@ -244,24 +228,16 @@ export class GroupFlusher {
     running.lingeringFlush = group.isLingering ? new AbortController() : undefined;
     const superseded = running.lingeringFlush?.signal;
     if (predecessor !== undefined) await predecessor;
-    const step = this.#escalator?.reasonOf(group);
-    const escalation = step && {
-      from: step.from,
-      unless: step.rule.unless,
-      afterMs: step.rule.afterMs,
-      ...(step.requestedBy !== undefined && { requestedBy: step.requestedBy }),
+    const complete = {
+      ...flush,
+      alertsNow,
+      onDecision,
+      siblingRoutes,
+      ...(superseded && { superseded }),
     };
     const report = await runFlush(
       handle,
-      {
-        ...flush,
-        ...this.#escalator?.turnOf(group),
-        alertsNow,
-        onDecision,
-        siblingRoutes,
-        ...(superseded && { superseded }),
-        ...(escalation && { escalation }),
-      },
+      extension?.extendFlush(group, complete) ?? complete,
       logger,
     );
     while (running.flusher.#pause !== undefined) await running.flusher.#pause;

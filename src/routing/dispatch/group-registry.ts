@@ -1,5 +1,4 @@
 import type { Alert } from '../../alerts/alert.ts';
-import type { Clock } from '../../base/clock.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import type { FlushRoute } from '../../notify/flush.ts';
@@ -7,19 +6,17 @@ import type { Route } from '../tree/route.ts';
 import { AggregationGroup } from './aggregation-group.ts';
 import type { DispatcherOptions } from './dispatcher-options.ts';
 import { type SavedGroup, savedReport } from './durable/saved-group.ts';
-import { initialEscalationState } from '../../on-call/escalation/escalation-state.ts';
-import { savedClocks } from '../../on-call/escalation/saved-clocks.ts';
 import { flushRouteOf } from './flush-of.ts';
 import type { GroupFlusher, RunningGroup } from './group-flusher.ts';
 import { GroupIndex } from './group-index.ts';
 import { groupingOf, namesOfRoutes } from './match-routes.ts';
-import type { GroupMembership } from './membership.ts';
+import { type GroupMembership, joinerFor } from './membership.ts';
 
-type RegistryOptions = Pick<DispatcherOptions, 'clock' | 'journal'>;
+type RegistryOptions = Pick<DispatcherOptions, 'journal' | 'extension'>;
 
 /** The aggregation groups of one dispatcher, by route and by alert. Journals every removal. */
 export class GroupRegistry {
-  /** The tree's routes followed by the escalation routes. */
+  /** The tree's routes followed by the derived ones. */
   readonly routes: readonly Route[];
   readonly index: GroupIndex<RunningGroup>;
   /** The groups of each alert, so that a resend needs no routing. */
@@ -32,6 +29,11 @@ export class GroupRegistry {
     this.index = new GroupIndex(routes.length);
     this.#routeNames = namesOfRoutes(routes);
     this.#options = options;
+  }
+
+  /** See `routesByName`. */
+  nameOf(route: Route): string {
+    return this.#routeNames.get(route) ?? '';
   }
 
   groupsOf(labels: LabelSet): readonly RunningGroup[] {
@@ -53,10 +55,9 @@ export class GroupRegistry {
   create(route: Route, labels: Pairs, flusher: GroupFlusher): RunningGroup {
     // A group outlives its registry across reloads, so `saved` must not capture `this`. Each registry holds
     // groups of the one before it, so none would ever be freed.
-    const { clock } = this.#options;
     const created: RunningGroup = {
       group: new AggregationGroup(route, labels),
-      routeName: this.#routeNames.get(route) ?? '',
+      routeName: this.nameOf(route),
       timer: undefined,
       nextFlushAtMs: 0,
       flushingSinceMs: undefined,
@@ -65,8 +66,7 @@ export class GroupRegistry {
       flusher,
       ended: false,
       soleMembership: undefined,
-      ...initialEscalationState(),
-      saved: () => savedGroup(created, clock),
+      saved: () => savedGroup(created),
     };
     this.index.set(route.index, labels, created);
     return created;
@@ -77,6 +77,15 @@ export class GroupRegistry {
     const existing = this.index.get(route.index, labels);
     if (existing !== undefined) this.#end(existing);
     return this.create(route, labels, flusher);
+  }
+
+  /** Adds alerts to a group that routing does not find. */
+  join(running: RunningGroup, alerts: Iterable<Alert>): void {
+    const join = joinerFor(running);
+    for (const alert of alerts) {
+      running.group.insert(alert);
+      this.memberships.set(alert.labels, join(this.memberships.get(alert.labels)));
+    }
   }
 
   remove(running: RunningGroup): void {
@@ -114,15 +123,16 @@ export class GroupRegistry {
 
   #end(running: RunningGroup): void {
     running.timer?.cancel();
-    running.escalationTimer?.cancel();
     running.ended = true;
+    this.#options.extension?.onRemoved(running.group);
     this.#options.journal?.changed(running);
   }
 }
 
-function savedGroup(running: RunningGroup, clock: Clock): SavedGroup | undefined {
+function savedGroup(running: RunningGroup): SavedGroup | undefined {
   const { group, routeName, ended, nextFlushAtMs, flushingSinceMs } = running;
   if (ended || group.destroyed) return undefined;
+  const clocks = running.flusher.extension?.save(group) ?? [];
   return {
     route: routeName,
     grouping: groupingOf(group.route),
@@ -130,6 +140,6 @@ function savedGroup(running: RunningGroup, clock: Clock): SavedGroup | undefined
     nextFlushAtMs: flushingSinceMs ?? nextFlushAtMs,
     report: savedReport(group.lastReport),
     ...(group.failures.length > 0 && { failures: group.failures }),
-    ...savedClocks(running, clock),
+    ...(clocks.length > 0 && { clocks }),
   };
 }

@@ -8,11 +8,10 @@ import {
   type SavedGroup,
   type SavedGroups,
 } from './durable/saved-group.ts';
-import { restoredClocks } from '../../on-call/escalation/saved-clocks.ts';
 import type { RunningGroup } from './group-flusher.ts';
 import type { GroupRegistry } from './group-registry.ts';
 import { groupingOf, routesByName } from './match-routes.ts';
-import { acceptUnrouted } from './takeover.ts';
+import { acceptUnrouted, resumeExtension } from './takeover.ts';
 
 /** Recreates the saved groups, routes `alerts` into them, and resumes their timers. */
 export function* restoreGroups(
@@ -21,12 +20,18 @@ export function* restoreGroups(
   alerts: readonly Alert[],
   nowMs: number,
 ): Steps<void> {
-  const { options, registry, flusher, escalator } = context;
+  const { registry, flusher } = context;
+  const { extension } = context.options;
   const restored = yield* createSavedGroups(context, groups);
   yield* acceptUnrouted(context, alerts);
-  yield* forEachInSteps([...registry.index.values()], (running) =>
-    escalator?.escalationGroups.syncFromLog(running, nowMs),
-  );
+  if (extension !== undefined) {
+    yield* forEachInSteps(restored, ([{ group }, { clocks }]) =>
+      extension.restore(group, clocks ?? []),
+    );
+    yield* forEachInSteps([...registry.index.values()], ({ group }) =>
+      extension.beforeSnapshot(group),
+    );
+  }
   yield* forEachInSteps(partlyNotified.size > 0 ? alerts : [], (alert) =>
     dropFromNotifiedGroups(registry, alert, partlyNotified.get(alert.labels.fingerprint)),
   );
@@ -38,10 +43,9 @@ export function* restoreGroups(
       return;
     }
     group.resume(saved.report && restoredReport(saved.report, group.alerts()), saved.failures);
-    running.clocks = restoredClocks(group, saved.clocks ?? [], options.clock);
-    escalator?.resume(running, 'restart');
     flusher.armNew(running, remainingWaitMs(saved, group.route, nowMs, lastAliveMs));
   });
+  yield* resumeExtension(context, 'restart');
 }
 
 /** Skips groups whose route was removed or changed. Of two with the same labels, the later wins. */

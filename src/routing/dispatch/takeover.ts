@@ -1,8 +1,10 @@
 // The two phases of a configuration reload. See `Dispatcher.takeOver`.
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import type { Clock } from '../../base/clock.ts';
-import type { Steps } from '../../base/time-slices.ts';
+import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { DispatchContext } from './dispatch-context.ts';
+import type { RunningGroup } from './group-flusher.ts';
+import type { GroupRegistry } from './group-registry.ts';
 import { matchRoutes } from './match-routes.ts';
 
 /** Alerts examined between two checks of the time slice. */
@@ -30,7 +32,7 @@ export function* rerouteAlerts(
   next: DispatchContext,
   storedAlerts: Iterable<Alert>,
 ): Steps<void> {
-  const { options, registry, flusher, escalator } = next;
+  const { options, registry, flusher } = next;
   const kept = [...registry.index.values()];
   for (const running of kept) yield* acceptUnrouted(next, running.group.alerts());
   for (const running of previous.registry.index.values()) {
@@ -41,12 +43,34 @@ export function* rerouteAlerts(
   // The store still holds alerts that were notified as resolved. They must not join a group again.
   yield* acceptUnrouted(next, firing(storedAlerts, options.clock));
   for (const running of kept) {
-    escalator?.escalationGroups.rejoin(running);
+    rejoinDerived(registry, running);
     running.group.retain((labels) => registry.groupsOf(labels).includes(running));
     if (running.group.destroyed) options.journal?.changed(running);
-    escalator?.resume(running, 'reload');
     yield;
   }
+  yield* resumeExtension(next, 'reload');
+}
+
+/** A group of a derived route keeps the alerts that are still in its source group. */
+function rejoinDerived(registry: GroupRegistry, running: RunningGroup): void {
+  const { route, labels: groupLabels } = running.group;
+  const source = route.source && registry.index.get(route.source.index, groupLabels);
+  if (source === undefined || source.group.destroyed) return;
+  const kept = [...running.group.alerts()]
+    .filter(({ labels }) => registry.groupsOf(labels).includes(source))
+    // This group received no updates during the reload. The source may have notified the resolution and dropped the alert.
+    .map((alert) => source.group.get(alert.labels) ?? alert);
+  registry.join(running, kept);
+}
+
+export function* resumeExtension(
+  { options: { extension }, registry }: DispatchContext,
+  after: 'restart' | 'reload',
+): Steps<void> {
+  if (extension === undefined) return;
+  yield* forEachInSteps([...registry.index.values()], ({ group }) =>
+    extension.resume(group, after),
+  );
 }
 
 /** Routes the alerts that are in no group yet. */

@@ -1,4 +1,5 @@
 import type { LabelSet } from '../../../labels/label-set.ts';
+import { hasNotified } from '../../../notify/flush-trace.ts';
 import type { Integration } from '../../../notify/notifier.ts';
 import type { AggregationGroup } from '../../../routing/dispatch/aggregation-group.ts';
 import type { GroupReader } from '../../../generation/group-reader.ts';
@@ -9,10 +10,14 @@ type AlertTest = (labels: LabelSet) => boolean;
 export function personFilter(person: string | undefined, groups: GroupReader): AlertTest {
   if (person === undefined) return () => true;
   const isOwn = (integration: Integration): boolean => integration.person === person;
-  const testOf = ({ route, key }: AggregationGroup): AlertTest => {
+  const testOf = (group: AggregationGroup): AlertTest => {
+    const { route, key } = group;
     if (groups.integrationsOf(route).some(isOwn)) return () => true;
     const entries = groups.evidence(route, key).filter(({ integration }) => isOwn(integration));
-    return (labels) => entries.some((entry) => entry.statusOf(labels) === 'firing');
+    return (labels) => {
+      const alert = group.get(labels);
+      return alert !== undefined && entries.some((entry) => hasNotified(entry, alert));
+    };
   };
   const tests = new Map<AggregationGroup, AlertTest>();
   return (labels) =>

@@ -143,7 +143,7 @@ export class EscalationsService {
       .flatMap((alert) =>
         groups.of(alert.labels).flatMap(({ group }) => {
           if (group.route.isEscalation || !isActive(group.route)) return [];
-          const route = groups.escalation?.nextSteps(group, alert).find(isActive);
+          const route = groups.escalation?.nextStep(group, alert);
           return route === undefined ? [] : { alert, route };
         }),
       );

@@ -1,6 +1,7 @@
 import type { Alert } from '../../../alerts/alert.ts';
 import { forEachInSteps, type Steps } from '../../../base/time-slices.ts';
 import { Pairs } from '../../../labels/pairs.ts';
+import { hasNotified } from '../../../notify/flush-trace.ts';
 import { ACK_URL } from '../../../receivers/texts/ack-url.ts';
 import type { Acknowledgement } from '../../acknowledgements/acknowledgement.ts';
 import { type Integration, nameOf, type Notification } from '../../../notify/notifier.ts';
@@ -45,7 +46,7 @@ export function* findAudiences(
     if (!firing.some((alert) => query.acknowledgementsOf(alert).length > 0)) continue;
     for (const evidence of pipeline.log.evidence(receiver, group.key)) {
       if (!acceptsAnnouncements(evidence.integration)) continue;
-      const notified = firing.filter(({ labels }) => evidence.statusOf(labels) === 'firing');
+      const notified = firing.filter((alert) => hasNotified(evidence, alert));
       yield* audiences.add(evidence.integration, group, notified);
     }
   }

@@ -2,7 +2,6 @@ import type { MutedBy } from '../../../alerts/muting.ts';
 import { parseTexts } from '../../../labels/pairs-json.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import type { GroupRow } from '../../../state/change.ts';
-import type { SharedClock } from '../../../on-call/escalation/clock-kind.ts';
 import type { FlushFailure } from '../group-failures.ts';
 import type { SavedClock, SavedGroup, SavedReport, SavedUndelivered } from './saved-group.ts';
 
@@ -12,8 +11,8 @@ type StoredState = readonly [
   muted: readonly [by: MutedBy, ids: readonly string[]] | null,
   clocks?: readonly StoredClock[],
   undelivered?: SavedUndelivered | null,
-  /** Parallel to `clocks`. */
-  shared?: readonly (SharedClock | null)[],
+  /** Only releases up to 0.5.0 fill this. */
+  sharedClocks?: readonly unknown[],
   failures?: readonly FlushFailure[],
 ];
 type StoredClock = readonly [fingerprint: string, sinceMs?: number, mutedAtMs?: number];
@@ -30,7 +29,7 @@ export function groupRow(id: number, group: SavedGroup): GroupRow {
 
 /** @throws SyntaxError on invalid JSON */
 export function groupOf({ route, grouping, labels, nextFlush, last }: GroupRow): SavedGroup {
-  const [nowMs, muted, clocks = [], undelivered, shared = [], failures] =
+  const [nowMs, muted, clocks = [], undelivered, , failures] =
     last === null ? EMPTY_STATE : (JSON.parse(last) as StoredState);
   return {
     route,
@@ -39,14 +38,7 @@ export function groupOf({ route, grouping, labels, nextFlush, last }: GroupRow):
     nextFlushAtMs: nextFlush,
     report: nowMs === null ? undefined : reportOf(nowMs, muted, undelivered),
     ...(failures && { failures }),
-    ...(clocks.length === 0
-      ? {}
-      : {
-          clocks: clocks.map((each, i) => ({
-            ...clockOf(each),
-            ...(shared[i] && { shared: shared[i] }),
-          })),
-        }),
+    ...(clocks.length > 0 && { clocks: clocks.map(clockOf) }),
   };
 }
 
@@ -56,11 +48,8 @@ function storedStateOf({ report, clocks = [], failures }: SavedGroup): StoredSta
   if (report === undefined && clocks.length === 0) return undefined;
   const { nowMs = null, muted, undelivered } = report ?? {};
   const last = [nowMs, muted === undefined ? null : ([muted.by, muted.ids] as const)] as const;
-  if (failures !== undefined || clocks.some(({ shared }) => shared !== undefined)) {
-    const shared = clocks.map((clock) => clock.shared ?? null);
-    const state = [...last, clocks.map(storedClockOf), undelivered ?? null, shared] as const;
-    return failures === undefined ? state : [...state, failures];
-  }
+  if (failures !== undefined)
+    return [...last, clocks.map(storedClockOf), undelivered ?? null, [], failures];
   if (undelivered !== undefined) return [...last, clocks.map(storedClockOf), undelivered];
   return clocks.length === 0 ? last : [...last, clocks.map(storedClockOf)];
 }

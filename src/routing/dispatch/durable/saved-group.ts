@@ -3,7 +3,6 @@ import type { MutedBy } from '../../../alerts/muting.ts';
 import type { Pairs } from '../../../labels/pairs.ts';
 import type { FlushReport, Undelivered } from '../../../notify/flush.ts';
 import type { Route } from '../../tree/route.ts';
-import type { SharedClock } from '../../../on-call/escalation/clock-kind.ts';
 import type { FlushFailure } from '../group-failures.ts';
 
 /** The persistent state of an aggregation group. Its alerts are stored separately. */
@@ -17,20 +16,18 @@ export interface SavedGroup {
   readonly nextFlushAtMs: number;
   /** Undefined before the first flush. */
   readonly report: SavedReport | undefined;
-  /** Escalation clocks. Absent if there are none. */
+  /** See `GroupExtension.save`. Absent if there are none. */
   readonly clocks?: readonly SavedClock[];
   /** Absent if there are none. */
   readonly failures?: readonly FlushFailure[];
 }
 
-/** A stored `EscalationClock`. Without `sinceMs`, the alert is acknowledged. */
+/** The escalation timer of one alert in 0.5.0's format. Without `sinceMs`, the alert is acknowledged. */
 export interface SavedClock {
   readonly fingerprint: string;
   readonly sinceMs?: number;
   /** Since when the alert has been muted. */
   readonly mutedAtMs?: number;
-  /** See `EscalationClock`. Absent without a cluster, and in rows of earlier releases. */
-  readonly shared?: SharedClock;
 }
 
 /** The persistent part of the last `FlushReport`. */

@@ -1,15 +1,14 @@
 import * as z from 'zod/mini';
-import { jsonCodec } from '../../base/json-codec.ts';
+import { jsonCodec } from '../../../base/json-codec.ts';
 import {
   compareByEncoding,
   type RecordFormat,
   type RecordKind,
-} from '../../state/records/record-kind.ts';
-import { msToNs } from '../../state/records/records.ts';
+} from '../../../state/records/record-kind.ts';
+import { msToNs } from '../../../state/records/records.ts';
 
-/** Keeps a record below 2 MiB. Further alerts of the group have local clocks only. */
+/** Keeps a record below 2 MiB. */
 export const MAX_SHARED_CLOCKS = 10_000;
-/** A group whose record has expired writes it again at its next flush. */
 const RETENTION_MS = 5 * 86_400_000;
 
 const sharedClockSchema = z.object({
@@ -32,8 +31,6 @@ const groupClocksSchema = z.object({
   clocks: z.array(sharedClockSchema).check(z.maxLength(MAX_SHARED_CLOCKS)),
 });
 
-/** An `EscalationClock` in wall-clock milliseconds. */
-export type SharedClock = Readonly<z.infer<typeof sharedClockSchema>>;
 export type GroupClocks = Readonly<z.infer<typeof groupClocksSchema>>;
 
 const FORMAT: RecordFormat<GroupClocks> = {

@@ -1,0 +1,40 @@
+import type { Alert } from '../alerts/alert.ts';
+import { firingOf, hadBegunBy } from '../alerts/firing/firing.ts';
+import type { PipelineDependencies } from './dependencies.ts';
+import { deliveryOf } from './log/alert-delivery.ts';
+import type { Target } from './pending-notification.ts';
+
+/** The notification log entries of one receiver or escalation step, for one group. */
+export interface EntrySource {
+  readonly groupName: string;
+  readonly groupKey: string;
+}
+
+/** Records under `groupKey` that the integration has been notified of those alerts that its entry in `from` lists. */
+export function inheritEntry(
+  { integration: { name, index }, log }: Target,
+  groupKey: string,
+  from: EntrySource,
+  alerts: readonly Alert[],
+  { notificationLog, hash }: PipelineDependencies,
+): void {
+  const { groupName } = from;
+  const previous = notificationLog.of({ groupName, integration: name, index }).query(from.groupKey);
+  if (previous === undefined) return;
+  const existing = log.query(groupKey);
+  const notifiedAtMs = previous.notifiedAtMs ?? previous.timestampMs;
+  const moved = alerts
+    .filter((alert) => hadBegunBy(firingOf(alert), notifiedAtMs))
+    .map(({ labels }) => hash(labels))
+    .filter((each) => deliveryOf(previous, each).showsFiring)
+    .filter((each) => deliveryOf(existing, each).listedAs === undefined);
+  if (moved.length === 0) return;
+  const atMs = Math.max(notifiedAtMs, existing?.timestampMs ?? -Infinity);
+  const entry = {
+    firing: [...(existing?.firing ?? []), ...moved],
+    resolved: [...(existing?.resolved ?? [])],
+    receiverData: existing?.receiverData ?? new Map(),
+    expiryMs: Math.max(previous.expiresAtMs, existing?.expiresAtMs ?? 0) - atMs,
+  };
+  void log.record(groupKey, entry, atMs);
+}

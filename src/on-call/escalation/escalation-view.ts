@@ -1,0 +1,119 @@
+import type { Alert } from '../../alerts/alert.ts';
+import type { LabelSet } from '../../labels/label-set.ts';
+import { matchesAll } from '../../labels/matcher.ts';
+import type { EscalationRule, EscalationRules } from '../../notify/escalation-rule.ts';
+import type { EscalationCause } from '../../notify/flush.ts';
+import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
+import type { Route } from '../../routing/tree/route.ts';
+import { advance } from './advance.ts';
+import type { Link, Step } from './chain.ts';
+import type { EscalationDeps } from './deps.ts';
+import { NO_INCIDENT, UNANSWERED_TIMER } from './incident.ts';
+import type { Incidents } from './incidents.ts';
+import { announcements } from './live-incident.ts';
+import { isStepMuted, situationOf } from './situation.ts';
+
+export interface UpcomingEscalation {
+  readonly rule: EscalationRule;
+  /** Wall-clock milliseconds. */
+  readonly dueMs: number;
+  readonly alerts: number;
+}
+
+/** Read-only access to the facts that the escalator acts on. */
+export class EscalationView {
+  readonly #incidents: Incidents;
+  readonly #deps: EscalationDeps;
+
+  constructor(incidents: Incidents, deps: EscalationDeps) {
+    this.#incidents = incidents;
+    this.#deps = deps;
+  }
+
+  get rules(): EscalationRules {
+    return this.#deps.chains.rules;
+  }
+
+  /**
+   * The steps that follow the group's step unless something changes, earliest first. An alert that has not reached that
+   * step yet counts for the first step's group. A step that a time interval will mute is omitted.
+   */
+  upcoming(
+    group: AggregationGroup,
+    isWanted: (labels: LabelSet) => boolean,
+  ): readonly UpcomingEscalation[] {
+    const incident = this.#incidents.existing(group);
+    if (incident === undefined) return [];
+    const { chain, facts } = incident;
+    const situation = { ...situationOf(incident, undefined, this.#deps), isDryRun: true };
+    const isMutedAt = (step: Step, atMs: number): boolean =>
+      isStepMuted(step, this.#deps.muters, atMs);
+    return advance(chain, facts, situation)
+      .pending.flatMap(({ link: { from, to, rule }, dueMs, alerts }) => {
+        if (isMutedAt(to, dueMs) || (from === chain[0] && isMutedAt(from, dueMs))) return [];
+        const announcementOf = announcements(incident, from, this.#deps);
+        const { length } = alerts.filter(({ alert, labels, isMuted }) => {
+          const { route } = announcementOf(alert) ? from : chain[0];
+          return route === group.route && !isMuted && isWanted(labels);
+        });
+        return length === 0 ? [] : { rule, dueMs, alerts: length };
+      })
+      .sort((a, b) => a.dueMs - b.dueMs);
+  }
+
+  /** The step that "Escalate now" reaches: the one after the furthest reached, with the shortest delay. Fallbacks do not count. */
+  nextStep(source: AggregationGroup, alert: Alert): Route | undefined {
+    const { chains, requests, muters, clock } = this.#deps;
+    const chain = chains.find(source.route)?.chain ?? [];
+    const incident = this.#incidents.existing(source) ?? { facts: NO_INCIDENT };
+    const isReached = (step: Step): boolean =>
+      step === chain[0] ||
+      requests.isDue({ alert, route: step.route }) ||
+      announcements(incident, step, this.#deps)(alert) !== undefined;
+    const linksOf = ({ outgoing }: Step): readonly Link[] =>
+      outgoing.filter(
+        ({ rule }) => rule.unless === 'acknowledged' && matchesAll(rule.matchers, alert.labels),
+      );
+    // A request can be ahead of the timers.
+    const isPassed = (step: Step): boolean =>
+      isReached(step) || linksOf(step).some(({ to }) => isPassed(to));
+    return chain
+      .filter(isReached)
+      .flatMap(linksOf)
+      .filter(({ to }) => !isPassed(to) && !isStepMuted(to, muters, clock.now()))
+      .sort((a, b) => a.rule.afterMs - b.rule.afterMs)[0]?.to.route;
+  }
+
+  /** Why a later step was last reached. Undefined for other groups. */
+  causeOf(group: AggregationGroup): EscalationCause | undefined {
+    const step = this.#deps.chains.find(group.route)?.step;
+    const [first] = step?.incoming ?? [];
+    if (step === undefined || first === undefined) return undefined;
+    const { cause } = this.#incidents.factsOf(group).get(step.id) ?? {};
+    // Releases up to 0.5.0 recorded no cause, and a reload may have removed the previous step.
+    const { from } = step.incoming.find((each) => each.from.id === cause?.from) ?? first;
+    const { unless, afterMs } = cause ?? first.rule;
+    const requester = cause?.requestedBy === undefined ? {} : { requestedBy: cause.requestedBy };
+    return { from: from.route.options.receiver, unless, afterMs, ...requester };
+  }
+
+  /** See `Flush.awaitsTurn`. */
+  turnTest(group: AggregationGroup): (alert: Alert) => boolean {
+    const step = group.route.isEscalation ? this.#deps.chains.find(group.route)?.step : undefined;
+    return (alert) => {
+      const incident = this.#incidents.existing(group);
+      return (
+        step !== undefined &&
+        incident !== undefined &&
+        !announcements(incident, step, this.#deps)(alert)
+      );
+    };
+  }
+
+  /** Since when the group's incident has had open alerts without a break. Infinity if it has none. */
+  unansweredSinceMs(group: AggregationGroup): number {
+    const incident = this.#incidents.existing(group);
+    const timers = incident?.facts.get(incident.chain[0].id)?.timers;
+    return timers?.get(UNANSWERED_TIMER)?.sinceMs ?? Infinity;
+  }
+}

@@ -1,0 +1,178 @@
+import * as z from 'zod/mini';
+import { DAY_MS } from '../../base/duration.ts';
+import { jsonCodec } from '../../base/json-codec.ts';
+import { ESCALATION_CONDITIONS } from '../../notify/escalation-rule.ts';
+import {
+  compareByEncoding,
+  type RecordFormat,
+  type RecordKind,
+} from '../../state/records/record-kind.ts';
+import { msToNs } from '../../state/records/records.ts';
+import type { Announcement, Incident, StepFacts } from './incident.ts';
+
+/** An incident that lasts longer writes its record again. */
+const RETENTION_MS = 5 * DAY_MS;
+/** Per step. Keeps a record well below 4 MiB. Further announcements are known only to the replica that made them. */
+const MAX_RECORDED_ALERTS = 20_000;
+
+export interface IncidentRecord {
+  readonly key: string;
+  /** Close to `changedAtMs`, but greater than the previous version whatever the clocks say. */
+  readonly version: number;
+  readonly changedAtMs: number;
+  /** The writer's; see `PeerClocks`. */
+  readonly clockId: string | undefined;
+  readonly groupKey: string;
+  /** The chain at the time of writing, so that a renamed step is recognized. Steps without facts are omitted. */
+  readonly steps: ReadonlyMap<string, RecordedStep>;
+  readonly chainLength: number;
+  readonly incident: Incident;
+}
+
+interface RecordedStep {
+  readonly position: number;
+  /** The contact method, or else the receiver. Steps with equal ones send the same messages to the same person. */
+  readonly channel: string;
+}
+
+/** Times are milliseconds before `changedAtMs`, and fingerprints are concatenated in Base64. */
+const time = z.nullable(z.int());
+const announcementSchema = z.tuple([z.base64(), z.int(), z.int(), z.int(), time, time, z.int()]);
+const timerSchema = z.tuple([z.string(), time, time]);
+const causeSchema = z.tuple([
+  z.string(),
+  z.enum(ESCALATION_CONDITIONS),
+  z.number(),
+  z.int(),
+  z.nullable(z.string()),
+]);
+const stepSchema = z.tuple([
+  z.string(),
+  z.int(),
+  z.string(),
+  z.array(announcementSchema),
+  z.array(timerSchema),
+  z.nullable(causeSchema),
+]);
+const codec = jsonCodec(
+  z.tuple([
+    z.string(),
+    z.int(),
+    z.int(),
+    z.nullable(z.string()),
+    z.string(),
+    z.int(),
+    z.array(stepSchema),
+  ]),
+);
+
+function encode(record: IncidentRecord): Uint8Array {
+  const { key, version, changedAtMs, clockId = null, groupKey, chainLength, incident } = record;
+  const ago = (ms: number): number => Math.floor(changedAtMs - ms);
+  const optional = (ms: number | undefined): number | null => (ms ? ago(ms) : null);
+  const steps = Array.from(
+    record.steps,
+    ([id, { position, channel }]): z.infer<typeof stepSchema> => {
+      const { announced = [], timers = [], cause } = incident.get(id) ?? {};
+      const batches = Map.groupBy([...announced].slice(0, MAX_RECORDED_ALERTS), ([, each]) => each);
+      return [
+        id,
+        position,
+        channel,
+        Array.from(batches, ([each, alerts]) => [
+          Buffer.from(alerts.map(([fingerprint]) => fingerprint).join(''), 'hex').toString(
+            'base64',
+          ),
+          ago(each.atMs),
+          ago(each.sinceMs),
+          each.revision,
+          optional(each.pausedAtMs),
+          optional(each.resumedAtMs),
+          each.isFlap ? 1 : 0,
+        ]),
+        Array.from(timers, ([name, each]) => [
+          name,
+          optional(each.sinceMs),
+          optional(each.clearedAtMs),
+        ]),
+        cause
+          ? [cause.from, cause.unless, cause.afterMs, ago(cause.atMs), cause.requestedBy ?? null]
+          : null,
+      ];
+    },
+  );
+  return codec.encode([
+    key,
+    changedAtMs,
+    version - changedAtMs,
+    clockId,
+    groupKey,
+    chainLength,
+    steps,
+  ]);
+}
+
+function decode(bytes: Uint8Array): IncidentRecord {
+  const [key, changedAtMs, lead, clockId, groupKey, chainLength, encoded] = codec.decode(bytes);
+  const optional = (ago: number | null): number | undefined =>
+    ago === null ? undefined : changedAtMs - ago;
+  const factsOf = ([, , , batches, timers, cause]: z.infer<typeof stepSchema>): StepFacts => {
+    const announced = new Map<string, Announcement>();
+    for (const [alerts, at, since, revision, paused, resumed, isFlap] of batches) {
+      const announcement = {
+        atMs: changedAtMs - at,
+        sinceMs: changedAtMs - since,
+        revision,
+        pausedAtMs: optional(paused),
+        resumedAtMs: optional(resumed),
+        isFlap: isFlap === 1,
+      };
+      const binary = Buffer.from(alerts, 'base64');
+      for (let i = 0; i < binary.length; i += 8)
+        announced.set(binary.toString('hex', i, i + 8), announcement);
+    }
+    return {
+      announced,
+      timers: new Map(
+        timers.map(([name, since, cleared]) => [
+          name,
+          { sinceMs: optional(since), clearedAtMs: optional(cleared) ?? 0 },
+        ]),
+      ),
+      cause: cause === null ? undefined : causeOf(cause, changedAtMs),
+    };
+  };
+  const steps = new Map(encoded.map(([id, position, channel]) => [id, { position, channel }]));
+  const incident = new Map(encoded.map((step) => [step[0], factsOf(step)]));
+  const head = { key, version: changedAtMs + lead, changedAtMs, clockId: clockId ?? undefined };
+  return { ...head, groupKey, steps, chainLength, incident };
+}
+
+function causeOf(
+  [from, unless, afterMs, ago, requestedBy]: z.infer<typeof causeSchema>,
+  changedAtMs: number,
+): StepFacts['cause'] {
+  return {
+    from,
+    unless,
+    afterMs,
+    atMs: changedAtMs - ago,
+    ...(requestedBy !== null && { requestedBy }),
+  };
+}
+
+const FORMAT: RecordFormat<IncidentRecord> = {
+  name: 'incident',
+  key: ({ key }) => key,
+  versionNs: ({ version }) => msToNs(version),
+  expiresAtNs: ({ version }) => msToNs(version + RETENTION_MS),
+  encode,
+  decode,
+};
+
+/** The last write wins. A replica whose facts the winner lacks writes the merged ones. */
+export const INCIDENT_KIND: RecordKind<IncidentRecord> = {
+  ...FORMAT,
+  compareContent: compareByEncoding(FORMAT),
+  durability: 'disk',
+};

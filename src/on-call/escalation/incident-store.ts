@@ -1,0 +1,179 @@
+import type { Alert } from '../../alerts/alert.ts';
+import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
+import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
+import { type Chain, type Step } from './chain.ts';
+import type { EscalationDeps } from './deps.ts';
+import {
+  adoptAlerts,
+  type Incident,
+  isAhead,
+  mergeIncidents,
+  NO_INCIDENT,
+  timerName,
+  UNANSWERED_TIMER,
+  withoutStaleTimers,
+} from './incident.ts';
+import type { IncidentRecord } from './incident-kind.ts';
+import { alertFinder, announcements, incidentKey, type LiveIncident } from './live-incident.ts';
+
+/** An unchanged record is written again at this age, long before it expires. */
+const REFRESH_MS = DAY_MS;
+/** The index of records by alert only grows, so it is rebuilt at this age. */
+const INDEX_LIFETIME_MS = 15 * MINUTE_MS;
+
+/** Reads and writes the records of one configuration's incidents. */
+export class IncidentStore {
+  /** The keys of the records that list a fingerprint. Omits those of incidents that were live when it was built. */
+  #index: { readonly keys: Map<string, string[]>; readonly expiresAtMs: number } | undefined;
+  readonly #groups: GroupOperations;
+  readonly #deps: EscalationDeps;
+  readonly #isLive: (key: string) => boolean;
+
+  constructor(groups: GroupOperations, deps: EscalationDeps, isLive: (key: string) => boolean) {
+    this.#groups = groups;
+    this.#deps = deps;
+    this.#isLive = isLive;
+  }
+
+  /** Merges the incident's own record into its facts. */
+  merge(incident: LiveIncident, record: IncidentRecord): void {
+    const find = alertFinder(incident, this.#deps);
+    incident.recorded = this.#factsFor(incident.chain, record);
+    const theirs = withoutStaleTimers(incident.recorded, find);
+    incident.facts = mergeIncidents(incident.facts, theirs, find);
+  }
+
+  /** Notes a record of an incident that this replica lacks. A peer may still have the previous configuration. */
+  index(record: IncidentRecord): void {
+    const keys = this.#index?.keys;
+    if (keys === undefined) return;
+    for (const { announced } of record.incident.values())
+      for (const fingerprint of announced.keys()) {
+        const known = keys.get(fingerprint) ?? [];
+        if (!known.includes(record.key)) keys.set(fingerprint, [...known, record.key]);
+      }
+  }
+
+  /** Brings in the progress of the alerts that a change of the configuration has moved to this group. */
+  adopt(incident: LiveIncident): void {
+    const announcementOf = announcements(incident, incident.chain[0], this.#deps);
+    const moved = new Map<string, Alert[]>();
+    for (const alert of incident.source.alerts())
+      for (const key of announcementOf(alert) ? [] : this.#previousKeys(alert)) {
+        const alerts = moved.get(key) ?? [];
+        moved.set(key, alerts);
+        alerts.push(alert);
+      }
+    for (const key of moved.keys()) {
+      const record = this.#deps.records.get(key);
+      if (record === undefined) continue;
+      const before = incident.facts;
+      const theirs = this.#factsFor(incident.chain, record);
+      incident.facts = adoptAlerts(before, theirs, alertFinder(incident, this.#deps));
+      for (const [step, id] of this.#matchSteps(incident.chain, record))
+        if (incident.facts.get(step.id) !== before.get(step.id))
+          this.#inheritLog(incident, step, { record, id }, moved.get(key) ?? []);
+    }
+  }
+
+  /** Writes the record if it lacks facts that the peers or the next process need. Returns whether it did. */
+  save(incident: LiveIncident): boolean {
+    const { records, clock } = this.#deps;
+    const { key, chain, source, facts, recorded } = incident;
+    const isOld = (records.get(key)?.changedAtMs ?? Infinity) < clock.now() - REFRESH_MS;
+    if (
+      !isOld &&
+      (facts === recorded || !isAhead(facts, recorded, alertFinder(incident, this.#deps)))
+    )
+      return false;
+    const steps = new Map(
+      chain.flatMap((step, position) =>
+        facts.has(step.id) ? [[step.id, { position, channel: this.#channelOf(step) }]] : [],
+      ),
+    );
+    records.put({ key, groupKey: source.key, steps, chainLength: chain.length, incident: facts });
+    incident.recorded = facts;
+    return true;
+  }
+
+  /** The records that list the alert, except those of incidents that it is in now. */
+  #previousKeys({ labels }: Alert): readonly string[] {
+    const { records, clock } = this.#deps;
+    if (this.#index === undefined || this.#index.expiresAtMs < clock.monotonic()) {
+      const isFirst = this.#index === undefined;
+      this.#index = { keys: new Map(), expiresAtMs: clock.monotonic() + INDEX_LIFETIME_MS };
+      for (const record of records.values())
+        if (isFirst || !this.#isLive(record.key)) this.index(record);
+    }
+    const keys = this.#index.keys.get(labels.fingerprint);
+    if (keys === undefined) return [];
+    const current = this.#groups
+      .holding(labels)
+      .map(({ group }) => incidentKey(group, this.#groups));
+    return keys.filter((key) => !current.includes(key));
+  }
+
+  /**
+   * The recorded ID of each step. A step is renamed if the configuration no longer has its ID, and a chain of the same
+   * length has a new one in its place.
+   */
+  #matchSteps(chain: Chain, { steps, chainLength }: IncidentRecord): Map<Step, string> {
+    const gone = [...steps].filter(([id]) => !this.#deps.chains.hasStep(id));
+    return new Map(
+      chain.map((step, index) => {
+        const isNew = !steps.has(step.id) && chain.length === chainLength;
+        const renamed = isNew ? gone.find(([, { position }]) => position === index) : undefined;
+        return [step, renamed?.[0] ?? step.id];
+      }),
+    );
+  }
+
+  /** The record's facts about the chain's steps, under their current IDs. */
+  #factsFor(chain: Chain, record: IncidentRecord): Incident {
+    const recorded = this.#deps.records.factsOf(record);
+    const ids = this.#matchSteps(chain, record);
+    if ([...recorded.keys()].every((id) => chain.some((step) => step.id === id))) return recorded;
+    let incident = NO_INCIDENT;
+    for (const [step, id] of ids) {
+      const facts = recorded.get(id);
+      if (facts === undefined) continue;
+      const names = step.outgoing.map((link) => [
+        timerName(link),
+        timerName({ ...link, to: { id: ids.get(link.to) ?? '' } }),
+      ]);
+      const timers = [...names, [UNANSWERED_TIMER, UNANSWERED_TIMER]].flatMap(
+        ([name = '', old = '']) => {
+          const timer = facts.timers.get(old);
+          return timer === undefined ? [] : [[name, timer] as const];
+        },
+      );
+      incident = new Map(incident).set(step.id, { ...facts, timers: new Map(timers) });
+    }
+    return incident;
+  }
+
+  /** Without its notification log entries, a step would page again under the new group key. */
+  #inheritLog(
+    { source }: LiveIncident,
+    step: Step,
+    { record, id }: { readonly record: IncidentRecord; readonly id: string },
+    alerts: readonly Alert[],
+  ): void {
+    const { pipeline, acknowledgements, clock } = this.#deps;
+    if (record.steps.get(id)?.channel !== this.#channelOf(step)) return;
+    const { isEscalation, stepId, options } = step.route;
+    // A receiver of the main file is notified of the new group, as by Alertmanager.
+    const isPlain = !isEscalation && stepId === undefined;
+    pipeline.inherit(
+      { receiver: options.receiver, groupKey: source.key },
+      { groupName: id, groupKey: record.groupKey },
+      alerts.filter((alert) => !isPlain || acknowledgements.of(alert, clock.now()) !== undefined),
+    );
+  }
+
+  #channelOf({ route: { options } }: Step): string {
+    const target = this.#deps.directory.steps.get(options.receiver)?.target;
+    if (target === undefined) return options.receiver;
+    return 'method' in target ? target.method : 'receiver' in target ? target.receiver : '';
+  }
+}

@@ -1,0 +1,219 @@
+import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
+import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
+import { advance } from './advance.ts';
+import type { EscalationDeps } from './deps.ts';
+import {
+  adoptAlerts,
+  type Incident,
+  mapTimes,
+  NO_INCIDENT,
+  withoutEnded,
+  withoutStaleTimers,
+} from './incident.ts';
+import type { IncidentRecord } from './incident-kind.ts';
+import { IncidentStore } from './incident-store.ts';
+import { alertFinder, incidentKey, type LiveIncident } from './live-incident.ts';
+import { situationOf } from './situation.ts';
+import { StepGroups } from './step-groups.ts';
+
+/** How long an evaluation waits after a stall, during which peers may have received a resolution or acknowledgement. */
+const CATCH_UP_MS = 5000;
+
+/** The incidents of one dispatcher. Evaluates them, and acts on the result. */
+export class Incidents {
+  readonly stepGroups: StepGroups;
+  readonly #store: IncidentStore;
+  readonly #byKey = new Map<string, LiveIncident>();
+  readonly #bySource = new Map<AggregationGroup, LiveIncident>();
+  #isStopped = false;
+  readonly #groups: GroupOperations;
+  readonly #deps: EscalationDeps;
+
+  constructor(groups: GroupOperations, deps: EscalationDeps) {
+    this.#groups = groups;
+    this.#deps = deps;
+    this.stepGroups = new StepGroups(groups, deps);
+    this.#store = new IncidentStore(groups, deps, (key) => this.#byKey.has(key));
+  }
+
+  all(): Iterable<LiveIncident> {
+    return this.#byKey.values();
+  }
+
+  /** The incident that a group of any step belongs to, if it has been loaded. */
+  existing(group: AggregationGroup): LiveIncident | undefined {
+    const source = this.#sourceOf(group);
+    return source && this.#bySource.get(source);
+  }
+
+  /** Undefined for a route without escalation, and for a later step whose source group has ended. */
+  of(group: AggregationGroup): LiveIncident | undefined {
+    const source = this.#sourceOf(group);
+    const chain = source && this.#deps.chains.find(source.route)?.chain;
+    if (source === undefined || chain === undefined || this.#isStopped) return undefined;
+    const known = this.#bySource.get(source);
+    if (known !== undefined) return known;
+    const key = incidentKey(source, this.#groups);
+    const { handedOver } = this.#deps.records;
+    const incident: LiveIncident = {
+      key,
+      chain,
+      source,
+      facts: handedOver.get(key) ?? NO_INCIDENT,
+      recorded: NO_INCIDENT,
+      events: undefined,
+      resumed: undefined,
+      timer: undefined,
+      timerAtMs: Infinity,
+      isCatchingUp: false,
+      isEmpty: false,
+      mayRepair: true,
+    };
+    handedOver.delete(key);
+    incident.facts = withoutStaleTimers(incident.facts, alertFinder(incident, this.#deps));
+    this.#load(incident);
+    this.#byKey.set(key, incident);
+    this.#bySource.set(source, incident);
+    return incident;
+  }
+
+  /** Also those of an incident that has ended, whose later steps may still send resolutions. */
+  factsOf(group: AggregationGroup): Incident {
+    const facts = this.existing(group)?.facts;
+    return (
+      facts ?? this.#deps.records.get(incidentKey(group, this.#groups))?.incident ?? NO_INCIDENT
+    );
+  }
+
+  forget(group: AggregationGroup): void {
+    const incident = this.#bySource.get(group);
+    if (incident === undefined || this.#isStopped) return;
+    incident.timer?.cancel();
+    this.#bySource.delete(group);
+    this.#byKey.delete(incident.key);
+  }
+
+  stop(): void {
+    if (this.#isStopped) return;
+    this.#isStopped = true;
+    for (const { timer } of this.all()) timer?.cancel();
+    this.#deps.records.handedOver = new Map(
+      Array.from(this.all(), ({ key, facts }) => [key, facts]),
+    );
+  }
+
+  onRecord(record: IncidentRecord): void {
+    const incident = this.#byKey.get(record.key);
+    if (incident === undefined) {
+      this.#store.index(record);
+      return;
+    }
+    this.#store.merge(incident, record);
+    this.evaluate(incident, 'record');
+  }
+
+  onCaughtUp(): void {
+    for (const incident of this.all()) {
+      this.#load(incident);
+      this.evaluate(incident);
+    }
+  }
+
+  /** Evaluates the incidents that an acknowledgement or a request to escalate may affect. */
+  onResponse(): void {
+    const { acknowledgements, requests } = this.#deps;
+    for (const { group } of [...this.#groups.all()]) {
+      const chain = group.route.isEscalation
+        ? undefined
+        : this.#deps.chains.find(group.route)?.chain;
+      const isAffected = [...(chain ? group.alerts() : [])].some(
+        (alert) =>
+          acknowledgements.mayName(alert.labels) ||
+          (!requests.isEmpty && chain?.some(({ route }) => requests.isDue({ alert, route }))),
+      );
+      const incident = isAffected ? this.of(group) : undefined;
+      if (incident !== undefined) this.evaluate(incident);
+    }
+  }
+
+  /** Delays keep their length when the wall clock is set. */
+  onClockStep(stepMs: number): void {
+    for (const incident of this.all()) {
+      const { facts, resumed } = incident;
+      incident.facts = mapTimes(facts, (ms) => ms + stepMs);
+      incident.recorded = NO_INCIDENT;
+      incident.resumed = resumed && { ...resumed, atMs: resumed.atMs + stepMs };
+      this.evaluateWithin(incident, 0);
+    }
+  }
+
+  evaluateWithin(incident: LiveIncident, delayMs: number): void {
+    const isSooner = this.#deps.clock.monotonic() + delayMs < incident.timerAtMs;
+    if (isSooner && !incident.isCatchingUp) this.#arm(incident, delayMs);
+  }
+
+  /** Events stay queued until the replica knows what its peers have recorded. */
+  evaluate(incident: LiveIncident, trigger?: 'record'): void {
+    if (this.#isStopped || !this.#deps.records.isCaughtUp || incident.isCatchingUp) return;
+    incident.isCatchingUp = this.#deps.hasStalled();
+    if (incident.isCatchingUp) this.#arm(incident, CATCH_UP_MS);
+    else this.#advance(incident, trigger);
+  }
+
+  #advance(incident: LiveIncident, trigger?: 'record'): void {
+    const { chain, events } = incident;
+    incident.events = undefined;
+    if (events?.flushedAtMs !== undefined) {
+      this.#store.adopt(incident);
+      if (this.#deps.isInformed())
+        incident.facts = withoutEnded(incident.facts, alertFinder(incident, this.#deps));
+      incident.mayRepair = true;
+    }
+    const situation = situationOf(incident, events, this.#deps);
+    const { incident: facts, reached, pending } = advance(chain, incident.facts, situation);
+    incident.facts = facts;
+    incident.isEmpty = situation.alerts.length === 0;
+    if (trigger === undefined || reached.length > 0) this.#store.save(incident);
+    else if (incident.mayRepair) incident.mayRepair = !this.#store.save(incident);
+
+    for (const { rule } of reached) this.#deps.escalated(rule.unless);
+    for (const step of chain.slice(1))
+      if (facts.has(step.id))
+        this.stepGroups.notify(
+          incident,
+          step,
+          reached.some(({ to }) => to === step),
+        );
+    this.#arm(incident, Math.min(...pending.map(({ dueMs }) => dueMs)) - situation.nowMs);
+  }
+
+  #arm(incident: LiveIncident, delayMs: number): void {
+    const { clock } = this.#deps;
+    incident.timer?.cancel();
+    incident.timerAtMs = clock.monotonic() + delayMs;
+    if (delayMs === Infinity || this.#isStopped) return;
+    incident.timer = clock.after(Math.ceil(delayMs), () => {
+      incident.timerAtMs = Infinity;
+      if (!incident.isCatchingUp) {
+        this.evaluate(incident);
+        return;
+      }
+      incident.isCatchingUp = false;
+      this.#advance(incident);
+    });
+  }
+
+  #load(incident: LiveIncident): void {
+    const { records, legacy } = this.#deps;
+    const record = records.get(incident.key);
+    if (record !== undefined) this.#store.merge(incident, record);
+    this.#store.adopt(incident);
+    for (const converted of legacy.convert(incident, this.#groups))
+      incident.facts = adoptAlerts(incident.facts, converted, alertFinder(incident, this.#deps));
+  }
+
+  #sourceOf(group: AggregationGroup): AggregationGroup | undefined {
+    const { source } = group.route;
+    return source === undefined ? group : this.#groups.find(source, group.labels)?.group;
+  }
+}

@@ -1,0 +1,118 @@
+import { hash } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { firingSinceOf } from '../../../alerts/alert.ts';
+import { Clock } from '../../../base/clock.ts';
+import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
+import type { RecordCollection } from '../../../cluster/records/record-collection.ts';
+import { Records } from '../../../cluster/records/records.ts';
+import type { AggregationGroup } from '../../../routing/dispatch/aggregation-group.ts';
+import type { SavedClock } from '../../../routing/dispatch/durable/saved-group.ts';
+import type { GroupOperations } from '../../../routing/dispatch/group-extension.ts';
+import type { Step } from '../chain.ts';
+import { type Announcement, type Incident, type StepFacts, timerName } from '../incident.ts';
+import { type AnnouncementDeps, announcements, type LiveIncident } from '../live-incident.ts';
+import { ESCALATION_CLOCKS_KIND, type GroupClocks, MAX_SHARED_CLOCKS } from './clock-kind.ts';
+
+type LegacyClock = Omit<GroupClocks['clocks'][number], 'firingSinceMs' | 'revision'> & {
+  readonly firingSinceMs?: number;
+};
+
+/**
+ * Releases up to 0.5.0 had one clock per alert and step, in the group's row and, in a cluster, in a record. They are
+ * converted after an upgrade, and written for a rollback.
+ */
+@Injectable()
+export class LegacyClocks {
+  readonly #records: RecordCollection<GroupClocks>;
+  readonly #rows = new WeakMap<AggregationGroup, readonly SavedClock[]>();
+
+  constructor(
+    records: Records,
+    private readonly connection: ClusterConnection,
+    private readonly clock: Clock,
+  ) {
+    this.#records = records.collection(ESCALATION_CLOCKS_KIND);
+  }
+
+  restore(group: AggregationGroup, saved: readonly SavedClock[]): void {
+    this.#rows.set(group, saved);
+  }
+
+  /** The facts in the records, then those in the rows, which may be older. */
+  *convert({ chain, source }: LiveIncident, groups: GroupOperations): Generator<Incident> {
+    const recorded = (step: Step): readonly LegacyClock[] | undefined =>
+      this.#records.size === 0 ? undefined : this.#records.get(keyOf(step, source, groups))?.clocks;
+    const saved = ({ route }: Step): readonly LegacyClock[] | undefined => {
+      const group = groups.find(route, source.labels)?.group;
+      if (group === undefined) return undefined;
+      const clocks = this.#rows.get(group);
+      this.#rows.delete(group);
+      return clocks;
+    };
+    for (const clocksOf of [recorded, saved]) {
+      const steps = chain.flatMap((step) => {
+        const clocks = clocksOf(step);
+        return clocks === undefined ? [] : [[step.id, this.#factsOf(step, clocks)] as const];
+      });
+      if (steps.length > 0) yield new Map(steps);
+    }
+  }
+
+  /** Each alert's clock starts with the earliest timer that it waits for, so that no step is late after a rollback. */
+  clocksOf(
+    incident: LiveIncident,
+    step: Step,
+    deps: AnnouncementDeps,
+  ): (SavedClock & { readonly firingSinceMs: number })[] {
+    if (step.outgoing.length === 0) return [];
+    const { timers } = incident.facts.get(step.id) ?? {};
+    const waits = step.outgoing
+      .filter(({ rule }) => rule.unless === 'acknowledged')
+      .map((link) => ({
+        sinceMs: timers?.get(timerName(link))?.sinceMs ?? Infinity,
+        isOver: announcements(incident, link.to, deps),
+      }));
+    const announcementOf = announcements(incident, step, deps);
+    return [...incident.source.alerts()].flatMap((alert) => {
+      const { sinceMs, pausedAtMs } = announcementOf(alert) ?? {};
+      if (sinceMs === undefined) return [];
+      const clock = { fingerprint: alert.labels.fingerprint, firingSinceMs: firingSinceOf(alert) };
+      if (pausedAtMs !== undefined) return { ...clock, sinceMs, mutedAtMs: pausedAtMs };
+      const startsMs = waits.map((each) => (each.isOver(alert) ? Infinity : each.sinceMs));
+      return { ...clock, sinceMs: Math.min(sinceMs, ...startsMs) };
+    });
+  }
+
+  export(incident: LiveIncident, groups: GroupOperations, deps: AnnouncementDeps): void {
+    if (this.connection.cluster === undefined || !this.connection.isCaughtUp) return;
+    const nowMs = this.clock.now();
+    for (const step of incident.chain) {
+      const group = keyOf(step, incident.source, groups);
+      const known = this.#records.get(group);
+      const revisions = new Map(known?.clocks.map((each) => [each.fingerprint, each.revision]));
+      const clocks = this.clocksOf(incident, step, deps)
+        .slice(0, MAX_SHARED_CLOCKS)
+        .map((each) => ({ ...each, revision: revisions.get(each.fingerprint) ?? 0 }));
+      const changedAtMs = Math.max(Math.floor(nowMs), (known?.changedAtMs ?? 0) + 1);
+      if (clocks.length > 0) this.#records.put({ group, changedAtMs, clocks }, nowMs);
+    }
+  }
+
+  /** A clock without a start is that of an acknowledged alert, which starts over when the acknowledgement ends. */
+  #factsOf({ outgoing }: Step, clocks: readonly LegacyClock[]): StepFacts {
+    const nowMs = this.clock.now();
+    const announced = new Map<string, Announcement>();
+    for (const { fingerprint, sinceMs, mutedAtMs: pausedAtMs, firingSinceMs = 0 } of clocks) {
+      if (sinceMs === undefined) continue;
+      const times = { atMs: Math.max(sinceMs, firingSinceMs), sinceMs: Math.min(sinceMs, nowMs) };
+      announced.set(fingerprint, { ...times, pausedAtMs, revision: 0 });
+    }
+    // A step without a timer would count as newly inserted.
+    const stopped = { sinceMs: undefined, clearedAtMs: 0 };
+    return { announced, timers: new Map(outgoing.map((link) => [timerName(link), stopped])) };
+  }
+}
+
+function keyOf({ id, route }: Step, { key }: AggregationGroup, groups: GroupOperations): string {
+  return hash('sha256', `${groups.nameOf(route)}\n${id}\n${key}`).slice(0, 32);
+}

@@ -1,0 +1,98 @@
+import { hash } from 'node:crypto';
+import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
+import { firingOf } from '../../alerts/firing/firing.ts';
+import type { Clock, Timer } from '../../base/clock.ts';
+import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
+import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
+import type { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+import type { OnCallStage } from '../schedules/on-call-stage.ts';
+import { announcementOf, type Situation } from './advance.ts';
+import type { Chain, Step } from './chain.ts';
+import type { Announcement, FindAlert, Incident, IncidentAlert } from './incident.ts';
+
+/** An aggregation group of a route with escalation, and this replica's facts about it. */
+export interface LiveIncident {
+  readonly key: string;
+  readonly chain: Chain;
+  readonly source: AggregationGroup;
+  facts: Incident;
+  /** The facts that the record has. */
+  recorded: Incident;
+  /** What has happened since the last evaluation. */
+  events: IncidentEvents | undefined;
+  resumed: Situation['resumed'];
+  /** Starts the next evaluation. */
+  timer: Timer | undefined;
+  /** Monotonic. Infinity without a timer. */
+  timerAtMs: number;
+  /** Set while `timer` waits for the peers' messages after a stall. */
+  isCatchingUp: boolean;
+  /** Whether the last evaluation found nothing firing. */
+  isEmpty: boolean;
+  /** Allows one write in response to a peer's per flush, so that replicas which disagree do not answer each other forever. */
+  mayRepair: boolean;
+}
+
+export interface IncidentEvents {
+  /** The steps that have begun a flush, with their peer waits. */
+  readonly flushes: Map<Step, number>;
+  /** When the first step's flush began. */
+  flushedAtMs?: number;
+  /** The fingerprints of alerts that fired again before the first step had reported their resolution. */
+  flaps?: Set<string>;
+}
+
+export function eventsOf(incident: LiveIncident): IncidentEvents {
+  return (incident.events ??= { flushes: new Map() });
+}
+
+export interface AnnouncementDeps {
+  readonly acknowledgements: Acknowledgements;
+  readonly onCall: OnCallStage;
+  readonly clock: Clock;
+}
+
+/** The key of the incident's record. For a later step, it is that of the group that it escalates from. */
+export function incidentKey({ route, key }: AggregationGroup, groups: GroupOperations): string {
+  const source = route.source ?? route;
+  const identity = `${groups.nameOf(source)}\n${source.options.receiver}\n${key}`;
+  return hash('sha256', identity, 'base64url').slice(0, 16);
+}
+
+export function incidentAlertOf(
+  alert: Alert,
+  { acknowledgements }: AnnouncementDeps,
+  nowMs: number,
+): IncidentAlert {
+  return {
+    fingerprint: alert.labels.fingerprint,
+    firing: firingOf(alert),
+    restartedAtMs: acknowledgements.restartedAtMs(alert, nowMs),
+  };
+}
+
+/** Includes the resolved alerts whose firing has not ended, because it continues if they fire again. */
+export function alertFinder({ source }: LiveIncident, deps: AnnouncementDeps): FindAlert {
+  let alerts: Map<string, Alert> | undefined;
+  const nowMs = deps.clock.now();
+  return (fingerprint) => {
+    alerts ??= new Map(Array.from(source.alerts(), (alert) => [alert.labels.fingerprint, alert]));
+    const alert = alerts.get(fingerprint);
+    if (alert === undefined || (isResolvedAt(alert, nowMs) && firingOf(alert).hasEnded))
+      return undefined;
+    return incidentAlertOf(alert, deps, nowMs);
+  };
+}
+
+/** Returns a lookup of the step's current announcements. */
+export function announcements(
+  { facts }: Pick<LiveIncident, 'facts'>,
+  { id, route }: Step,
+  deps: AnnouncementDeps,
+): (alert: Alert) => Announcement | undefined {
+  const own = facts.get(id);
+  if (own === undefined) return () => undefined;
+  const nowMs = deps.clock.now();
+  const gapEndedAtMs = deps.onCall.gapEndedAtMs(route.options.receiver);
+  return (alert) => announcementOf(own, incidentAlertOf(alert, deps, nowMs), gapEndedAtMs);
+}

@@ -1,0 +1,129 @@
+// Collects the input of `advance` from the group, the muters, the acknowledgements, the schedules and the notification log.
+import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
+import { hasNotified } from '../../notify/flush-trace.ts';
+import type { Muters } from '../../notify/flush.ts';
+import type { NotifiedFiring } from '../../notify/log-reader.ts';
+import { flushRouteOf } from '../../routing/dispatch/flush-of.ts';
+import type { RuleAlert, Situation, StepState } from './advance.ts';
+import type { Step } from './chain.ts';
+import type { EscalationDeps } from './deps.ts';
+import { type Announcement, sharing } from './incident.ts';
+import { type IncidentEvents, incidentAlertOf, type LiveIncident } from './live-incident.ts';
+
+export interface FiringAlert extends RuleAlert {
+  readonly alert: Alert;
+}
+
+const NO_FLUSHES: Situation['flushes'] = new Map();
+
+export function situationOf(
+  incident: LiveIncident,
+  events: IncidentEvents | undefined,
+  deps: EscalationDeps,
+): Situation<FiringAlert> {
+  const { source, chain, resumed } = incident;
+  const { acknowledgements, muters } = deps;
+  const nowMs = deps.clock.now();
+  const alerts: FiringAlert[] = [];
+  for (const alert of source.alerts()) {
+    if (isResolvedAt(alert, nowMs)) continue;
+    const { labels } = alert;
+    const { fingerprint, firing, restartedAtMs } = incidentAlertOf(alert, deps, nowMs);
+    const isAcknowledged = acknowledgements.of(alert, nowMs) !== undefined;
+    const isMuted =
+      muters.inhibition?.decide(labels, nowMs).kind === 'muted' ||
+      muters.silences?.decide(labels, nowMs).kind === 'muted';
+    alerts.push({ alert, labels, fingerprint, firing, restartedAtMs, isAcknowledged, isMuted });
+  }
+  const states = new Map<Step, LoggedStep>();
+  const stateOf = (step: Step): LoggedStep => {
+    let state = states.get(step);
+    if (state === undefined)
+      states.set(step, (state = new LoggedStep(step, source.key, deps, nowMs)));
+    return state;
+  };
+  return {
+    nowMs,
+    alerts,
+    stateOf,
+    resumed,
+    flushes: events?.flushes ?? NO_FLUSHES,
+    firstAnnouncement: events ? firstAnnouncer(stateOf(chain[0]), events, deps) : () => undefined,
+  };
+}
+
+export function isStepMuted({ route }: Step, { timeIntervals }: Muters, atMs: number): boolean {
+  return timeIntervals?.decide(flushRouteOf(route), atMs).kind === 'muted';
+}
+
+class LoggedStep implements StepState<FiringAlert> {
+  readonly isMuted: boolean;
+  readonly handoverAtMs: number;
+  readonly gapEndedAtMs: number;
+  #log: NotifiedFiring | undefined;
+  readonly step: Step;
+  readonly groupKey: string;
+  readonly #deps: EscalationDeps;
+
+  constructor(step: Step, groupKey: string, deps: EscalationDeps, nowMs: number) {
+    this.step = step;
+    this.groupKey = groupKey;
+    this.#deps = deps;
+    const { receiver } = step.route.options;
+    this.isMuted = isStepMuted(step, deps.muters, nowMs);
+    this.handoverAtMs = deps.onCall.handoverAtMs(receiver);
+    this.gapEndedAtMs = deps.onCall.gapEndedAtMs(receiver);
+  }
+
+  get deliveredAtMs(): number {
+    const { entries, integrations } = this.#delivered;
+    return entries.length < integrations ? -Infinity : Math.min(...entries.map(({ atMs }) => atMs));
+  }
+
+  isDelivered({ alert, restartedAtMs }: FiringAlert, known: Announcement | undefined): boolean {
+    const { entries, integrations } = this.#delivered;
+    if (entries.length < integrations) return false;
+    return entries.every((entry) =>
+      known?.isFlap === true
+        ? entry.statusOf(alert.labels) === 'firing'
+        : hasNotified(entry, alert, restartedAtMs),
+    );
+  }
+
+  requesterOf({ alert }: FiringAlert): string | undefined {
+    const { requests } = this.#deps;
+    if (requests.isEmpty) return undefined;
+    const step = { alert, route: this.step.route };
+    return requests.isDue(step) ? requests.find(step)?.by : undefined;
+  }
+
+  get #delivered(): NotifiedFiring {
+    return (this.#log ??= this.#deps.onCall.delivered(
+      this.step.route.options.receiver,
+      this.groupKey,
+    ));
+  }
+}
+
+function firstAnnouncer(
+  { step: { route }, groupKey, gapEndedAtMs }: LoggedStep,
+  { flushedAtMs, flaps }: IncidentEvents,
+  deps: EscalationDeps,
+): Situation<FiringAlert>['firstAnnouncement'] {
+  const nowMs = deps.clock.now();
+  const at = sharing((atMs: number) => ({ atMs, sinceMs: atMs, revision: 0 }));
+  let entries: NotifiedFiring['entries'] | undefined;
+  return ({ alert, fingerprint, firing, restartedAtMs }) => {
+    if (flaps?.has(fingerprint) === true) return { ...at(nowMs), isFlap: true };
+    if (flushedAtMs === undefined) return undefined;
+    const fromMs = Math.max(restartedAtMs, gapEndedAtMs);
+    entries ??= deps.pipeline.log.evidence(route.options.receiver, groupKey);
+    const notified = entries.find((entry) => hasNotified(entry, alert, fromMs));
+    if (notified === undefined) return at(Math.max(flushedAtMs, fromMs));
+    // It joined a flush during the peer wait.
+    const isRecent = notified.atMs >= nowMs - route.options.groupIntervalMs;
+    if (isRecent && deps.isInformed()) return at(Math.min(notified.atMs, flushedAtMs));
+    // An Alertmanager has notified it, or a configuration without escalation. The estimate errs toward escalating early.
+    return { ...at(Math.max(firing.sinceMs, fromMs)), resumedAtMs: nowMs };
+  };
+}

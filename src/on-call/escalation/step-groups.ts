@@ -1,0 +1,99 @@
+import { type Alert, isResolvedAt, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
+import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
+import type { LabelSet } from '../../labels/label-set.ts';
+import { hasNotified } from '../../notify/flush-trace.ts';
+import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
+import type { LiveGroup } from '../../routing/dispatch/live-group.ts';
+import type { Step } from './chain.ts';
+import type { EscalationDeps } from './deps.ts';
+import { announcements, type LiveIncident } from './live-incident.ts';
+
+/**
+ * The aggregation groups of later steps, which notify like any other. Each holds the alerts that its step has announced,
+ * and those whose resolution its receiver is owed.
+ */
+export class StepGroups {
+  readonly #groups: GroupOperations;
+  readonly #deps: EscalationDeps;
+
+  constructor(groups: GroupOperations, deps: EscalationDeps) {
+    this.#groups = groups;
+    this.#deps = deps;
+  }
+
+  /** Adds the alerts that the receiver was notified of by a peer, the previous process or an earlier run of the chain. */
+  fill(incident: LiveIncident, step: Step): void {
+    const { source, facts } = incident;
+    const log = this.#deps.pipeline.log.notifiedFiring(step.route.options.receiver, source.key);
+    if (log.entries.length === 0 && !facts.has(step.id)) return;
+    const nowMs = this.#deps.clock.now();
+    const isDue = this.#dueTest(incident, step);
+    this.#add(incident, step, (alert) =>
+      isResolvedAt(alert, nowMs)
+        ? log.mayShow(alert.labels)
+        : isDue(alert) || log.entries.some((entry) => hasNotified(entry, alert)),
+    );
+  }
+
+  /** Removes the alerts that were acknowledged before the receiver was notified. */
+  trim(incident: LiveIncident, step: Step): void {
+    const { source, facts } = incident;
+    const { group, flushingSinceMs } = this.#groups.find(step.route, source.labels) ?? {};
+    if (group === undefined || flushingSinceMs !== undefined) return;
+    const nowMs = this.#deps.clock.now();
+    const isDue = this.#dueTest(incident, step);
+    const idle = [...group.alerts()].filter((each) => !isResolvedAt(each, nowMs) && !isDue(each));
+    if (idle.length === 0) return;
+    const log = this.#deps.pipeline.log.notifiedFiring(step.route.options.receiver, source.key);
+    const mayBeNotified = (alert: Alert): boolean => {
+      if (log.entries.some((entry) => hasNotified(entry, alert))) return true;
+      const { atMs = 0 } = facts.get(step.id)?.announced.get(alert.labels.fingerprint) ?? {};
+      return hadBegunBy(firingOf(alert), atMs) && log.mayShow(alert.labels);
+    };
+    const removed = idle.filter((alert) => !mayBeNotified(alert)).map(({ labels }) => labels);
+    if (removed.length > 0) this.#groups.remove(group, new Set(removed));
+  }
+
+  /** Notifies a step that this replica or a peer has reached. The peer may have failed to send. */
+  notify(incident: LiveIncident, step: Step, isReached: boolean): void {
+    const { source, facts } = incident;
+    const nowMs = this.#deps.clock.now();
+    const isDue = this.#dueTest(incident, step);
+    const hasAdded = this.#add(incident, step, (alert) => !isResolvedAt(alert, nowMs) && isDue(alert));
+    const live = this.#groups.find(step.route, source.labels);
+    if (live === undefined) return;
+    const flushedAtMs = live.flushingSinceMs ?? live.group.lastReport?.nowMs ?? Infinity;
+    const reachedAtMs = facts.get(step.id)?.cause?.atMs ?? -Infinity;
+    if (isReached || hasAdded || reachedAtMs > flushedAtMs + TIME_TOLERANCE_MS)
+      this.#groups.flushSoon(live.group);
+  }
+
+  /** Returns whether any of the selected alerts was missing. */
+  #add({ source }: LiveIncident, step: Step, isSelected: (alert: Alert) => boolean): boolean {
+    const missing = [...source.alerts()].filter(
+      (alert) => this.#holderOf(alert.labels, source.key, step) === undefined && isSelected(alert),
+    );
+    if (missing.length > 0) this.#groups.add(step.route, source.labels, missing);
+    return missing.length > 0;
+  }
+
+  #dueTest(incident: LiveIncident, step: Step): (alert: Alert) => boolean {
+    const { acknowledgements, clock } = this.#deps;
+    const announcementOf = announcements(incident, step, this.#deps);
+    const nowMs = clock.now();
+    return (alert) =>
+      announcementOf(alert) !== undefined && acknowledgements.of(alert, nowMs) === undefined;
+  }
+
+  /** It may belong to another route, with which the step shares its notification log entries. */
+  #holderOf(labels: LabelSet, key: string, { route }: Step): LiveGroup | undefined {
+    return this.#groups
+      .holding(labels)
+      .find(
+        ({ group }) =>
+          group.route.options.receiver === route.options.receiver &&
+          group.key === key &&
+          group.has(labels),
+      );
+  }
+}
