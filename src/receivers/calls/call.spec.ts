@@ -102,8 +102,7 @@ describe('the text of a call', () => {
   });
 
   it('names who escalated, instead of reporting that they have not acknowledged', () => {
-    const routeLabels = Pairs.of({ follow_up: 'requested by alice' });
-    expect(callOf({ alerts: [firing('Down')], routeLabels, ...paging('alice') }).Speech).toBe(
+    expect(callOf({ alerts: [firing('Down')], requestedBy: 'alice', ...paging('alice') }).Speech).toBe(
       'Critical alert: Down. Escalated to you by alice. Press 1 to acknowledge.',
     );
   });
