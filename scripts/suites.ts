@@ -14,6 +14,8 @@ export interface JestSuite {
 const INTEGRATION_IN_SRC = [
   // The rules for firings guard against lost pages, so `npm test` covers how they are wired.
   'src/app/**/!(firings).spec.ts',
+  // So do the main escalation scenarios.
+  'src/on-call/scenarios/!(escalation-steps|follow-ups|incidents).spec.ts',
   'src/cli/commands/test.spec.ts',
   'src/explain/{explain,timeline/timeline}.spec.ts',
   'src/state/{corruption,disk-failures,open-state}.spec.ts',

@@ -94,10 +94,25 @@ const SAMPLES: Readonly<Record<string, object>> = {
         'ops/call/backup:运维',
         {
           announced: new Map([
-            ['00000000000000ff', { atMs: NOW_MS, sinceMs: NOW_MS + 1, revision: 2, resumedAtMs: NOW_MS + 2, isFlap: false }],
+            [
+              '00000000000000ff',
+              {
+                atMs: NOW_MS,
+                sinceMs: NOW_MS + 1,
+                revision: 2,
+                resumedAtMs: NOW_MS + 2,
+                isFlap: false,
+              },
+            ],
           ]),
           timers: new Map([['d0 ops/fallback', { sinceMs: NOW_MS, clearedAtMs: 0 }]]),
-          cause: { from: 'ops', unless: 'acknowledged', afterMs: 300_000, atMs: NOW_MS, requestedBy: 'Zoë' },
+          cause: {
+            from: 'ops',
+            unless: 'acknowledged',
+            afterMs: 300_000,
+            atMs: NOW_MS,
+            requestedBy: 'Zoë',
+          },
         },
       ],
     ]),

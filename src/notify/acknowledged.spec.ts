@@ -112,7 +112,11 @@ it('repeats when the acknowledgement ends, also on a replica that joined recentl
 
 describe('an escalation that is acknowledged while it is being flushed', () => {
   const escalate = (...alerts: FlushedAlert[]): Promise<FlushReport> =>
-    lab.handle(subject, { ...lab.flush(...alerts), claimKey: '> phone {}:{}', escalation: { from: 'chat', unless: 'acknowledged', afterMs: 1 } });
+    lab.handle(subject, {
+      ...lab.flush(...alerts),
+      claimKey: '> phone {}:{}',
+      escalation: { from: 'chat', unless: 'acknowledged', afterMs: 1 },
+    });
 
   let log: NotificationLog;
 

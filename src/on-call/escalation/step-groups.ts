@@ -59,7 +59,11 @@ export class StepGroups {
     const { source, facts } = incident;
     const nowMs = this.#deps.clock.now();
     const isDue = this.#dueTest(incident, step);
-    const hasAdded = this.#add(incident, step, (alert) => !isResolvedAt(alert, nowMs) && isDue(alert));
+    const hasAdded = this.#add(
+      incident,
+      step,
+      (alert) => !isResolvedAt(alert, nowMs) && isDue(alert),
+    );
     const live = this.#groups.find(step.route, source.labels);
     if (live === undefined) return;
     const flushedAtMs = live.flushingSinceMs ?? live.group.lastReport?.nowMs ?? Infinity;

@@ -102,9 +102,9 @@ describe('the text of a call', () => {
   });
 
   it('names who escalated, instead of reporting that they have not acknowledged', () => {
-    expect(callOf({ alerts: [firing('Down')], requestedBy: 'alice', ...paging('alice') }).Speech).toBe(
-      'Critical alert: Down. Escalated to you by alice. Press 1 to acknowledge.',
-    );
+    expect(
+      callOf({ alerts: [firing('Down')], requestedBy: 'alice', ...paging('alice') }).Speech,
+    ).toBe('Critical alert: Down. Escalated to you by alice. Press 1 to acknowledge.');
   });
 
   it('keeps the prompt if the names alone are too long', () => {

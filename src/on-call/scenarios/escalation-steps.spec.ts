@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { Engine } from './testing/engine.ts';
+import { Engine } from '../../app/testing/engine.ts';
 
 const START = '2026-03-02T02:00:00Z';
 const HOOK = "webhook_configs: [{ url: 'http://hooks.test/' }]";

@@ -1,13 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Caller } from '../api/access/caller.ts';
-import { EscalationsService } from '../api/ext/incident-actions/escalations.service.ts';
-import { PagesService } from '../api/ext/incident-actions/pages.service.ts';
-import { HOUR_MS, MINUTE_MS } from '../base/duration.ts';
-import { stub } from '../base/testing/stub.ts';
-import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
-import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
-import { AckLinks } from '../on-call/acknowledgements/links.ts';
-import { CallLab } from './testing/call-lab.ts';
+import type { Caller } from '../../api/access/caller.ts';
+import { EscalationsService } from '../../api/ext/incident-actions/escalations.service.ts';
+import { PagesService } from '../../api/ext/incident-actions/pages.service.ts';
+import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
+import { stub } from '../../base/testing/stub.ts';
+import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
+import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+import { AckLinks } from '../acknowledgements/links.ts';
+import { CallLab } from '../../app/testing/call-lab.ts';
 
 const DISK = 'DiskFull/db-1';
 const ONE = 'Acknowledged 1 alert.';

@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { MINUTE_MS } from '../base/duration.ts';
-import { Engine, type Files } from './testing/engine.ts';
+import { MINUTE_MS } from '../../base/duration.ts';
+import { Engine, type Files } from '../../app/testing/engine.ts';
 
 /** Ten minutes before a handover. */
 const START = '2026-03-02T08:50:00Z';

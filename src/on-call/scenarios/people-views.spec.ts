@@ -1,21 +1,21 @@
 import { describe, expect, it } from '@jest/globals';
-import { alertListQuery } from '../api/ext/alerts/alert-list-query.ts';
-import { AlertsService } from '../api/ext/alerts/alerts.service.ts';
-import { HOUR_MS } from '../base/duration.ts';
-import { finish } from '../base/time-slices.ts';
-import type { AlertGroup } from '../contract/alerts.ts';
-import { deliveryName, isFallback, recipientName } from '../contract/recipient-names.ts';
-import type { ReviewResponse } from '../contract/review.ts';
-import { ANY_FLUSH, HistoryService } from '../explain/history/history.service.ts';
-import { recipientQuery } from '../explain/history/recipient-query.ts';
-import { ReviewService } from '../explain/review/review.service.ts';
-import { TimelineService } from '../explain/timeline/timeline.service.ts';
-import type { RecipientCondition } from '../history/history-store.ts';
-import { memoryHistory } from '../history/memory-history.ts';
-import { LabelInterner } from '../labels/interner.ts';
-import { ActiveGroups } from '../generation/active-groups.ts';
-import { isAnnouncement } from '../receivers/announcement.ts';
-import { Engine } from './testing/engine.ts';
+import { alertListQuery } from '../../api/ext/alerts/alert-list-query.ts';
+import { AlertsService } from '../../api/ext/alerts/alerts.service.ts';
+import { HOUR_MS } from '../../base/duration.ts';
+import { finish } from '../../base/time-slices.ts';
+import type { AlertGroup } from '../../contract/alerts.ts';
+import { deliveryName, isFallback, recipientName } from '../../contract/recipient-names.ts';
+import type { ReviewResponse } from '../../contract/review.ts';
+import { ANY_FLUSH, HistoryService } from '../../explain/history/history.service.ts';
+import { recipientQuery } from '../../explain/history/recipient-query.ts';
+import { ReviewService } from '../../explain/review/review.service.ts';
+import { TimelineService } from '../../explain/timeline/timeline.service.ts';
+import type { RecipientCondition } from '../../history/history-store.ts';
+import { memoryHistory } from '../../history/memory-history.ts';
+import { LabelInterner } from '../../labels/interner.ts';
+import { ActiveGroups } from '../../generation/active-groups.ts';
+import { isAnnouncement } from '../../receivers/announcement.ts';
+import { Engine } from '../../app/testing/engine.ts';
 
 const HOOK = `webhook_configs: [{ url: 'http://hook/' }]`;
 const MAIN = `

@@ -1,14 +1,14 @@
 // Who is notified when an acknowledgement or a shift ends while an alert fires.
 import { describe, expect, it } from '@jest/globals';
-import { DAY_MS, MINUTE_MS } from '../base/duration.ts';
-import { ConfigReloader } from '../config/reloader.ts';
-import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
-import type { Notifier } from '../notify/notifier.ts';
-import { failing } from '../notify/testing/pipeline-lab.ts';
-import { isAnnouncement } from '../receivers/announcement.ts';
-import { ActiveRoster } from '../generation/active-roster.ts';
-import { Overrides } from '../on-call/schedules/overrides.ts';
-import { type ClusterReplica, TestCluster } from './testing/test-cluster.ts';
+import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
+import { ConfigReloader } from '../../config/reloader.ts';
+import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+import type { Notifier } from '../../notify/notifier.ts';
+import { failing } from '../../notify/testing/pipeline-lab.ts';
+import { isAnnouncement } from '../../receivers/announcement.ts';
+import { ActiveRoster } from '../../generation/active-roster.ts';
+import { Overrides } from '../schedules/overrides.ts';
+import { type ClusterReplica, TestCluster } from '../../app/testing/test-cluster.ts';
 
 const TIMEOUT_MS = 120_000;
 const CHAT = 'slack_configs: [{ send_resolved: true }]';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
-import { msToNs } from '../state/records/records.ts';
-import { MemoryDisk } from '../state/testing/memory-store.ts';
-import { Engine, type Files } from './testing/engine.ts';
+import { msToNs } from '../../state/records/records.ts';
+import { MemoryDisk } from '../../state/testing/memory-store.ts';
+import { Engine, type Files } from '../../app/testing/engine.ts';
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
@@ -337,7 +337,13 @@ const CASES: Readonly<Record<string, Case>> = {
       await engine.until('02:33:00');
       engine.fire('A');
     },
-    notified: ['02:00:30 chat A', '02:17:30 phone A', '02:33:30 chat A', '02:50:30 phone A', '03:20:30 lead A'],
+    notified: [
+      '02:00:30 chat A',
+      '02:17:30 phone A',
+      '02:33:30 chat A',
+      '02:50:30 phone A',
+      '03:20:30 lead A',
+    ],
   },
   'does not postpone an escalation that is due just after a reload': {
     files: CHAIN,

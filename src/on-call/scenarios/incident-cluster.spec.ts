@@ -1,11 +1,11 @@
 // Incidents across replicas: the shipped modules on virtual time.
 import { beforeEach, describe, expect, it } from '@jest/globals';
-import { Records } from '../cluster/records/records.ts';
-import { Silences } from '../muting/silences/silences.ts';
-import { equal } from '../muting/silences/testing/a-silence.ts';
-import { INCIDENT_KIND } from '../on-call/escalation/incident-kind.ts';
-import { msToNs } from '../state/records/records.ts';
-import { type ClusterReplica, TestCluster } from './testing/test-cluster.ts';
+import { Records } from '../../cluster/records/records.ts';
+import { Silences } from '../../muting/silences/silences.ts';
+import { equal } from '../../muting/silences/testing/a-silence.ts';
+import { INCIDENT_KIND } from '../escalation/incident-kind.ts';
+import { msToNs } from '../../state/records/records.ts';
+import { type ClusterReplica, TestCluster } from '../../app/testing/test-cluster.ts';
 
 const MINUTE = 60_000;
 const MAIN = `

@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
-import { HOUR_MS, MINUTE_MS } from '../base/duration.ts';
-import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
-import { Overrides } from '../on-call/schedules/overrides.ts';
-import { Engine, type Files } from './testing/engine.ts';
-import { TestCluster } from './testing/test-cluster.ts';
+import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
+import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+import { Overrides } from '../schedules/overrides.ts';
+import { Engine, type Files } from '../../app/testing/engine.ts';
+import { TestCluster } from '../../app/testing/test-cluster.ts';
 
 const PEOPLE = ['alice', 'bob', 'carol', 'alice-phone', 'bob-phone', 'carol-phone'];
 const MAIN = `

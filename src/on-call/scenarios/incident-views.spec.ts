@@ -1,17 +1,17 @@
 import { describe, expect, it } from '@jest/globals';
-import { alertListQuery } from '../api/ext/alerts/alert-list-query.ts';
-import { AlertsService } from '../api/ext/alerts/alerts.service.ts';
-import { HOUR_MS, MINUTE_MS } from '../base/duration.ts';
-import { finish } from '../base/time-slices.ts';
-import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
-import { recipientNames } from '../contract/recipient-names.ts';
-import { ANY_FLUSH, HistoryService } from '../explain/history/history.service.ts';
-import { ANY_FIRING } from '../explain/history/past-alerts.ts';
-import { FiringsService } from '../explain/timeline/firings.service.ts';
-import { memoryHistory } from '../history/memory-history.ts';
-import type { Application } from './lifecycle.ts';
-import { Engine } from './testing/engine.ts';
-import { TestCluster } from './testing/test-cluster.ts';
+import { alertListQuery } from '../../api/ext/alerts/alert-list-query.ts';
+import { AlertsService } from '../../api/ext/alerts/alerts.service.ts';
+import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
+import { finish } from '../../base/time-slices.ts';
+import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
+import { recipientNames } from '../../contract/recipient-names.ts';
+import { ANY_FLUSH, HistoryService } from '../../explain/history/history.service.ts';
+import { ANY_FIRING } from '../../explain/history/past-alerts.ts';
+import { FiringsService } from '../../explain/timeline/firings.service.ts';
+import { memoryHistory } from '../../history/memory-history.ts';
+import type { Application } from '../../app/lifecycle.ts';
+import { Engine } from '../../app/testing/engine.ts';
+import { TestCluster } from '../../app/testing/test-cluster.ts';
 
 const HOOK = `webhook_configs: [{ url: 'http://hook/' }]`;
 const FILES = {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import { AlertsService } from '../api/ext/alerts/alerts.service.ts';
-import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
-import { isAnnouncement } from '../receivers/announcement.ts';
-import { Engine } from './testing/engine.ts';
+import { AlertsService } from '../../api/ext/alerts/alerts.service.ts';
+import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+import { isAnnouncement } from '../../receivers/announcement.ts';
+import { Engine } from '../../app/testing/engine.ts';
 
 const HOUR = 3_600_000;
 

@@ -1,25 +1,25 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Caller } from '../api/access/caller.ts';
-import { CheckConfirmations } from '../api/ack/check-confirmations.ts';
-import type { Audit } from '../api/audit/audit.ts';
-import { scheduleChecks, withChecks } from '../api/ext/schedules/check-views.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../base/duration.ts';
-import { Logger } from '../base/logger.ts';
-import { stub } from '../base/testing/stub.ts';
-import { ClusterConnection } from '../cluster/cluster-connection.ts';
-import type { DatabaseCluster } from '../cluster/database/database-cluster.ts';
-import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
-import { AckLinks, linkedGroup } from '../on-call/acknowledgements/links.ts';
-import { RETRY_SCHEDULES } from '../notify/delivery/retry-throttle.ts';
-import type { Notifier } from '../notify/notifier.ts';
-import { SENT } from '../notify/testing/pipeline-lab.ts';
-import { isShiftNotice } from '../receivers/shift-notice.ts';
-import { ActiveRoster } from '../generation/active-roster.ts';
-import { type ShiftCheck, ShiftNotices } from '../on-call/messages/notices/shift-notices.ts';
-import { Overrides } from '../on-call/schedules/overrides.ts';
-import type { Application } from './lifecycle.ts';
-import { Engine, type Files } from './testing/engine.ts';
-import { TestCluster } from './testing/test-cluster.ts';
+import type { Caller } from '../../api/access/caller.ts';
+import { CheckConfirmations } from '../../api/ack/check-confirmations.ts';
+import type { Audit } from '../../api/audit/audit.ts';
+import { scheduleChecks, withChecks } from '../../api/ext/schedules/check-views.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
+import { Logger } from '../../base/logger.ts';
+import { stub } from '../../base/testing/stub.ts';
+import { ClusterConnection } from '../../cluster/cluster-connection.ts';
+import type { DatabaseCluster } from '../../cluster/database/database-cluster.ts';
+import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
+import { AckLinks, linkedGroup } from '../acknowledgements/links.ts';
+import { RETRY_SCHEDULES } from '../../notify/delivery/retry-throttle.ts';
+import type { Notifier } from '../../notify/notifier.ts';
+import { SENT } from '../../notify/testing/pipeline-lab.ts';
+import { isShiftNotice } from '../../receivers/shift-notice.ts';
+import { ActiveRoster } from '../../generation/active-roster.ts';
+import { type ShiftCheck, ShiftNotices } from '../messages/notices/shift-notices.ts';
+import { Overrides } from '../schedules/overrides.ts';
+import type { Application } from '../../app/lifecycle.ts';
+import { Engine, type Files } from '../../app/testing/engine.ts';
+import { TestCluster } from '../../app/testing/test-cluster.ts';
 
 const MAIN = `
 route: { receiver: ops, group_by: [alertname], group_wait: 0s }
