@@ -9,7 +9,10 @@ const layers = [
   ['history'],
   ['on-call/messages'],
   ['generation'],
+  ['on-call/escalation'],
+  // Schedules and people, which refer to each other.
   ['on-call'],
+  ['on-call/acknowledgements'],
   ['routing/dispatch'],
   ['routing/tree'],
   ['receivers/relay'],

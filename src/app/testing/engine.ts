@@ -266,6 +266,12 @@ export class Engine {
     return next;
   }
 
+  /** Like `crash`, with other configuration files. */
+  restart(files: Files): Promise<Engine> {
+    this.#files = files;
+    return this.crash();
+  }
+
   #notifier(receiver: string): Notifier {
     const { broken, latenciesMs, maxAlerts, notified, notifications, clock } = this.#machine;
     return {

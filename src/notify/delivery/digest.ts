@@ -78,11 +78,13 @@ function digestOf(
 ): Notification {
   const reasons = new Set(digest.map(({ reason }) => reason));
   const [reason = 'unknown'] = reasons;
+  const requesters = new Set(digest.map(({ requestedBy }) => requestedBy));
   const receiver = digest[0]?.receiver ?? '';
   const idempotencyKey = combinedKey(digest);
   return {
     kind: 'alerts',
     receiver,
+    ...(requesters.size === 1 && { requestedBy: digest[0]?.requestedBy }),
     ...(idempotencyKey !== undefined && { idempotencyKey }),
     // Cannot collide with a group key, which starts with a brace. Constant, so that emails form one thread.
     groupKey: `tocsin-digest/${receiver}`,

@@ -191,8 +191,9 @@ function compareAnnouncements(
 ): number {
   const [isA, isB] = [a, b].map((each) => alert !== undefined && isCurrent(each, alert));
   if (isA !== isB) return isA ? 1 : -1;
-  if (!isA) return a.atMs - b.atMs;
-  return a.revision - b.revision || b.sinceMs - a.sinceMs - toleranceMs;
+  const order = a.revision - b.revision || b.sinceMs - a.sinceMs - toleranceMs;
+  // Of two that this replica cannot match to a firing, the later may be of one that it has yet to receive.
+  return isA ? order || b.atMs - a.atMs : a.atMs - b.atMs || order;
 }
 
 /** Positive if `a` wins: the later run, then the earlier start. */

@@ -1,0 +1,59 @@
+import { describe, expect, it } from '@jest/globals';
+import fc from 'fast-check';
+import { type FindAlert, type Incident, isAhead, mergeIncidents } from './incident.ts';
+
+/** Far enough apart to exceed the tolerance. */
+const time = fc.integer({ min: 1, max: 6 }).map((n) => n * 10_000);
+const mapOf = <T>(keys: readonly string[], value: fc.Arbitrary<T>) =>
+  fc.dictionary(fc.constantFrom(...keys), value).map((each) => new Map(Object.entries(each)));
+
+const incident: fc.Arbitrary<Incident> = mapOf(
+  ['chat', 'call'],
+  fc.record({
+    announced: mapOf(
+      ['A', 'B', 'gone'],
+      fc.record({ atMs: time, sinceMs: time, revision: fc.nat(2) }),
+    ),
+    timers: mapOf(
+      ['a0 call', ''],
+      fc.record({ sinceMs: fc.option(time, { nil: undefined }), clearedAtMs: time }),
+    ),
+  }),
+);
+
+/** B began to fire after some of the announcements. */
+const find: FindAlert = (fingerprint) => {
+  const sinceMs = { A: 0, B: 30_000 }[fingerprint];
+  if (sinceMs === undefined) return undefined;
+  return {
+    fingerprint,
+    firing: { sinceMs, afterMs: 0, hasEnded: false },
+    restartedAtMs: -Infinity,
+  };
+};
+
+const merge = (...all: Incident[]): Incident => all.reduce((a, b) => mergeIncidents(a, b, find));
+
+function factsOf(merged: Incident): readonly string[] {
+  return [...merged]
+    .flatMap(([id, { announced, timers }]) =>
+      [...announced, ...timers].map((each) => `${id} ${JSON.stringify(each)}`),
+    )
+    .sort();
+}
+
+describe('mergeIncidents', () => {
+  it('does not depend on order or grouping', () => {
+    const property = fc.property(incident, incident, incident, (a, b, c) => {
+      expect(factsOf(merge(c, merge(b, a), b))).toEqual(factsOf(merge(a, b, c)));
+    });
+    fc.assert(property, { seed: 1, numRuns: 200 });
+  });
+
+  it('leaves neither side anything to write', () => {
+    const property = fc.property(incident, incident, (a, b) => {
+      return !isAhead(a, merge(a, b), find) && !isAhead(b, merge(a, b), find);
+    });
+    fc.assert(property, { seed: 1, numRuns: 200 });
+  });
+});

@@ -1,0 +1,259 @@
+// Escalation follows an incident, whichever alerts it has and however the configuration changes.
+import { describe, expect, it } from '@jest/globals';
+import { alertListQuery } from '../../api/ext/alerts/alert-list-query.ts';
+import { AlertsService } from '../../api/ext/alerts/alerts.service.ts';
+import { Engine, type Files } from '../../app/testing/engine.ts';
+import { MINUTE_MS } from '../../base/duration.ts';
+import { finish } from '../../base/time-slices.ts';
+import { ActiveGroups } from '../../generation/active-groups.ts';
+
+const HOOK = "webhook_configs: [{ url: 'http://hooks.test/' }]";
+const STEPS = ['{ by: push }', '{ after: 5m, by: call }', '{ after: 10m, by: call, to: backup }'];
+
+function files({
+  team = 'ops',
+  schedule = 'ops',
+  route = 'group_by: [team]',
+  steps = STEPS,
+  hours = '',
+} = {}): Files {
+  return {
+    main: `
+route: { receiver: ${team}, group_wait: 30s, group_interval: 1m, ${route} }
+time_intervals:
+  - { name: early, time_intervals: [{ times: [{ start_time: '00:00', end_time: '02:07' }] }] }
+  - { name: late, time_intervals: [{ times: [{ start_time: '02:20', end_time: '24:00' }] }] }
+receivers: [{ name: ${team}, ${HOOK} }, { name: db, ${HOOK} }]`,
+    extensions: `
+people: [{ name: ann }, { name: ben }, { name: cat }, { name: dan }]
+contact_methods:
+  - { name: push, ${HOOK} }
+  - { name: sms, ${HOOK} }
+  - { name: call, webhook_configs: [{ url: 'http://calls.test/', send_resolved: false }] }
+schedules:
+  - { name: ${schedule}, location: UTC, rotations: [{ start: '2026-03-01T09:00', every: 1w, members: [ann, ben]${hours} }] }
+receivers:
+  - { name: ${team}, escalation: { schedule: ${schedule}, steps: [${steps.join()}] } }
+  - { name: db, escalation: { steps: [{ by: push, to: cat }, { after: 5m, by: call, to: cat }, { after: 10m, by: call, to: dan }] } }`,
+  };
+}
+
+type Options = Parameters<typeof files>[0];
+
+const start = (options?: Options): Promise<Engine> =>
+  Engine.start(files(options), '2026-03-02T02:00:00Z');
+
+const calls = ({ notified }: Engine): string[] => notified.filter((line) => line.includes('call'));
+
+/** Replaces the alert every four minutes, `gapMs` after the previous one has resolved. */
+async function replacePods(engine: Engine, pods: readonly string[], gapMs = 0): Promise<void> {
+  for (const pod of pods) {
+    engine.fire(pod);
+    await engine.clock.advance(4 * MINUTE_MS - gapMs);
+    engine.resolve(pod);
+    await engine.clock.advance(gapMs);
+  }
+}
+
+describe('an incident whose alerts change', () => {
+  it.each([0, 20_000])(
+    'reaches each step on time if they are replaced after %d ms',
+    async (gapMs) => {
+      const engine = await start();
+      await replacePods(engine, ['A', 'B', 'C', 'D'], gapMs);
+      expect(calls(engine)).toEqual([
+        '02:05:30 ann/call B',
+        '02:13:30 ann/call D',
+        '02:15:30 ben/call D',
+      ]);
+    },
+  );
+
+  it('keeps its timers and its age across restarts', async () => {
+    const first = await start();
+    await replacePods(first, ['A']);
+    first.fire('B');
+    await first.until('02:05:00');
+    const second = await first.crash();
+    await second.until('02:06:00');
+    const service = second.app.get(AlertsService);
+    const list = await second.settle(
+      service.cachedList(alertListQuery.parse({ group_by: ['team'] })),
+    );
+    const { page } = finish(service.groupsPage(list, { limit: 10, offset: 0 }, 1));
+    expect(page[0]).toMatchObject({
+      unanswered: { since: '2026-03-02T02:00:30.000Z' },
+      followUps: [{ dueAt: '2026-03-02T02:15:30.000Z' }],
+    });
+    expect(calls(second)).toEqual(['02:05:30 ann/call B']);
+  });
+
+  it('announces all open alerts in one call, which one acknowledgement answers', async () => {
+    const engine = await start();
+    for (const node of 'ABCDE') {
+      engine.fire(node);
+      await engine.clock.advance(MINUTE_MS);
+    }
+    await engine.until('02:06:00');
+    await engine.acknowledge('A B C D E');
+    await engine.until('02:40:00');
+    expect(calls(engine)).toEqual(['02:05:30 ann/call A B C D E']);
+  });
+
+  it('starts at the first step for an alert that joins just after an acknowledgement', async () => {
+    const engine = await start();
+    engine.fire('A');
+    await engine.until('02:04:40');
+    await engine.acknowledge('A');
+    await engine.until('02:04:45');
+    engine.fire('B');
+    await engine.until('02:11:00');
+    expect(calls(engine)).toEqual(['02:10:30 ann/call B']);
+  });
+
+  it('gives a new alert the full delay although a silenced one was nearly due', async () => {
+    const engine = await start();
+    engine.fire('A');
+    await engine.until('02:04:00');
+    await engine.silence('alertname', 'A', 60 * MINUTE_MS);
+    await engine.until('02:10:00');
+    engine.fire('B');
+    await engine.until('02:16:00');
+    expect(calls(engine)).toEqual(['02:15:30 ann/call B']);
+  });
+
+  it('falls back if no alert lives long enough to be delivered', async () => {
+    const extensions =
+      'receivers: [{ name: ops, follow_ups: [{ unless: delivered, after: 6m, receiver: db }] }]';
+    const engine = await Engine.start({ ...files(), extensions }, '2026-03-02T02:00:00Z');
+    engine.rejectNotifications('ops');
+    await replacePods(engine, ['A', 'B']);
+    expect(engine.notified).toEqual(['02:06:30 db B']);
+  });
+});
+
+const PAGES = ['02:00:30 ann/push A', '02:05:30 ann/call A', '02:15:30 ben/call A'];
+
+const EDITS: [string, Options][] = [
+  [
+    'moves the alerts to a child route',
+    { route: 'group_by: [team], routes: [{ matchers: [team!=x] }]' },
+  ],
+  ['changes group_by', { route: 'group_by: [alertname]' }],
+  ['renames the team', { team: 'platform' }],
+  ['renames the schedule', { schedule: 'weekly' }],
+];
+
+describe.each(['reload', 'restart'])('a %s', (how) => {
+  async function edit(engine: Engine, options: Options): Promise<Engine> {
+    if (how === 'restart') return engine.restart(files(options));
+    await engine.reload(files(options));
+    return engine;
+  }
+
+  it.each(EDITS)('that %s repeats no page and restarts no timer', async (_edit, options) => {
+    const before = await start();
+    before.fire('A');
+    await before.until('02:12:00');
+    const engine = await edit(before, options);
+    await engine.until('02:20:00');
+    engine.resolve('A');
+    await engine.until('02:22:00');
+    expect(engine.notified).toEqual([...PAGES, expect.stringMatching(/ann\/push -A$/)]);
+  });
+
+  it('that changes the route does not page about an acknowledged alert', async () => {
+    const before = await start();
+    before.fire('A');
+    await before.until('02:06:00');
+    await before.acknowledge('A');
+    const engine = await edit(before, { route: 'group_by: [alertname]' });
+    await engine.until('02:30:00');
+    expect(engine.notified).toEqual(PAGES.slice(0, 2));
+  });
+
+  it('that merges incidents keeps the earliest due time', async () => {
+    const before = await start({ route: 'group_by: [alertname]' });
+    before.fire('A');
+    await before.until('02:02:00');
+    before.fire('B');
+    await before.until('02:04:00');
+    const engine = await edit(before, {});
+    await engine.until('02:10:00');
+    expect(calls(engine)).toEqual(['02:05:30 ann/call A B']);
+  });
+
+  it('that inserts an overdue step does not postpone the next one', async () => {
+    const before = await start();
+    before.fire('A');
+    await before.until('02:04:00');
+    const steps = STEPS.toSpliced(1, 1, '{ after: 1m, by: sms }', '{ after: 4m, by: call }');
+    const engine = await edit(before, { steps });
+    await engine.until('02:20:00');
+    expect(engine.notified).toEqual([...PAGES, '02:04:10 ann/sms A'].sort());
+  });
+
+  it('that routes the alert to another team gives that team its full delays', async () => {
+    const before = await start();
+    before.fire('A');
+    await before.until('02:12:00');
+    const engine = await edit(before, {
+      route: 'routes: [{ receiver: db, matchers: [alertname=A] }, { matchers: [a=b] }]',
+    });
+    await engine.until('02:20:00');
+    expect(engine.notified.slice(2)).toEqual(['02:12:00 cat/push A', '02:17:00 cat/call A']);
+  });
+});
+
+describe('time intervals', () => {
+  const limited = (interval: string): Options => ({
+    steps: STEPS.with(1, `{ after: 5m, by: call, active_time_intervals: [${interval}] }`),
+  });
+
+  it('do not delay later steps by closing after their step was reached', async () => {
+    const engine = await start(limited('early'));
+    engine.fire('A');
+    await engine.until('02:20:00');
+    expect(engine.notified).toEqual(PAGES);
+  });
+
+  it('hold later steps until their step opens, and are part of the forecast', async () => {
+    const engine = await start(limited('late'));
+    engine.fire('A');
+    await engine.until('02:01:00');
+    const groups = engine.app.get(ActiveGroups).current;
+    const upcoming = [...groups.all()].map(({ group }) =>
+      groups.escalation?.upcoming(group, () => true),
+    );
+    expect(upcoming).toEqual([[]]);
+    await engine.until('02:40:00');
+    expect(calls(engine)).toEqual(['02:20:30 ann/call A', '02:30:30 ben/call A']);
+  });
+
+  it('of a schedule start paging at the first step when a gap ends', async () => {
+    const engine = await start({ hours: ', active_time_intervals: [late]' });
+    engine.fire('A');
+    await engine.until('02:40:00');
+    expect(engine.notified.filter((line) => line.includes('/'))).toEqual([
+      '02:20:00 ann/push A',
+      '02:25:00 ann/call A',
+      '02:35:00 ben/call A',
+    ]);
+  });
+});
+
+describe('the reason of an escalation', () => {
+  it('is the same in a repeat after a restart', async () => {
+    const steps = ['{ by: push }', '{ after: 30m, by: call, repeat_interval: 5m }'];
+    const before = await start({ steps });
+    before.rejectNotifications('ann/push');
+    before.fire('A');
+    await before.until('02:03:00');
+    const engine = await before.crash();
+    await engine.until('02:08:00');
+    expect(engine.notifications.map(({ routeLabels }) => routeLabels.get('follow_up'))).toEqual([
+      'not delivered for 45s',
+      'not delivered for 45s',
+    ]);
+  });
+});
