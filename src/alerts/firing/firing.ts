@@ -1,4 +1,4 @@
-// The identity of a firing. Acknowledgements, escalation clocks and chat threads belong to one, and end with it.
+// The identity of a firing. Acknowledgements, escalation steps and chat threads belong to one, and end with it.
 import { type Alert, type Firing, isResolvedAt, TIME_TOLERANCE_MS } from '../alert.ts';
 
 /** The record of an alert that is only known as resolved. */
