@@ -48,6 +48,12 @@ export class Permissions {
     return this.#scopes.some((scope) => matchesAll(scope, labels));
   }
 
+  /** Any alert that has the same values of these labels as `labels`, which must be in scope, is in scope too. */
+  scopeLabels(labels: Pairs): readonly string[] {
+    if (this.isUnscoped) return [];
+    return this.#scopes.find((scope) => matchesAll(scope, labels))?.map(({ name }) => name) ?? [];
+  }
+
   /** Whether a single grant covers every alert that `matchers` could ever match. */
   coversMatchers(matchers: readonly Matcher[]): boolean {
     return this.#scopes.some((scope) => impliesAll(matchers, scope));

@@ -10,6 +10,7 @@ import { ExplainModule } from '../explain/explain.module.ts';
 import { EventRecorderModule } from '../history/event-recorder/event-recorder.module.ts';
 import { HistoryModule } from '../history/history.module.ts';
 import { AcknowledgementsModule } from '../on-call/acknowledgements/acknowledgements.module.ts';
+import { InclusionsModule } from '../on-call/messages/inclusions/inclusions.module.ts';
 import { InhibitionModule } from '../muting/inhibition/inhibition.module.ts';
 import { PlannedSilencesModule } from '../muting/planned-silences/planned-silences.module.ts';
 import { SilencesModule } from '../muting/silences/silences.module.ts';
@@ -39,6 +40,7 @@ import { LegacyGossipModule } from './legacy/legacy-gossip.module.ts';
     ReceiversModule,
     RelayModule,
     RoutingModule,
+    InclusionsModule,
     HistoryModule,
     EventRecorderModule,
     ExplainModule,

@@ -36,6 +36,10 @@ export const acknowledgeRequest = z.object({
     z.optional(durationMs),
     'Duration; 0 lasts until the alerts resolve. Defaults to `acknowledge.for`.',
   ),
+  includeNew: described(
+    z.optional(z.boolean()),
+    "Also covers alerts that join these alerts' incidents with the same name and severity. They notify the first step, but do not escalate.",
+  ),
   via: z.optional(z.enum(['page', 'api', 'chat'])),
 });
 export type AcknowledgeRequest = z.infer<typeof acknowledgeRequest>;
@@ -79,6 +83,7 @@ export const acknowledgedAlertSchema = model(
     object: optional(string(), 'As in `AlertView`.'),
     reporterLabels: optional(array(string()), 'As in `AlertView`.'),
     startsAt: timestamp(),
+    included: flag('It joined the incident after the acknowledgement.'),
   }),
 );
 export type AcknowledgedAlert = Infer<typeof acknowledgedAlertSchema>;
@@ -90,7 +95,7 @@ export const acknowledgementViewSchema = model(
     id: string(),
     state: oneOf(
       ['active', 'ended'],
-      'Ended: expired, removed, or all of its alerts have resolved.',
+      'Ended: expired, removed, or all of its alerts have resolved and it includes no new ones.',
     ),
     by: string('The owner: the author, or the last user who took it over.'),
     createdBy: optional(string(), 'The author. Omitted if there are no updates.'),
@@ -104,6 +109,14 @@ export const acknowledgementViewSchema = model(
     until: optional(timestamp(), 'Omitted if it lasts until the alerts resolve.'),
     withdrawnAt: optional(timestamp()),
     alerts: integer('Number of alerts originally acknowledged.'),
+    included: optional(
+      integer(),
+      'Number of alerts that have joined since. Omitted unless `includeNew` was set.',
+    ),
+    includesNew: optional(
+      array(labels()),
+      'The labels that a new alert of the incident must have to be included, one set per incident, name and severity. Omitted if no more alerts are included.',
+    ),
     firing: integer('Number of firing alerts still covered.'),
     page: array(acknowledgedAlertSchema, 'At most 20 of the firing alerts.'),
   }),

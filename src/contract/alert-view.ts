@@ -1,6 +1,7 @@
 import { acknowledgedSchema, muteViewSchema } from './common.ts';
 import {
   array,
+  flag,
   type Infer,
   integer,
   labels,
@@ -49,6 +50,7 @@ export const alertViewSchema = model(
     receivers: array(string(), 'In route order, without duplicates.'),
     muted: array(muteViewSchema, 'Empty if the alert is active.'),
     acknowledged: optional(acknowledgedSchema),
+    inIncident: flag('Its group escalates, so an acknowledgement of it can set `includeNew`.'),
   }),
 );
 export type AlertView = Infer<typeof alertViewSchema>;

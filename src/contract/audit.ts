@@ -29,6 +29,7 @@ export const auditedStateSchema = model(
     by: optional(string()),
     via: optional(oneOf(ACKNOWLEDGEMENT_CHANNELS)),
     until: optional(timestamp()),
+    includeNew: flag('The acknowledgement was made to include new alerts of its incidents.'),
     note: optional(string(), 'The note that was added to an acknowledgement.'),
     hash: optional(string(), 'The value of `alertmanager_config_hash`.'),
     extensionsHash: optional(string(), 'The value of `tocsin_config_extensions_hash`.'),

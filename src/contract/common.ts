@@ -1,6 +1,7 @@
 import {
   array,
   fieldsOf,
+  flag,
   type Infer,
   integer,
   model,
@@ -71,6 +72,7 @@ export const acknowledgedSchema = model(
     until: optional(timestamp(), 'Omitted if it lasts until the alert resolves.'),
     takenOverAt: optional(timestamp(), 'When `by` took it over from another user.'),
     comment: optional(string(), 'The last note, or else the comment.'),
+    included: flag('The alert joined the incident after `at`. Not set for a group.'),
   }),
 );
 export type Acknowledged = Infer<typeof acknowledgedSchema>;

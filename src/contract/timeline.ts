@@ -83,6 +83,10 @@ export const timelineEventSchema = model(
       boolean(),
       "Set on an integration's first repeat after an acknowledgement ended. If paging restarted, it can precede `repeat_interval`, despite its `reason`.",
     ),
+    included: optional(
+      boolean(),
+      'Set on an `acknowledged` event if the alert joined an incident whose acknowledgement includes new alerts.',
+    ),
     update: optional(
       acknowledgementUpdateSchema,
       'Set if an `acknowledged` event changes an existing acknowledgement. `by` is then its owner.',

@@ -1,7 +1,7 @@
 import type { Acknowledgement, Update } from '../on-call/acknowledgements/acknowledgement.ts';
-import type { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
+import { isIncluded } from '../on-call/acknowledgements/coverage.ts';
 import { lastTakeover, latestComment } from '../on-call/acknowledgements/updates.ts';
-import { type Alert, isResolvedAt } from '../alerts/alert.ts';
+import type { Alert } from '../alerts/alert.ts';
 import { toTimestamp } from '../base/time-format.ts';
 import type { DedupReason } from '../notify/flush.ts';
 import type { AcknowledgementUpdate } from '../contract/acknowledgements.ts';
@@ -13,16 +13,6 @@ export function reasonView(
   reason: DedupReason,
 ): Pick<history.IntegrationOutcome, 'reason' | 'acknowledged'> {
   return reason === 'acknowledged' ? { reason: 'none', acknowledged: true } : { reason };
-}
-
-/** The acknowledgements of the firing alerts, newest first. */
-export function acknowledgedBy(
-  alerts: Iterable<Alert>,
-  acknowledgements: Pick<Acknowledgements, 'of'>,
-  nowMs: number,
-): readonly AcknowledgedBy[] {
-  const firing = Array.from(alerts).filter((alert) => !isResolvedAt(alert, nowMs));
-  return countByAcknowledgement(firing.map((alert) => acknowledgements.of(alert, nowMs)));
 }
 
 /** Counts alerts per acknowledgement, newest first. Undefined entries are unacknowledged alerts. */
@@ -37,7 +27,8 @@ export function countByAcknowledgement(
     .map(([acknowledgement, alerts]) => ({ ...acknowledgedView(acknowledgement), alerts }));
 }
 
-export function acknowledgedView(acknowledgement: Acknowledgement): Acknowledged {
+/** Without `alert`, it describes the acknowledgement of a group. */
+export function acknowledgedView(acknowledgement: Acknowledgement, alert?: Alert): Acknowledged {
   const { id, by, atMs, untilMs } = acknowledgement;
   const takeover = lastTakeover(acknowledgement);
   const comment = latestComment(acknowledgement);
@@ -48,6 +39,7 @@ export function acknowledgedView(acknowledgement: Acknowledgement): Acknowledged
     ...(untilMs !== undefined && { until: toTimestamp(untilMs) }),
     ...(takeover !== undefined && { takenOverAt: toTimestamp(takeover.atMs) }),
     ...(comment !== '' && { comment }),
+    ...(alert !== undefined && isIncluded(acknowledgement, alert) && { included: true }),
   };
 }
 

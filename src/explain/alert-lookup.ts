@@ -10,6 +10,7 @@ import { forEachInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import { type Matcher, matchesAll } from '../labels/matcher.ts';
 import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
+import { canInclude } from '../on-call/messages/inclusions/plan-inclusions.ts';
 import { ActiveRoutes } from '../generation/active-routes.ts';
 import { acknowledgedView } from './acknowledgement-views.ts';
 import { type ListedAlert, MutedRoutes, mutesOf } from './alert-states.ts';
@@ -91,9 +92,13 @@ export class AlertLookup {
 
   view({ alert, muted }: Pick<ListedAlert, 'alert' | 'muted'>): AlertView {
     const nowMs = this.clock.now();
-    const view = alertView(alert, muted, this.routes.current.receiversOf(alert.labels));
+    const routes = this.routes.current;
     const by = isShown(alert, nowMs) ? this.acknowledgements.of(alert, nowMs) : undefined;
-    return by === undefined ? view : { ...view, acknowledged: acknowledgedView(by) };
+    return {
+      ...alertView(alert, muted, routes.receiversOf(alert.labels)),
+      ...(by !== undefined && { acknowledged: acknowledgedView(by, alert) }),
+      ...(canInclude(alert, routes) && { inIncident: true }),
+    };
   }
 
   mutedRoutes(): MutedRoutes {

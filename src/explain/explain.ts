@@ -10,7 +10,7 @@ import { traceRoutes } from '../routing/tree/trace.ts';
 import type { ExplainResponse, ExplainedRoute, Verdict } from '../contract/explain.ts';
 import { MutedRoutes } from './alert-states.ts';
 import { type GroupSource, groupStatus } from './groups/group-status.ts';
-import { acknowledgedBy } from './acknowledgement-views.ts';
+import { acknowledgedView } from './acknowledgement-views.ts';
 import { muteView } from './views.ts';
 import { recipientAt } from './recipient-views.ts';
 
@@ -31,11 +31,8 @@ export function* explain(labels: LabelSet, source: ExplainSource): Steps<Explain
     muteView(muters.silences?.decide(labels, nowMs)),
   ];
   const firing = alert !== undefined && !isResolvedAt(alert, nowMs) ? alert : undefined;
-  const [acknowledged] = acknowledgedBy(
-    alert === undefined ? [] : [alert],
-    acknowledgements,
-    nowMs,
-  );
+  const by = firing && acknowledgements.of(firing, nowMs);
+  const acknowledged = by && { ...acknowledgedView(by, firing), alerts: 1 };
   const { steps, routes } = traceRoutes(tree, labels);
   const byTime = new MutedRoutes(groups.routes, nowMs);
   const explained: ExplainedRoute[] = [];

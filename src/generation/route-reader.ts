@@ -11,17 +11,30 @@ export class RouteReader {
   readonly all: readonly Route[];
   readonly muters: Muters;
   readonly #dispatcher: Dispatcher;
+  readonly #onCall: Generation['onCall'];
 
-  constructor({ dispatcher, muters }: Generation) {
+  constructor({ dispatcher, muters, onCall }: Generation) {
     this.tree = dispatcher.routes;
     this.all = dispatcher.allRoutes;
     this.muters = muters;
     this.#dispatcher = dispatcher;
+    this.#onCall = onCall;
   }
 
   /** The matching routes, and the escalation routes that the alert has reached. */
   of(labels: LabelSet): readonly Route[] {
     return this.#dispatcher.routesOf(labels);
+  }
+
+  /**
+   * The matching routes whose receiver has escalation or a schedule. Empty if one of them groups by all labels, because no
+   * other alert can join such an incident.
+   */
+  incidentRoutes(labels: LabelSet): readonly Route[] {
+    const routes = this.tree
+      .match(labels)
+      .filter(({ options }) => this.#onCall.restartsPaging(options.receiver, false));
+    return routes.some(({ options }) => options.groupByAll) ? [] : routes;
   }
 
   /** One receiver per route of the alert, in route order, so names can repeat. An escalation step counts as its team. */

@@ -54,6 +54,10 @@ export class Router implements Reloadable<RoutingConfig> {
     return this.#generation;
   }
 
+  get isLoaded(): boolean {
+    return this.#generation !== undefined;
+  }
+
   get flushesInProgress(): ReadonlySet<Flush> {
     return this.builder.flushesInProgress;
   }

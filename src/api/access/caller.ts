@@ -130,6 +130,17 @@ export class Caller {
     );
   }
 
+  /** Checks that every alert with these labels is in scope, whatever other labels it has. */
+  checkFutureAlerts(labels: Readonly<Record<string, string>>): void {
+    const scope = this.#scope;
+    const matchers = Object.entries(labels).map(([name, value]) => createMatcher('=', name, value));
+    if (scope === undefined || scope.coversMatchers(matchers)) return;
+    throw this.#reject(
+      403,
+      `this acknowledgement includes new alerts outside your scope: expected ${scope.describeMissing(matchers)}; acknowledge the alerts yourself instead`,
+    );
+  }
+
   /** Narrows a group to the alerts in scope. Rejects a group that has only other alerts. */
   alertsInScope(alerts: readonly Alert[]): readonly Alert[] {
     const scope = this.#scope;

@@ -13,6 +13,7 @@ import {
 import { LIMIT_EXCEEDED } from '../../on-call/acknowledgements/capacity.ts';
 import { AckLinks } from '../../on-call/acknowledgements/links.ts';
 import { linkedPerson } from '../../on-call/acknowledgements/with-ack-link.ts';
+import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import { ActiveGroups } from '../../generation/active-groups.ts';
 import type { Caller } from '../access/caller.ts';
 import { CurrentCaller } from '../access/current-caller.decorator.ts';
@@ -51,6 +52,7 @@ const STATUS: Readonly<Record<AckError, number>> = {
   noneSelected: 400,
   tooLong: 400,
   nothingToAcknowledge: 409,
+  noIncident: 409,
   nothingToUndo: 409,
   nothingToUpdate: 409,
   notExtended: 409,
@@ -78,6 +80,7 @@ export class AckController {
 
   constructor(
     private readonly service: AcknowledgementsService,
+    private readonly incidents: IncidentAcknowledgements,
     private readonly checks: CheckConfirmations,
     private readonly escalations: LinkEscalations,
     private readonly links: AckLinks,
@@ -190,26 +193,34 @@ export class AckController {
     return this.slices.run(linkedAlerts(link.groups, this.groups.current, nowMs));
   }
 
-  async #submit({ alerts }: LinkedAlerts, form: SubmittedForm, caller: Caller): Promise<Outcome> {
+  async #submit(linked: LinkedAlerts, form: SubmittedForm, caller: Caller): Promise<Outcome> {
+    const { alerts } = linked;
     try {
       if (form.escalate !== undefined)
         return await this.escalations.submit(form.escalate, alerts, form, caller);
-      if (form.update !== undefined) return await this.#update(form.update, alerts, form, caller);
+      if (form.update !== undefined) return await this.#update(form.update, linked, form, caller);
       return form.undo === undefined
-        ? await this.#add(alerts, form, caller)
+        ? await this.#add(linked, form, caller)
         : await this.#undo(form.undo, alerts, form, caller);
     } catch (error) {
       if (error instanceof CodedError && error.code === LIMIT_EXCEEDED) return { error: 'limit' };
+      if (error instanceof CodedError && error.code === 'conflict') return { error: 'noIncident' };
       this.#logger.error('failed to save acknowledgement', { err: messageOf(error) });
       return { error: 'saveFailed' };
     }
   }
 
-  async #add(alerts: readonly Alert[], form: SubmittedForm, caller: Caller): Promise<Outcome> {
+  async #add(
+    { alerts, groups }: LinkedAlerts,
+    form: SubmittedForm,
+    caller: Caller,
+  ): Promise<Outcome> {
     const { by, comment, error, seenAtMs } = form;
     if (error !== undefined) return { error };
     const { acknowledgeForMs: forMs } = this.config.current;
-    const request = { fingerprints: form.alerts, seenAtMs, by, comment, forMs };
+    const inclusionsOf =
+      form.includeNew === true ? this.incidents.planner({ groups, seenAtMs }) : undefined;
+    const request = { fingerprints: form.alerts, seenAtMs, by, comment, forMs, inclusionsOf };
     const result = await this.service.acknowledgeByLink(alerts, request);
     if (result === undefined) return { error: 'nothingToAcknowledge' };
     const { acknowledgement, isNew } = result;
@@ -226,19 +237,24 @@ export class AckController {
 
   async #update(
     id: string,
-    alerts: readonly Alert[],
+    linked: LinkedAlerts,
     { by, comment, takeOver, extend, error }: SubmittedForm,
     caller: Caller,
   ): Promise<Outcome> {
     if (error !== undefined) return { error };
     if (!takeOver && !extend && comment === '') return { error: 'noNote' };
-    if (!this.service.updatableByLink(alerts).has(id)) return { error: 'nothingToUpdate' };
+    if (!this.#updatable(linked).has(id)) return { error: 'nothingToUpdate' };
     const forMs = extend ? this.config.current.acknowledgeForMs : undefined;
     const update = { by, via: 'link', comment, takeOver, forMs } as const;
     const result = await this.service.update(id, update);
     if (extend && result.after === result.before) return { error: 'notExtended' };
     await this.audit.recordAcknowledgementUpdate(caller, update, result);
     return { id };
+  }
+
+  #updatable({ alerts, groups }: LinkedAlerts): ReadonlySet<string> {
+    const wider = this.incidents.includingOthers(groups);
+    return new Set([...this.service.updatableByLink(alerts)].filter((id) => !wider.has(id)));
   }
 
   async #undo(
@@ -268,10 +284,11 @@ export class AckController {
 
   /** `changedId` gets an undo button even if the browser does not keep the name cookie. */
   async #subject(
-    { labels, alerts }: LinkedAlerts,
+    linked: LinkedAlerts,
     values: FormValues,
     changedId?: string,
   ): Promise<AckSubject> {
+    const { labels, alerts, groups } = linked;
     const { open, acknowledged } = this.service.byAcknowledgement(alerts);
     const undoable = acknowledged
       .map(([each]) => each)
@@ -281,8 +298,10 @@ export class AckController {
     return {
       labels,
       acknowledged,
+      covered: this.service.coveredAlerts(),
       undoable: new Set(undoable.map(({ id }) => id)),
-      updatable: this.service.updatableByLink(alerts),
+      updatable: this.#updatable(linked),
+      canIncludeNew: this.incidents.plan(open, { groups }).length > 0,
       escalation: this.escalations.preview(alerts),
       open,
       differing,

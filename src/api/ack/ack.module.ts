@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { ConfigModule } from '../../config/config.module.ts';
 import { AcknowledgementsModule } from '../../on-call/acknowledgements/acknowledgements.module.ts';
+import { InclusionsModule } from '../../on-call/messages/inclusions/inclusions.module.ts';
 import { NoticesModule } from '../../on-call/messages/notices/notices.module.ts';
 import { RoutingModule } from '../../generation/routing.module.ts';
 import { AuditModule } from '../audit/audit.module.ts';
@@ -17,6 +18,7 @@ import { LinkEscalations } from './link-escalations.ts';
     AcknowledgementsModule,
     AuditModule,
     ConfigModule,
+    InclusionsModule,
     IncidentActionsApiModule,
     NoticesModule,
     RoutingModule,

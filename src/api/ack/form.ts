@@ -11,6 +11,8 @@ export interface FormValues {
   readonly comment: string;
   /** Fingerprints of the selected alerts. Undefined selects all. */
   readonly alerts?: ReadonlySet<string>;
+  /** Whether to include the alerts that join the incident. */
+  readonly includeNew?: boolean;
 }
 
 export interface SubmittedForm extends FormValues {
@@ -47,6 +49,7 @@ export function readForm(body: string, authorOf: (claimed: string) => string): S
   return {
     ...values,
     alerts,
+    includeNew: fields['include-new'] !== undefined,
     seenAtMs: Number(seen[0] ?? Number.NaN),
     undo: undo[0],
     update,

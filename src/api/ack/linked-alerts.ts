@@ -13,6 +13,8 @@ export interface LinkedAlerts {
   /** The group labels that the groups share. Empty if they no longer exist. */
   readonly labels: Pairs;
   readonly alerts: readonly Alert[];
+  /** From `linkedGroup`. */
+  readonly groups: ReadonlySet<string>;
 }
 
 /** Several receivers can have the same group, so alerts are deduplicated. */
@@ -31,5 +33,9 @@ export function* linkedAlerts(
   });
   const ranked = Array.from(found.values(), (alert) => ({ alert, rank: rankOf(alert) }));
   const sorted = yield* sortedInSteps(ranked, compareBy('severity'));
-  return { labels: commonPairs(groupLabels), alerts: sorted.map(({ alert }) => alert) };
+  return {
+    labels: commonPairs(groupLabels),
+    alerts: sorted.map(({ alert }) => alert),
+    groups: linked,
+  };
 }

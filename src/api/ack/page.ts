@@ -1,4 +1,7 @@
-import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledgement.ts';
+import {
+  type Acknowledgement,
+  openInclusions,
+} from '../../on-call/acknowledgements/acknowledgement.ts';
 import { type Alert, displayedStartOf, firingSinceOf } from '../../alerts/alert.ts';
 import { runbookLink } from '../../alerts/message-links.ts';
 import { severityOf } from '../../alerts/severity.ts';
@@ -6,6 +9,7 @@ import type { EscalationPreview } from '../../contract/incident-actions.ts';
 import { recipientName } from '../../contract/recipient-names.ts';
 import { displayedLabels, subjectOf } from '../../labels/alert-subject.ts';
 import type { Pairs } from '../../labels/pairs.ts';
+import { isIncluded } from '../../on-call/acknowledgements/coverage.ts';
 import { lastTakeover } from '../../on-call/acknowledgements/updates.ts';
 import { type FormValues, MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from './form.ts';
 import { htmlDocument } from './layout.ts';
@@ -53,10 +57,14 @@ export interface AckSubject {
   readonly labels: Pairs;
   /** Acknowledgements with their firing alerts, newest first. */
   readonly acknowledged: readonly (readonly [Acknowledgement, readonly Alert[]])[];
+  /** The firing alerts of each acknowledgement by its ID, including those of other groups. */
+  readonly covered: ReadonlyMap<string, readonly Alert[]>;
   /** IDs of the acknowledgements that get an undo button. */
   readonly undoable: ReadonlySet<string>;
   /** IDs of the acknowledgements that cover no alerts outside the link. */
   readonly updatable: ReadonlySet<string>;
+  /** Whether an open alert belongs to an incident of the link. */
+  readonly canIncludeNew: boolean;
   readonly escalation: EscalationPreview;
   /** Unacknowledged firing alerts, in display order. */
   readonly open: readonly Alert[];
@@ -115,11 +123,18 @@ function acknowledgementItem(
   texts: AckTexts,
   nowMs: number,
 ): Markup {
-  const { id, by, comment, untilMs, alerts: all, original, updates = [] } = acknowledgement;
+  const { id, by, comment, untilMs, original, updates = [] } = acknowledgement;
   const remaining = untilMs === undefined ? undefined : formatDuration(untilMs - nowMs, texts);
   const takeover = lastTakeover(acknowledgement);
   const ago = formatElapsed(nowMs - (takeover ?? acknowledgement).atMs, texts);
   const details = (takeover === undefined ? texts.by : texts.owner)(alerts.length, ago, remaining);
+  const included = alerts.filter((alert) => isIncluded(acknowledgement, alert)).length;
+  const inclusion = [
+    included > 0 ? texts.included(included) : '',
+    openInclusions(acknowledgement, nowMs).length > 0 ? texts.includesNew : '',
+  ]
+    .join(' ')
+    .trim();
   const quote = [{ by: original?.by ?? by, comment }, ...updates]
     .filter((note) => note.comment !== '')
     .slice(-MAX_NOTES)
@@ -129,7 +144,8 @@ function acknowledgementItem(
         : markup`<q><bdi>${note.by}</bdi>: ${note.comment}</q>`,
     );
   // An acknowledgement from a digest's link also covers the alerts of other groups.
-  const undoLabel = all.length > alerts.length ? texts.undoAll(all.length) : texts.undo;
+  const total = about.covered.get(id)?.length ?? 0;
+  const undoLabel = total > alerts.length ? texts.undoAll(total) : texts.undo;
   const undo = about.undoable.has(id)
     ? markup`<form method="post" class="undo"><input type="hidden" name="by" value="${by}"><button name="undo" value="${id}">${undoLabel}</button></form>`
     : undefined;
@@ -141,7 +157,7 @@ function acknowledgementItem(
     );
   const omitted = alerts.length - listed.length;
   const more = omitted === 0 ? undefined : markup`<p class="quiet">${texts.more(omitted)}</p>`;
-  return markup`<li><b>${by}</b> ${details}${quote}${undo}${handoverForm(id, about, texts)}${listed}${more}</li>`;
+  return markup`<li><b>${by}</b> ${details}${inclusion === '' ? undefined : markup`<p class="quiet">${inclusion}</p>`}${quote}${undo}${handoverForm(id, about, texts)}${listed}${more}</li>`;
 }
 
 /** The first button only adds the note, because the Enter key presses it. */
@@ -203,7 +219,17 @@ ${boxes.slice(EXPANDED_ALERTS)}${remainingCheckbox(offered.slice(MAX_CHECKBOXES)
     open.length > offered.length ? markup`<p>${texts.overLimit(offered.length)}</p>` : undefined;
   return markup`<h2>${texts.firing(open.length)}</h2>${overLimit}
 <p class="quiet">${texts.effect(duration)}</p>
-${boxes.slice(0, EXPANDED_ALERTS)}${more}`;
+${boxes.slice(0, EXPANDED_ALERTS)}${more}${includeNewCheckbox(about, texts)}`;
+}
+
+function includeNewCheckbox(
+  { canIncludeNew, values }: AckSubject,
+  texts: AckTexts,
+): Markup | undefined {
+  if (!canIncludeNew) return undefined;
+  const state = values.includeNew === true ? markup` checked` : undefined;
+  return markup`<label class="option"><input type="checkbox" form="acknowledge" name="include-new"${state}>
+<span>${texts.includeNew}<span class="summary quiet">${texts.includeNewEffect}</span></span></label>`;
 }
 
 function form({ open, values }: AckSubject, texts: AckTexts, nowMs: number): Markup {

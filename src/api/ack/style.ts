@@ -26,7 +26,8 @@ q { display: block; color: var(--quiet); quotes: none; }
 .warning em { color: var(--amber); }
 em { font-style: normal; font-size: 14px; }
 .summary, .labels { display: block; }
-.alert input { flex: none; width: 22px; height: 22px; margin: 2px 0 0; accent-color: var(--blue); }
+.option { display: flex; gap: 12px; padding: 10px 12px 10px 16px; }
+.alert input, .option input { flex: none; width: 22px; height: 22px; margin: 2px 0 0; accent-color: var(--blue); }
 a { color: var(--blue); }
 .links { display: flex; flex-wrap: wrap; gap: 0 20px; font-size: 14px; }
 .links a { padding: 6px 0; }

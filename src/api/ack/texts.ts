@@ -10,6 +10,7 @@ export type AckError =
   | 'noneSelected'
   | 'tooLong'
   | 'nothingToAcknowledge'
+  | 'noIncident'
   | 'nothingToUndo'
   | 'nothingToUpdate'
   | 'notExtended'
@@ -50,6 +51,10 @@ export interface AckTexts {
   readonly comment: string;
   readonly button: string;
   readonly effect: (duration: string | undefined) => string;
+  readonly includeNew: string;
+  readonly includeNewEffect: string;
+  readonly includesNew: string;
+  readonly included: (alerts: number) => string;
   readonly done: (alerts: number) => string;
   readonly undo: string;
   readonly undoAll: (alerts: number) => string;
@@ -100,6 +105,11 @@ const EN: AckTexts = {
   button: 'Acknowledge',
   effect: (duration) =>
     `Stops repeat notifications and escalation ${duration === undefined ? 'until the alerts resolve' : `for ${duration}`}. New and resolved alerts still notify.`,
+  includeNew: 'Include new alerts with the same name and severity',
+  includeNewEffect:
+    'They notify the first step but do not escalate, until the acknowledgement or this incident ends.',
+  includesNew: 'Includes new alerts of this incident with the same name and severity.',
+  included: (alerts) => `${count(alerts)} joined later.`,
   done: (alerts) => `Acknowledged: ${count(alerts)}.`,
   undo: 'Undo',
   undoAll: (alerts) => `Undo for all ${alerts} alerts`,
@@ -114,6 +124,8 @@ const EN: AckTexts = {
     noneSelected: 'Select at least one alert to acknowledge.',
     tooLong: 'Not acknowledged: the name or comment is too long.',
     nothingToAcknowledge: 'These alerts have resolved or are already acknowledged.',
+    noIncident:
+      'Not acknowledged: the selected alerts do not escalate, so new alerts cannot be included.',
     nothingToUndo: 'This acknowledgement has already ended or cannot be undone here.',
     nothingToUpdate: 'This acknowledgement has already ended or cannot be changed here.',
     notExtended: 'Not extended: the acknowledgement already lasts at least that long.',
@@ -161,6 +173,10 @@ const ZH: AckTexts = {
   button: '确认',
   effect: (duration) =>
     `${duration === undefined ? '恢复之前' : `${duration}内`}不再重复通知，也不再升级。新告警和恢复通知照常发送。`,
+  includeNew: '包含名称和严重程度相同的新告警',
+  includeNewEffect: '在此确认或本次事件结束前，这些告警只通知第一个步骤，不再升级。',
+  includesNew: '包含本次事件中名称和严重程度相同的新告警。',
+  included: (alerts) => `其中 ${alerts} 条是之后加入的。`,
   done: (alerts) => `已确认 ${alerts} 条告警。`,
   undo: '撤销',
   undoAll: (alerts) => `撤销全部 ${alerts} 条告警的确认`,
@@ -175,6 +191,7 @@ const ZH: AckTexts = {
     noneSelected: '尚未确认：请至少选择一条告警。',
     tooLong: '尚未确认：姓名或备注过长。',
     nothingToAcknowledge: '这些告警已恢复或已被确认。',
+    noIncident: '尚未确认：所选告警不会升级，因此无法包含新告警。',
     nothingToUndo: '此确认已结束，或无法在此撤销。',
     nothingToUpdate: '此确认已结束，或无法在此修改。',
     notExtended: '未延长：此确认的有效期已不短于该时长。',

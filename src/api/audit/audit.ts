@@ -156,7 +156,7 @@ export function silenceOperation(
 }
 
 export function acknowledgementState(acknowledgement: Acknowledgement): AuditedState {
-  const { by, via, comment, alerts, untilMs } = acknowledgement;
+  const { by, via, comment, alerts, untilMs, inclusions } = acknowledgement;
   return {
     comment,
     alerts: alerts.length,
@@ -164,6 +164,7 @@ export function acknowledgementState(acknowledgement: Acknowledgement): AuditedS
     by,
     via,
     ...(untilMs === undefined ? {} : { until: formatRfc3339Millis(untilMs, undefined) }),
+    ...(inclusions !== undefined && { includeNew: true }),
   };
 }
 

@@ -135,7 +135,7 @@ export class Scenario {
         for (const name of event.alerts) this.#resolve(name);
         return;
       case 'acknowledge':
-        return this.#acknowledge(event.alerts, event.forMs);
+        return this.#acknowledge(event.alerts, event.forMs, event.includeNew);
       case 'silence': {
         const matchers = event.matchers.map(({ operator, name, value }) => ({
           operator,
@@ -155,12 +155,16 @@ export class Scenario {
     }
   }
 
-  async #acknowledge(names: readonly string[], forMs: number | undefined): Promise<void> {
+  async #acknowledge(
+    names: readonly string[],
+    forMs: number | undefined,
+    includeNew: boolean,
+  ): Promise<void> {
     const alerts: Alert[] = [];
     for (const name of names)
       if (this.#test.alerts.has(name)) alerts.push(this.#requireFiring(name));
       else await this.clock.complete(confirmChecks(this.app.get(ShiftNotices), name));
-    if (alerts.length > 0) await this.#server.acknowledge(alerts, USER, forMs);
+    if (alerts.length > 0) await this.#server.acknowledge(alerts, USER, forMs, includeNew);
   }
 
   #fire(name: string): void {

@@ -20,6 +20,8 @@ const eventDocs: SectionDocs = {
     fire: 'Names of alerts that start firing. They keep firing until they are resolved.',
     resolve: 'Names of firing alerts that resolve.',
     acknowledge: 'Names of firing alerts to acknowledge. `notice:NAME` confirms a shift check.',
+    include_new:
+      'With `acknowledge`: also [includes new alerts](../guides/acknowledgements.md#include-new-alerts) of the incident.',
     silence: 'Matchers of a silence to create. Requires `for`.',
     override: {
       text: 'Puts a member of an [on-call schedule](schedules.md) on call. Requires `for`.',

@@ -1,7 +1,15 @@
 import { formatPromDuration } from '../../base/duration.ts';
 import { CodedError } from '../../base/errors.ts';
 import { promDuration } from '../../base/schema/formats.ts';
-import { list, map, nonEmptyText, object, text, transform } from '../../base/schema/schema.ts';
+import {
+  bool,
+  list,
+  map,
+  nonEmptyText,
+  object,
+  text,
+  transform,
+} from '../../base/schema/schema.ts';
 import type { Fields, Report, Schema } from '../../base/schema/schema.ts';
 import { parseTimestamp } from '../../base/timestamp.ts';
 import type { TestNotification } from '../../cli/config-test.ts';
@@ -48,6 +56,7 @@ type Action =
   | { readonly kind: 'fire' | 'resolve'; readonly alerts: readonly string[] }
   | {
       readonly kind: 'acknowledge';
+      readonly includeNew: boolean;
       readonly alerts: readonly string[];
       readonly forMs: number | undefined;
     }
@@ -169,6 +178,7 @@ const eventShape = (parser: MatcherParser) => ({
   fire: names('alert'),
   resolve: names('alert'),
   acknowledge: names('alert'),
+  include_new: bool(),
   silence: matcherList(parser),
   override: object({ schedule: nonEmptyText(), member: nonEmptyText(), replaces: nonEmptyText() }),
   for: promDuration(),
@@ -184,6 +194,8 @@ function eventSchema(parser: MatcherParser): Schema<TestEvent> {
     const [kind, second] = ACTIONS.filter((key) => given[key] !== undefined);
     if (kind === undefined || second !== undefined)
       throw new CodedError('invalid', `invalid event: expected one of ${ACTIONS.join(', ')}`);
+    if (given.include_new !== undefined && kind !== 'acknowledge')
+      report('invalid include_new: only acknowledge accepts it', { path: ['include_new'] });
     if (given.for !== undefined && !['silence', 'acknowledge', 'override'].includes(kind))
       report('invalid for: only silence, acknowledge and override have a duration', {
         path: ['for'],
@@ -198,7 +210,12 @@ function actionOf(kind: Action['kind'], given: GivenEvent, report: Report): Acti
     case 'resolve':
       return { kind, alerts: given[kind] ?? [] };
     case 'acknowledge':
-      return { kind, alerts: given.acknowledge ?? [], forMs: given.for };
+      return {
+        kind,
+        alerts: given.acknowledge ?? [],
+        forMs: given.for,
+        includeNew: given.include_new ?? false,
+      };
     case 'silence': {
       const { silence: matchers = [], for: forMs = 0 } = given;
       if (forMs === 0) report('missing for: expected the duration of the silence, such as 1h');

@@ -8,6 +8,7 @@ import { ActiveConfig } from '../../config/active-config.ts';
 import { LabelInterner } from '../../labels/interner.ts';
 import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
+import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import { Silences } from '../../muting/silences/silences.ts';
 import { type OverrideDraft, Overrides } from '../../on-call/schedules/overrides.ts';
 import { ActiveRoster } from '../../generation/active-roster.ts';
@@ -80,8 +81,10 @@ export class VirtualServer {
     alerts: readonly Alert[],
     by: string,
     forMs = this.app.get(ActiveConfig).current.acknowledgeForMs,
+    includeNew = false,
   ): Promise<Acknowledgement | undefined> {
-    const request = { alerts, by, via: 'api', comment: '', forMs } as const;
+    const inclusionsOf = includeNew ? this.app.get(IncidentAcknowledgements).planner() : undefined;
+    const request = { alerts, by, via: 'api', comment: '', forMs, inclusionsOf } as const;
     return this.#clock.complete(this.app.get(Acknowledgements).add(request, this.#clock.now()));
   }
 

@@ -1,5 +1,6 @@
 import type {
   AcknowledgementView,
+  AcknowledgeRequest,
   UpdateAcknowledgementRequest,
 } from '../../contract/acknowledgements.ts';
 import { parsePromDuration } from '../../base/duration.ts';
@@ -8,7 +9,7 @@ import { defineCommand, UsageError } from '../command.ts';
 import { currentUser } from '../current-user.ts';
 import { alertFilters, matchingFingerprints } from '../matching-alerts.ts';
 import { pluralize, printable } from '../text.ts';
-import { formatUntil } from './acknowledgement-text.ts';
+import { formatInclusions, formatUntil } from './acknowledgement-text.ts';
 
 const PATH = '/api/ext/v1/acknowledgements';
 
@@ -33,6 +34,10 @@ export const ack = defineCommand({
       valueName: 'duration',
       description:
         'Duration from now, such as 12h; 0 means until resolved. For a new acknowledgement, defaults to the server setting.',
+    },
+    'include-new': {
+      description:
+        'Also cover alerts that join the incident with the same name and severity. They notify the first step, but do not escalate.',
     },
     'take-over': {
       valueName: 'id',
@@ -61,6 +66,8 @@ export const ack = defineCommand({
       throw new UsageError('specify either matchers, --take-over, --update or --withdraw');
     if (updateId !== undefined && flags.for === undefined && comment.trim() === '')
       throw new UsageError('--update requires --for or --comment');
+    const includeNew = flags['include-new'];
+    if (includeNew && args.length === 0) throw new UsageError('--include-new requires matchers');
     const filters = alertFilters(args);
     const forMs = flags.for === undefined ? undefined : parseDuration(flags.for);
     const output = await withClient(flags, context, (client) => {
@@ -68,7 +75,7 @@ export const ack = defineCommand({
       const details = { by: flags.by ?? currentUser(), comment, forMs };
       const id = takeOverId ?? updateId;
       return id === undefined
-        ? acknowledge(client, filters, details)
+        ? acknowledge(client, filters, { ...details, ...(includeNew && { includeNew }) })
         : update(client, id, { ...details, takeOver: takeOverId !== undefined });
     });
     context.io.out(output);
@@ -79,19 +86,23 @@ export const ack = defineCommand({
 async function acknowledge(
   client: ApiClient,
   filters: readonly string[],
-  details: { readonly by: string; readonly comment: string; readonly forMs: number | undefined },
+  details: Pick<AcknowledgeRequest, 'by' | 'comment' | 'forMs' | 'includeNew'>,
 ): Promise<string> {
   const body = { alerts: await matchingFingerprints(client, filters), ...details };
-  return formatCreated((await client.request('POST', PATH, body)) as AcknowledgementView);
+  const created = (await client.request('POST', PATH, body)) as AcknowledgementView;
+  // Earlier releases ignore the field.
+  const isIgnored = details.includeNew === true && created.included === undefined;
+  const caveat = isIgnored ? 'New alerts are not included: the server does not support it.\n' : '';
+  return `${formatCreated(created)}${formatInclusions(created)}${caveat}${created.id}\n`;
 }
 
-function formatCreated({ id, until, firing, page }: AcknowledgementView): string {
+function formatCreated({ until, firing, page }: AcknowledgementView): string {
   const byName = Map.groupBy(page, ({ labels }) => printable(labels['alertname'] ?? ''));
   const names = Array.from(byName, ([name, { length }]) =>
     length === 1 ? name : `${name} (${length})`,
   );
   const more = firing > page.length ? ' and others' : '';
-  return `Acknowledged ${pluralize(firing, 'alert')} ${formatUntil(until)}: ${names.join(', ')}${more}\n${id}\n`;
+  return `Acknowledged ${pluralize(firing, 'alert')} ${formatUntil(until)}: ${names.join(', ')}${more}\n`;
 }
 
 async function update(

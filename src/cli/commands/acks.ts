@@ -7,7 +7,7 @@ import { defineCommand } from '../command.ts';
 import { FORMAT_FLAG } from '../common-flags.ts';
 import { jsonLine, labelPairs, pluralize, printable } from '../text.ts';
 import { localRfc3339 } from '../times.ts';
-import { formatUntil, formatUpdate } from './acknowledgement-text.ts';
+import { formatInclusions, formatUntil, formatUpdate } from './acknowledgement-text.ts';
 
 /** `tocsin acks`. */
 export const acks = defineCommand({
@@ -34,17 +34,22 @@ export const acks = defineCommand({
 function formatEntry(acknowledgement: AcknowledgementView): string {
   const { id, state, by, at, alerts, firing, page, comment, updates = [] } = acknowledgement;
   // The server does not track the alerts of an ended acknowledgement; they may still be firing.
-  const count = state === 'ended' ? pluralize(alerts, 'alert') : `${firing} of ${alerts} firing`;
+  const { included = 0 } = acknowledgement;
+  const total =
+    included === 0 ? pluralize(alerts, 'alert') : `${alerts} acknowledged, ${included} included`;
+  const active = included === 0 ? `${firing} of ${alerts} firing` : `${firing} firing (${total})`;
+  const count = state === 'ended' ? total : active;
   const suffix = comment === '' ? '' : `: ${printable(comment)}`;
   const columns = [id, printable(by), localRfc3339(at), formatEnd(acknowledgement), count];
-  const lines = page.map(({ labels: { alertname = '', ...others } }) => {
-    return `  ${printable([alertname, ...labelPairs(others)].join(' '))}\n`;
+  const lines = page.map(({ labels: { alertname = '', ...others }, included: isIncluded }) => {
+    const note = isIncluded === true ? ' (included)' : '';
+    return `  ${printable([alertname, ...labelPairs(others)].join(' '))}${note}\n`;
   });
   const more = firing > page.length ? `  and ${firing - page.length} more\n` : '';
   const history = updates.map(
     (each) => `  ${localRfc3339(each.at)}  ${printable(formatUpdate(each))}\n`,
   );
-  return `${columns.join('  ')}${suffix}\n${lines.join('')}${more}${history.join('')}`;
+  return `${columns.join('  ')}${suffix}\n${lines.join('')}${more}${formatInclusions(acknowledgement)}${history.join('')}`;
 }
 
 function formatEnd({ until, withdrawnAt }: AcknowledgementView): string {

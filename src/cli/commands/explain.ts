@@ -155,9 +155,10 @@ function formatState({ fires, fingerprint, last }: ExplainResponse): string {
 
 function formatAcknowledgement({ acknowledged }: ExplainResponse): string {
   if (acknowledged === undefined) return '';
-  const { by, until } = acknowledged;
+  const { by, until, included } = acknowledged;
   const end = until === undefined ? 'resolved' : localRfc3339(until);
-  return `Acknowledged by ${printable(by)} until ${end}; repeat notifications are paused.\n`;
+  const what = included === true ? 'Included in the acknowledgement' : 'Acknowledged';
+  return `${what} by ${printable(by)} until ${end}; repeat notifications are paused.\n`;
 }
 
 function parseLabels(args: readonly string[]): Record<string, string> {

@@ -193,6 +193,21 @@ describe('timeline', () => {
     ]);
   });
 
+  it('includes new alerts in an acknowledgement', async () => {
+    const lines = [
+      'until: 1h',
+      `alerts: { ${DISK}, ${DISK.replace('disk:', 'other:').replace('labels: {', 'labels: { pod: b,')} }`,
+      'events:',
+      '  - { at: 0s, fire: [disk] }',
+      '  - { at: 1m, acknowledge: [disk], include_new: true }',
+      '  - { at: 2m, fire: [other] }',
+    ];
+    expect(await timeline(lines, ESCALATION)).toEqual([
+      'at: 30s, receiver: db-chat, firing: [disk]',
+      'at: 5m30s, receiver: db-chat, firing: [disk, other]',
+    ]);
+  });
+
   it('falls back while a receiver fails, and retries after it recovers', async () => {
     const events = `[{ at: 0s, fail: db-chat }, { at: 0s, fire: [disk] }, { at: 7m, recover: db-chat }]`;
     const lines = ['until: 10m', `alerts: { ${DISK} }`, `events: ${events}`];

@@ -114,6 +114,7 @@ function formatEvent(event: TimelineEvent): string {
     case 'handover':
       return `${recipient}: ${formatHandover(event)}`;
     case 'acknowledged':
+      if (event.included === true) return `included in the acknowledgement${user}${end}${suffix}`;
       return event.update === undefined
         ? `acknowledged${user}${end}${suffix}`
         : formatUpdate(event.update);

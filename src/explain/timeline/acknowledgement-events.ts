@@ -1,6 +1,8 @@
 import { toTimestamp } from '../../base/time-format.ts';
 import type { Span } from '../../history/history-store.ts';
 import { type Acknowledgement, expiryMs } from '../../on-call/acknowledgements/acknowledgement.ts';
+import { includedSinceMs } from '../../on-call/acknowledgements/inclusion.ts';
+import { lastTakeover } from '../../on-call/acknowledgements/updates.ts';
 import type { AcknowledgementUpdate } from '../../contract/acknowledgements.ts';
 import type { AuditEntry } from '../../contract/audit.ts';
 import type { TimelineEvent } from '../../contract/timeline.ts';
@@ -26,7 +28,11 @@ export function acknowledgementEvents(
     const { id, comment, atMs, endedAtMs } = record;
     const { by, untilMs } = record.original ?? record;
     const until = untilMs === undefined ? undefined : toTimestamp(untilMs);
-    events.set(id, acknowledged(toTimestamp(atMs), { by, comment, until }));
+    events.set(
+      id,
+      includedEvent(fingerprint, record, { fromMs, toMs }) ??
+        acknowledged(toTimestamp(atMs), { by, comment, until }),
+    );
     if (endedAtMs !== undefined)
       events.set(`${id} ended`, { kind: 'unacknowledged', at: toTimestamp(endedAtMs) });
   }
@@ -48,6 +54,23 @@ export function acknowledgementEvents(
   return [...events.values(), ...updates, ...expired].filter(
     ({ at }) => Date.parse(at) >= fromMs && Date.parse(at) <= toMs,
   );
+}
+
+/** A record names only the last included firing of an alert. Earlier ones since the acknowledgement were included too. */
+function includedEvent(
+  fingerprint: string,
+  record: Acknowledgement,
+  { fromMs, toMs }: Span,
+): TimelineEvent | undefined {
+  const { atMs, comment, untilMs } = record;
+  const lastMs = includedSinceMs(record, fingerprint);
+  if (lastMs === undefined || lastMs < fromMs || (lastMs > toMs && fromMs <= atMs))
+    return undefined;
+  const includedAtMs = Math.max(atMs, lastMs > toMs ? fromMs : lastMs);
+  const updates = record.updates?.filter((each) => each.atMs <= includedAtMs) ?? [];
+  const by = lastTakeover({ updates })?.by ?? (record.original ?? record).by;
+  const until = untilMs === undefined ? undefined : toTimestamp(untilMs);
+  return { ...acknowledged(toTimestamp(includedAtMs), { by, comment, until }), included: true };
 }
 
 /** An acknowledgement from before `fromMs` belongs to an earlier firing. */

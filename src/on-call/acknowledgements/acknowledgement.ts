@@ -1,4 +1,5 @@
 import { CodedError } from '../../base/errors.ts';
+import { type Inclusion, inclusionsSchema, shiftInclusions } from './inclusion.ts';
 
 /** The channels through which a user can acknowledge. */
 export const WAYS = ['page', 'link', 'api', 'chat'] as const;
@@ -26,6 +27,8 @@ export interface Acknowledgement {
   readonly original?: Expiry & { readonly by: string };
   /** Oldest first. `by` and `untilMs` include their effect, so earlier releases can ignore them. */
   readonly updates?: readonly Update[];
+  /** Set if it also covers alerts that join its incidents. Earlier releases keep the field, and page for those alerts. */
+  readonly inclusions?: readonly Inclusion[];
 }
 
 type Expiry = Pick<Acknowledgement, 'untilMs'>;
@@ -64,6 +67,22 @@ export function isInEffect({ untilMs, endedAtMs }: Acknowledgement, nowMs: numbe
   return endedAtMs === undefined && (untilMs === undefined || nowMs < untilMs);
 }
 
+/** The inclusions that still accept new alerts. */
+export function openInclusions(
+  acknowledgement: Acknowledgement,
+  nowMs: number,
+): readonly Inclusion[] {
+  const { inclusions = [] } = acknowledgement;
+  if (!isInEffect(acknowledgement, nowMs)) return [];
+  return inclusions.filter(({ endedAtMs }) => endedAtMs === undefined);
+}
+
+/** The fingerprints of all alerts that it may cover. */
+export function namedAlerts({ alerts, inclusions }: Acknowledgement): readonly string[] {
+  if (inclusions === undefined) return alerts;
+  return [...alerts, ...inclusions.flatMap((each) => Object.keys(each.alerts))];
+}
+
 /** The tolerated clock skew between replicas. */
 export const SKEW_MS = 10_000;
 
@@ -75,7 +94,7 @@ export function toLocalClock(record: Acknowledgement, learnedAtMs: number): Ackn
   const aheadMs = record.atMs - learnedAtMs;
   if (aheadMs <= SKEW_MS) return record;
   const shift = <T extends Expiry>(value: T): T => withExpiry(value, expiryMs(value) - aheadMs);
-  const { original } = record;
+  const { original, inclusions } = record;
   const updates = record.updates?.map((update) => ({
     ...update,
     atMs: update.atMs - aheadMs,
@@ -86,6 +105,7 @@ export function toLocalClock(record: Acknowledgement, learnedAtMs: number): Ackn
     atMs: learnedAtMs,
     firedBeforeMs: record.firedBeforeMs - aheadMs,
     ...(original && updates && { original: shift(original), updates }),
+    ...(inclusions && { inclusions: shiftInclusions(inclusions, -aheadMs) }),
   };
 }
 
@@ -111,7 +131,8 @@ export function decodeAcknowledgement(bytes: Uint8Array): Acknowledgement {
     WAYS.includes(via as Way) &&
     times.every(Number.isSafeInteger) &&
     [untilMs, endedAtMs].every((each) => each === undefined || Number.isSafeInteger(each)) &&
-    hasValidUpdates(fields);
+    hasValidUpdates(fields) &&
+    (fields.inclusions === undefined || inclusionsSchema.safeParse(fields.inclusions).success);
   if (!isValid) throw new CodedError('acknowledgement-malformed', 'invalid acknowledgement record');
   const hex = Buffer.from(alerts as string, 'base64').toString('hex');
   return { ...(fields as unknown as Acknowledgement), alerts: hex.match(/.{16}/g) ?? [] };

@@ -5,7 +5,7 @@ import { fingerprintFilter } from '../../alerts/fingerprint-filter.ts';
 import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
 import { Clock } from '../../base/clock.ts';
 import { CodedError } from '../../base/errors.ts';
-import type { Acknowledgement } from './acknowledgement.ts';
+import { type Acknowledgement, openInclusions } from './acknowledgement.ts';
 import {
   Acknowledgements,
   type AcknowledgeRequest,
@@ -20,7 +20,10 @@ export interface AlertsByAcknowledgement {
 }
 
 /** What a user submitted on the page behind an acknowledgement link. */
-export interface LinkRequest extends Pick<AcknowledgeRequest, 'by' | 'comment' | 'forMs'> {
+export interface LinkRequest extends Pick<
+  AcknowledgeRequest,
+  'by' | 'comment' | 'forMs' | 'inclusionsOf'
+> {
   readonly fingerprints: ReadonlySet<string>;
   /** When the page was rendered. The user has not seen later firings. */
   readonly seenAtMs: number;
@@ -40,11 +43,13 @@ export class AcknowledgementsService {
     return Array.from(this.store.values()).filter(fingerprintFilter(fingerprints));
   }
 
-  /** The firing alerts that each acknowledgement covers, by its ID. */
+  /** The firing alerts of each active acknowledgement, by its ID. One that includes new alerts may have none. */
   coveredAlerts(): ReadonlyMap<string, readonly Alert[]> {
     const nowMs = this.clock.now();
     const covered = new Map<string, Alert[]>();
     if (this.acknowledgements.size === 0) return covered;
+    for (const each of this.acknowledgements.all)
+      if (openInclusions(each, nowMs).length > 0) covered.set(each.id, []);
     for (const alert of this.store.values()) {
       if (isResolvedAt(alert, nowMs)) continue;
       for (const { id } of this.acknowledgements.allOf(alert, nowMs)) {

@@ -13,6 +13,7 @@ import {
   endMsOf,
   expiryMs,
   isInEffect,
+  namedAlerts,
   SKEW_MS,
   toLocalClock,
   withExpiry,
@@ -20,9 +21,16 @@ import {
 import { AcknowledgementIndex } from './acknowledgement-index.ts';
 import { ACKNOWLEDGEMENT_KIND } from './acknowledgement-kind.ts';
 import { AcknowledgementsMetrics } from './acknowledgements.metrics.ts';
-import { checkCapacity, checkUpdateCapacity, toEvict } from './capacity.ts';
+import { checkCapacity, checkUpdateCapacity, inclusionRoom, toEvict } from './capacity.ts';
 import { covers, isOfFiring, scopeOf } from './coverage.ts';
-import { applyUpdate, mergeVersions, type UpdateRequest } from './updates.ts';
+import { includeAlike, type Inclusion } from './inclusion.ts';
+import {
+  applyInclusion,
+  applyUpdate,
+  type InclusionChange,
+  mergeVersions,
+  type UpdateRequest,
+} from './updates.ts';
 
 /** Short, because collection also evicts ended acknowledgements beyond the limits. */
 const COLLECT_INTERVAL_MS = 15_000;
@@ -31,6 +39,8 @@ export interface AcknowledgeRequest extends Pick<Acknowledgement, 'by' | 'via' |
   readonly alerts: readonly Alert[];
   /** 0: until the alerts are resolved. */
   readonly forMs: number;
+  /** Set to include the alerts that join the incidents of the given firing alerts. */
+  readonly inclusionsOf?: ((firing: readonly Alert[]) => readonly Inclusion[]) | undefined;
 }
 
 /** Both are the same object if the request changed nothing. */
@@ -139,13 +149,15 @@ export class Acknowledgements {
    * acknowledgement. Rejects with a CodedError `LIMIT_EXCEEDED`.
    */
   async add(request: AcknowledgeRequest, nowMs: number): Promise<Acknowledgement | undefined> {
-    const { alerts, by, via, comment, forMs } = request;
+    const { by, via, comment, forMs, inclusionsOf } = request;
+    const alerts = request.alerts.filter((alert) => !isResolvedAt(alert, nowMs));
     const scope = scopeOf(alerts, nowMs, this.connection.cluster?.stall?.maxWaitMs ?? 0);
     if (scope.alerts.length === 0) return undefined;
     const until = forMs === 0 ? {} : { untilMs: nowMs + forMs };
     const id = this.ids.next();
     const times = { atMs: nowMs, ...until, changedAtMs: nowMs };
-    const requested = { id, ...scope, by, via, comment, ...times };
+    const included = inclusionsOf && { inclusions: inclusionsOf(alerts) };
+    const requested = { id, ...scope, by, via, comment, ...times, ...included };
     const existing = this.#findEquivalent(requested, alerts, nowMs);
     const saved = await (existing === undefined
       ? this.#create(requested, nowMs)
@@ -173,6 +185,16 @@ export class Acknowledgements {
     const saved = await this.#change(updated, nowMs);
     if (updated.by !== known.by) for (const listener of this.#ownerListeners) listener(id);
     return { before, after: this.get(id) ?? saved };
+  }
+
+  /** Adds alerts to the inclusion at `index`, or ends it. Takes effect immediately, and is saved in the background. */
+  include(id: string, index: number, change: InclusionChange, nowMs: number): void {
+    const [known, local] = [this.record(id), this.get(id)];
+    if (known === undefined || local === undefined || !isInEffect(local, nowMs)) return;
+    const room = inclusionRoom(known, [...this.#records.values()], nowMs);
+    const aheadMs = known.atMs - local.atMs;
+    const changed = applyInclusion(known, index, change, { room, aheadMs, nowMs });
+    if (changed !== known) void this.#change(changed, nowMs);
   }
 
   /** Ends an acknowledgement, so that repeats resume. Returns undefined if it is unknown or has already ended. */
@@ -270,7 +292,7 @@ export class Acknowledgements {
     const expired = Array.from(this.#records.values()).filter((each) => {
       const atMs = this.#deleteAtMs(each);
       if (atMs !== undefined) return atMs <= nowMs;
-      return each.atMs + this.flags.dataRetentionMs <= nowMs && !each.alerts.some(isStored);
+      return each.atMs + this.flags.dataRetentionMs <= nowMs && !namedAlerts(each).some(isStored);
     });
     this.#delete(expired);
     this.#delete(toEvict([...this.#records.values()], nowMs));
@@ -279,10 +301,9 @@ export class Acknowledgements {
   /** The acknowledgement that differs from `requested` only in its times, and still covers all of its alerts. */
   #findEquivalent(
     requested: Acknowledgement,
-    alerts: readonly Alert[],
+    firing: readonly Alert[],
     nowMs: number,
   ): Acknowledgement | undefined {
-    const firing = alerts.filter((alert) => !isResolvedAt(alert, nowMs));
     return Array.from(this.#records.values()).find(
       (each) =>
         each.by === requested.by &&
@@ -292,6 +313,7 @@ export class Acknowledgements {
         this.#localViews.get(each.id)?.acknowledgement === each &&
         each.alerts.length === requested.alerts.length &&
         each.alerts.every((fingerprint, i) => fingerprint === requested.alerts[i]) &&
+        includeAlike(each, requested) &&
         firing.every((alert) => covers(each, alert, nowMs)),
     );
   }
@@ -303,9 +325,16 @@ export class Acknowledgements {
     nowMs: number,
   ): Promise<Acknowledgement> {
     if (expiryMs(existing) >= expiryMs(requested)) return existing;
-    const { id, atMs } = existing;
+    const { id, atMs, inclusions } = existing;
     const changedAtMs = Math.max(nowMs, existing.changedAtMs + 1);
-    const extended = { ...existing, ...requested, id, atMs, changedAtMs };
+    const extended = {
+      ...existing,
+      ...requested,
+      id,
+      atMs,
+      changedAtMs,
+      ...(inclusions && { inclusions }),
+    };
     return this.#change(withExpiry(extended, expiryMs(requested)), nowMs);
   }
 
@@ -356,13 +385,13 @@ export class Acknowledgements {
     for (const listener of this.#versionListeners) listener();
   }
 
-  #index({ id, alerts }: Acknowledgement, previous: Acknowledgement | undefined): void {
+  #index(record: Acknowledgement, previous: Acknowledgement | undefined): void {
     this.#version++;
     if (previous !== undefined) this.#unindex(previous);
-    for (const alert of alerts) this.#byAlert.add(alert, id);
+    for (const alert of namedAlerts(record)) this.#byAlert.add(alert, record.id);
   }
 
-  #unindex({ id, alerts }: Acknowledgement): void {
-    for (const alert of alerts) this.#byAlert.delete(alert, id);
+  #unindex(record: Acknowledgement): void {
+    for (const alert of namedAlerts(record)) this.#byAlert.delete(alert, record.id);
   }
 }

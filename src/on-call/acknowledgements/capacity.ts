@@ -1,5 +1,6 @@
 import { CodedError } from '../../base/errors.ts';
-import { type Acknowledgement, isInEffect } from './acknowledgement.ts';
+import { type Acknowledgement, isInEffect, namedAlerts } from './acknowledgement.ts';
+import type { Inclusion } from './inclusion.ts';
 
 /** The code of the error for an acknowledgement that would exceed a limit. */
 export const LIMIT_EXCEEDED = 'acknowledgement-limit';
@@ -11,6 +12,34 @@ export const MAX_ACKNOWLEDGED_ALERTS = 100_000;
 export const MAX_UPDATES = 100;
 /** Summed over all acknowledgements. */
 const MAX_TOTAL_UPDATES = 20_000;
+/** New alerts of one acknowledgement. Each batch of them rewrites and replicates the record. */
+export const MAX_INCLUDED_ALERTS = 1000;
+/** The inclusions of a new acknowledgement, as JSON. */
+const MAX_INCLUSION_BYTES = 65_536;
+
+export function fitsInclusions(inclusions: readonly Inclusion[]): boolean {
+  return Buffer.byteLength(JSON.stringify(inclusions)) <= MAX_INCLUSION_BYTES;
+}
+
+/** @throws CodedError `LIMIT_EXCEEDED` */
+export function checkInclusions(inclusions: readonly Inclusion[]): void {
+  if (fitsInclusions(inclusions)) return;
+  throw new CodedError(
+    LIMIT_EXCEEDED,
+    `cannot include new alerts: the labels of ${inclusions.length} incidents, alert names and severities exceed ${MAX_INCLUSION_BYTES / 1024} KiB; acknowledge fewer alerts at a time, or use a silence`,
+  );
+}
+
+/** How many more alerts `target` can include. */
+export function inclusionRoom(
+  target: Acknowledgement,
+  all: readonly Acknowledgement[],
+  nowMs: number,
+): number {
+  const included = namedAlerts(target).length - target.alerts.length;
+  const total = countAlerts(all.filter((each) => isInEffect(each, nowMs)));
+  return Math.max(0, Math.min(MAX_INCLUDED_ALERTS - included, MAX_ACKNOWLEDGED_ALERTS - total));
+}
 
 /** @throws CodedError `LIMIT_EXCEEDED` if the active acknowledgements exceed a limit */
 export function checkCapacity(all: readonly Acknowledgement[], nowMs: number): void {
@@ -67,14 +96,14 @@ export function toEvict(all: readonly Acknowledgement[], nowMs: number): Acknowl
     if (fits()) break;
     evicted.push(each);
     count--;
-    alerts -= each.alerts.length;
+    alerts -= countAlerts([each]);
     updates -= countUpdates([each]);
   }
   return evicted;
 }
 
 function countAlerts(all: readonly Acknowledgement[]): number {
-  return all.reduce((sum, { alerts }) => sum + alerts.length, 0);
+  return all.reduce((sum, each) => sum + namedAlerts(each).length, 0);
 }
 
 function countUpdates(all: readonly Acknowledgement[]): number {

@@ -8,6 +8,7 @@ import {
 } from '../../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
 import { type Acknowledgement, isInEffect } from './acknowledgement.ts';
+import { includedSinceMs } from './inclusion.ts';
 
 /**
  * The scope of an acknowledgement of the firing alerts among `alerts`. If the request has waited during a stall, for up to
@@ -35,8 +36,17 @@ export function covers(acknowledgement: Acknowledgement, alert: Alert, nowMs: nu
 }
 
 /** Like `covers`, but also after it has ended. */
-export function isOfFiring({ firedBeforeMs }: Acknowledgement, alert: Alert): boolean {
-  return hadBegunBy(firingOf(alert), firedBeforeMs);
+export function isOfFiring(acknowledgement: Acknowledgement, alert: Alert): boolean {
+  return (
+    hadBegunBy(firingOf(alert), acknowledgement.firedBeforeMs) || isIncluded(acknowledgement, alert)
+  );
+}
+
+/** Whether the alert's current firing joined the incident after the user had acknowledged it. */
+export function isIncluded(acknowledgement: Acknowledgement, alert: Alert): boolean {
+  if (acknowledgement.inclusions === undefined) return false;
+  const sinceMs = includedSinceMs(acknowledgement, alert.labels.fingerprint);
+  return sinceMs !== undefined && hadBegunBy(firingOf(alert), sinceMs);
 }
 
 /**

@@ -1,5 +1,6 @@
 import { type Acknowledgement, expiryMs, type Update, withExpiry } from './acknowledgement.ts';
 import { compareAcknowledgements } from './acknowledgement-kind.ts';
+import { type Inclusion, mergeInclusions, shiftInclusions } from './inclusion.ts';
 
 export interface UpdateRequest extends Pick<Update, 'by' | 'via' | 'comment'> {
   /** Makes `by` the owner. */
@@ -40,10 +41,37 @@ export function applyUpdate(
   return withExpiry(updated, Math.max(requestedMs, expiryMs(known)));
 }
 
+export type InclusionChange = Pick<Inclusion, 'alerts' | 'endedAtMs'>;
+
 /**
- * Merges two versions of an acknowledgement: the updates of both, the last owner, the later expiry and any withdrawal.
- * Returns the later version if it has all of that. Otherwise the result is a new version, so that it also wins in
- * PostgreSQL and on replicas of earlier releases, which only compare versions.
+ * Adds alerts to an inclusion, or ends it. Alerts beyond `room` page, and end it too. Returns `known` if nothing changes.
+ * `change` and `nowMs` are on the local clock, which the record's clock is `aheadMs` ahead of.
+ */
+export function applyInclusion(
+  known: Acknowledgement,
+  index: number,
+  change: InclusionChange,
+  { room, aheadMs, nowMs }: Readonly<Record<'room' | 'aheadMs' | 'nowMs', number>>,
+): Acknowledgement {
+  const { inclusions: before = [] } = known;
+  const target = before[index];
+  if (target === undefined) return known;
+  let added = 0;
+  const firings = Object.entries(change.alerts);
+  const fitting = firings.filter(([key]) => key in target.alerts || ++added <= room);
+  const fullAtMs = Math.max(nowMs, ...fitting.map(([, sinceMs]) => sinceMs));
+  const endedAtMs = added > room ? fullAtMs : change.endedAtMs;
+  const local = { ...target, alerts: Object.fromEntries(fitting), endedAtMs };
+  const [shifted = local] = shiftInclusions([local], aheadMs);
+  const inclusions = mergeInclusions(before, before.with(index, shifted));
+  if (inclusions === before) return known;
+  return { ...known, inclusions, changedAtMs: Math.max(nowMs + aheadMs, known.changedAtMs + 1) };
+}
+
+/**
+ * Merges two versions of an acknowledgement: the updates and included alerts of both, the last owner, the later
+ * expiry and any withdrawal. Returns the later version if it has all of that. Otherwise the result is a new version, so
+ * that it also wins in PostgreSQL and on replicas of earlier releases, which only compare versions.
  */
 export function mergeVersions(a: Acknowledgement, b: Acknowledgement): Acknowledgement {
   const [later, earlier] = compareAcknowledgements(a, b) >= 0 ? [a, b] : [b, a];
@@ -51,8 +79,9 @@ export function mergeVersions(a: Acknowledgement, b: Acknowledgement): Acknowled
   const missing = earlier.updates?.filter((update) => !known.has(keyOf(update))) ?? [];
   const endedAtMs = later.endedAtMs ?? earlier.endedAtMs;
   const untilMs = Math.max(expiryMs(later), expiryMs(earlier));
-  if (missing.length === 0 && endedAtMs === later.endedAtMs && untilMs === expiryMs(later))
-    return later;
+  const inclusions = later.inclusions && mergeInclusions(later.inclusions, earlier.inclusions);
+  const hasSameEnd = endedAtMs === later.endedAtMs && untilMs === expiryMs(later);
+  if (missing.length === 0 && hasSameEnd && inclusions === later.inclusions) return later;
   const updates = [...(later.updates ?? []), ...missing].sort(
     (x, y) => x.atMs - y.atMs || (keyOf(x) < keyOf(y) ? -1 : 1),
   );
@@ -62,6 +91,7 @@ export function mergeVersions(a: Acknowledgement, b: Acknowledgement): Acknowled
     by: lastTakeover({ updates })?.by ?? later.by,
     ...(original !== undefined && { original, updates }),
     ...(endedAtMs !== undefined && { endedAtMs }),
+    ...(inclusions !== undefined && { inclusions }),
     changedAtMs: later.changedAtMs + 1,
   };
   return withExpiry(merged, untilMs);

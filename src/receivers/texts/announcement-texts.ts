@@ -94,11 +94,12 @@ function headingOf(
 }
 
 function linesOf(event: AnnouncedEvent, acknowledgement: AnnouncedAcknowledgement): string[] {
-  const { comment, alerts, paged = [] } = acknowledgement;
+  const { comment, alerts, paged = [], includesNew = false } = acknowledgement;
   const [only] = alerts.length === 1 ? alerts : [];
   return [
     summaryOf(event, acknowledgement),
     only === undefined ? '' : truncateRunes(headlineOf(only.alert, Pairs.empty), TEXT_LENGTH),
+    includesNew ? 'New alerts with the same name and severity do not escalate.' : '',
     paged.length === 0 ? '' : `Paged: ${truncateRunes(paged.join(', '), TEXT_LENGTH)}`,
     comment === '' || event.kind === 'ended'
       ? ''

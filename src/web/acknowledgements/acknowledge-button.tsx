@@ -15,6 +15,7 @@ import { useClockText } from '../ui/time.tsx';
 import { setAcknowledgeTarget } from './acknowledge-target.ts';
 import { AcknowledgementNotes } from './acknowledgement-notes.tsx';
 import { HandoverForm } from './handover-form.tsx';
+import { Inclusions } from './inclusions.tsx';
 
 /** Renders nothing if the alert is already acknowledged. */
 export function AcknowledgeAlert({
@@ -43,7 +44,7 @@ export function AcknowledgeAlert({
 
 /** Shows who owns an alert's acknowledgement and until when, with its notes and actions. */
 export function AcknowledgedNow({
-  by: { id, by, at, until, takenOverAt },
+  by: { id, by, at, until, takenOverAt, included },
 }: {
   readonly by: Acknowledged;
 }): ReactElement {
@@ -60,10 +61,14 @@ export function AcknowledgedNow({
   return (
     <div className="acknowledged">
       <Icon name="user-check" size={15} />
-      <span>{text}</span>
+      <span>
+        {text}
+        {included === true && ` · ${t('acknowledge.included')}`}
+      </span>
       {whole !== undefined && (
         <>
           <AcknowledgementActions of={whole} />
+          <Inclusions of={whole} />
           <AcknowledgementNotes of={whole} />
         </>
       )}
@@ -101,7 +106,7 @@ function WithdrawButton({
 }): ReactElement {
   const t = useT();
   const withdraw = useUnacknowledge();
-  const label = t('acknowledge.withdraw', { n: firing });
+  const label = t('acknowledge.withdraw', { n: Math.max(1, firing) });
   return (
     <ActionButton
       on={{ alerts: page }}

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { ReactElement } from 'react';
+import type { AcknowledgementView } from '../../contract/acknowledgements.ts';
 import { usePermissions } from '../access/use-permissions.ts';
 import { changePreferences, usePreferences } from '../base/preferences.ts';
 import { visibleText } from '../base/safe-link.ts';
@@ -21,6 +22,7 @@ export function AcknowledgeForm({ target }: { readonly target: AcknowledgeTarget
   const [name, setName] = useState(creator);
   const [comment, setComment] = useState('');
   const [forMs, setForMs] = useState(DEFAULT_DURATION_MS);
+  const [includeNew, setIncludeNew] = useState(false);
   const [tried, setTried] = useState(false);
   const by = user ?? name.trim();
   const { send, isPending, error } = useSend(target, user === undefined);
@@ -31,7 +33,7 @@ export function AcknowledgeForm({ target }: { readonly target: AcknowledgeTarget
       onSubmit={(event) => {
         event.preventDefault();
         setTried(true);
-        if (by !== '') send({ by, comment: comment.trim(), forMs });
+        if (by !== '') send({ by, comment: comment.trim(), forMs, includeNew });
       }}
     >
       <p className="dialog-text">
@@ -44,6 +46,9 @@ export function AcknowledgeForm({ target }: { readonly target: AcknowledgeTarget
       )}
       <TargetAlerts target={target} />
       <Durations chosenMs={forMs} onChoose={setForMs} />
+      {target.alerts?.some(({ inIncident }) => inIncident) === true && (
+        <IncludeNew isChecked={includeNew} onChange={setIncludeNew} />
+      )}
       {user === undefined && (
         <TextField
           label={t('acknowledge.by')}
@@ -73,8 +78,37 @@ export function AcknowledgeForm({ target }: { readonly target: AcknowledgeTarget
   );
 }
 
+function IncludeNew({
+  isChecked,
+  onChange,
+}: {
+  readonly isChecked: boolean;
+  readonly onChange: (isChecked: boolean) => void;
+}): ReactElement {
+  const t = useT();
+  return (
+    <label className="field acknowledge-option">
+      <input
+        type="checkbox"
+        checked={isChecked}
+        onChange={(event) => onChange(event.currentTarget.checked)}
+      />
+      <span>
+        {t('acknowledge.includeNew')}
+        <br />
+        <span className="soft">{t('acknowledge.includeNewText')}</span>
+      </span>
+    </label>
+  );
+}
+
 interface Sending extends Pick<ReturnType<typeof useAcknowledge>, 'isPending' | 'error'> {
-  readonly send: (fields: { by: string; comment: string; forMs: number }) => void;
+  readonly send: (fields: {
+    by: string;
+    comment: string;
+    forMs: number;
+    includeNew: boolean;
+  }) => void;
 }
 
 /** With `keepName`, the typed name is saved as the default for next time. */
@@ -84,8 +118,11 @@ function useSend({ alerts }: AcknowledgeTarget, keepName: boolean): Sending {
   const send: Sending['send'] = (fields) => {
     if (alerts === undefined || isPending) return;
     if (keepName) changePreferences({ creator: fields.by });
-    const onSuccess = ({ firing }: { readonly firing: number }): void => {
-      showToast('good', t('acknowledge.done', { n: firing }));
+    const onSuccess = ({ firing, included }: AcknowledgementView): void => {
+      // A replica of an earlier release ignores the option.
+      if (fields.includeNew && included === undefined)
+        showToast('bad', t('acknowledge.notIncluded'));
+      else showToast('good', t('acknowledge.done', { n: firing }));
       setAcknowledgeTarget(undefined);
     };
     const fingerprints = alerts.map(({ fingerprint }) => fingerprint);

@@ -8,6 +8,7 @@ import { LinkedText } from '../ui/linked-text.tsx';
 import { Age, ClockTime, Countdown } from '../ui/time.tsx';
 import { AcknowledgementActions } from './acknowledge-button.tsx';
 import { AcknowledgementNotes } from './acknowledgement-notes.tsx';
+import { Inclusions } from './inclusions.tsx';
 
 export function AcknowledgementRow({ of }: { readonly of: AcknowledgementView }): ReactElement {
   const t = useT();
@@ -37,6 +38,7 @@ export function AcknowledgementRow({ of }: { readonly of: AcknowledgementView })
             <span className="soft">{t('who.acknowledged', { who: visibleText(by) })}</span>
           )}
         </span>
+        <Inclusions of={of} />
         {updates !== undefined && <AcknowledgementNotes of={of} />}
       </div>
       <div className="silence-facts">

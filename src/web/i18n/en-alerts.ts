@@ -118,6 +118,16 @@ export const alertTexts = {
   'acknowledge.added': 'Includes {n} more alerts than the list showed.',
   'acknowledge.added_one': 'Includes 1 more alert than the list showed.',
   'acknowledge.noneLeft': 'These alerts are no longer in the list, or are already acknowledged.',
+  'acknowledge.includeNew': 'Include new alerts with the same name and severity',
+  'acknowledge.includeNewText':
+    'They notify the first step but do not escalate, until the acknowledgement or this incident ends.',
+  'acknowledge.notIncluded':
+    'Acknowledged without new alerts: the server does not support that option.',
+  'acknowledge.includesNew': 'Includes new alerts of this incident with {labels}',
+  'acknowledge.includesNoMore': 'No longer includes new alerts',
+  'acknowledge.includedCount': '{n} new alerts included',
+  'acknowledge.includedCount_one': '1 new alert included',
+  'acknowledge.included': 'included as a new alert',
   'acknowledge.by': 'Acknowledged by',
   'acknowledge.comment': 'Comment (optional)',
   'acknowledge.confirm': 'Acknowledge for {time}',

@@ -74,6 +74,7 @@ export const timelineTexts = {
   'timeline.unknown.resolved': 'Unknown whether {receiver} received the resolution',
   'timeline.acknowledged': 'Acknowledged',
   'timeline.acknowledged.by': 'Acknowledged by {who}',
+  'timeline.included': 'Included in the acknowledgement by {who}',
   'timeline.unacknowledged': 'Acknowledgement withdrawn',
   'timeline.unacknowledged.by': 'Acknowledgement withdrawn by {who}',
   'timeline.expired': 'Acknowledgement expired',

@@ -75,6 +75,7 @@ export const timelineTexts: Readonly<Record<keyof typeof english, string>> = {
   'timeline.unknown.resolved': '无法确定 {receiver} 是否收到恢复通知',
   'timeline.acknowledged': '已确认',
   'timeline.acknowledged.by': '{who} 已确认',
+  'timeline.included': '已包含在 {who} 的确认中',
   'timeline.unacknowledged': '确认已撤回',
   'timeline.unacknowledged.by': '{who} 撤回了确认',
   'timeline.expired': '确认已到期',

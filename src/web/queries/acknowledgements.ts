@@ -27,7 +27,7 @@ export function useAcknowledgements(
 
 type AcknowledgeVariables = Pick<
   AcknowledgeRequest,
-  'alerts' | 'startedBy' | 'by' | 'comment' | 'forMs'
+  'alerts' | 'startedBy' | 'by' | 'comment' | 'forMs' | 'includeNew'
 >;
 
 export function useAcknowledge(): UseMutationResult<

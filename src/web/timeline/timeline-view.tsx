@@ -125,6 +125,8 @@ function Title({
     case 'acknowledged':
     case 'unacknowledged':
     case 'resolved':
+      if (of.included === true)
+        return <strong>{t('timeline.included', { who: visibleText(by ?? '') })}</strong>;
       return (
         <strong>
           {by === undefined

@@ -1,20 +1,29 @@
 import { type Alert, displayedStartOf } from '../../../alerts/alert.ts';
 import { toTimestamp } from '../../../base/time-format.ts';
 import { updateView } from '../../../explain/acknowledgement-views.ts';
-import type { Acknowledgement } from '../../../on-call/acknowledgements/acknowledgement.ts';
+import {
+  type Acknowledgement,
+  openInclusions,
+} from '../../../on-call/acknowledgements/acknowledgement.ts';
+import { isIncluded } from '../../../on-call/acknowledgements/coverage.ts';
+import { countIncluded, describeInclusions } from '../../../on-call/acknowledgements/inclusion.ts';
 import type { AcknowledgementView } from '../../../contract/acknowledgements.ts';
 import { subjectFields } from '../../../explain/views.ts';
 
 const MAX_LISTED_ALERTS = 20;
 
 export function acknowledgementView(
-  { id, by, via, comment, atMs, untilMs, endedAtMs, alerts, original, updates }: Acknowledgement,
+  acknowledgement: Acknowledgement,
   covered: ReadonlyMap<string, readonly Alert[]>,
+  nowMs: number,
 ): AcknowledgementView {
+  const { id, by, via, comment, atMs, untilMs, endedAtMs, alerts, original, updates } =
+    acknowledgement;
+  const includesNew = describeInclusions(openInclusions(acknowledgement, nowMs));
   const firing = covered.get(id) ?? [];
   return {
     id,
-    state: firing.length > 0 ? 'active' : 'ended',
+    state: covered.has(id) ? 'active' : 'ended',
     by,
     ...(original && updates && { createdBy: original.by, updates: updates.map(updateView) }),
     via,
@@ -23,12 +32,15 @@ export function acknowledgementView(
     ...(untilMs === undefined ? {} : { until: toTimestamp(untilMs) }),
     ...(endedAtMs === undefined ? {} : { withdrawnAt: toTimestamp(endedAtMs) }),
     alerts: alerts.length,
+    ...(acknowledgement.inclusions && { included: countIncluded(acknowledgement) }),
+    ...(includesNew.length > 0 && { includesNew }),
     firing: firing.length,
     page: firing.slice(0, MAX_LISTED_ALERTS).map((alert) => ({
       fingerprint: alert.labels.fingerprint,
       labels: alert.labels.toRecord(),
       ...subjectFields(alert),
       startsAt: toTimestamp(displayedStartOf(alert)),
+      ...(isIncluded(acknowledgement, alert) && { included: true }),
     })),
   };
 }

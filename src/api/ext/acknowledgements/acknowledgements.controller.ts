@@ -1,8 +1,15 @@
 import { Body, Delete, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import * as z from 'zod/mini';
 import type { Alert } from '../../../alerts/alert.ts';
+import { Clock } from '../../../base/clock.ts';
 import { ActiveConfig } from '../../../config/active-config.ts';
+import {
+  type Acknowledgement,
+  openInclusions,
+} from '../../../on-call/acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
+import { requiredLabels } from '../../../on-call/acknowledgements/inclusion.ts';
+import { IncidentAcknowledgements } from '../../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
@@ -36,9 +43,11 @@ export class AcknowledgementsController {
   constructor(
     private readonly service: AcknowledgementsService,
     private readonly acknowledgements: Acknowledgements,
+    private readonly incidents: IncidentAcknowledgements,
     private readonly groups: ActiveGroups,
     private readonly config: ActiveConfig,
     private readonly audit: Audit,
+    private readonly clock: Clock,
   ) {}
 
   @Get()
@@ -52,7 +61,7 @@ export class AcknowledgementsController {
   ): AcknowledgementsResponse {
     const covered = this.service.coveredAlerts();
     const views = Array.from(this.acknowledgements.all, (each) =>
-      acknowledgementView(each, covered),
+      acknowledgementView(each, covered, this.clock.now()),
     );
     return {
       forMs: this.config.current.acknowledgeForMs,
@@ -69,7 +78,7 @@ export class AcknowledgementsController {
     bodyLimits: EXT_BODY,
     response: acknowledgementViewSchema,
     errors: {
-      409: 'None of the alerts is firing, or all have fired again since `startedBy`.',
+      409: 'None of the alerts is firing, all have fired again since `startedBy`, or `includeNew` is set and none is in an incident.',
       500: 'The acknowledgement could not be saved.',
     },
   })
@@ -84,14 +93,27 @@ export class AcknowledgementsController {
     const alerts = selected.filter((each) => wasShown(each, startedByMs));
     if (alerts.length === 0 && selected.length > 0)
       throw ApiError.withCode(409, 'these alerts have fired again; reload and acknowledge them');
-    const created = await this.service.acknowledge({ alerts, by, via, comment, forMs });
+    const inclusionsOf =
+      body.includeNew === true
+        ? this.incidents.planner({
+            scopeLabels: (labels) => caller.permissions?.scopeLabels(labels) ?? [],
+          })
+        : undefined;
+    const created = await this.service.acknowledge({
+      alerts,
+      by,
+      via,
+      comment,
+      forMs,
+      inclusionsOf,
+    });
     await this.audit.record(caller, {
       action: 'alerts acknowledged',
       target: created.id,
       claimedUser: by,
       after: acknowledgementState(created),
     });
-    return acknowledgementView(created, this.service.coveredAlerts());
+    return this.#view(created);
   }
 
   @Post(':id/updates')
@@ -116,11 +138,10 @@ export class AcknowledgementsController {
     if (!takeOver && forMs === undefined && comment === '')
       throw invalid('body', 'expected "takeOver", "forMs" or "comment"');
     const update = { by: caller.requiredAuthor(body.by), via, comment, takeOver, forMs };
-    const covered = this.service.coveredAlerts();
-    caller.checkAlerts(covered.get(id) ?? []);
+    this.#authorize(id, caller, { isExtension: forMs !== undefined });
     const result = await this.service.update(id, update);
     await this.audit.recordAcknowledgementUpdate(caller, update, result);
-    return acknowledgementView(result.after, covered);
+    return this.#view(result.after);
   }
 
   @Delete(':id')
@@ -134,9 +155,25 @@ export class AcknowledgementsController {
     },
   })
   async remove(@Param('id') id: string, @CurrentCaller() caller: Caller): Promise<void> {
-    caller.checkAlerts(this.service.coveredAlerts().get(id) ?? []);
+    this.#authorize(id, caller, { isExtension: false });
     const before = acknowledgementState(await this.service.withdraw(id));
     await this.audit.record(caller, { action: 'acknowledgement withdrawn', target: id, before });
+  }
+
+  /** An extension also applies to future alerts. While no alert is firing, they decide for every change. */
+  #authorize(id: string, caller: Caller, { isExtension }: { readonly isExtension: boolean }): void {
+    const firing = this.service.coveredAlerts().get(id) ?? [];
+    caller.checkAlerts(firing);
+    const acknowledgement = this.acknowledgements.get(id);
+    if (acknowledgement === undefined || (!isExtension && firing.length > 0)) return;
+    for (const each of openInclusions(acknowledgement, this.clock.now()))
+      caller.checkFutureAlerts(requiredLabels(each));
+  }
+
+  /** Shows the current version, which may have included alerts since `saved`. */
+  #view(saved: Acknowledgement): AcknowledgementView {
+    const current = this.acknowledgements.get(saved.id) ?? saved;
+    return acknowledgementView(current, this.service.coveredAlerts(), this.clock.now());
   }
 
   #selectAlerts({ alerts, group }: AcknowledgeRequest, caller: Caller): readonly Alert[] {

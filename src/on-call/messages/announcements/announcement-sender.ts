@@ -1,7 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import type { Alert } from '../../../alerts/alert.ts';
 import { Logger } from '../../../base/logger.ts';
-import { type Acknowledgement, expiryMs } from '../../acknowledgements/acknowledgement.ts';
+import {
+  type Acknowledgement,
+  expiryMs,
+  openInclusions,
+} from '../../acknowledgements/acknowledgement.ts';
 import { lastTakeover } from '../../acknowledgements/updates.ts';
 import { nameOf, type SendResult } from '../../../notify/notifier.ts';
 import type {
@@ -104,6 +108,7 @@ function announced(
     comment: (takeover ?? acknowledgement).comment,
     remainingMs: expiryMs(acknowledgement) - nowMs,
     paged: pagedPeople(generation, alerts),
+    includesNew: openInclusions(acknowledgement, nowMs).length > 0,
     isWithdrawn: acknowledgement.endedAtMs !== undefined,
     alerts: Array.from(alerts, (alert) => ({ alert, status: 'firing' })),
   };
