@@ -89,7 +89,7 @@ describe('a corrupt state.db', () => {
       // The first page has the schema.
       expect(lost.length).toBeLessThanOrEqual(at === 0 ? 4 : 1);
       expect(report).toMatchObject({ silences: silences.length, alerts: alerts.length });
-      const reported = String(report?.['data_lost_from'] ?? '').split(', ');
+      const reported = String(report?.['data_lost_from']).split(', ');
       expect(
         reported.filter((name) => /^(silences|notif|alerts|groups)/.test(name)).sort(),
       ).toEqual(lost.sort());

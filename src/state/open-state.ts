@@ -99,7 +99,7 @@ export function unsavedState(
       metrics.failed();
       return Promise.reject(new CodedError(WRITE_FAILED, reason));
     },
-    close: () => Promise.resolve(close()),
+    close: () => Promise.resolve().then(close),
   };
   return { opening: takenOnce(found), store };
 }
