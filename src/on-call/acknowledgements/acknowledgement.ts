@@ -1,5 +1,5 @@
 import { CodedError } from '../../base/errors.ts';
-import { type Inclusion, inclusionsSchema, shiftInclusions } from './inclusion.ts';
+import { type Inclusion, inclusionsSchema } from './inclusion.ts';
 
 /** The channels through which a user can acknowledge. */
 export const WAYS = ['page', 'link', 'api', 'chat'] as const;
@@ -21,6 +21,8 @@ export interface Acknowledgement {
   readonly untilMs?: number;
   /** When a user unacknowledged it. */
   readonly endedAtMs?: number;
+  /** The clock that all its times are on; see `PeerClocks`. Earlier releases omit it. */
+  readonly clockId?: string;
   /** The version; see `mergeVersions`. */
   readonly changedAtMs: number;
   /** The author and expiry before the first update. Set together with `updates`. */
@@ -83,32 +85,6 @@ export function namedAlerts({ alerts, inclusions }: Acknowledgement): readonly s
   return [...alerts, ...inclusions.flatMap((each) => Object.keys(each.alerts))];
 }
 
-/** The tolerated clock skew between replicas. */
-export const SKEW_MS = 10_000;
-
-/**
- * Converts a record received at `learnedAtMs` to local time. A future timestamp comes from a clock
- * that is ahead; uncorrected, the record would last too long and cover new firings.
- */
-export function toLocalClock(record: Acknowledgement, learnedAtMs: number): Acknowledgement {
-  const aheadMs = record.atMs - learnedAtMs;
-  if (aheadMs <= SKEW_MS) return record;
-  const shift = <T extends Expiry>(value: T): T => withExpiry(value, expiryMs(value) - aheadMs);
-  const { original, inclusions } = record;
-  const updates = record.updates?.map((update) => ({
-    ...update,
-    atMs: update.atMs - aheadMs,
-    ...(update.extension && { extension: shift(update.extension) }),
-  }));
-  return {
-    ...shift(record),
-    atMs: learnedAtMs,
-    firedBeforeMs: record.firedBeforeMs - aheadMs,
-    ...(original && updates && { original: shift(original), updates }),
-    ...(inclusions && { inclusions: shiftInclusions(inclusions, -aheadMs) }),
-  };
-}
-
 /** The format for storage and replication. */
 export function encodeAcknowledgement(acknowledgement: Acknowledgement): Uint8Array {
   const alerts = Buffer.from(acknowledgement.alerts.join(''), 'hex').toString('base64');
@@ -124,10 +100,10 @@ export function decodeAcknowledgement(bytes: Uint8Array): Acknowledgement {
     parsed = undefined;
   }
   const fields = (parsed ?? {}) as Partial<Record<keyof Acknowledgement, unknown>>;
-  const { id, alerts, by, comment, via, untilMs, endedAtMs } = fields;
+  const { id, alerts, by, comment, via, untilMs, endedAtMs, clockId = '' } = fields;
   const times = [fields.firedBeforeMs, fields.atMs, fields.changedAtMs];
   const isValid =
-    [id, alerts, by, comment].every((each) => typeof each === 'string') &&
+    [id, alerts, by, comment, clockId].every((each) => typeof each === 'string') &&
     WAYS.includes(via as Way) &&
     times.every(Number.isSafeInteger) &&
     [untilMs, endedAtMs].every((each) => each === undefined || Number.isSafeInteger(each)) &&

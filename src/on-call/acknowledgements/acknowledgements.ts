@@ -14,8 +14,6 @@ import {
   expiryMs,
   isInEffect,
   namedAlerts,
-  SKEW_MS,
-  toLocalClock,
   withExpiry,
 } from './acknowledgement.ts';
 import { AcknowledgementIndex } from './acknowledgement-index.ts';
@@ -24,6 +22,7 @@ import { AcknowledgementsMetrics } from './acknowledgements.metrics.ts';
 import { checkCapacity, checkUpdateCapacity, inclusionRoom, toEvict } from './capacity.ts';
 import { covers, isOfFiring, scopeOf } from './coverage.ts';
 import { includeAlike, type Inclusion } from './inclusion.ts';
+import { LocalViews, SKEW_MS } from './local-views.ts';
 import {
   applyInclusion,
   applyUpdate,
@@ -49,23 +48,11 @@ export interface UpdateResult {
   readonly after: Acknowledgement;
 }
 
-/** A record with its times corrected for clock skew. */
-interface LocalView {
-  /** When this process first saw the record: wall-clock time minus the clock steps up to then. */
-  readonly firstSeenMs: number;
-  /** Likewise for its withdrawal. */
-  readonly withdrawalSeenMs: number | undefined;
-  /** See `toLocalClock`. */
-  readonly acknowledgement: Acknowledgement;
-}
-
 /** The acknowledgements of all replicas. */
 @Injectable()
 export class Acknowledgements {
   readonly #records: ReplicatedMap<Acknowledgement>;
-  readonly #localViews = new Map<string, LocalView>();
-  /** Sum of all wall-clock steps. Positive is forward. */
-  #stepsMs = 0;
+  readonly #localViews: LocalViews;
   readonly #byAlert = new AcknowledgementIndex();
   #version = 0;
   readonly #listeners: ((acknowledgement: Acknowledgement) => void)[] = [];
@@ -82,6 +69,8 @@ export class Acknowledgements {
     private readonly connection: ClusterConnection,
     clock: WatchedClock,
   ) {
+    const clocks = connection.cluster?.link.clocks;
+    this.#localViews = new LocalViews(clocks);
     this.#journal = records.journal(ACKNOWLEDGEMENT_KIND);
     this.#records = new ReplicatedMap({
       ...ACKNOWLEDGEMENT_KIND,
@@ -98,11 +87,12 @@ export class Acknowledgements {
     });
     this.onChange(publish);
     clock.onStep((step) => this.onClockStep(step));
+    clocks?.onChange(() => this.#convertAll(clock.now()));
   }
 
   /** All acknowledgements, with times corrected to this replica's clock. */
   get all(): Iterable<Acknowledgement> {
-    return Array.from(this.#localViews.values(), ({ acknowledgement }) => acknowledgement);
+    return this.#localViews.all;
   }
 
   /** The records as stored and replicated, without clock correction. */
@@ -126,7 +116,7 @@ export class Acknowledgements {
 
   /** With times corrected to this replica's clock. */
   get(id: string): Acknowledgement | undefined {
-    return this.#localViews.get(id)?.acknowledgement;
+    return this.#localViews.get(id);
   }
 
   /** Calls `listener` when a request to this replica has created or taken over an acknowledgement. */
@@ -134,7 +124,7 @@ export class Acknowledgements {
     this.#ownerListeners.push(listener);
   }
 
-  /** Calls `listener` when any replica has added or changed a record, or a clock step has moved its times. */
+  /** Calls `listener` when any replica has added or changed a record, or its times may have moved. */
   onNewVersion(listener: () => void): void {
     this.#versionListeners.push(listener);
   }
@@ -155,7 +145,8 @@ export class Acknowledgements {
     if (scope.alerts.length === 0) return undefined;
     const until = forMs === 0 ? {} : { untilMs: nowMs + forMs };
     const id = this.ids.next();
-    const times = { atMs: nowMs, ...until, changedAtMs: nowMs };
+    const clockId = this.connection.cluster?.link.clocks.ownId;
+    const times = { atMs: nowMs, ...until, changedAtMs: nowMs, ...(clockId && { clockId }) };
     const included = inclusionsOf && { inclusions: inclusionsOf(alerts) };
     const requested = { id, ...scope, by, via, comment, ...times, ...included };
     const existing = this.#findEquivalent(requested, alerts, nowMs);
@@ -178,7 +169,7 @@ export class Acknowledgements {
   ): Promise<UpdateResult | undefined> {
     const [known, before] = [this.record(id), this.get(id)];
     if (known === undefined || before === undefined || !isInEffect(before, nowMs)) return undefined;
-    // A record keeps the clock of the replica that created it; see `toLocalClock`.
+    // A record keeps the clock of the replica that created it.
     const updated = applyUpdate(known, request, nowMs + known.atMs - before.atMs);
     if (updated === known) return { before, after: before };
     checkUpdateCapacity(known, [...this.#records.values()], nowMs);
@@ -199,10 +190,12 @@ export class Acknowledgements {
 
   /** Ends an acknowledgement, so that repeats resume. Returns undefined if it is unknown or has already ended. */
   async withdraw(id: string, nowMs: number): Promise<Acknowledgement | undefined> {
-    const known = this.#records.get(id);
-    if (known === undefined || !isInEffect(known, nowMs)) return undefined;
-    const changedAtMs = Math.max(nowMs, known.changedAtMs + 1);
-    return this.#change({ ...known, endedAtMs: nowMs, changedAtMs }, nowMs);
+    const [known, local] = [this.record(id), this.get(id)];
+    if (known === undefined || local === undefined || !isInEffect(local, nowMs)) return undefined;
+    const endedAtMs = nowMs + known.atMs - local.atMs;
+    const changedAtMs = Math.max(endedAtMs, known.changedAtMs + 1);
+    const saved = await this.#change({ ...known, endedAtMs, changedAtMs }, nowMs);
+    return this.get(id) ?? saved;
   }
 
   /** The longest-lasting acknowledgement that covers a firing alert. */
@@ -219,7 +212,7 @@ export class Acknowledgements {
   *allOf(alert: Alert, nowMs: number): Iterable<Acknowledgement> {
     if (!this.#byAlert.mayHave(alert.labels)) return;
     for (const id of this.#byAlert.get(alert.labels.fingerprint)) {
-      const each = this.#localViews.get(id)?.acknowledgement;
+      const each = this.#localViews.get(id);
       if (each !== undefined && covers(each, alert, nowMs)) yield each;
     }
   }
@@ -237,7 +230,7 @@ export class Acknowledgements {
    */
   restartedAtMs(alert: Alert, nowMs: number): number {
     return this.endedOf(alert, nowMs).reduce((latestMs, each) => {
-      const seenMs = (this.#localViews.get(each.id)?.withdrawalSeenMs ?? Infinity) + this.#stepsMs;
+      const seenMs = this.#localViews.withdrawalSeenMs(each.id);
       const endMs = Math.min(endMsOf(each), seenMs);
       return Math.max(latestMs, endMs - SKEW_MS, Math.min(each.atMs, endMs));
     }, -Infinity);
@@ -251,7 +244,7 @@ export class Acknowledgements {
   /** All stored acknowledgements that name an alert, including ended ones and those of earlier firings. */
   naming(fingerprint: string): readonly Acknowledgement[] {
     const ids = [...this.#byAlert.get(fingerprint)];
-    return ids.flatMap((id) => this.#localViews.get(id)?.acknowledgement ?? []);
+    return ids.flatMap((id) => this.#localViews.get(id) ?? []);
   }
 
   /** Merges a peer's record. Returns whether it changed the local state. */
@@ -260,7 +253,7 @@ export class Acknowledgements {
     const acknowledgement = known === undefined ? received : mergeVersions(known, received);
     if (!this.#records.merge(acknowledgement, msToNs(nowMs))) return false;
     this.#index(acknowledgement, known);
-    this.#updateLocalView(acknowledgement, nowMs - this.#stepsMs);
+    this.#updateLocalView(acknowledgement, nowMs);
     this.#journal.keep(acknowledgement);
     if (acknowledgement !== received)
       for (const listener of this.#listeners) listener(acknowledgement);
@@ -269,14 +262,13 @@ export class Acknowledgements {
 
   /** Loads stored records at startup. */
   restore(acknowledgements: Iterable<Acknowledgement>, nowMs: number): void {
-    for (const each of acknowledgements) this.#set(each, nowMs - this.#stepsMs);
+    for (const each of acknowledgements) this.#set(each, nowMs);
   }
 
   /** Handles a wall-clock step, which must not extend any acknowledgement. */
   onClockStep({ beforeMs, afterMs }: ClockStep): void {
-    this.#stepsMs += afterMs - beforeMs;
-    for (const each of this.#records.values()) this.#updateLocalView(each, afterMs - this.#stepsMs);
-    this.#version++;
+    this.#localViews.step(afterMs - beforeMs);
+    this.#convertAll(afterMs);
   }
 
   /**
@@ -309,8 +301,8 @@ export class Acknowledgements {
         each.by === requested.by &&
         each.via === requested.via &&
         each.comment === requested.comment &&
-        // A record from a clock that was ahead has shifted times, which would shorten the extension.
-        this.#localViews.get(each.id)?.acknowledgement === each &&
+        // A record from another clock has shifted times, which would shorten the extension.
+        this.#localViews.get(each.id) === each &&
         each.alerts.length === requested.alerts.length &&
         each.alerts.every((fingerprint, i) => fingerprint === requested.alerts[i]) &&
         includeAlike(each, requested) &&
@@ -362,26 +354,26 @@ export class Acknowledgements {
   }
 
   async #change(acknowledgement: Acknowledgement, nowMs: number): Promise<Acknowledgement> {
-    this.#set(acknowledgement, nowMs - this.#stepsMs);
+    this.#set(acknowledgement, nowMs);
     for (const listener of this.#listeners) listener(acknowledgement);
     await this.#journal.save([acknowledgement]);
     return acknowledgement;
   }
 
-  #set(acknowledgement: Acknowledgement, firstSeenMs: number): void {
+  #set(acknowledgement: Acknowledgement, nowMs: number): void {
     const known = this.#records.get(acknowledgement.id);
     this.#records.set(acknowledgement);
     this.#index(acknowledgement, known);
-    this.#updateLocalView(acknowledgement, firstSeenMs);
+    this.#updateLocalView(acknowledgement, nowMs);
   }
 
-  #updateLocalView(record: Acknowledgement, defaultFirstSeenMs: number): void {
-    const known = this.#localViews.get(record.id);
-    const firstSeenMs = known?.firstSeenMs ?? defaultFirstSeenMs;
-    const withdrawalSeenMs =
-      record.endedAtMs === undefined ? undefined : (known?.withdrawalSeenMs ?? defaultFirstSeenMs);
-    const acknowledgement = toLocalClock(record, firstSeenMs + this.#stepsMs);
-    this.#localViews.set(record.id, { firstSeenMs, withdrawalSeenMs, acknowledgement });
+  #convertAll(nowMs: number): void {
+    this.#version++;
+    for (const each of this.#records.values()) this.#updateLocalView(each, nowMs);
+  }
+
+  #updateLocalView(record: Acknowledgement, nowMs: number): void {
+    this.#localViews.update(record, nowMs);
     for (const listener of this.#versionListeners) listener();
   }
 

@@ -4,10 +4,10 @@ import {
   decodeAcknowledgement,
   encodeAcknowledgement,
   openInclusions,
-  toLocalClock,
 } from './acknowledgement.ts';
 import { checkInclusions } from './capacity.ts';
 import { countIncluded, includedSinceMs, type Inclusion } from './inclusion.ts';
+import { LocalViews } from './local-views.ts';
 import { applyInclusion, type InclusionChange, mergeVersions } from './updates.ts';
 
 const [A, B, C] = ['a'.repeat(16), 'b'.repeat(16), 'c'.repeat(16)];
@@ -71,7 +71,9 @@ it('stores included alerts on the clock of the record', () => {
   const options = { room: 1, aheadMs, nowMs: 2000 };
   const included = applyInclusion(record, 0, { alerts: { [A]: 2000 } }, options);
   expect(includedSinceMs(included, A)).toBe(2000 + aheadMs);
-  expect(includedSinceMs(toLocalClock(included, 1000), A)).toBe(2000);
+  const views = new LocalViews(undefined);
+  views.update(included, 1000);
+  expect(views.all.map((each) => includedSinceMs(each, A))).toEqual([2000]);
 });
 
 it('rejects a record with a malformed inclusion', () => {

@@ -1,0 +1,77 @@
+import { describe, expect, it } from '@jest/globals';
+import { zabbix } from '../../alerts/sources/testing/messages.ts';
+import { type ClusterReplica, TestCluster } from '../../app/testing/test-cluster.ts';
+import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+
+const MINUTE = 60_000;
+const PROBLEM = zabbix({ event_id: '9', event_name: 'Disk' });
+const FILES = {
+  main: `
+route: { receiver: chat, group_by: [alertname], group_wait: 5s, group_interval: 10s }
+receivers:
+  - { name: chat, webhook_configs: [{ url: 'http://127.0.0.1/' }] }
+  - { name: phone, webhook_configs: [{ url: 'http://127.0.0.1/' }] }`,
+  extensions:
+    'receivers: [{ name: chat, follow_ups: [{ unless: acknowledged, after: 40s, receiver: phone }] }]',
+};
+
+let cluster: TestCluster;
+let a: ClusterReplica;
+let b: ClusterReplica;
+
+const paged = (): string[] => cluster.pages.map(({ receiver }) => receiver);
+const storeOf = ({ parts }: ClusterReplica): Acknowledgements => parts.app.get(Acknowledgements);
+
+async function post(body: unknown): Promise<void> {
+  await Promise.all([a.postToSource('zabbix', body), cluster.advance(15_000)]);
+}
+
+/** An alert is acknowledged on `a`, whose clock is right. Returns the acknowledgement's ID. */
+async function startAcknowledged(skewMs: number, forMs = 0): Promise<string> {
+  cluster = new TestCluster('gossip', FILES);
+  a = await cluster.start('a');
+  b = await cluster.start('b', { skewMs });
+  await cluster.advance(15_000);
+  await post(PROBLEM);
+  const request = { alerts: a.firing, by: 'ann', via: 'api', comment: '', forMs } as const;
+  const [added] = await Promise.all([
+    storeOf(a).add(request, cluster.nowMs),
+    cluster.advance(1000),
+  ]);
+  return added?.id ?? '';
+}
+
+describe.each([2 * MINUTE, -2 * MINUTE])('with a replica whose clock is off by %d ms', (skewMs) => {
+  it('an acknowledgement stops the escalation for as long as requested', async () => {
+    await startAcknowledged(skewMs, 90_000);
+    await cluster.advance(85_000);
+    expect(paged()).toEqual(['chat']);
+    await cluster.advance(10_000);
+    const covered = [a, b].map((each) =>
+      each.firing.map((alert) => storeOf(each).of(alert, each.parts.clock.now()) !== undefined),
+    );
+    expect(covered).toEqual([[false], [false]]);
+  });
+
+  it('an acknowledgement covers its firing, and no later one, after that replica restarts', async () => {
+    await startAcknowledged(skewMs);
+    await b.kill();
+    b = await cluster.start('b', { skewMs, disk: b.parts.disk });
+    await cluster.advance(MINUTE);
+    expect(paged()).toEqual(['chat']);
+
+    await post({ ...PROBLEM, event_value: '0' });
+    await post({ ...PROBLEM, event_id: '10' });
+    await a.kill();
+    await cluster.advance(MINUTE);
+    expect(paged()).toEqual(['chat', 'chat', 'phone']);
+  });
+
+  it('a withdrawal on that replica has the right time on both', async () => {
+    const id = await startAcknowledged(skewMs, 90_000);
+    const atMs = cluster.nowMs;
+    await Promise.all([storeOf(b).withdraw(id, atMs + skewMs), cluster.advance(1000)]);
+    expect(storeOf(a).get(id)?.endedAtMs).toBeCloseTo(atMs, -3);
+    expect(storeOf(b).get(id)?.endedAtMs).toBe(atMs + skewMs);
+  });
+});
