@@ -11,6 +11,7 @@ import { MemoryDisk, MemoryStore } from './testing/memory-store.ts';
 
 /** Received alerts that are not on disk yet. */
 class Alerts implements ChangeSource {
+  compactions = 0;
   #new: Change[] = [];
   #taken: Change[] = [];
   readonly #all: Change[] = [];
@@ -32,6 +33,10 @@ class Alerts implements ChangeSource {
 
   settled(isWritten: boolean): void {
     if (!isWritten) this.#new.unshift(...this.#taken);
+  }
+
+  compact(): void {
+    this.compactions++;
   }
 
   lost(): void {
@@ -230,6 +235,28 @@ describe('a failed commit', () => {
     expect(await outcome(keep([]))).toBe('queued');
     await clock.advance(10_000);
     expect(disk.stored.notifications).toEqual([aNotification('g')]);
+  });
+});
+
+describe.each(['full', 'hung'] as const)('while the disk is %s', (kind) => {
+  it('pending deletions are limited, and the sources are compacted', async () => {
+    queue.start();
+    await clock.advance(60_000);
+    expect(alerts.compactions).toBe(0);
+    disk.faults.set({ kind });
+    await clock.advance(10_000);
+    for (let id = 0; id < 12_000; id++)
+      queue.keep(`${id}`, { kind: 'record-gone', of: { kind: 'note', id: `${id}` } });
+    queue.keep('expired', { kind: 'silence-gone', id: 'expired' });
+    await clock.advance(120_000);
+    disk.faults.set(undefined);
+    await clock.advance(10_000);
+    const count = (wanted: string): number =>
+      kinds()
+        .flat()
+        .filter((each) => each === wanted).length;
+    expect([count('record-gone'), count('silence-gone')]).toEqual([10_000, 1]);
+    expect(alerts.compactions).toBeGreaterThan(0);
   });
 });
 

@@ -16,6 +16,9 @@ const PAGE = 500;
 /** Backoff between attempts while writes fail. */
 const FIRST_RETRY_MS = 1000;
 const MAX_RETRY_MS = 5000;
+const COMPACT_INTERVAL_MS = 30_000;
+/** Queued deletions of expired records. A record whose deletion is dropped expires again after the next startup. */
+const MAX_DELETIONS = 10_000;
 
 const MESSAGES = {
   failing: 'failed to write state; recent changes would be lost in a crash',
@@ -32,6 +35,8 @@ export interface ChangeSource {
   settled(isWritten: boolean): void;
   /** The store was corrupt: the next `take` must return everything. */
   lost(): void;
+  /** Called while writes fail or hang: releases deleted items, so that pending changes do not outgrow the state. */
+  compact(): void;
 }
 
 /**
@@ -54,6 +59,7 @@ export class ChangeQueue {
   #failures = 0;
   #retryAtMs = 0;
   #lastCommitMs = -Infinity;
+  #compactedAtMs = -Infinity;
 
   constructor(
     private readonly storage: Storage,
@@ -110,7 +116,20 @@ export class ChangeQueue {
   }
 
   #commitIfDue(): void {
+    if (this.problem !== undefined) this.#compactIfDue();
     if (this.#isCommitDue()) this.#requestCommit();
+  }
+
+  #compactIfDue(): void {
+    const nowMs = this.clock.monotonic();
+    if (nowMs - Math.max(this.#compactedAtMs, this.#lastCommitMs) < COMPACT_INTERVAL_MS) return;
+    this.#compactedAtMs = nowMs;
+    for (const source of this.#sources) source.compact();
+    let deletions = 0;
+    // Not those of silences: the disk may have an earlier version that is still active.
+    for (const [key, { kind }] of this.#kept)
+      if ((kind === 'notification-gone' || kind === 'record-gone') && ++deletions > MAX_DELETIONS)
+        this.#kept.delete(key);
   }
 
   #isCommitDue(): boolean {

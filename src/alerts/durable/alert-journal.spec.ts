@@ -343,6 +343,29 @@ describe('a failed write', () => {
     const after = await before.crash();
     expect([...after.store.values()][0]?.annotations.get('a')).toBe('newer');
   });
+
+  it.each(['full', 'hung'] as const)(
+    'leaves nothing queued for alerts that came and went on a %s disk',
+    async (kind) => {
+      const process = new Process();
+      process.put('stored', { endsAtMs: start });
+      await clock.advance(SECOND);
+      process.disk.faults.set({ kind });
+      for (const name of ['stored', 'A', 'B', 'C']) {
+        process.put(name, { endsAtMs: clock.now() });
+        await clock.advance(10 * SECOND);
+        process.release(name);
+        process.store.collect(clock.now());
+      }
+      await clock.advance(MINUTE);
+      const before = process.onDisk.commits.length;
+      process.disk.faults.set(undefined);
+      await clock.advance(10 * SECOND);
+      const written = process.onDisk.commits.slice(before).flat();
+      expect(written.filter(({ kind: each }) => each === 'alert-gone')).toHaveLength(1);
+      expect(process.disk.stored.alerts).toHaveLength(0);
+    },
+  );
 });
 
 describe('a corrupt stored alert', () => {

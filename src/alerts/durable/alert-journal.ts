@@ -91,6 +91,8 @@ export class AlertJournal {
   /** Alerts that the store has collected but a group may still hold. */
   readonly #collected = new Map<LabelSet, Alert>();
   #nextId = 1;
+  /** No row from this ID on is on disk. Set from the start of a commit until one succeeds. */
+  #firstUnwrittenId: number | undefined;
   /** A lower bound for the end times of resent alerts. */
   #nextEndMs = Infinity;
   #previousRuns: readonly ProcessRun[] = [];
@@ -204,6 +206,7 @@ export class AlertJournal {
 
   take(): Iterable<readonly Change[]> {
     this.#markTimedOut();
+    this.#firstUnwrittenId ??= this.#nextId;
     this.#inFlight = this.#pending;
     this.#pending = noChanges();
     return this.#pages(this.#inFlight);
@@ -212,10 +215,24 @@ export class AlertJournal {
   settled(isWritten: boolean): void {
     const { changed, resent, deleted } = this.#inFlight;
     this.#inFlight = noChanges();
-    if (isWritten) return;
+    if (isWritten) {
+      this.#firstUnwrittenId = undefined;
+      return;
+    }
     for (const labels of changed) this.#pending.changed.add(labels);
     for (const labels of resent) this.#pending.resent.add(labels);
-    for (const id of deleted) this.#pending.deleted.push(id);
+    for (const id of deleted)
+      if (id < (this.#firstUnwrittenId ?? Infinity)) this.#pending.deleted.push(id);
+  }
+
+  compact(): void {
+    const { changed, resent, deleted } = this.#pending;
+    for (const labels of changed) {
+      if (this.#store?.get(labels) !== undefined || this.#options.isHeld(labels)) continue;
+      this.#change(labels, deleted);
+      changed.delete(labels);
+      resent.delete(labels);
+    }
   }
 
   lost(): void {

@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it } from '@jest/globals';
+import { beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { fc } from '../../../base/testing/properties.ts';
 import { AlertBuilder } from '../../../alerts/testing/builders.ts';
 import { MemoryLogger } from '../../../base/testing/memory-logger.ts';
@@ -48,6 +48,23 @@ function write(from = journal, isWritten = true): void {
 const restored = (): SavedGroups => new GroupJournal(logger).restore(disk.stored);
 
 describe('GroupJournal', () => {
+  it('keeps only the deletions of stored rows while writes fail', () => {
+    const [stored, unwritten] = [new Group(aGroup('A')), new Group(aGroup('B'))];
+    journal.changed(stored);
+    write();
+    journal.changed(unwritten);
+    write(journal, false);
+    for (const group of [stored, unwritten]) {
+      group.now = undefined;
+      journal.changed(group);
+    }
+    journal.compact();
+    const saved = jest.spyOn(unwritten, 'saved');
+    write(journal, false);
+    expect([...journal.take()].flat()).toEqual([{ kind: 'group-gone', id: 1 }]);
+    expect(saved).not.toHaveBeenCalled();
+  });
+
   it('stores groups as of the time of the write', () => {
     const [a, b, c] = [new Group(aGroup('A')), new Group(aGroup('B')), new Group(aGroup('C'))];
     for (const group of [a, b, c]) journal.changed(group);

@@ -44,6 +44,8 @@ export class GroupJournal implements DispatchJournal {
   #pending = noChanges();
   #inFlight = noChanges();
   #nextId = 1;
+  /** No row from this ID on is on disk. */
+  #firstUnwrittenId = 1;
   /** The first write deletes the previous process's rows. Restored groups get new rows. */
   #hasStaleRows = true;
 
@@ -110,12 +112,25 @@ export class GroupJournal implements DispatchJournal {
     this.#inFlight = noChanges();
     if (isWritten) {
       this.#hasStaleRows = false;
+      this.#firstUnwrittenId = this.#nextId;
       return;
     }
     for (const group of groups) this.#pending.groups.add(group);
-    this.#pending.deleted.push(...deleted);
+    for (const id of deleted) if (id < this.#firstUnwrittenId) this.#pending.deleted.push(id);
     for (const [fingerprint, part] of parts)
       if (!this.#pending.parts.has(fingerprint)) this.#pending.parts.set(fingerprint, part);
+  }
+
+  compact(): void {
+    const { groups, deleted, parts } = this.#pending;
+    for (const group of groups) {
+      if (group.saved() !== undefined) continue;
+      this.#change(group, deleted);
+      groups.delete(group);
+    }
+    // A row that stays behind names a version of an alert that no group holds, so it has no effect.
+    for (const [fingerprint, { routes }] of parts)
+      if (routes.length === 0) parts.delete(fingerprint);
   }
 
   lost(): void {
