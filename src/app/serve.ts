@@ -6,7 +6,7 @@ import { originForm, pathWithin } from '../api/http/request-path.ts';
 import { RouteTable } from '../api/http/route-table.ts';
 import type { WebAuth } from '../api/web-auth/web-auth.ts';
 import { BUILD_INFO } from '../base/build-info.ts';
-import type { Clock } from '../base/clock.ts';
+import { type Clock, settlesWithin } from '../base/clock.ts';
 import type { Logger } from '../base/logger.ts';
 import { enableSteadyStateGc } from '../base/node/collector.ts';
 import { forceExit } from '../base/node/force-exit.ts';
@@ -36,6 +36,8 @@ import { openWebConfig, webAccess } from './web-access.ts';
 
 /** How long open requests may take to finish at shutdown. */
 const CLOSE_TIMEOUT_MS = 5000;
+/** How long a forced exit waits for the last log lines. */
+const LOG_TIMEOUT_MS = 500;
 
 /**
  * Runs the server until a signal stops it. Returns the exit code: 0 after a normal shutdown, 1 if it
@@ -88,7 +90,8 @@ export async function serve(options: Options, started?: () => void): Promise<num
     allowExit = stayAlive();
     const close = (): Promise<void> => closeServers(servers, clock, CLOSE_TIMEOUT_MS);
     if (!(await stopApplication(app, close))) {
-      output.flush();
+      // Not `flush`, which syncs: the log may be a file on the same disk.
+      await settlesWithin(clock, LOG_TIMEOUT_MS, output.written(''));
       forceExit(1);
     }
     await app.close();

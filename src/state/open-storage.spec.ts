@@ -33,7 +33,12 @@ it('runs from memory, and saves nothing, if the disk does not respond at startup
   const opening = opened();
   await clock.advance(DISK_TIMEOUT_MS);
   const storage = await opening;
+  let isClosed = false;
+  const closed = storage.store.close().then(() => (isClosed = true));
+  await clock.advance(0);
+  expect(isClosed).toBe(false);
   await (await open(stateFile(directory), 'w')).close();
+  await closed;
 
   expect(storage.opening.take()).toEqual(NOTHING_STORED);
   expect(storage.directory).toBeUndefined();

@@ -23,9 +23,10 @@ export const DISK_TIMEOUT_MS = 15_000;
  */
 export async function openStorage(options: OpenStateOptions): Promise<Storage> {
   const { directory, clock } = options;
-  if (!(await isResponsive(directory, clock))) {
+  const { isResponsive, finished } = probe(directory, clock);
+  if (!(await isResponsive)) {
     const reason = `the data directory ${directory} did not respond for ${DISK_TIMEOUT_MS / 1000}s at startup`;
-    return withoutDisk(reason, options);
+    return withoutDisk(reason, options, finished);
   }
   try {
     return {
@@ -39,12 +40,21 @@ export async function openStorage(options: OpenStateOptions): Promise<Storage> {
   }
 }
 
-/** Never writes, even if the disk recovers: new rows would overwrite stored alerts that this process has not loaded. */
-function withoutDisk(reason: string, { logger, metrics }: OpenStateOptions): Storage {
+/**
+ * Never writes, even if the disk recovers: new rows would overwrite stored alerts that this process has not loaded.
+ * Closing waits for `blocked`, so that shutdown knows of a thread that would block the exit.
+ */
+function withoutDisk(
+  reason: string,
+  { logger, metrics }: OpenStateOptions,
+  blocked = Promise.resolve(),
+): Storage {
   const message = `${reason}; restart Tocsin when the disk has recovered`;
   logger.error('failed to load the stored state; starting without it', { err: message });
+  const { opening, store } = unsavedState(message, metrics);
   return {
-    ...unsavedState(message, metrics),
+    opening,
+    store: { commit: (pages) => store.commit(pages), close: () => blocked },
     directory: undefined,
     file: () => ({
       read: () => undefined,
@@ -54,7 +64,10 @@ function withoutDisk(reason: string, { logger, metrics }: OpenStateOptions): Sto
 }
 
 /** SQLite's calls block the event loop, so the disk is first used from the thread pool, which also fills the page cache. */
-async function isResponsive(directory: string, clock: Clock): Promise<boolean> {
+function probe(
+  directory: string,
+  clock: Clock,
+): { isResponsive: Promise<boolean>; finished: Promise<void> } {
   const result = Promise.withResolvers<boolean>();
   let timer: Timer | undefined;
   const restartTimer = (): void => {
@@ -68,8 +81,7 @@ async function isResponsive(directory: string, clock: Clock): Promise<boolean> {
     result.resolve(true);
   };
   restartTimer();
-  void use();
-  return result.promise;
+  return { isResponsive: result.promise, finished: use() };
 }
 
 /** An error is a response too. */
