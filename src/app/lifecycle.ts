@@ -17,8 +17,10 @@ import { History } from '../history/history.ts';
 import { Router } from '../generation/router.ts';
 import { type RestoredRouting, RoutingJournal } from '../generation/routing-journal.ts';
 import { ChangeQueue } from '../state/change-queue.ts';
+import type { StoredState } from '../state/change.ts';
 import { Storage } from '../state/storage.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
+import { trackHistoryOutage } from './history-outage.ts';
 import { restoreRecords } from './restore-records.ts';
 
 /**
@@ -40,10 +42,10 @@ export type Application = Pick<INestApplicationContext, 'get'>;
  * @throws CodedError if the configuration is invalid
  */
 export async function startApplication(app: Application): Promise<void> {
-  const { dropped, stale } = await restoreState(app);
+  const { dropped, stale, numbers } = await restoreState(app);
   await app.get(ConfigReloader).reload();
   app.get(AlertSharing).start();
-  repairHistory(app, dropped + stale > 0);
+  repairHistory(app, numbers, dropped + stale > 0);
   watchClock(app);
   app.get(ChangeQueue).start();
   app.get(Records).start();
@@ -103,7 +105,9 @@ async function closeStores(app: Application, timeoutMs: number): Promise<boolean
   return isClosed;
 }
 
-async function restoreState(app: Application): Promise<RestoredRouting> {
+async function restoreState(
+  app: Application,
+): Promise<RestoredRouting & Pick<StoredState, 'numbers'>> {
   const { opening } = app.get(Storage);
   const stored = opening.take();
   const records = restoreRecords(app, stored);
@@ -116,18 +120,22 @@ async function restoreState(app: Application): Promise<RestoredRouting> {
     groups: groups.groups.length,
     absence_seconds: absenceMs / 1000,
   });
-  return restored;
+  return { ...restored, numbers: stored.numbers };
 }
 
 /**
  * A crash loses the last flushes. After one, after dropping stored alerts, or with a shared history, alerts may also be
  * recorded as firing that no longer are.
  */
-function repairHistory(app: Application, hasDroppedAlerts: boolean): void {
+function repairHistory(
+  app: Application,
+  numbers: StoredState['numbers'],
+  hasDroppedAlerts: boolean,
+): void {
   const history = app.get(History);
   const { previousRuns } = app.get(RoutingJournal);
   const previousProcess = previousRuns.at(-1);
-  history.resume(previousRuns);
+  history.resume(trackHistoryOutage(app, previousRuns, numbers));
   if (app.get(ClusterConnection).database !== undefined)
     void history.endMissed(app.get(WatchedClock).now());
   else if (previousProcess !== undefined && (!previousProcess.isClosed || hasDroppedAlerts))

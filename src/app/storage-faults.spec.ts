@@ -22,7 +22,11 @@ const FAULTS: readonly StorageFault[] = [
 ];
 
 /** A server whose state and history have the same faults. */
-async function start(): Promise<{ engine: Engine; fail: (fault?: StorageFault) => void }> {
+async function start(): Promise<{
+  engine: Engine;
+  fail: (fault?: StorageFault) => void;
+  historyFaults: StorageFaults;
+}> {
   const faults = new StorageFaults();
   const engine = await Engine.start({ main: MAIN, extensions: '' }, '2026-03-02T02:00:00Z', {
     history: (clock) => faultyHistory(memoryHistory(clock), faults, clock),
@@ -31,7 +35,7 @@ async function start(): Promise<{ engine: Engine; fail: (fault?: StorageFault) =
     faults.set(fault);
     engine.disk.faults.set(fault);
   };
-  return { engine, fail };
+  return { engine, fail, historyFaults: faults };
 }
 
 async function durationOf({ clock }: Engine, work: Promise<unknown>): Promise<number> {
@@ -88,5 +92,34 @@ describe.each(FAULTS)('on a $kind disk', (fault) => {
     const { engine, fail } = await start();
     fail(fault);
     expect(await durationOf(engine, stopApplication(engine.app))).toBeLessThanOrEqual(10_000);
+  });
+});
+
+it('history queries fail on a hung disk, after the first one immediately', async () => {
+  const { engine, fail } = await start();
+  const history = engine.app.get(History);
+  const query = (): Promise<void> =>
+    expect(history.audit(EVERY_AUDIT)).rejects.toThrow('timed out');
+  fail({ kind: 'hung' });
+  expect(await durationOf(engine, query())).toBeLessThanOrEqual(10_500);
+  expect(await durationOf(engine, query())).toBeLessThanOrEqual(500);
+  fail();
+  await engine.clock.advance(1000);
+  expect(await engine.settle(history.audit(EVERY_AUDIT))).toMatchObject({ rows: [] });
+});
+
+it('a crash while the history is failing leaves a gap from the start of the failure', async () => {
+  const { engine, historyFaults } = await start();
+  engine.fire('A');
+  await engine.until('02:10:00');
+  historyFaults.set({ kind: 'read-only' });
+  engine.fire('B');
+  await engine.until('02:30:00');
+  historyFaults.set(undefined);
+  const next = await engine.crash();
+  const gaps = await next.settle(next.app.get(History).gaps(0));
+  expect(gaps.find(({ reason }) => reason === 'crash')).toMatchObject({
+    fromMs: Date.parse('2026-03-02T02:09:01Z'),
+    toMs: Date.parse('2026-03-02T02:30:00Z'),
   });
 });

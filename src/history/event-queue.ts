@@ -12,7 +12,7 @@ const PART_SIZE = 500;
 /** In an alert storm, large batches take less than half the work of small ones, because fingerprints scatter across the index. */
 const MAX_BATCH = 5000;
 const FIRST_RETRY_MS = 1000;
-const MAX_RETRY_MS = 60_000;
+const MAX_RETRY_MS = 10_000;
 const DROP_LOG_INTERVAL_MS = 60_000;
 /** Queue size limit, in bytes. */
 const MAX_WEIGHT = 64 * 1024 * 1024;

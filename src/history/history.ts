@@ -19,6 +19,7 @@ import {
   routeShapesOf,
   shapeOf,
 } from './markers.ts';
+import { withReadTimeout } from './read-timeout.ts';
 import { historyLimitsOf } from './open-history-store.ts';
 import { PendingStarts } from './pending-starts.ts';
 import type { ReplicaPosition } from '../cluster/database/database-cluster.ts';
@@ -80,6 +81,7 @@ export type HeldAlert = (labels: Readonly<Record<string, string>>) => Alert | un
 /** Records and queries firing periods, flushes and the audit log. Only audit writes are awaited. */
 @Injectable()
 export class History {
+  readonly #store: HistoryStore;
   readonly #queue: EventQueue;
   readonly #pendingStarts: PendingStarts;
   #version = 0;
@@ -96,13 +98,14 @@ export class History {
   readonly limits: HistoryLimits;
 
   constructor(
-    private readonly store: HistoryStore,
+    store: HistoryStore,
     metrics: HistoryMetrics,
     flags: Flags,
     private readonly clock: Clock,
     logger: Logger,
   ) {
     this.#logger = logger.with({ component: 'history' });
+    this.#store = withReadTimeout(store, clock);
     this.limits = historyLimitsOf(flags);
     this.#startedAtMs = clock.now();
     const isIncomplete = (cause: 'new store' | 'overflow'): void => {
@@ -235,7 +238,7 @@ export class History {
     const shapes = [...routes, ...routeShapesOf(markers)];
     const groups = [...new Set(shapes.map((shape) => groupIdOf(shape, labels)))];
     const query = { ...span, groups, fingerprint: labels.fingerprint };
-    const flushes = await this.store.alertFlushes({ ...query, limit: MAX_FLUSHES_PER_GROUP });
+    const flushes = await this.#store.alertFlushes({ ...query, limit: MAX_FLUSHES_PER_GROUP });
     const unreadMs = [...Map.groupBy(flushes, ({ groupId }) => groupId).values()]
       .filter(({ length }) => length === MAX_FLUSHES_PER_GROUP)
       .flatMap((rows) => rows.at(-1)?.atMs ?? []);
@@ -253,7 +256,7 @@ export class History {
 
   /** One page from the store, without the queued events. */
   notifications(query: NotificationQuery): Promise<Page<NotificationSeries>> {
-    return this.store.notifications(query);
+    return this.#store.notifications(query);
   }
 
   /** Records a user action. Waits for the write; see `WriteMonitor`. */
@@ -263,7 +266,7 @@ export class History {
 
   /** Newest first, including queued events. A slow query returns fewer than `limit` rows and a `next` cursor. */
   async flushes(query: FlushQuery, timeoutMs = QUERY_TIMEOUT_MS): Promise<Page<RecordedFlush>> {
-    return this.#paginate(query, timeoutMs, (each) => this.store.flushes(each));
+    return this.#paginate(query, timeoutMs, (each) => this.#store.flushes(each));
   }
 
   /** Ordered by start time, newest first. */
@@ -271,16 +274,16 @@ export class History {
     query: FiringQuery,
     timeoutMs = QUERY_TIMEOUT_MS,
   ): Promise<Page<RecordedFiring, string>> {
-    return this.#paginate(query, timeoutMs, (each) => this.store.firings(each));
+    return this.#paginate(query, timeoutMs, (each) => this.#store.firings(each));
   }
 
   /** Newest first. */
   async audit(query: AuditQuery, timeoutMs = QUERY_TIMEOUT_MS): Promise<Page<RecordedAudit>> {
-    return this.#paginate(query, timeoutMs, (each) => this.store.audit(each));
+    return this.#paginate(query, timeoutMs, (each) => this.#store.audit(each));
   }
 
   async size(): Promise<HistorySize> {
-    return this.store.size();
+    return this.#store.size();
   }
 
   /** Writes the queued events and closes the store. */
@@ -288,7 +291,7 @@ export class History {
     this.#endMissedTimer?.cancel();
     this.#pendingStarts.flush();
     await this.#queue.stop();
-    await this.store.close();
+    await this.#store.close();
   }
 
   /** Considers only alerts that started before `toMs`. */
@@ -297,7 +300,7 @@ export class History {
     let before: string | undefined;
     try {
       do {
-        const { rows, next } = await this.store.firings({
+        const { rows, next } = await this.#store.firings({
           ...query,
           before,
           limit: SCAN_PAGE_SIZE,
@@ -320,7 +323,7 @@ export class History {
     // Only a write reveals that the store is new.
     if (!this.#queue.hasWritten && this.#queue.size === 0) this.#queue.add(1, 0, () => []);
     await this.#flushQueue();
-    return this.store.markers(fromMs);
+    return this.#store.markers(fromMs);
   }
 
   #gapsOf(markers: readonly Marker[]): readonly HistoryGap[] {
