@@ -203,6 +203,35 @@ tests:
           - { labels: '{alertname="TocsinOverloaded"}', value: 1 }
           - { labels: '{alertname="TocsinCrashLooping"}', value: 1 }
 
+  - name: hung storage without errors, a missing peer, dropped history, and one slow write
+    interval: 1m
+    input_series:
+      - series: up{job="tocsin", instance="a"}
+        values: 1x60
+      - series: up{job="tocsin", instance="b"}
+        values: 1x60
+      - series: tocsin_storage_writes_failing{job="tocsin", instance="a", store="disk"}
+        values: 1x60
+      - series: tocsin_storage_writes_failing{job="tocsin", instance="a", store="database"}
+        values: 1x60
+      - series: tocsin_storage_writes_failing{job="tocsin", instance="a", store="history"}
+        values: 1x60
+      - series: tocsin_storage_changes_unreplicated{job="tocsin", instance="a"}
+        values: 1x60
+      - series: tocsin_storage_writes_failing{job="tocsin", instance="b", store="disk"}
+        values: 0x13 1 0x46
+      - series: tocsin_history_events_lost_total{job="tocsin", instance="b"}
+        values: 0x5 3x55
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 19m
+        exp_samples:
+          - { labels: '{alertname="TocsinStorageNotWritable", instance="a"}', value: 1 }
+          - { labels: '{alertname="TocsinDatabaseAway", instance="a"}', value: 1 }
+          - { labels: '{alertname="TocsinChangesNotReplicated", instance="a"}', value: 1 }
+          - { labels: '{alertname="TocsinHistoryNotWritable", instance="a"}', value: 1 }
+          - { labels: '{alertname="TocsinHistoryNotWritable", instance="b"}', value: 1 }
+
   - name: rejected senders alert only if the rejections continue
     interval: 1m
     input_series:

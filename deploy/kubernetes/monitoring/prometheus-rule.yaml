@@ -144,23 +144,47 @@ spec:
             description: '{{ $labels.receiver }} has not been notified of {{ $value }} critical alerts because {{ $labels.integration }} is failing. GET /api/ext/v1/receivers/health has the last error.'
 
         - alert: TocsinStorageNotWritable
-          expr: increase(tocsin_storage_write_errors_total[10m]) > 0
+          expr: |
+            max without (store) (avg_over_time(tocsin_storage_writes_failing{store="disk"}[5m])) > 0.5
+              or increase(tocsin_storage_write_errors_total[10m]) > 0
           for: 5m
           labels:
             severity: critical
           annotations:
             summary: Tocsin cannot write its state.
-            description: '{{ $labels.instance }} is rejecting new silences, and a restart may cause duplicate notifications. Check whether the disk is full.'
+            description: '{{ $labels.instance }} keeps new silences and acknowledgements in memory, so a restart may lose them. Notifications continue. Check whether its disk is full, read-only or hung.'
 
         - alert: TocsinDatabaseAway
-          # The metric exists only with --storage.url.
-          expr: max_over_time(tocsin_database_up[5m]) == 0
+          # The metrics exist only with --storage.url.
+          expr: |
+            max without (store) (avg_over_time(tocsin_storage_writes_failing{store="database"}[5m])) > 0.5
+              or max_over_time(tocsin_database_up[5m]) == 0
           for: 5m
           labels:
             severity: warning
           annotations:
-            summary: Tocsin cannot reach its database.
-            description: '{{ $labels.instance }} is rejecting silence changes. Notifications continue. Check its log.'
+            summary: Tocsin cannot write to its database.
+            description: '{{ $labels.instance }} keeps changes on its local disk until the database recovers. Notifications continue. Check whether the database is unreachable, full or slow.'
+
+        - alert: TocsinChangesNotReplicated
+          expr: avg_over_time(tocsin_storage_changes_unreplicated[5m]) > 0.5 and on (job) count by (job) (up) > 1
+          for: 5m
+          labels:
+            severity: critical
+          annotations:
+            summary: Unsaved changes do not reach all Tocsin replicas.
+            description: 'Silences and acknowledgements made on {{ $labels.instance }} are not saved, and other replicas may notify despite them. Check its storage and its connection to its peers.'
+
+        - alert: TocsinHistoryNotWritable
+          expr: |
+            max without (store) (avg_over_time(tocsin_storage_writes_failing{store="history"}[5m])) > 0.5
+              or increase(tocsin_history_events_lost_total[30m]) > 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: Tocsin cannot write its history and audit log.
+            description: '{{ $labels.instance }} is queueing or dropping history and audit log entries. Notifications continue. Check its log.'
 
         - alert: TocsinTemplateFailing
           expr: increase(tocsin_template_failures_total[10m]) > 0
