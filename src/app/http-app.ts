@@ -17,6 +17,7 @@ import { BodyLimitGuard, deferBodyParsing } from '../api/http/request-bodies.ts'
 import { originForm } from '../api/http/request-path.ts';
 import { RouteTable } from '../api/http/route-table.ts';
 import { Page } from '../api/page/page.ts';
+import { StorageStatus } from '../api/storage-status.ts';
 import { AuthenticatedUsers } from '../api/web-auth/authenticated-users.ts';
 import { readPageFiles } from '../base/node/page-files.ts';
 import { ActiveConfig } from '../config/active-config.ts';
@@ -73,6 +74,7 @@ export async function createHttpApp(adapters: Adapters): Promise<NestFastifyAppl
     clock,
     metrics: new HttpMetrics(registry),
     routes: app.get(RouteTable),
+    storage: app.get(StorageStatus),
     cors: new CorsPolicy(flags, () => access.policy !== undefined),
     pageAccess: ({ raw }) => pageAccess(access, users.identityOf(raw)),
     page: new Page(readPageFiles(), {

@@ -3,6 +3,8 @@ import { CodedError, messageOf } from '../base/errors.ts';
 import { processEnvironment } from '../base/node/runtime.ts';
 import { readTextFile } from '../base/node/text-file.ts';
 import { type CommandContext, type Flags, type FlagValues, UsageError } from './command.ts';
+import type { CliIo } from './io.ts';
+import { unsavedWarning } from './unsaved-warning.ts';
 
 const TIMEOUT_MS = 30_000;
 
@@ -56,10 +58,24 @@ export async function withClient<T>(
   if (configFile === '') throw new UsageError('--http.config.file requires a value');
   const http = await context.openHttpClient(configFile);
   try {
-    return await use(createClient(url, authorization, http.fetch, server));
+    return await use(
+      createClient(url, authorization, withWarnings(http.fetch, context.io), server),
+    );
   } finally {
     await http.close();
   }
+}
+
+/** Prints each warning once, because a command may make many changes. */
+function withWarnings(send: typeof fetch, io: CliIo): typeof fetch {
+  let printed: string | undefined;
+  return async (target, request) => {
+    const response = await send(target, request);
+    const warning = unsavedWarning(response.headers);
+    if (warning !== undefined && warning !== printed) io.err(warning);
+    printed = warning ?? printed;
+    return response;
+  };
 }
 
 function parseServerUrl(text: string, { urlFlag }: ServerKind): URL {

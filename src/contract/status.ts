@@ -15,6 +15,7 @@ import {
   timestamp,
 } from './schema.ts';
 import { SILENCE_STATES } from './silences.ts';
+import { storageProblemSchema, unsavedChangesSchema } from './storage.ts';
 
 export const statusResponseSchema = model('StatusResponse', 'The status of the server.', () => ({
   now: timestamp(),
@@ -62,8 +63,12 @@ export const statusResponseSchema = model('StatusResponse', 'The status of the s
       z.object({ status: z.literal('ready') }),
       z.object({ status: z.literal('away'), since: timestamp(), error: string() }),
     ]),
-    'Only with a shared database. `away`: unreachable.',
+    'Only with a shared database. `away`: unreachable, or rejecting writes.',
   ),
+  storage: z.object({
+    problems: array(storageProblemSchema, 'Empty if the storage is healthy.'),
+    unsaved: optional(unsavedChangesSchema),
+  }),
   alerts: integer(),
   groups: integer(),
   silences: z.record(z.enum(SILENCE_STATES), integer()),
@@ -126,6 +131,7 @@ export const changesResponseSchema = model(
     flushes: integer(),
     config: integer('Counts successful and failed reloads.'),
     databaseAwaySince: optional(timestamp(), 'Set while the shared database is unreachable.'),
+    unsaved: optional(unsavedChangesSchema),
   }),
 );
 export type ChangesResponse = Infer<typeof changesResponseSchema>;

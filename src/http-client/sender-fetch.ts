@@ -1,6 +1,6 @@
 import type { HttpSender } from './http-sender.ts';
 
-/** A `fetch` that applies an `http_config`. It supports text and form bodies. */
+/** A `fetch` that applies an `http_config`. It supports text and form bodies, and returns the content type and Tocsin's own headers. */
 export function senderFetch(sender: HttpSender, maxResponseBytes?: number): typeof fetch {
   return async (target, { method = 'GET', headers, body, signal } = {}) => {
     const response = await sender.send({
@@ -14,7 +14,11 @@ export function senderFetch(sender: HttpSender, maxResponseBytes?: number): type
     });
     return new Response(response.body === '' ? null : response.body, {
       status: response.status,
-      headers: { 'content-type': String(response.headers['content-type'] ?? '') },
+      headers: Object.entries(response.headers).flatMap(([name, value]) =>
+        name === 'content-type' || name.startsWith('x-tocsin-')
+          ? [[name, String(value)] as [string, string]]
+          : [],
+      ),
     });
   };
 }

@@ -38,17 +38,17 @@ afterAll(async () => {
 });
 
 describe('the web UI shows', () => {
-  it('a warning on every page after a minute of database outage, and the cause on the status page', async () => {
+  it('a warning on every page during a database outage, and the cause on the status page', async () => {
     const { page } = await browser.open('about:blank');
     await page.clock.install();
     await page.goto(world.at('#/alerts'));
     await page.locator('.alert').first().waitFor();
-    const line = page.getByRole('alert').filter({ hasText: 'Database unreachable' });
-    expect(await line.count()).toBe(0);
+    const line = page.getByRole('alert').filter({ hasText: 'Changes not saved to the database' });
     await page.clock.fastForward(61_000);
-    await line.getByText(/for 1m · notifications continue/).waitFor();
+    await line.getByText(/for 1m · they are in effect, but only on this server/).waitFor();
     await line.getByRole('link', { name: 'Show status' }).click();
-    await page.getByText(/^unreachable \(.*ECONNREFUSED/).waitFor();
+    await page.getByText(/^unavailable \(.*ECONNREFUSED/).waitFor();
+    await page.getByText('Cannot write to the database').waitFor();
     await page.close();
   });
 

@@ -9,6 +9,9 @@ import type { HttpMetrics } from './http.metrics.ts';
 import { pathWithin } from './request-path.ts';
 import type { Resource, RouteTable } from './route-table.ts';
 import type { Page } from '../page/page.ts';
+import type { StorageStatus } from '../storage-status.ts';
+
+const READ_METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD', 'OPTIONS']);
 
 export interface HookOptions {
   /** `/` or `/x`. */
@@ -22,6 +25,7 @@ export interface HookOptions {
   readonly pageAccess: (request: FastifyRequest) => PageAccess | undefined;
   readonly cors: CorsPolicy;
   readonly routes: RouteTable;
+  readonly storage: Pick<StorageStatus, 'headers'>;
 }
 
 /**
@@ -76,6 +80,14 @@ export function installHooks(server: FastifyInstance, options: HookOptions): voi
     const response = earlyResponse(path, resource, options, request, reply);
     if (response === undefined) done();
     else afterBody(request, () => send(reply, response));
+  });
+
+  // At the end of the request, because its own write may be the first to fail.
+  server.addHook('onSend', ({ method }, reply, _payload, done) => {
+    const isChange = !READ_METHODS.has(method) && reply.statusCode < 400;
+    const headers = isChange ? options.storage.headers : undefined;
+    if (headers !== undefined) void reply.headers(headers);
+    done();
   });
 }
 

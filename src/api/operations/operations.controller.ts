@@ -47,7 +47,7 @@ export class OperationsController {
     // Still ready without the database, because senders must be able to deliver alerts.
     if (status?.kind !== 'away') return 'OK';
     const since = new Date(status.sinceMs).toISOString();
-    return `OK, but the database has been unreachable since ${since}; notifications continue, but silences cannot be changed`;
+    return `OK, but the database has been unreachable since ${since}; notifications continue, and changes are written to it later`;
   }
 
   @Post('-/reload')

@@ -84,10 +84,10 @@ export function useConnection(): Connection {
   return isLate ? { ...connection, kind: 'late' } : connection;
 }
 
-/** Since when the shared database has been unreachable; undefined while it is connected. */
-export function useDatabaseUnreachableSince(): string | undefined {
+/** Undefined while the storage is healthy. */
+export function useUnsavedChanges(): ChangesResponse['unsaved'] {
   const { data } = useQuery<ChangesResponse>({ queryKey: ['changes'], enabled: false });
-  return data?.databaseAwaySince;
+  return data?.unsaved;
 }
 
 /** Refetches queries that failed with a network error once the server responds again. */

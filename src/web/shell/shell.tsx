@@ -7,7 +7,6 @@ import { changePreferences, usePreferences } from '../base/preferences.ts';
 import { useConnection } from '../queries/live.tsx';
 import { Loading } from '../ui/states.tsx';
 import { ConnectionBanner } from './connection.tsx';
-import { DatabaseBanner } from './database-banner.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
 import { FailingReceivers } from './failing-receivers.tsx';
 import { Header } from './header.tsx';
@@ -15,6 +14,7 @@ import { HelpDialog } from './help.tsx';
 import { Page, usePreloadPages } from './pages.tsx';
 import { ReloadBanner } from './reload-banner.tsx';
 import { useShortcuts } from './shortcuts.ts';
+import { StorageBanner } from './storage-banner.tsx';
 import { useTabStatus } from './tab-status.ts';
 import { ToastContainer } from './toasts.tsx';
 
@@ -45,7 +45,7 @@ export function Shell(): ReactElement {
       <Header route={route} onHelp={() => setHelp(true)} />
       <ConnectionBanner />
       <FailingReceivers />
-      <DatabaseBanner />
+      <StorageBanner />
       {/* The status page shows the errors themselves. */}
       {path !== 'status' && <ReloadBanner />}
       <main className={isOld ? 'main main-old' : 'main'} id="main" tabIndex={-1}>

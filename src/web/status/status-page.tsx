@@ -12,6 +12,7 @@ import { Age, Time } from '../ui/time.tsx';
 import { ExpectedAlerts } from './expected-alerts.tsx';
 import { LoadBalancing } from './load-balancing.tsx';
 import { ReceiversTable } from './receivers-table.tsx';
+import { StorageProblems } from './storage-problems.tsx';
 import './status.css';
 
 /** Version, cluster, configuration and the result of the last reload. */
@@ -25,6 +26,7 @@ export function StatusPage(): ReactElement {
       <h1>{t('nav.status')}</h1>
       <ReloadFailures />
       <UnreadableFiles />
+      <StorageProblems of={data.storage.problems} />
       <div className="status-cards">
         <Server of={data} />
         <Cluster status={data} />

@@ -79,7 +79,6 @@ export class AcknowledgementsController {
     response: acknowledgementViewSchema,
     errors: {
       409: 'None of the alerts is firing, all have fired again since `startedBy`, or `includeNew` is set and none is in an incident.',
-      500: 'The acknowledgement could not be saved.',
     },
   })
   async create(
@@ -125,7 +124,6 @@ export class AcknowledgementsController {
     response: acknowledgementViewSchema,
     errors: {
       404: 'No active acknowledgement has this ID.',
-      500: 'The change could not be saved.',
     },
   })
   async update(
@@ -151,7 +149,6 @@ export class AcknowledgementsController {
     role: 'responder',
     errors: {
       404: 'No active acknowledgement has this ID.',
-      500: 'The change could not be saved.',
     },
   })
   async remove(@Param('id') id: string, @CurrentCaller() caller: Caller): Promise<void> {

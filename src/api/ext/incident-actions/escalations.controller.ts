@@ -49,8 +49,6 @@ export class EscalationsController {
     bodyLimits: EXT_BODY,
     errors: {
       409: 'There is no next step, or the preview is outdated.',
-      500: 'An acknowledgement could not be ended.',
-      503: 'The escalation could not be saved.',
     },
   })
   async escalate(

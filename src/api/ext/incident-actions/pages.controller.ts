@@ -42,7 +42,7 @@ export class PagesController {
     errors: {
       404: NOT_FOUND,
       409: 'The page would be muted or reach no integration, the preview is outdated, or the ID has another message.',
-      503: 'The page could not be saved. Retry with the same ID.',
+      503: 'The server is at a limit, or was stalled. Retry with the same ID.',
     },
   })
   page(

@@ -51,7 +51,7 @@ export class PagesService {
     if (existing !== undefined) {
       if (existing.annotations.get('summary') !== page.message)
         throw new CodedError('conflict', 'a page with this ID and another message already exists');
-      // The first attempt may have failed to save it.
+      // The first attempt may have been delayed by a stall.
       if (!isResolvedAt(existing, this.clock.now())) await this.#save(page, labels);
       return { fingerprint, recipients: [] };
     }
@@ -62,7 +62,7 @@ export class PagesService {
     try {
       await this.#save(page, labels);
     } finally {
-      // An alert that is only in memory still notifies.
+      // An alert that was accepted late still notifies.
       if (this.store.get(labels) !== undefined)
         await this.audit.record(caller, {
           action: 'team paged',

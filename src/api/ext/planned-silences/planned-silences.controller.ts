@@ -18,7 +18,6 @@ import { PlannedSilencesService } from './planned-silences.service.ts';
 const silenceName = z.string().check(z.maxLength(1024));
 const WRITE_ERRORS = {
   409: 'The extensions file defines a silence with this name.',
-  503: 'The change could not be saved.',
 };
 
 @ExtController('silences')

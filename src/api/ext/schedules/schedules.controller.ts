@@ -43,7 +43,6 @@ const overrideId = z
 const swapId = overrideId.check(z.maxLength(126));
 
 const NO_SCHEDULE = 'No schedule has this name.';
-const NOT_SAVED = 'The change could not be saved.';
 
 @ExtController('schedules')
 export class SchedulesController {
@@ -110,10 +109,10 @@ export class SchedulesController {
   @Endpoint({
     summary: 'Create or replace an override',
     role: 'responder',
-    description: 'Idempotent. The client chooses the ID. Responds once the override is on disk.',
+    description: 'Idempotent. The client chooses the ID.',
     bodyLimits: EXT_BODY,
     response: overrideViewSchema,
-    errors: { 404: NO_SCHEDULE, 503: NOT_SAVED },
+    errors: { 404: NO_SCHEDULE },
   })
   put(
     @Param('name') name: string,
@@ -132,7 +131,7 @@ export class SchedulesController {
       'Idempotent. Atomically creates the overrides `ID.1` and `ID.2`, in which the members replace each other.',
     bodyLimits: EXT_BODY,
     response: swapResponseSchema,
-    errors: { 404: NO_SCHEDULE, 503: NOT_SAVED },
+    errors: { 404: NO_SCHEDULE },
   })
   async swap(
     @Param('name') name: string,
@@ -148,7 +147,7 @@ export class SchedulesController {
   @Endpoint({
     summary: 'Delete an override',
     role: 'responder',
-    errors: { 404: 'The schedule has no such current or future override.', 503: NOT_SAVED },
+    errors: { 404: 'The schedule has no such current or future override.' },
   })
   remove(
     @Param('name') name: string,

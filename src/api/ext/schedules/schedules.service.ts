@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { pageLabels } from '../../../alerts/sources/manual-page.ts';
 import { Clock } from '../../../base/clock.ts';
 import { DAY_MS } from '../../../base/duration.ts';
-import { CodedError, messageOf } from '../../../base/errors.ts';
+import { CodedError } from '../../../base/errors.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import { parseTimestamp } from '../../../base/timestamp.ts';
 import { ShiftNotices } from '../../../on-call/messages/notices/shift-notices.ts';
@@ -217,7 +217,7 @@ function parseTime(field: string, text: string): number {
 function throwApiError(error: unknown): never {
   if (error instanceof CodedError && error.code === INVALID_OVERRIDE)
     throw ApiError.withCode(400, error.message);
-  throw ApiError.withCode(503, `failed to save the override: ${messageOf(error)}`);
+  throw error;
 }
 
 function auditedState(override: Override): AuditedState {

@@ -4,7 +4,6 @@ import { type Alert, isResolvedAt } from '../../../alerts/alert.ts';
 import { storedIdentity } from '../../../alerts/source-identity.ts';
 import { SourceIntake } from '../../../alerts/sources/source-intake.ts';
 import { Clock } from '../../../base/clock.ts';
-import { messageOf } from '../../../base/errors.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
@@ -35,7 +34,6 @@ export class SourceAlertsController {
     errors: {
       404: 'The alert is not firing.',
       409: 'The alert is not from an alert source.',
-      503: 'The alert is resolved, but may fire again after a restart: the change could not be saved.',
     },
   })
   async resolve(
@@ -47,19 +45,13 @@ export class SourceAlertsController {
     // The source may have updated the alert during the search.
     const alert = this.#checkResolvable(found && this.store.get(found.labels));
     caller.checkAlerts([alert]);
-    try {
-      await this.intake.resolve(alert);
-    } catch (error) {
-      throw ApiError.withCode(503, messageOf(error));
-    } finally {
-      // The alert has resolved even if saving failed.
-      await this.audit.record(caller, {
-        action: 'alert resolved',
-        target: fingerprint,
-        claimedUser: by.trim(),
-        after: { labels: alert.labels.toRecord(), comment },
-      });
-    }
+    await this.intake.resolve(alert);
+    await this.audit.record(caller, {
+      action: 'alert resolved',
+      target: fingerprint,
+      claimedUser: by.trim(),
+      after: { labels: alert.labels.toRecord(), comment },
+    });
   }
 
   #checkResolvable(alert: Alert | undefined): Alert {

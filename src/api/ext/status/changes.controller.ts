@@ -9,6 +9,7 @@ import { Silences } from '../../../muting/silences/silences.ts';
 import { type ChangesResponse, changesResponseSchema } from '../../../contract/status.ts';
 import { Endpoint } from '../../http/endpoint.ts';
 import { ServerInfo } from '../../server-info.ts';
+import { StorageStatus } from '../../storage-status.ts';
 import { AlertChanges } from '../alerts/alert-changes.ts';
 import { ExtController } from '../common/ext-controller.ts';
 
@@ -21,6 +22,7 @@ export class ChangesController {
     private readonly acknowledgements: Acknowledgements,
     private readonly reloader: ConfigReloader,
     private readonly cluster: ClusterConnection,
+    private readonly storage: StorageStatus,
     private readonly server: ServerInfo,
     private readonly clock: Clock,
   ) {}
@@ -34,6 +36,7 @@ export class ChangesController {
   })
   get(): ChangesResponse {
     const database = this.cluster.database?.state.status;
+    const { unsaved } = this.storage;
     return {
       now: toTimestamp(this.clock.now()),
       process: String(this.server.startedAtMs),
@@ -43,6 +46,7 @@ export class ChangesController {
       flushes: this.history.version,
       config: this.reloader.loads,
       ...(database?.kind === 'away' && { databaseAwaySince: toTimestamp(database.sinceMs) }),
+      ...(unsaved && { unsaved }),
     };
   }
 }

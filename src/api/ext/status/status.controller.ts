@@ -12,6 +12,7 @@ import type { DatabaseStatus } from '../../../state/shared/shared-state.ts';
 import { type StatusResponse, statusResponseSchema } from '../../../contract/status.ts';
 import { Endpoint } from '../../http/endpoint.ts';
 import { ServerInfo } from '../../server-info.ts';
+import { StorageStatus } from '../../storage-status.ts';
 import { ExtController } from '../common/ext-controller.ts';
 import { HistoryService } from '../../../explain/history/history.service.ts';
 
@@ -26,6 +27,7 @@ export class StatusController {
     private readonly reloader: ConfigReloader,
     private readonly cluster: ClusterConnection,
     private readonly sharing: AlertSharing,
+    private readonly storage: StorageStatus,
     private readonly server: ServerInfo,
     private readonly clock: Clock,
   ) {}
@@ -44,6 +46,7 @@ export class StatusController {
     const { name, ...cluster } = this.cluster.status;
     const { obstacles } = this.sharing;
     const database = this.cluster.database?.state.status;
+    const { problems, unsaved } = this.storage;
     return {
       now: toTimestamp(nowMs),
       startedAt: toTimestamp(startedAtMs),
@@ -67,6 +70,7 @@ export class StatusController {
         loadBalancing: { safe: obstacles.length === 0, obstacles },
       }),
       ...(database !== undefined && { database: databaseView(database) }),
+      storage: { problems, ...(unsaved && { unsaved }) },
       alerts: this.alerts.firing().length,
       groups: [...this.groups.current.all()].length,
       silences: this.silences.countByState(nowMs),

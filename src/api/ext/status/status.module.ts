@@ -7,6 +7,7 @@ import { AcknowledgementsModule } from '../../../on-call/acknowledgements/acknow
 import { SilencesModule } from '../../../muting/silences/silences.module.ts';
 import { RoutingModule } from '../../../generation/routing.module.ts';
 import { ServerInfoModule } from '../../server-info.module.ts';
+import { StorageStatusModule } from '../../storage-status.module.ts';
 import { AlertsApiModule } from '../alerts/alerts.module.ts';
 import { ChangesController } from './changes.controller.ts';
 import { MeController } from './me.controller.ts';
@@ -24,6 +25,7 @@ import { StatusController } from './status.controller.ts';
     RoutingModule,
     ServerInfoModule,
     SilencesModule,
+    StorageStatusModule,
   ],
   controllers: [MeController, ChangesController, ReloadFailuresController, StatusController],
 })

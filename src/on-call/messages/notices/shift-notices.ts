@@ -93,7 +93,7 @@ export class ShiftNotices {
     return (schedule && this.checks(schedule).find((each) => each.record === record)) ?? 'obsolete';
   }
 
-  /** Resolves once the confirmation is on disk, or to false if the check already has one. @throws if the write fails */
+  /** Resolves to false if the check already has a confirmation. */
   confirm({ record }: ShiftCheck, author: Omit<Confirmation, 'atMs'>): Promise<boolean> {
     const result = this.#lastWrite.then(async () => {
       if (this.#records.get(noticeKey(record))?.confirmation !== undefined) return false;
