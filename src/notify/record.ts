@@ -20,11 +20,22 @@ export function record(
     tracksMuted && alerts.length < all.length ? hashesWithout(all, alerts, hash) : [],
   );
   const expiryMs = expiryMsOf(flush);
-  const sent = { ...hashes, receiverData: data, expiryMs, start, retention: retentionOf(peers) };
+  const sent = {
+    ...hashes,
+    receiverData: data,
+    expiryMs,
+    start,
+    retention: retentionOf(pending, peers),
+  };
   return target.log.record(flush.groupKey, sent, clock.now());
 }
 
-function retentionOf(peers: PipelineDependencies['peers']): Retention {
+function retentionOf(
+  { flush, target }: PendingNotification,
+  peers: PipelineDependencies['peers'],
+): Retention {
+  // A step omits an alert that has fired again until it is due, and still owes its resolution.
+  if (flush.escalation !== undefined && target.integration.sendResolved) return 'everything';
   if (peers === undefined) return 'nothing';
   return peers.hasPeers() ? 'everything' : 'resolutions';
 }

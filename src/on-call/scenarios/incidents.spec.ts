@@ -122,6 +122,26 @@ describe('an incident whose alerts change', () => {
     expect(calls(engine)).toEqual(['02:15:30 ann/call B']);
   });
 
+  it('tells a step of the resolution of an alert that it omitted after a new firing', async () => {
+    const engine = await start({ steps: ['{ by: push }', '{ after: 270s, by: sms }'] });
+    engine.fire('A');
+    engine.fire('B');
+    await engine.clock.advance(5 * MINUTE_MS + 10_000);
+    engine.resolve('A');
+    engine.resolve('B');
+    // After the first step's flush, and before the second step's.
+    await engine.clock.advance(30_000);
+    engine.fire('B');
+    await engine.clock.advance(MINUTE_MS);
+    engine.resolve('B');
+    await engine.clock.advance(2 * MINUTE_MS);
+    expect(engine.notified.filter((line) => line.includes('sms'))).toEqual([
+      '02:05:00 ann/sms A B',
+      '02:06:00 ann/sms -A',
+      '02:07:10 ann/sms -B',
+    ]);
+  });
+
   it('falls back if no alert lives long enough to be delivered', async () => {
     const extensions =
       'receivers: [{ name: ops, follow_ups: [{ unless: delivered, after: 6m, receiver: db }] }]';
