@@ -60,11 +60,12 @@ export function alertOutcomes(
   muted: readonly MutedRecord[],
 ): AlertOutcomes {
   const positions = new Map(listed.map((labels, position) => [labels, position]));
+  const logged = evidence.filter(({ isCombined }) => isCombined !== true);
   return {
     ...(attempts.length > 0 && {
       attempts: attempts.map((each) => recordedAttempts(each, positions)),
     }),
-    ...(evidence.length > 0 && { logged: distinctEvidence(evidence, listed) }),
+    ...(logged.length > 0 && { logged: distinctEvidence(logged, listed) }),
     ...(muted.length > 0 && { muted: recordedMutes(muted, positions) }),
   };
 }

@@ -29,6 +29,8 @@ export interface LogEvidence {
   readonly atMs: number;
   /** Whether a later attempt had an unknown outcome. */
   readonly isUnconfirmed: boolean;
+  /** Set after groups have merged: it stands for several notifications, of which `atMs` is the last. */
+  readonly isCombined?: boolean;
   /** Undefined if the notification did not contain the alert. */
   statusOf(labels: LabelSet): FlushedAlert['status'] | undefined;
 }

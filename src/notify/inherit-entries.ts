@@ -2,7 +2,11 @@ import type { Alert } from '../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../alerts/firing/firing.ts';
 import type { PipelineDependencies } from './dependencies.ts';
 import { deliveryOf } from './log/alert-delivery.ts';
+import type { LogEntry } from './log/log-entry.ts';
 import type { Target } from './pending-notification.ts';
+
+/** Receiver data key: the time of an entry that combines several. The next notification's entry has another time. */
+const COMBINED_AT = 'tocsin_combined';
 
 /** The notification log entries of one receiver or escalation step, for one group. */
 export interface EntrySource {
@@ -33,8 +37,15 @@ export function inheritEntry(
   const entry = {
     firing: [...(existing?.firing ?? []), ...moved],
     resolved: [...(existing?.resolved ?? [])],
-    receiverData: existing?.receiverData ?? new Map(),
+    receiverData: new Map(
+      existing && [...existing.receiverData, [COMBINED_AT, BigInt(Math.ceil(atMs))]],
+    ),
     expiryMs: Math.max(previous.expiresAtMs, existing?.expiresAtMs ?? 0) - atMs,
   };
   void log.record(groupKey, entry, atMs);
+}
+
+/** Whether the entry lists the alerts of several notifications, so that its time is only that of the last. */
+export function isCombined({ receiverData, notifiedAtMs, timestampMs }: LogEntry): boolean {
+  return Number(receiverData.get(COMBINED_AT)) >= (notifiedAtMs ?? timestampMs);
 }

@@ -2,6 +2,7 @@ import type { LabelSet } from '../labels/label-set.ts';
 import type { PipelineDependencies } from './dependencies.ts';
 import type { LogEvidence } from './flush-trace.ts';
 import type { Flush, FlushShift } from './flush.ts';
+import { isCombined } from './inherit-entries.ts';
 import { deliveryOf, listedStatusOf } from './log/alert-delivery.ts';
 import type { LogEntry } from './log/log-entry.ts';
 import { mayShowPredicate } from './mute-action.ts';
@@ -108,5 +109,6 @@ function entryEvidence(integration: Integration, entry: LogEntry, hash: Hash): L
     return integration.sendResolved || status === 'firing' ? status : undefined;
   };
   const atMs = entry.notifiedAtMs ?? entry.timestampMs;
-  return { integration, atMs, isUnconfirmed: entry.unconfirmed !== undefined, statusOf };
+  const isUnconfirmed = entry.unconfirmed !== undefined;
+  return { integration, atMs, isUnconfirmed, isCombined: isCombined(entry), statusOf };
 }

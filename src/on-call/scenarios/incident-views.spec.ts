@@ -8,6 +8,8 @@ import { recipientNames } from '../../contract/recipient-names.ts';
 import { ANY_FLUSH, HistoryService } from '../../explain/history/history.service.ts';
 import { ANY_FIRING } from '../../explain/history/past-alerts.ts';
 import { FiringsService } from '../../explain/timeline/firings.service.ts';
+import { TimelineService } from '../../explain/timeline/timeline.service.ts';
+import { LabelInterner } from '../../labels/interner.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
 import type { Application } from '../../app/lifecycle.ts';
 import { Engine } from '../../app/testing/engine.ts';
@@ -138,6 +140,20 @@ it('tells restarted paging from a repeat in the history', async () => {
     'handover',
     'repeat interval elapsed',
   ]);
+});
+
+it("does not attribute another group's page to an alert after the groups have merged", async () => {
+  const engine = await runUntil('02:01');
+  engine.fire('NodeDown', OPS);
+  await engine.until('02:02');
+  await engine.reload({ main: FILES.main.replace('[alertname]', '[team]') });
+  await engine.until('02:04');
+  const labels = engine.app.get(LabelInterner).intern({ alertname: 'DiskFull', ...OPS });
+  const timeline = await engine.settle(engine.app.get(TimelineService).timeline(labels));
+  const pages = timeline?.events.filter(
+    ({ kind, person }) => kind === 'sent' && person === 'alice',
+  );
+  expect(pages?.map(({ at, count }) => [timeOf(at), count])).toEqual([['02:00', 1]]);
 });
 
 it('attributes pages and acknowledgements to their own firing', async () => {
