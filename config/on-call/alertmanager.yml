@@ -20,3 +20,6 @@ receivers:
   # A team's mailbox is notified only if a person cannot be reached.
   - { name: platform, email_configs: [{ to: platform@example.org, send_resolved: true }] }
   - { name: payments, email_configs: [{ to: payments@example.org, send_resolved: true }] }
+
+time_intervals:
+  - { name: daytime, time_intervals: [{ times: [{ start_time: '08:00', end_time: '21:00' }], location: Europe/Berlin }] }

@@ -34,7 +34,7 @@ schedules:
     notices: &notices
       - { name: reminder, before: 3d, by: email }
       # A test call. The chat is told if the person does not press 1.
-      - { name: check, before: 1h, by: call, confirm: { within: 30m, otherwise: chat } }
+      - { name: check, before: 1h, by: call, active_time_intervals: [daytime], confirm: { within: 30m, otherwise: chat } }
     page_labels: { team: platform, severity: critical } # For "Page team" and `tocsin page`.
   - name: payments
     location: Europe/Berlin
@@ -49,7 +49,8 @@ receivers:
       schedule: platform
       steps: &steps
         - { by: email }
-        - { after: 5m, by: call, repeat_interval: 5m }
-        - { after: 10m, by: call, to: backup, repeat_interval: 5m }
+        - { after: 0s, by: call, repeat_interval: 5m }
+        - { after: 10m, by: email, to: backup }
+        - { after: 0s, by: call, to: backup, repeat_interval: 5m }
   - name: payments
     escalation: { schedule: payments, steps: *steps }

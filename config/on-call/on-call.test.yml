@@ -19,15 +19,16 @@ tests:
       down: { labels: { alertname: InstanceDown, severity: critical } }
     events:
       - { at: 0s, fire: [down] }
-      - { at: 22m, acknowledge: [down] }
+      - { at: 17m, acknowledge: [down] }
     expect:
       - { at: 30s, receiver: chat, firing: [down] }
       - { at: 30s, receiver: platform, member: alice, by: email, firing: [down] }
-      - { at: 5m30s, receiver: platform, member: alice, by: call, firing: [down] }
-      - { at: 11m30s, receiver: platform, member: alice, by: call, firing: [down] }
-      - { at: 15m30s, receiver: platform, member: bob, by: call, firing: [down] }
-      - { at: 17m30s, receiver: platform, member: alice, by: call, firing: [down] }
-      - { at: 21m30s, receiver: platform, member: bob, by: call, firing: [down] }
+      - { at: 30s, receiver: platform, member: alice, by: call, firing: [down] }
+      - { at: 6m30s, receiver: platform, member: alice, by: call, firing: [down] }
+      - { at: 10m30s, receiver: platform, member: bob, by: email, firing: [down] }
+      - { at: 10m30s, receiver: platform, member: bob, by: call, firing: [down] }
+      - { at: 12m30s, receiver: platform, member: alice, by: call, firing: [down] }
+      - { at: 16m30s, receiver: platform, member: bob, by: call, firing: [down] }
 
   - name: an alert of the payments team pages that team
     until: 1m
@@ -36,6 +37,7 @@ tests:
     expect:
       - { at: 30s, receiver: chat, firing: [errors] }
       - { at: 30s, receiver: payments, member: erin, by: email, firing: [errors] }
+      - { at: 30s, receiver: payments, member: erin, by: call, firing: [errors] }
 
   - name: a handover during an incident pages the next person
     start: '2026-01-12T08:58:00+01:00'
@@ -49,10 +51,12 @@ tests:
       - { at: 5s, receiver: frank/call, firing: ['notice:check'] }
       - { at: 30s, receiver: chat, firing: [down] }
       - { at: 30s, receiver: platform, member: alice, by: email, firing: [down] }
+      - { at: 30s, receiver: platform, member: alice, by: call, firing: [down] }
       - { at: 2m, receiver: platform, member: bob, by: email, firing: [down] }
+      - { at: 2m, receiver: platform, member: bob, by: call, firing: [down] }
 
   - name: a failed call moves on to the backup, or to their holiday cover
-    until: 10m
+    until: 5m
     alerts: *critical
     events:
       - { at: 0s, override: { schedule: platform, member: dave, replaces: bob }, for: 2w }
@@ -61,7 +65,18 @@ tests:
     expect:
       - { at: 30s, receiver: chat, firing: [down] }
       - { at: 30s, receiver: platform, member: alice, by: email, firing: [down] }
-      - { at: 6m15s, receiver: platform, member: dave, by: call, firing: [down] }
+      - { at: 1m15s, receiver: platform, member: dave, by: email, firing: [down] }
+      - { at: 1m15s, receiver: platform, member: dave, by: call, firing: [down] }
+
+  - name: a failed email does not wake the backup if the call is delivered
+    until: 5m
+    alerts: *critical
+    events:
+      - { at: 0s, fail: alice/email }
+      - { at: 0s, fire: [down] }
+    expect:
+      - { at: 30s, receiver: chat, firing: [down] }
+      - { at: 30s, receiver: platform, member: alice, by: call, firing: [down] }
 
   - name: the team is emailed if nobody is on call
     start: '2026-01-01T12:00:00Z'

@@ -74,7 +74,12 @@ describe('follow_ups of a receiver', () => {
     [
       'no time',
       '{ unless: delivered, receiver: phone }',
-      'invalid after: expected a positive duration such as 15m',
+      'missing after: expected a duration such as 15m',
+    ],
+    [
+      'no time for the delivery',
+      '{ unless: delivered, after: 0s, receiver: phone }',
+      'invalid after: unless: delivered needs time for the delivery',
     ],
     ['no receiver', '{ unless: delivered, after: 1m }', 'missing receiver in follow-up'],
     ['a receiver that is not there', next('fone'), 'undefined receiver "fone" used in follow_ups'],

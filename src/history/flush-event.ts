@@ -3,7 +3,13 @@ import type { MutedBy } from '../alerts/muting.ts';
 import { severityOf } from '../alerts/severity.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { FlushedAlert } from '../notify/notifier.ts';
-import type { EscalationCause, Flush, FlushReport, MutedRecord } from '../notify/flush.ts';
+import {
+  type EscalationCause,
+  type Flush,
+  type FlushReport,
+  isEscalated,
+  type MutedRecord,
+} from '../notify/flush.ts';
 import { groupId } from '../notify/group-id.ts';
 import type { RecipientReader, StepSummary } from '../generation/recipient-reader.ts';
 import { type AlertOutcomes, alertOutcomes } from './alert-outcomes.ts';
@@ -53,12 +59,10 @@ export interface NamedFlush extends Flush {
 }
 
 export function namedFlush(flush: Flush, recipients: RecipientReader): NamedFlush {
-  const { route, escalation } = flush;
-  return {
-    ...flush,
-    step: recipients.stepOf(route.receiver),
-    ...(escalation && { escalation: { ...escalation, from: recipients.teamOf(escalation.from) } }),
-  };
+  const { escalation, ...rest } = flush;
+  const named = { ...rest, step: recipients.stepOf(flush.route.receiver) };
+  if (escalation === undefined || !isEscalated(escalation)) return named;
+  return { ...named, escalation: { ...escalation, from: recipients.teamOf(escalation.from) } };
 }
 
 /** Builds the history event for a completed flush. */

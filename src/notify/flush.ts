@@ -84,6 +84,11 @@ export interface EscalationCause {
   readonly requestedBy?: string;
 }
 
+/** A step that is sent together with the first, by `after: 0s`, is not presented as an escalation. */
+export function isEscalated({ afterMs, requestedBy }: EscalationCause): boolean {
+  return afterMs > 0 || requestedBy !== undefined;
+}
+
 /** Alerts that were due but could not be sent, by integration (`receiver/webhook[0]`). */
 export type Undelivered = ReadonlyMap<string, ReadonlySet<LabelSet>>;
 

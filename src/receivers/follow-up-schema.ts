@@ -56,8 +56,12 @@ export function ruleOptionsOf(
   report: Report,
 ): Omit<EscalationRule, 'unless' | 'receiver'> {
   const { after: afterMs = 0, repeat_interval: repeatIntervalMs } = given;
-  if (afterMs <= 0)
-    report('invalid after: expected a positive duration such as 15m', { path: ['after'] });
+  if (given.after === undefined)
+    report('missing after: expected a duration such as 15m', { path: ['after'] });
+  else if (afterMs === 0 && given.unless === 'delivered')
+    report('invalid after: unless: delivered needs time for the delivery, such as 1m', {
+      path: ['after'],
+    });
   if (repeatIntervalMs === 0)
     report('repeat_interval cannot be zero', { path: ['repeat_interval'] });
   return {

@@ -80,7 +80,8 @@ const stepDocs: SectionDocs = {
       text: '`acknowledged`: notify unless the alert is acknowledged. `delivered`: notify only if the previous step was not delivered.',
       defaultText: '`acknowledged`',
     },
-    after: 'Delay from the previous step. Required, except in the first step.',
+    after:
+      'Delay from the previous step; `0s` sends both together. Required, except in the first step.',
     receiver: 'Receiver to notify instead of a person.',
   },
 };

@@ -130,7 +130,6 @@ describeWithProgram('the on-call example', 'nginx', nginx, () => {
     await write('admin.key', keyOf('admin'));
     const extensions = example('extensions.yml', {
       'https://api.twilio.com': twilio.origin,
-      'after: 5m': 'after: 1s',
       'after: 10m': 'after: 1s',
       // Alice is on call, and only Erin's notices are due.
       'Europe/Berlin': 'UTC',
@@ -142,6 +141,7 @@ describeWithProgram('the on-call example', 'nginx', nginx, () => {
       'smtp.password': await write('smtp.password', 'secret\n'),
       'slack.url': await write('slack.url', `${chat.origin}\n`),
       'group_wait: 30s': 'group_wait: 0s',
+      "'08:00', end_time: '21:00'": "'00:00', end_time: '24:00'",
     });
     const flags = [
       `--config.extensions=${await write('extensions.yml', extensions + ACCESS)}`,

@@ -2,13 +2,13 @@ import type { Alert } from '../../alerts/alert.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { matchesAll } from '../../labels/matcher.ts';
 import type { EscalationRule, EscalationRules } from '../../notify/escalation-rule.ts';
-import type { EscalationCause } from '../../notify/flush.ts';
+import { type EscalationCause, isEscalated } from '../../notify/flush.ts';
 import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
 import type { Route } from '../../routing/tree/route.ts';
 import { advance } from './advance.ts';
 import type { Link, Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
-import { NO_INCIDENT, UNANSWERED_TIMER } from './incident.ts';
+import { type Incident, NO_INCIDENT, UNANSWERED_TIMER } from './incident.ts';
 import type { Incidents } from './incidents.ts';
 import { announcements } from './live-incident.ts';
 import { isStepMuted, situationOf } from './situation.ts';
@@ -86,15 +86,8 @@ export class EscalationView {
 
   /** Why a later step was last reached. Undefined for other groups. */
   causeOf(group: AggregationGroup): EscalationCause | undefined {
-    const step = this.#deps.chains.find(group.route)?.step;
-    const [first] = step?.incoming ?? [];
-    if (step === undefined || first === undefined) return undefined;
-    const { cause } = this.#incidents.factsOf(group).get(step.id) ?? {};
-    // Releases up to 0.5.0 recorded no cause, and a reload may have removed the previous step.
-    const { from } = step.incoming.find((each) => each.from.id === cause?.from) ?? first;
-    const { unless, afterMs } = cause ?? first.rule;
-    const requester = cause?.requestedBy === undefined ? {} : { requestedBy: cause.requestedBy };
-    return { from: from.route.options.receiver, unless, afterMs, ...requester };
+    const step = group.route.isEscalation ? this.#deps.chains.find(group.route)?.step : undefined;
+    return step && causeOf(step, this.#incidents.factsOf(group));
   }
 
   /** See `Flush.awaitsTurn`. */
@@ -116,4 +109,17 @@ export class EscalationView {
     const timers = incident?.facts.get(incident.chain[0].id)?.timers;
     return timers?.get(UNANSWERED_TIMER)?.sinceMs ?? Infinity;
   }
+}
+
+/** A step with `after: 0s` shares the cause of the previous one. */
+function causeOf(step: Step, facts: Incident): EscalationCause | undefined {
+  const [first] = step.incoming;
+  if (first === undefined) return undefined;
+  const { cause } = facts.get(step.id) ?? {};
+  // Releases up to 0.5.0 recorded no cause, and a reload may have removed the previous step.
+  const { from } = step.incoming.find((each) => each.from.id === cause?.from) ?? first;
+  const { unless, afterMs } = cause ?? first.rule;
+  const requester = cause?.requestedBy === undefined ? {} : { requestedBy: cause.requestedBy };
+  const own = { from: from.route.options.receiver, unless, afterMs, ...requester };
+  return isEscalated(own) ? own : (causeOf(from, facts) ?? own);
 }

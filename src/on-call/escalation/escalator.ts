@@ -1,7 +1,7 @@
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import { firingOf, isLaterFiring } from '../../alerts/firing/firing.ts';
 import type { Pairs } from '../../labels/pairs.ts';
-import type { Flush } from '../../notify/flush.ts';
+import { type Flush, isEscalated } from '../../notify/flush.ts';
 import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
 import type { SavedClock } from '../../routing/dispatch/durable/saved-group.ts';
 import type { GroupExtension, GroupOperations } from '../../routing/dispatch/group-extension.ts';
@@ -102,7 +102,7 @@ export class Escalator implements GroupExtension {
 
   extendRouteLabels(group: AggregationGroup, labels: Pairs): Pairs {
     const cause = this.view.causeOf(group);
-    if (cause === undefined) return labels;
+    if (cause === undefined || !isEscalated(cause)) return labels;
     return withEscalationLabels(labels, {
       ...cause,
       from: this.#deps.directory.teamOf(cause.from),

@@ -176,7 +176,7 @@ export class Incidents {
     if (trigger === undefined || reached.length > 0) this.#store.save(incident);
     else if (incident.mayRepair) incident.mayRepair = !this.#store.save(incident);
 
-    for (const { rule } of reached) this.#deps.escalated(rule.unless);
+    for (const { rule } of reached) if (rule.afterMs > 0) this.#deps.escalated(rule.unless);
     for (const step of chain.slice(1))
       if (facts.has(step.id))
         this.stepGroups.notify(

@@ -163,7 +163,10 @@ function recipientOf(
   }
 }
 
-/** A next step with conditions may not apply to an undelivered alert, so the fallback is notified as well. */
+/**
+ * A next step with conditions may not apply to an undelivered alert, so the fallback is notified as well. One that follows
+ * sooner than an undelivered step is detected needs no second rule: its own delivery then decides.
+ */
 function rulesTo(next: EscalationRule | undefined, fallback: string): readonly EscalationRule[] {
   const toFallback = { ...UNDELIVERED, receiver: fallback };
   if (next === undefined) return [toFallback];

@@ -62,6 +62,25 @@ describe('escalation steps', () => {
     expect(await notifiedBy(await fired())).toEqual(PAGES);
   });
 
+  it('send a step with after: 0s together with the previous one, and with its reason', async () => {
+    const steps = [
+      '{ by: email }, { after: 0s, by: call }',
+      '{ after: 10m, by: email, to: backup }, { after: 0s, by: call, to: backup }',
+    ];
+    const engine = await fired({ steps });
+    const pages = await notifiedBy(engine);
+    const reasons = engine.notifications.map(({ routeLabels }) => routeLabels.get('follow_up'));
+    expect(pages.map((page, i) => `${page} ${reasons[i]}`.trim()).sort()).toEqual([
+      '02:00:30 alice/call A',
+      '02:00:30 alice/email A',
+      '02:10:30 bob/call A not acknowledged for 10m',
+      '02:10:30 bob/email A not acknowledged for 10m',
+    ]);
+    expect(await engine.registry.getSingleMetricAsString('tocsin_follow_ups_total')).toContain(
+      '{unless="acknowledged"} 1',
+    );
+  });
+
   it('page a member who is not in people through their receivers', async () => {
     const engine = await fired({ members: 'dave, bob' });
     expect(await notifiedBy(engine)).toEqual(PAGES.map((page) => page.replace('alice', 'dave')));

@@ -72,6 +72,25 @@ describe('an incident in a cluster', () => {
     expect(escalations()).toEqual([4]);
   });
 
+  it.each(['none', 'a', 'b', 'c'])(
+    'sends a step with after: 0s once, after at most one peer wait (crashed replica: %s)',
+    async (crashed) => {
+      cluster = new TestCluster('gossip', {
+        main: MAIN,
+        extensions: EXTENSIONS.replace('4m', '0s'),
+      });
+      const replicas = new Map<string, ClusterReplica>();
+      for (const name of ['a', 'b', 'c']) replicas.set(name, await cluster.start(name));
+      await cluster.advance(MINUTE);
+      post([...replicas.values()], cluster.nowMs);
+      await replicas.get(crashed)?.kill();
+      for (const forMs of [crashed === 'none' ? 2000 : 17_000, 3 * MINUTE]) {
+        await cluster.advance(forMs);
+        expect(cluster.pages.map(({ receiver }) => receiver).sort()).toEqual(['chat', 'phone']);
+      }
+    },
+  );
+
   it('keeps the time spent muted for a replica that joins later', async () => {
     const a = await cluster.start('a');
     post([a], startMs);
