@@ -9,7 +9,6 @@ import {
   NO_FACTS,
   sharing,
   type StepFacts,
-  timerName,
   UNANSWERED_TIMER,
 } from './incident.ts';
 
@@ -106,9 +105,11 @@ class Advance<A extends RuleAlert> {
       this.#resume(step, peerWaitMs);
     }
     if (situation.isDryRun !== true) for (const step of chain) this.#reachOnRequest(step);
-    const links = chain.flatMap(({ outgoing }) => outgoing);
     for (;;) {
-      const pending = links.flatMap((link) => this.#runTimer(link) ?? []);
+      // A step that has announced nothing has started no timer.
+      const pending = chain
+        .filter(({ id }) => this.#incident.has(id))
+        .flatMap(({ outgoing }) => outgoing.flatMap((link) => this.#runTimer(link) ?? []));
       const due = pending.filter(({ dueMs }) => dueMs <= situation.nowMs);
       const [next] = due.sort((a, b) => a.dueMs - b.dueMs);
       if (next === undefined || situation.isDryRun === true) {
@@ -186,10 +187,10 @@ class Advance<A extends RuleAlert> {
       },
     );
     if (alerts.length === 0) {
-      this.#setTimer(from, timerName(link), undefined);
+      this.#setTimer(from, link.timer, undefined);
       return undefined;
     }
-    if (!this.#isInserted(link, sinceMs)) this.#setTimer(from, timerName(link), sinceMs);
+    if (!this.#isInserted(link, sinceMs)) this.#setTimer(from, link.timer, sinceMs);
     return { link, alerts, dueMs: this.#dueMs(link, sinceMs, resumedAtMs) };
   }
 
@@ -209,7 +210,7 @@ class Advance<A extends RuleAlert> {
 
   /** Infinity unless the timer is running. */
   #runningSinceMs(link: Link): number {
-    const { sinceMs = Infinity } = this.#facts(link.from).timers.get(timerName(link)) ?? {};
+    const { sinceMs = Infinity } = this.#facts(link.from).timers.get(link.timer) ?? {};
     const state = this.#situation.stateOf(link.from);
     if (sinceMs < state.gapEndedAtMs) return Infinity;
     const isAnswered =
@@ -222,7 +223,7 @@ class Advance<A extends RuleAlert> {
     const { from, to, rule } = link;
     if (to.route.stepId === undefined || rule.unless !== 'acknowledged') return false;
     const isOverdue = sinceMs + rule.afterMs < (this.#situation.resumed?.atMs ?? -Infinity);
-    return isOverdue && !this.#facts(from).timers.has(timerName(link));
+    return isOverdue && !this.#facts(from).timers.has(link.timer);
   }
 
   #undelivered(step: Step, alerts: readonly A[]): readonly A[] {
@@ -252,7 +253,7 @@ class Advance<A extends RuleAlert> {
       (alert) => this.#awaits(link, alert) && this.#isOpen(link, alert),
     );
     this.#reach(link, open, { sinceMs });
-    for (const each of to.incoming) this.#setTimer(each.from, timerName(each), undefined);
+    for (const each of to.incoming) this.#setTimer(each.from, each.timer, undefined);
   }
 
   /** Affects only the alerts that the user saw. */

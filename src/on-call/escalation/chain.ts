@@ -23,6 +23,8 @@ export interface Link {
   readonly rule: EscalationRule;
   /** Distinguishes the links between two steps. */
   readonly kind: string;
+  /** See `timerName`. */
+  readonly timer: string;
 }
 
 /** The first letter of `Link.kind`. Stored in records. */
@@ -30,6 +32,11 @@ export const LINK_KINDS = { acknowledged: 'a', delivered: 'd' } as const;
 
 /** The steps of one route of the tree. The first is that route itself. */
 export type Chain = readonly [Step, ...Step[]];
+
+/** Names a link's timer among those of its previous step. */
+export function timerName(kind: string, toId: string): string {
+  return `${kind} ${toId}`;
+}
 
 export function stepIdOf({ stepId, options }: Route): string {
   return stepId ?? options.receiver;
@@ -97,7 +104,8 @@ export class Chains {
       const twins = from.outgoing.filter(
         (each) => each.to === to && each.rule.unless === rule.unless,
       );
-      const link = { from, to, rule, kind: `${LINK_KINDS[rule.unless]}${twins.length}` };
+      const kind = `${LINK_KINDS[rule.unless]}${twins.length}`;
+      const link = { from, to, rule, kind, timer: timerName(kind, to.id) };
       from.outgoing.push(link);
       to.incoming.push(link);
     }

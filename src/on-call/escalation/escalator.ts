@@ -6,11 +6,13 @@ import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.
 import type { SavedClock } from '../../routing/dispatch/durable/saved-group.ts';
 import type { GroupExtension, GroupOperations } from '../../routing/dispatch/group-extension.ts';
 import type { Route } from '../../routing/tree/route.ts';
+import type { Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
 import { withEscalationLabels } from './escalation-labels.ts';
 import { EscalationView } from './escalation-view.ts';
 import { Incidents } from './incidents.ts';
 import { announcements, eventsOf, type LiveIncident } from './live-incident.ts';
+import { isAlertMuted } from './situation.ts';
 
 /** The alert that replaces a resolved one often arrives in the next request. Also bounds the evaluations in a storm. */
 const RESOLUTION_DELAY_MS = 1000;
@@ -77,6 +79,7 @@ export class Escalator implements GroupExtension {
     const step = this.#deps.chains.find(group.route)?.step;
     const incident = step && step.outgoing.length > 0 ? this.incidents.of(group) : undefined;
     if (step === undefined || incident === undefined) return;
+    if (group.route.isEscalation && !this.#involvesMuting(incident, step, group)) return;
     const events = eventsOf(incident);
     events.flushes.set(step, peerWaitMs);
     if (!group.route.isEscalation) events.flushedAtMs ??= this.#deps.clock.now();
@@ -138,6 +141,18 @@ export class Escalator implements GroupExtension {
   exportClocks(): void {
     for (const incident of this.incidents.all())
       this.#deps.legacy.export(incident, this.#parts.groups, this.#deps);
+  }
+
+  /** The flush of a later step only pauses and resumes timers. */
+  #involvesMuting({ facts }: LiveIncident, step: Step, group: AggregationGroup): boolean {
+    const { muters, clock } = this.#deps;
+    const nowMs = clock.now();
+    const announced = facts.get(step.id)?.announced;
+    return [...group.alerts()].some(
+      ({ labels }) =>
+        announced?.get(labels.fingerprint)?.pausedAtMs !== undefined ||
+        isAlertMuted(labels, muters, nowMs),
+    );
   }
 
   /** The first step is not notified again of an alert that it still shows as firing, so no flush announces it. */

@@ -23,7 +23,7 @@ export interface IncidentRecord {
   /** The writer's; see `PeerClocks`. */
   readonly clockId: string | undefined;
   readonly groupKey: string;
-  /** The chain at the time of writing, so that a renamed step is recognized. Steps without facts are omitted. */
+  /** The chain at the time of writing, so that a renamed step is recognized. The encoding omits steps without facts. */
   readonly steps: ReadonlyMap<string, RecordedStep>;
   readonly chainLength: number;
   readonly incident: Incident;
@@ -71,7 +71,7 @@ function encode(record: IncidentRecord): Uint8Array {
   const ago = (ms: number): number => Math.floor(changedAtMs - ms);
   const optional = (ms: number | undefined): number | null => (ms ? ago(ms) : null);
   const steps = Array.from(
-    record.steps,
+    [...record.steps].filter(([id]) => incident.has(id)),
     ([id, { position, channel }]): z.infer<typeof stepSchema> => {
       const { announced = [], timers = [], cause } = incident.get(id) ?? {};
       const batches = Map.groupBy([...announced].slice(0, MAX_RECORDED_ALERTS), ([, each]) => each);

@@ -1,7 +1,7 @@
 import type { Alert } from '../../alerts/alert.ts';
 import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
 import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
-import { type Chain, type Step } from './chain.ts';
+import { type Chain, type Step, timerName } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
 import {
   adoptAlerts,
@@ -9,7 +9,6 @@ import {
   isAhead,
   mergeIncidents,
   NO_INCIDENT,
-  timerName,
   UNANSWERED_TIMER,
   withoutStaleTimers,
 } from './incident.ts';
@@ -25,6 +24,7 @@ const INDEX_LIFETIME_MS = 15 * MINUTE_MS;
 export class IncidentStore {
   /** The keys of the records that list a fingerprint. Omits those of incidents that were live when it was built. */
   #index: { readonly keys: Map<string, string[]>; readonly expiresAtMs: number } | undefined;
+  readonly #recordedSteps = new Map<Chain, IncidentRecord['steps']>();
   readonly #groups: GroupOperations;
   readonly #deps: EscalationDeps;
   readonly #isLive: (key: string) => boolean;
@@ -86,12 +86,13 @@ export class IncidentStore {
       (facts === recorded || !isAhead(facts, recorded, alertFinder(incident, this.#deps)))
     )
       return false;
-    const steps = new Map(
-      chain.flatMap((step, position) =>
-        facts.has(step.id) ? [[step.id, { position, channel: this.#channelOf(step) }]] : [],
-      ),
-    );
-    records.put({ key, groupKey: source.key, steps, chainLength: chain.length, incident: facts });
+    records.put({
+      key,
+      groupKey: source.key,
+      steps: this.#stepsOf(chain),
+      chainLength: chain.length,
+      incident: facts,
+    });
     incident.recorded = facts;
     return true;
   }
@@ -117,11 +118,11 @@ export class IncidentStore {
    * The recorded ID of each step. A step is renamed if the configuration no longer has its ID, and a chain of the same
    * length has a new one in its place.
    */
-  #matchSteps(chain: Chain, { steps, chainLength }: IncidentRecord): Map<Step, string> {
+  #matchSteps(chain: Chain, { steps, chainLength, incident }: IncidentRecord): Map<Step, string> {
     const gone = [...steps].filter(([id]) => !this.#deps.chains.hasStep(id));
     return new Map(
       chain.map((step, index) => {
-        const isNew = !steps.has(step.id) && chain.length === chainLength;
+        const isNew = !incident.has(step.id) && chain.length === chainLength;
         const renamed = isNew ? gone.find(([, { position }]) => position === index) : undefined;
         return [step, renamed?.[0] ?? step.id];
       }),
@@ -131,15 +132,15 @@ export class IncidentStore {
   /** The record's facts about the chain's steps, under their current IDs. */
   #factsFor(chain: Chain, record: IncidentRecord): Incident {
     const recorded = this.#deps.records.factsOf(record);
-    const ids = this.#matchSteps(chain, record);
     if ([...recorded.keys()].every((id) => chain.some((step) => step.id === id))) return recorded;
+    const ids = this.#matchSteps(chain, record);
     let incident = NO_INCIDENT;
     for (const [step, id] of ids) {
       const facts = recorded.get(id);
       if (facts === undefined) continue;
       const names = step.outgoing.map((link) => [
-        timerName(link),
-        timerName({ ...link, to: { id: ids.get(link.to) ?? '' } }),
+        link.timer,
+        timerName(link.kind, ids.get(link.to) ?? ''),
       ]);
       const timers = [...names, [UNANSWERED_TIMER, UNANSWERED_TIMER]].flatMap(
         ([name = '', old = '']) => {
@@ -169,6 +170,16 @@ export class IncidentStore {
       { groupName: id, groupKey: record.groupKey },
       alerts.filter((alert) => !isPlain || acknowledgements.of(alert, clock.now()) !== undefined),
     );
+  }
+
+  #stepsOf(chain: Chain): IncidentRecord['steps'] {
+    const steps =
+      this.#recordedSteps.get(chain) ??
+      new Map(
+        chain.map((step, position) => [step.id, { position, channel: this.#channelOf(step) }]),
+      );
+    this.#recordedSteps.set(chain, steps);
+    return steps;
   }
 
   #channelOf({ route: { options } }: Step): string {

@@ -2,7 +2,7 @@
 import { type Firing, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
 import { hadBegunBy } from '../../alerts/firing/firing.ts';
 import type { EscalationCause } from '../../notify/flush.ts';
-import { type Link, LINK_KINDS } from './chain.ts';
+import { LINK_KINDS } from './chain.ts';
 
 /** By step ID. */
 export type Incident = ReadonlyMap<string, StepFacts>;
@@ -52,10 +52,6 @@ export const NO_FACTS: StepFacts = { announced: new Map(), timers: new Map() };
 
 /** The first step's timer that runs while the incident has an open alert. It only serves the views. */
 export const UNANSWERED_TIMER = '';
-
-export function timerName({ kind, to }: Pick<Link, 'kind'> & { to: { id: string } }): string {
-  return `${kind} ${to.id}`;
-}
 
 /** Whether it is of the alert's current firing, and no acknowledgement has ended since. */
 export function isCurrent(

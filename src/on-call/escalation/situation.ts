@@ -1,5 +1,6 @@
 // Collects the input of `advance` from the group, the muters, the acknowledgements, the schedules and the notification log.
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
+import type { LabelSet } from '../../labels/label-set.ts';
 import { hasNotified } from '../../notify/flush-trace.ts';
 import type { Muters } from '../../notify/flush.ts';
 import type { NotifiedFiring } from '../../notify/log-reader.ts';
@@ -30,9 +31,7 @@ export function situationOf(
     const { labels } = alert;
     const { fingerprint, firing, restartedAtMs } = incidentAlertOf(alert, deps, nowMs);
     const isAcknowledged = acknowledgements.of(alert, nowMs) !== undefined;
-    const isMuted =
-      muters.inhibition?.decide(labels, nowMs).kind === 'muted' ||
-      muters.silences?.decide(labels, nowMs).kind === 'muted';
+    const isMuted = isAlertMuted(labels, muters, nowMs);
     alerts.push({ alert, labels, fingerprint, firing, restartedAtMs, isAcknowledged, isMuted });
   }
   const states = new Map<Step, LoggedStep>();
@@ -50,6 +49,17 @@ export function situationOf(
     flushes: events?.flushes ?? NO_FLUSHES,
     firstAnnouncement: events ? firstAnnouncer(stateOf(chain[0]), events, deps) : () => undefined,
   };
+}
+
+export function isAlertMuted(
+  labels: LabelSet,
+  { inhibition, silences }: Muters,
+  atMs: number,
+): boolean {
+  return (
+    inhibition?.decide(labels, atMs).kind === 'muted' ||
+    silences?.decide(labels, atMs).kind === 'muted'
+  );
 }
 
 export function isStepMuted({ route }: Step, { timeIntervals }: Muters, atMs: number): boolean {

@@ -9,7 +9,7 @@ import type { AggregationGroup } from '../../../routing/dispatch/aggregation-gro
 import type { SavedClock } from '../../../routing/dispatch/durable/saved-group.ts';
 import type { GroupOperations } from '../../../routing/dispatch/group-extension.ts';
 import type { Step } from '../chain.ts';
-import { type Announcement, type Incident, type StepFacts, timerName } from '../incident.ts';
+import { type Announcement, type Incident, type StepFacts } from '../incident.ts';
 import { type AnnouncementDeps, announcements, type LiveIncident } from '../live-incident.ts';
 import { ESCALATION_CLOCKS_KIND, type GroupClocks, MAX_SHARED_CLOCKS } from './clock-kind.ts';
 
@@ -69,7 +69,7 @@ export class LegacyClocks {
     const waits = step.outgoing
       .filter(({ rule }) => rule.unless === 'acknowledged')
       .map((link) => ({
-        sinceMs: timers?.get(timerName(link))?.sinceMs ?? Infinity,
+        sinceMs: timers?.get(link.timer)?.sinceMs ?? Infinity,
         isOver: announcements(incident, link.to, deps),
       }));
     const announcementOf = announcements(incident, step, deps);
@@ -109,7 +109,7 @@ export class LegacyClocks {
     }
     // A step without a timer would count as newly inserted.
     const stopped = { sinceMs: undefined, clearedAtMs: 0 };
-    return { announced, timers: new Map(outgoing.map((link) => [timerName(link), stopped])) };
+    return { announced, timers: new Map(outgoing.map((link) => [link.timer, stopped])) };
   }
 }
 
