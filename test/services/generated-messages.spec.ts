@@ -181,6 +181,16 @@ it.each([
   }
 });
 
+it.each([true, false])('announces whether new alerts are included: %s', async (includesNew) => {
+  const plain = announcementOf(1, 'ann', '');
+  const acknowledgements = plain.acknowledgements.map((each) => ({ ...each, includesNew }));
+  const announcement: Announcement = { ...plain, acknowledgements };
+  for (const format of CHAT_FORMATS.filter(({ kind }) => kind === 'slack')) {
+    const { shown } = await send(format, announcement);
+    expect(shown.includes('New alerts with the same name and severity')).toBe(includesNew);
+  }
+});
+
 it('does not mention everyone in an announcement to DingTalk', async () => {
   for (const format of CHAT_FORMATS.filter(({ kind }) => kind === 'dingtalk')) {
     const { fields } = await send(format, announcementOf(1, 'ann', ''), { at_all: true });

@@ -6,7 +6,7 @@ import {
   AnswerLinks,
   isAnswerToken,
 } from '../../on-call/acknowledgements/answer-links.ts';
-import { PHRASES, type Phrases } from '../../receivers/calls/phrases.ts';
+import { PHRASES, type Phrases, promptOf } from '../../receivers/calls/phrases.ts';
 import { twimlOf } from '../../receivers/calls/twiml.ts';
 import { ShiftNotices } from '../../on-call/messages/notices/shift-notices.ts';
 import type { Caller } from '../access/caller.ts';
@@ -80,11 +80,12 @@ export class AnswersService {
   async #answer(press: KeyPress, caller: Caller, phrases: Phrases): Promise<Answer> {
     const call = this.links.read(press.token);
     if (typeof call === 'string') return { outcome: call };
-    if (new URLSearchParams(press.body).get('Digits')?.trim() !== '1')
-      return askAgain(call, press.query, phrases);
+    const key = new URLSearchParams(press.body).get('Digits')?.trim();
+    const includeNew = key === '2' && call.offersInclusion;
+    if (key !== '1' && !includeNew) return askAgain(call, press.query, phrases);
     switch (call.kind) {
       case 'page':
-        return this.acknowledger.acknowledge(call, caller, phrases);
+        return this.acknowledger.acknowledge({ ...call, includeNew }, caller, phrases);
       case 'check':
         return this.#confirm(call, caller, phrases);
       case 'test':
@@ -103,10 +104,11 @@ export class AnswersService {
 }
 
 /** The URL counts the attempts, because each one can reach another replica. */
-function askAgain({ kind, url }: AnsweredCall, query: QueryValues, phrases: Phrases): Answer {
+function askAgain(call: AnsweredCall, query: QueryValues, phrases: Phrases): Answer {
+  const { kind, url } = call;
   const attempt = Number(query['attempt']?.[0] ?? 1);
   const mayRetry = attempt >= 1 && attempt < MAX_ATTEMPTS;
   if (!mayRetry) return { outcome: 'wrong_key', text: phrases.failure[kind] };
   const retryUrl = `${url}?reply=twiml&attempt=${attempt + 1}`;
-  return { outcome: 'wrong_key', text: `${phrases.wrongKey} ${phrases.prompt[kind]}`, retryUrl };
+  return { outcome: 'wrong_key', text: `${phrases.wrongKey} ${promptOf(call, phrases)}`, retryUrl };
 }

@@ -7,6 +7,7 @@ import { TimeSlices } from '../../base/time-slices.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import { AcknowledgementsService } from '../../on-call/acknowledgements/acknowledgements.service.ts';
 import { type AnsweredCall, AnswerLinks } from '../../on-call/acknowledgements/answer-links.ts';
+import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import type { Phrases } from '../../receivers/calls/phrases.ts';
 import { CALL_AUTHOR_SUFFIX, spokenAuthor } from '../../receivers/calls/speech.ts';
 import { ActiveGroups } from '../../generation/active-groups.ts';
@@ -15,11 +16,17 @@ import { acknowledgementState, Audit } from '../audit/audit.ts';
 import type { Answer } from './answer.ts';
 import { linkedAlerts } from './linked-alerts.ts';
 
+interface PressedCall extends AnsweredCall {
+  /** Key 2. */
+  readonly includeNew: boolean;
+}
+
 /** Acknowledges the firings that a call announced. */
 @Injectable()
 export class CallAcknowledger {
   constructor(
     private readonly service: AcknowledgementsService,
+    private readonly incidents: IncidentAcknowledgements,
     private readonly links: AnswerLinks,
     private readonly groups: ActiveGroups,
     private readonly config: ActiveConfig,
@@ -30,7 +37,7 @@ export class CallAcknowledger {
   ) {}
 
   /** Resolves after the write. */
-  async acknowledge(call: AnsweredCall, caller: Caller, phrases: Phrases): Promise<Answer> {
+  async acknowledge(call: PressedCall, caller: Caller, phrases: Phrases): Promise<Answer> {
     // An alert that this replica lacks, or knows only as resolved before the call, may be firing on a peer.
     const known = this.service
       .findAlerts(call.fingerprints)
@@ -52,19 +59,31 @@ export class CallAcknowledger {
 
     const remaining = others + (await this.#countNewer(call, known));
     const rest = remaining > 0 ? ` ${phrases.others(remaining)}` : '';
-    if (current.length > 0)
-      return { outcome: 'acknowledged', text: phrases.acknowledged(current.length) + rest };
+    if (current.length > 0) {
+      const scope = call.includeNew ? ` ${phrases.includesNew}` : '';
+      return { outcome: 'acknowledged', text: phrases.acknowledged(current.length) + scope + rest };
+    }
     const owner = acknowledged[0]?.[0].by;
     if (owner === undefined) return { outcome: 'resolved', text: phrases.resolved + rest };
     const text = phrases.alreadyAcknowledged(spokenAuthor(owner)) + rest;
     return { outcome: 'already_acknowledged', text };
   }
 
-  async #save(call: AnsweredCall, alerts: readonly Alert[], caller: Caller): Promise<void> {
+  async #save(call: PressedCall, alerts: readonly Alert[], caller: Caller): Promise<void> {
     const by = call.recipient + CALL_AUTHOR_SUFFIX;
     const forMs = this.config.current.acknowledgeForMs;
+    const inclusionsOf = call.includeNew
+      ? this.incidents.planner({ groups: call.groups, seenAtMs: call.asOfMs })
+      : undefined;
     // Release 0.4 rejects a record with a channel that it does not know.
-    const saved = await this.service.acknowledge({ alerts, by, via: 'link', comment: '', forMs });
+    const saved = await this.service.acknowledge({
+      alerts,
+      by,
+      via: 'link',
+      comment: '',
+      forMs,
+      inclusionsOf,
+    });
     await this.audit.record(caller, {
       action: 'alerts acknowledged',
       target: saved.id,

@@ -19,6 +19,9 @@ const GROUPS_END = TIME_END + DIGEST_ID_LENGTH;
 const ALERTS_END = GROUPS_END + DIGEST_ID_LENGTH;
 const MIN_TOKEN_LENGTH = ALERTS_END + 32;
 
+/** Follows the recipient if the call offers key 2. Releases up to 0.5.0 ignore a last digit that completes no byte. */
+const INCLUSION_MARK = '2';
+
 /** A list of one 16-digit ID is written into the token, so that the usual call does not depend on replication. */
 const INLINE_PREFIX = '0'.repeat(DIGEST_ID_LENGTH - 16);
 const EMPTY_LIST = '0'.repeat(DIGEST_ID_LENGTH);
@@ -32,6 +35,7 @@ export interface AnsweredCall {
   readonly fingerprints: readonly string[];
   /** The call describes the alerts at this time. */
   readonly asOfMs: number;
+  readonly offersInclusion: boolean;
 }
 
 /** `unavailable`: the token is valid, but its stored lists have not been replicated yet. */
@@ -48,6 +52,8 @@ export function isAnswerToken(token: string): boolean {
  */
 @Injectable()
 export class AnswerLinks implements CallLinks {
+  #shouldOfferInclusion: CallLinks['shouldOfferInclusion'] = () => false;
+
   constructor(
     private readonly links: AckLinks,
     private readonly lists: DigestGroups,
@@ -55,12 +61,28 @@ export class AnswerLinks implements CallLinks {
     private readonly clock: Clock,
   ) {}
 
+  /** The decision needs the aggregation groups, which are a layer above. */
+  useInclusionOffer(shouldOffer: CallLinks['shouldOfferInclusion']): void {
+    this.#shouldOfferInclusion = shouldOffer;
+  }
+
+  shouldOfferInclusion(call: OutgoingCall): boolean {
+    const isOpen = call.alerts.some((alert) => !this.isAcknowledged(alert));
+    return isOpen && this.#shouldOfferInclusion(call);
+  }
+
   isAcknowledged(alert: Alert): boolean {
     return this.acknowledgements.of(alert, this.clock.now()) !== undefined;
   }
 
   /** Undefined without a key, and for more alerts than can be acknowledged. */
-  urlOf({ recipient, groupKeys, alerts, nowMs }: OutgoingCall): string | undefined {
+  urlOf({
+    recipient,
+    groupKeys,
+    alerts,
+    nowMs,
+    offersInclusion,
+  }: OutgoingCall): string | undefined {
     if (alerts.length > MAX_ACKNOWLEDGED_ALERTS) return undefined;
     // A flush that has waited includes later changes.
     const asOfMs = alerts.reduce(
@@ -72,6 +94,7 @@ export class AnswerLinks implements CallLinks {
       this.#writeList(groupKeys.map(linkedGroup)),
       this.#writeList(alerts.map(({ labels }) => labels.fingerprint)),
       Buffer.from(recipient).toString('hex'),
+      offersInclusion === true ? INCLUSION_MARK : '',
     ];
     return this.links.sign('answer', parts.join(''));
   }
@@ -87,7 +110,8 @@ export class AnswerLinks implements CallLinks {
     const recipient = Buffer.from(payload.slice(ALERTS_END), 'hex').toString();
     const kind = fingerprints.length > 0 ? 'page' : groups.length > 0 ? 'check' : 'test';
     const url = this.links.baseUrl + token;
-    return { kind, url, recipient, groups: new Set(groups), fingerprints, asOfMs };
+    const offersInclusion = (payload.length - ALERTS_END) % 2 === 1;
+    return { kind, url, recipient, groups: new Set(groups), fingerprints, asOfMs, offersInclusion };
   }
 
   /** False once an alert of the call has fired again, or an acknowledgement of it has ended. Either starts a new page. */

@@ -46,13 +46,72 @@ describe.each(TRANSPORTS)('a key press with %s', (transport) => {
   });
 });
 
+describe('key 2', () => {
+  const OFFER =
+    'Press 1 to acknowledge, or 2 to also include new alerts with the same name and severity.';
+  const INCLUDED = `${ONE} New alerts with the same name and severity are included until the incident or the acknowledgement ends.`;
+
+  async function replace(lab: CallLab, from: number): Promise<void> {
+    await lab.post([`DiskFull/db-${from + 1}`]);
+    await lab.post([`DiskFull/db-${from}`], 0);
+    await lab.cluster.advance(MINUTE_MS);
+  }
+
+  /** The last call is about db-2, which has replaced the acknowledged db-1. */
+  async function pagedAgain(language: 'en' | 'zh' = 'en'): Promise<CallLab> {
+    const lab = await CallLab.start(DEFAULT_TRANSPORT, { language });
+    await lab.post([DISK]);
+    await lab.pressOne();
+    await replace(lab, 1);
+    return lab;
+  }
+
+  it('includes later replacements, and one that fired during the call', async () => {
+    const lab = await pagedAgain();
+    const call = lab.answer(-1);
+    expect(call.heard).toBe(`Critical alert: Disk Full on db-2. ${OFFER}`);
+    await lab.post(['DiskFull/db-9']);
+    expect(await call.press('3', lab.via())).toBe(`Wrong key. ${OFFER}`);
+    expect(await call.press('2', lab.via())).toBe(INCLUDED);
+    await replace(lab, 2);
+    await lab.cluster.advance(4 * MINUTE_MS);
+    expect(lab.owners).toEqual({ 'db-3': 'alice (call)', 'db-9': 'alice (call)' });
+    expect(recipientsOf(lab)).not.toContain('bob/call');
+    expect(lab.answer(-1).heard).not.toContain(OFFER);
+  });
+
+  it('is not implied by key 1, and is still offered once the acknowledged alert is gone', async () => {
+    const lab = await pagedAgain();
+    expect(await lab.pressOne(-1)).toBe(ONE);
+    await replace(lab, 2);
+    await lab.cluster.advance(3 * MINUTE_MS);
+    expect([lab.owners, lab.calls.at(-1)?.to]).toEqual([{}, 'bob/call']);
+    expect(lab.answer(-1).heard).toContain(OFFER);
+  });
+
+  it('is not offered in the next incident', async () => {
+    const lab = await pagedAgain();
+    await lab.post(['DiskFull/db-2'], 0);
+    await lab.cluster.advance(2 * MINUTE_MS);
+    await lab.post(['DiskFull/db-3']);
+    expect(lab.answer(-1).heard).toBe('Critical alert: Disk Full on db-3. Press 1 to acknowledge.');
+  });
+
+  it('is spoken in Chinese', async () => {
+    const lab = await pagedAgain('zh');
+    const call = lab.answer(-1);
+    expect(call.heard).toContain('请按 2。');
+    expect(await call.press('2', lab.via())).toContain('新告警也包含在内');
+  });
+});
+
 describe('the scope of a key press', () => {
   it('excludes an alert that fired during the call, even after the next call', async () => {
     const lab = await ringing(DISK);
     await lab.post(['DiskFull/db-2']);
     expect(await lab.pressOne()).toBe(`${ONE} 1 other alert is not acknowledged.`);
     await lab.cluster.advance(MINUTE_MS);
-    expect(lab.answer(1).heard).toBe('Critical alert: Disk Full on db-2. Press 1 to acknowledge.');
+    expect(lab.answer(1).heard).toMatch(/^Critical alert: Disk Full on db-2\. Press 1/);
     expect(await lab.pressOne()).toBe(
       'Already acknowledged by alice. 1 other alert is not acknowledged.',
     );

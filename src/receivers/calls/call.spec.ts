@@ -3,12 +3,17 @@ import { Pairs } from '../../labels/pairs.ts';
 import { EXPORTER_TEXT, RULE_SET_ALERTS } from '../../labels/testing/rule-set-alerts.ts';
 import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
 import { aFlushedAlert, aNotification } from '../testing/notifications.ts';
+import type { CallLinks } from './call-links.ts';
 import { type CallData, callDataOf } from './call.ts';
 
 const URL = 'https://alerts.example/ack/0';
 
 function callOf(changes: Partial<Notification>, maxLength = 300, acceptsKeyPress = true): CallData {
-  const links = { urlOf: () => URL, isAcknowledged: () => false };
+  const links = {
+    urlOf: () => URL,
+    isAcknowledged: () => false,
+    shouldOfferInclusion: () => false,
+  };
   return callDataOf(
     aNotification(changes),
     { maxLength, acceptsKeyPress },
@@ -123,4 +128,21 @@ describe('the text of a call', () => {
       AnswerURL: '',
     });
   });
+});
+
+it.each([
+  [300, true],
+  [100, false],
+])('with max_length %d, offering key 2 is %s', (maxLength, isOffered) => {
+  const links: CallLinks = {
+    urlOf: ({ offersInclusion }) => `${URL}/${offersInclusion}`,
+    isAcknowledged: () => false,
+    shouldOfferInclusion: () => true,
+  };
+  const { Speech, AnswerURL } = callDataOf(
+    aNotification({ alerts: [firing('Down')] }),
+    { maxLength, acceptsKeyPress: true },
+    { language: 'en', links },
+  );
+  expect([Speech.includes('or 2 to'), AnswerURL]).toEqual([isOffered, `${URL}/${isOffered}`]);
 });

@@ -5,7 +5,7 @@ import { type Announcement, isAnnouncement } from '../announcement.ts';
 import { isShiftNotice } from '../shift-notice.ts';
 import { rankOf } from '../texts/worst-first.ts';
 import type { CallKind, CallLinks } from './call-links.ts';
-import { PHRASES, type Phrases, type SpokenLanguage } from './phrases.ts';
+import { PHRASES, type Phrases, promptOf, type SpokenLanguage } from './phrases.ts';
 import { type Script, shortName, speechOf, spokenAuthor } from './speech.ts';
 import { spokenSummary, spokenTitle } from './spoken-alert.ts';
 import { twimlOf } from './twiml.ts';
@@ -48,10 +48,15 @@ export function callDataOf(
   const { kind, alerts = [], ...script } = contentOf(notification, deps);
   const groupKeys = kind === 'test' ? [] : digest.map(({ groupKey }) => groupKey);
   const call = { recipient: shortName(recipientOf(notification)), groupKeys, alerts, nowMs };
-  const url = kind && acceptsKeyPress ? links.urlOf(call) : undefined;
-  const prompt = kind && url !== undefined ? PHRASES[language].prompt[kind] : '';
+  const phrases = PHRASES[language];
   const limit = Math.min(maxLength, MAX_SPEECH_LENGTH);
-  const speech = speechOf(script, prompt, limit, PHRASES[language]);
+  // The longer prompt must not crowd out the alert.
+  const hasRoom = phrases.inclusionPrompt.length <= limit / 2;
+  const offersInclusion =
+    kind === 'page' && acceptsKeyPress && hasRoom && links.shouldOfferInclusion(call);
+  const url = kind && acceptsKeyPress ? links.urlOf({ ...call, offersInclusion }) : undefined;
+  const prompt = kind && url !== undefined ? promptOf({ kind, offersInclusion }, phrases) : '';
+  const speech = speechOf(script, prompt, limit, phrases);
   return {
     Speech: speech,
     AnswerURL: url ?? '',

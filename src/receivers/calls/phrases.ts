@@ -1,4 +1,5 @@
 import type { Severity } from '../../alerts/severity.ts';
+import type { CallKind } from './call-links.ts';
 
 export type SpokenLanguage = 'en' | 'zh';
 
@@ -37,6 +38,8 @@ const EN = {
     check: 'Press 1 to confirm.',
     test: 'Press 1 to confirm.',
   },
+  inclusionPrompt:
+    'Press 1 to acknowledge, or 2 to also include new alerts with the same name and severity.',
   failure: {
     page: 'Not acknowledged. Escalation continues.',
     check: 'Your shift could not be confirmed. Please tell your team.',
@@ -46,6 +49,8 @@ const EN = {
   wrongKey: 'Wrong key.',
   acknowledged: (count: number): string =>
     `Acknowledged ${count} ${count === 1 ? 'alert' : 'alerts'}.`,
+  includesNew:
+    'New alerts with the same name and severity are included until the incident or the acknowledgement ends.',
   alreadyAcknowledged: (by: string): string => `Already acknowledged by ${by}.`,
   resolved: 'The alerts have resolved.',
   others: (count: number): string => `${count} other ${alertsAre(count)} not acknowledged.`,
@@ -70,6 +75,7 @@ const ZH: Phrases = {
     `现在由你负责 ${schedule} 的值班。${name} 仍在触发，已由 ${by} 确认。`,
   test: '这是告警系统的测试电话。',
   prompt: { page: '确认请按 1。', check: '确认请按 1。', test: '确认请按 1。' },
+  inclusionPrompt: '确认请按 1；确认并包含名称和严重程度相同的新告警，请按 2。',
   failure: {
     page: '确认失败，告警将继续升级。',
     check: '班次确认失败，请告知你的团队。',
@@ -78,6 +84,7 @@ const ZH: Phrases = {
   noKey: '未收到按键，再见。',
   wrongKey: '按键有误。',
   acknowledged: (count) => `已确认 ${count} 条告警。`,
+  includesNew: '在此确认或本次事件结束前，名称和严重程度相同的新告警也包含在内。',
   alreadyAcknowledged: (by) => `已由 ${by} 确认。`,
   resolved: '告警已恢复。',
   others: (count) => `还有 ${count} 条其他告警未确认。`,
@@ -87,3 +94,10 @@ const ZH: Phrases = {
 };
 
 export const PHRASES: Readonly<Record<SpokenLanguage, Phrases>> = { en: EN, zh: ZH };
+
+export function promptOf(
+  { kind, offersInclusion }: { readonly kind: CallKind; readonly offersInclusion: boolean },
+  phrases: Phrases,
+): string {
+  return offersInclusion ? phrases.inclusionPrompt : phrases.prompt[kind];
+}

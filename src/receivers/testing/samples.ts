@@ -27,7 +27,14 @@ export function receiverDeps(
     createHttpSender: (config) => createHttpSender(config, deps),
     externalUrl: 'http://alerts.example',
     templating,
-    calls: { language: 'en', links: { urlOf: () => undefined, isAcknowledged: () => false } },
+    calls: {
+      language: 'en',
+      links: {
+        urlOf: () => undefined,
+        isAcknowledged: () => false,
+        shouldOfferInclusion: () => false,
+      },
+    },
     environment: deps.environment,
     readYaml: () => ({ tree: undefined, problems: ['no YAML here'] }),
     mail: {
