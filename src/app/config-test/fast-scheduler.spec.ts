@@ -29,10 +29,12 @@ it('finds the frequent tasks of a server without extensions optional', async () 
   await VirtualServer.start(clock, { config, scheduler, notifiers: new NotifierAdapter() });
   const optional = every.mock.calls.filter(([, , , options]) => options?.isOptional?.() === true);
   expect(optional.map(([name]) => name).sort()).toEqual([
+    'acknowledged incidents',
     'acknowledgement expiry',
     'announcements',
     'expected alerts',
     'heap limit',
+    'history outage',
     'planned silences',
     'record synchronization',
     'shift notices',

@@ -67,7 +67,9 @@ export class IncidentAcknowledgements {
     // Not deferred, so that the response counts the alerts that joined while the user was deciding.
     acknowledgements.onNewOwner(() => this.#update());
     router.onFlush((flush) => this.#onFlush(flush));
-    scheduler.every('acknowledged incidents', SWEEP_INTERVAL_MS, () => this.#sweep());
+    scheduler.every('acknowledged incidents', SWEEP_INTERVAL_MS, () => this.#sweep(), {
+      isOptional: () => true,
+    });
   }
 
   /** For `AcknowledgeRequest.inclusionsOf`. The function throws CodedError `conflict`, `LIMIT_EXCEEDED`. */
