@@ -3,7 +3,7 @@ import { Flags } from '../base/flags/flags.ts';
 import { Logger } from '../base/logger.ts';
 import type { ClockStep } from '../base/watched-clock.ts';
 import type { LabelSet } from '../labels/label-set.ts';
-import { type Alert, alertName, type Firing, isResolvedAt } from './alert.ts';
+import { type Alert, alertName, type Firing, isResolvedAt, versionOf } from './alert.ts';
 import { AlertsMetrics } from './alerts.metrics.ts';
 import { endAfterStep } from './end-after-step.ts';
 import { endedFiring, NO_FIRING, shiftedFiring } from './firing/firing.ts';
@@ -218,7 +218,11 @@ export class AlertStore {
     const adjust = (alert: Alert): void => {
       alert.firing &&= shiftedFiring(alert.firing, stepMs);
       const endsAtMs = endAfterStep(alert, step);
-      if (endsAtMs !== alert.endsAtMs) changed.set(alert.labels, { ...alert, endsAtMs });
+      // The next firing begins after the resolution was received, so that must not lie in the future.
+      if (alert.updatedAtMs > step.afterMs && isResolvedAt(alert, alert.updatedAtMs)) {
+        const times = { endsAtMs, updatedAtMs: step.afterMs, version: versionOf(alert) };
+        changed.set(alert.labels, { ...alert, ...times });
+      } else if (endsAtMs !== alert.endsAtMs) changed.set(alert.labels, { ...alert, endsAtMs });
     };
     for (const alert of new Set(held)) if (this.get(alert.labels) === undefined) adjust(alert);
     for (const alert of this.values()) adjust(alert);

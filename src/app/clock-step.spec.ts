@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { AlertStore } from '../alerts/alert-store.ts';
+import { firingSinceOf } from '../alerts/alert.ts';
 import { AlertBuilder, type AlertOverrides } from '../alerts/testing/builders.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
@@ -313,4 +314,16 @@ it('a 20-minute acknowledgement lapses on time although the clock is set back', 
   engine.machine.step(-HOUR);
   await engine.machine.advance(25 * MINUTE);
   expect(engine.sent).toEqual(['0s A:firing', '1260s A:firing']);
+});
+
+it('a firing does not begin in the future if the clock is set back before the previous one is flushed', async () => {
+  const engine = await new Engine().start();
+  engine.post('A');
+  await engine.machine.advance(20 * SECOND);
+  engine.end('A');
+  engine.machine.step(-HOUR);
+  await engine.machine.advance(MINUTE);
+  engine.post('A');
+  const starts = Array.from(engine.app.get(AlertStore).values(), firingSinceOf);
+  expect(starts).toEqual([engine.clock.now()]);
 });
