@@ -49,6 +49,10 @@ export class PeerClocks {
     return new Map(Array.from(this.#measurements, ([peer, { offsetMs }]) => [peer, offsetMs]));
   }
 
+  get isSkewed(): boolean {
+    return [...this.#measurements.values()].some(({ offsetMs }) => skewOf(offsetMs) !== 0);
+  }
+
   /** For the times in a message from this peer. */
   skewOfPeerMs(peer: string): number {
     return skewOf(this.#measurements.get(peer)?.offsetMs ?? 0);

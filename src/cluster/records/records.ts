@@ -12,6 +12,7 @@ import type { RecordKind } from '../../state/records/record-kind.ts';
 import { msToNs, type RecordJournal } from '../../state/records/records.ts';
 import type { Cluster } from '../cluster.ts';
 import { ClusterConnection } from '../cluster-connection.ts';
+import type { PeerClocks } from '../link/peer-clocks.ts';
 import { RecordState } from '../record-state.ts';
 import { createJournal } from './journal.ts';
 import { LinkReplicator } from './link-replicator.ts';
@@ -56,6 +57,11 @@ export class Records {
 
   get registrations(): Iterable<Registration> {
     return this.#registrations.values();
+  }
+
+  /** Converts the times in a peer's record. Undefined without a cluster. */
+  get clocks(): PeerClocks | undefined {
+    return this.connection.cluster?.link.clocks;
   }
 
   /** Where the feature writes its records. */

@@ -1,4 +1,5 @@
 // A log entry, and the notes that Tocsin keeps in its receiver data.
+import type { PeerClocks } from '../../cluster/link/peer-clocks.ts';
 import { type LogRecord, msToNs, nsToMs } from '../../state/records/records.ts';
 import { decodeDelivery, encodeDelivery, LEGACY_KEYS, MARKS_KEY } from './delivery-note.ts';
 import type { DeliveryState } from './delivery-state.ts';
@@ -18,6 +19,9 @@ const RENEWED_AT = 'tocsin_renewed';
 const NOTIFIED_AT = 'tocsin_notified';
 
 const NOTE_KEYS = new Set([MARKS_KEY, UNCONFIRMED_KEY, RENEWED_AT, NOTIFIED_AT, ...LEGACY_KEYS]);
+
+/** Receiver data key: the clock of the entry's times; see `PeerClocks`. Written only while the clocks are skewed. */
+const CLOCK_ID = 'tocsin_clock';
 
 /** State that an integration stores per group. A bigint is an int64. */
 export type ReceiverData = LogRecord['receiverData'];
@@ -40,17 +44,21 @@ export interface LogEntry extends LogRecord {
   readonly delivery: DeliveryState;
 }
 
-/** Clamps future timestamps, which come from a skewed clock: the send happened in the past. */
-export function entryOf(record: LogRecord, nowMs: number): LogEntry {
+export type LogClocks = Pick<PeerClocks, 'ownId' | 'isSkewed' | 'skewOfClockMs'>;
+
+/** Converts the times to the local clock. The send happened in the past, even if the skew is unknown. */
+export function entryOf(record: LogRecord, nowMs: number, clocks?: LogClocks): LogEntry {
   const { timestampNs, receiverData } = record;
+  const clockId = receiverData.get(CLOCK_ID);
+  const skewMs = (typeof clockId === 'string' ? clocks?.skewOfClockMs(clockId) : 0) ?? 0;
   const notifiedNs = receiverData.get(NOTIFIED_AT);
   const isRenewed = receiverData.get(RENEWED_AT) === timestampNs && typeof notifiedNs === 'bigint';
   const unconfirmed = readUnconfirmed(record);
   return {
     ...record,
     ...(unconfirmed !== undefined && { unconfirmed }),
-    ...(isRenewed && { notifiedAtMs: Math.min(nsToMs(notifiedNs), nowMs) }),
-    timestampMs: Math.min(nsToMs(timestampNs), nowMs),
+    ...(isRenewed && { notifiedAtMs: Math.min(nsToMs(notifiedNs) + skewMs, nowMs) }),
+    timestampMs: Math.min(nsToMs(timestampNs) + skewMs, nowMs),
     expiresAtMs: nsToMs(record.expiresAtNs),
     delivery: decodeDelivery(record, isRenewed ? notifiedNs : timestampNs),
   };
@@ -66,6 +74,13 @@ export function withNotes(entry: LogEntry): LogEntry {
   if (notifiedAtMs !== undefined)
     data.set(RENEWED_AT, timestampNs).set(NOTIFIED_AT, msToNs(notifiedAtMs));
   return { ...entry, receiverData: data };
+}
+
+/** For an entry whose times this replica sets. */
+export function withOwnClock(data: ReceiverData, clocks: LogClocks | undefined): ReceiverData {
+  if (clocks?.isSkewed === true && clocks.ownId !== undefined)
+    return new Map(data).set(CLOCK_ID, clocks.ownId);
+  return data.has(CLOCK_ID) ? new Map([...data].filter(([name]) => name !== CLOCK_ID)) : data;
 }
 
 export function withoutNotes(data: ReceiverData): ReceiverData {

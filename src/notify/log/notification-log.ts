@@ -28,6 +28,7 @@ export class NotificationLog {
       journal: records.journal(NOTIFICATION_KIND),
       localJournal: records.localJournal(NOTIFICATION_KIND),
       clock,
+      clocks: records.clocks,
       metrics,
       recorded: (record) => {
         for (const listener of this.#listeners) listener(record);

@@ -26,7 +26,15 @@ import {
   withUnknown,
 } from './delivery-state.ts';
 import { versionAfter } from './entry-version.ts';
-import { entryOf, type LogEntry, type ReceiverData, withNotes, withoutNotes } from './log-entry.ts';
+import {
+  entryOf,
+  type LogClocks,
+  type LogEntry,
+  type ReceiverData,
+  withNotes,
+  withoutNotes,
+  withOwnClock,
+} from './log-entry.ts';
 import type { NotificationLogMetrics } from './notification-log.metrics.ts';
 import type { UnconfirmedAttempt, WriteAhead } from './unconfirmed.ts';
 
@@ -40,6 +48,8 @@ export interface ReceiverLogOptions {
   /** Writes to the same disk as `journal`, but not to a shared database. */
   readonly localJournal: LogJournal;
   readonly clock: Pick<Clock, 'monotonic'>;
+  /** Undefined without a cluster. */
+  readonly clocks: LogClocks | undefined;
   readonly metrics: NotificationLogMetrics;
   /** Called with each entry that this replica writes. */
   readonly recorded: (record: LogRecord) => void;
@@ -121,7 +131,7 @@ export class ReceiverLog {
       timestampMs: nowMs,
       ...lists,
       ...expiryAt(nowMs + this.#lifetimeMs(sent.expiryMs)),
-      receiverData: withoutNotes(sent.receiverData),
+      receiverData: withOwnClock(withoutNotes(sent.receiverData), this.#options.clocks),
       delivery: plain,
     };
     const isPlain = retention === 'nothing' && delivery === confirmed;
@@ -183,6 +193,7 @@ export class ReceiverLog {
       ...last,
       timestampNs: versionAfter(last.timestampNs, msToNs(atMs)),
       timestampMs: atMs,
+      receiverData: withOwnClock(last.receiverData, this.#options.clocks),
       notifiedAtMs: last.notifiedAtMs ?? last.timestampMs,
       ...expiryAt(atMs + this.#lifetimeMs(expiryMs)),
     };
@@ -207,7 +218,7 @@ export class ReceiverLog {
    */
   merge(record: LogRecord, nowNs: bigint): boolean {
     const existing = this.#entries.get(record.groupKey);
-    const entry = entryOf(record, nsToMs(nowNs));
+    const entry = entryOf(record, nsToMs(nowNs), this.#options.clocks);
     const isAccepted = this.#entries.merge(entry, nowNs);
     if (isAccepted) this.#options.journal.keep(entry);
     if (existing === undefined || record.expiresAtNs < nowNs) return isAccepted;

@@ -42,6 +42,21 @@ async function startAcknowledged(skewMs: number, forMs = 0): Promise<string> {
 }
 
 describe.each([2 * MINUTE, -2 * MINUTE])('with a replica whose clock is off by %d ms', (skewMs) => {
+  it.each(['a', 'b'])(
+    'each step is notified once and on time if the clock of %s is right',
+    async (name) => {
+      cluster = new TestCluster('gossip', FILES);
+      a = await cluster.start('a', { skewMs: name === 'a' ? 0 : skewMs });
+      b = await cluster.start('b', { skewMs: name === 'a' ? skewMs : 0 });
+      await cluster.advance(15_000);
+      await post(PROBLEM);
+      await cluster.advance(3 * MINUTE);
+      const [first, second] = cluster.pages.map(({ atMs }) => atMs);
+      expect(paged()).toEqual(['chat', 'phone']);
+      expect(Number(second) - Number(first)).toBeCloseTo(40_000, -3);
+    },
+  );
+
   it('an acknowledgement stops the escalation for as long as requested', async () => {
     await startAcknowledged(skewMs, 90_000);
     await cluster.advance(85_000);
