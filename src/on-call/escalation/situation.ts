@@ -129,10 +129,12 @@ function firstAnnouncer(
     const fromMs = Math.max(restartedAtMs, gapEndedAtMs);
     entries ??= deps.pipeline.log.evidence(route.options.receiver, groupKey);
     const notified = entries.find((entry) => hasNotified(entry, alert, fromMs));
-    if (notified === undefined) return at(Math.max(flushedAtMs, fromMs));
+    // A flush that waits for the cluster to settle may have begun before this firing.
+    const flushedMs = Math.max(flushedAtMs, firing.sinceMs);
+    if (notified === undefined) return at(Math.max(flushedMs, fromMs));
     // It joined a flush during the peer wait.
     const isRecent = notified.atMs >= nowMs - route.options.groupIntervalMs;
-    if (isRecent && deps.isInformed()) return at(Math.min(notified.atMs, flushedAtMs));
+    if (isRecent && deps.isInformed()) return at(Math.min(notified.atMs, flushedMs));
     // An Alertmanager has notified it, or a configuration without escalation. The estimate errs toward escalating early.
     return { ...at(Math.max(firing.sinceMs, fromMs)), resumedAtMs: nowMs };
   };
