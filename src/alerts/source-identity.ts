@@ -8,6 +8,6 @@ import type { Alert } from './alert.ts';
 export const ID_ANNOTATION = 'source_alert_id';
 
 /** Empty for alerts from API v2, and for those that an earlier release stored. */
-export function storedIdentity(alert: Alert): string {
+export function storedIdentity(alert: Pick<Alert, 'annotations'>): string {
   return alert.annotations.get(ID_ANNOTATION);
 }

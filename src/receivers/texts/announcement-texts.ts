@@ -4,8 +4,9 @@ import { Pairs } from '../../labels/pairs.ts';
 import type { AnnouncedAcknowledgement, AnnouncedEvent, Announcement } from '../announcement.ts';
 import { truncateRunes } from '../payload/truncate.ts';
 import type { Fits, Layout, Texts } from '../templating.ts';
+import { formatMessage, type GeneratedMessage } from './generated-message.ts';
 import { ackUrlOf } from './group-summary.ts';
-import { EMAIL_HTML, formatLinks, joinLines, type Link, literal, PLAIN_TEXT } from './markup.ts';
+import { EMAIL_HTML, literal, PLAIN_TEXT } from './markup.ts';
 import { mostThatFit } from './most-that-fit.ts';
 import { hasActions } from './template-texts.ts';
 
@@ -15,6 +16,8 @@ const MAX_ALERT_NAMES = 3;
 /** In characters. */
 const NAME_LENGTH = 100;
 const TEXT_LENGTH = 300;
+/** Red is reserved for pages, and green for resolutions. */
+const TONES = { acknowledged: 'info', handover: 'info', ended: 'warning' } as const;
 
 export function announcementTexts(
   announcement: Announcement,
@@ -26,15 +29,13 @@ export function announcementTexts(
   const message = ({ markup, title = '' }: Layout, fits: Fits = () => true): string => {
     const render = (shown: number): string => {
       const omitted = acknowledgements.length - shown;
-      const lines = acknowledgements.slice(0, shown).flatMap((each) => linesOf(event, each));
-      if (omitted > 0) lines.push(`… and ${omitted} more`);
-      return joinLines(
-        [
-          title === '' ? markup.bold(literal(heading, markup)) : '',
-          ...lines.map((line) => literal(line, markup)),
-          formatLinks([linkOf(announcement, externalUrl)], markup),
-        ],
+      const sections = acknowledgements.slice(0, shown).map((each) => linesOf(event, each));
+      if (omitted > 0) sections.push([`… and ${omitted} more`]);
+      const link = linkOf(announcement, externalUrl);
+      return formatMessage(
+        { heading: title === '' ? heading : '', tone: TONES[event.kind], sections, link },
         markup,
+        externalUrl,
       );
     };
     const listed = Math.min(acknowledgements.length, MAX_LISTED);
@@ -66,7 +67,7 @@ export function generatedTexts(
   };
 }
 
-function linkOf(announcement: Announcement, externalUrl: string): Link {
+function linkOf(announcement: Announcement, externalUrl: string): GeneratedMessage['link'] {
   const { kind } = announcement.event;
   if (kind === 'ended') return { text: 'View alerts', url: `${externalUrl}/#/alerts` };
   const url = ackUrlOf(announcement);

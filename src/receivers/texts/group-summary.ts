@@ -1,4 +1,5 @@
 import { runbookLink, silenceLinks } from '../../alerts/message-links.ts';
+import { leadingPageMessage } from '../../alerts/sources/manual-page.ts';
 import {
   displayedLabels,
   genericSummaryOf,
@@ -102,7 +103,7 @@ export function groupTitle(notification: Notification): string {
   const suffix =
     severity === '' || notification.groupLabels.has('severity') ? '' : ` (${severity})`;
   return truncateRunes(
-    `[${counts.join(', ')}] ${groupName(notification)}${suffix}`,
+    `[${counts.join(', ')}] ${leadingPageMessage(alerts) || groupName(notification)}${suffix}`,
     TITLE_LENGTH,
   ).trim();
 }

@@ -1,7 +1,7 @@
 import type { NoticeContent } from '../shift-notice.ts';
 import type { Fits, Layout, Texts } from '../templating.ts';
 import { generatedTexts } from './announcement-texts.ts';
-import { formatLinks, joinLines, literal } from './markup.ts';
+import { formatMessage } from './generated-message.ts';
 import { longestPrefix } from './most-that-fit.ts';
 import { hasActions } from './template-texts.ts';
 
@@ -9,16 +9,19 @@ import { hasActions } from './template-texts.ts';
 export function noticeTexts(
   { isCheck, title, lines, link }: NoticeContent,
   destination: Pick<Texts, 'required'>,
+  externalUrl: string,
 ): Texts {
   const message = ({ markup, title: above = '' }: Layout, fits: Fits = () => true): string => {
     const render = (heading: string, body: readonly string[], hasLink: boolean): string =>
-      joinLines(
-        [
-          heading === '' ? '' : markup.bold(literal(heading, markup)),
-          ...body.map((line) => literal(line, markup)),
-          hasLink ? formatLinks([link], markup) : '',
-        ],
+      formatMessage(
+        {
+          heading,
+          tone: 'info',
+          sections: body.map((line) => [line]),
+          link: hasLink ? link : undefined,
+        },
         markup,
+        externalUrl,
       );
     const whole = render(above === '' ? title : '', lines, true);
     if (fits(whole)) return whole;

@@ -44,7 +44,8 @@ export class NotificationTexts implements Templating {
     // No fallback, which would look like a page.
     if (isAnnouncement(notification))
       return build(announcementTexts(notification, templates, externalUrl));
-    if (isShiftNotice(notification)) return build(noticeTexts(notification.notice, templates));
+    if (isShiftNotice(notification))
+      return build(noticeTexts(notification.notice, templates, externalUrl));
     let texts: Texts = templates;
     if (digest !== undefined) texts = new DigestTexts(notification, templatesOf, externalUrl);
     else if (profile?.isCompact) texts = compactTexts(notification, templates, externalUrl);

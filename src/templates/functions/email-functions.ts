@@ -1,5 +1,6 @@
 import { runbookLink, silenceLinks } from '../../alerts/message-links.ts';
 import { SEVERITIES, severityOf } from '../../alerts/severity.ts';
+import { leadingPageMessage } from '../../alerts/sources/manual-page.ts';
 import { neutralizeBidi } from '../../base/bidi.ts';
 import { displayedLabels, subjectOf } from '../../labels/alert-subject.ts';
 import { createMatcher, matchersToString } from '../../labels/matcher.ts';
@@ -7,8 +8,8 @@ import { Pairs } from '../../labels/pairs.ts';
 import { func, type FuncMap } from '../engine/funcs.ts';
 import { ANY, INT, sliceOf, STRING } from '../engine/types.ts';
 import { stringSlice, type Value } from '../engine/values.ts';
-import { KV, labelEntries, sortedEntries } from '../values/label-values.ts';
-import { labelsOfAlerts } from '../values/notification-data.ts';
+import { KV, labelEntries, labelMap, sortedEntries } from '../values/label-values.ts';
+import { inputOf, labelsOfAlerts } from '../values/notification-data.ts';
 
 /** Helpers of the default email; not meant for user templates. */
 export function emailFunctions(): FuncMap {
@@ -19,7 +20,17 @@ export function emailFunctions(): FuncMap {
     tocsinRunbookLink: func([KV], (kv: Value) => runbookLink(pairsOf(kv)) ?? '', STRING),
     tocsinSilenceLink: func([STRING, ANY, STRING], groupSilenceLink, STRING),
     tocsinSilenceFilter: func([KV], silenceFilter, STRING),
+    tocsinFacts: func([ANY], factsOf, KV),
   };
+}
+
+/** What the default email needs beyond Alertmanager's template data. */
+function factsOf(data: Value): Value {
+  const { alerts = [], timeZone = 'UTC' } = inputOf(data) ?? {};
+  return labelMap([
+    ['pageMessage', leadingPageMessage(alerts).toWellFormed()],
+    ['timeZone', timeZone],
+  ]);
 }
 
 /** The names among `candidates` that best locate the alert with these `labels`. */

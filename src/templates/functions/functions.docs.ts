@@ -37,4 +37,5 @@ export const FUNCTION_DOCS: Readonly<Record<string, string>> = {
   tocsinSeverity: INTERNAL,
   tocsinSilenceLink: INTERNAL,
   tocsinSilenceFilter: INTERNAL,
+  tocsinFacts: INTERNAL,
 };

@@ -22,6 +22,8 @@ export interface TemplateInput {
   /** The notification reason; empty if not known yet. */
   readonly reason: string;
   readonly alerts: readonly TemplateInputAlert[];
+  /** The IANA time zone of the default email. */
+  readonly timeZone?: string | undefined;
 }
 
 export interface TemplateInputAlert {
@@ -79,6 +81,21 @@ export function routeLabelsOf(data: Value): RouteLabelValues {
   };
 }
 
+/** The notification behind template data. Undefined for other values, and for the data of `ofPlain`. */
+export function inputOf(data: Value): TemplateInput | undefined {
+  return data instanceof NotificationData ? data.input : undefined;
+}
+
+/** Carries the notification outside the struct, whose fields must match Alertmanager's. */
+class NotificationData extends GoPointer {
+  readonly input: TemplateInput;
+
+  constructor(data: GoStruct, input: TemplateInput) {
+    super(pointerTo(data.type), data);
+    this.input = input;
+  }
+}
+
 function fieldsOf(data: Value): Readonly<Record<string, Value>> {
   const struct = data instanceof GoPointer ? data.target : data;
   return struct instanceof GoStruct ? struct.fields : {};
@@ -125,7 +142,7 @@ export class DataBuilder {
       RouteLabels: pairsMap(input.routeLabels),
       ExternalURL: this.#externalUrl,
     });
-    return new GoPointer(pointerTo(this.#data), data);
+    return new NotificationData(data, input);
   }
 
   /**
@@ -133,17 +150,20 @@ export class DataBuilder {
    * alerts. `counts` selects what `len` reports for the alert lists.
    */
   withAlerts(data: Value, positions: readonly number[], counts: 'all' | 'listed'): Value {
-    if (!(data instanceof GoPointer) || !(data.target instanceof GoStruct)) return data;
-    const { fields } = data.target;
+    if (!(data instanceof NotificationData)) return data;
+    const fields = fieldsOf(data);
     const all = new GoSlice(this.#alerts, alertsOf(fields['Alerts']));
     const listed = positions.map((position) => all.at(position));
     const chosen = counts === 'all' ? new PartialSlice(all, listed) : new GoSlice(all.type, listed);
-    return new GoPointer(data.type, new GoStruct(this.#data, { ...fields, Alerts: chosen }));
+    return new NotificationData(
+      new GoStruct(this.#data, { ...fields, Alerts: chosen }),
+      data.input,
+    );
   }
 
   /** Data of `ofNotification` with label values, annotation values and generator URLs mapped. Route labels are kept. */
   withValues(data: Value, map: (value: string, name: string) => string): Value {
-    if (!(data instanceof GoPointer)) return data;
+    if (!(data instanceof NotificationData)) return data;
     const mapPairs = (pairs: Value): GoMap =>
       labelMap(labelEntries(pairs).map(([name, value]) => [name, map(value, name)] as const));
     const mapAlert = (alert: Value): GoStruct => {
@@ -172,7 +192,7 @@ export class DataBuilder {
       CommonLabels: mapPairs(fields['CommonLabels']),
       CommonAnnotations: mapPairs(fields['CommonAnnotations']),
     });
-    return new GoPointer(data.type, mapped);
+    return new NotificationData(mapped, data.input);
   }
 
   /** Builds the data as a struct, not a pointer, like `amtool template render`. */

@@ -19,7 +19,10 @@ const LABELS: Readonly<Record<string, string>> = {
   path: "C:\\it's, ü",
 };
 
-function mail(change: (sample: TemplateInput) => TemplateInput = (sample) => sample): string {
+function mail(
+  change: (sample: TemplateInput) => TemplateInput = (sample) => sample,
+  part: 'html' | 'subject' = 'html',
+): string {
   const templates = new TemplateLibrary(DEFAULT_TEMPLATES, [], {
     clock: new ManualClock(NOW_MS),
     localZone: () => UTC,
@@ -27,10 +30,11 @@ function mail(change: (sample: TemplateInput) => TemplateInput = (sample) => sam
   });
   const [sample] = sampleNotifications('team', NOW_MS);
   if (sample === undefined) throw new Error('there is no sample');
-  return templates.executeHtml(
-    '{{ template "email.default.html" . }}',
-    templates.data(change(sample)),
-  );
+  const template = `{{ template "email.default.${part}" . }}`;
+  const data = templates.data(change(sample));
+  return part === 'html'
+    ? templates.executeHtml(template, data)
+    : templates.executeText(template, data);
 }
 
 /** The first sample alert, with labels and annotations that attempt HTML injection. */
@@ -83,7 +87,58 @@ describe('the heading of the HTML email', () => {
   });
 });
 
+describe('the email of a manual page', () => {
+  const page = (status: 'firing' | 'resolved'): TemplateInput['alerts'][number] => {
+    const { alert } = aFlushedAlert(status, {
+      alertname: 'ManualPage',
+      page_id: '2de54a',
+      team: 'shop',
+    });
+    const annotations = Pairs.of({
+      summary: 'Checkout <is>\ndown',
+      source_alert_id: 'manual page/id/shop:2de54a',
+    });
+    return { status, alert: { ...alert, annotations, startsAtMs: NOW_MS } };
+  };
+  const other = (startsAtMs: number): TemplateInput['alerts'][number] => ({
+    status: 'firing',
+    alert: { ...aFlushedAlert('firing', { alertname: 'Down' }).alert, startsAtMs },
+  });
+
+  it('leads with the message instead of the ID', () => {
+    const html = mail((sample) => ({ ...sample, alerts: [page('firing')] }));
+    const [heading] = html.split('<a ');
+    expect(heading).toContain('>Checkout &lt;is&gt; down</div>');
+    expect(heading).toContain('team=shop');
+    expect(heading).not.toContain('2de54a');
+    expect(html).not.toContain('source_alert_id');
+  });
+
+  it.each([
+    ['alone', [page('firing')], /^\[FIRING:1\] Checkout <is> down$/],
+    ['resolved', [page('resolved')], /^\[RESOLVED\] Checkout <is> down$/],
+    ['after another alert', [other(NOW_MS - 1), page('firing')], /^\[FIRING:2\] Checkout/],
+    ['before another alert', [page('firing'), other(NOW_MS + 1)], /^\[FIRING:2\] InstanceDown/],
+    ['resolved beside a firing alert', [page('resolved'), other(0)], /^\[FIRING:1\] InstanceDown/],
+  ])('titles the email only if it is the news: %s', (_, alerts, subject) => {
+    expect(mail((sample) => ({ ...sample, alerts }), 'subject')).toMatch(subject);
+  });
+});
+
 describe('the HTML email', () => {
+  it("shows times in the schedule's zone, or else in UTC, whatever offset the sender used", () => {
+    const { alert, status } = aFlushedAlert('firing');
+    const startsAtDetail = { offsetMinutes: 480, nanos: 0 };
+    const alerts = [{ status, alert: { ...alert, startsAtMs: NOW_MS, startsAtDetail } }];
+    expect(mail((sample) => ({ ...sample, alerts }))).toContain(
+      'Since Thursday 1 January 00:00 UTC',
+    );
+    const timeZone = 'Europe/Berlin';
+    expect(mail((sample) => ({ ...sample, alerts, timeZone }))).toContain(
+      'Since Thursday 1 January 01:00 CET',
+    );
+  });
+
   it('shows every alert with its labels, annotations and source', () => {
     const html = mail();
     for (const host of ['host-1', 'host-2', 'host-3']) {

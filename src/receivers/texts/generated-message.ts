@@ -1,0 +1,62 @@
+import { EMAIL_COLORS, emailButton, emailHeadline, emailLayout } from './email-layout.ts';
+import { escapeHtml } from './escape-html.ts';
+import {
+  EMAIL_HTML,
+  encodeDelimiters,
+  formatLinks,
+  joinLines,
+  literal,
+  type Markup,
+} from './markup.ts';
+
+/** An announcement or a shift notice, as plain text. */
+export interface GeneratedMessage {
+  /** Empty if the service displays a title above the message. */
+  readonly heading: string;
+  readonly tone: keyof typeof EMAIL_COLORS;
+  /** The lines about each subject. The first line names it. Empty lines are omitted. */
+  readonly sections: readonly (readonly string[])[];
+  readonly link: { readonly text: string; readonly url: string } | undefined;
+}
+
+export function formatMessage(
+  message: GeneratedMessage,
+  markup: Markup,
+  externalUrl: string,
+): string {
+  if (markup === EMAIL_HTML) return formatEmail(message, externalUrl);
+  const { heading, sections, link } = message;
+  return joinLines(
+    [
+      heading === '' ? '' : markup.bold(literal(heading, markup)),
+      ...sections.flat().map((line) => literal(line, markup)),
+      link === undefined ? '' : formatLinks([link], markup),
+    ],
+    markup,
+  );
+}
+
+function formatEmail(
+  { heading, tone, sections, link }: GeneratedMessage,
+  externalUrl: string,
+): string {
+  const text = (line: string): string => literal(line, EMAIL_HTML);
+  const href = (url: string): string => escapeHtml(encodeDelimiters(url));
+  const rows = sections
+    .map((lines) => lines.map(text).filter((line) => line !== ''))
+    .filter((lines) => lines.length > 0)
+    .map(([first = '', ...others], index) => {
+      const cell = index === 0 ? 'style="padding: 8px 12px;"' : 'class="rule"';
+      const lead = others.length === 0 ? first : `<strong>${first}</strong>`;
+      const lines = [lead, ...others].map((line) => `<div>${line}</div>`).join('\n');
+      return `\n<tr><td ${cell}>${lines}</td></tr>`;
+    });
+  return emailLayout({
+    title: text(heading),
+    color: EMAIL_COLORS[tone],
+    heading: emailHeadline(text(heading)),
+    actions: link === undefined ? '' : emailButton(text(link.text), href(link.url)),
+    rows: rows.join(''),
+    externalUrl: href(externalUrl),
+  });
+}
