@@ -12,6 +12,7 @@ export const WARNING_CODES: readonly string[] = [
   'matcher_disagreement',
   'matcher_suspect',
   'member_follow_ups',
+  'min_interval_delays_page',
   'notice_skipped',
   'person_field_missing',
   'receiver_empty',

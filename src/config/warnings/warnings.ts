@@ -10,6 +10,7 @@ import { inhibitRuleWarnings } from './inhibit-rules.ts';
 import { integrationValueWarnings } from './integration-values.ts';
 import { intervalWarnings } from './intervals.ts';
 import { matcherWarnings } from './matchers.ts';
+import { minIntervalWarnings } from './min-interval.ts';
 import { receiverNotes } from './receivers.ts';
 import { routesByMethod, routesByReceiver, routesOf } from './routes.ts';
 import { secretWarnings } from './secrets.ts';
@@ -61,6 +62,7 @@ export function* warningsOf(
   const bySection = { receivers: used, contact_methods: routesByMethod(config, used) };
   const inExtensions = [
     ...serviceShutdownWarnings(inExtensionsFile),
+    ...minIntervalWarnings(inExtensionsFile, config.receivers),
     ...escalationWarnings(receivers.extensions, config, routes),
     ...(yield* scalarWarnings(extensions, mode, bySection)),
   ];
