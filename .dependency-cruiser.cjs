@@ -89,7 +89,8 @@ module.exports = {
       from: { path: '^src/web/' },
       to: {
         path: '^src/contract/',
-        pathNot: '/(audit-actions|person-timeline|recipient-names|review-options|severity)\\.ts$',
+        pathNot:
+          '/(audit-actions|call-outcomes|person-timeline|recipient-names|review-options|severity)\\.ts$',
         dependencyTypesNot: ['type-only'],
       },
     },

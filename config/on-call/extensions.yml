@@ -22,6 +22,7 @@ contact_methods:
           From: '+15555550100'
           To: '${person.phone}'
           Twiml: '{{ .TwiML }}' # Reads the alert aloud. Pressing 1 acknowledges it.
+          StatusCallback: '{{ .StatusURL }}' # Reports whether the phone rang.
         send_resolved: false
         min_interval: 30s
         max_length: 300

@@ -72,6 +72,14 @@ const SAMPLES: Readonly<Record<string, object>> = {
     untilMs: END_MS,
     changedAtMs: NOW_MS,
   } satisfies Acknowledgement,
+  'phone-line': { line: '5f0d4c55', callId: '9d0e3f6a', atMs: NOW_MS, busyCalls: 1 },
+  'call-report': { id: '9d0e3f6a', outcome: 'busy', atMs: NOW_MS, expiresAtMs: END_MS },
+  'contact-health': {
+    contact: 'Zoë/call/http[0]',
+    atMs: END_MS - 90 * 86_400_000,
+    failure: { sinceMs: NOW_MS, message: '号码无效', isPermanent: true },
+    callId: '9d0e3f6a',
+  },
   'escalation-request': {
     fingerprint: '00000000000000ff',
     step: 'ops/call/backup:运维',

@@ -19,8 +19,11 @@ const reservationCodec = jsonCodec(
 
 /** The `min_interval` of one destination, across replicas. */
 export interface SharedInterval {
-  /** Delay before this replica may start a request. Ask again when it has elapsed. */
-  delayMs(): number;
+  /**
+   * Delay before this replica may start a request. Ask again when it has elapsed. `heldForMs` is the rest of another
+   * reservation that all replicas know of, and is negative once that has ended.
+   */
+  delayMs(heldForMs?: number): number;
   /** Announces a request. Call the returned function if the service accepts it. */
   begin(): () => void;
 }
@@ -62,8 +65,9 @@ export class SharedIntervals {
   of(key: string, intervalMs: number): SharedInterval {
     let wasAccepted = true;
     return {
-      delayMs: () => {
-        const leftMs = (this.#reservedUntilMs.get(key) ?? -Infinity) - this.#clock.monotonic();
+      delayMs: (heldForMs = -Infinity) => {
+        const untilMs = this.#reservedUntilMs.get(key) ?? -Infinity;
+        const leftMs = Math.max(heldForMs, untilMs - this.#clock.monotonic());
         // The position may change until the reservation ends.
         return leftMs > 0 ? leftMs : Math.max(0, leftMs + this.#order.position * TURN_MS);
       },

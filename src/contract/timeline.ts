@@ -1,4 +1,5 @@
 import { acknowledgementUpdateSchema } from './acknowledgements.ts';
+import { CALL_OUTCOMES } from './call-outcomes.ts';
 import { MUTE_REASONS, unavailablePeersSchema } from './common.ts';
 import { escalationCauseSchema, NOTIFY_REASONS } from './history.ts';
 import {
@@ -64,6 +65,10 @@ export const timelineEventSchema = model(
     error: optional(string(), 'The last error, without secrets.'),
     warning: optional(string(), 'Non-fatal problem, such as a rejected recipient.'),
     digest: optional(integer(), 'Number of groups, if the message combined several.'),
+    call: optional(
+      oneOf(CALL_OUTCOMES),
+      'The outcome of a phone call with a status callback. `queued`: none has been reported. With `failed` and `busy`, the kind is `failed`.',
+    ),
     muted: optional(timelineMuteSchema),
     receivers: optional(array(string()), 'The receivers for which the alert was muted.'),
     escalation: optional(escalationCauseSchema),
@@ -129,6 +134,10 @@ export const integrationDeliverySchema = model(
     ),
     skipCause: skipCause(),
     error: optional(string(), 'Set if the last attempt failed, even after an earlier success.'),
+    call: optional(
+      oneOf(CALL_OUTCOMES),
+      'The outcome of the last call, if it has a status callback.',
+    ),
   }),
 );
 export type IntegrationDelivery = Infer<typeof integrationDeliverySchema>;
@@ -145,6 +154,7 @@ export const receiverDeliverySchema = model(
     integrations: array(integrationDeliverySchema),
     notifiedAt: optional(timestamp(), 'The earliest of its integrations.'),
     error: optional(string(), 'The first error among its integrations.'),
+    call: optional(oneOf(CALL_OUTCOMES), 'The best outcome among its integrations.'),
     muted: optional(
       timelineMuteSchema,
       'What mutes the alert now or, if it has resolved without a notification, muted it last.',

@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { AlertsModule } from '../alerts/alerts.module.ts';
 import { HistoryModule } from '../history/history.module.ts';
 import { LabelsModule } from '../labels/labels.module.ts';
+import { CallsModule } from '../notify/calls/calls.module.ts';
 import { AcknowledgementsModule } from '../on-call/acknowledgements/acknowledgements.module.ts';
 import { SilencesModule } from '../muting/silences/silences.module.ts';
 import { RoutingModule } from '../generation/routing.module.ts';
@@ -17,6 +18,7 @@ import { TimelineService } from './timeline/timeline.service.ts';
   imports: [
     AcknowledgementsModule,
     AlertsModule,
+    CallsModule,
     HistoryModule,
     LabelsModule,
     RoutingModule,

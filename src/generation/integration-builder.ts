@@ -22,6 +22,7 @@ import { renderingMetrics } from '../receivers/receivers.metrics.ts';
 import { buildIntegrations } from '../receivers/registry.ts';
 import type { ReceiverConfig } from '../receivers/schema.ts';
 import { NotificationTexts } from '../receivers/texts/notification-texts.ts';
+import { ContactTracker } from './contact-tracker.ts';
 
 type TextOptions = ConstructorParameters<typeof NotificationTexts>[0];
 
@@ -47,6 +48,7 @@ export class IntegrationBuilder {
   constructor(
     private readonly links: AckLinks,
     private readonly answerLinks: AnswerLinks,
+    private readonly tracker: ContactTracker,
     private readonly tracing: Tracing,
     private readonly adapter: NotifierAdapter,
     http: HttpClients,
@@ -94,7 +96,7 @@ export class IntegrationBuilder {
         name,
         integrations.map((each) => ({
           ...each,
-          notifier: linkingDigests(each.notifier, this.links),
+          notifier: linkingDigests(this.tracker.notifierOf(each), this.links),
         })),
       ]),
     );

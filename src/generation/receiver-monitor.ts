@@ -5,6 +5,7 @@ import { type Steps, TimeSlices } from '../base/time-slices.ts';
 import { AlertHasher } from '../labels/alert-hash.ts';
 import { receiverHealthMetrics } from '../routing/dispatch/receiver-health.metrics.ts';
 import { type IntegrationHealth, ReceiverHealth } from '../routing/dispatch/receiver-health.ts';
+import { ContactHealth } from './contact-health.ts';
 import { Router } from './router.ts';
 
 /** Tracks which integrations are failing, across reloads. */
@@ -14,6 +15,7 @@ export class ReceiverMonitor {
 
   constructor(
     private readonly router: Router,
+    private readonly contacts: ContactHealth,
     { hash }: AlertHasher,
     registry: Registry,
     slices: TimeSlices,
@@ -28,6 +30,21 @@ export class ReceiverMonitor {
   *receiverHealth(): Steps<readonly IntegrationHealth[]> {
     const { dispatcher, integrations, onCall } = this.router.generation;
     const preview = onCall.preview.bind(onCall);
-    return yield* this.#health.at(this.clock.now(), { dispatcher, integrations, preview });
+    const all = yield* this.#health.at(this.clock.now(), { dispatcher, integrations, preview });
+    return all.map((each) => this.#withContactFailure(each));
+  }
+
+  #withContactFailure(health: IntegrationHealth): IntegrationHealth {
+    const { contact } = health.integration;
+    const failure = contact === undefined ? undefined : this.contacts.reportedFailure(contact);
+    if (failure === undefined) return health;
+    const { failingSinceMs = Infinity, lastSuccessAtMs = Infinity, lastError } = health;
+    return {
+      ...health,
+      failingSinceMs: Math.min(failingSinceMs, failure.sinceMs),
+      // A call that the provider accepted and could not connect is no success.
+      lastSuccessAtMs: lastSuccessAtMs < failure.sinceMs ? lastSuccessAtMs : undefined,
+      lastError: (failingSinceMs < Infinity ? lastError : undefined) ?? failure.message,
+    };
   }
 }

@@ -3,12 +3,15 @@ import { HttpClientModule } from '../http-client/http-client.module.ts';
 import { AcknowledgementsModule } from '../on-call/acknowledgements/acknowledgements.module.ts';
 import { NotifyModule } from '../notify/notify.module.ts';
 import { TracingModule } from '../telemetry/tracing/tracing.module.ts';
+import { ClusterModule } from '../cluster/cluster.module.ts';
+import { ContactHealth } from './contact-health.ts';
+import { ContactTracker } from './contact-tracker.ts';
 import { IntegrationBuilder } from './integration-builder.ts';
 
 /** Email, webhooks, chats and paging services. */
 @Module({
-  imports: [AcknowledgementsModule, HttpClientModule, NotifyModule, TracingModule],
-  providers: [IntegrationBuilder],
-  exports: [IntegrationBuilder],
+  imports: [AcknowledgementsModule, ClusterModule, HttpClientModule, NotifyModule, TracingModule],
+  providers: [ContactHealth, ContactTracker, IntegrationBuilder],
+  exports: [ContactHealth, IntegrationBuilder],
 })
 export class ReceiversModule {}

@@ -1,7 +1,9 @@
-import type { Alert } from '../alerts/alert.ts';
+import { type Alert, firingSinceOf } from '../alerts/alert.ts';
 import type { Clock } from '../base/clock.ts';
+import { isUndeliveredCall } from '../contract/call-outcomes.ts';
 import { hasNotified } from '../notify/flush-trace.ts';
 import type { Responders } from '../notify/notifier.ts';
+import { failureOf } from '../routing/dispatch/group-failures.ts';
 import type { Generation } from './generation.ts';
 import { GroupReader } from './group-reader.ts';
 
@@ -28,6 +30,7 @@ export function respondersOf(generation: () => Generation, clock: Clock): Respon
       const pages = pagesOf(generation(), alert).filter(({ atMs }) => atMs >= sinceMs);
       return [...new Set(pages.map(({ person }) => person))];
     },
+    unreachable: (alert) => [...new Set(unreachablePeople(generation(), alert))],
     onCall({ labels }) {
       if (generation().directory.steps.size === 0) return [];
       const { routes, recipients } = new GroupReader(generation());
@@ -39,6 +42,20 @@ export function respondersOf(generation: () => Generation, clock: Clock): Respon
       });
     },
   };
+}
+
+function unreachablePeople(generation: Generation, alert: Alert): readonly string[] {
+  const groups = new GroupReader(generation);
+  return groups.of(alert.labels).flatMap(({ group: { route, key, failures } }) => {
+    const rejected = groups
+      .integrationsOf(route)
+      .filter(({ name, index }) => failureOf(failures, name, index) !== undefined);
+    const missed = groups
+      .evidence(route, key)
+      .filter(({ call, atMs }) => isUndeliveredCall(call?.outcome) && atMs >= firingSinceOf(alert))
+      .map(({ integration }) => integration);
+    return [...rejected, ...missed].flatMap(({ person }) => person ?? []);
+  });
 }
 
 function pagesOf(generation: Generation, alert: Alert): readonly Page[] {

@@ -13,11 +13,13 @@ import { ActiveGroups } from './active-groups.ts';
 import { ActiveReceivers } from './active-receivers.ts';
 import { ActiveRoster } from './active-roster.ts';
 import { ActiveRoutes } from './active-routes.ts';
+import { CallTriggers } from './call-triggers.ts';
 import { ClusterReceiverHealth } from './cluster-receiver-health.ts';
 import { EscalationTriggers } from './escalation-triggers.ts';
 import { GenerationModule } from './generation.module.ts';
 import { HeapLimitCollector } from './heap-limit-collector.ts';
 import { ReceiverMonitor } from './receiver-monitor.ts';
+import { ReceiversModule } from './receivers.module.ts';
 import { Router } from './router.ts';
 import { RoutingMaintenance } from './routing-maintenance.ts';
 import { RoutingMetrics } from './routing.metrics.ts';
@@ -32,6 +34,7 @@ import { RoutingMetrics } from './routing.metrics.ts';
     InhibitionModule,
     LabelsModule,
     NotifyModule,
+    ReceiversModule,
   ],
   providers: [
     Router,
@@ -43,6 +46,7 @@ import { RoutingMetrics } from './routing.metrics.ts';
     ClusterReceiverHealth,
     RoutingMaintenance,
     EscalationTriggers,
+    CallTriggers,
     HeapLimitCollector,
     RoutingMetrics,
     // A factory, because receivers are a layer below routing and cannot import `Router`.

@@ -19,6 +19,8 @@ const MAX_IDS = 20;
 export interface NotifiedAlerts {
   readonly integration: string;
   readonly index: number;
+  /** See `Calls.outcomeOf`. */
+  readonly callId?: string;
   readonly firing?: PositionSet;
   readonly resolved?: PositionSet;
 }
@@ -110,6 +112,7 @@ function recordedEvidence(evidence: LogEvidence, listed: readonly LabelSet[]): R
     integration: evidence.integration.name,
     index: evidence.integration.index,
     atMs: evidence.atMs,
+    ...(evidence.call && { callId: evidence.call.id }),
     ...(evidence.isUnconfirmed && { isUnconfirmed: true }),
     ...byStatus(found),
   };

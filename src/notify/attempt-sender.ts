@@ -77,10 +77,10 @@ export class AttemptSender {
     const { notification, description } = message;
     const { pending } = this.#decision;
     const { target, flush } = pending;
-    const { clock, hash, sharing } = this.#deps;
+    const { clock, sharing } = this.#deps;
     // A peer's lease may have lapsed during the wait. A successful attempt replaces the only note of that.
     const entry = logEntryOf(pending);
-    if (entry !== this.#tracedEntry) traceLogEntry(pending, hash);
+    if (entry !== this.#tracedEntry) traceLogEntry(pending, this.#deps);
     this.#tracedEntry = entry;
     this.attempts++;
     const start = requestStart(entry?.delivery, clock.now());

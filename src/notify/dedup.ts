@@ -4,7 +4,7 @@ import type { PipelineDependencies } from './dependencies.ts';
 import { type Flush, type Muters, shouldNotify } from './flush.ts';
 import type { LogReader } from './log-reader.ts';
 import { hasHash } from './log/hash-list.ts';
-import { confirmedEntry } from './log/log-entry.ts';
+import { confirmedEntry, loggedCallId } from './log/log-entry.ts';
 import { awaitedResolvedOf } from './mute-action.ts';
 import { applyMuters, type MuteResult } from './mute.ts';
 import type { FlushedAlert, ReceiverData } from './notifier.ts';
@@ -45,9 +45,11 @@ export class DedupStage {
     group: MuteResult,
     { nowMs, isRetry = false }: { readonly nowMs: number; readonly isRetry?: boolean },
   ): Evaluation {
-    const { acknowledged, clock, hash, peers, sharing } = this.#deps;
+    const { acknowledged, calls, clock, hash, peers, sharing } = this.#deps;
     const entry = target.log.query(flush.groupKey);
     const last = confirmedEntry(entry);
+    const callId = loggedCallId(entry);
+    const redialMs = callId === undefined ? undefined : calls?.repeatAfterMs(callId);
     const undelivered = flush.undelivered?.get(target.name);
     const decision = decide(
       {
@@ -66,7 +68,7 @@ export class DedupStage {
       {
         sendResolved: target.integration.sendResolved,
         muteAction: group.isSentBySibling ? 'ignore' : muteActionOf(target),
-        repeatIntervalMs: flush.route.repeatIntervalMs,
+        repeatIntervalMs: Math.min(flush.route.repeatIntervalMs, redialMs ?? Infinity),
         hasPeers: peers?.hasPeers() === true,
         staleResolutionMs: (alert) => sharing?.staleResolutionMs(alert) ?? -Infinity,
         isInformed: peers?.isInformed() !== false,

@@ -6,6 +6,7 @@ import type { Random } from '../base/random.ts';
 import type { PeerPosition } from '../cluster/cluster-connection.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { LogReceiverRecord } from '../state/records/records.ts';
+import type { Calls } from './calls/calls.ts';
 import type { Integration, Notification, SendFailure, SendResult } from './notifier.ts';
 import type { FlushRun } from './flush-run.ts';
 import type { ReceiverLog } from './log/receiver-log.ts';
@@ -79,6 +80,7 @@ export interface PipelineDependencies {
   /** Whether a firing alert is acknowledged. Absent if acknowledgements are unavailable. */
   readonly acknowledged?: (alert: Alert, nowMs: number) => boolean;
   readonly destinations: DestinationQueues;
+  readonly calls?: Pick<Calls, 'outcomeOf' | 'repeatAfterMs' | 'engagedUntilMs'>;
   /** Absent without a cluster. */
   readonly peers?: Peers | undefined;
   readonly sharing?: Pick<AlertSharing, 'staleResolutionMs' | 'announceNow'>;

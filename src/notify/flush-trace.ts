@@ -1,5 +1,6 @@
 import type { Alert } from '../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../alerts/firing/firing.ts';
+import type { CallOutcome } from '../contract/call-outcomes.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { FlushedAlert, Integration, SendResult } from './notifier.ts';
 
@@ -14,6 +15,7 @@ export interface TracedAttempts {
   readonly alerts: readonly FlushedAlert[];
   /** Those of `alerts` that the accepted request did not list. */
   readonly omitted?: readonly FlushedAlert[] | undefined;
+  readonly callId?: string;
   /** 0 if the flush timed out in the queue of its destination. */
   readonly count: number;
   /** When the first and the last attempt ended, wall-clock milliseconds. */
@@ -31,7 +33,9 @@ export interface LogEvidence {
   readonly isUnconfirmed: boolean;
   /** Set after groups have merged: it stands for several notifications, of which `atMs` is the last. */
   readonly isCombined?: boolean;
-  /** Undefined if the notification did not contain the alert. */
+  /** Set if the notification was a call whose outcome the provider reports. */
+  readonly call?: { readonly id: string; readonly outcome: CallOutcome } | undefined;
+  /** Undefined if the notification did not contain the alert, or was a call that did not ring. */
   statusOf(labels: LabelSet): FlushedAlert['status'] | undefined;
 }
 
@@ -61,8 +65,9 @@ export class FlushTrace {
       return;
     }
     const times = { firstAtMs: atMs, lastAtMs: atMs };
-    const omitted = result.kind === 'sent' ? result.omitted : undefined;
-    this.attempts.push({ integration, outcome, alerts, omitted, count: 1, ...times, error });
+    const { omitted, callId } = result.kind === 'sent' ? result : {};
+    const accepted = { omitted, ...(callId !== undefined && { callId }) };
+    this.attempts.push({ integration, outcome, alerts, ...accepted, count: 1, ...times, error });
   }
 
   /** Notes a notification that failed without an attempt of its own. */

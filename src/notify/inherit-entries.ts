@@ -1,8 +1,9 @@
 import type { Alert } from '../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../alerts/firing/firing.ts';
+import { isUndeliveredCall } from '../contract/call-outcomes.ts';
 import type { PipelineDependencies } from './dependencies.ts';
 import { deliveryOf } from './log/alert-delivery.ts';
-import type { LogEntry } from './log/log-entry.ts';
+import { type LogEntry, loggedCallId, withCallId } from './log/log-entry.ts';
 import type { Target } from './pending-notification.ts';
 
 /** Receiver data key: the time of an entry that combines several. The next notification's entry has another time. */
@@ -20,11 +21,13 @@ export function inheritEntry(
   groupKey: string,
   from: EntrySource,
   alerts: readonly Alert[],
-  { notificationLog, hash }: PipelineDependencies,
+  { calls, notificationLog, hash }: PipelineDependencies,
 ): void {
   const { groupName } = from;
   const previous = notificationLog.of({ groupName, integration: name, index }).query(from.groupKey);
   if (previous === undefined) return;
+  const callId = loggedCallId(previous);
+  if (callId !== undefined && isUndeliveredCall(calls?.outcomeOf(callId))) return;
   const existing = log.query(groupKey);
   const notifiedAtMs = previous.notifiedAtMs ?? previous.timestampMs;
   const moved = alerts
@@ -37,9 +40,9 @@ export function inheritEntry(
   const entry = {
     firing: [...(existing?.firing ?? []), ...moved],
     resolved: [...(existing?.resolved ?? [])],
-    receiverData: new Map(
-      existing && [...existing.receiverData, [COMBINED_AT, BigInt(Math.ceil(atMs))]],
-    ),
+    receiverData: existing
+      ? new Map(existing.receiverData).set(COMBINED_AT, BigInt(Math.ceil(atMs)))
+      : withCallId(new Map(), callId),
     expiryMs: Math.max(previous.expiresAtMs, existing?.expiresAtMs ?? 0) - atMs,
   };
   void log.record(groupKey, entry, atMs);

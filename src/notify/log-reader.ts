@@ -1,15 +1,16 @@
+import { isUndeliveredCall } from '../contract/call-outcomes.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { PipelineDependencies } from './dependencies.ts';
 import type { LogEvidence } from './flush-trace.ts';
 import type { Flush, FlushShift } from './flush.ts';
 import { isCombined } from './inherit-entries.ts';
 import { deliveryOf, listedStatusOf } from './log/alert-delivery.ts';
-import type { LogEntry } from './log/log-entry.ts';
+import { type LogEntry, loggedCallId } from './log/log-entry.ts';
 import { mayShowPredicate } from './mute-action.ts';
 import type { Integration } from './notifier.ts';
 import { muteActionOf, type Subject, type Target } from './pending-notification.ts';
 
-type Hash = PipelineDependencies['hash'];
+type EvidenceDeps = Pick<PipelineDependencies, 'hash' | 'calls'>;
 
 /** Which alerts of a group a receiver was notified of as firing, according to the log. */
 export interface NotifiedFiring {
@@ -17,6 +18,8 @@ export interface NotifiedFiring {
   readonly integrations: number;
   /** One for each integration that has had a notification. See `hasNotified`. */
   readonly entries: readonly LogEvidence[];
+  /** When the last call that rang one of its phones ends or ended, whichever group it was for; otherwise -Infinity. */
+  readonly engagedUntilMs: number;
   /** Whether the receiver may show the alert as firing. Also covers unknown outcomes and displaced entries. */
   mayShow(labels: LabelSet): boolean;
 }
@@ -45,7 +48,7 @@ export class LogReader {
     groupKey: string,
     only?: Pick<FlushShift, 'member'>,
   ): NotifiedFiring {
-    const { hash } = this.#deps;
+    const { calls, hash } = this.#deps;
     const targets = this.#targetsOf(receiver).filter(
       ({ integration }) => only === undefined || integration.member === only.member,
     );
@@ -54,9 +57,13 @@ export class LogReader {
       return entry === undefined ? [] : { integration, entry };
     });
     const shown = logged.map(({ entry }) => mayShowPredicate(entry));
+    const lines = targets.flatMap(({ integration }) => integration.phoneLine ?? []);
     return {
+      engagedUntilMs: Math.max(...lines.map((line) => calls?.engagedUntilMs(line) ?? -Infinity)),
       integrations: targets.length,
-      entries: logged.map(({ integration, entry }) => entryEvidence(integration, entry, hash)),
+      entries: logged.map(({ integration, entry }) =>
+        entryEvidence(integration, entry, this.#deps),
+      ),
       mayShow: (labels) => shown.some((mayShow) => mayShow(hash(labels))),
     };
   }
@@ -88,27 +95,38 @@ export class LogReader {
 
   /** The last notification of a group to each integration that has had one. */
   evidence(receiver: string, groupKey: string): readonly LogEvidence[] {
-    return this.#targetsOf(receiver).flatMap((each) => evidenceOf(each, groupKey, this.#deps.hash));
+    return this.#targetsOf(receiver).flatMap((each) => evidenceOf(each, groupKey, this.#deps));
   }
 }
 
 /** Adds the group's current log entry to the trace of a flush. */
-export function traceLogEntry({ target, flush }: Subject, hash: Hash): void {
-  flush.trace?.evidence.push(...evidenceOf(target, flush.groupKey, hash));
+export function traceLogEntry({ target, flush }: Subject, deps: EvidenceDeps): void {
+  flush.trace?.evidence.push(...evidenceOf(target, flush.groupKey, deps));
 }
 
-function evidenceOf({ integration, log }: Target, groupKey: string, hash: Hash): LogEvidence[] {
+function callOf(entry: LogEntry | undefined, { calls }: EvidenceDeps): LogEvidence['call'] {
+  const id = loggedCallId(entry);
+  return id === undefined || calls === undefined ? undefined : { id, outcome: calls.outcomeOf(id) };
+}
+
+function evidenceOf(
+  { integration, log }: Target,
+  groupKey: string,
+  deps: EvidenceDeps,
+): LogEvidence[] {
   const entry = log.query(groupKey);
-  return entry === undefined ? [] : [entryEvidence(integration, entry, hash)];
+  return entry === undefined ? [] : [entryEvidence(integration, entry, deps)];
 }
 
-function entryEvidence(integration: Integration, entry: LogEntry, hash: Hash): LogEvidence {
+function entryEvidence(integration: Integration, entry: LogEntry, deps: EvidenceDeps): LogEvidence {
+  const call = callOf(entry, deps);
   const statusOf: LogEvidence['statusOf'] = (labels) => {
-    const status = listedStatusOf(entry, hash(labels));
+    if (isUndeliveredCall(call?.outcome)) return undefined;
+    const status = listedStatusOf(entry, deps.hash(labels));
     // Without send_resolved, the log also lists resolved alerts that were not sent.
     return integration.sendResolved || status === 'firing' ? status : undefined;
   };
   const atMs = entry.notifiedAtMs ?? entry.timestampMs;
   const isUnconfirmed = entry.unconfirmed !== undefined;
-  return { integration, atMs, isUnconfirmed, isCombined: isCombined(entry), statusOf };
+  return { integration, atMs, isUnconfirmed, isCombined: isCombined(entry), call, statusOf };
 }

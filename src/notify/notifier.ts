@@ -25,6 +25,8 @@ export type ReceiverData = ReadonlyMap<string, string | bigint | number>;
 export interface Responders {
   /** Who was notified of the current firing since its last acknowledgement ended, according to the notification log. */
   paged(alert: Alert): readonly string[];
+  /** Whose last notification of the alert's groups failed, including a call that did not ring. */
+  unreachable(alert: Alert): readonly string[];
   /** The recipient of the first escalation step of each of the alert's teams, such as `alice (platform)`. */
   onCall(alert: Alert): readonly string[];
 }
@@ -87,6 +89,8 @@ export type SendResult =
       readonly warnings?: readonly NotificationWarning[];
       /** The alerts of the notification that the request did not list, for example because of `max_alerts`. */
       readonly omitted?: readonly FlushedAlert[];
+      /** Set for a phone call whose outcome the provider will report. See `Calls`. */
+      readonly callId?: string;
       /** Pauses the whole destination: this request exhausted the service's quota. */
       readonly pauseMs?: number;
     }
@@ -184,6 +188,10 @@ export interface Integration {
   readonly digest?: boolean;
   /** The rate limit of its destination is a configured `min_interval`, which replicas share instead of dividing it. */
   readonly hasMinInterval?: boolean;
+  /** Identifies the phone, if the provider reports the outcome of calls. Implies `hasMinInterval`. */
+  readonly phoneLine?: string;
+  /** Identifies a contact method's integration, or one with a `phoneLine`, across the steps and teams that use it. */
+  readonly contact?: string;
   /** Defaults to `ignore`. Has no effect without `sendResolved`. */
   readonly muteAction?: MuteAction;
   readonly notifier: Notifier;

@@ -11,13 +11,13 @@ export async function notifyIntegration(
   decision: CurrentDecision,
   deps: SendDependencies,
 ): Promise<IntegrationOutcome> {
-  const { clock, hash, lateResponses } = deps;
+  const { clock, lateResponses } = deps;
   const lateResponse = lateResponses.wait(decision.pending);
   if (lateResponse !== undefined) {
     await lateResponse;
     decision.delayedBy('receiver');
     decision.refresh();
-    traceLogEntry(decision.pending, hash);
+    traceLogEntry(decision.pending, deps);
   }
   const { pending } = decision;
   const { integration, metrics } = pending.target;
@@ -27,7 +27,7 @@ export async function notifyIntegration(
   const outcome = { integration: name, index, reason: pending.reason, ...(await sending) };
   // The trace needs what the attempts do not show: a peer's notification, or a timeout in the queue.
   if (outcome.kind !== 'sent' && outcome.kind !== 'unwanted' && decision.hasEntryChanged)
-    traceLogEntry(pending, hash);
+    traceLogEntry(pending, deps);
   if (outcome.kind === 'failed') {
     metrics.failed(outcome.failure);
     const { alerts } = notificationOf(pending);

@@ -5,6 +5,7 @@ import { Logger } from '../base/logger.ts';
 import { Random } from '../base/random.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { AlertHasher } from '../labels/alert-hash.ts';
+import { Calls } from './calls/calls.ts';
 import { Destinations } from './delivery/destinations.ts';
 import { NotificationLog } from './log/notification-log.ts';
 import type { Integration } from './notifier.ts';
@@ -26,6 +27,7 @@ export class PipelineBuilder {
   constructor(
     notificationLog: NotificationLog,
     destinations: Destinations,
+    calls: Calls,
     metrics: NotifyMetrics,
     { peers }: ClusterConnection,
     sharing: AlertSharing,
@@ -37,6 +39,7 @@ export class PipelineBuilder {
     this.#deps = {
       notificationLog,
       destinations,
+      calls,
       metrics,
       peers,
       sharing,

@@ -1,5 +1,6 @@
 import type { PipelineDependencies } from './dependencies.ts';
 import type { RequestStart, Retention } from './log/delivery-state.ts';
+import { withCallId } from './log/log-entry.ts';
 import { withMutedFiring } from './mute-action.ts';
 import type { FlushedAlert, ReceiverData } from './notifier.ts';
 import { expiryMsOf, muteActionOf, type PendingNotification } from './pending-notification.ts';
@@ -7,15 +8,19 @@ import { expiryMsOf, muteActionOf, type PendingNotification } from './pending-no
 /** The record stage. A notification counts as sent only once its log entry is on disk. */
 export function record(
   pending: PendingNotification,
-  request: { readonly receiverData?: ReceiverData; readonly start?: RequestStart },
+  request: {
+    readonly receiverData?: ReceiverData;
+    readonly callId?: string;
+    readonly start?: RequestStart;
+  },
   { clock, hash, metrics, peers }: PipelineDependencies,
 ): Promise<void> {
   const { target, flush, hashes, alerts, all, isClosing } = pending;
-  const { receiverData = pending.receiverData, start } = request;
+  const { receiverData = pending.receiverData, callId, start } = request;
   if (isClosing) metrics.resolvedAfterMute();
   const tracksMuted = !isClosing && muteActionOf(target) !== 'ignore';
   const data = withMutedFiring(
-    receiverData,
+    withCallId(receiverData, callId),
     () => target.log.query(flush.groupKey),
     tracksMuted && alerts.length < all.length ? hashesWithout(all, alerts, hash) : [],
   );

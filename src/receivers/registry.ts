@@ -1,8 +1,9 @@
 import { CodedError, messageOf } from '../base/errors.ts';
-import type { Integration, Notifier } from '../notify/notifier.ts';
+import { type Integration, nameOf, type Notifier } from '../notify/notifier.ts';
 import type { ReceiverDefinition } from './definition.ts';
 import type { ReceiverDeps } from './deps.ts';
 import { RECEIVERS } from './kinds.ts';
+import { destinationOf } from './kinds/http/destination.ts';
 import { NotifierAdapter } from './notifier-adapter.ts';
 import { redactingFields } from './redact-fields.ts';
 import { type IntegrationConfig, listKey, type ReceiverConfig } from './schema.ts';
@@ -23,6 +24,7 @@ export function buildIntegrations(
       name,
       integrations.map((each) => {
         const integration = integrationOf(name, each, withProfile(deps, each, compact), adapter);
+        const isPhone = each.kind === 'http' && each.config.reportsOutcome;
         return {
           ...integration,
           ...(contact?.fields && {
@@ -30,6 +32,8 @@ export function buildIntegrations(
           }),
           digest,
           ...(each.kind === 'http' && { hasMinInterval: each.config.minIntervalMs > 0 }),
+          ...(isPhone && { phoneLine: destinationOf(each.config).key }),
+          ...((isPhone || contact !== undefined) && { contact: nameOf(integration) }),
           ...(muteAction === undefined ? {} : { muteAction }),
         };
       }),

@@ -25,11 +25,12 @@ const EXPECTED = {
     type: FORM,
     body: [
       ['From', '+15555550100'],
+      ['StatusCallback', matching(String.raw`^${ACK_URL}\?call=[0-9a-f]{3}$`)],
       ['To', '+15555550101'],
       [
         'Twiml',
         matching(
-          String.raw`^<[^<>]+><Response><Gather numDigits="1" action="${ACK_URL}\?reply=twiml"><Say loop="3">[^<>]+Disk Full[^<>]+Dial[^<>]+</Say></Gather><Say>[^<>]+</Say></Response>$`,
+          String.raw`^<[^<>]+><Response><Gather numDigits="1" finishOnKey="" action="${ACK_URL}\?reply=twiml"><Say loop="3">[^<>]+Disk Full[^<>]+Dial[^<>]+</Say></Gather><Say>[^<>]+</Say></Response>$`,
         ),
       ],
     ],

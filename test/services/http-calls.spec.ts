@@ -23,13 +23,23 @@ function labOf(heading: string): Lab {
 }
 
 describe.each([
-  ['Voice call', 'Warning: Kube Pod Crash Looping-payments-1000.', '498 more alerts are firing.'],
-  ['SMS', '[FIRING:1] KubePodCrashLooping-payments-1000', '499 alert groups: 499 warning'],
-])('the %s recipe', (heading, first, digest) => {
-  it('sends two requests for 500 groups: the first group immediately, and a digest a minute later', async () => {
+  [
+    'Voice call',
+    30_000,
+    'Warning: Kube Pod Crash Looping-payments-1000.',
+    '498 more alerts are firing.',
+  ],
+  [
+    'SMS',
+    MINUTE_MS,
+    '[FIRING:1] KubePodCrashLooping-payments-1000',
+    '499 alert groups: 499 warning',
+  ],
+])('the %s recipe', (heading, intervalMs, first, digest) => {
+  it('sends two requests for 500 groups: the first group immediately, and a digest after min_interval', async () => {
     const lab = labOf(heading);
     const texts = (): readonly string[] => lab.service.shown.map(({ text }) => text);
-    await lab.notifyOfMany(GROUPS, MINUTE_MS - 1);
+    await lab.notifyOfMany(GROUPS, intervalMs - 1);
     expect(texts()).toEqual([expect.stringContaining(first)]);
     await lab.clock.advance(1);
     expect(texts().slice(1)).toEqual([expect.stringContaining(digest)]);

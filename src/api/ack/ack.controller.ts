@@ -135,7 +135,7 @@ export class AckController {
     summary:
       'Acknowledge or escalate alerts, or update or undo an acknowledgement, then redirect to the page',
     description:
-      'With the token of an `.AnswerURL`, receives the key press of a phone call instead.',
+      'With the token of an `.AnswerURL`, receives the key press or the status callback of a phone call instead.',
     consumes: 'form',
     bodyLimits: ACK_FORM_BODY,
   })

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { ConfigModule } from '../../config/config.module.ts';
+import { CallsModule } from '../../notify/calls/calls.module.ts';
 import { AcknowledgementsModule } from '../../on-call/acknowledgements/acknowledgements.module.ts';
 import { InclusionsModule } from '../../on-call/messages/inclusions/inclusions.module.ts';
 import { NoticesModule } from '../../on-call/messages/notices/notices.module.ts';
@@ -10,6 +11,7 @@ import { AckController } from './ack.controller.ts';
 import { AnswersMetrics } from './answers.metrics.ts';
 import { AnswersService } from './answers.service.ts';
 import { CallAcknowledger } from './call-acknowledger.ts';
+import { CallStatuses } from './call-statuses.ts';
 import { CheckConfirmations } from './check-confirmations.ts';
 import { LinkEscalations } from './link-escalations.ts';
 
@@ -17,6 +19,7 @@ import { LinkEscalations } from './link-escalations.ts';
   imports: [
     AcknowledgementsModule,
     AuditModule,
+    CallsModule,
     ConfigModule,
     InclusionsModule,
     IncidentActionsApiModule,
@@ -29,6 +32,7 @@ import { LinkEscalations } from './link-escalations.ts';
     AnswersMetrics,
     AnswersService,
     CallAcknowledger,
+    CallStatuses,
     CheckConfirmations,
   ],
 })

@@ -14,11 +14,13 @@ import type { QueryValues } from '../http/query-string.ts';
 import { type Answer, ANSWER_STATUS } from './answer.ts';
 import { AnswersMetrics } from './answers.metrics.ts';
 import { CallAcknowledger } from './call-acknowledger.ts';
+import { CallStatuses } from './call-statuses.ts';
 import { CheckConfirmations } from './check-confirmations.ts';
 
 /** The pauses of a replica that has not received the call's alerts yet. The person is waiting on the line. */
 const REPLICATION_WAITS_MS = [250, 750, 1000];
 const MAX_ATTEMPTS = 3;
+const PLAIN_TEXT = 'text/plain; charset=utf-8';
 
 interface AnswerReply {
   readonly status: number;
@@ -48,6 +50,7 @@ export class AnswersService {
   constructor(
     private readonly links: AnswerLinks,
     private readonly acknowledger: CallAcknowledger,
+    private readonly statuses: CallStatuses,
     private readonly notices: ShiftNotices,
     private readonly checks: CheckConfirmations,
     private readonly config: ActiveConfig,
@@ -56,6 +59,9 @@ export class AnswersService {
   ) {}
 
   async reply(press: KeyPress, caller: Caller): Promise<AnswerReply> {
+    const [call] = press.query['call'] ?? [];
+    if (call !== undefined)
+      return { ...this.statuses.receive(press.token, call, press.body), contentType: PLAIN_TEXT };
     const language = this.config.current.extensions?.page?.language ?? 'en';
     const phrases = PHRASES[language];
     let answer = await this.#answer(press, caller, phrases);
@@ -65,13 +71,10 @@ export class AnswersService {
       answer = await this.#answer(press, caller, phrases);
     }
     this.metrics.answered(answer);
+    this.statuses.recordKeyPress(press.token, answer);
     const { outcome, text = phrases.failure.page, retryUrl } = answer;
     if (!wantsTwiml(press.query))
-      return {
-        status: ANSWER_STATUS[outcome],
-        contentType: 'text/plain; charset=utf-8',
-        body: text,
-      };
+      return { status: ANSWER_STATUS[outcome], contentType: PLAIN_TEXT, body: text };
     // Twilio replaces any error response with a generic apology.
     const body = twimlOf(text, { language, action: retryUrl });
     return { status: 200, contentType: 'text/xml; charset=utf-8', body };

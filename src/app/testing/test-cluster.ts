@@ -13,6 +13,8 @@ import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { TestNetwork, type TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
 import type { HistoryStore } from '../../history/history-store.ts';
+import { HttpClients } from '../../http-client/http-clients.ts';
+import type { HttpSender } from '../../http-client/http-sender.ts';
 import { LabelInterner } from '../../labels/interner.ts';
 import type { Notifier } from '../../notify/notifier.ts';
 import { failing } from '../../notify/testing/pipeline-lab.ts';
@@ -41,6 +43,8 @@ export interface ReplicaOptions {
   readonly notifier?: Notifier;
   /** Likewise, for each receiver. */
   readonly notifierOf?: (receiver: string) => Notifier;
+  /** Makes `http_configs` use their real notifier, and receives its requests. */
+  readonly httpSender?: HttpSender;
 }
 
 export class TestCluster {
@@ -86,6 +90,7 @@ export class TestCluster {
 
   async start(name: string, options: ReplicaOptions = {}): Promise<ClusterReplica> {
     const { disk = new MemoryDisk(), skewMs = 0, flags = [], files = this.#files } = options;
+    const { httpSender } = options;
     const base = this.network.clock;
     const clock = new WatchedClock({
       now: () => this.nowMs + skewMs,
@@ -107,7 +112,8 @@ export class TestCluster {
       storage: storageOf(disk, storage),
       cluster: new ClusterConnection(cluster),
       notifiers: {
-        notifierOf: ({ receiver }) =>
+        notifierOf: ({ receiver, type }, createReal) =>
+          (httpSender && type === 'http' ? createReal() : undefined) ??
           options.notifierOf?.(receiver) ??
           options.notifier ?? {
             notify: ({ alerts }) => {
@@ -121,6 +127,7 @@ export class TestCluster {
           },
       },
     });
+    if (httpSender !== undefined) app.get(HttpClients).create = () => httpSender;
     await Promise.all([startApplication(app), base.advance(0)]);
     return new ClusterReplica({ app, cluster, clock, disk, storage });
   }

@@ -1,3 +1,4 @@
+import { type CallOutcome, isUndeliveredCall } from '../../contract/call-outcomes.ts';
 import type { EscalationCause } from '../../contract/history.ts';
 import type {
   ReceiverDelivery,
@@ -28,6 +29,15 @@ export const GAPS: Readonly<Record<TimelineGap['reason'], string>> = {
   unavailable: 'the history is unavailable',
 };
 
+const CALLS: Readonly<Record<CallOutcome, string>> = {
+  queued: 'queued, no outcome reported',
+  failed: 'failed',
+  busy: 'busy',
+  unanswered: 'unanswered',
+  answered: 'answered, not acknowledged',
+  acknowledged: 'answered and acknowledged',
+};
+
 const PREVIOUS_FIRING =
   'the last resolution was muted or not sent, so the receiver still has the previous firing';
 
@@ -40,8 +50,9 @@ const CAUSES: Readonly<Record<NonNullable<ReceiverDelivery['cause' | 'skipCause'
 
 /** Whether a receiver was notified, such as `not notified: delivery failed: status 503`. */
 export function formatDelivery(delivery: ReceiverDelivery): string {
-  const { state, error, muted } = delivery;
+  const { state, error, muted, call } = delivery;
   const notes = [
+    ...(call === undefined || isUndeliveredCall(call) ? [] : [`call ${CALLS[call]}`]),
     ...(error === undefined || state === 'failed' ? [] : [`last error: ${error}`]),
     ...(muted === undefined || state === 'muted' ? [] : [formatMute(muted)]),
   ];
@@ -142,7 +153,8 @@ function formatHandover({ member, previousMember }: TimelineEvent): string {
   return `handed over from ${previousMember} to ${member}`;
 }
 
-function formatOutcome({ kind, resumed }: TimelineEvent): string {
+function formatOutcome({ kind, resumed, call }: TimelineEvent): string {
+  if (call !== undefined) return CALLS[call];
   if (resumed === true) return 'sent again after the acknowledgement ended';
   return kind === 'unknown' ? 'outcome unknown' : kind;
 }

@@ -1,8 +1,11 @@
+import { CALL_ERRORS, type CallOutcome, isUndeliveredCall } from '../../contract/call-outcomes.ts';
 import type { Span } from '../../history/history-store.ts';
 import type { AlertFact, AttemptedFact } from '../../history/timeline/alert-fact.ts';
 
 /** A log entry is written just after its attempt ends, and both carry the sender's time. */
 const SAME_SEND_MS = 1000;
+
+export type Attempt = AttemptedFact & { readonly call?: CallOutcome };
 
 export type IntegrationId = Pick<AttemptedFact, 'receiver' | 'integration' | 'index'>;
 
@@ -31,6 +34,12 @@ export function attemptsOf(facts: readonly AlertFact[], span: Span): readonly At
     .flatMap((own) => withLoggedAttempts(own))
     .filter(({ atMs, lastAtMs }) => lastAtMs >= span.fromMs && atMs <= span.toMs)
     .sort((a, b) => a.atMs - b.atMs || integrationKey(a).localeCompare(integrationKey(b)));
+}
+
+/** The history has a call as sent, because the provider reports its outcome after the flush. */
+export function withCallOutcome(attempt: AttemptedFact, call: CallOutcome): Attempt {
+  if (!isUndeliveredCall(call)) return { ...attempt, call };
+  return { ...attempt, call, outcome: 'failed', error: CALL_ERRORS[call], reason: undefined };
 }
 
 function withLoggedAttempts(facts: readonly AlertFact[]): readonly AttemptedFact[] {

@@ -2,12 +2,13 @@
 import { toTimestamp } from '../../base/time-format.ts';
 import type { HistoryGap } from '../../history/markers.ts';
 import type { AttemptedFact, FlushedFact } from '../../history/timeline/alert-fact.ts';
+import { CALL_OUTCOMES } from '../../contract/call-outcomes.ts';
 import {
   INTEGRATION_STATES,
   type IntegrationDelivery,
   type ReceiverDelivery,
 } from '../../contract/timeline.ts';
-import { type IntegrationId, integrationKey, kindOf } from './attempts.ts';
+import { type Attempt, type IntegrationId, integrationKey, kindOf } from './attempts.ts';
 import type { InheritedEntry } from './inherited-entries.ts';
 
 type State = IntegrationDelivery['state'];
@@ -34,7 +35,7 @@ export interface Evidence {
   readonly routed: readonly RoutedReceiver[];
   /** Oldest first. */
   readonly flushes: readonly FlushedFact[];
-  readonly attempts: readonly AttemptedFact[];
+  readonly attempts: readonly Attempt[];
   readonly inherited: readonly InheritedEntry[];
   readonly gaps: readonly HistoryGap[];
 }
@@ -78,12 +79,14 @@ function receiverDelivery(receiver: string, evidence: Evidence): ReceiverDeliver
   const skipCause = isUnsent ? integrations.find((each) => each.skipCause)?.skipCause : undefined;
   const cause = skipCause === undefined ? causeOf(state, evidence) : undefined;
   const escalation = escalationOf(evidence);
+  const call = CALL_OUTCOMES.findLast((one) => integrations.some((each) => each.call === one));
   return {
     receiver,
     state,
     integrations,
     ...(notifiedAt !== undefined && { notifiedAt }),
     ...(error !== undefined && { error }),
+    ...(call !== undefined && { call }),
     ...(muted !== undefined && { muted }),
     ...(isWaiting && { dueAt: toTimestamp(dueMs) }),
     ...(cause !== undefined && { cause }),
@@ -113,12 +116,14 @@ function integrationDelivery(id: IntegrationId, evidence: Evidence): Integration
   const lastSentMs = sent.at(-1)?.atMs ?? -Infinity;
   const { error } =
     attempts.findLast((each) => each.error !== undefined && each.lastAtMs > lastSentMs) ?? {};
+  const call = attempts.findLast(({ status }) => status === 'firing')?.call;
   const delivery = (state: State, first?: { readonly atMs: number }): IntegrationDelivery => ({
     integration: id.integration,
     index: id.index,
     state,
     ...(first !== undefined && { notifiedAt: toTimestamp(first.atMs) }),
     ...(error !== undefined && { error }),
+    ...(call !== undefined && { call }),
   });
   const listed = sent.filter((each) => kindOf(each) === 'sent');
   const firing = listed.find(({ status }) => status === 'firing');

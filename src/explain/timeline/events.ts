@@ -1,8 +1,8 @@
 import { toTimestamp } from '../../base/time-format.ts';
-import type { AttemptedFact, FlushedFact } from '../../history/timeline/alert-fact.ts';
+import type { FlushedFact } from '../../history/timeline/alert-fact.ts';
 import { NOTIFY_REASONS } from '../../contract/history.ts';
 import { EVENT_KINDS, type TimelineEvent } from '../../contract/timeline.ts';
-import { integrationKey, kindOf } from './attempts.ts';
+import { type Attempt, integrationKey, kindOf } from './attempts.ts';
 import { couldNotify, type Evidence, isPreviousEscalation } from './deliveries.ts';
 
 export function sortEvents(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
@@ -20,7 +20,7 @@ export function isSkipped({ kind }: TimelineEvent): boolean {
  * ends a run of failures, and a failure ends a run of repeats. The end of an acknowledgement ends both.
  */
 export function attemptEvents(
-  attempts: readonly AttemptedFact[],
+  attempts: readonly Attempt[],
   acknowledgements: readonly TimelineEvent[],
 ): readonly TimelineEvent[] {
   const endsMs = acknowledgements
@@ -33,39 +33,41 @@ export function attemptEvents(
   return [...periods].flatMap(([period, own]) => periodEvents(own, period > 0));
 }
 
-function periodEvents(
-  attempts: readonly AttemptedFact[],
-  isResumed: boolean,
-): readonly TimelineEvent[] {
+function periodEvents(attempts: readonly Attempt[], isResumed: boolean): readonly TimelineEvent[] {
   return [...Map.groupBy(attempts, integrationKey).values()].flatMap((own) => {
-    const runs: AttemptedFact[][] = [];
-    const open = new Map<string, AttemptedFact[]>();
+    const runs: Attempt[][] = [];
+    const open = new Map<string, Attempt[]>();
     let wasSent = false;
     let isPreviousSent = false;
+    let previousCall: Attempt['call'];
     for (const attempt of own) {
       const isSent = kindOf(attempt) === 'sent';
-      if (isSent !== isPreviousSent) open.clear();
+      if (isSent !== isPreviousSent || attempt.call !== previousCall) open.clear();
       const key = `${kindOf(attempt)} ${attempt.status}`;
       const run = open.get(key) ?? [];
       if (run.push(attempt) === 1) runs.push(run);
       if (!isSent || wasSent) open.set(key, run);
       wasSent ||= isSent;
       isPreviousSent = isSent;
+      previousCall = attempt.call;
     }
     const events = runs.flatMap(runEvent);
     const first = events.find(({ kind }) => kind === 'sent');
+    // After a call that did not ring, the log gives a repeat as the reason of the first notification.
+    if (!isResumed && first?.call !== undefined && first.reason === 'repeat interval elapsed')
+      return events.with(events.indexOf(first), { ...first, reason: 'first notification' });
     if (!isResumed || first?.reason !== 'repeat interval elapsed' || first.status !== 'firing')
       return events;
     return events.with(events.indexOf(first), { ...first, resumed: true });
   });
 }
 
-function runEvent(run: readonly AttemptedFact[]): readonly TimelineEvent[] {
+function runEvent(run: readonly Attempt[]): readonly TimelineEvent[] {
   const [first] = run;
   if (first === undefined) return [];
   const last = run.reduce((a, b) => (b.lastAtMs >= a.lastAtMs ? b : a));
   const { receiver, integration, index, status, atMs } = first;
-  const { error, warning, digest } = last;
+  const { error, warning, digest, call } = last;
   const count = run.reduce((sum, each) => sum + each.count, 0);
   const reason = NOTIFY_REASONS.find((one) => run.every((each) => each.reason === one));
   return [
@@ -81,6 +83,7 @@ function runEvent(run: readonly AttemptedFact[]): readonly TimelineEvent[] {
       ...(error !== undefined && { error }),
       ...(warning !== undefined && { warning }),
       ...(digest !== undefined && { digest }),
+      ...(call !== undefined && { call }),
     },
   ];
 }

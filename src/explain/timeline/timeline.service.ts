@@ -10,6 +10,7 @@ import type { AlertFact } from '../../history/timeline/alert-fact.ts';
 import { AlertFacts } from '../../history/timeline/alert-facts.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
+import { Calls } from '../../notify/calls/calls.ts';
 import { shouldNotify } from '../../notify/flush.ts';
 import { ActiveGroups } from '../../generation/active-groups.ts';
 import type { AuditEntry } from '../../contract/audit.ts';
@@ -20,7 +21,7 @@ import { HistoryService } from '../history/history.service.ts';
 import { muteView } from '../views.ts';
 import { acknowledgementEvents } from './acknowledgement-events.ts';
 import { INCIDENT_ACTIONS, withActions } from './action-events.ts';
-import { attemptsOf } from './attempts.ts';
+import { attemptsOf, withCallOutcome } from './attempts.ts';
 import { deliveriesOf, type RoutedReceiver } from './deliveries.ts';
 import {
   attemptEvents,
@@ -54,6 +55,7 @@ export class TimelineService {
     private readonly store: AlertStore,
     private readonly acknowledgements: Acknowledgements,
     private readonly groups: ActiveGroups,
+    private readonly calls: Calls,
     private readonly clock: Clock,
   ) {}
 
@@ -75,7 +77,9 @@ export class TimelineService {
       .filter((fact) => fact.lastAtMs >= span.fromMs && fact.atMs <= span.toMs)
       .map((fact) => ({ ...fact, atMs: Math.max(fact.atMs, startsMs) }))
       .sort((a, b) => a.atMs - b.atMs);
-    const attempts = attemptsOf(facts, span);
+    const attempts = attemptsOf(facts, span).map((each) =>
+      each.callId === undefined ? each : withCallOutcome(each, this.calls.outcomeOf(each.callId)),
+    );
     const inherited = await this.#inheritedEntries(labels, firing, facts);
     const gaps = found.gaps.filter(({ fromMs = -Infinity }) => fromMs <= span.toMs);
     const unread = unavailablePeers.map((): HistoryGap => ({

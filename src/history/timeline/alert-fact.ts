@@ -8,6 +8,9 @@ const integration = { receiver: z.string(), integration: z.string(), index: z.in
 /** Wall-clock milliseconds of the first and the last occurrence. */
 const times = { atMs: z.number(), lastAtMs: z.number() };
 
+/** Set for a call whose outcome the provider reports. */
+const callId = z.optional(z.string());
+
 /** The alert was part of one or more flushes of a receiver. */
 const flushedFact = z.object({
   kind: z.literal('flushed'),
@@ -59,10 +62,17 @@ const attemptedFact = z.object({
   error: z.optional(z.string()),
   warning: z.optional(z.string()),
   digest: z.optional(z.int()),
+  callId,
 });
 
 /** The notification log listed the alert, so some replica sent it at `atMs`. */
-const loggedFact = z.object({ kind: z.literal('logged'), ...integration, ...times, status });
+const loggedFact = z.object({
+  kind: z.literal('logged'),
+  ...integration,
+  ...times,
+  status,
+  callId,
+});
 
 /** The notification log noted an attempt with an unknown outcome, which may have contained the alert. */
 const unconfirmedFact = z.object({

@@ -132,7 +132,10 @@ export class AlertFacts {
         if (status === undefined || evidence.isCombined === true) return [];
         const { name: integration, index } = evidence.integration;
         const times = { atMs: evidence.atMs, lastAtMs: this.clock.now() };
-        return [{ kind: 'logged', receiver, integration, index, status, ...times } as const];
+        const callId = evidence.call?.id;
+        return [
+          { kind: 'logged', receiver, integration, index, status, callId, ...times } as const,
+        ];
       });
     });
   }

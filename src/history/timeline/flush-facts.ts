@@ -86,13 +86,14 @@ function factsOf(
       reason: sent?.reason,
       warning: sent?.warning,
       digest: sent?.digest,
+      callId: each.callId,
     });
   }
   for (const each of logged) {
-    const { integration, index, atMs } = each;
+    const { integration, index, atMs, callId } = each;
     const target = { receiver, integration, index, lastAtMs: flushed.lastAtMs };
     const status = statusIn(each, position);
-    if (status !== undefined) facts.push({ kind: 'logged', ...target, atMs, status });
+    if (status !== undefined) facts.push({ kind: 'logged', ...target, atMs, status, callId });
     if (each.isUnconfirmed !== true) continue;
     // The attempt may have carried the status that the entry lacks.
     const unconfirmed = { kind: 'unconfirmed', ...target, atMs: flushed.atMs } as const;

@@ -27,6 +27,13 @@ export interface QueueDeps {
   readonly replicas: () => number;
 }
 
+export interface QueueLimits {
+  readonly limit?: RateLimit | undefined;
+  readonly shared?: SharedInterval | undefined;
+  /** Set for a phone, which takes one call at a time. See `Calls.freeInMs`. */
+  readonly lineFreeInMs?: (() => number) | undefined;
+}
+
 /**
  * Schedules the attempts to one destination, across groups, receivers and reloads.
  *
@@ -39,6 +46,7 @@ export class DestinationQueue {
   readonly #random: Random;
   readonly #waitList: WaitList;
   readonly #staticLimiter: StaticRateLimiter | undefined;
+  readonly #lineFreeInMs: QueueLimits['lineFreeInMs'];
   readonly #adaptiveLimiter = new AdaptiveRateLimiter();
   /** Pauses for rate-limit responses that specify none. */
   #pauseBackoff: Backoff;
@@ -50,7 +58,11 @@ export class DestinationQueue {
   #inFlight = 0;
   #timer: Timer | undefined;
 
-  constructor({ clock, random, replicas }: QueueDeps, limit?: RateLimit, shared?: SharedInterval) {
+  constructor(
+    { clock, random, replicas }: QueueDeps,
+    { limit, shared, lineFreeInMs }: QueueLimits,
+  ) {
+    this.#lineFreeInMs = lineFreeInMs;
     this.sharedInterval = shared;
     this.#clock = clock;
     this.#random = random;
@@ -69,7 +81,13 @@ export class DestinationQueue {
     const nowMs = this.#clock.monotonic();
     const isLimited =
       this.#adaptiveLimiter.isLimited(nowMs) || this.#staticLimiter?.isRefilling(nowMs) === true;
-    return this.#waitList.isEmpty() && !isLimited;
+    const isLineInUse = this.#lineFreeInMs !== undefined && this.#rateLimitDelayMs() > 0;
+    return this.#waitList.isEmpty() && !isLimited && !isLineInUse;
+  }
+
+  /** A call may have ended sooner than the timer assumes. */
+  onCallChange(): void {
+    if (this.#lineFreeInMs !== undefined) this.#dispatch();
   }
 
   isInUse(): boolean {
@@ -224,7 +242,8 @@ export class DestinationQueue {
   }
 
   #isBacklogged({ wasOmitted, addedMs }: QueueEntry): boolean {
-    if (wasOmitted) return true;
+    // A call lasts too long to place one per group.
+    if (wasOmitted || this.#lineFreeInMs !== undefined) return true;
     const nowMs = this.#clock.monotonic();
     // Peers compete for the same quota, so a backlog can last longer than this queue's length predicts.
     if (this.#adaptiveLimiter.isLimited(nowMs) && nowMs - addedMs >= DIGEST_AFTER_MS) return true;
@@ -239,8 +258,9 @@ export class DestinationQueue {
   /** Infinity means until an in-flight attempt ends. */
   #rateLimitDelayMs(): number {
     const nowMs = this.#clock.monotonic();
+    const lineFreeInMs = this.#lineFreeInMs?.() ?? -Infinity;
     return Math.max(
-      this.sharedInterval?.delayMs() ?? 0,
+      this.sharedInterval?.delayMs(lineFreeInMs) ?? Math.max(0, lineFreeInMs),
       this.#staticLimiter?.delayMs(nowMs, this.#inFlight) ?? 0,
       this.#adaptiveLimiter.delayMs(nowMs, this.#inFlight),
     );

@@ -3,6 +3,7 @@ import { Clock } from '../../base/clock.ts';
 import { Random } from '../../base/random.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import { SharedIntervals } from '../../cluster/shared-intervals.ts';
+import { Calls } from '../calls/calls.ts';
 import {
   type Destination,
   type Integration,
@@ -28,10 +29,18 @@ export class Destinations implements DestinationQueues {
   /** Least recently used or checked first. */
   readonly #queues = new Map<string | Notifier, DestinationQueue>();
 
-  constructor(connection: ClusterConnection, clock: Clock, random: Random) {
+  constructor(
+    connection: ClusterConnection,
+    clock: Clock,
+    random: Random,
+    private readonly calls?: Calls,
+  ) {
     this.#deps = { clock, random, replicas: () => connection.size };
     const { cluster } = connection;
     this.#intervals = cluster && new SharedIntervals(cluster.link, cluster.order, clock);
+    calls?.onChange(() => {
+      for (const queue of this.#queues.values()) queue.onCallChange();
+    });
   }
 
   get size(): number {
@@ -39,9 +48,10 @@ export class Destinations implements DestinationQueues {
   }
 
   /** Whether no notification is using or waiting for the destination, and none of its rate limit is used up. */
-  isIdle({ notifier }: Integration, notification: Notification): boolean {
-    const key = notifier.destinationOf?.(notification).key ?? notifier;
-    return this.#queues.get(key)?.hasFullCapacity() ?? true;
+  isIdle(integration: Integration, notification: Notification): boolean {
+    // Creates the queue, because a peer may be using the destination.
+    const destination = integration.notifier.destinationOf?.(notification);
+    return this.#queueOf(integration, destination).hasFullCapacity();
   }
 
   enter(integration: Integration, notification: Notification, run: FlushRun): QueueTicket {
@@ -53,7 +63,10 @@ export class Destinations implements DestinationQueues {
     // Edits cannot be combined, so a backlog of them would delay the first message of other groups.
     const isFiring = !isEdit && notification.alerts.some(({ status }) => status === 'firing');
     const allowsDigest = digest && !isEdit && destination?.readBy === 'people';
-    const audience = allowsDigest ? { integration, readers: destination.readers } : undefined;
+    const scope = integration.phoneLine ?? integration;
+    const audience = allowsDigest
+      ? { integration, scope, readers: destination.readers }
+      : undefined;
     return new QueueTicket(queue, queue.enter(group, isFiring, audience), run);
   }
 
@@ -67,11 +80,17 @@ export class Destinations implements DestinationQueues {
     return queue;
   }
 
-  #createQueue({ hasMinInterval }: Integration, destination?: Destination): DestinationQueue {
+  #createQueue(
+    { hasMinInterval, phoneLine }: Integration,
+    destination?: Destination,
+  ): DestinationQueue {
     const limit = destination?.rateLimit;
     const shared =
       hasMinInterval && limit ? this.#intervals?.of(destination.key, limit.everyMs) : undefined;
-    return new DestinationQueue(this.#deps, limit, shared);
+    const { calls } = this;
+    const lineFreeInMs =
+      calls && phoneLine !== undefined ? () => calls.freeInMs(phoneLine) : undefined;
+    return new DestinationQueue(this.#deps, { limit, shared, lineFreeInMs });
   }
 
   #evict(): void {

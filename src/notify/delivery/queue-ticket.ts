@@ -95,8 +95,9 @@ export class QueueTicket implements QueuedNotification {
     if (groups === 1 || result === undefined) return { result, groups };
     if (result.kind === 'sent') {
       // The digest's receiver data, such as a message ID, belongs to no single group.
-      const { warnings } = result;
-      return { result: { kind: 'sent', ...(warnings && { warnings }) }, groups };
+      const { warnings, callId } = result;
+      const shared = { ...(warnings && { warnings }), ...(callId !== undefined && { callId }) };
+      return { result: { kind: 'sent', ...shared }, groups };
     }
     if (isRetryable(result)) return { result, groups };
     // The digest was rejected permanently; the group may still be accepted on its own.

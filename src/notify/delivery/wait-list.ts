@@ -22,6 +22,8 @@ export interface Permit {
 /** Notifications with the same audience can be combined into a digest. */
 export interface Audience {
   readonly integration: Integration;
+  /** The integration, or its phone line: one call announces the groups of all steps and teams. */
+  readonly scope: Integration | string;
   /** See `Destination`. */
   readonly readers: string | undefined;
 }
@@ -96,7 +98,7 @@ export class WaitList {
     if (audience === undefined) return [entry];
     const isPeer = (other: QueueEntry): boolean =>
       other !== entry &&
-      other.audience?.integration === audience.integration &&
+      other.audience?.scope === audience.scope &&
       other.audience.readers === audience.readers;
     const peers = this.#lanes.flatMap(({ items }) => items.filter(isPeer));
     return [entry, ...peers].slice(0, MAX_DIGEST_GROUPS);

@@ -18,6 +18,9 @@ import {
 const RENEWED_AT = 'tocsin_renewed';
 const NOTIFIED_AT = 'tocsin_notified';
 
+/** The receiver data key of the notification's `callId`. */
+const CALL_KEY = 'tocsin_call';
+
 const NOTE_KEYS = new Set([MARKS_KEY, UNCONFIRMED_KEY, RENEWED_AT, NOTIFIED_AT, ...LEGACY_KEYS]);
 
 /** Receiver data key: the clock of the entry's times; see `PeerClocks`. Written only while the clocks are skewed. */
@@ -85,6 +88,17 @@ export function withOwnClock(data: ReceiverData, clocks: LogClocks | undefined):
 
 export function withoutNotes(data: ReceiverData): ReceiverData {
   return data.size === 0 ? data : new Map([...data].filter(([name]) => !NOTE_KEYS.has(name)));
+}
+
+/** Also removes the ID of an earlier notification. */
+export function withCallId(data: ReceiverData, callId: string | undefined): ReceiverData {
+  if (callId !== undefined) return new Map(data).set(CALL_KEY, callId);
+  return data.has(CALL_KEY) ? new Map([...data].filter(([name]) => name !== CALL_KEY)) : data;
+}
+
+export function loggedCallId(entry: LogEntry | undefined): string | undefined {
+  const id = entry?.receiverData.get(CALL_KEY);
+  return typeof id === 'string' ? id : undefined;
 }
 
 /** Undefined if the entry is a placeholder, which only carries notes because no notification has been confirmed. */

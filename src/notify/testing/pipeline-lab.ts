@@ -9,6 +9,7 @@ import { stub } from '../../base/testing/stub.ts';
 import { testFlags } from '../../base/testing/test-flags.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
+import type { Calls } from '../calls/calls.ts';
 import { Destinations } from '../delivery/destinations.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import type { NotificationLog } from '../log/notification-log.ts';
@@ -108,6 +109,7 @@ export class PipelineLab {
     return new PipelineBuilder(
       stub<NotificationLog>(notificationLog),
       new Destinations(new ClusterConnection(), this.clock, new FixedRandom()),
+      stub<Calls>({}),
       new NotifyMetrics(this.registry, testFlags()),
       stub<ClusterConnection>({ peers }),
       stub<AlertSharing>({

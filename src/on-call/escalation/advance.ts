@@ -1,5 +1,6 @@
 // When an incident reaches each step. `advance` is pure; docs/reference/escalation.md has its rules in one table.
 import type { LabelSet } from '../../labels/label-set.ts';
+import { MAX_CALL_MS } from '../../notify/calls/call-kinds.ts';
 import { type Chain, type Link, passes, type Step } from './chain.ts';
 import {
   type Announcement,
@@ -31,6 +32,10 @@ export interface StepState<A> {
   readonly gapEndedAtMs: number;
   /** The time by which all of its integrations were last notified, or -Infinity. */
   readonly deliveredAtMs: number;
+  /** Whether its last notification is a call that may still fail. */
+  readonly awaitsCallOutcome?: boolean;
+  /** See `NotifiedFiring`. */
+  readonly engagedUntilMs?: number;
   isDelivered(alert: A, announcement: Announcement | undefined): boolean;
   /** Who has asked to escalate the alert to this step now. */
   requesterOf(alert: A): string | undefined;
@@ -200,12 +205,18 @@ class Advance<A extends RuleAlert> {
     const graceMs = Math.min(afterMs, GRACE_MS);
     const handoverMs = this.#situation.stateOf(from).handoverAtMs + afterMs;
     let dueMs = sinceMs + afterMs;
-    if (unless === 'delivered') dueMs = Math.max(dueMs, handoverMs);
+    if (unless === 'delivered') dueMs = Math.max(this.#afterCall(from, dueMs), handoverMs);
     // A series of handovers must not postpone an unanswered incident indefinitely.
     else if (restartsAtHandover) dueMs = Math.max(dueMs, Math.min(handoverMs, dueMs + afterMs));
     if (resumedAtMs < Infinity) dueMs = Math.max(dueMs, resumedAtMs + graceMs);
     const hasGrace = resumed && (resumed.after === 'restart' || dueMs <= resumed.atMs);
     return hasGrace ? Math.max(dueMs, resumed.atMs + graceMs) : dueMs;
+  }
+
+  /** An alert that waits while the person is on another call from us is announced by the next one. */
+  #afterCall(step: Step, dueMs: number): number {
+    const { engagedUntilMs = -Infinity } = this.#situation.stateOf(step);
+    return Math.max(dueMs, Math.min(engagedUntilMs + GRACE_MS, dueMs + MAX_CALL_MS));
   }
 
   /** Infinity unless the timer is running. */
@@ -233,7 +244,8 @@ class Advance<A extends RuleAlert> {
     const undelivered: A[] = [];
     this.#change(step, alerts, (alert, known) => {
       if ((known?.deliveredAtMs ?? -Infinity) > state.handoverAtMs) return undefined;
-      if (state.isDelivered(alert, known)) return known && delivered(known);
+      if (state.isDelivered(alert, known))
+        return state.awaitsCallOutcome === true ? undefined : known && delivered(known);
       undelivered.push(alert);
       return undefined;
     });

@@ -136,6 +136,11 @@ export class Incidents {
     }
   }
 
+  /** A call that counted as delivered may have failed, or a line may have become free. */
+  onCallChange(): void {
+    for (const incident of this.all()) this.evaluateWithin(incident, 0);
+  }
+
   /** Delays keep their length when the wall clock is set. */
   onClockStep(stepMs: number): void {
     for (const incident of this.all()) {

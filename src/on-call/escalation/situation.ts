@@ -1,6 +1,7 @@
 // Collects the input of `advance` from the group, the muters, the acknowledgements, the schedules and the notification log.
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
+import { isUndeliveredCall } from '../../contract/call-outcomes.ts';
 import { hasNotified } from '../../notify/flush-trace.ts';
 import type { Muters } from '../../notify/flush.ts';
 import type { NotifiedFiring } from '../../notify/log-reader.ts';
@@ -87,7 +88,18 @@ class LoggedStep implements StepState<FiringAlert> {
 
   get deliveredAtMs(): number {
     const { entries, integrations } = this.#delivered;
-    return entries.length < integrations ? -Infinity : Math.min(...entries.map(({ atMs }) => atMs));
+    const timesMs = entries.map(({ atMs, call }) =>
+      isUndeliveredCall(call?.outcome) ? -Infinity : atMs,
+    );
+    return entries.length < integrations ? -Infinity : Math.min(...timesMs);
+  }
+
+  get awaitsCallOutcome(): boolean {
+    return this.#delivered.entries.some(({ call }) => call?.outcome === 'queued');
+  }
+
+  get engagedUntilMs(): number {
+    return this.#delivered.engagedUntilMs;
   }
 
   isDelivered({ alert, restartedAtMs }: FiringAlert, known: Announcement | undefined): boolean {

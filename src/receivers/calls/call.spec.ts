@@ -34,7 +34,7 @@ function speechFor(labels: Record<string, string>, annotations: Record<string, s
 
 const paging = (...people: string[]): Partial<Notification> => ({
   person: 'carol',
-  responders: { paged: () => people, onCall: () => [] },
+  responders: { paged: () => people, unreachable: () => [], onCall: () => [] },
 });
 
 describe('the text of a call', () => {
@@ -45,6 +45,12 @@ describe('the text of a call', () => {
     ['Slow', '97.333333% or 0.00012345', 'Slow. 97.33% or 0.00012.'],
     ['Down', 'cart-7d9f6c8b5d-x2k4p at 3fa85f6457174562', 'Down. cart at.'],
     ['Down', 'db-pgsql lost 123456789012 at 03:00', 'Down. db-pgsql lost 123456789012 at 03:00.'],
+    ['Down', 'i-0abc123def4567890 is down', 'Down. i ending in 7890 is down.'],
+    [
+      'Old',
+      'Runs 10.0.19045, v2.19045 or 6.19045.1',
+      'Old. Runs 10.0.19045, v2.19045 or 6.19045.1.',
+    ],
     ['High5xxRate', 'Errors!', 'High5xx Rate. Errors!'],
     ['', 'a\u0000b', 'unnamed. a b.'],
   ])('makes %j and %j speakable', (name, summary, expected) => {

@@ -80,14 +80,13 @@ function contentOf(notification: Notification, { language, links }: CallDeps): C
   const announced = open.length > 0 ? open : firing;
   const worst = worstOf(announced);
   const requester = notification.requestedBy;
-  const unanswered = open.length > 0 ? unansweredPeople(notification, worst, requester) : [];
   return {
     heading: phrases.firing(severityOf(worst.labels), spokenTitle(worst, phrases)),
-    detail: spokenSummary(worst),
+    detail: spokenSummary(worst, phrases),
     facts: [
       announced.length > 1 ? phrases.moreFiring(announced.length - 1) : '',
       requester === undefined ? '' : phrases.escalatedBy(shortName(requester)),
-      unanswered.length > 0 ? phrases.unanswered(unanswered) : '',
+      ...(open.length > 0 ? otherPages(notification, worst, phrases) : []),
     ],
     kind: 'page',
     alerts: announced.map(({ alert }) => alert),
@@ -121,15 +120,21 @@ function recipientOf(notification: Notification): string {
   return others.length === 0 ? person : receiver;
 }
 
-function unansweredPeople(
-  notification: Notification,
-  alert: Alert,
-  requester: string | undefined,
-): readonly string[] {
-  const { digest = [notification] } = notification;
-  const paged = digest[0]?.responders?.paged(alert) ?? [];
-  const others = paged.filter(
-    (name) => name !== requester && !digest.some(({ person }) => person === name),
-  );
-  return others.slice(0, MAX_UNANSWERED_PEOPLE).map(shortName);
+/** What happened to the pages of other people. */
+function otherPages(notification: Notification, alert: Alert, phrases: Phrases): readonly string[] {
+  const { digest = [notification], requestedBy } = notification;
+  const responders = digest[0]?.responders;
+  const others = (names: readonly string[]): readonly string[] =>
+    names
+      .filter((name) => name !== requestedBy && !digest.some(({ person }) => person === name))
+      .slice(0, MAX_UNANSWERED_PEOPLE)
+      .map(shortName);
+  const failed = responders?.unreachable(alert) ?? [];
+  const paged = responders?.paged(alert) ?? [];
+  const unreachable = others(failed);
+  const unanswered = others(paged.filter((name) => !failed.includes(name)));
+  return [
+    unreachable.length > 0 ? phrases.unreachable(unreachable) : '',
+    unanswered.length > 0 ? phrases.unanswered(unanswered) : '',
+  ];
 }

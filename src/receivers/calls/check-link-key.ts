@@ -1,7 +1,8 @@
 import type { Report } from '../../base/schema/schema.ts';
 import type { ReceiverConfig } from '../schema.ts';
 
-const MESSAGE = '.AnswerURL and .TwiML need acknowledge.link_key_file, which signs the URL';
+const MESSAGE =
+  '.AnswerURL, .StatusURL and .TwiML need acknowledge.link_key_file, which signs the URL';
 
 interface Sections {
   readonly acknowledge: { readonly linkKeyFile: string | undefined };
@@ -17,7 +18,12 @@ export function checkLinkKey(
 ): void {
   if (acknowledge.linkKeyFile !== undefined) return;
   const check = (section: string, position: number, receiver?: ReceiverConfig): void => {
-    if (receiver?.integrations.some((each) => each.kind === 'http' && each.config.acceptsKeyPress))
+    if (
+      receiver?.integrations.some(
+        (each) =>
+          each.kind === 'http' && (each.config.acceptsKeyPress || each.config.reportsOutcome),
+      )
+    )
       report(MESSAGE, { path: [section, position, 'http_configs'] });
   };
   for (const [i, receiver] of receivers.entries()) check('receivers', i, receiver);

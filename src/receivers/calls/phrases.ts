@@ -29,6 +29,9 @@ const EN = {
   moreFiring: (count: number): string => `${count} more ${alertsAre(count)} firing.`,
   unanswered: (people: readonly string[]): string =>
     `${new Intl.ListFormat('en').format(people)} ${people.length === 1 ? 'was paged and has' : 'were paged and have'} not acknowledged.`,
+  unreachable: (people: readonly string[]): string =>
+    `${new Intl.ListFormat('en').format(people)} could not be reached.`,
+  idEnding: (prefix: string, end: string): string => `${prefix} ending in ${end}`,
   escalatedBy: (by: string): string => `Escalated to you by ${by}.`,
   handover: (schedule: string, name: string, by: string): string =>
     `You are now on call for ${schedule}. ${name} is still firing, acknowledged by ${by}.`,
@@ -70,6 +73,8 @@ const ZH: Phrases = {
   resolution: (name) => `告警已恢复：${name}。`,
   moreFiring: (count) => `另有 ${count} 条告警正在触发。`,
   unanswered: (people) => `已通知 ${people.join('、')}，但尚未确认。`,
+  unreachable: (people) => `无法联系到 ${people.join('、')}。`,
+  idEnding: (prefix, end) => `${prefix} 尾号 ${end}`,
   escalatedBy: (by) => `${by} 已将告警升级给你。`,
   handover: (schedule, name, by) =>
     `现在由你负责 ${schedule} 的值班。${name} 仍在触发，已由 ${by} 确认。`,

@@ -14,8 +14,11 @@ const URL_WITH_HOST = /https?:\/\/(?:[^\s/@]*@)?([\w.-]*)[!-~]*?(?=[.,)]*(?:[^!-
 /** A UUID, a container ID or commit, or the two hashes of a Deployment's pod. */
 const IDENTIFIER =
   /-?\b[\da-f]{8}-[\da-f-]{27}\b|-?\b(?=\d*[a-f])[\da-f]{12,}\b|-[4-9bcdf]{8,10}-[a-z\d]{5}\b/g;
+/** Such as `i-0abc123def4567890` or `vol-…`, whose prefix alone would identify nothing. */
+const AWS_RESOURCE_ID = /(?<![\w-])([a-z]{1,8})-[\da-f]{13}([\da-f]{4})\b/g;
 const PORT = /(?<=^[\w.-]+|\]):\d+$/;
-const EXCESS_DECIMALS = /(\d\.0*[1-9]\d)\d{3,}/g;
+/** Does not match a part of a version, such as `10.0.19045` or `v2.19045`. */
+const EXCESS_DECIMALS = /(?<![\w.])(\d+\.0*[1-9]\d)\d{3,}(?!\.?\d)/g;
 
 /** Removed only from the values of these labels, because they also match ordinary text, such as `-https` or `03:00`. */
 const SUFFIXES: Readonly<Record<string, RegExp>> = {
@@ -31,25 +34,33 @@ export function spokenTitle(alert: Alert, phrases: Phrases): string {
   const { labels } = alert;
   const name = shortName(labels.get('alertname')).replace(WORD_BOUNDARIES, ' ') || phrases.unnamed;
   const { objectLabels } = subjectOf(alert);
-  const valueOf = (label = ''): string => shortName(speakable(labels.get(label), labels));
+  const valueOf = (label = ''): string => shortName(speakable(labels.get(label), labels, phrases));
   const object = valueOf(objectLabels.find((label) => !label.endsWith('namespace')));
   const namespace = valueOf(objectLabels.find((label) => label.endsWith('namespace')));
   return phrases.title(name, object, namespace);
 }
 
 /** Prefers the summary, because published rules fill their descriptions with label values. */
-export function spokenSummary(alert: Alert): string {
+export function spokenSummary(alert: Alert, phrases: Phrases): string {
   const { annotations, labels } = alert;
-  const summary = speakable(annotations.get('summary') || subjectOf(alert).summary, labels);
+  const summary = speakable(
+    annotations.get('summary') || subjectOf(alert).summary,
+    labels,
+    phrases,
+  );
   // The description of a manual page names its author.
   return isManualPage(alert) ? `${annotations.get('description')} ${summary}` : summary;
 }
 
 /** Removes the parts that a speech engine would spell out character by character. */
-function speakable(text: string, labels: Pairs): string {
+function speakable(text: string, labels: Pairs, phrases: Phrases): string {
   let result = truncateRunes(text, SEARCHED_LENGTH, '');
   for (const [name, suffix] of Object.entries(SUFFIXES))
     for (const value of [labels.get(name), labels.get(EXPORTED_PREFIX + name)])
       if (value !== '') result = result.replaceAll(value, () => value.replace(suffix, ''));
-  return result.replace(URL_WITH_HOST, '$1').replace(IDENTIFIER, '').replace(EXCESS_DECIMALS, '$1');
+  return result
+    .replace(URL_WITH_HOST, '$1')
+    .replace(AWS_RESOURCE_ID, phrases.idEnding('$1', '$2'))
+    .replace(IDENTIFIER, '')
+    .replace(EXCESS_DECIMALS, '$1');
 }

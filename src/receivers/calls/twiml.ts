@@ -23,9 +23,10 @@ export function twimlOf(text: string, { language, loop, action }: TwimlOptions):
   const say = (words: string, attributes = ''): string =>
     `<Say${VOICES[language]}${attributes}>${escapeHtml(words.replace(INVALID_IN_XML, ' '))}</Say>`;
   const speech = say(text, loop === undefined ? '' : ` loop="${loop}"`);
+  // By default, `#` would end the call without a request to `action`.
   const verbs =
     action === undefined
       ? speech
-      : `<Gather numDigits="1" action="${escapeHtml(action).replaceAll('"', '&quot;')}">${speech}</Gather>${say(PHRASES[language].noKey)}`;
+      : `<Gather numDigits="1" finishOnKey="" action="${escapeHtml(action).replaceAll('"', '&quot;')}">${speech}</Gather>${say(PHRASES[language].noKey)}`;
   return `<?xml version="1.0" encoding="UTF-8"?><Response>${verbs}</Response>`;
 }

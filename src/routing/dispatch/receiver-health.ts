@@ -15,7 +15,7 @@ import type { LiveGroup } from './live-group.ts';
 
 /** A retryable failure is reported after this many flushes or this long, which hides transient errors. */
 const REPORT_AFTER_FLUSHES = 2;
-const REPORT_AFTER_MS = 2 * 60_000;
+export const REPORT_AFTER_MS = 2 * 60_000;
 
 export interface IntegrationHealth {
   readonly integration: Integration;

@@ -17,6 +17,13 @@ export const timelineTexts = {
   'delivery.no integrations': 'has no integrations, so nobody is notified',
   'delivery.would': 'would be notified',
   'delivery.lastError': 'Last error:',
+  'delivery.lastCall': 'Last call: {outcome}',
+  'call.queued': 'queued, no outcome reported',
+  'call.failed': 'could not connect',
+  'call.busy': 'line busy',
+  'call.unanswered': 'no answer',
+  'call.answered': 'answered, not acknowledged',
+  'call.acknowledged': 'answered and acknowledged',
   'delivery.now': 'Now',
 
   'cause.previous firing':
@@ -66,6 +73,7 @@ export const timelineTexts = {
   'timeline.gap': '{receiver}: nobody on call',
   'timeline.escalated': 'Escalated to {receiver}',
   'timeline.fallback': 'Escalated to the fallback integrations of {receiver}',
+  'timeline.call': 'Called {receiver}: {outcome}',
   'timeline.sent': 'Sent to {receiver}',
   'timeline.sent.resolved': 'Resolution sent to {receiver}',
   'timeline.failed': 'Failed to notify {receiver}',

@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react';
+import { isUndeliveredCall } from '../../contract/call-outcomes.ts';
 import type { ReceiverDelivery } from '../../contract/timeline.ts';
 import { deliveryName, integrationName } from '../../contract/recipient-names.ts';
 import { visibleText } from '../base/safe-link.ts';
@@ -6,6 +7,7 @@ import { useT } from '../i18n/i18n.tsx';
 import { failureReason } from '../ui/failure-reason.ts';
 import { Icon, type IconName } from '../ui/icons.tsx';
 import { ClockTime, Countdown } from '../ui/time.tsx';
+import { CALL_STYLES } from './call-styles.ts';
 import { MutedBy } from './muted-by.tsx';
 import './timeline.css';
 
@@ -29,8 +31,8 @@ interface DeliveryProps {
 /** The server's statement of whether a receiver was notified, as one sentence with notes. */
 export function Delivery({ of, isFiring }: DeliveryProps): ReactElement {
   const t = useT();
-  const { state, error, muted, skipCause, integrations } = of;
-  const [tone, icon] = DELIVERY_STYLES[state];
+  const { state, error, muted, skipCause, integrations, call } = of;
+  const [tone, icon] = state === 'sent' && call ? CALL_STYLES[call] : DELIVERY_STYLES[state];
   return (
     <span className="delivery">
       <span className={`tone-${tone}`}>
@@ -53,7 +55,12 @@ export function Delivery({ of, isFiring }: DeliveryProps): ReactElement {
             {t(`cause.${skipCause}`)} <span className="soft">{t(`remedy.${skipCause}`)}</span>
           </span>
         )}
-        {error !== undefined && state !== 'failed' && (
+        {call !== undefined && state !== 'failed' && (
+          <span className="delivery-note soft">
+            {t('delivery.lastCall', { outcome: t(`call.${call}`) })}
+          </span>
+        )}
+        {error !== undefined && state !== 'failed' && !isUndeliveredCall(call) && (
           <span className="delivery-note bad">
             {t('delivery.lastError')} {visibleText(failureReason(error))}
           </span>
@@ -70,7 +77,7 @@ export function Delivery({ of, isFiring }: DeliveryProps): ReactElement {
 
 function Statement({ of, isFiring }: DeliveryProps): ReactElement {
   const t = useT();
-  const { state, notifiedAt, error = '', muted, dueAt, cause, skipCause } = of;
+  const { state, notifiedAt, error = '', muted, dueAt, cause, skipCause, call } = of;
   switch (state) {
     case 'sent':
     case 'partly sent':
@@ -83,7 +90,10 @@ function Statement({ of, isFiring }: DeliveryProps): ReactElement {
     case 'failed':
       return (
         <>
-          {t('delivery.failed')} <span className="bad">{visibleText(failureReason(error))}</span>
+          {t('delivery.failed')}{' '}
+          <span className="bad">
+            {isUndeliveredCall(call) ? t(`call.${call}`) : visibleText(failureReason(error))}
+          </span>
         </>
       );
     case 'pending':

@@ -11,6 +11,7 @@ import { failureReason } from '../ui/failure-reason.ts';
 import { Icon, type IconName } from '../ui/icons.tsx';
 import { Time, useClockText } from '../ui/time.tsx';
 import { PersonSelect } from '../ui/recipient-selects.tsx';
+import { CALL_STYLES } from './call-styles.ts';
 import { useEscalationText, useReasonText } from './escalation-text.ts';
 import { MutedBy } from './muted-by.tsx';
 import './timeline.css';
@@ -63,7 +64,7 @@ export function TimelineView({ of }: { readonly of: Timeline }): ReactElement {
       ))}
       <ol className="timeline-events card">
         {events.map((event, position) => {
-          const [tone, icon] = STYLES[event.kind];
+          const [tone, icon] = event.call ? CALL_STYLES[event.call] : STYLES[event.kind];
           const key = recipientKey({ receiver: '', ...event });
           return (
             <li key={position} className={`timeline-event timeline-${event.kind}`}>
@@ -140,9 +141,11 @@ function Title({
     case 'omitted':
       return (
         <>
-          {t(status === 'resolved' ? `timeline.${kind}.resolved` : `timeline.${kind}`, {
-            receiver,
-          })}{' '}
+          {of.call === undefined
+            ? t(status === 'resolved' ? `timeline.${kind}.resolved` : `timeline.${kind}`, {
+                receiver,
+              })
+            : t('timeline.call', { receiver, outcome: t(`call.${of.call}`) })}{' '}
           {namesIntegration && of.method === undefined && (
             <span className="mono soft">
               {integration.split('/').at(-1)}[{index}]
@@ -183,7 +186,7 @@ function Details({
       t(kind === 'muted' ? 'timeline.unmuted' : 'acknowledge.until', { at: clock(until) }),
     comment !== undefined && visibleText(comment),
   ].filter((text) => typeof text === 'string' && text !== '');
-  const problem = of.error ?? of.warning;
+  const problem = of.call === undefined ? (of.error ?? of.warning) : of.warning;
   return (
     <>
       {facts.length > 0 && <span className="timeline-detail soft">{facts.join(' · ')}</span>}

@@ -41,7 +41,7 @@ export class MockCall {
     for (const [, gather, say, text = ''] of twiml.matchAll(ELEMENTS)) {
       if (gather !== undefined) {
         this.action = new URL(unescape(/action="([^"]*)"/.exec(gather)?.[1] ?? '')).href;
-        parent = response.gather({ numDigits: 1, action: this.action });
+        parent = response.gather({ numDigits: 1, finishOnKey: '', action: this.action });
       } else if (say !== undefined) {
         texts.push(unescape(text));
         // Literals, so that the compiler checks them against the library's voices and languages.

@@ -12,7 +12,7 @@ const KEY = '0'.repeat(32);
 const URL_FIELDS =
   'url can use .Key, .Thread, .Status and .Severity; put text in query, form or json';
 const REQUEST_FIELDS =
-  'request templates can use .Text, .Title, .Summary, .AckURL, .Key, .Thread, .Status and .Severity, and for calls .TwiML, .Speech and .AnswerURL; use labels in message';
+  'request templates can use .Text, .Title, .Summary, .AckURL, .Key, .Thread, .Status and .Severity, and for calls .TwiML, .Speech, .AnswerURL and .StatusURL; use labels in message';
 
 /** Every status and severity, with empty texts and with texts that contain markup. */
 const SAMPLES: readonly RequestData[] = (['firing', 'resolved'] as const).flatMap((Status) =>
@@ -28,6 +28,7 @@ const SAMPLES: readonly RequestData[] = (['firing', 'resolved'] as const).flatMa
       AckURL: text && 'https://tocsin.example/ack/0',
       Speech: text,
       AnswerURL: text && 'https://tocsin.example/ack/0',
+      StatusURL: text && 'https://tocsin.example/ack/0?call=000',
       TwiML: '<Response/>',
     })),
   ),

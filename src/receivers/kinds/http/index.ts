@@ -1,8 +1,6 @@
-import { hash } from 'node:crypto';
-import type { Destination } from '../../../notify/notifier.ts';
 import type { ReceiverDefinition } from '../../definition.ts';
-import { accountOf } from '../../http/destination.ts';
 import { HttpNotifier } from '../../http/http-notifier.ts';
+import { destinationOf } from './destination.ts';
 import { createHttpSend } from './notifier.ts';
 import { type HttpReceiverConfig, httpSchema } from './schema.ts';
 import { templates } from './templates.ts';
@@ -18,17 +16,3 @@ export const http: ReceiverDefinition<HttpReceiverConfig> = {
     return new HttpNotifier(config.http, deps, createHttpSend(config, deps), () => destination);
   },
 };
-
-/**
- * The unrendered request identifies the destination: a rendered URL can differ for each message, and the body can hold
- * the phone number. The interval is part of the key because a queue keeps its rate limit across reloads.
- */
-function destinationOf(config: HttpReceiverConfig): Destination {
-  const { url, urlFile, request, minIntervalMs } = config;
-  const parts = ['http', url?.reveal(), urlFile, request, accountOf(config.http), minIntervalMs];
-  return {
-    key: hash('sha256', JSON.stringify(parts)),
-    readBy: 'people',
-    ...(minIntervalMs > 0 && { rateLimit: { burst: 1, everyMs: minIntervalMs } }),
-  };
-}

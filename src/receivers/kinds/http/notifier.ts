@@ -3,11 +3,13 @@ import { withIntegrationTimeout } from '../../../http-client/integration-timeout
 import { compileRe2 } from '../../../labels/regexp.ts';
 import type { Notification, SendResult } from '../../../notify/notifier.ts';
 import { type CallData, callDataOf } from '../../calls/call.ts';
+import { statusCallbackOf } from '../../calls/status-callback.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { attempt } from '../../http/attempt.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import { finalFailure } from '../../http/retry.ts';
+import { destinationOf } from './destination.ts';
 import { requestDataOf } from './request-data.ts';
 import { RequestRenderer } from './request-renderer.ts';
 import type { HttpReceiverConfig } from './schema.ts';
@@ -26,14 +28,17 @@ const DIVERTED =
 export function createHttpSend(config: HttpReceiverConfig, deps: ReceiverDeps): SendFunction {
   const { method, timeoutMs, minIntervalMs, isCall, acceptsKeyPress } = config;
   const callOptions = { maxLength: config.message.maxLength, acceptsKeyPress };
+  const line = config.reportsOutcome ? destinationOf(config).key : undefined;
   const renderer = new RequestRenderer();
   const interpret = interpreterOf(config.successPattern);
   return async (sender, given, signal) => {
     const notification = minIntervalMs > 0 ? coveringAllGroups(given) : given;
     const url = await readSecret('url', config.url, config.urlFile, deps.readText);
     const call = isCall ? callDataOf(notification, callOptions, deps.calls) : NO_CALL;
+    const status =
+      line === undefined ? undefined : statusCallbackOf(notification, call, line, deps.calls.links);
     const data = deps.templating.render(notification, (texts) =>
-      requestDataOf(notification, texts, config.message, call),
+      requestDataOf(notification, texts, config.message, { ...call, StatusURL: status?.url ?? '' }),
     );
     const { bodyValues, ...request } = renderer.request(url, config.request, data);
     // Gateways take passwords in the body. `attempt` redacts the query.
@@ -53,7 +58,8 @@ export function createHttpSend(config: HttpReceiverConfig, deps: ReceiverDeps): 
           notificationSignal: signal,
         }),
     );
-    return recordThread(result, notification);
+    const isTracked = status !== undefined && result.kind === 'sent';
+    return recordThread(isTracked ? { ...result, callId: status.callId } : result, notification);
   };
 }
 

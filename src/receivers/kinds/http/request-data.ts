@@ -28,6 +28,7 @@ export interface RequestData extends UrlData, CallData {
   readonly Title: string;
   readonly Summary: string;
   readonly AckURL: string;
+  readonly StatusURL: string;
 }
 
 export interface MessageSettings {
@@ -41,7 +42,7 @@ export function requestDataOf(
   notification: Notification,
   texts: Texts,
   { template, markup, maxLength }: MessageSettings,
-  call: CallData,
+  call: CallData & Pick<RequestData, 'StatusURL'>,
 ): RequestData {
   const clean = (text: string): string => text.replace(INVALID_IN_XML, ' ').trim();
   const line = (text: string): string =>

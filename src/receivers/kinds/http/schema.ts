@@ -23,6 +23,8 @@ import type { RequestTemplates } from './request-renderer.ts';
 
 /** The length of one SMS, in characters. */
 const SMALLEST_MAX_LENGTH = 160;
+/** Keeps the other replicas from calling while the provider has yet to accept a call. */
+const SHORTEST_CALL_INTERVAL_MS = 10_000;
 const LONGEST_MIN_INTERVAL_MS = 3_600_000;
 
 /** Markdown is escaped without backslashes, which some dialects, such as Zulip's, display. */
@@ -40,6 +42,8 @@ export interface HttpReceiverConfig {
   readonly isCall: boolean;
   /** Whether the request contains the answer URL. */
   readonly acceptsKeyPress: boolean;
+  /** Whether the request contains the status URL. */
+  readonly reportsOutcome: boolean;
   readonly message: MessageSettings;
   /** 0 leaves the rate limit to the service's responses. */
   readonly minIntervalMs: number;
@@ -97,14 +101,17 @@ export const httpSchema = kindSchema({
     urlFile: settings.url_file,
     method: settings.method,
     request: { query: settings.query, form: settings.form, json: settings.json },
-    isCall: usesField(settings, ['Speech', 'AnswerURL', 'TwiML']),
+    isCall: usesField(settings, ['Speech', 'AnswerURL', 'StatusURL', 'TwiML']),
     acceptsKeyPress: usesField(settings, ['AnswerURL', 'TwiML']),
+    reportsOutcome: usesField(settings, ['StatusURL']),
     message: {
       template: settings.message,
       markup: MARKUPS[settings.markup],
       maxLength: settings.max_length,
     },
-    minIntervalMs: settings.min_interval,
+    minIntervalMs: usesField(settings, ['StatusURL'])
+      ? Math.max(settings.min_interval, SHORTEST_CALL_INTERVAL_MS)
+      : settings.min_interval,
     successPattern: settings.success_pattern,
     timeoutMs: settings.timeout,
   }),

@@ -1,0 +1,72 @@
+import { Injectable } from '@nestjs/common';
+import { Clock } from '../base/clock.ts';
+import type { RecordCollection } from '../cluster/records/record-collection.ts';
+import { Records } from '../cluster/records/records.ts';
+import { CALL_ERRORS } from '../contract/call-outcomes.ts';
+import { Calls } from '../notify/calls/calls.ts';
+import type { SendFailure, SendResult } from '../notify/notifier.ts';
+import { isOverdue, isRateLimited, isRetryable } from '../notify/retry-rules.ts';
+import { REPORT_AFTER_MS } from '../routing/dispatch/receiver-health.ts';
+import {
+  CONTACT_HEALTH_KIND,
+  type ContactFailure,
+  type ContactHealthRecord,
+} from './contact-health-kind.ts';
+
+/**
+ * Remembers a contact method's failure until its next success in any step, team, notice or test, on any replica. The
+ * failure of a group ends when somebody else acknowledges it, but the person would miss the next page too.
+ */
+@Injectable()
+export class ContactHealth {
+  readonly #records: RecordCollection<ContactHealthRecord>;
+
+  constructor(
+    records: Records,
+    private readonly calls: Calls,
+    private readonly clock: Clock,
+  ) {
+    this.#records = records.collection(CONTACT_HEALTH_KIND);
+  }
+
+  /** Writes only changes, so that retries and ordinary successes cost nothing. */
+  record(contact: string, result: SendResult): void {
+    const known = this.#failureOf(contact);
+    if (result.kind === 'failed') this.#recordFailure(contact, result, known);
+    else if (result.callId !== undefined)
+      this.#put({ contact, callId: result.callId, ...(known && { failure: known }) });
+    else if (known !== undefined) this.#put({ contact });
+  }
+
+  /** Omits a recent failure that a retry may still fix. */
+  reportedFailure(contact: string): ContactFailure | undefined {
+    const failure = this.#failureOf(contact);
+    if (failure === undefined || failure.isPermanent) return failure;
+    return this.clock.now() - failure.sinceMs >= REPORT_AFTER_MS ? failure : undefined;
+  }
+
+  #recordFailure(contact: string, result: SendFailure, known: ContactFailure | undefined): void {
+    if (isOverdue(result) || isRateLimited(result)) return;
+    const isPermanent = !isRetryable(result);
+    if (known !== undefined && (known.isPermanent || !isPermanent)) return;
+    const sinceMs = known?.sinceMs ?? Math.floor(this.clock.now());
+    this.#put({ contact, failure: { sinceMs, message: result.message, isPermanent } });
+  }
+
+  #failureOf(contact: string): ContactFailure | undefined {
+    const record = this.#records.get(contact);
+    if (record?.callId === undefined) return record?.failure;
+    const outcome = this.calls.outcomeOf(record.callId);
+    // The provider has accepted the call, so only a rejected number can still be a problem.
+    if (outcome === 'queued') return record.failure?.isPermanent ? record.failure : undefined;
+    if (outcome !== 'failed') return undefined;
+    const sinceMs = record.failure?.sinceMs ?? record.atMs;
+    return { sinceMs, message: CALL_ERRORS.failed, isPermanent: true };
+  }
+
+  #put(record: Omit<ContactHealthRecord, 'atMs'>): void {
+    const nowMs = Math.floor(this.clock.now());
+    const atMs = Math.max(nowMs, (this.#records.get(record.contact)?.atMs ?? 0) + 1);
+    this.#records.put({ ...record, atMs }, nowMs);
+  }
+}

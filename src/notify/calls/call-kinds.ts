@@ -1,0 +1,65 @@
+// A call has separate records for its start and its outcome, because different replicas write them, in any order.
+import * as z from 'zod/mini';
+import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
+import { jsonCodec } from '../../base/json-codec.ts';
+import { CALL_OUTCOMES } from '../../contract/call-outcomes.ts';
+import {
+  compareByEncoding,
+  type RecordFormat,
+  type RecordKind,
+} from '../../state/records/record-kind.ts';
+import { msToNs } from '../../state/records/records.ts';
+
+/** How long a call without a status callback holds its line. Twilio rings for up to 60 seconds, and the text is read three times. */
+export const MAX_CALL_MS = 2 * MINUTE_MS;
+
+const lineSchema = z.object({
+  /** See `Integration.phoneLine`. */
+  line: z.string(),
+  callId: z.string(),
+  atMs: z.int(),
+  /** How many calls directly before this one found the line busy. */
+  busyCalls: z.int(),
+});
+
+/** The last call that the provider accepted for a phone. */
+export type PhoneLine = Readonly<z.infer<typeof lineSchema>>;
+
+const LINE_FORMAT: RecordFormat<PhoneLine> = {
+  name: 'phone-line',
+  key: ({ line }) => line,
+  versionNs: ({ atMs }) => msToNs(atMs),
+  expiresAtNs: ({ atMs }) => msToNs(atMs + HOUR_MS),
+  ...jsonCodec(lineSchema, { isCanonical: true }),
+};
+
+export const PHONE_LINE_KIND: RecordKind<PhoneLine> = {
+  ...LINE_FORMAT,
+  compareContent: compareByEncoding(LINE_FORMAT),
+  durability: 'disk',
+};
+
+const reportSchema = z.object({
+  /** A call ID for a status callback, or an answer ID for a key press. */
+  id: z.string(),
+  outcome: z.enum(CALL_OUTCOMES),
+  atMs: z.int(),
+  expiresAtMs: z.int(),
+});
+
+export type CallReport = Readonly<z.infer<typeof reportSchema>>;
+
+const REPORT_FORMAT: RecordFormat<CallReport> = {
+  name: 'call-report',
+  key: ({ id }) => id,
+  // Not a time, so that the order in which callbacks arrive has no effect.
+  versionNs: ({ outcome }) => BigInt(CALL_OUTCOMES.indexOf(outcome)),
+  expiresAtNs: ({ expiresAtMs }) => msToNs(expiresAtMs),
+  ...jsonCodec(reportSchema, { isCanonical: true }),
+};
+
+export const CALL_REPORT_KIND: RecordKind<CallReport> = {
+  ...REPORT_FORMAT,
+  compareContent: compareByEncoding(REPORT_FORMAT),
+  durability: 'disk',
+};

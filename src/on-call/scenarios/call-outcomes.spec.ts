@@ -1,0 +1,227 @@
+import { describe, expect, it } from '@jest/globals';
+import { ALICE, BOB, ExampleTeam } from '../../app/testing/example-team.ts';
+import type { Behavior } from '../../app/testing/mock-twilio.ts';
+import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
+import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
+import { ClusterReceiverHealth } from '../../generation/cluster-receiver-health.ts';
+import { ReceiverTester } from '../../receivers/receiver-test.ts';
+import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+
+const STEPS = /steps: &steps\n(?: {8}- .*\n)+/;
+const CALL_STEPS = 'steps: &steps [{ by: call }, { after: 10m, by: call, to: backup }]\n';
+const withCallSteps = (text: string): string => text.replace(STEPS, CALL_STEPS);
+
+/** Resolves when the first call about `Outage` is due. */
+async function paging(behavior: Behavior, edit = withCallSteps): Promise<ExampleTeam> {
+  const team = await ExampleTeam.start({ edit });
+  team.twilio.behaviors.set(ALICE, behavior);
+  team.fire('Outage');
+  await team.cluster.advance(31_000);
+  return team;
+}
+
+function unacknowledged(team: ExampleTeam): readonly string[] {
+  const { firing, parts } = team.replica(-1);
+  const open = firing.filter(
+    (each) => !parts.app.get(Acknowledgements).of(each, team.cluster.nowMs),
+  );
+  return open.map(({ labels }) => labels.get('alertname'));
+}
+
+async function callEvents(team: ExampleTeam, alertname = 'Outage'): Promise<readonly string[]> {
+  const { events = [] } = (await team.timeline(alertname)) ?? {};
+  return events.flatMap(({ kind, person, call }) => (call ? `${person} ${kind} ${call}` : []));
+}
+
+async function failingContacts(team: ExampleTeam): Promise<readonly string[]> {
+  const health = team.replica(-1).parts.app.get(ClusterReceiverHealth);
+  const { integrations } = await team.settle(health.read());
+  const failing = integrations.filter(({ failingSinceMs }) => failingSinceMs !== undefined);
+  return [...new Set(failing.map(({ name }) => name))];
+}
+
+async function testCall(team: ExampleTeam): Promise<string> {
+  const tester = team.replica(1).parts.app.get(ReceiverTester);
+  return JSON.stringify(await team.settle(tester.test('alice', { method: 'call' })));
+}
+
+describe.each(TRANSPORTS)('the example with %s', (transport) => {
+  it.each([
+    [3000, 8000],
+    [22_000, 12_000],
+    [45_000, 15_000],
+  ])(
+    'needs at most three calls for 30 incidents, answered after %i ms',
+    async (ringMs, listenMs) => {
+      const team = await ExampleTeam.start({ transport });
+      Object.assign(team.twilio, { ringMs, listenMs });
+      for (let i = 0; i < 30; i++) {
+        team.fire(`Incident${i}`);
+        await team.cluster.advance(2000);
+      }
+      await team.cluster.advance(3 * MINUTE_MS);
+      expect(unacknowledged(team)).toEqual([]);
+      expect(team.calls.filter((call) => !call.endsWith('alice completed'))).toEqual([]);
+      expect(team.calls.length).toBeLessThanOrEqual(3);
+    },
+  );
+});
+
+describe('a call that does not ring', () => {
+  it('escalates after 45 seconds if it fails, and tells the backup', async () => {
+    const team = await paging('failed');
+    await team.cluster.advance(5 * MINUTE_MS);
+    expect(team.calls).toEqual(['0s alice failed', '45s bob completed']);
+    expect(team.twilio.calls[1]?.speech).toBe(
+      'Critical alert: Outage. alice could not be reached. Press 1 to acknowledge.',
+    );
+    expect(await callEvents(team)).toEqual(['alice failed failed', 'bob sent acknowledged']);
+  });
+
+  it('tells the backup of a number that the provider rejects', async () => {
+    const team = await paging('invalid number');
+    await team.untilCall(1);
+    expect(team.twilio.calls[0]?.speech).toContain('alice could not be reached.');
+  });
+
+  it('is repeated soon if the line is busy, without paging the backup', async () => {
+    const team = await paging('busy');
+    team.twilio.behaviors.clear();
+    await team.cluster.advance(5 * MINUTE_MS);
+    expect(team.calls).toEqual(['0s alice busy', '30s alice completed']);
+    expect(await callEvents(team)).toEqual(['alice failed busy', 'alice sent acknowledged']);
+  });
+
+  it('escalates if the line stays busy, and is then repeated only by regular flushes', async () => {
+    const team = await paging('busy');
+    team.twilio.behaviors.set(BOB, 'hang up');
+    await team.cluster.advance(4 * MINUTE_MS);
+    expect(team.calls).toEqual([
+      '0s alice busy',
+      '30s alice busy',
+      '45s bob completed',
+      '60s alice busy',
+      '90s alice busy',
+      '183s alice busy',
+    ]);
+  });
+});
+
+describe('a call that rings', () => {
+  it.each([
+    ['no-answer', 'unanswered'],
+    ['voicemail', 'unanswered'],
+    ['hang up', 'answered'],
+  ] as const)('is delivered, but acknowledges nothing: %s', async (behavior, outcome) => {
+    const team = await paging(behavior);
+    expect(await callEvents(team)).toEqual(['alice sent queued']);
+    await team.cluster.advance(4 * MINUTE_MS);
+    expect(await callEvents(team)).toEqual([`alice sent ${outcome}`]);
+    expect([team.calls.length, unacknowledged(team)]).toEqual([1, ['Outage']]);
+  });
+
+  it('holds the line for the pages of all teams, which the next call announces together', async () => {
+    const team = await paging('no-answer', (text) =>
+      withCallSteps(text).replace('[erin,', '[alice,'),
+    );
+    team.twilio.behaviors.clear();
+    team.fire('Latency');
+    team.fire('Refunds', 'payments');
+    await team.cluster.advance(3 * MINUTE_MS);
+    expect(team.calls).toEqual(['0s alice no-answer', '62s alice completed']);
+    expect(team.twilio.calls[1]?.reply).toBe('Acknowledged 2 alerts.');
+  });
+
+  it('holds the line after the replica that placed it has crashed', async () => {
+    const team = await paging('no-answer');
+    await team.kill('a');
+    team.twilio.behaviors.clear();
+    team.fire('Latency');
+    await team.cluster.advance(3 * MINUTE_MS);
+    expect(team.calls).toEqual(['0s alice no-answer', '62s alice completed']);
+  });
+
+  it('keeps a test call from taking the line', async () => {
+    const team = await paging('no-answer');
+    await team.cluster.advance(40_000);
+    expect(await testCall(team)).toContain('test call not placed');
+    expect(team.calls).toHaveLength(1);
+  });
+});
+
+describe('a status callback', () => {
+  it('delays the next call by at most two minutes if it is lost', async () => {
+    const team = await paging('hang up');
+    team.twilio.losesCallbacks = true;
+    team.fire('Latency');
+    await team.cluster.advance(4 * MINUTE_MS);
+    expect(team.calls).toEqual(['0s alice completed', '120s alice completed']);
+  });
+
+  it('is not awaited after a key press', async () => {
+    const team = await paging('acknowledge');
+    team.twilio.losesCallbacks = true;
+    team.fire('Latency');
+    await team.cluster.advance(4 * MINUTE_MS);
+    expect(team.calls).toEqual(['0s alice completed', '49s alice completed']);
+  });
+
+  it('escalates immediately if it reports a failure late', async () => {
+    const team = await paging('failed');
+    team.twilio.losesCallbacks = true;
+    await team.cluster.advance(199_000);
+    await team.post(team.twilio.calls[0]?.statusUrl ?? '', 'CallStatus=failed');
+    await team.cluster.advance(2000);
+    expect(team.calls.slice(1)).toEqual([expect.stringMatching(/^20[01]s bob/)]);
+  });
+
+  it('has no effect if it is repeated, or reports an earlier state', async () => {
+    const team = await paging('hang up');
+    await team.cluster.advance(MINUTE_MS);
+    for (const status of ['completed', 'ringing', 'busy', 'failed'])
+      await team.post(team.twilio.calls[0]?.statusUrl ?? '', `CallStatus=${status}&Digits=1`);
+    await team.cluster.advance(3 * MINUTE_MS);
+    expect(await callEvents(team)).toEqual(['alice sent answered']);
+    expect([team.calls.length, unacknowledged(team)]).toEqual([1, ['Outage']]);
+  });
+
+  it('is rejected with an unknown status, or an altered or expired URL', async () => {
+    const team = await paging('acknowledge');
+    const url = team.twilio.calls[0]?.statusUrl ?? '';
+    const statusOf = async (target: string, status = 'failed'): Promise<number> =>
+      (await team.post(target, `CallStatus=${status}`)).status;
+    expect(await statusOf(url, 'engaged')).toBe(400);
+    expect(await statusOf(`${url}0`)).toBe(404);
+    expect(await statusOf(url.replace('/ack/0', '/ack/1'))).toBe(404);
+    team.cluster.skip(3 * HOUR_MS);
+    expect(await statusOf(url)).toBe(410);
+  });
+
+  it('is not required: without it, an accepted call is delivered and holds no line', async () => {
+    const team = await paging('no-answer', (text) =>
+      withCallSteps(text).replace(/ *StatusCallback:.*\n/, ''),
+    );
+    team.fire('Latency');
+    await team.cluster.advance(4 * MINUTE_MS);
+    expect(team.calls).toEqual(['0s alice no-answer', '31s alice busy']);
+    expect(await callEvents(team, 'Latency')).toEqual([]);
+  });
+});
+
+describe('a failing contact method', () => {
+  it.each(['invalid number', 'failed'] as const)(
+    'stays visible on all replicas until it next succeeds: %s',
+    async (behavior) => {
+      const team = await paging(behavior);
+      await team.cluster.advance(5 * MINUTE_MS);
+      await team.kill('a');
+      await team.cluster.advance(MINUTE_MS);
+      expect([unacknowledged(team), await failingContacts(team)]).toEqual([[], ['alice/http']]);
+      team.twilio.behaviors.clear();
+      await testCall(team);
+      expect(await failingContacts(team)).toEqual(['alice/http']);
+      await team.cluster.advance(MINUTE_MS);
+      expect(await failingContacts(team)).toEqual([]);
+    },
+  );
+});
