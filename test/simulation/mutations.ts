@@ -117,7 +117,10 @@ export const MUTATIONS: readonly Mutation[] = [
     fromSeed: 10,
     mutesAcknowledged: true,
   }),
-  single('alerts escalate too early', ['no early escalation'], { escalationSpeedup: 2 }),
+  single('alerts escalate too early', ['no early escalation'], {
+    fromSeed: 4,
+    escalationSpeedup: 2,
+  }),
   single('mute_action has no effect', ['resolved while muted'], {
     fromSeed: 99,
     appliesMuteAction: false,

@@ -5,7 +5,8 @@ import type { Replica } from '../replica/replica.ts';
 import type { Testbed } from '../testbed.ts';
 import { type PostedAlert, Prometheus } from '../world/prometheus.ts';
 import { acknowledge, postToSource } from './api.ts';
-import { HEARTBEAT } from './configuration.ts';
+import { escalationIntegrations, HEARTBEAT } from './configuration.ts';
+import { type Answer, INCIDENT_ALERT_NAME } from './incidents.ts';
 import { LoadBalancer } from './load-balancer.ts';
 import { type AcknowledgementRequest, type Post, REQUEST_TIMEOUT_MS } from './observations.ts';
 import type { BlackBoxPlan, SourceAlertSpec } from './plan.ts';
@@ -45,6 +46,7 @@ export class Clients {
       this.#testbed.schedule.at(atMs, () => void this.#acknowledgeOneGroup());
     for (const { id, atMs } of this.#plan.alertAcknowledgements)
       this.#testbed.schedule.at(atMs, () => void this.#acknowledge([[id]]));
+    for (const answer of this.#plan.answers) void this.#answer(answer);
   }
 
   #startPrometheus(sender: Sender, isUp: (nowMs: number) => boolean) {
@@ -122,6 +124,21 @@ export class Clients {
       ({ integration, resolved }) => integration === 'team/0' && resolved.includes(id),
       untilMs,
     );
+  }
+
+  /** Acknowledges the alerts that a call lists, as a key press does. */
+  async #answer({ cluster, level, delayMs }: Answer): Promise<void> {
+    const { pager, schedule } = this.#testbed;
+    const call = await pager.next(
+      'delivery',
+      ({ integration, firing }) =>
+        integration === escalationIntegrations(this.#plan)[level] &&
+        firing.some((id) => id.startsWith(`${INCIDENT_ALERT_NAME}/${cluster}/`)),
+      this.#plan.calmFromMs,
+    );
+    if (call === undefined) return;
+    await schedule.sleep(delayMs);
+    await this.#acknowledge([call.firing]);
   }
 
   /** Acknowledges the firing alerts of a group's latest notification, as its link does. */

@@ -41,10 +41,17 @@ const HOST_PROBABILITIES = {
   'clock-skew': 0.1,
 } as const;
 
+const INCIDENT_PROBABILITIES = {
+  'escalation-steps': 0.5,
+  incidents: 0.5,
+  'route-edits': 0.4,
+} as const;
+
 const FEATURE_PROBABILITIES = {
   ...BASIC_PROBABILITIES,
   ...TIMING_PROBABILITIES,
   ...HOST_PROBABILITIES,
+  ...INCIDENT_PROBABILITIES,
 };
 
 export type Feature = keyof typeof FEATURE_PROBABILITIES;
@@ -52,9 +59,12 @@ export const FEATURES = Object.keys(FEATURE_PROBABILITIES) as readonly Feature[]
 /** The features that delay, repeat or reorder messages, or remove the peers. */
 export const TIMING_FEATURES = Object.keys(TIMING_PROBABILITIES) as readonly Feature[];
 export const HOST_FEATURES = Object.keys(HOST_PROBABILITIES) as readonly Feature[];
+/** They need `escalation`. */
+export const INCIDENT_FEATURES = Object.keys(INCIDENT_PROBABILITIES) as readonly Feature[];
 export const FEATURE_GROUPS: ReadonlyMap<string, readonly Feature[]> = new Map([
   ['timing', TIMING_FEATURES],
   ['host', HOST_FEATURES],
+  ['incident', INCIDENT_FEATURES],
 ]);
 
 const DATABASE_FEATURES: readonly Feature[] = ['database-outages', 'database-faults'];
@@ -91,7 +101,10 @@ export function chooseFeatures(
       !without.includes(feature) &&
       (database || !DATABASE_FEATURES.includes(feature)),
   );
-  return features.includes('single-server')
-    ? features.filter((feature) => !CLUSTER_FEATURES.includes(feature))
-    : features;
+  const excluded: readonly Feature[] = [
+    ...(features.includes('single-server') ? CLUSTER_FEATURES : []),
+    ...(features.includes('escalation') ? [] : INCIDENT_FEATURES),
+    ...(features.includes('incidents') ? [] : (['route-edits'] as const)),
+  ];
+  return features.filter((feature) => !excluded.includes(feature));
 }

@@ -5,6 +5,7 @@ import type { Testbed } from '../testbed.ts';
 import { isReady } from './api.ts';
 import type { Downtime } from './observations.ts';
 import { partitionsOf, unsavedPeriods } from './oracle/conditions.ts';
+import { RELOAD_SPACING_MS } from './incidents.ts';
 import type { BlackBoxPlan, Disruption } from './plan.ts';
 
 const READINESS_PROBE_MS = 500;
@@ -24,6 +25,9 @@ export class Orchestrator {
 
   async run(): Promise<void> {
     const { schedule, replicas } = this.#testbed;
+    const reloadAtMs = this.#plan.routeEdit?.reloadAtMs;
+    if (reloadAtMs !== undefined)
+      for (const replica of replicas) schedule.at(reloadAtMs, () => void this.#reload(replica));
     for (const disruption of this.#plan.disruptions) {
       await schedule.sleep(disruption.atMs - schedule.nowMs);
       const target = await this.#awaitTarget(disruption);
@@ -33,6 +37,15 @@ export class Orchestrator {
         if (disruption.kind === 'rollout') await schedule.sleep(disruption.pauseMs);
       }
     }
+  }
+
+  async #reload(replica: Replica): Promise<void> {
+    const { schedule, timeline } = this.#testbed;
+    await schedule.sleep(replica.number * RELOAD_SPACING_MS);
+    // A process that is starting may have read the previous file.
+    while (!replica.receive((process) => void process.reload()))
+      await schedule.sleep(READINESS_PROBE_MS);
+    timeline.add(replica.name, 'RELOADS');
   }
 
   /** Resolves with the replica to crash, when it is due. */

@@ -3,6 +3,13 @@ import type { AlertSpec, Plan, Settings } from '../plan.ts';
 import type { Fault } from '../world/faults.ts';
 import { chooseFeatures, type Feature, type FeatureOptions } from './features.ts';
 import { makeClockSkew, makeStorageFault } from './host-faults.ts';
+import {
+  type Answer,
+  makeAnswers,
+  makeIncidents,
+  makeRouteEdit,
+  type RouteEdit,
+} from './incidents.ts';
 import { makeRefirings } from './refirings.ts';
 import { makeSenders, type Sender } from './senders.ts';
 
@@ -63,6 +70,8 @@ export interface BlackBoxPlan extends Plan {
   readonly acknowledgeAtMs: readonly number[];
   /** When a user acknowledges a particular alert. */
   readonly alertAcknowledgements: readonly { readonly id: string; readonly atMs: number }[];
+  readonly answers: readonly Answer[];
+  readonly routeEdit: RouteEdit | undefined;
   readonly disruptions: readonly Disruption[];
 }
 
@@ -88,7 +97,12 @@ export function makeBlackBoxPlan(
       refiresAfterMs: each.between(1, each.pick([20, 2000])),
     })),
   );
-  const rules = [...alerts, ...planFor('digests', () => makeStorm(stormMs)), ...refirings];
+  const rules = [
+    ...alerts,
+    ...planFor('digests', () => makeStorm(stormMs)),
+    ...refirings,
+    ...planFor('incidents', (each) => makeIncidents(each, ACTIVE_MS)),
+  ];
   const senders = makeSenders(random, rules, {
     replicas,
     isPair: features.includes('second-prometheus'),
@@ -127,6 +141,10 @@ export function makeBlackBoxPlan(
         atMs: acknowledgeAtMs,
       })),
     ),
+    answers: planFor('incidents', (each) => makeAnswers(each.fork('answers'))),
+    routeEdit: planFor('route-edits', (each) => [
+      makeRouteEdit(each, features.includes('rollouts')),
+    ])[0],
     disruptions,
     faults: [
       ...planFor<Fault>('digests', () => [

@@ -38,13 +38,13 @@ export class BlackBoxReport {
 /** A seed's violations. `withTimeline` adds its plan, its events and the tolerated findings. */
 export function printBlackBoxOutcome(outcome: BlackBoxOutcome, withTimeline: boolean): string {
   const { observations, violations, tolerated, timeline } = outcome;
-  const { seed, features, settings, plannedSilences, disruptions, faults, senders } =
+  const { seed, features, settings, plannedSilences, disruptions, faults, senders, routeEdit } =
     observations.plan;
   const servers = senders.map((sender) => ({ ...sender, alerts: undefined }));
   const details = [
-    ...[settings, ...servers, ...plannedSilences, ...disruptions, ...faults].map((each) =>
-      JSON.stringify(each),
-    ),
+    ...[settings, ...servers, ...plannedSilences, ...disruptions, ...faults, routeEdit ?? []]
+      .flat()
+      .map((each) => JSON.stringify(each)),
     printTimeline(timeline.events),
     ...tolerated.map(
       (each) => `   ${clockTime(each.atMs)} ${each.kind} (${each.cause}): ${each.message}`,

@@ -4,7 +4,7 @@ import { createAlertHash } from '../../../src/labels/alert-hash.ts';
 import { NO_OVERRIDES } from '../mutations.ts';
 import { Configurations } from '../replica/configuration.ts';
 import type { Shared } from '../simulation.ts';
-import { HOST_FEATURES, TIMING_FEATURES } from './features.ts';
+import { HOST_FEATURES, INCIDENT_FEATURES, TIMING_FEATURES } from './features.ts';
 import { type BlackBoxOptions, simulateBlackBox } from './scenario.ts';
 
 // CI runs the simulation at the lowest priority, so a test can wait minutes for the CPU.
@@ -15,9 +15,11 @@ beforeAll(async () => {
   shared = { hash: await createAlertHash(), configurations: new Configurations() };
 });
 
-/** The seeds of this file have their situation only without the host features. */
+/** The seeds of this file have their situation only without the host and incident features, unless they name them. */
 async function expectNoViolations(seed: number, options: BlackBoxOptions = {}): Promise<void> {
-  const without = [...(options.without ?? []), ...HOST_FEATURES];
+  const named = [...(options.only ?? []), ...(options.with ?? [])];
+  const unnamed = [...HOST_FEATURES, ...INCIDENT_FEATURES].filter((each) => !named.includes(each));
+  const without = [...(options.without ?? []), ...unnamed];
   const { violations, observations } = await simulateBlackBox(seed, shared, {
     ...options,
     without,
@@ -29,7 +31,7 @@ async function expectNoViolations(seed: number, options: BlackBoxOptions = {}): 
 /** The named seeds have their situation only without these features. */
 const BASIC = { without: TIMING_FEATURES };
 
-// To reproduce a failure: npm run simulate -- --black-box --timeline --without host --seed N [--database]
+// To reproduce a failure: npm run simulate -- --black-box --timeline --without host,incident --seed N [--database]
 describe('a cluster behind a load balancer', () => {
   it.each([1, 5, 10, 16, 18, 19, 22])(
     'behaves like one server with gossip, seed %i',
@@ -253,5 +255,89 @@ describe('the timing features', () => {
       const { violations } = await simulateBlackBox(seed, shared, { only, overrides });
       expect(violations.map(({ kind }) => kind)).toContain('lost');
     });
+  });
+});
+
+describe('the host features', () => {
+  it.each([
+    ["a single server's disk hangs", 32, { only: ['single-server', 'refiring', 'disk-faults'] }],
+    [
+      'a single server starts on a read-only disk',
+      1,
+      {
+        only: [
+          'single-server',
+          'sources',
+          'acknowledgements',
+          'escalation',
+          'rollouts',
+          'disk-faults',
+        ],
+      },
+    ],
+    [
+      'a user acknowledges while the disk hangs',
+      11,
+      {
+        only: [
+          'single-server',
+          'sources',
+          'acknowledgements',
+          'escalation',
+          'rollouts',
+          'disk-faults',
+        ],
+      },
+    ],
+    ['a disk fault meets a rollout', 2, { only: ['sources', 'rollouts', 'disk-faults'] }],
+    [
+      'a database fault meets a rollout',
+      1,
+      { only: ['sources', 'acknowledgements', 'rollouts', 'database-faults'], database: true },
+    ],
+    [
+      "a replica's clock is 45 seconds ahead",
+      6,
+      { only: ['sources', 'acknowledgements', 'escalation', 'clock-skew'] },
+    ],
+    [
+      'a source posts to a replica whose clock is two minutes behind',
+      1,
+      { only: ['sources', 'acknowledgements', 'escalation', 'clock-skew'] },
+    ],
+  ] as const)('cause no violation when %s, seed %i', async (_when, seed, options) => {
+    await expectNoViolations(seed, options);
+  });
+});
+
+describe('an incident whose alerts and route change', () => {
+  const only = ['escalation', ...INCIDENT_FEATURES] as const;
+
+  it.each([1, 2, 3, 5, 8, 9, 11])(
+    'reaches each step on time on one server, seed %i',
+    async (seed) => {
+      await expectNoViolations(seed, { only: [...only, 'single-server'] });
+    },
+  );
+
+  it.each([
+    [1, false],
+    [2, false],
+    [4, true],
+  ])('reaches each step on time during a rollout, seed %i, database %s', async (seed, database) => {
+    await expectNoViolations(seed, {
+      only: [...only, 'acknowledgements', 'rollouts', 'lost-disks'],
+      database,
+    });
+  });
+
+  it.each([
+    [4, 'early escalation'],
+    [0.8, 'late step'],
+  ])('fails the oracle if the steps run at %d times the speed', async (escalationSpeedup, kind) => {
+    const overrides = { ...NO_OVERRIDES, escalationSpeedup };
+    const options = { only: [...only, 'single-server'], overrides } as const;
+    const { violations } = await simulateBlackBox(3, shared, options);
+    expect(violations.map((each) => each.kind)).toContain(kind);
   });
 });

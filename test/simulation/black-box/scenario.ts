@@ -1,3 +1,4 @@
+import type { LoadedConfig } from '../../../src/config/config-source.ts';
 import { LabelSet } from '../../../src/labels/label-set.ts';
 import { SeededRandom } from '../engine/seeded-random.ts';
 import { Trace } from '../trace.ts';
@@ -42,9 +43,13 @@ export async function simulateBlackBox(
   const { overrides = NO_OVERRIDES, verbose = false } = options;
   const random = new SeededRandom(seed);
   const plan = makeBlackBoxPlan(seed, random.fork('plan'), options);
-  const load = (variant: number) =>
+  const reloadAtMs = plan.routeEdit?.reloadAtMs;
+  const load = (variant: number): LoadedConfig =>
     configurations.load(
-      configText(plan),
+      configText(
+        plan,
+        reloadAtMs === undefined ? variant > 0 : testbed.schedule.nowMs >= reloadAtMs,
+      ),
       extensionsText(plan, variant > 0, overrides.escalationSpeedup),
     );
   // Replicas report their internal state to `trace`. This scenario never reads it.
@@ -66,6 +71,8 @@ export async function simulateBlackBox(
   void orchestrator.run();
   await testbed.schedule.runUntil(plan.endMs);
 
+  if (!clients.posts.some(({ acceptedMs }) => acceptedMs !== undefined))
+    throw new Error(`seed ${seed}: no replica accepted an alert`);
   const observations = {
     plan,
     posts: clients.posts,

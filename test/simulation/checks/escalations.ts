@@ -2,7 +2,8 @@ import { clockTime } from '../timeline.ts';
 import { type Recipient, ESCALATION_RECEIVERS } from '../replica/configuration.ts';
 import { notifyingBoundMs } from './bounds.ts';
 import type { Violation } from './check.ts';
-import { without } from './intervals.ts';
+import { reachablePeriods } from './incident-rule.ts';
+import { type Interval, overlapsAny, without } from './intervals.ts';
 import { missingResolved, missingFiring } from './notified.ts';
 import { type Delivery, idOf, type TraceView } from './trace-view.ts';
 
@@ -65,7 +66,7 @@ function checkTooEarly(view: TraceView, afterMs: number): Violation[] {
         const early = each.firing.filter(
           (id) =>
             !before.includes(id) &&
-            (isTooEarly(view, id, each, name === 'lead' ? 2 * afterMs : afterMs) ||
+            (isTooEarly(view, id, each, name, afterMs) ||
               (plan.faults.length === 0 && isUnwarranted(view, id, each, name))),
         );
         if (early.length === 0) return [];
@@ -76,11 +77,59 @@ function checkTooEarly(view: TraceView, afterMs: number): Violation[] {
   );
 }
 
-/** Whether no firing period of the alert began at least `afterMs` ago. */
-function isTooEarly(view: TraceView, id: string, { beganMs }: Delivery, afterMs: number): boolean {
+/** Whether the timer of the alert's incident cannot have been due. */
+function isTooEarly(
+  view: TraceView,
+  id: string,
+  delivery: Delivery,
+  name: string,
+  afterMs: number,
+): boolean {
   if (view.trace.plan.faultClasses.includes('clock')) return false;
+  const groupOf = (alert: string): string | undefined =>
+    view.recipients
+      .get(alert)
+      ?.find(({ integration }) => integration === (name === 'spare' ? 'oncall/0' : 'team/0'))
+      ?.group;
+  const members = [...view.specs.keys()].filter((each) => groupOf(each) === groupOf(id));
+  const steps = (name === 'lead' ? ['phone', name] : [name]).map((step) => ({
+    waiting: members.flatMap((each) =>
+      possiblyWaiting(view, each, `${step}/0 ${groupOf(id)}`, delivery),
+    ),
+    afterMs: afterMs - ROUNDING_MS,
+  }));
+  const notified = members.flatMap((each) => possiblyWaiting(view, each, undefined, delivery));
+  return !overlapsAny([delivery.tickMs, delivery.beganMs], reachablePeriods(notified, steps));
+}
+
+/**
+ * When an alert may be firing, and new to the step whose deliveries have this key. With faults, a replica may miss a
+ * resolution or a peer's delivery for any length of time.
+ */
+function possiblyWaiting(
+  view: TraceView,
+  id: string,
+  key: string | undefined,
+  judged: Delivery,
+): Interval[] {
+  const { plan } = view.trace;
   const firing = view.specs.get(id)?.firing ?? [];
-  return !firing.some(([fromMs]) => fromMs + afterMs <= beganMs + ROUNDING_MS);
+  if (plan.faults.length > 0) return firing.map(([fromMs]) => [fromMs, Infinity]);
+  const boundMs = notifyingBoundMs(plan);
+  const deliveries = view.deliveries.get(key ?? '') ?? [];
+  // Paging restarts after an acknowledgement, and after a mute that was notified as a resolution.
+  const restartsMs = [...view.acknowledged(), ...view.muted(id)].map(([fromMs]) => fromMs);
+  return firing.flatMap(([fromMs, toMs]) => {
+    const announced = deliveries.find(
+      (each) => each.number < judged.number && each.tickMs > fromMs && each.firing.includes(id),
+    );
+    const announcedMs = (announced?.deliveredMs ?? Infinity) + REPLICATION_MS;
+    const restartMs = Math.max(announcedMs, Math.min(...restartsMs));
+    return without(
+      [fromMs, toMs + plan.settings.evaluationMs + boundMs],
+      [[announcedMs, restartMs]],
+    );
+  });
 }
 
 /** Whether the alert was acknowledged, or the first receiver was reached. */

@@ -43,3 +43,10 @@ export function covers(intervals: readonly Interval[], whole: Interval): boolean
 export function containing(intervals: readonly Interval[], atMs: number): Interval | undefined {
   return intervals.find(([from, to]) => from <= atMs && atMs < to);
 }
+
+/** The parts of the intervals that lie within `bounds`. */
+export function within(intervals: readonly Interval[], [fromMs, toMs]: Interval): Interval[] {
+  return intervals
+    .map(([from, to]): Interval => [Math.max(from, fromMs), Math.min(to, toMs)])
+    .filter(([from, to]) => from < to);
+}

@@ -1,23 +1,43 @@
-// Escalations that come too early, and notifications that an acknowledgement should have stopped.
-import { covers, type Interval, overlaps, union, without } from '../../checks/intervals.ts';
-import { ESCALATION_INTEGRATIONS } from '../configuration.ts';
+// Notifications that an acknowledgement should have stopped.
+import { covers, type Interval } from '../../checks/intervals.ts';
+import { escalationIntegrations } from '../configuration.ts';
 import type { Delivery } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
 import { REPLICATION_MS } from './conditions.ts';
-import { deliveriesOf, describeDelivery, type Evidence, shownFiring } from './evidence.ts';
+import { announcementsOf, deliveriesOf, describeDelivery, type Evidence } from './evidence.ts';
 import type { Finding } from './finding.ts';
 
 export function checkAcknowledgements(evidence: Evidence): Finding[] {
   return evidence.alerts.flatMap((alert) => [
     ...rejections(evidence, alert),
-    ...ESCALATION_INTEGRATIONS.flatMap((integration, level) => {
-      const deliveries = deliveriesOf(evidence, integration, alert.id);
-      const startsMs = shownFiring(deliveries, alert.id).map(([fromMs]) => fromMs);
-      return deliveries
-        .filter(({ atMs }) => startsMs.includes(atMs))
-        .flatMap((delivery) => wrongEscalation(evidence, alert, delivery, level));
-    }),
+    ...escalationIntegrations(evidence.plan).flatMap((integration) =>
+      [
+        ...new Set([
+          ...announcementsOf(evidence, integration, alert.id),
+          ...regroupedPages(evidence, integration, alert),
+        ]),
+      ].flatMap((delivery) => acknowledgedEscalation(evidence, alert, delivery)),
+    ),
   ]);
+}
+
+/** After a route edit: a new group's first notification, unless it also lists a resolved or unacknowledged alert. */
+function regroupedPages(evidence: Evidence, integration: string, { id }: AlertHistory): Delivery[] {
+  const { deliveries, alerts } = evidence;
+  return deliveriesOf(evidence, integration, id).filter(
+    (delivery) =>
+      delivery.firing.includes(id) &&
+      delivery.resolved.length === 0 &&
+      delivery ===
+        deliveries.find(
+          (each) => each.integration === integration && each.groupKey === delivery.groupKey,
+        ) &&
+      alerts.every(
+        (each) =>
+          !delivery.firing.includes(each.id) ||
+          acknowledgedMs(evidence, each, delivery) !== undefined,
+      ),
+  );
 }
 
 /** When the alert's current episode was acknowledged, if that was long enough before a notification to stop it. */
@@ -43,24 +63,13 @@ export function isUnreplicated(
   return conditions.replicatedMs(sinceMs) > atMs - conditions.stalenessMs;
 }
 
-function wrongEscalation(
+function acknowledgedEscalation(
   evidence: Evidence,
   alert: AlertHistory,
   delivery: Delivery,
-  level: number,
 ): Finding[] {
   const { atMs } = delivery;
   const message = `${describeDelivery(delivery)} escalates ${alert.id}`;
-  const { escalateAfterMs = Infinity } = evidence.plan.settings;
-  if (
-    !alert.escalates ||
-    longestTimerMs(evidence, alert, delivery) < (level + 1) * escalateAfterMs
-  ) {
-    const isPartitioned = evidence.conditions.isPartitioned([atMs, atMs]);
-    return [
-      { kind: 'early escalation', atMs, message, cause: isPartitioned ? 'partition' : undefined },
-    ];
-  }
   const sinceMs = acknowledgedMs(evidence, alert, delivery);
   if (sinceMs === undefined) return [];
   const isCutOff =
@@ -83,27 +92,6 @@ function correctsResolution(
     last.atMs > sinceMs &&
     evidence.conditions.isPartitioned([last.atMs, last.atMs])
   );
-}
-
-/** The most that the escalation timer can show. It pauses during silences, and survives a flap between two flushes. */
-function longestTimerMs({ conditions }: Evidence, alert: AlertHistory, delivery: Delivery): number {
-  const { atMs } = delivery;
-  const episodes = union(
-    alert.firing.possibly.map(([fromMs, toMs]): Interval => [
-      fromMs,
-      conditions.deadlineMs(conditions.replicatedMs(toMs)),
-    ]),
-  );
-  // The alert may have resolved during the peer wait.
-  const flushMs = conditions.earliestFlushMs(delivery);
-  const [startMs, endMs] = episodes.find((each) => overlaps(each, [flushMs, atMs])) ?? [atMs, atMs];
-  // The timer notices a silence at the next flush that contains the alert.
-  const paused = alert.silenced.certainly.map(([fromMs, toMs]): Interval => [
-    Math.max(fromMs, startMs) + conditions.flushDelayMs,
-    toMs,
-  ]);
-  const running = without([startMs, Math.min(endMs, atMs)], union(paused));
-  return running.reduce((sum, [from, to]) => sum + to - from, 0);
 }
 
 /** Any ready replica must accept the acknowledgement of a firing alert. */

@@ -41,7 +41,7 @@ export function alertHistories(observations: Observations, conditions: Condition
     return {
       id,
       escalates: spec.severity === 'critical',
-      silenced: silencedPeriods(id, observations),
+      silenced: silencedPeriods(id, observations, conditions),
       ...firingPeriods(postsById.get(id) ?? [], conditions),
     };
   });
@@ -63,8 +63,8 @@ function isDurable(post: Post, conditions: Conditions): post is AcceptedPost {
 }
 
 /** As in Alertmanager, a resolution from a clock that is ahead has no effect until it is resent after its `endsAt`. */
-function hasEnded({ sender, endsAtMs, sentMs }: Post): boolean {
-  return sender === 'source' || endsAtMs <= sentMs;
+function hasEnded({ sender, endsAtMs, sentMs }: Post, behindMs: number): boolean {
+  return sender === 'source' || endsAtMs + behindMs <= sentMs;
 }
 
 /** Whether a resolution concerns an earlier firing, and went to another replica than `post`. */
@@ -76,7 +76,10 @@ function isOldAndRemote(resolution: Post, post: Post): boolean {
   );
 }
 
-/** While two senders disagree, the alert is possibly firing: either status is true to one of them. */
+/**
+ * While two senders disagree, the alert is possibly firing: either status is true to one of them. The same holds while the
+ * clocks of two replicas disagree on whether its end time has passed.
+ */
 function firingPeriods(
   posts: readonly Post[],
   conditions: Conditions,
@@ -85,6 +88,7 @@ function firingPeriods(
   const possibly: Interval[] = [];
   const notifiable: Interval[] = [];
   const contested: Interval[] = [];
+  const { skew } = conditions;
   for (const [i, post] of posts.entries()) {
     if (!post.firing) continue;
     const isOwn = ({ senderName }: Post): boolean => senderName === post.senderName;
@@ -94,16 +98,22 @@ function firingPeriods(
         !each.firing && (j > i || (!isOwn(each) && each.sentMs > post.sentMs - REPLICATION_MS)),
     );
     const resolvedMs = resolutions.find(
-      (each) => isOwn(each) && hasEnded(each) && isDurable(each, conditions),
+      (each) => isOwn(each) && hasEnded(each, skew.behindMs) && isDurable(each, conditions),
     )?.acceptedMs;
-    possibly.push([post.sentMs, Math.min(conditions.expiryMs(post), resolvedMs ?? Infinity)]);
+    possibly.push([
+      post.sentMs,
+      Math.min(conditions.expiryMs(post) + skew.behindMs, resolvedMs ?? Infinity),
+    ]);
     if (!isDurable(post, conditions)) continue;
 
     const until = (resolution: Post | undefined): Interval => [
       post.acceptedMs,
       Math.min(post.endsAtMs, resolution?.sentMs ?? Infinity),
     ];
-    const period = until(resolutions[0]);
+    const [, endMs] = until(resolutions[0]);
+    const period: Interval = [post.acceptedMs, Math.min(endMs, post.endsAtMs - skew.aheadMs)];
+    if (period[1] <= period[0] && post.replica !== skew.replica)
+      contested.push(...without([post.acceptedMs, endMs], conditions.outagesOf(post.replica)));
     certainly.push(period);
     // Until a partition heals, only the replica that accepted the post can act on it.
     const healedMs = conditions.replicatedMs(post.acceptedMs);
@@ -175,7 +185,11 @@ function missingHeartbeat(
   };
 }
 
-function silencedPeriods(id: string, { plan, downtimes }: Observations): Periods {
+function silencedPeriods(
+  id: string,
+  { plan, downtimes }: Observations,
+  { skew }: Conditions,
+): Periods {
   const rollout = downtimes.filter(({ kind }) => kind === 'rollout');
   const startedMs = rollout[0]?.fromMs ?? Infinity;
   const finishedMs = rollout[plan.replicas - 1]?.toMs ?? Infinity;
@@ -194,5 +208,9 @@ function silencedPeriods(id: string, { plan, downtimes }: Observations): Periods
       possibly.push([fromMs, toMs]);
     }
   }
-  return { certainly: union(certainly), possibly: union(possibly) };
+  const { aheadMs, behindMs } = skew;
+  return {
+    certainly: union(certainly.map(([fromMs, toMs]) => [fromMs + behindMs, toMs - aheadMs])),
+    possibly: union(union(possibly).map(([fromMs, toMs]) => [fromMs - aheadMs, toMs + behindMs])),
+  };
 }

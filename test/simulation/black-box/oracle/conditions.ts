@@ -9,6 +9,7 @@ import {
 } from '../../checks/intervals.ts';
 import type { Fault } from '../../world/faults.ts';
 import type { ReceiverFault } from '../../world/pager.ts';
+import { RELOAD_SPACING_MS } from '../incidents.ts';
 import type { Delivery, Downtime, Observations, Post } from '../observations.ts';
 import type { BlackBoxPlan } from '../plan.ts';
 
@@ -21,7 +22,7 @@ const SETTLE_MS = 15_000;
 /** From the start of a process until its first read of the database. */
 const STARTUP_MS = 500;
 /** Allowance for claims, requests and commits. */
-const SEND_MS = 3000;
+export const SEND_MS = 3000;
 /** The most that a disk fault may delay a notification. */
 const DISK_WAIT_MS = 5000;
 /** After a disk fault: the longest backoff between writes. */
@@ -65,13 +66,32 @@ function isolatedStarts(plan: BlackBoxPlan, downtimes: readonly Downtime[]): Int
   });
 }
 
-/** When a replica may have changes that are not on its disk. */
+function routeEditOf(
+  { routeEdit, replicas }: BlackBoxPlan,
+  downtimes: readonly Downtime[],
+): Interval | undefined {
+  if (routeEdit === undefined) return undefined;
+  const { reloadAtMs } = routeEdit;
+  if (reloadAtMs !== undefined) return [reloadAtMs, reloadAtMs + replicas * RELOAD_SPACING_MS];
+  const rollout = downtimes.filter(({ kind }) => kind === 'rollout');
+  return [rollout[0]?.fromMs ?? Infinity, rollout[replicas - 1]?.toMs ?? Infinity];
+}
+
+/** When a replica may have changes that are not on its disk or in the database. */
 export function unsavedPeriods({ faults }: BlackBoxPlan, replica: number): Interval[] {
   return faults.flatMap((each): Interval[] => {
-    if (each.kind !== 'disk fault' || (each.replica ?? replica) !== replica) return [];
+    if (each.kind !== 'disk fault' && each.kind !== 'database fault') return [];
+    if (each.kind === 'disk fault' && (each.replica ?? replica) !== replica) return [];
     const catchUpMs = each.fault.kind === 'slow' ? each.fault.delayMs : WRITE_RETRY_MS;
     return [[each.atMs, each.atMs + each.forMs + catchUpMs + SEND_MS]];
   });
+}
+
+export function losesWrites(
+  plan: BlackBoxPlan,
+  { replica, fromMs, exitMs = fromMs }: Downtime,
+): boolean {
+  return overlapsAny([fromMs, exitMs], unsavedPeriods(plan, replica));
 }
 
 export function faultPeriods(
@@ -84,6 +104,8 @@ export function faultPeriods(
 /** The injected faults, and the time limits that follow from them and from the configuration. */
 export class Conditions {
   readonly partitions: readonly Interval[];
+  /** From when the first replica may have the edited route until all have it. */
+  readonly routeEdit: Interval | undefined;
   readonly #plan: BlackBoxPlan;
   readonly #downtimes: readonly Downtime[];
   /** When anything is wrong with a replica, the network, the database or a receiver. */
@@ -95,8 +117,8 @@ export class Conditions {
     this.#plan = plan;
     this.#downtimes = downtimes;
     this.partitions = partitionsOf(plan, downtimes);
+    this.routeEdit = routeEditOf(plan, downtimes);
     this.#degraded = union([
-      [0, SETTLE_MS],
       ...this.partitions,
       ...downtimes.map(({ fromMs, toMs }): Interval => [fromMs, toMs + SETTLE_MS]),
       ...faultPeriods(plan, ({ kind }) => !BENIGN_FAULTS.includes(kind)),
@@ -147,10 +169,49 @@ export class Conditions {
 
   #deadlineMs(atMs: number, waitMs: number): number {
     const healthyMs = atMs + this.flushDelayMs + waitMs + SEND_MS;
-    const isDegraded = overlapsAny([atMs - this.failoverMs, healthyMs], this.#degraded);
+    const isDegraded = this.isDegraded([atMs - this.failoverMs, healthyMs]);
     const deadlineMs = isDegraded ? atMs + this.failoverMs : healthyMs;
     const diskFaults = faultPeriods(this.#plan, ({ kind }) => kind === 'disk fault');
     return deadlineMs + (overlapsAny([atMs, deadlineMs], diskFaults) ? DISK_WAIT_MS : 0);
+  }
+
+  /** When a step whose timer is due at `dueMs` must have been delivered. It does not wait for its group's next flush. */
+  stepDeadlineMs(dueMs: number): number {
+    const deadlineMs = this.deadlineMs(dueMs);
+    const during: Interval = [dueMs - this.failoverMs, deadlineMs];
+    const isSteady = !this.isDegraded(during) && !overlapsAny(during, [this.routeEdit ?? [-1, -1]]);
+    return isSteady ? deadlineMs - this.flushDelayMs + REPLICATION_MS : deadlineMs;
+  }
+
+  isDegraded(during: Interval, { ignoresFirstStart = false } = {}): boolean {
+    return overlapsAny(during, this.#degraded) || (!ignoresFirstStart && during[0] <= SETTLE_MS);
+  }
+
+  /** Whether a replica may have had a notification for which it saw no delivery. */
+  mayBeUndelivered(during: Interval): boolean {
+    return overlapsAny(during, [
+      ...this.partitions,
+      ...faultPeriods(
+        this.#plan,
+        ({ kind }) => kind.startsWith('receiver') || kind === 'freeze' || kind === 'starvation',
+      ),
+      ...(this.#plan.replicas === 1 ? this.downtimesOf(0) : []),
+    ]);
+  }
+
+  /** The replica with a wrong clock, if any. One of the two offsets is 0. */
+  get skew(): {
+    readonly replica?: number | undefined;
+    readonly aheadMs: number;
+    readonly behindMs: number;
+  } {
+    const { replica, offsetMs = 0 } = this.#plan.faults.find((each) => each.kind === 'clock') ?? {};
+    return { replica, aheadMs: Math.max(0, offsetMs), behindMs: Math.max(0, -offsetMs) };
+  }
+
+  /** When every replica must know of a notification or an acknowledgement. */
+  knownToAllMs(atMs: number): number {
+    return this.replicatedMs(atMs) + REPLICATION_MS;
   }
 
   isPartitioned(during: Interval): boolean {

@@ -23,10 +23,13 @@ export function checkDuplicates(evidence: Evidence): Finding[] {
       const { atMs } = delivery;
       const message = `${describeDelivery(delivery)} repeats #${previous.number}`;
       const cause = causeOf(evidence, earlier, previous, delivery);
-      const isRepeatDue =
-        atMs - previous.atMs >= evidence.plan.settings.repeatIntervalMs - LATENCY_MS;
-      if (!isRepeatDue || delivery.firing.length === 0)
-        return [{ kind: 'duplicate', atMs, message, cause }];
+      const earlyMs = previous.atMs + evidence.plan.settings.repeatIntervalMs - LATENCY_MS - atMs;
+      if (delivery.firing.length === 0) return [{ kind: 'duplicate', atMs, message, cause }];
+      if (earlyMs > 0) {
+        const { aheadMs, behindMs } = evidence.conditions.skew;
+        const skew = earlyMs <= aheadMs + behindMs ? 'clock skew' : undefined;
+        return [{ kind: 'duplicate', atMs, message, cause: cause ?? skew }];
+      }
 
       const sinceMs = fullyAcknowledgedMs(evidence, delivery);
       if (sinceMs === Infinity) return [];

@@ -32,6 +32,13 @@ export function shownFiring(deliveries: readonly Delivery[], id: string): Interv
   return periods;
 }
 
+/** The notifications that show an alert as firing to an integration that did not show it so before. */
+export function announcementsOf(evidence: Evidence, integration: string, id: string): Delivery[] {
+  return deliveriesOf(evidence, integration, id).filter(
+    ({ firing }, i, all) => firing.includes(id) && all[i - 1]?.firing.includes(id) !== true,
+  );
+}
+
 export function describeDelivery({ number, replica, integration }: Delivery): string {
   return `#${number} from r${replica} to ${integration}`;
 }

@@ -1,6 +1,9 @@
 export type FindingKind =
   | 'lost'
   | 'late'
+  | 'lost step'
+  | 'late step'
+  | 'incomplete step'
   | 'falsely resolved'
   | 'falsely firing'
   | 'silenced'
@@ -16,7 +19,8 @@ export type FindingKind =
   | 'timeline invents a gap';
 
 /** Why a wrong notification could not be avoided. The README documents each cause. None applies to `lost` or `late`. */
-export type Cause = 'partition' | 'lost response' | 'sender crashed' | 'slow response';
+export type Cause =
+  'partition' | 'lost response' | 'sender crashed' | 'slow response' | 'clock skew';
 
 export interface Finding {
   readonly kind: FindingKind;

@@ -1,7 +1,8 @@
 // Lost and late notifications. These checks tolerate nothing.
 import { containing, overlapsAny, type Interval, union, without } from '../../checks/intervals.ts';
 import { clockTime } from '../../timeline.ts';
-import { ESCALATION_INTEGRATIONS, TEAM_INTEGRATIONS } from '../configuration.ts';
+import { escalationIntegrations, TEAM_INTEGRATIONS } from '../configuration.ts';
+import { isReplacedKey } from '../incidents.ts';
 import type { Delivery } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
 import { deliveriesOf, type Evidence, shownFiring } from './evidence.ts';
@@ -21,7 +22,7 @@ export function checkMissing(evidence: Evidence): Finding[] {
       ...missingContested(evidence, alert, integration),
     ]),
     ...missingEscalations(evidence, alert),
-    ...[...TEAM_INTEGRATIONS, ...ESCALATION_INTEGRATIONS].flatMap((integration) =>
+    ...[...TEAM_INTEGRATIONS, ...escalationIntegrations(evidence.plan)].flatMap((integration) =>
       missingResolved(evidence, alert, integration),
     ),
   ]);
@@ -51,7 +52,7 @@ function overdue(
 }
 
 /** While a receiver that is slow for every replica takes its time to reject the notification, no replica can do better. */
-function slowRejections(
+export function slowRejections(
   { rejections, conditions }: Evidence,
   { integration, id, status }: Subject,
 ): Interval[] {
@@ -136,15 +137,13 @@ function missingContested(evidence: Evidence, alert: AlertHistory, integration: 
     });
 }
 
-function missingEscalations(evidence: Evidence, alert: AlertHistory): Finding[] {
-  const { conditions, plan, acknowledgements } = evidence;
-  const { escalateAfterMs } = plan.settings;
-  if (escalateAfterMs === undefined || !alert.escalates) return [];
+/** When an alert is certainly firing, unmuted and unacknowledged. */
+export function certainlyOpen(evidence: Evidence, alert: AlertHistory): Interval[] {
   // An acknowledgement also covers later episodes, unless the team was notified of a resolution in between.
   const resolutions = deliveriesOf(evidence, 'team/0', alert.id).filter(({ resolved }) =>
     resolved.includes(alert.id),
   );
-  const acknowledged = acknowledgements
+  const acknowledged = evidence.acknowledgements
     .filter(({ ids, response }) => (response?.ids ?? ids).includes(alert.id))
     .map(({ sentMs }): Interval => {
       const resolution = resolutions.find(
@@ -152,8 +151,16 @@ function missingEscalations(evidence: Evidence, alert: AlertHistory): Finding[] 
       );
       return [sentMs, resolution?.atMs ?? Infinity];
     });
-  const unacknowledged = unmuted(alert).flatMap((period) => without(period, acknowledged));
-  return ESCALATION_INTEGRATIONS.flatMap((integration, level) => {
+  return unmuted(alert).flatMap((period) => without(period, acknowledged));
+}
+
+/** An alert that joins an incident may reach a step early, but never later than it would on its own. */
+function missingEscalations(evidence: Evidence, alert: AlertHistory): Finding[] {
+  const { conditions, plan } = evidence;
+  const { escalateAfterMs } = plan.settings;
+  if (escalateAfterMs === undefined || !alert.escalates) return [];
+  const unacknowledged = certainlyOpen(evidence, alert);
+  return escalationIntegrations(plan).flatMap((integration, level) => {
     const delayMs = conditions.flushDelayMs + (level + 1) * escalateAfterMs;
     // Each step gets its full time, so downtime that delays the first escalation delays the next one too.
     const dueMs = (fromMs: number): number =>
@@ -166,7 +173,7 @@ function missingEscalations(evidence: Evidence, alert: AlertHistory): Finding[] 
 }
 
 function missingResolved(evidence: Evidence, alert: AlertHistory, integration: string): Finding[] {
-  const { conditions } = evidence;
+  const { conditions, plan } = evidence;
   const deliveries = deliveriesOf(evidence, integration, alert.id);
   const shown = shownFiring(deliveries, alert.id);
   const falselyFiring = deliveries.filter(
@@ -180,6 +187,16 @@ function missingResolved(evidence: Evidence, alert: AlertHistory, integration: s
     .flatMap((period) =>
       without(period, [...firing, ...unnoticed(evidence, alert.id, falselyFiring)]),
     )
+    // As in Alertmanager, a route edit replaces the group before it has sent the resolution.
+    .filter(([fromMs, toMs]) => {
+      const { groupKey = '' } = deliveries.findLast(({ atMs }) => atMs <= fromMs) ?? {};
+      const [editMs = Infinity] = conditions.routeEdit ?? [];
+      return !(
+        integration.startsWith('team/') &&
+        isReplacedKey(plan.routeEdit, groupKey) &&
+        editMs < toMs
+      );
+    })
     // As in Alertmanager, an alert that is muted when its resolution is flushed sends no resolved notification.
     .filter(([fromMs, toMs]) => {
       const endedMs =

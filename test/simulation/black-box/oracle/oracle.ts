@@ -4,8 +4,10 @@ import { alertHistories } from './alert-history.ts';
 import { checkAvailability } from './availability.ts';
 import { Conditions } from './conditions.ts';
 import { checkDuplicates } from './duplicates.ts';
+import { checkEarlySteps } from './early-steps.ts';
 import { checkFalseNotifications } from './false-notifications.ts';
 import type { Finding } from './finding.ts';
+import { checkLateSteps } from './late-steps.ts';
 import { checkMissing } from './missing.ts';
 
 /** Compares what the receivers got with what the clients posted. Returns the findings in order of time. */
@@ -18,6 +20,8 @@ export function judge(observations: Observations): Finding[] {
   };
   return [
     checkMissing,
+    checkLateSteps,
+    checkEarlySteps,
     checkFalseNotifications,
     checkAcknowledgements,
     checkDuplicates,

@@ -1,10 +1,15 @@
-import type { Timeline, TimelineEvent } from '../../../../src/contract/timeline.ts';
+import type { Recipient } from '../../../../src/contract/recipients.ts';
+import type {
+  IntegrationDelivery,
+  Timeline,
+  TimelineEvent,
+} from '../../../../src/contract/timeline.ts';
 import { LabelSet } from '../../../../src/labels/label-set.ts';
 import { containing, type Interval, overlapsAny, without } from '../../checks/intervals.ts';
 import { EPOCH_MS } from '../../engine/machine-clock.ts';
 import { alertId } from '../../world/pager.ts';
 import type { Delivery, Downtime, Observations } from '../observations.ts';
-import { faultPeriods, partitionsOf } from './conditions.ts';
+import { faultPeriods, losesWrites, partitionsOf } from './conditions.ts';
 import type { Finding } from './finding.ts';
 
 /** Timestamps are whole milliseconds, and an event omits the end of a run that is shorter than a second. */
@@ -48,13 +53,13 @@ export function checkTimelines(observations: Observations, reading: TimelineRead
 /** Every `sent` event and state needs deliveries whose success the sender learned at that time. */
 function falseClaims(timeline: Timeline, deliveries: readonly Delivery[]): Finding[] {
   const id = alertIdOf(timeline.labels);
-  const stated = timeline.receivers.flatMap(({ receiver, integrations }) =>
-    integrations.flatMap(({ index, state, notifiedAt = timeline.startsAt }): TimelineEvent[] => {
-      if (state !== 'sent' && state !== 'resolved only') return [];
-      const status = state === 'sent' ? 'firing' : 'resolved';
-      return [{ kind: 'sent', at: notifiedAt, receiver, index, status }];
-    }),
-  );
+  const stated = integrationsOf(timeline).flatMap((each): TimelineEvent[] => {
+    const { state, notifiedAt = timeline.startsAt } = each;
+    if (state !== 'sent' && state !== 'resolved only') return [];
+    return [
+      { ...each, kind: 'sent', at: notifiedAt, status: state === 'sent' ? 'firing' : 'resolved' },
+    ];
+  });
   return [...timeline.events, ...stated].flatMap((event): Finding[] => {
     const { kind, status = 'firing', count = 1 } = event;
     if (kind !== 'sent') return [];
@@ -93,7 +98,7 @@ function denial(
       (nextStartsAt === undefined || virtualMs(nextStartsAt) > fromMs),
   );
   if (candidates.length === 0)
-    return isDiskLostAfter(observations, atMs) ? [] : finding('belongs to no timeline');
+    return isHistoryLostAfter(observations, atMs) ? [] : finding('belongs to no timeline');
   const kind = respondedMs === undefined ? 'unknown' : 'sent';
   const listing = candidates.find(({ events }) =>
     events.some(
@@ -107,9 +112,7 @@ function denial(
   const timeline = listing ?? candidates.find((each) => hasGapAt(each, atMs));
   if (timeline === undefined) return finding(`has no ${kind} event`);
   const { state = 'missing' } =
-    timeline.receivers
-      .flatMap(({ receiver, integrations }) => integrations.map((each) => ({ ...each, receiver })))
-      .find((each) => integrationOf(each) === integration) ?? {};
+    integrationsOf(timeline).find((each) => integrationOf(each) === integration) ?? {};
   const isOpen = state === 'unknown' || (state === 'missing' && listing === undefined);
   const isConsistent =
     state === 'sent' || (isOpen && (kind === 'unknown' || listing === undefined));
@@ -123,6 +126,8 @@ function falseGaps({ labels, gaps }: Timeline, observations: Observations): Find
     .filter(({ reason, to }) => {
       const toMs = virtualMs(to);
       const restart = downtimes.find((each) => each.fromMs <= toMs && toMs <= each.toMs);
+      // A process that stops during a storage fault cannot write its last events.
+      if (restart !== undefined && losesWrites(plan, restart)) return false;
       if (reason === 'crash')
         return restart?.kind !== 'crash' && !isPeerFailure(observations, toMs);
       // The store is created by its first write. A process cannot tell one that never existed from a deleted one.
@@ -154,9 +159,13 @@ function alertIdOf(labels: Timeline['labels']): string {
   return alertId(LabelSet.of(labels));
 }
 
-/** With gossip, a replica's history is lost with its disk. */
-function isDiskLostAfter({ plan, downtimes }: Observations, atMs: number): boolean {
-  return !plan.database && downtimes.some(({ emptyStartMs = -Infinity }) => emptyStartMs > atMs);
+/** With gossip, a replica's history is lost with its disk. Unsaved history is lost with its process. */
+function isHistoryLostAfter({ plan, downtimes }: Observations, atMs: number): boolean {
+  return downtimes.some(
+    (each) =>
+      (!plan.database && (each.emptyStartMs ?? -Infinity) > atMs) ||
+      (each.fromMs > atMs && losesWrites(plan, each)),
+  );
 }
 
 /** Whether a replica must have written history to its current disk before `restart`. */
@@ -188,8 +197,21 @@ function covers({ at, lastAt = at }: TimelineEvent, fromMs: number, toMs: number
   return virtualMs(at) - PRECISION_MS <= toMs && fromMs <= virtualMs(lastAt) + PRECISION_MS;
 }
 
-function integrationOf({ receiver, index }: Pick<TimelineEvent, 'receiver' | 'index'>): string {
-  return `${receiver}/${index}`;
+function integrationsOf({ receivers }: Timeline): (IntegrationDelivery & Recipient)[] {
+  return receivers.flatMap(({ receiver, via, integrations }) =>
+    integrations.map((each) => ({ ...each, receiver, ...(via !== undefined && { via }) })),
+  );
+}
+
+/** The pager's name for it. The steps of an escalation share the name of their team's receiver. */
+function integrationOf({
+  receiver,
+  via,
+  person,
+  method,
+  index,
+}: Partial<Recipient> & Pick<TimelineEvent, 'index'>): string {
+  return `${person === undefined ? (via ?? receiver) : `${person}/${method}`}/${index}`;
 }
 
 function virtualMs(timestamp: string): number {
