@@ -78,6 +78,7 @@ export class AlertSharing {
       index,
       mayBePartitioned,
       clock,
+      clocks: cluster.link.clocks,
     });
     const journal = registry.journal(SOURCE_ALERT_KIND);
     this.#enabled = { cluster, alerts, replicator, sourceRecords, journal };

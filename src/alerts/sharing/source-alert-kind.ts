@@ -12,6 +12,8 @@ const recordSchema = z.extend(copySchema, {
   /** Set on an end that leaves no alert of this identity firing, under any labels. */
   endedIdentity: z.optional(z.string()),
   expiresAtMs: z.int(),
+  /** See `PeerClocks`. Set only while the clocks are skewed, because earlier releases drop it and then differ. */
+  clockId: z.optional(z.string()),
 });
 
 /** The durable state of a source's alert. Only firing alerts have a body. */

@@ -1,7 +1,8 @@
 import type { Clock } from '../../base/clock.ts';
+import type { PeerClocks } from '../../cluster/link/peer-clocks.ts';
 import type { RecordCollection } from '../../cluster/records/record-collection.ts';
 import { isResolvedAt, versionOf } from '../alert.ts';
-import { isSameFiring } from '../firing/firing.ts';
+import { isSameFiring, shiftedFiring } from '../firing/firing.ts';
 import { ID_ANNOTATION, storedIdentity } from '../source-identity.ts';
 import type { SourceAlertIndex } from '../source-alert-index.ts';
 import { summarize } from './alert-summary.ts';
@@ -19,6 +20,7 @@ export interface SourceAlertRecordsOptions {
   readonly index: SourceAlertIndex;
   readonly mayBePartitioned: () => boolean;
   readonly clock: Clock;
+  readonly clocks: Pick<PeerClocks, 'ownId' | 'isSkewed' | 'skewOfClockMs'>;
 }
 
 /**
@@ -61,7 +63,7 @@ export class SourceAlertRecords {
 
   /** The record to write for an alert; undefined if the existing one is up to date. */
   update(key: number): SourceAlertRecord | undefined {
-    const { records, alerts, mayBePartitioned, clock } = this.#options;
+    const { records, alerts, mayBePartitioned, clock, clocks } = this.#options;
     const copy = alerts.copy(key);
     const known = records.get(String(key));
     const nowMs = clock.now();
@@ -70,8 +72,10 @@ export class SourceAlertRecords {
     const { summary, body } = copy;
     // An older version must not outlive this one.
     const expiresAtMs = Math.ceil(Math.max(known?.expiresAtMs ?? 0, summary.endsAtMs));
-    if (summary.status === 'firing') return { summary, body, expiresAtMs };
+    const clockId = clocks.isSkewed ? clocks.ownId : undefined;
+    if (summary.status === 'firing') return { summary, body, expiresAtMs, clockId };
     return {
+      clockId,
       summary: { ...summary, isStored: false },
       endedIdentity: this.#endedIdentity(key),
       expiresAtMs: Math.max(expiresAtMs, nowMs + END_RETENTION_MS),
@@ -116,15 +120,18 @@ export class SourceAlertRecords {
   }
 
   #apply(record: SourceAlertRecord): void {
-    const { alerts, clock } = this.#options;
-    const { summary, body, endedIdentity, expiresAtMs } = record;
+    const { alerts, clock, clocks } = this.#options;
+    const { summary, body, endedIdentity, expiresAtMs, clockId } = record;
     const nowMs = clock.now();
+    const skewMs = clocks.skewOfClockMs(clockId) ?? 0;
     if (body === undefined) {
-      alerts.mergeEnd({ ...summary, endsAtMs: Math.min(summary.endsAtMs, nowMs) }, expiresAtMs);
+      const firing = shiftedFiring(summary.firing, skewMs);
+      const endsAtMs = Math.min(summary.endsAtMs + skewMs, nowMs);
+      alerts.mergeEnd({ ...summary, firing, endsAtMs }, expiresAtMs);
     } else if (summary.endsAtMs > nowMs) {
-      // The same version from the link is preferred, because it was corrected for clock skew.
+      // The same version from the link is preferred, because its clock skew is always known.
       if (summary.version > (alerts.summary(summary.key)?.version ?? -Infinity))
-        alerts.merge(record, 0);
+        alerts.merge(record, skewMs);
     }
     this.#noteEnd(record);
     this.#endOtherLabelSets(endedIdentity ?? body?.annotations[ID_ANNOTATION] ?? '');
