@@ -7,6 +7,8 @@ export interface Identity {
   /** For display only, because users of an OIDC provider can often change it. */
   readonly name: string;
   readonly groups: readonly string[];
+  /** The item of `people` whose `user` is `id`. Unlike `name`, it can authorize. */
+  readonly person?: string;
   /** Set if the request carried a session cookie instead of the credential itself. */
   readonly isSession?: true;
 }
@@ -22,9 +24,10 @@ export function withPersonName(
   people: readonly { readonly name: string; readonly user: string }[],
 ): Identity {
   if (identity.kind === 'token' || identity.kind === 'source') return identity;
-  for (const signInName of [identity.id, identity.name])
-    for (const { name, user } of people) if (user === signInName) return { ...identity, name };
-  return identity;
+  const verified = people.find(({ user }) => user === identity.id);
+  if (verified !== undefined) return { ...identity, name: verified.name, person: verified.name };
+  const named = people.find(({ user }) => user === identity.name);
+  return named === undefined ? identity : { ...identity, name: named.name };
 }
 
 export function subjectOf({ kind, id }: Identity): string {

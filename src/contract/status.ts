@@ -98,6 +98,7 @@ export type ReloadFailuresResponse = Infer<typeof reloadFailuresResponseSchema>;
 
 export const meResponseSchema = model('MeResponse', 'The authenticated user.', () => ({
   user: optional(string(), 'Omitted if the client is anonymous.'),
+  person: optional(string(), 'The person whose `user` is the ID of the client.'),
   subjects: optional(array(string()), 'The subjects that apply. Omitted without access control.'),
   grants: optional(
     array(

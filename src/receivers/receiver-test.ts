@@ -20,6 +20,8 @@ const FIRING_MS = 300_000;
 export interface TestSelection {
   /** A contact method. The tested name is then a person, even if a receiver has the same name. */
   readonly method?: string | undefined;
+  /** Never tests a receiver of the same name. */
+  readonly isPerson?: boolean;
   /** One integration, such as `email[0]`, or `bob/http[0]` for a member of an on-call receiver. */
   readonly integration?: string | undefined;
 }

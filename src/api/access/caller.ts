@@ -119,6 +119,18 @@ export class Caller {
     );
   }
 
+  /** Checks that the client is this person, whose contact methods it can then test without the admin role. */
+  checkIsPerson(name: string): void {
+    const own = this.identity?.person;
+    if (own === name) return;
+    throw this.#reject(
+      403,
+      own === undefined
+        ? 'this test requires the admin role; to test your own contact methods, set your sign-in ID as your user in people'
+        : `this test requires the admin role; you can test only the contact methods of ${JSON.stringify(own)}`,
+    );
+  }
+
   /** Checks that all of the alerts are in scope. */
   checkAlerts(alerts: readonly Pick<Alert, 'labels'>[]): void {
     const scope = this.#scope;

@@ -14,9 +14,9 @@ export function testTargets(
   const byName = new Map(receivers.map((each) => [each.name, each]));
   const select = (
     name: string,
-    { method, integration = '' }: TestSelection,
+    { method, integration = '', isPerson = false }: TestSelection,
   ): readonly ReceiverConfig[] => {
-    const receiver = method === undefined ? byName.get(name) : undefined;
+    const receiver = method === undefined && !isPerson ? byName.get(name) : undefined;
     if (receiver === undefined)
       return receivers.filter(
         ({ contact }) => contact?.person === name && contact.method === (method ?? contact.method),

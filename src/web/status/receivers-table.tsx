@@ -17,8 +17,15 @@ export function ReceiversTable(): ReactElement | null {
   const t = useT();
   const { integrations = [], unavailablePeers } = useReceiversHealth().data ?? {};
   const [person, setPerson] = useState<string>();
-  const grants = usePermissions().me?.grants;
-  const mayTest = grants?.some(({ role }) => role === 'admin') ?? true;
+  const { me, scopes } = usePermissions();
+  const isAdmin = me?.grants?.some(({ role }) => role === 'admin') ?? true;
+  const isTestable = (one: IntegrationHealthView): boolean =>
+    isAdmin ||
+    (scopes.length > 0 &&
+      one.method !== undefined &&
+      one.person !== undefined &&
+      one.person === me?.person);
+  const mayTest = integrations.some(isTestable);
   if (integrations.length === 0) return null;
   const isFailing = (one: IntegrationHealthView): boolean => one.failingSince !== undefined;
   const sorted = integrations
@@ -69,11 +76,7 @@ export function ReceiversTable(): ReactElement | null {
               <td>
                 <LastError of={one} />
               </td>
-              {mayTest && (
-                <td>
-                  <TestReceiverButton of={one} />
-                </td>
-              )}
+              {mayTest && <td>{isTestable(one) && <TestReceiverButton of={one} />}</td>}
             </tr>
           ))}
         </tbody>

@@ -62,9 +62,9 @@ export class ReceiversController {
   @Header('content-type', 'application/json')
   @Endpoint({
     summary: 'Send a test notification',
-    role: 'admin',
+    role: 'responder',
     description:
-      '`name` is a receiver, or else a person. Returns 200 once every integration has been tried, even if some failed.',
+      '`name` is a receiver, or else a person. Only an admin can test a receiver or another person. Returns 200 once every integration has been tried, even if some failed.',
     bodyLimits: IGNORED_BODY,
     response: receiverTestResponseSchema,
     errors: {
@@ -78,11 +78,13 @@ export class ReceiversController {
     @Query({ schema: testQuery }) selection: z.infer<typeof testQuery>,
     @CurrentCaller() caller: Caller,
   ): Promise<Buffer> {
+    const isPerson = caller.permissions?.has('admin') === false;
+    if (isPerson) caller.checkIsPerson(name);
     const target = [name, selection.method ?? selection.integration ?? []].flat().join('/');
     const record = (after: AuditedState): Promise<void> =>
       this.audit.record(caller, { action: 'receiver tested', target, after });
     try {
-      const result = await this.tester.test(name, selection);
+      const result = await this.tester.test(name, { ...selection, isPerson });
       const failed = result.integrations.find(({ status }) => status === 'failed');
       await record(failed === undefined ? {} : { error: `${failed.kind}: ${failed.message}` });
       return Buffer.from(`${JSON.stringify(result)}\n`);

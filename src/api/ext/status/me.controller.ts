@@ -14,6 +14,7 @@ export class MeController {
   get(@CurrentCaller() { identity, permissions, rules }: Caller): MeResponse {
     return {
       ...(identity && { user: identity.name }),
+      ...(identity?.person !== undefined && { person: identity.person }),
       ...(permissions && {
         subjects: permissions.subjects,
         grants: permissions.grants.flatMap(({ role, matchers }) =>
