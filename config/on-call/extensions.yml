@@ -34,15 +34,16 @@ schedules:
     calendar: true
     notices: &notices
       - { name: reminder, before: 3d, by: email }
-      # A test call. The chat is told if the person does not press 1.
       - { name: check, before: 1h, by: call, active_time_intervals: [daytime], confirm: { within: 30m, otherwise: chat } }
     page_labels: { team: platform, severity: critical } # For "Page team" and `tocsin page`.
+    any_responder_can_page: true
   - name: payments
     location: Europe/Berlin
     rotations: [{ start: '2026-01-05T09:00', every: 1w, members: [erin, frank, grace, heidi] }]
     calendar: true
     notices: *notices
     page_labels: { team: payments, severity: critical }
+    any_responder_can_page: true
 
 receivers:
   - name: platform

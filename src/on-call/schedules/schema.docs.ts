@@ -52,6 +52,8 @@ const scheduleDocs: SectionDocs = {
     calendar: 'Serves the shifts as iCalendar feeds. Requires `acknowledge.link_key_file`.',
     page_labels:
       'Labels of the alert that [paging this team](incident-actions.md#page-a-team) creates. They must route to its receiver.',
+    any_responder_can_page:
+      'Lets every responder page this team. By default, their scope must cover `page_labels`.',
     matchers:
       'Responders whose scope covers these matchers can override the schedule. Without matchers, only unscoped responders can.',
   },

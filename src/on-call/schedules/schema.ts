@@ -44,6 +44,8 @@ export interface ScheduleConfig {
   readonly matchers: readonly Matcher[];
   /** The labels of a manual page. Without them, the schedule cannot be paged. */
   readonly pageLabels?: LabelTexts | undefined;
+  /** Whether responders can page it regardless of their scope. */
+  readonly anyResponderCanPage?: boolean | undefined;
   /** A later rotation takes precedence. */
   readonly rotations: readonly RotationConfig[];
   readonly substitutes: readonly string[];
@@ -83,6 +85,7 @@ function scheduleSchema(parser: MatcherParser): Schema<ScheduleConfig | undefine
     location: nonEmptyText(),
     matchers: matcherList(parser),
     page_labels: labelValues(),
+    any_responder_can_page: bool(),
     rotations: itemList(rotationSchema()),
     substitutes: list(text()),
     notices: noticesSchema(),
@@ -107,7 +110,10 @@ function scheduleSchema(parser: MatcherParser): Schema<ScheduleConfig | undefine
     };
     if (membersOf(schedule).length > MAX_MEMBERS)
       report(`too many members and substitutes in schedule: expected at most ${MAX_MEMBERS}`);
-    return { ...schedule, pageLabels: given.page_labels };
+    const { page_labels: pageLabels, any_responder_can_page: anyResponderCanPage } = given;
+    if (anyResponderCanPage === true && pageLabels === undefined)
+      report('any_responder_can_page requires page_labels', { path: ['any_responder_can_page'] });
+    return { ...schedule, pageLabels, anyResponderCanPage };
   });
 }
 

@@ -46,7 +46,8 @@ export class PagesService {
   ): Promise<PageResponse> {
     const labels = this.#labelsOf(page.schedule, page.id);
     const { fingerprint } = labels;
-    caller.checkAlerts([{ labels }]);
+    if (this.roster.current.schedules.get(page.schedule)?.config.anyResponderCanPage !== true)
+      caller.checkAlerts([{ labels }]);
     const existing = this.store.get(labels);
     if (existing !== undefined) {
       if (existing.annotations.get('summary') !== page.message)
