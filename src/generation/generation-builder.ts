@@ -3,6 +3,7 @@ import type { Alert } from '../alerts/alert.ts';
 import { Clock } from '../base/clock.ts';
 import { Pairs } from '../labels/pairs.ts';
 import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
+import { takenOverBy } from '../on-call/acknowledgements/owner.ts';
 import { AckLinks } from '../on-call/acknowledgements/links.ts';
 import { withAckLink } from '../on-call/acknowledgements/with-ack-link.ts';
 import type { Flush, FlushReport } from '../notify/flush.ts';
@@ -89,6 +90,7 @@ export class GenerationBuilder {
       integrations,
       rules: chains.rules,
       restartedAtMs: (alert) => acknowledgements.restartedAtMs(alert, clock.now()),
+      ownerOf: (alert) => takenOverBy(acknowledgements, alert, clock.now()),
       clock,
     });
     const responders = respondersOf(() => generation, clock);

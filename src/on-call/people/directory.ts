@@ -19,6 +19,16 @@ export class Directory {
     this.steps = new Map(receivers.flatMap(({ name, step }) => (step ? [[name, step]] : [])));
   }
 
+  /** Users type their name, and Tocsin may append the channel, as in `alice (call)`. Not for authorization. */
+  isAuthor(person: string, author: string): boolean {
+    const names = [author, author.replace(/ \([^()]*\)$/, '')].map((each) =>
+      each.trim().toLowerCase(),
+    );
+    return [person, this.users.get(person) ?? person].some((each) =>
+      names.includes(each.toLowerCase()),
+    );
+  }
+
   /** The name to show for a receiver. */
   teamOf(receiver: string): string {
     return this.steps.get(receiver)?.team ?? receiver;

@@ -39,7 +39,11 @@ export function flushFor(flush: Flush, member: Recipient): Flush {
   return { ...flush, onCall: { member, sinceMs: -Infinity, hasEnded: true } };
 }
 
-function resolutionFlush(flush: Flush, alerts: readonly FlushedAlert[], log: LogReader): Flush {
+export function resolutionFlush(
+  flush: Flush,
+  alerts: readonly FlushedAlert[],
+  log: LogReader,
+): Flush {
   const known = new Set(alerts.map(({ alert }) => alert.labels));
   return {
     ...flush,

@@ -2,34 +2,29 @@ import type { Alert } from '../../alerts/alert.ts';
 import { type Clock, sleep, wallTimeOf } from '../../base/clock.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { Pairs } from '../../labels/pairs.ts';
-import type { EscalationRules } from '../../notify/escalation-rule.ts';
 import type { Flush, FlushPreview, FlushReport, Undelivered } from '../../notify/flush.ts';
 import type { NotificationPipeline } from '../../notify/notification-pipeline.ts';
 import type { NotifiedFiring } from '../../notify/log-reader.ts';
 import { type Integration, nameOf } from '../../notify/notifier.ts';
-import type { Directory } from '../people/directory.ts';
-import { flushFor, planFlush, type Recipient } from './flush-plan.ts';
+import { flushFor, planFlush, type Recipient, resolutionFlush } from './flush-plan.ts';
+import { type OwnerDeps, ownerResolutions, owing } from './owner-resolutions.ts';
 import type { Roster } from './roster.ts';
 import type { ShiftTracker } from './shift-tracker.ts';
 
 /** After a handover, how long a request to the previous member may delay the group's next flush. */
 const HANDOVER_GRACE_MS = 5000;
 
-interface OnCallStageDeps {
+interface OnCallStageDeps extends OwnerDeps {
   readonly roster: Roster;
-  readonly directory: Directory;
   readonly tracker: ShiftTracker;
   readonly pipeline: NotificationPipeline;
-  /** By receiver, including the integrations of members. */
-  readonly integrations: ReadonlyMap<string, readonly Integration[]>;
-  readonly rules: EscalationRules;
   readonly restartedAtMs: (alert: Alert) => number;
   readonly clock: Clock;
 }
 
 /**
  * The entry to the notification pipeline. Runs the flush of an on-call receiver once for the current member, and once for
- * each previous member who is due a resolution. Flushes of other receivers pass through.
+ * each previous member or owner who is due a resolution. Flushes of other receivers pass through.
  */
 export class OnCallStage {
   readonly roster: Roster;
@@ -167,7 +162,7 @@ export class OnCallStage {
     let { alerts } = flush;
     const alertsNow = (): Flush['alerts'] => (alerts = flush.alertsNow?.() ?? alerts);
     const plan = planFlush({ ...flush, alertsNow }, pipeline.log);
-    const flushes = [flush, ...plan.resolutions];
+    const flushes = this.#withOwners(flush, plan.resolutions);
     const idle = new Set(integrations.get(receiver)?.map(({ member }) => member));
     for (const { onCall } of flushes) idle.delete(onCall?.member);
     for (const member of idle) pipeline.skip(flushFor(flush, member), plan.waiting.has(member));
@@ -179,6 +174,20 @@ export class OnCallStage {
       this.#integrationsOf(receiver, member).some((each) => each.sendResolved) ? resolved : [],
     );
     return mergeReports(flush, reports, awaited);
+  }
+
+  /** The current member's flush comes first. An integration takes part in only one. */
+  #withOwners(current: Flush, previous: readonly Flush[]): readonly Flush[] {
+    const { log } = this.#deps.pipeline;
+    const flushes = new Map([current, ...previous].map((each) => [each.onCall?.member, each]));
+    for (const [member, alerts] of ownerResolutions(current, log, this.#deps)) {
+      const flush = flushes.get(member) ?? resolutionFlush(flushFor(current, member), alerts, log);
+      flushes.set(
+        member,
+        owing(flush, alerts, this.#integrationsOf(current.route.receiver, member)),
+      );
+    }
+    return [...flushes.values()];
   }
 
   #memberOf(receiver: string): Recipient {
