@@ -27,12 +27,15 @@ export const escalationPreviewRequest = z.object({
     z.array(fingerprint).check(z.minLength(1), z.maxLength(MAX_ESCALATED_ALERTS)),
     'Fingerprints.',
   ),
+  by: described(
+    z.optional(z.string().check(z.maxLength(100))),
+    'The requester, whose own steps are skipped. Defaults to the authenticated user.',
+  ),
 });
 export type EscalationPreviewRequest = z.infer<typeof escalationPreviewRequest>;
 
 export const escalateRequest = z.extend(escalationPreviewRequest, {
-  preview: described(token, 'The `id` of the preview of the same alerts.'),
-  by,
+  preview: described(token, 'The `id` of the preview of the same alerts and requester.'),
 });
 export type EscalateRequest = z.infer<typeof escalateRequest>;
 
@@ -48,6 +51,14 @@ export const escalationPreviewSchema = model(
       'The fingerprints of the alerts that are firing, are not muted and have a next step.',
     ),
     recipients: array(recipientSchema, 'The next steps. Empty if there are none.'),
+    restarted: optional(
+      array(recipientSchema),
+      'Who else is paged immediately, because the acknowledgements end.',
+    ),
+    otherAlerts: optional(
+      integer(),
+      'Number of other alerts of the acknowledgements that are escalated too, because they would page the requester.',
+    ),
     requested: array(
       recipientSchema,
       'The steps that users have already escalated these alerts to, since their last acknowledgement.',

@@ -267,8 +267,9 @@ class Decider {
 
   /** An acknowledgement also cancels an escalation that is already being flushed. */
   #isCanceled({ flushed, isFiring, delivery }: Candidate): boolean {
-    if (this.#situation.flush.escalation === undefined || !isFiring) return false;
-    return !delivery.showsFiring && this.#isOnHold(flushed.alert);
+    const { escalation, awaitsTurn } = this.#situation.flush;
+    if (!isFiring || delivery.showsFiring) return false;
+    return escalation ? this.#isOnHold(flushed.alert) : awaitsTurn?.(flushed.alert) === true;
   }
 
   /** For a later escalation step, an acknowledgement lasts until the restarted escalation reaches that step. */

@@ -58,7 +58,7 @@ export interface Flush {
   readonly restartedAtMs?: (alert: Alert) => number;
   /** Whether a new firing notifies even if the log still lists the previous one. Set for receivers with escalation. */
   readonly pagesEachFiring?: (alert: Alert) => boolean;
-  /** Whether the escalation has yet to reach this group with the alert, for example after an acknowledgement has ended. */
+  /** Whether the escalation skips this group, or has yet to reach it with the alert, as after an acknowledgement has ended. */
   readonly awaitsTurn?: (alert: Alert) => boolean;
   readonly responders?: Responders;
   /** Receives the content and outcome of each attempt. */

@@ -31,6 +31,8 @@ export interface AnnouncedAcknowledgement {
   /** Infinity if it lasts until the alerts resolve. */
   readonly remainingMs: number;
   readonly isWithdrawn: boolean;
+  /** Who ended it with "Escalate now". */
+  readonly escalatedBy?: string | undefined;
   /** Whether it also covers the alerts that join its incident. */
   readonly includesNew?: boolean;
   /** The people who were notified of the alerts, such as `alice (call)`. */

@@ -2,6 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
+import type { Page } from 'playwright-core';
 import { type CliResult, runTestCli } from '../../src/cli/testing/run-cli.ts';
 import { eventually } from '../support/eventually.ts';
 import { postJson } from '../support/http.ts';
@@ -20,6 +21,7 @@ people: [{ name: alice }, { name: bob }, { name: carol }]
 contact_methods: [{ name: call, webhook_configs: [{ url: '${sink.url()}\${person.name}' }] }]
 schedules:
   - { name: ops, page_labels: { team: ops }, ${ROTATION} }
+  - { name: web, page_labels: { alertname: WebPage }, ${ROTATION} }
   - { name: 数据库, page_labels: { alertname: DatabasePage }, ${ROTATION} }
 receivers:
   - name: ops
@@ -63,6 +65,11 @@ async function fire(alertname: string): Promise<Call> {
   return firstCall(alertname);
 }
 
+async function openLink({ routeLabels }: Call): Promise<Page> {
+  const { pathname, search } = new URL(routeLabels.ack_url);
+  return (await browser.open(world.server.url + pathname + search, { phone: true })).page;
+}
+
 function tocsin(...args: readonly string[]): Promise<CliResult> {
   return runTestCli([...args, `--alertmanager.url=${world.server.url}`, '--by=dan'], { fetch });
 }
@@ -92,10 +99,12 @@ it('escalates from the alert page, and asks again if the effect has changed', as
   const dialog = page.getByRole('dialog');
   await dialog.getByText('Notifies bob (call) now.').waitFor();
   await dialog.getByLabel('Your name').and(page.locator(':focus')).fill('王芳');
+  await dialog.getByRole('button', { name: 'Escalate now' }).click({ trial: true });
   await tocsin('ack', 'Down');
   await dialog.getByRole('button', { name: 'Escalate now' }).click();
   await dialog.getByText('Not escalated').waitFor();
   await dialog.getByText('Ends the acknowledgement by dan').waitFor();
+  await dialog.getByText('Paging also restarts with alice (call).').waitFor();
   await dialog.getByRole('button', { name: 'Escalate now' }).click();
   expect((await callTo('bob', 'Down')).routeLabels.follow_up).toBe('requested by 王芳');
   await page.getByText('Escalated to bob (call) by 王芳').waitFor();
@@ -115,6 +124,53 @@ it("escalates from the link's page, and then offers the following step", async (
   expect((await callTo('bob', 'Slow')).routeLabels.follow_up).toBe('requested by alice');
   expect(pageErrors).toEqual([]);
   await page.close();
+});
+
+it("skips the requester's step on the alert page, as they type their name", async () => {
+  const { alerts } = await fire('Full');
+  const { page } = await browser.open(world.at(`#/alerts/${alerts[0]?.fingerprint}`));
+  await page.getByRole('button', { name: 'Escalate now' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByText('Notifies bob (call) now.').waitFor();
+  await dialog.getByLabel('Your name').fill('bob');
+  await dialog.getByText('Notifies carol (call) now.').waitFor();
+  await dialog.getByRole('button', { name: 'Escalate now' }).click();
+  expect((await callTo('carol', 'Full')).routeLabels.follow_up).toBe('requested by bob');
+  await page.close();
+});
+
+it("asks again on the link's page if the name changes the next step", async () => {
+  const page = await openLink(await fire('Stuck'));
+  await page.getByText('Escalate to bob (call)').click();
+  await page.locator('.escalate').getByLabel('Your name').fill('bob');
+  await page.getByRole('button', { name: 'Escalate now' }).click();
+  await page.getByText('your name changes the next step').waitFor();
+  await page.getByText('Escalate to carol (call)').click();
+  await page.getByRole('button', { name: 'Escalate now' }).click();
+  expect((await callTo('carol', 'Stuck')).routeLabels.follow_up).toBe('requested by bob');
+  await page.close();
+});
+
+it('resolves a manual page from its link, but no other alert', async () => {
+  const other = await fire('Hot');
+  const fingerprints = [];
+  for (const message of ['Login fails', 'Search fails'])
+    fingerprints.push(lastLine(await tocsin('page', 'web', message)));
+  const page = await openLink(await callTo('alice', 'WebPage'));
+  await page.getByText('Resolve a manual page').click();
+  await page.getByRole('button', { name: 'Resolve: Login fails' }).click();
+  await page.getByText('Page resolved.').waitFor();
+  await page.getByText('1 alert firing').waitFor();
+  const audit = await fetch(world.at(`api/ext/v1/audit?target=${fingerprints[0]}&by=alice`));
+  expect(await audit.text()).toContain('alert resolved');
+
+  const unrelated = await openLink(other);
+  expect(await unrelated.getByText('Resolve a manual page').count()).toBe(0);
+  for (const resolve of [fingerprints[1] ?? '', other.alerts[0]?.fingerprint ?? '']) {
+    const body = new URLSearchParams({ by: 'alice', resolve });
+    expect((await fetch(unrelated.url(), { method: 'POST', body })).status).toBe(409);
+  }
+  await Promise.all([page.close(), unrelated.close()]);
 });
 
 it('pages a team from the On call page, resolves the page, and warns of a silence', async () => {

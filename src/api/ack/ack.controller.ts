@@ -1,6 +1,7 @@
 import { Body, Controller, Get, Headers, HttpCode, Param, Post, Query, Res } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
 import type { Alert } from '../../alerts/alert.ts';
+import { isManualPage } from '../../alerts/sources/manual-page.ts';
 import { Clock } from '../../base/clock.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import { Logger } from '../../base/logger.ts';
@@ -27,6 +28,7 @@ import { checkPage, type CheckView } from './check-page.ts';
 import { AnswersService, isKeyPress } from './answers.service.ts';
 import type { FormValues, Outcome, SubmittedForm } from './form.ts';
 import { LinkEscalations } from './link-escalations.ts';
+import { LinkPages } from './link-pages.ts';
 import { linkedAlerts, type LinkedAlerts } from './linked-alerts.ts';
 import { ackPage, type AckSubject, type Notice } from './page.ts';
 import { nameCookie, rememberedName } from './remembered-name.ts';
@@ -57,6 +59,7 @@ const STATUS: Readonly<Record<AckError, number>> = {
   nothingToUpdate: 409,
   notExtended: 409,
   notEscalated: 409,
+  notResolved: 409,
   noNote: 400,
   limit: 400,
   saveFailed: 500,
@@ -83,6 +86,7 @@ export class AckController {
     private readonly incidents: IncidentAcknowledgements,
     private readonly checks: CheckConfirmations,
     private readonly escalations: LinkEscalations,
+    private readonly pages: LinkPages,
     private readonly links: AckLinks,
     private readonly answers: AnswersService,
     private readonly groups: ActiveGroups,
@@ -119,6 +123,8 @@ export class AckController {
     const about = await this.#subject(linked, { by, comment: '' }, changedId);
     if (this.escalations.wasApplied(linked.alerts, query['escalated']?.[0]))
       return this.#render(exchange, { kind: 'escalated' }, about);
+    if (await this.pages.isResolved(query['resolved']?.[0]))
+      return this.#render(exchange, { kind: 'resolved' }, about);
     const isUpdated = about.acknowledged.some(
       ([{ id, updates }]) => id === updatedId && updates !== undefined,
     );
@@ -133,7 +139,7 @@ export class AckController {
   @Endpoint({
     ...LINK_ENDPOINT,
     summary:
-      'Acknowledge or escalate alerts, or update or undo an acknowledgement, then redirect to the page',
+      'Acknowledge or escalate alerts, resolve a manual page, or update or undo an acknowledgement',
     description:
       'With the token of an `.AnswerURL`, receives the key press or the status callback of a phone call instead.',
     consumes: 'form',
@@ -163,7 +169,7 @@ export class AckController {
     if ('error' in outcome) {
       // The selection is kept, so that submitting again cannot acknowledge other alerts.
       const values =
-        (form.undo ?? form.update ?? form.escalate) === undefined
+        (form.undo ?? form.update ?? form.escalate ?? form.resolve) === undefined
           ? form
           : { by: form.by, comment: '' };
       return this.#render(
@@ -198,6 +204,8 @@ export class AckController {
     try {
       if (form.escalate !== undefined)
         return await this.escalations.submit(form.escalate, alerts, form, caller);
+      if (form.resolve !== undefined)
+        return await this.pages.resolve(form.resolve, alerts, form, caller);
       if (form.update !== undefined) return await this.#update(form.update, linked, form, caller);
       return form.undo === undefined
         ? await this.#add(linked, form, caller)
@@ -302,7 +310,8 @@ export class AckController {
       undoable: new Set(undoable.map(({ id }) => id)),
       updatable: this.#updatable(linked),
       canIncludeNew: this.incidents.plan(open, { groups }).length > 0,
-      escalation: this.escalations.preview(alerts),
+      escalation: this.escalations.preview(alerts, values.by),
+      pages: alerts.filter(isManualPage),
       open,
       differing,
       forMs: this.config.current.acknowledgeForMs,
@@ -344,8 +353,9 @@ export class AckController {
   }
 }
 
-function resultParameter({ escalate, update }: SubmittedForm): string {
+function resultParameter({ escalate, resolve, update }: SubmittedForm): string {
   if (escalate !== undefined) return 'escalated';
+  if (resolve !== undefined) return 'resolved';
   return update === undefined ? 'changed' : 'updated';
 }
 

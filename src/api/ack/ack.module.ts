@@ -1,12 +1,14 @@
 import { Module } from '@nestjs/common';
 import { ConfigModule } from '../../config/config.module.ts';
 import { CallsModule } from '../../notify/calls/calls.module.ts';
+import { ExplainModule } from '../../explain/explain.module.ts';
 import { AcknowledgementsModule } from '../../on-call/acknowledgements/acknowledgements.module.ts';
 import { InclusionsModule } from '../../on-call/messages/inclusions/inclusions.module.ts';
 import { NoticesModule } from '../../on-call/messages/notices/notices.module.ts';
 import { RoutingModule } from '../../generation/routing.module.ts';
 import { AuditModule } from '../audit/audit.module.ts';
 import { IncidentActionsApiModule } from '../ext/incident-actions/incident-actions.module.ts';
+import { SourcesApiModule } from '../ext/sources/sources.module.ts';
 import { AckController } from './ack.controller.ts';
 import { AnswersMetrics } from './answers.metrics.ts';
 import { AnswersService } from './answers.service.ts';
@@ -14,6 +16,7 @@ import { CallAcknowledger } from './call-acknowledger.ts';
 import { CallStatuses } from './call-statuses.ts';
 import { CheckConfirmations } from './check-confirmations.ts';
 import { LinkEscalations } from './link-escalations.ts';
+import { LinkPages } from './link-pages.ts';
 
 @Module({
   imports: [
@@ -21,14 +24,17 @@ import { LinkEscalations } from './link-escalations.ts';
     AuditModule,
     CallsModule,
     ConfigModule,
+    ExplainModule,
     InclusionsModule,
     IncidentActionsApiModule,
     NoticesModule,
     RoutingModule,
+    SourcesApiModule,
   ],
   controllers: [AckController],
   providers: [
     LinkEscalations,
+    LinkPages,
     AnswersMetrics,
     AnswersService,
     CallAcknowledger,

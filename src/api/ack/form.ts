@@ -25,6 +25,8 @@ export interface SubmittedForm extends FormValues {
   readonly update: string | undefined;
   /** The ID of the preview to confirm. If set, `alerts` are those of the preview. */
   readonly escalate: string | undefined;
+  /** The fingerprint of the manual page to resolve. If set, the selection is not used. */
+  readonly resolve: string | undefined;
   /** The button that submitted an update. Neither adds only a note. */
   readonly takeOver: boolean;
   readonly extend: boolean;
@@ -32,7 +34,7 @@ export interface SubmittedForm extends FormValues {
   readonly error: AckError | undefined;
 }
 
-/** The ID of the acknowledgement or escalation preview that a submission acted on, or why it failed. */
+/** The ID of the acknowledgement, escalation preview or manual page that a submission acted on, or why it failed. */
 export type Outcome = { readonly id: string } | { readonly error: AckError };
 
 /**
@@ -44,6 +46,8 @@ export function readForm(body: string, authorOf: (claimed: string) => string): S
   const { by = [], comment = [], seen = [], alert = [], undo = [] } = fields;
   const { note = [], 'take-over': takeOver = [], extend = [] } = fields;
   const [update] = [...note, ...takeOver, ...extend];
+  const [resolve] = fields['resolve'] ?? [];
+  const needsSelection = (update ?? resolve) === undefined;
   const values = { by: authorOf(oneLine(by[0])), comment: (comment[0] ?? '').trim() };
   const alerts = new Set(alert.flatMap((each) => each.match(FINGERPRINT) ?? []));
   return {
@@ -54,10 +58,10 @@ export function readForm(body: string, authorOf: (claimed: string) => string): S
     undo: undo[0],
     update,
     escalate: fields['escalate']?.[0],
+    resolve,
     takeOver: takeOver.length > 0,
     extend: extend.length > 0,
-    error:
-      validate(values) ?? (update === undefined && alerts.size === 0 ? 'noneSelected' : undefined),
+    error: validate(values) ?? (needsSelection && alerts.size === 0 ? 'noneSelected' : undefined),
   };
 }
 

@@ -11,8 +11,8 @@ import type { Outcome, SubmittedForm } from './form.ts';
 export class LinkEscalations {
   constructor(private readonly service: EscalationsService) {}
 
-  preview(linked: readonly Alert[]): EscalationPreview {
-    return this.service.preview(linked.slice(0, MAX_ESCALATED_ALERTS));
+  preview(linked: readonly Alert[], by: string): EscalationPreview {
+    return this.service.preview(linked.slice(0, MAX_ESCALATED_ALERTS), by);
   }
 
   wasApplied(linked: readonly Alert[], preview: string | undefined): boolean {

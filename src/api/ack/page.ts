@@ -41,7 +41,7 @@ const WEB_UI = '../#';
 /** The result of a submission, shown at the top. */
 export type Notice =
   | { readonly kind: 'done'; readonly alerts: number }
-  | { readonly kind: 'undone' | 'updated' | 'escalated' }
+  | { readonly kind: 'undone' | 'updated' | 'escalated' | 'resolved' }
   | { readonly kind: 'error'; readonly error: AckError };
 
 export interface AckView {
@@ -66,6 +66,8 @@ export interface AckSubject {
   /** Whether an open alert belongs to an incident of the link. */
   readonly canIncludeNew: boolean;
   readonly escalation: EscalationPreview;
+  /** The firing manual pages. */
+  readonly pages: readonly Alert[];
   /** Unacknowledged firing alerts, in display order. */
   readonly open: readonly Alert[];
   /** Labels that differ among the alerts, most distinctive first. */
@@ -96,7 +98,7 @@ function subject(about: AckSubject, texts: AckTexts, nowMs: number): Markup {
       : markup`<p>${texts.allAcknowledged}</p>`;
   return markup`<p class="group">${pairs(labels, labels.names)}</p>
 ${open.length === 0 ? nothingOpen : selection(about, texts, nowMs)}
-${acknowledgementList(about, texts, nowMs)}${escalationForm(about, texts)}
+${acknowledgementList(about, texts, nowMs)}${escalationForm(about, texts)}${resolveForm(about, texts)}
 ${open.length === 0 ? undefined : form(about, texts, nowMs)}
 `;
 }
@@ -180,18 +182,39 @@ function escalationForm(
   { escalation, open, values }: AckSubject,
   texts: AckTexts,
 ): Markup | undefined {
-  const { id, alerts, recipients, acknowledgements } = escalation;
+  const { id, alerts, recipients, acknowledgements, restarted = [] } = escalation;
   if (recipients.length === 0) return undefined;
   if (acknowledgements.some(({ otherAlerts }) => otherAlerts > 0))
     return markup`<p class="quiet">${texts.escalateInWebUi}</p>`;
   const names = recipients.map(recipientName).join(', ');
+  const restarts =
+    restarted.length === 0
+      ? undefined
+      : markup`<p>${texts.restarts(restarted.map(recipientName).join(', '))}</p>`;
   const caveat = open.length > 0 && alerts.length > 1 ? texts.ignoresSelection : undefined;
   const ends = acknowledgements.map(({ by }) => markup`<p>${texts.endsAcknowledgement(by)}</p>`);
   return markup`<details><summary>${texts.escalateTo(names)}</summary>
-<p>${texts.escalationEffect(names, alerts.length)} ${caveat}</p>${ends}
+<p>${texts.escalationEffect(names, alerts.length)} ${caveat}</p>${ends}${restarts}
 <form method="post" class="handover escalate"><input type="hidden" name="alert" value="${alerts.join('')}">
 ${nameField(values, texts)}
 <button name="escalate" value="${id}">${texts.escalate}</button>
+</form></details>`;
+}
+
+/** Collapsed, because it cannot be undone. The disabled button keeps the Enter key from choosing among several pages. */
+function resolveForm({ pages, values }: AckSubject, texts: AckTexts): Markup | undefined {
+  if (pages.length === 0) return undefined;
+  const buttons = pages
+    .slice(0, MAX_CHECKBOXES)
+    .map(
+      (page) =>
+        markup`<button name="resolve" value="${fingerprintOf(page)}">${pages.length === 1 ? texts.resolve : texts.resolveOne(subjectOf(page).summary)}</button>`,
+    );
+  return markup`<details><summary>${texts.resolvePage}</summary>
+<p>${texts.resolveEffect}</p>
+<form method="post" class="handover escalate">${pages.length > 1 ? markup`<button disabled hidden></button>` : undefined}
+${nameField(values, texts)}
+${buttons}
 </form></details>`;
 }
 

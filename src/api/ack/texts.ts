@@ -15,6 +15,7 @@ export type AckError =
   | 'nothingToUpdate'
   | 'notExtended'
   | 'notEscalated'
+  | 'notResolved'
   | 'noNote'
   | 'limit'
   | 'saveFailed';
@@ -41,10 +42,16 @@ export interface AckTexts {
   readonly escalateTo: (recipients: string) => string;
   readonly escalationEffect: (recipients: string, alerts: number) => string;
   readonly endsAcknowledgement: (by: string) => string;
+  readonly restarts: (recipients: string) => string;
   readonly ignoresSelection: string;
   readonly escalate: string;
   readonly escalated: string;
   readonly escalateInWebUi: string;
+  readonly resolvePage: string;
+  readonly resolveEffect: string;
+  readonly resolve: string;
+  readonly resolveOne: (message: string) => string;
+  readonly resolved: string;
   readonly allAcknowledged: string;
   readonly allResolved: string;
   readonly name: string;
@@ -92,12 +99,17 @@ const EN: AckTexts = {
   updated: 'Acknowledgement updated.',
   escalateTo: (recipients) => `Escalate to ${recipients}`,
   escalationEffect: (recipients, alerts) => `Notifies ${recipients} of ${count(alerts)} now.`,
-  endsAcknowledgement: (by) =>
-    `Ends the acknowledgement by ${by}, so paging also restarts at the first step.`,
+  endsAcknowledgement: (by) => `Ends the acknowledgement by ${by}.`,
+  restarts: (recipients) => `Paging also restarts with ${recipients}.`,
   ignoresSelection: 'The checkboxes apply only to Acknowledge.',
   escalate: 'Escalate now',
   escalated: 'Escalated to the next step.',
   escalateInWebUi: 'Escalating would end the acknowledgement of other alerts too. Use the web UI.',
+  resolvePage: 'Resolve a manual page',
+  resolveEffect: 'Ends the page for everyone. This cannot be undone.',
+  resolve: 'Resolve',
+  resolveOne: (message) => `Resolve: ${message}`,
+  resolved: 'Page resolved.',
   allAcknowledged: 'All firing alerts are acknowledged.',
   allResolved: 'These alerts have resolved.',
   name: 'Your name',
@@ -130,7 +142,8 @@ const EN: AckTexts = {
     nothingToUpdate: 'This acknowledgement has already ended or cannot be changed here.',
     notExtended: 'Not extended: the acknowledgement already lasts at least that long.',
     notEscalated:
-      'Not escalated: the alerts or their next step have changed. Review them and try again.',
+      'Not escalated: the alerts have changed, or your name changes the next step. Review it and try again.',
+    notResolved: 'Not resolved: this is not a firing manual page of this link.',
     noNote: 'Enter a note to add.',
     limit: 'Not saved: there are too many acknowledgements or updates. Use the web UI.',
     saveFailed: 'Could not save the change. Try again.',
@@ -161,11 +174,17 @@ const ZH: AckTexts = {
   updated: '确认已更新。',
   escalateTo: (recipients) => `升级至 ${recipients}`,
   escalationEffect: (recipients, alerts) => `立即将 ${alerts} 条告警通知 ${recipients}。`,
-  endsAcknowledgement: (by) => `${by} 的确认将结束，因此也会从第一步重新开始通知。`,
+  endsAcknowledgement: (by) => `${by} 的确认将结束。`,
+  restarts: (recipients) => `同时会重新通知 ${recipients}。`,
   ignoresSelection: '上方的勾选仅用于确认。',
   escalate: '立即升级',
   escalated: '已升级至下一个步骤。',
   escalateInWebUi: '升级会同时结束其他告警的确认，请使用 Web 界面。',
+  resolvePage: '将手动呼叫标记为已恢复',
+  resolveEffect: '将为所有人结束此呼叫，且无法撤销。',
+  resolve: '标记恢复',
+  resolveOne: (message) => `标记恢复：${message}`,
+  resolved: '呼叫已标记为恢复。',
   allAcknowledged: '所有触发中的告警均已确认。',
   allResolved: '这些告警已恢复。',
   name: '你的姓名',
@@ -195,7 +214,8 @@ const ZH: AckTexts = {
     nothingToUndo: '此确认已结束，或无法在此撤销。',
     nothingToUpdate: '此确认已结束，或无法在此修改。',
     notExtended: '未延长：此确认的有效期已不短于该时长。',
-    notEscalated: '未升级：告警或下一个步骤已变化，请核对后重试。',
+    notEscalated: '未升级：告警已变化，或下一个步骤因你的姓名而不同，请核对后重试。',
+    notResolved: '未标记恢复：这不是此链接中正在触发的手动呼叫。',
     noNote: '请填写要添加的备注。',
     limit: '未保存：确认或更新的数量已达上限，请使用 Web 界面。',
     saveFailed: '保存失败，请重试。',

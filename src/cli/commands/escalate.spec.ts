@@ -42,8 +42,12 @@ describe('tocsin escalate', () => {
     ['escalated', { requested: [{ receiver: 'lead' }] }, 'Already escalated to lead.'],
     [
       'acknowledged',
-      { acknowledgements: [{ id: 'a', by: 'bob', otherAlerts: 0 }] },
-      'Would end the acknowledgement by bob, so paging also restarts at the first step.',
+      {
+        acknowledgements: [{ id: 'a', by: 'bob', otherAlerts: 2 }],
+        otherAlerts: 2,
+        restarted: [{ receiver: 'chat' }],
+      },
+      'by bob, which also covers 2 other alerts.\nWould also escalate 2 other alerts, instead of paging you again.\nWould restart paging with chat.',
     ],
   ])('requires --preview for an alert that is already %s', async (_state, changes, line) => {
     expect(await escalate(changes)).toEqual({

@@ -20,7 +20,10 @@ export const escalate = defineCommand({
     },
   ],
   flags: {
-    by: { valueName: 'name', description: 'Author. Defaults to the current OS user.' },
+    by: {
+      valueName: 'name',
+      description: 'Requester, whose own steps are skipped. Defaults to the current OS user.',
+    },
     'dry-run': { description: 'Only print the effect, and a preview ID on the last line.' },
     preview: {
       valueName: 'id',
@@ -40,19 +43,21 @@ export const escalate = defineCommand({
           'invalid',
           `${alerts.length} alerts match: add matchers to select at most ${MAX_ESCALATED_ALERTS}`,
         );
+      const by = flags.by ?? currentUser();
       const confirm = (preview: string): Promise<unknown> =>
-        client.request('POST', PATH, { alerts, preview, by: flags.by ?? currentUser() });
+        client.request('POST', PATH, { alerts, preview, by });
       if (flags.preview !== undefined && !isDryRun) {
         await confirm(flags.preview);
         return 'Escalated as previewed.\n';
       }
       const preview = (await client.request('POST', `${PATH}/preview`, {
         alerts,
+        by,
       })) as EscalationPreview;
       if (preview.recipients.length === 0)
         throw new CodedError(
           'conflict',
-          'nothing to escalate: the alerts are muted or have no next step',
+          'nothing to escalate: the alerts are muted or have no next step that notifies somebody else',
         );
       if (isDryRun) return `${formatPreview(preview)}${preview.id}\n`;
       // The user may be retrying after a lost response, or be unaware that a colleague has responded.
@@ -72,18 +77,27 @@ export const escalate = defineCommand({
 });
 
 function formatStep({ alerts, recipients }: EscalationPreview): string {
-  return `${pluralize(alerts.length, 'alert')} to ${printable(recipients.map(recipientName).join(', '))}`;
+  return `${pluralize(alerts.length, 'alert')} to ${namesOf(recipients)}`;
+}
+
+function namesOf(recipients: EscalationPreview['recipients']): string {
+  return printable(recipients.map(recipientName).join(', '));
 }
 
 function formatPreview(preview: EscalationPreview): string {
+  const { otherAlerts: redirected = 0, restarted = [] } = preview;
   const lines = [
     ...preview.requested.map((each) => `Already escalated to ${printable(recipientName(each))}.`),
     `Would escalate ${formatStep(preview)}.`,
     ...preview.acknowledgements.map(({ by, otherAlerts }) => {
       const others =
         otherAlerts === 0 ? '' : `, which also covers ${pluralize(otherAlerts, 'other alert')}`;
-      return `Would end the acknowledgement by ${printable(by)}${others}, so paging also restarts at the first step.`;
+      return `Would end the acknowledgement by ${printable(by)}${others}.`;
     }),
+    redirected === 0
+      ? []
+      : `Would also escalate ${pluralize(redirected, 'other alert')}, instead of paging you again.`,
+    restarted.length === 0 ? [] : `Would restart paging with ${namesOf(restarted)}.`,
   ];
-  return `${lines.join('\n')}\n`;
+  return `${lines.flat().join('\n')}\n`;
 }

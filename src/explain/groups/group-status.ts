@@ -93,7 +93,7 @@ function repeatLimits(
   const awaitsTurn = groups.awaitsTurn(group);
   let expiryMs = Infinity;
   let isAcknowledged = true;
-  let awaitsEscalation = route.isEscalation;
+  let awaitsEscalation = true;
   for (const { alert, status } of alerts) {
     if (status === 'resolved') continue;
     const acknowledgement = acknowledgements.of(alert, nowMs);
@@ -105,7 +105,7 @@ function repeatLimits(
   return {
     pausedUntilMs: isAcknowledged ? expiryMs : 0,
     restartAtMs: !route.isEscalation && groups.restartsPaging(route) ? expiryMs : Infinity,
-    awaitsEscalation,
+    awaitsEscalation: awaitsEscalation && (route.isEscalation || !isAcknowledged),
   };
 }
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Alert } from '../../alerts/alert.ts';
+import { type Alert, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
 import { Clock } from '../../base/clock.ts';
 import type { RecordCollection } from '../../cluster/records/record-collection.ts';
@@ -53,6 +53,13 @@ export class EscalationRequests {
     return this.acknowledgementsOf(step.alert).every(
       (each) => request.acknowledgements.includes(each.id) && !isInEffect(each, this.clock.now()),
     );
+  }
+
+  /** Who ended the acknowledgement by escalating one of its alerts. A request also lists those that had ended earlier. */
+  requesterOf({ id, endedAtMs = -Infinity }: Acknowledgement): string | undefined {
+    for (const { acknowledgements, atMs, by } of this.#records.values())
+      if (acknowledgements.includes(id) && atMs <= endedAtMs + TIME_TOLERANCE_MS) return by;
+    return undefined;
   }
 
   /** Of the current firing, including those that have ended. */

@@ -11,6 +11,7 @@ import type { EscalationDeps } from './deps.ts';
 import { type Incident, NO_INCIDENT, UNANSWERED_TIMER } from './incident.ts';
 import type { Incidents } from './incidents.ts';
 import { announcements } from './live-incident.ts';
+import { isSkipped, notifiesAuthor } from './requester.ts';
 import { isStepMuted, situationOf } from './situation.ts';
 
 export interface UpcomingEscalation {
@@ -54,34 +55,62 @@ export class EscalationView {
         const announcementOf = announcements(incident, from, this.#deps);
         const { length } = alerts.filter(({ alert, labels, isMuted }) => {
           const { route } = announcementOf(alert) ? from : chain[0];
-          return route === group.route && !isMuted && isWanted(labels);
+          const isListed = route === group.route && !isMuted && isWanted(labels);
+          return isListed && !isSkipped(to, alert, this.#deps);
         });
         return length === 0 ? [] : { rule, dueMs, alerts: length };
       })
       .sort((a, b) => a.dueMs - b.dueMs);
   }
 
-  /** The step that "Escalate now" reaches: the one after the furthest reached, with the shortest delay. Fallbacks do not count. */
-  nextStep(source: AggregationGroup, alert: Alert): Route | undefined {
-    const { chains, requests, muters, clock } = this.#deps;
+  /**
+   * The steps that "Escalate now" reaches: the one after the furthest reached, with the shortest delay, and those that are
+   * sent with it. Fallbacks and the requester's own steps do not count.
+   */
+  nextSteps(source: AggregationGroup, alert: Alert, by: string | undefined): readonly Route[] {
+    const { chains, requests, acknowledgements, clock } = this.#deps;
     const chain = chains.find(source.route)?.chain ?? [];
     const incident = this.#incidents.existing(source) ?? { facts: NO_INCIDENT };
-    const isReached = (step: Step): boolean =>
-      step === chain[0] ||
-      requests.isDue({ alert, route: step.route }) ||
-      announcements(incident, step, this.#deps)(alert) !== undefined;
-    const linksOf = ({ outgoing }: Step): readonly Link[] =>
-      outgoing.filter(
-        ({ rule }) => rule.unless === 'acknowledged' && matchesAll(rule.matchers, alert.labels),
-      );
-    // A request can be ahead of the timers.
-    const isPassed = (step: Step): boolean =>
-      isReached(step) || linksOf(step).some(({ to }) => isPassed(to));
-    return chain
-      .filter(isReached)
-      .flatMap(linksOf)
-      .filter(({ to }) => !isPassed(to) && !isStepMuted(to, muters, clock.now()))
-      .sort((a, b) => a.rule.afterMs - b.rule.afterMs)[0]?.to.route;
+    const isFirst = (step: Step): boolean => step === chain[0];
+    const isOwn = ({ route }: Step): boolean => this.notifies(route, by);
+    const nextAfter = (isReached: (step: Step) => boolean): Step | undefined => {
+      // A request can be ahead of the timers.
+      const isPassed = (step: Step): boolean =>
+        isReached(step) || linksOf(step, alert).some(({ to }) => isPassed(to));
+      const linksFrom = (step: Step): readonly Link[] =>
+        linksOf(step, alert)
+          .filter(({ to }) => !isPassed(to))
+          .flatMap((link) => (isOwn(link.to) ? linksFrom(link.to) : link));
+      return chain
+        .filter(isReached)
+        .flatMap(linksFrom)
+        .filter(({ to }) => !this.#isMuted(to))
+        .sort((a, b) => a.rule.afterMs - b.rule.afterMs)[0]?.to;
+    };
+    let next = nextAfter(
+      (step) =>
+        isFirst(step) ||
+        requests.isDue({ alert, route: step.route }) ||
+        announcements(incident, step, this.#deps)(alert) !== undefined,
+    );
+    // Ending the acknowledgement restarts the chain, so a responder can ask for help even after its last step.
+    if (acknowledgements.of(alert, clock.now()) !== undefined && chain.some(isOwn))
+      next ??= nextAfter(isFirst);
+    return next === undefined ? [] : this.sentWith(next.route, alert);
+  }
+
+  /** The route, and the steps that follow it with `after: 0s`. */
+  sentWith(route: Route, alert: Alert): readonly Route[] {
+    const step = this.#deps.chains.find(route)?.step;
+    const later = (step === undefined ? [] : linksOf(step, alert))
+      .filter(({ rule, to }) => rule.afterMs === 0 && !this.#isMuted(to))
+      .flatMap(({ to }) => this.sentWith(to.route, alert));
+    return [...new Set([route, ...later])];
+  }
+
+  /** Whether the route's current recipient is the user `by`. */
+  notifies(route: Route, by: string | undefined): boolean {
+    return notifiesAuthor(route, by, this.#deps);
   }
 
   /** Why a later step was last reached. Undefined for other groups. */
@@ -92,14 +121,12 @@ export class EscalationView {
 
   /** See `Flush.awaitsTurn`. */
   turnTest(group: AggregationGroup): (alert: Alert) => boolean {
-    const step = group.route.isEscalation ? this.#deps.chains.find(group.route)?.step : undefined;
+    const step = this.#deps.chains.find(group.route)?.step;
+    if (step === undefined) return () => false;
     return (alert) => {
-      const incident = this.#incidents.existing(group);
-      return (
-        step !== undefined &&
-        incident !== undefined &&
-        !announcements(incident, step, this.#deps)(alert)
-      );
+      if (isSkipped(step, alert, this.#deps)) return true;
+      const incident = group.route.isEscalation ? this.#incidents.existing(group) : undefined;
+      return incident !== undefined && !announcements(incident, step, this.#deps)(alert);
     };
   }
 
@@ -109,6 +136,16 @@ export class EscalationView {
     const timers = incident?.facts.get(incident.chain[0].id)?.timers;
     return timers?.get(UNANSWERED_TIMER)?.sinceMs ?? Infinity;
   }
+
+  #isMuted(step: Step): boolean {
+    return isStepMuted(step, this.#deps.muters, this.#deps.clock.now());
+  }
+}
+
+function linksOf({ outgoing }: Step, { labels }: Alert): readonly Link[] {
+  return outgoing.filter(
+    ({ rule }) => rule.unless === 'acknowledged' && matchesAll(rule.matchers, labels),
+  );
 }
 
 /** A step with `after: 0s` shares the cause of the previous one. */

@@ -90,17 +90,16 @@ export class Escalator implements GroupExtension {
     const step = this.#deps.chains.find(group.route)?.step;
     if (step === undefined) return flush;
     const escalation = this.view.causeOf(group);
-    if (escalation !== undefined) {
-      const awaitsTurn = this.view.turnTest(group);
+    const awaitsTurn = this.view.turnTest(group);
+    if (escalation !== undefined)
       return { ...flush, escalation, awaitsTurn, pagesEachFiring: () => true };
-    }
     const pagesEachFiring = (alert: Alert): boolean => {
       const incident = this.incidents.existing(group);
       if (incident === undefined) return true;
       if (incident.events?.flaps?.has(alert.labels.fingerprint) === true) return false;
       return announcements(incident, step, this.#deps)(alert)?.isFlap !== true;
     };
-    return { ...flush, pagesEachFiring };
+    return { ...flush, awaitsTurn, pagesEachFiring };
   }
 
   extendRouteLabels(group: AggregationGroup, labels: Pairs): Pairs {

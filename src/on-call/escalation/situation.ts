@@ -11,6 +11,7 @@ import type { Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
 import { type Announcement, sharing } from './incident.ts';
 import { type IncidentEvents, incidentAlertOf, type LiveIncident } from './live-incident.ts';
+import { isSkipped } from './requester.ts';
 
 export interface FiringAlert extends RuleAlert {
   readonly alert: Alert;
@@ -103,6 +104,7 @@ class LoggedStep implements StepState<FiringAlert> {
   }
 
   isDelivered({ alert, restartedAtMs }: FiringAlert, known: Announcement | undefined): boolean {
+    if (isSkipped(this.step, alert, this.#deps)) return true;
     const { entries, integrations } = this.#delivered;
     if (entries.length < integrations) return false;
     return entries.every((entry) =>

@@ -36,6 +36,7 @@ people: [{ name: alice }, { name: bob }, { name: carol }]
 contact_methods: [{ name: sms, ${HOOK} }, { name: call, ${HOOK} }]
 schedules:
   - { name: ops, page_labels: { team: ops }, ${ROTATION} }
+  - { name: open, page_labels: { team: ops }, any_responder_can_page: true, ${ROTATION} }
   - { name: unrouted, page_labels: { team: web }, ${ROTATION} }
   - { name: unlabeled, ${ROTATION} }
 receivers:
@@ -113,7 +114,9 @@ function responderOf(team?: string): Caller {
 /** Of the first alert that was posted. */
 function preview(name: Name): Promise<EscalationPreview> {
   const alerts = replicas.a.firing.slice(0, 1).map(({ labels }) => labels.fingerprint);
-  return settle(replicas[name].parts.app.get(EscalationsController).preview({ alerts }));
+  return settle(
+    replicas[name].parts.app.get(EscalationsController).preview({ alerts }, responderOf()),
+  );
 }
 
 function confirm(name: Name, { id, alerts }: EscalationPreview, team?: string): Promise<void> {
@@ -253,7 +256,7 @@ describe('Escalate now', () => {
     await acknowledge();
     const links = replicas.a.parts.app.get(LinkEscalations);
     const linked = replicas.a.firing.slice(0, 1);
-    const { id, alerts } = links.preview(linked);
+    const { id, alerts } = links.preview(linked, 'ada');
     const form = readForm(`by=ada&alert=${alerts.join('')}`, (name) => name);
     expect(await settle(links.submit(id, linked, form, responderOf()))).toEqual({
       error: 'notEscalated',
@@ -314,6 +317,11 @@ describe('Page a team', () => {
     await page('b', { id: 'second' });
     expect(await until(2)).toEqual(['1 alice/sms firing,firing']);
     await expect(page('c', { message: 'Other' })).rejects.toThrow('another message');
+  });
+
+  it('admits a responder of another team if the schedule allows it', async () => {
+    await page('a', { schedule: 'open', team: 'db' });
+    expect(await until(1)).toEqual(['0 alice/sms firing']);
   });
 
   it('rejects a page that is out of scope, unrouted, outdated or silenced', async () => {

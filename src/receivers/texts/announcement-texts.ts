@@ -87,8 +87,13 @@ function headingOf(
   switch (event.kind) {
     case 'acknowledged':
       return `[ACKNOWLEDGED] ${names} by ${owners}`;
-    case 'ended':
-      return `[UNACKNOWLEDGED] ${names}`;
+    case 'ended': {
+      const [requester, ...others] = new Set(
+        acknowledgements.map(({ escalatedBy }) => escalatedBy),
+      );
+      if (requester === undefined || others.length > 0) return `[UNACKNOWLEDGED] ${names}`;
+      return `[ESCALATED] ${names} by ${truncateRunes(requester, NAME_LENGTH)}`;
+    }
     case 'handover':
       return `[HANDOVER] You are on call for ${truncateRunes(event.schedule, NAME_LENGTH)}. Open: ${names}, acknowledged by ${owners}`;
   }
@@ -109,10 +114,12 @@ function linesOf(event: AnnouncedEvent, acknowledgement: AnnouncedAcknowledgemen
 }
 
 function summaryOf(event: AnnouncedEvent, acknowledgement: AnnouncedAcknowledgement): string {
-  const { by, takenOverFrom, remainingMs, isWithdrawn, alerts } = acknowledgement;
+  const { by, takenOverFrom, remainingMs, isWithdrawn, escalatedBy, alerts } = acknowledgement;
   const owner = truncateRunes(by, NAME_LENGTH);
   const what =
     alerts.length === 1 ? alertNames(alerts) : `${alerts.length} alerts (${alertNames(alerts)})`;
+  if (escalatedBy !== undefined)
+    return `${truncateRunes(escalatedBy, NAME_LENGTH)} escalated ${what}, which ends the acknowledgement by ${owner}.`;
   if (event.kind === 'ended')
     return `Still firing: ${what}. The acknowledgement by ${owner} ${isWithdrawn ? 'was withdrawn' : 'expired'}.`;
   const preposition = event.kind === 'handover' ? 'for another' : 'for';

@@ -3,8 +3,12 @@ export const actionTexts = {
   'escalate.button': 'Escalate now',
   'escalate.title': 'Escalate this alert?',
   'escalate.text': 'Notifies {who} now. Escalation continues from there.',
-  'escalate.none': 'This alert has resolved, is muted or has no next step.',
-  'escalate.ends': 'Ends the acknowledgement by {who}, so paging also restarts at the first step.',
+  'escalate.none':
+    'This alert has resolved, is muted or has no next step that notifies somebody else.',
+  'escalate.ends': 'Ends the acknowledgement by {who}.',
+  'escalate.restarts': 'Paging also restarts with {who}.',
+  'escalate.redirected': '{n} of them are escalated too, instead of paging you again.',
+  'escalate.redirected_one': '1 other alert is escalated too, instead of paging you again.',
   'escalate.others': 'That acknowledgement also covers {n} other alerts.',
   'escalate.others_one': 'That acknowledgement also covers 1 other alert.',
   'escalate.outdated':

@@ -13,6 +13,7 @@ interface ActionFormProps {
   readonly problem: string | undefined;
   /** `by` is undefined for a signed-in user. */
   readonly onSubmit: (by: string | undefined) => void;
+  readonly onNameChange?: (name: string) => void;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }
@@ -23,6 +24,7 @@ export function ActionForm({
   isDisabled,
   problem,
   onSubmit,
+  onNameChange,
   onClose,
   children,
 }: ActionFormProps): ReactElement {
@@ -49,7 +51,10 @@ export function ActionForm({
             required
             pattern=".*\S.*"
             data-autofocus
-            onChange={(event) => setName(event.currentTarget.value)}
+            onChange={({ currentTarget: { value } }) => {
+              setName(value);
+              onNameChange?.(value);
+            }}
           />
         </label>
       )}

@@ -4,9 +4,15 @@ import type { AlertView } from '../../contract/alert-view.ts';
 import type { EscalationPreview } from '../../contract/incident-actions.ts';
 import { ActionButton } from '../access/action.tsx';
 import { ApiError } from '../base/http.ts';
+import { usePreferences } from '../base/preferences.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { useEscalate, useEscalationPreview } from '../queries/incident-actions.ts';
+import {
+  useEscalate,
+  useEscalationPreview,
+  useLoadEscalationPreview,
+} from '../queries/incident-actions.ts';
+import { useMe } from '../queries/server.ts';
 import { showToast } from '../shell/toasts.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { Icon } from '../ui/icons.tsx';
@@ -15,27 +21,35 @@ import { ActionForm, namesOf } from './action-form.tsx';
 /** Renders nothing unless the alert has a next escalation step. */
 export function EscalateButton({ alert }: { readonly alert: AlertView }): ReactElement {
   const t = useT();
-  const { data, refetch } = useEscalationPreview(alert);
-  // A copy, so that polling cannot change the step while the user confirms it.
+  const { creator } = usePreferences();
+  // The server substitutes a signed-in user for an empty name.
+  const requester = useMe().data?.user === undefined ? creator : '';
+  const { data } = useEscalationPreview(alert, requester);
+  const { mutate, isPending, error } = useLoadEscalationPreview(alert);
   const [shown, setShown] = useState<EscalationPreview>();
   const close = (): void => setShown(undefined);
-  const refresh = (): void =>
-    void refetch().then((latest) => setShown((open) => open && latest.data));
+  const open = (): void =>
+    mutate(requester, { onSuccess: setShown, onError: ({ message }) => showToast('bad', message) });
+  const refresh = (by: string): void =>
+    mutate(by, { onSuccess: (latest) => setShown((current) => current && latest) });
   return (
     <>
       {data !== undefined && data.recipients.length > 0 && (
-        <ActionButton
-          on={{ alerts: [alert] }}
-          className="button button-small"
-          onClick={() => void refetch().then((latest) => setShown(latest.data))}
-        >
+        <ActionButton on={{ alerts: [alert] }} className="button button-small" onClick={open}>
           <Icon name="send" size={14} />
           {t('escalate.button')}
         </ActionButton>
       )}
       <Dialog opened={shown !== undefined} title={t('escalate.title')} onClose={close}>
         {shown && (
-          <EscalateForm alert={alert} preview={shown} onOutdated={refresh} onClose={close} />
+          <EscalateForm
+            alert={alert}
+            preview={shown}
+            isLoading={isPending}
+            loadError={error}
+            onOutdated={refresh}
+            onClose={close}
+          />
         )}
       </Dialog>
     </>
@@ -45,14 +59,25 @@ export function EscalateButton({ alert }: { readonly alert: AlertView }): ReactE
 interface EscalateFormProps {
   readonly alert: AlertView;
   readonly preview: EscalationPreview;
-  readonly onOutdated: () => void;
+  readonly isLoading: boolean;
+  readonly loadError: Error | null;
+  /** The next step depends on the requester. */
+  readonly onOutdated: (by: string) => void;
   readonly onClose: () => void;
 }
 
-function EscalateForm({ alert, preview, onOutdated, onClose }: EscalateFormProps): ReactElement {
+function EscalateForm({
+  alert,
+  preview,
+  isLoading,
+  loadError,
+  onOutdated,
+  onClose,
+}: EscalateFormProps): ReactElement {
   const t = useT();
   const { mutate, isPending, error } = useEscalate();
   const who = namesOf(preview.recipients);
+  const { restarted = [], otherAlerts: redirected = 0 } = preview;
   const submit = (by: string | undefined): void =>
     mutate(
       { alerts: [...preview.alerts], preview: preview.id, by },
@@ -63,16 +88,17 @@ function EscalateForm({ alert, preview, onOutdated, onClose }: EscalateFormProps
         },
         // After any other error, the same preview makes a retry safe.
         onError: (failure) => {
-          if (isConflict(failure)) onOutdated();
+          if (isConflict(failure)) onOutdated(by ?? '');
         },
       },
     );
   return (
     <ActionForm
       submitLabel={t('escalate.button')}
-      isDisabled={isPending || who === ''}
-      problem={isConflict(error) ? t('escalate.outdated') : error?.message}
+      isDisabled={isPending || isLoading || who === ''}
+      problem={isConflict(error) ? t('escalate.outdated') : (error ?? loadError)?.message}
       onSubmit={submit}
+      onNameChange={onOutdated}
       onClose={onClose}
     >
       <p className="dialog-text">
@@ -86,6 +112,12 @@ function EscalateForm({ alert, preview, onOutdated, onClose }: EscalateFormProps
           {otherAlerts > 0 && <strong>{t('escalate.others', { n: otherAlerts })}</strong>}
         </p>
       ))}
+      {redirected > 0 && (
+        <p className="dialog-text">{t('escalate.redirected', { n: redirected })}</p>
+      )}
+      {restarted.length > 0 && (
+        <p className="dialog-text">{t('escalate.restarts', { who: namesOf(restarted) })}</p>
+      )}
     </ActionForm>
   );
 }

@@ -20,16 +20,30 @@ import { useRefreshInterval } from './server.ts';
 const pagesPath = (schedule: string): string =>
   `${EXT}/schedules/${encodeURIComponent(schedule)}/pages`;
 
+const fetchEscalationPreview = (
+  fingerprint: string,
+  by: string,
+  signal?: AbortSignal,
+): Promise<EscalationPreview> =>
+  postJson<EscalationPreview>(`${EXT}/escalations/preview`, { alerts: [fingerprint], by }, signal);
+
 /** Polled, because the next step changes with timers and handovers. */
-export function useEscalationPreview({
-  fingerprint,
-}: AlertView): UseQueryResult<EscalationPreview> {
+export function useEscalationPreview(
+  { fingerprint }: AlertView,
+  by: string,
+): UseQueryResult<EscalationPreview> {
   return useQuery({
-    queryKey: ['escalation preview', fingerprint],
+    queryKey: ['escalation preview', fingerprint, by],
     refetchInterval: useRefreshInterval(),
-    queryFn: ({ signal }) =>
-      postJson<EscalationPreview>(`${EXT}/escalations/preview`, { alerts: [fingerprint] }, signal),
+    queryFn: ({ signal }) => fetchEscalationPreview(fingerprint, by, signal),
   });
+}
+
+/** Loads a preview for the given requester on demand, so that polling cannot change it while the user confirms it. */
+export function useLoadEscalationPreview({
+  fingerprint,
+}: AlertView): UseMutationResult<EscalationPreview, Error, string> {
+  return useMutation({ mutationFn: (by) => fetchEscalationPreview(fingerprint, by) });
 }
 
 /** Loaded for each dialog, and again only after a submission, so that the recipients do not change unnoticed. */

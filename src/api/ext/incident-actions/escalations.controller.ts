@@ -34,9 +34,11 @@ export class EscalationsController {
     response: escalationPreviewSchema,
   })
   async preview(
-    @Body({ schema: escalationPreviewRequest }) { alerts }: EscalationPreviewRequest,
+    @Body({ schema: escalationPreviewRequest }) { alerts, by = '' }: EscalationPreviewRequest,
+    @CurrentCaller() caller: Caller,
   ): Promise<EscalationPreview> {
-    return this.service.preview(await this.#find(alerts));
+    const requester = caller.author(by.trim()) || caller.identity?.name;
+    return this.service.preview(await this.#find(alerts), requester);
   }
 
   @Post()
@@ -59,7 +61,7 @@ export class EscalationsController {
     const authorize = (affected: readonly Alert[]): void => caller.checkAlerts(affected);
     await this.service.escalate(
       await this.#find(body.alerts),
-      { preview: body.preview, by, authorize },
+      { preview: body.preview, by, allowsAnonymousPreview: true, authorize },
       caller,
     );
   }

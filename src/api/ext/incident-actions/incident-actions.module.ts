@@ -6,6 +6,7 @@ import { LabelsModule } from '../../../labels/labels.module.ts';
 import { AcknowledgementsModule } from '../../../on-call/acknowledgements/acknowledgements.module.ts';
 import { RoutingModule } from '../../../generation/routing.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
+import { EscalationPlanner } from './escalation-planner.ts';
 import { EscalationsController } from './escalations.controller.ts';
 import { EscalationsService } from './escalations.service.ts';
 import { PagesController } from './pages.controller.ts';
@@ -22,7 +23,7 @@ import { PagesService } from './pages.service.ts';
     SourcesModule,
   ],
   controllers: [EscalationsController, PagesController],
-  providers: [EscalationsService, PagesService],
+  providers: [EscalationPlanner, EscalationsService, PagesService],
   exports: [EscalationsService],
 })
 export class IncidentActionsApiModule {}

@@ -2,25 +2,23 @@ import { Body, HttpCode, Param, Post } from '@nestjs/common';
 import { AlertStore } from '../../../alerts/alert-store.ts';
 import { type Alert, isResolvedAt } from '../../../alerts/alert.ts';
 import { storedIdentity } from '../../../alerts/source-identity.ts';
-import { SourceIntake } from '../../../alerts/sources/source-intake.ts';
 import { Clock } from '../../../base/clock.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
-import { Audit } from '../../audit/audit.ts';
 import { resolveAlertRequest, type ResolveAlertRequest } from '../../../contract/sources.ts';
 import { ApiError } from '../../http/api-error.ts';
 import { EXT_BODY } from '../../http/body-limits.ts';
 import { Endpoint } from '../../http/endpoint.ts';
 import { ExtController } from '../common/ext-controller.ts';
+import { SourceAlertsService } from './source-alerts.service.ts';
 
 @ExtController('alerts')
 export class SourceAlertsController {
   constructor(
     private readonly alerts: AlertLookup,
     private readonly store: AlertStore,
-    private readonly intake: SourceIntake,
-    private readonly audit: Audit,
+    private readonly service: SourceAlertsService,
     private readonly clock: Clock,
   ) {}
 
@@ -45,13 +43,7 @@ export class SourceAlertsController {
     // The source may have updated the alert during the search.
     const alert = this.#checkResolvable(found && this.store.get(found.labels));
     caller.checkAlerts([alert]);
-    await this.intake.resolve(alert);
-    await this.audit.record(caller, {
-      action: 'alert resolved',
-      target: fingerprint,
-      claimedUser: by.trim(),
-      after: { labels: alert.labels.toRecord(), comment },
-    });
+    await this.service.resolve(alert, { by: by.trim(), comment }, caller);
   }
 
   #checkResolvable(alert: Alert | undefined): Alert {

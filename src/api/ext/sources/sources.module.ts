@@ -6,6 +6,7 @@ import { LabelsModule } from '../../../labels/labels.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
 import { AuthenticatedUsersModule } from '../../web-auth/authenticated-users.module.ts';
 import { SourceAlertsController } from './source-alerts.controller.ts';
+import { SourceAlertsService } from './source-alerts.service.ts';
 import { SourcesController } from './sources.controller.ts';
 
 @Module({
@@ -18,5 +19,7 @@ import { SourcesController } from './sources.controller.ts';
     SourcesModule,
   ],
   controllers: [SourceAlertsController, SourcesController],
+  providers: [SourceAlertsService],
+  exports: [SourceAlertsService],
 })
 export class SourcesApiModule {}

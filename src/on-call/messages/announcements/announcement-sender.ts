@@ -7,6 +7,7 @@ import {
   openInclusions,
 } from '../../acknowledgements/acknowledgement.ts';
 import { lastTakeover } from '../../acknowledgements/updates.ts';
+import { EscalationRequests } from '../../escalation/escalation-requests.ts';
 import { nameOf, type SendResult } from '../../../notify/notifier.ts';
 import type {
   AnnouncedAcknowledgement,
@@ -46,6 +47,7 @@ export class AnnouncementSender {
 
   constructor(
     private readonly sender: IdleSender,
+    private readonly requests: EscalationRequests,
     private readonly metrics: AnnouncementsMetrics,
     logger: Logger,
   ) {
@@ -75,9 +77,10 @@ export class AnnouncementSender {
     { audience, event, onStart }: Message,
   ): Promise<SendResult> | undefined {
     const { integration, notification, alerts } = audience;
-    const acknowledgements = Array.from(alerts, (each) =>
-      announced(...each, notification.nowMs, generation),
-    );
+    const acknowledgements = Array.from(alerts, ([each, covered]) => ({
+      ...announced(each, covered, notification.nowMs, generation),
+      escalatedBy: event.kind === 'ended' ? this.requests.requesterOf(each) : undefined,
+    }));
     const announcement: Announcement = {
       ...notification,
       kind: 'announcement',

@@ -1,0 +1,158 @@
+import { Injectable } from '@nestjs/common';
+import { type Alert, firingSinceOf, isResolvedAt } from '../../../alerts/alert.ts';
+import { Clock } from '../../../base/clock.ts';
+import {
+  type EscalationPreview,
+  MAX_ESCALATED_ALERTS,
+} from '../../../contract/incident-actions.ts';
+import { MutedRoutes, mutesOf } from '../../../explain/alert-states.ts';
+import { ActiveGroups } from '../../../generation/active-groups.ts';
+import { isInEffect } from '../../../on-call/acknowledgements/acknowledgement.ts';
+import { AcknowledgementsService } from '../../../on-call/acknowledgements/acknowledgements.service.ts';
+import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
+import {
+  type AlertStep,
+  EscalationRequests,
+} from '../../../on-call/escalation/escalation-requests.ts';
+import type { AggregationGroup } from '../../../routing/dispatch/aggregation-group.ts';
+import type { Route } from '../../../routing/tree/route.ts';
+import { digestOf, recipientsOf } from './previews.ts';
+
+export interface Plan {
+  readonly steps: readonly AlertStep[];
+  /** The selected alerts that escalate, and all others whose acknowledgement would end. */
+  readonly affected: readonly Alert[];
+  readonly digest: string;
+  readonly preview: EscalationPreview;
+}
+
+/** A firing, unmuted alert on one of its routes. */
+interface RoutedAlert {
+  readonly alert: Alert;
+  readonly group: AggregationGroup;
+}
+
+interface RouteEffect extends RoutedAlert {
+  /** The steps that the request makes due. */
+  readonly next: readonly Route[];
+}
+
+/** Computes the effect of "Escalate now", for both the preview and the confirmation. */
+@Injectable()
+export class EscalationPlanner {
+  constructor(
+    private readonly requests: EscalationRequests,
+    private readonly acknowledgements: Acknowledgements,
+    private readonly coverage: AcknowledgementsService,
+    private readonly groups: ActiveGroups,
+    private readonly clock: Clock,
+  ) {}
+
+  get escalationRoutes(): readonly Route[] {
+    return this.groups.current.routes.all.filter(({ isEscalation }) => isEscalation);
+  }
+
+  /** `by` is undefined if the requester is unknown. */
+  plan(selected: readonly Alert[], by: string | undefined): Plan {
+    const nowMs = this.clock.now();
+    const own = this.#routed(selected).map((each) => this.#escalated(each, by));
+    const alerts = escalatedAlerts(own);
+    const labelSets = new Set(alerts.map(({ labels }) => labels));
+    const all = [...new Set(alerts.flatMap((alert) => this.requests.acknowledgementsOf(alert)))];
+    const active = all.filter((each) => isInEffect(each, nowMs));
+    const covered = active.length === 0 ? undefined : this.coverage.coveredAlerts();
+    const othersOf = (id: string): readonly Alert[] =>
+      covered?.get(id)?.filter(({ labels }) => !labelSets.has(labels)) ?? [];
+    const others = [...new Set(active.flatMap(({ id }) => othersOf(id)))];
+    const isRestarted = (alert: Alert): boolean => {
+      const covering = [...this.acknowledgements.allOf(alert, nowMs)];
+      return covering.length > 0 && covering.every((each) => active.includes(each));
+    };
+    const redirected = this.#redirect(others.filter(isRestarted), by);
+    const effects = [...own.filter(({ alert }) => labelSets.has(alert.labels)), ...redirected];
+    const steps = effects.flatMap(({ alert, next }) => next.map((route) => ({ alert, route })));
+    const due = new Set(steps.map(({ route }) => route));
+    const restarted = effects
+      .filter(({ alert }) => isRestarted(alert))
+      .flatMap((each) => this.#restartedSteps(each, by));
+    const requested = this.escalationRoutes.filter((route) =>
+      alerts.some((alert) => this.requests.isDue({ alert, route })),
+    );
+    const recipientsAt = (routes: Iterable<Route>): EscalationPreview['recipients'] =>
+      recipientsOf([...new Set(routes)], this.groups.current, nowMs);
+    const recipients = recipientsAt(due);
+    // Ended acknowledgements distinguish a restarted escalation from its previous run.
+    const digest = digestOf([
+      ...steps.map(({ alert, route }) => [alert.labels.fingerprint, route.options.receiver]),
+      ...all.map((each) => [each.id, each.by]),
+      ...recipients,
+    ]);
+    const preview = {
+      id: `${Math.ceil(Math.max(nowMs, ...alerts.map(firingSinceOf)))}-${digest}`,
+      alerts: alerts.map(({ labels }) => labels.fingerprint),
+      recipients,
+      restarted: recipientsAt(restarted.filter((route) => !due.has(route))),
+      otherAlerts: escalatedAlerts(redirected).length,
+      requested: recipientsAt(requested),
+      acknowledgements: active.map((each) => ({
+        id: each.id,
+        by: each.by,
+        otherAlerts: othersOf(each.id).length,
+      })),
+    };
+    return { steps, affected: [...alerts, ...others], digest, preview };
+  }
+
+  #routed(alerts: readonly Alert[]): readonly RoutedAlert[] {
+    const groups = this.groups.current;
+    const nowMs = this.clock.now();
+    const mutedRoutes = new MutedRoutes(groups.routes, nowMs);
+    return alerts
+      .filter((alert) => !isResolvedAt(alert, nowMs))
+      .filter(({ labels }) => mutesOf(labels, groups.routes, mutedRoutes, nowMs).length === 0)
+      .flatMap((alert) =>
+        groups
+          .of(alert.labels)
+          .filter(({ group: { route } }) => !route.isEscalation && !mutedRoutes.of(route))
+          .map(({ group }) => ({ alert, group })),
+      );
+  }
+
+  #escalated({ alert, group }: RoutedAlert, by: string | undefined): RouteEffect {
+    return {
+      alert,
+      group,
+      next: this.groups.current.escalation?.nextSteps(group, alert, by) ?? [],
+    };
+  }
+
+  /** Escalates the alerts whose restart would page the requester. Sorted, so that replicas apply the limit alike. */
+  #redirect(alerts: readonly Alert[], by: string | undefined): readonly RouteEffect[] {
+    const { escalation } = this.groups.current;
+    const sorted = alerts.toSorted((a, b) =>
+      a.labels.fingerprint < b.labels.fingerprint ? -1 : 1,
+    );
+    const redirected = new Set<Alert>();
+    return this.#routed(sorted).map((each) => {
+      const restart = { ...each, next: [] };
+      if (redirected.size >= MAX_ESCALATED_ALERTS && !redirected.has(each.alert)) return restart;
+      if (!this.#restartedSteps(restart, by).some((route) => escalation?.notifies(route, by)))
+        return restart;
+      redirected.add(each.alert);
+      return this.#escalated(each, by);
+    });
+  }
+
+  /** The steps that are notified as soon as the alert's acknowledgement ends. */
+  #restartedSteps({ alert, group, next }: RouteEffect, by: string | undefined): readonly Route[] {
+    const groups = this.groups.current;
+    const { escalation } = groups;
+    if (escalation === undefined || !groups.restartsPaging(group.route)) return [];
+    const first = escalation.sentWith(group.route, alert);
+    return next.length === 0 ? first : first.filter((route) => !escalation.notifies(route, by));
+  }
+}
+
+function escalatedAlerts(effects: readonly RouteEffect[]): readonly Alert[] {
+  return [...new Set(effects.flatMap(({ alert, next }) => (next.length > 0 ? alert : [])))];
+}
