@@ -53,6 +53,8 @@ export interface AlertOutcomes {
   readonly attempts?: readonly RecordedAttempts[];
   readonly logged?: readonly RecordedEvidence[];
   readonly muted?: readonly RecordedMute[];
+  /** The ID that the step had when it was last notified, if its team or schedule has been renamed since. */
+  readonly renamedFrom?: string;
 }
 
 /** `listed` are the alerts whose fingerprints are stored with the flush, in that order. */
@@ -62,12 +64,17 @@ export function alertOutcomes(
   muted: readonly MutedRecord[],
 ): AlertOutcomes {
   const positions = new Map(listed.map((labels, position) => [labels, position]));
-  const logged = evidence.filter(({ isCombined }) => isCombined !== true);
+  const logged = evidence.filter(({ inheritedFrom }) => inheritedFrom === undefined);
+  const renamedFrom = evidence.find(
+    ({ inheritedFrom, integration: { stepId } }) =>
+      stepId !== undefined && inheritedFrom !== undefined && inheritedFrom !== stepId,
+  )?.inheritedFrom;
   return {
     ...(attempts.length > 0 && {
       attempts: attempts.map((each) => recordedAttempts(each, positions)),
     }),
     ...(logged.length > 0 && { logged: distinctEvidence(logged, listed) }),
+    ...(renamedFrom !== undefined && { renamedFrom }),
     ...(muted.length > 0 && { muted: recordedMutes(muted, positions) }),
   };
 }

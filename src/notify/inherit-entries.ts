@@ -3,11 +3,15 @@ import { firingOf, hadBegunBy } from '../alerts/firing/firing.ts';
 import { isUndeliveredCall } from '../contract/call-outcomes.ts';
 import type { PipelineDependencies } from './dependencies.ts';
 import { deliveryOf } from './log/alert-delivery.ts';
+import { mayShowFiring } from './log/delivery-state.ts';
 import { type LogEntry, loggedCallId, withCallId } from './log/log-entry.ts';
+import type { SentNotification } from './log/receiver-log.ts';
 import type { Target } from './pending-notification.ts';
 
-/** Receiver data key: the time of an entry that combines several. The next notification's entry has another time. */
-const COMBINED_AT = 'tocsin_combined';
+/** Receiver data key: the time of an inherited entry. The next notification's entry has another time. */
+const INHERITED_AT = 'tocsin_inherited';
+/** Receiver data key: the `groupName` that it was inherited from. */
+const INHERITED_FROM = 'tocsin_inherited_from';
 
 /** The notification log entries of one receiver or escalation step, for one group. */
 export interface EntrySource {
@@ -37,18 +41,29 @@ export function inheritEntry(
     .filter((each) => deliveryOf(existing, each).listedAs === undefined);
   if (moved.length === 0) return;
   const atMs = Math.max(notifiedAtMs, existing?.timestampMs ?? -Infinity);
-  const entry = {
+  // Prometheus resends resolved alerts for 15 minutes.
+  const isReported = (each: bigint): boolean =>
+    !mayShowFiring(previous.delivery, each) && deliveryOf(existing, each).listedAs === undefined;
+  const data = existing?.receiverData ?? withCallId(new Map(), callId);
+  const entry: SentNotification = {
     firing: [...(existing?.firing ?? []), ...moved],
-    resolved: [...(existing?.resolved ?? [])],
-    receiverData: existing
-      ? new Map(existing.receiverData).set(COMBINED_AT, BigInt(Math.ceil(atMs)))
-      : withCallId(new Map(), callId),
+    resolved: [...(existing?.resolved ?? []), ...previous.resolved.filter(isReported)],
+    marks: [...previous.delivery.marks].filter(([each]) => isReported(each)),
+    retention: 'everything',
+    receiverData: new Map(data)
+      .set(INHERITED_AT, BigInt(Math.ceil(atMs)))
+      .set(INHERITED_FROM, groupName),
     expiryMs: Math.max(previous.expiresAtMs, existing?.expiresAtMs ?? 0) - atMs,
   };
   void log.record(groupKey, entry, atMs);
 }
 
-/** Whether the entry lists the alerts of several notifications, so that its time is only that of the last. */
-export function isCombined({ receiverData, notifiedAtMs, timestampMs }: LogEntry): boolean {
-  return Number(receiverData.get(COMBINED_AT)) >= (notifiedAtMs ?? timestampMs);
+/** The previous `groupName`, if the entry stands for the notifications of other groups. */
+export function inheritedFrom({
+  receiverData,
+  notifiedAtMs,
+  timestampMs,
+}: LogEntry): string | undefined {
+  const isInherited = Number(receiverData.get(INHERITED_AT)) >= (notifiedAtMs ?? timestampMs);
+  return isInherited ? String(receiverData.get(INHERITED_FROM)) : undefined;
 }

@@ -1,4 +1,5 @@
 import type { ReceiverDelivery, TimelineEvent } from '../../contract/timeline.ts';
+import type { AlertFact } from '../../history/timeline/alert-fact.ts';
 import { parseIntegrationName } from '../../notify/notifier.ts';
 import type { StepSummary } from '../../generation/recipient-reader.ts';
 import { personView, recipientView } from '../recipient-views.ts';
@@ -37,4 +38,20 @@ export class RecipientNamer {
       ...(teams && { receivers: [...new Set(teams)] }),
     };
   }
+}
+
+/** Files the facts of a renamed step under its latest ID, so that it is one recipient. */
+export function withLatestStepIds(facts: readonly AlertFact[]): readonly AlertFact[] {
+  const renames = facts
+    .filter((fact) => fact.kind === 'flushed')
+    .filter(({ renamedFrom }) => renamedFrom !== undefined)
+    .sort((a, b) => a.atMs - b.atMs);
+  if (renames.length === 0) return facts;
+  return facts.map((fact) => ({
+    ...fact,
+    receiver: renames.reduce(
+      (id, each) => (each.renamedFrom === id ? each.receiver : id),
+      fact.receiver,
+    ),
+  }));
 }

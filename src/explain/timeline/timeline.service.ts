@@ -34,7 +34,7 @@ import {
 } from './events.ts';
 import { mergePeriods, type Period } from './firing-periods.ts';
 import { entriesBefore, type InheritedEntry, precedesResolution } from './inherited-entries.ts';
-import { RecipientNamer } from './recipient-namer.ts';
+import { RecipientNamer, withLatestStepIds } from './recipient-namer.ts';
 
 const MAX_PERIODS = 500;
 const MAX_AUDIT_ENTRIES = 500;
@@ -65,13 +65,14 @@ export class TimelineService {
     if (firing === undefined) return undefined;
     const { startsMs, endsMs, isFiring, previous, next } = firing;
     const span = { fromMs: startsMs, toMs: (next?.startsMs ?? Infinity) - 1 };
-    const [{ facts, unavailablePeers, ...found }, acknowledgements, actions, resolution] =
+    const [{ unavailablePeers, ...found }, acknowledgements, actions, resolution] =
       await Promise.all([
         this.facts.read(labels, span),
         this.#acknowledgementEvents(labels.fingerprint, span, endsMs),
         this.#actions(labels.fingerprint, span),
         endsMs === undefined ? undefined : this.#resolvedEvent(labels.fingerprint, endsMs, span),
       ]);
+    const facts = withLatestStepIds(found.facts);
     const flushes = facts
       .filter((fact) => fact.kind === 'flushed')
       .filter((fact) => fact.lastAtMs >= span.fromMs && fact.atMs <= span.toMs)

@@ -14,6 +14,8 @@ const callId = z.optional(z.string());
 /** The alert was part of one or more flushes of a receiver. */
 const flushedFact = z.object({
   kind: z.literal('flushed'),
+  /** See `AlertOutcomes`. */
+  renamedFrom: z.optional(z.string()),
   receiver: z.string(),
   /** Absent for a flush in progress, and from older peers. */
   groupId: z.optional(z.string()),

@@ -58,13 +58,15 @@ export function runningFacts(
 
 function factsOf(
   flushed: FlushedFact,
-  { attempts = [], logged = [], muted = [] }: AlertOutcomes,
+  { attempts = [], logged = [], muted = [], renamedFrom }: AlertOutcomes,
   position: number,
   outcomes: readonly IntegrationOutcome[],
 ): readonly AlertFact[] {
   const { receiver } = flushed;
   const mute = muted.find(({ alerts }) => alerts === undefined || hasPosition(alerts, position));
-  const facts: AlertFact[] = [{ ...flushed, muted: mute && { by: mute.by, ids: mute.ids } }];
+  const facts: AlertFact[] = [
+    { ...flushed, renamedFrom, muted: mute && { by: mute.by, ids: mute.ids } },
+  ];
   for (const each of attempts) {
     const status = statusIn(each, position);
     if (status === undefined) continue;

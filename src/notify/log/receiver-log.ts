@@ -35,6 +35,7 @@ import {
   withoutNotes,
   withOwnClock,
 } from './log-entry.ts';
+import type { Mark } from './mark.ts';
 import type { NotificationLogMetrics } from './notification-log.metrics.ts';
 import type { UnconfirmedAttempt, WriteAhead } from './unconfirmed.ts';
 
@@ -64,6 +65,8 @@ export interface SentNotification {
   /** Absent if no request was made. */
   readonly start?: RequestStart | undefined;
   readonly retention?: Retention;
+  /** What other requests did to further alerts. */
+  readonly marks?: readonly (readonly [hash: bigint, mark: Mark])[];
 }
 
 /** Alerts that a flush saw firing and did not notify. */
@@ -117,13 +120,14 @@ export class ReceiverLog {
    * like `RecordJournal.save`.
    */
   record(groupKey: string, sent: SentNotification, nowMs: number): Promise<void> {
-    const { retention = 'nothing' } = sent;
+    const { retention = 'nothing', marks } = sent;
     const previous = this.#entries.get(groupKey);
     const timestampNs = versionAfter(previous?.timestampNs, msToNs(nowMs));
     const lists = { firing: sorted(sent.firing), resolved: sorted(sent.resolved) };
     const plain = plainState(lists, timestampNs);
     const confirmed = { ...plain, ...(sent.start ?? requestStart(previous?.delivery, nowMs)) };
-    const delivery = previous ? withConfirmed(previous.delivery, confirmed, retention) : confirmed;
+    const joined = previous ? withConfirmed(previous.delivery, confirmed, retention) : confirmed;
+    const delivery = marks ? withMarks(joined, marks) : joined;
     const entry: LogEntry = {
       groupKey,
       receiver: this.#receiver,

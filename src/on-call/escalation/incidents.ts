@@ -55,11 +55,13 @@ export class Incidents {
     if (known !== undefined) return known;
     const key = incidentKey(source, this.#groups);
     const { handedOver } = this.#deps.records;
+    const previous = handedOver.get(key);
+    const isInChain = ([id]: [string, unknown]): boolean => chain.some((step) => step.id === id);
     const incident: LiveIncident = {
       key,
       chain,
       source,
-      facts: handedOver.get(key) ?? NO_INCIDENT,
+      facts: previous ? new Map([...previous].filter(isInChain)) : NO_INCIDENT,
       recorded: NO_INCIDENT,
       events: undefined,
       resumed: undefined,

@@ -5,7 +5,10 @@ import { AlertsService } from '../../api/ext/alerts/alerts.service.ts';
 import { Engine, type Files } from '../../app/testing/engine.ts';
 import { MINUTE_MS } from '../../base/duration.ts';
 import { finish } from '../../base/time-slices.ts';
+import { TimelineService } from '../../explain/timeline/timeline.service.ts';
 import { ActiveGroups } from '../../generation/active-groups.ts';
+import { memoryHistory } from '../../history/memory-history.ts';
+import { LabelInterner } from '../../labels/interner.ts';
 
 const HOOK = "webhook_configs: [{ url: 'http://hooks.test/' }]";
 const STEPS = ['{ by: push }', '{ after: 5m, by: call }', '{ after: 10m, by: call, to: backup }'];
@@ -40,8 +43,8 @@ receivers:
 
 type Options = Parameters<typeof files>[0];
 
-const start = (options?: Options): Promise<Engine> =>
-  Engine.start(files(options), '2026-03-02T02:00:00Z');
+const start = (options?: Options, more?: Parameters<typeof Engine.start>[2]): Promise<Engine> =>
+  Engine.start(files(options), '2026-03-02T02:00:00Z', more);
 
 const calls = ({ notified }: Engine): string[] => notified.filter((line) => line.includes('call'));
 
@@ -222,6 +225,47 @@ describe.each(['reload', 'restart'])('a %s', (how) => {
     });
     await engine.until('02:20:00');
     expect(engine.notified.slice(2)).toEqual(['02:12:00 cat/push A', '02:17:00 cat/call A']);
+  });
+});
+
+describe('a renamed team', () => {
+  it('is not paged for a resent resolution', async () => {
+    const engine = await start({}, { hasPeers: true });
+    engine.fire('A B');
+    await engine.until('02:01:00');
+    engine.resolve('A');
+    await engine.until('02:02:00');
+    engine.fire('C');
+    await engine.until('02:03:00');
+    await engine.reload(files({ team: 'platform' }));
+    engine.post('A', {
+      startsAtMs: engine.clock.now() - 3 * MINUTE_MS,
+      endsAtMs: engine.clock.now() - 2 * MINUTE_MS,
+    });
+    await engine.until('02:05:00');
+    expect(engine.notified.at(-1)).toBe('02:02:30 ann/push B C');
+  });
+
+  it('has each earlier page once in the timeline', async () => {
+    const engine = await start({}, { history: (clock) => memoryHistory(clock) });
+    engine.fire('A');
+    await engine.until('02:07:00');
+    await engine.reload(files({ team: 'platform' }));
+    await engine.until('02:09:00');
+    const labels = engine.app.get(LabelInterner).intern({ alertname: 'A' });
+    const timeline = await engine.settle(
+      engine.app.get(TimelineService).timeline(labels, undefined),
+    );
+    expect(timeline?.events.map(({ kind }) => kind)).toEqual([
+      'fired',
+      'sent',
+      'escalated',
+      'sent',
+    ]);
+    expect(timeline?.receivers).toMatchObject([
+      { receiver: 'platform', state: 'sent', notifiedAt: '2026-03-02T02:00:30.000Z' },
+      { receiver: 'platform', state: 'sent', notifiedAt: '2026-03-02T02:05:30.000Z' },
+    ]);
   });
 });
 
