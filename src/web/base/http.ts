@@ -1,3 +1,4 @@
+import { withoutJson } from './error-text.ts';
 import { currentPreferences } from './preferences.ts';
 
 /** A failed request. `status` is 0 if no response arrived, and 401 for a redirect. */
@@ -131,5 +132,7 @@ async function errorMessageOf(response: Response): Promise<string> {
   } catch {
     // Not JSON: use the plain text.
   }
-  return text === '' ? `${response.status} ${response.statusText}`.trim() : text.slice(0, 2000);
+  return text === ''
+    ? `${response.status} ${response.statusText}`.trim()
+    : withoutJson(text).slice(0, 2000);
 }

@@ -4,6 +4,7 @@ import { integrationName } from '../../contract/recipient-names.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useReasonText } from '../timeline/escalation-text.ts';
+import { failureReason } from '../ui/failure-reason.ts';
 import { useFiringCounts } from '../ui/group-texts.ts';
 import { Time } from '../ui/time.tsx';
 import { MuteIds } from './steps.tsx';
@@ -70,7 +71,7 @@ function Outcomes({ of }: { readonly of: FlushView }): ReactElement {
             {one.attempts !== undefined &&
               one.attempts > 1 &&
               ` · ${t('outcome.attempts', { n: one.attempts })}`}
-            {one.message !== undefined && ` · ${visibleText(one.message)}`}
+            {one.message !== undefined && ` · ${visibleText(failureReason(one.message))}`}
           </span>
         </div>
       ))}

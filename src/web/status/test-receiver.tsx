@@ -6,6 +6,7 @@ import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useReceiverTest } from '../queries/server.ts';
 import { Dialog } from '../ui/dialog.tsx';
+import { failureReason } from '../ui/failure-reason.ts';
 
 /** Sends a test notification after a confirmation, because it can page someone. */
 export function TestReceiverButton({ of }: { readonly of: IntegrationHealthView }): ReactElement {
@@ -64,7 +65,7 @@ function Result({
         {kind}[{index}]
       </span>{' '}
       <strong>{t(`outcome.${status}`)}</strong>
-      {message !== '' && `: ${visibleText(message)}`}
+      {message !== '' && `: ${visibleText(failureReason(message))}`}
     </p>
   );
 }
