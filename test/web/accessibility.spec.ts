@@ -305,6 +305,7 @@ describe('the web UI', () => {
     await page.getByText('Connection lost. This is from').waitFor();
     expect(await page.locator('.alert').count()).toBeGreaterThan(0);
     // A page that failed to load is retried as soon as the server is back.
+    await page.getByRole('button', { name: 'More' }).click();
     await page.getByRole('link', { name: 'Status' }).click();
     await page.getByText('Can’t reach the server').waitFor();
     await page.context().setOffline(false);

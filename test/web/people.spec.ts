@@ -78,12 +78,12 @@ it('shows the shifts of the signed-in person with one click', async () => {
   await page.close();
 });
 
-it('fits all tabs beside the account button at desktop widths', async () => {
+it('fits the tabs beside the account button at desktop widths', async () => {
   const { page } = await browser.open(world.at('#/alerts'));
   for (const selector of ['.account-name', '.nav-menu'])
     await page.locator(selector).waitFor({ state: 'attached' });
   await page.getByText('DiskFull').first().waitFor();
-  for (const width of [1024, 1260, 1366, 1701]) {
+  for (const width of [1024, 1100, 1340, 1701]) {
     await page.setViewportSize({ width, height: 800 });
     const clipped = await page.locator('.nav').evaluate((nav) => nav.scrollWidth - nav.clientWidth);
     expect({ width, clipped }).toEqual({ width, clipped: 0 });

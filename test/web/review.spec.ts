@@ -53,6 +53,7 @@ describe('the review page', () => {
   it('ranks alerts, and leads from a resolved alert to its timeline', async () => {
     const hand = await open('#/alerts');
     const { page } = hand;
+    await hand.press(page.getByRole('button', { name: 'More' }));
     await hand.press(page.getByRole('link', { name: 'Review' }));
     await expectRows(hand, ['DiskFull', 'Flapping']);
     const cells = await page.locator('.review-row').first().locator('td').allInnerTexts();

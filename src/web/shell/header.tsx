@@ -41,8 +41,13 @@ export function Header({
         <button type="button" className="icon-button" aria-label={t('help.title')} onClick={onHelp}>
           <Icon name="question" />
         </button>
-        <a className="icon-button" href="#/settings" aria-label={t('nav.settings')}>
-          <Icon name="gear" />
+        <a
+          className="icon-button"
+          href="#/settings"
+          aria-label={t('nav.settings')}
+          title={t('nav.settings')}
+        >
+          <Icon name="sliders" />
         </a>
         <AccountMenu />
       </div>

@@ -1,3 +1,4 @@
+import { useMediaQuery } from '@mantine/hooks';
 import { useId } from 'react';
 import type { ReactElement } from 'react';
 import type { HashRoute } from '../base/hash-route.ts';
@@ -15,14 +16,14 @@ const PAGES: readonly Entry[] = [
   ['silences', 'nav.silences', 'bell-off'],
   ...(pageDefaults.hasSchedules === true ? [['on-call', 'nav.onCall', 'calendar'] as const] : []),
   ['notifications', 'nav.notifications', 'send'],
-  ['review', 'nav.review', 'chart'],
   ['routes', 'nav.routes', 'route'],
+  ['review', 'nav.review', 'chart'],
   ['explain', 'nav.explain', 'question'],
   ['status', 'nav.status', 'pulse'],
 ];
 
-/** On a narrow screen, the pages after these are in the More menu. */
-const TAB_COUNT = 4;
+/** The pages after these are in the More menu. */
+const TAB_COUNTS = { wide: 5, narrow: 4 };
 
 export function Navigation({
   route,
@@ -35,7 +36,9 @@ export function Navigation({
   const menuId = useId();
   const [segment = 'alerts'] = route.segments;
   const current = segment === 'planned' ? 'silences' : segment;
-  const more = PAGES.slice(TAB_COUNT);
+  const isWide = useMediaQuery('(min-width: 1100px)', false, { getInitialValueInEffect: false });
+  const tabCount = TAB_COUNTS[isWide ? 'wide' : 'narrow'];
+  const more = PAGES.slice(tabCount);
   const link = ([page, text, icon]: Entry): ReactElement => (
     <a
       key={page}
@@ -51,12 +54,17 @@ export function Navigation({
   );
   return (
     <nav className="nav" aria-label={t('nav.pages')}>
-      {PAGES.slice(0, TAB_COUNT).map(link)}
+      {PAGES.slice(0, tabCount).map(link)}
       <button
         type="button"
-        className="nav-link nav-more"
+        className="nav-link"
         popoverTarget={menuId}
         aria-current={more.some(([page]) => page === current) || undefined}
+        onClick={({ currentTarget }) =>
+          document
+            .getElementById(menuId)
+            ?.style.setProperty('--left', `${currentTarget.getBoundingClientRect().left}px`)
+        }
       >
         <Icon name="list" size={18} />
         <span>{t('nav.more')}</span>
