@@ -95,6 +95,12 @@ const VIEWS: Readonly<Record<string, View>> = {
     press: ['[data-acknowledge]'],
     ready: 'dialog form',
   },
+  'a selection to be acknowledged': {
+    hash: () => '#/alerts',
+    press: ['[data-select]', 'text=Select all', '[data-acknowledge-selection]'],
+    ready: '.dialog-groups',
+  },
+  'a selection': { hash: () => '#/alerts', press: ['[data-select]'], ready: '.selection-bar' },
   'the help': { hash: () => '#/alerts', press: ['[aria-label^="Keyboard"]'], ready: '.keys' },
   'an alert': { hash: () => `#/alerts/${fingerprint}`, ready: '.alert-columns' },
   'an alert that nobody knows': { hash: () => '#/alerts/0000000000000000', ready: '.state-icon' },

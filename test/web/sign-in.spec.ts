@@ -218,6 +218,11 @@ describe.each(['', '/tocsin'])('two replicas under the route prefix "%s"', (pref
       .getByRole('button', { name: 'Expire', exact: true, disabled: true })
       .click({ force: true });
     await page.getByText('You can create and change only silences with team="db".').waitFor();
+    await page.goto(`${url}/#/alerts`);
+    const outside = page.locator('.alert', { hasText: /DiskFull\s*web/ });
+    await outside.getByRole('button', { name: /^Acknowledge/, disabled: true }).waitFor();
+    expect(await outside.getByRole('checkbox').count()).toBe(0);
+    await page.getByRole('checkbox', { name: /^Select: DiskFull, db/ }).waitFor();
     // One row for both teams.
     await page.goto(`${url}/#/alerts?customGrouping=true&group=alertname`);
     await page.locator('.alert', { hasText: 'DiskFull' }).hover();

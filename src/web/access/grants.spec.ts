@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { formatMatcher, type Matcher, parseMatchers } from '../base/matchers.ts';
-import { coversAlert, withGrant } from './grants.ts';
+import { coversAlert, mayCoverGroup, withGrant } from './grants.ts';
 
 function parse(text: string): readonly Matcher[] {
   const parsed = parseMatchers(text);
@@ -8,6 +8,17 @@ function parse(text: string): readonly Matcher[] {
 }
 
 const SCOPES = [parse('team=~"db.*", env!="prod"'), parse('team="web"')];
+
+describe('mayCoverGroup', () => {
+  it.each<[Record<string, string>, string[], boolean]>([
+    [{ team: 'web' }, ['pod'], true],
+    [{ team: 'ops' }, ['env'], false],
+    [{}, ['pod'], false],
+    [{}, ['team'], true],
+  ])('shared %j, differing %j: %s', (shared, differing, expected) => {
+    expect(mayCoverGroup(SCOPES, { labels: {}, shared, differing })).toBe(expected);
+  });
+});
 
 describe('coversAlert', () => {
   it.each<[Record<string, string>, boolean]>([

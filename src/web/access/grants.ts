@@ -1,4 +1,5 @@
 // Predicts what the server will allow. The browser has no RE2, so in doubt an action stays enabled and the server decides.
+import type { AlertGroup } from '../../contract/alerts.ts';
 import type { Labels } from '../../contract/common.ts';
 import type { MeResponse } from '../../contract/status.ts';
 import { type Matcher, matchersOf, sameMatcher } from '../base/matchers.ts';
@@ -18,6 +19,17 @@ export function grantedScopes(grants: MeResponse['grants']): readonly Matchers[]
 export function coversAlert(scopes: readonly Matchers[], labels: Labels): boolean {
   const absent = scopes.flat().map(({ name }) => [name, ''] as const);
   return coversSilence(scopes, matchersOf({ ...Object.fromEntries(absent), ...labels }));
+}
+
+export type GroupLabels = Pick<AlertGroup, 'labels' | 'shared' | 'differing'>;
+
+/** Whether any alert of a group may be covered. The values of its `differing` labels are unknown. */
+export function mayCoverGroup(
+  scopes: readonly Matchers[],
+  { labels, shared, differing }: GroupLabels,
+): boolean {
+  const decidable = scopes.map((scope) => scope.filter(({ name }) => !differing.includes(name)));
+  return coversAlert(decidable, { ...shared, ...labels });
 }
 
 export function coversSilence(scopes: readonly Matchers[], matchers: Matchers): boolean {

@@ -4,11 +4,19 @@ import { formatMatcher, type Matcher } from '../base/matchers.ts';
 import { pageDefaults } from '../base/page-defaults.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useMe } from '../queries/server.ts';
-import { coversAlert, coversSilence, grantedScopes } from './grants.ts';
+import {
+  coversAlert,
+  coversSilence,
+  grantedScopes,
+  type GroupLabels,
+  mayCoverGroup,
+} from './grants.ts';
 
 /** The alerts or silences that an action affects. Without either, it needs only the responder role. */
 export interface ActionTarget {
   readonly alerts?: readonly { readonly labels: Labels }[];
+  /** An action on a group affects only its alerts in scope, so one is enough. */
+  readonly group?: GroupLabels;
   readonly matcherSets?: readonly (readonly Matcher[])[];
 }
 
@@ -30,11 +38,13 @@ export function usePermissions(): Permissions {
   const scopeText = isScoped
     ? scopes.map((scope) => scope.map(formatMatcher).join(', ')).join(t('access.or'))
     : undefined;
-  const denial = ({ alerts = [], matcherSets = [] }: ActionTarget = {}): string | undefined => {
+  const denial = ({ alerts = [], group, matcherSets = [] }: ActionTarget = {}):
+    string | undefined => {
     if (scopes.length === 0)
       return t(me?.user === undefined ? 'access.needsSignIn' : 'access.needsRole');
     if (scopeText === undefined) return undefined;
-    if (!alerts.every(({ labels }) => coversAlert(scopes, labels)))
+    const isOutside = group !== undefined && !mayCoverGroup(scopes, group);
+    if (isOutside || !alerts.every(({ labels }) => coversAlert(scopes, labels)))
       return t('access.alertOutside', { scope: scopeText });
     if (!matcherSets.every((matchers) => coversSilence(scopes, matchers)))
       return t('access.silenceOutside', { scope: scopeText });

@@ -29,12 +29,13 @@ export function AcknowledgeAlert({
   const { labels } = alert;
   if (alert.acknowledged !== undefined) return null;
   const name = labels['alertname'] ?? t('alerts.noName');
+  const groups = [{ id: alert.fingerprint, name, alerts: [alert], added: 0 }];
   return (
     <ActionButton
       on={{ alerts: [alert] }}
       className={`${smallButtonClass(isPrimary)} alert-acknowledge`}
       data-acknowledge
-      onClick={() => setAcknowledgeTarget({ name, count: 1, alerts: [alert] })}
+      onClick={() => setAcknowledgeTarget({ name, count: 1, groups })}
     >
       <Icon name="user-check" size={14} />
       {t('alerts.acknowledge')}

@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import { useT } from '../i18n/i18n.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { AcknowledgeForm } from './acknowledge-form.tsx';
-import { setAcknowledgeTarget, useAcknowledgeTarget } from './acknowledge-target.ts';
+import { alertsOf, setAcknowledgeTarget, useAcknowledgeTarget } from './acknowledge-target.ts';
 
 export function AcknowledgeDialog(): ReactElement {
   const t = useT();
@@ -11,7 +11,9 @@ export function AcknowledgeDialog(): ReactElement {
     <Dialog
       opened={target !== undefined}
       onClose={() => setAcknowledgeTarget(undefined)}
-      title={t('acknowledge.title', { n: target?.alerts?.length ?? target?.count ?? 0 })}
+      title={t('acknowledge.title', {
+        n: target === undefined ? 0 : (alertsOf(target)?.length ?? target.count),
+      })}
     >
       {target !== undefined && <AcknowledgeForm target={target} />}
     </Dialog>

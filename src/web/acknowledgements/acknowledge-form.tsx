@@ -1,17 +1,15 @@
 import { useState } from 'react';
 import type { ReactElement } from 'react';
-import type { AcknowledgementView } from '../../contract/acknowledgements.ts';
 import { usePermissions } from '../access/use-permissions.ts';
-import { changePreferences, usePreferences } from '../base/preferences.ts';
+import { usePreferences } from '../base/preferences.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { formatDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
-import { useAcknowledge } from '../queries/acknowledgements.ts';
 import { useMe } from '../queries/server.ts';
-import { showToast } from '../shell/toasts.tsx';
-import { type AcknowledgeTarget, setAcknowledgeTarget } from './acknowledge-target.ts';
+import { type AcknowledgeTarget, alertsOf, setAcknowledgeTarget } from './acknowledge-target.ts';
 import { DEFAULT_DURATION_MS, Durations, TextField } from './form-fields.tsx';
 import { TargetAlerts } from './target-alerts.tsx';
+import { useSend } from './use-send.ts';
 
 /** Prefilled with defaults, so that a known user only has to confirm. */
 export function AcknowledgeForm({ target }: { readonly target: AcknowledgeTarget }): ReactElement {
@@ -25,7 +23,7 @@ export function AcknowledgeForm({ target }: { readonly target: AcknowledgeTarget
   const [includeNew, setIncludeNew] = useState(false);
   const [tried, setTried] = useState(false);
   const by = user ?? name.trim();
-  const { send, isPending, error } = useSend(target, user === undefined);
+  const { send, isPending } = useSend(target, user === undefined);
   const close = (): void => setAcknowledgeTarget(undefined);
   return (
     <form
@@ -33,12 +31,16 @@ export function AcknowledgeForm({ target }: { readonly target: AcknowledgeTarget
       onSubmit={(event) => {
         event.preventDefault();
         setTried(true);
-        if (by !== '') send({ by, comment: comment.trim(), forMs, includeNew });
+        if (by !== '') void send({ by, comment: comment.trim(), forMs, includeNew });
       }}
     >
       <p className="dialog-text">
-        <strong>{visibleText(target.name)}</strong>
-        <br />
+        {target.name !== undefined && (
+          <>
+            <strong>{visibleText(target.name)}</strong>
+            <br />
+          </>
+        )}
         <span className="soft">{t('acknowledge.text')}</span>
       </p>
       {scopeText !== undefined && target.count > 1 && target.error === undefined && (
@@ -46,7 +48,7 @@ export function AcknowledgeForm({ target }: { readonly target: AcknowledgeTarget
       )}
       <TargetAlerts target={target} />
       <Durations chosenMs={forMs} onChoose={setForMs} />
-      {target.alerts?.some(({ inIncident }) => inIncident) === true && (
+      {alertsOf(target)?.some(({ inIncident }) => inIncident) === true && (
         <IncludeNew isChecked={includeNew} onChange={setIncludeNew} />
       )}
       {user === undefined && (
@@ -59,11 +61,6 @@ export function AcknowledgeForm({ target }: { readonly target: AcknowledgeTarget
         />
       )}
       <TextField label={t('acknowledge.comment')} value={comment} onChange={setComment} />
-      {error !== null && (
-        <p className="field-error" role="alert">
-          {error.message}
-        </p>
-      )}
       <div className="actions actions-end">
         <button type="button" className="button" onClick={close}>
           {t('cancel')}
@@ -71,7 +68,7 @@ export function AcknowledgeForm({ target }: { readonly target: AcknowledgeTarget
         <Submit
           forMs={forMs}
           hasInitialFocus={by !== ''}
-          disabled={isPending || target.alerts === undefined}
+          disabled={isPending || target.groups === undefined}
         />
       </div>
     </form>
@@ -100,39 +97,6 @@ function IncludeNew({
       </span>
     </label>
   );
-}
-
-interface Sending extends Pick<ReturnType<typeof useAcknowledge>, 'isPending' | 'error'> {
-  readonly send: (fields: {
-    by: string;
-    comment: string;
-    forMs: number;
-    includeNew: boolean;
-  }) => void;
-}
-
-/** With `keepName`, the typed name is saved as the default for next time. */
-function useSend({ alerts }: AcknowledgeTarget, keepName: boolean): Sending {
-  const t = useT();
-  const { mutate, isPending, error } = useAcknowledge();
-  const send: Sending['send'] = (fields) => {
-    if (alerts === undefined || isPending) return;
-    if (keepName) changePreferences({ creator: fields.by });
-    const onSuccess = ({ firing, included }: AcknowledgementView): void => {
-      // A replica of an earlier release ignores the option.
-      if (fields.includeNew && included === undefined)
-        showToast('bad', t('acknowledge.notIncluded'));
-      else showToast('good', t('acknowledge.done', { n: firing }));
-      setAcknowledgeTarget(undefined);
-    };
-    const fingerprints = alerts.map(({ fingerprint }) => fingerprint);
-    const startedBy = alerts
-      .map(({ startsAt }) => startsAt)
-      .sort()
-      .at(-1);
-    mutate({ ...fields, alerts: fingerprints, startedBy }, { onSuccess });
-  };
-  return { send, isPending, error };
 }
 
 function Submit({

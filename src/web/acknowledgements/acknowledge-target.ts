@@ -1,16 +1,34 @@
 import { useSyncExternalStore } from 'react';
 import type { AlertView } from '../../contract/alert-view.ts';
+import { toError } from '../base/settle-each.ts';
+
+/** The alerts of one acknowledgement. */
+export interface TargetGroup {
+  readonly id: string;
+  readonly name: string;
+  /** Never empty. */
+  readonly alerts: readonly AlertView[];
+  /** How many more alerts it has than the user saw in the list. */
+  readonly added: number;
+  /** Why the last attempt to acknowledge it failed. */
+  readonly error?: Error;
+}
 
 /** The alerts that the acknowledge dialog is open for. */
 export interface AcknowledgeTarget {
-  /** Display name. */
-  readonly name: string;
+  /** Display name; undefined for a selection of several groups. */
+  readonly name: string | undefined;
   /** The number of alerts that the user saw before opening the dialog. */
   readonly count: number;
   /** The dialog counts, lists and acknowledges exactly these. Undefined until they are loaded. */
-  readonly alerts: readonly AlertView[] | undefined;
+  readonly groups: readonly TargetGroup[] | undefined;
   /** Why the alerts could not be loaded. */
   readonly error?: Error;
+  readonly onSent?: ((failedIds: readonly string[]) => void) | undefined;
+}
+
+export function alertsOf({ groups }: AcknowledgeTarget): readonly AlertView[] | undefined {
+  return groups?.flatMap(({ alerts }) => alerts);
 }
 
 class AcknowledgeTargetStore {
@@ -40,19 +58,28 @@ export function setAcknowledgeTarget(target: AcknowledgeTarget | undefined): voi
   store.set(target);
 }
 
+/** Returns false, and changes nothing, if the dialog has been closed or opened for other alerts. */
+export function replaceAcknowledgeTarget(
+  before: AcknowledgeTarget,
+  after: AcknowledgeTarget | undefined,
+): boolean {
+  if (store.current() !== before) return false;
+  store.set(after);
+  return true;
+}
+
 /** Opens the dialog while its alerts load. They are not updated afterwards. */
 export async function loadAcknowledgeTarget(
-  { name, count }: Pick<AcknowledgeTarget, 'name' | 'count'>,
-  loading: Promise<readonly AlertView[]>,
+  known: Omit<AcknowledgeTarget, 'groups' | 'error'>,
+  loading: Promise<readonly TargetGroup[]>,
 ): Promise<void> {
-  const target = { name, count, alerts: undefined };
+  const target = { ...known, groups: undefined };
   store.set(target);
   const result = await loading.then(
-    (alerts) => ({ alerts }),
-    (error: unknown) => ({ error: error instanceof Error ? error : new Error(String(error)) }),
+    (groups) => ({ groups }),
+    (error: unknown) => ({ error: toError(error) }),
   );
-  // The dialog may have been closed, or opened for other alerts.
-  if (store.current() === target) store.set({ ...target, ...result });
+  replaceAcknowledgeTarget(target, { ...target, ...result });
 }
 
 export function useAcknowledgeTarget(): AcknowledgeTarget | undefined {

@@ -3,45 +3,67 @@ import { usePermissions } from '../access/use-permissions.ts';
 import type { AlertView } from '../../contract/alert-view.ts';
 import type { AlertGroup } from '../../contract/alerts.ts';
 import {
+  type AcknowledgeTarget,
   loadAcknowledgeTarget,
-  setAcknowledgeTarget,
+  type TargetGroup,
 } from '../acknowledgements/acknowledge-target.ts';
 import { formatMatcher } from '../base/matchers.ts';
+import { settleEach } from '../base/settle-each.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { unacknowledgedIn } from '../queries/alerts.ts';
-import { titleOf } from './location.ts';
+import { nameOfGroup, titleOf } from './location.ts';
 import { ListContext } from './view-context.ts';
 
-/**
- * The number of unacknowledged alerts in a group, and a function that opens the dialog for them.
- */
-export function useAcknowledgeGroup(group: AlertGroup): {
-  readonly left: number;
-  readonly openDialog: () => void;
-} {
+/** A row to acknowledge. */
+export interface ChosenGroup {
+  readonly group: AlertGroup;
+  /** Its number of unacknowledged alerts when the user chose it. */
+  readonly count: number;
+}
+
+export function chosen(group: AlertGroup): ChosenGroup {
+  return { group, count: group.counts.total - (group.counts.acknowledged ?? 0) };
+}
+
+/** Returns a function that opens the acknowledge dialog for the unacknowledged alerts of some rows. */
+export function useAcknowledgeGroups(): (
+  rows: readonly ChosenGroup[],
+  onSent?: AcknowledgeTarget['onSent'],
+) => void {
   const t = useT();
-  const { listing } = useContext(ListContext);
-  const { id, counts } = group;
-  const left = counts.total - (counts.acknowledged ?? 0);
-  const name = titleOf(group) || t('alerts.noGroupLabels');
+  const { listing, common } = useContext(ListContext);
   const { scopes, scopeText } = usePermissions();
   // The server rejects a list with any alert outside the user's scope.
-  const load = async (): Promise<readonly AlertView[]> => {
-    const filters =
-      scopeText === undefined ? [[]] : scopes.map((scope) => scope.map(formatMatcher));
-    const found = await unacknowledgedIn(listing, id, filters);
-    if (found.length > 0) return found;
+  const filters = scopeText === undefined ? [[]] : scopes.map((scope) => scope.map(formatMatcher));
+  const alertsOf = async ({ group }: ChosenGroup): Promise<readonly AlertView[]> =>
+    // A row with a single alert already has it.
+    group.counts.total === 1 && scopeText === undefined
+      ? group.alerts
+      : await unacknowledgedIn(listing, group.id, filters);
+  const load = async (rows: readonly ChosenGroup[]): Promise<readonly TargetGroup[]> => {
+    const results = await settleEach(rows, alertsOf);
+    // An alert that is routed to several receivers is in several notification groups.
+    const seen = new Set<string>();
+    const groups = rows.flatMap(({ group, count }, index) => {
+      const found = results[index] ?? [];
+      if (found instanceof Error) throw found;
+      const alerts = found.filter(({ fingerprint }) => !seen.has(fingerprint));
+      for (const { fingerprint } of alerts) seen.add(fingerprint);
+      const name = nameOfGroup(group, common) || t('alerts.noGroupLabels');
+      const added = Math.max(0, found.length - count);
+      return alerts.length === 0 ? [] : [{ id: group.id, name, alerts, added }];
+    });
+    if (groups.length > 0) return groups;
     throw new Error(
       scopeText === undefined
         ? t('acknowledge.noneLeft')
         : t('access.alertOutside', { scope: scopeText }),
     );
   };
-  const openDialog = (): void => {
-    // A row with a single alert already has it.
-    if (counts.total === 1 && scopeText === undefined)
-      setAcknowledgeTarget({ name, count: left, alerts: group.alerts });
-    else void loadAcknowledgeTarget({ name, count: left }, load());
+  return (rows, onSent) => {
+    const [only] = rows.length === 1 ? rows : [];
+    const name = only && (titleOf(only.group) || t('alerts.noGroupLabels'));
+    const count = rows.reduce((sum, row) => sum + row.count, 0);
+    void loadAcknowledgeTarget({ name, count, onSent }, load(rows));
   };
-  return { left, openDialog };
 }

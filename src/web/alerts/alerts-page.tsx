@@ -16,6 +16,8 @@ import { alertsHref, readAlertsView, type AlertsView } from './alerts-url.ts';
 import { Facets } from './facets.tsx';
 import { currentLine } from './list-hooks.ts';
 import { NoAlerts } from './no-alerts.tsx';
+import { SelectionContext, useSelection } from './selection.ts';
+import { SelectionBar } from './selection-bar.tsx';
 import { Toolbar } from './toolbar.tsx';
 import { useItems, type VisiblePages } from './use-items.ts';
 import { useListing } from './use-listing.ts';
@@ -153,29 +155,40 @@ function LoadedList({
   const only = response.groups === 1 ? response.page[0]?.id : undefined;
   const { opened, userActions, actions } = useOpened(name, only, onFilter);
   const items = useItems(listing, response, { visiblePages, opened });
+  const selection = useSelection(name, response, items);
   return (
-    <AlertList
-      name={name}
-      userActions={userActions}
-      items={items}
-      opened={opened}
-      actions={actions}
-      scrollRef={scrollRef}
-      onVisiblePages={setVisiblePages}
-    />
+    <SelectionContext value={selection}>
+      <div className="alert-column">
+        <SelectionBar selection={selection} response={response} />
+        <AlertList
+          name={name}
+          userActions={userActions}
+          items={items}
+          opened={opened}
+          actions={actions}
+          scrollRef={scrollRef}
+          onVisiblePages={setVisiblePages}
+        />
+      </div>
+    </SelectionContext>
   );
 }
 
-/** The s, e and a keys trigger the buttons of the focused or hovered row. */
+/** The s, e, x and a keys trigger the controls of the focused or hovered row. For a, a selection takes precedence. */
 function useLineShortcuts(scrollRef: RefObject<HTMLDivElement | null>): void {
+  const control = (selector: string): HTMLElement | null | undefined =>
+    currentLine(scrollRef.current)?.querySelector<HTMLElement>(selector);
   const follow = (selector: string, otherwise: string): void => {
-    const link = currentLine(scrollRef.current)?.querySelector<HTMLAnchorElement>(selector);
-    goTo(link?.getAttribute('href') ?? otherwise);
+    goTo(control(selector)?.getAttribute('href') ?? otherwise);
   };
   useShortcuts({
     s: () => follow('[data-silence]', '#/silences/new'),
     e: () => follow('[data-explain]', '#/explain'),
+    x: () => control('[data-select]')?.click(),
     a: () =>
-      currentLine(scrollRef.current)?.querySelector<HTMLElement>('[data-acknowledge]')?.click(),
+      (
+        document.querySelector<HTMLElement>('[data-acknowledge-selection]') ??
+        control('[data-acknowledge]')
+      )?.click(),
   });
 }

@@ -7,12 +7,13 @@ import { useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { Age } from '../ui/time.tsx';
 import { AlertPanel } from './alert-panel.tsx';
-import { useAcknowledgeGroup } from './acknowledge-group.ts';
+import { chosen, useAcknowledgeGroups } from './acknowledge-group.ts';
 import { explainHref, silenceGroupHref } from './alerts-url.ts';
 import { GroupHead } from './group-head.tsx';
 import { GroupMix } from './group-mix.tsx';
 import type { Item, ItemActions } from './items.ts';
 import { nameOfGroup } from './location.ts';
+import { SelectionContext, useIsSelectable } from './selection.ts';
 import { useClick } from './use-click.ts';
 import { ListContext } from './view-context.ts';
 import { NotificationStatus } from './notification-status.tsx';
@@ -32,9 +33,11 @@ export function GroupLine({
   const { group, isOpen, key } = item;
   const { counts, severity } = group;
   const [first] = group.alerts;
+  const name = visibleText(nameOfGroup(group, common, group.notified?.receiver));
   return (
     <div className={`alert alert-${severity} ${stateClass(group)}${isOpen ? ' alert-open' : ''}`}>
       <div className="alert-line" {...useClick(() => actions.toggle(key))}>
+        <SelectBox group={group} name={name} />
         <span className="alert-text">
           <GroupHead
             group={group}
@@ -48,10 +51,13 @@ export function GroupLine({
           <Summary of={group} />
         </span>
         <NotificationStatus group={group} />
-        <span className="alert-age soft">
-          <Age at={group.latestStartsAt} brief />
-        </span>
-        <GroupTools item={item} />
+        {/* An unanswered row shows how long it has waited, which its newest alert would contradict. */}
+        {group.unanswered === undefined && (
+          <span className="alert-age soft">
+            <Age at={group.latestStartsAt} brief />
+          </span>
+        )}
+        <GroupTools group={group} name={name} />
       </div>
       {isOpen && counts.total === 1 && first !== undefined && (
         <AlertPanel alert={first} group={group} onFilter={actions.filter} />
@@ -84,29 +90,53 @@ function Summary({
   );
 }
 
-function GroupTools({ item }: { readonly item: Extract<Item, { kind: 'group' }> }): ReactElement {
+interface NamedGroup {
+  readonly group: AlertGroup;
+  readonly name: string;
+}
+
+function SelectBox({ group, name }: NamedGroup): ReactElement | null {
   const t = useT();
-  const { view, common } = useContext(ListContext);
-  const { group } = item;
-  const name = visibleText(nameOfGroup(group, common, group.notified?.receiver));
-  const isUnanswered = group.unanswered !== undefined;
+  const selection = useContext(SelectionContext);
+  const isSelectable = useIsSelectable();
+  if (selection === undefined || !isSelectable(group)) return null;
+  return (
+    <label className="alert-select">
+      <input
+        type="checkbox"
+        data-select
+        aria-label={`${t('selection.select')}: ${name}`}
+        checked={selection.rows.has(group.id)}
+        onChange={() => selection.toggle(group)}
+      />
+    </label>
+  );
+}
+
+function GroupTools({ group, name }: NamedGroup): ReactElement {
+  const t = useT();
+  const { view } = useContext(ListContext);
+  const isUrgent = useIsSelectable()(group) && group.unanswered !== undefined;
   const silence = silenceGroupHref(view, group);
-  const { left, openDialog } = useAcknowledgeGroup(group);
+  const row = chosen(group);
+  const openDialog = useAcknowledgeGroups();
   return (
     <span className="alert-tools">
-      {left > 0 && (
+      {row.count > 0 && (
         <ActionButton
-          className={isUnanswered ? 'button button-small button-primary' : 'icon-button'}
+          on={{ group }}
+          className={isUrgent ? 'button button-small button-primary' : 'icon-button'}
           data-acknowledge
           title={t('alerts.acknowledge')}
           aria-label={`${t('alerts.acknowledge')}: ${name}`}
-          onClick={openDialog}
+          onClick={() => openDialog([row])}
         >
           <Icon name="user-check" />
-          {isUnanswered && t('alerts.acknowledge')}
+          {isUrgent && t('alerts.acknowledge')}
         </ActionButton>
       )}
       <ActionLink
+        on={{ group }}
         className="icon-button"
         href={silence}
         data-silence

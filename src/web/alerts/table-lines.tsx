@@ -9,7 +9,7 @@ import { smallButtonClass } from '../ui/button-class.ts';
 import { Icon } from '../ui/icons.tsx';
 import { LinkButtons } from '../ui/link-buttons.tsx';
 import { Age } from '../ui/time.tsx';
-import { useAcknowledgeGroup } from './acknowledge-group.ts';
+import { chosen, useAcknowledgeGroups } from './acknowledge-group.ts';
 import { AlertPanel } from './alert-panel.tsx';
 import { explainHref, silenceAlertHref, silenceGroupHref } from './alerts-url.ts';
 import type { Item, ItemActions } from './items.ts';
@@ -45,19 +45,24 @@ export function ColumnsLine({ group }: { readonly group: AlertGroup }): ReactEle
   const t = useT();
   const { view } = useContext(ListContext);
   const [first] = group.alerts;
-  const { left, openDialog } = useAcknowledgeGroup(group);
+  const row = chosen(group);
+  const openDialog = useAcknowledgeGroups();
   const isUnanswered = group.unanswered !== undefined;
   const silence = silenceGroupHref(view, group);
   return (
     <div className={`alert-table alert-${group.severity}`}>
       <div className="actions">
-        {left > 0 && (
-          <ActionButton className={smallButtonClass(isUnanswered)} onClick={openDialog}>
+        {row.count > 0 && (
+          <ActionButton
+            on={{ group }}
+            className={smallButtonClass(isUnanswered)}
+            onClick={() => openDialog([row])}
+          >
             <Icon name="user-check" size={14} />
-            {t('alerts.acknowledgeAll', { n: left })}
+            {t('alerts.acknowledgeAll', { n: row.count })}
           </ActionButton>
         )}
-        <ActionLink className={smallButtonClass(!isUnanswered)} href={silence}>
+        <ActionLink on={{ group }} className={smallButtonClass(!isUnanswered)} href={silence}>
           <Icon name="bell-off" size={14} />
           {t('alerts.silenceThisGroup')}
         </ActionLink>

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import type { MouseEvent } from 'react';
 
 /**
- * Makes a whole row clickable, ignoring clicks on its links and buttons and the end of a text
+ * Makes a whole row clickable, ignoring clicks on its controls and the end of a text
  * selection.
  */
 export function useClick(act: () => void): {
@@ -16,7 +16,7 @@ export function useClick(act: () => void): {
     },
     onClick: (event) => {
       const target = event.target as Element;
-      const other = target.closest('a, button:not([data-main])');
+      const other = target.closest('a, label, button:not([data-main])');
       const { x, y } = from.current;
       const moved =
         event.detail > 0 && Math.abs(event.clientX - x) + Math.abs(event.clientY - y) > 6;

@@ -111,6 +111,19 @@ export const alertTexts = {
   'followUp.acknowledged': 'unless acknowledged',
   'followUp.delivered': 'unless delivered',
 
+  'selection.title': 'Selected groups',
+  'selection.select': 'Select',
+  'selection.count': '{n} groups selected',
+  'selection.count_one': '1 group selected',
+  'selection.acknowledge': 'Acknowledge selected',
+  'selection.all': 'Select all',
+  'selection.first': 'Select first {n}',
+  'selection.clear': 'Clear',
+  'selection.help': 'Select or deselect a group',
+
+  'acknowledge.failed': 'Could not acknowledge {n} groups.',
+  'acknowledge.failed_one': 'Could not acknowledge 1 group.',
+  'acknowledge.new': '({n} new)',
   'acknowledge.title': 'Acknowledge {n} alerts',
   'acknowledge.title_one': 'Acknowledge 1 alert',
   'acknowledge.text':

@@ -12,6 +12,7 @@ import type {
   UpdateAcknowledgementRequest,
 } from '../../contract/acknowledgements.ts';
 import { getJson, postJson, sendDelete } from '../base/http.ts';
+import { settleEach } from '../base/settle-each.ts';
 import { EXT } from './client.ts';
 
 /** Oldest first. */
@@ -25,21 +26,28 @@ export function useAcknowledgements(
   });
 }
 
-type AcknowledgeVariables = Pick<
+export type AcknowledgeVariables = Pick<
   AcknowledgeRequest,
   'alerts' | 'startedBy' | 'by' | 'comment' | 'forMs' | 'includeNew'
 >;
 
+/** Creates one acknowledgement per request. The mutation never fails: each result may be an error. */
 export function useAcknowledge(): UseMutationResult<
-  AcknowledgementView,
-  Error,
-  AcknowledgeVariables
+  readonly (AcknowledgementView | Error)[],
+  never,
+  readonly AcknowledgeVariables[]
 > {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (request: AcknowledgeVariables) =>
-      postJson<AcknowledgementView>(`${EXT}/acknowledgements`, { ...request, via: 'page' }),
-    onSuccess: () => client.invalidateQueries(),
+    mutationFn: (requests: readonly AcknowledgeVariables[]) =>
+      settleEach(requests, (request) =>
+        postJson<AcknowledgementView>(`${EXT}/acknowledgements`, { ...request, via: 'page' }),
+      ),
+    // Awaited only after a success: an unreachable server would delay the error by more timeouts.
+    onSuccess: async (results) => {
+      const refetched = client.invalidateQueries();
+      if (!results.some((result) => result instanceof Error)) await refetched;
+    },
   });
 }
 

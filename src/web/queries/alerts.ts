@@ -2,6 +2,7 @@ import { type QueryClient, type UseQueryResult, useQueries, useQuery } from '@ta
 import type { AlertState, AlertView } from '../../contract/alert-view.ts';
 import type {
   AlertDetail,
+  AlertGroup,
   AlertsResponse,
   GroupAlertsResponse,
   LabelsResponse,
@@ -145,6 +146,16 @@ function pageOf(
         signal,
       ),
   };
+}
+
+/** @throws ApiError */
+export async function firstUnacknowledgedGroups(
+  listing: AlertListing,
+  limit: number,
+): Promise<readonly AlertGroup[]> {
+  const acknowledged = listing.acknowledged ?? false;
+  const query = { ...listingQuery({ ...listing, acknowledged }), limit, alerts: ALERTS_WITH_GROUP };
+  return (await getJson<AlertsResponse>(`${EXT}/alerts`, query)).page;
 }
 
 /** A page of the alerts of one group. */

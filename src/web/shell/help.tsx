@@ -9,6 +9,8 @@ const KEYS: readonly (readonly [keys: readonly string[], text: TextKey])[] = [
   [['k'], 'help.previous'],
   [['Enter'], 'help.open'],
   [['s'], 'help.silence'],
+  [['x'], 'selection.help'],
+  [['Shift', 'x'], 'selection.all'],
   [['a'], 'help.acknowledge'],
   [['e'], 'help.explain'],
   [['Esc'], 'help.escape'],
