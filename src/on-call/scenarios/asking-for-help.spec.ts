@@ -200,6 +200,17 @@ describe('Escalate now', () => {
     expect(await until('02:02:00')).toEqual(['02:01:00 alice/call A']);
   });
 
+  it('rejects a preview that omits a person whom the restart would page', async () => {
+    await start();
+    await engine.acknowledge('A');
+    await until('02:02:00');
+    await expect(confirm(await preview('alice'), 'carol')).rejects.toMatchObject({
+      code: 'conflict',
+    });
+    await confirm(await preview(undefined), 'alice');
+    expect(await until('02:05:00')).toEqual(bobAt('02:02:00'));
+  });
+
   it('is announced as an escalation, unlike a later withdrawal', async () => {
     await start();
     await engine.acknowledge('A');

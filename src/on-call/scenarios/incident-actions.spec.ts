@@ -188,6 +188,24 @@ describe('Escalate now', () => {
     expect((await preview('b')).recipients).toEqual([]);
   });
 
+  it.each(NAMES)(
+    'does not page the requester on any replica, if %s takes the request',
+    async (name) => {
+      post();
+      await until(2);
+      await acknowledge();
+      await until(3);
+      const { id, alerts } = await preview(name);
+      const body = { alerts: [...alerts], preview: id, by: 'alice' };
+      await settle(
+        replicas[name].parts.app.get(EscalationsController).escalate(body, responderOf()),
+      );
+      expect(await until(5)).toEqual(['3 bob/call firing requested by alice']);
+      await restart();
+      expect(await until(12)).toEqual([]);
+    },
+  );
+
   it('does not apply again when a later acknowledgement ends', async () => {
     post();
     await until(2);

@@ -13,6 +13,7 @@ export const actionTexts = {
   'escalate.others_one': 'That acknowledgement also covers 1 other alert.',
   'escalate.outdated':
     'Not escalated: the alert or its next step has changed. Review it and try again.',
+  'escalation.together': 'at the same time',
   'escalate.done': 'Escalating to {who}',
   'pageTeam.button': 'Page team',
   'pageTeam.title': 'Page {team}',

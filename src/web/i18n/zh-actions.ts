@@ -11,6 +11,7 @@ export const actionTexts = {
   'escalate.others': '该确认还包含另外 {n} 条告警。',
   'escalate.others_one': '该确认还包含另外 1 条告警。',
   'escalate.outdated': '未升级：告警或下一个步骤已变化，请核对后重试。',
+  'escalation.together': '同时',
   'escalate.done': '正在升级至 {who}',
   'pageTeam.button': '呼叫团队',
   'pageTeam.title': '呼叫 {team}',

@@ -72,7 +72,7 @@ function Timings({ rule }: { readonly rule: EscalationRuleView }): ReactElement 
   ] as const;
   return (
     <div className="node-timings soft">
-      <span>{t(`escalation.${rule.unless}`, { time })}</span>
+      <span>{t(`escalation.${rule.afterMs === 0 ? 'together' : rule.unless}`, { time })}</span>
       {intervals
         .filter(([, names]) => names.length > 0)
         .map(([key, names]) => (

@@ -22,7 +22,8 @@ export interface Plan {
   readonly steps: readonly AlertStep[];
   /** The selected alerts that escalate, and all others whose acknowledgement would end. */
   readonly affected: readonly Alert[];
-  readonly digest: string;
+  /** Those of the previews that list everyone whom it pages: its own, and one that also lists the requester's restart. */
+  readonly digests: readonly string[];
   readonly preview: EscalationPreview;
 }
 
@@ -72,9 +73,12 @@ export class EscalationPlanner {
     const effects = [...own.filter(({ alert }) => labelSets.has(alert.labels)), ...redirected];
     const steps = effects.flatMap(({ alert, next }) => next.map((route) => ({ alert, route })));
     const due = new Set(steps.map(({ route }) => route));
-    const restarted = effects
-      .filter(({ alert }) => isRestarted(alert))
-      .flatMap((each) => this.#restartedSteps(each, by));
+    const restarts = effects.filter(({ alert }) => isRestarted(alert));
+    const restarted = restarts.flatMap((each) => this.#restartedSteps(each, by));
+    const paged = new Set(restarted);
+    const skipped = restarts
+      .flatMap((each) => this.#restartedSteps(each, undefined))
+      .filter((route) => !paged.has(route));
     const requested = this.escalationRoutes.filter((route) =>
       alerts.some((alert) => this.requests.isDue({ alert, route })),
     );
@@ -82,11 +86,12 @@ export class EscalationPlanner {
       recipientsOf([...new Set(routes)], this.groups.current, nowMs);
     const recipients = recipientsAt(due);
     // Ended acknowledgements distinguish a restarted escalation from its previous run.
-    const digest = digestOf([
+    const facts = [
       ...steps.map(({ alert, route }) => [alert.labels.fingerprint, route.options.receiver]),
       ...all.map((each) => [each.id, each.by]),
       ...recipients,
-    ]);
+    ];
+    const digest = digestOf([...facts, ...recipientsAt(skipped)]);
     const preview = {
       id: `${Math.ceil(Math.max(nowMs, ...alerts.map(firingSinceOf)))}-${digest}`,
       alerts: alerts.map(({ labels }) => labels.fingerprint),
@@ -100,7 +105,7 @@ export class EscalationPlanner {
         otherAlerts: othersOf(each.id).length,
       })),
     };
-    return { steps, affected: [...alerts, ...others], digest, preview };
+    return { steps, affected: [...alerts, ...others], digests: [digest, digestOf(facts)], preview };
   }
 
   #routed(alerts: readonly Alert[]): readonly RoutedAlert[] {

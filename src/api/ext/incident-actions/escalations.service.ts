@@ -50,10 +50,10 @@ export class EscalationsService {
   ): Promise<void> {
     const seen = parsePreviewId(alerts, preview);
     let plan = this.planner.plan(seen.alerts, by);
-    if (plan.digest !== seen.digest && allowsAnonymousPreview)
+    if (!plan.digests.includes(seen.digest) && allowsAnonymousPreview)
       plan = this.planner.plan(seen.alerts, undefined);
     authorize(plan.affected);
-    if (plan.steps.length === 0 || plan.digest !== seen.digest) {
+    if (plan.steps.length === 0 || !plan.digests.includes(seen.digest)) {
       if (this.wasApplied(alerts, preview)) return;
       throw new CodedError(
         'conflict',
@@ -63,7 +63,7 @@ export class EscalationsService {
       );
     }
     // Saved first: an acknowledgement that ends without the request would only restart at the first step.
-    await this.requests.save(plan.steps, { digest: plan.digest, by });
+    await this.requests.save(plan.steps, { digest: seen.digest, by });
     await Promise.all([
       ...plan.preview.acknowledgements.map(({ id }) => this.#withdraw(id, by, caller)),
       this.#record(plan.steps, by, caller),
