@@ -7,7 +7,7 @@ import { GroupStatusView } from '../alerts/group-status.tsx';
 import { visibleText } from '../base/safe-link.ts';
 import { formatDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
-import { DELIVERY_STYLES } from '../timeline/delivery.tsx';
+import { deliveryStyle } from '../timeline/delivery.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { LabelChip } from '../ui/labels.tsx';
 import { Flushes } from './flushes.tsx';
@@ -25,7 +25,7 @@ export function ExplainedRouteView({
   const t = useT();
   const { state = 'not firing', muted } = delivery ?? {};
   const [tone, icon] =
-    state === 'not firing' ? (['soft', 'question'] as const) : DELIVERY_STYLES[state];
+    delivery === undefined ? (['soft', 'question'] as const) : deliveryStyle(delivery);
   return (
     <article className="card explained">
       <div className="explained-head">

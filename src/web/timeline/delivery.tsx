@@ -11,7 +11,7 @@ import { CALL_STYLES } from './call-styles.ts';
 import { MutedBy } from './muted-by.tsx';
 import './timeline.css';
 
-export const DELIVERY_STYLES = {
+const DELIVERY_STYLES = {
   sent: ['good', 'check'],
   'partly sent': ['warning', 'alert'],
   'resolved only': ['warning', 'alert'],
@@ -23,6 +23,10 @@ export const DELIVERY_STYLES = {
   'no integrations': ['soft', 'bell-off'],
 } as const satisfies Record<ReceiverDelivery['state'], readonly [tone: string, icon: IconName]>;
 
+export function deliveryStyle({ state, call }: ReceiverDelivery): readonly [tone: string, icon: IconName] {
+  return state === 'sent' && call ? CALL_STYLES[call] : DELIVERY_STYLES[state];
+}
+
 interface DeliveryProps {
   readonly of: ReceiverDelivery;
   readonly isFiring: boolean;
@@ -32,7 +36,7 @@ interface DeliveryProps {
 export function Delivery({ of, isFiring }: DeliveryProps): ReactElement {
   const t = useT();
   const { state, error, muted, skipCause, integrations, call } = of;
-  const [tone, icon] = state === 'sent' && call ? CALL_STYLES[call] : DELIVERY_STYLES[state];
+  const [tone, icon] = deliveryStyle(of);
   return (
     <span className="delivery">
       <span className={`tone-${tone}`}>
