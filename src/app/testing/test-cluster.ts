@@ -51,6 +51,8 @@ export class TestCluster {
   readonly network: TestNetwork;
   /** Such as `DiskFull firing`, in order. */
   readonly notified: string[] = [];
+  /** The `description` annotation of each item of `notified`. */
+  readonly descriptions: string[] = [];
   /** The notifications that contained a firing alert. */
   readonly pages: { readonly receiver: string; readonly atMs: number }[] = [];
   /** Makes every notification fail with a retryable error. */
@@ -120,6 +122,8 @@ export class TestCluster {
               if (this.isReceiverDown) return Promise.resolve(failing(true));
               for (const { alert, status } of alerts)
                 this.notified.push(`${alert.labels.get('alertname')} ${status}`);
+              for (const { alert } of alerts)
+                this.descriptions.push(alert.annotations.get('description'));
               if (alerts.some(({ status }) => status === 'firing'))
                 this.pages.push({ receiver, atMs: base.now() });
               return Promise.resolve({ kind: 'sent' });

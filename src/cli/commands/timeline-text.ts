@@ -32,7 +32,7 @@ export const GAPS: Readonly<Record<TimelineGap['reason'], string>> = {
 const CALLS: Readonly<Record<CallOutcome, string>> = {
   queued: 'queued, no outcome reported',
   failed: 'failed',
-  busy: 'busy',
+  busy: 'not connected',
   unanswered: 'unanswered',
   answered: 'answered, not acknowledged',
   acknowledged: 'answered and acknowledged',

@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { ALICE, BOB, ExampleTeam } from '../../app/testing/example-team.ts';
 import type { Behavior } from '../../app/testing/mock-twilio.ts';
 import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
+import { formatTimeline } from '../../cli/commands/timeline-text.ts';
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
 import { ClusterReceiverHealth } from '../../generation/cluster-receiver-health.ts';
 import { ReceiverTester } from '../../receivers/receiver-test.ts';
@@ -90,6 +91,10 @@ describe('a call that does not ring', () => {
     await team.cluster.advance(5 * MINUTE_MS);
     expect(team.calls).toEqual(['0s alice busy', '30s alice completed']);
     expect(await callEvents(team)).toEqual(['alice failed busy', 'alice sent acknowledged']);
+    const timeline = await team.timeline('Outage');
+    expect(timeline && formatTimeline(timeline)).toMatch(
+      /alice \(call\) not connected: the line was busy\n.*alice \(call\) answered and acknowledged\n/,
+    );
   });
 
   it('escalates if the line stays busy, and is then repeated only by regular flushes', async () => {
@@ -205,6 +210,34 @@ describe('a status callback', () => {
     await team.cluster.advance(4 * MINUTE_MS);
     expect(team.calls).toEqual(['0s alice no-answer', '31s alice busy']);
     expect(await callEvents(team, 'Latency')).toEqual([]);
+  });
+});
+
+describe('a shift check', () => {
+  /** bob's shift begins 62 minutes after the replicas start, so his check is due a minute later. */
+  const beforeHandover = (text: string): string =>
+    withCallSteps(text).replace('2026-01-05T09:00', '2035-12-18T14:02');
+
+  it('waits for a page that is ringing the same phone', async () => {
+    const team = await ExampleTeam.start({
+      edit: (text) => beforeHandover(text).replace('[{ by: call }', '[{ by: call, to: backup }'),
+    });
+    team.twilio.behaviors.set(BOB, 'no-answer');
+    team.fire('Outage');
+    await team.cluster.advance(3 * MINUTE_MS);
+    expect(team.calls).toEqual(['0s bob no-answer', expect.stringMatching(/^6\ds bob no-answer/)]);
+    expect(team.twilio.calls[1]?.speech).toContain('On-call check');
+  });
+
+  it('is reported as not sent if the call fails', async () => {
+    const team = await ExampleTeam.start({
+      replicas: ['a'],
+      edit: (text) => beforeHandover(text).replace('within: 30m', 'within: 2m'),
+    });
+    team.twilio.behaviors.set(BOB, 'failed');
+    await team.cluster.advance(5 * MINUTE_MS);
+    expect(team.cluster.descriptions.at(-1)).toContain('could not be sent');
+    expect(await failingContacts(team)).toEqual(['bob/http']);
   });
 });
 

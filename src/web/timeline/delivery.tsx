@@ -23,7 +23,10 @@ const DELIVERY_STYLES = {
   'no integrations': ['soft', 'bell-off'],
 } as const satisfies Record<ReceiverDelivery['state'], readonly [tone: string, icon: IconName]>;
 
-export function deliveryStyle({ state, call }: ReceiverDelivery): readonly [tone: string, icon: IconName] {
+export function deliveryStyle({
+  state,
+  call,
+}: ReceiverDelivery): readonly [tone: string, icon: IconName] {
   return state === 'sent' && call ? CALL_STYLES[call] : DELIVERY_STYLES[state];
 }
 

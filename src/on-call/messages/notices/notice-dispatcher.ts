@@ -151,7 +151,9 @@ export class NoticeDispatcher implements Reloadable<Loaded> {
       language: this.#language,
       scheduleUrl: `${this.flags.externalUrl.href}/#/on-call`,
       confirmUrl: this.links.urlOf(groupKeyOf(delivery), dueAtMs(delivery)) ?? '',
-      wasNoticeSent: ofNotice.some((each) => this.#wasSent(each)),
+      wasNoticeSent: ofNotice.some((each) =>
+        this.sender.wasDelivered(groupKeyOf(each), each.integration),
+      ),
       nowMs: this.clock.now(),
     });
     return this.sender.send(notification, integration);

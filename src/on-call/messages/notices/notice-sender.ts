@@ -3,7 +3,10 @@ import { Injectable } from '@nestjs/common';
 import { Clock } from '../../../base/clock.ts';
 import { DAY_MS, MINUTE_MS } from '../../../base/duration.ts';
 import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
+import { isUndeliveredCall } from '../../../contract/call-outcomes.ts';
+import { Calls } from '../../../notify/calls/calls.ts';
 import { encodeAttempt, leaseKeyOf } from '../../../notify/log/lease-log.ts';
+import { loggedCallId, withCallId } from '../../../notify/log/log-entry.ts';
 import { NotificationLog } from '../../../notify/log/notification-log.ts';
 import type { Integration, Notification, SendResult } from '../../../notify/notifier.ts';
 import type { IntegrationConfig } from '../../../receivers/schema.ts';
@@ -28,6 +31,7 @@ export class NoticeSender {
     private readonly router: Router,
     private readonly sender: IdleSender,
     private readonly log: NotificationLog,
+    private readonly calls: Calls,
     private readonly connection: ClusterConnection,
     private readonly clock: Clock,
   ) {}
@@ -39,6 +43,13 @@ export class NoticeSender {
 
   wasSent(groupKey: string, target: Target): boolean {
     return (this.log.of(logReceiverOf(target)).query(groupKey)?.firing.length ?? 0) > 0;
+  }
+
+  /** Unlike `wasSent`, false for a call that did not ring. */
+  wasDelivered(groupKey: string, target: Target): boolean {
+    const callId = loggedCallId(this.log.of(logReceiverOf(target)).query(groupKey));
+    const isMissed = callId !== undefined && isUndeliveredCall(this.calls.outcomeOf(callId));
+    return !isMissed && this.wasSent(groupKey, target);
   }
 
   /** Resolves to undefined if the destination is busy, or a peer has sent or is sending the message. */
@@ -76,9 +87,9 @@ export class NoticeSender {
         { ...notification, idempotencyKey: key },
         signal,
       );
-      const sent = { ...entry, firing: SENT, receiverData: new Map() };
-      if (result?.kind === 'sent')
-        await this.log.of(receiver).record(groupKey, sent, this.clock.now());
+      if (result?.kind !== 'sent') return result;
+      const sent = { ...entry, firing: SENT, receiverData: withCallId(new Map(), result.callId) };
+      await this.log.of(receiver).record(groupKey, sent, this.clock.now());
       return result;
     } finally {
       lease?.end();

@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { ClusterModule } from '../../../cluster/cluster.module.ts';
 import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.module.ts';
+import { CallsModule } from '../../../notify/calls/calls.module.ts';
 import { NotificationLogModule } from '../../../notify/log/notification-log.module.ts';
 import { AnnouncementsModule } from '../announcements/announcements.module.ts';
 import { RoutingModule } from '../../../generation/routing.module.ts';
@@ -14,6 +15,7 @@ import { ShiftNotices } from './shift-notices.ts';
   imports: [
     AcknowledgementsModule,
     AnnouncementsModule,
+    CallsModule,
     ClusterModule,
     NotificationLogModule,
     OnCallModule,
