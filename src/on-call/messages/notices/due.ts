@@ -1,4 +1,4 @@
-import { HOUR_MS } from '../../../base/duration.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../base/duration.ts';
 import type { TimeMuter } from '../../../muting/time-intervals/time-muter.ts';
 import { contains } from '../../schedules/rotation.ts';
 import type { MemberShift } from './member-shifts.ts';
@@ -7,6 +7,14 @@ import type { NoticeConfig } from '../../schedules/notices-schema.ts';
 
 /** An older shift gets no notice, so that enabling notices or a long outage does not ring everyone. */
 const MAX_SHIFT_AGE_MS = HOUR_MS;
+/** How much earlier than `before` a notice is sent to fit its time intervals. */
+const MAX_EARLY_MS = 7 * DAY_MS;
+/** The end of a time interval that counts as its last allowed time. A restart does not miss it. */
+const LAST_CHANCE_MS = 5 * MINUTE_MS;
+/** Per shift. Replicas with different configurations would otherwise correct each other without end. */
+const MAX_REVISIONS = 6;
+
+type AllowedTimes = ReturnType<TimeMuter['recurrence']>;
 
 /** The state of one notice of a schedule. */
 export interface NoticeState {
@@ -16,6 +24,11 @@ export interface NoticeState {
   readonly shifts: readonly MemberShift[];
   readonly records: readonly NoticeRecord[];
   readonly nowMs: number;
+}
+
+/** How long before its shift a notice can become due. */
+export function leadMs(config: NoticeConfig): number {
+  return config.beforeMs + (canBeEarly(config) ? MAX_EARLY_MS : 0);
 }
 
 /**
@@ -31,30 +44,118 @@ export function recordOf(
   );
   if (config.confirm !== undefined) return latest(own);
   if (shift.startsAtMs === -Infinity) return latest(own.filter((each) => contains(each, nowMs)));
-  return own.find(({ startsAtMs }) => startsAtMs === shift.startsAtMs);
+  return lastRevision(own.filter(({ startsAtMs }) => startsAtMs === shift.startsAtMs));
 }
 
-/** The records of the shifts for which the notice is due, but not recorded yet. */
+/** The records of the notices that are due, but not recorded yet. */
 export function newlyDue(state: NoticeState, intervals: TimeMuter): readonly NoticeRecord[] {
   const { schedule, config, shifts, nowMs } = state;
-  const { name: notice, beforeMs, afterBreakMs, activeTimeIntervals: names, confirm } = config;
+  const { name: notice, beforeMs, afterBreakMs, confirm } = config;
   // The check of an unreachable member becomes overdue, which warns the team of the gap.
   const eligible = shifts.filter(
     (shift) => shift.breakMs >= afterBreakMs && (!shift.isUnreachable || confirm !== undefined),
   );
-  const isActive = names.length === 0 || names.some((name) => intervals.holds(name, nowMs));
+  const allowed = allowedTimes(config, intervals);
+  const isAllowed = allowed.isInside(nowMs);
   const nextOf = (member: string): MemberShift | undefined =>
     eligible.find((shift) => shift.member === member && shift.startsAtMs > nowMs);
-  return eligible.flatMap((shift) => {
+  const due = eligible.flatMap((shift) => {
     const { member, startsAtMs, endsAtMs } = shift;
-    if (startsAtMs - beforeMs > nowMs || recordOf(shift, state) !== undefined) return [];
+    const previous = recordOf(shift, state);
+    if (previous !== undefined)
+      return isAllowed && isOutdated(previous, shift, state)
+        ? correction(previous, { endsAtMs, dueAtMs: nowMs })
+        : [];
     const record = { schedule, notice, member, startsAtMs, endsAtMs, dueAtMs: nowMs };
-    if (startsAtMs > nowMs) return isActive && shift === nextOf(member) ? [record] : [];
+    if (startsAtMs > nowMs) {
+      if (!isAllowed || shift !== nextOf(member)) return [];
+      return startsAtMs - beforeMs <= nowMs || isLastChance(shift, state, allowed) ? [record] : [];
+    }
     if (nowMs - startsAtMs <= MAX_SHIFT_AGE_MS) return [record];
     const outdated = outdatedHandover(member, state);
     if (outdated === undefined) return [];
     return [startsAtMs > -Infinity ? record : { ...record, startsAtMs: outdated.startsAtMs }];
   });
+  const cancellations = canceledReminders(state)
+    .filter(({ member, isCanceled }) => !isCanceled && !due.some((each) => each.member === member))
+    .flatMap((each) => correction(each, { dueAtMs: nowMs, isCanceled: true }));
+  return isAllowed ? [...due, ...cancellations] : due;
+}
+
+/** The last reminder of each member, if it names a future start at which they are not on call. */
+export function canceledReminders(state: NoticeState): readonly NoticeRecord[] {
+  const { config, shifts, records, nowMs } = state;
+  if (!isReminder(config)) return [];
+  return [...Map.groupBy(records, ({ member }) => member).values()]
+    .flatMap((own) => latest(own) ?? [])
+    .filter(({ startsAtMs }) => startsAtMs > nowMs && startsAtMs - leadMs(config) <= nowMs)
+    .filter(
+      ({ member, startsAtMs }) =>
+        !shifts.some((shift) => shift.member === member && contains(shift, startsAtMs)),
+    );
+}
+
+function isReminder({ beforeMs, confirm }: NoticeConfig): boolean {
+  return beforeMs > 0 && confirm === undefined;
+}
+
+/** Whether the reminder of a shift, or a later one to the same member, is no longer true. */
+function isOutdated(record: NoticeRecord, shift: MemberShift, state: NoticeState): boolean {
+  const { config, shifts, records, nowMs } = state;
+  if (!isReminder(config)) return false;
+  if (record.isCanceled) return true;
+  const extensionMs = shift.continues ? 0 : shift.endsAtMs - record.endsAtMs;
+  // The extension of a current shift is announced like a shift that starts at the previous end.
+  if (shift.startsAtMs <= nowMs)
+    return extensionMs > 0 && record.endsAtMs - config.beforeMs <= nowMs;
+  const isVoid = ({ member, startsAtMs, endsAtMs, isCanceled }: NoticeRecord): boolean =>
+    !isCanceled &&
+    endsAtMs > nowMs &&
+    !shifts.some(
+      (each) =>
+        each.member === member &&
+        [startsAtMs, -Infinity].includes(each.startsAtMs) &&
+        contains(each, startsAtMs),
+    );
+  const last = latest(records.filter(({ member }) => member === shift.member)) ?? record;
+  return extensionMs !== 0 || (last.dueAtMs > record.dueAtMs && isVoid(last));
+}
+
+/** Empty once the limit is reached. */
+function correction(
+  { schedule, notice, member, startsAtMs, endsAtMs, revision = 0 }: NoticeRecord,
+  changes: Pick<NoticeRecord, 'dueAtMs' | 'isCanceled'> & { readonly endsAtMs?: number },
+): readonly NoticeRecord[] {
+  const record = { schedule, notice, member, startsAtMs, endsAtMs };
+  return revision < MAX_REVISIONS ? [{ ...record, ...changes, revision: revision + 1 }] : [];
+}
+
+function allowedTimes({ activeTimeIntervals }: NoticeConfig, intervals: TimeMuter): AllowedTimes {
+  return activeTimeIntervals.length === 0
+    ? { isInside: () => true, stepMs: Infinity }
+    : intervals.recurrence(activeTimeIntervals);
+}
+
+/** A handover message says that the shift has started, so it is never early. */
+function canBeEarly(config: NoticeConfig): boolean {
+  return (
+    config.activeTimeIntervals.length > 0 && (isReminder(config) || config.confirm !== undefined)
+  );
+}
+
+/** Whether the time intervals are about to close, and stay closed until the shift starts. */
+function isLastChance(
+  { startsAtMs }: MemberShift,
+  { config, nowMs }: NoticeState,
+  { isInside, stepMs }: AllowedTimes,
+): boolean {
+  if (!canBeEarly(config) || startsAtMs - leadMs(config) > nowMs) return false;
+  let atMs = nowMs + LAST_CHANCE_MS;
+  do {
+    if (isInside(atMs)) return false;
+    atMs += stepMs - (atMs % stepMs);
+  } while (atMs < startsAtMs);
+  return true;
 }
 
 /**
@@ -67,6 +168,10 @@ function outdatedHandover(
 ): NoticeRecord | undefined {
   const last = config.beforeMs === 0 && config.afterBreakMs === 0 ? latest(records) : undefined;
   return last && last.member !== member && contains(last, nowMs) ? last : undefined;
+}
+
+function lastRevision(records: readonly NoticeRecord[]): NoticeRecord | undefined {
+  return records.toSorted((a, b) => (a.revision ?? 0) - (b.revision ?? 0)).at(-1);
 }
 
 function latest(records: readonly NoticeRecord[]): NoticeRecord | undefined {

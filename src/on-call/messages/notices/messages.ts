@@ -68,7 +68,7 @@ export function notificationOf(message: NoticeMessage, context: MessageContext):
 
 function contentOf(message: NoticeMessage, context: MessageContext): NoticeContent {
   const { language, nowMs } = context;
-  const { config, shift, deadlineMs } = message.notice;
+  const { config, shift, record, deadlineMs } = message.notice;
   const texts = NOTICE_TEXTS[language];
   const facts = shiftFacts(message.notice, language, nowMs);
   const link = { text: texts.viewSchedule, url: context.scheduleUrl };
@@ -76,8 +76,11 @@ function contentOf(message: NoticeMessage, context: MessageContext): NoticeConte
     const lines = [context.wasNoticeSent ? texts.delivered : texts.undelivered, texts.unchanged];
     return { isCheck: false, title: texts.unconfirmed(facts), lines, link };
   }
+  if (record.isCanceled) return { isCheck: false, title: texts.canceled(facts), lines: [], link };
   if (config.confirm === undefined) {
-    const lines = shift.previous === undefined ? [] : [texts.previous(shift.previous)];
+    const isExtension = record.revision !== undefined && facts.from === undefined;
+    const lines =
+      shift.previous === undefined || isExtension ? [] : [texts.previous(shift.previous)];
     return { isCheck: false, title: texts.shift(facts), lines, link };
   }
   const deadline = texts.deadline(formatTime(deadlineMs, message.notice, language));

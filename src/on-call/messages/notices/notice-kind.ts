@@ -24,14 +24,20 @@ const recordSchema = z.looseObject({
   endsAtMs: z.int(),
   dueAtMs: z.int(),
   confirmation: z.optional(confirmationSchema),
+  /** Counts the corrections of a reminder. Version 0.5 omits it from the key, and so discards them. */
+  revision: z.optional(z.int()),
+  /** A correction that says that the member is no longer on call at `startsAtMs`. */
+  isCanceled: z.optional(z.literal(true)),
 });
 
 /** A notice that has become due for one shift. The notification log records its delivery. */
 export type NoticeRecord = Readonly<z.infer<typeof recordSchema>>;
 
 /** Also the group key of the notice's message and link. Real group keys start with a brace. */
-export function noticeKey({ schedule, notice, member, startsAtMs }: NoticeRecord): string {
-  return `tocsin-notice/${JSON.stringify([schedule, notice, member, startsAtMs])}`;
+export function noticeKey(record: NoticeRecord): string {
+  const { schedule, notice, member, startsAtMs, revision } = record;
+  const key = `tocsin-notice/${JSON.stringify([schedule, notice, member, startsAtMs])}`;
+  return revision === undefined ? key : `${key}/${revision}`;
 }
 
 const FORMAT: RecordFormat<NoticeRecord> = {

@@ -8,14 +8,14 @@ import { ActiveRoster } from '../../../generation/active-roster.ts';
 import { Overrides } from '../../schedules/overrides.ts';
 import { contains, type Period } from '../../schedules/rotation.ts';
 import type { Schedule } from '../../schedules/schedule.ts';
-import { newlyDue, type NoticeState, recordOf } from './due.ts';
+import { canceledReminders, leadMs, newlyDue, type NoticeState, recordOf } from './due.ts';
 import { type MemberShift, memberShifts } from './member-shifts.ts';
 import { type Confirmation, NOTICE_KIND, noticeKey, type NoticeRecord } from './notice-kind.ts';
 import type { NoticeConfig } from '../../schedules/notices-schema.ts';
 
 const CACHE_TTL_MS = HOUR_MS;
 
-/** A notice that has become due, and whose shift is current or upcoming. */
+/** A notice that has become due, and whose shift is current, upcoming or canceled. */
 export interface OpenNotice {
   readonly schedule: Schedule;
   readonly config: NoticeConfig;
@@ -65,14 +65,25 @@ export class ShiftNotices {
   }
 
   open(schedule: Schedule): readonly OpenNotice[] {
-    return this.#states(schedule).flatMap((state) =>
-      state.shifts.flatMap((shift) => {
+    return this.#states(schedule).flatMap((state) => {
+      const { config } = state;
+      const notices = state.shifts.flatMap((shift) => {
         const record = recordOf(shift, state);
-        if (record === undefined) return [];
-        const deadlineMs = record.dueAtMs + (state.config.confirm?.withinMs ?? Infinity);
-        return { schedule, config: state.config, shift, record, deadlineMs };
-      }),
-    );
+        if (record === undefined || record.isCanceled) return [];
+        const deadlineMs = record.dueAtMs + (config.confirm?.withinMs ?? Infinity);
+        return { schedule, config, shift, record, deadlineMs };
+      });
+      const cancellations = canceledReminders(state)
+        .filter(({ isCanceled }) => isCanceled)
+        .map((record) => ({
+          schedule,
+          config,
+          shift: canceledShift(record),
+          record,
+          deadlineMs: Infinity,
+        }));
+      return [...notices, ...cancellations];
+    });
   }
 
   checks(schedule: Schedule): readonly ShiftCheck[] {
@@ -123,9 +134,19 @@ export class ShiftNotices {
     if (cached?.revision === revision && contains(cached, nowMs)) return cached.shifts;
     const { notices = [] } = schedule.config;
     const valid = { startsAtMs: nowMs, endsAtMs: nowMs + CACHE_TTL_MS };
-    const endsAtMs = valid.endsAtMs + Math.max(...notices.map(({ beforeMs }) => beforeMs));
+    const endsAtMs = valid.endsAtMs + Math.max(...notices.map(leadMs));
     const shifts = memberShifts(this.roster.current, schedule, { ...valid, endsAtMs });
     this.#shifts.set(schedule, { ...valid, revision, shifts });
     return shifts;
   }
+}
+
+function canceledShift({ member, startsAtMs, endsAtMs }: NoticeRecord): MemberShift {
+  const unknown = {
+    continues: false,
+    isUnreachable: false,
+    previous: undefined,
+    breakMs: Infinity,
+  };
+  return { member, startsAtMs, endsAtMs, ...unknown };
 }

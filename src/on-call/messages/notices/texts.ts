@@ -21,6 +21,8 @@ const EN = {
       ? `${member} is now on call for ${schedule}`
       : `${member} is on call for ${schedule} from ${from}`) +
     (until === undefined ? '' : ` until ${until}`),
+  canceled: ({ member, schedule, from = '' }: ShiftFacts): string =>
+    `${member} is no longer on call for ${schedule} on ${from}`,
   check: (shift: string): string => `On-call check: ${shift}`,
   unconfirmed: ({ member, schedule, from }: ShiftFacts): string =>
     from === undefined
@@ -46,6 +48,7 @@ const ZH: typeof EN = {
       ? `${member} 现在负责 ${schedule} 值班`
       : `${member} 将从 ${from} 起负责 ${schedule} 值班`) +
     (until === undefined ? '' : `，至 ${until}`),
+  canceled: ({ member, schedule, from = '' }) => `${member} 不再负责 ${from} 的 ${schedule} 值班`,
   check: (shift) => `值班确认：${shift}`,
   unconfirmed: ({ member, schedule, from }) =>
     from === undefined
