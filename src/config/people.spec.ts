@@ -48,6 +48,13 @@ describe("a person's fields", () => {
     },
   );
 
+  it.each([
+    ['\u202a+1 555-0101\u202c', '+1 555-0101'],
+    ['\u200fשרה', '\u200fשרה'],
+  ])('lose their direction marks only if they are a phone number (%#)', (id, expected) => {
+    expect(settingsOf(load({ person: `name: alice, id: '${id}'` }))).toContain(`"${expected}"`);
+  });
+
   it('become a number where the key requires one', () => {
     expect(settingsOf(load({ person: "name: alice, id: '-1001'", method: TELEGRAM }))).toContain(
       ':-1001',

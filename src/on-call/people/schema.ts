@@ -71,7 +71,11 @@ function limitedList<T>(
 
 function personSchema(): Schema<Person> {
   return transform(map(text()), (given = {}, report) => {
-    const fields = new Map(Object.entries(given).filter(([, value]) => value !== ''));
+    const fields = new Map(
+      Object.entries(given)
+        .filter(([, value]) => value !== '')
+        .map(([key, value]) => [key, withoutDirectionMarks(value)]),
+    );
     const name = fields.get('name') ?? '';
     const user = fields.get('user') ?? name;
     checkName(name, 'person', report);
@@ -88,6 +92,12 @@ function personSchema(): Schema<Person> {
         });
     return { name, user, fields: fields.set('user', user) };
   });
+}
+
+/** Address books wrap a copied phone number in invisible direction marks, which providers reject. Other text may need them. */
+function withoutDirectionMarks(value: string): string {
+  const visible = value.replace(/\p{Bidi_Control}/gu, '');
+  return /^\+?[\d\s().\p{Pd}]+$/u.test(visible) ? visible : value;
 }
 
 function methodSchema(): Schema<ContactMethod> {
