@@ -36,6 +36,7 @@ function parseJson(body: unknown): unknown {
   }
 }
 
+const MAX_QUOTED_LENGTH = 100;
 const TYPE_NAMES: Readonly<Record<string, string>> = {
   array: 'an array',
   int: 'an integer',
@@ -52,6 +53,8 @@ function expectation(issue: z.core.$ZodRawIssue): string {
     return `expected at least ${quantity(issue.minimum, issue.origin)}`;
   if (issue.code === 'too_big') return `expected at most ${quantity(issue.maximum, issue.origin)}`;
   if (issue.code === 'invalid_key') return issue.issues[0]?.message ?? 'unexpected key';
+  if (issue.code === 'unrecognized_keys')
+    return `unknown field ${JSON.stringify(issue.keys[0]?.slice(0, MAX_QUOTED_LENGTH))}`;
   return 'unexpected value';
 }
 
