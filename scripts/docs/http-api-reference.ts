@@ -125,6 +125,8 @@ function fieldRows(schema: JsonSchema, prefix: string): string[][] {
 function typeOf(schema: JsonSchema): string {
   const model = schema.$ref?.split('/').at(-1);
   if (model !== undefined) return `[${model}](#${model.toLowerCase()})`;
+  const [variant, ...others] = schema.anyOf?.filter(({ type }) => type !== 'null') ?? [];
+  if (variant !== undefined && others.length === 0) return typeOf(variant);
   const values = schema.enum ?? (schema.const === undefined ? undefined : [schema.const]);
   if (values !== undefined) return values.map((value) => `\`${String(value)}\``).join(', ');
   if (schema.type === 'array') return `list of ${typeOf(schema.items as JsonSchema)}`;

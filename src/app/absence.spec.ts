@@ -2,8 +2,9 @@ import { describe, expect, it } from '@jest/globals';
 import { HOUR_MS, MINUTE_MS } from '../base/duration.ts';
 import { SeededRandom } from '../base/testing/seeded-random.ts';
 import { ActiveRoster } from '../generation/active-roster.ts';
+import { INVALID_OVERRIDE } from '../on-call/schedules/override-edits.ts';
 import type { Override } from '../on-call/schedules/override-kind.ts';
-import { INVALID_OVERRIDE, Overrides } from '../on-call/schedules/overrides.ts';
+import { Overrides } from '../on-call/schedules/overrides.ts';
 import { Engine } from './testing/engine.ts';
 
 const START = '2026-03-02T00:00:00Z';

@@ -158,6 +158,7 @@ const SAMPLES: Readonly<Record<string, object>> = {
     changedAtMs: NOW_MS,
     expiresAtMs: END_MS,
   } satisfies Override,
+  'override-retention': { atMs: NOW_MS, expiresAtMs: END_MS },
   'source-alert': {
     summary: {
       key: 255,

@@ -24,6 +24,7 @@ export const COMMANDS: CommandTable = {
   'on-call show': async () => (await import('./commands/on-call.ts')).onCallShow,
   'on-call override': async () => (await import('./commands/on-call.ts')).onCallOverride,
   'on-call swap': async () => (await import('./commands/on-call.ts')).onCallSwap,
+  'on-call absence': async () => (await import('./commands/on-call.ts')).onCallAbsence,
   'on-call cancel': async () => (await import('./commands/on-call.ts')).onCallCancel,
   history: async () => (await import('./commands/history.ts')).history,
   audit: async () => (await import('./commands/audit.ts')).audit,

@@ -3,6 +3,8 @@ import { parseTimestamp } from '../base/timestamp.ts';
 import { localTimeOf } from '../base/zones/local-time.ts';
 import type { Location } from '../base/zones/location.ts';
 import type {
+  DutyChange,
+  OverridePreview,
   OverrideView,
   ScheduleView,
   ShiftCheckView,
@@ -10,6 +12,14 @@ import type {
 } from '../contract/schedules.ts';
 import { printable } from './text.ts';
 import { localTime } from './times.ts';
+
+const PROBLEMS: Readonly<Record<NonNullable<OverrideView['problem']>, string>> = {
+  scheduleNotFound: 'ignored: schedule not found',
+  memberLeft: 'ignored: not a member',
+  memberLeaving: 'ends early: the member leaves the schedule',
+  personNotFound: 'ignored: the replaced person is not in the schedule',
+  shiftMoved: 'ineffective: the swapped shift has moved',
+};
 
 /** A summary line, then one line per override and check. */
 export function formatSchedule(schedule: ScheduleView): string {
@@ -29,23 +39,57 @@ export function formatSchedule(schedule: ScheduleView): string {
   return `${printable(summary)}\n${lines.join('')}`;
 }
 
+/** The overrides of schedules that were renamed or removed. */
+export function formatOrphans(overrides: readonly OverrideView[]): string {
+  return overrides
+    .map((each) => `${printable(`${each.schedule}: ${formatOverride(each)}`)}\n`)
+    .join('');
+}
+
 function formatOverride(override: OverrideView): string {
-  const { id, member, replaces, createdBy, comment, ignored } = override;
+  const { id, createdBy, comment, ignored, problem = ignored && 'memberLeft' } = override;
   return [
-    `override ${id}: ${member}`,
-    replaces === undefined ? '' : ` replaces ${replaces}`,
-    ` ${formatPeriod(override)}`,
-    ignored === true ? ' (ignored: not a member)' : '',
+    `override ${id}: ${formatPeople(override)} ${formatPeriod(override)}`,
+    problem === undefined ? '' : ` (${PROBLEMS[problem]})`,
     createdBy === '' ? '' : `, by ${createdBy}`,
     comment === '' ? '' : `: ${comment}`,
   ].join('');
 }
 
+function formatPeople({ member, replaces }: OverrideView): string {
+  if (replaces === undefined) return member;
+  return member === replaces ? `${member} is absent` : `${member} replaces ${replaces}`;
+}
+
+/** Who is paged as a result of a change. Empty for servers up to 0.5, which do not report it. */
+export function formatEffect({
+  changes,
+  truncated,
+  absences = [],
+}: Partial<OverridePreview>): string {
+  if (changes === undefined) return '';
+  const lines = [
+    ...absences.map(
+      (each) =>
+        `Warning: ${each.replaces} is not paged while override ${each.id} applies: ${formatPeople(each)} ${formatPeriod(each)}`,
+    ),
+    ...changes.map(formatChange),
+    ...(changes.length === 0 ? ['No shift or backup duty changes.'] : []),
+    ...(truncated === true ? ['Later changes are not shown.'] : []),
+  ];
+  return lines.map((line) => `${printable(line)}\n`).join('');
+}
+
+function formatChange(change: DutyChange): string {
+  const { schedule, duty, person, before = 'nobody', after = 'nobody' } = change;
+  const role = { onCall: 'on call', backup: 'the backup', step: `paged for ${person}` }[duty];
+  return `${schedule}: ${after} is ${role} instead of ${before} ${formatPeriod(change)}`;
+}
+
 /** Repeats the period in the schedule's time zone if that differs from the local one. */
 export function formatSaved(schedule: string, override: OverrideView, zone: Location): string {
-  const { member, replaces, startsAt, endsAt } = override;
-  const duty = replaces === undefined ? 'is on call for' : `replaces ${replaces} in`;
-  const line = `${printable(`${member} ${duty} ${schedule}`)} ${formatPeriod(override)}\n`;
+  const { startsAt, endsAt } = override;
+  const line = `${printable(`Override saved in ${schedule}: ${formatPeople(override)}`)} ${formatPeriod(override)}\n`;
   const inZone = (at: string): string =>
     toTimestamp(localTimeOf(parseTimestamp(at) ?? NaN, zone))
       .slice(0, 19)
@@ -70,11 +114,18 @@ function formatCheck({ status, deadline, confirmation }: ShiftCheckView): string
   return `check ${status === 'overdue' ? 'overdue since' : 'pending until'} ${localTime(deadline)}`;
 }
 
-function formatPeriod({ startsAt, endsAt }: OverrideView): string {
+function formatPeriod({ startsAt, endsAt }: OverrideView | DutyChange): string {
   return `from ${localTime(startsAt)} until ${localTime(endsAt)}`;
 }
 
-function formatMember({ member, unreachable, override, replaces }: Partial<ShiftView>): string {
+function formatMember({
+  member,
+  unreachable,
+  override,
+  replaces,
+  unknown,
+}: Partial<ShiftView>): string {
+  if (unknown === true) return 'unknown (the overrides of that time are not stored)';
   if (unreachable !== undefined) return `nobody on call (${unreachable} is unreachable)`;
   if (member === undefined) return 'nobody on call';
   if (replaces !== undefined) return `${member} (replaces ${replaces})`;

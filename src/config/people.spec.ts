@@ -107,7 +107,7 @@ describe('people and steps', () => {
     [{ steps: '{ by: call, schedule: x }' }, 'undefined schedule "x"'],
     [{ steps: '{ by: call, receiver: db }' }, 'cannot be combined'],
     [{ steps: '{ by: call, after: 1m }' }, 'not allowed in the first step'],
-    [{ steps: '{ by: call }, { by: call }' }, 'invalid after'],
+    [{ steps: '{ by: call }, { by: call }' }, 'missing after'],
     [
       {
         steps: '{ by: call }, { after: 1m, receiver: db }',

@@ -3,6 +3,7 @@ import {
   array,
   boolean,
   described,
+  fieldsOf,
   flag,
   type Infer,
   labels,
@@ -26,6 +27,15 @@ const authorFields = {
   comment: z.nullish(z.string().check(z.maxLength(1024))),
 };
 
+export const overrideId = z
+  .string()
+  .check(
+    z.regex(
+      /^\w[\w.@-]{0,127}$/,
+      'expected 1 to 128 letters, digits, dots, hyphens or underscores',
+    ),
+  );
+
 export const overrideRequest = z.strictObject({
   member: described(name, 'A member or substitute of the schedule.'),
   replaces: described(
@@ -48,28 +58,42 @@ export const swapRequest = z.strictObject({
 });
 export type SwapRequest = z.input<typeof swapRequest>;
 
+export const absenceRequest = z.strictObject({
+  person: name,
+  coveredBy: described(
+    z.nullish(z.array(name).check(z.maxLength(200))),
+    'In each schedule, the first of these members replaces the person. Without one, the next available member does.',
+  ),
+  ...periodFields,
+  ...authorFields,
+});
+export type AbsenceRequest = z.input<typeof absenceRequest>;
+
+const UNKNOWN = 'Who was on call is unknown, because the overrides of that time are not stored.';
 const UNREACHABLE = 'In a gap, the scheduled member whom no receiver can notify.';
 
 export const overrideViewSchema = model(
   'OverrideView',
   'Puts a member on call for a period, regardless of the rotations or in place of one person.',
   () => ({
+    schedule: string(),
     id: string(),
-    member: string(),
+    member: string('Equals `replaces` in an absence that the next available member covers.'),
     replaces: optional(string(), 'The absent person whose duties `member` takes.'),
     startsAt: timestamp(),
     endsAt: timestamp(),
     createdBy: string('Empty if unknown.'),
     comment: string(),
+    swap: optional(string(), 'The ID of the swap that the override is half of.'),
+    absence: flag('The override is part of an absence from all schedules.'),
+    problem: optional(
+      oneOf(['scheduleNotFound', 'memberLeft', 'memberLeaving', 'personNotFound', 'shiftMoved']),
+      'Why the override no longer applies as saved.',
+    ),
     ignored: flag('The member is no longer in the schedule, and is not put on call.'),
   }),
 );
 export type OverrideView = Infer<typeof overrideViewSchema>;
-
-export const swapResponseSchema = model('SwapResponse', 'The result of a swap.', () => ({
-  overrides: array(overrideViewSchema, 'The overrides of the first and the second shift.'),
-}));
-export type SwapResponse = Infer<typeof swapResponseSchema>;
 
 export const shiftCheckViewSchema = model(
   'ShiftCheckView',
@@ -97,6 +121,7 @@ export const scheduleViewSchema = model('ScheduleView', 'An on-call schedule.', 
   ),
   member: optional(string(), 'Who is on call. Omitted in a gap.'),
   unreachable: optional(string(), UNREACHABLE),
+  unknown: flag(UNKNOWN),
   until: optional(timestamp(), 'When `member` changes. Omitted if not within 35 days.'),
   successor: optional(string(), 'Who is on call from `until`. Omitted if a gap follows.'),
   next: optional(string(), 'The backup. Omitted if there is none, or if they are unreachable.'),
@@ -129,7 +154,13 @@ export type ScheduleView = Infer<typeof scheduleViewSchema>;
 export const schedulesResponseSchema = model(
   'SchedulesResponse',
   'A list of on-call schedules.',
-  () => ({ schedules: array(scheduleViewSchema, 'In the order of the extensions file.') }),
+  () => ({
+    schedules: array(scheduleViewSchema, 'In the order of the extensions file.'),
+    orphanedOverrides: optional(
+      array(overrideViewSchema),
+      'The current and future overrides of schedules that were renamed or removed.',
+    ),
+  }),
 );
 export type SchedulesResponse = Infer<typeof schedulesResponseSchema>;
 
@@ -140,6 +171,7 @@ export const shiftViewSchema = model('ShiftView', 'A shift or a gap of a schedul
   override: optional(string(), 'The ID of the override that puts `member` on call.'),
   replaces: optional(string(), 'The absent person whom that override replaces.'),
   unreachable: optional(string(), UNREACHABLE),
+  unknown: flag(UNKNOWN),
   backups: optional(
     array(z.object({ startsAt: timestamp(), member: optional(string()) })),
     'The backup at the start of the shift, and after each change. Omitted if the shift has none.',
@@ -161,20 +193,58 @@ export const dutyChangeSchema = model(
   'DutyChange',
   'A period in which a duty changes hands.',
   () => ({
-    duty: z.enum(['onCall', 'backup']),
+    schedule: string(),
+    duty: z.enum(['onCall', 'backup', 'step']),
+    person: optional(string(), 'For `step`, the person whom the escalation step names.'),
     startsAt: timestamp(),
     endsAt: timestamp(),
-    before: optional(string(), 'Who has the duty now. Omitted if nobody does.'),
-    after: optional(string(), 'Who would have it. Omitted if nobody would.'),
+    before: optional(string(), 'Who has the duty without the change. Omitted for nobody.'),
+    after: optional(string(), 'Who has it with the change. Omitted for nobody.'),
   }),
 );
 export type DutyChange = Infer<typeof dutyChangeSchema>;
 
-export const overridePreviewSchema = model('OverridePreview', 'The effect of an override.', () => ({
-  changes: array(dutyChangeSchema, 'The changes during the override, oldest first.'),
-  truncated: flag('Only the first 92 days, or the first 50 changes, are listed.'),
-}));
+export const overridePreviewSchema = model(
+  'OverridePreview',
+  'The effect of a change to overrides.',
+  () => ({
+    changes: array(
+      dutyChangeSchema,
+      'The changes during the overrides, by schedule and oldest first.',
+    ),
+    truncated: flag('Only the first 50 changes of a schedule are listed.'),
+    absences: optional(
+      array(overrideViewSchema),
+      'The absences of the new member, during which they are not paged.',
+    ),
+  }),
+);
 export type OverridePreview = Infer<typeof overridePreviewSchema>;
+
+export const overrideResponseSchema = model(
+  'OverrideResponse',
+  'An override and its effect.',
+  () => ({
+    ...fieldsOf(overrideViewSchema),
+    ...fieldsOf(overridePreviewSchema),
+  }),
+);
+export type OverrideResponse = Infer<typeof overrideResponseSchema>;
+
+export const swapResponseSchema = model('SwapResponse', 'A swap and its effect.', () => ({
+  overrides: array(
+    overrideViewSchema,
+    'The overrides of the first and the second shift. Empty if an earlier swap was deleted instead.',
+  ),
+  ...fieldsOf(overridePreviewSchema),
+}));
+export type SwapResponse = Infer<typeof swapResponseSchema>;
+
+export const absenceResponseSchema = model('AbsenceResponse', 'An absence and its effect.', () => ({
+  overrides: array(overrideViewSchema, 'One per schedule.'),
+  ...fieldsOf(overridePreviewSchema),
+}));
+export type AbsenceResponse = Infer<typeof absenceResponseSchema>;
 
 export const feedsResponseSchema = model(
   'FeedsResponse',

@@ -117,6 +117,8 @@ describe('every route', () => {
       `POST ${EXT}/silences/preview`,
       `POST ${EXT}/escalations/preview`,
       `POST ${EXT}/schedules/{name}/overrides/{id}/preview`,
+      `POST ${EXT}/schedules/{name}/swaps/{id}/preview`,
+      `POST ${EXT}/absences/{id}/preview`,
     ],
     'viewer responder sender admin': ['GET /metrics'],
     'responder admin': [
@@ -127,6 +129,8 @@ describe('every route', () => {
       `PUT ${EXT}/silences/named/{name}`,
       `PUT ${EXT}/schedules/{name}/overrides/{id}`,
       `PUT ${EXT}/schedules/{name}/swaps/{id}`,
+      `PUT ${EXT}/absences/{id}`,
+      `DELETE ${EXT}/schedules/{name}/changes/{id}`,
       `DELETE ${EXT}/schedules/{name}/overrides/{id}`,
       `DELETE ${EXT}/silences/named/{name}`,
       `POST ${EXT}/acknowledgements`,

@@ -94,10 +94,14 @@ async function shiftsBetween(fromMs: number, toMs: number): Promise<readonly Par
   }));
 }
 
-/** The API serves at most 92 days, so this compares twelve shifts. */
+/** The API serves at most 92 days, and no old shifts, so this compares twelve shifts from now. */
 async function expectAgreesWithApi(events: readonly ParsedEvent[]): Promise<void> {
-  expect(events.slice(0, 12)).toEqual(
-    await shiftsBetween(events[0]?.startMs ?? NaN, events[11]?.endMs ?? NaN),
+  const nowMs = Date.now();
+  const upcoming = events
+    .slice(0, 12)
+    .map((each) => ({ ...each, startMs: Math.max(each.startMs, nowMs) }));
+  expect(upcoming).toEqual(
+    await shiftsBetween(upcoming[0]?.startMs ?? NaN, upcoming[11]?.endMs ?? NaN),
   );
 }
 
@@ -124,8 +128,8 @@ describe('a feed rendered at a fixed time', () => {
       .join('');
 
   it.each([
-    ['2025-03-19T12:00Z', 167],
-    ['2025-10-15T12:00Z', 169],
+    ['2087-03-19T12:00Z', 167],
+    ['2087-10-15T12:00Z', 169],
   ])(
     'agrees with the shifts API across the daylight saving change after %s',
     async (now, hours) => {

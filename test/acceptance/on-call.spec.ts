@@ -22,7 +22,7 @@ schedules:
     matchers: ['team="db"']
     substitutes: [bob]
     rotations: [{ start: '2020-01-06T09:00', members: [alice] }]
-  - { name: web, location: UTC, rotations: [{ start: '2020-01-06T09:00', members: [alice] }] }
+  - { name: web, location: UTC, substitutes: [bob], rotations: [{ start: '2020-01-06T09:00', members: [alice] }] }
 receivers: [{ name: db, on_call: { schedule: db } }]
 access:
   tokens: [{ name: admin, token_file: admin.key }, { name: dba, token_file: dba.key }]
@@ -87,6 +87,8 @@ afterAll(async () => {
 describe('an on-call schedule on three replicas', () => {
   it.each([
     [{ member: 'db' }, 'invalid member "db": expected one of alice, bob'],
+    [{ replace: 'alice' }, 'invalid body: unknown field "replace"'],
+    [{ member: 'alice' }, 'override has no effect: "alice" is already on call'],
     [{ endsAt: inHours(-1) }, 'expected a future time'],
     [{ endsAt: inHours(91 * 24) }, 'at most 90 days'],
     [{ endsAt: '2030-01-01T09:00' }, 'invalid endsAt: expected an existing date in RFC 3339'],
@@ -102,10 +104,13 @@ describe('an on-call schedule on three replicas', () => {
 
   it('lets a scoped responder override only the schedules in scope', async () => {
     const path = `${EXT}/schedules/web/overrides/swap`;
-    const body = { member: 'alice', endsAt: inHours(1) };
+    const body = { member: 'bob', endsAt: inHours(1) };
     expect((await as('dba')('PUT', path, body)).status).toBe(403);
     expect((await as('admin')('PUT', path, body)).status).toBe(200);
     expect((await as('dba')('DELETE', path)).status).toBe(403);
+    const absence = { person: 'alice', endsAt: inHours(1) };
+    expect((await as('dba')('PUT', `${EXT}/absences/x`, absence)).status).toBe(403);
+    expect((await as('dba')('DELETE', `${EXT}/schedules/web/changes/swap`)).status).toBe(403);
     const swap = { first: body, second: body };
     expect((await as('dba')('PUT', `${EXT}/schedules/web/swaps/x`, swap)).status).toBe(403);
     const { schedules } = await read<SchedulesResponse>(`${EXT}/schedules`);

@@ -139,23 +139,26 @@ it('documents the responses of every operation', async () => {
       target: '/sources/grafana',
       body: { alerts: [{ status: 'firing', labels: { alertname: method } }] },
     });
-  const override = { target: '/schedules/db/overrides/swap' };
-  await call('PUT /schedules/{name}/overrides/{id}', 200, {
-    ...override,
-    body: { member: 'hook', endsAt: new Date(Date.now() + 3_600_000).toISOString() },
-  });
   const inHours = (hours: number): string => new Date(Date.now() + hours * 3_600_000).toISOString();
-  await call('PUT /schedules/{name}/swaps/{id}', 200, {
-    target: '/schedules/db/swaps/swap',
-    body: {
-      first: { member: 'hook', endsAt: inHours(1) },
-      second: { member: 'bob', startsAt: inHours(2), endsAt: inHours(3) },
-    },
+  const change = async (route: string, target: string, body: object): Promise<void> => {
+    await call(`POST ${route}/preview`, 200, { target: `${target}/preview`, body });
+    await call(`PUT ${route}`, 200, { target, body });
+  };
+  const override = { target: '/schedules/db/overrides/cover' };
+  await change('/schedules/{name}/overrides/{id}', override.target, {
+    member: 'bob',
+    endsAt: inHours(1),
   });
-  await call('POST /schedules/{name}/overrides/{id}/preview', 200, {
-    target: '/schedules/db/overrides/new/preview',
-    body: { member: 'bob', endsAt: inHours(5) },
+  await change('/schedules/{name}/swaps/{id}', '/schedules/db/swaps/swap', {
+    first: { member: 'bob', endsAt: inHours(0.5) },
+    second: { member: 'hook', startsAt: inHours(2), endsAt: inHours(3) },
   });
+  await change('/absences/{id}', '/absences/ill', { person: 'hook', endsAt: inHours(5) });
+  const cancel = { target: '/schedules/db/changes/swap' };
+  await call('GET /schedules/{name}/changes/{id}/cancellation', 200, {
+    target: `${cancel.target}/cancellation`,
+  });
+  await call('DELETE /schedules/{name}/changes/{id}', 200, cancel);
   await call('GET /schedules/{name}/feeds', 200, { target: '/schedules/db/feeds' });
   await call('GET /schedules/{name}/pages/preview', 200, { target: '/schedules/db/pages/preview' });
   await call('GET /schedules', 200);

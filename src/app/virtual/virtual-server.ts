@@ -10,7 +10,8 @@ import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledge
 import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import { Silences } from '../../muting/silences/silences.ts';
-import { type OverrideDraft, Overrides } from '../../on-call/schedules/overrides.ts';
+import type { OverrideDraft } from '../../on-call/schedules/override-edits.ts';
+import { Overrides } from '../../on-call/schedules/overrides.ts';
 import { ActiveRoster } from '../../generation/active-roster.ts';
 import { Router } from '../../generation/router.ts';
 import { type MatcherRecord, msToNs } from '../../state/records/records.ts';

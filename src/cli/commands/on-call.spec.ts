@@ -5,6 +5,7 @@ import { localTime } from '../times.ts';
 
 const [FROM, TO] = ['2027-02-01T09:00:00.000Z', '2027-02-01T17:00:00.000Z'];
 const OVERRIDE: OverrideView = {
+  schedule: 'db',
   id: 'swap',
   member: 'bob',
   startsAt: FROM,
@@ -88,6 +89,44 @@ describe('tocsin on-call', () => {
       expect(out).toMatch(/Pacific\/Chatham: from 2027-02-01 22:45:00 .*\nswap\n$/);
     },
   );
+
+  it('confirms who is paged, not who was requested', async () => {
+    const absences = [{ ...OVERRIDE, id: 'holiday', member: 'dan', replaces: 'bob' }];
+    const changes = [
+      { schedule: 'db', duty: 'onCall', startsAt: FROM, endsAt: TO, before: 'ann', after: 'dan' },
+    ];
+    const { out } = await run('on-call override db bob --for=3d', {
+      ...OVERRIDE,
+      absences,
+      changes,
+    });
+    const period = `from ${localTime(FROM)} until ${localTime(TO)}`;
+    expect(out.split('\n').slice(2)).toEqual([
+      `Warning: bob is not paged while override holiday applies: dan replaces bob ${period}`,
+      `db: dan is on call instead of ann ${period}`,
+      'swap',
+      '',
+    ]);
+  });
+
+  it('records an absence with one request', async () => {
+    const args = `on-call absence bob --covered-by=ann --covered-by=eve --to=${TO} --id=ill`;
+    const overrides = [{ ...OVERRIDE, replaces: 'bob' }];
+    const { requests, out } = await run(args, { overrides, changes: [] });
+    expect(requests.slice(1)).toMatchObject([
+      'PUT /api/ext/v1/absences/ill',
+      { person: 'bob', coveredBy: ['ann', 'eve'], endsAt: TO },
+    ]);
+    expect(out).toMatch(/^Override saved in db: bob is absent from [^]*\nill\n$/);
+  });
+
+  it('shows an unknown past, and the overrides of a renamed schedule', async () => {
+    const orphanedOverrides = [{ ...OVERRIDE, problem: 'scheduleNotFound' }];
+    const schedules = [{ ...EMPTY, unknown: true }];
+    expect((await run('on-call', { schedules, orphanedOverrides })).out).toMatch(
+      /^web: unknown .*\ndb: override swap: bob .* \(ignored: schedule not found\)/,
+    );
+  });
 
   it('swaps the next shifts of two members', async () => {
     const first = { member: 'alice', startsAt: FROM, endsAt: TO };

@@ -1,23 +1,33 @@
 import { randomUUID } from 'node:crypto';
 import type {
+  AbsenceRequest,
+  AbsenceResponse,
   OverrideRequest,
-  OverrideView,
+  OverrideResponse,
   SchedulesResponse,
+  ScheduleView,
   ShiftsResponse,
   SwapRequest,
   SwapResponse,
 } from '../../contract/schedules.ts';
 import { DAY_MS, parsePromDuration } from '../../base/duration.ts';
+import { CodedError } from '../../base/errors.ts';
 import { toTimestamp } from '../../base/time-format.ts';
 import { localTimeOf, timestampOf } from '../../base/zones/local-time.ts';
 import type { Location } from '../../base/zones/location.ts';
 import { databaseZone } from '../../base/zones/zones.ts';
-import { type ApiClient, CLIENT_FLAGS, withClient } from '../api-client.ts';
+import { type ApiClient, CLIENT_FLAGS, NOT_FOUND, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { FORMAT_FLAG } from '../common-flags.ts';
 import { currentUser } from '../current-user.ts';
-import { formatSaved, formatSchedule, formatShift } from '../on-call-text.ts';
-import { jsonLine } from '../text.ts';
+import {
+  formatEffect,
+  formatOrphans,
+  formatSaved,
+  formatSchedule,
+  formatShift,
+} from '../on-call-text.ts';
+import { jsonLine, printable } from '../text.ts';
 import { parseDateFlag } from '../times.ts';
 
 const PATH = '/api/ext/v1/schedules';
@@ -25,6 +35,19 @@ const SCHEDULE_ARG = { syntax: '<schedule>', description: 'Schedule name.' };
 const AUTHOR_FLAGS = {
   by: { valueName: 'name', description: 'Author. Defaults to the current OS user.' },
   comment: { valueName: 'text', description: 'Comment.' },
+} as const;
+const PERIOD_FLAGS = {
+  from: { valueName: 'time', description: 'Start, such as "2027-02-01 09:00". Defaults to now.' },
+  to: { valueName: 'time', description: 'End.' },
+  for: {
+    valueName: 'duration',
+    description:
+      "Duration, such as 8h, instead of --to. Days and weeks are calendar days in the schedule's time zone.",
+  },
+  id: {
+    valueName: 'id',
+    description: 'Create or replace the override with this ID. Defaults to a random one.',
+  },
 } as const;
 /** The longest period for which the API lists shifts. */
 const SEARCH_DAYS = 92;
@@ -50,8 +73,9 @@ export const onCallShow = defineCommand({
     else if (name !== undefined)
       context.io.out((response as ShiftsResponse).shifts.map(formatShift).join(''));
     else {
-      const { schedules } = response as SchedulesResponse;
+      const { schedules, orphanedOverrides = [] } = response as SchedulesResponse;
       context.io.out(schedules.map(formatSchedule).join('') || 'No schedules.\n');
+      context.io.out(formatOrphans(orphanedOverrides));
     }
     return 0;
   },
@@ -61,24 +85,14 @@ export const onCallShow = defineCommand({
 export const onCallOverride = defineCommand({
   summary: 'Put a member on call for a period.',
   description:
-    'Times without an offset are in the local time zone. The last line of the output is the override ID.',
+    'Times without an offset are in the local time zone. The output lists whose duties change, and its last line is the override ID.',
   args: [SCHEDULE_ARG, { syntax: '<member>', description: 'A member or substitute.' }],
   flags: {
     replaces: {
       valueName: 'name',
       description: 'Take only the shifts and backup duty of this absent person.',
     },
-    from: { valueName: 'time', description: 'Start, such as "2027-02-01 09:00". Defaults to now.' },
-    to: { valueName: 'time', description: 'End.' },
-    for: {
-      valueName: 'duration',
-      description:
-        "Duration, such as 8h, instead of --to. Days and weeks are calendar days in the schedule's time zone.",
-    },
-    id: {
-      valueName: 'id',
-      description: 'Create or replace the override with this ID. Defaults to a random one.',
-    },
+    ...PERIOD_FLAGS,
     ...AUTHOR_FLAGS,
     ...CLIENT_FLAGS,
   },
@@ -87,21 +101,21 @@ export const onCallOverride = defineCommand({
     'tocsin on-call override db carol --replaces=bob --from=2027-02-01 --for=3w',
   ],
   run: async (flags, [name = '', member = ''], context) => {
-    const fromMs = flags.from === undefined ? undefined : parseDateFlag('--from', flags.from);
-    const endIn = parseEnd(flags, fromMs ?? Date.now());
+    const periodIn = parsePeriod(flags);
     const path = overridePathOf(name, flags.id ?? randomUUID());
     await withClient(flags, context, async (client) => {
       const zone = await fetchZone(client, name);
       const body: OverrideRequest = {
         member,
         replaces: flags.replaces,
-        ...(fromMs !== undefined && { startsAt: toTimestamp(fromMs) }),
-        endsAt: toTimestamp(endIn(zone)),
+        ...periodIn(zone),
         createdBy: flags.by ?? currentUser(),
         comment: flags.comment ?? '',
       };
-      const override = (await client.request('PUT', path, body)) as OverrideView;
-      context.io.out(`${formatSaved(name, override, zone)}${override.id}\n`);
+      const override = (await client.request('PUT', path, body)) as OverrideResponse;
+      context.io.out(
+        `${formatSaved(name, override, zone)}${formatEffect(override)}${override.id}\n`,
+      );
     });
     return 0;
   },
@@ -111,7 +125,7 @@ export const onCallOverride = defineCommand({
 export const onCallSwap = defineCommand({
   summary: 'Swap the shifts of two members.',
   description:
-    "Swaps each member's current or next shift, by creating two overrides. The last two lines of the output are their IDs.",
+    "Swaps each member's current or next shift, by creating two overrides. The last two lines of the output are their IDs. Swapping the same shifts back deletes them.",
   args: [
     SCHEDULE_ARG,
     { syntax: '<first>', description: 'A member.' },
@@ -146,9 +160,62 @@ export const onCallSwap = defineCommand({
         createdBy: flags.by ?? currentUser(),
         comment: flags.comment ?? '',
       };
-      const { overrides } = (await client.request('PUT', path, body)) as SwapResponse;
+      const { overrides, ...effect } = (await client.request('PUT', path, body)) as SwapResponse;
+      if (overrides.length === 0) context.io.out('Earlier swap deleted.\n');
       for (const override of overrides) context.io.out(formatSaved(name, override, zone));
+      context.io.out(formatEffect(effect));
+      const swapId = overrides[0]?.swap;
+      if (swapId !== undefined)
+        context.io.out(`To undo the swap: tocsin on-call cancel ${printable(name)} ${swapId}\n`);
       for (const { id } of overrides) context.io.out(`${id}\n`);
+    });
+    return 0;
+  },
+});
+
+/** `tocsin on-call absence`. */
+export const onCallAbsence = defineCommand({
+  summary: "Record an absence in all of a person's schedules.",
+  description:
+    'Covers and swaps that the person has already arranged still apply. The last line of the output is the absence ID.',
+  args: [{ syntax: '<person>', description: 'The absent person.' }],
+  flags: {
+    'covered-by': {
+      valueName: 'name',
+      description:
+        'The replacement in the schedules where they are a member. Defaults to the next available member.',
+      repeatable: true,
+    },
+    ...PERIOD_FLAGS,
+    ...AUTHOR_FLAGS,
+    ...CLIENT_FLAGS,
+  },
+  examples: [
+    'tocsin on-call absence bob --for=2d',
+    'tocsin on-call absence bob --covered-by=carol --from=2027-02-01 --for=3w',
+  ],
+  run: async (flags, [person = ''], context) => {
+    const periodIn = parsePeriod(flags);
+    const id = flags.id ?? randomUUID();
+    const path = `/api/ext/v1/absences/${encodeId(id)}`;
+    await withClient(flags, context, async (client) => {
+      const { schedules } = (await client.request('GET', PATH)) as SchedulesResponse;
+      const own = schedules.find(({ members, namedPeople = [] }) =>
+        [...members, ...namedPeople].includes(person),
+      );
+      const body: AbsenceRequest = {
+        person,
+        coveredBy: [...flags['covered-by']],
+        ...periodIn(zoneOf(own)),
+        createdBy: flags.by ?? currentUser(),
+        comment: flags.comment ?? '',
+      };
+      const absence = (await client.request('PUT', path, body)) as AbsenceResponse;
+      for (const override of absence.overrides) {
+        const schedule = schedules.find(({ name }) => name === override.schedule);
+        context.io.out(formatSaved(override.schedule, override, zoneOf(schedule)));
+      }
+      context.io.out(`${formatEffect(absence)}${id}\n`);
     });
     return 0;
   },
@@ -156,13 +223,21 @@ export const onCallSwap = defineCommand({
 
 /** `tocsin on-call cancel`. */
 export const onCallCancel = defineCommand({
-  summary: 'Delete an override.',
-  args: [SCHEDULE_ARG, { syntax: '<id>', description: 'Override ID, from "tocsin on-call".' }],
+  summary: 'Cancel an override, a swap or an absence.',
+  description:
+    'The overrides of a swap are ID.1 and ID.2; specify ID to cancel both. An absence is canceled in all schedules.',
+  args: [SCHEDULE_ARG, { syntax: '<id>', description: 'ID, from "tocsin on-call".' }],
   flags: CLIENT_FLAGS,
   run: async (flags, [name = '', id = ''], context) => {
-    const path = overridePathOf(name, id);
-    await withClient(flags, context, (client) => client.request('DELETE', path));
-    context.io.out('Override deleted.\n');
+    const path = `${pathOf(name)}/changes/${encodeId(id)}`;
+    const effect = await withClient(flags, context, (client) =>
+      client.request('DELETE', path).catch((error: unknown) => {
+        if (!(error instanceof CodedError) || error.code !== NOT_FOUND) throw error;
+        // Servers up to 0.5 have only this route.
+        return client.request('DELETE', overridePathOf(name, id));
+      }),
+    );
+    context.io.out(`Override deleted.\n${formatEffect(effect ?? {})}`);
     return 0;
   },
 });
@@ -173,14 +248,22 @@ function pathOf(name: string): string {
 }
 
 function overridePathOf(name: string, id: string): string {
+  return `${pathOf(name)}/overrides/${encodeId(id)}`;
+}
+
+function encodeId(id: string): string {
   if (id === '') throw new UsageError('the override ID must not be empty');
-  return `${pathOf(name)}/overrides/${encodeURIComponent(id)}`;
+  return encodeURIComponent(id);
+}
+
+async function fetchZone(client: ApiClient, name: string): Promise<Location> {
+  const { schedules } = (await client.request('GET', PATH)) as SchedulesResponse;
+  return zoneOf(schedules.find((each) => each.name === name));
 }
 
 /** An unknown schedule yields UTC, so that the next request reports the server's error. */
-async function fetchZone(client: ApiClient, name: string): Promise<Location> {
-  const { schedules } = (await client.request('GET', PATH)) as SchedulesResponse;
-  return databaseZone(schedules.find((each) => each.name === name)?.location ?? 'UTC');
+function zoneOf(schedule: ScheduleView | undefined): Location {
+  return databaseZone(schedule?.location ?? 'UTC');
 }
 
 /** The member's whole shift at `atMs`, or else their next one. */
@@ -207,6 +290,17 @@ async function findShift(
 }
 
 /** Validates the flags before any request. The end itself depends on the schedule's time zone. */
+function parsePeriod(
+  flags: Readonly<Record<'from' | 'to' | 'for', string | undefined>>,
+): (zone: Location) => Pick<OverrideRequest, 'startsAt' | 'endsAt'> {
+  const fromMs = flags.from === undefined ? undefined : parseDateFlag('--from', flags.from);
+  const endIn = parseEnd(flags, fromMs ?? Date.now());
+  return (zone) => ({
+    ...(fromMs !== undefined && { startsAt: toTimestamp(fromMs) }),
+    endsAt: toTimestamp(endIn(zone)),
+  });
+}
+
 function parseEnd(
   { to, for: duration }: { readonly to: string | undefined; readonly for: string | undefined },
   fromMs: number,

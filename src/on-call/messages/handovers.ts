@@ -5,9 +5,18 @@ import type { Commit, Reloadable } from '../../base/reloadable.ts';
 import { WatchedClock } from '../../base/watched-clock.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import { Router } from '../../generation/router.ts';
+import { overrideKey } from '../schedules/override-kind.ts';
 import { Overrides } from '../schedules/overrides.ts';
-import type { Shift } from '../schedules/roster.ts';
+import type { OverrideProblem, Shift } from '../schedules/roster.ts';
 import { ShiftTracker } from '../schedules/shift-tracker.ts';
+
+const PROBLEM_MESSAGES: Readonly<Record<OverrideProblem, string>> = {
+  scheduleNotFound: 'schedule not found; ignoring override',
+  memberLeft: 'member is not in the schedule; ignoring override',
+  memberLeaving: 'member is leaving the schedule; ignoring override after their last rotation ends',
+  personNotFound: 'replaced person is not in the schedule; ignoring override',
+  shiftMoved: 'swapped shift has moved; override no longer covers it',
+};
 
 /** Flushes the groups of an on-call receiver as soon as its member changes. Must be committed after the router. */
 @Injectable()
@@ -17,7 +26,7 @@ export class Handovers implements Reloadable<unknown> {
   /** Whether the next check is for overrides that this replica fetched at startup. */
   #isCatchingUp = false;
   readonly #listeners: ((receiver: string) => void)[] = [];
-  /** The overrides whose schedule or member is unknown and that have been logged, by schedule and ID. */
+  /** The keys of the overrides whose problem has been logged. */
   #ignored = new Set<string>();
 
   constructor(
@@ -89,6 +98,7 @@ export class Handovers implements Reloadable<unknown> {
     const endsAtMs = Math.min(...Array.from(shifts.values(), (shift) => shift.endsAtMs));
     this.#checkAfter(endsAtMs - this.clock.now());
     this.#logIgnoredOverrides();
+    if (this.router.generation.onCall.roster.schedules.size > 0) this.overrides.retain();
   }
 
   #currentShifts(): ReadonlyMap<string, Shift> {
@@ -105,22 +115,16 @@ export class Handovers implements Reloadable<unknown> {
 
   #logIgnoredOverrides(): void {
     const ignored = new Set<string>();
-    const { schedules } = this.router.generation.onCall.roster;
-    for (const { schedule, id, member, endsAtMs } of this.overrides.pending()) {
-      const leavesAtMs = schedules.get(schedule)?.leavesAtMs(member);
-      if (leavesAtMs !== undefined && leavesAtMs >= endsAtMs) continue;
-      const key = JSON.stringify([schedule, id]);
+    const { roster } = this.router.generation.onCall;
+    for (const override of this.overrides.pending()) {
+      const problem = roster.problemOf(override, this.clock.now());
+      if (problem === undefined) continue;
+      const { schedule, id, member } = override;
+      const key = overrideKey(override);
       ignored.add(key);
       if (!this.#ignored.has(key))
-        this.logger.warn(ignoredMessage(leavesAtMs, this.clock.now()), { schedule, id, member });
+        this.logger.warn(PROBLEM_MESSAGES[problem], { schedule, id, member });
     }
     this.#ignored = ignored;
   }
-}
-
-function ignoredMessage(leavesAtMs: number | undefined, nowMs: number): string {
-  if (leavesAtMs === undefined) return 'schedule not found; ignoring override';
-  return leavesAtMs > nowMs
-    ? 'member is leaving the schedule; ignoring override after their last rotation ends'
-    : 'member is not in the schedule; ignoring override';
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+import { deleteEdit } from '../schedules/override-edits.ts';
 import { Overrides } from '../schedules/overrides.ts';
 import { Engine, type Files } from '../../app/testing/engine.ts';
 import { TestCluster } from '../../app/testing/test-cluster.ts';
@@ -359,7 +360,11 @@ describe('an override', () => {
     engine.fire('A');
     await engine.until('02:12:00');
     const overrides = engine.app.get(Overrides);
-    await engine.settle(overrides.delete('db', overrides.pending('db')[0]?.id ?? ''));
+    await engine.settle(
+      overrides.apply(({ nowMs }) => ({
+        edits: overrides.pending().map((each) => deleteEdit(each, nowMs)),
+      })),
+    );
     await engine.until('02:59:00');
     expect(byMinute(engine)).toEqual(['02:00 carol A', '02:12 alice A']);
   });

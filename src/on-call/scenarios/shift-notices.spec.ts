@@ -6,6 +6,7 @@ import { scheduleChecks, withChecks } from '../../api/ext/schedules/check-views.
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { Logger } from '../../base/logger.ts';
 import { stub } from '../../base/testing/stub.ts';
+import { finish } from '../../base/time-slices.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { DatabaseCluster } from '../../cluster/database/database-cluster.ts';
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
@@ -16,6 +17,8 @@ import { SENT } from '../../notify/testing/pipeline-lab.ts';
 import { isShiftNotice } from '../../receivers/shift-notice.ts';
 import { ActiveRoster } from '../../generation/active-roster.ts';
 import { type ShiftCheck, ShiftNotices } from '../messages/notices/shift-notices.ts';
+import { ChangePlanner } from '../schedules/change-planner.ts';
+import { deleteEdit } from '../schedules/override-edits.ts';
 import { Overrides } from '../schedules/overrides.ts';
 import type { Application } from '../../app/lifecycle.ts';
 import { Engine, type Files } from '../../app/testing/engine.ts';
@@ -66,6 +69,33 @@ function checksOf(app: Application): readonly ShiftCheck[] {
 async function confirm(app: Application): Promise<void> {
   for (const check of checksOf(app))
     await app.get(ShiftNotices).confirm(check, { by: 'bob', via: 'link' });
+}
+
+/** Swaps the shifts of Bob, from 23 March, and of Carol, from 30 March. */
+async function swap(engine: Engine): Promise<void> {
+  const roster = engine.app.get(ActiveRoster).current;
+  const schedule = roster.schedules.get('ops');
+  if (schedule === undefined) throw new Error('schedule not found');
+  const [a = 0, b = 0, c = 0] = ['03-23T08', '03-30T07', '04-06T07'].map((at) =>
+    Date.parse(`2026-${at}:00:00Z`),
+  );
+  const first = { member: 'bob', startsAtMs: a, endsAtMs: b };
+  const second = { member: 'carol', startsAtMs: b, endsAtMs: c };
+  const draft = { id: 's', first, second, createdBy: '', comment: '' };
+  await engine.settle(
+    engine.app
+      .get(Overrides)
+      .apply((snapshot) => finish(new ChangePlanner(roster, snapshot).swap(schedule, draft))),
+  );
+}
+
+async function deleteOverrides(engine: Engine): Promise<void> {
+  const overrides = engine.app.get(Overrides);
+  await engine.settle(
+    overrides.apply(({ nowMs }) => ({
+      edits: overrides.pending().map((each) => deleteEdit(each, nowMs)),
+    })),
+  );
 }
 
 async function overdueMetric(engine: Engine): Promise<string | undefined> {
@@ -204,7 +234,72 @@ describe('shift notices', () => {
   });
 });
 
+describe('the last reminder', () => {
+  const SUNDAY = '2026-03-22T12:00:00Z';
+  const FIRST = 'bob is on call for ops from Monday 23 March 09:00 CET until Monday 30 March';
+  const toBob = (engine: Engine): readonly string[] =>
+    textsOf(engine)
+      .filter((text) => text.startsWith('bob'))
+      .map((text) => text.replace(/ 09:00 CEST \|.*/, ''));
+
+  async function swapAndUndo(engine: Engine): Promise<void> {
+    for (const change of [swap, deleteOverrides]) {
+      await engine.clock.advance(MINUTE_MS);
+      await change(engine);
+    }
+    await engine.clock.advance(MINUTE_MS);
+  }
+
+  it.each([
+    ['14d', 'bob is on call for ops from Monday 30 March 09:00 CEST until Monday 6 April'],
+    ['3d', 'bob is no longer on call for ops on Monday 23 March 09:00 CET'],
+  ])('is true after a swap and after its undoing, with before: %s', async (before, swapped) => {
+    let engine = await Engine.start(filesOf([REMINDER.replace('3d', before)]), SUNDAY);
+    await swapAndUndo(engine);
+    engine = await engine.crash();
+    await engine.clock.advance(5 * MINUTE_MS);
+    expect(toBob(engine)).toEqual([FIRST, swapped, FIRST]);
+  });
+
+  it.each([
+    [
+      'an upcoming',
+      0,
+      'bob is on call for ops from Monday 23 March 09:00 CET until Monday 6 April',
+    ],
+    ['a current', 6, 'bob is now on call for ops until Monday 6 April 09:00 CEST'],
+  ])('announces the extension of %s shift', async (_, days, extended) => {
+    let engine = await Engine.start(filesOf([REMINDER]), SUNDAY);
+    await engine.clock.advance(MINUTE_MS);
+    engine = await engine.crash(days * DAY_MS);
+    await engine.override('ops', 'bob', 15 * DAY_MS, 'carol');
+    await engine.clock.advance(5 * MINUTE_MS);
+    expect(toBob(engine)).toEqual([FIRST, extended]);
+  });
+
+  it('is corrected at most six times', async () => {
+    const engine = await Engine.start(filesOf([REMINDER]), SUNDAY);
+    for (let i = 0; i < 5; i++) await swapAndUndo(engine);
+    expect(toBob(engine)).toHaveLength(7);
+  });
+});
+
 describe('a check', () => {
+  it.each([
+    ['03:00', '19:55:00'],
+    ['08:00', '19:55:00'],
+    ['09:00', '07:55:00'],
+    ['12:00', '10:50:00'],
+  ])('for a shift from %s CET is sent within its time interval, at %s UTC', async (start, at) => {
+    const check = CHECK.replace('confirm', 'active_time_intervals: [late], confirm');
+    const files = filesOf([check], WEEKLY.replace('09:00', start));
+    const engine = await Engine.start(files, '2026-03-22T19:00:00Z');
+    await engine.until('11:30:00');
+    expect(engine.notified.filter((line) => line.includes('bob'))).toEqual([
+      `${at} bob/call OnCallShift`,
+    ]);
+  });
+
   it('stays confirmed after a restart, until the shift ends', async () => {
     let engine = await Engine.start(filesOf([CHECK]), MONDAY);
     await engine.until('07:51:00');
@@ -272,18 +367,7 @@ describe('a check', () => {
   it('moves to the other member after a swap, and its old link becomes obsolete', async () => {
     const engine = await Engine.start(filesOf([CHECK]), MONDAY);
     await engine.until('07:51:00');
-    const schedule = engine.app.get(ActiveRoster).current.schedules.get('ops');
-    if (schedule === undefined) throw new Error('schedule not found');
-    const [a = 0, b = 0, c = 0] = ['03-23T08', '03-30T07', '04-06T07'].map((at) =>
-      Date.parse(`2026-${at}:00:00Z`),
-    );
-    const first = { member: 'bob', startsAtMs: a, endsAtMs: b };
-    const second = { member: 'carol', startsAtMs: b, endsAtMs: c };
-    await engine.settle(
-      engine.app
-        .get(Overrides)
-        .swap(schedule, { id: 's', first, second, createdBy: '', comment: '' }),
-    );
+    await swap(engine);
     await engine.until('07:59:00');
     expect(engine.notified).toEqual([
       '07:50:00 bob/call OnCallShift',

@@ -22,12 +22,27 @@ const overrideSchema = z.looseObject({
   isDeleted: z.boolean(),
   changedAtMs: z.int(),
   expiresAtMs: z.int(),
-  /** The absent person. Version 0.4 preserves the field, but puts `member` on call for the whole period. */
+  /** Part of an absence from all schedules, whose overrides share the ID. */
+  isAbsence: z.optional(z.literal(true)),
+  /** When an absence was created. Its `createdAtMs` is backdated, so that it ranks last in every version. */
+  recordedAtMs: z.optional(z.int()),
+  /**
+   * The absent person. If it equals `member`, the next available member takes over. Version 0.4 preserves the field, but
+   * puts `member` on call for the whole period.
+   */
   replaces: z.optional(z.string()),
 });
 
 /** Puts a member on call for a period, regardless of the rotations or in place of one person. */
 export type Override = Readonly<z.infer<typeof overrideSchema>>;
+
+export function isNewer(a: Override, b: Override): boolean {
+  return (a.recordedAtMs ?? a.createdAtMs) > (b.recordedAtMs ?? b.createdAtMs);
+}
+
+export function isPending({ isDeleted, endsAtMs }: Override, nowMs: number): boolean {
+  return !isDeleted && endsAtMs > nowMs;
+}
 
 export function overrideKey({ schedule, id }: Pick<Override, 'schedule' | 'id'>): string {
   return JSON.stringify([schedule, id]);

@@ -1,14 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { HOUR_MS } from '../../base/duration.ts';
-import { ManualClock } from '../../base/testing/manual-clock.ts';
+import { DAY_MS, HOUR_MS } from '../../base/duration.ts';
 import { stub } from '../../base/testing/stub.ts';
-import { RecordCollection } from '../../cluster/records/record-collection.ts';
-import { recordsWith } from '../../cluster/testing/stub-records.ts';
-import { OVERRIDE_KIND } from './override-kind.ts';
-import { type OverrideDraft, Overrides } from './overrides.ts';
+import { deleteEdit, type OverrideDraft } from './override-edits.ts';
 import type { Schedule } from './schedule.ts';
+import { overridesLab, START_MS } from './testing/overrides-lab.ts';
 
-const START_MS = Date.parse('2027-01-04T09:00:00Z');
 const SCHEDULE = stub<Schedule>({
   config: stub<Schedule['config']>({ name: 'db' }),
   membersAt: () => ['alice', 'bob', 'leaver'],
@@ -16,11 +12,8 @@ const SCHEDULE = stub<Schedule>({
   leavesAtMs: (member) => (member === 'leaver' ? START_MS + HOUR_MS : Infinity),
 });
 
-function setUp(save = (): Promise<boolean> => Promise.resolve(true)) {
-  const clock = new ManualClock(START_MS);
-  const journal = { save, keep: () => undefined, remove: () => undefined };
-  const records = new RecordCollection(OVERRIDE_KIND, journal, () => undefined);
-  const overrides = new Overrides(recordsWith(records), clock);
+function setUp(save?: () => Promise<boolean>) {
+  const { overrides, ...lab } = overridesLab(save);
   const put = (fields: Partial<OverrideDraft> = {}) =>
     overrides.put(SCHEDULE, {
       id: 'swap',
@@ -31,7 +24,7 @@ function setUp(save = (): Promise<boolean> => Promise.resolve(true)) {
       comment: '',
       ...fields,
     });
-  return { clock, records, overrides, put };
+  return { ...lab, overrides, put };
 }
 
 describe('Overrides', () => {
@@ -64,7 +57,6 @@ describe('Overrides', () => {
     [{ replaces: 'bob' }, 'invalid replaces "bob"'],
     [{ replaces: 'unknown' }, 'invalid replaces "unknown"'],
     [{ member: 'leaver' }, 'the last rotation of "leaver" ends at'],
-    [{ member: 'alice', replaces: 'bob' }, 'delete override holiday'],
     [{ replaces: 'alice', endsAtMs: START_MS + 367 * 24 * HOUR_MS }, 'at most 366 days'],
   ])('rejects %j during a long absence', async (fields, message) => {
     const { put } = setUp();
@@ -72,41 +64,48 @@ describe('Overrides', () => {
     await expect(put(fields)).rejects.toThrow(message);
   });
 
-  it('stores both overrides of a swap in one write, or neither', async () => {
-    let writes = 0;
-    const { overrides } = setUp(() => {
-      writes++;
-      return Promise.resolve(true);
-    });
-    const swap = (startHour: number, endHour: number) =>
-      overrides.swap(SCHEDULE, {
-        id: 'swap',
-        first: { member: 'alice', startsAtMs: undefined, endsAtMs: START_MS + HOUR_MS },
-        second: {
-          member: 'bob',
-          startsAtMs: START_MS + startHour * HOUR_MS,
-          endsAtMs: START_MS + endHour * HOUR_MS,
-        },
-        createdBy: '',
-        comment: '',
-      });
-    await expect(swap(0.5, 2)).rejects.toThrow('do not overlap');
-    await expect(swap(3, 2)).rejects.toThrow('invalid endsAt');
-    expect(overrides.of('db')).toEqual([]);
-    await swap(1, 2);
-    await swap(1, 2);
-    expect(writes).toBe(1);
-    expect(overrides.pending('db')).toMatchObject([
-      { id: 'swap.1', member: 'bob', replaces: 'alice' },
-      { id: 'swap.2', member: 'alice', replaces: 'bob' },
-    ]);
+  it('keeps the elapsed part of an override that is edited or reused', async () => {
+    const { clock, overrides, put } = setUp();
+    await put();
+    await clock.advance(HOUR_MS);
+    await put({ member: 'alice' });
+    await clock.advance(DAY_MS);
+    await put({ endsAtMs: START_MS + 26 * HOUR_MS });
+    const hours = (ms: number): number => (ms - START_MS) / HOUR_MS;
+    const periods = overrides
+      .of('db')
+      .map(
+        ({ member, startsAtMs, endsAtMs }) => `${member} ${hours(startsAtMs)}-${hours(endsAtMs)}`,
+      );
+    expect(periods.sort()).toEqual(['alice 1-8', 'bob 0-1', 'bob 25-26']);
+    expect(overrides.pending()).toHaveLength(1);
+  });
+
+  it('extends the retention of an override that version 0.5 stored', async () => {
+    const { clock, records, overrides, put } = setUp();
+    const { after } = await put();
+    records.merge({ ...after, id: 'old', expiresAtMs: after.endsAtMs + 5 * DAY_MS }, clock.now());
+    overrides.retain();
+    const { revision } = overrides;
+    overrides.retain();
+    records.collect(START_MS + 62 * DAY_MS);
+    expect([records.size, overrides.revision]).toEqual([2, revision]);
+  });
+
+  it('knows the past only from five days before it began to retain overrides', async () => {
+    const { clock, overrides } = setUp();
+    overrides.retain();
+    await clock.advance(30 * DAY_MS);
+    expect(overrides.knownSinceMs).toBe(START_MS - 5 * DAY_MS);
+    await clock.advance(30 * DAY_MS);
+    expect(overrides.knownSinceMs).toBe(START_MS - 2 * DAY_MS);
   });
 
   it('does not revive a shortened and deleted override from a stale peer', async () => {
     const { clock, records, overrides, put } = setUp();
     const { after: original } = await put({ endsAtMs: START_MS + 1000 * HOUR_MS });
-    await put();
-    await overrides.delete('db', 'swap');
+    const { after } = await put();
+    await overrides.apply(({ nowMs }) => ({ edits: [deleteEdit(after, nowMs)] }));
     await clock.advance(900 * HOUR_MS);
     records.collect(clock.now());
     records.merge(original, clock.now());

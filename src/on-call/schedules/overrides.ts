@@ -1,50 +1,32 @@
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../../base/clock.ts';
-import { DAY_MS, HOUR_MS } from '../../base/duration.ts';
-import { CodedError } from '../../base/errors.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { Flags } from '../../base/flags/flags.ts';
 import type { RecordCollection } from '../../cluster/records/record-collection.ts';
 import { Records } from '../../cluster/records/records.ts';
-import { type Override, OVERRIDE_KIND, overrideKey } from './override-kind.ts';
+import {
+  type EditContext,
+  type OverrideDraft,
+  type OverrideEdit,
+  putEdit,
+  recordsOf,
+} from './override-edits.ts';
+import { isPending, type Override, OVERRIDE_KIND } from './override-kind.ts';
+import { markKey, RETENTION_KIND, type RetentionMark } from './retention-kind.ts';
 import { LOOKBACK_MS } from './roster.ts';
-import { covers, overlaps, type Period } from './rotation.ts';
 import type { Schedule } from './schedule.ts';
+import { swapIds } from './swaps.ts';
 
-export const INVALID_OVERRIDE = 'override.invalid';
-
-const MAX_DURATION_DAYS = 90;
-const MAX_ABSENCE_DAYS = 366;
-const MAX_LEAD_DAYS = 366;
-/** Per schedule: the current and future overrides, and all records including ended and deleted ones. */
-const MAX_PENDING = 1000;
-const MAX_STORED = 5000;
-
-export interface OverrideDraft extends Pick<
-  Override,
-  'id' | 'member' | 'replaces' | 'endsAtMs' | 'createdBy' | 'comment'
-> {
-  /** Undefined, or a time in the past, means now. */
-  readonly startsAtMs: number | undefined;
-}
-
-/** A period of duty that `member` gives up. */
-export type SwappedShift = Pick<OverrideDraft, 'member' | 'startsAtMs' | 'endsAtMs'>;
-
-interface SwapDraft extends Pick<Override, 'id' | 'createdBy' | 'comment'> {
-  readonly first: SwappedShift;
-  readonly second: SwappedShift;
-}
-
-export interface OverrideChange {
-  readonly before: Override | undefined;
-  /** The same object as `before` if nothing changed. */
-  readonly after: Override;
+/** The overrides of all schedules at one time, including the ended and deleted ones. */
+export interface OverrideSnapshot extends EditContext {
+  readonly bySchedule: ReadonlyMap<string, readonly Override[]>;
 }
 
 /** Stores the overrides of all schedules and shares them with the other replicas. */
 @Injectable()
 export class Overrides {
   readonly #records: RecordCollection<Override>;
+  readonly #marks: RecordCollection<RetentionMark>;
+  readonly #retentionMs: number;
   readonly #listeners: (() => void)[] = [];
   #revision = 0;
   /** Changes run one at a time, because each is validated against the result of the previous one. */
@@ -53,9 +35,12 @@ export class Overrides {
   constructor(
     records: Records,
     private readonly clock: Clock,
+    flags: Flags,
   ) {
+    this.#retentionMs = Math.ceil(Math.max(LOOKBACK_MS, flags.historyRetentionMs));
     this.#records = records.collection(OVERRIDE_KIND);
     this.#records.onMerge(() => this.#notify());
+    this.#marks = records.collection(RETENTION_KIND);
   }
 
   /** Increases with every change. */
@@ -63,12 +48,19 @@ export class Overrides {
     return this.#revision;
   }
 
+  /** Who was on call before this time is unknown, because overrides may have expired. */
+  get knownSinceMs(): number {
+    const nowMs = this.clock.now();
+    const markedAtMs = Math.min(nowMs, ...Array.from(this.#marks.values(), ({ atMs }) => atMs));
+    return Math.max(nowMs - this.#retentionMs, markedAtMs - LOOKBACK_MS);
+  }
+
   /** Calls `listener` after a change on any replica. */
   onChange(listener: () => void): void {
     this.#listeners.push(listener);
   }
 
-  /** Includes the overrides that have recently ended or been deleted. */
+  /** Includes the overrides that have ended or been deleted. */
   of(schedule: string): readonly Override[] {
     return [...this.#records.values()].filter((each) => each.schedule === schedule);
   }
@@ -81,181 +73,65 @@ export class Overrides {
       .sort((a, b) => a.startsAtMs - b.startsAtMs || a.createdAtMs - b.createdAtMs);
   }
 
-  /**
-   * Creates or replaces an override. Resolves once it is on disk and in effect.
-   * @throws CodedError `INVALID_OVERRIDE`, or the error of the write
-   */
-  put(schedule: Schedule, draft: OverrideDraft): Promise<OverrideChange> {
-    return this.#enqueue(async (nowMs) => {
-      const change = prepare(schedule, draft, this.of(schedule.config.name), nowMs);
-      await this.#save([change], nowMs);
-      return change;
-    });
+  snapshot(): OverrideSnapshot {
+    const bySchedule = Map.groupBy(this.#records.values(), ({ schedule }) => schedule);
+    return { bySchedule, nowMs: this.clock.now(), retentionMs: this.#retentionMs };
   }
 
-  /** Like `put`, but stores nothing. */
-  preview(schedule: Schedule, draft: OverrideDraft): Promise<OverrideChange> {
-    return this.#enqueue((nowMs) => prepare(schedule, draft, this.of(schedule.config.name), nowMs));
-  }
-
-  /** Like `put`, for the overrides `ID.1` and `ID.2`. Stores both or neither. */
-  swap(
-    schedule: Schedule,
-    { id, first, second, ...author }: SwapDraft,
-  ): Promise<readonly OverrideChange[]> {
-    const draftOf = (shift: SwappedShift, { member }: SwappedShift, n: number): OverrideDraft => ({
-      ...shift,
-      ...author,
-      id: `${id}.${n}`,
-      member,
-      replaces: shift.member,
+  /** Stores all edits of a plan in one write. Resolves once they are on disk and in effect. */
+  apply<Plan extends { readonly edits: readonly OverrideEdit[] }>(
+    planOf: (snapshot: OverrideSnapshot) => Plan | Promise<Plan>,
+  ): Promise<Plan> {
+    const result = this.#lastChange.then(async () => {
+      const plan = await planOf(this.snapshot());
+      const records = plan.edits.flatMap(recordsOf);
+      if (records.length > 0) {
+        const saved = this.#records.save(records, this.clock.now());
+        this.#notify();
+        await saved;
+      }
+      return plan;
     });
-    return this.#enqueue(async (nowMs) => {
-      const periodOf = ({ startsAtMs = nowMs, endsAtMs }: SwappedShift): Period => ({
-        startsAtMs,
-        endsAtMs,
-      });
-      if (first.member === second.member || overlaps(periodOf(first), periodOf(second)))
-        throw invalid('invalid swap: expected shifts of two members that do not overlap');
-      const all = this.of(schedule.config.name);
-      const one = prepare(schedule, draftOf(first, second, 1), all, nowMs);
-      const updated = [...all.filter((each) => each.id !== one.after.id), one.after];
-      const changes = [one, prepare(schedule, draftOf(second, first, 2), updated, nowMs)];
-      await this.#save(changes, nowMs);
-      return changes;
-    });
-  }
-
-  /** Resolves to the override as it was, or to undefined if there is no such current or future override. */
-  delete(schedule: string, id: string): Promise<Override | undefined> {
-    return this.#enqueue(async (nowMs) => {
-      const before = this.#records.get(overrideKey({ schedule, id }));
-      if (before === undefined || !isPending(before, nowMs)) return undefined;
-      const endsAtMs = Math.max(before.startsAtMs, nowMs);
-      const changedAtMs = Math.max(nowMs, before.changedAtMs + 1);
-      const after = { ...before, endsAtMs, isDeleted: true, changedAtMs };
-      await this.#save([{ before, after }], nowMs);
-      return before;
-    });
-  }
-
-  #enqueue<T>(change: (nowMs: number) => T | Promise<T>): Promise<T> {
-    const result = this.#lastChange.then(() => change(this.clock.now()));
     this.#lastChange = result.catch(() => undefined);
     return result;
   }
 
-  async #save(changes: readonly OverrideChange[], nowMs: number): Promise<void> {
-    const changed = changes.flatMap(({ before, after }) => (after === before ? [] : [after]));
-    if (changed.length === 0) return;
-    await this.#records.save(changed, nowMs);
-    this.#notify();
+  /** Creates or replaces an override, even if it has no effect. @throws CodedError `INVALID_OVERRIDE` */
+  async put(schedule: Schedule, draft: OverrideDraft): Promise<OverrideEdit> {
+    const { edits } = await this.apply((snapshot) => ({
+      edits: [putEdit(schedule, draft, this.of(schedule.config.name), snapshot)] as const,
+    }));
+    return edits[0];
+  }
+
+  /**
+   * Keeps the overrides that were stored with a shorter retention, and both halves of a swap for equally long. The version
+   * rises by the minimum, so that a concurrent edit on another replica wins. Must be called daily.
+   */
+  retain(): void {
+    const { bySchedule, nowMs } = this.snapshot();
+    const atMs = Math.floor(nowMs);
+    if (this.#marks.get(markKey({ atMs })) === undefined)
+      this.#marks.put({ atMs, expiresAtMs: atMs + this.#retentionMs }, nowMs);
+    let hasChanged = false;
+    for (const all of bySchedule.values()) {
+      const swaps = swapIds(all);
+      for (const group of Map.groupBy(all, (each) => swaps.get(each) ?? each).values()) {
+        const expiresAtMs = Math.max(...group.map(({ endsAtMs }) => endsAtMs)) + this.#retentionMs;
+        for (const override of group.filter((each) => each.expiresAtMs < expiresAtMs)) {
+          this.#records.put(
+            { ...override, expiresAtMs, changedAtMs: override.changedAtMs + 1 },
+            nowMs,
+          );
+          hasChanged = true;
+        }
+      }
+    }
+    if (hasChanged) this.#notify();
   }
 
   #notify(): void {
     this.#revision++;
     for (const listener of this.#listeners) listener();
   }
-}
-
-/** Validates a draft against `all`, the stored overrides of the schedule. */
-function prepare(
-  schedule: Schedule,
-  draft: OverrideDraft,
-  all: readonly Override[],
-  nowMs: number,
-): OverrideChange {
-  const stored = all.find(({ id }) => id === draft.id);
-  const before = stored !== undefined && isPending(stored, nowMs) ? stored : undefined;
-  const after = {
-    ...draft,
-    schedule: schedule.config.name,
-    startsAtMs: startOf(draft, before, nowMs),
-    // An edit keeps its precedence. A new override also outranks those of replicas whose clocks are ahead.
-    createdAtMs: before?.createdAtMs ?? Math.max(nowMs, ...all.map((each) => each.createdAtMs + 1)),
-    isDeleted: false,
-    changedAtMs: Math.max(nowMs, (stored?.changedAtMs ?? 0) + 1),
-    expiresAtMs: Math.max(draft.endsAtMs + LOOKBACK_MS, stored?.expiresAtMs ?? 0),
-  };
-  checkMembers(after, schedule, nowMs);
-  checkPeriod(after, nowMs);
-  if (before !== undefined && hasSameContent(before, after)) return { before, after: before };
-  checkAvailability(after, all);
-  if (before === undefined) checkCapacity(all, nowMs);
-  return { before, after };
-}
-
-function isPending({ isDeleted, endsAtMs }: Override, nowMs: number): boolean {
-  return !isDeleted && endsAtMs > nowMs;
-}
-
-/** An override never rewrites the past. Extending a current one keeps its start. */
-function startOf(draft: OverrideDraft, before: Override | undefined, nowMs: number): number {
-  const { startsAtMs = nowMs, member, replaces } = draft;
-  if (startsAtMs > nowMs) return startsAtMs;
-  return before?.member === member && before.replaces === replaces
-    ? Math.min(before.startsAtMs, nowMs)
-    : nowMs;
-}
-
-function hasSameContent(a: Override, b: Override): boolean {
-  const fields = ['member', 'replaces', 'startsAtMs', 'endsAtMs', 'comment'] as const;
-  return fields.every((field) => a[field] === b[field]);
-}
-
-function checkMembers(
-  { member, replaces, endsAtMs }: Override,
-  schedule: Schedule,
-  nowMs: number,
-): void {
-  const members = schedule.membersAt(nowMs);
-  const name = JSON.stringify(member);
-  if (!members.includes(member))
-    throw invalid(`invalid member ${name}: expected one of ${members.join(', ')}`);
-  const leavesAtMs = schedule.leavesAtMs(member);
-  if (leavesAtMs < endsAtMs)
-    throw invalid(
-      `invalid endsAt: the last rotation of ${name} ends at ${toTimestamp(leavesAtMs)}; end the override by then, or add the member to substitutes`,
-    );
-  const others = schedule.replaceableAt(nowMs).filter((each) => each !== member);
-  if (replaces !== undefined && !others.includes(replaces))
-    throw invalid(
-      `invalid replaces ${JSON.stringify(replaces)}: expected another person of the schedule (${others.join(', ')})`,
-    );
-}
-
-/** Rejects an override that would never put its member on call. */
-function checkAvailability(override: Override, all: readonly Override[]): void {
-  const { id, member } = override;
-  const absence = all.find(
-    (each) => each.id !== id && each.replaces === member && covers(each, override),
-  );
-  if (absence !== undefined)
-    throw invalid(
-      `invalid member ${JSON.stringify(member)}: replaced by ${JSON.stringify(absence.member)} for the whole period; shorten or delete override ${absence.id}`,
-    );
-}
-
-function checkPeriod({ startsAtMs, endsAtMs, replaces }: Override, nowMs: number): void {
-  if (endsAtMs <= Math.max(startsAtMs, nowMs))
-    throw invalid('invalid endsAt: expected a future time after startsAt');
-  const maxDays = replaces === undefined ? MAX_DURATION_DAYS : MAX_ABSENCE_DAYS;
-  // Calendar days last an hour longer when daylight saving time ends.
-  if (endsAtMs - startsAtMs > maxDays * DAY_MS + HOUR_MS)
-    throw invalid(`invalid endsAt: an override lasts at most ${maxDays} days`);
-  if (startsAtMs - nowMs > MAX_LEAD_DAYS * DAY_MS)
-    throw invalid(`invalid startsAt: expected at most ${MAX_LEAD_DAYS} days from now`);
-}
-
-function checkCapacity(all: readonly Override[], nowMs: number): void {
-  if (all.filter((each) => isPending(each, nowMs)).length >= MAX_PENDING)
-    throw invalid(`too many overrides: a schedule has at most ${MAX_PENDING}; delete one`);
-  if (all.length >= MAX_STORED)
-    throw invalid(
-      `too many overrides: a schedule stores at most ${MAX_STORED}, including ended and deleted ones; replace an existing one`,
-    );
-}
-
-function invalid(message: string): CodedError {
-  return new CodedError(INVALID_OVERRIDE, message);
 }

@@ -3,14 +3,21 @@ import type { Zones } from '../../base/zones/zones.ts';
 import type { TimeInterval } from '../../muting/time-intervals/schema.ts';
 import type { OnCallConfig } from '../../receivers/on-call-schema.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
-import type { Override } from './override-kind.ts';
+import { isNewer, type Override } from './override-kind.ts';
 import { contains, type Period } from './rotation.ts';
 import { joinSegments, Schedule, type Segment } from './schedule.ts';
 import type { ScheduleConfig } from './schema.ts';
+import { swapIds } from './swaps.ts';
 
 /** How far back the start of a shift is searched. Equal to the default retention of the notification log. */
 export const LOOKBACK_MS = 5 * DAY_MS;
 const LOOKAHEAD_MS = DAY_MS;
+/** How far into a swapped period its shift is searched. */
+const SWAP_SEARCH_MS = 35 * DAY_MS;
+
+/** Why an override does not apply as it was saved. With `memberLeaving`, it applies until the member leaves. */
+export type OverrideProblem =
+  'scheduleNotFound' | 'memberLeft' | 'memberLeaving' | 'personNotFound' | 'shiftMoved';
 
 /** The part of a configuration that decides who is on call. */
 export interface RosterConfig {
@@ -52,6 +59,8 @@ export class Roster {
   readonly receivers: ReadonlyMap<string, OnCallReceiver>;
   readonly #overrides: OverrideSource;
   readonly #shifts = new Map<string, Shift & { readonly revision: number }>();
+
+  readonly #movedSwaps = new Map<Schedule, { revision: number; halves: ReadonlySet<Override> }>();
 
   constructor(config: RosterConfig, zones: Zones, overrides: OverrideSource) {
     const { receivers, timeIntervals, extensions } = config;
@@ -106,6 +115,40 @@ export class Roster {
     }
   }
 
+  /** Undefined if a current or future override fits this configuration. */
+  problemOf(override: Override, nowMs: number): OverrideProblem | undefined {
+    const { member, replaces, startsAtMs, endsAtMs } = override;
+    const schedule = this.schedules.get(override.schedule);
+    if (schedule === undefined) return 'scheduleNotFound';
+    const leavesAtMs = member === replaces ? Infinity : schedule.leavesAtMs(member);
+    if (leavesAtMs <= Math.max(startsAtMs, nowMs)) return 'memberLeft';
+    if (replaces !== undefined && !schedule.replaceableAt(-Infinity).includes(replaces))
+      return 'personNotFound';
+    if (this.#movedSwapsOf(schedule).has(override)) return 'shiftMoved';
+    return leavesAtMs < endsAtMs ? 'memberLeaving' : undefined;
+  }
+
+  /** The halves of swaps whose member no longer has the shift that they gave up. */
+  #movedSwapsOf(schedule: Schedule): ReadonlySet<Override> {
+    const { revision } = this.#overrides;
+    const cached = this.#movedSwaps.get(schedule);
+    if (cached?.revision === revision) return cached.halves;
+    const all = this.#overrides.of(schedule.config.name);
+    const hasMoved = (half: Override): boolean => {
+      const { replaces, startsAtMs, endsAtMs } = half;
+      const period = { startsAtMs, endsAtMs: Math.min(endsAtMs, startsAtMs + SWAP_SEARCH_MS) };
+      const older = all.filter((each) => isNewer(half, each));
+      for (const { member } of schedule.segments(period, older))
+        if (member === replaces) return false;
+      return true;
+    };
+    const halves = new Set(
+      [...swapIds(all).keys()].filter((each) => !each.isDeleted && hasMoved(each)),
+    );
+    this.#movedSwaps.set(schedule, { revision, halves });
+    return halves;
+  }
+
   /** Undefined for a receiver without `on_call`. */
   shiftAt(receiver: string, nowMs: number): Shift | undefined {
     const onCall = this.receivers.get(receiver);
@@ -142,5 +185,10 @@ export function notifiedMember(
 
 function selectedMember({ next, person }: OnCallConfig, segment: Segment): string | undefined {
   if (person === undefined) return next ? segment.next : segment.member;
-  return segment.replacements.has(person) ? segment.replacements.get(person) : person;
+  return replacementOf(person, segment);
+}
+
+/** Whom a step that names `person` notifies. */
+export function replacementOf(person: string, { replacements }: Segment): string | undefined {
+  return replacements.has(person) ? replacements.get(person) : person;
 }

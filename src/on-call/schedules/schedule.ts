@@ -3,7 +3,7 @@ import type { Location } from '../../base/zones/location.ts';
 import type { Zones } from '../../base/zones/zones.ts';
 import type { TimeInterval } from '../../muting/time-intervals/schema.ts';
 import { TimeMuter } from '../../muting/time-intervals/time-muter.ts';
-import type { Override } from './override-kind.ts';
+import { isNewer, type Override } from './override-kind.ts';
 import {
   contains,
   covers,
@@ -14,6 +14,7 @@ import {
   type Turn,
 } from './rotation.ts';
 import { membersOf, type ScheduleConfig } from './schema.ts';
+import { swapIds } from './swaps.ts';
 
 interface Assignment {
   /** Undefined in a gap. */
@@ -42,7 +43,7 @@ export class Schedule {
   /** Includes former members. */
   readonly members: readonly string[];
   /** The people whom escalation steps name. An override can replace them even if they are not members. */
-  readonly #namedPeople: readonly string[];
+  readonly namedPeople: readonly string[];
   readonly #membershipEnds: ReadonlyMap<string, number>;
   /** In order of precedence. */
   readonly #rotations: readonly Rotation[];
@@ -58,7 +59,7 @@ export class Schedule {
     this.config = config;
     this.zone = zone;
     this.intervals = intervals;
-    this.#namedPeople = namedPeople;
+    this.namedPeople = [...new Set(namedPeople)];
     this.members = membersOf(config);
     this.#membershipEnds = membershipEnds(config, zone);
     this.#rotations = config.rotations.map((each) => new Rotation(each, zone, intervals)).reverse();
@@ -74,7 +75,7 @@ export class Schedule {
   }
 
   replaceableAt(atMs: number): readonly string[] {
-    return [...new Set([...this.membersAt(atMs), ...this.#namedPeople])];
+    return [...new Set([...this.membersAt(atMs), ...this.namedPeople])];
   }
 
   /** Covers the period without overlap. Lazy, because a rotation with time intervals yields up to one per minute. */
@@ -83,6 +84,7 @@ export class Schedule {
     const overrides = allOverrides
       .filter(({ endsAtMs }) => endsAtMs > period.startsAtMs)
       .sort((a, b) => b.createdAtMs - a.createdAtMs || compareBytewise(a.id, b.id));
+    const swaps = swapIds(allOverrides);
     let assignment: Assignment | undefined;
     let previousTurns: readonly (Turn | undefined)[] = [];
     let overrideEdgeMs = -Infinity;
@@ -91,7 +93,7 @@ export class Schedule {
       const turns = this.#rotations.map((each) => each.activeTurn(startsAtMs));
       const hasTurnChanged = turns.some((turn, i) => turn !== previousTurns[i]);
       if (assignment === undefined || hasTurnChanged || startsAtMs >= overrideEdgeMs) {
-        assignment = this.#assign(startsAtMs, overrides);
+        assignment = this.#assign(startsAtMs, overrides, swaps);
         previousTurns = turns;
         overrideEdgeMs = Math.min(
           ...overrides.map((each) => edgeAfter(each, startsAtMs)),
@@ -105,23 +107,29 @@ export class Schedule {
   }
 
   /** The first available candidate is on call, and the second is the backup. */
-  #assign(atMs: number, overrides: readonly Override[]): Assignment {
-    const absences = new Map<string, Override>();
-    for (const each of overrides.toReversed())
-      if (each.replaces !== undefined && contains(each, atMs)) absences.set(each.replaces, each);
+  #assign(
+    atMs: number,
+    overrides: readonly Override[],
+    swaps: ReadonlyMap<Override, string>,
+  ): Assignment {
+    const absences = overrides.filter(
+      (each) => each.replaces !== undefined && contains(each, atMs),
+    );
+    const replace = (candidate: Candidate): Candidate | undefined =>
+      this.#replace(candidate, absences, swaps, atMs);
     let onCall: Candidate | undefined;
     let next: string | undefined;
     for (const candidate of this.#candidates(atMs, overrides)) {
-      const available = this.#replace(candidate, absences, atMs);
+      const available = replace(candidate);
       onCall ??= available;
       if (available === undefined || available.member === onCall?.member) continue;
       next = available.member;
       break;
     }
     const replacements = new Map(
-      Array.from(absences.keys(), (member) => [
+      Array.from(new Set(absences.flatMap(({ replaces }) => replaces ?? [])), (member) => [
         member,
-        this.#replace({ member }, absences, atMs)?.member,
+        replace({ member })?.member,
       ]),
     );
     return { member: onCall?.member, override: onCall?.override, next, replacements };
@@ -154,17 +162,23 @@ export class Schedule {
   /** Follows the replacements of an absent candidate. Undefined if they form a cycle or end at a former member. */
   #replace(
     candidate: Candidate,
-    absences: ReadonlyMap<string, Override>,
+    absences: readonly Override[],
+    swaps: ReadonlyMap<Override, string>,
     atMs: number,
   ): Candidate | undefined {
     let current = candidate;
-    for (let hops = 0; hops <= absences.size; hops++) {
-      const override = absences.get(current.member);
-      if (override === undefined)
-        return this.leavesAtMs(current.member) > atMs ? current : undefined;
+    const followed = new Set<Override>();
+    for (;;) {
+      const { member, override: source } = current;
+      // A member who swapped a shift is not absent, so a later override can put them on call in it.
+      const isSuperseded = (each: Override): boolean =>
+        swaps.has(each) && source !== undefined && contains(source, atMs) && isNewer(source, each);
+      const override = absences.find((each) => each.replaces === member && !isSuperseded(each));
+      if (override === undefined) return this.leavesAtMs(member) > atMs ? current : undefined;
+      if (followed.has(override)) return undefined;
+      followed.add(override);
       current = { member: override.member, override };
     }
-    return undefined;
   }
 }
 

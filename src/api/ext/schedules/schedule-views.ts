@@ -1,25 +1,34 @@
 import { DAY_MS } from '../../../base/duration.ts';
 import { toTimestamp } from '../../../base/time-format.ts';
 import type { Steps } from '../../../base/time-slices.ts';
+import type { ChangePlan } from '../../../on-call/schedules/change-planner.ts';
 import type { Override } from '../../../on-call/schedules/override-kind.ts';
 import {
   type Coverage,
   notifiedMember,
   type OnCallReceiver,
+  type OverrideProblem,
   type Roster,
 } from '../../../on-call/schedules/roster.ts';
 import type { Period } from '../../../on-call/schedules/rotation.ts';
 import { joinSegments, type Schedule } from '../../../on-call/schedules/schedule.ts';
-import type { OverrideView, ScheduleView, ShiftView } from '../../../contract/schedules.ts';
+import type {
+  OverridePreview,
+  OverrideView,
+  ScheduleView,
+  ShiftView,
+} from '../../../contract/schedules.ts';
 
 const UNTIL_HORIZON_MS = 35 * DAY_MS;
+
+type ScheduleState = Omit<ScheduleView, 'overrides' | 'canOverride'>;
 
 /** The state of a schedule at `atMs`, with its on-call member. */
 export function* scheduleState(
   roster: Roster,
   schedule: Schedule,
   atMs: number,
-): Steps<Omit<ScheduleView, 'overrides' | 'canOverride'>> {
+): Steps<ScheduleState> {
   const period = { startsAtMs: atMs, endsAtMs: atMs + UNTIL_HORIZON_MS };
   let current: Coverage | undefined;
   let following: Coverage | undefined;
@@ -48,6 +57,12 @@ export function* scheduleState(
     receivers,
     ...(schedule.config.hasCalendarFeeds && { hasFeeds: true }),
   };
+}
+
+/** The state at a time whose overrides have expired. */
+export function unknownState(schedule: Schedule, atMs: number): ScheduleState {
+  const { name, location } = schedule.config;
+  return { name, location, members: schedule.membersAt(atMs), receivers: [], unknown: true };
 }
 
 function receiverView(
@@ -106,16 +121,44 @@ function shiftView(segments: readonly [Coverage, ...Coverage[]], limitMs: number
   };
 }
 
-export function overrideView(override: Override, schedule: Schedule, nowMs: number): OverrideView {
-  const { id, member, replaces, startsAtMs, createdBy, comment } = override;
+export function overrideView(
+  override: Override,
+  {
+    swap,
+    problem,
+  }: { readonly swap?: string | undefined; readonly problem?: OverrideProblem | undefined } = {},
+): OverrideView {
+  const { schedule, id, member, replaces, createdBy, comment, isAbsence } = override;
   return {
+    schedule,
     id,
     member,
     ...(replaces !== undefined && { replaces }),
     ...periodView(override),
     createdBy,
     comment,
-    ...(schedule.leavesAtMs(member) <= Math.max(startsAtMs, nowMs) && { ignored: true }),
+    ...(swap !== undefined && { swap }),
+    ...(isAbsence && { absence: true }),
+    ...(problem !== undefined && { problem }),
+    ...(problem === 'memberLeft' && { ignored: true }),
+  };
+}
+
+export function effectView({ effects, absences }: ChangePlan): OverridePreview {
+  const changes = [...effects].flatMap(([schedule, effect]) =>
+    effect.changes.map(({ duty, person, before, after, ...period }) => ({
+      schedule,
+      duty,
+      ...(person !== undefined && { person }),
+      ...periodView(period),
+      ...(before !== undefined && { before }),
+      ...(after !== undefined && { after }),
+    })),
+  );
+  return {
+    changes,
+    ...([...effects.values()].some(({ isTruncated }) => isTruncated) && { truncated: true }),
+    ...(absences.length > 0 && { absences: absences.map((each) => overrideView(each)) }),
   };
 }
 

@@ -5,11 +5,12 @@ import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import {
   type FeedsResponse,
   feedsResponseSchema,
+  overrideId,
   type OverridePreview,
   overridePreviewSchema,
   overrideRequest,
-  type OverrideView,
-  overrideViewSchema,
+  type OverrideResponse,
+  overrideResponseSchema,
   type SchedulesResponse,
   schedulesResponseSchema,
   type ShiftsResponse,
@@ -22,6 +23,7 @@ import { EXT_BODY } from '../../http/body-limits.ts';
 import { Endpoint } from '../../http/endpoint.ts';
 import { ExtController } from '../common/ext-controller.ts';
 import { timestampParam } from '../common/query-params.ts';
+import { ScheduleChangesService } from './schedule-changes.service.ts';
 import { SchedulesService } from './schedules.service.ts';
 
 const listQuery = z.object({ at: timestampParam('The time to report on. Defaults to now.') });
@@ -31,22 +33,18 @@ const shiftsQuery = z.object({
     'At most 92 days after `from`. Defaults to the first handover at least four weeks after it.',
   ),
 });
-const overrideId = z
-  .string()
-  .check(
-    z.regex(
-      /^\w[\w.@-]{0,127}$/,
-      'expected 1 to 128 letters, digits, dots, hyphens or underscores',
-    ),
-  );
 /** The IDs of a swap's overrides are two characters longer. */
 const swapId = overrideId.check(z.maxLength(126));
 
 const NO_SCHEDULE = 'No schedule has this name.';
+const NO_OVERRIDE = 'The schedule has no such current or future override.';
 
 @ExtController('schedules')
 export class SchedulesController {
-  constructor(private readonly service: SchedulesService) {}
+  constructor(
+    private readonly service: SchedulesService,
+    private readonly changes: ScheduleChangesService,
+  ) {}
 
   @Get()
   @Endpoint({
@@ -54,18 +52,19 @@ export class SchedulesController {
     role: 'viewer',
     response: schedulesResponseSchema,
   })
-  async list(
+  list(
     @Query({ schema: listQuery }) { at }: z.infer<typeof listQuery>,
     @CurrentCaller() caller: Caller,
   ): Promise<SchedulesResponse> {
-    return { schedules: await this.service.list(at, caller) };
+    return this.service.list(caller, at);
   }
 
   @Get(':name/shifts')
   @Endpoint({
     summary: 'List the shifts of a schedule',
     role: 'viewer',
-    description: 'Past shifts are computed from the current configuration, and are not a record.',
+    description:
+      'Past shifts are computed from the current configuration and the overrides, which are kept for `--history.retention`.',
     response: shiftsResponseSchema,
     errors: { 404: NO_SCHEDULE },
   })
@@ -90,10 +89,10 @@ export class SchedulesController {
   @Post(':name/overrides/:id/preview')
   @HttpCode(200)
   @Endpoint({
-    summary: 'Preview whom an override would displace',
+    summary: 'Preview an override',
     role: 'viewer',
     bodyLimits: EXT_BODY,
-    response: overridePreviewSchema,
+    response: overrideResponseSchema,
     errors: { 404: NO_SCHEDULE },
   })
   preview(
@@ -101,17 +100,18 @@ export class SchedulesController {
     @Param('id', { schema: overrideId }) id: string,
     @Body({ schema: overrideRequest }) body: z.infer<typeof overrideRequest>,
     @CurrentCaller() caller: Caller,
-  ): Promise<OverridePreview> {
-    return this.service.previewOverride(name, id, body, caller);
+  ): Promise<OverrideResponse> {
+    return this.changes.override(name, id, body, { caller, isPreview: true });
   }
 
   @Put(':name/overrides/:id')
   @Endpoint({
     summary: 'Create or replace an override',
     role: 'responder',
-    description: 'Idempotent. The client chooses the ID.',
+    description:
+      'Idempotent. The client chooses the ID. A new override without effect is rejected.',
     bodyLimits: EXT_BODY,
-    response: overrideViewSchema,
+    response: overrideResponseSchema,
     errors: { 404: NO_SCHEDULE },
   })
   put(
@@ -119,8 +119,8 @@ export class SchedulesController {
     @Param('id', { schema: overrideId }) id: string,
     @Body({ schema: overrideRequest }) body: z.infer<typeof overrideRequest>,
     @CurrentCaller() caller: Caller,
-  ): Promise<OverrideView> {
-    return this.service.putOverride(name, id, body, caller);
+  ): Promise<OverrideResponse> {
+    return this.changes.override(name, id, body, { caller });
   }
 
   @Put(':name/swaps/:id')
@@ -128,32 +128,77 @@ export class SchedulesController {
     summary: 'Swap two shifts',
     role: 'responder',
     description:
-      'Idempotent. Atomically creates the overrides `ID.1` and `ID.2`, in which the members replace each other.',
+      'Idempotent. Atomically creates the overrides `ID.1` and `ID.2`, in which the members replace each other. The exact reverse of a swap deletes that swap instead, and cannot be repeated.',
     bodyLimits: EXT_BODY,
     response: swapResponseSchema,
     errors: { 404: NO_SCHEDULE },
   })
-  async swap(
+  swap(
     @Param('name') name: string,
     @Param('id', { schema: swapId }) id: string,
     @Body({ schema: swapRequest }) body: z.infer<typeof swapRequest>,
     @CurrentCaller() caller: Caller,
   ): Promise<SwapResponse> {
-    return { overrides: await this.service.putSwap(name, id, body, caller) };
+    return this.changes.swap(name, id, body, { caller });
+  }
+
+  @Post(':name/swaps/:id/preview')
+  @HttpCode(200)
+  @Endpoint({
+    summary: 'Preview a swap',
+    role: 'viewer',
+    bodyLimits: EXT_BODY,
+    response: swapResponseSchema,
+    errors: { 404: NO_SCHEDULE },
+  })
+  previewSwap(
+    @Param('name') name: string,
+    @Param('id', { schema: swapId }) id: string,
+    @Body({ schema: swapRequest }) body: z.infer<typeof swapRequest>,
+    @CurrentCaller() caller: Caller,
+  ): Promise<SwapResponse> {
+    return this.changes.swap(name, id, body, { caller, isPreview: true });
+  }
+
+  @Delete(':name/changes/:id')
+  @Endpoint({
+    summary: 'Cancel an override, a swap or an absence',
+    role: 'responder',
+    description: 'Deletes both overrides of a swap, or those of an absence in all schedules.',
+    response: overridePreviewSchema,
+    errors: { 404: NO_OVERRIDE },
+  })
+  cancel(
+    @Param('name') name: string,
+    @Param('id') id: string,
+    @CurrentCaller() caller: Caller,
+  ): Promise<OverridePreview> {
+    return this.changes.cancel(name, id, { caller });
+  }
+
+  @Get(':name/changes/:id/cancellation')
+  @Endpoint({
+    summary: 'Preview a cancellation',
+    role: 'viewer',
+    response: overridePreviewSchema,
+    errors: { 404: NO_OVERRIDE },
+  })
+  previewCancellation(
+    @Param('name') name: string,
+    @Param('id') id: string,
+    @CurrentCaller() caller: Caller,
+  ): Promise<OverridePreview> {
+    return this.changes.cancel(name, id, { caller, isPreview: true });
   }
 
   @Delete(':name/overrides/:id')
   @HttpCode(204)
-  @Endpoint({
-    summary: 'Delete an override',
-    role: 'responder',
-    errors: { 404: 'The schedule has no such current or future override.' },
-  })
+  @Endpoint({ summary: 'Delete an override', role: 'responder', errors: { 404: NO_OVERRIDE } })
   remove(
     @Param('name') name: string,
     @Param('id') id: string,
     @CurrentCaller() caller: Caller,
   ): Promise<void> {
-    return this.service.deleteOverride(name, id, caller);
+    return this.changes.delete(name, id, caller);
   }
 }

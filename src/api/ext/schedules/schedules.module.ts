@@ -3,14 +3,16 @@ import { ConfigModule } from '../../../config/config.module.ts';
 import { NoticesModule } from '../../../on-call/messages/notices/notices.module.ts';
 import { RoutingModule } from '../../../generation/routing.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
+import { AbsencesController } from './absences.controller.ts';
 import { CalendarController } from './calendar.controller.ts';
 import { FeedLinks } from './feed-links.ts';
+import { ScheduleChangesService } from './schedule-changes.service.ts';
 import { SchedulesController } from './schedules.controller.ts';
 import { SchedulesService } from './schedules.service.ts';
 
 @Module({
   imports: [AuditModule, ConfigModule, NoticesModule, RoutingModule],
-  controllers: [CalendarController, SchedulesController],
-  providers: [FeedLinks, SchedulesService],
+  controllers: [AbsencesController, CalendarController, SchedulesController],
+  providers: [FeedLinks, ScheduleChangesService, SchedulesService],
 })
 export class SchedulesApiModule {}

@@ -1,7 +1,6 @@
 import { expect, it } from '@jest/globals';
-import { toTimestamp } from '../../../base/time-format.ts';
-import { finish } from '../../../base/time-slices.ts';
-import type { Segment } from '../../../on-call/schedules/schedule.ts';
+import { finish } from '../../base/time-slices.ts';
+import type { Segment } from './schedule.ts';
 import { dutyChanges } from './duty-changes.ts';
 
 /** Each word is a segment of `lengthMs`: the initial of the member, then that of the backup. */
@@ -19,13 +18,11 @@ function segments(text: string, lengthMs: number): Iterator<Segment> {
     .values();
 }
 
-const period = (startMs: number, endMs: number): object => ({
-  startsAt: toTimestamp(startMs),
-  endsAt: toTimestamp(endMs),
-});
+const period = (startsAtMs: number, endsAtMs: number): object => ({ startsAtMs, endsAtMs });
 
 it('lists each change of a duty once, although the segments have different boundaries', () => {
-  expect(finish(dutyChanges(segments('ab bc', 3), segments('cb cb c', 2)))).toEqual({
+  expect(finish(dutyChanges(segments('ab bc', 3), segments('cb cb c', 2), []))).toEqual({
+    isTruncated: false,
     changes: [
       { duty: 'onCall', before: 'a', after: 'c', ...period(0, 3) },
       { duty: 'onCall', before: 'b', after: 'c', ...period(3, 6) },
@@ -36,8 +33,8 @@ it('lists each change of a duty once, although the segments have different bound
 });
 
 it('truncates the list after 50 changes', () => {
-  const { changes, truncated } = finish(
-    dutyChanges(segments('a b '.repeat(60), 1), segments('b', 120)),
+  const { changes, isTruncated } = finish(
+    dutyChanges(segments('a b '.repeat(60), 1), segments('b', 120), []),
   );
-  expect([changes.length, truncated]).toEqual([50, true]);
+  expect([changes.length, isTruncated]).toEqual([50, true]);
 });

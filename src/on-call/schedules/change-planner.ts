@@ -1,0 +1,271 @@
+import { toTimestamp } from '../../base/time-format.ts';
+import type { Steps } from '../../base/time-slices.ts';
+import { type DutyChanges, dutyChanges, overlappingPairs } from './duty-changes.ts';
+import {
+  deleteEdit,
+  invalid,
+  type OverrideDraft,
+  type OverrideEdit,
+  putEdit,
+  withEdits,
+} from './override-edits.ts';
+import { isNewer, isPending, type Override } from './override-kind.ts';
+import type { OverrideSnapshot } from './overrides.ts';
+import type { Roster } from './roster.ts';
+import { covers, overlaps, type Period } from './rotation.ts';
+import type { Schedule } from './schedule.ts';
+import { swapIds } from './swaps.ts';
+
+/** A period of duty that `member` gives up. */
+type SwappedShift = Pick<OverrideDraft, 'member' | 'startsAtMs' | 'endsAtMs'>;
+
+interface SwapDraft extends Pick<Override, 'id' | 'createdBy' | 'comment'> {
+  readonly first: SwappedShift;
+  readonly second: SwappedShift;
+}
+
+interface AbsenceDraft extends Omit<OverrideDraft, 'member' | 'replaces' | 'isAbsence'> {
+  readonly person: string;
+  /** In each schedule, the first who is a member replaces the person. */
+  readonly coveredBy: readonly string[];
+}
+
+/** The writes of one action, and their effect on who is paged. */
+export interface ChangePlan {
+  readonly edits: readonly OverrideEdit[];
+  /** By schedule name. */
+  readonly effects: ReadonlyMap<string, DutyChanges>;
+  /** The absences during which a new override does not put its member on call. */
+  readonly absences: readonly Override[];
+}
+
+/**
+ * Plans the changes to overrides without storing them. A preview and a confirmation report the same plan, whose effect is
+ * computed by the roster that pages. The methods throw CodedError `INVALID_OVERRIDE`.
+ */
+export class ChangePlanner {
+  readonly #roster: Roster;
+  readonly #snapshot: OverrideSnapshot;
+
+  constructor(roster: Roster, snapshot: OverrideSnapshot) {
+    this.#roster = roster;
+    this.#snapshot = snapshot;
+  }
+
+  *override(schedule: Schedule, draft: OverrideDraft): Steps<ChangePlan> {
+    const edit = putEdit(schedule, draft, this.#stored(schedule.config.name), this.#snapshot);
+    const plan = yield* this.#plan([edit]);
+    const absence = plan.absences.find((each) => covers(each, edit.after));
+    if (absence !== undefined && edit.after !== edit.before)
+      throw invalid(`invalid member ${JSON.stringify(draft.member)}: ${describeAbsence(absence)}`);
+    // An edit may change only the comment, or extend an override into a period without duties.
+    if (edit.before === undefined && !hasEffect(plan))
+      throw invalid(`override has no effect: ${this.#whyNoEffect(edit.after)}`);
+    return plan;
+  }
+
+  /** Stores the overrides `ID.1` and `ID.2`, or deletes the swap that this one reverses. */
+  *swap(schedule: Schedule, draft: SwapDraft): Steps<ChangePlan> {
+    const { id, first, second, ...author } = draft;
+    if (first.member === second.member || overlaps(this.#period(first), this.#period(second)))
+      throw invalid('invalid swap: expected shifts of two members that do not overlap');
+    const { name } = schedule.config;
+    const members = schedule.membersAt(this.#snapshot.nowMs);
+    const edits: OverrideEdit[] = [];
+    for (const [field, { member }] of Object.entries({ first, second }))
+      if (!members.includes(member))
+        throw invalid(
+          `invalid ${field}.member ${JSON.stringify(member)}: expected one of ${members.join(', ')}`,
+        );
+    for (const [n, shift, { member }] of [
+      [1, first, second] as const,
+      [2, second, first] as const,
+    ]) {
+      const half = { ...shift, ...author, id: `${id}.${n}`, member, replaces: shift.member };
+      edits.push(putEdit(schedule, half, withEdits(this.#stored(name), edits), this.#snapshot));
+    }
+    if (edits.every(({ before, after }) => before === after)) return yield* this.#plan(edits);
+    const reversal = this.#reversal(name, draft);
+    if (reversal.length > 0 && (yield* this.#swapProblem(schedule, draft, reversal)) === undefined)
+      return yield* this.#plan(reversal);
+    const problem = yield* this.#swapProblem(schedule, draft, edits);
+    if (problem !== undefined) throw invalid(problem);
+    return yield* this.#plan(edits);
+  }
+
+  /** Stores one override in each schedule of the person, even in those where they have no duty yet. */
+  *absence({ person, coveredBy, ...draft }: AbsenceDraft): Steps<ChangePlan> {
+    const { nowMs } = this.#snapshot;
+    const name = JSON.stringify(person);
+    const schedules = [...this.#roster.schedules.values()].filter((each) =>
+      each.replaceableAt(nowMs).includes(person),
+    );
+    if (schedules.length === 0) throw invalid(`invalid person ${name}: not in any schedule`);
+    const candidates = new Set(schedules.flatMap((each) => each.membersAt(nowMs)));
+    candidates.delete(person);
+    const unknown = coveredBy.find((each) => !candidates.has(each));
+    if (unknown !== undefined)
+      throw invalid(
+        `invalid coveredBy ${JSON.stringify(unknown)}: expected one of ${[...candidates].join(', ')}`,
+      );
+    const other = this.#pending().find(
+      (each) => each.id === draft.id && (each.isAbsence !== true || each.replaces !== person),
+    );
+    if (other !== undefined)
+      throw invalid(`invalid id: an override of schedule ${JSON.stringify(other.schedule)} has it`);
+    const edits = schedules.map((schedule) => {
+      const member = coveredBy.find((each) => schedule.membersAt(nowMs).includes(each)) ?? person;
+      const override = { ...draft, member, replaces: person, isAbsence: true } as const;
+      return putEdit(schedule, override, this.#stored(schedule.config.name), this.#snapshot);
+    });
+    const plan = yield* this.#plan(edits);
+    if (edits.every(({ before }) => before === undefined) && !hasEffect(plan))
+      throw invalid(`absence has no effect: ${name} has no shift or backup duty in this period`);
+    return plan;
+  }
+
+  /** Deletes an override, both halves of a swap, or an absence in all schedules. Has no edits if the ID is unknown. */
+  *cancellation(schedule: string, id: string): Steps<ChangePlan> {
+    const pending = this.#pending();
+    const override = pending.find((each) => each.schedule === schedule && each.id === id);
+    const swaps = swapIds(this.#stored(schedule));
+    // Cleaning up after a renamed schedule must not end the absence in the others.
+    const isActiveAbsence = (each: Override): boolean =>
+      each.isAbsence === true && this.#roster.schedules.has(each.schedule);
+    const isPart = (each: Override): boolean => {
+      if (override === undefined) return swaps.get(each) === id;
+      if (!isActiveAbsence(override)) return each === override;
+      return each.id === id && isActiveAbsence(each) && each.replaces === override.replaces;
+    };
+    return yield* this.#plan(
+      pending.filter(isPart).map((each) => deleteEdit(each, this.#snapshot.nowMs)),
+    );
+  }
+
+  /** Deletes one override, even if it is part of a swap or an absence. */
+  *deletion(schedule: string, id: string): Steps<ChangePlan> {
+    const found = this.#pending().filter((each) => each.schedule === schedule && each.id === id);
+    return yield* this.#plan(found.map((each) => deleteEdit(each, this.#snapshot.nowMs)));
+  }
+
+  *#plan(edits: readonly OverrideEdit[]): Steps<ChangePlan> {
+    const effects = new Map<string, DutyChanges>();
+    const absences = new Set<Override>();
+    for (const [name, own] of Map.groupBy(edits, ({ after }) => after.schedule)) {
+      const schedule = this.#roster.schedules.get(name);
+      if (schedule === undefined) continue;
+      // An edit also affects the period that the override no longer covers.
+      const versions = own.flatMap(({ before, after }) => [before ?? after, after]);
+      const period = this.#period({
+        startsAtMs: Math.min(...versions.map(({ startsAtMs }) => startsAtMs)),
+        endsAtMs: Math.max(...versions.map(({ endsAtMs }) => endsAtMs)),
+      });
+      const stored = this.#stored(name);
+      const proposed = withEdits(stored, own);
+      const effect = yield* dutyChanges(
+        this.#roster.coverage(schedule, period, stored),
+        this.#roster.coverage(schedule, period, proposed),
+        schedule.namedPeople,
+      );
+      effects.set(name, effect);
+      for (const { after } of own)
+        for (const absence of this.#absencesDuring(after, proposed)) absences.add(absence);
+    }
+    return { edits, effects, absences: [...absences] };
+  }
+
+  /** The absences of an override's member. An older swap is not one. */
+  #absencesDuring(override: Override, all: readonly Override[]): readonly Override[] {
+    if (override.isDeleted || override.member === override.replaces) return [];
+    const swaps = swapIds(all);
+    return all.filter(
+      (each) =>
+        each.replaces === override.member &&
+        isPending(each, this.#snapshot.nowMs) &&
+        overlaps(each, override) &&
+        !(swaps.has(each) && isNewer(override, each)),
+    );
+  }
+
+  #whyNoEffect(override: Override): string {
+    const { schedule, member, replaces } = override;
+    const [absence] = this.#absencesDuring(override, this.#stored(schedule));
+    const reason =
+      replaces === undefined
+        ? `${JSON.stringify(member)} is already on call in this period`
+        : `${JSON.stringify(replaces)} has no shift or backup duty in this period`;
+    return absence === undefined
+      ? reason
+      : `${JSON.stringify(member)} is ${describeAbsence(absence)}`;
+  }
+
+  /** Deleting a swap instead of adding its reverse also restores the backups. */
+  #reversal(schedule: string, { first, second }: SwapDraft): readonly OverrideEdit[] {
+    const { nowMs } = this.#snapshot;
+    const swaps = swapIds(this.#stored(schedule));
+    const gave = (half: Override, shift: SwappedShift): boolean =>
+      isPending(half, nowMs) &&
+      half.member === shift.member &&
+      half.endsAtMs === shift.endsAtMs &&
+      this.#period(half).startsAtMs === this.#period(shift).startsAtMs;
+    const halves = [...swaps.keys()].filter((half) => gave(half, first) || gave(half, second));
+    const pair = [...Map.groupBy(halves, (half) => swaps.get(half)).values()].find(
+      ({ length }) => length === 2,
+    );
+    return pair?.map((half) => deleteEdit(half, nowMs)) ?? [];
+  }
+
+  /** Undefined if each member is on call in their period, and `edits` give all of that time to the other. */
+  *#swapProblem(
+    schedule: Schedule,
+    { id, first, second }: SwapDraft,
+    edits: readonly OverrideEdit[],
+  ): Steps<string | undefined> {
+    const stored = this.#stored(schedule.config.name);
+    const current = stored.filter((each) => each.id !== `${id}.1` && each.id !== `${id}.2`);
+    const proposed = withEdits(stored, edits);
+    const sides = [['first', first, second] as const, ['second', second, first] as const];
+    for (const [field, shift, { member }] of sides) {
+      const period = this.#period(shift);
+      let isOnCall = false;
+      const pairs = overlappingPairs(
+        schedule.segments(period, current),
+        schedule.segments(period, proposed),
+      );
+      for (const [before, after] of pairs) {
+        yield;
+        if (before.member !== shift.member) continue;
+        isOnCall = true;
+        if (after.member === member) continue;
+        const at = toTimestamp(Math.max(before.startsAtMs, after.startsAtMs));
+        return `invalid ${field}: ${JSON.stringify(member)} is absent or replaced at ${at}; shorten or delete that override`;
+      }
+      if (!isOnCall)
+        return `invalid ${field}: ${JSON.stringify(shift.member)} is not on call in this period`;
+    }
+    return undefined;
+  }
+
+  #stored(schedule: string): readonly Override[] {
+    return this.#snapshot.bySchedule.get(schedule) ?? [];
+  }
+
+  #pending(): readonly Override[] {
+    const { bySchedule, nowMs } = this.#snapshot;
+    return [...bySchedule.values()].flat().filter((each) => isPending(each, nowMs));
+  }
+
+  /** The part that has not elapsed. */
+  #period({ startsAtMs = -Infinity, endsAtMs }: Omit<SwappedShift, 'member'>): Period {
+    return { startsAtMs: Math.max(startsAtMs, this.#snapshot.nowMs), endsAtMs };
+  }
+}
+
+function hasEffect({ effects }: ChangePlan): boolean {
+  return [...effects.values()].some(({ changes }) => changes.length > 0);
+}
+
+function describeAbsence({ id, member, replaces, endsAtMs }: Override): string {
+  const state = member === replaces ? 'absent' : `replaced by ${JSON.stringify(member)}`;
+  return `${state} until ${toTimestamp(endsAtMs)}; shorten or delete override ${id}`;
+}
