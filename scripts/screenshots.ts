@@ -58,7 +58,7 @@ async function selectOwnName(page: Page): Promise<void> {
   await page.locator('.schedule-shifts').nth(1).waitFor();
 }
 
-const CALENDAR = { hash: '#/on-call', ready: '.schedule + .schedule .shift-calendar' };
+const CALENDAR = { hash: '#/on-call', ready: '.shift-calendar' };
 const SHIFT = '.shift-bar[title^=bob]';
 const ON_CALL_PICTURES: readonly Picture[] = [
   { name: 'on-call', ...CALENDAR },

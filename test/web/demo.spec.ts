@@ -19,6 +19,7 @@ it('shows a confirmed and an overdue check in the demo, and confirms from the mo
   const browser = cleanup.adopt(new TestBrowser(), (each) => each.close());
   const { page } = await browser.open(demo.world.at('#/on-call'));
   await page.getByText(/by bob.*via key press/).waitFor();
+  await page.getByRole('region', { name: 'network' }).getByText('Shifts', { exact: true }).click();
   await page
     .getByRole('button', { name: /^frank.*Not confirmed$/ })
     .first()

@@ -167,3 +167,14 @@ it('previews and saves a swap, a cover and an edit', async () => {
   expect(await override.count()).toBe(1);
   expect(pageErrors).toEqual([]);
 });
+
+it('undoes a swap in one action', async () => {
+  const { page, pageErrors } = await browser.open(world.at('#/on-call'));
+  await page.getByRole('button', { name: 'Undo swap' }).first().click();
+  await previewed(page, 'On call alice instead of bob');
+  await previewed(page, 'On call bob instead of alice');
+  await page.getByRole('dialog').getByRole('button', { name: 'Undo swap' }).click();
+  await page.locator('.schedule-member', { hasText: 'alice' }).waitFor();
+  expect(await page.locator('.schedule-overrides li').count()).toBe(1);
+  expect(pageErrors).toEqual([]);
+});

@@ -1,47 +1,66 @@
 import type { ReactElement } from 'react';
-import type { OverrideRequest } from '../../contract/schedules.ts';
+import type { DutyChange } from '../../contract/schedules.ts';
+import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { useOverridePreview } from '../queries/schedules.ts';
+import { type ScheduleChange, useChangePreview } from '../queries/schedules.ts';
 import { Person } from './person.tsx';
 import { usePeriodText } from './use-period-text.ts';
 
-interface PreviewProps {
-  readonly schedule: string;
-  readonly id: string;
-  /** Each is previewed separately, so they must not overlap. */
-  readonly requests: readonly OverrideRequest[];
-}
-
-/** Whom the overrides would displace. */
-export function ChangePreview({ schedule, id, requests }: PreviewProps): ReactElement {
+/** Whose duties a change would move. */
+export function ChangePreview({ of }: { readonly of: ScheduleChange }): ReactElement {
   const t = useT();
   const periodText = usePeriodText();
-  const { data, error, isPlaceholderData } = useOverridePreview(schedule, id, requests);
+  const { data, error, isPlaceholderData } = useChangePreview(of);
+  const hasSchedules = data?.changes.some(({ schedule }) => schedule !== of.schedule) === true;
+  return (
+    <div className="change-preview" role="status" aria-busy={isPlaceholderData}>
+      <h3>{t('onCall.preview')}</h3>
+      {error && <p className="bad">{error.message}</p>}
+      {data?.absences?.map((absence, index) => (
+        <p key={index} className="bad">
+          {t('onCall.absentWarning', {
+            name: visibleText(absence.replaces ?? ''),
+            period: periodText(absence),
+          })}
+        </p>
+      ))}
+      {data?.changes.length === 0 && <p>{t('onCall.noChange')}</p>}
+      <ul>
+        {data?.changes.map((change, index) => (
+          <ChangeRow key={index} of={change} showsSchedule={hasSchedules} />
+        ))}
+      </ul>
+      {data?.truncated && <p className="soft">{t('onCall.previewTruncated')}</p>}
+    </div>
+  );
+}
+
+function ChangeRow({
+  of,
+  showsSchedule,
+}: {
+  readonly of: DutyChange;
+  readonly showsSchedule: boolean;
+}): ReactElement {
+  const t = useT();
+  const periodText = usePeriodText();
   const person = (name: string | undefined): ReactElement =>
     name === undefined ? (
       <span className="bad">{t('onCall.noRecipient')}</span>
     ) : (
       <Person name={name} />
     );
+  const duty = { onCall: 'nav.onCall', backup: 'onCall.backup', step: 'onCall.step' } as const;
   return (
-    <div className="change-preview" role="status" aria-busy={isPlaceholderData}>
-      <h3>{t('onCall.preview')}</h3>
-      {error && <p className="bad">{error.message}</p>}
-      {data?.changes.length === 0 && <p>{t('onCall.noChange')}</p>}
-      <ul>
-        {data?.changes.map((change, index) => (
-          <li key={index}>
-            <span className="soft">
-              {t(change.duty === 'onCall' ? 'nav.onCall' : 'onCall.backup')}
-            </span>{' '}
-            <span>
-              {person(change.after)} {t('onCall.insteadOf')} {person(change.before)}
-            </span>{' '}
-            <small className="soft">{periodText(change)}</small>
-          </li>
-        ))}
-      </ul>
-      {data?.truncated && <p className="soft">{t('onCall.previewTruncated')}</p>}
-    </div>
+    <li>
+      <span className="soft">{t(duty[of.duty])}</span>{' '}
+      <span>
+        {person(of.after)} {t('onCall.insteadOf')} {person(of.before)}
+      </span>{' '}
+      <small className="soft">
+        {showsSchedule && `${visibleText(of.schedule)} · `}
+        {periodText(of)}
+      </small>
+    </li>
   );
 }

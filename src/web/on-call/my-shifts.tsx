@@ -1,12 +1,13 @@
 import type { ReactElement } from 'react';
 import type { ScheduleView } from '../../contract/schedules.ts';
-import { changePreferences, usePreferences } from '../base/preferences.ts';
+import { changePreferences } from '../base/preferences.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useMe } from '../queries/server.ts';
 import { nameOption, SelectField } from './change-form.tsx';
 import { FeedButton } from './feed-button.tsx';
 import { Shifts } from './shifts.tsx';
+import { useOwnName } from './use-own-name.ts';
 
 /** Unless a member is signed in, the user selects their name once, and the browser remembers it. */
 export function MyShifts({
@@ -15,13 +16,12 @@ export function MyShifts({
   readonly schedules: readonly ScheduleView[];
 }): ReactElement {
   const t = useT();
-  const user = useMe().data?.user ?? '';
-  const { onCallMember, creator } = usePreferences();
+  const { person, user = '' } = useMe().data ?? {};
   const people = [...new Set(schedules.flatMap(({ members }) => members))].sort();
-  const me = [user, onCallMember, creator].find((name) => people.includes(name)) ?? '';
+  const me = useOwnName(people) ?? '';
   return (
     <div className="my-shifts">
-      {!people.includes(user) && (
+      {!people.includes(person ?? user) && (
         <SelectField
           label={t('onCall.yourName')}
           value={me}

@@ -7,9 +7,12 @@ import { useT } from '../i18n/i18n.tsx';
 export function OverrideButton({
   schedule,
   ...props
-}: { readonly schedule: ScheduleView } & ComponentProps<'button'>): ReactElement {
+}: { readonly schedule: ScheduleView | undefined } & ComponentProps<'button'>): ReactElement {
   const t = useT();
   return (
-    <ActionButton denial={schedule.canOverride ? undefined : t('onCall.outside')} {...props} />
+    <ActionButton
+      denial={schedule?.canOverride === false ? t('onCall.outside') : undefined}
+      {...props}
+    />
   );
 }

@@ -6,21 +6,20 @@ import type {
   ScheduleView,
   ShiftView,
 } from '../../contract/schedules.ts';
-import { usePreferences } from '../base/preferences.ts';
 import { visibleText } from '../base/safe-link.ts';
-import { parseDateTime, partsOf, zoneName } from '../base/zoned.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { useChangeOverride } from '../queries/schedules.ts';
+import { useScheduleChange } from '../queries/schedules.ts';
 import { showToast } from '../shell/toasts.tsx';
 import {
   ChangeForm,
-  Field,
   nameOption,
   randomId,
   SelectField,
   type SubmitHandler,
 } from './change-form.tsx';
 import { ChangePreview } from './change-preview.tsx';
+import { type DraftPeriod, PeriodFields, periodRequest } from './period-fields.tsx';
+import { useOwnName } from './use-own-name.ts';
 
 const DEFAULT_DURATION_MS = 8 * 3_600_000;
 
@@ -33,13 +32,10 @@ interface FormProps {
   readonly onClose: () => void;
 }
 
-interface Draft {
+interface Draft extends DraftPeriod {
   readonly member: string;
   /** Empty for anyone on call. */
   readonly replaces: string;
-  /** NaN while the field is invalid. */
-  readonly startsAtMs: number;
-  readonly endsAtMs: number;
 }
 
 export function OverrideForm(props: FormProps): ReactElement {
@@ -47,15 +43,18 @@ export function OverrideForm(props: FormProps): ReactElement {
   const t = useT();
   const [openedAtMs] = useState(Date.now);
   const [id] = useState(() => override?.id ?? randomId());
-  const [draft, setDraft] = useState(() => initialDraft(props, openedAtMs));
-  const { mutate, isPending, error } = useChangeOverride(schedule.name, id);
+  const ownName = useOwnName(schedule.members);
+  const [draft, setDraft] = useState(() => initialDraft(props, ownName, openedAtMs));
+  const { mutate, isPending, error } = useScheduleChange();
+  const target = { kind: 'override', schedule: schedule.name, id } as const;
   const request = requestOf(draft, openedAtMs);
   const onSubmit: SubmitHandler = (author) => {
     const onSuccess = (): void => {
       showToast('good', t('onCall.saved'));
       onClose();
     };
-    if (request !== undefined) mutate({ ...request, ...author }, { onSuccess });
+    if (request !== undefined)
+      mutate({ ...target, body: { ...request, ...author } }, { onSuccess });
   };
   return (
     <ChangeForm
@@ -76,19 +75,26 @@ export function OverrideForm(props: FormProps): ReactElement {
         draft={draft}
         onChange={(change) => setDraft({ ...draft, ...change })}
       />
-      {request && <ChangePreview schedule={schedule.name} id={id} requests={[request]} />}
+      {request && <ChangePreview of={{ ...target, body: request }} />}
     </ChangeForm>
   );
 }
 
-/** A new override puts the backup on call: for the selected shift, or else from now until the next handover at the latest. */
-function initialDraft({ schedule, shift, override }: FormProps, nowMs: number): Draft {
+/** A new override puts the user on call, or else the backup: for the selected shift, or else from now until the next handover at the latest. */
+function initialDraft(
+  { schedule, shift, override }: FormProps,
+  ownName: string | undefined,
+  nowMs: number,
+): Draft {
   const replaces = override?.replaces ?? shift?.member ?? shift?.unreachable ?? '';
   const { members, next, until } = schedule;
+  const displaced = (override ?? shift) ? replaces : schedule.member;
   const member =
-    [override?.member, shift?.backups?.[0]?.member, next, ...members].find(
-      (name) => name !== undefined && name !== replaces && members.includes(name),
-    ) ?? replaces;
+    [override?.member, ownName, shift?.backups?.[0]?.member, next, ...members].find(
+      (name) => name !== undefined && name !== displaced && members.includes(name),
+    ) ??
+    displaced ??
+    '';
   const period = override ?? shift;
   if (period === undefined) {
     const handoverMs = until === undefined ? Infinity : Date.parse(until);
@@ -104,19 +110,10 @@ function initialDraft({ schedule, shift, override }: FormProps, nowMs: number): 
   return { member, replaces, startsAtMs, endsAtMs };
 }
 
-function requestOf(
-  { member, replaces, startsAtMs, endsAtMs }: Draft,
-  nowMs: number,
-): OverrideRequest | undefined {
-  const isValid = endsAtMs > Math.max(startsAtMs, nowMs);
-  if (!isValid) return undefined;
-  return {
-    member,
-    ...(replaces !== '' && { replaces }),
-    // Without a start, the server's clock decides what "now" is.
-    ...(startsAtMs > nowMs && { startsAt: new Date(startsAtMs).toISOString() }),
-    endsAt: new Date(endsAtMs).toISOString(),
-  };
+function requestOf(draft: Draft, nowMs: number): OverrideRequest | undefined {
+  const { member, replaces } = draft;
+  const period = periodRequest(draft, nowMs);
+  return period && { member, ...(replaces !== '' && { replaces }), ...period };
 }
 
 interface FieldsProps {
@@ -145,36 +142,7 @@ function DraftFields({ schedule, draft, onChange }: FieldsProps): ReactElement {
         <option value="">{t('onCall.anyone')}</option>
         {schedule.members.concat(schedule.namedPeople ?? []).map(nameOption)}
       </SelectField>
-      <TimeField
-        label={t('when.starts')}
-        initialMs={draft.startsAtMs}
-        onChange={(startsAtMs) => onChange({ startsAtMs })}
-      />
-      <TimeField
-        label={t('when.ends')}
-        initialMs={draft.endsAtMs}
-        onChange={(endsAtMs) => onChange({ endsAtMs })}
-      />
+      <PeriodFields initial={draft} onChange={onChange} />
     </div>
-  );
-}
-
-interface TimeProps {
-  readonly label: string;
-  readonly initialMs: number;
-  readonly onChange: (atMs: number) => void;
-}
-
-function TimeField({ label, initialMs, onChange }: TimeProps): ReactElement {
-  const { zone } = usePreferences();
-  const [{ day, time }] = useState(() => partsOf(initialMs, zone));
-  return (
-    <Field
-      label={`${label} (${zoneName(zone)})`}
-      type="datetime-local"
-      defaultValue={`${day}T${time}`}
-      onChange={(event) => onChange(parseDateTime(event.currentTarget.value, zone) ?? NaN)}
-      required
-    />
   );
 }

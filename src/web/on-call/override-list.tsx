@@ -3,11 +3,12 @@ import type { ReactElement } from 'react';
 import type { OverrideView, ScheduleView } from '../../contract/schedules.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { useChangeOverride } from '../queries/schedules.ts';
+import { useScheduleChange } from '../queries/schedules.ts';
 import { showToast } from '../shell/toasts.tsx';
 import { ConfirmDialog } from '../ui/confirm-dialog.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { DayAndTime } from '../ui/time.tsx';
+import { ChangePreview } from './change-preview.tsx';
 import { OverrideButton } from './override-button.tsx';
 import { OverrideForm } from './override-form.tsx';
 import { Person } from './person.tsx';
@@ -26,70 +27,120 @@ export function OverrideList({ schedule }: { readonly schedule: ScheduleView }):
   );
 }
 
+/** The overrides of schedules that were renamed or removed. */
+export function OrphanedOverrides({ of }: { readonly of: readonly OverrideView[] }): ReactElement {
+  const t = useT();
+  return (
+    <section className="card schedule" aria-label={t('onCall.orphans')}>
+      <div className="schedule-head">
+        <h2>
+          {t('onCall.orphans')} <small className="soft">{t('onCall.orphansText')}</small>
+        </h2>
+      </div>
+      <ul className="schedule-rows schedule-overrides">
+        {of.map((override) => (
+          <OverrideRow key={`${override.id}/${override.schedule}`} of={override} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
 interface RowProps {
-  readonly schedule: ScheduleView;
+  /** Undefined if the schedule no longer exists. */
+  readonly schedule?: ScheduleView | undefined;
   readonly of: OverrideView;
 }
 
 function OverrideRow({ schedule, of }: RowProps): ReactElement {
   const t = useT();
-  const [opened, setOpened] = useState(false);
-  const { mutate, isPending } = useChangeOverride(schedule.name, of.id);
-  const { member, replaces, startsAt, endsAt, createdBy, comment, ignored } = of;
+  const { createdBy, comment, problem } = of;
   const author = createdBy && t('onCall.author', { name: createdBy });
   const note = [comment, author].filter((text) => text !== '').join(' · ');
-  const summary = (
+  return (
+    <li>
+      <div>
+        <Summary of={of} />
+        {problem && (
+          <div className="bad">
+            {t(`onCall.problem.${problem}`, { name: visibleText(of.schedule) })}
+          </div>
+        )}
+        {note !== '' && <div className="soft">{visibleText(note)}</div>}
+      </div>
+      <div className="actions">
+        {schedule && !of.absence && <EditButton schedule={schedule} of={of} />}
+        <CancelButton schedule={schedule} of={of} />
+      </div>
+    </li>
+  );
+}
+
+function Summary({ of: { member, replaces, startsAt, endsAt } }: RowProps): ReactElement {
+  const t = useT();
+  const duty =
+    replaces === undefined
+      ? t('onCall.replacingAnyone')
+      : t(replaces === member ? 'onCall.isAbsent' : 'onCall.replacing', {
+          name: visibleText(replaces),
+        });
+  return (
     <>
       <strong>
         <Person name={member} />
       </strong>{' '}
-      {replaces === undefined
-        ? t('onCall.replacingAnyone')
-        : t('onCall.replacing', { name: visibleText(replaces) })}
+      {duty}
       {' · '}
       <DayAndTime at={startsAt} />
       {' – '}
       <DayAndTime at={endsAt} after={startsAt} />
     </>
   );
-  const remove = (): void =>
-    mutate(undefined, {
-      onSuccess: () => showToast('good', t('onCall.deleted')),
+}
+
+/** Deletes the override together with the rest of its swap or absence. */
+function CancelButton({ schedule, of }: RowProps): ReactElement {
+  const t = useT();
+  const [opened, setOpened] = useState(false);
+  const { mutate, isPending } = useScheduleChange();
+  const type = of.swap === undefined ? (of.absence && schedule ? 'absence' : 'override') : 'swap';
+  const change = { kind: 'cancellation', schedule: of.schedule, id: of.swap ?? of.id } as const;
+  const cancel = (): void =>
+    mutate(change, {
+      onSuccess: () => showToast('good', t(`onCall.canceled.${type}`)),
       onError: ({ message }) => showToast('bad', message),
       onSettled: () => setOpened(false),
     });
   return (
-    <li>
-      <div>
-        {summary}
-        {ignored && <div className="bad">{t('onCall.ignored')}</div>}
-        {note !== '' && <div className="soft">{visibleText(note)}</div>}
-      </div>
-      <div className="actions">
-        <EditButton schedule={schedule} of={of} />
-        <OverrideButton
-          schedule={schedule}
-          className="button button-small"
-          onClick={() => setOpened(true)}
-        >
-          {t('onCall.delete')}
-        </OverrideButton>
-      </div>
+    <>
+      <OverrideButton
+        schedule={schedule}
+        className="button button-small"
+        onClick={() => setOpened(true)}
+      >
+        {t(`onCall.cancel.${type}`)}
+      </OverrideButton>
       <ConfirmDialog
         opened={opened}
-        title={t('onCall.deleteTitle')}
-        confirmLabel={t('onCall.delete')}
+        title={t(`onCall.cancelTitle.${type}`)}
+        confirmLabel={t(`onCall.cancel.${type}`)}
         isPending={isPending}
-        onConfirm={remove}
+        onConfirm={cancel}
         onClose={() => setOpened(false)}
       >
-        <p className="dialog-text">{summary}</p>
+        <p className="dialog-text">
+          <Summary of={of} />
+        </p>
+        <ChangePreview of={change} />
       </ConfirmDialog>
-    </li>
+    </>
   );
 }
 
-function EditButton({ schedule, of }: RowProps): ReactElement {
+function EditButton({
+  schedule,
+  of,
+}: RowProps & { readonly schedule: ScheduleView }): ReactElement {
   const t = useT();
   const [opened, setOpened] = useState(false);
   const close = (): void => setOpened(false);

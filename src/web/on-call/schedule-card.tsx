@@ -13,17 +13,18 @@ import { Member } from './member.tsx';
 import { OverrideButton } from './override-button.tsx';
 import { OverrideForm } from './override-form.tsx';
 import { OverrideList } from './override-list.tsx';
+import { PastShifts } from './past-shifts.tsx';
 import { Person } from './person.tsx';
 import { Shifts } from './shifts.tsx';
 
 interface CardProps {
   readonly of: ScheduleView;
-  readonly isList: boolean;
+  readonly view: 'calendar' | 'list' | 'past';
   /** Whether the shifts load only on request. */
   readonly isCollapsed: boolean;
 }
 
-export function ScheduleCard({ of, isList, isCollapsed }: CardProps): ReactElement {
+export function ScheduleCard({ of, view, isCollapsed }: CardProps): ReactElement {
   const t = useT();
   const [isFormOpen, setFormOpen] = useState(false);
   const [areShiftsOpen, setShiftsOpen] = useState(!isCollapsed);
@@ -44,12 +45,19 @@ export function ScheduleCard({ of, isList, isCollapsed }: CardProps): ReactEleme
         </div>
       </div>
       <CurrentShift of={of} />
-      <details open={areShiftsOpen} onToggle={(event) => setShiftsOpen(event.currentTarget.open)}>
-        <summary>{t('onCall.shifts')}</summary>
-        {areShiftsOpen && <Shifts schedule={of} isList={isList} />}
-      </details>
+      <div className="schedule-sections">
+        <details open={areShiftsOpen} onToggle={(event) => setShiftsOpen(event.currentTarget.open)}>
+          <summary>{t('onCall.shifts')}</summary>
+          {areShiftsOpen &&
+            (view === 'past' ? (
+              <PastShifts schedule={of.name} />
+            ) : (
+              <Shifts schedule={of} isList={view === 'list'} />
+            ))}
+        </details>
+        <Receivers of={of} />
+      </div>
       {of.overrides.length > 0 && <OverrideList schedule={of} />}
-      <Receivers of={of} />
       <Dialog opened={isFormOpen} title={t('onCall.overrideTitle', { name })} onClose={closeForm}>
         <OverrideForm schedule={of} onClose={closeForm} />
       </Dialog>
@@ -74,13 +82,13 @@ function CurrentShift({ of }: { readonly of: ScheduleView }): ReactElement {
         <Fact name={t('onCall.handover')}>
           <strong>
             <Member of={successor === undefined ? {} : { member: successor }} />
-          </strong>
-          <div className="soft">
+          </strong>{' '}
+          <span className="soft">
             <DayAndTime at={until} /> ·{' '}
             <span className="nowrap">
               {t('in')} <Countdown to={until} />
             </span>
-          </div>
+          </span>
         </Fact>
       )}
       {checks && (

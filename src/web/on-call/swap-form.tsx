@@ -5,7 +5,7 @@ import { usePreferences } from '../base/preferences.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { zoneName } from '../base/zoned.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { useShifts, useSwap } from '../queries/schedules.ts';
+import { useScheduleChange, useShifts } from '../queries/schedules.ts';
 import { showToast } from '../shell/toasts.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
 import { ChangeForm, randomId, SelectField, type SubmitHandler } from './change-form.tsx';
@@ -51,7 +51,7 @@ function LoadedSwapForm({
   const [others] = useState(() =>
     shifts.flatMap((each) => swappable(each) ?? []).filter(({ member }) => member !== shift.member),
   );
-  const { mutate, isPending, error } = useSwap(schedule, id);
+  const { mutate, isPending, error } = useScheduleChange();
   const [selected, setSelected] = useState(() =>
     Math.max(
       0,
@@ -62,16 +62,13 @@ function LoadedSwapForm({
   if (second === undefined) return <p className="dialog-text">{t('onCall.noSwap')}</p>;
   const describe = (each: SwappableShift): string =>
     `${visibleText(each.member)} · ${periodText(each)}`;
-  const requests = [
-    { ...shift, member: second.member, replaces: shift.member },
-    { ...second, member: shift.member, replaces: second.member },
-  ];
+  const change = { kind: 'swap', schedule, id, body: { first: shift, second } } as const;
   const onSubmit: SubmitHandler = (author) => {
     const onSuccess = (): void => {
       showToast('good', t('onCall.swapped'));
       onClose();
     };
-    mutate({ first: shift, second, ...author }, { onSuccess });
+    mutate({ ...change, body: { ...change.body, ...author } }, { onSuccess });
   };
   return (
     <ChangeForm
@@ -96,7 +93,7 @@ function LoadedSwapForm({
           </option>
         ))}
       </SelectField>
-      <ChangePreview schedule={schedule} id={id} requests={requests} />
+      <ChangePreview of={change} />
     </ChangeForm>
   );
 }

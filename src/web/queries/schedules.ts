@@ -6,6 +6,7 @@ import {
   useQueryClient,
 } from '@tanstack/react-query';
 import type {
+  AbsenceRequest,
   FeedsResponse,
   OverridePreview,
   OverrideRequest,
@@ -44,6 +45,19 @@ export function useShifts(schedule: string, isLong: boolean): UseQueryResult<Shi
   });
 }
 
+/** The last 90 days. */
+export function usePastShifts(schedule: string): UseQueryResult<ShiftsResponse> {
+  return useQuery({
+    queryKey: ['schedules', schedule, 'past'],
+    refetchInterval: useRefreshInterval(),
+    queryFn: ({ signal }) => {
+      const nowMs = Date.now();
+      const [from, to] = [nowMs - LONG_PERIOD_MS, nowMs].map((ms) => new Date(ms).toISOString());
+      return getJson<ShiftsResponse>(`${pathOf(schedule)}/shifts`, { from, to }, signal);
+    },
+  });
+}
+
 export function useFeeds(schedule: string): UseQueryResult<FeedsResponse> {
   return useQuery({
     queryKey: ['feeds', schedule],
@@ -52,45 +66,40 @@ export function useFeeds(schedule: string): UseQueryResult<FeedsResponse> {
   });
 }
 
-export function useOverridePreview(
-  schedule: string,
-  id: string,
-  requests: readonly OverrideRequest[],
-): UseQueryResult<OverridePreview> {
-  const path = `${pathOf(schedule)}/overrides/${encodeURIComponent(id)}/preview`;
+/** A cancellation takes the ID of an override, a swap or an absence. */
+export type ScheduleChange = { readonly id: string } & (
+  | { readonly kind: 'override'; readonly schedule: string; readonly body: OverrideRequest }
+  | { readonly kind: 'swap'; readonly schedule: string; readonly body: SwapRequest }
+  | { readonly kind: 'absence'; readonly schedule?: undefined; readonly body: AbsenceRequest }
+  | { readonly kind: 'cancellation'; readonly schedule: string }
+);
+
+function changePath(change: ScheduleChange): string {
+  const id = encodeURIComponent(change.id);
+  if (change.kind === 'absence') return `${EXT}/absences/${id}`;
+  const resource = { override: 'overrides', swap: 'swaps', cancellation: 'changes' }[change.kind];
+  return `${pathOf(change.schedule)}/${resource}/${id}`;
+}
+
+export function useChangePreview(change: ScheduleChange): UseQueryResult<OverridePreview> {
+  const path = changePath(change);
   return useQuery({
-    queryKey: ['override-preview', path, requests],
+    queryKey: ['change-preview', change],
     gcTime: 0,
-    queryFn: async ({ signal }): Promise<OverridePreview> => {
-      const previews = await Promise.all(
-        requests.map((request) => postJson<OverridePreview>(path, request, signal)),
-      );
-      return {
-        changes: previews.flatMap(({ changes }) => changes),
-        ...(previews.some(({ truncated }) => truncated) && { truncated: true }),
-      };
-    },
+    queryFn: ({ signal }) =>
+      change.kind === 'cancellation'
+        ? getJson<OverridePreview>(`${path}/cancellation`, {}, signal)
+        : postJson<OverridePreview>(`${path}/preview`, change.body, signal),
   });
 }
 
-/** Creates or replaces the override, or deletes it if there is no request. */
-export function useChangeOverride(
-  schedule: string,
-  id: string,
-): UseMutationResult<void, Error, OverrideRequest | undefined> {
-  return useChange(`${pathOf(schedule)}/overrides/${encodeURIComponent(id)}`);
-}
-
-export function useSwap(schedule: string, id: string): UseMutationResult<void, Error, SwapRequest> {
-  return useChange(`${pathOf(schedule)}/swaps/${encodeURIComponent(id)}`);
-}
-
-function useChange<Body extends object | undefined>(
-  path: string,
-): UseMutationResult<void, Error, Body> {
+export function useScheduleChange(): UseMutationResult<void, Error, ScheduleChange> {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (body) => (body === undefined ? sendDelete(path) : putJson(path, body)),
+    mutationFn: (change) =>
+      change.kind === 'cancellation'
+        ? sendDelete(changePath(change))
+        : putJson(changePath(change), change.body),
     // Not awaited: the refetch may unmount the caller, whose callbacks would then never run.
     onSettled: () => {
       void client.invalidateQueries({ queryKey: ['schedules'] });
