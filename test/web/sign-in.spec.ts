@@ -225,7 +225,7 @@ describe.each(['', '/tocsin'])('two replicas under the route prefix "%s"', (pref
     await page.getByRole('checkbox', { name: /^Select: DiskFull, db/ }).waitFor();
     // One row for both teams.
     await page.goto(`${url}/#/alerts?customGrouping=true&group=alertname`);
-    await page.locator('.alert', { hasText: 'DiskFull' }).hover();
+    await page.locator('.alert', { hasText: '2 teams' }).hover();
     await page.getByRole('button', { name: /^Acknowledge: DiskFull/ }).click();
     await page.getByRole('dialog').locator('button[type=submit]').click();
     await page.locator('.toast-good').waitFor();
