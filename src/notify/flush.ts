@@ -54,6 +54,8 @@ export interface Flush {
   readonly escalation?: EscalationCause;
   /** Set for on-call receivers. */
   readonly onCall?: FlushShift;
+  /** The IANA time zone of the receiver's schedule. */
+  readonly timeZone?: string | undefined;
   /** See `Acknowledgements.restartedAtMs`. Set for receivers with escalation or a schedule. */
   readonly restartedAtMs?: (alert: Alert) => number;
   /** Whether a new firing notifies even if the log still lists the previous one. Set for receivers with escalation. */

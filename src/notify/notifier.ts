@@ -41,6 +41,8 @@ export interface Notification {
   /** The user whose "Escalate now" reached this step. */
   readonly requestedBy?: string | undefined;
   readonly responders?: Responders | undefined;
+  /** The IANA time zone of the receiver's schedule. */
+  readonly timeZone?: string | undefined;
   readonly groupKey: string;
   readonly groupLabels: Pairs;
   readonly routeLabels: Pairs;

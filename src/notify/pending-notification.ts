@@ -104,6 +104,7 @@ export function notificationOf(pending: PendingNotification): Notification {
     person: target.integration.person,
     requestedBy: flush.escalation?.requestedBy,
     responders: flush.responders,
+    timeZone: flush.timeZone,
     groupKey: flush.groupKey,
     groupLabels: flush.groupLabels,
     routeLabels: flush.routeLabels,

@@ -57,6 +57,7 @@ export class OnCallStage {
     return {
       ...flush,
       routeLabels,
+      timeZone: this.roster.receivers.get(flush.route.receiver)?.schedule.zone.name,
       onCall: { member, sinceMs },
       ...(undelivered && { undelivered }),
     };
