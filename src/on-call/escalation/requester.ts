@@ -11,7 +11,7 @@ export function notifiesAuthor(
   { onCall, directory }: EscalationDeps,
 ): boolean {
   if (by === undefined) return false;
-  const [{ person = undefined } = {}] = onCall.activeIntegrations(options.receiver);
+  const person = onCall.activeIntegrations(options.receiver)[0]?.person;
   return person !== undefined && directory.isAuthor(person, by);
 }
 

@@ -31,9 +31,10 @@ export function ownerResolutions(
     const isNotified = [route.receiver, ...later]
       .flatMap((receiver) => log.evidence(receiver, groupKey))
       .filter(({ integration }) => integration.person === member && integration.sendResolved)
-      .some(({ atMs, statusOf }) =>
+      .some((entry) =>
         owned.some(
-          ({ alert }) => atMs >= firingSinceOf(alert) && statusOf(alert.labels) !== undefined,
+          ({ alert }) =>
+            entry.atMs >= firingSinceOf(alert) && entry.statusOf(alert.labels) !== undefined,
         ),
       );
     if (!isNotified) owed.set(member, owned);
