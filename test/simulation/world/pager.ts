@@ -114,7 +114,11 @@ export class Pager {
     signal: AbortSignal,
   ): Promise<SendResult> {
     const groups = notification.digest ?? [notification];
-    const attempts = groups.map((group) => this.#createAttempt(sender, index, group));
+    // The groups of a step's digest have the name of the team's receiver.
+    const { receiver } = notification;
+    const attempts = groups.map((group) =>
+      this.#createAttempt(sender, index, { ...group, receiver }),
+    );
     const kinds = new Set<ReceiverFault['kind']>();
     for (const { kind, replica } of this.receiverFaults)
       if (replica === undefined || replica === sender.replica) kinds.add(kind);

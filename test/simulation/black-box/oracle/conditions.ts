@@ -28,6 +28,9 @@ const DISK_WAIT_MS = 5000;
 /** After a disk fault: the longest backoff between writes. */
 const WRITE_RETRY_MS = 10_000;
 
+/** A clock that is further ahead can see an alert of Prometheus expire before it is resent. */
+const EXPIRING_SKEW_MS = 50_000;
+
 /** The faults that do not allow a failover's delay. */
 const BENIGN_FAULTS: readonly Fault['kind'][] = [
   'posts are lost',
@@ -91,7 +94,12 @@ export function losesWrites(
   plan: BlackBoxPlan,
   { replica, fromMs, exitMs = fromMs }: Downtime,
 ): boolean {
-  return overlapsAny([fromMs, exitMs], unsavedPeriods(plan, replica));
+  // A pause uses up the time that a shutdown waits for storage.
+  const pauses = faultPeriods(plan, (each) => each.kind === 'freeze' && each.replica === replica);
+  return overlapsAny(
+    [fromMs, exitMs],
+    [...unsavedPeriods(plan, replica), ...(exitMs > fromMs ? pauses : [])],
+  );
 }
 
 export function faultPeriods(
@@ -189,6 +197,8 @@ export class Conditions {
 
   /** Whether a replica may have had a notification for which it saw no delivery. */
   mayBeUndelivered(during: Interval): boolean {
+    // The replica that is ahead reports Prometheus' alerts as resolved, which undoes their delivery.
+    if (this.skew.aheadMs > EXPIRING_SKEW_MS) return true;
     return overlapsAny(during, [
       ...this.partitions,
       ...faultPeriods(
