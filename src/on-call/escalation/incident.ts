@@ -114,16 +114,17 @@ export function withoutStaleTimers(incident: Incident, find: FindAlert): Inciden
   }));
 }
 
-/** Copies the current announcements that `ours` lacks, with the timers. If both have a timer, the earlier one wins. */
+/** Copies the current announcements that `ours` lacks. With any of them come all timers; of two, the earlier one wins. */
 export function adoptAlerts(ours: Incident, theirs: Incident, find: FindAlert): Incident {
   const result = new Map(ours);
+  let hasAdopted = false;
   for (const [id, { announced, timers, cause }] of theirs) {
     const own = ours.get(id) ?? NO_FACTS;
     const adopted = [...announced].filter(([fingerprint, each]) => {
       const alert = find(fingerprint);
       return alert && isCurrent(each, alert) && !isCurrent(own.announced.get(fingerprint), alert);
     });
-    if (adopted.length === 0) continue;
+    hasAdopted ||= adopted.length > 0;
     result.set(id, {
       announced: new Map([...own.announced, ...adopted]),
       timers: mergeMaps(own.timers, timers, (a, b) => ({
@@ -133,7 +134,7 @@ export function adoptAlerts(ours: Incident, theirs: Incident, find: FindAlert): 
       cause: own.cause ?? cause,
     });
   }
-  return result;
+  return hasAdopted ? result : ours;
 }
 
 /** Drops the announcements of alerts that have left the incident. */

@@ -195,6 +195,18 @@ describe.each(['reload', 'restart'])('a %s', (how) => {
     expect(engine.notified).toEqual(PAGES.slice(0, 2));
   });
 
+  it('keeps the timer of a step whose alerts have been replaced', async () => {
+    const before = await start();
+    await replacePods(before, ['A', 'B']);
+    before.fire('C');
+    await before.until('02:11:00');
+    const engine = await edit(before, {
+      route: 'group_by: [cluster], routes: [{ matchers: [a!=b] }]',
+    });
+    await engine.until('02:16:00');
+    expect(calls(engine).slice(1)).toEqual(['02:13:30 ann/call C', '02:15:30 ben/call C']);
+  });
+
   it('that merges incidents keeps the earliest due time', async () => {
     const before = await start({ route: 'group_by: [alertname]' });
     before.fire('A');
