@@ -97,6 +97,14 @@ describe('a swap', () => {
 });
 
 describe('an override', () => {
+  it('may repeat another under a new ID, and applies once that is deleted', async () => {
+    const { cover, cancel, on } = setUp();
+    await cover('old', 'dave', undefined, 1, 3);
+    await cover('new', 'dave', undefined, 1, 3);
+    await cancel('old');
+    expect(on(2)).toMatch(/^dave /);
+  });
+
   it.each([
     ['alice', undefined, '"alice" is already on call in this period'],
     ['alice', 'carol', '"carol" has no shift or backup duty in this period'],

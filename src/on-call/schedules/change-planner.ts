@@ -59,7 +59,7 @@ export class ChangePlanner {
     if (absence !== undefined && edit.after !== edit.before)
       throw invalid(`invalid member ${JSON.stringify(draft.member)}: ${describeAbsence(absence)}`);
     // An edit may change only the comment, or extend an override into a period without duties.
-    if (edit.before === undefined && !hasEffect(plan))
+    if (edit.before === undefined && !hasEffect(plan) && !this.#repeatsAnother(edit.after))
       throw invalid(`override has no effect: ${this.#whyNoEffect(edit.after)}`);
     return plan;
   }
@@ -184,6 +184,20 @@ export class ChangePlanner {
         isPending(each, this.#snapshot.nowMs) &&
         overlaps(each, override) &&
         !(swaps.has(each) && isNewer(override, each)),
+    );
+  }
+
+  /** An import stores an event under a new ID before it deletes the old one, so the copy takes effect later. */
+  #repeatsAnother(override: Override): boolean {
+    const { schedule, member, replaces, endsAtMs } = override;
+    if (this.#absencesDuring(override, this.#stored(schedule)).length > 0) return false;
+    return this.#pending().some(
+      (each) =>
+        each.schedule === schedule &&
+        each.member === member &&
+        each.replaces === replaces &&
+        each.endsAtMs === endsAtMs &&
+        covers(each, override),
     );
   }
 
