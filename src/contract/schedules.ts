@@ -147,6 +147,7 @@ export const scheduleViewSchema = model('ScheduleView', 'An on-call schedule.', 
     labels(),
     'The labels of a manual page. Omitted if the team cannot be paged.',
   ),
+  anyResponderCanPage: flag('Responders can page the team regardless of their scope.'),
   canOverride: boolean('Whether the client may change the overrides.'),
 }));
 export type ScheduleView = Infer<typeof scheduleViewSchema>;

@@ -14,7 +14,7 @@ import { ActionForm, namesOf } from './action-form.tsx';
 
 /** Renders nothing unless the schedule has `page_labels`. */
 export function PageTeamButton({
-  schedule: { name, pageLabels },
+  schedule: { name, pageLabels, anyResponderCanPage },
 }: {
   readonly schedule: ScheduleView;
 }): ReactElement | null {
@@ -25,7 +25,7 @@ export function PageTeamButton({
   return (
     <>
       <ActionButton
-        on={{ alerts: [{ labels: pageLabels }] }}
+        on={anyResponderCanPage ? {} : { alerts: [{ labels: pageLabels }] }}
         className="button"
         onClick={() => setOpened(true)}
       >

@@ -18,7 +18,7 @@ import type { AggregationGroup } from '../../../routing/dispatch/aggregation-gro
 import type { Route } from '../../../routing/tree/route.ts';
 import { digestOf, recipientsOf } from './previews.ts';
 
-export interface Plan {
+interface Plan {
   readonly steps: readonly AlertStep[];
   /** The selected alerts that escalate, and all others whose acknowledgement would end. */
   readonly affected: readonly Alert[];

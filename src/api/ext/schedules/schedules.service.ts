@@ -55,6 +55,7 @@ export class SchedulesService {
         overrides: this.#overrideViews(name),
         ...scheduleChecks(this.notices.checks(schedule)),
         ...(schedule.config.pageLabels && { pageLabels: pageLabels(schedule.config.pageLabels) }),
+        ...(schedule.config.anyResponderCanPage === true && { anyResponderCanPage: true }),
         canOverride: caller.mayOverride(schedule.config.matchers),
       });
     const names = new Set(this.overrides.pending().map(({ schedule }) => schedule));

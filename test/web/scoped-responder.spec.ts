@@ -1,0 +1,105 @@
+// What a responder whose scope is one team can do beyond it.
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { clientOf } from '../support/access.ts';
+import { WebhookSink } from '../support/webhook-sink.ts';
+import { TestBrowser } from './browser.ts';
+import { World } from './world.ts';
+
+// The receiver `alice` must not be reachable through the person of that name.
+const config = (sink: WebhookSink): string => `
+route: { receiver: ops, group_by: [team], group_wait: 0s }
+receivers:
+  - { name: ops, webhook_configs: [{ url: '${sink.url()}' }] }
+  - { name: alice, webhook_configs: [{ url: '${sink.url()}' }] }
+`;
+const ROTATION = "location: UTC, rotations: [{ start: '2020-01-06T09:00', members: [bob] }]";
+const extensionsOf = (phones: WebhookSink): string => `
+access:
+  proxy: { from: [127.0.0.1] }
+  grants:
+    - { to: ['proxy:a.smith', 'proxy:bob'], role: responder, matchers: [team=ops] }
+    - { to: [anyone], role: viewer }
+    - { to: ['proxy:prometheus'], role: sender }
+people: [{ name: alice, user: a.smith }, { name: bob, user: b.meyer }]
+contact_methods: [{ name: call, webhook_configs: [{ url: '${phones.url()}\${person.name}' }] }]
+schedules:
+  - { name: open, page_labels: { team: db }, any_responder_can_page: true, ${ROTATION} }
+  - { name: closed, page_labels: { team: web }, ${ROTATION} }
+receivers:
+  - { name: ops, escalation: { schedule: open, steps: [{ by: call }, { after: 1h, by: call, to: alice }] } }
+`;
+
+jest.setTimeout(60_000);
+const browser = new TestBrowser();
+let directory: string;
+let phones: WebhookSink;
+let world: World;
+
+async function openAsAlice(hash: string): Promise<Page> {
+  const { page } = await browser.open('about:blank');
+  await page.setExtraHTTPHeaders({ 'x-forwarded-user': 'a.smith' });
+  await page.goto(world.at(hash));
+  return page;
+}
+
+async function statusOf(user: string, path: string, body = {}): Promise<number> {
+  const client = clientOf(world.server.url, { 'x-forwarded-user': user });
+  return (await client('POST', `/api/ext/v1/${path}`, body)).status;
+}
+
+const callsTo = (person: string): number =>
+  phones.deliveries.filter(({ path }) => path === `/${person}`).length;
+
+beforeAll(async () => {
+  directory = await mkdtemp(join(tmpdir(), 'tocsin-responder-'));
+  phones = await WebhookSink.start();
+  const extensions = join(directory, 'extensions.yml');
+  await writeFile(extensions, extensionsOf(phones));
+  world = await World.start({ config, flags: [`--config.extensions=${extensions}`] });
+}, 60_000);
+
+afterAll(async () => {
+  await browser.close();
+  await world.stop();
+  await phones.close();
+  await rm(directory, { recursive: true, force: true });
+});
+
+it('pages another team only if its schedule allows it', async () => {
+  const page = await openAsAlice('#/on-call');
+  const buttonOf = (name: string) =>
+    page.getByRole('region', { name, exact: true }).getByRole('button', { name: 'Page team' });
+  await buttonOf('open').click();
+  expect(await buttonOf('closed').getAttribute('aria-disabled')).toBe('true');
+  await page.getByLabel('Message').fill('Replica lag');
+  await page.getByRole('button', { name: 'Send page' }).click();
+  await phones.waitUntil(() => callsTo('bob') === 1, 20_000);
+  await page.close();
+
+  const request = { id: '1', message: 'Help' };
+  expect(await statusOf('a.smith', 'schedules/closed/pages', request)).toBe(403);
+  expect(await statusOf('b.meyer', 'schedules/open/pages', request)).toBe(403);
+});
+
+it('tests their own contact methods, and nothing else', async () => {
+  const page = await openAsAlice('#/status');
+  const buttons = page.getByRole('table', { name: 'Receivers' }).getByRole('button');
+  await buttons.click();
+  await page.getByRole('dialog').getByRole('button', { name: /^Send/ }).click();
+  await phones.waitUntil(() => callsTo('alice') === 1, 20_000);
+  await page.close();
+
+  expect(await statusOf('a.smith', 'receivers/alice/test')).toBe(200);
+  expect([callsTo('alice'), world.sink.deliveries.length]).toEqual([2, 0]);
+  for (const [user, name] of [
+    ['a.smith', 'bob'],
+    ['a.smith', 'ops'],
+    ['bob', 'bob'],
+    ['b.meyer', 'bob'],
+  ] as const)
+    expect(await statusOf(user, `receivers/${name}/test`)).toBe(403);
+});
