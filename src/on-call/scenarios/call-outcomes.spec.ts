@@ -226,7 +226,9 @@ describe('a shift check', () => {
     team.fire('Outage');
     await team.cluster.advance(3 * MINUTE_MS);
     expect(team.calls).toEqual(['0s bob no-answer', expect.stringMatching(/^6\ds bob no-answer/)]);
-    expect(team.twilio.calls[1]?.speech).toContain('On-call check');
+    expect(team.twilio.calls[1]?.speech).toMatch(
+      /^On-call check: .* 14:02 Central European Time until/,
+    );
   });
 
   it('is reported as not sent if the call fails', async () => {

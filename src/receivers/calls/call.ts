@@ -8,6 +8,7 @@ import type { CallKind, CallLinks } from './call-links.ts';
 import { PHRASES, type Phrases, promptOf, type SpokenLanguage } from './phrases.ts';
 import { type Script, shortName, speechOf, spokenAuthor } from './speech.ts';
 import { spokenSummary, spokenTitle } from './spoken-alert.ts';
+import { withSpokenZone } from './spoken-times.ts';
 import { twimlOf } from './twiml.ts';
 
 /** In characters. Even if each one is escaped, the TwiML stays within Twilio's limit of 4,000. */
@@ -68,7 +69,10 @@ function contentOf(notification: Notification, { language, links }: CallDeps): C
   const phrases = PHRASES[language];
   if (isShiftNotice(notification)) {
     const { title, isCheck } = notification.notice;
-    return { heading: title, ...(isCheck && { kind: 'check' }) };
+    return {
+      heading: withSpokenZone(title, notification.timeZone, language),
+      ...(isCheck && { kind: 'check' }),
+    };
   }
   if (isAnnouncement(notification)) return handoverOf(notification, phrases);
   if (notification.kind === 'test') return { heading: phrases.test, kind: 'test' };

@@ -51,6 +51,7 @@ export function notificationOf(message: NoticeMessage, context: MessageContext):
   };
   return {
     kind: 'shift-notice',
+    timeZone: message.notice.schedule.zone.name,
     receiver,
     groupKey: groupKeyOf(message),
     groupLabels: Pairs.of(labels),
