@@ -156,7 +156,9 @@ export class Escalator implements GroupExtension {
 
   /** The first step is not notified again of an alert that it still shows as firing, so no flush announces it. */
   #noteFlap(incident: LiveIncident, { labels }: Alert): void {
-    const { route, key } = incident.source;
+    const { route, key, labels: groupLabels } = incident.source;
+    // The log does not yet have the resolution that this flush may be sending.
+    if (this.#parts.groups.find(route, groupLabels)?.flushingSinceMs !== undefined) return;
     const { entries } = this.#deps.onCall.delivered(route.options.receiver, key);
     if (!entries.some((entry) => entry.statusOf(labels) === 'firing')) return;
     const events = eventsOf(incident);

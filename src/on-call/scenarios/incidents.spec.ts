@@ -145,6 +145,23 @@ describe('an incident whose alerts change', () => {
     ]);
   });
 
+  it('counts from the next page if an alert fires again while its resolution is being sent', async () => {
+    const engine = await start();
+    engine.fire('A');
+    await engine.clock.advance(MINUTE_MS);
+    engine.resolve('A');
+    engine.slowDown('ann/push', 2000);
+    await engine.clock.advance(31_000);
+    engine.fire('A');
+    await engine.clock.advance(7 * MINUTE_MS);
+    expect(engine.notified).toEqual([
+      '02:00:30 ann/push A',
+      '02:01:30 ann/push -A',
+      '02:02:30 ann/push A',
+      '02:07:30 ann/call A',
+    ]);
+  });
+
   it('falls back if no alert lives long enough to be delivered', async () => {
     const extensions =
       'receivers: [{ name: ops, follow_ups: [{ unless: delivered, after: 6m, receiver: db }] }]';

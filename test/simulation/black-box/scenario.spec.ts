@@ -331,6 +331,17 @@ describe('an incident whose alerts and route change', () => {
     });
   });
 
+  it('does not call early if an alert fires again while a peer sends its resolution', async () => {
+    const features = [
+      'escalation',
+      'escalation-steps',
+      'acknowledgements',
+      'immediate-refiring',
+      'unreachable-receiver',
+    ] as const;
+    await expectNoViolations(9400017, { only: features });
+  });
+
   it.each([
     [4, 'early escalation'],
     [0.8, 'late step'],
