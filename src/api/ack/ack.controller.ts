@@ -326,17 +326,15 @@ export class AckController {
     caller: Caller,
   ): Promise<Buffer> {
     if (check === 'obsolete') return this.#renderCheck(exchange, check);
-    if (!(await this.checks.confirm(check, 'link', caller)))
-      return this.#renderCheck(exchange, check, true);
+    await this.checks.confirm(check, 'link', caller);
     void exchange.reply.headers(HEADERS).header('location', token);
     return Buffer.alloc(0);
   }
 
-  #renderCheck(exchange: Exchange, check: CheckView['check'], hasSaveFailed = false): Buffer {
+  #renderCheck(exchange: Exchange, check: CheckView['check']): Buffer {
     if (check === 'obsolete') void exchange.reply.code(STATUS.expired);
-    if (hasSaveFailed) void exchange.reply.code(STATUS.saveFailed);
     const nowMs = this.clock.now();
-    return this.#html(exchange, (language) => checkPage({ check, language, nowMs, hasSaveFailed }));
+    return this.#html(exchange, (language) => checkPage({ check, language, nowMs }));
   }
 
   #render(exchange: Exchange, notice: Notice | undefined, about?: AckSubject): Buffer {

@@ -99,10 +99,9 @@ export class AnswersService {
   async #confirm({ groups }: AnsweredCall, caller: Caller, phrases: Phrases): Promise<Answer> {
     const check = this.notices.linkedCheck(groups);
     if (check === 'obsolete') return { outcome: 'stale', text: phrases.shiftChanged };
-    if (check !== undefined && (await this.checks.confirm(check, 'call', caller)))
-      return { outcome: 'confirmed', text: phrases.confirmed };
-    const outcome = check === undefined ? 'unavailable' : 'failed';
-    return { outcome, text: phrases.failure.check };
+    if (check === undefined) return { outcome: 'unavailable', text: phrases.failure.check };
+    await this.checks.confirm(check, 'call', caller);
+    return { outcome: 'confirmed', text: phrases.confirmed };
   }
 }
 

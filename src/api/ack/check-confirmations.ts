@@ -1,7 +1,5 @@
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
-import { Logger } from '../../base/logger.ts';
 import { toTimestamp } from '../../base/time-format.ts';
 import { AckLinks } from '../../on-call/acknowledgements/links.ts';
 import type { Confirmation } from '../../on-call/messages/notices/notice-kind.ts';
@@ -17,7 +15,6 @@ export class CheckConfirmations {
     private readonly links: AckLinks,
     private readonly audit: Audit,
     private readonly clock: Clock,
-    private readonly logger: Logger,
   ) {}
 
   /** Undefined if the link is invalid, or leads to alerts. */
@@ -26,27 +23,17 @@ export class CheckConfirmations {
     return link.kind === 'good' ? this.notices.linkedCheck(link.groups) : undefined;
   }
 
-  /** Resolves to false if the write fails. Only the member received the link, so they are the default author. */
-  async confirm(check: ShiftCheck, via: Confirmation['via'], caller: Caller): Promise<boolean> {
+  /** Only the member received the link, so they are the default author. */
+  async confirm(check: ShiftCheck, via: Confirmation['via'], caller: Caller): Promise<void> {
     const { schedule, member, startsAtMs } = check.record;
     const by = caller.author(member);
-    try {
-      const isFirst = await this.notices.confirm(check, { by, via });
-      if (!isFirst) return true;
-    } catch (error) {
-      this.logger.error('failed to save shift confirmation', {
-        schedule,
-        member,
-        err: messageOf(error),
-      });
-      return false;
-    }
+    const isFirst = await this.notices.confirm(check, { by, via });
+    if (!isFirst) return;
     await this.audit.record(caller, {
       action: 'shift confirmed',
       target: schedule,
       claimedUser: by,
       after: { member, startsAt: toTimestamp(startsAtMs) },
     });
-    return true;
   }
 }

@@ -8,11 +8,10 @@ export interface CheckView {
   readonly check: ShiftCheck | 'obsolete';
   readonly language: Language;
   readonly nowMs: number;
-  readonly hasSaveFailed: boolean;
 }
 
 /** The page behind the link of a shift check. */
-export function checkPage({ check, language, nowMs, hasSaveFailed }: CheckView): string {
+export function checkPage({ check, language, nowMs }: CheckView): string {
   const texts = NOTICE_TEXTS[language];
   const link = markup`<p><a href="../#/on-call">${texts.viewSchedule}</a></p>\n`;
   if (check === 'obsolete')
@@ -23,12 +22,9 @@ export function checkPage({ check, language, nowMs, hasSaveFailed }: CheckView):
     );
   const { confirmation } = check.record;
   const time = formatTime(confirmation?.atMs ?? check.deadlineMs, check, language);
-  const error = hasSaveFailed
-    ? markup`<p class="error" role="alert">${texts.saveFailed}</p>\n`
-    : undefined;
   const state = confirmation
     ? markup`<p class="done" role="status">${texts.confirmedBy(confirmation.by, time)}</p>`
-    : markup`${error}<p class="quiet">${check.status === 'overdue' ? texts.overdue(time) : texts.deadline(time)}</p>
+    : markup`<p class="quiet">${check.status === 'overdue' ? texts.overdue(time) : texts.deadline(time)}</p>
 <form method="post"><button>${texts.confirm}</button></form>`;
   const shift = texts.shift(shiftFacts(check, language, nowMs));
   return htmlDocument(language, texts.confirm, markup`<p>${shift}</p>\n${state}\n${link}`);

@@ -4,7 +4,6 @@ import { CheckConfirmations } from '../../api/ack/check-confirmations.ts';
 import type { Audit } from '../../api/audit/audit.ts';
 import { scheduleChecks, withChecks } from '../../api/ext/schedules/check-views.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
-import { Logger } from '../../base/logger.ts';
 import { stub } from '../../base/testing/stub.ts';
 import { finish } from '../../base/time-slices.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
@@ -352,14 +351,13 @@ describe('a check', () => {
       app.get(AckLinks),
       stub<Audit>({ record: async (_caller, { claimedUser }) => void authors.push(claimedUser) }),
       clock,
-      app.get(Logger),
     );
     const results = checksOf(app).flatMap((check) =>
       ['bob', 'carol'].map((name) =>
         confirmations.confirm(check, 'link', stub<Caller>({ author: () => name })),
       ),
     );
-    expect(await engine.settle(Promise.all(results))).toEqual([true, true]);
+    await engine.settle(Promise.all(results));
     expect(authors).toEqual(['bob']);
     expect(checksOf(app)).toMatchObject([{ record: { confirmation: { by: 'bob' } } }]);
   });

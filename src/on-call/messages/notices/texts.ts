@@ -37,7 +37,6 @@ const EN = {
   confirmedBy: (by: string, time: string): string => `Confirmed by ${by} on ${time}.`,
   overdue: (time: string): string => `Overdue since ${time}. You can still confirm.`,
   obsolete: 'This shift has changed or ended. There is nothing to confirm.',
-  saveFailed: 'Could not save the confirmation. Try again.',
   viewSchedule: 'View schedule',
 };
 
@@ -63,7 +62,6 @@ const ZH: typeof EN = {
   confirmedBy: (by, time) => `${by} 已于 ${time} 确认。`,
   overdue: (time) => `已于 ${time} 逾期，你仍可确认。`,
   obsolete: '该班次已变更或结束，无需确认。',
-  saveFailed: '无法保存确认，请重试。',
   viewSchedule: '查看排班',
 };
 
