@@ -28,6 +28,8 @@ interface Timetable {
   readonly deliveredFrom?: number;
   /** The minutes in which the time intervals of `call` mute it. */
   readonly callMuted?: readonly [from: number, to: number];
+  /** A fires again at minute 0, while a peer sends its resolution. The next flush is at this minute. */
+  readonly flapUntil?: number;
   readonly handoversAt?: readonly number[];
   readonly gapEndsAt?: number;
   /** When a user escalates A to `call`. */
@@ -37,7 +39,7 @@ interface Timetable {
 /** `chat`, then `call` after 3 minutes, then `backup` after 5. Every group flushes each minute. */
 function reachedSteps(timetable: Timetable): readonly string[] {
   const { first = {}, deliveredFrom = 0, callMuted, handoversAt = [] } = timetable;
-  const { gapEndsAt = Infinity, requestedAt = Infinity } = timetable;
+  const { gapEndsAt = Infinity, requestedAt = Infinity, flapUntil = 0 } = timetable;
   const tree = new RouteTree(aRoute({ receiver: 'chat' }));
   const rules = new Map([
     ['chat', [rule('call', 3, first)]],
@@ -65,7 +67,10 @@ function reachedSteps(timetable: Timetable): readonly string[] {
       alerts,
       resumed: undefined,
       flushes: new Map(chain.map((step) => [step, 0])),
-      firstAnnouncement: () => ({ atMs: nowMs, sinceMs: nowMs, revision: 0 }),
+      firstAnnouncement: () =>
+        minute > 0 && minute < flapUntil
+          ? undefined
+          : { atMs: nowMs, sinceMs: nowMs, revision: 0, isFlap: minute < flapUntil },
       stateOf: ({ id }) => ({
         isMuted:
           id === 'call' &&
@@ -75,7 +80,7 @@ function reachedSteps(timetable: Timetable): readonly string[] {
         handoverAtMs: msOf(handoversAt.findLast((each) => each <= minute) ?? -Infinity),
         gapEndedAtMs: minute >= gapEndsAt ? msOf(gapEndsAt) : -Infinity,
         deliveredAtMs: minute >= deliveredFrom ? nowMs : -Infinity,
-        isDelivered: () => minute >= deliveredFrom,
+        isDelivered: () => minute >= Math.max(deliveredFrom, flapUntil),
         requesterOf: ({ fingerprint }) =>
           id === 'call' && fingerprint === 'A' && minute >= requestedAt ? 'ann' : undefined,
       }),
@@ -115,6 +120,7 @@ const CASES: [string, Timetable, string[]][] = [
   ['the end of a schedule gap starts over', { alerts: { A: 'f' }, gapEndsAt: 6 }, ['3 call A', '9 call A', '14 backup A']],
   ['a request reaches a step with the requested alert only', { alerts: { A: 'f', B: 'f' }, requestedAt: 1 }, ['1 call A', '3 call B', '6 backup AB']],
   ['a delivery stops the fallback', { alerts: { A: 'f' }, first: FALLBACK, deliveredFrom: 2 }, []],
+  ['a flap whose resolution was sent waits for the next flush', { alerts: { A: 'f' }, first: FALLBACK, flapUntil: 5 }, []],
   ['a fallback follows although the alerts replace each other', { alerts: { A: 'ff.', B: '..ff.' }, first: FALLBACK, deliveredFrom: Infinity }, ['3 call B']],
 ];
 

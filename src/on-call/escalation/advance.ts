@@ -337,7 +337,10 @@ class Advance<A extends RuleAlert> {
   }
 
   #announcement(step: Step, alert: A): Announcement | undefined {
-    return announcementOf(this.#facts(step), alert, this.#situation.stateOf(step).gapEndedAtMs);
+    const state = this.#situation.stateOf(step);
+    const known = announcementOf(this.#facts(step), alert, state.gapEndedAtMs);
+    // A peer may have been sending the resolution when the alert fired again. Then the next flush announces it.
+    return known?.isFlap === true && !state.isDelivered(alert, known) ? undefined : known;
   }
 
   /** Replaces the announcements for which `change` returns one. Returns whether there were any. */
