@@ -55,6 +55,14 @@ export class EscalationRequests {
     );
   }
 
+  /** Applies the alerts' requests to a step that has been renamed. */
+  copy(alerts: readonly Alert[], fromStep: string, step: string): void {
+    for (const { labels } of alerts) {
+      const request = this.#records.get(requestKey(labels.fingerprint, fromStep));
+      if (request !== undefined) this.#records.put({ ...request, step }, this.clock.now());
+    }
+  }
+
   /** Who ended the acknowledgement by escalating one of its alerts. A request also lists those that had ended earlier. */
   requesterOf({ id, endedAtMs = -Infinity }: Acknowledgement): string | undefined {
     for (const { acknowledgements, atMs, by } of this.#records.values())

@@ -72,8 +72,16 @@ export class IncidentStore {
       incident.facts = adoptAlerts(before, theirs, alertFinder(incident, this.#deps));
       for (const [step, id] of this.#matchSteps(incident.chain, record))
         if (incident.facts.get(step.id) !== before.get(step.id))
-          this.#inheritLog(incident, step, { record, id }, moved.get(key) ?? []);
+          this.#carryOver(incident, step, { record, id }, moved.get(key) ?? []);
     }
+  }
+
+  /** Like `merge`, for the first record that an incident reads. Later steps may have been renamed since. */
+  load(incident: LiveIncident, record: IncidentRecord): void {
+    this.merge(incident, record);
+    for (const [step, id] of this.#matchSteps(incident.chain, record))
+      if (id !== step.id)
+        this.#carryOver(incident, step, { record, id }, [...incident.source.alerts()]);
   }
 
   /** Writes the record if it lacks facts that the peers or the next process need. Returns whether it did. */
@@ -153,14 +161,15 @@ export class IncidentStore {
     return incident;
   }
 
-  /** Without its notification log entries, a step would page again under the new group key. */
-  #inheritLog(
+  /** Without its notification log entries and requests, a step would page again under its new group key or ID. */
+  #carryOver(
     { source }: LiveIncident,
     step: Step,
     { record, id }: { readonly record: IncidentRecord; readonly id: string },
     alerts: readonly Alert[],
   ): void {
-    const { pipeline, acknowledgements, clock } = this.#deps;
+    const { pipeline, acknowledgements, requests, clock } = this.#deps;
+    if (id !== step.id) requests.copy(alerts, id, step.id);
     if (record.steps.get(id)?.channel !== this.#channelOf(step)) return;
     const { isEscalation, stepId, options } = step.route;
     // A receiver of the main file is notified of the new group, as by Alertmanager.

@@ -213,7 +213,7 @@ export class Incidents {
   #load(incident: LiveIncident): void {
     const { records, legacy } = this.#deps;
     const record = records.get(incident.key);
-    if (record !== undefined) this.#store.merge(incident, record);
+    if (record !== undefined) this.#store.load(incident, record);
     this.#store.adopt(incident);
     for (const converted of legacy.convert(incident, this.#groups))
       incident.facts = adoptAlerts(incident.facts, converted, alertFinder(incident, this.#deps));

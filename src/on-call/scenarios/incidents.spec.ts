@@ -1,9 +1,12 @@
 // Escalation follows an incident, whichever alerts it has and however the configuration changes.
 import { describe, expect, it } from '@jest/globals';
+import type { Caller } from '../../api/access/caller.ts';
 import { alertListQuery } from '../../api/ext/alerts/alert-list-query.ts';
 import { AlertsService } from '../../api/ext/alerts/alerts.service.ts';
+import { EscalationsService } from '../../api/ext/incident-actions/escalations.service.ts';
 import { Engine, type Files } from '../../app/testing/engine.ts';
 import { MINUTE_MS } from '../../base/duration.ts';
+import { stub } from '../../base/testing/stub.ts';
 import { finish } from '../../base/time-slices.ts';
 import { TimelineService } from '../../explain/timeline/timeline.service.ts';
 import { ActiveGroups } from '../../generation/active-groups.ts';
@@ -26,7 +29,7 @@ route: { receiver: ${team}, group_wait: 30s, group_interval: 1m, ${route} }
 time_intervals:
   - { name: early, time_intervals: [{ times: [{ start_time: '00:00', end_time: '02:07' }] }] }
   - { name: late, time_intervals: [{ times: [{ start_time: '02:20', end_time: '24:00' }] }] }
-receivers: [{ name: ${team}, ${HOOK} }, { name: db, ${HOOK} }]`,
+receivers: [{ name: ${team}, ${HOOK} }, { name: db, ${HOOK} }, { name: chat, ${HOOK} }]`,
     extensions: `
 people: [{ name: ann }, { name: ben }, { name: cat }, { name: dan }]
 contact_methods:
@@ -222,6 +225,34 @@ describe.each(['reload', 'restart'])('a %s', (how) => {
     });
     await engine.until('02:16:00');
     expect(calls(engine).slice(1)).toEqual(['02:13:30 ann/call C', '02:15:30 ben/call C']);
+  });
+
+  it('that renames the schedule of a later step does not page it again', async () => {
+    const steps = ['{ receiver: chat }', ...STEPS.slice(1)];
+    const before = await start({ steps });
+    before.fire('A');
+    await before.until('02:12:00');
+    const engine = await edit(before, { steps, schedule: 'weekly' });
+    await engine.until('02:20:00');
+    expect(calls(engine)).toEqual(PAGES.slice(1));
+  });
+
+  it('that renames the schedule does not page the user who has escalated', async () => {
+    const before = await start();
+    before.fire('A');
+    await before.until('02:02:00');
+    const service = before.app.get(EscalationsService);
+    const alerts = [...before.store.values()];
+    const confirmation = {
+      preview: service.preview(alerts, 'ann').id,
+      by: 'ann',
+      authorize: () => undefined,
+    };
+    await before.settle(service.escalate(alerts, confirmation, stub<Caller>({})));
+    await before.until('02:07:00');
+    const engine = await edit(before, { schedule: 'weekly' });
+    await engine.until('02:10:00');
+    expect(calls(engine)).toEqual(['02:02:00 ben/call A']);
   });
 
   it('that merges incidents keeps the earliest due time', async () => {
