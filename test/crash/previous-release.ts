@@ -73,6 +73,11 @@ function withoutMilliseconds(text: string): string {
   return text.replace(/\.\d{3}Z/g, 'Z');
 }
 
+/** Earlier releases did not repeat the schedule's name in each override. */
+function withoutSchedules(text: string): string {
+  return text.replaceAll('{"schedule":"ops",', '{');
+}
+
 async function escalationsOf(url: string): Promise<unknown> {
   const group = await getJson(`${url}/api/ext/v1/groups/${ESCALATING_GROUP}`);
   return (group as { readonly followUps?: unknown }).followUps;
@@ -95,7 +100,7 @@ export async function snapshotOf(url: string): Promise<Snapshot> {
       'comment',
     ]),
     updates: await list('ext/v1/acknowledgements', 'acknowledgements', ['updates']),
-    overrides: await list('ext/v1/schedules', 'schedules', ['overrides']),
+    overrides: (await list('ext/v1/schedules', 'schedules', ['overrides'])).map(withoutSchedules),
     escalations: [withoutMilliseconds(JSON.stringify(await escalationsOf(url)))],
     notifications: await list(`ext/v1/history?${since}&outcome=sent`, 'flushes', ['id', 'at']),
     audit: await list(`ext/v1/audit?${since}&by=Zo%C3%AB`, 'entries', ['at', 'action']),

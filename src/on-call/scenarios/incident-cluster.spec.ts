@@ -1,11 +1,14 @@
 // Incidents across replicas: the shipped modules on virtual time.
+import { hash } from 'node:crypto';
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { Records } from '../../cluster/records/records.ts';
+import { Router } from '../../generation/router.ts';
 import { Silences } from '../../muting/silences/silences.ts';
 import { equal } from '../../muting/silences/testing/a-silence.ts';
 import { INCIDENT_KIND } from '../escalation/incident-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
 import { type ClusterReplica, TestCluster } from '../../app/testing/test-cluster.ts';
+import { ESCALATION_CLOCKS_KIND } from '../escalation/legacy/clock-kind.ts';
 
 const MINUTE = 60_000;
 const MAIN = `
@@ -53,9 +56,9 @@ const escalations = (): number[] =>
     .filter(({ receiver }) => receiver === 'phone')
     .map(({ atMs }) => Math.floor((atMs - startMs) / MINUTE));
 
-function recordsOf({ parts: { app } }: ClusterReplica): object[] {
+function recordsOf({ parts: { app } }: ClusterReplica, name = INCIDENT_KIND.name): object[] {
   return [...app.get(Records).registrations]
-    .filter(({ kind }) => kind.name === INCIDENT_KIND.name)
+    .filter(({ kind }) => kind.name === name)
     .flatMap(({ set }) => [...set.values()]);
 }
 
@@ -91,6 +94,25 @@ describe('an incident in a cluster', () => {
     },
   );
 
+  it('leaves its timers at shutdown in the format of 0.5.0, and resumes from that format', async () => {
+    const a = await cluster.start('a');
+    post([a], startMs - 60 * MINUTE);
+    await until(2);
+    await Promise.all([a.parts.app.get(Router).stop(0), cluster.advance(1)]);
+    const [exported = {}] = recordsOf(a, ESCALATION_CLOCKS_KIND.name);
+    // The key and the content are those that 0.5.0 writes for this group.
+    const group = hash('sha256', '0 {}\nchat\n{}:{alertname="磁盘已满"}').slice(0, 32);
+    expect(exported).toMatchObject({ group, clocks: [{ revision: 0, sinceMs: startMs }] });
+    await a.kill();
+
+    const b = await cluster.start('b');
+    for (const { kind, set } of b.parts.app.get(Records).registrations)
+      if (kind.name === ESCALATION_CLOCKS_KIND.name) set.merge(exported, cluster.nowMs);
+    post([b], startMs - 60 * MINUTE);
+    await until(7);
+    expect(escalations()).toEqual([4]);
+  });
+
   it('keeps the time spent muted for a replica that joins later', async () => {
     const a = await cluster.start('a');
     post([a], startMs);
@@ -109,10 +131,10 @@ describe('an incident in a cluster', () => {
     await until(0.5);
     post(replicas, startMs);
     await until(1);
-    const before = replicas.map(recordsOf);
+    const before = replicas.map((each) => recordsOf(each));
     await until(4.4);
     expect(before.map((records) => records.length)).toEqual([1, 1]);
-    expect(replicas.map(recordsOf)).toEqual(before);
+    expect(replicas.map((each) => recordsOf(each))).toEqual(before);
   });
 
   it('ignores the record of an earlier firing whose resolution was missed', async () => {
