@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Clock } from '../base/clock.ts';
 import type { RecordCollection } from '../cluster/records/record-collection.ts';
 import { Records } from '../cluster/records/records.ts';
-import { CALL_ERRORS } from '../contract/call-outcomes.ts';
+import { CALL_ERRORS, isUndeliveredCall } from '../contract/call-outcomes.ts';
 import { Calls } from '../notify/calls/calls.ts';
 import type { SendFailure, SendResult } from '../notify/notifier.ts';
 import { isOverdue, isRateLimited, isRetryable } from '../notify/retry-rules.ts';
@@ -57,11 +57,12 @@ export class ContactHealth {
     const record = this.#records.get(contact);
     if (record?.callId === undefined) return record?.failure;
     const outcome = this.calls.outcomeOf(record.callId);
-    // The provider has accepted the call, so only a rejected number can still be a problem.
-    if (outcome === 'queued') return record.failure?.isPermanent ? record.failure : undefined;
-    if (outcome !== 'failed') return undefined;
+    // The provider has accepted the call, so only a permanent failure stands until the final outcome.
+    if (outcome === 'queued' || this.calls.needsRedial(record.callId))
+      return record.failure?.isPermanent ? record.failure : undefined;
+    if (!isUndeliveredCall(outcome)) return undefined;
     const sinceMs = record.failure?.sinceMs ?? record.atMs;
-    return { sinceMs, message: CALL_ERRORS.failed, isPermanent: true };
+    return { sinceMs, message: CALL_ERRORS[outcome], isPermanent: true };
   }
 
   #put(record: Omit<ContactHealthRecord, 'atMs'>): void {

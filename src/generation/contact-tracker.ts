@@ -25,11 +25,12 @@ export class ContactTracker {
       if (isTestCall && !this.destinations.isIdle(integration, notification))
         return finalFailure(LINE_IN_USE);
       const result = await notifier.notify(notification, signal);
-      if (phoneLine !== undefined && result.kind === 'sent' && result.callId !== undefined)
-        this.calls.recordCall(phoneLine, result.callId);
       // A shutdown says nothing about the contact method.
       if (result.kind === 'sent' || result.reason !== 'contextCanceled')
         this.health.record(contact, result);
+      // Last, because the health depends on the line's previous call.
+      if (phoneLine !== undefined && result.kind === 'sent' && result.callId !== undefined)
+        this.calls.recordCall(phoneLine, result.callId);
       return result;
     });
   }
