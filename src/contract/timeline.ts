@@ -165,10 +165,15 @@ export const receiverDeliverySchema = model(
       'Why the state is `not sent` or `unknown`.',
     ),
     skipCause: skipCause(),
+    canceledBy: optional(
+      oneOf(['acknowledgement', 'escalation']),
+      'Why an escalation step is `not sent`. `escalation`: its recipient selected "Escalate now".',
+    ),
     escalation: optional(escalationCauseSchema),
   }),
 );
 export type ReceiverDelivery = Infer<typeof receiverDeliverySchema>;
+export type Cancellation = NonNullable<ReceiverDelivery['canceledBy']>;
 
 export const timelineGapSchema = model(
   'TimelineGap',

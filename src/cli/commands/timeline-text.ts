@@ -41,11 +41,15 @@ const CALLS: Readonly<Record<CallOutcome, string>> = {
 const PREVIOUS_FIRING =
   'the last resolution was muted or not sent, so the receiver still has the previous firing';
 
-const CAUSES: Readonly<Record<NonNullable<ReceiverDelivery['cause' | 'skipCause']>, string>> = {
+const CAUSES: Readonly<
+  Record<NonNullable<ReceiverDelivery['cause' | 'skipCause' | 'canceledBy']>, string>
+> = {
   'resolved before flush': 'resolved before its first flush',
   'incomplete history': 'the history is incomplete',
   'previous firing': `${PREVIOUS_FIRING}; set mute_action: send_resolved_when_muted on the receiver, and enable send_resolved`,
   omitted: 'omitted from the notification by max_alerts or a size limit',
+  acknowledgement: 'canceled by an acknowledgement',
+  escalation: 'skipped, because the recipient escalated the alert',
 };
 
 /** Whether a receiver was notified, such as `not notified: delivery failed: status 503`. */
@@ -61,7 +65,7 @@ export function formatDelivery(delivery: ReceiverDelivery): string {
 
 function formatState(delivery: ReceiverDelivery): string {
   const { notifiedAt, error = '', muted, dueAt, integrations } = delivery;
-  const cause = delivery.skipCause ?? delivery.cause;
+  const cause = delivery.skipCause ?? delivery.canceledBy ?? delivery.cause;
   const at = notifiedAt === undefined ? '' : ` at ${localRfc3339(notifiedAt)}`;
   const reason = cause === undefined ? '' : `: ${CAUSES[cause]}`;
   switch (delivery.state) {

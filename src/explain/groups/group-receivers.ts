@@ -6,6 +6,7 @@ import { failureOf } from '../../routing/dispatch/group-failures.ts';
 import type { LiveGroup } from '../../routing/dispatch/live-group.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { GroupReceiver } from '../../contract/alerts.ts';
+import { isUndeliveredCall } from '../../contract/call-outcomes.ts';
 import type { Recipient } from '../../contract/recipients.ts';
 import type { ListedAlert, MutedRoutes } from '../alert-states.ts';
 import { recipientAt, recipientView } from '../recipient-views.ts';
@@ -42,6 +43,7 @@ export function* groupReceivers(
   const receivers = new Map<string, GroupReceiver>();
   for (const [liveGroup, labels] of members) {
     const found = yield* receiverOf(liveGroup, labels, source, mutedRoutes);
+    if (found === undefined) continue;
     const known = receivers.get(found.receiver);
     if (known === undefined || STATES.indexOf(found.state) < STATES.indexOf(known.state))
       receivers.set(found.receiver, { ...found, ...recipientOf(liveGroup, source) });
@@ -58,13 +60,14 @@ export function recipientOf({ group }: LiveGroup, { groups, nowMs }: GroupSource
   return recipientView(receiver, groups.recipients.stepOf(receiver), last?.integration.member);
 }
 
+/** Undefined for an escalation step that was canceled before its first attempt. */
 function* receiverOf(
   liveGroup: LiveGroup,
   wanted: ReadonlySet<LabelSet>,
   source: GroupSource,
   mutedRoutes: MutedRoutes,
-): Steps<GroupReceiver> {
-  const { groups, acknowledgements, nowMs } = source;
+): Steps<GroupReceiver | undefined> {
+  const { groups, nowMs } = source;
   const { group } = liveGroup;
   const { receiver } = group.route.options;
   const muted = mutedRoutes.of(group.route);
@@ -78,6 +81,7 @@ function* receiverOf(
   const unsent: Alert[] = [];
   const sent: Alert[] = [];
   const refired: Alert[] = [];
+  const canceled: Alert[] = [];
   const firing: Alert[] = [];
   group.forEachFiring(nowMs, (alert) => {
     if (wanted.has(alert.labels)) firing.push(alert);
@@ -87,8 +91,10 @@ function* receiverOf(
     const listed = evidence.filter((each) => each.statusOf(alert.labels) === 'firing');
     const notified = listed.filter((each) => hasNotified(each, alert));
     if (notified.length > 0) sent.push(alert);
-    if (listed.length < integrations.length) unsent.push(alert);
-    else if (notified.length < listed.length) refired.push(alert);
+    if (notified.length === integrations.length) return;
+    if (groups.escalation?.canceledBy(group.route, alert) !== undefined) canceled.push(alert);
+    else if (listed.length < integrations.length) unsent.push(alert);
+    else refired.push(alert);
   });
   const failed: GroupReceiver = {
     receiver,
@@ -97,13 +103,15 @@ function* receiverOf(
     ...(sent.length > 0 && { partlySent: true }),
   };
   if (isFailing(liveGroup, source)) return failed;
-  const [alert = refired[0]] = unsent;
-  if (alert === undefined) return { receiver, state: 'sent' };
+  if (unsent.length === 0 && refired.length === 0) {
+    if (canceled.length === 0) return { receiver, state: 'sent' };
+    const hasFailedCall = evidence.some(({ call }) => isUndeliveredCall(call?.outcome));
+    if (isUnknown || hasFailedCall || group.failures.length > 0) return failed;
+    return sent.length > 0 ? { receiver, state: 'sent' } : undefined;
+  }
   if (unsent.length === 0 && !willNotify(liveGroup, source)) return { receiver, state: 'not sent' };
   if (groups.isWithheld(group)) return { receiver, state: 'sent' };
-  // An acknowledgement cancels the rest of an escalation, so its receiver is no longer waiting.
-  const isCanceled = group.route.isEscalation && acknowledgements.of(alert, nowMs) !== undefined;
-  return isUnknown || isCanceled ? failed : { receiver, state: 'waiting' };
+  return isUnknown ? failed : { receiver, state: 'waiting' };
 }
 
 function willNotify(liveGroup: LiveGroup, { groups, nowMs }: GroupSource): boolean {

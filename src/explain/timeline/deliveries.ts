@@ -4,6 +4,7 @@ import type { HistoryGap } from '../../history/markers.ts';
 import type { AttemptedFact, FlushedFact } from '../../history/timeline/alert-fact.ts';
 import { CALL_OUTCOMES } from '../../contract/call-outcomes.ts';
 import {
+  type Cancellation,
   INTEGRATION_STATES,
   type IntegrationDelivery,
   type ReceiverDelivery,
@@ -21,6 +22,7 @@ export interface RoutedReceiver {
   readonly hasSchedule?: boolean;
   /** That member is not notified, because the alert was acknowledged in an earlier shift. */
   readonly isWithheld?: boolean;
+  readonly canceledBy?: Cancellation | undefined;
   readonly muted: FlushedFact['muted'];
   /** The next flush, if a group holds the alert. */
   readonly nextFlushAtMs: number | undefined;
@@ -32,6 +34,8 @@ export interface RoutedReceiver {
 export interface Evidence {
   readonly startsMs: number;
   readonly isFiring: boolean;
+  /** The start of its last acknowledgement. */
+  readonly acknowledgedAtMs?: number | undefined;
   readonly routed: readonly RoutedReceiver[];
   /** Oldest first. */
   readonly flushes: readonly FlushedFact[];
@@ -66,7 +70,11 @@ function receiverDelivery(receiver: string, evidence: Evidence): ReceiverDeliver
     new Map(ids.map((id) => [integrationKey(id), id])).values(),
     (id) => integrationDelivery(id, evidence),
   );
-  const state = receiverState(integrations.map((each) => each.state));
+  // The integrations of a receiver that made no attempt are known only while the alert is routed to it.
+  const state =
+    routed.length === 0 && attempts.length === 0
+      ? unsentState([], evidence)
+      : receiverState(integrations.map((each) => each.state));
   const notified = integrations.filter((each) => state === 'not sent' || each.state !== 'not sent');
   const [notifiedAt] = notified.flatMap((each) => each.notifiedAt ?? []).sort();
   const error = integrations.find((each) => each.error !== undefined)?.error;
@@ -77,7 +85,8 @@ function receiverDelivery(receiver: string, evidence: Evidence): ReceiverDeliver
   const isWaiting = state === 'pending' && dueMs < Infinity && !flushes.some(isSending);
   const isUnsent = state === 'not sent' || state === 'partly sent';
   const skipCause = isUnsent ? integrations.find((each) => each.skipCause)?.skipCause : undefined;
-  const cause = skipCause === undefined ? causeOf(state, evidence) : undefined;
+  const canceledBy = state === 'not sent' ? cancellationOf(evidence) : undefined;
+  const cause = (skipCause ?? canceledBy) === undefined ? causeOf(state, evidence) : undefined;
   const escalation = escalationOf(evidence);
   const call = CALL_OUTCOMES.findLast((one) => integrations.some((each) => each.call === one));
   return {
@@ -91,8 +100,17 @@ function receiverDelivery(receiver: string, evidence: Evidence): ReceiverDeliver
     ...(isWaiting && { dueAt: toTimestamp(dueMs) }),
     ...(cause !== undefined && { cause }),
     ...(skipCause !== undefined && { skipCause }),
+    ...(canceledBy !== undefined && { canceledBy }),
     ...(escalation !== undefined && { escalation }),
   };
+}
+
+/** A step's group drops an acknowledged alert that it has not sent, after which only its flushes are known. */
+function cancellationOf(evidence: Evidence): Cancellation | undefined {
+  const { routed, flushes, acknowledgedAtMs = -Infinity } = evidence;
+  if (routed.length > 0) return routed[0]?.canceledBy;
+  const reached = flushes.find(({ escalation, step }) => (escalation ?? step) !== undefined);
+  return reached !== undefined && reached.atMs <= acknowledgedAtMs ? 'acknowledgement' : undefined;
 }
 
 /** A flush that was in progress at the start escalated the previous firing. */
@@ -164,7 +182,7 @@ function unsentState(attempts: readonly AttemptedFact[], evidence: Evidence): St
     if (muteOf(evidence) !== undefined) return 'muted';
     if (isLastOmitted) return 'not sent';
     if (has('failed', 'firing')) return 'failed';
-    return routed.length > 0 ? 'pending' : 'not sent';
+    return routed.some(({ canceledBy }) => canceledBy === undefined) ? 'pending' : 'not sent';
   }
   if (has('sent')) return 'resolved only';
   if (has('unknown')) return 'unknown';

@@ -88,9 +88,11 @@ export class TimelineService {
       toMs: Infinity,
     }));
     const routed = this.#routedReceivers(labels, next === undefined);
+    const acknowledged = acknowledgements.filter(({ kind }) => kind === 'acknowledged');
     const evidence = {
       startsMs,
       isFiring,
+      acknowledgedAtMs: Math.max(...acknowledged.map(({ at }) => Date.parse(at))),
       routed,
       flushes,
       attempts,
@@ -228,6 +230,7 @@ export class TimelineService {
     const byTime = new MutedRoutes({ all: routes, muters }, nowMs);
     const inhibited = muteView(muters.inhibition?.decide(labels, nowMs));
     const silenced = muteView(muters.silences?.decide(labels, nowMs));
+    const alert = this.store.get(labels);
     return routes.map((route) => {
       const receiver = route.stepId ?? route.options.receiver;
       const live = isLatest ? groups.get(route, route.groupLabels(labels)) : undefined;
@@ -241,6 +244,7 @@ export class TimelineService {
         })),
         hasSchedule: groups.hasSchedule(route),
         isWithheld: live !== undefined && groups.isWithheld(live.group),
+        canceledBy: alert && groups.escalation?.canceledBy(route, alert),
         muted: muted && { by: muted.by, ids: muted.ids },
         nextFlushAtMs: live?.group.has(labels) === true ? live.nextFlushAtMs : undefined,
         willNotify: (id) =>

@@ -1,4 +1,5 @@
 import type { Alert } from '../../alerts/alert.ts';
+import type { Cancellation } from '../../contract/timeline.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { matchesAll } from '../../labels/matcher.ts';
 import type { EscalationRule, EscalationRules } from '../../notify/escalation-rule.ts';
@@ -100,7 +101,7 @@ export class EscalationView {
   }
 
   /** The route, and the steps that follow it with `after: 0s`. */
-  sentWith(route: Route, alert: Alert): readonly Route[] {
+  sentWith(route: Route, alert: Pick<Alert, 'labels'>): readonly Route[] {
     const step = this.#deps.chains.find(route)?.step;
     const later = (step === undefined ? [] : linksOf(step, alert))
       .filter(({ rule, to }) => rule.afterMs === 0 && !this.#isMuted(to))
@@ -130,6 +131,15 @@ export class EscalationView {
     };
   }
 
+  /** What keeps the route from sending an alert that it has not sent yet. */
+  canceledBy(route: Route, alert: Alert): Cancellation | undefined {
+    const { chains, acknowledgements, clock } = this.#deps;
+    if (route.isEscalation && acknowledgements.of(alert, clock.now()) !== undefined)
+      return 'acknowledgement';
+    const step = chains.find(route)?.step;
+    return step !== undefined && isSkipped(step, alert, this.#deps) ? 'escalation' : undefined;
+  }
+
   /** Since when the group's incident has had open alerts without a break. Infinity if it has none. */
   unansweredSinceMs(group: AggregationGroup): number {
     const incident = this.#incidents.existing(group);
@@ -142,7 +152,7 @@ export class EscalationView {
   }
 }
 
-function linksOf({ outgoing }: Step, { labels }: Alert): readonly Link[] {
+function linksOf({ outgoing }: Step, { labels }: Pick<Alert, 'labels'>): readonly Link[] {
   return outgoing.filter(
     ({ rule }) => rule.unless === 'acknowledged' && matchesAll(rule.matchers, labels),
   );

@@ -1,9 +1,17 @@
 import { describe, expect, it } from '@jest/globals';
+import type { Alert } from '../../alerts/alert.ts';
+import type { Caller } from '../../api/access/caller.ts';
+import { alertListQuery } from '../../api/ext/alerts/alert-list-query.ts';
+import { AlertsService } from '../../api/ext/alerts/alerts.service.ts';
+import { EscalationsService } from '../../api/ext/incident-actions/escalations.service.ts';
 import { ALICE, BOB, ExampleTeam } from '../../app/testing/example-team.ts';
 import type { Behavior } from '../../app/testing/mock-twilio.ts';
 import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
-import { formatTimeline } from '../../cli/commands/timeline-text.ts';
+import { stub } from '../../base/testing/stub.ts';
+import { finish } from '../../base/time-slices.ts';
+import { formatDelivery, formatTimeline } from '../../cli/commands/timeline-text.ts';
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
+import { deliveryName, recipientName } from '../../contract/recipient-names.ts';
 import { ClusterReceiverHealth } from '../../generation/cluster-receiver-health.ts';
 import { ReceiverTester } from '../../receivers/receiver-test.ts';
 import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
@@ -154,6 +162,75 @@ describe('a call that rings', () => {
   });
 });
 
+describe('a call that is canceled', () => {
+  const alertOf = (team: ExampleTeam, name: string): readonly Alert[] =>
+    team.replica(0).firing.filter(({ labels }) => labels.get('alertname') === name);
+
+  async function acknowledge(team: ExampleTeam, name: string): Promise<void> {
+    const request = { by: 'alice', via: 'api', comment: '', forMs: 0 } as const;
+    const acknowledgements = team.replica(0).parts.app.get(Acknowledgements);
+    const alerts = alertOf(team, name);
+    await team.settle(acknowledgements.add({ ...request, alerts }, team.cluster.nowMs));
+  }
+
+  /** The state of alice's call in the alert list, and in `tocsin explain`. */
+  async function statesOf(team: ExampleTeam, name: string): Promise<readonly unknown[]> {
+    const service = team.replica(0).parts.app.get(AlertsService);
+    const query = alertListQuery.parse({ filter: [`alertname="${name}"`] });
+    const list = await team.settle(service.cachedList(query));
+    const [row] = finish(service.groupsPage(list, { limit: 1, offset: 0 }, 1)).page;
+    const { receivers = [] } = (await team.timeline(name)) ?? {};
+    const delivery = receivers.find(
+      (each) => each.method === 'call' && !deliveryName(each).startsWith('bob'),
+    );
+    const listed = row?.receivers.find((each) => recipientName(each) === 'alice (call)');
+    expect(row?.receivers.map(recipientName)).toContain('alice (email)');
+    return [listed?.state, delivery && formatDelivery(delivery)];
+  }
+
+  /** The call about `Latency` waits for the one about `Outage`. */
+  async function waiting(): Promise<ExampleTeam> {
+    const team = await paging('no-answer', (text) => text);
+    team.fire('Latency');
+    await team.cluster.advance(33_000);
+    expect(await statesOf(team, 'Latency')).toEqual(['waiting', 'being notified']);
+    await acknowledge(team, 'Latency');
+    return team;
+  }
+
+  it('is not shown as failed or pending after an acknowledgement', async () => {
+    const team = await waiting();
+    const canceled = [undefined, 'not notified: canceled by an acknowledgement'];
+    expect(await statesOf(team, 'Latency')).toEqual(canceled);
+    await team.cluster.advance(6 * MINUTE_MS);
+    expect(await statesOf(team, 'Latency')).toEqual(canceled);
+  });
+
+  it('is not shown as pending after its recipient has escalated', async () => {
+    const team = await waiting();
+    team.twilio.behaviors.set(BOB, 'no-answer');
+    const service = team.replica(0).parts.app.get(EscalationsService);
+    const alerts = alertOf(team, 'Latency');
+    const request = { preview: service.preview(alerts, 'alice').id, by: 'alice' };
+    const caller = stub<Caller>({ identity: undefined, address: undefined });
+    await team.settle(service.escalate(alerts, { ...request, authorize: () => undefined }, caller));
+    await team.cluster.advance(2 * MINUTE_MS);
+    const skipped = 'not notified: skipped, because the recipient escalated the alert';
+    expect(await statesOf(team, 'Latency')).toEqual([undefined, skipped]);
+  });
+
+  it.each(['failed', 'invalid number'] as const)(
+    'stays undelivered after an acknowledgement if it was attempted: %s',
+    async (behavior) => {
+      const team = await paging(behavior, (text) => text);
+      await team.cluster.advance(5000);
+      await acknowledge(team, 'Outage');
+      const failed = expect.stringContaining('delivery failed');
+      expect(await statesOf(team, 'Outage')).toEqual(['failed', failed]);
+    },
+  );
+});
+
 describe('a status callback', () => {
   it('delays the next call by at most two minutes if it is lost', async () => {
     const team = await paging('hang up');
@@ -244,6 +321,20 @@ describe('a shift check', () => {
 });
 
 describe('a failing contact method', () => {
+  it('includes a line that is still busy after the redials, until a call reaches the phone', async () => {
+    const team = await paging('busy');
+    team.twilio.behaviors.set(BOB, 'hang up');
+    await team.cluster.advance(70_000);
+    expect(await failingContacts(team)).toEqual([]);
+    await team.cluster.advance(30_000);
+    expect(await failingContacts(team)).toEqual(['alice/http']);
+    team.twilio.behaviors.set(ALICE, 'no-answer');
+    await team.untilCall(6);
+    expect(await failingContacts(team)).toEqual(['alice/http']);
+    await team.cluster.advance(2 * MINUTE_MS);
+    expect(await failingContacts(team)).toEqual([]);
+  });
+
   it.each(['invalid number', 'failed'] as const)(
     'stays visible on all replicas until it next succeeds: %s',
     async (behavior) => {

@@ -14,6 +14,8 @@ export const timelineTexts = {
   'delivery.resolved before flush': 'was not notified: the alert resolved before it was due',
   'delivery.previous firing': 'was not notified of this firing',
   'delivery.omitted': 'was not notified of this alert',
+  'delivery.acknowledgement': 'was not notified: canceled by an acknowledgement',
+  'delivery.escalation': 'was skipped after escalating the alert',
   'delivery.no integrations': 'has no integrations, so nobody is notified',
   'delivery.would': 'would be notified',
   'delivery.lastError': 'Last error:',

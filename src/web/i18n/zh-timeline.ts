@@ -16,6 +16,8 @@ export const timelineTexts: Readonly<Record<keyof typeof english, string>> = {
   'delivery.resolved before flush': '未通知：告警在发送前已恢复',
   'delivery.previous firing': '未收到本次触发的通知',
   'delivery.omitted': '未收到此告警的通知',
+  'delivery.acknowledgement': '未通知：告警已确认，通知已取消',
+  'delivery.escalation': '已跳过：本人已升级此告警',
   'delivery.no integrations': '没有配置集成，不通知任何人',
   'delivery.would': '触发时会收到通知',
   'delivery.lastError': '最近的错误：',

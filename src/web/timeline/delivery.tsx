@@ -119,6 +119,6 @@ function Statement({ of, isFiring }: DeliveryProps): ReactElement {
     case 'unknown':
     case 'not sent':
     case 'no integrations':
-      return <>{t(`delivery.${skipCause ?? cause ?? state}`)}</>;
+      return <>{t(`delivery.${skipCause ?? of.canceledBy ?? cause ?? state}`)}</>;
   }
 }
