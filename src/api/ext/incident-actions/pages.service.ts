@@ -107,9 +107,9 @@ export class PagesService {
     const [mute] = mutesOf(labels, groups.routes, mutedRoutes, nowMs);
     const routes = groups.routes.tree
       .match(labels)
-      .filter(
-        (route) => mutedRoutes.of(route) === undefined && groups.integrationsOf(route).length > 0,
-      );
+      .filter((route) => mutedRoutes.of(route) === undefined)
+      .flatMap((route) => groups.escalation?.sentWith(route, { labels }) ?? route)
+      .filter((route) => groups.integrationsOf(route).length > 0);
     const recipients = mute === undefined ? recipientsOf(routes, groups, nowMs) : [];
     return {
       id: digestOf(recipients),
