@@ -29,9 +29,11 @@ import { AnswersService, isKeyPress } from './answers.service.ts';
 import type { FormValues, Outcome, SubmittedForm } from './form.ts';
 import { LinkEscalations } from './link-escalations.ts';
 import { LinkPages } from './link-pages.ts';
+import { LinkResults } from './link-results.ts';
 import { linkedAlerts, type LinkedAlerts } from './linked-alerts.ts';
 import { ackPage, type AckSubject, type Notice } from './page.ts';
 import { nameCookie, rememberedName } from './remembered-name.ts';
+import { awaitReplication } from './replication-wait.ts';
 import { ACK_POLICY } from './style.ts';
 import { languageOf, type AckError, type Language } from './texts.ts';
 import { readForm } from './form.ts';
@@ -87,6 +89,7 @@ export class AckController {
     private readonly checks: CheckConfirmations,
     private readonly escalations: LinkEscalations,
     private readonly pages: LinkPages,
+    private readonly results: LinkResults,
     private readonly links: AckLinks,
     private readonly answers: AnswersService,
     private readonly groups: ActiveGroups,
@@ -114,6 +117,11 @@ export class AckController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<Buffer> {
     const exchange = { acceptLanguage, reply };
+    await awaitReplication(
+      this.clock,
+      () => this.#lacksResult(token, query),
+      (lacks) => !lacks,
+    );
     const check = this.checks.ofLink(token);
     if (check !== undefined) return this.#renderCheck(exchange, check);
     const linked = await this.#linkedAlerts(token);
@@ -180,9 +188,17 @@ export class AckController {
     }
     // Redirect, so that reloading the page does not submit the form again.
     void reply.headers(HEADERS).header('set-cookie', nameCookie(form.by));
-    const parameter = resultParameter(form);
-    void reply.header('location', `${token}?${parameter}=${encodeURIComponent(outcome.id)}`);
+    void reply.header('location', `${token}?${this.results.queryOf(form, outcome.id)}`);
     return Buffer.alloc(0);
+  }
+
+  async #lacksResult(token: string, query: QueryValues): Promise<boolean> {
+    if (this.links.read(token, this.clock.now()).kind !== 'good') return false;
+    if (query['confirmed'] !== undefined) {
+      const check = this.checks.ofLink(token);
+      return check !== 'obsolete' && check?.record.confirmation === undefined;
+    }
+    return this.results.isMissing(query, () => this.#linkedAlerts(token));
   }
 
   #linkedPerson(query: QueryValues): string | undefined {
@@ -327,7 +343,7 @@ export class AckController {
   ): Promise<Buffer> {
     if (check === 'obsolete') return this.#renderCheck(exchange, check);
     await this.checks.confirm(check, 'link', caller);
-    void exchange.reply.headers(HEADERS).header('location', token);
+    void exchange.reply.headers(HEADERS).header('location', `${token}?confirmed=1`);
     return Buffer.alloc(0);
   }
 
@@ -349,12 +365,6 @@ export class AckController {
     const language = this.config.current.extensions?.page?.language ?? languageOf(acceptLanguage);
     return Buffer.from(render(language));
   }
-}
-
-function resultParameter({ escalate, resolve, update }: SubmittedForm): string {
-  if (escalate !== undefined) return 'escalated';
-  if (resolve !== undefined) return 'resolved';
-  return update === undefined ? 'changed' : 'updated';
 }
 
 function errorNotice(error: AckError): Notice {

@@ -17,6 +17,7 @@ import { CallStatuses } from './call-statuses.ts';
 import { CheckConfirmations } from './check-confirmations.ts';
 import { LinkEscalations } from './link-escalations.ts';
 import { LinkPages } from './link-pages.ts';
+import { LinkResults } from './link-results.ts';
 
 @Module({
   imports: [
@@ -35,6 +36,7 @@ import { LinkPages } from './link-pages.ts';
   providers: [
     LinkEscalations,
     LinkPages,
+    LinkResults,
     AnswersMetrics,
     AnswersService,
     CallAcknowledger,

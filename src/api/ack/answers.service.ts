@@ -16,9 +16,8 @@ import { AnswersMetrics } from './answers.metrics.ts';
 import { CallAcknowledger } from './call-acknowledger.ts';
 import { CallStatuses } from './call-statuses.ts';
 import { CheckConfirmations } from './check-confirmations.ts';
+import { awaitReplication } from './replication-wait.ts';
 
-/** The pauses of a replica that has not received the call's alerts yet. The person is waiting on the line. */
-const REPLICATION_WAITS_MS = [250, 750, 1000];
 const MAX_ATTEMPTS = 3;
 const PLAIN_TEXT = 'text/plain; charset=utf-8';
 
@@ -64,12 +63,11 @@ export class AnswersService {
       return { ...this.statuses.receive(press.token, call, press.body), contentType: PLAIN_TEXT };
     const language = this.config.current.extensions?.page?.language ?? 'en';
     const phrases = PHRASES[language];
-    let answer = await this.#answer(press, caller, phrases);
-    for (const waitMs of REPLICATION_WAITS_MS) {
-      if (answer.outcome !== 'unavailable') break;
-      await new Promise<void>((resolve) => this.clock.after(waitMs, resolve));
-      answer = await this.#answer(press, caller, phrases);
-    }
+    const answer = await awaitReplication(
+      this.clock,
+      () => this.#answer(press, caller, phrases),
+      ({ outcome }) => outcome !== 'unavailable',
+    );
     this.metrics.answered(answer);
     this.statuses.recordKeyPress(press.token, answer);
     const { outcome, text = phrases.failure.page, retryUrl } = answer;

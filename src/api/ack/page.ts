@@ -5,6 +5,7 @@ import {
 import { type Alert, displayedStartOf, firingSinceOf } from '../../alerts/alert.ts';
 import { runbookLink } from '../../alerts/message-links.ts';
 import { severityOf } from '../../alerts/severity.ts';
+import { isManualPage } from '../../alerts/sources/manual-page.ts';
 import type { EscalationPreview } from '../../contract/incident-actions.ts';
 import { recipientName } from '../../contract/recipient-names.ts';
 import { displayedLabels, subjectOf } from '../../labels/alert-subject.ts';
@@ -280,8 +281,10 @@ function alertDetails(
   const { labels, annotations } = alert;
   const alertSubject = subjectOf(alert);
   const { summary, objectLabels } = alertSubject;
+  const isPage = isManualPage(alert);
   const isDistinctive = (name: string): boolean =>
     !group.has(name) &&
+    !(isPage && name === 'page_id') &&
     (differing.length === 0 || differing.includes(name) || objectLabels.includes(name));
   const level = labels.get('severity') || labels.get('priority');
   const runbook = runbookLink(annotations);
@@ -289,8 +292,8 @@ function alertDetails(
     runbook === undefined
       ? undefined
       : markup`<a href="${runbook}" rel="noreferrer">${texts.runbook}</a>`;
-  return markup`<span><b>${labels.get('alertname')}</b> <em>${level}</em> <small>${texts.since(formatElapsed(nowMs - displayedStartOf(alert), texts))}</small>
-<span class="summary">${summary}</span>
+  return markup`<span><b>${isPage ? summary : labels.get('alertname')}</b> <em>${level}</em> <small>${texts.since(formatElapsed(nowMs - displayedStartOf(alert), texts))}</small>
+<span class="summary">${isPage ? annotations.get('description') : summary}</span>
 <span class="labels">${pairs(labels, displayedLabels(alertSubject, isDistinctive, MAX_LABELS))}</span>
 <span class="links">${runbookAnchor}<a href="${WEB_UI}/alerts/${fingerprintOf(alert)}">${texts.viewAlert}</a></span></span>`;
 }
