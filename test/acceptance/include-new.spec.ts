@@ -125,6 +125,10 @@ describe('a scoped responder', () => {
       text: expect.stringContaining('includes new alerts outside your scope'),
     });
     expect((await dba('POST', `${ACKS}/${id}/updates`, { comment: 'seen' })).status).toBe(200);
+    // A first flush that found nothing firing would end the incident.
+    const isFirstPage = ({ payload }: Delivery): boolean =>
+      payload.receiver === 'ops' && payload.groupLabels['alertname'] === 'Wide';
+    await sink.waitUntil((all) => all.some(isFirstPage), 10_000);
     await post('Wide', '1', { endsAt: new Date().toISOString() });
     expect(await viewOf(id)).toMatchObject({ state: 'active', firing: 0 });
     expect((await dba('DELETE', `${ACKS}/${id}`)).status).toBe(403);
