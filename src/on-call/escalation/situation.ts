@@ -49,7 +49,7 @@ export function situationOf(
     stateOf,
     resumed,
     flushes: events?.flushes ?? NO_FLUSHES,
-    firstAnnouncement: events ? firstAnnouncer(stateOf(chain[0]), events, deps) : () => undefined,
+    firstAnnouncement: firstAnnouncer(stateOf(chain[0]), events ?? {}, deps),
   };
 }
 
@@ -131,7 +131,7 @@ class LoggedStep implements StepState<FiringAlert> {
 
 function firstAnnouncer(
   { step: { route }, groupKey, gapEndedAtMs }: LoggedStep,
-  { flushedAtMs, flaps }: IncidentEvents,
+  { flushedAtMs, flaps }: Partial<IncidentEvents>,
   deps: EscalationDeps,
 ): Situation<FiringAlert>['firstAnnouncement'] {
   const nowMs = deps.clock.now();
@@ -139,16 +139,17 @@ function firstAnnouncer(
   let entries: NotifiedFiring['entries'] | undefined;
   return ({ alert, fingerprint, firing, restartedAtMs }) => {
     if (flaps?.has(fingerprint) === true) return { ...at(nowMs), isFlap: true };
-    if (flushedAtMs === undefined) return undefined;
     const fromMs = Math.max(restartedAtMs, gapEndedAtMs);
     entries ??= deps.pipeline.log.evidence(route.options.receiver, groupKey);
     const notified = entries.find((entry) => hasNotified(entry, alert, fromMs));
     // A flush that waits for the cluster to settle may have begun before this firing.
-    const flushedMs = Math.max(flushedAtMs, firing.sinceMs);
-    if (notified === undefined) return at(Math.max(flushedMs, fromMs));
-    // It joined a flush during the peer wait.
-    const isRecent = notified.atMs >= nowMs - route.options.groupIntervalMs;
+    const flushedMs = Math.max(flushedAtMs ?? Infinity, firing.sinceMs);
+    // It joined a flush during the peer wait, and may resolve before the next one.
+    const isRecent =
+      notified !== undefined && notified.atMs >= nowMs - route.options.groupIntervalMs;
     if (isRecent && deps.isInformed()) return at(Math.min(notified.atMs, flushedMs));
+    if (flushedAtMs === undefined) return undefined;
+    if (notified === undefined) return at(Math.max(flushedMs, fromMs));
     // An Alertmanager has notified it, or a configuration without escalation. The estimate errs toward escalating early.
     return { ...at(Math.max(firing.sinceMs, fromMs)), resumedAtMs: nowMs };
   };
