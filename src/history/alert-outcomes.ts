@@ -64,7 +64,7 @@ export function alertOutcomes(
   muted: readonly MutedRecord[],
 ): AlertOutcomes {
   const positions = new Map(listed.map((labels, position) => [labels, position]));
-  const logged = evidence.filter(({ inheritedFrom }) => inheritedFrom === undefined);
+  const logged = evidence.filter(({ isCombined }) => isCombined !== true);
   const renamedFrom = evidence.find(
     ({ inheritedFrom, integration: { stepId } }) =>
       stepId !== undefined && inheritedFrom !== undefined && inheritedFrom !== stepId,

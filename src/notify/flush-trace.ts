@@ -31,8 +31,10 @@ export interface LogEvidence {
   readonly atMs: number;
   /** Whether a later attempt had an unknown outcome. */
   readonly isUnconfirmed: boolean;
-  /** The previous step ID or receiver, if alerts have moved here. `atMs` is then the last notification of their previous groups. */
-  readonly inheritedFrom?: string | undefined;
+  /** The previous step ID or receiver, if the alerts were notified in another group. */
+  readonly inheritedFrom?: string;
+  /** Set after groups have merged: it stands for several notifications, of which `atMs` is the last. */
+  readonly isCombined?: boolean;
   /** Set if the notification was a call whose outcome the provider reports. */
   readonly call?: { readonly id: string; readonly outcome: CallOutcome } | undefined;
   /** Undefined if the notification did not contain the alert, or was a call that did not ring. */

@@ -6,12 +6,15 @@ import { deliveryOf } from './log/alert-delivery.ts';
 import { mayShowFiring } from './log/delivery-state.ts';
 import { type LogEntry, loggedCallId, withCallId } from './log/log-entry.ts';
 import type { SentNotification } from './log/receiver-log.ts';
+import type { LogEvidence } from './flush-trace.ts';
 import type { Target } from './pending-notification.ts';
 
 /** Receiver data key: the time of an inherited entry. The next notification's entry has another time. */
 const INHERITED_AT = 'tocsin_inherited';
 /** Receiver data key: the `groupName` that it was inherited from. */
 const INHERITED_FROM = 'tocsin_inherited_from';
+/** Receiver data key: set if it combines several entries. */
+const COMBINED = 'tocsin_combined';
 
 /** The notification log entries of one receiver or escalation step, for one group. */
 export interface EntrySource {
@@ -44,7 +47,9 @@ export function inheritEntry(
   // Prometheus resends resolved alerts for 15 minutes.
   const isReported = (each: bigint): boolean =>
     !mayShowFiring(previous.delivery, each) && deliveryOf(existing, each).listedAs === undefined;
-  const data = existing?.receiverData ?? withCallId(new Map(), callId);
+  const data = existing
+    ? new Map(existing.receiverData).set(COMBINED, 1n)
+    : withCallId(new Map(), callId);
   const entry: SentNotification = {
     firing: [...(existing?.firing ?? []), ...moved],
     resolved: [...(existing?.resolved ?? []), ...previous.resolved.filter(isReported)],
@@ -58,12 +63,15 @@ export function inheritEntry(
   void log.record(groupKey, entry, atMs);
 }
 
-/** The previous `groupName`, if the entry stands for the notifications of other groups. */
-export function inheritedFrom({
+export function inheritanceOf({
   receiverData,
   notifiedAtMs,
   timestampMs,
-}: LogEntry): string | undefined {
+}: LogEntry): Pick<LogEvidence, 'inheritedFrom' | 'isCombined'> | undefined {
   const isInherited = Number(receiverData.get(INHERITED_AT)) >= (notifiedAtMs ?? timestampMs);
-  return isInherited ? String(receiverData.get(INHERITED_FROM)) : undefined;
+  if (!isInherited) return undefined;
+  return {
+    inheritedFrom: String(receiverData.get(INHERITED_FROM)),
+    isCombined: receiverData.has(COMBINED),
+  };
 }

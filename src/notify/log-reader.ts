@@ -3,7 +3,7 @@ import type { LabelSet } from '../labels/label-set.ts';
 import type { PipelineDependencies } from './dependencies.ts';
 import type { LogEvidence } from './flush-trace.ts';
 import type { Flush, FlushShift } from './flush.ts';
-import { inheritedFrom } from './inherit-entries.ts';
+import { inheritanceOf } from './inherit-entries.ts';
 import { deliveryOf, listedStatusOf } from './log/alert-delivery.ts';
 import { type LogEntry, loggedCallId } from './log/log-entry.ts';
 import { mayShowPredicate } from './mute-action.ts';
@@ -128,5 +128,5 @@ function entryEvidence(integration: Integration, entry: LogEntry, deps: Evidence
   };
   const atMs = entry.notifiedAtMs ?? entry.timestampMs;
   const isUnconfirmed = entry.unconfirmed !== undefined;
-  return { integration, atMs, isUnconfirmed, inheritedFrom: inheritedFrom(entry), call, statusOf };
+  return { integration, atMs, isUnconfirmed, ...inheritanceOf(entry), call, statusOf };
 }

@@ -129,7 +129,7 @@ export class AlertFacts {
       const groupKey = route.groupKey(route.groupLabels(labels));
       return this.groups.current.evidence(route, groupKey).flatMap((evidence) => {
         const status = evidence.statusOf(labels);
-        if (status === undefined || evidence.inheritedFrom !== undefined) return [];
+        if (status === undefined || evidence.isCombined === true) return [];
         const { name: integration, index } = evidence.integration;
         const times = { atMs: evidence.atMs, lastAtMs: this.clock.now() };
         const callId = evidence.call?.id;
