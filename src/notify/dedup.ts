@@ -104,7 +104,11 @@ export class DedupStage {
       statuses.has(labels)
         ? statuses.get(labels) !== status
         : entry !== undefined && hasHash(entry.firing, this.#deps.hash(labels));
-    return current.some(isChanged) ? current : snapshot;
+    // An alert that fires again leaves an escalation group, so its resolution must not be retried.
+    const hasLeft =
+      flush.escalation !== undefined &&
+      current.filter(({ alert }) => statuses.has(alert.labels)).length < statuses.size;
+    return hasLeft || current.some(isChanged) ? current : snapshot;
   }
 
   /** Applies muting at the current time. */

@@ -165,6 +165,19 @@ describe('an incident whose alerts change', () => {
     ]);
   });
 
+  it("does not retry a step's resolution once the alert fires again", async () => {
+    const engine = await start({ steps: ['{ by: push }', '{ after: 5m, by: sms }'] });
+    engine.fire('A');
+    await engine.until('02:06:00');
+    engine.cut('ann/sms');
+    engine.resolve('A');
+    await engine.until('02:06:35');
+    engine.fire('A');
+    engine.cut('ann/sms', false);
+    await engine.until('02:09:00');
+    expect(engine.notified.filter((line) => line.includes('sms'))).toEqual(['02:05:30 ann/sms A']);
+  });
+
   it('falls back if no alert lives long enough to be delivered', async () => {
     const extensions =
       'receivers: [{ name: ops, follow_ups: [{ unless: delivered, after: 6m, receiver: db }] }]';
