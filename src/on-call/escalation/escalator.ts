@@ -99,7 +99,11 @@ export class Escalator implements GroupExtension {
       if (incident.events?.flaps?.has(alert.labels.fingerprint) === true) return false;
       return announcements(incident, step, this.#deps)(alert)?.isFlap !== true;
     };
-    return { ...flush, awaitsTurn, pagesEachFiring };
+    const onDecision: Flush['onDecision'] = (alerts, isNotifying) => {
+      flush.onDecision?.(alerts, isNotifying);
+      if (isNotifying && alerts !== flush.alerts) this.#noteJoined(group, step, alerts);
+    };
+    return { ...flush, awaitsTurn, pagesEachFiring, onDecision };
   }
 
   extendRouteLabels(group: AggregationGroup, labels: Pairs): Pairs {
@@ -152,6 +156,16 @@ export class Escalator implements GroupExtension {
         announced?.get(labels.fingerprint)?.pausedAtMs !== undefined ||
         isAlertMuted(labels, muters, nowMs),
     );
+  }
+
+  /** A notification includes the alerts that have arrived during the peer wait or a retry. */
+  #noteJoined(source: AggregationGroup, first: Step, alerts: Flush['alerts']): void {
+    const incident = this.incidents.existing(source);
+    if (incident === undefined) return;
+    const announcementOf = announcements(incident, first, this.#deps);
+    if (alerts.every(({ alert, status }) => status === 'resolved' || announcementOf(alert))) return;
+    eventsOf(incident).flushedAtMs ??= this.#deps.clock.now();
+    this.incidents.evaluateWithin(incident, 0);
   }
 
   /** The first step is not notified again of an alert that it still shows as firing, so no flush announces it. */

@@ -144,7 +144,7 @@ function firstAnnouncer(
     const notified = entries.find((entry) => hasNotified(entry, alert, fromMs));
     // A flush that waits for the cluster to settle may have begun before this firing.
     const flushedMs = Math.max(flushedAtMs ?? Infinity, firing.sinceMs);
-    // It joined a flush during the peer wait, and may resolve before the next one.
+    // A peer has notified it, and it may resolve before this replica's next flush.
     const isRecent =
       notified !== undefined && notified.atMs >= nowMs - route.options.groupIntervalMs;
     if (isRecent && deps.isInformed()) return at(Math.min(notified.atMs, flushedMs));
