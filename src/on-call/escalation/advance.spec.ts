@@ -45,7 +45,8 @@ function reachedSteps(timetable: Timetable): readonly string[] {
     ['chat', [rule('call', 3, first)]],
     ['call', [rule('backup', 5, {})]],
   ]);
-  const { chain } = new Chains(tree, rules).find(tree.root)!;
+  const chain = new Chains(tree, rules).find(tree.root)?.chain;
+  if (chain === undefined) throw new Error('no chain');
   const builder = new AlertBuilder(START_MS);
   let incident = NO_INCIDENT;
   const lines: string[] = [];
