@@ -161,7 +161,7 @@ describe('a request', () => {
   });
 
   it('closes the oldest idle connection of any sender beyond a quarter of the file descriptors', async () => {
-    const idleConnections = new IdleConnections(() => 8);
+    const idleConnections = new IdleConnections(8);
     const held = Promise.withResolvers<() => void>();
     const busy = await startTestServer(({ url }, response) => {
       if (url === '/hold') held.resolve(() => response.end());

@@ -8,19 +8,16 @@ const SHARE_OF_DESCRIPTORS = 0.25;
  * Closing them after an `EMFILE` would be too late: Node drops an incoming connection without reporting one.
  */
 export class IdleConnections {
-  readonly #descriptorLimit: () => number;
-  #max: number | undefined;
+  readonly #max: number;
   /** Oldest first. */
   readonly #sockets = new Set<Duplex>();
 
-  /** The limit is read at the first connection, which most commands never open. */
-  constructor(descriptorLimit: () => number) {
-    this.#descriptorLimit = descriptorLimit;
+  constructor(descriptorLimit: number) {
+    this.#max = descriptorLimit * SHARE_OF_DESCRIPTORS;
   }
 
   /** Closes the oldest connection if there are too many. */
   add(socket: Duplex): void {
-    this.#max ??= this.#descriptorLimit() * SHARE_OF_DESCRIPTORS;
     this.#sockets.add(socket);
     for (const oldest of this.#sockets) {
       if (this.#sockets.size <= this.#max) return;

@@ -19,6 +19,6 @@ export function nodeSenderDeps(clock: Clock, random: Random): HttpSenderDeps {
     userAgent: `Alertmanager/${ALERTMANAGER_VERSION} (Tocsin/${BUILD_INFO.version})`,
     resolver: nodeResolver(clock),
     secureContexts: new SecureContexts(),
-    idleConnections: new IdleConnections(descriptorLimit),
+    idleConnections: new IdleConnections(descriptorLimit()),
   };
 }

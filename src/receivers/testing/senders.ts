@@ -17,7 +17,7 @@ export function testNetwork(): Pick<
   return {
     resolver: { addresses: (host) => Promise.resolve([isIP(host) === 0 ? '127.0.0.1' : host]) },
     secureContexts: new SecureContexts(() => fixture('issuing-ca')),
-    idleConnections: new IdleConnections(() => Infinity),
+    idleConnections: new IdleConnections(Infinity),
   };
 }
 

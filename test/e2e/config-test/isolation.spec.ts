@@ -94,6 +94,7 @@ describe('tocsin test', () => {
     expect(stdout).toMatch(/Explanation for a[^]*1 passed, 1 failed/);
     const { accesses: ofAnyCommand } = await audit('version');
     expect(accesses.filter((each) => !ofAnyCommand.includes(each))).toEqual([
+      'FileSystemRead /proc/self/limits',
       'FileSystemRead alertmanager.yml',
       'FileSystemRead extensions.yml',
       'FileSystemRead team.tmpl',
