@@ -76,7 +76,7 @@ function send(
   contentType: string = pattern.startsWith('/ack/') ? FORM_TYPE : JSON_TYPE,
 ): Promise<HttpResponse> {
   return httpRequest(server.url + pattern.replaceAll(/\{\w+\}/g, 'example'), {
-    method: /\/(named|overrides|swaps)\/[^/]+$/.test(pattern) ? 'PUT' : 'POST',
+    method: /\/(named|overrides|swaps|absences)\/[^/]+$/.test(pattern) ? 'PUT' : 'POST',
     headers: { 'content-type': contentType },
     body,
     agent,
