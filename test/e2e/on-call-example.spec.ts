@@ -301,8 +301,10 @@ describeWithProgram('the on-call example', 'nginx', nginx, () => {
         id: team,
         message,
       });
+      // The platform team's call is sent together with its email.
+      const steps = team === 'platform' ? [{ method: 'email' }, { method: 'call' }] : [{}];
       expect(JSON.parse(text)).toMatchObject({
-        recipients: [{ receiver: team }, { receiver: 'chat' }],
+        recipients: [...steps.map((step) => ({ receiver: team, ...step })), { receiver: 'chat' }],
       });
       await chatMessage(message);
     },
