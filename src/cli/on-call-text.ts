@@ -61,7 +61,7 @@ function formatPeople({ member, replaces }: OverrideView): string {
   return member === replaces ? `${member} is absent` : `${member} replaces ${replaces}`;
 }
 
-/** Who is paged as a result of a change. Empty for servers up to 0.5, which do not report it. */
+/** The people who are paged as a result of a change. Empty for servers up to 0.5, which do not report it. */
 export function formatEffect({
   changes,
   truncated,

@@ -65,7 +65,7 @@ export interface SentNotification {
   /** Absent if no request was made. */
   readonly start?: RequestStart | undefined;
   readonly retention?: Retention;
-  /** What other requests did to further alerts. */
+  /** Delivery marks of alerts that this notification does not list. */
   readonly marks?: readonly (readonly [hash: bigint, mark: Mark])[];
 }
 

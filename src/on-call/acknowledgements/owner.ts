@@ -3,7 +3,7 @@ import { firingOf } from '../../alerts/firing/firing.ts';
 import type { Acknowledgements } from './acknowledgements.ts';
 import { lastTakeover } from './updates.ts';
 
-/** Who has taken over the alert's acknowledgement. For a resolved alert, as of its resolution. */
+/** The user who has taken over the alert's acknowledgement. For a resolved alert, as of its resolution. */
 export function takenOverBy(
   acknowledgements: Acknowledgements,
   alert: Alert,

@@ -37,7 +37,7 @@ export interface StepState<A> {
   /** See `NotifiedFiring`. */
   readonly engagedUntilMs?: number;
   isDelivered(alert: A, announcement: Announcement | undefined): boolean;
-  /** Who has asked to escalate the alert to this step now. */
+  /** The user who has asked to escalate the alert to this step now. */
   requesterOf(alert: A): string | undefined;
 }
 
