@@ -42,6 +42,7 @@ export class TestBrowser {
   #browser: Promise<Browser> | undefined;
   readonly #contexts = new Map<string, Promise<BrowserContext>>();
 
+  /** After a form submission, wait for the result before `page.close()`, which can hang during a navigation. */
   async open(url: string, looks: Looks = {}): Promise<OpenPage> {
     const page = await (await this.#contextFor(looks)).newPage();
     const pageErrors: string[] = [];

@@ -147,6 +147,7 @@ it("asks again on the link's page if the name changes the next step", async () =
   await page.getByText('your name changes the next step').waitFor();
   await page.getByText('Escalate to carol (call)').click();
   await page.getByRole('button', { name: 'Escalate now' }).click();
+  await page.getByText('Escalated to the next step.').waitFor();
   expect((await callTo('carol', 'Stuck')).routeLabels.follow_up).toBe('requested by bob');
   await page.close();
 });
