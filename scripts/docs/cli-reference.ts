@@ -1,8 +1,16 @@
 import type { Feature } from '../../src/base/flags/features.ts';
 import { flagEntries } from '../../src/base/flags/flag-table.ts';
-import { flagHelp, flagSyntax, type NamedCommand, usageOf } from '../../src/cli/command.ts';
+import { AMTOOL_FLAGS } from '../../src/cli/amtool/flags.ts';
+import { CLIENT_FLAGS } from '../../src/cli/api-client.ts';
+import {
+  flagHelp,
+  type Flags,
+  flagSyntax,
+  type NamedCommand,
+  usageOf,
+} from '../../src/cli/command.ts';
 import { loadCommands } from '../../src/cli/command-table.ts';
-import { code, table } from './markdown.ts';
+import { code, slug, table } from './markdown.ts';
 
 const commands = await loadCommands();
 
@@ -30,6 +38,12 @@ const GUIDES: Readonly<Record<string, string>> = {
   export: '[Storage](../operations/storage.md)',
   'state copy': '[PostgreSQL](../operations/postgresql.md#migrate-to-or-from-postgresql)',
 };
+
+/** Flags that many commands accept, which are listed once. A set precedes those that it contains. */
+const SHARED_FLAGS: readonly { readonly title: string; readonly flags: Flags }[] = [
+  { title: 'amtool flags', flags: AMTOOL_FLAGS },
+  { title: 'Connection flags', flags: CLIENT_FLAGS },
+];
 
 /** Renders docs/reference/cli.md from the command table and the server's flag table. */
 export function renderCliReference(): string {
@@ -68,6 +82,8 @@ ${table(FLAG_COLUMNS, serverFlags)}
 
 ${table(['Feature', 'Description'], features)}
 
+${SHARED_FLAGS.map(({ title, flags }) => [`## ${title}`, ...flagBlocks(flags)].join('\n\n')).join('\n\n')}
+
 ## Commands
 
 ${commands.map(commandSection).join('\n\n')}
@@ -101,19 +117,33 @@ function commandSection(named: NamedCommand): string {
   const { summary, description, args = [], flags, examples = [] } = named.command;
   const guide = GUIDES[named.name];
   const argumentRows = args.map((arg) => [code(arg.syntax), arg.description]);
-  const flagRows = Object.entries(flags).map(([name, flag]) =>
-    flagRow(flagSyntax(name, flag), flag, flagHelp(flag)),
-  );
   return [
     `### \`${named.name}\``,
     `    ${synopsis(named)}`,
     formatFlagNames([summary, description, guide && `See ${guide}.`].filter(Boolean).join(' ')),
     table(['Argument', 'Description'], argumentRows),
-    table(FLAG_COLUMNS, flagRows),
+    ...flagBlocks(flags),
     examples.length === 0 ? '' : ['```sh', ...examples, '```'].join('\n'),
   ]
     .filter((block) => block !== '')
     .join('\n\n');
+}
+
+/** A table of the flags, and a link in place of a shared set that they contain. */
+function flagBlocks(flags: Flags): string[] {
+  const shared = SHARED_FLAGS.find(
+    (set) =>
+      set.flags !== flags &&
+      Object.entries(set.flags).every(([name, flag]) => flags[name] === flag),
+  );
+  const rows = Object.entries(flags)
+    .filter(([name]) => shared?.flags[name] === undefined)
+    .map(([name, flag]) => flagRow(flagSyntax(name, flag), flag, flagHelp(flag)));
+  const link =
+    shared === undefined
+      ? []
+      : [`Accepts the [${shared.title.toLowerCase()}](#${slug(shared.title)}).`];
+  return [table(FLAG_COLUMNS, rows), ...link];
 }
 
 function synopsis({ name, command }: NamedCommand): string {

@@ -25,7 +25,7 @@ export function renderConfigTables(page: ConfigPage): string {
   };
   return [...pages]
     .filter(([, sectionPage]) => sectionPage === page)
-    .map(([section]) => renderSection(section, link))
+    .map(([section]) => renderSection(section, link, page))
     .join('\n\n')
     .replaceAll(`](${page}#`, '](#');
 }
@@ -35,7 +35,7 @@ function assignPages(): Map<Section, ConfigPage> {
   const { main, extensions, web, test, clusterTls } = describeConfigFiles();
   const integrations = reachableSections(extensions)
     .flatMap(({ keys }) => keys)
-    .filter(({ name }) => name.endsWith('_configs'))
+    .filter(isIntegration)
     .flatMap(({ type }) => sectionsOf(type));
   const pages = new Map<Section, ConfigPage>();
   const assign = (page: ConfigPage, sections: readonly Section[]): void => {
@@ -68,8 +68,14 @@ function headingOf({ name }: Section): string {
   return name === '' ? 'Top-level keys' : code(name);
 }
 
-function renderSection(section: Section, link: Link): string {
-  const rows = section.keys.map((key) => [
+function isIntegration({ name }: Key): boolean {
+  return name.endsWith('_configs');
+}
+
+function renderSection(section: Section, link: Link, page: ConfigPage): string {
+  // The extensions file accepts every integration wherever it accepts one, and receivers.md lists them.
+  const keys = section.keys.filter((key) => page !== 'extensions.md' || !isIntegration(key));
+  const rows = keys.map((key) => [
     code(key.name),
     typeText(key.type, key, link),
     defaultText(key),
@@ -79,6 +85,11 @@ function renderSection(section: Section, link: Link): string {
     `${section.name.includes('.') ? '###' : '##'} ${headingOf(section)}`,
     ...(section.intro === undefined ? [] : [section.intro]),
     table(['Key', 'Type', 'Default', 'Description'], rows) || 'Has no keys.',
+    ...(keys.length < section.keys.length
+      ? [
+          'Also accepts every [integration](receivers.md), such as `email_configs` or `http_configs`.',
+        ]
+      : []),
   ].join('\n\n');
 }
 

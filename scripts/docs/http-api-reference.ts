@@ -1,12 +1,17 @@
 // Renders docs/reference/http-api.md from the route declarations.
+import { isDeepStrictEqual } from 'node:util';
 import { ApiModule } from '../../src/api/api.module.ts';
 import {
   buildOpenApiDocument,
-  type JsonSchema,
   type OpenApiOperation,
 } from '../../src/api/ext/openapi/openapi-document.ts';
 import { rolesOf } from '../../src/api/http/endpoint.ts';
 import { EXT_PREFIX, type RouteDefinition, routesOfModule } from '../../src/api/http/routes.ts';
+import { fieldBlocks, typeOf } from './http-api-fields.ts';
+import { code, slug, table } from './markdown.ts';
+
+/** With fewer, a link is no shorter than the parameters. */
+const MIN_SHARED_PARAMETERS = 5;
 
 const INTRODUCTION = `# HTTP API
 
@@ -35,25 +40,30 @@ export function renderHttpApiReference(): string {
   const below = (prefix: string): RouteDefinition[] =>
     routes.filter(({ path }) => path.startsWith(prefix));
   const { paths, components } = buildOpenApiDocument(routes);
+  const operations = Object.entries(paths).flatMap(([path, methods]) =>
+    Object.entries(methods).map(([method, operation]) => ({
+      ...operation,
+      title: `${method.toUpperCase()} ${EXT_PREFIX}${path}`,
+    })),
+  );
   const blocks = [
     INTRODUCTION,
     '## Alertmanager API v2',
     V2_INTRODUCTION,
     routeTable(below('/api/v2/')),
     '## Operational and other endpoints',
-    routeTable([...routes.filter(({ path }) => !path.startsWith('/api/')), ...below('/api/v1/')]),
+    routeTable(routes.filter(({ path }) => !path.startsWith('/api/'))),
+    'As in Alertmanager, the routes below `/api/v1` were removed, and return 410.',
     '## Extension API',
     EXT_INTRODUCTION,
-    ...Object.entries(paths).flatMap(([path, operations]) =>
-      Object.entries(operations).flatMap(([method, operation]) =>
-        operationBlocks(`${method.toUpperCase()} ${EXT_PREFIX}${path}`, operation),
-      ),
+    ...operations.flatMap((operation, index) =>
+      operationBlocks(operation, operations.slice(0, index)),
     ),
     '## Schemas',
     ...Object.entries(components.schemas).flatMap(([name, schema]) => [
       `### ${name}`,
       schema.description ?? '',
-      fieldTable(schema),
+      ...fieldBlocks(schema, components.schemas),
     ]),
   ];
   return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
@@ -69,18 +79,14 @@ function routeTable(routes: readonly RouteDefinition[]): string {
   return table(['Method', 'Path', 'Role', 'Description'], rows);
 }
 
-function operationBlocks(title: string, operation: OpenApiOperation): string[] {
-  const { summary, description = '', parameters, requestBody, responses } = operation;
-  const body = requestBody?.content['application/json']?.schema;
-  const query = parameters
-    .filter((parameter) => parameter.in === 'query')
-    .map(({ name, required, schema, description: text = '' }) => [
-      `\`${name}\`${required ? ' (required)' : ''}`,
-      typeOf(schema),
-      typeof schema.default === 'number' || typeof schema.default === 'string'
-        ? `${text} Default: \`${schema.default}\`.`
-        : text,
-    ]);
+interface Operation extends OpenApiOperation {
+  /** The method and the path. */
+  readonly title: string;
+}
+
+/** Parameters and bodies that an `earlier` operation has described are replaced by a link. */
+function operationBlocks(operation: Operation, earlier: readonly Operation[]): string[] {
+  const { title, summary, description = '', responses } = operation;
   const statuses = Object.entries(responses)
     .filter(([status]) => status !== 'default')
     .map(([status, { description: text, content }]) => [
@@ -90,56 +96,44 @@ function operationBlocks(title: string, operation: OpenApiOperation): string[] {
         : typeOf(content['application/json'].schema),
     ]);
   return [
-    `### \`${title}\``,
+    `### ${code(title)}`,
     `${summary}. ${description}`.trim(),
-    table(['Query parameter', 'Type', 'Description'], query),
-    body === undefined ? '' : `Request body: ${body.description ?? 'a JSON object.'}`,
-    body === undefined ? '' : fieldTable(body),
+    ...queryBlocks(operation, earlier),
+    ...bodyBlocks(operation, earlier),
     table(['Status', 'Response'], statuses),
   ];
 }
 
-function fieldTable(schema: JsonSchema): string {
-  return table(['Field', 'Type', 'Description'], fieldRows(schema, ''));
+function queryBlocks(operation: Operation, earlier: readonly Operation[]): string[] {
+  const query = operation.parameters.filter((parameter) => parameter.in === 'query');
+  const sharedWith = ({ parameters }: Operation): typeof query =>
+    query.filter((parameter) => parameters.some((other) => isDeepStrictEqual(parameter, other)));
+  const source = earlier.find((other) => sharedWith(other).length >= MIN_SHARED_PARAMETERS);
+  const shared = source === undefined ? [] : sharedWith(source);
+  const rows = query
+    .filter((parameter) => !shared.includes(parameter))
+    .map(({ name, required, schema, description: text = '' }) => [
+      `${code(name)}${required ? ' (required)' : ''}`,
+      typeOf(schema),
+      typeof schema.default === 'number' || typeof schema.default === 'string'
+        ? `${text} Default: \`${schema.default}\`.`
+        : text,
+    ]);
+  const names = shared.map(({ name }) => code(name)).join(', ');
+  return [
+    source === undefined ? '' : `Accepts ${names} as ${operationLink(source)} does.`,
+    table(['Query parameter', 'Type', 'Description'], rows),
+  ];
 }
 
-/** Lists the fields of nested anonymous objects under dotted names. */
-function fieldRows(schema: JsonSchema, prefix: string): string[][] {
-  const rows = Object.entries(schema.properties ?? {}).flatMap(([name, property]) => {
-    const field = property as JsonSchema;
-    const isRequired = schema.required?.includes(name) === true;
-    const row = [
-      `\`${prefix}${name}\`${isRequired ? '' : ' (optional)'}`,
-      typeOf(field),
-      field.description ?? '',
-    ];
-    const items = field.items as JsonSchema | undefined;
-    return [
-      row,
-      ...fieldRows(items ?? field, `${prefix}${name}${items === undefined ? '' : '[]'}.`),
-    ];
-  });
-  return [...rows, ...(schema.anyOf ?? []).flatMap((variant) => fieldRows(variant, prefix))];
+function bodyBlocks({ requestBody }: Operation, earlier: readonly Operation[]): string[] {
+  const body = requestBody?.content['application/json']?.schema;
+  if (body === undefined) return [];
+  const source = earlier.find((other) => isDeepStrictEqual(other.requestBody, requestBody));
+  if (source !== undefined) return [`Request body: as for ${operationLink(source)}.`];
+  return [`Request body: ${body.description ?? ''}`.trim(), ...fieldBlocks(body, {})];
 }
 
-function typeOf(schema: JsonSchema): string {
-  const model = schema.$ref?.split('/').at(-1);
-  if (model !== undefined) return `[${model}](#${model.toLowerCase()})`;
-  const [variant, ...others] = schema.anyOf?.filter(({ type }) => type !== 'null') ?? [];
-  if (variant !== undefined && others.length === 0) return typeOf(variant);
-  const values = schema.enum ?? (schema.const === undefined ? undefined : [schema.const]);
-  if (values !== undefined) return values.map((value) => `\`${String(value)}\``).join(', ');
-  if (schema.type === 'array') return `list of ${typeOf(schema.items as JsonSchema)}`;
-  if (schema.format === 'date-time') return 'timestamp';
-  const { propertyNames: keys, additionalProperties: value } = schema;
-  if (typeof keys === 'object' && typeof value === 'object')
-    return `map of ${typeOf(keys)} to ${typeOf(value)}`;
-  return String(schema.type ?? 'object');
-}
-
-function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
-  if (rows.length === 0) return '';
-  return [header, header.map(() => '---'), ...rows]
-    .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
-    .join('\n');
+function operationLink({ title }: Operation): string {
+  return `[${code(title)}](#${slug(title)})`;
 }
