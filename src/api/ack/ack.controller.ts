@@ -23,6 +23,7 @@ import { groupFacts } from '../ext/alerts/group-facts.ts';
 import { ACK_FORM_BODY } from '../http/body-limits.ts';
 import { Endpoint, type Resolve } from '../http/endpoint.ts';
 import type { QueryValues } from '../http/query-string.ts';
+import { StorageStatus } from '../storage-status.ts';
 import { CheckConfirmations } from './check-confirmations.ts';
 import { checkPage, type CheckView } from './check-page.ts';
 import { AnswersService, isKeyPress } from './answers.service.ts';
@@ -95,6 +96,7 @@ export class AckController {
     private readonly groups: ActiveGroups,
     private readonly config: ActiveConfig,
     private readonly audit: Audit,
+    private readonly storage: StorageStatus,
     private readonly clock: Clock,
     private readonly slices: TimeSlices,
     logger: Logger,
@@ -332,6 +334,7 @@ export class AckController {
       differing,
       forMs: this.config.current.acknowledgeForMs,
       values,
+      isUnsaved: this.storage.unsaved !== undefined,
     };
   }
 
@@ -350,7 +353,8 @@ export class AckController {
   #renderCheck(exchange: Exchange, check: CheckView['check']): Buffer {
     if (check === 'obsolete') void exchange.reply.code(STATUS.expired);
     const nowMs = this.clock.now();
-    return this.#html(exchange, (language) => checkPage({ check, language, nowMs }));
+    const isUnsaved = this.storage.unsaved !== undefined;
+    return this.#html(exchange, (language) => checkPage({ check, language, nowMs, isUnsaved }));
   }
 
   #render(exchange: Exchange, notice: Notice | undefined, about?: AckSubject): Buffer {

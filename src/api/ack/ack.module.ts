@@ -9,6 +9,7 @@ import { RoutingModule } from '../../generation/routing.module.ts';
 import { AuditModule } from '../audit/audit.module.ts';
 import { IncidentActionsApiModule } from '../ext/incident-actions/incident-actions.module.ts';
 import { SourcesApiModule } from '../ext/sources/sources.module.ts';
+import { StorageStatusModule } from '../storage-status.module.ts';
 import { AckController } from './ack.controller.ts';
 import { AnswersMetrics } from './answers.metrics.ts';
 import { AnswersService } from './answers.service.ts';
@@ -31,6 +32,7 @@ import { LinkResults } from './link-results.ts';
     NoticesModule,
     RoutingModule,
     SourcesApiModule,
+    StorageStatusModule,
   ],
   controllers: [AckController],
   providers: [

@@ -1,6 +1,6 @@
 import type { ShiftCheck } from '../../on-call/messages/notices/shift-notices.ts';
 import { formatTime, NOTICE_TEXTS, shiftFacts } from '../../on-call/messages/notices/texts.ts';
-import { htmlDocument } from './layout.ts';
+import { htmlDocument, unsavedWarning } from './layout.ts';
 import { markup } from './markup.ts';
 import type { Language } from './texts.ts';
 
@@ -8,10 +8,12 @@ export interface CheckView {
   readonly check: ShiftCheck | 'obsolete';
   readonly language: Language;
   readonly nowMs: number;
+  /** Whether the replica has changes that it could not save. */
+  readonly isUnsaved: boolean;
 }
 
 /** The page behind the link of a shift check. */
-export function checkPage({ check, language, nowMs }: CheckView): string {
+export function checkPage({ check, language, nowMs, isUnsaved }: CheckView): string {
   const texts = NOTICE_TEXTS[language];
   const link = markup`<p><a href="../#/on-call">${texts.viewSchedule}</a></p>\n`;
   if (check === 'obsolete')
@@ -27,5 +29,10 @@ export function checkPage({ check, language, nowMs }: CheckView): string {
     : markup`<p class="quiet">${check.status === 'overdue' ? texts.overdue(time) : texts.deadline(time)}</p>
 <form method="post"><button>${texts.confirm}</button></form>`;
   const shift = texts.shift(shiftFacts(check, language, nowMs));
-  return htmlDocument(language, texts.confirm, markup`<p>${shift}</p>\n${state}\n${link}`);
+  const warning = isUnsaved ? unsavedWarning(language) : undefined;
+  return htmlDocument(
+    language,
+    texts.confirm,
+    markup`<p>${shift}</p>\n${state}\n${warning}${link}`,
+  );
 }

@@ -1,6 +1,10 @@
 import { type Markup, markup } from './markup.ts';
 import { ACK_STYLE } from './style.ts';
-import type { Language } from './texts.ts';
+import { type Language, TEXTS } from './texts.ts';
+
+export function unsavedWarning(language: Language): Markup {
+  return markup`<p class="error" role="alert">${TEXTS[language].unsaved}</p>\n`;
+}
 
 /** The HTML document of a server-rendered page. It has no scripts or external resources, and fits small screens. */
 export function htmlDocument(language: Language, title: string, content: Markup): string {

@@ -13,7 +13,7 @@ import type { Pairs } from '../../labels/pairs.ts';
 import { isIncluded } from '../../on-call/acknowledgements/coverage.ts';
 import { lastTakeover } from '../../on-call/acknowledgements/updates.ts';
 import { type FormValues, MAX_COMMENT_LENGTH, MAX_NAME_LENGTH } from './form.ts';
-import { htmlDocument } from './layout.ts';
+import { htmlDocument, unsavedWarning } from './layout.ts';
 import { type Markup, markup } from './markup.ts';
 import {
   type AckTexts,
@@ -76,11 +76,14 @@ export interface AckSubject {
   /** Duration of an acknowledgement; 0 lasts until the alerts resolve. */
   readonly forMs: number;
   readonly values: FormValues;
+  /** Whether the replica has changes that it could not save. */
+  readonly isUnsaved: boolean;
 }
 
 export function ackPage({ language, nowMs, notice, about }: AckView): string {
   const texts = TEXTS[language];
-  const content = markup`${notice && noticeOf(notice, texts)}${about && subject(about, texts, nowMs)}`;
+  const warning = about?.isUnsaved === true ? unsavedWarning(language) : undefined;
+  const content = markup`${notice && noticeOf(notice, texts)}${warning}${about && subject(about, texts, nowMs)}`;
   return htmlDocument(language, texts.title, content);
 }
 

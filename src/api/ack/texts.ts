@@ -69,6 +69,7 @@ export interface AckTexts {
   readonly runbook: string;
   readonly viewAlert: string;
   readonly viewHistory: string;
+  readonly unsaved: string;
   readonly error: Readonly<Record<AckError, string>>;
   readonly underMinute: string;
   readonly units: readonly [days: string, hours: string, minutes: string];
@@ -129,6 +130,7 @@ const EN: AckTexts = {
   runbook: 'Runbook',
   viewAlert: 'View alert',
   viewHistory: 'View notification history',
+  unsaved: 'Storage is failing. Recent changes are in effect, but a restart could lose them.',
   error: {
     unknown: 'This link is invalid. Use the link in the latest notification.',
     expired: 'This link expired after seven days. Use the link in the latest notification.',
@@ -203,6 +205,7 @@ const ZH: AckTexts = {
   runbook: '处理手册',
   viewAlert: '查看告警',
   viewHistory: '查看通知历史',
+  unsaved: '存储出现故障。最近的更改已生效，但重启后可能丢失。',
   error: {
     unknown: '此链接无效，请打开最新通知中的链接。',
     expired: '此链接已过期（有效期七天），请打开最新通知中的链接。',

@@ -105,6 +105,19 @@ async function openPage(team: ExampleTeam): Promise<Browser> {
   return open(team, live?.group.key ?? '');
 }
 
+function withCheckDue(extensions: string): string {
+  return extensions.replace('2026-01-05T09:00', '2035-12-18T14:02');
+}
+
+async function openCheck(team: ExampleTeam): Promise<Browser> {
+  team.twilio.behaviors.set(BOB, 'no-answer');
+  await team.cluster.advance(2 * MINUTE_MS);
+  const { app } = team.replica(0).parts;
+  const schedules = [...app.get(ActiveRoster).current.schedules.values()];
+  const [check] = schedules.flatMap((each) => app.get(ShiftNotices).checks(each));
+  return open(team, check === undefined ? '' : noticeKey(check.record));
+}
+
 describe.each(TRANSPORTS)('the page after an action, with %s', (transport) => {
   it('shows each result for a manual page', async () => {
     const team = await ExampleTeam.start({ transport });
@@ -125,17 +138,28 @@ describe.each(TRANSPORTS)('the page after an action, with %s', (transport) => {
   });
 
   it('shows the confirmation of a shift check', async () => {
-    const edit = (text: string): string => text.replace('2026-01-05T09:00', '2035-12-18T14:02');
-    const team = await ExampleTeam.start({ transport, edit });
-    team.twilio.behaviors.set(BOB, 'no-answer');
-    await team.cluster.advance(2 * MINUTE_MS);
-    const { app } = team.replica(0).parts;
-    const schedules = [...app.get(ActiveRoster).current.schedules.values()];
-    const [check] = schedules.flatMap((each) => app.get(ShiftNotices).checks(each));
-    const browser = await open(team, check === undefined ? '' : noticeKey(check.record));
+    const browser = await openCheck(await ExampleTeam.start({ transport, edit: withCheckDue }));
     await browser.press('confirm');
     expect(browser.notice).toContain('bob');
   });
+});
+
+it.each([
+  { change: 'an acknowledgement', openLink: openPage, button: 'seen' },
+  { change: 'a confirmation', openLink: openCheck, button: 'confirm' },
+])('warns that $change is not saved, until the disk recovers', async ({ openLink, button }) => {
+  const team = await ExampleTeam.start({ replicas: ['a'], edit: withCheckDue });
+  team.twilio.behaviors.set(ALICE, 'no-answer');
+  const browser = await openLink(team);
+  const { faults } = team.replica(0).parts.disk;
+  faults.set({ kind: 'full' });
+  await browser.press(button);
+  expect(browser.html).toContain('role="status"');
+  expect(browser.html).toContain('Storage is failing.');
+  faults.set(undefined);
+  await team.cluster.advance(MINUTE_MS);
+  await browser.load();
+  expect(browser.html).not.toContain('Storage is failing.');
 });
 
 describe('a manual page', () => {
