@@ -4,9 +4,9 @@ import { Pairs } from '../../labels/pairs.ts';
 import type { AnnouncedAcknowledgement, AnnouncedEvent, Announcement } from '../announcement.ts';
 import { truncateRunes } from '../payload/truncate.ts';
 import type { Fits, Layout, Texts } from '../templating.ts';
-import { formatMessage, type GeneratedMessage } from './generated-message.ts';
+import { formatMessage } from './generated-message.ts';
 import { ackUrlOf } from './group-summary.ts';
-import { EMAIL_HTML, literal, PLAIN_TEXT } from './markup.ts';
+import { EMAIL_HTML, type Link, literal, PLAIN_TEXT } from './markup.ts';
 import { mostThatFit } from './most-that-fit.ts';
 import { hasActions } from './template-texts.ts';
 
@@ -31,9 +31,9 @@ export function announcementTexts(
       const omitted = acknowledgements.length - shown;
       const sections = acknowledgements.slice(0, shown).map((each) => linesOf(event, each));
       if (omitted > 0) sections.push([`… and ${omitted} more`]);
-      const link = linkOf(announcement, externalUrl);
+      const links = [linkOf(announcement, externalUrl)];
       return formatMessage(
-        { heading: title === '' ? heading : '', tone: TONES[event.kind], sections, link },
+        { heading: title === '' ? heading : '', tone: TONES[event.kind], sections, links },
         markup,
         externalUrl,
       );
@@ -67,7 +67,7 @@ export function generatedTexts(
   };
 }
 
-function linkOf(announcement: Announcement, externalUrl: string): GeneratedMessage['link'] {
+function linkOf(announcement: Announcement, externalUrl: string): Link {
   const { kind } = announcement.event;
   if (kind === 'ended') return { text: 'View alerts', url: `${externalUrl}/#/alerts` };
   const url = ackUrlOf(announcement);

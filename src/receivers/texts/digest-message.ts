@@ -2,6 +2,7 @@ import { SEVERITIES, severityOf } from '../../alerts/severity.ts';
 import { headlineOf } from '../../labels/alert-subject.ts';
 import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
 import { truncateRunes } from '../payload/truncate.ts';
+import type { EMAIL_COLORS } from './email-layout.ts';
 import { escalationOf, groupName } from './group-summary.ts';
 import { rankOf } from './worst-first.ts';
 
@@ -29,6 +30,14 @@ export function digestTitle({ alerts, digest = [] }: Notification): string {
     .map(({ count, name }) => `${count} ${name}`);
   const status = firing.length > 0 ? 'FIRING' : 'RESOLVED';
   return `[${status}] ${digest.length} alert groups: ${counts.join(', ')}`;
+}
+
+/** As in an alert email, the color of the most severe alert. */
+export function digestTone(worstGroup: Notification): keyof typeof EMAIL_COLORS {
+  const worst = worstAlert(worstGroup);
+  if (!isFiring(worst)) return 'good';
+  const severity = severityOf(worst.alert.labels);
+  return severity === 'none' ? 'critical' : severity;
 }
 
 export interface GroupLineOptions {

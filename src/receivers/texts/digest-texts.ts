@@ -1,7 +1,8 @@
 import type { Notification } from '../../notify/notifier.ts';
 import type { Fits, Layout, Texts } from '../templating.ts';
 import { alertsLink } from './alerts-link.ts';
-import { digestTitle, groupLine, worstGroupsFirst } from './digest-message.ts';
+import { digestTitle, digestTone, groupLine, worstGroupsFirst } from './digest-message.ts';
+import { formatMessage } from './generated-message.ts';
 import { ackUrlOf, escalationOf } from './group-summary.ts';
 import { EMAIL_HTML, formatLinks, joinLines, literal, type Markup, PLAIN_TEXT } from './markup.ts';
 import { longestPrefix, mostThatFit } from './most-that-fit.ts';
@@ -103,22 +104,31 @@ export class DigestTexts implements Texts {
       { text: 'Acknowledge', url: ackUrlOf(digest) },
       { text: 'View alerts', url: alertsLink(this.#externalUrl, digest.receiver) },
     ];
-    const head = [
-      this.isGenerated(title) ? '' : markup.bold(literal(digestTitle(digest), markup)),
-      isOneReason ? literal(escalation, markup) : '',
-    ];
-    const linkLine = formatLinks(links, markup);
+    const reason = isOneReason ? escalation : '';
+    const heading = this.isGenerated(title) ? '' : digestTitle(digest);
+    const tone = digestTone(groups[0] ?? digest);
     const linesOf = (withSummary: boolean): readonly string[] =>
-      groups.map((group) =>
-        literal(groupLine(group, { withSummary, withEscalation: !isOneReason }), markup),
-      );
+      groups.map((group) => groupLine(group, { withSummary, withEscalation: !isOneReason }));
     const shortLines = linesOf(false);
     const render = (shown: number, lines = shortLines): string => {
       const omitted = (digest.digest?.length ?? 0) - shown;
-      const more = omitted > 0 ? markup.escape(`… and ${omitted} more groups`) : '';
-      // Only those of the listed groups, so that mentions cannot displace every group.
+      const list = [...lines.slice(0, shown), omitted > 0 ? `… and ${omitted} more groups` : ''];
+      if (markup === EMAIL_HTML) {
+        const sections = [reason, ...list].map((line) => [line]);
+        return formatMessage({ heading, tone, sections, links }, markup, this.#externalUrl);
+      }
+      // Only the mentions of the listed groups, so that mentions cannot displace every group.
       const names = distinct([...inTitle.slice(0, shown), ...mentions.slice(0, shown)]).join(' ');
-      return joinLines([...head, names, linkLine, ...lines.slice(0, shown), more], markup);
+      return joinLines(
+        [
+          heading === '' ? '' : markup.bold(literal(heading, markup)),
+          literal(reason, markup),
+          names,
+          formatLinks(links, markup),
+          ...list.map((line) => literal(line, markup)),
+        ],
+        markup,
+      );
     };
     const whole = render(groups.length, linesOf(true));
     const found = fits(whole)

@@ -25,6 +25,11 @@ export function emailButton(text: string, url: string): string {
   return `<a class="button" href="${url}" style="display: inline-block; padding: 12px; border-radius: 6px; font-weight: bold; text-decoration: none; color: #ffffff; background-color: #0b5cad;">${text}</a>`;
 }
 
+/** An action next to the button. */
+export function emailLink(text: string, url: string): string {
+  return `<a href="${url}" style="display: inline-block; padding: 12px 6px;">${text}</a>`;
+}
+
 export function emailHeadline(text: string): string {
   return `<div style="font-size: 18px; line-height: 24px; font-weight: bold;">${text}</div>`;
 }

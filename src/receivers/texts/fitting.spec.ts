@@ -9,6 +9,7 @@ import { DEFAULT_TEMPLATES } from '../kinds.ts';
 import { SLACK_MARKUP } from '../kinds/slack/markup.ts';
 import type { Fits, Texts } from '../templating.ts';
 import { aFlushedAlert, aNotification } from '../testing/notifications.ts';
+import { EMAIL_COLORS } from './email-layout.ts';
 import { NotificationTexts } from './notification-texts.ts';
 
 const LIST = '{{ range .Alerts }}<{{ .Labels.instance }} {{ .Status }}>\n{{ end }}';
@@ -183,6 +184,16 @@ describe('a digest', () => {
         '• resolved: Ended eu: c: it is down',
       ].join('\n'),
     );
+  });
+
+  it('has the layout of an alert email, in the color of the most severe group', () => {
+    const htmlOf = (groups: readonly Notification[]): string =>
+      renderWith(aNotification({ digest: groups }), (texts) => texts.htmlMessage(LIST)).text;
+    expect(htmlOf(digest)).toContain(`background-color: ${EMAIL_COLORS.critical}`);
+    expect(htmlOf(digest.slice(0, 2))).toContain(`background-color: ${EMAIL_COLORS.warning}`);
+    expect(htmlOf(digest.slice(1, 2))).toContain(`background-color: ${EMAIL_COLORS.good}`);
+    expect(htmlOf(digest)).toMatch(/<a class="button" [^>]*>View alerts</);
+    expect(htmlOf([group('<b>', [alert('a', 'info')])])).toContain('• info: &lt;b&gt; eu');
   });
 
   it('counts the groups that do not fit', () => {

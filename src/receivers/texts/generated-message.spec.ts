@@ -7,7 +7,7 @@ const MESSAGE: GeneratedMessage = {
   heading: 'You are on call for <ops>',
   tone: 'info',
   sections: [['DiskFull: acknowledged by <b>ann', '', 'Paged: ann'], ['… and 2 more']],
-  link: { text: 'Take over', url: `${URL}/ack/"x"?a=1&b=2` },
+  links: [{ text: 'Take over', url: `${URL}/ack/"x"?a=1&b=2` }],
 };
 
 it('lays an email out like an alert email, with a row per section and escaped text', () => {
@@ -25,7 +25,7 @@ it('omits the card of an email without sections', () => {
 });
 
 it('writes lines for other services', () => {
-  expect(formatMessage({ ...MESSAGE, link: undefined }, PLAIN_TEXT, URL).split('\n')).toEqual([
+  expect(formatMessage({ ...MESSAGE, links: [] }, PLAIN_TEXT, URL).split('\n')).toEqual([
     'You are on call for <ops>',
     'DiskFull: acknowledged by <b>ann',
     'Paged: ann',

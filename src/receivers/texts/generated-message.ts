@@ -1,22 +1,30 @@
-import { EMAIL_COLORS, emailButton, emailHeadline, emailLayout } from './email-layout.ts';
+import {
+  EMAIL_COLORS,
+  emailButton,
+  emailHeadline,
+  emailLayout,
+  emailLink,
+} from './email-layout.ts';
 import { escapeHtml } from './escape-html.ts';
 import {
   EMAIL_HTML,
   encodeDelimiters,
   formatLinks,
   joinLines,
+  type Link,
   literal,
   type Markup,
 } from './markup.ts';
 
-/** An announcement or a shift notice, as plain text. */
+/** An announcement, a shift notice or a digest email, as plain text. */
 export interface GeneratedMessage {
   /** Empty if the service displays a title above the message. */
   readonly heading: string;
   readonly tone: keyof typeof EMAIL_COLORS;
   /** The lines about each subject. The first line names it. Empty lines are omitted. */
   readonly sections: readonly (readonly string[])[];
-  readonly link: { readonly text: string; readonly url: string } | undefined;
+  /** In an email, the first link that has a URL is a button. */
+  readonly links: readonly Link[];
 }
 
 export function formatMessage(
@@ -25,19 +33,19 @@ export function formatMessage(
   externalUrl: string,
 ): string {
   if (markup === EMAIL_HTML) return formatEmail(message, externalUrl);
-  const { heading, sections, link } = message;
+  const { heading, sections, links } = message;
   return joinLines(
     [
       heading === '' ? '' : markup.bold(literal(heading, markup)),
       ...sections.flat().map((line) => literal(line, markup)),
-      link === undefined ? '' : formatLinks([link], markup),
+      formatLinks(links, markup),
     ],
     markup,
   );
 }
 
 function formatEmail(
-  { heading, tone, sections, link }: GeneratedMessage,
+  { heading, tone, sections, links }: GeneratedMessage,
   externalUrl: string,
 ): string {
   const text = (line: string): string => literal(line, EMAIL_HTML);
@@ -51,11 +59,14 @@ function formatEmail(
       const lines = [lead, ...others].map((line) => `<div>${line}</div>`).join('\n');
       return `\n<tr><td ${cell}>${lines}</td></tr>`;
     });
+  const actions = links
+    .flatMap((link) => (link.url === undefined ? [] : [{ ...link, url: link.url }]))
+    .map((link, index) => (index === 0 ? emailButton : emailLink)(text(link.text), href(link.url)));
   return emailLayout({
     title: text(heading),
     color: EMAIL_COLORS[tone],
     heading: emailHeadline(text(heading)),
-    actions: link === undefined ? '' : emailButton(text(link.text), href(link.url)),
+    actions: actions.join('\n'),
     rows: rows.join(''),
     externalUrl: href(externalUrl),
   });

@@ -18,7 +18,7 @@ export function noticeTexts(
           heading,
           tone: 'info',
           sections: body.map((line) => [line]),
-          link: hasLink ? link : undefined,
+          links: hasLink && link !== undefined ? [link] : [],
         },
         markup,
         externalUrl,

@@ -214,9 +214,10 @@ describe('an email digest', () => {
     expect(await notifier.notify(notification, signal)).toEqual({ kind: 'sent' });
     const parsed = await simpleParser(server.mails[0]?.data ?? '');
     expect(parsed.subject).toBe('[FIRING] 2 alert groups: 2 firing');
-    expect(parsed.html).toContain(
-      '• firing: Down api: a: it is down<br>\n• firing: Down db: a: it is down',
-    );
+    expect(String(parsed.html).match(/•[^<]*/g)).toEqual([
+      '• firing: Down api: a: it is down',
+      '• firing: Down db: a: it is down',
+    ]);
   });
 
   it('requires the same account and recipients', async () => {
