@@ -31,7 +31,7 @@ export interface RecordedAttempts extends NotifiedAlerts {
   readonly firstAtMs: number;
   readonly lastAtMs: number;
   readonly error?: string;
-  /** Those of `firing` and `resolved` that the request did not list. */
+  /** The alerts in `firing` and `resolved` that the request did not list. */
   readonly omitted?: PositionSet;
 }
 

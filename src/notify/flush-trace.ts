@@ -13,7 +13,7 @@ export interface TracedAttempts {
   readonly outcome: AttemptOutcome;
   /** The content of the notification, which can differ from the alerts of the flush. */
   readonly alerts: readonly FlushedAlert[];
-  /** Those of `alerts` that the accepted request did not list. */
+  /** The alerts that the accepted request did not list. */
   readonly omitted?: readonly FlushedAlert[] | undefined;
   readonly callId?: string;
   /** 0 if the flush timed out in the queue of its destination. */

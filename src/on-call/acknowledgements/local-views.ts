@@ -9,7 +9,7 @@ export const SKEW_MS = 10_000;
 interface LocalView {
   readonly firstSeenMs: number;
   readonly withdrawalSeenMs: number | undefined;
-  /** Of the record's clock. Undefined until it is measured. */
+  /** The skew of the clock that wrote the record. Undefined until it is measured. */
   readonly skewMs: number | undefined;
   readonly acknowledgement: Acknowledgement;
 }

@@ -111,7 +111,7 @@ function responderOf(team?: string): Caller {
   });
 }
 
-/** Of the first alert that was posted. */
+/** Previews the escalation of the first alert that was posted. */
 function preview(name: Name): Promise<EscalationPreview> {
   const alerts = replicas.a.firing.slice(0, 1).map(({ labels }) => labels.fingerprint);
   return settle(

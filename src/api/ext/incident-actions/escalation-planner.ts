@@ -22,7 +22,7 @@ interface Plan {
   readonly steps: readonly AlertStep[];
   /** The selected alerts that escalate, and all others whose acknowledgement would end. */
   readonly affected: readonly Alert[];
-  /** Those of the previews that list everyone whom it pages: its own, and one that also lists the requester's restart. */
+  /** The digests of the previews that list everyone whom the plan pages: its own, and one that also lists the requester's restart. */
   readonly digests: readonly string[];
   readonly preview: EscalationPreview;
 }
