@@ -9,6 +9,8 @@ alertmanager:
     # The operator chooses flags by this Alertmanager version. Without it, the chart uses the tag, which the operator rejects.
     version: v0.34.0
     replicas: 3
+    # For the migration and for a rollback: new pods send nothing until Prometheus has resent its alerts. Remove it afterwards.
+    minReadySeconds: 135
     resources:
       requests: { cpu: 50m, memory: 256Mi }
       limits: { memory: 512Mi }

@@ -47,7 +47,10 @@ beforeEach(() => {
 });
 afterEach(() => cleanup.disposeAsync());
 
-/** The arguments that Prometheus Operator 0.93 generates. Only the directories and addresses differ. */
+/**
+ * The arguments that Prometheus Operator 0.93 generates after the migration, without `minReadySeconds`. Only the
+ * directories and addresses differ.
+ */
 function operatorArgs({ name, webPort, gossipPort }: Pod, pods: readonly Pod[]): string[] {
   return [
     `--config.file=${root}/alertmanager.env.yaml`,

@@ -5,6 +5,8 @@ metadata:
 spec:
   serviceName: tocsin-peers
   replicas: 3
+  # A ready replica sends nothing until the cluster has settled, so a rollout must not stop the next one yet.
+  minReadySeconds: 10
   podManagementPolicy: Parallel
   selector:
     matchLabels:

@@ -4,6 +4,8 @@ metadata:
   name: tocsin
 spec:
   replicas: 3
+  # A ready replica sends nothing until the cluster has settled, so a rollout must not stop the next one yet.
+  minReadySeconds: 10
   strategy:
     rollingUpdate:
       maxUnavailable: 1
