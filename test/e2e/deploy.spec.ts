@@ -77,6 +77,16 @@ describe('the mixin', () => {
     expect(asked.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);
   });
 
+  // The server exports a series for every type of integration, configured or not.
+  it('hides idle integrations in its dashboard', () => {
+    const { panels } = JSON.parse(read('mixin/dashboard.json')) as Dashboard;
+    const queries = panels
+      .flatMap(({ targets = [] }) => targets.map(({ expr }) => expr))
+      .filter((expr) => /by \([^)]*integration/.test(expr));
+    expect(queries).not.toEqual([]);
+    expect(queries.filter((expr) => !expr.endsWith(' > 0'))).toEqual([]);
+  });
+
   it('has valid PromQL in its dashboard', () => {
     const { panels } = JSON.parse(read('mixin/dashboard.json')) as Dashboard;
     const rules = panels
