@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { getCACertificates } from 'node:tls';
 
-/** The bundles of Linux distributions, of which the first that exists is used. Source: Go's crypto/x509. */
+/** The first that exists is used. Source: Go's crypto/x509. macOS has the last one. */
 const BUNDLES = [
   '/etc/ssl/certs/ca-certificates.crt',
   '/etc/pki/tls/certs/ca-bundle.crt',
@@ -18,15 +18,17 @@ const DIRECTORIES = ['/etc/ssl/certs', '/etc/pki/tls/certs'];
  * `NODE_EXTRA_CA_CERTS` adds to either.
  */
 export function systemCertificates(environment: NodeJS.ProcessEnv = process.env): string {
-  const system =
-    process.platform === 'linux' ? fromFiles(environment) : getCACertificates('system');
+  const system = fromFiles(environment);
   const hasAny = system.some((text) => text.includes('-----BEGIN '));
   return [...(hasAny ? system : getCACertificates('bundled')), ...getCACertificates('extra')].join(
     '\n',
   );
 }
 
-/** Node's own loader takes `SSL_CERT_DIR` for a single directory, and stops at an invalid block. */
+/**
+ * Node's own loader takes `SSL_CERT_DIR` for a single directory, and stops at an invalid block. On macOS it ignores
+ * both variables, and returns the keychain's added certificates without the public roots.
+ */
 function fromFiles({ SSL_CERT_FILE, SSL_CERT_DIR }: NodeJS.ProcessEnv): string[] {
   const bundles = SSL_CERT_FILE ? [SSL_CERT_FILE] : BUNDLES;
   const directories = SSL_CERT_DIR ? SSL_CERT_DIR.split(delimiter) : DIRECTORIES;
