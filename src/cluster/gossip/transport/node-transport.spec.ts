@@ -96,12 +96,13 @@ describe('packets', () => {
     expect(one.packets[0]?.from).toEqual({ host: '127.0.0.1', port });
   });
 
-  it('of 60 KiB arrive intact', async () => {
+  it('larger than an Ethernet frame arrive intact', async () => {
     const a = await member();
     const b = await member();
-    a.transport.send(b.transport.bound, new Uint8Array(60_000).fill(5));
+    // macOS rejects datagrams above 9,216 bytes by default.
+    a.transport.send(b.transport.bound, new Uint8Array(9000).fill(5));
     await inbound(b);
-    expect(b.packets[0]?.bytes).toHaveLength(60_000);
+    expect(b.packets[0]?.bytes).toHaveLength(9000);
   });
 
   it.each<[string, Endpoint]>([
