@@ -203,7 +203,7 @@ describe('shift notices', () => {
   });
 
   it.each([1, 6])(
-    'correct the handover message when the rotation is edited on day %i',
+    'correct the shift start notice when the rotation is edited on day %i',
     async (days) => {
       let engine = await Engine.start(filesOf([HANDOVER]), MONDAY);
       await engine.until('08:01:00');

@@ -46,7 +46,7 @@ const scheduleDocs: SectionDocs = {
     },
     substitutes: 'Names of further receivers that an override can put on call.',
     notices: {
-      text: '[Shift reminders, handover messages and checks](shift-notices.md).',
+      text: '[Shift reminders, shift start notices and checks](shift-notices.md).',
       section: noticeDocs,
     },
     calendar: 'Serves the shifts as iCalendar feeds. Requires `acknowledge.link_key_file`.',

@@ -72,7 +72,7 @@ export function newlyDue(state: NoticeState, intervals: TimeMuter): readonly Not
       return startsAtMs - beforeMs <= nowMs || isLastChance(shift, state, allowed) ? [record] : [];
     }
     if (nowMs - startsAtMs <= MAX_SHIFT_AGE_MS) return [record];
-    const outdated = outdatedHandover(member, state);
+    const outdated = outdatedStartNotice(member, state);
     if (outdated === undefined) return [];
     return [startsAtMs > -Infinity ? record : { ...record, startsAtMs: outdated.startsAtMs }];
   });
@@ -136,7 +136,7 @@ function allowedTimes({ activeTimeIntervals }: NoticeConfig, intervals: TimeMute
     : intervals.recurrence(activeTimeIntervals);
 }
 
-/** A handover message says that the shift has started, so it is never early. */
+/** A shift start notice says that the shift has started, so it is never early. */
 function canBeEarly(config: NoticeConfig): boolean {
   return (
     config.activeTimeIntervals.length > 0 && (isReminder(config) || config.confirm !== undefined)
@@ -159,10 +159,10 @@ function isLastChance(
 }
 
 /**
- * The last handover message, if it says that another member is on call now. An edited rotation changes the member
+ * The last shift start notice, if it says that another member is on call now. An edited rotation changes the member
  * without starting a shift.
  */
-function outdatedHandover(
+function outdatedStartNotice(
   member: string,
   { config, records, nowMs }: NoticeState,
 ): NoticeRecord | undefined {

@@ -11,7 +11,7 @@ export class NoticesMetrics {
   constructor(notices: ShiftNotices, registry: Registry) {
     this.#attempts = new Counter({
       name: 'tocsin_shift_notices_total',
-      help: 'Number of attempts to send a shift reminder, a handover message, a check or the report of an overdue check.',
+      help: 'Number of attempts to send a shift reminder, a shift start notice, a check or the report of an overdue check.',
       labelNames: ['outcome'],
       registers: [registry],
     });
