@@ -1,4 +1,4 @@
-/** The codes that `check-config --ignore` accepts. docs/guides/checking-configuration.md describes each. */
+/** The codes that `check-config --ignore` accepts. docs/reference/warnings.md describes each. */
 export const WARNING_CODES: readonly string[] = [
   'certificate_unusable',
   'escalation_repeat_delayed',

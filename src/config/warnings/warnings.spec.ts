@@ -200,8 +200,8 @@ it('points from subject and body to the keys of email_configs', () => {
 });
 
 it('documents exactly the codes that --ignore accepts', () => {
-  const guide = new URL('../../../docs/guides/checking-configuration.md', import.meta.url);
-  const rows = readFileSync(guide, 'utf8').matchAll(/^\| `([a-z_]+)` \|/gm);
+  const page = new URL('../../../docs/reference/warnings.md', import.meta.url);
+  const rows = readFileSync(page, 'utf8').matchAll(/^\| `([a-z_]+)` \|/gm);
   expect(Array.from(rows, ([, code]) => code).sort()).toEqual(WARNING_CODES);
 });
 
