@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
-import { ConnectionSemaphore } from './connection-semaphore.ts';
+import { ConnectionSemaphore, type Release } from './connection-semaphore.ts';
 
 const HANGS = Infinity;
 
@@ -14,22 +14,27 @@ beforeEach(() => {
   started = [];
 });
 
-function send(key: string, durationMs: number, count = 1): void {
+function send(
+  key: string,
+  durationMs: number,
+  count = 1,
+  outcome: Parameters<Release>[0] = 'accepted',
+): void {
   for (let i = 0; i < count; i++) {
     void semaphore.acquire(key, new AbortController().signal).then((release) => {
       started.push(key);
-      if (durationMs !== HANGS) clock.after(durationMs, release);
+      if (durationMs !== HANGS) clock.after(durationMs, () => release(outcome));
     });
   }
 }
 
 describe('ConnectionSemaphore', () => {
   it('drains a burst through six connections if the server is fast', async () => {
-    send('storm', 50, 30);
+    send('storm', 20, 30);
     await clock.advance(0);
     for (let round = 1; round <= 5; round++) {
       expect(started).toHaveLength(6 * round);
-      await clock.advance(50);
+      await clock.advance(20);
     }
   });
 
@@ -39,9 +44,45 @@ describe('ConnectionSemaphore', () => {
     expect(started).toHaveLength(500);
   });
 
+  it('grows by one for each email that the server accepts during a backlog', async () => {
+    send('storm', 110, 100);
+    await clock.advance(110);
+    expect(semaphore.active).toBe(12);
+    await clock.advance(110);
+    expect(semaphore.active).toBe(24);
+  });
+
+  it('does not grow for emails that fail', async () => {
+    send('storm', 110, 100, 'failed');
+    await clock.advance(440);
+    expect(semaphore.active).toBe(6);
+  });
+
+  it('admits each send after its own wait, and no later send with it', async () => {
+    send('early', HANGS, 20);
+    await clock.advance(400);
+    send('late', HANGS, 20);
+    await clock.advance(100);
+    expect(started).toEqual(Array<string>(20).fill('early'));
+    await clock.advance(400);
+    expect(started).toHaveLength(40);
+  });
+
+  it('does not count a blocked event loop as waiting for the server', async () => {
+    const after = clock.after.bind(clock);
+    const blockedUntilMs = clock.monotonic() + 1000;
+    clock.after = (delayMs, run) =>
+      after(Math.max(delayMs, blockedUntilMs - clock.monotonic()), run);
+    send('storm', HANGS, 50);
+    await clock.advance(1400);
+    expect(started).toHaveLength(6);
+    await clock.advance(100);
+    expect(started).toHaveLength(50);
+  });
+
   it('restores the soft limit after a burst', async () => {
     send('storm', 1000, 50);
-    await clock.advance(2000);
+    await clock.advance(2500);
     send('storm', 1000, 50);
     await clock.advance(0);
     expect(semaphore.active).toBe(6);
@@ -84,7 +125,7 @@ describe('ConnectionSemaphore', () => {
     await clock.advance(5000);
     const release = await semaphore.acquire('rejected', new AbortController().signal);
     semaphore.learnLimit();
-    release();
+    release('failed');
     send('rejected', 100);
     await clock.advance(4000);
     expect(started).not.toContain('rejected');

@@ -1,9 +1,15 @@
 import type { Clock, Timer } from '../../../base/clock.ts';
 
 /** Enough to drain a burst through a fast server, and few enough to find a low server limit cheaply. */
-const SOFT_LIMIT = 6;
-/** How long a queue may last before the soft limit is lifted. Leaves time for a server to reject a connection. */
-const MAX_QUEUE_MS = 500;
+const INITIAL_SOFT_LIMIT = 6;
+/** Waits are counted in ticks, so that a blocked event loop is not mistaken for a slow server. */
+const TICK_MS = 25;
+/** A shorter wait does not justify another connection. */
+const GROWTH_WAIT_MS = 100;
+/** The longest wait for the soft limit. Leaves time for a server to reject a connection. */
+const MAX_WAIT_MS = 500;
+/** The soft limit is reset once the initial one has been sufficient for this long. */
+const RESET_MS = 1000;
 /** A send that takes longer may be on a dead connection, so it no longer counts against a strict limit. */
 const STALL_MS = 5000;
 /** A learned limit doubles at this interval, because the server may only have been busy. */
@@ -11,29 +17,37 @@ const RELAX_INTERVAL_MS = 60_000;
 const LEARNED_LIMIT_TTL_MS = 600_000;
 
 /** Returns a permit. Call it once. */
-export type Release = () => void;
+export type Release = (outcome: 'accepted' | 'failed') => void;
 
 interface Permit {
   /** Undefined once the send has stalled. */
   stallTimer: Timer | undefined;
 }
 
+interface Waiter {
+  readonly queuedAtTick: number;
+  readonly admit: () => void;
+}
+
 /**
  * Limits the concurrent sends of one SMTP account. The limit is strict only if it is documented or the server asked
- * for it; otherwise no send waits longer than `MAX_QUEUE_MS`. Waiters are served round-robin by key, and in order
- * within a key.
+ * for it. Otherwise it is soft: it grows by one for each email that the server accepts while there is a backlog, and no
+ * send waits longer than `MAX_WAIT_MS`. Waiters are served round-robin by key, and in order within a key.
  */
 export class ConnectionSemaphore {
   readonly #clock: Clock;
   readonly #documentedLimit: number;
   readonly #permits = new Set<Permit>();
   /** In round-robin order. No queue is empty. */
-  readonly #queues = new Map<string, Set<() => void>>();
+  readonly #queues = new Map<string, Set<Waiter>>();
   #stalled = 0;
   #learned = { limit: Infinity, atMs: 0 };
+  #softLimit = INITIAL_SOFT_LIMIT;
+  /** When the initial soft limit was last exceeded. */
+  #busyAtMs = -Infinity;
   /** Runs while sends are waiting for the soft limit. */
-  #queueTimer: Timer | undefined;
-  #isSoftLimitLifted = false;
+  #tickTimer: Timer | undefined;
+  #ticks = 0;
 
   constructor(clock: Clock, documentedLimit = Infinity) {
     this.#clock = clock;
@@ -48,17 +62,18 @@ export class ConnectionSemaphore {
   /** The current limit on `active`. */
   get limit(): number {
     const strictLimit = this.#strictLimit();
-    return strictLimit < Infinity || this.#isSoftLimitLifted ? strictLimit : SOFT_LIMIT;
+    return strictLimit < Infinity ? strictLimit : this.#softLimit;
   }
 
   /** Rejects with the signal's reason if it aborts first. */
   async acquire(key: string, signal: AbortSignal): Promise<Release> {
     signal.throwIfAborted();
+    this.#resetSoftLimitIfUnused();
     return new Promise((resolve, reject) => {
       const queue = this.#queues.get(key) ?? new Set();
       const dequeue = (): void => {
         signal.removeEventListener('abort', abort);
-        queue.delete(admit);
+        queue.delete(waiter);
         if (queue.size === 0) this.#queues.delete(key);
       };
       const admit = (): void => {
@@ -69,8 +84,9 @@ export class ConnectionSemaphore {
         dequeue();
         reject(signal.reason as Error);
       };
+      const waiter = { queuedAtTick: this.#ticks, admit };
       signal.addEventListener('abort', abort);
-      this.#queues.set(key, queue.add(admit));
+      this.#queues.set(key, queue.add(waiter));
       this.#admit();
     });
   }
@@ -99,15 +115,22 @@ export class ConnectionSemaphore {
     return Math.min(relaxed, this.#documentedLimit);
   }
 
+  #resetSoftLimitIfUnused(): void {
+    const nowMs = this.#clock.monotonic();
+    if (this.#permits.size > INITIAL_SOFT_LIMIT) this.#busyAtMs = nowMs;
+    else if (nowMs - this.#busyAtMs >= RESET_MS) this.#softLimit = INITIAL_SOFT_LIMIT;
+  }
+
   #grant(): Release {
     const permit: Permit = { stallTimer: undefined };
     this.#permits.add(permit);
     this.#watchForStall(permit);
-    return () => {
+    return (outcome) => {
+      this.#resetSoftLimitIfUnused();
+      if (outcome === 'accepted' && this.#hasBacklog()) this.#softLimit++;
       if (permit.stallTimer === undefined) this.#stalled--;
       else permit.stallTimer.cancel();
       this.#permits.delete(permit);
-      if (this.#permits.size < SOFT_LIMIT) this.#isSoftLimitLifted = false;
       this.#admit();
     };
   }
@@ -124,20 +147,42 @@ export class ConnectionSemaphore {
     // A queue that moves to the end of the map is visited again by this loop.
     for (const [key, queue] of this.#queues) {
       if (this.active >= this.limit) break;
-      const [admit] = queue;
+      const [waiter] = queue;
       this.#queues.delete(key);
       this.#queues.set(key, queue);
-      admit?.();
+      waiter?.admit();
     }
     if (this.#queues.size > 0 && this.#strictLimit() === Infinity) {
-      this.#queueTimer ??= this.#clock.after(MAX_QUEUE_MS, () => {
-        this.#queueTimer = undefined;
-        this.#isSoftLimitLifted = this.#queues.size > 0;
-        this.#admit();
-      });
+      this.#tickTimer ??= this.#clock.after(TICK_MS, () => this.#tick());
     } else {
-      this.#queueTimer?.cancel();
-      this.#queueTimer = undefined;
+      this.#tickTimer?.cancel();
+      this.#tickTimer = undefined;
     }
+  }
+
+  #tick(): void {
+    this.#tickTimer = undefined;
+    this.#ticks++;
+    for (const queue of this.#queues.values()) {
+      for (const waiter of queue) {
+        if (this.#waitedMs(waiter) < MAX_WAIT_MS) break;
+        waiter.admit();
+      }
+    }
+    this.#softLimit = Math.max(this.#softLimit, this.active);
+    this.#admit();
+  }
+
+  /** Whether a send has been waiting for the soft limit for `GROWTH_WAIT_MS`. */
+  #hasBacklog(): boolean {
+    if (this.#strictLimit() < Infinity) return false;
+    for (const [first] of this.#queues.values()) {
+      if (first !== undefined && this.#waitedMs(first) >= GROWTH_WAIT_MS) return true;
+    }
+    return false;
+  }
+
+  #waitedMs({ queuedAtTick }: Waiter): number {
+    return (this.#ticks - queuedAtTick) * TICK_MS;
   }
 }

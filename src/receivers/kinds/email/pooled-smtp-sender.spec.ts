@@ -3,7 +3,12 @@ import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { fc } from '../../../base/testing/properties.ts';
 import { Secret } from '../../../base/secret.ts';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
-import { type SmtpOptions, type SmtpServer, startSmtpServer } from '../../testing/smtp-server.ts';
+import {
+  type SmtpConversation,
+  type SmtpOptions,
+  type SmtpServer,
+  startSmtpServer,
+} from '../../testing/smtp-server.ts';
 import { listen } from '../../testing/test-server.ts';
 import { Opened, turns } from '../../testing/using.ts';
 import type { PooledSmtpSender } from './pooled-smtp-sender.ts';
@@ -213,17 +218,74 @@ describe('connections', () => {
     expect(lastCommands).toEqual(['QUIT', ...Array<string>(6).fill('DATA')]);
   });
 
-  it('of a burst are closed at its end, except for six', async () => {
-    const clock = new ManualClock();
-    const server = await startTestServer();
-    const sender = createSender(server.port, {}, { clock });
-    const sends = Array.from({ length: 20 }, () => sender.send(aMail(), signal));
-    await clock.advance(500);
-    await Promise.all(sends);
-    expect(server.connections()).toBeGreaterThan(6);
-    const open = (): number => server.conversations.filter(({ socket }) => !socket.closed).length;
-    while (open() > 6) await turns(1);
-    expect(open()).toBe(6);
+  describe('of a burst', () => {
+    const BURST = 20;
+
+    /** Sends a burst to a server that greets only after `waitMs`, when it has `connections`. */
+    async function afterBurst(
+      waitMs = 500,
+      connections = BURST,
+    ): Promise<{
+      clock: ManualClock;
+      server: SmtpServer;
+      sendBurst: () => Promise<unknown>;
+    }> {
+      const clock = new ManualClock();
+      let isHolding = true;
+      const held: SmtpConversation[] = [];
+      const server = await startTestServer({
+        respond: (line, conversation) => {
+          if (!isHolding || line !== 'greeting') return undefined;
+          held.push(conversation);
+          return null;
+        },
+      });
+      const sender = createSender(server.port, { requireTls: false }, { clock });
+      const sendBurst = (): Promise<unknown> =>
+        Promise.all(Array.from({ length: BURST }, () => sender.send(aMail(), signal)));
+      const sent = sendBurst();
+      while (held.length < 6) await turns(1);
+      await clock.advance(waitMs);
+      while (held.length < connections) await turns(1);
+      isHolding = false;
+      for (const { socket } of held) socket.write('220 test ESMTP\r\n');
+      await sent;
+      return { clock, server, sendBurst };
+    }
+
+    it('grow in number when the server accepts emails during a backlog', async () => {
+      const { server } = await afterBurst(100, 6);
+      expect(server.connections()).toBeGreaterThan(6);
+    });
+
+    it('are reused by the next batch', async () => {
+      const { clock, server, sendBurst } = await afterBurst();
+      await clock.advance(200);
+      await sendBurst();
+      expect(server.conversations.map(({ mails }) => mails.length)).toEqual(
+        Array<number>(BURST).fill(2),
+      );
+    });
+
+    it('are closed 250 ms after its end, except for six', async () => {
+      const { clock, server } = await afterBurst();
+      await clock.advance(250);
+      const open = (): number => server.conversations.filter(({ socket }) => !socket.closed).length;
+      while (open() > 6) await turns(1);
+      expect(open()).toBe(6);
+    });
+
+    it.each<[string, (socket: Socket) => void]>([
+      ['closes', (socket) => socket.end()],
+      ['resets', (socket) => socket.resetAndDestroy()],
+      ['ends with 421', (socket) => socket.end('421 4.4.2 timeout exceeded\r\n')],
+    ])('that the server %s neither delay nor duplicate the next batch', async (_name, close) => {
+      const { server, sendBurst } = await afterBurst();
+      for (const { socket } of server.conversations) close(socket);
+      // The clock stands still, so a wait for any timer would never end.
+      await sendBurst();
+      expect(server.mails).toHaveLength(2 * BURST);
+    });
   });
 
   it('that hang delay neither another account nor, for long, another recipient', async () => {

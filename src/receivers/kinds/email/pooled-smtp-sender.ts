@@ -69,16 +69,18 @@ export class PooledSmtpSender implements SmtpSender {
     const loginErrorBefore = this.#lastLoginError;
     for (;;) {
       const release = await acquire(pool, mail, signal);
+      let delivery: Delivery | undefined;
       try {
         // A login that was rejected during the wait would be rejected again.
         const loginError = this.#lastLoginError;
         if (loginError !== undefined && loginError !== loginErrorBefore) throw loginError;
-        return await this.#sendPooled(pool, settings, mail, signal);
+        delivery = await this.#sendPooled(pool, settings, mail, signal);
+        return delivery;
       } catch (error) {
         // Too many connections is not a failure of this email: it waits for one of the other sends.
         if (!isConnectionLimit(error) || !pool.semaphore.learnLimit()) throw error;
       } finally {
-        release();
+        release(delivery !== undefined && isAccepted(mail, delivery) ? 'accepted' : 'failed');
       }
     }
   }
@@ -161,12 +163,15 @@ async function unlessSpent(
 ): Promise<Delivery | undefined> {
   try {
     const delivery = await sending;
-    const isAccepted = delivery.rejections.length < mail.to.length;
-    return isAccepted || !session.isSpent ? delivery : undefined;
+    return isAccepted(mail, delivery) || !session.isSpent ? delivery : undefined;
   } catch (error) {
     if (signal.aborted || !session.isSpent || isConnectionLimit(error)) throw error;
     return undefined;
   }
+}
+
+function isAccepted({ to }: Mail, { rejections }: Delivery): boolean {
+  return rejections.length < to.length;
 }
 
 function isSameTls(a: TlsTexts, b: TlsTexts): boolean {

@@ -15,6 +15,8 @@ const LEARNED_LIMIT_TTL_MS = 3_600_000;
 const IDLE_TIMEOUT_MS = 5000;
 /** Idle connections count against the server's limit for all clients, which is 20 in Exim. Leaves room for three replicas. */
 const MAX_IDLE_CONNECTIONS = 6;
+/** Further idle connections stay open only for the next batch of a storm. */
+const SURPLUS_TIMEOUT_MS = 250;
 /** Source: Microsoft, "Message storage and concurrent connection throttling". Applies per mailbox. */
 const MICROSOFT_365_CONNECTIONS = 3;
 /** Client submission endpoints. The limit does not apply to direct send (`*.mail.protection.outlook.com`). */
@@ -58,15 +60,12 @@ export class SmtpPool {
 
   /** Keeps a session for reuse, or closes it if it could delay or fail the next email. */
   put(session: SmtpSession, settingsKey: string): void {
-    if (
-      !session.isReusable ||
-      this.#isExhausted(session) ||
-      this.#idle.size >= MAX_IDLE_CONNECTIONS
-    ) {
+    if (!session.isReusable || this.#isExhausted(session)) {
       void session.quit();
       return;
     }
-    const timer = this.#clock.after(IDLE_TIMEOUT_MS, () => void this.#remove(idle).quit());
+    const timeoutMs = this.#idle.size < MAX_IDLE_CONNECTIONS ? IDLE_TIMEOUT_MS : SURPLUS_TIMEOUT_MS;
+    const timer = this.#clock.after(timeoutMs, () => void this.#remove(idle).quit());
     const idle = { session, settingsKey, timer };
     this.#idle.add(idle);
   }
