@@ -1,4 +1,5 @@
 import { configTest } from './config-test-stage.ts';
+import { CPU_LIMIT_STAGES } from './cpu-limit-stages.ts';
 import { durability } from './durability-stage.ts';
 import { inhibition, inhibitRules, silenceCreation, silences } from './muting-stages.ts';
 import { readers } from './readers-stage.ts';
@@ -23,6 +24,7 @@ import {
 } from './stages.ts';
 import type { Stage } from './stages.ts';
 import { stall } from './stall-stage.ts';
+import { quiet, steady } from './steady-stages.ts';
 import { stream } from './stream-stage.ts';
 import { timeline } from './timeline-stage.ts';
 import { token } from './token-stage.ts';
@@ -53,6 +55,9 @@ export const STAGES: readonly Stage[] = [
   together,
   storm,
   ...SERVICE_STAGES,
+  steady,
+  quiet,
+  ...CPU_LIMIT_STAGES,
   slack,
   mail,
   startUp,

@@ -12,6 +12,8 @@ import type { WireAnswer } from './wire.ts';
 const SERVER_CORES = '0';
 /** What src/cli/launcher.sh sets. Alertmanager does not use glibc's allocator. */
 const LAUNCHER_ENVIRONMENT = { MALLOC_ARENA_MAX: '2', MALLOC_TRIM_THRESHOLD_: '1048576' };
+/** Enough for a server under a CPU limit. */
+const START_TIMEOUT_MS = 120_000;
 const READY = getRequest('/-/ready');
 
 /** The configuration for one measurement. */
@@ -167,7 +169,7 @@ function configuration(sinkPort: number, timing: Timing): string {
 
 /** Polls about every millisecond, to measure startup time precisely. */
 async function ready(port: number, child: ChildProcess, output: () => string): Promise<void> {
-  const deadline = performance.now() + 30_000;
+  const deadline = performance.now() + START_TIMEOUT_MS;
   while (performance.now() < deadline) {
     if (child.exitCode !== null)
       throw new Error(`the server ended early (${child.exitCode})\n${output()}`);
@@ -180,5 +182,5 @@ async function ready(port: number, child: ChildProcess, output: () => string): P
     await new Promise((resolve) => setTimeout(resolve, 1));
   }
   child.kill('SIGKILL');
-  throw new Error(`the server was not ready within 30 s\n${output()}`);
+  throw new Error(`the server was not ready within ${START_TIMEOUT_MS} ms\n${output()}`);
 }

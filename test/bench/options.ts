@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 import { type Row, ROWS, SUMMARY_ROWS } from './rows.ts';
 
-export type ServerName = 'tocsin' | 'alertmanager';
+export type ServerName = 'tocsin' | 'alertmanager' | 'baseline';
 
 export interface BenchOptions {
   readonly servers: readonly ServerName[];
@@ -14,19 +14,22 @@ export interface BenchOptions {
   readonly nodeArgs: readonly string[];
   /** An Alertmanager to use instead of the installed one. */
   readonly alertmanager: string | undefined;
+  /** A built checkout of Tocsin to compare with. */
+  readonly baseline: string | undefined;
 }
 
 export const USAGE = `npm run bench -- [options]
-  --all                  every row (about 20 minutes per round) instead of the summary (about 2 minutes)
-  --only=NAME[,NAME]     only these servers (tocsin, alertmanager), stages (${[...new Set(ROWS.map((row) => row.stage))].join(', ')})
+  --all                  every row (over an hour per round) instead of the summary (about 3 minutes)
+  --only=NAME[,NAME]     only these servers (tocsin, alertmanager, baseline), stages (${[...new Set(ROWS.map((row) => row.stage))].join(', ')})
                          or rows (${ROWS.map((row) => row.id).join(', ')})
   --rounds=N             how often each is measured; the table shows medians (3)
   --out=json|FILE        figures as JSON to standard output or into FILE.json; the table into FILE.md, between its
                          marks <!-- results --> and <!-- end of results -->
   --node-args="ARGS"     options for Tocsin's Node, for example "--cpu-prof --cpu-prof-dir=profile"
-  --alertmanager=PATH    an Alertmanager to compare with instead of the installed one`;
+  --alertmanager=PATH    an Alertmanager to compare with instead of the installed one
+  --baseline=DIR         a built checkout of Tocsin to compare with as well`;
 
-const SERVERS: readonly ServerName[] = ['tocsin', 'alertmanager'];
+const SERVERS: readonly ServerName[] = ['tocsin', 'alertmanager', 'baseline'];
 
 /** Reads the command line; throws with a message for the user. */
 export function benchOptions(args: readonly string[]): BenchOptions {
@@ -39,26 +42,29 @@ export function benchOptions(args: readonly string[]): BenchOptions {
       out: { type: 'string', default: 'table' },
       'node-args': { type: 'string', default: '' },
       alertmanager: { type: 'string' },
+      baseline: { type: 'string' },
     },
   });
   const rounds = Number(values.rounds);
   if (!Number.isInteger(rounds) || rounds < 1)
     throw new Error(`--rounds=${values.rounds}: a number from 1 on`);
   const names = values.only.flatMap((list) => list.split(','));
-  const servers = SERVERS.filter((name) => names.includes(name));
+  const servers = names.flatMap((name) => SERVERS.filter((server) => server === name));
+  const available = SERVERS.filter((name) => name !== 'baseline' || values.baseline !== undefined);
   const parts = names.filter((name) => !SERVERS.some((server) => server === name));
   const unknown = parts.find((name) => !ROWS.some((row) => selects(name, row)));
   if (unknown !== undefined) throw new Error(`--only=${unknown}: no such row, stage or server`);
   const wanted = parts.length > 0 ? parts : SUMMARY_ROWS;
   const rows = ROWS.filter((row) => values.all || wanted.some((name) => selects(name, row)));
   return {
-    servers: servers.length === 0 ? SERVERS : servers,
+    servers: servers.length === 0 ? available : servers,
     stages: [...new Set(rows.map((row) => row.stage))],
     rows: rows.map((row) => row.id),
     rounds,
     out: values.out,
     nodeArgs: values['node-args'].split(' ').filter((arg) => arg !== ''),
     alertmanager: values.alertmanager,
+    baseline: values.baseline,
   };
 }
 

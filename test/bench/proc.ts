@@ -47,6 +47,11 @@ export function residentBytes(pid: number, field: MemoryField = 'VmRSS'): number
   return Number(kib[1]) * 1024;
 }
 
+/** Bytes that process `pid` has caused to be written to disk. */
+export function writtenBytes(pid: number): number {
+  return Number(/^write_bytes: (\d+)/m.exec(readFileSync(`/proc/${pid}/io`, 'utf8'))?.[1]);
+}
+
 export function processName(pid: number): string {
   return readFileSync(`/proc/${pid}/comm`, 'utf8').trim();
 }

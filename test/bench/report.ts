@@ -1,35 +1,32 @@
 import { median } from './checks.ts';
 import { ROWS } from './rows.ts';
 import type { Row } from './rows.ts';
-import type { ServerName } from './options.ts';
+import type { BenchOptions, ServerName } from './options.ts';
 
 /** Measurements by server and row, one per round. */
 export type Results = Readonly<Record<ServerName, Readonly<Record<string, readonly number[]>>>>;
 
-export interface ReportLine {
-  readonly row: Row;
-  readonly tocsin: number | undefined;
-  readonly alertmanager: number | undefined;
-}
+const TITLES = { alertmanager: 'Alertmanager', baseline: 'Baseline' };
 
-/** The medians of each row that was measured. */
-export function reportLines(results: Results, wanted: readonly string[]): ReportLine[] {
-  return ROWS.filter((row) => wanted.includes(row.id)).map((row) => {
+/** The medians as a Markdown table, with a ratio for each server that Tocsin is compared with. */
+export function reportTable(
+  results: Results,
+  { servers, rows }: Pick<BenchOptions, 'servers' | 'rows'>,
+): string {
+  const others = servers.filter((name) => name !== 'tocsin');
+  const head = [
+    'Measurement',
+    'Tocsin',
+    ...others.flatMap((name) => [TITLES[name], `Tocsin / ${TITLES[name]}`]),
+  ];
+  const body = ROWS.filter(({ id }) => rows.includes(id)).map((row) => {
     const tocsin = middle(results.tocsin[row.id]);
-    const alertmanager = middle(results.alertmanager[row.id]);
-    return { row, tocsin, alertmanager };
+    const comparisons = others.flatMap((name) => {
+      const other = middle(results[name][row.id]);
+      return [figure(other, row), ratio((tocsin ?? NaN) / (other ?? NaN))];
+    });
+    return [row.title, figure(tocsin, row), ...comparisons];
   });
-}
-
-/** The report as a Markdown table. */
-export function reportTable(lines: readonly ReportLine[]): string {
-  const head = ['Measurement', 'Tocsin', 'Alertmanager', 'Tocsin / Alertmanager'];
-  const body = lines.map(({ row, tocsin, alertmanager }) => [
-    row.title,
-    figure(tocsin, row),
-    figure(alertmanager, row),
-    tocsin === undefined || alertmanager === undefined ? '–' : ratio(tocsin / alertmanager),
-  ]);
   const widths = head.map((title, i) =>
     Math.max(...[head, ...body].map((cells) => (cells[i] ?? title).length), 3),
   );

@@ -1,9 +1,11 @@
 import { CONFIG_TEST_ROWS } from './config-test-stage.ts';
+import { CPU_LIMIT_ROWS } from './cpu-limit-stages.ts';
 import { RELOAD_ROWS } from './reload-stage.ts';
 import { ROUTES_ROWS } from './routes-stage.ts';
 import { REVIEW_ROWS } from './review-stage.ts';
 import { SERVICE_ROWS } from './service-stages.ts';
 import { STALL_ROWS } from './stall-stage.ts';
+import { STEADY_ROWS } from './steady-stages.ts';
 import { STREAM_ROWS } from './stream-stage.ts';
 import { TIMELINE_ROWS } from './timeline-stage.ts';
 import { TOKEN_ROWS } from './token-stage.ts';
@@ -191,6 +193,8 @@ export const ROWS: readonly Row[] = [
   },
   ...STREAM_ROWS,
   ...SERVICE_ROWS,
+  ...STEADY_ROWS,
+  ...CPU_LIMIT_ROWS,
   {
     id: 'togetherMedian',
     stage: 'together',
@@ -258,15 +262,21 @@ export const ROWS: readonly Row[] = [
   ...CONFIG_TEST_ROWS,
 ];
 
-/** The rows that matter to an operator, which docs/internals/benchmarks.md shows. The default selection. */
+/** The first table of docs/internals/benchmarks.md. The default selection. */
 export const SUMMARY_ROWS: readonly string[] = [
   'newPerSecond',
   'resentPerSecond',
-  'idleRss',
-  'burstRss',
-  'inhibitRss',
-  'streamCpu',
-  'streamMedian',
-  'togetherMedian',
-  'slackCpu',
+  'getAlerts',
+  'silencesPerSecond',
+  'service.single.http2.100.median',
+  'service.single.http2.100.p99',
+  'service.single.http2.100.cpu',
+  'service.cluster.http2.100.median',
+  'service.cluster.http2.100.p99',
+  'service.cluster.http2.100.cpu',
+  'service.cluster.http2.100.duplicates',
+  'service.single.smtp.100.median',
+  'service.single.smtp.100.p99',
+  'service.single.smtp.100.connections',
+  'startUp',
 ];

@@ -1,12 +1,13 @@
 // Compares Tocsin with the real Alertmanager: see docs/internals/benchmarks.md.
 import { readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { alertmanagerProgram, tocsinProgram } from '../support/servers.ts';
 import type { ServerProgram } from '../support/servers.ts';
 import { FastSink } from './fast-sink.ts';
 import { benchOptions, USAGE } from './options.ts';
 import type { BenchOptions, ServerName } from './options.ts';
 import { pinSelf } from './proc.ts';
-import { reportLines, reportTable } from './report.ts';
+import { reportTable } from './report.ts';
 import type { Results } from './report.ts';
 import { STAGES } from './all-stages.ts';
 
@@ -18,6 +19,11 @@ function program(name: ServerName, options: BenchOptions): ServerProgram {
   if (name === 'tocsin') {
     const built = tocsinProgram();
     return { ...built, args: [LAUNCHER_FLAG, ...options.nodeArgs, ...built.args] };
+  }
+  if (name === 'baseline') {
+    if (options.baseline === undefined) throw new Error('--only=baseline needs --baseline=DIR');
+    const built = tocsinProgram(resolve(options.baseline));
+    return { ...built, args: [LAUNCHER_FLAG, ...built.args] };
   }
   if (options.alertmanager !== undefined) return { name, command: options.alertmanager, args: [] };
   const installed = alertmanagerProgram();
@@ -38,6 +44,7 @@ async function measure(
   const results = {
     tocsin: {} as Record<string, number[]>,
     alertmanager: {} as Record<string, number[]>,
+    baseline: {} as Record<string, number[]>,
   };
   const invalid: string[] = [];
   for (let round = 0; round < options.rounds; round++) {
@@ -100,9 +107,8 @@ async function main(): Promise<number> {
   }
   pinSelf(LOAD_CORE);
   const { results, invalid } = await measure(options);
-  const lines = reportLines(results, options.rows);
   const json = JSON.stringify({ rounds: options.rounds, invalid, results }, null, 2);
-  const table = reportTable(lines);
+  const table = reportTable(results, options);
   process.stdout.write(`${options.out === 'json' ? json : table}\n`);
   if (options.out.endsWith('.md')) writeFileSync(options.out, withTable(options.out, table));
   else if (options.out.includes('.')) writeFileSync(options.out, `${json}\n`);

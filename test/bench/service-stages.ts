@@ -2,8 +2,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { fixturePath } from '../../src/receivers/testing/certificates.ts';
 import { eventually } from '../support/eventually.ts';
-import { batches, benchAlerts } from './alerts.ts';
-import type { BenchServer } from './bench-server.ts';
+import { batches, type BenchAlert, benchAlerts } from './alerts.ts';
+import type { BenchServer, Timing } from './bench-server.ts';
 import { expectEqual, expectNotifications, median, quantile } from './checks.ts';
 import type { Arrival } from './fast-sink.ts';
 import { HttpsSink } from './https-sink.ts';
@@ -15,6 +15,7 @@ import { CONNECTIONS, MIB, settled, type Stage } from './stages.ts';
 import { pour } from './wire.ts';
 
 const STORM_SECONDS = 4;
+const WARM_UP_STORMS = 5;
 const ALERTS_PER_REQUEST = 10;
 const LIMIT_MS = 60_000;
 const PROTOCOLS = { http2: 'HTTP/2', http1: 'HTTP/1.1', smtp: 'SMTP with STARTTLS' };
@@ -24,6 +25,8 @@ interface Scenario {
   readonly latencyMs: number;
   readonly replicas: number;
   readonly groupsPerSecond: number;
+  /** Whether other storms come first, so that the code is compiled and the connections are open. */
+  readonly isWarm?: boolean;
 }
 
 const WEBHOOKS = (['http2', 'http1'] as const).flatMap((protocol) =>
@@ -34,27 +37,28 @@ const SCENARIOS: readonly Scenario[] = [
   ...WEBHOOKS.map((each) => ({ ...each, replicas: 1, groupsPerSecond: 400 })),
   // The replicas share one core.
   ...WEBHOOKS.map((each) => ({ ...each, replicas: 3, groupsPerSecond: 100 })),
+  { protocol: 'http2', latencyMs: 100, replicas: 3, groupsPerSecond: 100, isWarm: true },
   { protocol: 'smtp', latencyMs: 100, replicas: 1, groupsPerSecond: 100 },
 ];
 
 const MEASURES = {
   median: { title: 'median delay', unit: 'ms' },
   p99: { title: '99th percentile delay', unit: 'ms' },
-  cpu: { title: 'CPU', unit: 'ms' },
+  cpu: { title: 'CPU per notification', unit: 'ms' },
   rss: { title: 'peak RSS', unit: 'MiB' },
   connections: { title: 'connections', unit: '' },
   duplicates: { title: 'duplicates', unit: '' },
 };
 
 export const SERVICE_ROWS: readonly Row[] = SCENARIOS.flatMap((scenario) => {
-  const { protocol, latencyMs, replicas, groupsPerSecond } = scenario;
-  const servers = replicas === 1 ? '' : `, ${replicas} replicas`;
+  const { protocol, latencyMs, replicas, groupsPerSecond, isWarm = false } = scenario;
+  const servers = replicas === 1 ? '' : `, ${replicas} ${isWarm ? 'warm ' : ''}replicas`;
   return Object.entries(MEASURES).map(([measure, { title, unit }]) => ({
     id: `${idOf(scenario)}.${measure}`,
     stage: idOf(scenario),
     title: `${groupsPerSecond} groups/s, ${PROTOCOLS[protocol]}, ${latencyMs} ms${servers}: ${title}`,
     unit,
-    digits: 0,
+    digits: measure === 'cpu' ? 1 : 0,
   }));
 });
 
@@ -72,7 +76,7 @@ export const SERVICE_STAGES: readonly Stage[] = SCENARIOS.map((scenario) => ({
       environment: { SSL_CERT_FILE: fixturePath('ca') },
     };
     try {
-      const figures = await withReplicas(context, timing, replicas, (servers) =>
+      const figures = await withReplicas(context, Array<Timing>(replicas).fill(timing), (servers) =>
         measure(scenario, servers, sink),
       );
       return Object.fromEntries(
@@ -84,8 +88,9 @@ export const SERVICE_STAGES: readonly Stage[] = SCENARIOS.map((scenario) => ({
   },
 }));
 
-function idOf({ protocol, latencyMs, replicas }: Scenario): string {
-  return `service.${replicas === 1 ? 'single' : 'cluster'}.${protocol}.${latencyMs}`;
+function idOf({ protocol, latencyMs, replicas, isWarm = false }: Scenario): string {
+  const servers = replicas === 1 ? 'single' : 'cluster';
+  return `service.${isWarm ? 'warm' : servers}.${protocol}.${latencyMs}`;
 }
 
 function integrationOf({ protocol }: Scenario, port: number): string[] {
@@ -98,23 +103,42 @@ function integrationOf({ protocol }: Scenario, port: number): string[] {
 }
 
 async function measure(
-  { protocol, groupsPerSecond }: Scenario,
+  { protocol, groupsPerSecond, isWarm = false }: Scenario,
   servers: readonly BenchServer[],
   sink: HttpsSink | MailSink,
 ): Promise<Record<keyof typeof MEASURES, number>> {
   const cpuMs = (): number => servers.reduce((sum, each) => sum + each.cpuSeconds() * 1000, 0);
-  await Promise.all(servers.map(settled));
-  const alerts = benchAlerts(0, groupsPerSecond * STORM_SECONDS);
-  const requests = batches(alerts, ALERTS_PER_REQUEST);
+  const groups = groupsPerSecond * STORM_SECONDS;
   const intervalMs = (ALERTS_PER_REQUEST / groupsPerSecond) * 1000;
+  /** Returns when the first request was due. */
+  const storm = async (alerts: readonly BenchAlert[]): Promise<number> => {
+    const requests = batches(alerts, ALERTS_PER_REQUEST);
+    const expected = sink.arrivals.length + alerts.length;
+    const startMs = performance.now();
+    // Prometheus sends every alert to every replica.
+    await Promise.all(servers.map(({ port }) => pour(port, requests, CONNECTIONS, intervalMs)));
+    await eventually(() => sink.arrivals.length >= expected, 'all notifications', LIMIT_MS);
+    return startMs;
+  };
+  const finish = async (): Promise<void> => {
+    // The last replica is idle until its wait for the others ends.
+    await wait((servers.length - 1) * PEER_TIMEOUT_MS);
+    await Promise.all(servers.map(settled));
+  };
+
+  if (isWarm) {
+    for (let i = 1; i <= WARM_UP_STORMS; i++)
+      await storm(benchAlerts(i * groups, (i + 1) * groups));
+    await finish();
+    sink.arrivals.length = 0;
+    sink.connections = 0;
+  } else {
+    await Promise.all(servers.map(settled));
+  }
+  const alerts = benchAlerts(0, groups);
   const cpuBeforeMs = cpuMs();
-  const startMs = performance.now();
-  // Prometheus sends every alert to every replica.
-  await Promise.all(servers.map(({ port }) => pour(port, requests, CONNECTIONS, intervalMs)));
-  await eventually(() => sink.arrivals.length >= alerts.length, 'all notifications', LIMIT_MS);
-  // The last replica is idle until its wait for the others ends.
-  await wait((servers.length - 1) * PEER_TIMEOUT_MS);
-  await Promise.all(servers.map(settled));
+  const startMs = await storm(alerts);
+  await finish();
 
   const first = new Map(sink.arrivals.toReversed().map((each) => [seriesOf(each), each]));
   expectEqual('notified groups', first.size, alerts.length);
@@ -126,7 +150,7 @@ async function measure(
   return {
     median: median(delaysMs),
     p99: quantile(delaysMs, 0.99),
-    cpu: cpuMs() - cpuBeforeMs,
+    cpu: (cpuMs() - cpuBeforeMs) / groups,
     rss: Math.max(...servers.map(({ pid }) => residentBytes(pid, 'VmHWM'))) / MIB,
     connections: sink.connections,
     duplicates: sink.arrivals.length - first.size,

@@ -2,8 +2,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { batches, benchAlerts } from './alerts.ts';
 import type { BenchAlert } from './alerts.ts';
 import type { BenchServer } from './bench-server.ts';
+import { Cgroup } from './cgroup.ts';
 import { expectAlerts, expectNotifications } from './checks.ts';
-import { MemoryLimit } from './memory-limit.ts';
 import { residentBytes } from './proc.ts';
 import { regexRoutes } from './routes-stage.ts';
 import { MIB, withServer } from './stages.ts';
@@ -81,7 +81,7 @@ async function peakAnonymousBytes(pid: number, work: () => Promise<void>): Promi
 export const small: Stage = {
   id: 'small',
   run: async (context) => {
-    const limit = MemoryLimit.create(LIMIT_MIB * MIB);
+    const limit = Cgroup.withMemoryLimit(LIMIT_MIB * MIB);
     if (limit === undefined)
       process.stderr.write('cannot create a memory cgroup; measuring without a limit\n');
     const timing = {

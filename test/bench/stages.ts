@@ -75,7 +75,6 @@ const IDLE_POLL_MS = 150;
 
 /** Waits up to a minute until the server is idle. */
 export async function settled(server: BenchServer): Promise<void> {
-  // By the process name, because `--alertmanager` may be another build of Tocsin.
   const idleMs = processName(server.pid) === 'tocsin' ? IDLE_MS.tocsin : IDLE_MS.other;
   const window = idleMs / IDLE_POLL_MS;
   const samples: number[] = [];

@@ -16,10 +16,10 @@ export interface ServerProgram {
 const ROOT = resolve(import.meta.dirname, '../..');
 
 /** Tocsin as built by `npm run build`, under the Node that the repository pins. */
-export function tocsinProgram(): ServerProgram {
-  const main = join(ROOT, 'dist/main.js');
+export function tocsinProgram(root = ROOT): ServerProgram {
+  const main = join(root, 'dist/main.js');
   if (!existsSync(main)) throw new Error('dist/main.js is not there: run `npm run build` first');
-  return { name: 'tocsin', command: join(ROOT, 'node_modules/.bin/node'), args: [main] };
+  return { name: 'tocsin', command: join(root, 'node_modules/.bin/node'), args: [main] };
 }
 
 /** The installed Alertmanager (Debian: prometheus-alertmanager), if any. */
