@@ -1,5 +1,5 @@
 import type { Alert } from '../../alerts/alert.ts';
-import { type Clock, sleep, wallTimeOf } from '../../base/clock.ts';
+import { type Clock, type Timer, wallTimeOf } from '../../base/clock.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import type { Flush, FlushPreview, FlushReport, Undelivered } from '../../notify/flush.ts';
@@ -134,26 +134,27 @@ export class OnCallStage {
   async #handle(flush: Flush): Promise<FlushReport> {
     const { tracker, directory, clock } = this.#deps;
     const { receiver } = flush.route;
-    const handover = new AbortController();
-    const finished = new AbortController();
+    // `AbortSignal.any` would keep several kilobytes per flush alive until a full garbage collection.
+    const superseded = new AbortController();
+    if (flush.superseded?.aborted === true) superseded.abort();
+    flush.superseded?.addEventListener('abort', () => superseded.abort());
+    const abandoned = Promise.withResolvers<FlushReport>();
+    let grace: Timer | undefined;
     const unsubscribe = tracker.onHandover(
       directory.steps.get(receiver)?.id ?? receiver,
       (member) => {
-        if (member !== flush.onCall?.member) handover.abort();
+        if (member === flush.onCall?.member) return;
+        superseded.abort();
+        const report = { nowMs: flush.nowMs, success: false, muted: [], integrations: [] };
+        grace ??= clock.after(HANDOVER_GRACE_MS, () => abandoned.resolve(report));
       },
     );
-    const abandoned = new Promise<FlushReport>((resolve) => {
-      const report = { nowMs: flush.nowMs, success: false, muted: [], integrations: [] };
-      handover.signal.addEventListener('abort', () => {
-        void sleep(clock, HANDOVER_GRACE_MS, finished.signal).then(() => resolve(report));
-      });
-    });
-    const superseded = AbortSignal.any([handover.signal, flush.superseded ?? []].flat());
     try {
-      return await Promise.race([this.#notify({ ...flush, superseded }), abandoned]);
+      const notified = this.#notify({ ...flush, superseded: superseded.signal });
+      return await Promise.race([notified, abandoned.promise]);
     } finally {
       unsubscribe();
-      finished.abort();
+      grace?.cancel();
     }
   }
 
