@@ -82,7 +82,10 @@ export class Escalator implements GroupExtension {
     if (group.route.isEscalation && !this.#involvesMuting(incident, step, group)) return;
     const events = eventsOf(incident);
     events.flushes.set(step, peerWaitMs);
-    if (!group.route.isEscalation) events.flushedAtMs ??= this.#deps.clock.now();
+    if (!group.route.isEscalation) {
+      events.flushedAtMs ??= this.#deps.clock.now();
+      incident.isFollower = peerWaitMs > 0;
+    }
     this.incidents.evaluate(incident);
   }
 

@@ -70,6 +70,7 @@ export class Incidents {
       isCatchingUp: false,
       isEmpty: false,
       mayRepair: true,
+      isFollower: false,
     };
     handedOver.delete(key);
     incident.facts = withoutStaleTimers(incident.facts, alertFinder(incident, this.#deps));
@@ -91,6 +92,7 @@ export class Incidents {
     const incident = this.#bySource.get(group);
     if (incident === undefined || this.#isStopped) return;
     incident.timer?.cancel();
+    this.#store.saveWaiting(incident);
     this.#bySource.delete(group);
     this.#byKey.delete(incident.key);
   }
@@ -98,7 +100,10 @@ export class Incidents {
   stop(): void {
     if (this.#isStopped) return;
     this.#isStopped = true;
-    for (const { timer } of this.all()) timer?.cancel();
+    for (const incident of this.all()) {
+      incident.timer?.cancel();
+      this.#store.saveWaiting(incident);
+    }
     this.#deps.records.handedOver = new Map(
       Array.from(this.all(), ({ key, facts }) => [key, facts]),
     );
@@ -180,7 +185,7 @@ export class Incidents {
     const { incident: facts, reached, pending } = advance(chain, incident.facts, situation);
     incident.facts = facts;
     incident.isEmpty = situation.alerts.length === 0;
-    if (trigger === undefined || reached.length > 0) this.#store.save(incident);
+    if (trigger === undefined || reached.length > 0) this.#store.saveInTurn(incident);
     else if (incident.mayRepair) incident.mayRepair = !this.#store.save(incident);
 
     for (const { rule } of reached) if (rule.afterMs > 0) this.#deps.escalated(rule.unless);

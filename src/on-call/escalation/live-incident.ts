@@ -31,6 +31,8 @@ export interface LiveIncident {
   isEmpty: boolean;
   /** Allows one write in response to a peer's per flush, so that replicas which disagree do not answer each other forever. */
   mayRepair: boolean;
+  /** Whether another replica is first in the group's sending order. */
+  isFollower: boolean;
 }
 
 export interface IncidentEvents {

@@ -1,11 +1,12 @@
 // Incidents across replicas: the shipped modules on virtual time.
 import { hash } from 'node:crypto';
-import { beforeEach, describe, expect, it } from '@jest/globals';
+import { beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { Records } from '../../cluster/records/records.ts';
 import { Router } from '../../generation/router.ts';
 import { Silences } from '../../muting/silences/silences.ts';
 import { equal } from '../../muting/silences/testing/a-silence.ts';
 import { INCIDENT_KIND } from '../escalation/incident-kind.ts';
+import { IncidentRecords } from '../escalation/incident-records.ts';
 import { msToNs } from '../../state/records/records.ts';
 import { type ClusterReplica, TestCluster } from '../../app/testing/test-cluster.ts';
 import { ESCALATION_CLOCKS_KIND } from '../escalation/legacy/clock-kind.ts';
@@ -135,6 +136,26 @@ describe('an incident in a cluster', () => {
     await until(4.4);
     expect(before.map((records) => records.length)).toEqual([1, 1]);
     expect(replicas.map((each) => recordsOf(each))).toEqual(before);
+  });
+
+  it('is recorded by one replica', async () => {
+    const replicas = [await cluster.start('a'), await cluster.start('b'), await cluster.start('c')];
+    const writes = replicas.map(({ parts }) => jest.spyOn(parts.app.get(IncidentRecords), 'put'));
+    await until(0.5);
+    post(replicas, startMs);
+    await until(6);
+    expect(escalations()).toEqual([4]);
+    expect(writes.map(({ mock }) => mock.calls.length).sort()).toEqual([0, 0, 2]);
+  });
+
+  it.each(['a', 'b'])('is recorded although %s has just crashed', async (name) => {
+    const [a, b] = [await cluster.start('a'), await cluster.start('b')];
+    const [crashed, survivor] = name === 'a' ? [a, b] : [b, a];
+    await until(0.5);
+    await crashed.kill();
+    post([survivor], startMs);
+    await cluster.advance(3500);
+    expect(recordsOf(survivor)).toHaveLength(1);
   });
 
   it('ignores the record of an earlier firing whose resolution was missed', async () => {
