@@ -4,7 +4,7 @@ import type { JsonSchema } from '../../src/api/ext/openapi/openapi-document.ts';
 import { code, table } from './markdown.ts';
 
 /** The named schemas of the OpenAPI document. */
-export type Models = Readonly<Record<string, JsonSchema>>;
+type Models = Readonly<Record<string, JsonSchema>>;
 
 /** A smaller model can match by coincidence, and a link to it is no shorter than its fields. */
 const MIN_INCLUDED_FIELDS = 3;

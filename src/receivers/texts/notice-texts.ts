@@ -18,7 +18,7 @@ export function noticeTexts(
           heading,
           tone: 'info',
           sections: body.map((line) => [line]),
-          links: hasLink && link !== undefined ? [link] : [],
+          links: hasLink ? [link] : [],
         },
         markup,
         externalUrl,
