@@ -62,7 +62,8 @@ Without a command, \`tocsin\` runs the server. In a checkout, run \`npm run buil
 - Write values as \`--flag=value\` or \`--flag value\`. A value that starts with a hyphen requires the first form.
 - \`--no-flag\` cancels an earlier boolean \`--flag\`, and the reverse.
 - Text output shows times in the local time zone (\`TZ\`), with the offset. JSON and CSV output use UTC. Use those in scripts.
-- \`alert\` and \`silence\` take amtool's arguments and print its formats, including its time zones. They do not read amtool's configuration file,
+- Matchers and labels can also be one quoted list: \`'{team="db", severity="critical"}'\`.
+- \`alert\`, \`silence\` and \`config routes\` take amtool's arguments and print its formats, including its time zones. They do not read amtool's configuration file,
   have no \`--timeout\` flag, and exit with 2 for an invalid command line.
 
 ## Server flags

@@ -1,6 +1,6 @@
 import type { Command, NamedCommand } from './command.ts';
 
-/** Command loaders by name. A name of two words is a subcommand. */
+/** Command loaders by name. A name of several words is a subcommand. */
 export type CommandTable = Readonly<Record<string, () => Promise<Command>>>;
 
 /** All commands, in the order of the help. They load lazily, so that none pays for the imports of another. */
@@ -10,6 +10,8 @@ export const COMMANDS: CommandTable = {
   'replay record': async () => (await import('./commands/replay-record.ts')).replayRecord,
   'replay compare': async () => (await import('./commands/replay-compare.ts')).replayCompare,
   explain: async () => (await import('./commands/explain.ts')).explain,
+  'config routes show': async () => (await import('./commands/config-routes.ts')).configRoutesShow,
+  'config routes test': async () => (await import('./commands/config-routes.ts')).configRoutesTest,
   'alert add': async () => (await import('./commands/alert-add.ts')).alertAdd,
   'alert query': async () => (await import('./commands/alert-query.ts')).alertQuery,
   'silence add': async () => (await import('./commands/silence-add.ts')).silenceAdd,

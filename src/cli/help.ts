@@ -13,7 +13,7 @@ export const BUILT_IN_COMMANDS = {
   help: 'Show help for a command.',
 } as const;
 
-const SUMMARY_COLUMN = 19;
+const SUMMARY_COLUMN = 22;
 
 /** The output of `tocsin --help`. It includes the server flags, as Alertmanager's does. */
 export function mainHelp(commands: readonly NamedCommand[]): string {

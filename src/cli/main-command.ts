@@ -39,7 +39,7 @@ function amtoolCommandIndex(args: readonly string[]): number {
 }
 
 function isAmtoolCommand(arg: string): boolean {
-  return arg === 'silence' || arg === 'alert';
+  return ['silence', 'alert', 'config'].includes(arg);
 }
 
 function isHelp(arg: string): boolean {

@@ -1,12 +1,12 @@
 import { CodedError } from '../base/errors.ts';
-import { expandAlertName } from './alert-name.ts';
+import { expandMatcherArgs } from './matcher-args.ts';
 import type { ApiClient } from './api-client.ts';
 import { UsageError } from './command.ts';
 
 /** Converts arguments to the filters of API v2. The first may be an alert name. */
 export function alertFilters(args: readonly string[]): readonly string[] {
   // An unset shell variable must not select every alert that has no name.
-  return (args[0] === '' ? args : expandAlertName(args)).map(toFilter);
+  return (args[0] === '' ? args : expandMatcherArgs(args)).map(toFilter);
 }
 
 /** @throws CodedError `not_found` if no firing alert matches */

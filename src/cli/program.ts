@@ -1,5 +1,5 @@
 import { messageOf } from '../base/errors.ts';
-import { type CommandContext, type NamedCommand, UsageError } from './command.ts';
+import { type Command, type CommandContext, type NamedCommand, UsageError } from './command.ts';
 import { COMMANDS, type CommandTable, loadCommands } from './command-table.ts';
 import { BUILT_IN_COMMANDS, commandHelp, mainHelp } from './help.ts';
 import { normalizeArgs } from './normalize-args.ts';
@@ -44,23 +44,30 @@ async function dispatch(
 ): Promise<number> {
   const beforeTerminator = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
   if (beforeTerminator.some((arg) => /^(--help|-h)(=|$)/.test(arg))) {
-    const selected = group.filter((named) => subcommandOf(named) === args[0]);
+    const selected = group.filter((named) => startsWith(args, subcommandOf(named)));
     context.io.out((selected.length > 0 ? selected : group).map(commandHelp).join('\n'));
     return 0;
   }
   const groupFlags = group.flatMap(({ command }) => Object.entries(command.flags));
   const { flags, positionals } = normalizeArgs(args, Object.fromEntries(groupFlags));
-  const named = selectCommand(group, positionals[0]);
-  const commandArgs = subcommandOf(named) === positionals[0] ? positionals.slice(1) : positionals;
-  const values = parseCommand(named.command, { flags, positionals: commandArgs });
-  return named.command.run(values, commandArgs, context);
+  const { command, words } = selectCommand(group, positionals);
+  const commandArgs = positionals.slice(words.length);
+  const values = parseCommand(command, { flags, positionals: commandArgs });
+  return command.run(values, commandArgs, context);
 }
 
-function selectCommand(group: readonly NamedCommand[], word: string | undefined): NamedCommand {
-  const named =
-    group.find((each) => [undefined, word].includes(subcommandOf(each))) ??
-    group.find(({ command }) => command.isDefault);
-  if (named !== undefined) return named;
+/** `words` are the leading positionals that name the command. A default subcommand may omit its last word. */
+function selectCommand(
+  group: readonly NamedCommand[],
+  positionals: readonly string[],
+): { readonly command: Command; readonly words: readonly string[] } {
+  const spellings = group.map((named) => ({ command: named.command, words: subcommandOf(named) }));
+  const defaults = spellings
+    .filter(({ command }) => command.isDefault)
+    .map(({ command, words }) => ({ command, words: words.slice(0, -1) }));
+  const selected = [...spellings, ...defaults].find(({ words }) => startsWith(positionals, words));
+  if (selected !== undefined) return selected;
+  const [word] = positionals;
   const problem = word === undefined ? 'missing subcommand' : `unknown subcommand '${word}'`;
   const expected = group.map(({ name }) => `"tocsin ${name}"`).join(' or ');
   throw new UsageError(`${problem}: expected ${expected}`);
@@ -70,6 +77,10 @@ function firstWord(name: string): string {
   return name.split(' ')[0] ?? name;
 }
 
-function subcommandOf({ name }: NamedCommand): string | undefined {
-  return name.split(' ')[1];
+function subcommandOf({ name }: NamedCommand): readonly string[] {
+  return name.split(' ').slice(1);
+}
+
+function startsWith(args: readonly string[], words: readonly string[]): boolean {
+  return words.every((word, i) => word === args[i]);
 }

@@ -15,7 +15,10 @@ const CONFIG = `
 route:
   receiver: default
   group_wait: 1h
-  routes: [{ matchers: [team="db"], receiver: db }]
+  routes:
+    - { matchers: [team="db"], receiver: db, routes: [{ matchers: [env!~"dev|", b="c"] }] }
+    - { matchers: [tier=~".+"], continue: true }
+    - { matchers: [tier="1"], receiver: db }
 receivers: [{ name: default }, { name: db }]
 inhibit_rules: [{ source_matchers: [kind="cause"], target_matchers: [kind="effect"] }]
 `;
@@ -102,6 +105,38 @@ describeWithProgram('tocsin and amtool against one server', 'amtool', amtoolProg
     const expected = await amtool(...command.split(' '));
     expect(expected.out.split('\n')).toHaveLength(lines + 1);
     expect(await tocsin(...command.split(' '))).toEqual(expected);
+  });
+
+  // amtool reads the file, because an older one cannot parse the server's configuration.
+  it.each([
+    'config routes',
+    'config routes show',
+    'config routes test other=1',
+    'config routes test tier=1 --tree',
+    'config routes test --tree team=db env=prod b=c',
+    'config routes test --verify.receivers=default,db tier=1',
+    'config routes test --verify.receivers=db tier=1',
+  ])('print the same for %s, from a file and from the server', async (command) => {
+    const file = join(directory, 'routes.yml');
+    writeFileSync(file, CONFIG);
+    const args = command.split(' ');
+    const { code, out } = await amtool(...args, `--config.file=${file}`);
+    // Older versions indent the tree with no-break spaces.
+    const expected = { code, out: out.replaceAll('\u00a0', ' ') };
+    expect(expected.out).toMatch(/default|db/);
+    expect(await tocsin(...args, `--config.file=${file}`)).toEqual(expected);
+    expect(await tocsin(...args)).toEqual(expected);
+  });
+
+  it('select the same alerts and silences, with the matchers in braces for tocsin', async () => {
+    for (const query of [
+      ['alert', 'query', '-sa'],
+      ['silence', 'query'],
+    ]) {
+      const expected = await amtool(...query, 'alertname=Flaky');
+      expect(expected.out).toContain('Flaky');
+      expect(await tocsin(...query, '{alertname="Flaky"}')).toEqual(expected);
+    }
   });
 
   it.each(['alert', 'silence'])('print the same JSON for %s query', async (noun) => {
@@ -198,6 +233,9 @@ describeWithProgram('tocsin and amtool against one server', 'amtool', amtoolProg
     'silence import /nonexistent.json',
     'silence expire',
     'silence expire 11111111-2222-3333-4444-555555555555',
+    'config routes test team',
+    'config routes test team=~db',
+    'config routes shw',
     'alert add Foo a!=b',
     'alert add Foo --start=soon',
     'alert query -o yaml',

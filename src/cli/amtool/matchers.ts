@@ -2,7 +2,7 @@ import type { Labels } from '../../contract/common.ts';
 import { messageOf } from '../../base/errors.ts';
 import { createMatcherParser } from '../../labels/matcher-parser.ts';
 import { formatMatcher, type Matcher } from '../../labels/matcher.ts';
-import { expandAlertName } from '../alert-name.ts';
+import { expandMatcherArgs } from '../matcher-args.ts';
 import { UsageError } from '../command.ts';
 
 /** The positional arguments of a command that selects by matchers. */
@@ -13,9 +13,9 @@ export const MATCHER_ARGS = [
   },
 ];
 
-/** Parses one matcher per argument. The first may be an alert name. @throws UsageError */
+/** @throws UsageError */
 export function parseMatcherArgs(args: readonly string[]): Matcher[] {
-  return expandAlertName(args).map((arg) => parseMatcher('matcher', arg));
+  return expandMatcherArgs(args).map((arg) => parseMatcher('matcher', arg));
 }
 
 /** The `filter` query parameters for matcher arguments. @throws UsageError */

@@ -12,6 +12,7 @@ describe('tocsin ack', () => {
   it.each([
     [['', 'team=db'], 'invalid matcher "": expected LABEL=VALUE'],
     [['A', 'B'], 'invalid matcher "B": expected LABEL=VALUE'],
+    [['{}'], 'invalid matchers "{}": expected at least one matcher'],
     [['A', '--for=soon'], 'invalid --for "soon": expected a duration'],
     [['A', '--withdraw=1'], 'specify either matchers, --take-over, --update or --withdraw'],
     [['--update=1'], '--update requires --for or --comment'],

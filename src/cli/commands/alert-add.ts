@@ -1,4 +1,4 @@
-import { expandAlertName } from '../alert-name.ts';
+import { expandMatcherArgs } from '../matcher-args.ts';
 import { AMTOOL_FLAGS, parseTimeFlag } from '../amtool/flags.ts';
 import { parsePairs } from '../amtool/matchers.ts';
 import { withClient } from '../api-client.ts';
@@ -30,7 +30,7 @@ export const alertAdd = defineCommand({
       return RFC_3339.test(text) ? text : new Date(ms).toISOString();
     };
     const alert = {
-      labels: parsePairs('label', expandAlertName(args)),
+      labels: parsePairs('label', expandMatcherArgs(args)),
       annotations: parsePairs('annotation', flags.annotation),
       generatorURL: flags['generator-url'],
       startsAt: timestampOf('start'),

@@ -15,6 +15,12 @@ it.each<[words: string[], offered: string[]]>([
     ['add', 'query', 'expire', 'update', 'import'],
   ],
   [['silence', 'add', 'Foo', '--dur'], ['--duration']],
+  [['config', ''], ['routes']],
+  [
+    ['config', 'routes', ''],
+    ['show', 'test'],
+  ],
+  [['config', 'routes', 'test', '--tr'], ['--tree']],
   [['ack', '--withd'], ['--withdraw']],
   [['acks', '--withd'], []],
   [['help', 'hist'], ['history']],

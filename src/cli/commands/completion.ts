@@ -33,16 +33,17 @@ function candidatesOf(commands: readonly NamedCommand[]): Candidates {
   for (const { name, command } of commands)
     candidates.set(name, [...Object.keys(command.flags), 'help'].map(asFlag));
   const words = commands.map(({ name }) => name.split(' '));
-  const groups = Map.groupBy(words, ([first = '']) => first);
-  for (const [group, names] of groups) {
-    const subcommands = names.flatMap((name) => name.slice(1));
-    if (subcommands.length > 0) candidates.set(group, subcommands);
+  const firstWords = [...new Set(words.map(([first = '']) => first))];
+  for (let depth = Math.max(...words.map(({ length }) => length)) - 1; depth > 0; depth--) {
+    const deeper = words.filter(({ length }) => length > depth);
+    for (const [group, names] of Map.groupBy(deeper, (name) => name.slice(0, depth).join(' ')))
+      candidates.set(group, [...new Set(names.map((name) => name[depth] ?? ''))]);
   }
   const serverFlags = [...flagEntries().map(([, { name }]) => name), 'help', 'version'].map(asFlag);
   return candidates
     .set('serve', serverFlags)
-    .set('help', [...groups.keys()])
-    .set('', [...groups.keys(), 'serve', 'help', ...serverFlags]);
+    .set('help', firstWords)
+    .set('', [...firstWords, 'serve', 'help', ...serverFlags]);
 }
 
 function asFlag(name: string): string {

@@ -95,6 +95,12 @@ describe('tocsin explain', () => {
     );
   });
 
+  it('accepts labels in braces, but no other matchers', async () => {
+    const { requests } = await run(['{a="b, \\"c\\"", d=e}']);
+    expect(requests[0]?.[1]?.body).toBe(JSON.stringify({ labels: { a: 'b, "c"', d: 'e' } }));
+    expect(await run(['{a!="b"}'])).toMatchObject({ code: 2, requests: [] });
+  });
+
   it('queries a server with a route prefix and credentials', async () => {
     const { code, out, requests } = await run([
       '--alertmanager.url=http://u:p@am:9093/x/',

@@ -8,7 +8,7 @@ import { parseLabelArguments } from '../../labels/label-argument.ts';
 import { LabelSet } from '../../labels/label-set.ts';
 import { RouteTree } from '../../routing/tree/route.ts';
 import { traceRoutes } from '../../routing/tree/trace.ts';
-import { expandAlertName } from '../alert-name.ts';
+import { expandMatcherArgs } from '../matcher-args.ts';
 import { CLIENT_FLAGS, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { envToExpand, EXPAND_ENV_FLAG, FORMAT_FLAG } from '../common-flags.ts';
@@ -162,8 +162,13 @@ function formatAcknowledgement({ acknowledged }: ExplainResponse): string {
 }
 
 function parseLabels(args: readonly string[]): Record<string, string> {
+  // These values are literal, so the expansion must not quote them.
+  const pairs = expandMatcherArgs(args, ({ name, operator, value }) => {
+    if (operator === '=') return `${name}=${value}`;
+    throw new UsageError(`invalid label "${name}${operator}${value}": expected LABEL=VALUE`);
+  });
   try {
-    return parseLabelArguments(expandAlertName(args, String));
+    return parseLabelArguments(pairs);
   } catch (error) {
     throw new UsageError(`invalid label: ${messageOf(error)}`);
   }

@@ -9,7 +9,7 @@ import { DEFAULT_WORKING_HOURS, REVIEW_SORTS } from '../../contract/review-optio
 import type { Labels } from '../../contract/common.ts';
 import type { RoutesResponse } from '../../contract/routes.ts';
 import { integrationName } from '../../contract/recipient-names.ts';
-import { expandAlertName } from '../alert-name.ts';
+import { expandMatcherArgs } from '../matcher-args.ts';
 import { type ApiClient, CLIENT_FLAGS, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { type CsvRow, csvTime } from '../csv.ts';
@@ -86,7 +86,7 @@ export const history = defineCommand({
       throw new UsageError('--alerts and --outcome cannot be used with --count-by');
     if (!isCounting && (sort ?? workingHours ?? zone) !== undefined)
       throw new UsageError('--sort, --working-hours and --time-zone require --count-by');
-    const filter = expandAlertName(args);
+    const filter = expandMatcherArgs(args);
     const invalid = filter.find((matcher) => !/[=~]/.test(matcher));
     if (invalid !== undefined)
       throw new UsageError(`invalid matcher "${invalid}": expected LABEL=VALUE`);
