@@ -37,8 +37,13 @@ export function inheritEntry(
   if (callId !== undefined && isUndeliveredCall(calls?.outcomeOf(callId))) return;
   const existing = log.query(groupKey);
   const notifiedAtMs = previous.notifiedAtMs ?? previous.timestampMs;
+  // A notification under the new key has reported any earlier resolution, although Prometheus still resends it.
+  const isCovered = (alert: Alert): boolean =>
+    firingOf(alert).hasEnded
+      ? (existing?.timestampMs ?? -Infinity) < alert.endsAtMs
+      : hadBegunBy(firingOf(alert), notifiedAtMs);
   const moved = alerts
-    .filter((alert) => hadBegunBy(firingOf(alert), notifiedAtMs))
+    .filter(isCovered)
     .map(({ labels }) => hash(labels))
     .filter((each) => deliveryOf(previous, each).showsFiring)
     .filter((each) => deliveryOf(existing, each).listedAs === undefined);

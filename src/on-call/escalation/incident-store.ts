@@ -1,4 +1,4 @@
-import type { Alert } from '../../alerts/alert.ts';
+import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import type { Timer } from '../../base/clock.ts';
 import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
 import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
@@ -68,15 +68,19 @@ export class IncidentStore {
         moved.set(key, alerts);
         alerts.push(alert);
       }
-    for (const key of moved.keys()) {
+    for (const [key, alerts] of moved) {
       const record = this.#deps.records.get(key);
       if (record === undefined) continue;
       const before = incident.facts;
       const theirs = this.#factsFor(incident.chain, record);
       incident.facts = adoptAlerts(before, theirs, alertFinder(incident, this.#deps));
+      // An ended firing has no progress, but a step may still be owed its resolution.
+      const carried =
+        incident.facts === before
+          ? alerts.filter((alert) => isResolvedAt(alert, this.#deps.clock.now()))
+          : alerts;
       for (const [step, id] of this.#matchSteps(incident.chain, record))
-        if (incident.facts.get(step.id) !== before.get(step.id))
-          this.#carryOver(incident, step, { record, id }, moved.get(key) ?? []);
+        if (theirs.has(step.id)) this.#carryOver(incident, step, { record, id }, carried);
     }
   }
 

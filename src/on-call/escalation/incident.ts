@@ -137,11 +137,15 @@ export function adoptAlerts(ours: Incident, theirs: Incident, find: FindAlert): 
   return hasAdopted ? result : ours;
 }
 
-/** Drops the announcements of alerts that have left the incident. */
-export function withoutEnded(incident: Incident, find: FindAlert): Incident {
+/** Drops the announcements of alerts that have left the incident, unless the step has yet to report their resolution. */
+export function withoutEnded(
+  incident: Incident,
+  find: FindAlert,
+  isHeld: (stepId: string, fingerprint: string) => boolean,
+): Incident {
   let result = incident;
   for (const [id, facts] of incident) {
-    const kept = [...facts.announced].filter(([fingerprint]) => find(fingerprint) !== undefined);
+    const kept = [...facts.announced].filter(([each]) => find(each) ?? isHeld(id, each));
     if (kept.length < facts.announced.size)
       result = new Map(result).set(id, { ...facts, announced: new Map(kept) });
   }

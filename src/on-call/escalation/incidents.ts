@@ -178,7 +178,11 @@ export class Incidents {
     if (events?.flushedAtMs !== undefined) {
       this.#store.adopt(incident);
       if (this.#deps.isInformed())
-        incident.facts = withoutEnded(incident.facts, alertFinder(incident, this.#deps));
+        incident.facts = withoutEnded(
+          incident.facts,
+          alertFinder(incident, this.#deps),
+          this.stepGroups.holdTest(incident),
+        );
       incident.mayRepair = true;
     }
     const situation = situationOf(incident, events, this.#deps);

@@ -72,6 +72,18 @@ export class StepGroups {
       this.#groups.flushSoon(live.group);
   }
 
+  /** Returns a test of whether a later step's group holds an alert. */
+  holdTest({ chain, source }: LiveIncident): (stepId: string, fingerprint: string) => boolean {
+    let held: ReadonlySet<string> | undefined;
+    const keysOf = ({ id, route }: Step): string[] =>
+      Array.from(
+        this.#groups.find(route, source.labels)?.group.alerts() ?? [],
+        ({ labels }) => labels.fingerprint + id,
+      );
+    return (stepId, fingerprint) =>
+      (held ??= new Set(chain.slice(1).flatMap(keysOf))).has(fingerprint + stepId);
+  }
+
   /** Returns whether any of the selected alerts was missing. */
   #add({ source }: LiveIncident, step: Step, isSelected: (alert: Alert) => boolean): boolean {
     const missing = [...source.alerts()].filter(

@@ -200,6 +200,8 @@ const EDITS: [string, Options][] = [
   ['renames the schedule', { schedule: 'weekly' }],
 ];
 
+const CHILD_ROUTE = 'group_by: [team], routes: [{ matchers: [a!=b] }]';
+
 describe.each(['reload', 'restart'])('a %s', (how) => {
   async function edit(engine: Engine, options: Options): Promise<Engine> {
     if (how === 'restart') return engine.restart(files(options));
@@ -226,6 +228,38 @@ describe.each(['reload', 'restart'])('a %s', (how) => {
     const engine = await edit(before, { route: 'group_by: [alertname]' });
     await engine.until('02:30:00');
     expect(engine.notified).toEqual(PAGES.slice(0, 2));
+  });
+
+  it.each(['A', 'A B'])(
+    'that changes the route sends the resolution that only the first step has got (firing: %s)',
+    async (firing) => {
+      const steps = ['{ by: push }', '{ after: 90s, by: sms }'];
+      const before = await start({ steps });
+      before.fire(firing);
+      await before.until('02:03:10');
+      before.resolve('A');
+      await before.until('02:03:45');
+      const engine = await edit(before, { steps, route: CHILD_ROUTE });
+      await engine.until('02:10:00');
+      const resolutions = engine.notified.filter((line) => line.includes('-A'));
+      expect(resolutions.map((line) => line.split(' ')[1])).toEqual(['ann/push', 'ann/sms']);
+    },
+  );
+
+  it('that changes the route sends a later step no resent resolution', async () => {
+    const steps = ['{ by: push }', '{ after: 90s, by: sms }'];
+    const before = await start({ steps });
+    before.fire('A B');
+    await before.until('02:03:10');
+    const times = { startsAtMs: before.clock.now() - 190_000, endsAtMs: before.clock.now() };
+    before.post('A', times);
+    await before.until('02:03:45');
+    const engine = await edit(before, { steps, route: CHILD_ROUTE });
+    engine.fire('C');
+    await engine.until('02:08:00');
+    engine.post('A', times);
+    await engine.until('02:12:00');
+    expect(engine.notified.filter((line) => /sms.*-A/.test(line))).toHaveLength(1);
   });
 
   it('keeps the timer of a step whose alerts have been replaced', async () => {
