@@ -8,7 +8,7 @@ import { expect, it } from '@jest/globals';
 import { seeded } from '../support/seeded.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 import { crashPlan } from './plan.ts';
-import { configOf, flagsOf, RELEASES, snapshotOf, unpack } from './previous-release.ts';
+import { clockAt, flagsOf, RELEASES, SCENARIOS, unpack } from './previous-release/fixture.ts';
 import { Victim } from './victim.ts';
 
 const { seed } = crashPlan(process.env);
@@ -24,15 +24,16 @@ it.each(RELEASES)(
     cleanup.defer(() => sink.close());
     const root = await mkdtemp(join(tmpdir(), 'tocsin-upgrade-'));
     cleanup.defer(() => rm(root, { recursive: true, force: true }));
-    const victim = new Victim(root, flagsOf(root));
+    const scenario = SCENARIOS[release];
+    const directory = join(root, 'data', 'tocsin');
+    const { snapshot, killedAtMs } = unpack(release, 'sqlite', directory);
+    const victim = new Victim(root, flagsOf(scenario, sink.url(''), root), clockAt(killedAtMs));
     cleanup.defer(() => victim.kill());
-    const directory = join(victim.dataDirectory, 'tocsin');
-    const snapshot = unpack(release, 'sqlite', directory);
     const legacyFile = join(directory, 'acknowledgements');
     const readLegacyFile = (): string | undefined =>
       existsSync(legacyFile) ? readFileSync(legacyFile, 'utf8') : undefined;
     const legacyText = readLegacyFile();
-    const config = configOf(sink.url());
+    const config = scenario.config(sink.url(''));
 
     const random = seeded(seed);
     for (let kill = 0; kill < KILLS; kill++) {
@@ -42,7 +43,7 @@ it.each(RELEASES)(
       await victim.kill();
     }
     await victim.start(config);
-    expect(await snapshotOf(victim.url)).toEqual(snapshot);
+    expect(await scenario.snapshotOf(victim.url)).toEqual(snapshot);
     await victim.stop();
 
     // A rollback needs the file and the schema version unchanged.
@@ -53,7 +54,7 @@ it.each(RELEASES)(
 
     await rm(legacyFile, { force: true });
     await victim.start(config);
-    expect(await snapshotOf(victim.url)).toEqual(snapshot);
+    expect(await scenario.snapshotOf(victim.url)).toEqual(snapshot);
     expect(sink.deliveries).toEqual([]);
   },
   300_000,

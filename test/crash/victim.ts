@@ -13,10 +13,16 @@ const READY_LIMIT_MS = 180_000;
 export class Victim {
   readonly #directory: string;
   readonly #flags: readonly string[];
+  readonly #env: Readonly<Record<string, string>>;
   #child: ChildProgram | undefined;
   #url = '';
 
-  constructor(directory: string, flags: readonly string[] = []) {
+  constructor(
+    directory: string,
+    flags: readonly string[] = [],
+    env: Readonly<Record<string, string>> = {},
+  ) {
+    this.#env = env;
     this.#flags = flags;
     this.#directory = directory;
   }
@@ -49,6 +55,7 @@ export class Victim {
         '--cluster.listen-address=',
         ...this.#flags,
       ],
+      env: this.#env,
     });
     this.#child = child;
     return child;

@@ -63,3 +63,17 @@ export async function getJson(url: string): Promise<unknown> {
   if (response.status !== 200) throw new Error(`GET ${url}: ${response.status} ${response.text}`);
   return JSON.parse(response.text) as unknown;
 }
+
+/** Opens a page and submits its form as a browser would, with `fields` filled in. */
+export async function submitForm(
+  url: string,
+  fields: Readonly<Record<string, string>> = {},
+): Promise<HttpResponse> {
+  const form = new URLSearchParams(fields);
+  for (const [input] of (await httpRequest(url)).text.matchAll(/<input [^>]*>/g)) {
+    const of = (name: string): string => new RegExp(` ${name}="([^"]*)"`).exec(input)?.[1] ?? '';
+    if (fields[of('name')] === undefined) form.append(of('name'), of('value'));
+  }
+  const headers = { 'Content-Type': 'application/x-www-form-urlencoded' };
+  return httpRequest(url, { method: 'POST', headers, body: form.toString() });
+}

@@ -1,0 +1,156 @@
+// Records the fixtures of a release with the on-call scenario; see ../fixtures/README.md.
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
+import { brotliCompressSync } from 'node:zlib';
+import { getJson, httpRequest, submitForm } from '../../support/http.ts';
+import { BIN, Postgres } from '../../support/postgres.ts';
+import { startServer } from '../../support/servers.ts';
+import { WebhookSink } from '../../support/webhook-sink.ts';
+import {
+  type Backend,
+  clockAt,
+  eventsOf,
+  EXTERNAL_URL,
+  type Fixture,
+  fixtureFile,
+  flagsOf,
+} from './fixture.ts';
+import {
+  ALERT_NAMES,
+  describeDelivery,
+  ON_CALL_SCENARIO,
+  RECORDING_START,
+} from './on-call-scenario.ts';
+
+/** Covers the delay of announcements, and the batched writes of the history and the escalation timers. */
+const SETTLE_MS = 20_000;
+const by = 'Zoë';
+
+const [release, launcher] = process.argv.slice(2);
+if (release === undefined || launcher === undefined)
+  throw new Error('usage: node test/crash/previous-release/record.ts COMMIT PATH/TO/dist/tocsin');
+const command = resolve(launcher);
+
+async function send(method: string, url: string, json: unknown): Promise<{ readonly id?: string }> {
+  const headers = { 'Content-Type': 'application/json' };
+  const { status, text } = await httpRequest(url, { method, headers, body: JSON.stringify(json) });
+  if (status >= 300) throw new Error(`${method} ${url} failed: ${status} ${text}`);
+  return JSON.parse(text || '{}') as { readonly id?: string };
+}
+
+/** Waits for a delivery, and returns the path of the signed URL in it, if any. */
+async function delivered(sink: WebhookSink, name: string): Promise<string> {
+  const all = await sink.waitUntil((each) => each.map(describeDelivery).includes(name), 90_000);
+  const text = all.find((each) => describeDelivery(each) === name)?.text ?? '';
+  return /\/ack\/[^"\\\s]+/.exec(text)?.[0] ?? '';
+}
+
+async function play(url: string, sink: WebhookSink): Promise<NonNullable<Fixture['paths']>> {
+  const ext = `${url}/api/ext/v1`;
+  const absence = {
+    member: 'dave',
+    replaces: 'alice',
+    endsAt: '2099-01-26T09:00:00Z',
+    createdBy: by,
+  };
+  await send('PUT', `${ext}/schedules/ops/overrides/holiday`, absence);
+  const silence = {
+    matchers: [{ name: 'alertname', value: 'Other', isRegex: false, isEqual: true }],
+    startsAt: RECORDING_START,
+    endsAt: '2100-01-01T00:00:00Z',
+    createdBy: by,
+    comment: '维护',
+  };
+  await send('POST', `${url}/api/v2/silences`, silence);
+  await send('PUT', `${ext}/silences/named/maintenance`, {
+    matchers: ['job="db"'],
+    ends_at: silence.endsAt,
+  });
+  await submitForm(url + (await delivered(sink, '/dave/push OnCallShift')));
+
+  await send('POST', `${url}/api/v2/alerts`, ON_CALL_SCENARIO.alerts);
+  await send('POST', `${ext}/schedules/ops/pages`, { id: 'one', message: 'Checkout is down', by });
+  for (const name of [...ALERT_NAMES, 'ManualPage']) await delivered(sink, `/dave/call ${name}`);
+
+  const fingerprints = async (name: string): Promise<string[]> => {
+    const alerts = await getJson(`${url}/api/v2/alerts?filter=alertname%3D${name}`);
+    return (alerts as readonly { readonly fingerprint: string }[]).map((each) => each.fingerprint);
+  };
+  const acknowledgement = { alerts: await fingerprints('Acknowledged'), by, comment: '正在处理' };
+  const { id } = await send('POST', `${ext}/acknowledgements`, acknowledgement);
+  await send('POST', `${ext}/acknowledgements/${id}/updates`, { by, comment: 'disk ordered' });
+  const alerts = await fingerprints('Requested');
+  const preview = await send('POST', `${ext}/escalations/preview`, { alerts });
+  await send('POST', `${ext}/escalations`, { alerts, preview: preview.id, by });
+  await delivered(sink, '/bob/call Requested');
+  await delivered(sink, `/chat [ACKNOWLEDGED] Acknowledged by ${by}`);
+
+  const { feeds } = (await getJson(`${ext}/schedules/ops/feeds`)) as {
+    readonly feeds: readonly { readonly url: string }[];
+  };
+  return {
+    link: await delivered(sink, '/dave/push Linked'),
+    answer: await delivered(sink, '/dave/call Answered'),
+    check: await delivered(sink, '/bob/push OnCallShift'),
+    calendar: feeds[0]?.url.slice(EXTERNAL_URL.length) ?? '',
+  };
+}
+
+async function record(backend: Backend): Promise<Fixture> {
+  await using cleanup = new AsyncDisposableStack();
+  const sink = cleanup.adopt(await WebhookSink.start(), (each) => each.close());
+  sink.onDelivery = (delivery) => console.log(`${backend}: ${describeDelivery(delivery)}`);
+  const root = mkdtempSync(join(tmpdir(), 'tocsin-fixture-'));
+  cleanup.defer(() => rmSync(root, { recursive: true }));
+  const flags = flagsOf(ON_CALL_SCENARIO, sink.url(''), root);
+  const postgres = backend === 'postgres' ? await Postgres.start() : undefined;
+  cleanup.defer(() => postgres?.stop());
+  if (postgres !== undefined)
+    flags.push(`--storage.url=${postgres.url()}`, '--cluster.settle-timeout=0s');
+
+  const offsetMs = Date.parse(RECORDING_START) - Date.now();
+  const env = clockAt(Date.parse(RECORDING_START));
+  const program = { name: 'tocsin', command, args: [] };
+  const config = ON_CALL_SCENARIO.config(sink.url(''));
+  const server = await startServer({ program, config, flags, env, storage: root, readyMs: 90_000 });
+  cleanup.defer(() => server.stop());
+  const paths = await play(server.url, sink);
+  await wait(SETTLE_MS);
+
+  const events = eventsOf((await httpRequest(server.url + paths.calendar)).text);
+  const args = ['replay', 'record', `--alertmanager.url=${server.url}`, '--from=1h'];
+  const recording = execFileSync(command, args, {
+    encoding: 'utf8',
+    env: { ...process.env, ...env },
+  });
+  const snapshot = await ON_CALL_SCENARIO.snapshotOf(server.url);
+  server.program.signal('SIGKILL');
+  await server.program.exited;
+  const killedAtMs = Date.now() + offsetMs;
+
+  const directory = join(root, 'tocsin');
+  if (postgres !== undefined) writeFileSync(join(directory, 'dump.sql'), dump(postgres));
+  const names = readdirSync(directory).filter((name) => /\.(db|db-wal|sql)$/.test(name));
+  const files = Object.fromEntries(
+    names.map((name) => [name, readFileSync(join(directory, name), 'base64')]),
+  );
+  return { snapshot, files, killedAtMs, paths, events, recording };
+}
+
+/** Plain SQL, without psql's meta-commands. Leases are omitted, because they hold the host name. */
+function dump(postgres: Postgres): string {
+  const args = ['--inserts', '--no-owner', '--exclude-table-data=tocsin.replica', postgres.url()];
+  return execFileSync(join(BIN ?? '', 'pg_dump'), args, { encoding: 'utf8' }).replace(
+    /^(\\|--).*\n/gm,
+    '',
+  );
+}
+
+for (const backend of ['sqlite', 'postgres'] as const)
+  writeFileSync(
+    fixtureFile(release, backend),
+    brotliCompressSync(JSON.stringify(await record(backend))),
+  );
