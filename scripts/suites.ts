@@ -51,11 +51,10 @@ export const JEST_SUITES: Readonly<Record<string, JestSuite>> = {
 /** What `npm test` runs without arguments. */
 export const DEFAULT_SUITES: readonly string[] = ['unit', 'conformance', 'smoke'];
 
-/** Long-running programs with their own options. CI does not run them. */
+/** Long-running programs with their own options. CI runs them weekly. */
 export const PROGRAM_SUITES: Readonly<Record<string, string>> = {
   network: 'test/network/run.ts',
   'load-balancer': 'test/network/load-balancer.ts',
   'real-network': 'test/network/real/run.ts',
-  replicas: 'test/postgres/run.ts',
   soak: 'test/soak/run.ts',
 };

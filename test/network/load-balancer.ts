@@ -1,11 +1,11 @@
 // Runs Prometheus and a post-once source against three replicas behind HAProxy, and counts wrong notifications.
 //
-//     npm test -- load-balancer             # as root, on Linux; four minutes for each of twelve cases
+//     npm test -- load-balancer             # as root, on Linux; four minutes for each of seventeen cases
 //     npm test -- load-balancer --cluster=gossip --fault=rollout --verbose
 //     npm test -- load-balancer --cluster=gossip --fault=upgrade --fault=rollback --from=/path/to/earlier/tocsin
 //
 // Alertmanager does not support a load balancer, so there the senders post to every replica. --from needs 0.3.0 or later.
-// Fails if Tocsin loses an alert, or sends any wrong notification without a crash or a partition.
+// Fails if Tocsin loses an alert, or sends any wrong notification with the fault `none` or `rollout`.
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Postgres } from '../support/postgres.ts';
@@ -23,6 +23,10 @@ const DRAIN_MS = 80_000;
 /** Faults begin once the first groups are being notified. */
 const FAULT_DELAY_MS = 15_000;
 const DOWNTIME_MS = 20_000;
+const PAUSE_MS = 30_000;
+const DATABASE_DOWNTIME_MS = 60_000;
+/** The age of the backup that the database is restored from. */
+const BACKUP_AGE_MS = 10_000;
 const MAX_TIMELINES = 12;
 
 const FIGURES = {
@@ -35,7 +39,19 @@ type Figures = Record<keyof typeof FIGURES, number>;
 const { values: options } = parseArgs({
   options: {
     cluster: { type: 'string', multiple: true, default: ['gossip', 'postgres', 'alertmanager'] },
-    fault: { type: 'string', multiple: true, default: ['none', 'rollout', 'kill', 'partition'] },
+    fault: {
+      type: 'string',
+      multiple: true,
+      default: [
+        'none',
+        'rollout',
+        'kill',
+        'pause',
+        'partition',
+        'database-outage',
+        'database-restore',
+      ],
+    },
     groups: { type: 'string', default: '2000' },
     from: { type: 'string', default: 'tocsin' },
     verbose: { type: 'boolean', default: false },
@@ -46,6 +62,7 @@ interface Testbed {
   readonly lab: NetworkLab;
   readonly replicas: Replicas;
   readonly sink: WebhookSink;
+  readonly postgres: Postgres | undefined;
 }
 
 type Fault = (testbed: Testbed) => Promise<unknown>;
@@ -67,12 +84,27 @@ const FAULTS: Readonly<Record<string, Fault>> = {
     await wait(DOWNTIME_MS);
     await replicas.start(1);
   }),
+  pause: whileFiringAndResolving(({ replicas }) => replicas.pause(2, PAUSE_MS)),
   // The isolated replica still reaches the senders, the receiver and the database.
   partition: async ({ lab }) => {
     await lab.isolate(3, CUT);
     await wait(FIRING_MS);
     await lab.isolate(3, NO_FAULT);
   },
+  'database-outage': whileFiringAndResolving(async ({ postgres }) => {
+    await postgres?.kill();
+    await wait(DATABASE_DOWNTIME_MS);
+    await postgres?.resume();
+  }),
+  'database-restore': whileFiringAndResolving(async ({ postgres }) => {
+    await postgres?.kill();
+    await postgres?.save();
+    await postgres?.resume();
+    await wait(BACKUP_AGE_MS);
+    await postgres?.kill();
+    await postgres?.restore();
+    await postgres?.resume();
+  }),
   upgrade: replaceWith('tocsin'),
   rollback: replaceWith(options.from),
 };
@@ -114,10 +146,9 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
   sink.onDelivery = (delivery) => ledger.received(delivery);
 
   const flags = isTocsin ? ['--config.extensions=extensions.yml'] : [];
-  if (cluster === 'postgres') {
-    const postgres = cleanup.adopt(await Postgres.start(), (each) => each.stop());
-    flags.push(`--storage.url=${postgres.socketUrl}`);
-  }
+  const postgres = cluster === 'postgres' ? await Postgres.start() : undefined;
+  cleanup.defer(() => postgres?.stop());
+  if (postgres !== undefined) flags.push(`--storage.url=${postgres.socketUrl}`);
   const program = programNamed(isTocsin ? 'tocsin' : 'alertmanager');
   const replicas = new Replicas(lab, program, config(sink.url()), flags);
   cleanup.defer(() => replicas.close());
@@ -139,7 +170,7 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
 
   await Promise.all([
     workload.run(),
-    wait(FAULT_DELAY_MS).then(() => fault({ lab, replicas, sink })),
+    wait(FAULT_DELAY_MS).then(() => fault({ lab, replicas, sink, postgres })),
   ]);
   await wait(DRAIN_MS);
   if (options.verbose)
@@ -163,6 +194,7 @@ await insideNetwork(async () => {
   let exitCode = 0;
   for (const cluster of options.cluster)
     for (const fault of options.fault) {
+      if (fault.startsWith('database-') && cluster !== 'postgres') continue;
       const figures = await measure(cluster, fault);
       columns.set(`${cluster}, ${fault}`, figures);
       console.log(`\n${markdownTable(FIGURES, columns)}`);

@@ -90,6 +90,14 @@ export class Replicas {
     await this.#terminate(host, 'SIGKILL');
   }
 
+  /** Freezes a host's replica, whose connections stay open, and resolves when it runs again. */
+  async pause(host: number, durationMs: number): Promise<void> {
+    const child = this.#running.get(host);
+    child?.signal('SIGSTOP');
+    await wait(durationMs);
+    child?.signal('SIGCONT');
+  }
+
   /** The logs of all replicas that were started, including those that have exited. */
   logs(): string {
     return this.#started.map(({ name, output }) => `${name}:\n${output}`).join('\n');
