@@ -17,12 +17,17 @@ const TOMBSTONES_UNTIL_MINUTE = 64;
 const TOMBSTONE_BYTES = 210;
 const TOLERANCE_BYTES = { heap: 1 * MIB, anonymous: 10 * MIB };
 
-/** Only the heap after a full garbage collection shows whether objects leak. */
+/**
+ * Only the heap after a full garbage collection shows whether objects leak. V8's code and trusted spaces are omitted: they
+ * hold machine code and bytecode, which still grow after the warm-up, as more functions are compiled.
+ */
 const HEAP_PROBE = `
 import { renameSync, writeFileSync } from 'node:fs';
+import { getHeapSpaceStatistics } from 'node:v8';
 process.on('SIGUSR2', () => {
   gc();
-  writeFileSync('heap.tmp', String(process.memoryUsage().heapUsed));
+  const spaces = getHeapSpaceStatistics().filter((space) => !/code|trusted/.test(space.space_name));
+  writeFileSync('heap.tmp', String(spaces.reduce((sum, space) => sum + space.space_used_size, 0)));
   renameSync('heap.tmp', 'heap');
 });`;
 const PROBE_TIMEOUT_MS = 30_000;
@@ -30,7 +35,7 @@ const PROBE_TIMEOUT_MS = 30_000;
 /** The `NODE_OPTIONS` that `MemoryMeter` requires. */
 export const PROBE_OPTIONS = `--expose-gc --import=data:text/javascript,${encodeURIComponent(HEAP_PROBE)}`;
 
-/** Bytes used by one replica: the main thread's live heap, and the mean anonymous resident memory. */
+/** Bytes used by one replica: the main thread's live heap without code, and the mean anonymous resident memory. */
 export type Memory = Readonly<Record<keyof typeof TOLERANCE_BYTES, number>>;
 
 export class MemoryMeter {
