@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
 import type { SenderRecord } from '../alerts/expected/sender-kind.ts';
 import type { SourceAlertRecord } from '../alerts/sharing/source-alert-kind.ts';
+import { DAY_MS, HOUR_MS } from '../base/duration.ts';
 import type { ManualClock } from '../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
 import { SeededRandom } from '../base/testing/seeded-random.ts';
@@ -38,6 +39,8 @@ import { configOf, createTestApp } from './testing/test-app.ts';
 
 const NOW_MS = new TestNetwork('gossip').clock.now();
 const END_MS = NOW_MS + 3_600_000;
+/** No sample may outlive this. */
+const LAST_EXPIRY_MS = END_MS + 366 * DAY_MS;
 
 /** One record of each kind, by name. */
 const SAMPLES: Readonly<Record<string, object>> = {
@@ -335,13 +338,19 @@ describe('every record kind', () => {
     expect(kindsOf(disk.stored)).toEqual(kindsOf(stored));
   });
 
-  it('expires from memory and disk', async () => {
+  it('expires from memory and disk by periodic maintenance alone', async () => {
     const { clock } = new TestNetwork('gossip');
     const replica = await start(clock);
     addSamples(replica);
-    for (const { set } of replica.app.get(Records).registrations)
-      set.collect(END_MS + 6 * 86_400_000);
     await clock.advance(2000);
+    // PostgreSQL deletes a record by this expiry, whatever the replicas do.
+    const stored = encodeStored(replica.disk.stored);
+    expect(stored).toHaveLength(Object.keys(SAMPLES).length);
+    const late = stored.filter(({ expires }) => expires > msToNs(LAST_EXPIRY_MS));
+    expect(late.map(({ kind }) => kind)).toEqual([]);
+
+    clock.step(LAST_EXPIRY_MS - clock.now());
+    await clock.advance(HOUR_MS);
     expect(Object.values(recordsOf(replica)).flat()).toEqual([]);
     expect(encodeStored(replica.disk.stored)).toEqual([]);
   });
