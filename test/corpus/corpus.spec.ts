@@ -1,13 +1,10 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from '@jest/globals';
+import { expect, it } from '@jest/globals';
 import { messageOf } from '../../src/base/errors.ts';
 import { loadConfig } from '../../src/config/load.ts';
 import { ConfigError } from '../../src/config/problem.ts';
-import { reportMissingData } from '../support/prerequisites.ts';
-
-/** Configuration files from public repositories, kept outside this repository. */
-const CORPUS = join(import.meta.dirname, '../../../shared/corpus');
+import { CORPUS, describeWithCorpus } from '../support/corpus.ts';
 
 interface CorpusFile {
   readonly file: string;
@@ -50,58 +47,52 @@ function judge(text: string, file: string): Judgement {
 const REWORDED =
   /missing (?:bot_token|chat_id) on telegram_config|no discord webhook URL provided|did not find expected '-' indicator/;
 
-if (!existsSync(CORPUS)) {
-  reportMissingData('public configuration files', CORPUS);
-} else {
-  describe('configuration files of public repositories', () => {
-    const files = corpusFiles();
-    const results = files.map((file) => ({
-      ...file,
-      ...judge(readFileSync(join(CORPUS, file.file), 'utf8'), file.file),
-      expected: expected(file),
-    }));
-    const wrong = results.filter((result) => result.verdict !== result.expected);
+describeWithCorpus('configuration files of public repositories', () => {
+  const files = corpusFiles();
+  const results = files.map((file) => ({
+    ...file,
+    ...judge(readFileSync(join(CORPUS, file.file), 'utf8'), file.file),
+    expected: expected(file),
+  }));
+  const wrong = results.filter((result) => result.verdict !== result.expected);
 
-    it('are complete', () => {
-      expect(files.length).toBeGreaterThan(300);
-    });
+  it('are complete', () => {
+    expect(files.length).toBeGreaterThan(300);
+  });
 
-    it('are accepted or rejected as by Alertmanager', () => {
-      expect(wrong.map(({ file, verdict, note, why }) => ({ file, verdict, note, why }))).toEqual(
-        [],
-      );
-    });
+  it('are accepted or rejected as by Alertmanager', () => {
+    expect(wrong.map(({ file, verdict, note, why }) => ({ file, verdict, note, why }))).toEqual([]);
+  });
 
-    it('have the known mistakes reported', () => {
-      const counts: Record<string, number> = {};
-      for (const { codes = [] } of results)
-        for (const code of new Set(codes)) counts[code] = (counts[code] ?? 0) + 1;
-      expect(counts).toEqual({
-        variable_not_expanded: 9,
-        route_unreachable: 5,
-        matcher_suspect: 3,
-        group_label_empty: 3,
-        receiver_unused: 13,
-        receiver_empty: 16,
-        repeat_below_group_interval: 7,
-        service_ends: 4,
-      });
-    });
-
-    it('are rejected with a position and the recorded reason', () => {
-      const rejected = results.filter(({ verdict }) => verdict === 'reject');
-      const misplaced = rejected.filter(({ file, why }) =>
-        why.split('\n').some((line) => !/^:\d+:\d+: /.test(line.slice(file.length))),
-      );
-      expect(misplaced.map(({ file }) => file)).toEqual([]);
-      const otherwise = rejected.filter(
-        ({ note, why }) =>
-          !REWORDED.test(note) && !recordedReasons(note).some((reason) => why.includes(reason)),
-      );
-      expect(otherwise.map(({ note, why }) => ({ note, why }))).toEqual([]);
+  it('have the known mistakes reported', () => {
+    const counts: Record<string, number> = {};
+    for (const { codes = [] } of results)
+      for (const code of new Set(codes)) counts[code] = (counts[code] ?? 0) + 1;
+    expect(counts).toEqual({
+      variable_not_expanded: 9,
+      route_unreachable: 5,
+      matcher_suspect: 3,
+      group_label_empty: 3,
+      receiver_unused: 13,
+      receiver_empty: 16,
+      repeat_below_group_interval: 7,
+      service_ends: 4,
     });
   });
-}
+
+  it('are rejected with a position and the recorded reason', () => {
+    const rejected = results.filter(({ verdict }) => verdict === 'reject');
+    const misplaced = rejected.filter(({ file, why }) =>
+      why.split('\n').some((line) => !/^:\d+:\d+: /.test(line.slice(file.length))),
+    );
+    expect(misplaced.map(({ file }) => file)).toEqual([]);
+    const otherwise = rejected.filter(
+      ({ note, why }) =>
+        !REWORDED.test(note) && !recordedReasons(note).some((reason) => why.includes(reason)),
+    );
+    expect(otherwise.map(({ note, why }) => ({ note, why }))).toEqual([]);
+  });
+});
 
 /** Alertmanager's errors without line numbers, Go type names and quoted URLs. */
 function recordedReasons(note: string): readonly string[] {

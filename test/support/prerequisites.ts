@@ -18,10 +18,3 @@ export function describeWithProgram(
   if (path === undefined) reportMissingProgram(suite, program);
   else describe(suite, tests);
 }
-
-/** Reports a suite as skipped because its data, which is not part of the repository, is missing. */
-export function reportMissingData(suite: string, path: string): void {
-  it.skip(`${suite} (requires ${path})`, () => {
-    throw new Error(`${path} does not exist`);
-  });
-}

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { messageOf } from '../../../src/base/errors.ts';
@@ -7,7 +7,7 @@ import { UTC } from '../../../src/base/zones/location.ts';
 import { DEFAULT_TEMPLATES } from '../../../src/receivers/kinds.ts';
 import type { TemplateSource } from '../../../src/templates/template-files.ts';
 import { TemplateLibrary } from '../../../src/templates/template-library.ts';
-import { reportMissingData } from '../../support/prerequisites.ts';
+import { CORPUS, describeWithCorpus } from '../../support/corpus.ts';
 
 /** What `amtool template render` printed, or its error. */
 type Outcome = { readonly out: string } | { readonly err: string };
@@ -28,7 +28,7 @@ interface CorpusFile {
 }
 
 /** Template files of public repositories, beside the working copy; not part of it. */
-const CORPUS = join(import.meta.dirname, '../../../../shared/corpus/templates');
+const TEMPLATES = join(CORPUS, 'templates');
 
 function read(name: string): string {
   return readFileSync(join(import.meta.dirname, name), 'utf8');
@@ -83,30 +83,26 @@ function isSame(theirs: Outcome, ours: Outcome): boolean {
   return 'out' in ours && ours.out === theirs.out;
 }
 
-if (!existsSync(CORPUS)) {
-  reportMissingData('public template files', CORPUS);
-} else {
-  describe('template files of public repositories', () => {
-    const data = read('data.json');
-    const files = rows('corpus.jsonl') as readonly CorpusFile[];
+describeWithCorpus('template files of public repositories', () => {
+  const data = read('data.json');
+  const files = rows('corpus.jsonl') as readonly CorpusFile[];
 
-    it('are all there', () => {
-      expect(files.length).toBe(163);
-    });
-
-    it.each(files.map((each) => [each.file, each] as const))('%s', (name, file) => {
-      const text = readFileSync(join(CORPUS, name), 'utf8');
-      let templates: TemplateLibrary | undefined;
-      const make = (): TemplateLibrary => (templates ??= library([{ path: name, name, text }]));
-      const wrong = casesOf(file)
-        .map((each) => ({ ...each, ours: outcome(make, data, each) }))
-        .filter(({ ours, ...theirs }) =>
-          file.varies === true && 'out' in theirs ? !('out' in ours) : !isSame(theirs, ours),
-        );
-      expect(wrong).toEqual([]);
-    });
+  it('are all there', () => {
+    expect(files.length).toBe(163);
   });
-}
+
+  it.each(files.map((each) => [each.file, each] as const))('%s', (name, file) => {
+    const text = readFileSync(join(TEMPLATES, name), 'utf8');
+    let templates: TemplateLibrary | undefined;
+    const make = (): TemplateLibrary => (templates ??= library([{ path: name, name, text }]));
+    const wrong = casesOf(file)
+      .map((each) => ({ ...each, ours: outcome(make, data, each) }))
+      .filter(({ ours, ...theirs }) =>
+        file.varies === true && 'out' in theirs ? !('out' in ours) : !isSame(theirs, ours),
+      );
+    expect(wrong).toEqual([]);
+  });
+});
 
 function placeless(error: string): string {
   return error.replace(/^template: :\d+:\d+: (?=executing "__)/, '');

@@ -1,19 +1,20 @@
 import { execFile } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { describe, expect, it, jest } from '@jest/globals';
+import { expect, it, jest } from '@jest/globals';
 import { ManualClock } from '../../../src/base/testing/manual-clock.ts';
 import { UTC } from '../../../src/base/zones/location.ts';
 import { DEFAULT_TEMPLATES } from '../../../src/receivers/kinds.ts';
 import { TemplateLibrary } from '../../../src/templates/template-library.ts';
 import { amtoolProgram } from '../amtool.ts';
-import { reportMissingData, reportMissingProgram } from '../../support/prerequisites.ts';
+import { CORPUS, describeWithCorpus } from '../../support/corpus.ts';
+import { reportMissingProgram } from '../../support/prerequisites.ts';
 
 jest.setTimeout(600_000);
 
 const TABLES = join(import.meta.dirname, '../../conformance/templates');
-const CORPUS = join(import.meta.dirname, '../../../../shared/corpus/templates');
+const TEMPLATES = join(CORPUS, 'templates');
 const DATA_FILE = join(TABLES, 'data.json');
 
 /** Features that amtool 0.25 lacks: newer functions and the default templates. */
@@ -38,7 +39,7 @@ async function theirs(
   amtool: string,
   { file, name, type }: Case,
 ): Promise<{ readonly out: string | undefined; readonly isTooOld: boolean }> {
-  const args = ['template', 'render', `--template.glob=${join(CORPUS, file)}`];
+  const args = ['template', 'render', `--template.glob=${join(TEMPLATES, file)}`];
   args.push(`--template.text={{ template "${name}" . }}`, `--template.type=${type}`);
   args.push(`--template.data=${DATA_FILE}`);
   try {
@@ -51,7 +52,7 @@ async function theirs(
 
 function ours({ file, name, type }: Case): string | undefined {
   try {
-    const source = { path: file, name: file, text: readFileSync(join(CORPUS, file), 'utf8') };
+    const source = { path: file, name: file, text: readFileSync(join(TEMPLATES, file), 'utf8') };
     const options = { clock: new ManualClock(), localZone: () => UTC, externalUrl: '' };
     const templates = new TemplateLibrary(DEFAULT_TEMPLATES, [source], options);
     const data = templates.jsonData(readFileSync(DATA_FILE, 'utf8'));
@@ -78,10 +79,8 @@ function cases(): readonly Case[] {
 const amtool = amtoolProgram();
 if (amtool === undefined) {
   reportMissingProgram('public templates', 'amtool');
-} else if (!existsSync(CORPUS)) {
-  reportMissingData('public templates', CORPUS);
 } else {
-  describe('templates of public repositories', () => {
+  describeWithCorpus('templates of public repositories', () => {
     it('render as in a real amtool, and fail where it fails', async () => {
       const wrong: Case[] = [];
       let compared = 0;
