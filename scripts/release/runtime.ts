@@ -13,6 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stripped } from './elf.ts';
+import { verifyNodeBinary } from './node-checksums.ts';
 import { packageFor, readManifest } from './npm-packages.ts';
 import { ownPlatform, type Platform } from './platforms.ts';
 
@@ -34,6 +35,7 @@ export function addNode(root: string, platform: Platform): void {
   const lib = join(root, 'lib', platform.machine);
   mkdirSync(lib, { recursive: true });
   const node = readFileSync(join(nodePackage(platform), 'bin/node'));
+  verifyNodeBinary(`node-${platform.npm}@${nodeVersion()}`, node);
   writeFileSync(join(lib, 'node'), stripped(node), { mode: 0o755 });
 }
 
