@@ -4,6 +4,13 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
+    inputs:
+      groups:
+        description: A JSON list of groups of .ci/run. Defaults to those that every change runs.
+        type: string
+      timeout-minutes:
+        type: number
 
 permissions:
   contents: read
@@ -14,17 +21,17 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [checks, unit, integration, simulation, external, web, release]
+        group: ${{ fromJSON(inputs.groups || '["checks", "unit", "integration", "simulation", "external", "web", "release"]') }}
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: ${{ inputs.timeout-minutes || 30 }}
     container:
-      # .ci/run installs Debian packages. The release tests need chroots and mount namespaces.
+      # .ci/run installs Debian packages. The release and network tests need chroots and namespaces.
       image: node:20-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v5
       - uses: mamba-org/setup-micromamba@v2
-        if: matrix.group == 'external'
+        if: matrix.group == 'checks' || matrix.group == 'external'
         with:
           init-shell: none
       # The build reads the revision from Git, and the checkout belongs to another user.

@@ -1,0 +1,21 @@
+# Separate from CI, so that a new advisory blocks neither unrelated changes nor an urgent release.
+name: Audit
+
+on:
+  schedule:
+    - cron: '43 4 * * *'
+  pull_request:
+    paths: [package-lock.json]
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  audit:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v5
+      # Includes the development dependencies, because the web UI is bundled from them.
+      - run: npm audit --package-lock-only --audit-level=moderate
