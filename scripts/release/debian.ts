@@ -19,6 +19,9 @@ import type { Release } from './sbom.ts';
 /** Configuration files, whose local changes dpkg preserves. */
 const SETTINGS = ['/etc/default/tocsin', '/etc/tocsin/tocsin.yml'];
 
+/** dpkg requires a maintainer, also in a build that is not published. */
+const LOCAL_MAINTAINER = 'Local build <root@localhost>';
+
 /** Builds the Debian package from the tarball directory of the same platform. Requires dpkg-deb. */
 export function makeDebianPackage(
   tarball: string,
@@ -60,11 +63,12 @@ function writeControl(
   const bytes = files.reduce((sum, { parentPath, name }) => {
     return sum + readFileSync(join(parentPath, name)).length;
   }, 0);
+  const homepage = release.sourceUrl === undefined ? '' : `Homepage: ${release.sourceUrl}\n`;
   const control = `Package: tocsin
 Version: ${release.version}
 Architecture: ${platform.debian}
-Maintainer: Tocsin maintainers <maintainers@tocsin.invalid>
-Section: net
+Maintainer: ${release.maintainer ?? LOCAL_MAINTAINER}
+${homepage}Section: net
 Priority: optional
 Installed-Size: ${Math.ceil(bytes / 1024)}
 Depends: libc6 (>= 2.28), libgcc-s1, libstdc++6, passwd

@@ -12,6 +12,7 @@ import { manPage } from './man-page.ts';
 import { gatherNpmPackage } from './npm-package.ts';
 import { PLATFORMS, platformNamed, type Platform } from './platforms.ts';
 import { gatherProgram, openToAll } from './program.ts';
+import { publisherOf } from './publisher.ts';
 import { billOfMaterials, type Release } from './sbom.ts';
 import { sourceInfo } from './source-info.ts';
 
@@ -22,7 +23,7 @@ const WORK = join(INTO, '.work');
 const { values } = parseArgs({ options: { platform: { type: 'string', multiple: true } } });
 const platforms = values.platform?.map(platformNamed) ?? PLATFORMS;
 const { version, revision, buildDate: date } = sourceInfo();
-const release: Release = { version, revision, date };
+const release: Release = { version, revision, date, ...publisherOf(process.env) };
 if (revision.endsWith('-modified'))
   console.error('The working tree has uncommitted changes; do not publish this build.');
 
@@ -62,7 +63,7 @@ function makePlatform(platform: Platform): void {
 function makeNpmPackage(): void {
   // npm requires this directory name in its tarballs.
   const directory = join(WORK, 'package');
-  gatherNpmPackage(directory, platforms);
+  gatherNpmPackage(directory, platforms, release.sourceUrl);
   addLists(directory);
   packDirectory(directory, join(INTO, `tocsin-${version}.tgz`), date);
 }

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import type { Component } from './components.ts';
+import type { Publisher } from './publisher.ts';
 
 /** The release that an SBOM describes. */
-export interface Release {
+export interface Release extends Publisher {
   readonly version: string;
   readonly revision: string;
   /** The commit time, in ISO 8601. */
@@ -11,7 +12,7 @@ export interface Release {
 
 /** The SBOM as CycloneDX 1.6 JSON. The output is deterministic. */
 export function billOfMaterials(release: Release, components: readonly Component[]): string {
-  const { version, revision, date } = release;
+  const { version, revision, date, sourceUrl } = release;
   const listed = components.map((component) => ({
     type: component.name === 'Node.js' ? 'platform' : 'library',
     name: component.name,
@@ -31,6 +32,7 @@ export function billOfMaterials(release: Release, components: readonly Component
         name: 'tocsin',
         version,
         licenses: [licenceOf('Apache-2.0')],
+        ...(sourceUrl !== undefined && { externalReferences: [{ type: 'vcs', url: sourceUrl }] }),
         properties: [{ name: 'revision', value: revision }],
       },
     },

@@ -19,6 +19,11 @@ const RELEASE = join(ROOT, 'release');
 /** Node accounts for 90% of it. */
 const MAX_TARBALL_BYTES = 50_000_000;
 
+const PUBLISHER = {
+  TOCSIN_SOURCE_URL: 'https://git.example.org/team/tocsin',
+  TOCSIN_MAINTAINER: 'Team <team@example.org>',
+};
+
 const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
   readonly version: string;
 };
@@ -35,7 +40,7 @@ for (const each of [...debians.values(), gitPrefix]) each.catch(() => undefined)
 
 beforeAll(async () => {
   const args = [...process.execArgv, 'scripts/release/release.ts'];
-  await promisify(execFile)(process.execPath, args, { cwd: ROOT });
+  await promisify(execFile)(process.execPath, args, { cwd: ROOT, env: { ...process.env, ...PUBLISHER } });
 });
 afterAll(async () => {
   for (const each of await Promise.allSettled(debians.values()))
@@ -60,6 +65,18 @@ describe('a release', () => {
     const names = components.map(({ name }) => name);
     expect(names).toEqual(expect.arrayContaining(['Node.js', '@nestjs/core', 'react', 'yaml']));
     expect(components.filter(({ licenses }) => licenses.length === 0)).toEqual([]);
+  });
+
+  it('names its repository and maintainer in the packages', () => {
+    const read = (command: string, ...args: string[]): string =>
+      execFileSync(command, args, { cwd: RELEASE, encoding: 'utf8' });
+    const { TOCSIN_SOURCE_URL: url, TOCSIN_MAINTAINER: maintainer } = PUBLISHER;
+    const debian = `tocsin_${version}_${platform.debian}.deb`;
+    expect(read('dpkg-deb', '--field', debian, 'Maintainer', 'Homepage')).toBe(
+      `Maintainer: ${maintainer}\nHomepage: ${url}\n`,
+    );
+    expect(read('tar', '-xOzf', `tocsin-${version}.tgz`, 'package/package.json')).toContain(url);
+    expect(read('cat', `tocsin-${version}.cdx.json`)).toContain(url);
   });
 
   it('passes the smoke test on arm64', async () => {

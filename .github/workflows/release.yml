@@ -1,0 +1,84 @@
+# Publishes a version tag. CONTRIBUTING.md has the procedure and the repository variables.
+name: Release
+
+on:
+  push:
+    tags: ['v[0-9]+.[0-9]+.[0-9]+']
+
+permissions:
+  contents: read
+
+env:
+  TOCSIN_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}
+  TOCSIN_MAINTAINER: ${{ vars.TOCSIN_MAINTAINER }}
+  IMAGE_REGISTRY: ${{ vars.IMAGE_REGISTRY }}
+
+jobs:
+  packages:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    # The image in which CI tests the packages. They include its libatomic.
+    container: node:20-bookworm
+    outputs:
+      image: ${{ steps.tag.outputs.image }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: apt-get update -qq && apt-get install -y -qq libatomic1
+      - run: npm ci --no-audit --no-fund
+      - id: tag
+        run: node_modules/.bin/node scripts/release/check-tag.ts "$GITHUB_REF_NAME" notes.md >>"$GITHUB_OUTPUT"
+      - run: npm run release
+      - uses: actions/upload-artifact@v4
+        with:
+          name: release
+          path: |
+            release/
+            notes.md
+
+  ci:
+    # A wrong tag or a missing variable fails before the long run.
+    needs: packages
+    uses: ./.github/workflows/ci.yml
+
+  # Only the jobs below can write, and they run no code of npm dependencies.
+  image:
+    needs: [packages, ci]
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    permissions:
+      contents: read
+      packages: write
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v5
+        with:
+          name: release
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq buildah qemu-user-static
+      - run: printf %s "$TOKEN" | buildah login --username="$ACCOUNT" --password-stdin "$IMAGE_REGISTRY"
+        env:
+          ACCOUNT: ${{ vars.REGISTRY_USER || github.actor }}
+          TOKEN: ${{ secrets.REGISTRY_TOKEN || github.token }}
+      - run: sh scripts/release/push-image.sh release "docker://$IMAGE"
+        env:
+          IMAGE: ${{ needs.packages.outputs.image }}
+
+  publish:
+    # Last, because the notes name the image.
+    needs: image
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          name: release
+      - run: gh release create "$GITHUB_REF_NAME" release/* --verify-tag --title="${GITHUB_REF_NAME#v}" --notes-file=notes.md
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
