@@ -256,8 +256,10 @@ describe.each(['reload', 'restart'])('a %s', (how) => {
     await before.until('02:03:45');
     const engine = await edit(before, { steps, route: CHILD_ROUTE });
     engine.fire('C');
-    await engine.until('02:08:00');
-    engine.post('A', times);
+    for (const time of ['02:08:00', '02:09:00', '02:10:00']) {
+      await engine.until(time);
+      engine.post('A', times);
+    }
     await engine.until('02:12:00');
     expect(engine.notified.filter((line) => /sms.*-A/.test(line))).toHaveLength(1);
   });
