@@ -42,7 +42,7 @@ USER 65534:65534
 EXPOSE 9093 9094/tcp 9094/udp
 VOLUME ["/alertmanager"]
 WORKDIR /alertmanager
-HEALTHCHECK --interval=30s --timeout=5s --start-period=10s \
+HEALTHCHECK --interval=30s --timeout=10s --start-period=60s \
   CMD cd /opt/tocsin/lib/* && LD_LIBRARY_PATH=. ./node /opt/tocsin/dist/healthcheck.js
 ENTRYPOINT ["/bin/alertmanager"]
 CMD ["--config.file=/etc/alertmanager/alertmanager.yml", "--storage.path=/alertmanager"]

@@ -12,7 +12,7 @@ alertmanager:
     # For the migration and for a rollback: new pods send nothing until Prometheus has resent its alerts. Remove it afterwards.
     minReadySeconds: 135
     resources:
-      requests: { cpu: 50m, memory: 256Mi }
+      requests: { cpu: 100m, memory: 256Mi }
       limits: { memory: 512Mi }
     additionalArgs:
       - { name: config.extensions, value: /etc/alertmanager/config/extensions.yml }

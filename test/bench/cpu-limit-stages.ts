@@ -16,7 +16,7 @@ import { type Stage, type StageContext, withServer } from './stages.ts';
 import { groupAlerts, resendForAMinute } from './steady-stages.ts';
 import { pour } from './wire.ts';
 
-const LIMITS_MILLICORES = [200, 100, 50];
+const LIMITS_MILLICORES = [100, 50];
 const REPLICAS = 3;
 const GROUPS = 100;
 const NEW_GROUPS = 10;

@@ -88,7 +88,7 @@ spec:
             timeoutSeconds: 3
           resources:
             requests:
-              cpu: 50m
+              cpu: 100m
               memory: 256Mi
             limits:
               memory: 512Mi

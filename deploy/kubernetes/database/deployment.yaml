@@ -76,7 +76,7 @@ spec:
             timeoutSeconds: 3
           resources:
             requests:
-              cpu: 50m
+              cpu: 100m
               memory: 256Mi
             limits:
               memory: 512Mi
