@@ -22,10 +22,12 @@ const IDLE_MS = 30_000;
 const REPLICAS = 3;
 
 const QUIET_GROUPS = [0, 30, 500];
-const GROUP_INTERVAL_MINUTES = 5;
+const GROUP_INTERVAL_MS = 5 * MINUTE_MS;
+const QUIET_WARM_UP_MS = GROUP_INTERVAL_MS + MINUTE_MS;
+const QUIET_MEASURE_MS = 2 * GROUP_INTERVAL_MS;
 const DEFAULT_TIMERS: Timing = {
   groupWait: '30s',
-  groupInterval: `${GROUP_INTERVAL_MINUTES}m`,
+  groupInterval: `${GROUP_INTERVAL_MS}ms`,
   groupBy: ['alertname'],
 };
 
@@ -125,29 +127,26 @@ export const steady: Stage = {
 function quietWrites(context: StageContext, groups: number): Promise<number> {
   return withServer(context, DEFAULT_TIMERS, async (server) => {
     const startMs = Date.now();
-    // Groups start throughout one group interval, so that their flushes are spread as in a long-running server.
-    const requestOf = (group: number, minute: number): Buffer[] => {
-      const firstMinute = group % GROUP_INTERVAL_MINUTES;
-      if (minute < firstMinute) return [];
-      return batches(groupAlerts(group, group + 1, startMs + firstMinute * MINUTE_MS));
-    };
-    const resend = async (fromMinute: number, toMinute: number): Promise<void> => {
-      for (let minute = fromMinute; minute < toMinute; minute++) {
-        const requests = Array.from({ length: groups }, (_, group) =>
-          requestOf(group, minute),
-        ).flat();
-        await pour(server.port, requests, 1, MINUTE_MS / Math.max(1, requests.length));
-        await wait(Math.max(0, startMs + (minute + 1) * MINUTE_MS - Date.now()));
+    const endMs = startMs + QUIET_WARM_UP_MS + QUIET_MEASURE_MS;
+    const send = async (group: number): Promise<void> => {
+      // Groups start throughout one group interval, so that their flushes are spread as in a long-running server.
+      const firstMs = startMs + (group * GROUP_INTERVAL_MS) / groups;
+      for (let atMs = firstMs; atMs < endMs; atMs += MINUTE_MS) {
+        await wait(Math.max(0, atMs - Date.now()));
+        await pour(server.port, batches(groupAlerts(group, group + 1, firstMs)), 1);
       }
     };
-    const warmUpMinutes = GROUP_INTERVAL_MINUTES + 1;
-    const minutes = 2 * GROUP_INTERVAL_MINUTES;
-    await resend(0, warmUpMinutes);
-    const before = writtenBytes(server.pid);
-    if (before === 0 && context.program.name === 'tocsin')
-      throw new Error('no disk writes were counted: set TMPDIR to a directory on a disk');
-    await resend(warmUpMinutes, warmUpMinutes + minutes);
-    return (writtenBytes(server.pid) - before) / 1024 / (minutes * 60);
+    const measure = async (): Promise<number> => {
+      await wait(QUIET_WARM_UP_MS);
+      const before = writtenBytes(server.pid);
+      if (before === 0 && context.program.name === 'tocsin')
+        throw new Error('no disk writes were counted: set TMPDIR to a directory on a disk');
+      await wait(QUIET_MEASURE_MS);
+      return (writtenBytes(server.pid) - before) / 1024 / (QUIET_MEASURE_MS / 1000);
+    };
+    const senders = Array.from({ length: groups }, (_, group) => send(group));
+    const [kibPerSecond] = await Promise.all([measure(), ...senders]);
+    return kibPerSecond;
   });
 }
 
