@@ -204,13 +204,13 @@ export class TimelineService {
     );
   }
 
-  /** A manual resolution is audited just after the alert has ended. */
-  async #resolvedEvent(
-    fingerprint: string,
-    endsMs: number,
-    { toMs }: Span,
-  ): Promise<TimelineEvent> {
-    const query = { fromMs: endsMs, toMs, target: fingerprint, actions: ['alert resolved'] };
+  /**
+   * A manual resolution is audited just after the alert has ended, by the clock of another replica, which may be behind.
+   * An entry that is closer to the start belongs to the previous firing.
+   */
+  async #resolvedEvent(fingerprint: string, endsMs: number, span: Span): Promise<TimelineEvent> {
+    const fromMs = Math.floor((span.fromMs + endsMs) / 2);
+    const query = { ...span, fromMs, target: fingerprint, actions: ['alert resolved'] };
     const [entry] = await this.history.auditEntries(query, 1);
     return {
       kind: 'resolved',
