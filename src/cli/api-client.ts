@@ -2,11 +2,15 @@ import { unescape } from 'node:querystring';
 import { CodedError, messageOf } from '../base/errors.ts';
 import { processEnvironment } from '../base/node/runtime.ts';
 import { readTextFile } from '../base/node/text-file.ts';
+import { SECRET_TOKEN } from '../base/secret.ts';
 import { type CommandContext, type Flags, type FlagValues, UsageError } from './command.ts';
 import type { CliIo } from './io.ts';
+import { printable } from './text.ts';
 import { unsavedWarning } from './unsaved-warning.ts';
 
 const TIMEOUT_MS = 30_000;
+/** Of a plain-text error in a message. */
+const MAX_TEXT_LENGTH = 300;
 
 /** The error code for a 404 response. */
 export const NOT_FOUND = 'not_found';
@@ -38,6 +42,16 @@ export interface ServerKind {
 }
 
 const TOCSIN: ServerKind = { name: 'Tocsin', urlFlag: '--alertmanager.url', errorField: 'message' };
+
+/** A response with an error status, or without JSON. */
+export class ResponseError extends CodedError {
+  readonly status: number;
+
+  constructor(status: number, message: string) {
+    super(status === 404 ? NOT_FOUND : 'rejected', `server returned ${status}: ${message}`);
+    this.status = status;
+  }
+}
 
 /** Calls the JSON API of a running server. */
 export interface ApiClient {
@@ -117,6 +131,9 @@ function createClient(
       const target = new URL(`${url.pathname.replace(/\/+$/, '')}${path}`, url);
       target.username = '';
       target.password = '';
+      target.search = [url.search, target.search]
+        .flatMap((query) => query.slice(1) || [])
+        .join('&');
       const response = await send(target, {
         method,
         headers: {
@@ -131,34 +148,37 @@ function createClient(
         const message = `request to ${target.origin} failed: ${cause}; check ${server.urlFlag}`;
         throw new CodedError('unreachable', message);
       });
-      return readResponse(response, server);
+      return readResponse(response, url, server);
     },
   };
 }
 
-async function readResponse(response: Response, server: ServerKind): Promise<unknown> {
+async function readResponse(response: Response, url: URL, server: ServerKind): Promise<unknown> {
   const text = await response.text();
   const json = tryParseJson(text);
   if (response.ok && (json !== undefined || text === '')) return json;
   const message =
     (json as Readonly<Record<string, unknown>> | undefined)?.[server.errorField] ?? json;
-  throw responseError(response.status, typeof message === 'string' ? message : undefined, server);
+  // Some stores quote the request, whose query string can hold a key.
+  const redact = (quoted: string): string =>
+    url.search === '' ? quoted : quoted.replaceAll(url.search.slice(1), SECRET_TOKEN);
+  if (typeof message === 'string') throw new ResponseError(response.status, redact(message));
+  const isPlainText = !response.ok && json === undefined && /^\s*[^\s<]/.test(text);
+  // The text of a 404 response only repeats its status.
+  if (!isPlainText || response.status === 404) throw responseError(response.status, server);
+  const excerpt = printable(redact(text)).slice(0, MAX_TEXT_LENGTH).toWellFormed();
+  throw new ResponseError(response.status, `${excerpt}; ${hintFor(response.status, server)}`);
 }
 
-/** The error for an unusable response. Without a message from the server, it suggests a fix. */
-export function responseError(
-  status: number,
-  message?: string,
-  { name, urlFlag } = TOCSIN,
-): CodedError {
-  const hint =
-    status === 401
-      ? `provide credentials in --token-file, ${urlFlag} or --http.config.file`
-      : `check that ${urlFlag} points to ${name} and includes the route prefix`;
-  return new CodedError(
-    status === 404 ? NOT_FOUND : 'rejected',
-    `server returned ${status}: ${message ?? hint}`,
-  );
+/** The error for an unusable response without a message. */
+export function responseError(status: number, server = TOCSIN): ResponseError {
+  return new ResponseError(status, hintFor(status, server));
+}
+
+function hintFor(status: number, { name, urlFlag }: ServerKind): string {
+  return status === 401
+    ? `provide credentials in --token-file, ${urlFlag} or --http.config.file`
+    : `check that ${urlFlag} points to ${name} and includes the route prefix`;
 }
 
 function tryParseJson(text: string): unknown {

@@ -9,3 +9,8 @@ export async function drainMicrotasks(): Promise<void> {
 export function nextEventLoopTurn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
+
+/** Unlike a timer of `NodeClock`, this keeps the process alive, so a command can wait for it. */
+export function pause(delayMs: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, delayMs));
+}

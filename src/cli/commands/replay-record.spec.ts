@@ -16,6 +16,8 @@ interface Store {
   /** Null for a store without the endpoints for its configuration and rules. */
   readonly config?: string | null;
   readonly warnings?: readonly string[];
+  /** The longest period that a query may cover. */
+  readonly limitS?: number;
 }
 
 function prometheus({
@@ -23,8 +25,14 @@ function prometheus({
   up = range(-300, 7200, 60),
   config = 'global: {}',
   warnings,
+  limitS = Infinity,
 }: Store): typeof fetch {
   const matrix = (series: typeof alerts, fromS: number, toS: number): Response => {
+    if (toS - fromS > limitS)
+      return Response.json(
+        { error: 'query processing would load too many samples' },
+        { status: 422 },
+      );
     const result = series.map(([labels, times]) => ({
       metric: { __name__: 'ALERTS', alertname: 'A', alertstate: 'firing', ...labels },
       values: times
@@ -75,6 +83,49 @@ describe('from Prometheus', () => {
     expect(periodsOf(result)).toEqual(['0..360', '480..600']);
   });
 
+  it.each([
+    ['ten minutes', [...range(0, 3000, 600), ...range(4800, 6000, 600)], ['0..3600', '4800..6600']],
+    ['half an hour', range(300, 5700, 1800), ['300..']],
+    [
+      'a minute, from irregular samples',
+      [0, 600, 1500, 3000],
+      ['0..60', '600..660', '1500..1560', '3000..3060'],
+    ],
+  ])('infers an interval of %s', async (_, times, expected) => {
+    expect(periodsOf(await record({ alerts: [[{ alertname: 'Deleted' }, times]] }))).toEqual(
+      expected,
+    );
+  });
+
+  it('records the same in smaller windows if a query exceeds a limit', async () => {
+    const alerts = [
+      [{}, range(3000, 4200)],
+      [{ alertname: 'Deleted' }, range(0, 900, 180)],
+    ] as const;
+    expect(await record({ alerts, limitS: 100 })).toEqual(await record({ alerts }));
+  });
+
+  it('names the limit that even one minute exceeds', async () => {
+    expect(await record({ limitS: 30 })).toEqual({
+      code: 1,
+      out: '',
+      err: expect.stringMatching(
+        /too many samples; even the minute from .* raise the store's limit/,
+      ),
+    });
+  });
+
+  it('sends the query string, and reports a plain-text error without it', async () => {
+    const { err } = await runTestCli(
+      ['replay', 'record', '--prometheus.url=http://localhost:9090/?key=secret'],
+      {
+        fetch: async (url) =>
+          new Response(`no org id in ${(url as URL).search}\n`, { status: 401 }),
+      },
+    );
+    expect(err).toContain('server returned 401: no org id in ?<secret>&query=ALERTS');
+  });
+
   it('records when an alert is pending again, but not as a firing', async () => {
     const { out } = await record({
       alerts: [
@@ -98,12 +149,14 @@ describe('from Prometheus', () => {
     });
   });
 
-  it('merges the firings of a pair once the replica label is removed', async () => {
+  it('warns of an HA pair, and merges its firings once the replica label is removed', async () => {
     const alerts = [
       [{ replica: 'a' }, [60, 90]],
       [{ replica: 'b' }, [70, 100]],
     ] as const;
-    expect(periodsOf(await record({ alerts }, '--label=replica='))).toEqual(['60..130']);
+    expect((await record({ alerts })).err).toContain('HA pair; merge them with --label=replica=');
+    const merged = await record({ alerts }, '--label=replica=');
+    expect([periodsOf(merged), merged.err]).toEqual([['60..130'], 'Recorded 1 firing.\n']);
   });
 
   it.each(['alert_relabel_configs: [{}]', 'alertmanagers: [{ alert_relabel_configs: [{}] }]'])(

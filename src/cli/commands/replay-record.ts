@@ -1,5 +1,6 @@
 import { DAY_MS } from '../../base/duration.ts';
-import { CLIENT_FLAGS, type ServerKind, withClient } from '../api-client.ts';
+import { pause } from '../../base/node/event-loop.ts';
+import { type ApiClient, CLIENT_FLAGS, type ServerKind, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { LISTING_FLAGS } from '../listing.ts';
 import { MAX_PERIOD_DAYS } from '../replay/limits.ts';
@@ -8,7 +9,8 @@ import { withProgress } from '../replay/progress.ts';
 import { recordHistory } from '../replay/record-history.ts';
 import { recordPrometheus } from '../replay/record-prometheus.ts';
 import { formatRecording } from '../replay/recording-file.ts';
-import type { Period } from '../replay/recording.ts';
+import type { Period, ProgressListener, Recording } from '../replay/recording.ts';
+import { withRetries } from '../replay/retries.ts';
 import { pluralize, printable } from '../text.ts';
 import { parseTimeRange } from '../times.ts';
 
@@ -27,7 +29,7 @@ export const replayRecord = defineCommand({
     'prometheus.url': {
       valueName: 'url',
       description:
-        'Read the ALERTS series from this Prometheus or compatible store. May include a path prefix and basic auth credentials.',
+        'Read the ALERTS series from this Prometheus or compatible store. May include a path prefix, a query string and basic auth credentials.',
     },
     'alertmanager.url': {
       valueName: 'url',
@@ -69,19 +71,18 @@ export const replayRecord = defineCommand({
     const period = parsePeriod(flags.from, flags.to);
     const clientFlags = { ...flags, 'alertmanager.url': url };
 
-    const recording = await withProgress(io, 'Recording', (onProgress) => {
-      if (prometheusUrl === undefined)
-        return withClient(clientFlags, context, (client) =>
-          recordHistory(client, period, onProgress),
-        );
-      const options = { labels, ignoreRelabeling, onProgress };
-      return withClient(
+    const record = (client: ApiClient, onProgress: ProgressListener): Promise<Recording> =>
+      prometheusUrl === undefined
+        ? recordHistory(client, period, onProgress)
+        : recordPrometheus(client, period, { labels, ignoreRelabeling, onProgress });
+    const recording = await withProgress(io, 'Recording', (onProgress) =>
+      withClient(
         clientFlags,
         context,
-        (client) => recordPrometheus(client, period, options),
-        PROMETHEUS,
-      );
-    });
+        (client) => record(withRetries(client, pause), onProgress),
+        prometheusUrl === undefined ? undefined : PROMETHEUS,
+      ),
+    );
     for (const warning of recording.warnings) io.err(`Warning: ${printable(warning)}.\n`);
     if (recording.firings.length === 0)
       throw new UsageError(

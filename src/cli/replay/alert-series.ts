@@ -1,4 +1,4 @@
-import { MINUTE_MS } from '../../base/duration.ts';
+import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import type { Labels } from '../../contract/common.ts';
 import { MAX_FIRINGS, tooLargeError } from './limits.ts';
 import { type Firing, labelsKey } from './recording.ts';
@@ -7,8 +7,11 @@ import { type Firing, labelsKey } from './recording.ts';
 const MAX_SPACING = 1.5;
 /** Prometheus's default `evaluation_interval`. */
 const DEFAULT_INTERVAL_MS = MINUTE_MS;
-/** A longer spacing is more likely the pause between two firings than an evaluation interval. */
-export const MAX_INFERRED_INTERVAL_MS = 5 * MINUTE_MS;
+/** A longer spacing is more likely the pause between two firings than an evaluation interval, unless it is regular. */
+export const MAX_COMMON_INTERVAL_MS = 5 * MINUTE_MS;
+const MAX_INFERRED_INTERVAL_MS = HOUR_MS;
+/** How much the spacing of evaluations can vary. */
+const JITTER_MS = 1000;
 
 export interface Series {
   readonly labels: Labels;
@@ -29,6 +32,8 @@ interface Run {
 export class AlertSeries {
   readonly #ruleIntervalsMs: ReadonlyMap<string, number>;
   readonly #inferredIntervalsMs = new Map<string, number>();
+  /** By alert name, the samples that do not show an interval yet. They are sparse, so few. */
+  readonly #undecided = new Map<string, readonly Series[]>();
   readonly #runs: Run[] = [];
   readonly #lastRuns = new Map<string, Run>();
 
@@ -40,15 +45,19 @@ export class AlertSeries {
   /** Takes the series of one time window. Windows must ascend, and may overlap. */
   add(window: readonly Series[]): void {
     for (const [name, ofRule] of Map.groupBy(window, ({ labels }) => labels['alertname'] ?? '')) {
-      const intervalMs = this.#ruleIntervalsMs.get(name) ?? this.#inferInterval(name, ofRule);
-      const alerts = Map.groupBy(ofRule, ({ labels }) => labelsKey(alertLabels(labels)));
-      for (const [key, states] of alerts) this.#addAlert(key, states, intervalMs);
+      const series = joinSeries([...(this.#undecided.get(name) ?? []), ...ofRule]);
+      const intervalMs = this.#ruleIntervalsMs.get(name) ?? this.#inferInterval(name, series);
+      if (intervalMs === undefined) this.#undecided.set(name, series);
+      else this.#addRule(name, series, intervalMs);
     }
-    if (this.#runs.length > MAX_FIRINGS) throw tooLargeError(MAX_FIRINGS, 'firings');
+    const undecided = [...this.#undecided.values()].flat().flatMap(({ timesMs }) => timesMs);
+    if (this.#runs.length + undecided.length > MAX_FIRINGS)
+      throw tooLargeError(MAX_FIRINGS, 'firings');
   }
 
   /** A firing ends one evaluation after its last sample, unless that evaluation may be yet to come at `toMs`. */
   firings(toMs: number): Firing[] {
+    for (const [name, series] of this.#undecided) this.#addRule(name, series, DEFAULT_INTERVAL_MS);
     return this.#runs.map(({ labels, firstMs, lastMs, intervalMs, pendingAgainAtMs }) => ({
       labels,
       startsAtMs: firstMs,
@@ -56,6 +65,12 @@ export class AlertSeries {
       evaluationIntervalMs: intervalMs,
       pendingAgainAtMs,
     }));
+  }
+
+  #addRule(name: string, series: readonly Series[], intervalMs: number): void {
+    this.#undecided.delete(name);
+    const alerts = Map.groupBy(series, ({ labels }) => labelsKey(alertLabels(labels)));
+    for (const [key, states] of alerts) this.#addAlert(key, states, intervalMs);
   }
 
   #addAlert(key: string, states: readonly Series[], intervalMs: number): void {
@@ -79,15 +94,35 @@ export class AlertSeries {
   }
 
   /** The median spacing in this window, or else in the last one that had consecutive samples. */
-  #inferInterval(name: string, series: readonly Series[]): number {
+  #inferInterval(name: string, series: readonly Series[]): number | undefined {
     const spacingsMs = series
       .flatMap(({ timesMs }) => timesMs.map((atMs, i) => atMs - (timesMs[i - 1] ?? atMs)))
-      .filter((ms) => ms > 0 && ms <= MAX_INFERRED_INTERVAL_MS)
+      .filter((ms) => ms > 0)
       .sort((a, b) => a - b);
-    const medianMs = spacingsMs[(spacingsMs.length - 1) >> 1];
-    if (medianMs !== undefined) this.#inferredIntervalsMs.set(name, medianMs);
-    return this.#inferredIntervalsMs.get(name) ?? DEFAULT_INTERVAL_MS;
+    const shortMs = spacingsMs.filter((ms) => ms <= MAX_COMMON_INTERVAL_MS);
+    const intervalMs =
+      shortMs[(shortMs.length - 1) >> 1] ??
+      this.#inferredIntervalsMs.get(name) ??
+      regularSpacing(spacingsMs);
+    if (intervalMs !== undefined) this.#inferredIntervalsMs.set(name, intervalMs);
+    return intervalMs;
   }
+}
+
+/** The shortest of the ascending spacings, if it occurs three times. */
+function regularSpacing([shortestMs = Infinity, , thirdMs = Infinity]: readonly number[]):
+  number | undefined {
+  const isRegular =
+    thirdMs - shortestMs <= JITTER_MS && shortestMs <= MAX_INFERRED_INTERVAL_MS + JITTER_MS;
+  return isRegular ? shortestMs : undefined;
+}
+
+/** Joins the parts of each series, which ascend and may overlap. */
+function joinSeries(parts: readonly Series[]): readonly Series[] {
+  return [...Map.groupBy(parts, ({ labels }) => labelsKey(labels)).values()].map((group) => ({
+    labels: group[0]?.labels ?? {},
+    timesMs: [...new Set(group.flatMap(({ timesMs }) => timesMs))],
+  }));
 }
 
 function alertLabels(labels: Labels): Labels {

@@ -1,16 +1,20 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
+import { messageOf } from '../../base/errors.ts';
 import { toTimestamp } from '../../base/time-format.ts';
 import type { Labels } from '../../contract/common.ts';
 import type { ApiClient } from '../api-client.ts';
 import { UsageError } from '../command.ts';
-import { AlertSeries, MAX_INFERRED_INTERVAL_MS } from './alert-series.ts';
+import { AlertSeries, MAX_COMMON_INTERVAL_MS, type Series } from './alert-series.ts';
 import { PrometheusApi } from './prometheus-api.ts';
 import {
+  type Firing,
+  labelsKey,
   normalizeFirings,
   type Period,
   type ProgressListener,
   type Recording,
 } from './recording.ts';
+import { isQueryTooLarge } from './retries.ts';
 
 /** `ALERTS` alone cannot distinguish a quiet period from an outage. The lookback hides outages of up to five minutes. */
 const COVERAGE_QUERY = 'count(up) or count(ALERTS)';
@@ -40,15 +44,17 @@ export async function recordPrometheus(
   // One evaluation before the period shows which alerts were already firing.
   const leadMs = Math.min(
     DAY_MS,
-    Math.max(MAX_INFERRED_INTERVAL_MS, ...new Set(intervalsMs.values())),
+    Math.max(MAX_COMMON_INTERVAL_MS, ...new Set(intervalsMs.values())),
   );
   const windows = hourlyWindows({ ...period, fromMs: period.fromMs - leadMs });
   const coveredMs: number[] = [];
   for (const [index, window] of windows.entries()) {
     onProgress(index / windows.length);
-    series.add(await api.rawSamples('ALERTS', window));
-    const [coverage] = await api.queryRange(COVERAGE_QUERY, window, COVERAGE_STEP_MS);
-    coveredMs.push(...(coverage?.timesMs ?? []));
+    series.add(await inParts(window, (part) => api.rawSamples('ALERTS', part)));
+    const coverage = await inParts(window, (part) =>
+      api.queryRange(COVERAGE_QUERY, part, COVERAGE_STEP_MS),
+    );
+    coveredMs.push(...coverage.flatMap(({ timesMs }) => timesMs));
   }
 
   const removed = Object.fromEntries(Object.entries(labels).filter(([, value]) => value === ''));
@@ -56,7 +62,11 @@ export async function recordPrometheus(
     ...firing,
     labels: { ...config?.externalLabels, ...labels, ...firing.labels, ...removed },
   }));
-  const warnings = [...gapWarnings(coveredMs, period), ...api.warnings];
+  const warnings = [
+    ...gapWarnings(coveredMs, period),
+    ...replicaWarnings(firings),
+    ...api.warnings,
+  ];
   if (config === undefined && Object.values(labels).every((value) => value === ''))
     warnings.unshift(
       'external labels may be missing, because /api/v1/status/config is unavailable; set them with --label',
@@ -75,6 +85,40 @@ function hourlyWindows({ fromMs, toMs }: Period): Period[] {
     fromMs: fromMs + i * HOUR_MS,
     toMs: Math.min(toMs, fromMs + (i + 1) * HOUR_MS),
   }));
+}
+
+/** Halves a window that exceeds a limit of the store, down to one step. Results are in the order of time. */
+async function inParts(
+  window: Period,
+  query: (part: Period) => Promise<Series[]>,
+): Promise<Series[]> {
+  const { fromMs, toMs } = window;
+  try {
+    return await query(window);
+  } catch (error) {
+    if (!isQueryTooLarge(error)) throw error;
+    const steps = Math.ceil((toMs - fromMs) / COVERAGE_STEP_MS);
+    if (steps <= 1)
+      throw new Error(
+        `${messageOf(error)}; even the minute from ${toTimestamp(fromMs)} is too large: raise the store's limit, or record another period`,
+        { cause: error },
+      );
+    const middleMs = fromMs + Math.floor(steps / 2) * COVERAGE_STEP_MS;
+    const first = await inParts({ fromMs, toMs: middleMs }, query);
+    return first.concat(await inParts({ fromMs: middleMs, toMs }, query));
+  }
+}
+
+/** A store keeps the replica label that each Prometheus of a pair drops from its alerts. */
+function* replicaWarnings(firings: readonly Firing[]): Iterable<string> {
+  const alerts = [...new Map(firings.map(({ labels }) => [labelsKey(labels), labels])).values()];
+  for (const name of new Set(alerts.flatMap((labels) => Object.keys(labels)))) {
+    if (!/replica_*$/i.test(name)) continue;
+    const copies = Map.groupBy(alerts, (labels) => labelsKey({ ...labels, [name]: '' }));
+    // A few alerts with such a label are about the replicas of a database instead.
+    if ([...copies.values()].filter(({ length }) => length > 1).length > copies.size / 2)
+      yield `most alerts are recorded once per value of the label ${name}, as from an HA pair; merge them with --label=${name}=`;
+  }
 }
 
 /** Samples can resume at any time within the step before a covered one. */
