@@ -12,9 +12,9 @@ import { ActiveRoutes } from '../../generation/active-routes.ts';
 import type { StepSummary } from '../../generation/recipient-reader.ts';
 import { Router } from '../../generation/router.ts';
 import type { VirtualServer } from '../virtual/virtual-server.ts';
+import { type Destination, integrationPath } from './destinations.ts';
 import {
   type Delivery,
-  deliveryTo,
   type Mute,
   NO_COUNTS,
   type Outcome,
@@ -25,6 +25,10 @@ import type { ReplayConfig } from './replay-config.ts';
 
 interface RouteTarget extends Target {
   readonly step: StepSummary | undefined;
+  /** The name of the receiver that defines the integrations of a person, or else the route's own. */
+  readonly sourceOf: (person: string | undefined) => string;
+  /** By name and index, filled on first use. */
+  readonly integrations: Map<string, Target>;
 }
 
 /** Attributes the notifications and mutes of a server's flushes to the recorded firings. */
@@ -86,30 +90,60 @@ export class FlushObserver {
     if (unmuted.length === 0) return;
 
     // Nothing fails or waits, so a notification has exactly the unmuted alerts of its flush.
-    for (const { integration, kind, reason } of report.integrations) {
-      const target = withPerson(route, integration);
+    for (const { integration, index, kind, reason } of report.integrations) {
+      const key = `${integration}[${index}]`;
+      const target =
+        route.integrations.get(key) ??
+        integrationTarget(route, integration, index, this.playback.config);
+      route.integrations.set(key, target);
       // A previous member only receives resolutions.
       if (flush.onCall !== undefined && flush.onCall.member !== target.recipient.person) continue;
       const isContinuation = reason !== 'first notification' && reason !== 'new alerts added';
-      const notifiedAtMs = kind === 'sent' ? nowMs : undefined;
-      const delivery = { target, flushedAtMs: nowMs, notifiedAtMs, isContinuation };
-      for (const outcome of unmuted) this.#addDelivery(outcome, delivery);
+      for (const outcome of unmuted) {
+        const delivery = this.#deliveryOf(outcome, target, flush, isContinuation);
+        if (kind === 'sent') addNotification(delivery, nowMs, reason === 'repeat interval elapsed');
+      }
       if (kind === 'sent') this.#count(target, nowMs);
     }
   }
 
-  #addDelivery(outcome: Outcome, delivery: Delivery): void {
-    const earlier = deliveryTo(outcome, delivery.target);
-    if (earlier !== undefined) {
-      earlier.notifiedAtMs ??= delivery.notifiedAtMs;
-      return;
+  /** Creates it at the first flush. */
+  #deliveryOf(outcome: Outcome, target: Target, flush: Flush, isContinuation: boolean): Delivery {
+    const { deliveries } = outcome;
+    const { receiver, person, method } = target.recipient;
+    let isNewRecipient = true;
+    for (const delivery of deliveries) {
+      const { recipient, destinations } = delivery.target;
+      if (
+        recipient.receiver !== receiver ||
+        recipient.person !== person ||
+        recipient.method !== method
+      )
+        continue;
+      if (destinations[0] === target.destinations[0]) return delivery;
+      isNewRecipient = false;
     }
-    outcome.deliveries.push({ ...delivery });
-    this.#spend('pairs of a firing and a receiver', 1);
+    if (isNewRecipient) this.#spend('pairs of a firing and a receiver', 1);
+    const delivery = {
+      target,
+      flushedAtMs: flush.nowMs,
+      isContinuation,
+      repeatIntervalMs: flush.route.repeatIntervalMs,
+      notifiedAtMs: undefined,
+      lastNotifiedAtMs: undefined,
+      longestGapMs: 0,
+      notifications: 0,
+      repeats: 0,
+      mute: undefined,
+    };
+    deliveries.push(delivery);
+    return delivery;
   }
 
   #addMute(outcome: Outcome, target: Target, mute: Mute): void {
-    if (outcome.deliveries.some((each) => each.target.id === target.id)) return;
+    const deliveries = outcome.deliveries.filter((each) => each.target.id === target.id);
+    for (const delivery of deliveries) delivery.mute = mute;
+    if (deliveries.length > 0) return;
     outcome.mutes ??= new Map();
     if (!outcome.mutes.has(target)) this.#spend('pairs of a firing and a receiver', 1);
     outcome.mutes.set(target, mute);
@@ -156,17 +190,48 @@ function* targetsByRouteId(
   config: ReplayConfig,
 ): Iterable<[string, RouteTarget]> {
   const { recipients } = app.get(ActiveGroups).current;
+  const { roster } = app.get(Router).generation.onCall;
   const located = new Map(config.routes.map((each) => [each.route.id, each]));
   for (const { id, source, options, isEscalation } of app.get(ActiveRoutes).current.all) {
     const route = located.get(source?.id ?? id);
     const step = recipients.stepOf(options.receiver);
     const receiver = config.rename(step?.via ?? step?.team ?? options.receiver);
-    if (route !== undefined) yield [id, { id, recipient: { receiver }, route, isEscalation, step }];
+    if (route === undefined) continue;
+    const contacts = roster.receivers.get(options.receiver)?.contacts;
+    const own = config.receivers.get(options.receiver)?.step?.integrationsFrom ?? options.receiver;
+    const sourceOf = (person = ''): string => config.rename(contacts?.get(person) ?? own);
+    const target = { id, recipient: { receiver }, route, isEscalation, destinations: [] };
+    yield [id, { ...target, step, sourceOf, integrations: new Map() }];
   }
 }
 
-function withPerson(target: RouteTarget, integration: string): Target {
-  const contact = personView(parseIntegrationName(integration), target.step);
-  if (contact.person === undefined) return target;
-  return { ...target, recipient: { ...target.recipient, ...contact } };
+function integrationTarget(
+  { id, recipient, route, isEscalation, step, sourceOf }: RouteTarget,
+  name: string,
+  index: number,
+  config: ReplayConfig,
+): Target {
+  const integration = parseIntegrationName(name);
+  const path = integrationPath(integration.type, index);
+  const destinationsOf = (receiver: string): readonly Destination[] =>
+    config.destinations.get(receiver) ?? [];
+  const borrowed = destinationsOf(sourceOf(integration.person));
+  // A first step without a recipient notifies the team's own integrations.
+  const all = borrowed.length > 0 ? borrowed : destinationsOf(route.receiver);
+  return {
+    id,
+    recipient: { ...recipient, ...personView(integration, step) },
+    route,
+    isEscalation,
+    destinations: all.filter((each) => each.path === path),
+  };
+}
+
+function addNotification(delivery: Delivery, atMs: number, isRepeat: boolean): void {
+  const gapMs = atMs - (delivery.lastNotifiedAtMs ?? atMs);
+  delivery.longestGapMs = Math.max(delivery.longestGapMs, gapMs);
+  delivery.notifiedAtMs ??= atMs;
+  delivery.lastNotifiedAtMs = atMs;
+  delivery.notifications++;
+  if (isRepeat) delivery.repeats++;
 }

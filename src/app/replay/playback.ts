@@ -1,5 +1,6 @@
 import type { Firing } from '../../cli/replay/recording.ts';
 import type { Counts, ReplayRecipient } from '../../cli/replay/replayer.ts';
+import type { Destination } from './destinations.ts';
 import type { LocatedRoute, ReplayConfig } from './replay-config.ts';
 
 /** A recipient, and how alerts get there. */
@@ -10,6 +11,8 @@ export interface Target {
   /** For an escalation, the route of the first receiver. */
   readonly route: LocatedRoute;
   readonly isEscalation: boolean;
+  /** Of one integration. Empty for a target that stands for the whole route. */
+  readonly destinations: readonly Destination[];
 }
 
 export interface Delivery {
@@ -20,6 +23,15 @@ export interface Delivery {
   readonly flushedAtMs: number;
   /** Whether that flush had no new alert, because the last notification listed an earlier firing. */
   readonly isContinuation: boolean;
+  readonly repeatIntervalMs: number;
+  lastNotifiedAtMs: number | undefined;
+  /** Between two notifications. */
+  longestGapMs: number;
+  notifications: number;
+  /** The notifications that only `repeat_interval` caused. */
+  repeats: number;
+  /** The last mute after the first flush. */
+  mute: Mute | undefined;
 }
 
 export type Mute =
@@ -32,7 +44,7 @@ export type Mute =
 
 export interface Outcome {
   readonly firing: Firing;
-  /** One per recipient, earliest first. */
+  /** One per recipient and integration, earliest first. */
   readonly deliveries: Delivery[];
   /** The last mute of each route before its first delivery. These targets name no person. */
   mutes?: Map<Target, Mute>;
@@ -53,18 +65,6 @@ export const NO_COUNTS: Counts = {
   escalations: 0,
   offHoursEscalations: 0,
 };
-
-export function deliveryTo(
-  { deliveries }: Outcome,
-  { recipient: wanted }: Target,
-): Delivery | undefined {
-  return deliveries.find(
-    ({ target: { recipient } }) =>
-      recipient.receiver === wanted.receiver &&
-      recipient.person === wanted.person &&
-      recipient.method === wanted.method,
-  );
-}
 
 /** Ignores the person and the contact method. */
 export function isSameReceiver(a: Target, b: Target): boolean {

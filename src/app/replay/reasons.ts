@@ -2,18 +2,13 @@
 import { formatPromDuration } from '../../base/duration.ts';
 import type { Firing } from '../../cli/replay/recording.ts';
 import type { Reason } from '../../cli/replay/replayer.ts';
+import { roundedDuration } from '../../cli/replay/rounded-duration.ts';
 import { recipientName } from '../../contract/recipient-names.ts';
 import { matchesAll } from '../../labels/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { formatLabels } from '../../routing/tree/route.ts';
-import {
-  type Delivery,
-  deliveryTo,
-  isSameReceiver,
-  type Mute,
-  type Outcome,
-  type Target,
-} from './playback.ts';
+import type { Destination } from './destinations.ts';
+import { type Delivery, isSameReceiver, type Mute, type Outcome, type Target } from './playback.ts';
 import type { LocatedRoute, ReplayConfig } from './replay-config.ts';
 
 const DEDUPLICATED: Reason = {
@@ -21,8 +16,13 @@ const DEDUPLICATED: Reason = {
 };
 
 /** `outcome` belongs to `config`. `target` may come from the other configuration. */
-export function whyNotNotified(config: ReplayConfig, outcome: Outcome, target: Target): Reason {
-  if (deliveryTo(outcome, target) !== undefined) return DEDUPLICATED;
+export function whyNotNotified(
+  config: ReplayConfig,
+  outcome: Outcome,
+  target: Target,
+  isDeduplicated: boolean,
+): Reason {
+  if (isDeduplicated) return DEDUPLICATED;
   const labels = Pairs.of(outcome.firing.labels);
   const candidates = config
     .match(labels)
@@ -35,7 +35,7 @@ export function whyNotNotified(config: ReplayConfig, outcome: Outcome, target: T
 
   const others = outcome.deliveries.filter((each) => isSameReceiver(each.target, target));
   if (others.length > 0) {
-    const names = others.map((each) => recipientName(each.target.recipient));
+    const names = [...new Set(others.map((each) => recipientName(each.target.recipient)))];
     return {
       message: `${target.isEscalation ? 'escalates only to' : 'notifies only'} ${names.join(', ')}`,
     };
@@ -67,9 +67,32 @@ export function whyDelayed(config: ReplayConfig, outcome: Outcome, delivery: Del
   if (target.isEscalation)
     return { message: `waits for the escalation from receiver ${quote(route.receiver)}` };
   const first = outcome.deliveries.find((each) => isSameReceiver(each.target, target))?.target;
-  if (first !== undefined && first !== target)
+  if (first !== undefined && first.recipient.person !== target.recipient.person)
     return { message: `notifies ${recipientName(first.recipient)} first` };
   return { message: `waits for the next flush of ${timersOf(route)}`, location: route.location };
+}
+
+/** `outcome` and `delivery` belong to `config`. `gapsMs` are the old and the new longest gap between notifications. */
+export function whyRepeated(
+  config: ReplayConfig,
+  { firing }: Outcome,
+  { target, mute, repeatIntervalMs }: Delivery,
+  gapsMs: readonly [number, number],
+): Reason {
+  const { route } = target;
+  const timers = `${timersOf(route)}, repeat_interval ${formatPromDuration(repeatIntervalMs)}`;
+  const { message, location } =
+    mute !== undefined && gapsMs[1] > Math.max(gapsMs[0], 2 * repeatIntervalMs)
+      ? describeMute(config, firing, target, mute)
+      : { message: timers, location: route.location };
+  return {
+    message: `longest gap ${gapsMs.map(roundedDuration).join(' -> ')}; ${message}`,
+    location,
+  };
+}
+
+export function whyUnpaired({ name }: Destination, edit: 'added' | 'removed'): Reason {
+  return { message: `${name} is ${edit}` };
 }
 
 /** `wanted` is the route that selects the alert in the other configuration. */
@@ -120,8 +143,15 @@ function whyMuted(
   isRelevant: (target: Target) => boolean,
 ): Reason | undefined {
   const found = [...(mutes ?? [])].findLast(([target]) => isRelevant(target));
-  if (found === undefined) return undefined;
-  const [{ route, isEscalation }, mute] = found;
+  return found && describeMute(config, firing, ...found);
+}
+
+function describeMute(
+  config: ReplayConfig,
+  firing: Firing,
+  { route, isEscalation }: Target,
+  mute: Mute,
+): Reason {
   if (mute.kind === 'inhibition') return whyInhibited(config, firing, mute);
   if (mute.kind === 'silence')
     return { message: `muted by the planned silence ${quote(mute.comment)}` };

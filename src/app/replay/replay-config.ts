@@ -1,15 +1,26 @@
+import { basename } from 'node:path';
 import { messageOf } from '../../base/errors.ts';
 import { readTextFile } from '../../base/node/text-file.ts';
 import { VirtualClock } from '../../base/virtual-clock.ts';
 import type { ConfigPaths, ReplayRequest } from '../../cli/replay/replayer.ts';
 import type { Config } from '../../config/config.ts';
 import type { FileText } from '../../config/extend-config.ts';
-import { loadConfig } from '../../config/load.ts';
-import { formatPath, type Path } from '../../config/problem.ts';
+import { loadConfig, type LoadedConfig, type LoadOptions } from '../../config/load.ts';
+import {
+  type ConfigWarning,
+  formatPath,
+  type Path,
+  redactConfigError,
+} from '../../config/problem.ts';
+import { rotationWarnings } from '../../config/warnings/rotations.ts';
+import { scheduleGapWarnings } from '../../config/warnings/schedule-gaps.ts';
+import { templateWarnings } from '../../config/warnings/templates.ts';
 import { matcherModeOf } from '../../labels/matcher-parser.ts';
 import type { Pairs } from '../../labels/pairs.ts';
+import type { ReceiverConfig } from '../../receivers/schema.ts';
 import { type Route, RouteTree } from '../../routing/tree/route.ts';
 import { type ConfigFactory, offlineConfig } from '../virtual/offline-config.ts';
+import { type Destination, destinationsOf } from './destinations.ts';
 
 /** A node of the main file. */
 interface Place {
@@ -34,6 +45,11 @@ export interface ReplayConfig {
   readonly configOf: ConfigFactory;
   /** In the order of the file. */
   readonly routes: readonly LocatedRoute[];
+  readonly receivers: ReadonlyMap<string, ReceiverConfig>;
+  /** By the receiver's name after renames. */
+  readonly destinations: ReadonlyMap<string, readonly Destination[]>;
+  /** Those of `check-config --skip-secret-files`, at the end of the recording. */
+  readonly warnings: readonly ConfigWarning[];
   readonly match: (labels: Pairs) => readonly LocatedRoute[];
   readonly locate: (path: Path) => Place;
   readonly rename: (receiver: string) => string;
@@ -42,17 +58,25 @@ export interface ReplayConfig {
 /** Reads both configuration files and the templates, and nothing else. */
 export async function loadReplayConfig(
   paths: ConfigPaths,
-  { features, env, renames }: Pick<ReplayRequest, 'features' | 'env' | 'renames'>,
+  { features, env, renames, recording }: ReplayRequest,
 ): Promise<ReplayConfig> {
-  const { config, locators } = loadConfig({
+  const options = {
     ...(await read(paths.main)),
     extensions: paths.extensions === undefined ? undefined : await read(paths.extensions),
     mode: matcherModeOf(features),
     env,
-  });
+  };
+  const loaded = load(options);
+  const { config, locators } = loaded;
   const configOf = await offlineConfig(withoutGeneratedAlerts(config));
   // Rejects invalid templates before the other configuration is played.
-  configOf(new VirtualClock(0));
+  const { library } = configOf(new VirtualClock(recording.toMs));
+  const warnings = [
+    ...loaded.warnings,
+    ...templateWarnings(loaded, library, recording.toMs),
+    ...scheduleGapWarnings(loaded, library.zones, recording.toMs),
+    ...rotationWarnings(loaded, library.zones, recording.toMs),
+  ];
 
   const rename = (receiver: string): string => renames.get(receiver) ?? receiver;
   const locate = (keys: Path): Place => {
@@ -70,7 +94,40 @@ export async function loadReplayConfig(
   visit(tree.root, ['route'], []);
   const match: ReplayConfig['match'] = (labels) =>
     tree.match(labels).flatMap((route) => routes.get(route) ?? []);
-  return { config, configOf, routes: [...routes.values()], match, locate, rename };
+  const destinations = new Map(
+    receiversAsWritten(options).map((each) => [
+      rename(each.name),
+      destinationsOf(each, rename(each.name)),
+    ]),
+  );
+  const receivers = new Map(config.receivers.map((each) => [each.name, each]));
+  return {
+    config,
+    configOf,
+    routes: [...routes.values()],
+    receivers,
+    destinations,
+    warnings,
+    match,
+    locate,
+    rename,
+  };
+}
+
+/** Errors end up in CI logs. */
+function load(options: LoadOptions): LoadedConfig {
+  try {
+    return loadConfig(options);
+  } catch (error) {
+    throw redactConfigError(error);
+  }
+}
+
+/** Loads the files as if they were in the working directory, so that a relative path is equal in two checkouts. */
+function receiversAsWritten({ extensions, ...main }: LoadOptions): readonly ReceiverConfig[] {
+  const moved = ({ file, text }: FileText): FileText => ({ file: basename(file), text });
+  return load({ ...main, ...moved(main), extensions: extensions && moved(extensions) }).config
+    .receivers;
 }
 
 async function read(file: string): Promise<FileText> {

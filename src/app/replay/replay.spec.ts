@@ -1,17 +1,6 @@
-import { mkdtempDisposable, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { MINUTE_MS } from '../../base/duration.ts';
-import { formatRecording } from '../../cli/replay/recording-file.ts';
-import type { Firing } from '../../cli/replay/recording.ts';
-import { type CliResult, runTestCli } from '../../cli/testing/run-cli.ts';
-import type { Labels } from '../../contract/common.ts';
-import { replay } from './replay.ts';
-
-/** A Monday. Working hours start at minute 60. */
-const FROM_MS = Date.parse('2026-01-05T08:00:00Z');
-const at = (minutes: number): number => FROM_MS + minutes * MINUTE_MS;
+import type { CliResult } from '../../cli/testing/run-cli.ts';
+import { at, type Comparison, firing, runCompare } from './testing/compare.ts';
 
 const WEBHOOK = 'webhook_configs: [{ url_file: /nonexistent/url }]';
 const CONFIG = `route:
@@ -37,42 +26,17 @@ const FIRINGS = [
   firing(ERRORS, 10, 30),
 ];
 
-function firing(labels: Labels, start: number, end?: number): Firing {
-  return { labels, startsAtMs: at(start), endsAtMs: end === undefined ? undefined : at(end) };
-}
-
 const withRoute = (route: string): string => CONFIG.replace('routes:', `routes:\n    - ${route}`);
 const withPagerOption = (option: string): string =>
   CONFIG.replace('critical]', `critical], ${option}`);
+const withReceiver = (integrations: string): string =>
+  CONFIG.replace('receivers:', `receivers:\n  - { name: db, ${integrations} }`);
 const SHADOWED = withRoute('{ receiver: chat, matchers: [team=db] }');
 
-interface Comparison {
-  /** The content of each file, by flag. Both main files default to `CONFIG`. */
-  readonly files?: Readonly<Record<string, string | undefined>>;
-  readonly firings?: readonly Firing[];
-  readonly warnings?: readonly string[];
-}
-
-async function compare(
-  { files, firings = FIRINGS, warnings = [] }: Comparison,
-  ...flags: string[]
-): Promise<CliResult> {
-  await using directory = await mkdtempDisposable(join(tmpdir(), 'tocsin-replay-'));
-  const recording = join(directory.path, 'week.jsonl');
-  const header = { fromMs: at(0), toMs: at(120), warnings, ignoresRelabeling: false };
-  await writeFile(recording, formatRecording({ source: 'prometheus', ...header, firings }));
-  const args = ['replay', 'compare', recording, '--time-zone=UTC', ...flags];
-  for (const [flag, text] of Object.entries<string | undefined>({
-    old: CONFIG,
-    new: CONFIG,
-    ...files,
-  })) {
-    if (text === undefined) continue;
-    await writeFile(join(directory.path, `${flag}.yml`), text);
-    args.push(`--${flag}=${directory.path}/${flag}.yml`);
-  }
-  const result = await runTestCli(args, { replay });
-  return { ...result, out: result.out.replaceAll(`${directory.path}/`, '') };
+/** Both main files default to `CONFIG`. */
+function compare({ files, ...rest }: Partial<Comparison>, ...flags: string[]): Promise<CliResult> {
+  const both = { old: CONFIG, new: CONFIG, ...files };
+  return runCompare({ firings: FIRINGS, ...rest, files: both }, ...flags);
 }
 
 describe('lost notifications', () => {
@@ -142,8 +106,13 @@ describe('lost notifications', () => {
 
   it('follows a renamed receiver, and rejects an unknown one', async () => {
     const files = { new: CONFIG.replaceAll('pager', '值班') };
-    expect((await compare({ files })).code).toBe(1);
-    expect((await compare({ files }, '--rename=pager=值班')).out).toContain('No difference');
+    expect(await compare({ files })).toMatchObject({
+      code: 0,
+      out: expect.stringContaining('changes the receiver name that webhook_configs[0] gets'),
+    });
+    const { out } = await compare({ files }, '--rename=pager=值班');
+    expect(out).toContain('No difference');
+    expect(out).toContain('\nchat      1              1\n值班      1              1\n');
     expect((await compare({ files }, '--rename=pagr=值班')).err).toContain(
       'no receiver "pagr" in --old',
     );
@@ -217,6 +186,37 @@ describe('timing', () => {
     expect(out).toContain('1 firing would reach nobody');
   });
 
+  it.each([
+    ['shorter timers', 'group_interval: 3m', 0],
+    ['longer timers', 'group_interval: 6m', 1],
+    ['shorter timers and a new mute', 'group_interval: 3m, active_time_intervals: [early]', 1],
+  ])('judges a short firing that misses its flush after %s', async (_, options, expected) => {
+    const { code, out } = await compare({
+      files: { new: withPagerOption(options) },
+      firings: [firing(ERRORS, 0), firing({ ...ERRORS, node: 'n3' }, 70, 71)],
+    });
+    expect(out.includes('(these do not fail)\n  pager: 1 firing missed')).toBe(expected === 0);
+    expect(code).toBe(expected);
+  });
+
+  it('does not report "No difference" for notifications at other times', async () => {
+    const { code, out } = await compare(
+      { files: { new: withPagerOption('group_wait: 10s') } },
+      '--strict',
+    );
+    expect(out).toContain('but the time or number of notifications differs');
+    expect(code).toBe(0);
+  });
+
+  it('fails with --strict for much more frequent repeats', async () => {
+    const { code, out } = await compare(
+      { files: { new: withPagerOption('repeat_interval: 10m') }, firings: [firing(ERRORS, 0)] },
+      '--strict',
+    );
+    expect(out).toMatch(/more often\n {2}pager: Errors.*longest gap 1h59m30s -> 15m;/s);
+    expect(code).toBe(1);
+  });
+
   it('counts notifications within the period, and those outside working hours', async () => {
     const { out } = await compare({
       files: { new: withPagerOption('repeat_interval: 29m') },
@@ -248,6 +248,22 @@ receivers:
     expect(out).toMatch(/^alice +1 -> 0 +1 -> 0 +0 +0$/m);
     expect(out).toMatch(/^bob +0 +0 +1 +1$/m);
     expect(code).toBe(1);
+  });
+
+  it('reports a changed field of a person without its value, and fails only with --strict', async () => {
+    const old = EXTENSIONS.replace('name: alice', "$&, phone: '+15550100'").replace(
+      WEBHOOK,
+      "webhook_configs: [{ url: 'http://sms/${person.phone}' }]",
+    );
+    const files = { 'old.extensions': old, 'new.extensions': old.replace('0100', '0199') };
+    const { code, out } = await compare({ files });
+    expect(out).toMatch(
+      /pager \(alice by call\): 1 firing\n.*\n +Reason: changes webhook_configs\[0].url\n/,
+    );
+    expect(out).not.toContain('1555');
+    const strict = await compare({ files }, '--strict');
+    const allowed = await compare({ files }, '--strict', '--allow=__person__=alice');
+    expect([code, strict.code, allowed.code]).toEqual([0, 1, 0]);
   });
 
   it('pages the next member after a handover', async () => {
@@ -304,12 +320,12 @@ describe('limits of the result', () => {
   });
 
   it.each([
-    ['a new route', { new: web }, 'route.routes[0] (new.yml:5) is new or changed'],
+    ['a new route', { new: web }, 'route.routes[0] (new.yml:5) is new, with matchers {team="web"}'],
     ['a removed route', { old: web }, 'route.routes[0] (old.yml:5) is removed'],
     [
       'a changed time interval',
       { old: web, new: web.replace('09:00', '19:00') },
-      'route.routes[0] (new.yml:5) is new or changed',
+      'route.routes[0] (new.yml:5) changes mute_time_intervals',
     ],
     [
       'a moved route',
@@ -327,12 +343,12 @@ describe('limits of the result', () => {
         old: CONFIG.replace('=critical', '=~critical|page'),
         new: CONFIG.replace('=critical', '=~critical|pgae'),
       },
-      'route.routes[0] (new.yml:5) is new or changed',
+      'route.routes[0] (new.yml:5) changes matchers {severity=~"critical|page"} -> {severity=~"critical|pgae"}',
     ],
     [
       'a time interval outside the period',
       { new: withPagerOption('mute_time_intervals: [early]').replace('09:00', '07:00') },
-      'route.routes[0] (new.yml:5) is new or changed',
+      'route.routes[0] (new.yml:5) changes mute_time_intervals',
     ],
     [
       'a misspelled equal label',
@@ -360,13 +376,20 @@ describe('limits of the result', () => {
     ],
     [
       'a removed integration',
+      { old: withReceiver('pagerduty_configs: [{ routing_key: k }]'), new: withReceiver(WEBHOOK) },
+      'receiver "db" loses pagerduty_configs[0]',
+    ],
+    [
+      'a removed inhibition rule',
       {
-        old: CONFIG.replace(
-          'name: pager,',
-          'name: pager, pagerduty_configs: [{ routing_key: k }],',
-        ),
+        old: CONFIG.replace('receivers:', '  - { target_matchers: [a=b], equal: [c] }\nreceivers:'),
       },
-      'receiver "pager" has fewer pagerduty integrations: 1 -> 0',
+      'inhibit_rules[1] (old.yml:10) is removed',
+    ],
+    [
+      'a route label',
+      { new: withPagerOption('labels: { channel: ops }') },
+      'route.routes[0] (new.yml:5) changes labels',
     ],
   ])('names %s that the recording does not test', async (_, files, text) => {
     expect((await compare({ files })).out).toContain(`does not test\n  ${text}`);
@@ -375,9 +398,9 @@ describe('limits of the result', () => {
   it('qualifies the verdict with what it does not cover', async () => {
     const { out } = await compare({ files: { new: web }, warnings: ['no response from peer b'] });
     expect(out.split('\n').slice(1, 5)).toEqual([
-      'No difference in who is notified of these firings.',
-      'Warning: this recording does not test 1 change; see below.',
-      'Warning: the recording is incomplete; see below.',
+      'These firings would reach the same destinations.',
+      'The recording does not test 1 change.',
+      'The recording has 1 warning.',
       '1 firing would reach nobody in either configuration; omit --old for the reasons.',
     ]);
   });
@@ -385,7 +408,7 @@ describe('limits of the result', () => {
   it('prints the warnings of the recording, and fails on them with --strict', async () => {
     const warnings = ['no response from peer b'];
     const { code, out } = await compare({ warnings });
-    expect(out).toContain('Incomplete recording\n  no response from peer b');
+    expect(out).toContain('problems with the recording\n  no response from peer b');
     expect([code, (await compare({ warnings }, '--strict')).code]).toEqual([0, 1]);
   });
 

@@ -1,13 +1,17 @@
-import type { Counts, Load, Replayer } from '../../cli/replay/replayer.ts';
+import type { Counts, Load, ReplayRequest, ReplayResult } from '../../cli/replay/replayer.ts';
 import { didYouMean } from '../../cli/suggestion.ts';
+import { formatWarning } from '../../config/problem.ts';
 import { isDeclared } from '../../receivers/schema.ts';
-import { differences, unnotified } from './findings.ts';
+import { DestinationPairs } from './destination-pairs.ts';
+import { Comparison, findingsOf, unnotified } from './findings.ts';
+import { newWarnings } from './new-warnings.ts';
 import { play } from './play.ts';
-import { NO_COUNTS } from './playback.ts';
+import { NO_COUNTS, type Outcome, type Playback } from './playback.ts';
 import { loadReplayConfig, type ReplayConfig } from './replay-config.ts';
 import { untestedChanges } from './untested-changes.ts';
 
-export const replay: Replayer = async (request) => {
+/** The `Replayer`. Tests replace `playOf` to play an unchanged configuration only once. */
+export async function replay(request: ReplayRequest, playOf = play): Promise<ReplayResult> {
   const { renames, recording, onProgress } = request;
   const oldConfig = request.old && (await loadReplayConfig(request.old, request));
   const newConfig = await loadReplayConfig(request.new, { ...request, renames: new Map() });
@@ -16,22 +20,52 @@ export const replay: Replayer = async (request) => {
 
   const old =
     oldConfig &&
-    (await play(oldConfig, { ...request, onProgress: (share) => onProgress(share / 2) }));
-  const now = await play(newConfig, {
+    (await playOf(oldConfig, { ...request, onProgress: (share) => onProgress(share / 2) }));
+  const now = await playOf(newConfig, {
     ...request,
     onProgress: (share) => onProgress(old ? (1 + share) / 2 : share),
   });
-  const findings = [...(old ? differences(old, now, recording.toMs) : unnotified(now))];
   return {
-    findings,
+    ...(old
+      ? compare(old, now, recording.toMs)
+      : {
+          findings: [...unnotified(now)],
+          shiftedFirings: 0,
+          untestedChanges: [],
+          configWarnings: [],
+        }),
     receivers: loadsOf(old?.receivers, now.receivers),
     people: loadsOf(old?.people, now.people),
     unnotifiedFirings: now.outcomes.filter(
       ({ deliveries }, i) => deliveries.length + (old?.outcomes[i]?.deliveries.length ?? 0) === 0,
     ).length,
-    untestedChanges: old ? untestedChanges(old, now, findings) : [],
   };
-};
+}
+
+function compare(
+  old: Playback,
+  now: Playback,
+  toMs: number,
+): Omit<ReplayResult, 'receivers' | 'people' | 'unnotifiedFirings'> {
+  const pairs = new DestinationPairs(old.config, now.config);
+  const comparison = new Comparison(old.config, now.config, pairs, toMs);
+  const outcomes = now.outcomes.map((after, i) => ({ before: old.outcomes[i] ?? after, after }));
+  const differences = outcomes.map((each) => [...comparison.differences(each)]);
+  return {
+    findings: differences.flatMap(findingsOf),
+    shiftedFirings: outcomes.filter(({ before, after }) => timesOf(before) !== timesOf(after))
+      .length,
+    untestedChanges: untestedChanges(old.config, now, pairs, differences.flat()),
+    configWarnings: newWarnings(old.config.warnings, now.config.warnings).map(formatWarning),
+  };
+}
+
+function timesOf({ deliveries }: Outcome): string {
+  return deliveries
+    .map((each) => `${each.notifiedAtMs} ${each.lastNotifiedAtMs} ${each.notifications}`)
+    .sort()
+    .join();
+}
 
 function checkRenamed(names: Iterable<string>, { config }: ReplayConfig, flag: string): void {
   const known = config.receivers.filter(isDeclared).map(({ name }) => name);

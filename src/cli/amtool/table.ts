@@ -10,9 +10,13 @@ const COLUMN_GAP = 2;
 export type Columns<Row> = Readonly<Record<string, (row: Row) => string>>;
 
 /** Aligns columns as Go's tabwriter does for amtool: by code points, with padding after the last column too. */
-export function formatTable<Row>(columns: Columns<Row>, rows: readonly Row[]): string {
+export function formatTable<Row>(
+  columns: Columns<Row>,
+  rows: readonly Row[],
+  widthOf = (cell: string): number => Array.from(cell).length,
+): string {
   const padded = Object.entries(columns).map(([title, cellOf]) =>
-    padColumn([title, ...rows.map((row) => printable(cellOf(row)))]),
+    padColumn([title, ...rows.map((row) => printable(cellOf(row)))], widthOf),
   );
   const lineAt = (index: number): string => `${padded.map((cells) => cells[index]).join('')}\n`;
   return Array.from({ length: rows.length + 1 }, (_, index) => lineAt(index)).join('');
@@ -23,8 +27,7 @@ export function formatDate(timestamp: string, layout: string): string {
   return formatTime(parseTime(RFC3339_NANO, timestamp, UTC), layout);
 }
 
-function padColumn(cells: readonly string[]): string[] {
-  const widthOf = (cell: string): number => Array.from(cell).length;
+function padColumn(cells: readonly string[], widthOf: (cell: string) => number): string[] {
   const width = cells.reduce((max, cell) => Math.max(max, widthOf(cell)), 0) + COLUMN_GAP;
   return cells.map((cell) => cell + ' '.repeat(width - widthOf(cell)));
 }

@@ -19,7 +19,7 @@ import { withProgress } from '../replay/progress.ts';
 import { readRecording } from '../replay/recording-file.ts';
 import type { Finding } from '../replay/replayer.ts';
 import { REPORT_FORMATS } from '../replay/report-formats.ts';
-import { isFailure, type Report } from '../replay/report.ts';
+import { failsStrict, failureOf, type Report } from '../replay/verdict.ts';
 import { printable } from '../text.ts';
 import { localTimeZone } from '../times.ts';
 
@@ -35,7 +35,7 @@ const FLAGS = {
   allow: {
     valueName: 'matchers',
     description:
-      'Accept the loss of notifications for alerts that match all of these comma-separated matchers. __receiver__ and __person__ match the recipient.',
+      'Accept lost or changed notifications for alerts that match all of these comma-separated matchers. __receiver__ and __person__ match the recipient.',
     repeatable: true,
   },
   rename: {
@@ -43,7 +43,10 @@ const FLAGS = {
     description: 'A receiver that the change renames.',
     repeatable: true,
   },
-  strict: { description: 'Also exit with 1 if the recording has gaps or other warnings.' },
+  strict: {
+    description:
+      'Also exit with 1 for changed destinations, long delays, much rarer or more frequent repeats, more alerts for an existing destination, untested changes and warnings.',
+  },
   format: {
     ...FORMAT_FLAG,
     description: 'Output format. JSON lists every difference.',
@@ -66,7 +69,7 @@ const FLAGS = {
 export const replayCompare = defineCommand({
   summary: 'Show who a configuration change would have notified differently.',
   description:
-    'Runs recorded alerts through both configurations on virtual time. Sends no notifications and reads no secret files. Exits with 1 if a firing no longer reaches a receiver or person, and with 2 if an input is invalid or empty.',
+    'Runs recorded alerts through both configurations on virtual time. Sends no notifications and reads no secret files. Exits with 1 if a firing no longer reaches an integration or recipient, and with 2 if an input is invalid or empty.',
   args: [{ syntax: '<recording>', description: 'Output of "tocsin replay record".' }],
   flags: FLAGS,
   examples: [
@@ -85,12 +88,8 @@ export const replayCompare = defineCommand({
       return 2;
     }
     io.out(REPORT_FORMATS[flags.format](report));
-    if (report.findings.some(isFailure))
-      throw new Error(
-        'the new configuration loses notifications; if that is intended, use --allow or --rename',
-      );
-    if (flags.strict && report.recording.warnings.length > 0)
-      throw new Error('the recording is incomplete, and --strict is set');
+    const failure = failureOf(report, flags.strict);
+    if (failure !== undefined) throw new Error(failure);
     return 0;
   },
 });
@@ -124,7 +123,7 @@ async function createReport(
     ...result,
     findings: result.findings.map((each) => ({
       ...each,
-      isAllowed: each.kind === 'lost' && allowed.some((matchers) => covers(matchers, each)),
+      isAllowed: failsStrict(each) && allowed.some((matchers) => covers(matchers, each)),
     })),
     recording: request.recording,
     isComparison: old !== undefined,

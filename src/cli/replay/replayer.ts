@@ -37,12 +37,33 @@ export interface Reason {
 /** What the new configuration does with one firing, for one recipient. */
 export interface Finding extends ReplayRecipient {
   /**
-   * - `lost`, `gained`: only the old, or only the new configuration notifies the recipient.
+   * - `lost`, `gained`: only the old, or only the new configuration notifies the destinations.
    * - `deduplicated`: both configurations treat the firing as part of an earlier one, and only the old one repeats it.
    * - `delayed`: the first notification is over five minutes later.
+   * - `fewer-repeats`, `more-repeats`: the gaps between notifications are much longer, or much shorter.
+   * - `changed`: the destinations have another address or delivery option. `content-changed`: only their messages differ.
+   * - `timing`: see `effect`.
    * - `unnotified`: nobody is notified. The only kind without an old configuration.
    */
-  readonly kind: 'lost' | 'gained' | 'deduplicated' | 'delayed' | 'unnotified';
+  readonly kind:
+    | 'lost'
+    | 'gained'
+    | 'deduplicated'
+    | 'delayed'
+    | 'fewer-repeats'
+    | 'more-repeats'
+    | 'changed'
+    | 'content-changed'
+    | 'timing'
+    | 'unnotified';
+  /** For `timing`, the difference that the phase of the flushes alone causes. */
+  readonly effect?: 'lost' | 'gained' | 'delayed' | 'fewer-repeats';
+  /** Such as `slack_configs[0]`, in the new configuration for a gain, and otherwise in the old one. Never values. */
+  readonly destinations: readonly string[];
+  /** For `gained`, whether no receiver of the old configuration has the destinations. */
+  readonly isNewDestination?: boolean;
+  /** Whether the cause is an edit of the receiver's integrations, rather than of routing, muting or timers. */
+  readonly isInReceiver?: boolean;
   readonly firing: Firing;
   readonly isEscalation: boolean;
   readonly reachesNobody: boolean;
@@ -72,6 +93,10 @@ export interface ReplayResult {
   readonly people: readonly Load[];
   /** The number of firings that reach nobody in either configuration, and so cannot be lost. */
   readonly unnotifiedFirings: number;
+  /** The number of firings whose notifications differ in time or number, by however little. */
+  readonly shiftedFirings: number;
+  /** The warnings of `check-config` that only the new configuration has. */
+  readonly configWarnings: readonly string[];
   /** Changes whose effect the recording cannot show. */
   readonly untestedChanges: readonly string[];
 }

@@ -2,11 +2,14 @@ import { toTimestamp } from '../../base/time-format.ts';
 import { formatTable } from '../amtool/table.ts';
 import { jsonLine, printable } from '../text.ts';
 import { optionalTimestamp } from './recording-file.ts';
-import { type Block, blocksOf, type Item, notTested, type Report } from './report.ts';
+import { type Block, blocksOf, type Item, notTested } from './report.ts';
+import type { Report } from './verdict.ts';
 
 const MAX_LINE_LENGTH = 1000;
 /** Of all lists and tables together. GitHub limits a comment to 65,536 characters. */
 const MAX_REPORT_LENGTH = 60_000;
+/** Chinese, Japanese and Korean characters and their punctuation take two columns. */
+const WIDE_CHARACTER = /[\p{Script=Han}\u3000-\u30ff\uac00-\ud7a3\uff01-\uff60]/gu;
 
 export const REPORT_FORMATS = {
   text: (report: Report): string => render(report, toText),
@@ -50,9 +53,16 @@ function toText(block: Block): string {
       const columns = block.columns.map(
         (title, i) => [title, (item: Item) => item[i] ?? ''] as const,
       );
-      return formatTable(Object.fromEntries(columns), block.items).replaceAll(/ +$/gm, '');
+      return formatTable(Object.fromEntries(columns), block.items, terminalWidth).replaceAll(
+        / +$/gm,
+        '',
+      );
     }
   }
+}
+
+function terminalWidth(text: string): number {
+  return Array.from(text).length + (text.match(WIDE_CHARACTER) ?? []).length;
 }
 
 function toMarkdown(block: Block): string {
@@ -88,7 +98,9 @@ function toJson({
   receivers,
   people,
   unnotifiedFirings,
+  shiftedFirings,
   untestedChanges,
+  configWarnings,
   workingHours,
 }: Report): string {
   return jsonLine({
@@ -96,6 +108,7 @@ function toJson({
     to: toTimestamp(recording.toMs),
     firings: recording.firings.length,
     unnotifiedFirings,
+    shiftedFirings,
     findings: findings.map(({ firing, ...finding }) => ({
       ...finding,
       labels: firing.labels,
@@ -106,6 +119,7 @@ function toJson({
     people,
     workingHours,
     untestedChanges,
+    configWarnings,
     warnings: recording.warnings,
     notTested: notTested(recording),
   });

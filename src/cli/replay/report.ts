@@ -1,24 +1,12 @@
 // The content of a report. `report-formats.ts` has its notations.
-import { formatPromDuration, SECOND_MS } from '../../base/duration.ts';
 import { toTimestamp } from '../../base/time-format.ts';
 import { truncateRunes } from '../../receivers/payload/truncate.ts';
 import { labelPairs, pluralize } from '../text.ts';
 import { localTime } from '../times.ts';
 import type { Recording } from './recording.ts';
-import type { Counts, Finding, Load, ReplayResult } from './replayer.ts';
-
-export interface ReportedFinding extends Finding {
-  /** Whether this is a loss that `--allow` covers. */
-  readonly isAllowed: boolean;
-}
-
-export interface Report extends ReplayResult {
-  readonly findings: readonly ReportedFinding[];
-  readonly recording: Recording;
-  readonly isComparison: boolean;
-  /** With the time zone. */
-  readonly workingHours: string;
-}
+import type { Counts, Finding, Load } from './replayer.ts';
+import { roundedDuration } from './rounded-duration.ts';
+import { type Report, type ReportedFinding, verdictOf } from './verdict.ts';
 
 /** Titles and paragraphs are trusted text. Items and cells are not. */
 export type Block =
@@ -41,18 +29,26 @@ const TITLES = {
   nobody: 'No longer notified, and now reaching nobody',
   lost: 'No longer notified',
   lostEscalation: 'No longer escalated (if nobody acknowledges)',
-  allowed: 'No longer notified, allowed by --allow',
   unnotified: 'Reaching nobody',
-  gained: 'Newly notified',
-  gainedEscalation: 'Newly escalated (if nobody acknowledges)',
+  changed: 'Changed destinations (directly, or through global or people)',
   delayed: 'Notified over five minutes later',
   delayedEscalation: 'Escalated over five minutes later (if nobody acknowledges)',
+  'fewer-repeats': 'Repeated much less often',
+  'more-repeats': 'Repeated much more often',
+  gained: 'Newly notified',
+  gainedEscalation: 'Newly escalated (if nobody acknowledges)',
+  allowed: 'Allowed by --allow',
+  'content-changed': 'Changed message content',
   deduplicated: 'No longer repeated for a flapping alert',
+  timing: 'Differences from the phase of flushes (these do not fail)',
 } as const;
 
-export function isFailure({ kind, isAllowed }: ReportedFinding): boolean {
-  return kind === 'lost' && !isAllowed;
-}
+const TIMING_EFFECTS = {
+  lost: 'missed',
+  gained: 'newly caught',
+  delayed: 'delayed',
+  'fewer-repeats': 'repeated less often',
+} as const;
 
 export function notTested({ ignoresRelabeling }: Recording): readonly string[] {
   return [
@@ -68,56 +64,33 @@ export function notTested({ ignoresRelabeling }: Recording): readonly string[] {
 }
 
 export function blocksOf(report: Report): readonly Block[] {
-  const { recording, findings, untestedChanges } = report;
+  const { recording, findings, untestedChanges, configWarnings } = report;
   const sections = Map.groupBy(findings, (finding) => TITLES[sectionOf(finding)]);
   const paragraph = (text: string): Block => ({ kind: 'paragraph', text });
   const list = (title: string, items: readonly Item[]): Block => ({ kind: 'list', title, items });
+  const lines = (title: string, texts: readonly string[]): Block =>
+    list(
+      title,
+      texts.map((text) => [text]),
+    );
   const period = `from ${timeOf(recording.fromMs)} to ${timeOf(recording.toMs)}`;
   return [
     paragraph(
       [
         `Replayed ${pluralize(recording.firings.length, 'firing')} ${period}.`,
-        verdictOf(report),
-        ...caveatsOf(report),
+        ...verdictOf(report),
       ].join('\n'),
     ),
     ...Object.values(TITLES).map((title) => list(title, itemsOf(sections.get(title) ?? []))),
+    lines('Warning: changes that this recording does not test', untestedChanges),
+    lines('Warning: new findings of check-config', configWarnings),
+    lines('Warning: problems with the recording', recording.warnings),
     loadTable('Receiver', report.receivers),
     loadTable('Person', report.people),
-    list(
-      'Changes that this recording does not test',
-      untestedChanges.map((text) => [text]),
-    ),
-    list(
-      'Incomplete recording',
-      recording.warnings.map((text) => [text]),
-    ),
     paragraph(
       `Off-hours are outside ${report.workingHours}.\nNot tested: ${notTested(recording).join(', ')}.`,
     ),
   ].filter((block) => block.kind === 'paragraph' || block.items.length > 0);
-}
-
-function verdictOf({ findings, isComparison, receivers }: Report): string {
-  const count = (selected: readonly Finding[]): string =>
-    pluralize(new Set(selected.map(({ firing }) => firing)).size, 'firing');
-  if (!isComparison) return `${count(findings)} would reach nobody.`;
-  const failures = findings.filter(isFailure);
-  if (failures.length > 0) return `${count(failures)} would no longer reach a receiver or person.`;
-  if (findings.length > 0) return `Notifications would differ for ${count(findings)}.`;
-  if (receivers.length === 0)
-    return 'Neither configuration notifies anyone in this period. Check the recorded labels, and that the receivers have integrations.';
-  return 'No difference in who is notified of these firings.';
-}
-
-/** These follow the verdict, because a reader may stop at "No difference". */
-function* caveatsOf(report: Report): Iterable<string> {
-  const { recording, untestedChanges, unnotifiedFirings, isComparison } = report;
-  if (untestedChanges.length > 0)
-    yield `Warning: this recording does not test ${pluralize(untestedChanges.length, 'change')}; see below.`;
-  if (recording.warnings.length > 0) yield 'Warning: the recording is incomplete; see below.';
-  if (isComparison && unnotifiedFirings > 0)
-    yield `${pluralize(unnotifiedFirings, 'firing')} would reach nobody in either configuration; omit --old for the reasons.`;
 }
 
 function sectionOf({
@@ -127,37 +100,50 @@ function sectionOf({
   reachesNobody,
 }: ReportedFinding): keyof typeof TITLES {
   if (isAllowed) return 'allowed';
-  if (kind === 'unnotified' || kind === 'deduplicated') return kind;
+  if (kind !== 'lost' && kind !== 'gained' && kind !== 'delayed') return kind;
   if (isEscalation) return `${kind}Escalation`;
   return reachesNobody ? 'nobody' : kind;
 }
 
 /** One item per recipient, alert name and cause, most firings first. */
 function itemsOf(findings: readonly Finding[]): readonly Item[] {
-  const groups = Map.groupBy(findings, (each) =>
-    JSON.stringify([headingOf(each), each.reason.location]),
-  );
-  return [...groups.values()]
+  return [...Map.groupBy(findings, itemKeyOf).values()]
     .sort((a, b) => b.length - a.length)
     .map((group) => {
       const example = group.reduce((a, b) => ((b.delayMs ?? 0) > (a.delayMs ?? 0) ? b : a));
-      const { firing, delayMs, reason } = example;
+      const { firing, delayMs, reason, effect, destinations, isInReceiver } = example;
       const labels = labelPairs(firing.labels)
-        .filter((pair) => !pair.startsWith('alertname='))
+        .filter((pair) => isAboutAllAlerts(example) || !pair.startsWith('alertname='))
         .map((pair) => truncateRunes(pair, MAX_LABEL_LENGTH))
         .sort();
+      const count = pluralize(new Set(group.map((each) => each.firing)).size, 'firing');
       const delay = delayMs === undefined ? '' : `, up to ${roundedDuration(delayMs)} later`;
+      const listsDestinations = isInReceiver !== true && destinations.length > 0;
       return [
-        `${headingOf(example)}, ${pluralize(group.length, 'firing')}${delay}`,
+        `${headingOf(example)} ${count}${effect ? ` ${TIMING_EFFECTS[effect]}` : ''}${delay}`,
         `Example: ${timeOf(firing.startsAtMs)} {${labels.join(', ')}}`,
         `Reason: ${reason.message}`,
+        ...(listsDestinations ? [`Destinations: ${destinations.join(', ')}`] : []),
       ];
     });
 }
 
-function headingOf({ receiver, person, method, firing }: Finding): string {
+function itemKeyOf(finding: Finding): string {
+  const { kind, effect, reason, destinations, isInReceiver } = finding;
+  const cause = isInReceiver === true ? reason.message : (effect ?? reason.location);
+  return JSON.stringify([headingOf(finding), kind, cause, destinations]);
+}
+
+/** An item per alert name would repeat the same cause many times. */
+function isAboutAllAlerts({ kind, isInReceiver }: Finding): boolean {
+  return isInReceiver === true || kind === 'timing';
+}
+
+function headingOf(finding: Finding): string {
+  const { receiver, person, method, firing } = finding;
   const contact = [person, method].filter((each) => each !== undefined).join(' by ');
-  return `${receiver}${contact && ` (${contact})`}: ${firing.labels['alertname'] ?? '(no alertname)'}`;
+  const name = firing.labels['alertname'] ?? '(no alertname)';
+  return `${receiver}${contact && ` (${contact})`}:${isAboutAllAlerts(finding) ? '' : ` ${name},`}`;
 }
 
 /** The largest changes come first, because a long table is truncated. */
@@ -179,10 +165,6 @@ function loadTable(noun: string, loads: readonly Load[]): Block {
     .toSorted((a, b) => changeOf(b) - changeOf(a))
     .map((load) => [load.name, ...keys.map((key) => cellOf(load, key))]);
   return { kind: 'table', columns: [noun, ...columns.keys()], items };
-}
-
-function roundedDuration(ms: number): string {
-  return formatPromDuration(Math.round(ms / SECOND_MS) * SECOND_MS);
 }
 
 function timeOf(ms: number): string {

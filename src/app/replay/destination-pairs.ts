@@ -1,0 +1,74 @@
+import { isDeclared } from '../../receivers/schema.ts';
+import { CONTENT_KEYS, type Destination } from './destinations.ts';
+import type { ReplayConfig } from './replay-config.ts';
+
+interface DestinationChange {
+  /** Such as `slack_configs[0].channel`. Empty without a change. */
+  readonly keys: readonly string[];
+  readonly isContentOnly: boolean;
+}
+
+const NO_CHANGE: DestinationChange = { keys: [], isContentOnly: true };
+
+/** Relates the destinations of two configurations. Arguments may come from either one. */
+export class DestinationPairs {
+  readonly #counterparts = new Map<Destination, Destination>();
+  /** The declared receivers that only one configuration has. */
+  readonly #unpairedReceivers: ReadonlySet<string>;
+  readonly #oldAddresses: ReadonlySet<string>;
+
+  constructor(old: ReplayConfig, now: ReplayConfig) {
+    for (const [receiver, before] of old.destinations)
+      this.#pair(before, now.destinations.get(receiver) ?? []);
+    this.#unpairedReceivers = new Set([...onlyIn(old, now), ...onlyIn(now, old)]);
+    this.#oldAddresses = new Set([...old.destinations.values()].flat().map((each) => each.address));
+  }
+
+  /** The same entry of the same receiver in the other configuration. Its address may differ. */
+  counterpartOf(destination: Destination): Destination | undefined {
+    return this.#counterparts.get(destination);
+  }
+
+  /** Whether notifying one of them replaces notifying the other. */
+  matches(a: Destination, b: Destination): boolean {
+    if (a.address !== b.address) return this.#counterparts.get(a) === b;
+    // Two receivers with one webhook exist for a reason. They are the same only after a rename.
+    if (!a.usesReceiverName || a.receiver === b.receiver) return true;
+    return this.#unpairedReceivers.has(a.receiver) && this.#unpairedReceivers.has(b.receiver);
+  }
+
+  isNew({ address }: Destination): boolean {
+    return !this.#oldAddresses.has(address);
+  }
+
+  /** Pairs equal entries first, so that inserting or reordering entries changes nothing. */
+  #pair(before: readonly Destination[], after: readonly Destination[]): void {
+    const conditions: readonly ((a: Destination, b: Destination) => boolean)[] = [
+      (a, b) => a.digest === b.digest,
+      (a, b) => a.address === b.address,
+      (a, b) => a.class === b.class,
+    ];
+    for (const isPair of conditions)
+      for (const a of before.filter((each) => !this.#counterparts.has(each))) {
+        const b = after.find((each) => !this.#counterparts.has(each) && isPair(a, each));
+        if (b !== undefined) this.#counterparts.set(a, b).set(b, a);
+      }
+  }
+}
+
+function onlyIn({ config, rename }: ReplayConfig, other: ReplayConfig): readonly string[] {
+  const names = config.receivers.filter(isDeclared).map(({ name }) => rename(name));
+  return names.filter((name) => !other.destinations.has(name));
+}
+
+export function changeOf(before: Destination, after: Destination): DestinationChange {
+  if (before.digest === after.digest && before.receiver === after.receiver) return NO_CHANGE;
+  const keys = [...new Set([...before.settings.keys(), ...after.settings.keys()])].filter(
+    (key) => before.settings.get(key) !== after.settings.get(key),
+  );
+  const paths = keys.map((key) => `${after.path}.${key}`);
+  if (!after.usesReceiverName || before.receiver === after.receiver)
+    return { keys: paths, isContentOnly: keys.every((key) => CONTENT_KEYS.has(key)) };
+  const name = `the receiver name that ${after.path} gets (see --rename)`;
+  return { keys: [...paths, name], isContentOnly: false };
+}

@@ -1,0 +1,351 @@
+import { describe, expect, it } from '@jest/globals';
+import type { Replayer } from '../../cli/replay/replayer.ts';
+import type { CliResult } from '../../cli/testing/run-cli.ts';
+import { play } from './play.ts';
+import type { Playback } from './playback.ts';
+import { replay } from './replay.ts';
+import { runCompare } from './testing/compare.ts';
+import { STACK_CONFIG, STACK_FIRINGS } from './testing/kube-prometheus-stack.ts';
+
+type Replacement = readonly [from: string | RegExp, to: string];
+
+function edit(...replacements: readonly Replacement[]): string {
+  return replacements.reduce((text, [from, to]) => {
+    const edited = text.replace(from, to);
+    if (edited === text) throw new Error(`the configuration lacks ${String(from)}`);
+    return edited;
+  }, STACK_CONFIG);
+}
+
+const firstRoute = (route: string): Replacement => ['  routes:\n', `  routes:\n    - ${route}\n`];
+const pagerOption = (option: string): Replacement => ['continue: true', `$&\n      ${option}`];
+const receiver = (text: string): Replacement => ['receivers:\n', `$&  - ${text}\n`];
+
+let baseline: Promise<Playback> | undefined;
+
+/** Plays the old configuration, which comes first, only once for all cases. */
+const replayer: Replayer = (request) => {
+  let plays = 0;
+  return replay(request, (...args) =>
+    plays++ === 0 ? (baseline ??= play(...args)) : play(...args),
+  );
+};
+
+async function compare(changed: string, ...flags: string[]): Promise<CliResult> {
+  const files = { old: STACK_CONFIG, new: changed };
+  const result = await runCompare(
+    { files, firings: STACK_FIRINGS, replayer },
+    '--strict',
+    ...flags,
+  );
+  expect(result.out + result.err).not.toContain('s3cr3t');
+  return result;
+}
+
+/** The last column is what the report must name. */
+const MISTAKES: readonly (readonly [string, string, RegExp])[] = [
+  [
+    'a misspelled severity',
+    edit(['[severity = critical]\n      repeat', '[severity = critcal]\n      repeat']),
+    /pager: PaymentErrors.*does not match severity="critical"/s,
+  ],
+  [
+    'a forgotten continue',
+    edit(['      continue: true\n', '']),
+    /database: KubePersistentVolumeFillingUp.*does not continue/s,
+  ],
+  [
+    'a team route above the pager',
+    edit(firstRoute('{ receiver: payments, matchers: [namespace = payments] }')),
+    /pager: PaymentErrors.*matches first/s,
+  ],
+  [
+    'a copy of all alerts that disables the default receiver',
+    edit(firstRoute('{ receiver: security, continue: true }')),
+    /No longer notified\n.*slack: TargetDown/s,
+  ],
+  [
+    'repeat_interval in minutes instead of hours',
+    edit(['12h', '12m']),
+    /repeat_interval 12h -> 12m/,
+  ],
+  ['a catch-all route at the top', edit(firstRoute('{ receiver: slack }')), /route is unreachable/],
+  [
+    'a pattern after =',
+    edit(['=~ postgres|redis', '= postgres|redis']),
+    /database: RedisMemoryHigh.*matcher_suspect/s,
+  ],
+  [
+    'a pattern with spaces',
+    edit(['=~ postgres|redis', '=~ "postgres | redis"']),
+    /does not match namespace="redis"/,
+  ],
+  [
+    'a misspelled matcher of alerts that did not fire',
+    edit(['= falco', '= flaco']),
+    /route.routes\[5\].*flaco/,
+  ],
+  [
+    'the null receiver as the default',
+    edit(['receiver: slack', "receiver: 'null'"]),
+    /slack: TargetDown.*routes it to "null"/s,
+  ],
+  [
+    'muting a noisy alert too broadly',
+    edit(firstRoute(`{ receiver: 'null', matchers: [alertname =~ Kube.*] }`)),
+    /pager: KubeAPIErrorBudgetBurn/,
+  ],
+  [
+    'warnings that page',
+    edit(['[severity = critical]\n      repeat', '[severity != info]\n      repeat']),
+    /Newly notified\n.*pager: TargetDown/s,
+  ],
+  [
+    'a misspelled equal label',
+    edit(['[namespace, alertname]', '[namespace, alert_name]']),
+    /neither alert has the equal label "alert_name"/,
+  ],
+  [
+    'an inhibition rule without equal',
+    edit(['    equal: [namespace, alertname]\n', '']),
+    /TargetDown.*inhibited by inhibit_rules\[0\]/s,
+  ],
+  [
+    'a deleted inhibition rule',
+    edit([/ {2}- source_matchers: \[alertname = InfoInhibitor]\n.*\n.*\n/, '']),
+    /Newly notified\n +slack: CPUThrottlingHigh/,
+  ],
+  [
+    'a pager that is muted at night',
+    edit(pagerOption('mute_time_intervals: [night]')),
+    /muted by mute_time_intervals "night"/,
+  ],
+  [
+    'a pager that is muted on weekends',
+    edit(pagerOption('mute_time_intervals: [weekend]')),
+    /route.routes\[2\].*mute_time_intervals/,
+  ],
+  [
+    'active instead of mute intervals',
+    edit(pagerOption('active_time_intervals: [weekend]')),
+    /muted by active_time_intervals/,
+  ],
+  [
+    'group_wait in minutes instead of seconds',
+    edit(['group_wait: 30s', 'group_wait: 30m']),
+    /over five minutes later.*group_wait 30m/s,
+  ],
+  ['pages that wait for five minutes', edit(pagerOption('group_wait: 5m')), /group_wait 30s -> 5m/],
+  [
+    'a group_interval of an hour',
+    edit(['group_interval: 5m', 'group_interval: 1h']),
+    /group_interval 1h/,
+  ],
+  ['repeat_interval in days instead of hours', edit(['12h', '12d']), /repeat_interval 12h -> 12d/],
+  [
+    'repeat_interval in seconds instead of minutes',
+    edit(['repeat_interval: 30m', 'repeat_interval: 30s']),
+    /repeat_below_group_interval/,
+  ],
+  [
+    'pages that no longer repeat',
+    edit(['      repeat_interval: 30m\n', '']),
+    /less often\n +pager: KubeAPIErrorBudgetBurn/,
+  ],
+  [
+    'a misspelled group_by label',
+    edit(['group_by: [namespace]', 'group_by: [namespace, alert_name]']),
+    /group_by.*"alert_name"/,
+  ],
+  [
+    'a Watchdog without its timers',
+    edit(['      group_interval: 1m\n      repeat_interval: 2m\n', '']),
+    /less often\n +heartbeat: Watchdog/,
+  ],
+  [
+    'a Watchdog that is muted after nine',
+    edit(['repeat_interval: 2m', '$&\n      active_time_intervals: [night]']),
+    /less often\n +heartbeat: Watchdog.*active_time_intervals/s,
+  ],
+  [
+    "the chart's null receiver for the Watchdog",
+    edit(['receiver: heartbeat', "receiver: 'null'"]),
+    /reaching nobody\n +heartbeat: Watchdog/,
+  ],
+  [
+    'a removed PagerDuty integration',
+    edit([/ +pagerduty_configs:\n.*\n/, '']),
+    /No longer notified\n +pager: .*pagerduty_configs\[0\]/s,
+  ],
+  [
+    'a removed email recipient',
+    edit(['ann@example.org, ', '']),
+    /No longer notified\n +database: .*recipient 1 of email_configs\[0\].to/s,
+  ],
+  [
+    'a removed Opsgenie responder',
+    edit([', { type: team, name: billing }', '']),
+    /No longer notified\n +payments: .*recipient 2 of opsgenie_configs\[0\].responders/s,
+  ],
+  [
+    'a misspelled email address',
+    edit(['bob@example.org', 'bob@exmaple.org']),
+    /database: .*email_configs\[0\].to/s,
+  ],
+  [
+    'the routing key of staging',
+    edit(['s3cr3t-pagerduty', 's3cr3t-staging']),
+    /pager: .*pagerduty_configs\[0\].routing_key/s,
+  ],
+  [
+    'a variable that is not expanded',
+    edit(['s3cr3t-pagerduty', "'${PAGERDUTY_KEY}'"]),
+    /variable_not_expanded/,
+  ],
+  [
+    'incidents that no longer resolve',
+    edit(['s3cr3t-pagerduty', '$&, send_resolved: false']),
+    /pagerduty_configs\[0\].send_resolved/,
+  ],
+  [
+    'a misspelled channel',
+    edit(['#incidents', '#incident']),
+    /pager: .*slack_configs\[0\].channel/s,
+  ],
+  [
+    'a misspelled channel of alerts that did not fire',
+    edit(['#security', '#secuirty']),
+    /"security".*slack_configs\[0\].channel/,
+  ],
+  [
+    "another workspace's global Slack URL",
+    edit(['T0/B0/s3cr3t', 'T1/B1/s3cr3t']),
+    /slack_configs\[0\].api_url/,
+  ],
+  ['the wrong global SMTP port', edit([':587', ':578']), /email_configs\[0\].smarthost/],
+  [
+    'a truncated heartbeat URL',
+    edit(['s3cr3t-ping', 's3cr3t-p']),
+    /heartbeat: .*webhook_configs\[0\].url/s,
+  ],
+  [
+    'the wrong secret file',
+    edit(['opsgenie/key', 'opsgenie/api-key']),
+    /opsgenie_configs\[0\].api_key_file/,
+  ],
+  [
+    'a dropped authentication header',
+    edit([/ +http_headers:.*\n/, '']),
+    /webhook_configs\[0\].http_config/,
+  ],
+  [
+    'a call of an undefined template',
+    edit(['.CommonLabels.alertname', 'template "slack.title" .']),
+    /template_may_fail/,
+  ],
+];
+
+/** The last column is the exit code with `--strict`, which is 1 if replay cannot know that the edit is harmless. */
+const HARMLESS: readonly (readonly [string, string, 0 | 1])[] = [
+  [
+    'comments and other notation',
+    edit(['route:', '# Owned by SRE.\nroute:'], ['12h', '720m'], ['= payments', '="payments"']),
+    0,
+  ],
+  ['a shorter group_wait', edit(['group_wait: 30s', 'group_wait: 10s']), 0],
+  ['a shorter group_interval', edit(['group_interval: 5m', 'group_interval: 3m']), 0],
+  ['a shorter repeat_interval', edit(['12h', '4h']), 0],
+  ['finer grouping', edit(['group_by: [namespace]', 'group_by: [namespace, alertname]']), 0],
+  ['a renamed receiver', edit([/(receiver|name): pager$/gm, '$1: on-call']), 0],
+  ['an added email recipient', edit(['bob@example.org', '$&, eve@example.org']), 0],
+  [
+    'reordered recipients with a display name',
+    edit(['ann@example.org, bob@example.org', 'Bob <bob@example.org>,ann@example.org']),
+    0,
+  ],
+  [
+    'an integration added before another',
+    edit(["- { channel: '#incidents' }", "- { channel: '#status' }\n      $&"]),
+    0,
+  ],
+  ['a new Slack title', edit(['{{ .CommonLabels.alertname }}', '[{{ .Status }}] $&']), 0],
+  ['a default that is spelled out', edit(['s3cr3t-pagerduty', '$&, send_resolved: true']), 0],
+  [
+    'a global setting moved to its receiver',
+    edit([/ +smtp_from.*\n/, ''], ["bob@example.org'", '$&, from: alerts@example.org']),
+    0,
+  ],
+  [
+    'a copy of critical alerts to an archive',
+    edit(
+      firstRoute('{ receiver: archive, matchers: [severity = critical], continue: true }'),
+      receiver("{ name: archive, webhook_configs: [{ url: 'http://archive/' }] }"),
+    ),
+    0,
+  ],
+  [
+    'an unused receiver',
+    edit(receiver("{ name: search, slack_configs: [{ channel: '#search' }] }")),
+    0,
+  ],
+  [
+    'a receiver that is split in two',
+    edit(
+      [/ +slack_configs:\n.*#incidents.*\n/, '  - name: incidents\n$&'],
+      firstRoute(
+        '{ receiver: incidents, matchers: [severity = critical], repeat_interval: 30m, continue: true }',
+      ),
+    ),
+    1,
+  ],
+  ['a renamed webhook receiver', edit([/(receiver|name): heartbeat/g, '$1: dead-mans-switch']), 1],
+  [
+    'a route for a new team',
+    edit(['receivers:', '    - { receiver: slack, matchers: [namespace = search] }\n$&']),
+    1,
+  ],
+  [
+    'a key moved to a file',
+    edit(['routing_key: s3cr3t-pagerduty', 'routing_key_file: /etc/pagerduty']),
+    1,
+  ],
+  ['a rotated password', edit(['s3cr3t-smtp', 's3cr3t-rotated']), 1],
+];
+
+describe('edits of a kube-prometheus-stack configuration, with --strict', () => {
+  it('finds no difference in a copy from another directory', async () => {
+    const { code, out } = await compare(STACK_CONFIG);
+    expect(out).toContain('\nNo difference');
+    expect(code).toBe(0);
+  });
+
+  it.each(MISTAKES)('fails for %s, and names it', async (_, changed, name) => {
+    const { code, out } = await compare(changed);
+    expect(out).toMatch(name);
+    expect(out).not.toContain('No difference');
+    expect(code).toBe(1);
+  });
+
+  it.each(HARMLESS)('reports no loss for %s', async (_, changed, expected) => {
+    const { code, out } = await compare(changed);
+    expect(out).not.toMatch(/no longer/i);
+    expect({ code, out }).toMatchObject({ code: expected });
+  });
+
+  it.each(['text', 'markdown', 'json'])('prints no changed secret as %s', async (format) => {
+    const { out } = await compare(
+      edit([/s3cr3t-\w+/g, '$&#s3cr3t'], ['#s3cr3t@', 's3cr3t@']),
+      `--format=${format}`,
+    );
+    for (const key of ['api_url', 'auth_password', 'routing_key', 'http_config', 'url_fragment'])
+      expect(out).toContain(key);
+  });
+
+  it('prints no secret from an invalid configuration', async () => {
+    const { code, err } = await compare(
+      edit(['https://hooks', 'htps://hooks'], ['routing_key: ', '']),
+    );
+    expect(err).toContain('new.yml:3');
+    expect(code).toBe(2);
+  });
+});
