@@ -20,6 +20,8 @@ export interface Destination {
   readonly address: string;
   /** Whether the name of the receiver can decide who is reached, as it does for many webhook bridges. */
   readonly usesReceiverName: boolean;
+  /** Whether the address calls a named template, which a template file can define. */
+  readonly usesTemplateFiles: boolean;
   /** By key, including defaults and values from `global`. */
   readonly settings: ReadonlyMap<string, string>;
   /** Of the type and all settings. */
@@ -94,8 +96,10 @@ function settingsOf(integration: IntegrationConfig): GivenSettings {
   if (integration.kind !== 'email') return integration.complete;
   const { complete } = integration.config;
   // These two headers default to `to` and `from`, whose changes are reported under their own keys.
-  const { To: _to, From: _from, ...headers } = complete.headers;
-  return { ...complete, headers };
+  const headers = Object.entries(complete.headers).filter(
+    ([name]) => !['To', 'From'].includes(name),
+  );
+  return { ...complete, headers: Object.fromEntries(headers) };
 }
 
 function recipientsOf(kind: ReceiverKind, value: unknown): readonly unknown[] {
@@ -113,7 +117,7 @@ function recipientsOf(kind: ReceiverKind, value: unknown): readonly unknown[] {
 function digestsOf(
   kind: ReceiverKind,
   settings: GivenSettings,
-): Pick<Destination, 'address' | 'usesReceiverName' | 'settings' | 'digest'> {
+): Pick<Destination, 'address' | 'usesReceiverName' | 'usesTemplateFiles' | 'settings' | 'digest'> {
   const texts = Object.entries(settings)
     .filter(([, value]) => value !== undefined)
     .map(([key, value]) => [key, canonicalJson(value)] as const);
@@ -123,6 +127,7 @@ function digestsOf(
   return {
     address: hash('sha256', kind + address),
     usesReceiverName: kind === 'webhook' || address.includes('{{'),
+    usesTemplateFiles: /\{\{-?\s*template\b/.test(address),
     settings: new Map(texts.map(([key, text]) => [key, hash('sha256', text)])),
     digest: hash('sha256', kind + canonicalJson(settings)),
   };

@@ -186,13 +186,13 @@ export function findingsOf(differences: readonly Difference[]): readonly Finding
   const groups = Map.groupBy(differences, ({ kind, target, reason, isNewDestination }) =>
     JSON.stringify([kind, target.recipient, reason.message, isNewDestination]),
   );
-  return [...groups.values()].flatMap((group) =>
-    group.slice(0, 1).map(({ outcome, target, destination: _, ...verdict }) => ({
-      ...findingOf(verdict.kind, outcome, target, verdict.reason),
-      ...verdict,
-      destinations: [...new Set(group.map(({ destination }) => destination.name))],
-    })),
-  );
+  return [...groups.values()].flatMap(([first, ...others]) => {
+    if (first === undefined) return [];
+    const { outcome, target, destination, ...verdict } = first;
+    const names = [destination.name, ...others.map((each) => each.destination.name)];
+    const finding = findingOf(verdict.kind, outcome, target, verdict.reason);
+    return { ...finding, ...verdict, destinations: [...new Set(names)] };
+  });
 }
 
 /** One finding per firing and receiver. */

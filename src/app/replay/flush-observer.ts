@@ -190,16 +190,16 @@ function* targetsByRouteId(
   config: ReplayConfig,
 ): Iterable<[string, RouteTarget]> {
   const { recipients } = app.get(ActiveGroups).current;
-  const { roster } = app.get(Router).generation.onCall;
   const located = new Map(config.routes.map((each) => [each.route.id, each]));
   for (const { id, source, options, isEscalation } of app.get(ActiveRoutes).current.all) {
     const route = located.get(source?.id ?? id);
     const step = recipients.stepOf(options.receiver);
     const receiver = config.rename(step?.via ?? step?.team ?? options.receiver);
     if (route === undefined) continue;
-    const contacts = roster.receivers.get(options.receiver)?.contacts;
-    const own = config.receivers.get(options.receiver)?.step?.integrationsFrom ?? options.receiver;
-    const sourceOf = (person = ''): string => config.rename(contacts?.get(person) ?? own);
+    const { onCall, step: expanded } = config.receivers.get(options.receiver) ?? {};
+    const own = expanded?.integrationsFrom ?? options.receiver;
+    const sourceOf = (person: string | undefined): string =>
+      config.rename(person !== undefined && onCall ? person + onCall.suffix : own);
     const target = { id, recipient: { receiver }, route, isEscalation, destinations: [] };
     yield [id, { ...target, step, sourceOf, integrations: new Map() }];
   }

@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { messageOf } from '../../base/errors.ts';
+import { NodeTemplateFiles } from '../../base/node/template-files.ts';
 import { readTextFile } from '../../base/node/text-file.ts';
 import { VirtualClock } from '../../base/virtual-clock.ts';
 import type { ConfigPaths, ReplayRequest } from '../../cli/replay/replayer.ts';
@@ -19,6 +20,7 @@ import { matcherModeOf } from '../../labels/matcher-parser.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
 import { type Route, RouteTree } from '../../routing/tree/route.ts';
+import { readTemplateFiles } from '../../templates/template-files.ts';
 import { type ConfigFactory, offlineConfig } from '../virtual/offline-config.ts';
 import { type Destination, destinationsOf } from './destinations.ts';
 
@@ -50,6 +52,8 @@ export interface ReplayConfig {
   readonly destinations: ReadonlyMap<string, readonly Destination[]>;
   /** Those of `check-config --skip-secret-files`, at the end of the recording. */
   readonly warnings: readonly ConfigWarning[];
+  /** The texts of the template files. */
+  readonly templates: string;
   readonly match: (labels: Pairs) => readonly LocatedRoute[];
   readonly locate: (path: Path) => Place;
   readonly rename: (receiver: string) => string;
@@ -100,6 +104,8 @@ export async function loadReplayConfig(
       destinationsOf(each, rename(each.name)),
     ]),
   );
+  const sources = await readTemplateFiles(config.templates, new NodeTemplateFiles());
+  const templates = JSON.stringify(sources.map(({ text }) => text));
   const receivers = new Map(config.receivers.map((each) => [each.name, each]));
   return {
     config,
@@ -108,6 +114,7 @@ export async function loadReplayConfig(
     receivers,
     destinations,
     warnings,
+    templates,
     match,
     locate,
     rename,

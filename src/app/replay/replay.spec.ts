@@ -1,3 +1,6 @@
+import { mkdtempDisposable, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import type { CliResult } from '../../cli/testing/run-cli.ts';
 import { at, type Comparison, firing, runCompare } from './testing/compare.ts';
@@ -266,6 +269,25 @@ receivers:
     expect([code, strict.code, allowed.code]).toEqual([0, 1, 0]);
   });
 
+  it.each([
+    ['a named person', 'escalation: { steps: [{ by: call, to: bob }] }', 'pager (bob by call)'],
+    [
+      'a later step to a receiver',
+      'escalation: { steps: [{ by: call, to: bob }, { after: 5m, receiver: chat }] }',
+      'chat',
+    ],
+    ['a follow-up', 'follow_ups: [{ unless: acknowledged, after: 5m, receiver: chat }]', 'chat'],
+    ['a member', 'on_call: { schedule: ops, suffix: /call }', 'pager (alice)'],
+  ])('compares the destination of %s', async (_, paging, heading) => {
+    const old = EXTENSIONS.replace(/escalation:.*/, paging);
+    const moved = (text: string): string => text.replaceAll('/url', '/other');
+    const { out } = await compare({
+      files: { new: moved(CONFIG), 'old.extensions': old, 'new.extensions': moved(old) },
+      firings: [firing(ERRORS, 10, 30)],
+    });
+    expect(out).toContain(`\n  ${heading}: 1 firing\n`);
+  });
+
   it('pages the next member after a handover', async () => {
     const { out } = await compareWith(EXTENSIONS.replace('05T08:05', '04T08:12'));
     expect(out).toMatch(/^alice +1 +1 /m);
@@ -393,6 +415,29 @@ describe('limits of the result', () => {
     ],
   ])('names %s that the recording does not test', async (_, files, text) => {
     expect((await compare({ files })).out).toContain(`does not test\n  ${text}`);
+  });
+
+  it('names a destination whose template file is changed', async () => {
+    await using directory = await mkdtempDisposable(join(tmpdir(), 'tocsin-templates-'));
+    const configWith = async (channel: string): Promise<string> => {
+      const file = join(directory.path, channel);
+      await writeFile(file, `{{ define "channel" }}${channel}{{ end }}`);
+      const slack = `slack_configs: [{ api_url: 'http://s', channel: '{{ template "channel" . }}' }]`;
+      return `${withReceiver(slack)}templates: ['${file}']`;
+    };
+    const { out } = await compare({
+      files: { old: await configWith('a'), new: await configWith('b') },
+    });
+    expect(out).toContain('receiver "db" takes the address of slack_configs[0] from a template');
+  });
+
+  it('reports only the warnings that the change adds', async () => {
+    const old = withRoute('{ receiver: chat, matchers: [a=x.*] }');
+    const changed = old.replace('routes:', 'routes:\n    - { receiver: chat, matchers: [b=y.*] }');
+    const { out } = await compare({ files: { old, new: changed } }, '--format=json');
+    expect(JSON.parse(out)).toMatchObject({
+      configWarnings: [expect.stringMatching(/^new.yml:5:.*matcher_suspect/)],
+    });
   });
 
   it('qualifies the verdict with what it does not cover', async () => {

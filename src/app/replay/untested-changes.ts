@@ -21,6 +21,7 @@ export function untestedChanges(
   );
   return [
     ...changedDestinations(old, now.config, pairs, differences),
+    ...changedTemplates(old, now.config),
     ...changedDefinitions(old, now.config, routed),
     ...changedRoutes(old, now, routed),
   ];
@@ -55,6 +56,17 @@ function* changedDestinations(
       : `receiver ${JSON.stringify(name)}`;
     for (const change of new Set(changes)) yield `${owner} ${change}`;
   }
+}
+
+function changedTemplates(old: ReplayConfig, now: ReplayConfig): Iterable<string> {
+  if (old.templates === now.templates) return [];
+  const templated = [...now.destinations.values()].flat().filter((each) => each.usesTemplateFiles);
+  return new Set(
+    templated.map(
+      ({ receiver, path }) =>
+        `receiver ${JSON.stringify(receiver)} takes the address of ${path} from a template, and the template files are changed`,
+    ),
+  );
 }
 
 function* changedDefinitions(
