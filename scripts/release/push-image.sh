@@ -1,6 +1,6 @@
 #!/bin/sh
 # Builds an image for each tarball in DIRECTORY, and pushes them as one multi-architecture image. DESTINATION is in
-# buildah's syntax: docker://REGISTRY/NAME:TAG or oci:PATH. Another architecture needs QEMU in binfmt_misc.
+# buildah's syntax: docker://REGISTRY/NAME:TAG or dir:PATH. Another architecture needs QEMU in binfmt_misc.
 #
 # Usage: sh scripts/release/push-image.sh DIRECTORY DESTINATION
 set -eu
@@ -20,4 +20,4 @@ for tarball in "$directory"/tocsin-*.linux-*.tar.gz; do
   buildah build --format=docker --platform="linux/${architecture%.tar.gz}" --manifest="$list" \
     ${TOCSIN_SOURCE_URL:+"--label=org.opencontainers.image.source=$TOCSIN_SOURCE_URL"} "$directory"
 done
-buildah manifest push --all "$list" "$destination"
+buildah manifest push --all --format=v2s2 "$list" "$destination"

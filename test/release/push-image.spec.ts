@@ -41,19 +41,21 @@ function push(): void {
     BUILDAH_ISOLATION: 'chroot',
     TOCSIN_SOURCE_URL: SOURCE_URL,
   };
-  execFileSync('sh', [SCRIPT, inRoot('release'), `oci:${inRoot('image')}`], { env, stdio: 'pipe' });
+  execFileSync('sh', [SCRIPT, inRoot('release'), `dir:${inRoot('image')}`], { env, stdio: 'pipe' });
 }
 
-const blobPath = ({ digest }: Descriptor): string => inRoot('image/blobs', digest.replace(':', '/'));
+const blobPath = ({ digest }: Descriptor): string => inRoot('image', digest.replace('sha256:', ''));
 const readJson = (path: string): unknown => JSON.parse(readFileSync(path, 'utf8'));
-const manifestsIn = (path: string): readonly Descriptor[] =>
-  (readJson(path) as { readonly manifests: readonly Descriptor[] }).manifests;
 
 it('pushes one image per platform, each with its own tarball and the source label', () => {
   push();
-  const lists = manifestsIn(inRoot('image/index.json'));
-  const images = lists.flatMap((list) => manifestsIn(blobPath(list))).map((image) => {
-    const { config, layers } = readJson(blobPath(image)) as {
+  const { mediaType, manifests } = readJson(inRoot('image/manifest.json')) as {
+    readonly mediaType: string;
+    readonly manifests: readonly Descriptor[];
+  };
+  expect(mediaType).toBe('application/vnd.docker.distribution.manifest.list.v2+json');
+  const images = manifests.map((image) => {
+    const { config, layers } = readJson(`${blobPath(image)}.manifest.json`) as {
       readonly config: Descriptor;
       readonly layers: readonly Descriptor[];
     };
