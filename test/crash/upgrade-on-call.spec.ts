@@ -98,6 +98,14 @@ describe('after an upgrade from 4c4b4514', () => {
     ]);
   });
 
+  it('the end of an acknowledgement is announced where the acknowledgement was', async () => {
+    const [id] = JSON.parse(fixture.snapshot['acknowledgements']?.[0] ?? '') as readonly string[];
+    await httpRequest(`${victim.url}/api/ext/v1/acknowledgements/${id}`, { method: 'DELETE' });
+    expect(await takeDeliveries('[UNACKNOWLEDGED]')).toContainEqual(
+      expect.stringMatching(/^\/chat \[UNACKNOWLEDGED\] Acknowledged/),
+    );
+  });
+
   it('a replay recording can be compared', () => {
     const write = (name: string, text: string): string => {
       writeFileSync(join(root, name), text);

@@ -27,7 +27,9 @@ route:
   routes: [{ receiver: ops, continue: true }, { receiver: chat }]
 receivers:
   - { name: ops, webhook_configs: [{ url: '${sinkOrigin}/ops' }] }
-  - { name: chat, discord_configs: [{ webhook_url: '${sinkOrigin}/chat' }] }
+  # The announcement log is keyed by the URL, so the sink acts as a proxy, whose port may change.
+  - name: chat
+    discord_configs: [{ webhook_url: 'http://chat.invalid/chat', http_config: { proxy_url: '${sinkOrigin}' } }]
 `,
 
   extensions: (sinkOrigin) => `
@@ -95,5 +97,5 @@ export function describeDelivery({ path, text }: Delivery): string {
     readonly commonLabels?: { readonly alertname: string };
     readonly embeds?: readonly { readonly title: string }[];
   };
-  return `${path.split('?')[0]} ${body.alertname ?? body.commonLabels?.alertname ?? body.embeds?.[0]?.title ?? text}`;
+  return `${new URL(path, 'http://sink').pathname} ${body.alertname ?? body.commonLabels?.alertname ?? body.embeds?.[0]?.title ?? text}`;
 }
