@@ -232,7 +232,7 @@ export class Leases {
   /** The lease travels as a message, so that it is ordered with its release. It precedes the response. */
   #respond(key: string, peer: string): Uint8Array {
     const message = this.#ownMessage(key);
-    if (message !== undefined) this.#channel.send(peer, encodeLeaseMessage(message));
+    if (message !== undefined) this.#channel.send(peer, encodeLeaseMessage(message), key);
     return this.#log?.read(key) ?? NO_ENTRY;
   }
 
@@ -284,7 +284,8 @@ export class Leases {
   }
 
   #broadcast(message: LeaseMessage): void {
-    if (this.#options.link.peers.length > 0) this.#channel.broadcast(encodeLeaseMessage(message));
+    if (this.#options.link.peers.length > 0)
+      this.#channel.broadcast(encodeLeaseMessage(message), message.key);
   }
 
   /** The timer runs only while there are leases. */

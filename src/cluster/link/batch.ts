@@ -26,8 +26,13 @@ export interface Frame {
   readonly data: Uint8Array;
 }
 
+/** A frame is encoded once, for all peers and all attempts. */
+export interface EncodedFrame extends Frame {
+  readonly bytes: Uint8Array;
+}
+
 /** A session identifies one process, because a member can keep its name across a restart. */
-export interface Batch {
+export interface Batch<F extends Frame = Frame> {
   readonly from: string;
   readonly fromSession: number;
   readonly to: string;
@@ -35,7 +40,7 @@ export interface Batch {
   /** The sender's wall clock at this attempt. Its frames may have been queued for much longer. */
   readonly sentAtMs: number;
   readonly priority: Priority;
-  readonly frames: readonly Frame[];
+  readonly frames: readonly F[];
 }
 
 /** Response to a batch. */
@@ -43,16 +48,22 @@ export type Receipt =
   | { readonly accepted: true; readonly session: number }
   | { readonly accepted: false; readonly reason: string };
 
+export function encodeFrame(frame: Frame): EncodedFrame {
+  const { kind, sequence, replyTo, channel, data } = frame;
+  const writer = new BinaryWriter();
+  writer.uint32(FRAME_KINDS.indexOf(kind)).uint64(sequence).uint64(replyTo);
+  const bytes = writer.string(channel).bytes(data).finish();
+  // A view, so that a queue holds the payload only once.
+  return { ...frame, bytes, data: bytes.subarray(bytes.length - data.length) };
+}
+
 /** Fields are positional: a change of layout needs a new protocol version in the member metadata. */
-export function encodeBatch(batch: Batch): Uint8Array {
+export function encodeBatch(batch: Batch<EncodedFrame>): Uint8Array {
   const writer = new BinaryWriter();
   writer.string(batch.from).double(batch.fromSession);
   writer.string(batch.to).double(batch.toSession);
   writer.double(batch.sentAtMs).uint32(PRIORITIES.indexOf(batch.priority));
-  for (const { kind, sequence, replyTo, channel, data } of batch.frames) {
-    writer.uint32(FRAME_KINDS.indexOf(kind)).uint64(sequence).uint64(replyTo);
-    writer.string(channel).bytes(data);
-  }
+  for (const { bytes } of batch.frames) writer.raw(bytes);
   return encodePart({ key: LINK_KEY, data: writer.finish() });
 }
 

@@ -31,18 +31,21 @@ export interface ChannelOptions {
   readonly onDropped?: (peer: string) => void;
 }
 
-/** Sending side of a channel. `data` is not copied and must not be modified afterwards. */
+/**
+ * Sending side of a channel. Pass a `key` with state that is announced repeatedly: a message is skipped if the previous
+ * one with that key has the same data and is still unsent, so a slow link does not accumulate repeats.
+ */
 export interface Channel {
   /**
    * Queues a message; does nothing if `peer` is not in `link.peers`.
    * @throws CodedError `link-too-large`
    */
-  send(peer: string, data: Uint8Array): void;
+  send(peer: string, data: Uint8Array, key?: string): void;
   /**
    * Queues a message for every current peer.
    * @throws CodedError `link-too-large`
    */
-  broadcast(data: Uint8Array): void;
+  broadcast(data: Uint8Array, key?: string): void;
   /**
    * Sends a request, ordered with the channel's messages. Rejects with a CodedError: `link-timeout`, `link-no-peer`,
    * `link-remote` or `link-too-large`. After the first two, the peer may or may not have handled the request.

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { SeededRandom } from '../../base/testing/seeded-random.ts';
 import { tocsinMeta } from '../membership.ts';
-import { decodeReceipt, encodeBatch, UNKNOWN_SESSION } from './batch.ts';
+import { decodeReceipt, encodeBatch, encodeFrame, UNKNOWN_SESSION } from './batch.ts';
 import { type Channel, type ChannelOptions, MAX_PAYLOAD_BYTES } from './channel.ts';
 import { QUEUES } from './peer.ts';
 import { TestNetwork, type TestReplica, TRANSPORTS } from './testing/test-network.ts';
@@ -96,6 +96,27 @@ describe.each(TRANSPORTS)('PeerLink over %s', (transport) => {
     await advance(50);
     expect(b.received).toEqual(numbered(2000));
     expect(network.batches.length).toBeLessThanOrEqual(100);
+  });
+
+  it('skips a keyed message that repeats its unsent predecessor', async () => {
+    const [a, b] = await startPair();
+    for (const message of ['on', 'on', 'off', 'on', 'on']) {
+      a.high.broadcast(bytes(message), 'lamp');
+      a.high.send('b', bytes('.'));
+    }
+    a.high.broadcast(bytes('on'), 'other lamp');
+    await advance(50);
+    expect(b.received.join('')).toBe('on..off.on..on');
+  });
+
+  it('sends a keyed message again if the peer may have read its predecessor', async () => {
+    const [a, b] = await startPair();
+    network.fault = () => 'lose-receipt';
+    for (let i = 0; i < 3; i++) {
+      a.high.broadcast(bytes('on'), 'lamp');
+      await advance(1500);
+    }
+    expect(b.received).toEqual(['on', 'on', 'on']);
   });
 
   it('delivers in order and exactly once when batches and receipts are lost', async () => {
@@ -291,7 +312,15 @@ describe.each(TRANSPORTS)('PeerLink over %s', (transport) => {
       to: 'predecessor',
       toSession: UNKNOWN_SESSION,
       priority: 'bulk',
-      frames: [{ kind: 'message', sequence: 1, replyTo: 0, channel: 'alerts', data: bytes('x') }],
+      frames: [
+        encodeFrame({
+          kind: 'message',
+          sequence: 1,
+          replyTo: 0,
+          channel: 'alerts',
+          data: bytes('x'),
+        }),
+      ],
     });
     for (const batch of [misaddressed, misaddressed.subarray(0, 20), bytes('')])
       expect(decodeReceipt(a.cluster.link.receive(batch)).accepted).toBe(false);

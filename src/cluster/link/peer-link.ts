@@ -4,6 +4,8 @@ import {
   decodeBatch,
   decodeReceipt,
   encodeBatch,
+  type EncodedFrame,
+  encodeFrame,
   encodeReceipt,
   type Frame,
   type Receipt,
@@ -82,14 +84,18 @@ export class PeerLink {
     const { clock, metrics } = this.#options;
     const { priority = 'bulk', ttlMs = Infinity } = options;
     metrics.initialize(name);
-    const sendTo = (peers: Iterable<Peer | undefined>, data: Uint8Array): void => {
+    const sendTo = (peers: Iterable<Peer | undefined>, data: Uint8Array, key?: string): void => {
       const expiresAtMs = clock.monotonic() + ttlMs;
-      const frame = { ...this.#createFrame('message', name, data), expiresAtMs };
+      const frame = {
+        ...this.#createFrame('message', name, data),
+        expiresAtMs,
+        key: key === undefined ? undefined : `${name} ${key}`,
+      };
       for (const peer of peers) peer?.enqueue(priority, frame);
     };
     return {
-      send: (peer, data) => sendTo([this.#peers.get(peer)], data),
-      broadcast: (data) => sendTo(this.#peers.values(), data),
+      send: (peer, data, key) => sendTo([this.#peers.get(peer)], data, key),
+      broadcast: (data, key) => sendTo(this.#peers.values(), data, key),
       request: async (peerName, data, timeoutMs) => {
         const peer = this.#peers.get(peerName);
         if (peer === undefined) throw noPeerError(peerName);
@@ -141,12 +147,12 @@ export class PeerLink {
     this.#peers.clear();
   }
 
-  #createFrame(kind: Frame['kind'], channel: string, data: Uint8Array, replyTo = 0): Frame {
+  #createFrame(kind: Frame['kind'], channel: string, data: Uint8Array, replyTo = 0): EncodedFrame {
     if (data.length > MAX_PAYLOAD_BYTES) {
       const message = `invalid ${channel} ${kind}: expected at most ${MAX_PAYLOAD_BYTES} bytes, got ${data.length}`;
       throw new CodedError('link-too-large', message);
     }
-    return { kind, sequence: ++this.#sequence, replyTo, channel, data };
+    return encodeFrame({ kind, sequence: ++this.#sequence, replyTo, channel, data });
   }
 
   #addPeer(member: ClusterMember, session: number): Peer {
@@ -186,7 +192,7 @@ export class PeerLink {
     return this.#addPeer(peer.member, session);
   }
 
-  async #transmit(peer: Peer, priority: Priority, frames: readonly Frame[]): Promise<void> {
+  async #transmit(peer: Peer, priority: Priority, frames: readonly EncodedFrame[]): Promise<void> {
     const { self, transport, clock, logger, metrics } = this.#options;
     const batch = encodeBatch({
       from: self,

@@ -1,7 +1,7 @@
 import type { Clock } from '../../base/clock.ts';
 import { CodedError } from '../../base/errors.ts';
 import type { ClusterMember } from '../membership.ts';
-import { type Frame, UNKNOWN_SESSION } from './batch.ts';
+import { type EncodedFrame, UNKNOWN_SESSION } from './batch.ts';
 import type { Priority } from './channel.ts';
 import { type QueuedMessage, ReplicaLink } from './replica-link.ts';
 
@@ -13,11 +13,11 @@ export const QUEUES = {
   bulk: { batchDelayMs: 25, maxMessages: 100_000, maxBytes: 32 * MIB },
 } as const satisfies Record<Priority, object>;
 
-export type QueuedFrame = Frame & QueuedMessage;
+export type QueuedFrame = EncodedFrame & QueuedMessage;
 
 export interface PeerDeps {
   readonly clock: Clock;
-  readonly transmit: (priority: Priority, frames: readonly Frame[]) => Promise<void>;
+  readonly transmit: (priority: Priority, frames: readonly EncodedFrame[]) => Promise<void>;
   /** Called for every dropped frame, immediately. */
   readonly onOverflow: (channel: string) => void;
   /** Called once per channel that lost messages, when the queue has recovered. */
@@ -60,7 +60,7 @@ export class Peer {
     if (!this.#isClosed) this.#queues[priority].enqueue(frame);
   }
 
-  request(priority: Priority, frame: Frame, timeoutMs: number): Promise<Uint8Array> {
+  request(priority: Priority, frame: EncodedFrame, timeoutMs: number): Promise<Uint8Array> {
     const { clock } = this.#deps;
     return new Promise((resolve, reject) => {
       const timer = clock.after(timeoutMs, () => {

@@ -10,6 +10,8 @@ export interface QueuedMessage {
   readonly data: Uint8Array;
   /** Monotonic time after which the message is discarded instead of sent. */
   readonly expiresAtMs?: number;
+  /** The message is skipped if the previous one with this key has the same data and is still unsent. */
+  readonly key?: string | undefined;
 }
 
 export interface ReplicaLinkOptions<T> {
@@ -34,6 +36,8 @@ export class ReplicaLink<T extends QueuedMessage> {
   readonly #options: ReplicaLinkOptions<T>;
   /** In insertion order. A message stays here until it is acknowledged. */
   readonly #queue = new Set<T>();
+  /** The last message of each key, until its first transmission. */
+  readonly #unsent = new Map<string, T>();
   #bytes = 0;
   #inFlight: Promise<boolean> | undefined;
   #timer: Timer | undefined;
@@ -61,8 +65,15 @@ export class ReplicaLink<T extends QueuedMessage> {
 
   enqueue(message: T): void {
     const { maxMessages, maxBytes } = this.#options;
+    const { key, data } = message;
+    if (key !== undefined) {
+      // The predecessor keeps its place. Moved to the end of a long queue every second, it would never be sent.
+      const previous = this.#unsent.get(key);
+      if (previous !== undefined && Buffer.compare(previous.data, data) === 0) return;
+      this.#unsent.set(key, message);
+    }
     this.#queue.add(message);
-    this.#bytes += message.data.length;
+    this.#bytes += data.length;
     if (this.length > maxMessages || this.#bytes > maxBytes) this.#shed();
     this.#schedule();
   }
@@ -142,6 +153,7 @@ export class ReplicaLink<T extends QueuedMessage> {
   }
 
   async #transmit(batch: readonly T[]): Promise<boolean> {
+    for (const message of batch) this.#forgetUnsent(message);
     try {
       await this.#options.transmit(batch);
     } catch {
@@ -156,6 +168,12 @@ export class ReplicaLink<T extends QueuedMessage> {
 
   #remove(message: T): void {
     if (this.#queue.delete(message)) this.#bytes -= message.data.length;
+    this.#forgetUnsent(message);
+  }
+
+  #forgetUnsent(message: T): void {
+    const { key } = message;
+    if (key !== undefined && this.#unsent.get(key) === message) this.#unsent.delete(key);
   }
 }
 
