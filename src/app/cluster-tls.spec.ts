@@ -135,7 +135,10 @@ describe('client verification', () => {
     };
     const transport = await openTlsTransport(options, tls, { clock: new NodeClock(), observer });
     cleanup.defer(() => transport.close());
-    transport.start({ packet: (bytes) => received(bytes[0] ?? -1), request: () => undefined });
+    transport.start({
+      packet: (bytes) => received(bytes[0] ?? -1),
+      request: () => Promise.resolve(undefined),
+    });
     return transport;
   }
 

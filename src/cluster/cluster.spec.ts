@@ -261,7 +261,7 @@ describe('Cluster', () => {
     // It responds, and relays the received claim once.
     expect(sentClaims()).toEqual([{ group, by: 'a', number: 2, kind: 'sends' }, received]);
     expect(membership.receivedFrom.slice(-1)).toEqual([member('b', 3).endpoint]);
-    const all = membership.delegate?.localState(false) ?? new Uint8Array();
+    const all = (await membership.delegate?.localState(false)) ?? new Uint8Array();
     expect(decodeFullState(all)).toEqual([]);
   });
 

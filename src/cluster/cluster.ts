@@ -3,6 +3,7 @@ import { type Clock, sleep, type Timer, wallTimeOf } from '../base/clock.ts';
 import type { Resolver } from '../base/dns/resolver.ts';
 import type { Logger } from '../base/logger.ts';
 import { ClockScheduler, type Scheduler } from '../base/scheduler.ts';
+import { type Steps, TimeSlices } from '../base/time-slices.ts';
 import { Broadcaster, PRUNE_INTERVAL_MS } from './broadcaster.ts';
 import { CatchUp } from './catch-up.ts';
 import { gossipedClaims } from './claims/legacy/gossiped-claims.ts';
@@ -75,6 +76,8 @@ export class Cluster {
   readonly link: PeerLink;
   readonly leases: Leases;
   readonly catchUp: CatchUp;
+  /** For work that grows with the replicated state. */
+  readonly slices: TimeSlices;
   readonly #options: ClusterOptions;
   readonly #deps: ClusterDeps;
   readonly #membership: Membership;
@@ -94,6 +97,7 @@ export class Cluster {
     const { name, gossipIntervalMs, peerTimeoutMs, settleTimeoutMs } = options;
     this.#options = options;
     this.#deps = deps;
+    this.slices = new TimeSlices(clock);
     this.#stalls = new StallDetector(clock);
     this.#exchange = new StateExchange(metrics, logger);
     this.#membership = deps.membership(this.#createDelegate());
@@ -288,10 +292,18 @@ export class Cluster {
       }),
       message: (data, from) => this.#exchange.receiveUpdate(data, from),
       linkBatch: (data) => this.link.receive(data),
-      localState: () => this.#exchange.fullState(),
-      mergeState: (state) => this.#exchange.receiveFullState(state),
+      localState: () => this.slices.run(this.#exchange.fullState()),
+      mergeState: (state) => this.slices.run(this.#merge(state)),
       sentBroadcasts: (count, bytes) => this.#deps.metrics.sent('update', count, bytes),
     };
+  }
+
+  /** Ends early when the cluster closes, because storage closes next. */
+  *#merge(state: Uint8Array): Steps<void> {
+    for (const step of this.#exchange.receiveFullState(state)) {
+      yield step;
+      if (this.#closed) return;
+    }
   }
 
   #membersChanged(): void {

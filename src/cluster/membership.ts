@@ -38,8 +38,8 @@ export interface ClusterDelegate {
   message(data: Uint8Array, from?: Endpoint): void;
   /** Handles a peer link batch and returns the receipt. */
   linkBatch(data: Uint8Array): Uint8Array;
-  localState(join: boolean): Uint8Array;
-  mergeState(state: Uint8Array, join: boolean): void;
+  localState(join: boolean): Promise<Uint8Array>;
+  mergeState(state: Uint8Array, join: boolean): Promise<void>;
   joined(member: ClusterMember): void;
   left(member: ClusterMember, isAnnounced: boolean): void;
   updated(member: ClusterMember): void;

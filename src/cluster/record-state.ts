@@ -1,23 +1,21 @@
+import { crc32 } from 'node:zlib';
 import { CodedError, messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
+import { forEachInSteps, type Steps } from '../base/time-slices.ts';
 import { UNUSABLE_RECORD } from '../state/records/wire/protobuf.ts';
 import { readStream, writeStream } from '../state/records/wire/stream.ts';
-
-/** The result of merging a peer's state. */
-export interface Merged {
-  /** Number of new records that are safe to relay. */
-  readonly relayCount: number;
-  /** Encoded records to relay to peers. */
-  readonly relay: Uint8Array;
-}
+import { isOversize } from './state-channel.ts';
 
 /** State that is replicated by gossip under `key`. */
 export interface ReplicatedState {
   readonly key: string;
   /** Encodes the full state as pieces to concatenate, newest last. */
-  encode(): readonly Uint8Array[];
-  /** Merges a peer's state. If it is malformed, throws a CodedError and merges nothing. */
-  merge(data: Uint8Array): Merged;
+  encode(): Steps<Uint8Array[]>;
+  /**
+   * Merges a peer's records, except those that equal a piece of `held`, and returns the pieces to relay. If the data is
+   * malformed, throws a CodedError and merges nothing.
+   */
+  merge(data: Uint8Array, held?: readonly Uint8Array[]): Steps<Uint8Array[]>;
   /** Counts relayed records. */
   relayed(count: number): void;
 }
@@ -50,10 +48,12 @@ export class RecordState<T extends object> implements ReplicatedState {
     return this.#options.key;
   }
 
-  encode(): readonly Uint8Array[] {
+  *encode(): Steps<Uint8Array[]> {
     const { records, mayGossip } = this.#options;
     const pieces: Uint8Array[] = [];
-    for (const record of records()) if (mayGossip(record)) pieces.push(this.#encode(record));
+    yield* forEachInSteps(records(), (record) => {
+      if (mayGossip(record)) pieces.push(this.#encode(record));
+    });
     return pieces;
   }
 
@@ -65,22 +65,34 @@ export class RecordState<T extends object> implements ReplicatedState {
   /**
    * Relays only the new records, re-encoded. Alertmanager relays the original bytes, which can include a regular
    * expression that breaks all silences on an older replica, or a silence whose matchers are only in a field that an
-   * older replica ignores, so that it silences everything there.
+   * older replica ignores, so that it silences everything there. Oversized data has reached every member already.
    */
-  merge(data: Uint8Array): Merged {
-    const newRecords = this.#decode(data).filter((record) => this.#options.merge(record));
-    const pieces = newRecords.flatMap((record) => this.encodeOne(record) ?? []);
-    return { relayCount: pieces.length, relay: Buffer.concat(pieces) };
+  *merge(data: Uint8Array, held: readonly Uint8Array[] = []): Steps<Uint8Array[]> {
+    const relay: Uint8Array[] = [];
+    for (const record of yield* this.#decode(data, held)) {
+      const isRelayed = this.#options.merge(record) && !isOversize(data);
+      const piece = isRelayed ? this.encodeOne(record) : undefined;
+      if (piece !== undefined) relay.push(piece);
+      // Merging a silence compiles its regular expressions.
+      yield;
+    }
+    return relay;
   }
 
   relayed(count: number): void {
     this.#options.relayed(count);
   }
 
-  #decode(data: Uint8Array): T[] {
+  *#decode(data: Uint8Array, held: readonly Uint8Array[]): Steps<T[]> {
     const { key, decode, logger } = this.#options;
+    // A checksum collision only costs the decoding of a record.
+    const byChecksum = new Map<number, Uint8Array>();
+    yield* forEachInSteps(held, (piece) => byChecksum.set(crc32(piece), piece));
     const records: T[] = [];
-    for (const { message } of readStream(data)) {
+    yield* forEachInSteps(readStream(data), ({ offset, message }) => {
+      const piece = data.subarray(offset, message.byteOffset + message.length - data.byteOffset);
+      const ours = held.length === 0 ? undefined : byChecksum.get(crc32(piece));
+      if (ours !== undefined && Buffer.compare(ours, piece) === 0) return;
       try {
         records.push(decode(message));
       } catch (error) {
@@ -90,7 +102,7 @@ export class RecordState<T extends object> implements ReplicatedState {
           err: messageOf(error),
         });
       }
-    }
+    });
     return records;
   }
 

@@ -3,6 +3,7 @@ import { Registry } from '@prometheus-io/client';
 import { CodedError } from '../base/errors.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
+import { finish } from '../base/time-slices.ts';
 import { UNUSABLE_RECORD } from '../state/records/wire/protobuf.ts';
 import { readStream, writeStream } from '../state/records/wire/stream.ts';
 import { ClusterMetrics } from './cluster.metrics.ts';
@@ -20,6 +21,7 @@ interface Note {
 const encode = ({ text }: Note): Uint8Array => Buffer.from(text);
 function decode(bytes: Uint8Array): Note {
   const text = Buffer.from(bytes).toString();
+  decoded.push(text);
   if (text === '!') throw new CodedError('bad', 'no note');
   if (text === '?') throw new CodedError(UNUSABLE_RECORD, 'a strange note');
   return { text };
@@ -30,6 +32,7 @@ const textsIn = (data: Uint8Array): string[] =>
   Array.from(readStream(data), ({ message }) => Buffer.from(message).toString());
 
 let notes: Set<string>;
+let decoded: string[];
 let relayed: number;
 let membership: FakeMembership;
 let registry: Registry;
@@ -37,6 +40,7 @@ let logger: MemoryLogger;
 let exchange: StateExchange;
 beforeEach(() => {
   notes = new Set();
+  decoded = [];
   relayed = 0;
   membership = new FakeMembership(member('a'));
   registry = new Registry();
@@ -125,17 +129,19 @@ describe('a received broadcast', () => {
     update(stream('-z'));
     expect([...notes]).toEqual(['x', '-y', '-z']);
     expect(passedOn()).toEqual([['x']]);
-    const [part] = decodeFullState(exchange.fullState());
+    const [part] = decodeFullState(finish(exchange.fullState()));
     expect(part && textsIn(part.data)).toEqual(['x']);
   });
 
   it('is ignored if its key is unknown', () => {
     update(stream('x'), 'other');
-    exchange.receiveFullState(
-      encodeFullState([
-        { key: 'other', data: Buffer.from('!') },
-        { key: 'k', data: stream('x') },
-      ]),
+    finish(
+      exchange.receiveFullState(
+        encodeFullState([
+          { key: 'other', data: Buffer.from('!') },
+          { key: 'k', data: stream('x') },
+        ]),
+      ),
     );
     expect([...notes]).toEqual(['x']);
     expect(logger.lines).toEqual([]);
@@ -144,27 +150,54 @@ describe('a received broadcast', () => {
 
 describe('a full state', () => {
   it('has a part for each key, even an empty one', () => {
-    expect(Buffer.from(exchange.fullState()).toString('hex')).toBe('0a030a016b');
+    expect(Buffer.from(finish(exchange.fullState())).toString('hex')).toBe('0a030a016b');
     notes.add('x').add('y');
-    expect(decodeFullState(exchange.fullState()).map(({ data }) => textsIn(data))).toEqual([
+    expect(decodeFullState(finish(exchange.fullState())).map(({ data }) => textsIn(data))).toEqual([
       ['x', 'y'],
     ]);
   });
 
   it('is merged part by part, skipping malformed parts', () => {
-    exchange.receiveFullState(
-      encodeFullState([
-        { key: 'k', data: Buffer.from([9]) },
-        { key: 'k', data: stream('x') },
-      ]),
+    finish(
+      exchange.receiveFullState(
+        encodeFullState([
+          { key: 'k', data: Buffer.from([9]) },
+          { key: 'k', data: stream('x') },
+        ]),
+      ),
     );
-    exchange.receiveFullState(Buffer.from([0xff, 0xff]));
+    finish(exchange.receiveFullState(Buffer.from([0xff, 0xff])));
     expect([...notes]).toEqual(['x']);
+  });
+
+  it('is decoded only where it differs from the local state', () => {
+    notes.add('x').add('z');
+    finish(exchange.receiveFullState(encodeFullState([{ key: 'k', data: stream('x', 'y', 'z') }])));
+    expect([decoded, passedOn()]).toEqual([['y'], [['y']]]);
+  });
+
+  it('is compared by content if checksums collide', () => {
+    // These have the same CRC-32.
+    notes.add('uejgtcuo');
+    finish(exchange.receiveFullState(encodeFullState([{ key: 'k', data: stream('iiwucoup') }])));
+    expect([...notes]).toEqual(['uejgtcuo', 'iiwucoup']);
+  });
+
+  it('is decoded, merged and encoded in short steps', () => {
+    const texts = Array.from({ length: 1000 }, (_, i) => `${i}`);
+    const work = (): number => decoded.length + notes.size;
+    let [done, longest] = [0, 0];
+    const steps = exchange.receiveFullState(
+      encodeFullState([{ key: 'k', data: stream(...texts) }]),
+    );
+    while (steps.next().done !== true) [done, longest] = [work(), Math.max(longest, work() - done)];
+    expect([done, longest]).toEqual([2000, 16]);
+    expect([...exchange.fullState()].length).toBeGreaterThan(1000 / 16);
   });
 
   it("omits the oldest records beyond memberlist's size limit", () => {
     for (let i = 0; i < 21; i++) notes.add(`${i}`.padEnd(1024 * 1024, '.'));
-    const state = exchange.fullState();
+    const state = finish(exchange.fullState());
     expect(state.length).toBeLessThan(20 * 1024 * 1024);
     const [part] = decodeFullState(state);
     const kept = part ? textsIn(part.data).map((text) => Number.parseInt(text, 10)) : [];
@@ -173,8 +206,8 @@ describe('a full state', () => {
   });
 
   it('is counted in the metrics, like broadcasts', async () => {
-    exchange.fullState();
-    exchange.receiveFullState(Buffer.alloc(0));
+    finish(exchange.fullState());
+    finish(exchange.receiveFullState(Buffer.alloc(0)));
     update(stream('x'));
     const text = await registry.metrics();
     for (const line of [

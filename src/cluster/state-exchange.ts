@@ -1,10 +1,11 @@
 import type { Endpoint } from '../base/endpoint.ts';
 import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
+import { finish, type Steps } from '../base/time-slices.ts';
 import type { ClusterMetrics } from './cluster.metrics.ts';
 import { decodeFullState, decodePart, encodeFullState, type Part } from './part.ts';
 import type { ReplicatedState } from './record-state.ts';
-import { isOversize, type StateChannel } from './state-channel.ts';
+import type { StateChannel } from './state-channel.ts';
 
 /** memberlist's state limit since 0.6.0, minus room for the envelope. */
 const MAX_STATE_BYTES = 20 * 1024 * 1024 - 1024;
@@ -49,7 +50,7 @@ export class StateExchange {
     try {
       const part = decodePart(bytes);
       const listener = this.#listeners.get(part.key);
-      if (listener === undefined) this.#merge(part, from);
+      if (listener === undefined) finish(this.#merge(part, { isFullState: false, from }));
       else listener(part.data, from);
     } catch (error) {
       this.#logger.warn('ignoring invalid broadcast from peer', { err: messageOf(error) });
@@ -57,7 +58,7 @@ export class StateExchange {
   }
 
   /** Merges a push/pull. A malformed part does not affect the others. */
-  receiveFullState(bytes: Uint8Array): void {
+  *receiveFullState(bytes: Uint8Array): Steps<void> {
     this.#metrics.received('full_state', bytes.length);
     let parts: readonly Part[] = [];
     try {
@@ -69,7 +70,7 @@ export class StateExchange {
     }
     for (const part of parts) {
       try {
-        this.#merge(part);
+        yield* this.#merge(part, { isFullState: true });
       } catch (error) {
         this.#logger.warn('ignoring invalid state part from peer', {
           key: part.key,
@@ -80,10 +81,11 @@ export class StateExchange {
   }
 
   /** Encodes the local state for a push/pull. */
-  fullState(): Uint8Array {
+  *fullState(): Steps<Uint8Array> {
     let remainingBytes = MAX_STATE_BYTES;
-    const parts = Array.from(this.#states.values(), ({ state }) => {
-      const pieces = newest(state.encode(), remainingBytes);
+    const parts: Part[] = [];
+    for (const { state } of this.#states.values()) {
+      const pieces = newest(yield* state.encode(), remainingBytes);
       if (pieces.dropped > 0) {
         this.#logger.warn('state too large for push/pull; omitting the oldest records', {
           key: state.key,
@@ -91,26 +93,30 @@ export class StateExchange {
         });
       }
       remainingBytes -= pieces.bytes;
-      return { key: state.key, data: Buffer.concat(pieces.kept) };
-    });
+      parts.push({ key: state.key, data: Buffer.concat(pieces.kept) });
+      yield;
+    }
     const encoded = encodeFullState(parts);
     this.#metrics.sent('full_state', 1, encoded.length);
     return encoded;
   }
 
   /**
-   * Merges a part and relays the new records, which the sender may not have delivered to every member. Oversized data
-   * has reached everyone already. The relay is queued once, whereas Alertmanager queues the whole message once per
-   * new record.
+   * Merges a part and relays the new records, which the sender may not have delivered to every member. The relay is
+   * queued once, whereas Alertmanager queues the whole message once per new record.
    */
-  #merge({ key, data }: Part, from?: Endpoint): void {
+  *#merge(
+    { key, data }: Part,
+    { isFullState, from }: { readonly isFullState: boolean; readonly from?: Endpoint | undefined },
+  ): Steps<void> {
     const registration = this.#states.get(key);
     if (registration === undefined) return;
     const { state, channel } = registration;
-    const { relayCount, relay } = state.merge(data);
-    if (relayCount === 0 || isOversize(data)) return;
-    channel.broadcast(relay, from);
-    state.relayed(relayCount);
+    // Nearly all of a full state is known already, and comparing bytes is far cheaper than decoding them.
+    const relay = yield* state.merge(data, isFullState ? yield* state.encode() : []);
+    if (relay.length === 0) return;
+    channel.broadcast(Buffer.concat(relay), from);
+    state.relayed(relay.length);
   }
 }
 

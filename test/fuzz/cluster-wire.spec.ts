@@ -2,6 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it, jest } from '@jest/globals';
 import { CodedError } from '../../src/base/errors.ts';
+import { finish } from '../../src/base/time-slices.ts';
 import { FrameReader } from '../../src/cluster/gossip/transport/tls/frame.ts';
 import { decodePacket } from '../../src/cluster/gossip/wire/packet.ts';
 import { StreamDecoder } from '../../src/cluster/gossip/wire/stream-decoder.ts';
@@ -109,7 +110,7 @@ it(`decodes or buffers arbitrary stream bytes, or throws a CodedError, ${packets
     (pieces) => {
       const decoder = new StreamDecoder({ label: pieces[0]?.[0] === 244 ? 'prod-eu' : '' });
       for (const piece of pieces) {
-        const message = decoder.push(piece);
+        const message = finish(decoder.push(piece));
         if (message !== undefined) return message;
       }
       return undefined;

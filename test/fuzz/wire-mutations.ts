@@ -1,3 +1,4 @@
+import { finish } from '../../src/base/time-slices.ts';
 import { compressed } from '../../src/cluster/gossip/wire/compression.ts';
 import { encodeMessage } from '../../src/cluster/gossip/wire/write-message.ts';
 import { decodePacket, encodePacket } from '../../src/cluster/gossip/wire/packet.ts';
@@ -52,11 +53,11 @@ export class WireMutations {
     for (let changes = this.below(5); changes > 0; changes--) bytes = this.#changed(bytes, from);
     switch (this.below(12)) {
       case 0:
-        return compressed(bytes, { always: true });
+        return finish(compressed(bytes, { always: true }));
       case 1:
         return this.#wrapped([bytes, this.pick(from)]);
       case 2:
-        return this.#wrapped([compressed(bytes, { always: true }), bytes]);
+        return this.#wrapped([finish(compressed(bytes, { always: true })), bytes]);
       default:
         return bytes;
     }

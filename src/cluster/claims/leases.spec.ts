@@ -20,7 +20,9 @@ describe.each(TRANSPORTS)('lease renewals over %s', (transport) => {
     b.cluster.leases.attach({
       read: () => new Uint8Array(),
       merge: () => undefined,
-      lapsed: () => void lapsed++,
+      lapsed: () => {
+        lapsed++;
+      },
     });
     for (const { cluster } of [a, b]) cluster.start();
     await network.clock.advance(2000);

@@ -168,8 +168,8 @@ export class DatabaseCluster {
     };
   }
 
-  /** Handles an encrypted peer request and returns the encrypted response. @throws CodedError if it is invalid */
-  receive(sealed: Uint8Array): Uint8Array {
+  /** Handles an encrypted peer request and returns the encrypted response. Rejects with a CodedError if it is invalid. */
+  async receive(sealed: Uint8Array): Promise<Uint8Array> {
     const [key, replicas] = [this.#key, this.#replicas];
     if (key === undefined || replicas === undefined) throw missingKeyError();
     let message: Uint8Array;
@@ -180,7 +180,7 @@ export class DatabaseCluster {
       this.#mustReloadKey = true;
       throw error;
     }
-    return this.#sealing.seal(key, replicas.receive(message), this.#deps.random);
+    return this.#sealing.seal(key, await replicas.receive(message), this.#deps.random);
   }
 
   get #sealing(): typeof SEALING {

@@ -67,7 +67,7 @@ function post(
  */
 export function replicaHandler(
   path: string,
-  handle: (bytes: Uint8Array) => Uint8Array,
+  handle: (bytes: Uint8Array) => Promise<Uint8Array>,
   logger: Logger,
   next: RequestListener,
 ): RequestListener {
@@ -77,9 +77,9 @@ export function replicaHandler(
       return;
     }
     readBody(request, MAX_REQUEST_BYTES).then(
-      (body) => {
+      async (body) => {
         try {
-          response.end(handle(body));
+          response.end(await handle(body));
         } catch (error) {
           logger.debug('rejected request from replica', { err: messageOf(error) });
           response.writeHead(403).end(`${messageOf(error)}\n`);

@@ -45,8 +45,8 @@ function open(process: string): void {
   received.set(name, messages);
   const delegate = {
     message: (data: Uint8Array) => messages.push(Buffer.from(data).toString()),
-    localState: () => Buffer.from(`all of ${name}`),
-    mergeState: (data: Uint8Array) => messages.push(Buffer.from(data).toString()),
+    localState: () => Promise.resolve(Buffer.from(`all of ${name}`)),
+    mergeState: (data: Uint8Array) => Promise.resolve(messages.push(Buffer.from(data).toString())),
     joined: () => undefined,
     left: () => undefined,
     updated: () => undefined,

@@ -189,8 +189,8 @@ export class Replicas implements Membership {
     this.#listed.resolve(undefined);
   }
 
-  /** Handles a request from another replica and returns the response. @throws CodedError on malformed input */
-  receive(bytes: Uint8Array): Uint8Array {
+  /** Handles a request from another replica and returns the response. Rejects with a CodedError on malformed input. */
+  async receive(bytes: Uint8Array): Promise<Uint8Array> {
     const message = decodeLinkMessage(bytes);
     // Without a usable advertise address, every replica advertises a loopback address.
     if (message.name === this.#options.name)
@@ -216,7 +216,7 @@ export class Replicas implements Membership {
     remote?.link.resume();
     const waiting = remote?.link.length ?? 0;
     if (message.all !== 'wants') return this.#encode({ waiting });
-    return this.#encode({ waiting, parts: slices(delegate.localState(true)), all: 'has' });
+    return this.#encode({ waiting, parts: slices(await delegate.localState(true)), all: 'has' });
   }
 
   /** Sends a heartbeat with the queued broadcasts to every live replica. Resolves to whether all of them responded. */
@@ -350,7 +350,7 @@ export class Replicas implements Membership {
       for (const each of response.others) this.#register(each);
       if (response.all === 'has') {
         remote.hasSentState = true;
-        delegate.mergeState(Buffer.concat(response.parts), true);
+        await delegate.mergeState(Buffer.concat(response.parts), true);
       }
       if (response.waiting === 0) remote.syncedAtMs = startedAtMs;
       if (response.isLeaving) this.#handleLeave(response.name);

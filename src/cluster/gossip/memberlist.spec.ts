@@ -41,11 +41,14 @@ class RecordingDelegate implements MemberlistDelegate {
     if (!this.messages.includes(text)) this.onFirstMessage?.(data, from);
     this.messages.push(text);
   }
-  localState(join: boolean): Uint8Array {
-    return Buffer.from(this.state === '' ? '' : `${this.state}${join ? ' joins' : ''}`);
+  localState(join: boolean): Promise<Uint8Array> {
+    return Promise.resolve(
+      Buffer.from(this.state === '' ? '' : `${this.state}${join ? ' joins' : ''}`),
+    );
   }
-  mergeState(state: Uint8Array, join: boolean): void {
+  mergeState(state: Uint8Array, join: boolean): Promise<void> {
     this.states.push(`${Buffer.from(state).toString()}${join ? ' at a join' : ''}`);
+    return Promise.resolve();
   }
   joined(member: Member): void {
     this.#record(`${member.name} joined`);
@@ -191,12 +194,13 @@ describe('joining', () => {
     };
     const handler: TransportHandler = {
       packet: () => undefined,
-      request: () => ({
-        kind: 'push/pull',
-        join: true,
-        members: [old],
-        userState: new Uint8Array(),
-      }),
+      request: () =>
+        Promise.resolve({
+          kind: 'push/pull',
+          join: true,
+          members: [old],
+          userState: new Uint8Array(),
+        }),
     };
     network.transport(endpoint(9)).start(handler);
     const one = replica(1);

@@ -32,9 +32,9 @@ export interface MemberlistDelegate {
   /** Handles a peer link batch and returns the receipt. */
   linkBatch(data: Uint8Array): Uint8Array;
   /** Application state for a push/pull; may be empty. */
-  localState(join: boolean): Uint8Array;
+  localState(join: boolean): Promise<Uint8Array>;
   /** Another member's application state; never empty. */
-  mergeState(state: Uint8Array, join: boolean): void;
+  mergeState(state: Uint8Array, join: boolean): Promise<void>;
   /** A member joined or rejoined. Also called for this member at startup. */
   joined(member: Member): void;
   /** A member failed or left. Also called for this member when it leaves. */
@@ -229,14 +229,16 @@ export class Memberlist {
   }
 
   /** Returns the response to a stream request. A push/pull is merged after the local state has been returned. */
-  #handleRequest(message: StreamMessage): StreamMessage | undefined {
+  async #handleRequest(message: StreamMessage): Promise<StreamMessage | undefined> {
     switch (message.kind) {
       case 'ping':
         if (message.node !== '' && message.node !== this.#options.name) return undefined;
         return { kind: 'ack', seqNo: message.seqNo, payload: EMPTY };
       case 'push/pull': {
-        const response = this.#localState(message.join);
-        this.#deps.clock.after(0, () => this.#mergeOrWarn(message));
+        const { clock, logger } = this.#deps;
+        const response = await this.#localState(message.join);
+        const warn = (error: unknown): void => logger.warn('failed to merge push/pull', { error });
+        clock.after(0, () => void this.#merge(message, message.join).catch(warn));
         return response;
       }
       case 'user':
@@ -256,37 +258,29 @@ export class Memberlist {
     return receipt === undefined ? undefined : { kind: 'user', data: receipt };
   }
 
-  #mergeOrWarn(message: PushPull): void {
-    try {
-      this.#merge(message, message.join);
-    } catch (error) {
-      this.#deps.logger.warn('failed to merge push/pull', { error });
-    }
-  }
-
   async #exchangeState(to: Endpoint, join: boolean): Promise<void> {
     const { transport } = this.#deps;
     const { streamTimeoutMs } = this.#options;
-    const response = await transport.request(to, this.#localState(join), streamTimeoutMs);
+    const response = await transport.request(to, await this.#localState(join), streamTimeoutMs);
     if (response?.kind === 'error') throw new CodedError('gossip-remote', response.error);
     if (response?.kind !== 'push/pull')
       throw new CodedError('gossip-answer', 'invalid response: expected a push/pull');
-    this.#merge(response, join);
+    await this.#merge(response, join);
   }
 
-  #localState(join: boolean): PushPull {
-    const userState = this.#callDelegate((delegate) => delegate.localState(join)) ?? EMPTY;
+  async #localState(join: boolean): Promise<PushPull> {
+    const userState = (await this.#awaitDelegate((delegate) => delegate.localState(join))) ?? EMPTY;
     return { kind: 'push/pull', join, members: this.#swim.state(), userState };
   }
 
-  #merge({ members, userState }: PushPull, join: boolean): void {
+  async #merge({ members, userState }: PushPull, join: boolean): Promise<void> {
     if (this.#stopped) return;
     const problem = this.#swim.incompatibility(members);
     if (problem !== undefined) throw new CodedError('gossip-incompatible', problem);
     this.#step({ kind: 'state', members });
     for (const { name, state } of members) if (state === 'alive') this.#aliveReceived(name);
     if (userState.length > 0)
-      this.#callDelegate((delegate) => delegate.mergeState(userState, join));
+      await this.#awaitDelegate((delegate) => delegate.mergeState(userState, join));
   }
 
   #perform(effect: SwimEffect): void {
@@ -376,9 +370,24 @@ export class Memberlist {
     try {
       return run(this.#deps.delegate);
     } catch (error) {
-      this.#deps.logger.error('unexpected error handling cluster event', { error });
+      this.#logDelegateError(error);
       return undefined;
     }
+  }
+
+  async #awaitDelegate<T>(
+    run: (delegate: MemberlistDelegate) => Promise<T>,
+  ): Promise<T | undefined> {
+    try {
+      return await run(this.#deps.delegate);
+    } catch (error) {
+      this.#logDelegateError(error);
+      return undefined;
+    }
+  }
+
+  #logDelegateError(error: unknown): void {
+    this.#deps.logger.error('unexpected error handling cluster event', { error });
   }
 }
 

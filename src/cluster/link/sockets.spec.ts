@@ -85,8 +85,8 @@ const http: Listen = async (name, seed) => {
         { name, address: `http://${HOST}:${port}/` },
         { clock, logger, delegate, post, hasReadDatabase: () => true },
       );
-      const handle = (bytes: Uint8Array): Uint8Array =>
-        seal(KEY, replicas.receive(unseal(KEY, bytes)), random);
+      const handle = async (bytes: Uint8Array): Promise<Uint8Array> =>
+        seal(KEY, await replicas.receive(unseal(KEY, bytes)), random);
       server.on(
         'request',
         replicaHandler('/', handle, logger, () => undefined),

@@ -90,6 +90,29 @@ describe.each(TRANSPORTS)('records over the peer link (%s)', (transport) => {
     expect(network.batches.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThan(4000);
   });
 
+  it('compares records in time slices', async () => {
+    const [{ clock }, a, b] = await pair(Array.from({ length: 100 }, (_, i) => aNote(`${i}`)));
+    a.notes.merge(aNote('missed'), clock.now());
+    let [read, longest] = [0, 0];
+    for (const { cluster, notes } of [a, b]) {
+      const values = notes.values.bind(notes);
+      notes.values = function* () {
+        for (const note of values()) {
+          longest = Math.max(longest, ++read);
+          yield note;
+        }
+      };
+      cluster.slices.run = (steps) => {
+        for (; ; read = 0) {
+          const step = steps.next();
+          if (step.done === true) return Promise.resolve(step.value);
+        }
+      };
+    }
+    await clock.advance(SYNC_INTERVAL_MS);
+    expect([b.notes.get('missed'), longest]).toEqual([aNote('missed'), 16]);
+  });
+
   it('repairs dropped pushes without waiting for the next comparison', async () => {
     const [network, a, b] = await pair();
     const text = 'x'.repeat(1024 * 1024);

@@ -1,6 +1,7 @@
 import type { Clock } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
+import { forEachInSteps, type Steps, type TimeSlices } from '../../base/time-slices.ts';
 import type { RecordFormat } from '../../state/records/record-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
 import { readStream, writeStream } from '../../state/records/wire/stream.ts';
@@ -30,6 +31,7 @@ export interface LinkReplicatorOptions<T> {
   readonly kind: Pick<RecordFormat<T>, 'name' | 'encode' | 'decode' | 'expiresAtNs'>;
   readonly set: Pick<RecordSet<T>, 'values' | 'merge'>;
   readonly link: Pick<PeerLink, 'channel' | 'peers'>;
+  readonly slices: TimeSlices;
   readonly clock: Pick<Clock, 'now'>;
   readonly logger: Logger;
 }
@@ -49,7 +51,7 @@ export class LinkReplicator<T extends object> {
     this.#options = options;
     this.#channel = options.link.channel(`records/${options.kind.name}`, {
       onMessage: (data, from) => this.#receive(data, from),
-      onRequest: (data) => this.#respond(data),
+      onRequest: (data) => options.slices.run(this.#respond(data)),
       onPeerJoined: (peer) => {
         // Only one side may notice a rejoin.
         this.#requestResync(peer);
@@ -97,19 +99,33 @@ export class LinkReplicator<T extends object> {
   }
 
   async #pull(peer: string): Promise<void> {
-    const checksums = checksumsOf(this.#index().keys());
-    const offered = decodeDigests(await this.#request(peer, COMPARE, checksums));
+    const { slices } = this.#options;
+    const offered = await this.#request(peer, COMPARE, await slices.run(this.#checksums()));
     if (offered.length === 0) return;
-    const held = this.#index();
-    const missing = offered.filter((digest) => !held.has(digest));
+    const missing = await slices.run(this.#missing(offered));
     for (let at = 0; at < missing.length;) {
       const page = await this.#request(peer, FETCH, missing.slice(at, at + PAGE_RECORDS));
       if (page.length === 0) throw malformed('invalid page: expected at least one record');
-      for (const { message } of readStream(page)) {
-        if (message.length > 0) this.#merge(message, peer);
-        at++;
-      }
+      await slices.run(
+        forEachInSteps(readStream(page), ({ message }) => {
+          if (message.length > 0) this.#merge(message, peer);
+          at++;
+        }),
+      );
     }
+  }
+
+  *#checksums(): Steps<bigint[]> {
+    return yield* checksumsOf((yield* this.#index()).keys());
+  }
+
+  *#missing(offered: Uint8Array): Steps<bigint[]> {
+    const held = yield* this.#index();
+    const missing: bigint[] = [];
+    yield* forEachInSteps(decodeDigests(offered), (digest) => {
+      if (!held.has(digest)) missing.push(digest);
+    });
+    return missing;
   }
 
   #request(peer: string, type: number, digests: readonly bigint[]): Promise<Uint8Array> {
@@ -123,20 +139,25 @@ export class LinkReplicator<T extends object> {
     else if (data[0] === RESYNC) this.#syncInBackground(from);
   }
 
-  #respond(data: Uint8Array): Uint8Array {
-    if (data[0] === COMPARE) return this.#differences(decodeDigests(data.subarray(1)));
+  #respond(data: Uint8Array): Steps<Uint8Array> {
+    if (data[0] === COMPARE) return this.#differences([...decodeDigests(data.subarray(1))]);
     if (data[0] === FETCH) return this.#page(decodeDigests(data.subarray(1)));
     throw malformed('invalid request type: expected compare or fetch');
   }
 
-  #differences(theirs: readonly bigint[]): Uint8Array {
-    const digests = [...this.#index().keys()];
-    const differs = checksumsOf(digests).map((checksum, bucket) => checksum !== theirs[bucket]);
-    return encodeDigests(digests.filter((digest) => differs[bucketOf(digest)]));
+  *#differences(theirs: readonly bigint[]): Steps<Uint8Array> {
+    const index = yield* this.#index();
+    const ours = yield* checksumsOf(index.keys());
+    const differs = ours.map((checksum, bucket) => checksum !== theirs[bucket]);
+    const digests: bigint[] = [];
+    yield* forEachInSteps(index.keys(), (digest) => {
+      if (differs[bucketOf(digest)] === true) digests.push(digest);
+    });
+    return encodeDigests(digests);
   }
 
-  #page(digests: readonly bigint[]): Uint8Array {
-    const index = this.#index();
+  *#page(digests: Iterable<bigint>): Steps<Uint8Array> {
+    const index = yield* this.#index();
     const bodies: Uint8Array[] = [];
     let bytes = 0;
     for (const digest of digests) {
@@ -145,6 +166,7 @@ export class LinkReplicator<T extends object> {
       bodies.push(body);
       bytes += body.length;
       if (bytes >= PAGE_BYTES) break;
+      yield;
     }
     return writeStream(bodies);
   }
@@ -159,16 +181,16 @@ export class LinkReplicator<T extends object> {
   }
 
   /** Omits expired records, which replicas collect at different times. */
-  #index(): Map<bigint, T> {
+  *#index(): Steps<Map<bigint, T>> {
     const { kind, set, clock } = this.#options;
     const nowNs = msToNs(clock.now());
     const index = new Map<bigint, T>();
-    for (const record of set.values()) {
-      if (kind.expiresAtNs(record) <= nowNs) continue;
+    yield* forEachInSteps(set.values(), (record) => {
+      if (kind.expiresAtNs(record) <= nowNs) return;
       const digest = this.#digests.get(record) ?? digestOf(kind.encode(record));
       this.#digests.set(record, digest);
       index.set(digest, record);
-    }
+    });
     return index;
   }
 }

@@ -143,7 +143,8 @@ export class Records {
           logger,
         }),
       );
-    const replicator = new LinkReplicator({ kind, set, link: cluster.link, clock, logger });
+    const { link, slices } = cluster;
+    const replicator = new LinkReplicator({ kind, set, link, slices, clock, logger });
     this.#replicators.push(replicator);
     cluster.catchUp.add(kind.name, (peer) => replicator.sync(peer));
     return (record) => replicator.push(record);

@@ -2,6 +2,7 @@
 // of the SHA-256 of an encoded record.
 import { hash } from 'node:crypto';
 import { CodedError } from '../../base/errors.ts';
+import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 
 /** Message: one encoded record that changed on the sender. */
 export const PUSH = 1;
@@ -31,29 +32,28 @@ export function bucketOf(digest: bigint): number {
 }
 
 /** The XOR of the digests in each bucket, which does not depend on their order. */
-export function checksumsOf(digests: Iterable<bigint>): bigint[] {
+export function* checksumsOf(digests: Iterable<bigint>): Steps<bigint[]> {
   const checksums = Array<bigint>(BUCKETS).fill(0n);
-  for (const digest of digests) {
+  yield* forEachInSteps(digests, (digest) => {
     const bucket = bucketOf(digest);
     checksums[bucket] = (checksums[bucket] ?? 0n) ^ digest;
-  }
+  });
   return checksums;
 }
 
 export function encodeDigests(digests: readonly bigint[]): Uint8Array {
   const bytes = Buffer.alloc(digests.length * DIGEST_BYTES);
-  digests.forEach((digest, i) => bytes.writeBigUInt64BE(digest, i * DIGEST_BYTES));
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  digests.forEach((digest, i) => view.setBigUint64(i * DIGEST_BYTES, digest));
   return bytes;
 }
 
 /** @throws CodedError if the input is truncated */
-export function decodeDigests(bytes: Uint8Array): bigint[] {
+export function* decodeDigests(bytes: Uint8Array): Generator<bigint> {
   if (bytes.length % DIGEST_BYTES !== 0)
     throw malformed(`invalid digest list: expected a multiple of ${DIGEST_BYTES} bytes`);
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  return Array.from({ length: bytes.length / DIGEST_BYTES }, (_, i) =>
-    view.getBigUint64(i * DIGEST_BYTES),
-  );
+  for (let at = 0; at < bytes.length; at += DIGEST_BYTES) yield view.getBigUint64(at);
 }
 
 export function malformed(message: string): CodedError {

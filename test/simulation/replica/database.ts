@@ -18,7 +18,7 @@ export interface DatabaseAccess {
   /** The file in which the replica caches its peers. */
   readonly file: Pick<ReplacedFile, 'read' | 'write'>;
   /** Starts serving peer requests. */
-  readonly listen: (hear: (bytes: Uint8Array) => Uint8Array) => void;
+  readonly listen: (hear: (bytes: Uint8Array) => Promise<Uint8Array>) => void;
 }
 
 interface Parts {

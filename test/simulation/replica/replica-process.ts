@@ -134,7 +134,7 @@ export class ReplicaProcess {
     observeJournals(app.get(Records), observer);
     applyOverrides(app, overrides);
     await startApplication(app);
-    database?.listen((bytes) => cluster.database?.receive(bytes) ?? bytes);
+    database?.listen((bytes) => cluster.database?.receive(bytes) ?? Promise.resolve(bytes));
   }
 
   /** Acknowledges all alerts that fire on this replica. */

@@ -9,7 +9,7 @@ const RETRANSMIT_MS = [200, 900] as const;
 
 interface Listener {
   readonly clock: MachineClock;
-  readonly hear: (bytes: Uint8Array) => Uint8Array;
+  readonly hear: (bytes: Uint8Array) => Promise<Uint8Array>;
 }
 
 /** HTTP between replicas that share a database. Requests across a partition time out. */
@@ -55,12 +55,11 @@ export class HttpNetwork {
           return;
         }
         listener.clock.run(() => {
-          try {
-            const response = listener.hear(bytes);
-            respond(() => resolve(response));
-          } catch (error) {
-            respond(() => reject(error instanceof Error ? error : new Error(String(error))));
-          }
+          listener.hear(bytes).then(
+            (response) => respond(() => resolve(response)),
+            (error: unknown) =>
+              respond(() => reject(error instanceof Error ? error : new Error(String(error)))),
+          );
         });
       });
     });

@@ -77,7 +77,7 @@ export class ProcessTransport implements Transport {
         if (clock.isRunning) return handler.request(message, from);
         // The sender has timed out by the time the request is read.
         clock.run(() => void handler.request(message, from));
-        return undefined;
+        return Promise.resolve(undefined);
       },
     });
   }

@@ -60,7 +60,9 @@ async function member(
     request: (message) => {
       requests.push(message);
       observer.changed();
-      return message.kind === 'ping' ? ack : message.kind === 'push/pull' ? message : undefined;
+      return Promise.resolve(
+        message.kind === 'ping' ? ack : message.kind === 'push/pull' ? message : undefined,
+      );
     },
   });
   return { transport, observer, packets, requests };

@@ -1,6 +1,8 @@
 import { type Duplex, duplexPair } from 'node:stream';
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
+import { finish } from '../../../base/time-slices.ts';
+import { compressed } from '../wire/compression.ts';
 import { labelHeader } from '../wire/label.ts';
 import type { PushPull, StreamMessage } from '../wire/messages.ts';
 import { encodeStream } from '../wire/stream.ts';
@@ -37,7 +39,8 @@ function acceptor(label = '', maxBufferedBytes?: number): StreamAcceptor {
     request: (message) => {
       received.push(message);
       if (message.kind === 'error') throw new TypeError('a bug');
-      return { 'push/pull': pushPull, ping: ack, user: undefined, ack: undefined }[message.kind];
+      const responses = { 'push/pull': pushPull, ping: ack, user: undefined, ack: undefined };
+      return Promise.resolve(responses[message.kind]);
     },
   });
   return made;
@@ -54,7 +57,7 @@ function open(to: StreamAcceptor): Duplex {
 async function readResponse(stream: Duplex): Promise<StreamMessage | undefined> {
   const decoder = new StreamDecoder();
   let response: StreamMessage | undefined;
-  stream.on('data', (chunk: Uint8Array) => (response ??= decoder.push(chunk)));
+  stream.on('data', (chunk: Uint8Array) => (response ??= finish(decoder.push(chunk))));
   await new Promise<void>((resolve) => stream.once('end', resolve).once('close', resolve));
   return response;
 }
@@ -64,20 +67,46 @@ describe('incoming streams', () => {
     const to = acceptor();
     const stream = open(to);
     const response = readResponse(stream);
-    stream.write(encodeStream(ping, plain));
+    stream.write(finish(encodeStream(ping, plain)));
     expect(await response).toEqual(ack);
     const second = open(to);
     const state = readResponse(second);
-    second.write(encodeStream(pushPull, plain));
+    second.write(finish(encodeStream(pushPull, plain)));
     expect(await state).toEqual(pushPull);
     expect(received).toEqual([ping, pushPull]);
     expect(observer.failures).toEqual([]);
   });
 
+  it('are served while a large state is decompressed, also after the client has half-closed', async () => {
+    const to = acceptor();
+    const userState = Uint8Array.from({ length: 200_000 }, (_, i) => (i * i) % 251);
+    const large = finish(encodeStream({ ...pushPull, userState }, { compress: true }));
+    const streams = [open(to), open(to), open(to)];
+    const responses = Promise.all(streams.map(readResponse));
+    streams[0]?.end(large);
+    streams[1]?.end(large);
+    streams[2]?.end(finish(encodeStream(ping, plain)));
+    await clock.advance(0);
+    expect(await responses).toEqual([pushPull, pushPull, ack]);
+    expect(received.map(({ kind }) => kind)).toEqual(['ping', 'push/pull', 'push/pull']);
+    expect(observer.failures).toEqual([]);
+  });
+
+  it('get an error response if a large state turns out to be corrupt', async () => {
+    const stream = open(acceptor());
+    const response = readResponse(stream);
+    stream.write(
+      finish(compressed(Uint8Array.from({ length: 200_000 }, (_, i) => (i * i + 10) % 251))),
+    );
+    await clock.advance(0);
+    expect(await response).toMatchObject({ kind: 'error' });
+    expect(observer.failures).toEqual(['inbound stream: gossip-malformed']);
+  });
+
   it('are closed without a response if the message kind has none', async () => {
     const stream = open(acceptor());
     const response = readResponse(stream);
-    stream.end(encodeStream({ kind: 'user', data: Uint8Array.of(1) }, plain));
+    stream.end(finish(encodeStream({ kind: 'user', data: Uint8Array.of(1) }, plain)));
     expect(await response).toBeUndefined();
     expect(received).toHaveLength(1);
   });
@@ -85,14 +114,14 @@ describe('incoming streams', () => {
   it('may arrive in chunks, including the label, and get an unlabeled response', async () => {
     const stream = open(acceptor('prod'));
     const response = readResponse(stream);
-    for (const byte of [...labelHeader('prod'), ...encodeStream(ping, plain)])
+    for (const byte of [...labelHeader('prod'), ...finish(encodeStream(ping, plain))])
       stream.write(Uint8Array.of(byte));
     expect(await response).toEqual(ack);
   });
 
   it('continue after bytes that were already read', async () => {
     const [ours, theirs] = duplexPair();
-    const bytes = encodeStream(ping, plain);
+    const bytes = finish(encodeStream(ping, plain));
     const response = readResponse(ours);
     acceptor().accept(theirs, FROM, bytes.subarray(0, 5));
     ours.write(bytes.subarray(5));
@@ -127,7 +156,7 @@ describe('incoming streams', () => {
     const to = acceptor();
     const ending = open(to);
     const response = readResponse(ending);
-    ending.end(encodeStream(ping, plain).subarray(0, 5));
+    ending.end(finish(encodeStream(ping, plain)).subarray(0, 5));
     expect(await response).toBeUndefined();
     const breaking = open(to);
     breaking.destroy();
@@ -141,7 +170,7 @@ describe('incoming streams', () => {
     const silent = open(to);
     const deaf = open(to);
     silent.resume();
-    deaf.write(encodeStream(pushPull, plain));
+    deaf.write(finish(encodeStream(pushPull, plain)));
     await clock.advance(9_999);
     expect(observer.failures).toEqual([]);
     const closed = Promise.all([silent, deaf].map((it) => new Promise((r) => it.once('close', r))));
@@ -165,13 +194,13 @@ describe('incoming streams', () => {
     await observer.until(() => observer.failures.length === 2);
     const stream = open(to);
     const late = readResponse(stream);
-    stream.write(encodeStream(ping, plain));
+    stream.write(finish(encodeStream(ping, plain)));
     expect(await late).toEqual(ack);
   });
 
   it('share a buffer limit, and release their bytes', async () => {
     const to = acceptor('', 10_000);
-    const state = encodeStream({ kind: 'user', data: new Uint8Array(8_000) }, plain);
+    const state = finish(encodeStream({ kind: 'user', data: new Uint8Array(8_000) }, plain));
     const first = open(to);
     first.write(state.subarray(0, 6_000));
     const second = open(to);
@@ -190,7 +219,7 @@ describe('incoming streams', () => {
   it('survive a handler that throws', async () => {
     const stream = open(acceptor());
     const response = readResponse(stream);
-    stream.write(encodeStream({ kind: 'error', error: 'x' }, plain));
+    stream.write(finish(encodeStream({ kind: 'error', error: 'x' }, plain)));
     expect(await response).toEqual({ kind: 'error', error: 'a bug' });
     expect(observer.failures).toEqual(['inbound stream: gossip-internal']);
   });

@@ -3,10 +3,10 @@ import type { Clock, Timer } from '../../../base/clock.ts';
 import { type Endpoint, formatEndpoint } from '../../../base/endpoint.ts';
 import { CodedError, messageOf } from '../../../base/errors.ts';
 import type { StreamMessage } from '../wire/messages.ts';
-import { encodeStream } from '../wire/stream.ts';
 import { StreamDecoder } from '../wire/stream-decoder.ts';
 import { ByteBudget } from './byte-budget.ts';
 import type { TransportObserver } from './observer.ts';
+import { StreamCodec } from './stream-codec.ts';
 import { transportError } from './transport-error.ts';
 import type { TransportHandler } from './transport.ts';
 
@@ -32,6 +32,7 @@ export class StreamAcceptor {
   readonly #options: AcceptorOptions;
   readonly #deps: { readonly clock: Clock; readonly observer: TransportObserver };
   readonly #budget: ByteBudget;
+  readonly #codec: StreamCodec;
   readonly #open = new Set<Duplex>();
   #handler: TransportHandler | undefined;
 
@@ -43,6 +44,7 @@ export class StreamAcceptor {
     this.#options = options;
     this.#deps = deps;
     this.#budget = new ByteBudget(maxBufferedBytes);
+    this.#codec = new StreamCodec(options, deps.clock);
   }
 
   start(handler: TransportHandler): void {
@@ -68,6 +70,7 @@ export class StreamAcceptor {
     const stream = new AcceptedStream(socket, this.#options, {
       clock,
       budget: this.#budget,
+      codec: this.#codec,
       handle: (message) => handler.request(message, from),
       onError,
     });
@@ -83,7 +86,8 @@ export class StreamAcceptor {
 interface StreamDeps {
   readonly clock: Clock;
   readonly budget: ByteBudget;
-  readonly handle: (message: StreamMessage) => StreamMessage | undefined;
+  readonly codec: StreamCodec;
+  readonly handle: (message: StreamMessage) => Promise<StreamMessage | undefined>;
   readonly onError: (error: CodedError) => void;
 }
 
@@ -94,8 +98,11 @@ class AcceptedStream {
   #decoder: StreamDecoder;
   #timer: Timer | undefined;
   #bufferedBytes = 0;
-  /** `idle`: between two requests, where closing is not an error. `done`: the socket may still be flushing. */
-  #state: 'reading' | 'idle' | 'done' = 'reading';
+  /**
+   * `responding`: the request is complete, and further input is ignored. `idle`: between two requests. Closing is not an
+   * error in either. `done`: the socket may still be flushing.
+   */
+  #state: 'reading' | 'responding' | 'idle' | 'done' = 'reading';
 
   constructor(socket: Duplex, options: AcceptorOptions, deps: StreamDeps) {
     this.#socket = socket;
@@ -109,6 +116,7 @@ class AcceptedStream {
     this.#restartTimeout();
     socket.on('data', (chunk: Uint8Array) => this.#read(chunk));
     socket.once('end', () => {
+      if (this.#state === 'responding') return;
       this.#fail(
         transportError('gossip-broken-off', 'stream ended before the message was complete'),
       );
@@ -131,7 +139,7 @@ class AcceptedStream {
   }
 
   #read(chunk: Uint8Array): void {
-    if (this.#state === 'done') return;
+    if (this.#state === 'responding' || this.#state === 'done') return;
     if (this.#state === 'idle') this.#restartTimeout();
     this.#state = 'reading';
     if (!this.#deps.budget.reserve(chunk.length)) {
@@ -139,18 +147,20 @@ class AcceptedStream {
       return void this.#socket.destroy();
     }
     this.#bufferedBytes += chunk.length;
-    try {
-      const message = this.#decoder.push(chunk);
-      if (message !== undefined) this.#respond(this.#deps.handle(message));
-    } catch (error) {
-      this.#reject(error instanceof CodedError ? error : internalError(error));
-    }
+    this.#serve(chunk).catch((error: unknown) =>
+      this.#reject(error instanceof CodedError ? error : internalError(error)),
+    );
   }
 
-  #respond(response: StreamMessage | undefined): void {
-    const bytes = response && encodeStream(response, this.#options);
+  async #serve(chunk: Uint8Array): Promise<void> {
+    const { codec, handle } = this.#deps;
+    const request = codec.decode(this.#decoder, chunk);
+    if (request === undefined) return;
+    this.#state = 'responding';
+    const response = await handle(await request);
+    const bytes = response && (await codec.encode(response));
     this.#releaseBuffer();
-    if (response?.kind !== 'user') {
+    if (response?.kind !== 'user' || !this.#socket.readable) {
       this.#state = 'done';
       this.#socket.end(bytes);
       return;
@@ -163,10 +173,11 @@ class AcceptedStream {
   }
 
   /** Sends the reason to the client, as memberlist does. */
-  #reject(error: CodedError): void {
+  async #reject(error: CodedError): Promise<void> {
+    if (this.#state === 'responding') this.#deps.onError(error);
     this.#fail(error);
     if (SILENT_ERRORS.includes(error.code)) this.#socket.destroy();
-    else this.#socket.end(encodeStream({ kind: 'error', error: error.message }, this.#options));
+    else this.#socket.end(await this.#deps.codec.encode({ kind: 'error', error: error.message }));
   }
 
   #fail(error: CodedError): void {

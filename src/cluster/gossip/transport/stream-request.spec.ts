@@ -1,6 +1,7 @@
 import { duplexPair } from 'node:stream';
 import { expect, it } from '@jest/globals';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
+import { finish } from '../../../base/time-slices.ts';
 import type { StreamMessage } from '../wire/messages.ts';
 import { encodeStream } from '../wire/stream.ts';
 import { StreamRequester } from './stream-request.ts';
@@ -24,7 +25,7 @@ it('writes nothing before the preamble is flushed', async () => {
   expect(read).toEqual([]);
   first.resolve(undefined);
   await response;
-  expect(Buffer.concat(read)).toEqual(Buffer.from(encodeStream(user, options)));
+  expect(Buffer.concat(read)).toEqual(Buffer.from(finish(encodeStream(user, options))));
 });
 
 it('destroys a stream that the peer never closes, after the timeout', async () => {

@@ -4,9 +4,9 @@ import { type Endpoint, formatEndpoint } from '../../../base/endpoint.ts';
 import { CodedError, messageOf } from '../../../base/errors.ts';
 import { labelHeader } from '../wire/label.ts';
 import type { StreamMessage } from '../wire/messages.ts';
-import { encodeStream } from '../wire/stream.ts';
 import { StreamDecoder } from '../wire/stream-decoder.ts';
 import { IdleStreams } from './idle-streams.ts';
+import { StreamCodec } from './stream-codec.ts';
 import { transportError } from './transport-error.ts';
 
 export interface StreamRequest {
@@ -24,6 +24,7 @@ export interface RequesterOptions {
 export class StreamRequester {
   readonly #options: RequesterOptions;
   readonly #clock: Clock;
+  readonly #codec: StreamCodec;
   readonly #idle: IdleStreams;
   /** Abort callbacks of the streams in use. */
   readonly #active = new Set<(error: CodedError) => void>();
@@ -32,6 +33,7 @@ export class StreamRequester {
   constructor(options: RequesterOptions, clock: Clock) {
     this.#options = options;
     this.#clock = clock;
+    this.#codec = new StreamCodec(options, clock);
     this.#idle = new IdleStreams(clock);
   }
 
@@ -62,12 +64,11 @@ export class StreamRequester {
       this.#active.add(fail);
       try {
         if (this.#isClosed) throw closedError(subject);
-        const bytes = this.#encode(message);
         const idle = isReusable ? this.#idle.take(address) : undefined;
         // The permanent listener keeps an error between two requests from ending the process.
         const stream = idle ?? dial().on('error', () => undefined);
         socket = stream;
-        const exchange = { socket, subject, message, fail };
+        const exchange = { socket, subject, message, codec: this.#codec, fail };
         readResponse(exchange, (response) => {
           resolve(response);
           release();
@@ -75,7 +76,11 @@ export class StreamRequester {
           else stream.destroy();
         });
         const preamble = idle === undefined ? writePreamble : undefined;
-        void writeRequest(exchange, bytes, { preamble, onSent: () => resolve(undefined) });
+        void writeRequest(exchange, {
+          label: this.#options.label,
+          preamble,
+          onSent: () => resolve(undefined),
+        });
       } catch (error) {
         fail(toCodedError(subject, error));
       }
@@ -87,12 +92,6 @@ export class StreamRequester {
     this.#idle.close();
     for (const fail of [...this.#active]) fail(closedError('stream'));
   }
-
-  #encode(message: StreamMessage): Uint8Array {
-    const { label } = this.#options;
-    const body = encodeStream(message, this.#options);
-    return label === '' ? body : Buffer.concat([labelHeader(label), body]);
-  }
 }
 
 interface Exchange {
@@ -100,6 +99,7 @@ interface Exchange {
   /** Prefix of error messages. */
   readonly subject: string;
   readonly message: StreamMessage;
+  readonly codec: StreamCodec;
   readonly fail: (error: CodedError) => void;
 }
 
@@ -119,7 +119,7 @@ function responseKinds(message: StreamMessage): readonly StreamMessage['kind'][]
 }
 
 function readResponse(
-  { socket, subject, message, fail }: Exchange,
+  { socket, subject, message, codec, fail }: Exchange,
   onResponse: (response: StreamMessage) => void,
 ): void {
   const kinds = responseKinds(message);
@@ -127,17 +127,19 @@ function readResponse(
   const onError = (error: unknown): void => fail(toCodedError(subject, error));
   const onEnd = (): void =>
     fail(transportError('gossip-broken-off', `${subject}: connection closed without a response`));
+  const onDecoded = (response: StreamMessage): void => {
+    const detail = response.kind === 'error' ? response.error : response.kind;
+    if (kinds.includes(response.kind)) onResponse(response);
+    else fail(transportError('gossip-broken-off', `${subject}: unexpected response: ${detail}`));
+  };
   const onData = (chunk: Uint8Array): void => {
     if (kinds.length === 0) return;
     try {
-      const response = decoder.push(chunk);
+      const response = codec.decode(decoder, chunk);
       if (response === undefined) return;
-      if (!kinds.includes(response.kind)) {
-        const detail = response.kind === 'error' ? response.error : response.kind;
-        throw transportError('gossip-broken-off', `${subject}: unexpected response: ${detail}`);
-      }
+      // The peer closes the stream while its response is decompressed.
       socket.off('data', onData).off('error', onError).off('end', onEnd).off('close', onEnd);
-      onResponse(response);
+      response.then(onDecoded, onError);
     } catch (error) {
       onError(error);
     }
@@ -146,18 +148,20 @@ function readResponse(
 }
 
 interface WriteOptions {
+  readonly label: string;
   readonly preamble: ((socket: Duplex) => Promise<void>) | undefined;
   /** Called only for a message without a response, once it is flushed. */
   readonly onSent: () => void;
 }
 
 async function writeRequest(
-  { socket, subject, message, fail }: Exchange,
-  bytes: Uint8Array,
-  { preamble, onSent }: WriteOptions,
+  { socket, subject, message, codec, fail }: Exchange,
+  { label, preamble, onSent }: WriteOptions,
 ): Promise<void> {
   try {
     await preamble?.(socket);
+    const body = await codec.encode(message);
+    const bytes = label === '' ? body : Buffer.concat([labelHeader(label), body]);
     if (responseKinds(message).length === 0) socket.end(bytes, onSent);
     else socket.write(bytes);
   } catch (error) {

@@ -9,7 +9,7 @@ export interface TransportHandler {
    * Handles a request on an incoming stream and returns the response, if any. The stream is then closed, unless the
    * response is a user message.
    */
-  request(message: StreamMessage, from: Endpoint): StreamMessage | undefined;
+  request(message: StreamMessage, from: Endpoint): Promise<StreamMessage | undefined>;
 }
 
 /**

@@ -1,24 +1,35 @@
+import type { Steps } from '../../../base/time-slices.ts';
 import { wireError } from './wire-error.ts';
 
 const CLEAR = 256;
 const END = 257;
 const MAX_WIDTH = 12;
+/** Minimum output between two pauses. */
+const STEP_BYTES = 16 * 1024;
 
 /**
  * Decodes Go's `compress/lzw` with `LSB` order and 8-bit literals (the GIF variant). Throws a CodedError on malformed
  * or truncated input, and as soon as the output exceeds `maxBytes`.
  */
-export function decodeLzw(input: Uint8Array, maxBytes: number): Uint8Array {
+export function* decodeLzw(input: Uint8Array, maxBytes: number): Steps<Uint8Array> {
   const codes = new CodeReader(input);
   const output = new Output(Math.min(maxBytes, 4 * input.length + 64), maxBytes);
+  let pauseAt = STEP_BYTES;
+  while (decodeBlock(codes, output) === CLEAR) {
+    codes.clear();
+    output.clear();
+    if (output.length < pauseAt) continue;
+    pauseAt = output.length + STEP_BYTES;
+    yield;
+  }
+  return output.finish();
+}
+
+/** Decodes up to a clear or end code, and returns it. The dictionary is shared, so decoding can pause only there. */
+function decodeBlock(codes: CodeReader, output: Output): number {
   for (;;) {
     const code = codes.next();
-    if (code === END) return output.finish();
-    if (code === CLEAR) {
-      codes.clear();
-      output.clear();
-      continue;
-    }
+    if (code === END || code === CLEAR) return code;
     if (code > codes.high)
       throw wireError('gossip-malformed', 'invalid LZW code in compressed message');
     output.expand(code, codes.high);
@@ -89,6 +100,10 @@ class Output {
   constructor(capacity: number, max: number) {
     this.#bytes = new Uint8Array(capacity);
     this.#max = max;
+  }
+
+  get length(): number {
+    return this.#length;
   }
 
   /** Appends the expansion of `code`, and defines entry `high` as the previous expansion plus this one's first byte. */

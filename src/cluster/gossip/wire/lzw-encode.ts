@@ -1,3 +1,5 @@
+import type { Steps } from '../../../base/time-slices.ts';
+
 const CLEAR = 256;
 const END = 257;
 const MAX_CODE = 4095;
@@ -5,31 +7,41 @@ const MAX_CODE = 4095;
 const SLOTS = 1 << 14;
 
 /** Produces the same bytes as Go's `compress/lzw` with `LSB` order and 8-bit literals. */
-export function encodeLzw(input: Uint8Array): Uint8Array {
+export function* encodeLzw(input: Uint8Array): Steps<Uint8Array> {
   const codes = new CodeWriter(input.length);
   codes.write(CLEAR);
-  let phrase = input[0];
-  if (phrase !== undefined) {
-    const phrases = PHRASES;
-    phrases.clear();
-    for (let i = 1; i < input.length; i++) {
-      const byte = input[i] ?? 0;
-      const key = (phrase << 8) | byte;
-      const known = phrases.find(key);
-      if (known !== undefined) {
-        phrase = known;
-        continue;
-      }
-      codes.write(phrase);
-      if (codes.advance()) phrases.enter(key, codes.high);
-      else phrases.clear();
-      phrase = byte;
-    }
-    codes.write(phrase);
-    codes.advance();
+  for (let at = 0; at < input.length;) {
+    if (at > 0) yield;
+    at = encodeBlock(input, at, codes);
   }
   codes.write(END);
   return codes.finish();
+}
+
+/**
+ * Encodes up to the next clear code, and returns the offset of the remaining input. The phrase table is shared, so
+ * encoding can pause only between blocks.
+ */
+function encodeBlock(input: Uint8Array, from: number, codes: CodeWriter): number {
+  const phrases = PHRASES;
+  phrases.clear();
+  let phrase = input[from] ?? 0;
+  for (let i = from + 1; i < input.length; i++) {
+    const byte = input[i] ?? 0;
+    const key = (phrase << 8) | byte;
+    const known = phrases.find(key);
+    if (known !== undefined) {
+      phrase = known;
+      continue;
+    }
+    codes.write(phrase);
+    if (!codes.advance()) return i;
+    phrases.enter(key, codes.high);
+    phrase = byte;
+  }
+  codes.write(phrase);
+  codes.advance();
+  return input.length;
 }
 
 /** Maps a phrase and its next byte to a code, using open addressing. */

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from '@jest/globals';
 import { fc } from '../../../base/testing/properties.ts';
+import { finish, type Steps } from '../../../base/time-slices.ts';
 import { decodeLzw } from './lzw-decode.ts';
 import { encodeLzw } from './lzw-encode.ts';
 import { hex, toHex, vectors } from './testing/vectors.ts';
@@ -38,11 +39,11 @@ describe('LZW', () => {
   it.each(vectors().lzw)('encodes "$name" as Go does, and back', (vector) => {
     const input = inputOf(vector.input);
     expect(sha256(input)).toBe(vector.input_sha256);
-    const output = encodeLzw(input);
+    const output = finish(encodeLzw(input));
     expect(output).toHaveLength(vector.output_len);
     expect(sha256(output)).toBe(vector.output_sha256);
     if (vector.output_hex !== undefined) expect(toHex(output)).toBe(vector.output_hex);
-    expect(decodeLzw(output, MIB)).toEqual(input);
+    expect(finish(decodeLzw(output, MIB))).toEqual(input);
   });
 
   it('decodes what it encodes', () => {
@@ -53,16 +54,33 @@ describe('LZW', () => {
         x = (Math.imul(x, 1664525) + 1013904223) >>> 0;
         return (x >>> 16) % size;
       });
-      expect(Buffer.compare(decodeLzw(encodeLzw(input), MIB), input)).toBe(0);
+      expect(Buffer.compare(finish(decodeLzw(finish(encodeLzw(input)), MIB)), input)).toBe(0);
     });
     fc.assert(property, { numRuns: 200 });
+  });
+
+  it('pauses in a long input, and is not disturbed by other messages meanwhile', () => {
+    const [input, other] = [lcg(200_000, 0x0f), lcg(5000, 0x33)];
+    function interleaved(steps: Steps<Uint8Array>): Uint8Array {
+      for (let pauses = 0; ; pauses++) {
+        const step = steps.next();
+        if (step.done === true) {
+          expect(pauses).toBeGreaterThan(5);
+          return step.value;
+        }
+        finish(decodeLzw(finish(encodeLzw(other)), MIB));
+      }
+    }
+    const encoded = interleaved(encodeLzw(input));
+    expect(sha256(encoded)).toBe(sha256(finish(encodeLzw(input))));
+    expect(sha256(interleaved(decodeLzw(encoded, MIB)))).toBe(sha256(input));
   });
 
   it('decodes a stream that does not start with a clear code', () => {
     // 'a' and the end code, nine bits each.
     const bits = 97 | (257 << 9);
     const bytes = Uint8Array.of(bits & 0xff, (bits >> 8) & 0xff, bits >> 16);
-    expect(decodeLzw(bytes, 10)).toEqual(Uint8Array.of(97));
+    expect(finish(decodeLzw(bytes, 10))).toEqual(Uint8Array.of(97));
   });
 
   it('continues with a full table until a clear code', () => {
@@ -70,7 +88,7 @@ describe('LZW', () => {
     const literals = Array.from({ length: 4_200 }, (_, i) => i % 256);
     const input = Uint8Array.from(literals);
     const codes = [...literals, 4095, 257];
-    const decoded = decodeLzw(packed(codes), MIB);
+    const decoded = finish(decodeLzw(packed(codes), MIB));
     expect(decoded.subarray(0, input.length)).toEqual(input);
     // The last entry: the expansion before it and one byte more.
     expect(decoded.subarray(input.length)).toEqual(Uint8Array.of(3837 % 256, 3838 % 256));
@@ -81,16 +99,16 @@ describe('LZW', () => {
     ['there is nothing', '', 'gossip-truncated'],
     ['a code is out of turn', 'ffffffff', 'gossip-malformed'],
   ])('rejects a stream where %s', (_name, text, code) => {
-    expect(() => decodeLzw(hex(text), MIB)).toThrow(expect.objectContaining({ code }));
+    expect(() => finish(decodeLzw(hex(text), MIB))).toThrow(expect.objectContaining({ code }));
   });
 
   it('stops at the output limit, however small the input', () => {
-    const bomb = encodeLzw(new Uint8Array(200_000));
+    const bomb = finish(encodeLzw(new Uint8Array(200_000)));
     expect(bomb.length).toBeLessThan(1_000);
-    expect(() => decodeLzw(bomb, 199_999)).toThrow(
+    expect(() => finish(decodeLzw(bomb, 199_999))).toThrow(
       expect.objectContaining({ code: 'gossip-limit' }),
     );
-    expect(decodeLzw(bomb, 200_000)).toHaveLength(200_000);
+    expect(finish(decodeLzw(bomb, 200_000))).toHaveLength(200_000);
   });
 });
 

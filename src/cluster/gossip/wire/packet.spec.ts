@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { finish } from '../../../base/time-slices.ts';
 import { compressed } from './compression.ts';
 import { encodeLzw } from './lzw-encode.ts';
 import type { PacketMessage } from './messages.ts';
@@ -31,13 +32,13 @@ describe('decodePacket', () => {
   it('reads nested wrappers, but not a nested checksum', () => {
     const inner = encodePacket([nackBytes(1), nackBytes(2)], plain);
     const [compound = hex('')] = encodePacket([...inner, nackBytes(3)], plain);
-    expect(decodePacket(compressed(compound, { always: true }), { label: '' })).toEqual([
+    expect(decodePacket(finish(compressed(compound, { always: true })), { label: '' })).toEqual([
       nack(1),
       nack(2),
       nack(3),
     ]);
     const [sum = hex('')] = encodePacket([nackBytes(4)], { ...plain, crc: true });
-    expect(() => decodePacket(compressed(sum, { always: true }), { label: '' })).toThrow(
+    expect(() => decodePacket(finish(compressed(sum, { always: true })), { label: '' })).toThrow(
       coded('gossip-unknown-kind'),
     );
   });
@@ -49,14 +50,14 @@ describe('decodePacket', () => {
   });
 
   it('decompresses at most 1 MiB across all wrappers', () => {
-    const bomb = compressed(join([8], new Uint8Array(1 << 19)), { always: true });
+    const bomb = finish(compressed(join([8], new Uint8Array(1 << 19)), { always: true }));
     const [two = hex('')] = encodePacket([bomb, nackBytes(1), bomb, nackBytes(2)], plain);
     expect(decodePacket(two, { label: '' })).toMatchObject([{ kind: 'user' }, nack(1), nack(2)]);
   });
 
   it('decompresses nothing after an oversized part', () => {
-    const bomb = compressed(join([8], new Uint8Array(2 << 20)), { always: true });
-    const small = compressed(join([8], new Uint8Array(100)));
+    const bomb = finish(compressed(join([8], new Uint8Array(2 << 20)), { always: true }));
+    const small = finish(compressed(join([8], new Uint8Array(100))));
     const [packet = hex('')] = encodePacket([bomb, nackBytes(1), small], plain);
     expect(decodePacket(packet, { label: '' })).toEqual([nack(1)]);
   });
@@ -154,6 +155,6 @@ describe('encodePacket', () => {
       [0xda, 3],
       [0xdb, 5],
     ]);
-    expect(encodeLzw(new Uint8Array(0))).toEqual(hex('000302'));
+    expect(finish(encodeLzw(new Uint8Array(0)))).toEqual(hex('000302'));
   });
 });

@@ -1,5 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { CodedError } from '../../../base/errors.ts';
+import { finish } from '../../../base/time-slices.ts';
 import { compressed, decompressed } from './compression.ts';
 import { labelHeader, labelLength } from './label.ts';
 import { MESSAGE_TYPE } from './message-types.ts';
@@ -68,7 +69,7 @@ class PacketDecoder {
     const left = this.#plainLeft;
     // After one failed decompression no other is attempted: they cost far more CPU than their size suggests.
     this.#plainLeft = 0;
-    const plain = decompressed(new MsgpackReader(bytes, 1), left);
+    const plain = finish(decompressed(new MsgpackReader(bytes, 1), left));
     this.#plainLeft = left - plain.length;
     this.read(plain, depth + 1);
   }
@@ -119,7 +120,7 @@ function groupParts(parts: readonly Uint8Array[]): Uint8Array[][] {
 
 function wrapPacket(group: readonly Uint8Array[], options: PacketOptions): Uint8Array {
   const plain = group.length === 1 && group[0] !== undefined ? group[0] : compound(group);
-  const body = options.compress ? compressed(plain) : plain;
+  const body = options.compress ? finish(compressed(plain)) : plain;
   const label = labelHeader(options.label);
   if (label.length === 0 && !options.crc) return body;
   const bodyAt = label.length + (options.crc ? CRC_HEADER : 0);

@@ -1,3 +1,4 @@
+import type { Steps } from '../../../base/time-slices.ts';
 import { decompressed } from './compression.ts';
 import { labelLength } from './label.ts';
 import { MESSAGE_TYPE } from './message-types.ts';
@@ -28,13 +29,14 @@ export class StreamDecoder {
 
   /**
    * Adds a chunk and returns the message once it is complete. User state and user messages are views of the buffer.
-   * Throws a CodedError as soon as the input cannot become a valid message.
+   * Throws a CodedError as soon as the input cannot become a valid message. Pauses only to decompress a complete
+   * message.
    */
-  push(chunk: Uint8Array): StreamMessage | undefined {
+  *push(chunk: Uint8Array): Steps<StreamMessage | undefined> {
     this.#bytes.push(chunk);
     if (this.#bytes.length < this.#needed) return undefined;
     try {
-      return this.#read(this.#bytes.all());
+      return yield* this.#read(this.#bytes.all());
     } catch (error) {
       if (!(error instanceof Truncated)) throw error;
       if (error.needed > MAX_STREAM_BYTES)
@@ -44,16 +46,17 @@ export class StreamDecoder {
     }
   }
 
-  #read(bytes: Uint8Array): StreamMessage {
+  *#read(bytes: Uint8Array): Steps<StreamMessage> {
     this.#start ??= labelLength(bytes, this.#label);
     if (bytes.length === this.#start) throw new Truncated(this.#start + 1);
-    if (bytes[this.#start] === MESSAGE_TYPE.compress) return readComplete(this.#decompress(bytes));
+    if (bytes[this.#start] === MESSAGE_TYPE.compress)
+      return readComplete(yield* this.#decompress(bytes));
     this.#measure ??= new StreamMeasure(this.#start);
     this.#measure.check(bytes);
     return readStreamMessage(bytes.subarray(this.#start));
   }
 
-  #decompress(bytes: Uint8Array): Uint8Array {
+  #decompress(bytes: Uint8Array): Steps<Uint8Array> {
     return decompressed(new MsgpackReader(bytes, (this.#start ?? 0) + 1), MAX_STREAM_BYTES);
   }
 }

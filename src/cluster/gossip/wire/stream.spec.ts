@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from '@jest/globals';
+import { finish } from '../../../base/time-slices.ts';
 import { compressed } from './compression.ts';
 import type { PushPull, StreamMessage, Versions } from './messages.ts';
 import { MsgpackWriter } from './msgpack-writer.ts';
@@ -12,7 +13,7 @@ const VERSIONS: Versions = [1, 5, 2, 0, 0, 0];
 const coded = (code: string): unknown => expect.objectContaining({ code });
 
 function decode(bytes: Uint8Array): StreamMessage | undefined {
-  return new StreamDecoder().push(bytes);
+  return finish(new StreamDecoder().push(bytes));
 }
 
 function pushPull(members: number, stateBytes: number): PushPull {
@@ -47,13 +48,13 @@ describe('streams', () => {
     { kind: 'error', error: 'no' },
   ])('$kind round-trips, with or without compression, in one chunk or many', (message) => {
     for (const compress of [false, true]) {
-      const bytes = encodeStream(message, { compress });
+      const bytes = finish(encodeStream(message, { compress }));
       expect(isDeepStrictEqual(decode(bytes), message)).toBe(true);
       const decoder = new StreamDecoder();
       let read: StreamMessage | undefined;
       for (let at = 0; at < bytes.length; at += 1_000) {
         expect(read).toBeUndefined();
-        read = decoder.push(bytes.subarray(at, at + 1_000));
+        read = finish(decoder.push(bytes.subarray(at, at + 1_000)));
       }
       // `toEqual` takes seconds on a buffer of this size.
       expect(isDeepStrictEqual(read, message)).toBe(true);
@@ -62,7 +63,9 @@ describe('streams', () => {
 
   it('skips members with an unknown state or an invalid name or address', () => {
     const { members, ...rest } = pushPull(1, 0);
-    const bytes = encodeStream({ ...rest, members: [...members, ...members] }, { compress: false });
+    const bytes = finish(
+      encodeStream({ ...rest, members: [...members, ...members] }, { compress: false }),
+    );
     const at = Buffer.from(bytes).lastIndexOf('State') + 5;
     const unknown = bytes.slice();
     unknown[at] = 4;
@@ -74,12 +77,12 @@ describe('streams', () => {
 
   it('accepts a state of 20 MiB, and ignores trailing bytes', () => {
     const message = pushPull(1, 20 * MIB);
-    const bytes = encodeStream(message, { compress: false });
+    const bytes = finish(encodeStream(message, { compress: false }));
     const decoder = new StreamDecoder();
     const split = bytes.length - 10;
-    expect(decoder.push(bytes.subarray(0, split))).toBeUndefined();
+    expect(finish(decoder.push(bytes.subarray(0, split)))).toBeUndefined();
     expect(decoder.buffered).toBe(split);
-    const read = decoder.push(Uint8Array.of(...bytes.subarray(split), 1, 2, 3));
+    const read = finish(decoder.push(Uint8Array.of(...bytes.subarray(split), 1, 2, 3)));
     expect(read?.kind === 'push/pull' && read.userState.length).toBe(20 * MIB);
   });
 
@@ -112,12 +115,12 @@ describe('streams', () => {
     ['a label in a cluster without', hex('f4016100'), 'gossip-label'],
     [
       'half a message in a compression',
-      compressed(hex('0681'), { always: true }),
+      finish(compressed(hex('0681'), { always: true })),
       'gossip-truncated',
     ],
     [
       'a compression in a compression',
-      compressed(compressed(hex('0d80'), { always: true }), { always: true }),
+      finish(compressed(finish(compressed(hex('0d80'), { always: true })), { always: true })),
       'gossip-unknown-kind',
     ],
   ])('rejects %s as soon as it is announced', (_name, bytes, code) => {
@@ -125,18 +128,20 @@ describe('streams', () => {
   });
 
   it('rejects more than 40 MiB after decompression, however small the input', () => {
-    const bomb = compressed(new Uint8Array(41 * MIB), { always: true });
+    const bomb = finish(compressed(new Uint8Array(41 * MIB), { always: true }));
     expect(bomb.length).toBeLessThan(MIB);
     expect(() => decode(bomb)).toThrow(coded('gossip-limit'));
   });
 
   it('accepts a stream only with the right label', () => {
-    const bytes = encodeStream({ kind: 'error', error: 'x' }, { compress: false });
+    const bytes = finish(encodeStream({ kind: 'error', error: 'x' }, { compress: false }));
     const labelled = Uint8Array.of(244, 1, 97, ...bytes);
     const decoder = new StreamDecoder({ label: 'a' });
-    expect(decoder.push(labelled.subarray(0, 2))).toBeUndefined();
-    expect(decoder.push(labelled.subarray(2))).toMatchObject({ kind: 'error' });
+    expect(finish(decoder.push(labelled.subarray(0, 2)))).toBeUndefined();
+    expect(finish(decoder.push(labelled.subarray(2)))).toMatchObject({ kind: 'error' });
     for (const wrong of [bytes, Uint8Array.of(244, 1, 98), Uint8Array.of(244, 0, ...bytes)])
-      expect(() => new StreamDecoder({ label: 'a' }).push(wrong)).toThrow(coded('gossip-label'));
+      expect(() => finish(new StreamDecoder({ label: 'a' }).push(wrong))).toThrow(
+        coded('gossip-label'),
+      );
   });
 });

@@ -1,3 +1,4 @@
+import type { Steps } from '../../../base/time-slices.ts';
 import { compressed } from './compression.ts';
 import { MESSAGE_TYPE } from './message-types.ts';
 import type {
@@ -15,12 +16,12 @@ import { startMessage, writeAck, writePing, writeMemberFields } from './write-me
  * Encodes a stream message, without the label. `compress` applies only if it makes the message smaller. Throws a
  * CodedError if an address is not an IP literal.
  */
-export function encodeStream(
+export function* encodeStream(
   message: StreamMessage,
   { compress }: { readonly compress: boolean },
-): Uint8Array {
+): Steps<Uint8Array> {
   const plain = encodePlain(message);
-  return compress ? compressed(plain) : plain;
+  return compress ? yield* compressed(plain) : plain;
 }
 
 function encodePlain(message: StreamMessage): Uint8Array {

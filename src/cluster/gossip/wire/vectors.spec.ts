@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { finish } from '../../../base/time-slices.ts';
 import { compressed } from './compression.ts';
 import type { PacketMessage, StreamMessage } from './messages.ts';
 import { decodePacket, encodePacket } from './packet.ts';
@@ -166,28 +167,28 @@ describe('captured packets', () => {
 
 describe('captured streams', () => {
   it.each(streams)('$name decodes as expected', ({ hex: text, decoded }) => {
-    const message = new StreamDecoder({ label: decoded.label ?? '' }).push(hex(text));
+    const message = finish(new StreamDecoder({ label: decoded.label ?? '' }).push(hex(text)));
     expect(message && [meaningOf(message)]).toEqual(meant(decoded));
   });
 
   it.each(streams)('$name decodes the same byte by byte', ({ hex: text, decoded }) => {
     const bytes = hex(text);
     const label = decoded.label ?? '';
-    const whole = new StreamDecoder({ label }).push(bytes);
+    const whole = finish(new StreamDecoder({ label }).push(bytes));
     const decoder = new StreamDecoder({ label });
     for (let i = 0; i < bytes.length - 1; i++)
-      expect(decoder.push(bytes.subarray(i, i + 1))).toBeUndefined();
-    expect(decoder.push(bytes.subarray(-1))).toEqual(whole);
+      expect(finish(decoder.push(bytes.subarray(i, i + 1)))).toBeUndefined();
+    expect(finish(decoder.push(bytes.subarray(-1)))).toEqual(whole);
   });
 
   it.each(streams.filter(({ name }) => !OTHER_BYTES.has(name)))(
     '$name encodes to its bytes',
     ({ hex: text }) => {
-      const message = new StreamDecoder().push(hex(text));
+      const message = finish(new StreamDecoder().push(hex(text)));
       if (message === undefined) throw new Error('no message');
-      const plain = encodeStream(message, { compress: false });
+      const plain = finish(encodeStream(message, { compress: false }));
       // Alertmanager compresses whether or not that helps.
-      const asSent = text.startsWith('09') ? compressed(plain, { always: true }) : plain;
+      const asSent = text.startsWith('09') ? finish(compressed(plain, { always: true })) : plain;
       expect(toHex(asSent)).toBe(text);
     },
   );
@@ -195,11 +196,11 @@ describe('captured streams', () => {
   it.each(streams.filter(({ name }) => OTHER_BYTES.has(name)))(
     '$name encodes to equivalent bytes',
     ({ hex: text, decoded }) => {
-      const message = new StreamDecoder({ label: decoded.label ?? '' }).push(hex(text));
+      const message = finish(new StreamDecoder({ label: decoded.label ?? '' }).push(hex(text)));
       if (message === undefined) throw new Error('no message');
-      const again = encodeStream(message, { compress: true });
+      const again = finish(encodeStream(message, { compress: true }));
       expect(text).not.toContain(toHex(again));
-      expect(new StreamDecoder().push(again)).toEqual(message);
+      expect(finish(new StreamDecoder().push(again))).toEqual(message);
     },
   );
 });
@@ -237,12 +238,12 @@ describe('the newer codec', () => {
     ({ hex: text, decoded }) => {
       const length = Number(decoded['UserMsgLen']);
       const bytes = Uint8Array.of(8, ...hex(text), ...new Uint8Array(length).fill(7));
-      const message = new StreamDecoder().push(bytes);
+      const message = finish(new StreamDecoder().push(bytes));
       expect(message).toEqual({ kind: 'user', data: new Uint8Array(length).fill(7) });
       if (message === undefined) return;
-      const written = encodeStream(message, { compress: false });
+      const written = finish(encodeStream(message, { compress: false }));
       expect(written).not.toEqual(bytes);
-      expect(new StreamDecoder().push(written)).toEqual(message);
+      expect(finish(new StreamDecoder().push(written))).toEqual(message);
     },
   );
 
@@ -253,7 +254,9 @@ describe('the newer codec', () => {
       const node = hex(msgpack_v2.find(({ name }) => name === 'pushNodeState')?.hex ?? '');
       const nodes = Array.from({ length: Number(Nodes) }, () => [...node]).flat();
       const state = new Uint8Array(Number(UserStateLen)).fill(1);
-      const message = new StreamDecoder().push(Uint8Array.of(6, ...hex(text), ...nodes, ...state));
+      const message = finish(
+        new StreamDecoder().push(Uint8Array.of(6, ...hex(text), ...nodes, ...state)),
+      );
       expect(message).toMatchObject({ kind: 'push/pull', join: Join, userState: state });
       expect(message?.kind === 'push/pull' && message.members).toHaveLength(Number(Nodes));
     },

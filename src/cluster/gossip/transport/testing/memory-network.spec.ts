@@ -49,7 +49,7 @@ beforeEach(() => {
 function listen(transport: Transport): void {
   transport.start({
     packet: (bytes) => void received.push({ byte: bytes[0] ?? -1, atMs: clock.monotonic() }),
-    request: (message) => (message.kind === 'ping' ? ack : undefined),
+    request: (message) => Promise.resolve(message.kind === 'ping' ? ack : undefined),
   });
 }
 
@@ -101,7 +101,10 @@ describe('in-memory packets', () => {
     network.link = (from) => ({ ...PERFECT_LINK, cut: from.host === A.host });
     sendMany(1);
     const back: number[] = [];
-    a.start({ packet: (bytes) => void back.push(bytes.length), request: () => undefined });
+    a.start({
+      packet: (bytes) => void back.push(bytes.length),
+      request: () => Promise.resolve(undefined),
+    });
     b.send(A, Uint8Array.of(1, 2));
     await clock.advance(50);
     expect(received).toEqual([]);

@@ -196,9 +196,10 @@ class MemoryTransport implements Transport {
         else
           there(() => {
             const handler = network.memberAt(to) === acceptor ? acceptor.handler : undefined;
-            const response = handler?.request(message, this.bound);
             const isListening = handler !== undefined;
-            back(() => finishExchange(message, { isListening, response }, exchange));
+            void Promise.resolve(handler?.request(message, this.bound)).then((response) =>
+              back(() => finishExchange(message, { isListening, response }, exchange)),
+            );
           });
       });
     });

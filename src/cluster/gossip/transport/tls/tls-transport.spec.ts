@@ -4,6 +4,7 @@ import { connect, createServer, type ConnectionOptions, type TLSSocket } from 'n
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { Endpoint } from '../../../../base/endpoint.ts';
 import { NodeClock } from '../../../../base/node/node-clock.ts';
+import { finish } from '../../../../base/time-slices.ts';
 import { fixture } from '../../../../receivers/testing/certificates.ts';
 import type { StreamMessage } from '../../wire/messages.ts';
 import { encodeStream } from '../../wire/stream.ts';
@@ -61,7 +62,9 @@ async function member(tls = secured(), listen = LOOPBACK): Promise<Member> {
     request: (message) => {
       requests.push(message);
       observer.changed();
-      return message.kind === 'ping' ? ack : message.kind === 'push/pull' ? message : undefined;
+      return Promise.resolve(
+        message.kind === 'ping' ? ack : message.kind === 'push/pull' ? message : undefined,
+      );
     },
   });
   return { transport, observer, packets, requests };
@@ -181,7 +184,7 @@ describe('outgoing data', () => {
       transport.request(to, ping, 10_000).catch(() => undefined);
     }, 2);
     expect(first?.toString('hex')).toBe('080000000a0676302e312e30');
-    const message = new StreamDecoder({ label: 'prod' }).push(second ?? Buffer.alloc(0));
+    const message = finish(new StreamDecoder({ label: 'prod' }).push(second ?? Buffer.alloc(0)));
     expect(message).toEqual(ping);
   });
 });
@@ -214,11 +217,11 @@ describe('incoming data', () => {
     const to = await member();
     const socket = await connection(to);
     const label = Buffer.from('f40470726f64', 'hex');
-    const body = encodeStream(ping, { compress: false });
+    const body = finish(encodeStream(ping, { compress: false }));
     socket.write(Buffer.concat([encodeFrame({ kind: 'stream' }), label, body]));
     const decoder = new StreamDecoder();
     const [chunk] = (await once(socket, 'data')) as [Buffer];
-    expect(decoder.push(chunk)).toEqual(ack);
+    expect(finish(decoder.push(chunk))).toEqual(ack);
   });
 
   it.each([
