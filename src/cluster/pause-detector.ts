@@ -13,9 +13,17 @@ export function wasPaused(clock: Pick<Clock, 'monotonic'>, dueMs: number): boole
   return clock.monotonic() - dueMs > PAUSE_THRESHOLD_MS;
 }
 
+/**
+ * How long to read pending messages if the process should have run at `dueMs`. A busy event loop leaves messages unread
+ * just as a pause does, but a short stall leaves few, so the time is as long as the delay, up to `graceMs`.
+ */
+export function catchUpMs(clock: Pick<Clock, 'monotonic'>, dueMs: number, graceMs: number): number {
+  return wasPaused(clock, dueMs) ? Math.min(clock.monotonic() - dueMs, graceMs) : 0;
+}
+
 export interface PauseDetectorOptions {
   readonly clock: Clock;
-  /** Time to read the messages that arrived during a pause. */
+  /** Maximum time to read the messages that arrived during a pause. */
   readonly graceMs: number;
   /** Requests the full state of all peers. Never rejects. */
   readonly resync: () => Promise<unknown>;
@@ -26,7 +34,8 @@ export class PauseDetector {
   readonly #options: PauseDetectorOptions;
   /** Undefined before the first heartbeat: pauses cannot be detected yet. */
   #lastHeartbeatMs: number | undefined;
-  #catchUpUntilMs = -Infinity;
+  #readUntilMs = -Infinity;
+  #resyncUntilMs = -Infinity;
 
   constructor(options: PauseDetectorOptions) {
     this.#options = options;
@@ -37,8 +46,7 @@ export class PauseDetector {
     const nowMs = clock.monotonic();
     const dueMs = (this.#lastHeartbeatMs ?? nowMs) + HEARTBEAT_INTERVAL_MS;
     this.#lastHeartbeatMs = nowMs;
-    if (!wasPaused(clock, dueMs)) return;
-    this.#catchUpUntilMs = nowMs + graceMs;
+    this.#readUntilMs = Math.max(this.#readUntilMs, nowMs + catchUpMs(clock, dueMs, graceMs));
     if (nowMs - dueMs > LONG_PAUSE_MS) void this.#resync(nowMs);
   }
 
@@ -48,7 +56,7 @@ export class PauseDetector {
     if (this.#lastHeartbeatMs !== undefined) this.heartbeat();
     let waitsLeft = maxWaits;
     for (; waitsLeft > 0; waitsLeft--) {
-      const leftMs = this.#catchUpUntilMs - clock.monotonic();
+      const leftMs = Math.max(this.#readUntilMs, this.#resyncUntilMs) - clock.monotonic();
       if (leftMs <= 0 || signal.aborted) break;
       await sleep(clock, Math.min(leftMs, graceMs), signal);
     }
@@ -56,11 +64,10 @@ export class PauseDetector {
   }
 
   async #resync(nowMs: number): Promise<void> {
-    const { graceMs, resync } = this.#options;
     const deadlineMs = nowMs + RESYNC_TIMEOUT_MS;
-    this.#catchUpUntilMs = deadlineMs;
-    await resync();
+    this.#resyncUntilMs = deadlineMs;
+    await this.#options.resync();
     // Another pause may have moved the deadline.
-    if (this.#catchUpUntilMs === deadlineMs) this.#catchUpUntilMs = nowMs + graceMs;
+    if (this.#resyncUntilMs === deadlineMs) this.#resyncUntilMs = -Infinity;
   }
 }

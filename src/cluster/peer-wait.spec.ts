@@ -97,6 +97,27 @@ it('after a pause, even the first replica reads pending messages before it sends
   expect(await secondsOfWait()).toBe(GRACE / SECOND);
 });
 
+it.each([
+  [100, 0],
+  [150, 150],
+  [600, 600],
+  [2500, GRACE],
+])('a heartbeat that is %d ms late holds notifications for %d ms', async (lateMs, heldMs) => {
+  known();
+  pauses.heartbeat();
+  await clock.advance(SECOND + lateMs);
+  expect(await secondsOfWait()).toBe(heldMs / SECOND);
+});
+
+it('a short stall does not end the wait for the state of the peers', async () => {
+  known();
+  pauses.heartbeat();
+  await clock.advance(30 * SECOND);
+  responseMs = 60 * SECOND;
+  const beat = (): void => pauses.heartbeat();
+  expect(await secondsOfWait({ 1.2: beat, 2: beat, 3: beat })).toBe(4);
+});
+
 it('after a long pause, a replica waits for the state of its peers, with a timeout', async () => {
   known();
   const secondsAfterPause = async (): Promise<number> => {
@@ -115,15 +136,21 @@ it('after a long pause, a replica waits for the state of its peers, with a timeo
 });
 
 it('a replica that pauses constantly still sends', async () => {
-  peers = waitSpaced(0, 2 * SECOND);
-  known();
-  pauses.heartbeat();
-  await clock.advance(1.5 * SECOND);
-  const beats = Array.from(
-    { length: 50 },
-    (_, i) => [1.5 * (i + 1), () => pauses.heartbeat()] as const,
-  );
-  expect(await secondsOfWait(Object.fromEntries(beats))).toBe(8);
+  const stalling: Clock = {
+    now: () => clock.now(),
+    monotonic: () => clock.monotonic(),
+    after: (delayMs, run) => clock.after(delayMs + 2 * SECOND, run),
+  };
+  pauses = new PauseDetector({ clock: stalling, graceMs: GRACE, resync: () => Promise.resolve() });
+  const heartbeat = (): void => {
+    pauses.heartbeat();
+    stalling.after(SECOND, heartbeat);
+  };
+  heartbeat();
+  await clock.advance(3 * SECOND);
+  const waitsLeft = pauses.catchUp(5, new AbortController().signal);
+  await clock.advance(15 * SECOND);
+  expect(await waitsLeft).toBe(0);
 });
 
 it('after a pause during a claim, a replica reads pending messages before it retries', async () => {

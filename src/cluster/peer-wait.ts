@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '../base/clock.ts';
 import type { GroupClaim } from './claims/claims.ts';
-import { type PauseDetector, wasPaused } from './pause-detector.ts';
+import { catchUpMs, type PauseDetector } from './pause-detector.ts';
 import type { Ordering, SendingOrder } from './sending-order.ts';
 import type { Settling } from './settling.ts';
 
@@ -133,7 +133,7 @@ export class PeerWait {
   /**
    * A departure shortens the wait, but leaves `graceMs` for the member's last log entries. It does not if an
    * Alertmanager precedes this replica, because Alertmanager never shortens its wait. A join never lengthens the wait.
-   * After a process pause, it lasts another `graceMs` so that pending messages are read.
+   * After a process pause, it lasts up to another `graceMs` so that pending messages are read.
    */
   #waitForEarlierMembers(
     groupKey: string,
@@ -153,11 +153,12 @@ export class PeerWait {
         resolve();
       };
       const expire = (): void => {
-        if (!wasPaused(clock, endMs)) {
+        const extraMs = catchUpMs(clock, endMs, graceMs);
+        if (extraMs === 0) {
           finish();
           return;
         }
-        endMs = clock.monotonic() + graceMs;
+        endMs = clock.monotonic() + extraMs;
         timer = arm();
       };
       const arm = (): Timer => clock.after(endMs - clock.monotonic(), expire);
