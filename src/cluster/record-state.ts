@@ -12,10 +12,10 @@ export interface ReplicatedState {
   /** Encodes the full state as pieces to concatenate, newest last. */
   encode(): Steps<Uint8Array[]>;
   /**
-   * Merges a peer's records, except those that equal a piece of `held`, and returns the pieces to relay. If the data is
-   * malformed, throws a CodedError and merges nothing.
+   * Merges a peer's records and returns the pieces to relay. If the data is malformed, throws a CodedError and merges
+   * nothing.
    */
-  merge(data: Uint8Array, held?: readonly Uint8Array[]): Steps<Uint8Array[]>;
+  merge(data: Uint8Array, isFullState: boolean): Steps<Uint8Array[]>;
   /** Counts relayed records. */
   relayed(count: number): void;
 }
@@ -34,11 +34,17 @@ export interface RecordStateOptions<T> {
   readonly logger: Logger;
 }
 
+/** A record with its length prefix. */
+interface Piece {
+  readonly bytes: Uint8Array;
+  readonly checksum: number;
+}
+
 /** Adapts the records of one kind to gossip. */
 export class RecordState<T extends object> implements ReplicatedState {
   readonly #options: RecordStateOptions<T>;
   /** Cached, because records are immutable and every push/pull encodes the full state. */
-  readonly #encoded = new WeakMap<T, Uint8Array>();
+  readonly #encoded = new WeakMap<T, Piece>();
 
   constructor(options: RecordStateOptions<T>) {
     this.#options = options;
@@ -52,14 +58,14 @@ export class RecordState<T extends object> implements ReplicatedState {
     const { records, mayGossip } = this.#options;
     const pieces: Uint8Array[] = [];
     yield* forEachInSteps(records(), (record) => {
-      if (mayGossip(record)) pieces.push(this.#encode(record));
+      if (mayGossip(record)) pieces.push(this.#encode(record).bytes);
     });
     return pieces;
   }
 
   /** Encodes one record for a broadcast. Returns undefined if it is not safe to send. */
   encodeOne(record: T): Uint8Array | undefined {
-    return this.#options.mayGossip(record) ? this.#encode(record) : undefined;
+    return this.#options.mayGossip(record) ? this.#encode(record).bytes : undefined;
   }
 
   /**
@@ -67,7 +73,9 @@ export class RecordState<T extends object> implements ReplicatedState {
    * expression that breaks all silences on an older replica, or a silence whose matchers are only in a field that an
    * older replica ignores, so that it silences everything there. Oversized data has reached every member already.
    */
-  *merge(data: Uint8Array, held: readonly Uint8Array[] = []): Steps<Uint8Array[]> {
+  *merge(data: Uint8Array, isFullState: boolean): Steps<Uint8Array[]> {
+    // Nearly all of a full state is known already, and comparing bytes is far cheaper than decoding them.
+    const held = isFullState ? yield* this.#piecesByChecksum() : undefined;
     const relay: Uint8Array[] = [];
     for (const record of yield* this.#decode(data, held)) {
       const isRelayed = this.#options.merge(record) && !isOversize(data);
@@ -83,15 +91,22 @@ export class RecordState<T extends object> implements ReplicatedState {
     this.#options.relayed(count);
   }
 
-  *#decode(data: Uint8Array, held: readonly Uint8Array[]): Steps<T[]> {
+  /** A collision only costs the decoding of a record. */
+  *#piecesByChecksum(): Steps<Map<number, Uint8Array>> {
+    const pieces = new Map<number, Uint8Array>();
+    yield* forEachInSteps(this.#options.records(), (record) => {
+      const { bytes, checksum } = this.#encode(record);
+      pieces.set(checksum, bytes);
+    });
+    return pieces;
+  }
+
+  *#decode(data: Uint8Array, held: ReadonlyMap<number, Uint8Array> | undefined): Steps<T[]> {
     const { key, decode, logger } = this.#options;
-    // A checksum collision only costs the decoding of a record.
-    const byChecksum = new Map<number, Uint8Array>();
-    yield* forEachInSteps(held, (piece) => byChecksum.set(crc32(piece), piece));
     const records: T[] = [];
     yield* forEachInSteps(readStream(data), ({ offset, message }) => {
       const piece = data.subarray(offset, message.byteOffset + message.length - data.byteOffset);
-      const ours = held.length === 0 ? undefined : byChecksum.get(crc32(piece));
+      const ours = held?.get(checksumOf(piece));
       if (ours !== undefined && Buffer.compare(ours, piece) === 0) return;
       try {
         records.push(decode(message));
@@ -106,12 +121,18 @@ export class RecordState<T extends object> implements ReplicatedState {
     return records;
   }
 
-  #encode(record: T): Uint8Array {
+  #encode(record: T): Piece {
     let encoded = this.#encoded.get(record);
     if (encoded === undefined) {
-      encoded = writeStream([this.#options.encode(record)]);
+      const bytes = writeStream([this.#options.encode(record)]);
+      encoded = { bytes, checksum: checksumOf(bytes) };
       this.#encoded.set(record, encoded);
     }
     return encoded;
   }
+}
+
+/** Signed, so that V8 stores it without an allocation. */
+function checksumOf(bytes: Uint8Array): number {
+  return crc32(bytes) | 0;
 }

@@ -177,7 +177,7 @@ describe('a full state', () => {
   });
 
   it('is compared by content if checksums collide', () => {
-    // These have the same CRC-32.
+    // These have the same CRC-32, also with a length prefix.
     notes.add('uejgtcuo');
     finish(exchange.receiveFullState(encodeFullState([{ key: 'k', data: stream('iiwucoup') }])));
     expect([...notes]).toEqual(['uejgtcuo', 'iiwucoup']);

@@ -1,7 +1,7 @@
 import type { Endpoint } from '../base/endpoint.ts';
 import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
-import { finish, type Steps } from '../base/time-slices.ts';
+import { finish, forEachInSteps, type Steps } from '../base/time-slices.ts';
 import type { ClusterMetrics } from './cluster.metrics.ts';
 import { decodeFullState, decodePart, encodeFullState, type Part } from './part.ts';
 import type { ReplicatedState } from './record-state.ts';
@@ -93,8 +93,7 @@ export class StateExchange {
         });
       }
       remainingBytes -= pieces.bytes;
-      parts.push({ key: state.key, data: Buffer.concat(pieces.kept) });
-      yield;
+      parts.push({ key: state.key, data: yield* concatenated(pieces.kept, pieces.bytes) });
     }
     const encoded = encodeFullState(parts);
     this.#metrics.sent('full_state', 1, encoded.length);
@@ -112,12 +111,21 @@ export class StateExchange {
     const registration = this.#states.get(key);
     if (registration === undefined) return;
     const { state, channel } = registration;
-    // Nearly all of a full state is known already, and comparing bytes is far cheaper than decoding them.
-    const relay = yield* state.merge(data, isFullState ? yield* state.encode() : []);
+    const relay = yield* state.merge(data, isFullState);
     if (relay.length === 0) return;
     channel.broadcast(Buffer.concat(relay), from);
     state.relayed(relay.length);
   }
+}
+
+function* concatenated(pieces: readonly Uint8Array[], length: number): Steps<Uint8Array> {
+  const bytes = new Uint8Array(length);
+  let at = 0;
+  yield* forEachInSteps(pieces, (piece) => {
+    bytes.set(piece, at);
+    at += piece.length;
+  });
+  return bytes;
 }
 
 /** The longest suffix of `pieces` that fits in `maxBytes`. */
