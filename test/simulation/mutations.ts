@@ -213,7 +213,7 @@ export const MUTATIONS: readonly Mutation[] = [
     },
   }),
   clustered('retries do not read the log again', ['notified once'], {
-    fromSeed: 22,
+    fromSeed: 32,
     notifier: (notifier, clock) => ({
       notify: async (notification, signal) => {
         for (;;) {
