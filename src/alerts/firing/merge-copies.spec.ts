@@ -67,4 +67,9 @@ describe("mergeResolvedFiring, for a firing that began here after a peer's had e
       ...expected,
     });
   });
+
+  it('keeps the original record if the peer that read the firing late reports first', () => {
+    const late = { ...end, firing: ongoing(60) };
+    expect(mergeResolvedFiring(end, late)).toBe(end.firing);
+  });
 });

@@ -32,13 +32,17 @@ export function mergeAfterEnd(alert: Alert, { afterMs }: Firing): Alert {
 
 /**
  * The record of an alert that a peer has as resolved. A replica that reads the messages of that firing late takes them for
- * a new one, which the notification log would not cover.
+ * a new one, which the notification log would not cover. The earlier record wins, whichever replica merges first.
  */
 export function mergeResolvedFiring(ours: Copy, end: Copy): Firing {
   const merged = updatedFiring(ours.firing, end.firing);
-  const { sinceMs, hasEnded } = end.firing;
-  if (!hasEnded || sinceMs === 0 || !isCoveredBy(ours, end)) return merged;
-  return sinceMs < merged.sinceMs - TIME_TOLERANCE_MS ? end.firing : merged;
+  const isOriginal = (copy: Copy, other: Copy): boolean => {
+    const { sinceMs, hasEnded } = copy.firing;
+    const isEarlier = sinceMs !== 0 && sinceMs < merged.sinceMs - TIME_TOLERANCE_MS;
+    return hasEnded && isEarlier && isCoveredBy(other, copy);
+  };
+  if (isOriginal(end, ours)) return end.firing;
+  return end.status === 'resolved' && isOriginal(ours, end) ? ours.firing : merged;
 }
 
 function isCoveredBy(ours: Report, end: Report): boolean {
