@@ -65,6 +65,19 @@ async function pages(engine: Engine): Promise<readonly string[]> {
 }
 
 describe('a replica that returns with a firing alert on its disk', () => {
+  it('does not take the time since its last commit for downtime, in which the alert would have timed out', async () => {
+    const main = FILES.main.replace('group_wait: 30s', 'group_wait: 2m');
+    const engine = await Engine.start({ main, extensions: '' }, '2026-03-02T02:00:00Z', {
+      hasPeers: true,
+    });
+    post(engine, RESENT_MS);
+    await engine.until('02:00:10');
+    post(engine, RESENT_MS);
+    await engine.until('02:01:05');
+    const next = await engine.crash(RESENT_MS - 30_000);
+    expect(await pages(next)).toEqual(['02:04:35 chat A']);
+  });
+
   it.each([
     ['resends', RESENT_MS],
     ['posts once', POSTED_ONCE_MS],

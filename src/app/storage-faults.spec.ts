@@ -63,7 +63,8 @@ describe.each(FAULTS)('on a $kind disk', (fault) => {
     engine.fire('A');
     await engine.until('02:00:02');
     fail(fault);
-    await engine.until('02:00:10');
+    // The idle commit reveals the fault.
+    await engine.until('02:01:10');
     await engine.silence('alertname', 'Noise', HOUR_MS);
     await engine.acknowledge('A');
     engine.fire('Noise');

@@ -10,7 +10,7 @@ import { Clock } from '../base/clock.ts';
 import { Logger } from '../base/logger.ts';
 import type { Steps } from '../base/time-slices.ts';
 import type { LabelSet } from '../labels/label-set.ts';
-import { ChangeQueue } from '../state/change-queue.ts';
+import { ChangeQueue, crashedByMs } from '../state/change-queue.ts';
 import type { ProcessRun, StoredState } from '../state/change.ts';
 import {
   type DispatchJournal,
@@ -53,7 +53,11 @@ export class RoutingJournal implements DispatchJournal {
     const groups = stored.groups.slice(0, Math.ceil(keptShare * stored.groups.length));
     return {
       ...alerts,
-      groups: { ...this.#groups.restore({ ...stored, groups }), lastAliveMs: alerts.lastAliveMs },
+      groups: {
+        ...this.#groups.restore({ ...stored, groups }),
+        lastAliveMs: alerts.lastAliveMs,
+        crashedByMs: crashedByMs(stored.lives.at(-1)),
+      },
     };
   }
 
@@ -67,6 +71,10 @@ export class RoutingJournal implements DispatchJournal {
 
   changed(group: JournaledGroup): void {
     this.#groups.changed(group);
+  }
+
+  rescheduled(group: JournaledGroup): void {
+    this.#groups.rescheduled(group);
   }
 
   partlyNotified(alert: Alert, route: string): void {

@@ -56,6 +56,8 @@ export class EventQueue {
   #from = 0;
   #size = 0;
   #weight = 0;
+  /** Events passed to `defer` since the last write began. */
+  #deferred = 0;
   #timer: Timer | undefined;
   #running: Promise<void> | undefined;
   #hasLost = false;
@@ -81,6 +83,11 @@ export class EventQueue {
     return this.#size;
   }
 
+  /** The queued events, except deferred ones that are not due yet. */
+  get backlog(): number {
+    return Math.max(0, this.#size - this.#deferred);
+  }
+
   /** Set while writes fail or are overdue. */
   get problem(): WriteProblem | undefined {
     return this.#monitor.problem;
@@ -93,12 +100,15 @@ export class EventQueue {
 
   /** Queues `count` events, which hold `weight` bytes, to be written within a second or after a storm. */
   add(count: number, weight: number, make: () => readonly HistoryEvent[]): void {
-    const waiting = { make, count, weight };
-    this.#waiting.push(waiting);
-    this.#measure(waiting, 1);
-    if (this.#weight > MAX_WEIGHT) this.#drop();
-    if (this.#weight > MAX_DELAYED_WEIGHT) this.#wake(0);
+    this.#push({ make, count, weight });
     this.#delay.add(count);
+  }
+
+  /** Queues an event that waits for the next write, for at most a minute. */
+  defer(event: HistoryEvent, weight: number): void {
+    this.#push({ make: () => [event], count: 1, weight });
+    this.#deferred++;
+    this.#delay.defer();
   }
 
   /** Schedules a write for one event that `beforeWrite` will add. */
@@ -136,6 +146,13 @@ export class EventQueue {
     this.#timer?.cancel();
   }
 
+  #push(entry: Entry): void {
+    this.#waiting.push(entry);
+    this.#measure(entry, 1);
+    if (this.#weight > MAX_WEIGHT) this.#drop();
+    if (this.#weight > MAX_DELAYED_WEIGHT) this.#wake(0);
+  }
+
   #measure({ count, weight }: Entry, sign: 1 | -1): void {
     this.#size += sign * count;
     this.#weight += sign * weight;
@@ -160,6 +177,7 @@ export class EventQueue {
   async #write(): Promise<void> {
     const { clock, metrics } = this.#options;
     const next = this.#take();
+    this.#deferred = 0;
     const hasAllUrgent = this.#urgent.length === 0;
     try {
       await this.#monitor.write(async () => (await this.#append(next)) && hasAllUrgent);

@@ -7,6 +7,7 @@ import { Flags } from '../base/flags/flags.ts';
 import { Logger } from '../base/logger.ts';
 import { parseTexts } from '../labels/pairs-json.ts';
 import { claimKeyOf, type FlushReport } from '../notify/flush.ts';
+import { isRepeatedFlush } from '../notify/repeated-flush.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { Route } from '../routing/tree/route.ts';
 import {
@@ -128,7 +129,7 @@ export class History {
       beforeWrite: () => this.#pendingStarts.flush(),
     });
     this.#pendingStarts = new PendingStarts((alerts) => this.#enqueueStarts(alerts));
-    metrics.waiting(() => this.#queue.size + this.#pendingStarts.size);
+    metrics.waiting(() => this.#queue.backlog + this.#pendingStarts.size);
   }
 
   /** Set while writes fail or are overdue. */
@@ -213,7 +214,10 @@ export class History {
     const event = flushEvent(flush, report, endedAtMs, this.#position?.name);
     // Every replica flushes the group. Only the first records uneventful flushes, so that they do not bury sent ones.
     if (event.alike !== undefined && this.#position?.isFirst(claimKeyOf(flush)) === false) return;
-    this.#queue.add(1, FLUSH_BYTES + event.alerts.length, () => [event]);
+    const weight = FLUSH_BYTES + event.alerts.length;
+    if (event.alike !== undefined && isRepeatedFlush(flush, report))
+      this.#queue.defer(event, weight);
+    else this.#queue.add(1, weight, () => [event]);
   }
 
   /** Records the routes that flushes refer to, so that `ofAlert` finds their groups after a reload. */
@@ -286,6 +290,12 @@ export class History {
     return this.#store.size();
   }
 
+  /** Makes the queued events visible to queries, unless the store is slow or failing. */
+  async writeQueued(): Promise<void> {
+    this.#pendingStarts.flush();
+    await settlesWithin(this.clock, FLUSH_WAIT_MS, this.#queue.flush());
+  }
+
   /** Writes the queued events and closes the store. */
   async stop(): Promise<void> {
     this.#endMissedTimer?.cancel();
@@ -322,7 +332,7 @@ export class History {
   async #markers(fromMs: number): Promise<readonly Marker[]> {
     // Only a write reveals that the store is new.
     if (!this.#queue.hasWritten && this.#queue.size === 0) this.#queue.add(1, 0, () => []);
-    await this.#flushQueue();
+    await this.writeQueued();
     return this.#store.markers(fromMs);
   }
 
@@ -386,7 +396,7 @@ export class History {
     timeoutMs: number,
     fetchPage: (query: Query) => Promise<Page<Row, Cursor>>,
   ): Promise<Page<Row, Cursor>> {
-    await this.#flushQueue();
+    await this.writeQueued();
     const endMs = this.clock.monotonic() + timeoutMs;
     const rows: Row[] = [];
     let before = query.before;
@@ -396,10 +406,5 @@ export class History {
       before = page.next;
     } while (before !== undefined && rows.length < query.limit && this.clock.monotonic() < endMs);
     return { rows, next: before };
-  }
-
-  async #flushQueue(): Promise<void> {
-    this.#pendingStarts.flush();
-    await settlesWithin(this.clock, FLUSH_WAIT_MS, this.#queue.flush());
   }
 }

@@ -5,6 +5,8 @@ const INTERVAL_MS = 1000;
 const STORM_THRESHOLD = 500;
 /** Maximum number of intervals for which a storm delays a write. */
 const MAX_INTERVALS = 30;
+/** Maximum delay of a deferred event outside a storm. */
+const MAX_DEFERRAL_MS = 60_000;
 
 /** Decides when buffered events are written: after a second, or once a storm has ended. */
 export class WriteDelay {
@@ -13,6 +15,7 @@ export class WriteDelay {
   /** Events in the current interval. */
   #count = 0;
   #timer: Timer | undefined;
+  #deferral: Timer | undefined;
 
   constructor(clock: Clock, write: () => void) {
     this.#clock = clock;
@@ -24,7 +27,14 @@ export class WriteDelay {
     if (this.#timer === undefined) this.#wait(1);
   }
 
+  /** Ensures a write within a minute. */
+  defer(): void {
+    this.#deferral ??= this.#clock.after(MAX_DEFERRAL_MS - INTERVAL_MS, () => this.add(0));
+  }
+
   cancel(): void {
+    this.#deferral?.cancel();
+    this.#deferral = undefined;
     this.#timer?.cancel();
     this.#timer = undefined;
     this.#count = 0;

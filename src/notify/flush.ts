@@ -44,6 +44,8 @@ export interface Flush {
   readonly onDecision?: (alerts: readonly FlushedAlert[], isNotifying: boolean) => void;
   /** The routes of other groups with this key and receiver, which share its log entries. */
   readonly siblingRoutes?: () => readonly FlushRoute[];
+  /** The report of the group's previous flush, unless an alert has joined or resolved since. */
+  readonly previous?: FlushReport;
   /** From the report of the group's previous flush. */
   readonly undelivered?: Undelivered;
   /** When the flush began that left them undelivered. */

@@ -131,10 +131,10 @@ describe('a pending change', () => {
     expect(kinds()[0]).toEqual(['alive', 'notification']);
   });
 
-  it('is only a liveness marker every five seconds when idle', async () => {
+  it('is only a liveness marker every minute when idle', async () => {
     queue.start();
-    await clock.advance(60_000);
-    expect(kinds()).toEqual(Array(13).fill(['alive']));
+    await clock.advance(600_000);
+    expect(kinds()).toEqual(Array(11).fill(['alive']));
   });
 
   it('is written at shutdown, with a clean shutdown marker', async () => {
@@ -244,7 +244,7 @@ describe.each(['full', 'hung'] as const)('while the disk is %s', (kind) => {
     await clock.advance(60_000);
     expect(alerts.compactions).toBe(0);
     disk.faults.set({ kind });
-    await clock.advance(10_000);
+    await clock.advance(70_000);
     for (let id = 0; id < 12_000; id++)
       queue.keep(`${id}`, { kind: 'record-gone', of: { kind: 'note', id: `${id}` } });
     queue.keep('expired', { kind: 'silence-gone', id: 'expired' });

@@ -3,14 +3,14 @@ import { Clock, nextTurn, type Timer } from '../base/clock.ts';
 import { CodedError } from '../base/errors.ts';
 import { Logger } from '../base/logger.ts';
 import { Scheduler } from '../base/scheduler.ts';
-import type { Change } from './change.ts';
+import type { Change, ProcessRun } from './change.ts';
 import { Storage } from './storage.ts';
 import { WriteMonitor, type WriteProblem } from './write-monitor.ts';
 
 /** Maximum delay of a change that no caller waits for. */
 const INTERVAL_MS = 1000;
 /** Maximum interval between commits. After a crash, alert end times are extended by up to this much too long. */
-const MAX_IDLE_MS = 5000;
+const MAX_IDLE_MS = 60_000;
 /** Changes per page. Preparing a page blocks the event loop. */
 const PAGE = 500;
 /** Backoff between attempts while writes fail. */
@@ -25,9 +25,14 @@ const MESSAGES = {
   recovered: 'state writes have recovered',
 };
 
+/** The latest time at which a run that crashed can have been alive. Undefined after a clean shutdown. */
+export function crashedByMs(run: ProcessRun | undefined): number | undefined {
+  return run?.isClosed === false ? run.aliveMs + MAX_IDLE_MS + INTERVAL_MS : undefined;
+}
+
 /** A feature that tracks its own unwritten changes. */
 export interface ChangeSource {
-  /** Whether there are unwritten changes. */
+  /** Whether a commit is due. `take` may return further changes, which can wait for up to a minute. */
   readonly hasPendingChanges: boolean;
   /** The changes as of the call, in pages. Pages are built lazily, so they may include later changes. */
   take(): Iterable<readonly Change[]>;

@@ -193,12 +193,12 @@ describe('alerts after a crash', () => {
 describe('an end time that passes during downtime', () => {
   it('is extended by the downtime', async () => {
     const before = new Process();
-    before.put('A', { endsAtMs: start + MINUTE });
-    await clock.advance(10 * SECOND);
+    before.put('A', { endsAtMs: start + 2 * MINUTE });
+    await clock.advance(MINUTE);
     const after = await before.crash(10 * MINUTE);
     expect(after.restored.absenceMs).toBe(10 * MINUTE);
     expect(after.open).toEqual(['A']);
-    expect([...after.store.values()][0]?.endsAtMs).toBe(start + 11 * MINUTE);
+    expect([...after.store.values()][0]?.endsAtMs).toBe(start + 12 * MINUTE);
   });
 
   it('is unchanged if it passed before the crash', async () => {
@@ -226,19 +226,19 @@ describe('an end time that passes during downtime', () => {
 
   it('is extended again by a second downtime', async () => {
     const before = new Process();
-    before.put('A', { endsAtMs: start + MINUTE });
-    await clock.advance(10 * SECOND);
+    before.put('A', { endsAtMs: start + 2 * MINUTE });
+    await clock.advance(MINUTE);
     const second = await before.crash(10 * MINUTE);
     await clock.advance(0);
     const third = await second.crash(5 * MINUTE);
-    expect([...third.store.values()][0]?.endsAtMs).toBe(start + 16 * MINUTE);
+    expect([...third.store.values()][0]?.endsAtMs).toBe(start + 17 * MINUTE);
   });
 
-  it('is extended from the last second of uptime, even if the process was idle', async () => {
+  it('is extended from the last minute of uptime, even if the process was idle', async () => {
     const before = new Process();
     before.put('A', { endsAtMs: start + 60 * MINUTE });
-    await clock.advance(30 * MINUTE);
-    expect((await before.crash(5 * SECOND)).restored.absenceMs).toBe(5 * SECOND);
+    await clock.advance(30 * MINUTE + 59 * SECOND);
+    expect((await before.crash(5 * SECOND)).restored.absenceMs).toBe(64 * SECOND);
   });
 });
 

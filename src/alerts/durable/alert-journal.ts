@@ -6,8 +6,9 @@ import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { LabelInterner } from '../../labels/interner.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { Change, ProcessRun, StoredState } from '../../state/change.ts';
-import { type Alert, isResolvedAt, ZERO_TIME_MS } from '../alert.ts';
+import { type Alert, isResolvedAt } from '../alert.ts';
 import type { AlertStore } from '../alert-store.ts';
+import { firingOf, isSameFiring } from '../firing/firing.ts';
 import type { HeapLimit } from '../heap-limit.ts';
 import { alertOf, alertRow, isFromSource, isStale } from './alert-rows.ts';
 
@@ -93,7 +94,7 @@ export class AlertJournal {
   #nextId = 1;
   /** No row from this ID on is on disk. Set from the start of a commit until one succeeds. */
   #firstUnwrittenId: number | undefined;
-  /** A lower bound for the end times of resent alerts. */
+  /** A lower bound for the end times of firing alerts. */
   #nextEndMs = Infinity;
   #previousRuns: readonly ProcessRun[] = [];
 
@@ -123,7 +124,7 @@ export class AlertJournal {
         this.#pending.deleted.push(idOf(slot));
         labels.journalSlot = NO_SLOT;
       }
-      if (isResent(slot)) this.#nextEndMs = Math.min(this.#nextEndMs, alert.endsAtMs);
+      this.#watchEnd(alert, nowMs);
       if (isOpen && !isStored) this.#collected.set(labels, alert);
       if (isOpen) open.push(alert);
     });
@@ -182,7 +183,11 @@ export class AlertJournal {
   follow(store: AlertStore): void {
     this.#store = store;
     store.subscribe('journal', (alerts, replaced) => {
-      alerts.forEach((alert, i) => this.#onPut(alert, replaced[i]));
+      const nowMs = this.#options.clock.now();
+      alerts.forEach((alert, i) => {
+        this.#watchEnd(alert, nowMs);
+        this.#onPut(alert, replaced[i]);
+      });
     });
     store.onFiringChanged(({ labels }) => this.#pending.changed.add(labels));
     store.onCollected((alerts) => {
@@ -199,9 +204,9 @@ export class AlertJournal {
   }
 
   get hasPendingChanges(): boolean {
+    this.#markTimedOut();
     const { changed, resent, deleted } = this.#pending;
-    const hasEnded = this.#options.clock.now() >= this.#nextEndMs;
-    return hasEnded || changed.size + resent.size + deleted.length > 0;
+    return changed.size + resent.size + deleted.length > 0;
   }
 
   take(): Iterable<readonly Change[]> {
@@ -248,26 +253,31 @@ export class AlertJournal {
       this.#pending.changed.add(labels);
     } else if (!isResent(slot) && alert.endsAtMs !== previous.endsAtMs) {
       labels.journalSlot = slotOf(idOf(slot), true);
-      this.#nextEndMs = Math.min(this.#nextEndMs, alert.endsAtMs);
       this.#pending.resent.add(labels);
     }
   }
 
+  #watchEnd({ endsAtMs }: Alert, nowMs: number): void {
+    if (endsAtMs > nowMs && endsAtMs < this.#nextEndMs) this.#nextEndMs = endsAtMs;
+  }
+
   /**
-   * Finds resent alerts that have timed out, for which there is no event. Their rows still look
-   * firing, so after a crash they would fire again although their resolution was notified.
+   * Finds alerts that have timed out, for which there is no event. Until the next commit, they look
+   * firing on disk, so after a crash they would fire again.
    */
   #markTimedOut(): void {
     const nowMs = this.#options.clock.now();
-    if (nowMs < this.#nextEndMs) return;
+    const fromMs = this.#nextEndMs;
+    if (nowMs < fromMs) return;
     this.#nextEndMs = Infinity;
-    for (const { labels, endsAtMs } of this.#store?.values() ?? []) {
-      if (!isResent(labels.journalSlot) || endsAtMs === ZERO_TIME_MS) continue;
-      if (endsAtMs > nowMs) {
-        this.#nextEndMs = Math.min(this.#nextEndMs, endsAtMs);
-        continue;
-      }
-      labels.journalSlot = slotOf(idOf(labels.journalSlot), false);
+    for (const alert of this.#store?.values() ?? []) {
+      const { labels, endsAtMs, updatedAtMs } = alert;
+      this.#watchEnd(alert, nowMs);
+      if (endsAtMs > nowMs || endsAtMs < fromMs) continue;
+      if (isResent(labels.journalSlot))
+        labels.journalSlot = slotOf(idOf(labels.journalSlot), false);
+      // An explicit resolution was queued when it arrived.
+      else if (endsAtMs <= updatedAtMs) continue;
       this.#pending.changed.add(labels);
     }
   }
@@ -329,7 +339,8 @@ function isResend(alert: Alert, previous: Alert): boolean {
     previous.generatorUrl === alert.generatorUrl &&
     previous.timeout === alert.timeout &&
     previous.startsAtMs === alert.startsAtMs &&
-    previous.firing === alert.firing &&
+    // A peer's copy has its own record of the firing.
+    (previous.firing === alert.firing || isSameFiring(firingOf(previous), firingOf(alert))) &&
     sameDetail(previous.startsAtDetail, alert.startsAtDetail) &&
     !isResolvedAt(previous, alert.updatedAtMs) &&
     Math.abs(lifetimeMs(alert) - lifetimeMs(previous)) <=

@@ -165,6 +165,11 @@ export class Engine {
     return this.#machine.disk;
   }
 
+  /** The commits of this process to the state store. */
+  get commits(): MemoryStore['commits'] {
+    return this.#onDisk.commits;
+  }
+
   get clock(): ManualClock {
     return this.#machine.clock;
   }

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import * as z from 'zod/mini';
-import { Clock } from '../../base/clock.ts';
+import { Clock, settlesWithin } from '../../base/clock.ts';
 import { Logger } from '../../base/logger.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { PeerLink } from '../../cluster/link/peer-link.ts';
@@ -30,6 +30,8 @@ import {
 
 /** A slow replica returns a short page instead of timing out. */
 const SCAN_TIMEOUT_MS = PEER_QUERY_TIMEOUT_MS / 4;
+/** How long a query of a shared store waits for the replicas to write their queued events. */
+const WRITE_WAIT_MS = PEER_QUERY_TIMEOUT_MS / 2;
 
 export interface ClusterPage<Row, Cursor = number> extends Page<Row, Cursor> {
   /** Replicas whose rows are missing. */
@@ -49,14 +51,26 @@ export class ClusterHistory {
   readonly #firings: PeerQuery<FiringQuery, Page<RecordedFiring, string>> | undefined;
   readonly #audit: PeerQuery<AuditQuery, Page<RecordedAudit>> | undefined;
   readonly #oldest: PeerQuery<null, number | null> | undefined;
+  /** Set for a shared store, which lacks the repeated flushes that the replicas have deferred. */
+  readonly #writeQueued: PeerQuery<null, null> | undefined;
 
   constructor(
     private readonly local: History,
     { cluster, database }: ClusterConnection,
-    clock: Clock,
+    private readonly clock: Clock,
     logger: Logger,
   ) {
-    // A database holds the history of all replicas, so no peer is queried.
+    if (database !== undefined && cluster !== undefined)
+      this.#writeQueued = new PeerQuery({
+        link: cluster.link,
+        clock,
+        logger,
+        name: 'history/write-queued',
+        querySchema: z.null(),
+        resultSchema: z.null(),
+        run: () => local.writeQueued().then(() => null),
+      });
+    // A database holds the history of all replicas, so no peer returns rows.
     const link = database === undefined ? cluster?.link : undefined;
     this.#link = link;
     if (link === undefined) return;
@@ -124,6 +138,8 @@ export class ClusterHistory {
   }
 
   async flushes(query: FlushQuery): Promise<ClusterPage<ClusterFlush>> {
+    if (this.#writeQueued !== undefined && query.before === undefined)
+      await settlesWithin(this.clock, WRITE_WAIT_MS, this.#writeQueued.run(null));
     if (this.#flushes === undefined || this.#isAlone)
       return complete(await this.local.flushes(query));
     const { results, unavailablePeers } = await this.#flushes.run(query);

@@ -43,7 +43,7 @@ export interface ClusterFacts extends ReplicaFacts {
 @Injectable()
 export class AlertFacts {
   readonly #peers: PeerQuery<Query, ReplicaFacts> | undefined;
-  /** Whether all replicas use one store, so that peers only add their flushes in progress. */
+  /** Whether all replicas use one store, so that peers only write their queued events and add their flushes in progress. */
   readonly #isStoreShared: boolean;
 
   constructor(
@@ -96,6 +96,7 @@ export class AlertFacts {
       )
       .map((flush) => namedFlush(flush, this.groups.current.recipients))
       .flatMap((flush) => runningFacts(flush, labels, this.clock.now()));
+    if (!withStore) await this.history.writeQueued();
     const { facts = [], gaps = [] } = withStore ? await this.#storedFacts(labels, span) : {};
     return { facts: [...facts, ...running], gaps };
   }

@@ -14,7 +14,13 @@ export type GroupEffect =
   /** Set the timer, replacing any earlier one. */
   | { readonly kind: 'arm'; readonly delayMs: number }
   /** Run the notification pipeline, then call `completeFlush`. */
-  | { readonly kind: 'flush'; readonly nowMs: number; readonly alerts: readonly FlushedAlert[] };
+  | {
+      readonly kind: 'flush';
+      readonly nowMs: number;
+      readonly alerts: readonly FlushedAlert[];
+      /** See `Flush.previous`. */
+      readonly previous?: FlushReport;
+    };
 
 /** The alert states of the API and the metrics. */
 export type AlertState = 'active' | 'suppressed' | 'unprocessed';
@@ -145,10 +151,14 @@ export class AggregationGroup {
         }
         const arm: GroupEffect = { kind: 'arm', delayMs: this.route.options.groupIntervalMs };
         this.#state = 'flushing';
-        this.#inFlight = this.snapshot(nowMs);
-        this.#processed = this.#inFlight.length;
+        const alerts = this.snapshot(nowMs);
+        const isUnchanged =
+          this.#processed === alerts.length && alerts.every(({ status }) => status === 'firing');
+        const previous = isUnchanged ? this.#lastReport : undefined;
+        this.#inFlight = alerts;
+        this.#processed = alerts.length;
         this.#isLingering = this.#lingersAt(nowMs);
-        return [arm, { kind: 'flush', nowMs, alerts: this.#inFlight }];
+        return [arm, { kind: 'flush', nowMs, alerts, ...(previous && { previous }) }];
       }
     }
   }

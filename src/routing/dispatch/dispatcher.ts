@@ -215,7 +215,7 @@ export class Dispatcher {
     const { clock, reconcile, metrics } = this.#options;
     const nowMs = clock.now();
     if (reconcile !== undefined && saved.lastAliveMs !== undefined)
-      this.#restored = new RestoredAlerts(alerts, saved.lastAliveMs, nowMs);
+      this.#restored = new RestoredAlerts(alerts, saved.lastAliveMs, nowMs, saved.crashedByMs);
     const { promise, resolve } = Promise.withResolvers<undefined>();
     this.#flusher.pause(promise);
     yield* restoreGroups(this.#context, saved, alerts, nowMs);

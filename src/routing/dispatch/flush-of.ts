@@ -15,7 +15,7 @@ const MIN_FLUSH_TIMEOUT_MS = 10_000;
  */
 export function flushOf(
   group: AggregationGroup,
-  { nowMs, alerts }: Pick<Extract<GroupEffect, { kind: 'flush' }>, 'nowMs' | 'alerts'>,
+  { nowMs, alerts, previous }: Omit<Extract<GroupEffect, { kind: 'flush' }>, 'kind'>,
   routeLabels: Pairs,
   peerWaitMs: number,
 ): Flush {
@@ -31,6 +31,7 @@ export function flushOf(
     routeLabels,
     route: flushRouteOf(group.route),
     alerts,
+    ...(previous && { previous }),
     ...(last?.undelivered && { undelivered: last.undelivered, undeliveredAtMs: last.nowMs }),
   };
 }

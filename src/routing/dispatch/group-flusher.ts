@@ -3,7 +3,8 @@ import { reportedEnds } from '../../alerts/firing/reported-ends.ts';
 import { type Timer, wallTimeOf } from '../../base/clock.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import type { FlushedAlert } from '../../notify/notifier.ts';
-import type { FlushReport, FlushRoute } from '../../notify/flush.ts';
+import type { Flush, FlushReport, FlushRoute } from '../../notify/flush.ts';
+import { isRepeatedFlush } from '../../notify/repeated-flush.ts';
 import type { AggregationGroup, GroupEffect } from './aggregation-group.ts';
 import type { DispatcherOptions } from './dispatcher-options.ts';
 import type { JournaledGroup } from './durable/group-journal.ts';
@@ -24,6 +25,8 @@ export interface RunningGroup extends JournaledGroup, LiveGroup, MemberGroup<Run
   timer: Timer | undefined;
   nextFlushAtMs: number;
   flushingSinceMs: number | undefined;
+  /** Monotonic time of the second flush after a crash; see `scheduledWaitMs`. */
+  scheduledAtMs: number | undefined;
   /** The flush in progress. */
   flush: Promise<void> | undefined;
   /** Ends the retries of a lingering group's flush. */
@@ -77,8 +80,9 @@ export class GroupFlusher {
 
   /** Sets the timer of a group that this process has not flushed yet. */
   armNew(running: RunningGroup, delayMs: number): void {
-    const { clock, notBeforeMs } = this.#options;
+    const { clock, notBeforeMs, journal } = this.#options;
     this.#arm(running, Math.max(delayMs, notBeforeMs - clock.monotonic()));
+    journal?.changed(running);
   }
 
   renderRouteLabels(group: AggregationGroup, alerts: readonly FlushedAlert[]): Pairs {
@@ -125,8 +129,18 @@ export class GroupFlusher {
     this.#stopped = true;
   }
 
+  /** Ends the first flush after a crash. If it notified, the next one is a full group_interval later, as always. */
+  #resumeSchedule(running: RunningGroup, { integrations }: FlushReport): void {
+    const { clock } = this.#options;
+    const leftMs = (running.scheduledAtMs ?? -Infinity) - clock.monotonic();
+    running.scheduledAtMs = undefined;
+    const isEarlier = leftMs > 0 && clock.now() + leftMs < running.nextFlushAtMs;
+    if (isEarlier && !running.ended && integrations.every(({ kind }) => kind === 'skipped'))
+      this.armNew(running, leftMs);
+  }
+
   #arm(running: RunningGroup, delayMs: number): void {
-    const { clock, journal } = this.#options;
+    const { clock } = this.#options;
     running.timer?.cancel();
     running.nextFlushAtMs = clock.now() + delayMs;
     running.timer = clock.after(delayMs, () => {
@@ -136,7 +150,6 @@ export class GroupFlusher {
       if (warmUp === undefined || running.group.size < LARGE_GROUP_SIZE) enqueue();
       else void warmUp([...running.group.alerts()]).then(enqueue, enqueue);
     });
-    journal?.changed(running);
   }
 
   #enqueue(running: RunningGroup, dueAt: () => number): void {
@@ -167,6 +180,7 @@ export class GroupFlusher {
       switch (effect.kind) {
         case 'arm':
           this.#arm(running, effect.delayMs);
+          this.#options.journal?.rescheduled(running);
           break;
         case 'flush':
           running.flushingSinceMs = effect.nowMs;
@@ -184,13 +198,17 @@ export class GroupFlusher {
     for (const alert of alerts) this.#options.endFiring(alert);
   }
 
-  #completeFlush(running: RunningGroup, report: FlushReport, nowMs: number): void {
+  #completeFlush(running: RunningGroup, flush: Flush, report: FlushReport, nowMs: number): void {
     // A flush interrupted by shutdown stays marked, so that the next process repeats it
     // immediately.
     if (report.success || !this.#stopped) running.flushingSinceMs = undefined;
     const effects = running.group.completeFlush(report, nowMs);
-    this.#options.journal?.changed(running);
-    if (!this.#stopped) this.#perform(running, effects);
+    const { journal } = this.#options;
+    if (isRepeatedFlush(flush, report)) journal?.rescheduled(running);
+    else journal?.changed(running);
+    if (this.#stopped) return;
+    this.#perform(running, effects);
+    this.#resumeSchedule(running, report);
   }
 
   #track(running: RunningGroup, flush: Promise<void>): void {
@@ -242,7 +260,7 @@ export class GroupFlusher {
     );
     while (running.flusher.#pause !== undefined) await running.flusher.#pause;
     const nowMs = clock.now();
-    running.flusher.#completeFlush(running, report, nowMs);
+    running.flusher.#completeFlush(running, flush, report, nowMs);
     // If the flush failed across a reload, retry immediately with the new configuration.
     if (running.flusher !== this && !report.success) running.flusher.#tick(running, nowMs);
   }

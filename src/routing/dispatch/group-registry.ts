@@ -61,6 +61,7 @@ export class GroupRegistry {
       timer: undefined,
       nextFlushAtMs: 0,
       flushingSinceMs: undefined,
+      scheduledAtMs: undefined,
       flush: undefined,
       lingeringFlush: undefined,
       flusher,

@@ -7,6 +7,7 @@ import {
   restoredReport,
   type SavedGroup,
   type SavedGroups,
+  scheduledWaitMs,
 } from './durable/saved-group.ts';
 import type { RunningGroup } from './group-flusher.ts';
 import type { GroupRegistry } from './group-registry.ts';
@@ -16,12 +17,13 @@ import { acceptUnrouted, resumeExtension } from './takeover.ts';
 /** Recreates the saved groups, routes `alerts` into them, and resumes their timers. */
 export function* restoreGroups(
   context: DispatchContext,
-  { groups, partlyNotified, lastAliveMs }: SavedGroups,
+  { groups, partlyNotified, lastAliveMs, crashedByMs }: SavedGroups,
   alerts: readonly Alert[],
   nowMs: number,
 ): Steps<void> {
   const { registry, flusher } = context;
-  const { extension } = context.options;
+  const { extension, clock } = context.options;
+  const startedAtMs = clock.monotonic();
   const restored = yield* createSavedGroups(context, groups);
   yield* acceptUnrouted(context, alerts);
   if (extension !== undefined) {
@@ -44,6 +46,8 @@ export function* restoreGroups(
     }
     group.resume(saved.report && restoredReport(saved.report, group.alerts()), saved.failures);
     flusher.armNew(running, remainingWaitMs(saved, group.route, nowMs, lastAliveMs));
+    const waitMs = scheduledWaitMs(saved, group.route, nowMs, crashedByMs);
+    if (waitMs !== undefined) running.scheduledAtMs = startedAtMs + waitMs;
   });
   yield* resumeExtension(context, 'restart');
 }

@@ -19,11 +19,18 @@ export class RestoredAlerts {
   readonly #unconfirmed: WeakSet<Alert>;
   readonly #lastAliveMs: number;
   readonly #startedAtMs: number;
+  readonly #minDowntimeMs: number;
 
-  constructor(alerts: readonly Alert[], lastAliveMs: number, startedAtMs: number) {
+  constructor(
+    alerts: readonly Alert[],
+    lastAliveMs: number,
+    startedAtMs: number,
+    stoppedByMs = lastAliveMs,
+  ) {
     this.#unconfirmed = new WeakSet(alerts.filter((alert) => !isResolvedAt(alert, startedAtMs)));
     this.#lastAliveMs = lastAliveMs;
     this.#startedAtMs = startedAtMs;
+    this.#minDowntimeMs = startedAtMs - stoppedByMs;
   }
 
   isUnconfirmed(alert: Alert, nowMs: number): boolean {
@@ -45,7 +52,7 @@ export class RestoredAlerts {
     const lifetimeMs = alert.endsAtMs - this.#startedAtMs;
     if (!hasPeers || isMuted || lifetimeMs > MAX_RESENT_LIFETIME_MS) return undefined;
     if (logged.length === 0 || logged.some((each) => each?.status === 'firing')) return undefined;
-    const wouldHaveTimedOut = this.#startedAtMs - this.#lastAliveMs > lifetimeMs;
+    const wouldHaveTimedOut = this.#minDowntimeMs > lifetimeMs;
     return newer[0]?.timestampMs ?? (wouldHaveTimedOut ? this.#startedAtMs : undefined);
   }
 }

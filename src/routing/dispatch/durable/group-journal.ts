@@ -17,8 +17,10 @@ export interface JournaledGroup {
 
 /** Receives the dispatcher changes that must survive a restart. */
 export interface DispatchJournal {
-  /** A group was created, flushed, rescheduled or deleted. */
+  /** A group was created or deleted, its next flush was moved forward, or a flush had a new outcome. */
   changed(group: JournaledGroup): void;
+  /** Only the group's flush times have advanced. They wait for the next commit: stale ones make it flush early. */
+  rescheduled(group: JournaledGroup): void;
   /** A group has notified the resolution of an alert that another group still holds. */
   partlyNotified(alert: Alert, route: string): void;
   /** No group holds these alerts any longer: their resolution has been notified. */
@@ -43,6 +45,8 @@ export class GroupJournal implements DispatchJournal {
   readonly #parts = new Map<LabelSet, PartlyNotified>();
   #pending = noChanges();
   #inFlight = noChanges();
+  /** False while the pending groups were only rescheduled. */
+  #hasChangedGroups = false;
   #nextId = 1;
   /** No row from this ID on is on disk. */
   #firstUnwrittenId = 1;
@@ -72,6 +76,11 @@ export class GroupJournal implements DispatchJournal {
 
   changed(group: JournaledGroup): void {
     this.#pending.groups.add(group);
+    this.#hasChangedGroups = true;
+  }
+
+  rescheduled(group: JournaledGroup): void {
+    this.#pending.groups.add(group);
   }
 
   partlyNotified({ labels, updatedAtMs }: Alert, route: string): void {
@@ -97,13 +106,14 @@ export class GroupJournal implements DispatchJournal {
   }
 
   get hasPendingChanges(): boolean {
-    const { groups, deleted, parts } = this.#pending;
-    return this.#hasStaleRows || groups.size + deleted.length + parts.size > 0;
+    const { deleted, parts } = this.#pending;
+    return this.#hasStaleRows || this.#hasChangedGroups || deleted.length + parts.size > 0;
   }
 
   take(): Iterable<readonly Change[]> {
     this.#inFlight = this.#pending;
     this.#pending = noChanges();
+    this.#hasChangedGroups = false;
     return this.#pages(this.#inFlight);
   }
 
@@ -115,7 +125,7 @@ export class GroupJournal implements DispatchJournal {
       this.#firstUnwrittenId = this.#nextId;
       return;
     }
-    for (const group of groups) this.#pending.groups.add(group);
+    for (const group of groups) this.changed(group);
     for (const id of deleted) if (id < this.#firstUnwrittenId) this.#pending.deleted.push(id);
     for (const [fingerprint, part] of parts)
       if (!this.#pending.parts.has(fingerprint)) this.#pending.parts.set(fingerprint, part);
@@ -134,7 +144,7 @@ export class GroupJournal implements DispatchJournal {
   }
 
   lost(): void {
-    for (const group of this.#written.keys()) this.#pending.groups.add(group);
+    for (const group of this.#written.keys()) this.changed(group);
     for (const part of this.#parts.values()) this.#pending.parts.set(part.fingerprint, part);
   }
 

@@ -18,7 +18,9 @@ type StoredState = readonly [
 type StoredClock = readonly [fingerprint: string, sinceMs?: number, mutedAtMs?: number];
 
 export function groupRow(id: number, group: SavedGroup): GroupRow {
-  const { route, grouping, labels, nextFlushAtMs: nextFlush } = group;
+  const { route, grouping, labels, nextFlushAtMs } = group;
+  // Delays come from the monotonic clock, and SQLite rejects a fraction in this column.
+  const nextFlush = Math.floor(nextFlushAtMs);
   const last = storedStateOf(group);
   const texts = {
     labels: JSON.stringify(labels.toRecord()),

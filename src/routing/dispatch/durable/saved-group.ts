@@ -62,6 +62,8 @@ export interface SavedGroups {
   readonly partlyNotified: ReadonlyMap<string, PartlyNotified>;
   /** When that process was last alive, by its wall clock. */
   readonly lastAliveMs?: number | undefined;
+  /** Set after a crash: until when that process may have run, and repeated flushes, without a commit. */
+  readonly crashedByMs?: number | undefined;
 }
 
 export function savedReport(report: FlushReport | undefined): SavedReport | undefined {
@@ -118,4 +120,22 @@ export function remainingWaitMs(
   const longestMs = saved.report === undefined ? options.groupWaitMs : options.groupIntervalMs;
   const leftMs = saved.nextFlushAtMs - Math.max(nowMs, lastAliveMs);
   return Math.min(Math.max(leftMs, 0), longestMs);
+}
+
+/**
+ * The delay until the second flush of an overdue group, if the crashed process may have run the overdue flush without
+ * recording it. A full group_interval after the first would then be later than the group's schedule, and delay a page.
+ */
+export function scheduledWaitMs(
+  { nextFlushAtMs, report }: SavedGroup,
+  { options: { groupIntervalMs } }: Route,
+  nowMs: number,
+  crashedByMs = -Infinity,
+): number | undefined {
+  const unrecordedMs = Math.min(nowMs, crashedByMs) - nextFlushAtMs;
+  // A first flush is never a repeat.
+  if (report === undefined || unrecordedMs < 0) return undefined;
+  const flushes = Math.floor(unrecordedMs / groupIntervalMs) + 1;
+  const waitMs = nextFlushAtMs + flushes * groupIntervalMs - nowMs;
+  return waitMs > 0 ? waitMs : undefined;
 }
