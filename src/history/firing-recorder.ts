@@ -1,0 +1,147 @@
+import { type Alert, displayedEndOf, isResolvedAt } from '../alerts/alert.ts';
+import type { AlertStore } from '../alerts/alert-store.ts';
+import type { Clock } from '../base/clock.ts';
+import { messageOf } from '../base/errors.ts';
+import type { Logger } from '../base/logger.ts';
+import { parseTexts } from '../labels/pairs-json.ts';
+import type { FlushedAlert } from '../notify/notifier.ts';
+import type { EventQueue } from './event-queue.ts';
+import { firingEvent, isResolvedBySender, unseenEndMs } from './firing-event.ts';
+import type { HistoryStore } from './history-store.ts';
+import { PendingStarts } from './pending-starts.ts';
+
+/** Queue weight of an alert. Small, because the alert store holds the same object. */
+const ALERT_BYTES = 100;
+/** Alert starts per queue entry. */
+const CHUNK_SIZE = 100;
+const SCAN_PAGE_SIZE = 500;
+
+/** Looks up an alert in the alert store. */
+export type HeldAlert = (labels: Readonly<Record<string, string>>) => Alert | undefined;
+
+interface FiringRecorderOptions {
+  readonly queue: Pick<EventQueue, 'add' | 'expect'>;
+  readonly store: Pick<HistoryStore, 'firings'>;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+/** Queues the start and end of each firing period. */
+export class FiringRecorder {
+  readonly #options: FiringRecorderOptions;
+  readonly #pendingStarts = new PendingStarts((alerts) => this.#enqueueStarts(alerts));
+  /** Label sets marked with an older epoch are recorded again. */
+  #epoch = 1;
+  #findAlert: HeldAlert = () => undefined;
+
+  constructor(options: FiringRecorderOptions) {
+    this.#options = options;
+  }
+
+  /** Number of starts that are not queued yet. */
+  get pendingCount(): number {
+    return this.#pendingStarts.size;
+  }
+
+  /** A resend costs only time comparisons. */
+  follow(store: Pick<AlertStore, 'subscribe' | 'onCollected'>, held: HeldAlert): void {
+    this.#findAlert = held;
+    store.subscribe('history', (alerts, replaced) => {
+      const nowMs = this.#options.clock.now();
+      for (let i = 0; i < alerts.length; i++) {
+        const alert = alerts[i];
+        if (alert !== undefined) this.#onAlert(alert, replaced[i], nowMs);
+      }
+    });
+    store.onCollected((alerts) => {
+      for (const alert of alerts) if (!isResolvedBySender(alert)) this.#recordEnd(alert);
+    });
+  }
+
+  /** Records the alerts of a flush that the store may lack: restored ones, and all after `onEventsLost`. */
+  recordMissing(alerts: readonly FlushedAlert[]): void {
+    for (const { alert, status } of alerts) {
+      if (alert.labels.historyEpoch === this.#epoch) continue;
+      this.#recordStart(alert);
+      if (status === 'resolved') this.#recordEnd(alert);
+    }
+  }
+
+  onEventsLost(): void {
+    this.#epoch++;
+  }
+
+  /** Call it before the queue is written. */
+  enqueuePending(): void {
+    this.#pendingStarts.flush();
+  }
+
+  /** Closes the recorded periods that started before `toMs` and no longer fire, at `atMs` if their end is unknown. */
+  async endMissed(atMs: number, toMs: number): Promise<void> {
+    const { queue, store, clock, logger } = this.#options;
+    const query = { fromMs: clock.now(), toMs, fingerprint: undefined, conditions: [] };
+    let before: string | undefined;
+    try {
+      do {
+        const { rows, next } = await store.firings({
+          ...query,
+          before,
+          limit: SCAN_PAGE_SIZE,
+        });
+        for (const { fingerprint, labels, startsMs, endsMs } of rows) {
+          const held = this.#findAlert(parseTexts(labels));
+          const fires = held !== undefined && !isResolvedAt(held, clock.now());
+          if (endsMs !== undefined || fires) continue;
+          const event = { fingerprint, endsMs: held?.endsAtMs ?? Math.max(startsMs, atMs) };
+          queue.add(1, ALERT_BYTES, () => [{ kind: 'ended', ...event, isAssumed: true }]);
+        }
+        before = next;
+      } while (before !== undefined);
+    } catch (error) {
+      logger.debug('failed to record missed alert resolutions', { err: messageOf(error) });
+    }
+  }
+
+  #onAlert(alert: Alert, previous: Alert | undefined, nowMs: number): void {
+    const isResolved = isResolvedAt(alert, nowMs);
+    const wasInactive = previous === undefined || isResolvedAt(previous, nowMs);
+    if (isResolved === wasInactive && previous !== undefined) {
+      const endsAtMs = isResolved ? undefined : unseenEndMs(alert, previous);
+      if (endsAtMs === undefined) return;
+      this.#recordEnd({ ...previous, endsAtMs });
+      this.#recordStart(alert);
+      return;
+    }
+    if (previous !== undefined && wasInactive && !isResolvedBySender(previous))
+      this.#recordEnd(previous);
+    if (wasInactive) this.#recordStart(alert);
+    // Otherwise a flush in progress would record the start of a restored alert after its end.
+    else if (alert.labels.historyEpoch !== this.#epoch) this.#recordStart(previous);
+    if (isResolved) this.#recordEnd(alert);
+  }
+
+  #recordStart(alert: Alert): void {
+    alert.labels.historyEpoch = this.#epoch;
+    this.#pendingStarts.add(alert);
+    this.#options.queue.expect();
+  }
+
+  #enqueueStarts(alerts: readonly Alert[]): void {
+    for (let from = 0; from < alerts.length; from += CHUNK_SIZE) {
+      const chunk = alerts.slice(from, from + CHUNK_SIZE);
+      this.#options.queue.add(chunk.length, chunk.length * ALERT_BYTES, () =>
+        chunk.map(firingEvent),
+      );
+    }
+  }
+
+  #recordEnd(alert: Alert): void {
+    const { labels } = alert;
+    const endsMs = displayedEndOf(alert);
+    const isAssumed = !isResolvedBySender(alert);
+    this.#pendingStarts.flushAlert(labels);
+    this.#options.queue.add(1, ALERT_BYTES, () => [
+      { kind: 'ended', fingerprint: labels.fingerprint, endsMs, isAssumed },
+    ]);
+  }
+}
