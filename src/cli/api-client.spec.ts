@@ -33,6 +33,32 @@ function fileWith(content: string): string {
   return path;
 }
 
+describe('--alertmanager.url', () => {
+  it.each(['', '/', '/am/', '//am'])('appends to the path prefix "%s"', async (prefix) => {
+    const targets: string[] = [];
+    await runTestCli(['silence', 'query', `--url=http://me:pw@localhost:9093${prefix}?key=k`], {
+      fetch: async (target) => {
+        targets.push((target as URL).href);
+        return Response.json([]);
+      },
+    });
+    expect(targets).toEqual([
+      `http://localhost:9093${prefix.replace(/\/$/, '')}/api/v2/silences?key=k`,
+    ]);
+  });
+
+  it.each(['key=s3%2Fcr3t&org=a', 'key=s3/cr3t&org=a', 'org=a&key=s3%2Fcr3t'])(
+    'redacts a query string that the server quotes as %s',
+    async (quoted) => {
+      const { err } = await runTestCli(
+        ['silence', 'query', '--url=http://localhost:9093?key=s3%2Fcr3t&org=a'],
+        { fetch: async () => new Response(`rejected ${quoted}`, { status: 400 }) },
+      );
+      expect(err).toContain('server returned 400: rejected <secret>&<secret>;');
+    },
+  );
+});
+
 describe('--http.config.file', () => {
   it('configures authentication', async () => {
     writeFileSync(join(directory, 'password'), 'secret');

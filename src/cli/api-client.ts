@@ -128,9 +128,8 @@ function createClient(
 ): ApiClient {
   return {
     request: async (method, path, body) => {
-      const target = new URL(`${url.pathname.replace(/\/+$/, '')}${path}`, url);
-      target.username = '';
-      target.password = '';
+      // Not resolved against `url`: a path prefix that starts with two slashes would replace the host.
+      const target = new URL(`${url.origin}${url.pathname.replace(/\/+$/, '')}${path}`);
       target.search = [url.search, target.search]
         .flatMap((query) => query.slice(1) || [])
         .join('&');
@@ -159,15 +158,21 @@ async function readResponse(response: Response, url: URL, server: ServerKind): P
   if (response.ok && (json !== undefined || text === '')) return json;
   const message =
     (json as Readonly<Record<string, unknown>> | undefined)?.[server.errorField] ?? json;
-  // Some stores quote the request, whose query string can hold a key.
-  const redact = (quoted: string): string =>
-    url.search === '' ? quoted : quoted.replaceAll(url.search.slice(1), SECRET_TOKEN);
-  if (typeof message === 'string') throw new ResponseError(response.status, redact(message));
+  if (typeof message === 'string')
+    throw new ResponseError(response.status, redactQuery(message, url));
   const isPlainText = !response.ok && json === undefined && /^\s*[^\s<]/.test(text);
   // The text of a 404 response only repeats its status.
   if (!isPlainText || response.status === 404) throw responseError(response.status, server);
-  const excerpt = printable(redact(text)).slice(0, MAX_TEXT_LENGTH).toWellFormed();
+  const excerpt = printable(redactQuery(text, url)).slice(0, MAX_TEXT_LENGTH).toWellFormed();
   throw new ResponseError(response.status, `${excerpt}; ${hintFor(response.status, server)}`);
+}
+
+/** Some servers quote the request's parameters, decoded or reordered. Those of the server URL can hold a key. */
+function redactQuery(text: string, { search, searchParams }: URL): string {
+  const decoded = [...searchParams].map(([name, value]) => `${name}=${value}`);
+  return [...search.slice(1).split('&'), ...decoded]
+    .filter((parameter) => parameter !== '')
+    .reduce((rest, parameter) => rest.replaceAll(parameter, SECRET_TOKEN), text);
 }
 
 /** The error for an unusable response without a message. */
