@@ -1,4 +1,3 @@
-import { isDeclared } from '../../receivers/schema.ts';
 import { CONTENT_KEYS, type Destination } from './destinations.ts';
 import type { ReplayConfig } from './replay-config.ts';
 
@@ -13,7 +12,7 @@ const NO_CHANGE: DestinationChange = { keys: [], isContentOnly: true };
 /** Relates the destinations of two configurations. Arguments may come from either one. */
 export class DestinationPairs {
   readonly #counterparts = new Map<Destination, Destination>();
-  /** The declared receivers that only one configuration has. */
+  /** The receivers that only one configuration has, including those of people's contact methods. */
   readonly #unpairedReceivers: ReadonlySet<string>;
   readonly #oldAddresses: ReadonlySet<string>;
 
@@ -34,6 +33,7 @@ export class DestinationPairs {
     if (a.address !== b.address) return this.#counterparts.get(a) === b;
     // Two receivers with one webhook exist for a reason. They are the same only after a rename.
     if (!a.usesReceiverName || a.receiver === b.receiver) return true;
+    if (a.person !== b.person && !(a.isPersonal && b.isPersonal)) return false;
     return this.#unpairedReceivers.has(a.receiver) && this.#unpairedReceivers.has(b.receiver);
   }
 
@@ -56,9 +56,8 @@ export class DestinationPairs {
   }
 }
 
-function onlyIn({ config, rename }: ReplayConfig, other: ReplayConfig): readonly string[] {
-  const names = config.receivers.filter(isDeclared).map(({ name }) => rename(name));
-  return names.filter((name) => !other.destinations.has(name));
+function onlyIn({ destinations }: ReplayConfig, other: ReplayConfig): readonly string[] {
+  return [...destinations.keys()].filter((name) => !other.destinations.has(name));
 }
 
 export function changeOf(before: Destination, after: Destination): DestinationChange {
@@ -69,6 +68,9 @@ export function changeOf(before: Destination, after: Destination): DestinationCh
   const paths = keys.map((key) => `${after.path}.${key}`);
   if (!after.usesReceiverName || before.receiver === after.receiver)
     return { keys: paths, isContentOnly: keys.every((key) => CONTENT_KEYS.has(key)) };
-  const name = `the receiver name that ${after.path} gets (see --rename)`;
+  const name =
+    after.person !== undefined
+      ? `the name of the person or contact method of ${after.path}`
+      : `the receiver name that ${after.path} gets (see --rename)`;
   return { keys: [...paths, name], isContentOnly: false };
 }

@@ -10,6 +10,10 @@ import { type IntegrationConfig, listKey, type ReceiverConfig } from '../../rece
 export interface Destination {
   /** The receiver that defines the integration, after renames. Generated for a person's contact method. */
   readonly receiver: string;
+  /** Undefined unless it belongs to a contact method. */
+  readonly person: string | undefined;
+  /** Whether it has a field of the person, such as the phone number. */
+  readonly isPersonal: boolean;
   /** `email_configs[0]`. */
   readonly path: string;
   /** `path`, or `recipient 2 of email_configs[0].to`. */
@@ -63,7 +67,7 @@ export function integrationPath(type: string, index: number): string {
 
 /** `name` is the receiver's name after renames. */
 export function destinationsOf(receiver: ReceiverConfig, name: string): readonly Destination[] {
-  const { muteAction = 'ignore', digest = true, compact = false } = receiver;
+  const { contact, muteAction = 'ignore', digest = true, compact = false } = receiver;
   return receiver.integrations.flatMap((integration) => {
     const { kind, index, sendResolved } = integration;
     const path = integrationPath(kind, index);
@@ -73,7 +77,12 @@ export function destinationsOf(receiver: ReceiverConfig, name: string): readonly
       ...Object.fromEntries(Object.entries(all).filter(([key]) => !listKeys.includes(key))),
       ...{ send_resolved: sendResolved, mute_action: muteAction, digest, compact },
     };
-    const base = { receiver: name, path };
+    const base = {
+      receiver: name,
+      person: contact?.person,
+      isPersonal: Boolean(contact?.fields?.size),
+      path,
+    };
     const recipients = listKeys.flatMap((key) =>
       recipientsOf(kind, all[key]).map((recipient, i) => ({
         ...base,
@@ -129,8 +138,12 @@ function digestsOf(
     usesReceiverName: kind === 'webhook' || address.includes('{{'),
     usesTemplateFiles: /\{\{-?\s*template\b/.test(address),
     settings: new Map(texts.map(([key, text]) => [key, hash('sha256', text)])),
-    digest: hash('sha256', kind + canonicalJson(settings)),
+    digest: digestOf([kind, settings]),
   };
+}
+
+export function digestOf(settings: unknown): string {
+  return hash('sha256', canonicalJson(settings));
 }
 
 /** Reveals secrets, and ignores the order of keys. */

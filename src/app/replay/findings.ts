@@ -158,7 +158,7 @@ export class Comparison {
     const first = minBy(notified, timeOf);
     const delayMs = timeOf(first) - timeOf(old);
     if (delayMs <= TOLERATED_DELAY_MS) return undefined;
-    return { kind: 'delayed', reason: whyDelayed(this.#now, after, first), delayMs };
+    return { kind: 'delayed', reason: whyDelayed(this.#now, after, first, old.target), delayMs };
   }
 
   #repeats(after: Outcome, old: Delivery, notified: readonly Delivery[]): Verdict | undefined {

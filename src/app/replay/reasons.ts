@@ -57,18 +57,23 @@ export function whyNotNotified(
   };
 }
 
-/** `outcome` and `delivery` belong to `config`. */
-export function whyDelayed(config: ReplayConfig, outcome: Outcome, delivery: Delivery): Reason {
+/** `outcome` and `delivery` belong to `config`. `earlier` is the target in the other configuration. */
+export function whyDelayed(
+  config: ReplayConfig,
+  outcome: Outcome,
+  delivery: Delivery,
+  earlier: Target,
+): Reason {
   const { target, flushedAtMs, notifiedAtMs } = delivery;
   const { route } = target;
   const muted = whyMuted(config, outcome, ({ id }) => id === target.id || id === route.route.id);
   if (muted !== undefined) return muted;
   if (notifiedAtMs !== flushedAtMs) return DEDUPLICATED;
+  const first = outcome.deliveries.find((each) => isSameReceiver(each.target, earlier))?.target;
+  if (first?.isEscalation === false && first.recipient.person !== target.recipient.person)
+    return { message: `notifies ${recipientName(first.recipient)} first` };
   if (target.isEscalation)
     return { message: `waits for the escalation from receiver ${quote(route.receiver)}` };
-  const first = outcome.deliveries.find((each) => isSameReceiver(each.target, target))?.target;
-  if (first !== undefined && first.recipient.person !== target.recipient.person)
-    return { message: `notifies ${recipientName(first.recipient)} first` };
   return { message: `waits for the next flush of ${timersOf(route)}`, location: route.location };
 }
 

@@ -22,7 +22,7 @@ import type { ReceiverConfig } from '../../receivers/schema.ts';
 import { type Route, RouteTree } from '../../routing/tree/route.ts';
 import { readTemplateFiles } from '../../templates/template-files.ts';
 import { type ConfigFactory, offlineConfig } from '../virtual/offline-config.ts';
-import { type Destination, destinationsOf } from './destinations.ts';
+import { type Destination, destinationsOf, digestOf } from './destinations.ts';
 
 /** A node of the main file. */
 interface Place {
@@ -50,6 +50,8 @@ export interface ReplayConfig {
   readonly receivers: ReadonlyMap<string, ReceiverConfig>;
   /** By the receiver's name after renames. */
   readonly destinations: ReadonlyMap<string, readonly Destination[]>;
+  /** Digests of the sections that replay does not run, by name. */
+  readonly unplayed: ReadonlyMap<string, string>;
   /** Those of `check-config --skip-secret-files`, at the end of the recording. */
   readonly warnings: readonly ConfigWarning[];
   /** The texts of the template files. */
@@ -98,11 +100,9 @@ export async function loadReplayConfig(
   visit(tree.root, ['route'], []);
   const match: ReplayConfig['match'] = (labels) =>
     tree.match(labels).flatMap((route) => routes.get(route) ?? []);
+  const written = loadAsWritten(options);
   const destinations = new Map(
-    receiversAsWritten(options).map((each) => [
-      rename(each.name),
-      destinationsOf(each, rename(each.name)),
-    ]),
+    written.receivers.map((each) => [rename(each.name), destinationsOf(each, rename(each.name))]),
   );
   const sources = await readTemplateFiles(config.templates, new NodeTemplateFiles());
   const templates = JSON.stringify(sources.map(({ text }) => text));
@@ -113,6 +113,7 @@ export async function loadReplayConfig(
     routes: [...routes.values()],
     receivers,
     destinations,
+    unplayed: unplayedSections(written),
     warnings,
     templates,
     match,
@@ -131,10 +132,9 @@ function load(options: LoadOptions): LoadedConfig {
 }
 
 /** Loads the files as if they were in the working directory, so that a relative path is equal in two checkouts. */
-function receiversAsWritten({ extensions, ...main }: LoadOptions): readonly ReceiverConfig[] {
+function loadAsWritten({ extensions, ...main }: LoadOptions): Config {
   const moved = ({ file, text }: FileText): FileText => ({ file: basename(file), text });
-  return load({ ...main, ...moved(main), extensions: extensions && moved(extensions) }).config
-    .receivers;
+  return load({ ...main, ...moved(main), extensions: extensions && moved(extensions) }).config;
 }
 
 async function read(file: string): Promise<FileText> {
@@ -144,6 +144,23 @@ async function read(file: string): Promise<FileText> {
     );
   });
   return { file, text };
+}
+
+/** These create alerts or send messages, so a mistake in them loses pages that no recording shows. */
+function unplayedSections({ extensions }: Config): ReadonlyMap<string, string> {
+  if (extensions === undefined) return new Map();
+  const { expectedAlerts, sources, schedules, relay, smtpOAuth2 } = extensions;
+  const named = (noun: string, items: readonly { readonly name: string }[]) =>
+    items.map((item) => [`${noun} ${JSON.stringify(item.name)}`, item] as const);
+  const sections = [
+    ...named('expected alert', expectedAlerts),
+    ...named('source', sources),
+    ...schedules.flatMap(({ name, notices = [] }) =>
+      named(`schedule ${JSON.stringify(name)}, notice`, notices),
+    ),
+    ...Object.entries({ relay, smtp_oauth2: smtpOAuth2 }).filter(([, each]) => each !== undefined),
+  ];
+  return new Map(sections.map(([name, content]) => [name, digestOf(content)]));
 }
 
 /** Only recorded alerts may fire: no shift notices, and no alerts for heartbeats, which replay does not resend. */

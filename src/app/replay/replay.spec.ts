@@ -327,7 +327,7 @@ receivers:
       },
     });
     expect(err).toBe('');
-    expect(out).toContain('No difference');
+    expect(out).toContain('These firings would reach the same destinations.');
     expect(out).not.toContain('->');
   });
 });

@@ -1,4 +1,5 @@
 // A report without differences proves nothing about the changes that are listed here.
+import { formatPromDuration } from '../../base/duration.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { isDeclared } from '../../receivers/schema.ts';
 import { MUTING, ON_CALL, onlyIn } from './definitions.ts';
@@ -22,6 +23,7 @@ export function untestedChanges(
   return [
     ...changedDestinations(old, now.config, pairs, differences),
     ...changedTemplates(old, now.config),
+    ...changedUnplayed(old, now.config),
     ...changedDefinitions(old, now.config, routed),
     ...changedRoutes(old, now, routed),
   ];
@@ -67,6 +69,19 @@ function changedTemplates(old: ReplayConfig, now: ReplayConfig): Iterable<string
         `receiver ${JSON.stringify(receiver)} takes the address of ${path} from a template, and the template files are changed`,
     ),
   );
+}
+
+function* changedUnplayed(old: ReplayConfig, now: ReplayConfig): Iterable<string> {
+  for (const [name, digest] of now.unplayed)
+    if (old.unplayed.get(name) !== digest) yield `${name} is new or changed`;
+  for (const name of old.unplayed.keys()) if (!now.unplayed.has(name)) yield `${name} is removed`;
+  // Recorded firings have an end time, but an alert that is posted without one resolves after this timeout.
+  const [beforeMs, afterMs] = [
+    old.config.global.resolveTimeoutMs,
+    now.config.global.resolveTimeoutMs,
+  ];
+  if (afterMs < beforeMs)
+    yield `global changes resolve_timeout ${formatPromDuration(beforeMs)} -> ${formatPromDuration(afterMs)}`;
 }
 
 function* changedDefinitions(

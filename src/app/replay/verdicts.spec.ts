@@ -5,34 +5,49 @@ import { play } from './play.ts';
 import type { Playback } from './playback.ts';
 import { replay } from './replay.ts';
 import { runCompare } from './testing/compare.ts';
-import { STACK_CONFIG, STACK_FIRINGS } from './testing/kube-prometheus-stack.ts';
+import { STACK_CONFIG, STACK_EXTENSIONS, STACK_FIRINGS } from './testing/kube-prometheus-stack.ts';
 
 type Replacement = readonly [from: string | RegExp, to: string];
 
-function edit(...replacements: readonly Replacement[]): string {
+type Files = Readonly<Record<string, string>>;
+
+function replaced(original: string, replacements: readonly Replacement[]): string {
   return replacements.reduce((text, [from, to]) => {
     const edited = text.replace(from, to);
     if (edited === text) throw new Error(`the configuration lacks ${String(from)}`);
     return edited;
-  }, STACK_CONFIG);
+  }, original);
+}
+
+function edit(...replacements: readonly Replacement[]): Files {
+  return { old: STACK_CONFIG, new: replaced(STACK_CONFIG, replacements) };
+}
+
+function editExtensions(...replacements: readonly Replacement[]): Files {
+  const changed = replaced(STACK_EXTENSIONS, replacements);
+  return { ...edit(), 'old.extensions': STACK_EXTENSIONS, 'new.extensions': changed };
 }
 
 const firstRoute = (route: string): Replacement => ['  routes:\n', `  routes:\n    - ${route}\n`];
 const pagerOption = (option: string): Replacement => ['continue: true', `$&\n      ${option}`];
 const receiver = (text: string): Replacement => ['receivers:\n', `$&  - ${text}\n`];
 
-let baseline: Promise<Playback> | undefined;
+/** By whether the old configuration has an extensions file. */
+const baselines = new Map<boolean, Promise<Playback>>();
 
 /** Plays the old configuration, which comes first, only once for all cases. */
 const replayer: Replayer = (request) => {
   let plays = 0;
-  return replay(request, (...args) =>
-    plays++ === 0 ? (baseline ??= play(...args)) : play(...args),
-  );
+  return replay(request, (...args) => {
+    if (plays++ > 0) return play(...args);
+    const hasExtensions = request.old?.extensions !== undefined;
+    const baseline = baselines.get(hasExtensions) ?? play(...args);
+    baselines.set(hasExtensions, baseline);
+    return baseline;
+  });
 };
 
-async function compare(changed: string, ...flags: string[]): Promise<CliResult> {
-  const files = { old: STACK_CONFIG, new: changed };
+async function compare(files: Files, ...flags: string[]): Promise<CliResult> {
   const result = await runCompare(
     { files, firings: STACK_FIRINGS, replayer },
     '--strict',
@@ -43,7 +58,7 @@ async function compare(changed: string, ...flags: string[]): Promise<CliResult> 
 }
 
 /** The last column is what the report must name. */
-const MISTAKES: readonly (readonly [string, string, RegExp])[] = [
+const MISTAKES: readonly (readonly [string, Files, RegExp])[] = [
   [
     'a misspelled severity',
     edit(['[severity = critical]\n      repeat', '[severity = critcal]\n      repeat']),
@@ -243,10 +258,45 @@ const MISTAKES: readonly (readonly [string, string, RegExp])[] = [
     edit(['.CommonLabels.alertname', 'template "slack.title" .']),
     /template_may_fail/,
   ],
+  [
+    'resolve_timeout in seconds instead of minutes',
+    edit(['resolve_timeout: 5m', 'resolve_timeout: 5s']),
+    /resolve_timeout 5m -> 5s/,
+  ],
+  [
+    'a rotation in the wrong order',
+    editExtensions(['[ann, bob]', '[bob, ann]']),
+    /database \(ann by sms\).*notifies bob \(sms\) first/s,
+  ],
+  [
+    'a removed heartbeat',
+    editExtensions([/expected_alerts:\n.*\n/, '']),
+    /expected alert "prometheus" is removed/,
+  ],
+  [
+    'a heartbeat timeout in hours instead of minutes',
+    editExtensions(['for: 5m', 'for: 5h']),
+    /expected alert "prometheus" is new or changed/,
+  ],
+  [
+    'the wrong token of a source',
+    editExtensions(['s3cr3t-grafana', 's3cr3t-staging']),
+    /source "grafana" is new or changed/,
+  ],
+  [
+    'a misspelled severity of a source',
+    editExtensions(['critical', 'critcal']),
+    /source "builds" is new or changed/,
+  ],
+  [
+    'a removed shift notice',
+    editExtensions([/ +notices:.*\n/, '']),
+    /schedule "dba", notice "reminder" is removed/,
+  ],
 ];
 
 /** The last column is the exit code with `--strict`, which is 1 if replay cannot know that the edit is harmless. */
-const HARMLESS: readonly (readonly [string, string, 0 | 1])[] = [
+const HARMLESS: readonly (readonly [string, Files, 0 | 1])[] = [
   [
     'comments and other notation',
     edit(['route:', '# Owned by SRE.\nroute:'], ['12h', '720m'], ['= payments', '="payments"']),
@@ -310,11 +360,22 @@ const HARMLESS: readonly (readonly [string, string, 0 | 1])[] = [
     1,
   ],
   ['a rotated password', edit(['s3cr3t-smtp', 's3cr3t-rotated']), 1],
+  ['a longer resolve_timeout', edit(['resolve_timeout: 5m', 'resolve_timeout: 10m']), 0],
+  [
+    'other notation in the extensions file',
+    editExtensions(
+      ['for: 5m', 'for: 300s'],
+      ['alertname: BuildFailed, severity: critical', 'severity: critical, alertname: BuildFailed'],
+    ),
+    0,
+  ],
+  ['a renamed contact method', editExtensions([/(name|by): sms/g, '$1: text']), 1],
+  ['a renamed person', editExtensions([/\bann\b/g, 'anna']), 1],
 ];
 
 describe('edits of a kube-prometheus-stack configuration, with --strict', () => {
   it('finds no difference in a copy from another directory', async () => {
-    const { code, out } = await compare(STACK_CONFIG);
+    const { code, out } = await compare(edit());
     expect(out).toContain('\nNo difference');
     expect(code).toBe(0);
   });

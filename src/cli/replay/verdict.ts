@@ -42,9 +42,10 @@ export function failureOf(report: Report, isStrict: boolean): string | undefined
     return 'the new configuration loses notifications; if that is intended, use --allow or --rename';
   const causes = Object.entries({
     'changed notifications (accept them with --allow)': findings.filter(failsStrict),
-    'untested changes': report.untestedChanges,
+    'untested changes (review them manually)': report.untestedChanges,
     'new configuration warnings': report.configWarnings,
-    'warnings about the recording': report.recording.warnings,
+    'warnings about the recording (fix them, or record another period with --from and --to)':
+      report.recording.warnings,
   }).flatMap(([cause, { length }]) => (length > 0 ? cause : []));
   return isStrict && causes.length > 0 ? `--strict fails on ${causes.join(', ')}` : undefined;
 }

@@ -79,6 +79,31 @@ time_intervals:
     time_intervals: [{ times: [{ start_time: '00:00', end_time: '09:00' }] }]
 `;
 
+/** Pages the people of the `database` receiver. */
+export const STACK_EXTENSIONS = `people:
+  - { name: ann, phone: '+15555550101' }
+  - { name: bob, phone: '+15555550102' }
+contact_methods:
+  - name: sms
+    webhook_configs: [{ url: 'https://sms.example.org/s3cr3t-sms?to=\${person.phone}' }]
+schedules:
+  - name: dba
+    location: UTC
+    rotations: [{ start: '2026-01-05T00:00', every: 1w, members: [ann, bob] }]
+    notices: [{ name: reminder, before: 1d, receiver: slack }]
+receivers:
+  - name: database
+    escalation: { schedule: dba, steps: [{ by: sms }, { after: 10m, by: sms, to: backup }] }
+expected_alerts:
+  - { name: prometheus, matchers: [alertname = Watchdog], for: 5m }
+sources:
+  - { name: grafana, kind: grafana, token: s3cr3t-grafana-token }
+  - name: builds
+    kind: json
+    token_file: secrets/builds
+    mapping: { labels: { alertname: BuildFailed, severity: critical } }
+`;
+
 function alert(
   alertname: string,
   namespace: string,
