@@ -31,7 +31,7 @@ export class DestinationPairs {
   /** Whether notifying one of them replaces notifying the other. */
   matches(a: Destination, b: Destination): boolean {
     if (a.address !== b.address) return this.#counterparts.get(a) === b;
-    // Two receivers with one webhook exist for a reason. They are the same only after a rename.
+    // A webhook can route by receiver name, so two receivers match only if one replaces the other.
     if (!a.usesReceiverName || a.receiver === b.receiver) return true;
     if (a.person !== b.person && !(a.isPersonal && b.isPersonal)) return false;
     return this.#unpairedReceivers.has(a.receiver) && this.#unpairedReceivers.has(b.receiver);
@@ -71,6 +71,6 @@ export function changeOf(before: Destination, after: Destination): DestinationCh
   const name =
     after.person !== undefined
       ? `the name of the person or contact method of ${after.path}`
-      : `the receiver name that ${after.path} gets (see --rename)`;
+      : `the receiver name sent by ${after.path} (accept it with --rename)`;
   return { keys: [...paths, name], isContentOnly: false };
 }

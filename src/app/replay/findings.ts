@@ -6,7 +6,7 @@ import type { Destination } from './destinations.ts';
 import { flushesAsEarly, Phases } from './phases.ts';
 import { OVERRUN_MS } from './play.ts';
 import type { Delivery, Outcome, Playback, Target } from './playback.ts';
-import { whyDelayed, whyNotNotified, whyRepeated, whyUnpaired } from './reasons.ts';
+import { whyDelayed, whyNotNotified, whyRepeated } from './reasons.ts';
 import type { LocatedRoute, ReplayConfig } from './replay-config.ts';
 
 /** The default `group_interval`. Any change to a group can shift its flushes by this much. */
@@ -116,7 +116,11 @@ export class Comparison {
 
   #loss(after: Outcome, old: Delivery, destination: Destination, isDeduplicated: boolean): Verdict {
     if (this.#isUnpaired(this.#now, after, old.target, destination))
-      return { kind: 'lost', reason: whyUnpaired(destination, 'removed'), isInReceiver: true };
+      return {
+        kind: 'lost',
+        reason: { message: `${destination.name} is removed` },
+        isInReceiver: true,
+      };
     return {
       kind: isDeduplicated && old.isContinuation ? 'deduplicated' : 'lost',
       reason: whyNotNotified(this.#now, after, old.target, isDeduplicated),
@@ -128,7 +132,7 @@ export class Comparison {
     if (deliveries.some(({ notifiedAtMs }) => notifiedAtMs !== undefined)) return undefined;
     const gain = { kind: 'gained', isNewDestination: this.#pairs.isNew(destination) } as const;
     if (deliveries.length === 0 && this.#isUnpaired(this.#old, before, target, destination))
-      return { ...gain, reason: whyUnpaired(destination, 'added'), isInReceiver: true };
+      return { ...gain, reason: { message: `${destination.name} is added` }, isInReceiver: true };
     const { message, location } = whyNotNotified(this.#old, before, target, deliveries.length > 0);
     const reason = { message: `in the old configuration, ${message}`, location };
     if (this.#oldPhases.openRoutes(before, target, destination).length === 0)

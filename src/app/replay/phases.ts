@@ -7,7 +7,7 @@ import type { LocatedRoute, ReplayConfig } from './replay-config.ts';
 
 /**
  * Any change to a group's timers or members moves its flushes, which then catch other short firings, or fall on the other
- * side of a mute. This recognizes such differences: the configuration that missed a notification had every chance to send it.
+ * side of a mute. This recognizes such differences: the configuration that missed a notification has the route, timers and muting to send it.
  */
 export class Phases {
   readonly #config: ReplayConfig;

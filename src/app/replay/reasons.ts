@@ -7,7 +7,6 @@ import { recipientName } from '../../contract/recipient-names.ts';
 import { matchesAll } from '../../labels/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { formatLabels } from '../../routing/tree/route.ts';
-import type { Destination } from './destinations.ts';
 import { type Delivery, isSameReceiver, type Mute, type Outcome, type Target } from './playback.ts';
 import type { LocatedRoute, ReplayConfig } from './replay-config.ts';
 
@@ -94,10 +93,6 @@ export function whyRepeated(
     message: `longest gap ${gapsMs.map(roundedDuration).join(' -> ')}; ${message}`,
     location,
   };
-}
-
-export function whyUnpaired({ name }: Destination, edit: 'added' | 'removed'): Reason {
-  return { message: `${name} is ${edit}` };
 }
 
 /** `wanted` is the route that selects the alert in the other configuration. */

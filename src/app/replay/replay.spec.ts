@@ -111,7 +111,7 @@ describe('lost notifications', () => {
     const files = { new: CONFIG.replaceAll('pager', '值班') };
     expect(await compare({ files })).toMatchObject({
       code: 0,
-      out: expect.stringContaining('changes the receiver name that webhook_configs[0] gets'),
+      out: expect.stringContaining('changes the receiver name sent by webhook_configs[0]'),
     });
     const { out } = await compare({ files }, '--rename=pager=值班');
     expect(out).toContain('No difference');
@@ -446,7 +446,7 @@ describe('limits of the result', () => {
       'These firings would reach the same destinations.',
       'The recording does not test 1 change.',
       'The recording has 1 warning.',
-      '1 firing would reach nobody in either configuration; omit --old for the reasons.',
+      '1 firing would reach nobody in either configuration; omit --old to see why.',
     ]);
   });
 

@@ -1,4 +1,4 @@
-// The content of a report. `report-formats.ts` has its notations.
+// The content of a report. `report-formats.ts` renders it.
 import { toTimestamp } from '../../base/time-format.ts';
 import { truncateRunes } from '../../receivers/payload/truncate.ts';
 import { labelPairs, pluralize } from '../text.ts';
@@ -40,7 +40,7 @@ const TITLES = {
   allowed: 'Allowed by --allow',
   'content-changed': 'Changed message content',
   deduplicated: 'No longer repeated for a flapping alert',
-  timing: 'Differences from the phase of flushes (these do not fail)',
+  timing: 'Differences in flush timing (these do not fail)',
 } as const;
 
 const TIMING_EFFECTS = {
@@ -83,7 +83,7 @@ export function blocksOf(report: Report): readonly Block[] {
     ),
     ...Object.values(TITLES).map((title) => list(title, itemsOf(sections.get(title) ?? []))),
     lines('Warning: changes that this recording does not test', untestedChanges),
-    lines('Warning: new findings of check-config', configWarnings),
+    lines('Warning: new check-config warnings', configWarnings),
     lines('Warning: problems with the recording', recording.warnings),
     loadTable('Receiver', report.receivers),
     loadTable('Person', report.people),

@@ -23,9 +23,9 @@ const EFFECTS = {
   'fewer-repeats': 'be repeated much less often',
   'more-repeats': 'be repeated much more often',
   gained: 'reach an additional destination',
-  'content-changed': 'have other message content',
+  'content-changed': 'have different message content',
   deduplicated: 'be deduplicated with an earlier firing',
-  timing: 'differ only by the phase of flushes',
+  timing: 'differ only in flush timing',
   unnotified: 'reach nobody',
 } as const satisfies Record<Finding['kind'], string>;
 
@@ -68,7 +68,7 @@ export function verdictOf(report: Report): readonly string[] {
     ...warnings,
     ...(isComparison && unnotifiedFirings > 0
       ? [
-          `${pluralize(unnotifiedFirings, 'firing')} would reach nobody in either configuration; omit --old for the reasons.`,
+          `${pluralize(unnotifiedFirings, 'firing')} would reach nobody in either configuration; omit --old to see why.`,
         ]
       : []),
   ];
@@ -78,7 +78,7 @@ function effectsOf(findings: readonly ReportedFinding[]): readonly string[] {
   const groups = Map.groupBy(findings, ({ kind, isAllowed }): string =>
     isAllowed ? 'allowed' : kind,
   );
-  return Object.entries({ ...EFFECTS, allowed: 'differ as --allow accepts' }).flatMap(
+  return Object.entries({ ...EFFECTS, allowed: 'have differences that --allow accepts' }).flatMap(
     ([kind, effect]) => {
       const { size } = new Set(groups.get(kind)?.map(({ firing }) => firing));
       return size === 0 ? [] : `${pluralize(size, 'firing')} would ${effect}.`;
