@@ -222,6 +222,28 @@ describe('an alert that times out shortly before a crash', () => {
   });
 });
 
+describe('an alert that is sent once and outlasts a crash', () => {
+  it('times out later only by the downtime, and does not escalate afterwards', async () => {
+    const engine = await Engine.start(filesOf({ extensions: ESCALATION }), START);
+    const startsAtMs = engine.clock.now();
+    engine.post('A', { startsAtMs, endsAtMs: startsAtMs + 2 * MINUTE_MS });
+    await engine.until('02:01:25');
+    const next = await engine.crash(10_000);
+    await next.until('02:05:00');
+    expect(next.notified).toEqual(['02:00:30 chat A']);
+  });
+
+  it('causes no further commits once it has timed out', async () => {
+    const engine = await Engine.start(filesOf(), START);
+    const startsAtMs = engine.clock.now();
+    engine.post('A', { startsAtMs, endsAtMs: startsAtMs + 2 * MINUTE_MS });
+    await engine.until('02:02:05');
+    const commits = engine.commits.length;
+    await engine.until('02:02:55');
+    expect(engine.commits).toHaveLength(commits);
+  });
+});
+
 describe('the history', () => {
   /** The stored flushes, newest first, without writing the queue. */
   async function stored(engine: Engine): Promise<readonly string[]> {

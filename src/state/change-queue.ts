@@ -11,6 +11,8 @@ import { WriteMonitor, type WriteProblem } from './write-monitor.ts';
 const INTERVAL_MS = 1000;
 /** Maximum interval between commits. After a crash, alert end times are extended by up to this much too long. */
 const MAX_IDLE_MS = 60_000;
+/** The same while a source `needsExactUptime`. */
+const EXACT_UPTIME_IDLE_MS = 5000;
 /** Changes per page. Preparing a page blocks the event loop. */
 const PAGE = 500;
 /** Backoff between attempts while writes fail. */
@@ -34,6 +36,8 @@ export function crashedByMs(run: ProcessRun | undefined): number | undefined {
 export interface ChangeSource {
   /** Whether a commit is due. `take` may return further changes, which can wait for up to a minute. */
   readonly hasPendingChanges: boolean;
+  /** Whether a stale liveness marker would change the outcome of a crash. */
+  readonly needsExactUptime?: boolean;
   /** The changes as of the call, in pages. Pages are built lazily, so they may include later changes. */
   take(): Iterable<readonly Change[]>;
   /** Reports the outcome of the commit. After a failure, `take` must return those changes again. */
@@ -138,9 +142,10 @@ export class ChangeQueue {
   }
 
   #isCommitDue(): boolean {
-    const isIdle = this.clock.monotonic() - this.#lastCommitMs >= MAX_IDLE_MS;
+    const idleMs = this.clock.monotonic() - this.#lastCommitMs;
     return (
-      isIdle ||
+      idleMs >= MAX_IDLE_MS ||
+      (idleMs >= EXACT_UPTIME_IDLE_MS && this.#sources.some((each) => each.needsExactUptime)) ||
       this.problem !== undefined ||
       this.#needsRewrite ||
       this.#kept.size > 0 ||

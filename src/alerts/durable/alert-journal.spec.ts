@@ -234,12 +234,18 @@ describe('an end time that passes during downtime', () => {
     expect([...third.store.values()][0]?.endsAtMs).toBe(start + 17 * MINUTE);
   });
 
-  it('is extended from the last minute of uptime, even if the process was idle', async () => {
-    const before = new Process();
-    before.put('A', { endsAtMs: start + 60 * MINUTE });
-    await clock.advance(30 * MINUTE + 59 * SECOND);
-    expect((await before.crash(5 * SECOND)).restored.absenceMs).toBe(64 * SECOND);
-  });
+  it.each([
+    ['minute', 'not due', 20, 64],
+    ['five seconds', 'overdue', 30, 9],
+  ])(
+    'is extended from the last %s of an idle process if a resend is %s',
+    async (_, __, minutes, absenceSeconds) => {
+      const before = new Process();
+      before.put('A', { endsAtMs: start + 60 * MINUTE });
+      await clock.advance(minutes * MINUTE + 59 * SECOND);
+      expect((await before.crash(5 * SECOND)).restored.absenceMs).toBe(absenceSeconds * SECOND);
+    },
+  );
 });
 
 describe('a resolved alert', () => {

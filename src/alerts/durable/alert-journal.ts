@@ -6,7 +6,7 @@ import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { LabelInterner } from '../../labels/interner.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { Change, ProcessRun, StoredState } from '../../state/change.ts';
-import { type Alert, isResolvedAt } from '../alert.ts';
+import { type Alert, isResolvedAt, MAX_RESENT_LIFETIME_MS } from '../alert.ts';
 import type { AlertStore } from '../alert-store.ts';
 import { firingOf, isSameFiring } from '../firing/firing.ts';
 import type { HeapLimit } from '../heap-limit.ts';
@@ -96,6 +96,8 @@ export class AlertJournal {
   #firstUnwrittenId: number | undefined;
   /** A lower bound for the end times of firing alerts. */
   #nextEndMs = Infinity;
+  /** A lower bound for `overdueAtMs` of the firing alerts that have not been resent. */
+  #nextOverdueMs = Infinity;
   #previousRuns: readonly ProcessRun[] = [];
 
   constructor(options: AlertJournalOptions) {
@@ -185,8 +187,8 @@ export class AlertJournal {
     store.subscribe('journal', (alerts, replaced) => {
       const nowMs = this.#options.clock.now();
       alerts.forEach((alert, i) => {
-        this.#watchEnd(alert, nowMs);
         this.#onPut(alert, replaced[i]);
+        this.#watchEnd(alert, nowMs);
       });
     });
     store.onFiringChanged(({ labels }) => this.#pending.changed.add(labels));
@@ -207,6 +209,18 @@ export class AlertJournal {
     this.#markTimedOut();
     const { changed, resent, deleted } = this.#pending;
     return changed.size + resent.size + deleted.length > 0;
+  }
+
+  /**
+   * Whether an alert is about to time out without a resend. A restart extends it by the downtime, so
+   * uncommitted uptime would let it escalate and inhibit past its end.
+   */
+  get needsExactUptime(): boolean {
+    const nowMs = this.#options.clock.now();
+    if (nowMs < this.#nextOverdueMs) return false;
+    this.#nextOverdueMs = Infinity;
+    for (const alert of this.#store?.values() ?? []) this.#watchEnd(alert, nowMs);
+    return nowMs >= this.#nextOverdueMs;
   }
 
   take(): Iterable<readonly Change[]> {
@@ -257,8 +271,11 @@ export class AlertJournal {
     }
   }
 
-  #watchEnd({ endsAtMs }: Alert, nowMs: number): void {
-    if (endsAtMs > nowMs && endsAtMs < this.#nextEndMs) this.#nextEndMs = endsAtMs;
+  #watchEnd(alert: Alert, nowMs: number): void {
+    if (alert.endsAtMs <= nowMs) return;
+    this.#nextEndMs = Math.min(this.#nextEndMs, alert.endsAtMs);
+    if (!isResent(alert.labels.journalSlot))
+      this.#nextOverdueMs = Math.min(this.#nextOverdueMs, overdueAtMs(alert));
   }
 
   /**
@@ -354,6 +371,11 @@ function sameDetail(a: TimeDetail | undefined, b: TimeDetail | undefined): boole
 }
 
 /** How long the alert fires without a resend. */
+/** Prometheus resends within half of an alert's lifetime. The limit spares the disk if that is long. */
+function overdueAtMs(alert: Alert): number {
+  return alert.endsAtMs - Math.min(lifetimeMs(alert) / 2, MAX_RESENT_LIFETIME_MS);
+}
+
 function lifetimeMs({ endsAtMs, updatedAtMs }: Alert): number {
   return endsAtMs - updatedAtMs;
 }
