@@ -330,7 +330,8 @@ describe('every record kind', () => {
     const stored = await readStore('origin');
     const { store, disk } = await start(clock, stored);
     store.damage();
-    await clock.advance(20_000);
+    // An idle server notices at its next commit, within a minute.
+    await clock.advance(80_000);
     const kindsOf = (state: StoredState): string[] =>
       encodeStored(state)
         .map(({ kind }) => kind)
