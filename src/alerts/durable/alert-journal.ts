@@ -370,12 +370,12 @@ function sameDetail(a: TimeDetail | undefined, b: TimeDetail | undefined): boole
   return a === b || (a?.nanos === b?.nanos && a?.offsetMinutes === b?.offsetMinutes);
 }
 
-/** How long the alert fires without a resend. */
 /** Prometheus resends within half of an alert's lifetime. The limit spares the disk if that is long. */
 function overdueAtMs(alert: Alert): number {
   return alert.endsAtMs - Math.min(lifetimeMs(alert) / 2, MAX_RESENT_LIFETIME_MS);
 }
 
+/** How long the alert fires without a resend. */
 function lifetimeMs({ endsAtMs, updatedAtMs }: Alert): number {
   return endsAtMs - updatedAtMs;
 }

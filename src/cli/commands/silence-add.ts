@@ -23,7 +23,10 @@ export const silenceAdd = defineCommand({
       default: '1h',
       aliases: { '-d': '--duration' },
     },
-    start: { valueName: 'time', description: 'Start time in RFC 3339. Defaults to now.' },
+    start: {
+      valueName: 'time',
+      description: 'Start time in RFC 3339; a date alone is UTC. Defaults to now.',
+    },
     end: { valueName: 'time', description: 'End time in RFC 3339. Overrides --duration.' },
     annotation: { valueName: 'name=value', description: 'Annotation.', repeatable: true },
     ...AMTOOL_FLAGS,
