@@ -81,7 +81,7 @@ describe('a cluster behind a load balancer', () => {
     ['an alert resolves while its replica settles', 450214],
     ['a one-way partition separates escalating replicas', 450216],
     ['a rollout meets a slow receiver and a database outage', 460234],
-    ['a rate-limited chat responds slowly', 471703],
+    ['a rate-limited chat responds slowly', 472464],
     ['crashes and a rollout interrupt a silenced escalation', 485171],
     ["a replica starts during a peer's shutdown", 494742],
   ])('behaves like one server with a database when %s, seed %i', async (_when, seed) => {
@@ -240,7 +240,7 @@ describe('the timing features', () => {
     },
     {
       when: 'a replica is killed just after it has sent a resolution',
-      seed: 35,
+      seed: 19,
       only: ['immediate-refiring', 'request-crashes', 'lost-disks'],
       bug: 'the released lease carries no log entry',
       mutation: { mergesReleasedEntries: false },
