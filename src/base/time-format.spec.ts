@@ -93,3 +93,9 @@ describe('TimeFormatter', () => {
     );
   });
 });
+
+it('truncates a fraction of a millisecond', () => {
+  const ms = Date.parse('2026-03-01T02:00:03.154Z') + 0.75;
+  expect(formatRfc3339Millis(ms, undefined)).toBe('2026-03-01T02:00:03.154Z');
+  expect(formatRfc3339Nano(ms, undefined)).toBe('2026-03-01T02:00:03.154Z');
+});

@@ -43,7 +43,7 @@ export class TimeFormatter {
 
   /** See `formatRfc3339Nano`. */
   nano(ms: number, detail: TimeDetail | undefined): string {
-    const local = detail === undefined ? ms : ms + detail.offsetMinutes * MINUTE_MS;
+    const local = localMs(ms, detail);
     const second = Math.floor(local / 1000);
     const fraction = fractionText(local - second * 1000, detail?.nanos ?? 0);
     return this.#upToSecond(second) + fraction + zoneText(detail);
@@ -51,7 +51,7 @@ export class TimeFormatter {
 
   /** See `formatRfc3339Millis`. */
   millis(ms: number, detail: TimeDetail | undefined): string {
-    const local = detail === undefined ? ms : ms + detail.offsetMinutes * MINUTE_MS;
+    const local = localMs(ms, detail);
     const second = Math.floor(local / 1000);
     return `${this.#upToSecond(second)}.${THREE_DIGITS[local - second * 1000] ?? ''}${zoneText(detail)}`;
   }
@@ -66,6 +66,11 @@ export class TimeFormatter {
     this.#secondText = `${dateText(day)}T${twoDigits(hour)}:${twoDigits(minute)}:${twoDigits(rest % 60)}`;
     return this.#secondText;
   }
+}
+
+/** Times that are derived from the monotonic clock have a fraction. */
+function localMs(ms: number, detail: TimeDetail | undefined): number {
+  return Math.floor(ms) + (detail?.offsetMinutes ?? 0) * MINUTE_MS;
 }
 
 function twoDigits(n: number): string {
