@@ -34,7 +34,6 @@ export type Step =
   /** Waits until the dead nameserver has a query for a name with this label. */
   | { readonly kind: 'awaitQuery'; readonly label: string }
   | { readonly kind: 'awaitLog'; readonly text: string }
-  | { readonly kind: 'stopDnsmasq' }
   /** Sends SIGTERM, and waits for the exit. */
   | { readonly kind: 'terminate' };
 
@@ -111,8 +110,6 @@ await reportResult(async (): Promise<Outcome> => {
         return until(() => deadNameserver.queries(step.label) > 0);
       case 'awaitLog':
         return until(() => server.output.includes(step.text));
-      case 'stopDnsmasq':
-        return dnsmasq.stop();
       case 'terminate':
         server.signal('SIGTERM');
         return eventually(() => !server.running, 'the exit after SIGTERM', SHUTDOWN_LIMIT_MS);

@@ -45,22 +45,17 @@ const tracing = (client: string): Partial<Scenario> => ({
   steps: [fire(['Span'])],
 });
 
-/** These wait for a deadline of the shutdown, such as the 20 seconds for notifications in flight. */
+/** These wait for a deadline of the startup or shutdown, such as the 20 seconds for notifications in flight. */
 const SLOW_SHUTDOWNS: Readonly<Record<string, Partial<Scenario>>> = {
   'a webhook receiver': notifying(`webhook:${HOST}`),
   'an SMTP server': notifying(`email:${HOST}`),
   'an HTTP tracing endpoint': tracing('http'),
+  'the database': { flags: [STORAGE_URL], steps: [fire(['Ready'])] },
 };
 
 const SHUTDOWNS: Readonly<Record<string, Partial<Scenario>>> = {
   'a cluster peer': {
     flags: ['--cluster.listen-address=127.0.0.1:9094', `--cluster.peer=${HOST}:9094`],
-  },
-  // Startup waits for the first lookup, so dnsmasq answers that one.
-  'the database': {
-    resolvConf: `${DNSMASQ}\n${DEAD}\n${LONG_TIMEOUTS}`,
-    flags: [STORAGE_URL],
-    steps: [{ kind: 'awaitLog', text: 'Completed loading' }, { kind: 'stopDnsmasq' }],
   },
   'a Kafka broker': {
     config: `event_recorder: { kafka_outputs: [{ brokers: ['${HOST}:9092'], topic: alerts }] }`,
