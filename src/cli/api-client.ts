@@ -9,7 +9,7 @@ import { printable } from './text.ts';
 import { unsavedWarning } from './unsaved-warning.ts';
 
 const TIMEOUT_MS = 30_000;
-/** Of a plain-text error in a message. */
+/** The maximum number of characters quoted from a plain-text error response. */
 const MAX_TEXT_LENGTH = 300;
 
 /** The error code for a 404 response. */

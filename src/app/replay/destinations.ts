@@ -28,7 +28,7 @@ export interface Destination {
   readonly usesTemplateFiles: boolean;
   /** By key, including defaults and values from `global`. */
   readonly settings: ReadonlyMap<string, string>;
-  /** Of the type and all settings. */
+  /** The hash of the integration type and all settings. */
   readonly digest: string;
 }
 

@@ -101,7 +101,7 @@ export class Comparison {
     }
   }
 
-  /** Of several matching destinations, the most similar one counts. */
+  /** If several destinations match, the one with the fewest changed keys counts. */
   #change(deliveries: readonly Delivery[], before: Destination): Verdict | undefined {
     const changes = deliveries
       .flatMap(({ target }) => target.destinations)

@@ -11,7 +11,7 @@ export interface Target {
   /** For an escalation, the route of the first receiver. */
   readonly route: LocatedRoute;
   readonly isEscalation: boolean;
-  /** Of one integration. Empty for a target that stands for the whole route. */
+  /** The destinations of one integration. Empty for a target that stands for the whole route. */
   readonly destinations: readonly Destination[];
 }
 

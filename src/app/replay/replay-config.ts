@@ -52,7 +52,7 @@ export interface ReplayConfig {
   readonly destinations: ReadonlyMap<string, readonly Destination[]>;
   /** Digests of the sections that replay does not run, by name. */
   readonly unplayed: ReadonlyMap<string, string>;
-  /** Those of `check-config --skip-secret-files`, at the end of the recording. */
+  /** The warnings of `check-config --skip-secret-files`, at the end of the recording. */
   readonly warnings: readonly ConfigWarning[];
   /** The texts of the template files. */
   readonly templates: string;

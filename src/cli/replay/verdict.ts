@@ -15,7 +15,7 @@ export interface Report extends ReplayResult {
   readonly workingHours: string;
 }
 
-/** What the firings of each kind "would" do, in the order of the verdict. */
+/** The phrase that follows "would" for each kind of finding, in the order of the verdict. */
 const EFFECTS = {
   lost: 'no longer reach a destination',
   changed: 'reach a changed destination',
