@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it } from '@jest/globals';
+import { beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { ClockScheduler } from '../base/scheduler.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
@@ -97,6 +97,20 @@ describe('a pending change', () => {
     await clock.advance(0);
     await Promise.all([saved, kept]);
     expect(kinds()).toEqual([['alive', 'silence', 'notification', 'alert']]);
+  });
+
+  it("shares a page with each source's first page, but with no later one", async () => {
+    const commit = jest.spyOn(store, 'commit').mockResolvedValue();
+    const take = () => [[anAlert(2)], [anAlert(3), anAlert(4)]];
+    queue.follow(stub<ChangeSource>({ take, settled: () => undefined }));
+    alerts.come(1);
+    queue.start();
+    await clock.advance(0);
+    const pages = commit.mock.calls.flatMap(([each]) => [...each]);
+    expect(pages.map((page) => page.map(({ kind }) => kind))).toEqual([
+      ['alive', 'alert', 'alert'],
+      ['alert', 'alert'],
+    ]);
   });
 
   it('is written within a second if no caller waits', async () => {

@@ -239,6 +239,7 @@ function isSafeAlone(change: Change): boolean {
   return change.kind !== 'number' && change.kind !== 'closed';
 }
 
+/** A source's first page joins the previous one, so that a small commit is a single message to the writer thread. */
 function* pagesOf(
   first: readonly Iterable<Change>[],
   taken: readonly Iterable<readonly Change[]>[],
@@ -251,6 +252,13 @@ function* pagesOf(
       yield page;
       page = [];
     }
+  for (const pages of taken) {
+    let isFirst = true;
+    for (const next of pages) {
+      if (!isFirst) yield page;
+      page = isFirst ? page.concat(next) : [...next];
+      isFirst = false;
+    }
+  }
   yield page;
-  for (const pages of taken) yield* pages;
 }
