@@ -6,6 +6,9 @@ import { UNUSABLE_RECORD } from '../state/records/wire/protobuf.ts';
 import { readStream, writeStream } from '../state/records/wire/stream.ts';
 import { isOversize } from './state-channel.ts';
 
+/** Broadcasts that are remembered. All are forgotten at once, which only costs their decoding. */
+const MAX_RECENT = 1024;
+
 /** State that is replicated by gossip under `key`. */
 export interface ReplicatedState {
   readonly key: string;
@@ -45,6 +48,8 @@ export class RecordState<T extends object> implements ReplicatedState {
   readonly #options: RecordStateOptions<T>;
   /** Cached, because records are immutable and every push/pull encodes the full state. */
   readonly #encoded = new WeakMap<T, Piece>();
+  /** The latest broadcasts of this replica, by checksum. Gossip delivers each of them again several times. */
+  readonly #recent = new Map<number, Uint8Array>();
 
   constructor(options: RecordStateOptions<T>) {
     this.#options = options;
@@ -65,7 +70,11 @@ export class RecordState<T extends object> implements ReplicatedState {
 
   /** Encodes one record for a broadcast. Returns undefined if it is not safe to send. */
   encodeOne(record: T): Uint8Array | undefined {
-    return this.#options.mayGossip(record) ? this.#encode(record).bytes : undefined;
+    if (!this.#options.mayGossip(record)) return undefined;
+    const { bytes, checksum } = this.#encode(record);
+    if (this.#recent.size >= MAX_RECENT) this.#recent.clear();
+    if (!isOversize(bytes)) this.#recent.set(checksum, bytes);
+    return bytes;
   }
 
   /**
@@ -74,8 +83,8 @@ export class RecordState<T extends object> implements ReplicatedState {
    * older replica ignores, so that it silences everything there. Oversized data has reached every member already.
    */
   *merge(data: Uint8Array, isFullState: boolean): Steps<Uint8Array[]> {
-    // Nearly all of a full state is known already, and comparing bytes is far cheaper than decoding them.
-    const held = isFullState ? yield* this.#piecesByChecksum() : undefined;
+    // Most records are known already, and comparing bytes is far cheaper than decoding them.
+    const held = isFullState ? yield* this.#piecesByChecksum() : this.#recent;
     const relay: Uint8Array[] = [];
     for (const record of yield* this.#decode(data, held)) {
       const isRelayed = this.#options.merge(record) && !isOversize(data);
@@ -101,12 +110,12 @@ export class RecordState<T extends object> implements ReplicatedState {
     return pieces;
   }
 
-  *#decode(data: Uint8Array, held: ReadonlyMap<number, Uint8Array> | undefined): Steps<T[]> {
+  *#decode(data: Uint8Array, held: ReadonlyMap<number, Uint8Array>): Steps<T[]> {
     const { key, decode, logger } = this.#options;
     const records: T[] = [];
     yield* forEachInSteps(readStream(data), ({ offset, message }) => {
       const piece = data.subarray(offset, message.byteOffset + message.length - data.byteOffset);
-      const ours = held?.get(checksumOf(piece));
+      const ours = held.get(checksumOf(piece));
       if (ours !== undefined && Buffer.compare(ours, piece) === 0) return;
       try {
         records.push(decode(message));

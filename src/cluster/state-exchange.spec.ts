@@ -86,6 +86,13 @@ describe('a received broadcast', () => {
     expect(relayed).toBe(3);
   });
 
+  it('is not decoded again when gossip repeats it', () => {
+    update(stream('x'));
+    update(stream('x', 'y'));
+    update(stream('y'));
+    expect(decoded).toEqual(['x', 'y']);
+  });
+
   it('is not relayed to its sender', () => {
     const from = { host: '10.0.0.9', port: 9094 };
     exchange.receiveUpdate(encodePart({ key: 'k', data: stream('x') }), from);
