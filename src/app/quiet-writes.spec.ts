@@ -223,15 +223,18 @@ describe('an alert that times out shortly before a crash', () => {
 });
 
 describe('an alert that is sent once and outlasts a crash', () => {
-  it('times out later only by the downtime, and does not escalate afterwards', async () => {
-    const engine = await Engine.start(filesOf({ extensions: ESCALATION }), START);
-    const startsAtMs = engine.clock.now();
-    engine.post('A', { startsAtMs, endsAtMs: startsAtMs + 2 * MINUTE_MS });
-    await engine.until('02:01:25');
-    const next = await engine.crash(10_000);
-    await next.until('02:05:00');
-    expect(next.notified).toEqual(['02:00:30 chat A']);
-  });
+  it.each(['02:00:55', '02:01:25'])(
+    'does not escalate after its end (crash at %s)',
+    async (time) => {
+      const engine = await Engine.start(filesOf({ extensions: ESCALATION }), START);
+      const startsAtMs = engine.clock.now();
+      engine.post('A', { startsAtMs, endsAtMs: startsAtMs + 2 * MINUTE_MS });
+      await engine.until(time);
+      const next = await engine.crash(10_000);
+      await next.until('02:05:00');
+      expect(next.notified).toEqual(['02:00:30 chat A']);
+    },
+  );
 
   it('causes no further commits once it has timed out', async () => {
     const engine = await Engine.start(filesOf(), START);

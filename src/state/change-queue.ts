@@ -9,7 +9,7 @@ import { WriteMonitor, type WriteProblem } from './write-monitor.ts';
 
 /** Maximum delay of a change that no caller waits for. */
 const INTERVAL_MS = 1000;
-/** Maximum interval between commits. After a crash, alert end times are extended by up to this much too long. */
+/** Maximum interval between commits, and so the uncertainty of the time of a crash. */
 const MAX_IDLE_MS = 60_000;
 /** The same while a source `needsExactUptime`. */
 const EXACT_UPTIME_IDLE_MS = 5000;

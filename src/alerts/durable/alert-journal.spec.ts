@@ -234,15 +234,35 @@ describe('an end time that passes during downtime', () => {
     expect([...third.store.values()][0]?.endsAtMs).toBe(start + 17 * MINUTE);
   });
 
+  it('is extended by the downtime to within five seconds, or by up to a minute less before its last hour', async () => {
+    const seconds = (max: number) => fc.integer({ min: 1, max }).map((count) => count * SECOND);
+    const times = fc.tuple(seconds(200), seconds(200), fc.constantFrom(0, 58), seconds(200));
+    await fc.assert(
+      fc.asyncProperty(times, async ([uptimeMs, downtimeMs, minutes, restMs]) => {
+        clock = new ManualClock();
+        const leftMs = minutes * MINUTE + restMs;
+        const before = new Process();
+        before.put('A', { endsAtMs: start + uptimeMs + leftMs });
+        await clock.advance(uptimeMs);
+        const [alert] = (await before.crash(downtimeMs)).store.values();
+        const restoredMs = (alert?.endsAtMs ?? 0) - clock.now();
+        expect(restoredMs).toBeLessThanOrEqual(leftMs + 5 * SECOND);
+        expect(restoredMs).toBeGreaterThanOrEqual(Math.min(leftMs, 60 * MINUTE));
+      }),
+    );
+  });
+
   it.each([
-    ['minute', 'not due', 20, 64],
-    ['five seconds', 'overdue', 30, 9],
+    ['five seconds', 'a second sender repeats it', 0, 9],
+    ['minute', 'a changed resend extends it', MINUTE, 64],
   ])(
-    'is extended from the last %s of an idle process if a resend is %s',
-    async (_, __, minutes, absenceSeconds) => {
+    'is extended from the last %s of an idle process if %s',
+    async (_, __, byMs, absenceSeconds) => {
       const before = new Process();
-      before.put('A', { endsAtMs: start + 60 * MINUTE });
-      await clock.advance(minutes * MINUTE + 59 * SECOND);
+      before.put('A', { endsAtMs: start + 10 * MINUTE });
+      await clock.advance(MINUTE);
+      before.put('A', { endsAtMs: start + 10 * MINUTE + byMs, annotations: { value: '2' } });
+      await clock.advance(MINUTE);
       expect((await before.crash(5 * SECOND)).restored.absenceMs).toBe(absenceSeconds * SECOND);
     },
   );

@@ -6,7 +6,7 @@ import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { LabelInterner } from '../../labels/interner.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { Change, ProcessRun, StoredState } from '../../state/change.ts';
-import { type Alert, isResolvedAt, MAX_RESENT_LIFETIME_MS } from '../alert.ts';
+import { type Alert, isResolvedAt, MAX_RESENT_LIFETIME_MS, TIME_TOLERANCE_MS } from '../alert.ts';
 import type { AlertStore } from '../alert-store.ts';
 import { firingOf, isSameFiring } from '../firing/firing.ts';
 import type { HeapLimit } from '../heap-limit.ts';
@@ -96,8 +96,10 @@ export class AlertJournal {
   #firstUnwrittenId: number | undefined;
   /** A lower bound for the end times of firing alerts. */
   #nextEndMs = Infinity;
-  /** A lower bound for `overdueAtMs` of the firing alerts that have not been resent. */
-  #nextOverdueMs = Infinity;
+  /** Alerts whose end no sender has extended. Unlike the resent flag of a row, a changed alert counts as a resend. */
+  readonly #sentOnce = new WeakSet<LabelSet>();
+  /** A lower bound for the start of the last hour of those alerts. */
+  #nextLastHourMs = Infinity;
   #previousRuns: readonly ProcessRun[] = [];
 
   constructor(options: AlertJournalOptions) {
@@ -126,6 +128,7 @@ export class AlertJournal {
         this.#pending.deleted.push(idOf(slot));
         labels.journalSlot = NO_SLOT;
       }
+      if (!isResent(slot)) this.#sentOnce.add(labels);
       this.#watchEnd(alert, nowMs);
       if (isOpen && !isStored) this.#collected.set(labels, alert);
       if (isOpen) open.push(alert);
@@ -212,15 +215,15 @@ export class AlertJournal {
   }
 
   /**
-   * Whether an alert is about to time out without a resend. A restart extends it by the downtime, so
-   * uncommitted uptime would let it escalate and inhibit past its end.
+   * Whether an alert that was sent once is in its last hour. A restart must extend it by the exact
+   * downtime: with more, it escalates and inhibits past its end; with less, it can time out before its resend.
    */
   get needsExactUptime(): boolean {
     const nowMs = this.#options.clock.now();
-    if (nowMs < this.#nextOverdueMs) return false;
-    this.#nextOverdueMs = Infinity;
+    if (nowMs < this.#nextLastHourMs) return false;
+    this.#nextLastHourMs = Infinity;
     for (const alert of this.#store?.values() ?? []) this.#watchEnd(alert, nowMs);
-    return nowMs >= this.#nextOverdueMs;
+    return nowMs >= this.#nextLastHourMs;
   }
 
   take(): Iterable<readonly Change[]> {
@@ -262,6 +265,9 @@ export class AlertJournal {
   #onPut(alert: Alert, previous: Alert | undefined): void {
     const { labels } = alert;
     const slot = labels.journalSlot;
+    if (previous === undefined || isResolvedAt(previous, alert.updatedAtMs))
+      this.#sentOnce.add(labels);
+    else if (alert.endsAtMs > previous.endsAtMs + TIME_TOLERANCE_MS) this.#sentOnce.delete(labels);
     if (slot === NO_SLOT || previous === undefined || !isResend(alert, previous)) {
       if (slot !== NO_SLOT) labels.journalSlot = slotOf(idOf(slot), false);
       this.#pending.changed.add(labels);
@@ -271,11 +277,11 @@ export class AlertJournal {
     }
   }
 
-  #watchEnd(alert: Alert, nowMs: number): void {
-    if (alert.endsAtMs <= nowMs) return;
-    this.#nextEndMs = Math.min(this.#nextEndMs, alert.endsAtMs);
-    if (!isResent(alert.labels.journalSlot))
-      this.#nextOverdueMs = Math.min(this.#nextOverdueMs, overdueAtMs(alert));
+  #watchEnd({ labels, endsAtMs }: Alert, nowMs: number): void {
+    if (endsAtMs <= nowMs) return;
+    this.#nextEndMs = Math.min(this.#nextEndMs, endsAtMs);
+    if (!isResent(labels.journalSlot) && this.#sentOnce.has(labels))
+      this.#nextLastHourMs = Math.min(this.#nextLastHourMs, endsAtMs - MAX_RESENT_LIFETIME_MS);
   }
 
   /**
@@ -368,11 +374,6 @@ function isResend(alert: Alert, previous: Alert): boolean {
 
 function sameDetail(a: TimeDetail | undefined, b: TimeDetail | undefined): boolean {
   return a === b || (a?.nanos === b?.nanos && a?.offsetMinutes === b?.offsetMinutes);
-}
-
-/** Prometheus resends within half of an alert's lifetime. The limit spares the disk if that is long. */
-function overdueAtMs(alert: Alert): number {
-  return alert.endsAtMs - Math.min(lifetimeMs(alert) / 2, MAX_RESENT_LIFETIME_MS);
 }
 
 /** How long the alert fires without a resend. */

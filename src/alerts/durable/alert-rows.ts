@@ -2,6 +2,7 @@ import type { TimeDetail } from '../../base/time-format.ts';
 import { parseTexts } from '../../labels/pairs-json.ts';
 import type { LabelInterner } from '../../labels/interner.ts';
 import type { AlertRow, AlertTimes, FoundAlert, ProcessRun } from '../../state/change.ts';
+import { crashedByMs } from '../../state/change-queue.ts';
 import { type Alert, MAX_RESENT_LIFETIME_MS, versionOf, ZERO_TIME_MS } from '../alert.ts';
 import { endAfterStep } from '../end-after-step.ts';
 import { firingOf, shiftedFiring } from '../firing/firing.ts';
@@ -116,8 +117,10 @@ function endAfterDowntime(
   for (let i = lives.findLastIndex(({ id }) => id < life) + 1; i < lives.length; i++) {
     const beforeMs = lives[i]?.aliveMs ?? nowMs;
     const afterMs = lives[i + 1]?.beganMs ?? nowMs;
+    // Until an alert's last hour, the marker can be a minute old, and uptime must not extend the alert.
+    const crashMs = Math.min(crashedByMs(lives[i]) ?? beforeMs, end - MAX_RESENT_LIFETIME_MS);
     if (afterMs < beforeMs) end = endAfterStep({ endsAtMs: end, timeout }, { beforeMs, afterMs });
-    else if (end > beforeMs) end += afterMs - beforeMs;
+    else if (end > beforeMs) end += Math.max(0, afterMs - Math.max(beforeMs, crashMs));
   }
   return resent ? Math.max(end, nowMs + ends - updated) : end;
 }
