@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from '@jest/globals';
-import { heapPolicy } from './collector.ts';
+import { flagsForLoad, heapPolicy } from './collector.ts';
 
 const MIB = 2 ** 20;
 
@@ -44,3 +44,12 @@ it.each(['--max-semi-space-size=32', '--trace-gc --min_semi_space_size=16'])(
     expect(heapPolicy(128 * MIB, nodeOptions).maxYoungBytes).toBeUndefined();
   },
 );
+
+it.each([
+  ['when idle', 0.01, false, '--memory-saver-mode --heap-growing-percent=100'],
+  ['during a collection', 0.3, false, '--no-memory-saver-mode --heap-growing-percent=100'],
+  ['in a storm', 0.9, false, '--no-memory-saver-mode --heap-growing-percent=0'],
+  ['under a low memory limit', 0.01, true, '--memory-saver-mode --heap-growing-percent=0'],
+])('sets the heap growth %s', (_, utilization, savesMemory, flags) => {
+  expect(flagsForLoad(utilization, savesMemory)).toBe(flags);
+});

@@ -20,6 +20,8 @@ const CHECK_INTERVAL_MS = 500;
 const REDUCER_DELAY_MS = 1000;
 /** Share of the time in which the event loop of an idle server is busy. */
 const MAX_IDLE_UTILIZATION = 0.05;
+/** Higher than the utilization that a collection causes in an idle server. */
+const MIN_STORM_UTILIZATION = 0.5;
 
 export interface HeapPolicy {
   /** Undefined if the user has sized the young generation. */
@@ -58,28 +60,32 @@ export function enableStartupGc({ maxYoungBytes, savesMemory } = currentPolicy()
 
 export function enableSteadyStateGc({ maxYoungBytes, savesMemory } = currentPolicy()): void {
   if (maxYoungBytes !== undefined) capYoungGeneration(maxYoungBytes);
-  returnMemoryWhenIdle(savesMemory);
+  followLoad(savesMemory);
+}
+
+function followLoad(savesMemory: boolean): void {
+  let previous = performance.eventLoopUtilization();
+  let flags: string | undefined;
+  const check = (): void => {
+    const current = performance.eventLoopUtilization();
+    const { utilization } = performance.eventLoopUtilization(current, previous);
+    previous = current;
+    const next = flagsForLoad(utilization, savesMemory);
+    if (next !== flags) setFlagsFromString(next);
+    flags = next;
+  };
+  setInterval(check, CHECK_INTERVAL_MS).unref();
 }
 
 /**
  * After a heap has grown, V8's memory reducer compacts it incrementally and returns the free pages, in every thread. It
  * waits for its estimate of the allocation rate to fall, which can take a minute, except in memory saver mode.
  */
-function returnMemoryWhenIdle(savesMemory: boolean): void {
-  let previous = performance.eventLoopUtilization();
-  let wasIdle = false;
-  const check = (): void => {
-    const current = performance.eventLoopUtilization();
-    const { utilization } = performance.eventLoopUtilization(current, previous);
-    previous = current;
-    const isIdle = utilization < MAX_IDLE_UTILIZATION;
-    if (isIdle === wasIdle) return;
-    wasIdle = isIdle;
-    setFlagsFromString(isIdle ? '--memory-saver-mode' : '--no-memory-saver-mode');
-    // The reducer would leave the heap so little room that the next storm began with a full collection. 0 is the default.
-    if (!savesMemory) setFlagsFromString(`--heap-growing-percent=${isIdle ? 100 : 0}`);
-  };
-  setInterval(check, CHECK_INTERVAL_MS).unref();
+export function flagsForLoad(utilization: number, savesMemory: boolean): string {
+  const mode = utilization < MAX_IDLE_UTILIZATION ? 'memory-saver-mode' : 'no-memory-saver-mode';
+  // The reducer would leave the heap so little room that the next storm began with a full collection. 0 is the default.
+  const growth = savesMemory || utilization >= MIN_STORM_UTILIZATION ? 0 : 100;
+  return `--${mode} --heap-growing-percent=${growth}`;
 }
 
 /**
