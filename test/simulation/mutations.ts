@@ -227,7 +227,7 @@ export const MUTATIONS: readonly Mutation[] = [
   clustered('log entries from peers are ignored', ['notified once', 'convergence'], {
     mergeEntry: () => false,
   }),
-  clustered('entries are not gossiped', ['notified once'], { fromSeed: 33, gossipsEntries: false }),
+  clustered('entries are not gossiped', ['notified once'], { fromSeed: 76, gossipsEntries: false }),
   clustered('claims are ignored', ['notified once'], { fromSeed: 93, receivesClaims: false }),
   clustered('replicas do not reconnect', ['membership'], { fromSeed: 4, reconnects: false }),
   clustered('an older log entry replaces a newer one', ['convergence'], {
