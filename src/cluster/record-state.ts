@@ -48,7 +48,7 @@ export class RecordState<T extends object> implements ReplicatedState {
   readonly #options: RecordStateOptions<T>;
   /** Cached, because records are immutable and every push/pull encodes the full state. */
   readonly #encoded = new WeakMap<T, Piece>();
-  /** The latest broadcasts of this replica, by checksum. Gossip delivers each of them again several times. */
+  /** The latest broadcasts of this replica, by checksum. Gossip delivers them again, unless they are oversized. */
   readonly #recent = new Map<number, Uint8Array>();
 
   constructor(options: RecordStateOptions<T>) {
