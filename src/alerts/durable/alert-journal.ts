@@ -11,13 +11,12 @@ import type { AlertStore } from '../alert-store.ts';
 import { firingOf, isSameFiring } from '../firing/firing.ts';
 import type { HeapLimit } from '../heap-limit.ts';
 import { alertOf, alertRow, isFromSource, isStale } from './alert-rows.ts';
+import { idOf, isResent, NO_SLOT, type Sends, sendsOf, slotOf } from './journal-slot.ts';
 
 /** Changes serialized per event loop turn. */
 const PAGE_SIZE = 500;
 /** A page is a copy of its alerts, and must fit in a heap that is nearly full. */
 const PAGE_CHARS = 1_000_000;
-/** The `journalSlot` of an alert that has no row. */
-const NO_SLOT = -1;
 /**
  * The fraction by which an alert's lifetime may vary between resends without a rewrite. A restart
  * shortens the lifetime by at most this much, which is safe: Prometheus resends after a quarter of
@@ -96,9 +95,7 @@ export class AlertJournal {
   #firstUnwrittenId: number | undefined;
   /** A lower bound for the end times of firing alerts. */
   #nextEndMs = Infinity;
-  /** Alerts whose end no sender has extended. Unlike the resent flag of a row, a changed alert counts as a resend. */
-  readonly #sentOnce = new WeakSet<LabelSet>();
-  /** A lower bound for the start of the last hour of those alerts. */
+  /** A lower bound for the start of the last hour of the firing alerts that were sent once. */
   #nextLastHourMs = Infinity;
   #previousRuns: readonly ProcessRun[] = [];
 
@@ -128,7 +125,6 @@ export class AlertJournal {
         this.#pending.deleted.push(idOf(slot));
         labels.journalSlot = NO_SLOT;
       }
-      if (!isResent(slot)) this.#sentOnce.add(labels);
       this.#watchEnd(alert, nowMs);
       if (isOpen && !isStored) this.#collected.set(labels, alert);
       if (isOpen) open.push(alert);
@@ -168,7 +164,7 @@ export class AlertJournal {
         const { labels } = alert;
         // Duplicate labels occur only in a corrupt database. The later row wins.
         if (found.has(labels)) this.#pending.deleted.push(idOf(labels.journalSlot));
-        labels.journalSlot = slotOf(row.id, row.times.resent);
+        labels.journalSlot = slotOf(row.id, row.times.resent ? 'resent' : 'once');
         found.set(labels, alert);
         if (row.times.notified) notified.add(alert);
       } catch (error) {
@@ -265,14 +261,12 @@ export class AlertJournal {
   #onPut(alert: Alert, previous: Alert | undefined): void {
     const { labels } = alert;
     const slot = labels.journalSlot;
-    if (previous === undefined || isResolvedAt(previous, alert.updatedAtMs))
-      this.#sentOnce.add(labels);
-    else if (alert.endsAtMs > previous.endsAtMs + TIME_TOLERANCE_MS) this.#sentOnce.delete(labels);
     if (slot === NO_SLOT || previous === undefined || !isResend(alert, previous)) {
-      if (slot !== NO_SLOT) labels.journalSlot = slotOf(idOf(slot), false);
+      if (slot !== NO_SLOT)
+        labels.journalSlot = slotOf(idOf(slot), sendsAfterChange(alert, previous));
       this.#pending.changed.add(labels);
     } else if (!isResent(slot) && alert.endsAtMs !== previous.endsAtMs) {
-      labels.journalSlot = slotOf(idOf(slot), true);
+      labels.journalSlot = slotOf(idOf(slot), 'resent');
       this.#pending.resent.add(labels);
     }
   }
@@ -280,7 +274,7 @@ export class AlertJournal {
   #watchEnd({ labels, endsAtMs }: Alert, nowMs: number): void {
     if (endsAtMs <= nowMs) return;
     this.#nextEndMs = Math.min(this.#nextEndMs, endsAtMs);
-    if (!isResent(labels.journalSlot) && this.#sentOnce.has(labels))
+    if (sendsOf(labels.journalSlot) === 'once')
       this.#nextLastHourMs = Math.min(this.#nextLastHourMs, endsAtMs - MAX_RESENT_LIFETIME_MS);
   }
 
@@ -298,7 +292,7 @@ export class AlertJournal {
       this.#watchEnd(alert, nowMs);
       if (endsAtMs > nowMs || endsAtMs < fromMs) continue;
       if (isResent(labels.journalSlot))
-        labels.journalSlot = slotOf(idOf(labels.journalSlot), false);
+        labels.journalSlot = slotOf(idOf(labels.journalSlot), 'once');
       // An explicit resolution was queued when it arrived.
       else if (endsAtMs <= updatedAtMs) continue;
       this.#pending.changed.add(labels);
@@ -344,8 +338,8 @@ export class AlertJournal {
     }
     const id = slot === NO_SLOT ? this.#nextId++ : idOf(slot);
     const isResolved = isResolvedAt(alert, this.#options.clock.now());
-    const resent = isResent(slot) && !isResolved;
-    labels.journalSlot = slotOf(id, resent);
+    labels.journalSlot = slotOf(id, isResolved ? 'once' : sendsOf(slot));
+    const resent = isResent(labels.journalSlot);
     return { kind: 'alert', row: alertRow(id, alert, { resent, notified: isResolved && !isHeld }) };
   }
 }
@@ -381,15 +375,9 @@ function lifetimeMs({ endsAtMs, updatedAtMs }: Alert): number {
   return endsAtMs - updatedAtMs;
 }
 
-/** Packs the row ID and the resent flag into one number, which is stored on the label set. */
-function slotOf(id: number, wasResent: boolean): number {
-  return id * 2 + Number(wasResent);
-}
-
-function idOf(slot: number): number {
-  return Math.floor(slot / 2);
-}
-
-function isResent(slot: number): boolean {
-  return slot > 0 && slot % 2 === 1;
+/** A copy from a peer or a second sender does not show that the alert will be sent again, unless it extends the end. */
+function sendsAfterChange(alert: Alert, previous: Alert | undefined): Sends {
+  if (previous === undefined || isResolvedAt(previous, alert.updatedAtMs)) return 'once';
+  const isExtended = alert.endsAtMs > previous.endsAtMs + TIME_TOLERANCE_MS;
+  return isExtended || sendsOf(alert.labels.journalSlot) !== 'once' ? 'changed' : 'once';
 }
