@@ -46,10 +46,17 @@ it.each(['--max-semi-space-size=32', '--trace-gc --min_semi_space_size=16'])(
 );
 
 it.each([
-  ['when idle', 0.01, false, '--memory-saver-mode --heap-growing-percent=100'],
-  ['during a collection', 0.3, false, '--no-memory-saver-mode --heap-growing-percent=100'],
-  ['in a storm', 0.9, false, '--no-memory-saver-mode --heap-growing-percent=0'],
-  ['under a low memory limit', 0.01, true, '--memory-saver-mode --heap-growing-percent=0'],
-])('sets the heap growth %s', (_, utilization, savesMemory, flags) => {
-  expect(flagsForLoad(utilization, savesMemory)).toBe(flags);
+  ['when idle', 0.01, 30, false, '--memory-saver-mode --heap-growing-percent=100'],
+  ['during a collection', 0.3, 30, false, '--no-memory-saver-mode --heap-growing-percent=100'],
+  [
+    'under load with a large heap',
+    0.3,
+    130,
+    false,
+    '--no-memory-saver-mode --heap-growing-percent=0',
+  ],
+  ['in a storm', 0.9, 30, false, '--no-memory-saver-mode --heap-growing-percent=0'],
+  ['under a low memory limit', 0.01, 30, true, '--memory-saver-mode --heap-growing-percent=0'],
+])('sets the heap growth %s', (_, utilization, heapMib, savesMemory, flags) => {
+  expect(flagsForLoad(utilization, heapMib * MIB, savesMemory)).toBe(flags);
 });

@@ -1,4 +1,4 @@
-import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
+import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { memoryLimitBytes, nodeOptions } from './runtime.ts';
 
 // These are flags that V8 reads at run time, so they apply however Node.js was started.
@@ -22,6 +22,8 @@ const REDUCER_DELAY_MS = 1000;
 const MAX_IDLE_UTILIZATION = 0.05;
 /** Higher than the utilization that a collection causes in an idle server. */
 const MIN_STORM_UTILIZATION = 0.5;
+/** Room for a larger heap to double would cost too much memory under load. */
+const MAX_SMALL_HEAP_BYTES = 64 * MIB;
 
 export interface HeapPolicy {
   /** Undefined if the user has sized the young generation. */
@@ -70,7 +72,7 @@ function followLoad(savesMemory: boolean): void {
     const current = performance.eventLoopUtilization();
     const { utilization } = performance.eventLoopUtilization(current, previous);
     previous = current;
-    const next = flagsForLoad(utilization, savesMemory);
+    const next = flagsForLoad(utilization, getHeapStatistics().used_heap_size, savesMemory);
     if (next !== flags) setFlagsFromString(next);
     flags = next;
   };
@@ -81,11 +83,13 @@ function followLoad(savesMemory: boolean): void {
  * After a heap has grown, V8's memory reducer compacts it incrementally and returns the free pages, in every thread. It
  * waits for its estimate of the allocation rate to fall, which can take a minute, except in memory saver mode.
  */
-export function flagsForLoad(utilization: number, savesMemory: boolean): string {
-  const mode = utilization < MAX_IDLE_UTILIZATION ? 'memory-saver-mode' : 'no-memory-saver-mode';
+export function flagsForLoad(utilization: number, heapBytes: number, savesMemory: boolean): string {
+  const isIdle = utilization < MAX_IDLE_UTILIZATION;
   // The reducer would leave the heap so little room that the next storm began with a full collection. 0 is the default.
-  const growth = savesMemory || utilization >= MIN_STORM_UTILIZATION ? 0 : 100;
-  return `--${mode} --heap-growing-percent=${growth}`;
+  const needsRoom =
+    isIdle || (utilization < MIN_STORM_UTILIZATION && heapBytes < MAX_SMALL_HEAP_BYTES);
+  const growth = needsRoom && !savesMemory ? 100 : 0;
+  return `--${isIdle ? '' : 'no-'}memory-saver-mode --heap-growing-percent=${growth}`;
 }
 
 /**
