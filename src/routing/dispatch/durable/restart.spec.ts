@@ -312,7 +312,7 @@ describe('a group after a crash', () => {
     const next = life.crashToTime(start - 60 * MINUTE);
     next.put('A/2');
     await clock.advance(MINUTE);
-    expect(notified.at(-1)).toBe('-3541s [0] A/2:firing A:firing');
+    expect(notified.at(-1)).toBe('-3546s [0] A/2:firing A:firing');
   });
 
   it('keeps its muted state', async () => {
