@@ -11,7 +11,7 @@ import type { AlertStore } from '../alert-store.ts';
 import { firingOf, isSameFiring } from '../firing/firing.ts';
 import type { HeapLimit } from '../heap-limit.ts';
 import { alertOf, alertRow, isFromSource, isStale } from './alert-rows.ts';
-import { idOf, isResent, NO_SLOT, type Sends, sendsOf, slotOf } from './journal-slot.ts';
+import { idOf, isResent, NO_SLOT, type SendState, sendStateOf, slotOf } from './journal-slot.ts';
 
 /** Changes serialized per event loop turn. */
 const PAGE_SIZE = 500;
@@ -263,7 +263,7 @@ export class AlertJournal {
     const slot = labels.journalSlot;
     if (slot === NO_SLOT || previous === undefined || !isResend(alert, previous)) {
       if (slot !== NO_SLOT)
-        labels.journalSlot = slotOf(idOf(slot), sendsAfterChange(alert, previous));
+        labels.journalSlot = slotOf(idOf(slot), sendStateAfterChange(alert, previous));
       this.#pending.changed.add(labels);
     } else if (!isResent(slot) && alert.endsAtMs !== previous.endsAtMs) {
       labels.journalSlot = slotOf(idOf(slot), 'resent');
@@ -274,7 +274,7 @@ export class AlertJournal {
   #watchEnd({ labels, endsAtMs }: Alert, nowMs: number): void {
     if (endsAtMs <= nowMs) return;
     this.#nextEndMs = Math.min(this.#nextEndMs, endsAtMs);
-    if (sendsOf(labels.journalSlot) === 'once')
+    if (sendStateOf(labels.journalSlot) === 'once')
       this.#nextLastHourMs = Math.min(this.#nextLastHourMs, endsAtMs - MAX_RESENT_LIFETIME_MS);
   }
 
@@ -338,7 +338,7 @@ export class AlertJournal {
     }
     const id = slot === NO_SLOT ? this.#nextId++ : idOf(slot);
     const isResolved = isResolvedAt(alert, this.#options.clock.now());
-    labels.journalSlot = slotOf(id, isResolved ? 'once' : sendsOf(slot));
+    labels.journalSlot = slotOf(id, isResolved ? 'once' : sendStateOf(slot));
     const resent = isResent(labels.journalSlot);
     return { kind: 'alert', row: alertRow(id, alert, { resent, notified: isResolved && !isHeld }) };
   }
@@ -376,8 +376,8 @@ function lifetimeMs({ endsAtMs, updatedAtMs }: Alert): number {
 }
 
 /** A copy from a peer or a second sender does not show that the alert will be sent again, unless it extends the end. */
-function sendsAfterChange(alert: Alert, previous: Alert | undefined): Sends {
+function sendStateAfterChange(alert: Alert, previous: Alert | undefined): SendState {
   if (previous === undefined || isResolvedAt(previous, alert.updatedAtMs)) return 'once';
   const isExtended = alert.endsAtMs > previous.endsAtMs + TIME_TOLERANCE_MS;
-  return isExtended || sendsOf(alert.labels.journalSlot) !== 'once' ? 'changed' : 'once';
+  return isExtended || sendStateOf(alert.labels.journalSlot) !== 'once' ? 'changed' : 'once';
 }

@@ -3,23 +3,23 @@
 /** The slot of an alert that has no row. */
 export const NO_SLOT = -1;
 
-const SENDS = ['once', 'changed', 'resent'] as const;
+const SEND_STATES = ['once', 'changed', 'resent'] as const;
 
 /** `changed`: sent again with changes, which were written. `resent`: sent again unchanged, so its row has an old end time. */
-export type Sends = (typeof SENDS)[number];
+export type SendState = (typeof SEND_STATES)[number];
 
-export function slotOf(id: number, sends: Sends): number {
-  return id * SENDS.length + SENDS.indexOf(sends);
+export function slotOf(id: number, state: SendState): number {
+  return id * SEND_STATES.length + SEND_STATES.indexOf(state);
 }
 
 export function idOf(slot: number): number {
-  return Math.floor(slot / SENDS.length);
+  return Math.floor(slot / SEND_STATES.length);
 }
 
-export function sendsOf(slot: number): Sends {
-  return SENDS[Math.max(slot, 0) % SENDS.length] ?? 'once';
+export function sendStateOf(slot: number): SendState {
+  return SEND_STATES[Math.max(slot, 0) % SEND_STATES.length] ?? 'once';
 }
 
 export function isResent(slot: number): boolean {
-  return sendsOf(slot) === 'resent';
+  return sendStateOf(slot) === 'resent';
 }
