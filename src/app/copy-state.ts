@@ -33,7 +33,7 @@ interface RecordStore {
 }
 
 /** Copies the records that the target lacks or has in an older version, then the history, which may be large. */
-export const copyState: StateCopier = async ({ from, to, unread, reached }: StateCopy) => {
+export const copyState: StateCopier = async ({ from, to, unread, reached }) => {
   const found = await readSource(from, unread);
   const target = isConnectionString(to) ? await openDatabase(to) : openDirectory(to, unread);
   try {

@@ -18,4 +18,4 @@ declare const TOCSIN_BUILD: BuildInfo | undefined;
 
 const UNBUILT: BuildInfo = { version: '0.0.0-dev', revision: '', branch: '', buildDate: '' };
 
-export const BUILD_INFO: BuildInfo = typeof TOCSIN_BUILD === 'undefined' ? UNBUILT : TOCSIN_BUILD;
+export const BUILD_INFO = typeof TOCSIN_BUILD === 'undefined' ? UNBUILT : TOCSIN_BUILD;

@@ -62,7 +62,7 @@ export function tocsinMeta(version?: number): Uint8Array {
 }
 
 /** Alertmanager leaves its own metadata empty and ignores that of others. */
-export const OWN_META: Uint8Array = tocsinMeta(PROTOCOL_VERSION);
+export const OWN_META = tocsinMeta(PROTOCOL_VERSION);
 
 /**
  * - `linked`: a Tocsin that supports the peer link.

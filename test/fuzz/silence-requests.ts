@@ -1,5 +1,5 @@
 import { fc } from '../../src/base/testing/properties.ts';
-import { type FuzzRequest, junk, postOf, text, time } from './requests.ts';
+import { junk, postOf, text, time } from './requests.ts';
 
 const PATTERNS = [
   ...['', 'x', 'a|b', '.*', '(', '[', 'a{1000}', '(a+)+$', 'x{1001}', '(?=x)', '\\C', '\\p{Greek}'],
@@ -70,4 +70,4 @@ const json = fc
   .map((each) => JSON.stringify(each));
 
 /** A POST to /api/v2/silences. */
-export const silencesPost: fc.Arbitrary<FuzzRequest> = postOf('/api/v2/silences', json);
+export const silencesPost = postOf('/api/v2/silences', json);

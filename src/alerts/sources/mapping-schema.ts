@@ -1,5 +1,5 @@
 import { nonEmptyText, map, object, text, transform } from '../../base/schema/schema.ts';
-import type { Report, Schema } from '../../base/schema/schema.ts';
+import type { Schema } from '../../base/schema/schema.ts';
 import type { StringMap } from './source-alert.ts';
 
 /** Extracts alerts from arbitrary JSON. All fields except `list` are templates, evaluated for each list item. */
@@ -30,7 +30,7 @@ export function mappingSchema(): Schema<Mapping | undefined> {
     ends_at: text(),
     generator_url: text(),
   };
-  return transform(object(shape), (given, report: Report): Mapping | undefined => {
+  return transform(object(shape), (given, report): Mapping | undefined => {
     if (given === undefined) return undefined;
     if (given.labels?.['alertname'] === undefined)
       report('missing alertname label in mapping', { path: ['labels'] });

@@ -5,7 +5,7 @@ const BAD_ESCAPE = /%(?![0-9a-fA-F]{2})/;
 
 /** Parses a query like Go's `url.ParseQuery`: a pair with an invalid escape or a `;` is skipped. */
 export function parseQueryString(text: string): QueryValues {
-  const values: Record<string, string[]> = Object.create(null) as Record<string, string[]>;
+  const values = Object.create(null) as Record<string, string[]>;
   for (const pair of text.split('&')) {
     if (pair === '' || pair.includes(';') || BAD_ESCAPE.test(pair)) continue;
     const equals = pair.indexOf('=');

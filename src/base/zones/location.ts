@@ -20,4 +20,4 @@ export function fixedZone(name: string, offsetSeconds: number): Location {
   return { name, at: () => zone };
 }
 
-export const UTC: Location = fixedZone('UTC', 0);
+export const UTC = fixedZone('UTC', 0);

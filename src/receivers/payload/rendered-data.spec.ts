@@ -50,7 +50,7 @@ describe('renderData', () => {
 
   it('parses toJson output identically on the fast path and as YAML', () => {
     fc.assert(
-      fc.property(fc.jsonValue({ maxDepth: 3, noUnicodeString: true }), (value) => {
+      fc.property(fc.jsonValue({ maxDepth: 3 }), (value) => {
         const text = JSON.stringify([value]);
         // The YAML parser rejects this key, to prevent prototype pollution.
         fc.pre(!text.includes('__proto__'));

@@ -189,9 +189,7 @@ describe('a message', () => {
     ['no robot key', { sender_type: 'rtx_group', message: 'm' }, 'missing sender'],
     ['no message', { sender_type: 'wechat', sender: 'ops' }, 'missing message'],
   ])('is rejected with %s', async (_, query, message) => {
-    await expect(async () => send(query as Readonly<Record<string, string>>)).rejects.toThrow(
-      message,
-    );
+    await expect(async () => send(query)).rejects.toThrow(message);
   });
 });
 

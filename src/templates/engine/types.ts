@@ -116,8 +116,8 @@ export const COMPLEX64 = scalar('complex64');
 export const COMPLEX128 = scalar('complex128');
 
 export const ANY: InterfaceType = interfaceOf('interface {}', []);
-export const ERROR: InterfaceType = interfaceOf('error', ['Error']);
-export const STRINGER: InterfaceType = interfaceOf('fmt.Stringer', ['String']);
+export const ERROR = interfaceOf('error', ['Error']);
+export const STRINGER = interfaceOf('fmt.Stringer', ['String']);
 
 /**
  * The parameter type of built-ins, which receive nil and interface values unchanged. Other

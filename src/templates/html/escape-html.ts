@@ -1,5 +1,5 @@
 import { attributeContent } from './attribute-kinds.ts';
-import { type Context, isInTag, START } from './context.ts';
+import { isInTag, START } from './context.ts';
 import { FAILSAFE, type Content } from './content.ts';
 import { indexOfAny, toLower } from './text.ts';
 import { transition, VALUE_ENDS } from './transition.ts';
@@ -78,7 +78,7 @@ export function filterName({ text, type }: Content): string {
 export function stripTags(html: string): string {
   let kept = '';
   let isAllText = true;
-  let c: Context = START;
+  let c = START;
   let i = 0;
   while (i < html.length) {
     if (c.delim !== 'None') {

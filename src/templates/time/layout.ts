@@ -47,7 +47,7 @@ const FIXED_ELEMENTS = [
   'Z07',
 ] as const;
 
-const BY_FIRST: ReadonlyMap<string, readonly Element[]> = groupByFirst(FIXED_ELEMENTS);
+const BY_FIRST = groupByFirst(FIXED_ELEMENTS);
 
 function groupByFirst(elements: readonly Element[]): ReadonlyMap<string, readonly Element[]> {
   const groups = new Map<string, Element[]>();

@@ -3,7 +3,7 @@ import type { PageDefaults } from '../../contract/page.ts';
 const NONE: PageDefaults = { views: [] };
 
 /** UI defaults from the extensions file, which the server embeds in the HTML. */
-export const pageDefaults: PageDefaults = read();
+export const pageDefaults = read();
 
 function read(): PageDefaults {
   try {

@@ -76,7 +76,7 @@ export function labelsOf(name: string): Readonly<Record<string, string>> {
 export function timelineOf(seed: number): Timeline {
   const random = seeded(seed);
   const below = (most: number): number => Math.floor(random() * most);
-  const of = <T>(all: readonly [T, ...T[]] | readonly T[]): T => all[below(all.length)] as T;
+  const of = <T>(all: readonly T[]): T => all[below(all.length)] as T;
   const firing = new Set<string>();
   const step = (): Step => {
     const chance = random();

@@ -3,7 +3,6 @@ import { messageOf } from '../../../src/base/errors.ts';
 import { ManualClock } from '../../../src/base/testing/manual-clock.ts';
 import { UTC } from '../../../src/base/zones/location.ts';
 import { DEFAULT_TEMPLATES } from '../../../src/receivers/kinds.ts';
-import type { Value } from '../../../src/templates/engine/values.ts';
 import { TemplateLibrary } from '../../../src/templates/template-library.ts';
 import { type Generated, Grammar } from './grammar.ts';
 import { type Rendered, RenderProgram } from './render-program.ts';
@@ -103,7 +102,7 @@ async function ourRenderer(dataFile: string): Promise<(template: Generated) => R
     localZone: () => UTC,
     externalUrl: '',
   });
-  const data: Value = library.jsonData(json);
+  const data = library.jsonData(json);
   return ({ type, helpers, body }) => {
     const defined = helpers.map((each) => `{{ define "${each.name}" }}${each.body}{{ end }}`);
     const text = defined.join('') + body;

@@ -115,7 +115,7 @@ export const KV = named('main.KV', mapOf(STRING, STRING), (self) => ({
     call: (kv: GoMap, keys: GoSlice) =>
       new GoMap(
         self,
-        new Map([...(kv.entries ?? [])].filter(([key]) => !keys.items.includes(key as string))),
+        new Map([...(kv.entries ?? [])].filter(([key]) => !keys.items.includes(key))),
       ),
   },
 }));
@@ -183,7 +183,7 @@ export const SEQ2 = named('iter.Seq2[string,int]', funcOf([], ANY));
 const INNER_POINTER = pointerTo(INNER);
 
 /** The fields of the root, in order: name and type. */
-export const WORLD_FIELDS: readonly Field[] = fields([
+export const WORLD_FIELDS = fields([
   [STRING, 'Str Empty Uni Html'],
   [sliceOf(UINT8), 'Bytes'],
   [INT, 'Int Neg Zero'],
