@@ -66,7 +66,13 @@ export class Testbed {
       { length: trace.plan.replicas },
       (_, i) => new Replica(i, environment, random.fork(`replica ${i}`), () => load(0)),
     );
-    this.faults = new FaultRunner({ ...environment, replicas: this.replicas, load, database });
+    this.faults = new FaultRunner({
+      ...environment,
+      random: random.fork('faults'),
+      replicas: this.replicas,
+      load,
+      database,
+    });
     network.link = (from, to) => {
       const sender = numberOf(from);
       const receiver = numberOf(to);

@@ -39,6 +39,7 @@ const HOST_PROBABILITIES = {
   'disk-faults': 0.15,
   'database-faults': 0.15,
   'clock-skew': 0.1,
+  lag: 0.05,
 } as const;
 
 const INCIDENT_PROBABILITIES = {

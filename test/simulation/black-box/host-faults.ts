@@ -1,5 +1,6 @@
 import type { StorageFault } from '../../../src/state/testing/storage-faults.ts';
 import type { SeededRandom } from '../engine/seeded-random.ts';
+import type { AlertSpec } from '../plan.ts';
 import type { Fault } from '../world/faults.ts';
 
 const SECOND = 1000;
@@ -35,4 +36,31 @@ export function makeClockSkew(random: SeededRandom, replicas: number): Fault {
     atMs: 0,
     forMs: Infinity,
   };
+}
+
+const LAG_WINDOW = { atMs: MINUTE, forMs: 2 * MINUTE };
+
+/** All replicas share an overloaded host. One of them gets even less time than the others. */
+export function makeLag(random: SeededRandom, replicas: number): Fault[] {
+  const slowest = random.integer(0, replicas - 1);
+  return Array.from({ length: replicas }, (_, replica) => ({
+    ...LAG_WINDOW,
+    kind: 'lag',
+    replica,
+    pauseMs: replica === slowest ? [2000, 4000] : [300, 1500],
+  }));
+}
+
+/** Alerts that fire during the lag, and resolve soon after their first flush. */
+export function makeShortAlerts(random: SeededRandom): AlertSpec[] {
+  return Array.from({ length: 12 }, (_, i) => {
+    const fromMs = LAG_WINDOW.atMs + random.between(0, MINUTE);
+    return {
+      name: 'Short',
+      cluster: `l${i}`,
+      instance: 'i0',
+      severity: 'warning',
+      firing: [[fromMs, fromMs + 20 * SECOND]],
+    };
+  });
 }

@@ -2,7 +2,7 @@ import type { SeededRandom } from '../engine/seeded-random.ts';
 import type { AlertSpec, Plan, Settings } from '../plan.ts';
 import type { Fault } from '../world/faults.ts';
 import { chooseFeatures, type Feature, type FeatureOptions } from './features.ts';
-import { makeClockSkew, makeStorageFault } from './host-faults.ts';
+import { makeClockSkew, makeLag, makeShortAlerts, makeStorageFault } from './host-faults.ts';
 import {
   type Answer,
   makeAnswers,
@@ -101,6 +101,7 @@ export function makeBlackBoxPlan(
     ...alerts,
     ...planFor('digests', () => makeStorm(stormMs)),
     ...refirings,
+    ...planFor('lag', (each) => makeShortAlerts(each.fork('alerts'))),
     ...planFor('incidents', (each) => makeIncidents(each, ACTIVE_MS)),
   ];
   const senders = makeSenders(random, rules, {
@@ -223,6 +224,7 @@ export function makeBlackBoxPlan(
         { ...makeStorageFault(each, downAtMs), kind: 'database fault' },
       ]),
       ...planFor('clock-skew', (each) => [makeClockSkew(each, replicas)]),
+      ...planFor('lag', (each) => makeLag(each, replicas)),
     ],
     silences: [],
     acknowledgements: [],
@@ -235,9 +237,11 @@ export function makeBlackBoxPlan(
 function makeSettings(random: SeededRandom, features: readonly Feature[]): Settings {
   // Unless `group_interval` is much longer than the peer wait, the flush timeout ends a hanging request first.
   const hasHangs = features.includes('unreachable-receiver');
+  // Coordination has the least time with the shortest flush timeout.
+  const intervals = features.includes('lag') ? [10] : [20, 30];
   return {
     groupWaitMs: random.pick([5, 10]) * SECOND,
-    groupIntervalMs: random.pick(hasHangs ? [60] : [20, 30]) * SECOND,
+    groupIntervalMs: random.pick(hasHangs ? [60] : intervals) * SECOND,
     repeatIntervalMs: random.pick([3, 60]) * MINUTE,
     peerTimeoutMs: random.pick(hasHangs ? [5] : [5, 15]) * SECOND,
     pushPullMs: MINUTE,

@@ -1,6 +1,7 @@
 import type { LoadedConfig } from '../../../src/config/config-source.ts';
 import type { MemoryDatabase } from '../../../src/state/shared/testing/memory-database.ts';
 import type { Schedule } from '../engine/schedule.ts';
+import type { SeededRandom } from '../engine/seeded-random.ts';
 import type { Trace, Span } from '../trace.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Timeline } from '../timeline.ts';
@@ -11,6 +12,7 @@ import type { Pager } from './pager.ts';
 
 export interface FaultTargets {
   readonly schedule: Schedule;
+  readonly random: SeededRandom;
   readonly timeline: Timeline;
   readonly trace: Trace;
   readonly pager: Pager;
@@ -31,6 +33,8 @@ const DATABASE_MS = 3;
 /** A starved process runs for `STARVED_RUN_MS` in each period. */
 const STARVED_PERIOD_MS = 1000;
 const STARVED_RUN_MS = 20;
+/** How long a lagging process runs between two pauses. */
+const LAGGING_RUN_MS = 100;
 
 type DatabaseFault = Extract<
   Fault,
@@ -103,6 +107,10 @@ export class FaultRunner {
         this.#starvation.add(fault);
         this.#throttle(this.#replica(fault.replica), span);
         until(() => this.#starvation.delete(fault));
+        break;
+      case 'lag':
+        this.#announce('LAG', fault.replica);
+        void this.#lag(this.#replica(fault.replica), fault.pauseMs, span);
         break;
       case 'clock':
         this.#replica(fault.replica).setOffset(fault.offsetMs);
@@ -203,6 +211,16 @@ export class FaultRunner {
     for (let atMs = fromMs; atMs + STARVED_PERIOD_MS <= toMs; atMs += STARVED_PERIOD_MS) {
       schedule.at(atMs + STARVED_RUN_MS, () => replica.freeze());
       schedule.at(atMs + STARVED_PERIOD_MS, () => replica.thaw());
+    }
+  }
+
+  async #lag(replica: Replica, pauseMs: readonly [number, number], { toMs }: Span): Promise<void> {
+    const { schedule, random } = this.#targets;
+    while (schedule.nowMs < toMs) {
+      replica.freeze();
+      await schedule.sleep(Math.min(random.between(...pauseMs), toMs - schedule.nowMs));
+      replica.thaw();
+      await schedule.sleep(LAGGING_RUN_MS);
     }
   }
 

@@ -16,6 +16,12 @@ export type Fault = { readonly atMs: number; readonly forMs: number } &
     | { readonly kind: 'freeze'; readonly replica: ReplicaNumber }
     /** The process runs for a moment each second, and reads each client request `backlogMs` late. */
     | { readonly kind: 'starvation'; readonly replica: ReplicaNumber; readonly backlogMs: number }
+    /** The process is paused again and again, for a random time in this range, as on an overloaded host. */
+    | {
+        readonly kind: 'lag';
+        readonly replica: ReplicaNumber;
+        readonly pauseMs: readonly [minMs: number, maxMs: number];
+      }
     /** The replica's requests neither reach a receiver nor get a response. */
     | { readonly kind: 'receiver hangs'; readonly replica: ReplicaNumber }
     /** The wall clock is skewed. */

@@ -73,12 +73,8 @@ export class ProcessTransport implements Transport {
     const clock = this.#clock;
     this.#inner.start({
       packet: (bytes, from) => clock.run(() => handler.packet(bytes, from)),
-      request: (message, from) => {
-        if (clock.isRunning) return handler.request(message, from);
-        // The sender has timed out by the time the request is read.
-        clock.run(() => void handler.request(message, from));
-        return Promise.resolve(undefined);
-      },
+      request: (message, from) =>
+        new Promise((resolve) => clock.run(() => resolve(handler.request(message, from)))),
     });
   }
 

@@ -1,7 +1,7 @@
 // Requests, startups and shutdowns that a storage fault holds up. These checks tolerate nothing.
 import { type Interval, overlapsAny } from '../../checks/intervals.ts';
 import { REQUEST_TIMEOUT_MS } from '../observations.ts';
-import { faultPeriods } from './conditions.ts';
+import { faultPeriods, isStall } from './conditions.ts';
 import type { Evidence } from './evidence.ts';
 import type { Finding } from './finding.ts';
 
@@ -46,7 +46,7 @@ function slowRestarts({ plan, conditions, downtimes }: Evidence): Finding[] {
       if (Math.min(endedMs, plan.endMs) <= allowed[1]) return [];
       if (!overlapsAny(allowed, conditions.storageFaultsOf(replica))) return [];
       // The replica also waits for its peers.
-      const stalls = faultPeriods(plan, ({ kind }) => kind === 'freeze' || kind === 'starvation');
+      const stalls = faultPeriods(plan, isStall);
       if (overlapsAny(allowed, [...conditions.partitions, ...stalls])) return [];
       const message = `the ${phase} of r${replica} took over ${RESTART_LIMIT_MS / 1000} s`;
       return [{ kind: 'slow restart', atMs: allowed[1], message }];

@@ -102,6 +102,12 @@ export function losesWrites(
   );
 }
 
+export function isStall(
+  fault: Fault,
+): fault is Extract<Fault, { kind: 'freeze' | 'starvation' | 'lag' }> {
+  return fault.kind === 'freeze' || fault.kind === 'starvation' || fault.kind === 'lag';
+}
+
 export function faultPeriods(
   { faults }: BlackBoxPlan,
   matches: (fault: Fault) => boolean,
@@ -201,12 +207,27 @@ export class Conditions {
     if (this.skew.aheadMs > EXPIRING_SKEW_MS) return true;
     return overlapsAny(during, [
       ...this.partitions,
-      ...faultPeriods(
-        this.#plan,
-        ({ kind }) => kind.startsWith('receiver') || kind === 'freeze' || kind === 'starvation',
-      ),
+      ...faultPeriods(this.#plan, (fault) => fault.kind.startsWith('receiver') || isStall(fault)),
       ...(this.#plan.replicas === 1 ? this.downtimesOf(0) : []),
     ]);
+  }
+
+  /** Whether a request may have failed, or its sender may have stopped before it. */
+  mayFailToSend(during: Interval): boolean {
+    return overlapsAny(during, [
+      ...faultPeriods(this.#plan, ({ kind }) => kind.startsWith('receiver')),
+      ...this.#downtimes.map(({ fromMs, toMs }): Interval => [fromMs, toMs + SETTLE_MS]),
+    ]);
+  }
+
+  /** The longest pause of the least affected lagging replica. It reads a post and starts a flush that much later. */
+  lagMs(during: Interval): number {
+    const pauses = this.#plan.faults.flatMap((each) =>
+      each.kind === 'lag' && overlaps(during, [each.atMs, each.atMs + each.forMs])
+        ? each.pauseMs[1]
+        : [],
+    );
+    return pauses.length === 0 ? 0 : 2 * Math.min(...pauses);
   }
 
   /** The replica with a wrong clock, if any. One of the two offsets is 0. */
@@ -273,7 +294,7 @@ export class Conditions {
     );
   }
 
-  /** When a replica is paused or starved. */
+  /** When a replica is paused or starved. A lagging one still runs every few seconds. */
   stallsOf(replica: number): Interval[] {
     return faultPeriods(
       this.#plan,

@@ -104,6 +104,8 @@ function causeOf(
     conditions.isPartitioned([atMs, atMs]),
   );
   if (isPartitioned) return 'partition';
+  // A lagging replica may not respond to a peer's query, or read a response, before the deadline of coordination.
+  if (conditions.lagMs([previous.atMs, delivery.atMs]) > 0) return 'stalled sender';
   // After two requests have overlapped, the receiver's state is unknown, and the next flush sends it again.
   const overlapped = [
     ...earlier.slice(-2, -1),

@@ -20,7 +20,12 @@ export type FindingKind =
 
 /** Why a wrong notification could not be avoided. The README documents each cause. None applies to `lost` or `late`. */
 export type Cause =
-  'partition' | 'lost response' | 'sender crashed' | 'slow response' | 'clock skew';
+  | 'partition'
+  | 'lost response'
+  | 'sender crashed'
+  | 'slow response'
+  | 'clock skew'
+  | 'stalled sender';
 
 export interface Finding {
   readonly kind: FindingKind;

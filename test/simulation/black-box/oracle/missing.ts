@@ -98,17 +98,25 @@ function missingFiring(
   );
 }
 
-/** An alert that was firing at a flush must be reported, if only as resolved, however soon it resolves after that. */
+/**
+ * An alert that was firing at a flush must be notified, however soon it resolves after that. Only a fault of the receiver
+ * or of the sender allows a report as resolved alone.
+ */
 function missingEpisodes(evidence: Evidence, alert: AlertHistory, integration: string): Finding[] {
   const { conditions, plan } = evidence;
   const deliveries = deliveriesOf(evidence, integration, alert.id);
   const shown = shownFiring(deliveries, alert.id);
   const outages = union(conditions.receiverOutages(integration));
   return unmuted(alert).flatMap(([fromMs, toMs]): Finding[] => {
+    const mayBeResolved = conditions.mayFailToSend([fromMs, toMs + conditions.failoverMs]);
     const isReported =
-      overlapsAny([fromMs, toMs], shown) || deliveries.some(({ atMs }) => atMs > fromMs);
+      overlapsAny([fromMs, toMs], shown) ||
+      deliveries.some(
+        ({ atMs, firing }) => atMs > fromMs && (mayBeResolved || firing.includes(alert.id)),
+      );
     const wasDue =
-      toMs - fromMs > conditions.flushDelayMs && toMs + conditions.failoverMs < plan.endMs;
+      toMs - fromMs > conditions.flushDelayMs + conditions.lagMs([fromMs, toMs]) &&
+      toMs + conditions.failoverMs < plan.endMs;
     const [reachableMs = toMs] =
       without([toMs, Infinity], outages).find(([a, b]) => b - a >= conditions.failoverMs) ?? [];
     const deadlineMs = reachableMs + conditions.failoverMs;
