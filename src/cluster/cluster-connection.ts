@@ -1,12 +1,6 @@
 import type { Cluster, ClusterStatus } from './cluster.ts';
 import type { DatabaseCluster } from './database/database-cluster.ts';
-import type { PeerWait } from './peer-wait.ts';
-
-/** This replica's turn in the sending order. */
-export type PeerPosition = Pick<
-  PeerWait,
-  'settled' | 'isInformed' | 'hasPeers' | 'waitMs' | 'claim'
->;
+import type { PeerPosition } from './peer-wait.ts';
 
 const DISABLED: ClusterStatus = { name: undefined, status: 'disabled', peers: [] };
 

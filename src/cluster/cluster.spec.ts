@@ -3,12 +3,10 @@ import { beforeEach, describe, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
-import { type Claim, decodeClaim, encodeClaim } from './claims/legacy/claim-message.ts';
 import { Cluster, type ClusterOptions } from './cluster.ts';
-import { CLAIMS_KEY } from './claims/legacy/gossiped-claims.ts';
 import { ClusterMetrics } from './cluster.metrics.ts';
 import type { ClusterMember } from './membership.ts';
-import { decodeFullState, decodePart, encodePart } from './part.ts';
+import { encodePart } from './part.ts';
 import type { HostPort } from './gossip/peer-addresses.ts';
 import { RecordState } from './record-state.ts';
 import { FakeMembership, member, foreignPeer } from './testing/fake-membership.ts';
@@ -232,42 +230,11 @@ describe('Cluster', () => {
     ]);
   });
 
-  it('asks peers before sending from a later position, and responds to them while sending', async () => {
+  it('logs a malformed broadcast', () => {
     const cluster = open();
+    cluster.gossipChannel('k', (data) => JSON.parse(Buffer.from(data).toString()) === true);
     cluster.start();
-    membership.addMember(foreignPeer('Z', 2));
-    membership.addMember(member('b', 3));
-    const sentClaims = (): Claim[] =>
-      membership.broadcasts.map((part) => decodeClaim(decodePart(part).data));
-    const claim = cluster.peers.claim('{g}');
-    let isOurs = false;
-    const { signal } = new AbortController();
-    void claim.wait(signal).then(async () => (isOurs = await claim.mayNotify(signal)));
-    await clock.advance(15 * SECOND - 1);
-    expect(sentClaims()).toEqual([]);
-    await clock.advance(1);
-    const group = sentClaims()[0]?.group ?? '';
-    expect(sentClaims()).toEqual([{ group, by: 'a', number: 1, kind: 'asks' }]);
-    await clock.advance(699);
-    expect(isOurs).toBe(false);
-    await clock.advance(1);
-    expect(isOurs).toBe(true);
-    claim.begin();
-    membership.broadcasts.length = 0;
-    const received = { group, by: 'b', number: 1, kind: 'asks' } as const;
-    const data = encodePart({ key: CLAIMS_KEY, data: encodeClaim(received) });
-    membership.delegate?.message(data, member('b', 3).endpoint);
-    membership.delegate?.message(data);
-    // It responds, and relays the received claim once.
-    expect(sentClaims()).toEqual([{ group, by: 'a', number: 2, kind: 'sends' }, received]);
-    expect(membership.receivedFrom.slice(-1)).toEqual([member('b', 3).endpoint]);
-    const all = (await membership.delegate?.localState(false)) ?? new Uint8Array();
-    expect(decodeFullState(all)).toEqual([]);
-  });
-
-  it('logs a malformed claim', () => {
-    open().start();
-    membership.delegate?.message(encodePart({ key: CLAIMS_KEY, data: Buffer.from('x') }));
+    membership.delegate?.message(encodePart({ key: 'k', data: Buffer.from('x') }));
     expect(membership.broadcasts).toEqual([]);
     expect(logger.lines).toContainEqual(
       expect.objectContaining({ level: 'warn', message: 'ignoring invalid broadcast from peer' }),

@@ -6,8 +6,6 @@ import { ClockScheduler, type Scheduler } from '../base/scheduler.ts';
 import { type Steps, TimeSlices } from '../base/time-slices.ts';
 import { Broadcaster, PRUNE_INTERVAL_MS } from './broadcaster.ts';
 import { CatchUp } from './catch-up.ts';
-import { gossipedClaims } from './claims/legacy/gossiped-claims.ts';
-import { Claims } from './claims/claims.ts';
 import { Leases } from './claims/leases.ts';
 import { HEARTBEAT_INTERVAL_MS, PauseDetector } from './pause-detector.ts';
 import { PeerWait } from './peer-wait.ts';
@@ -124,7 +122,6 @@ export class Cluster {
       timeoutMs: settleTimeoutMs,
       memberCount: () => this.#membership.members().length,
     });
-    const spacingMs = SPACING_ROUNDS * gossipIntervalMs;
     const graceMs = GRACE_ROUNDS * gossipIntervalMs;
     this.#pauses = new PauseDetector({ clock, graceMs, resync: () => this.#pushPullWithAll() });
     this.leases = new Leases({
@@ -134,18 +131,10 @@ export class Cluster {
       peerTimeoutMs,
       hasStalled: () => this.stall !== undefined,
     });
-    const legacyClaims = gossipedClaims(this.#broadcaster, {
-      self: name,
-      clock,
-      order: this.order,
-      responseMs: spacingMs,
-      peerTimeoutMs,
-      pollMs: gossipIntervalMs,
-    });
     this.peers = new PeerWait({
       clock,
       order: this.order,
-      claims: new Claims(this.leases, legacyClaims),
+      leases: this.leases,
       pauses: this.#pauses,
       settling: {
         wait: async (signal) => {
@@ -154,7 +143,7 @@ export class Cluster {
         },
       },
       peerTimeoutMs,
-      spacingMs,
+      spacingMs: SPACING_ROUNDS * gossipIntervalMs,
       graceMs,
       propagationMs: PROPAGATION_ROUNDS * gossipIntervalMs,
     });

@@ -13,14 +13,6 @@ export function wasPaused(clock: Pick<Clock, 'monotonic'>, dueMs: number): boole
   return clock.monotonic() - dueMs > PAUSE_THRESHOLD_MS;
 }
 
-/**
- * How long to read pending messages if the process should have run at `dueMs`. A busy event loop leaves messages unread
- * just as a pause does, but a short stall leaves few, so the time is as long as the delay, up to `graceMs`.
- */
-export function catchUpMs(clock: Pick<Clock, 'monotonic'>, dueMs: number, graceMs: number): number {
-  return wasPaused(clock, dueMs) ? Math.min(clock.monotonic() - dueMs, graceMs) : 0;
-}
-
 export interface PauseDetectorOptions {
   readonly clock: Clock;
   /** Maximum time to read the messages that arrived during a pause. */
@@ -35,7 +27,8 @@ export class PauseDetector {
   /** Undefined before the first heartbeat: pauses cannot be detected yet. */
   #lastHeartbeatMs: number | undefined;
   #readUntilMs = -Infinity;
-  #resyncUntilMs = -Infinity;
+  /** The latest exchange of the full state. Its signal aborts when it has ended. */
+  #resync: { readonly untilMs: number; readonly ended: AbortSignal } | undefined;
 
   constructor(options: PauseDetectorOptions) {
     this.#options = options;
@@ -46,28 +39,37 @@ export class PauseDetector {
     const nowMs = clock.monotonic();
     const dueMs = (this.#lastHeartbeatMs ?? nowMs) + HEARTBEAT_INTERVAL_MS;
     this.#lastHeartbeatMs = nowMs;
-    this.#readUntilMs = Math.max(this.#readUntilMs, nowMs + catchUpMs(clock, dueMs, graceMs));
-    if (nowMs - dueMs > LONG_PAUSE_MS) void this.#resync(nowMs);
+    if (!wasPaused(clock, dueMs)) return;
+    // A busy event loop leaves messages unread just as a pause does, but a short stall leaves few.
+    this.#readUntilMs = Math.max(this.#readUntilMs, nowMs + Math.min(nowMs - dueMs, graceMs));
+    if (nowMs - dueMs > LONG_PAUSE_MS) this.#startResync(nowMs);
   }
 
-  /** After a pause, waits for unread messages, at most `maxWaits` times. Returns the unused waits. */
-  async catchUp(maxWaits: number, signal: AbortSignal): Promise<number> {
-    const { clock, graceMs } = this.#options;
+  /** False while messages from a pause may be unread. */
+  isUpToDate(): boolean {
+    // The caller's timer may run before the overdue heartbeat.
     if (this.#lastHeartbeatMs !== undefined) this.heartbeat();
-    let waitsLeft = maxWaits;
-    for (; waitsLeft > 0; waitsLeft--) {
-      const leftMs = Math.max(this.#readUntilMs, this.#resyncUntilMs) - clock.monotonic();
-      if (leftMs <= 0 || signal.aborted) break;
-      await sleep(clock, Math.min(leftMs, graceMs), signal);
-    }
-    return waitsLeft;
+    const resyncUntilMs = this.#resync?.ended.aborted === false ? this.#resync.untilMs : -Infinity;
+    return this.#options.clock.monotonic() >= Math.max(this.#readUntilMs, resyncUntilMs);
   }
 
-  async #resync(nowMs: number): Promise<void> {
-    const deadlineMs = nowMs + RESYNC_TIMEOUT_MS;
-    this.#resyncUntilMs = deadlineMs;
-    await this.#options.resync();
-    // Another pause may have moved the deadline.
-    if (this.#resyncUntilMs === deadlineMs) this.#resyncUntilMs = -Infinity;
+  /** Waits for the messages of the pauses so far. Later pauses do not extend the wait, or a lagging process would never send. */
+  async catchUp(signal: AbortSignal): Promise<void> {
+    if (this.isUpToDate()) return;
+    const resync = this.#resync;
+    await this.#sleepUntil(this.#readUntilMs, signal);
+    if (resync !== undefined)
+      await this.#sleepUntil(resync.untilMs, AbortSignal.any([signal, resync.ended]));
+  }
+
+  async #sleepUntil(untilMs: number, signal: AbortSignal): Promise<void> {
+    const { clock } = this.#options;
+    if (untilMs > clock.monotonic()) await sleep(clock, untilMs - clock.monotonic(), signal);
+  }
+
+  #startResync(nowMs: number): void {
+    const ended = new AbortController();
+    this.#resync = { untilMs: nowMs + RESYNC_TIMEOUT_MS, ended: ended.signal };
+    void this.#options.resync().then(() => ended.abort());
   }
 }

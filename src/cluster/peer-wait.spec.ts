@@ -1,13 +1,12 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { Clock } from '../base/clock.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
-import { awaitPermission } from '../notify/wait.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
 import { PauseDetector } from './pause-detector.ts';
 import { PeerWait } from './peer-wait.ts';
-import { SendingClaims } from './claims/legacy/sending-claims.ts';
 import { SendingOrder } from './sending-order.ts';
 import { Settling } from './settling.ts';
+import { FIRST_REPLICA } from './testing/first-replica.ts';
 import { member, foreignPeer } from './testing/fake-membership.ts';
 
 const SECOND = 1000;
@@ -40,7 +39,7 @@ beforeEach(() => {
       order,
       settling,
       spacingMs,
-      claims: claims(clock, spacingMs),
+      leases: { create: FIRST_REPLICA.lease },
       peerTimeoutMs: 15 * SECOND,
       graceMs,
       propagationMs: PROPAGATION,
@@ -49,19 +48,6 @@ beforeEach(() => {
   };
   peers = waitSpaced(0);
 });
-
-function claims(by: Clock, responseMs: number): SendingClaims {
-  return new SendingClaims({
-    self: 'd',
-    clock: by,
-    order,
-    broadcast: () => undefined,
-    responseMs,
-    holdMs: 5 * SECOND,
-    pollMs: 200,
-  });
-}
-const always = (): boolean => true;
 
 /** Sets the peers of `d`. The Alertmanager `z` makes the order by name. */
 const known = (...names: string[]): void =>
@@ -72,16 +58,12 @@ const foreignPeers = (...names: string[]): void =>
   order.update([member('d'), ...names.map((name) => foreignPeer(name))]);
 
 /** The duration of a wait that starts now. `events` are keyed by seconds from now. */
-async function secondsOfWait(
-  events: Readonly<Record<number, () => void>> = {},
-  isToNotify = always,
-): Promise<number> {
+async function secondsOfWait(events: Readonly<Record<number, () => void>> = {}): Promise<number> {
   const begin = clock.monotonic();
   const signal = new AbortController().signal;
-  const claim = peers.claim('{g}');
-  const waited = claim
-    .wait(signal)
-    .then(() => awaitPermission(claim, signal, isToNotify))
+  const waited = peers
+    .wait('{g}', signal)
+    .then(() => peers.catchUp(signal))
     .then(() => clock.monotonic() - begin);
   for (const [seconds, event] of Object.entries(events))
     clock.after(Number(seconds) * SECOND, event);
@@ -130,7 +112,7 @@ it('after a long pause, a replica waits for the state of its peers, with a timeo
     });
   };
   responseMs = 2.5 * SECOND;
-  expect(await secondsAfterPause()).toBe(3);
+  expect(await secondsAfterPause()).toBe(2.5);
   responseMs = 60 * SECOND;
   expect(await secondsAfterPause()).toBe(4);
 });
@@ -148,29 +130,10 @@ it('a replica that pauses constantly still sends', async () => {
   };
   heartbeat();
   await clock.advance(3 * SECOND);
-  const waitsLeft = pauses.catchUp(5, new AbortController().signal);
-  await clock.advance(15 * SECOND);
-  expect(await waitsLeft).toBe(0);
-});
-
-it('after a pause during a claim, a replica reads pending messages before it retries', async () => {
-  peers = waitSpaced(2 * SECOND);
-  known('a');
-  pauses.heartbeat();
-  const { signal } = new AbortController();
-  const over = awaitPermission(peers.claim('{g}'), signal, always).then(() => clock.monotonic());
   const beganMs = clock.monotonic();
-  await clock.advance(10 * SECOND);
-  expect((await over) - beganMs).toBe(2 * SECOND + GRACE);
-});
-
-it('after a pause, mayNotify returns false so that the log is read again', async () => {
-  known('a');
-  pauses.heartbeat();
-  await clock.advance(2 * SECOND);
-  const result = peers.claim('{g}').mayNotify(new AbortController().signal);
-  await clock.advance(GRACE);
-  expect(await result).toBe(false);
+  const endedMs = pauses.catchUp(new AbortController().signal).then(() => clock.monotonic());
+  await clock.advance(60 * SECOND);
+  expect((await endedMs) - beganMs).toBe(GRACE + 2 * SECOND);
 });
 
 describe('the wait for earlier peers', () => {
@@ -184,47 +147,13 @@ describe('the wait for earlier peers', () => {
     expect(await secondsOfWait()).toBe(45);
   });
 
-  it('does not end exactly at a flush of an earlier member', async () => {
+  it('does not end exactly at a flush of an Alertmanager', async () => {
     peers = waitSpaced(700);
     known('a', 'b');
     expect(peers.waitMs('{g}')).toBe(31_400);
     expect(await secondsOfWait()).toBe(31.4);
-  });
-
-  it('is extended after a pause, so that pending messages are read', async () => {
-    known('a');
-    const begin = clock.monotonic();
-    // The timer fires 20 s late.
-    const lateBy = (): number => (clock.monotonic() >= begin + 15 * SECOND ? 20 * SECOND : 0);
-    const held = {
-      now: () => clock.now(),
-      monotonic: () => clock.monotonic() + lateBy(),
-      after: clock.after.bind(clock),
-    };
-    const settling = new Settling({
-      clock,
-      logger: new MemoryLogger(),
-      memberCount: () => 1,
-      intervalMs: 2 * SECOND,
-      timeoutMs: 60 * SECOND,
-    });
-    const subject = new PeerWait({
-      clock: held,
-      order,
-      settling,
-      claims: claims(held, 0),
-      peerTimeoutMs: 15 * SECOND,
-      spacingMs: 0,
-      graceMs: GRACE,
-      propagationMs: PROPAGATION,
-      pauses,
-    });
-    const waited = subject
-      .claim('{g}')
-      .wait(new AbortController().signal)
-      .then(() => clock.monotonic() - begin);
-    await clock.advance(60 * SECOND);
-    expect(await waited).toBe(16 * SECOND);
+    order.update([member('d'), member('a'), member('b')]);
+    expect(peers.waitMs('{g}', 'by name')).toBe(30_000);
   });
 
   it('is shortened when an earlier member leaves', async () => {
@@ -288,38 +217,13 @@ describe('the wait for earlier peers', () => {
     expect(await secondsOfWait({ 3: ring, 4: () => known('a') })).toBeLessThanOrEqual(15);
   });
 
-  it('leaves the spacing to the claim, which is skipped if nothing is due', async () => {
-    peers = waitSpaced(700);
-    known('a');
-    expect(await secondsOfWait()).toBe(15.7);
-    expect(await secondsOfWait({}, () => false)).toBe(15);
-    known();
-    expect(await secondsOfWait()).toBe(0);
-  });
-
-  it('is followed by a claim before each retry of a later replica', async () => {
-    peers = waitSpaced(700);
-    const again = async (): Promise<number> => {
-      const begin = clock.monotonic();
-      const signal = new AbortController().signal;
-      const waited = awaitPermission(peers.claim('{g}'), signal, always);
-      const over = waited.then(() => clock.monotonic() - begin);
-      await clock.advance(5 * SECOND);
-      return over;
-    };
-    known('a');
-    expect(await again()).toBe(700);
-    known();
-    expect(await again()).toBe(0);
-  });
-
   it('ends when the signal aborts', async () => {
     known('a');
     const gaveUp = new AbortController();
-    const waited = peers.claim('{g}').wait(gaveUp.signal);
+    const waited = peers.wait('{g}', gaveUp.signal);
     gaveUp.abort();
     await waited;
     expect(clock.pendingCount).toBe(0);
-    await peers.claim('{g}').wait(gaveUp.signal);
+    await peers.wait('{g}', gaveUp.signal);
   });
 });

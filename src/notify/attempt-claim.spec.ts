@@ -4,7 +4,7 @@ import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { TestNetwork, TRANSPORTS } from '../cluster/link/testing/test-network.ts';
 import type { Flush, FlushReport } from './flush.ts';
-import { leaseKeyOf, NotificationLeaseLog } from './log/lease-log.ts';
+import { NotificationLeaseLog } from './log/lease-log.ts';
 import { NotificationLogMetrics } from './log/notification-log.metrics.ts';
 import type { NotificationPipeline } from './notification-pipeline.ts';
 import type { FlushedAlert, Notifier } from './notifier.ts';
@@ -90,14 +90,6 @@ describe.each(TRANSPORTS)('leases over %s', (transport) => {
     return Promise.all([first, second, third].map((replica) => flush(replica, alerts)));
   }
 
-  /** The waits of the second and third replica reach their limits at 27 and 29 seconds. */
-  async function flushWithCloseTimeouts(): Promise<void> {
-    void flush(first, [lab.firing('1')]);
-    void flush(second, [lab.firing('1')], { timeoutMs: 32 * SECOND });
-    void flush(third, [lab.firing('1')], { timeoutMs: 34 * SECOND });
-    await advance(50);
-  }
-
   function cutLink(replica: Replica): void {
     const { name } = replica.cluster.status;
     network.fault = (from, to) => (from === name || to === name ? 'lose-batch' : 'none');
@@ -142,7 +134,7 @@ describe.each(TRANSPORTS)('leases over %s', (transport) => {
   it('let only one of two replicas send whose waits end together', async () => {
     second.latencyMs = third.latencyMs = SECOND;
     void flush(third, [lab.firing('1')]);
-    await advance(15.7);
+    await advance(15);
     void flush(second, [lab.firing('1')]);
     await advance(30);
     expect(senders()).toEqual([[1, 30]]);
@@ -170,9 +162,20 @@ describe.each(TRANSPORTS)('leases over %s', (transport) => {
     expect(keys[1]).toBe(keys[0]);
   });
 
-  it("delay a notification by Alertmanager's longest peer wait if a request hangs", async () => {
+  it('leave a short flush the time for its own attempt', async () => {
     first.latencyMs = 200 * SECOND;
-    second.latencyMs = SECOND;
+    void flush(first, [lab.firing('1')]);
+    void flush(second, [lab.firing('1')], { timeoutMs: 11 * SECOND });
+    await advance(30);
+    expect(senders()).toEqual([
+      [0, 0],
+      [1, 21],
+    ]);
+  });
+
+  it('let only one replica take over from a request that hangs, after the longest peer wait', async () => {
+    first.latencyMs = 200 * SECOND;
+    second.latencyMs = 3 * SECOND;
     void flushAll(lab.firing('1'));
     await advance(120);
     expect(senders()).toEqual([
@@ -181,70 +184,15 @@ describe.each(TRANSPORTS)('leases over %s', (transport) => {
     ]);
   });
 
-  it('leave a short flush the time for its own attempt', async () => {
-    first.latencyMs = 200 * SECOND;
-    void flush(first, [lab.firing('1')]);
-    void flush(second, [lab.firing('1')], { timeoutMs: 26 * SECOND });
-    await advance(30);
-    expect(senders()).toEqual([
-      [0, 0],
-      [1, 21],
-    ]);
-  });
-
-  it('let only one replica take over from a request that hangs', async () => {
-    first.latencyMs = 200 * SECOND;
-    second.latencyMs = 3 * SECOND;
-    await flushWithCloseTimeouts();
-    expect(senders()).toEqual([
-      [0, 0],
-      [1, 27],
-    ]);
-  });
-
   it('let the third replica send if the requests of two replicas hang', async () => {
     first.latencyMs = second.latencyMs = 200 * SECOND;
-    await flushWithCloseTimeouts();
+    void flushAll(lab.firing('1'));
+    await advance(120);
     expect(senders()).toEqual([
       [0, 0],
-      [1, 27],
-      [2, 32],
+      [1, 30],
+      [2, 60],
     ]);
-  });
-
-  it('make a replica whose wait ran out in its queue wait for a request that has just begun', async () => {
-    const key = leaseKeyOf({ groupName: 'r', integration: 'webhook', index: 0 }, GROUP);
-    const holder = first.cluster.leases.create(key, GROUP);
-    const waiter = second.cluster.leases.create(key, GROUP);
-    const { signal } = new AbortController();
-    const acquire = async (): Promise<boolean> =>
-      (await Promise.all([waiter.acquire(5 * SECOND, signal), advance(1)]))[0];
-    holder.begin('');
-    expect(await acquire()).toBe(false);
-    holder.end();
-    await advance(20);
-    holder.begin('');
-    await advance(1);
-    expect(await acquire()).toBe(false);
-    await Promise.all([waiter.waitForTurn(signal), advance(4)]);
-    expect(await acquire()).toBe(true);
-  });
-
-  it('let only one of two replicas send whose waits ran out in their queues', async () => {
-    const key = leaseKeyOf({ groupName: 'r', integration: 'webhook', index: 0 }, GROUP);
-    const holder = first.cluster.leases.create(key, GROUP);
-    const waiters = [second, third].map(({ cluster }) => cluster.leases.create(key, GROUP));
-    const { signal } = new AbortController();
-    const acquire = async (): Promise<boolean[]> => {
-      const turns = Promise.all(waiters.map((each) => each.acquire(5 * SECOND, signal)));
-      await advance(0.5);
-      return turns;
-    };
-    holder.begin('');
-    expect(await acquire()).toEqual([false, false]);
-    holder.end();
-    await advance(20);
-    expect(await acquire()).toEqual([true, false]);
   });
 
   it('do not delay the other integrations of the receiver', async () => {

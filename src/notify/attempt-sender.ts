@@ -99,7 +99,7 @@ export class AttemptSender {
       await record(pending, { ...result, start }, this.#deps);
       return outcome;
     }
-    this.#decision.delayedBy('receiver');
+    this.#decision.delayedByReceiver();
     if (result?.isOutcomeUnknown !== true) note?.discard();
     const failure = result && (await this.#recordFailure(result, description));
     if (late === undefined) this.claim?.end();

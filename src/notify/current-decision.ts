@@ -11,9 +11,6 @@ import {
 /** A notification that is delayed for longer is sent with the current status of its alerts. */
 const MAX_SNAPSHOT_AGE_MS = 2000;
 
-/** `receiver`: a failure, a rate limit or a pending response. `peer`: another replica's lease. */
-type Delay = 'receiver' | 'peer';
-
 /** Repeats the decision for one integration while its notification waits or is retried. */
 export class CurrentDecision {
   readonly #dedup: DedupStage;
@@ -45,9 +42,9 @@ export class CurrentDecision {
     return before?.delivery.sentNs !== now?.delivery.sentNs;
   }
 
-  /** A short wait for a peer's lease counts as part of the peer wait. */
-  delayedBy(delay: Delay): void {
-    this.#isRetry ||= delay === 'receiver' || this.#isSnapshotOld;
+  /** Call it after a failure, a rate limit or a wait for a response. A wait for a peer's lease is part of the peer wait. */
+  delayedByReceiver(): void {
+    this.#isRetry = true;
   }
 
   /** Decides again with the current alerts, muting and log. Returns whether a request is due. */

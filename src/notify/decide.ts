@@ -3,7 +3,7 @@
 import { type Alert, firingSinceOf, resolvedSinceOf, TIME_TOLERANCE_MS } from '../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../alerts/firing/firing.ts';
 import type { LabelSet } from '../labels/label-set.ts';
-import type { DedupReason, Flush } from './flush.ts';
+import { type DedupReason, type Flush, flushSpanMs } from './flush.ts';
 import { type AlertDelivery, deliveryOf } from './log/alert-delivery.ts';
 import type { LogEntry } from './log/log-entry.ts';
 import { type AlertSelection, mayShowPredicate, selectAlerts } from './mute-action.ts';
@@ -18,6 +18,7 @@ export interface Situation {
     Flush,
     | 'nowMs'
     | 'timeoutMs'
+    | 'peerWaitMs'
     | 'alerts'
     | 'escalation'
     | 'onCall'
@@ -38,7 +39,7 @@ export interface Situation {
   readonly otherMembers: readonly LogEntry[];
   /** Whether another replica has notified since the flush began. */
   readonly hasPeerNotified: boolean;
-  /** Whether the receiver has delayed this notification, by a failure, a rate limit or a slow response to a peer. */
+  /** Whether the receiver has delayed this notification, by a failure or a rate limit. */
   readonly isRetry: boolean;
   /** The time at which a repeat must be due. */
   readonly nowMs: number;
@@ -210,7 +211,7 @@ class Decider {
         notifiedAtMs < (flush.restartedAtMs?.(alert) ?? -Infinity) && !this.#isOnHold(alert),
     );
     const dueMs = isEarlierShift || isRestarted ? -Infinity : notifiedAtMs + repeatIntervalMs;
-    if (dueMs < nowMs + flush.timeoutMs && firing.every((c) => this.#isOnHold(c.flushed.alert)))
+    if (dueMs < nowMs + flushSpanMs(flush) && firing.every((c) => this.#isOnHold(c.flushed.alert)))
       return 'acknowledged';
     return dueMs < nowMs ? 'repeat interval elapsed' : 'none';
   }

@@ -3,7 +3,7 @@ import type { AlertSharing } from '../alerts/sharing/alert-sharing.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Logger } from '../base/logger.ts';
 import type { Random } from '../base/random.ts';
-import type { PeerPosition } from '../cluster/cluster-connection.ts';
+import type { PeerPosition } from '../cluster/peer-wait.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { LogReceiverRecord } from '../state/records/records.ts';
 import type { Calls } from './calls/calls.ts';
@@ -22,7 +22,7 @@ export type IntegrationLog = Pick<
   'query' | 'record' | 'markUnconfirmed' | 'markUndelivered' | 'writeAhead' | 'renew' | 'prolong'
 >;
 
-/** The cluster, as the pipeline sees it. A flush uses one claim for the peer wait and one per integration. */
+/** The cluster, as the pipeline sees it. */
 export type Peers = Omit<PeerPosition, 'waitMs'>;
 
 /** One rate-limited queue per destination. Implemented in `delivery/`. */

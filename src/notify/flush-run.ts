@@ -38,25 +38,24 @@ export class FlushRun {
   readonly #retries = new LazyAbortController();
   readonly #retryListeners = new Set<() => void>();
   #nowMs: number;
-  #deadlineMs: number;
+  #deadlineMs = -Infinity;
   #timer: Timer | undefined;
 
   /** A `retired` flush starts with retries disabled. */
-  constructor(nowMs: number, deadlineMs: number, retired: boolean) {
+  constructor(nowMs: number, retired: boolean) {
     this.#nowMs = nowMs;
-    this.#deadlineMs = deadlineMs;
     if (retired) this.#retries.end();
   }
 
-  /** When the flush times out; monotonic. */
+  /** When the flush times out; monotonic. It has no timeout before the first call of `allow`. */
   get deadlineMs(): number {
     return this.#deadlineMs;
   }
 
-  /** Aborts the flush after `timeoutMs`, unless it times out earlier. */
-  limitTo(timeoutMs: number, clock: Clock): void {
+  /** Aborts the flush after `timeoutMs`, unless it has been allowed longer. */
+  allow(timeoutMs: number, clock: Clock): void {
     const deadlineMs = clock.monotonic() + timeoutMs;
-    if (deadlineMs >= this.#deadlineMs) return;
+    if (deadlineMs <= this.#deadlineMs) return;
     this.#deadlineMs = deadlineMs;
     this.#timer?.cancel();
     this.#timer = clock.after(timeoutMs, () => this.abort(new FlushDeadline()));

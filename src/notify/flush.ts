@@ -26,12 +26,12 @@ export interface FlushRoute {
 export interface Flush {
   /** When the group's timer fired, in wall-clock milliseconds. The pipeline's reference time. */
   readonly nowMs: number;
-  /** Timeout of the whole flush. */
+  /** Counted from the end of the peer wait. */
   readonly timeoutMs: number;
-  /** The part of `timeoutMs` that is reserved for the peer wait. */
+  /** The expected wait for earlier replicas. */
   readonly peerWaitMs?: number;
   readonly groupKey: string;
-  /** Identifies the group in claims between replicas. Set only for escalation groups. */
+  /** Identifies the group in the sending order and the leases of replicas. Set only for escalation groups. */
   readonly claimKey?: string;
   readonly groupLabels: Pairs;
   readonly routeLabels: Pairs;
@@ -95,6 +95,14 @@ export function isEscalated({ afterMs, requestedBy }: EscalationCause): boolean 
 
 /** Alerts that were due but could not be sent, by integration (`receiver/webhook[0]`). */
 export type Undelivered = ReadonlyMap<string, ReadonlySet<LabelSet>>;
+
+/** The longest time from the start of this flush until the next one can decide. */
+export function flushSpanMs({
+  timeoutMs,
+  peerWaitMs = 0,
+}: Pick<Flush, 'timeoutMs' | 'peerWaitMs'>): number {
+  return peerWaitMs + timeoutMs;
+}
 
 /** An escalation group shares its source's group key, but must not wait for the source's claim. */
 export function claimKeyOf({ claimKey, groupKey }: Flush): string {

@@ -1,5 +1,6 @@
 import { type Clock, sleep } from '../base/clock.ts';
 import { notificationKey, type PendingNotification } from './pending-notification.ts';
+import type { WaitBudget } from './wait-budget.ts';
 
 /** A digest that hangs must not hold back the group's next notification for longer. */
 const MAX_WAIT_MS = 30_000;
@@ -30,10 +31,12 @@ export class LateResponses {
   }
 
   /** Undefined if there is nothing to wait for, so that the caller can continue synchronously. */
-  wait(pending: PendingNotification): Promise<void> | undefined {
+  wait(pending: PendingNotification, budget: WaitBudget): Promise<void> | undefined {
     const entry = this.#awaited.size > 0 ? this.#awaited.get(notificationKey(pending)) : undefined;
     if (entry === undefined) return undefined;
     const leftMs = Math.max(0, Math.ceil(entry.untilMs - this.#clock.monotonic()));
-    return sleep(this.#clock, leftMs, AbortSignal.any([entry.recorded, pending.run.wait]));
+    return budget.spend(pending.run.wait, (signal) =>
+      sleep(this.#clock, leftMs, AbortSignal.any([entry.recorded, signal])),
+    );
   }
 }

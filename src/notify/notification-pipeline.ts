@@ -9,14 +9,12 @@ import type { Peers, PipelineDependencies } from './dependencies.ts';
 import { FailureTracker } from './failure-tracker.ts';
 import { FlushRun } from './flush-run.ts';
 import {
-  claimKeyOf,
   type Flush,
   type FlushPreview,
   type FlushReport,
   type IntegrationOutcome,
   isStillQueued,
   type Muters,
-  shouldNotify,
 } from './flush.ts';
 import { IdempotencyKeys } from './idempotency-keys.ts';
 import { type EntrySource, inheritEntry } from './inherit-entries.ts';
@@ -30,6 +28,7 @@ import {
   type Evaluation,
   expiryMsOf,
   type LastEntries,
+  logEntryOf,
   notificationKey,
   type Target,
   targetOf,
@@ -37,8 +36,10 @@ import {
 import { recordUndelivered } from './record.ts';
 import { SeenResolutions } from './seen-resolutions.ts';
 import { afterSettling } from './settle.ts';
-import { lastEntries, STALE_MS, waitForPeers } from './wait.ts';
+import { waitForPeers } from './wait.ts';
 
+/** A flush that has waited this long takes a fresh snapshot before sending. */
+const STALE_MS = 100;
 const NO_ENTRIES: LastEntries = new Map();
 const isEmpty = ({ alerts }: Evaluation): boolean => alerts.length === 0;
 
@@ -102,13 +103,13 @@ export class NotificationPipeline {
   /** Handles one flush. Never rejects; ends at the flush's deadline, or soon after `abort`. */
   async handle(flush: Flush): Promise<FlushReport> {
     const { clock, peers } = this.#deps;
-    const run = new FlushRun(flush.nowMs, Infinity, this.#retired);
-    run.limitTo(flush.timeoutMs, clock);
+    const run = new FlushRun(flush.nowMs, this.#retired);
     this.#runs.add(run);
     if (flush.superseded?.aborted === true) run.supersede();
     flush.superseded?.addEventListener('abort', () => run.supersede());
     try {
       if (peers !== undefined) return await this.#notifyInCluster(peers, flush, run);
+      run.allow(flush.timeoutMs, clock);
       const group = applyMuters(flush, this.#muters);
       return await this.#notify({ flush, due: group.alerts, before: NO_ENTRIES }, group, run);
     } finally {
@@ -193,8 +194,9 @@ export class NotificationPipeline {
   /** Runs the settle, mute and wait stages. After a wait, the decision is made for the group's current alerts. */
   async #notifyInCluster(peers: Peers, flush: Flush, run: FlushRun): Promise<FlushReport> {
     const { clock } = this.#deps;
-    const targets = this.#targetsOf(flush);
-    const before = lastEntries(targets, flush);
+    const before = new Map(
+      this.#targetsOf(flush).map((target) => [target, logEntryOf({ target, flush })]),
+    );
     let snapshotAtMs = clock.monotonic();
     const isStale = (): boolean => clock.monotonic() - snapshotAtMs >= STALE_MS;
     await peers.settled(run.wait);
@@ -208,16 +210,8 @@ export class NotificationPipeline {
     if (isStale()) dueFlush = afterSettling(dueFlush, refresh());
     if (group.alerts.length === 0 && this.#evaluate(dueFlush, group, run.nowMs).every(isEmpty))
       return this.#notify(dueFlush, group, run);
-    const claim = peers.claim(claimKeyOf(flush), this.orderingOf(flush.route.receiver));
-    await waitForPeers(claim, { flush, run, targets }, () =>
-      this.#evaluate(dueFlush, refresh(), run.nowMs).some(({ reason }) => shouldNotify(reason)),
-    );
-    // Retries must not use up the rest of the wait, because the group's next flush waits for them.
-    run.limitTo(flush.timeoutMs - (flush.peerWaitMs ?? 0), clock);
-    const report = this.#notify(dueFlush, refresh(), run);
-    // The first attempts have started by now, each with its own claim.
-    claim.end();
-    return report;
+    await waitForPeers({ peers, clock }, flush, run, this.orderingOf(flush.route.receiver));
+    return this.#notify(dueFlush, refresh(), run);
   }
 
   #evaluate(dueFlush: DueFlush, group: MuteResult, nowMs: number): Evaluation[] {

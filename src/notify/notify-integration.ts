@@ -5,6 +5,7 @@ import { traceLogEntry } from './log-reader.ts';
 import { isUnwantedResolution, notificationOf, type Subject } from './pending-notification.ts';
 import { record, renew } from './record.ts';
 import { canceled, RetryLoop, type RetryOutcome } from './retry.ts';
+import { WaitBudget } from './wait-budget.ts';
 
 /** Acts on the decision for one integration. Starts the first attempt synchronously if nothing delays it. */
 export async function notifyIntegration(
@@ -12,16 +13,17 @@ export async function notifyIntegration(
   deps: SendDependencies,
 ): Promise<IntegrationOutcome> {
   const { clock, lateResponses } = deps;
-  const lateResponse = lateResponses.wait(decision.pending);
+  const budget = new WaitBudget(decision.pending.run, clock);
+  const lateResponse = lateResponses.wait(decision.pending, budget);
   if (lateResponse !== undefined) {
     await lateResponse;
-    decision.delayedBy('receiver');
+    decision.delayedByReceiver();
     decision.refresh();
     traceLogEntry(decision.pending, deps);
   }
   const { pending } = decision;
   const { integration, metrics } = pending.target;
-  const sending = send(decision, deps);
+  const sending = send(decision, budget, deps);
   if (pending.isClosing) lateResponses.add(pending, sending);
   const { name, index } = integration;
   const outcome = { integration: name, index, reason: pending.reason, ...(await sending) };
@@ -43,13 +45,17 @@ export function clearFailure(subject: Subject, { failures, keys }: SendDependenc
   keys.clear(subject);
 }
 
-async function send(decision: CurrentDecision, deps: SendDependencies): Promise<RetryOutcome> {
+async function send(
+  decision: CurrentDecision,
+  budget: WaitBudget,
+  deps: SendDependencies,
+): Promise<RetryOutcome> {
   const { pending } = decision;
   if (pending.isOnHold) await renew(pending, deps.clock);
   if (!shouldNotify(pending.reason)) return { kind: 'skipped' };
   pending.target.metrics.started();
   if (pending.run.isWaitCanceled) return canceled(pending);
-  if (!isUnwantedResolution(pending)) return new RetryLoop(deps, decision).send();
+  if (!isUnwantedResolution(pending)) return new RetryLoop(deps, decision, budget).send();
   await record(pending, {}, deps);
   return { kind: 'unwanted' };
 }

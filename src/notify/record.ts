@@ -1,4 +1,5 @@
 import type { PipelineDependencies } from './dependencies.ts';
+import { flushSpanMs } from './flush.ts';
 import type { RequestStart, Retention } from './log/delivery-state.ts';
 import { withCallId } from './log/log-entry.ts';
 import { withMutedFiring } from './mute-action.ts';
@@ -86,7 +87,7 @@ export async function renew(
     return;
   }
   const { repeatIntervalMs } = flush.route;
-  const minTimestampMs = nowMs + flush.timeoutMs - repeatIntervalMs;
+  const minTimestampMs = nowMs + flushSpanMs(flush) - repeatIntervalMs;
   if (last.timestampMs >= minTimestampMs) return;
   // No newer than necessary, so that a real notification by a partitioned peer still wins.
   const renewedMs = Math.min(nowMs, Math.max(minTimestampMs, nowMs - repeatIntervalMs / 2));

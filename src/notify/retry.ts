@@ -14,6 +14,7 @@ import {
   isTooLateToRetry,
   RETRY_BACKOFF,
 } from './retry-rules.ts';
+import type { WaitBudget } from './wait-budget.ts';
 
 /** `reason` is set if the notification stopped being due. */
 export type RetryOutcome = SendOutcome &
@@ -27,14 +28,16 @@ export class RetryLoop {
   readonly #firstMessage: Message;
   readonly #ticket: QueuedNotification;
   readonly #backoff: Backoff;
+  readonly #budget: WaitBudget;
   #keepsPosition = false;
 
-  constructor(deps: SendDependencies, decision: CurrentDecision) {
-    const { clock, destinations, peers, random } = deps;
+  constructor(deps: SendDependencies, decision: CurrentDecision, budget: WaitBudget) {
+    const { destinations, peers, random } = deps;
     const { target, run } = decision.pending;
-    const claim = peers && new AttemptClaim(peers, decision.pending, clock);
+    const claim = peers && new AttemptClaim(peers, decision.pending, budget);
     this.#deps = deps;
     this.#decision = decision;
+    this.#budget = budget;
     this.#sender = new AttemptSender(deps, decision, claim);
     this.#firstMessage = this.#sender.compose();
     this.#ticket = destinations.enter(target.integration, this.#firstMessage.notification, run);
@@ -61,7 +64,7 @@ export class RetryLoop {
     const { run } = this.#decision.pending;
     let attempt = this.#ticket.begin();
     let result: Sent | SendFailure | undefined;
-    if (attempt === undefined) this.#decision.delayedBy('receiver');
+    if (attempt === undefined) this.#decision.delayedByReceiver();
     else if (this.#sender.claim?.isUncontested() !== false) {
       result = await this.#sender.send(attempt, this.#firstMessage);
       attempt = undefined;
@@ -76,6 +79,7 @@ export class RetryLoop {
         attempt.cancel();
         continue;
       }
+      if (result !== undefined) this.#budget.renew();
       const signal = isImmediate ? run.wait : run.retries;
       const { claim } = this.#sender;
       const isOurTurn = claim === undefined || (await this.#acquire(claim, isImmediate, signal));
@@ -95,7 +99,7 @@ export class RetryLoop {
   /** Resolves to false if a peer goes first, or if nothing is due any more. */
   async #acquire(claim: AttemptClaim, isImmediate: boolean, signal: AbortSignal): Promise<boolean> {
     if (isImmediate) return claim.acquire(signal);
-    await claim.recheck(() => this.#decision.refresh());
+    await claim.catchUp();
     return !signal.aborted && this.#decision.refresh() && claim.acquire(signal);
   }
 
@@ -103,7 +107,6 @@ export class RetryLoop {
   async #yieldToPeer(attempt: Attempt): Promise<undefined> {
     attempt.cancel();
     await this.#sender.claim?.waitForTurn();
-    this.#decision.delayedBy('peer');
   }
 
   /** A rate-limited notification needs no backoff: its destination queue delays it. */

@@ -1,9 +1,14 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
 import type { MuteDecision } from '../alerts/muting.ts';
+import { type Clock, sleep } from '../base/clock.ts';
+import type { Lease } from '../cluster/claims/lease.ts';
+import { FIRST_REPLICA } from '../cluster/testing/first-replica.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { Peers } from './dependencies.ts';
+import { FlushDeadline, FlushRun } from './flush-run.ts';
 import { failing, instances, integration, PipelineLab, SENT } from './testing/pipeline-lab.ts';
+import { WaitBudget } from './wait-budget.ts';
 
 const SECOND = 1000;
 
@@ -79,7 +84,7 @@ describe('in a cluster', () => {
   it('does not retry for longer if the wait was shorter than its limit', async () => {
     const flush = {
       ...lab.flush(lab.firing('1')),
-      timeoutMs: 50 * SECOND,
+      timeoutMs: 20 * SECOND,
       peerWaitMs: 30 * SECOND,
     };
     let endedMs = 0;
@@ -297,25 +302,6 @@ describe('in a cluster', () => {
     expect(await handled).toMatchObject({ integrations: [{ kind: 'sent' }] });
   });
 
-  it.each<[what: string, settledAfter: number, waitS: number]>([
-    ['settle', 3600, 0],
-    ['have had their time', 0, 3600],
-  ])(
-    'sends and records nothing where the others do not %s before the deadline',
-    async (_, ...s) => {
-      const target = integration([SENT], { sendResolved: false });
-      const subject = lab.pipeline([target], {}, lab.position(s[1], s[0]));
-      await lab.sentElsewhere('1');
-      const report = await lab.handle(subject, lab.flush(lab.resolved('1')), 60 * SECOND);
-      expect(report).toMatchObject({
-        success: false,
-        integrations: [{ kind: 'failed', attempts: 0, failure: 'contextDeadlineExceeded' }],
-      });
-      expect([...lab.memory.entries()][0]?.firing).toHaveLength(1);
-      expect(lab.clock.pendingCount).toBe(0);
-    },
-  );
-
   it('ends the peer wait at shutdown, but finishes attempts in flight', async () => {
     const sending = integration([failing(true), SENT]);
     const subject = lab.pipeline([sending], {}, lab.position(0));
@@ -335,70 +321,59 @@ describe('in a cluster', () => {
   });
 });
 
-describe('the send claim', () => {
-  /** Claim events, each with the number of its claim. */
-  const recording = (
-    log: string[],
-    answer: (claim: number) => Promise<boolean> = () => Promise.resolve(true),
-  ): Peers => {
-    let claims = 0;
-    return {
-      ...lab.position(0),
-      claim: () => {
-        const number = ++claims;
-        return {
-          wait: async () => {
-            log.push(`${number} waits`);
-            return 'later';
-          },
-          mayNotify: () => {
-            log.push(`${number} asks`);
-            return answer(number);
-          },
-          begin: () => log.push(`${number} begins`),
-          end: () => log.push(`${number} ends`),
-        };
-      },
-    };
+/** A replica that is not first, so that it acquires the lease for each attempt. */
+function contested(lease: Partial<Lease>, rest: Partial<Peers> = {}): Peers {
+  return {
+    ...FIRST_REPLICA,
+    lease: () => ({ ...FIRST_REPLICA.lease('', ''), isUncontested: () => false, ...lease }),
+    ...rest,
   };
+}
 
-  it('is held without a gap from the peer wait until the notification is recorded', async () => {
+describe('the lease', () => {
+  const recording = (log: string[], onAcquire = (): unknown => undefined): Peers =>
+    contested({
+      acquire: async () => {
+        log.push('acquire');
+        await onAcquire();
+        return true;
+      },
+      begin: () => log.push('begin'),
+      end: () => log.push('end'),
+    });
+
+  it('is held until the notification is recorded', async () => {
     const log: string[] = [];
-    const second = integration([SENT], { index: 1 });
     let saved: () => void = () => undefined;
     lab.saved = new Promise((resolve) => (saved = resolve));
-    const subject = lab.pipeline([integration(), second], {}, recording(log));
+    const subject = lab.pipeline([integration()], {}, recording(log));
     const handled = subject.handle(lab.flush(lab.firing('1')));
     await lab.clock.advance(0);
-    expect(log).toEqual(['1 waits', '1 asks', '2 begins', '3 begins', '1 ends']);
+    expect(log).toEqual(['acquire', 'begin']);
     saved();
     await handled;
-    expect(log.slice(5)).toEqual(['2 ends', '3 ends']);
+    expect(log).toEqual(['acquire', 'begin', 'end']);
   });
 
-  it('is released between attempts and after a failure', async () => {
+  it('is released between attempts', async () => {
     const log: string[] = [];
-    const failed = integration([failing(true), failing(false)]);
-    await lab.handle(
-      lab.pipeline([failed], {}, recording(log)),
-      lab.flush(lab.firing('1')),
-      10 * SECOND,
-    );
-    expect(log.slice(2)).toEqual([
-      ...['2 begins', '1 ends', '2 ends', '2 asks', '2 begins', '2 ends', '2 ends'],
-    ]);
+    const subject = lab.pipeline([integration([failing(true), SENT])], {}, recording(log));
+    await lab.handle(subject, lab.flush(lab.firing('1')), 10 * SECOND);
+    expect(log).toEqual(['acquire', 'begin', 'end', 'acquire', 'begin', 'end']);
   });
 
-  it('is released if a peer notifies during the backoff', async () => {
+  it("is released unused if a peer's response shows the notification", async () => {
     const log: string[] = [];
-    const position = recording(log, async (claim) => {
-      if (claim === 2) await lab.sentElsewhere('1');
-      return true;
-    });
-    const target = integration([failing(true), SENT]);
-    await lab.handle(lab.pipeline([target], {}, position), lab.flush(lab.firing('1')), 10 * SECOND);
-    expect(target.received).toHaveLength(1);
-    expect(log.slice(-2)).toEqual(['2 asks', '2 ends']);
+    const peers = recording(log, () => lab.sentElsewhere('1'));
+    await lab.handle(lab.pipeline([integration()], {}, peers), lab.flush(lab.firing('1')));
+    expect(log).toEqual(['acquire', 'end']);
+  });
+
+  it('is not acquired if nothing is due', async () => {
+    const log: string[] = [];
+    await lab.sentElsewhere('1');
+    await lab.handle(lab.pipeline([integration()], {}, recording(log)), lab.flush(lab.firing('1')));
+    expect(log).toEqual([]);
   });
 
   it('is taken by the first replica without a second deduplication', async () => {
@@ -412,31 +387,63 @@ describe('the send claim', () => {
     await lab.handle(lab.pipeline([target], {}, lab.position(0)), { ...flush, alertsNow });
     expect([target.received.length, looks]).toEqual([1, 0]);
   });
+});
 
-  it('is not taken if nothing is due', async () => {
-    const log: string[] = [];
-    await lab.sentElsewhere('1');
-    await lab.handle(lab.pipeline([integration()], {}, recording(log)), lab.flush(lab.firing('1')));
-    expect(log).toEqual(['1 waits', '1 ends']);
-  });
+describe('the waits that prevent duplicates', () => {
+  const after = (seconds: number) => (signal: AbortSignal) =>
+    sleep(lab.clock, seconds * SECOND, signal);
+  const denied = (seconds: number) => (signal: AbortSignal) =>
+    after(seconds)(signal).then(() => false);
+  const lagging = (seconds: number) => ({ isUpToDate: () => false, catchUp: after(seconds) });
+
+  /** When the first attempt is made, in seconds. The alert resolves after one second. */
+  async function firstAttempt(peers: Peers, timeoutSeconds: number): Promise<unknown> {
+    const target = integration();
+    const flush = { ...lab.flush(lab.firing('1')), timeoutMs: timeoutSeconds * SECOND };
+    const alertsNow = () =>
+      lab.clock.now() - flush.nowMs < SECOND ? flush.alerts : [lab.resolved('1')];
+    const handled = lab.pipeline([target], {}, peers).handle({ ...flush, alertsNow });
+    const endedMs = handled.then(() => lab.clock.now());
+    await lab.clock.advance(600 * SECOND);
+    expect(await handled).toMatchObject({ integrations: [{ kind: 'sent', attempts: 1 }] });
+    expect(target.received.map(instances)).toEqual([['1:firing']]);
+    return ((await endedMs) - flush.nowMs) / SECOND;
+  }
 
   it.each([
-    ['until a peer has sent it', ['1'], 2, []],
-    ['also if another alert has joined meanwhile', ['1', '2'], 2, []],
-  ])('is requested again after a denial, %s', async (_title, later, questions, sent) => {
-    let now = [lab.firing('1')];
-    let calls = 0;
-    const position = recording([], async () => {
-      await new Promise<void>((resolve) => lab.clock.after(200, resolve));
-      if (++calls !== 2) return calls > 2;
-      now = later.map((instance) => lab.firing(instance));
-      await lab.sentElsewhere('1');
-      return false;
-    });
-    const target = integration();
-    const flushed = { ...lab.flush(lab.firing('1')), alertsNow: () => now };
-    await lab.handle(lab.pipeline([target], {}, position), flushed, SECOND);
-    expect(calls).toBe(questions);
-    expect(target.received.map(instances)).toEqual(sent);
+    ['unread messages', () => contested({}, lagging(600))],
+    ["the peers' responses", () => contested({ acquire: denied(600) })],
+    ["a peer's lease", () => contested({ acquire: denied(0), waitForTurn: after(600) })],
+    [
+      'all of them in turn',
+      () => contested({ acquire: denied(1), waitForTurn: after(1) }, lagging(2)),
+    ],
+  ])('end in an attempt five seconds before the flush times out: %s', async (_wait, peers) => {
+    expect(await firstAttempt(peers(), 10)).toBe(5);
+  });
+
+  it('last at most a minute', async () => {
+    const peers = contested({ acquire: denied(1), waitForTurn: after(7) });
+    expect(await firstAttempt(peers, 300)).toBe(60);
+  });
+
+  it('do not include settling and the peer wait, which cannot time out a flush', async () => {
+    expect(await firstAttempt(lab.position(15, 30), 10)).toBe(45);
+  });
+
+  it('leave five seconds for the response in a process whose timers are late', async () => {
+    const run = new FlushRun(0, false);
+    run.allow(10 * SECOND, lab.clock);
+    const lagsMs = [4 * SECOND];
+    const late: Clock = {
+      now: () => lab.clock.now(),
+      monotonic: () => lab.clock.monotonic(),
+      after: (delayMs, callback) => lab.clock.after(delayMs + (lagsMs.pop() ?? 0), callback),
+    };
+    void new WaitBudget(run, late).spend(run.wait, after(600));
+    await lab.clock.advance(14 * SECOND - 1);
+    expect(run.reason).toBeUndefined();
+    await lab.clock.advance(1);
+    expect(run.reason).toBeInstanceOf(FlushDeadline);
   });
 });

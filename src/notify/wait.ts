@@ -1,40 +1,22 @@
-import type { PeerClaim } from '../cluster/peer-wait.ts';
-import type { Flush } from './flush.ts';
+import type { Clock } from '../base/clock.ts';
+import type { Ordering } from '../cluster/sending-order.ts';
+import type { Peers } from './dependencies.ts';
+import { claimKeyOf, type Flush } from './flush.ts';
 import type { FlushRun } from './flush-run.ts';
-import type { LastEntries, Target } from './pending-notification.ts';
+import { WaitBudget } from './wait-budget.ts';
 
-/** A flush that has waited this long takes a fresh snapshot before sending. */
-export const STALE_MS = 100;
-
-/** The wait stage: gives earlier replicas time to notify. `isDue` is checked after each wait. */
+/**
+ * The wait stage: gives earlier replicas time to notify, then reads what a pause has left unread. The flush's timeout
+ * starts in between, so that neither settling nor the peer wait can use it up.
+ */
 export async function waitForPeers(
-  claim: PeerClaim,
-  { flush, run, targets }: { flush: Flush; run: FlushRun; targets: readonly Target[] },
-  isDue: () => boolean,
+  { peers, clock }: { readonly peers: Peers; readonly clock: Clock },
+  flush: Flush,
+  run: FlushRun,
+  ordering: Ordering,
 ): Promise<void> {
-  // The first replica needs no round trip, so asking is cheaper than deduplicating all alerts.
-  if ((await claim.wait(run.wait)) === 'first' && (await claim.mayNotify(run.wait))) return;
-  let latest: LastEntries | undefined;
-  await awaitPermission(claim, run.wait, () => {
-    const before = latest;
-    latest = lastEntries(targets, flush);
-    return (before !== undefined && sameEntries(before, latest)) || isDue();
-  });
-}
-
-/** Waits until this replica may notify, the notification is no longer due, or `signal` aborts. */
-export async function awaitPermission(
-  claim: Pick<PeerClaim, 'mayNotify'>,
-  signal: AbortSignal,
-  isDue: () => boolean,
-): Promise<void> {
-  while (!signal.aborted && isDue()) if (await claim.mayNotify(signal)) return;
-}
-
-export function lastEntries(targets: readonly Target[], { groupKey }: Flush): LastEntries {
-  return new Map(targets.map((target) => [target, target.log.query(groupKey)]));
-}
-
-function sameEntries(a: LastEntries, b: LastEntries): boolean {
-  return [...b].every(([target, entry]) => a.get(target) === entry);
+  await peers.wait(claimKeyOf(flush), run.wait, ordering);
+  run.allow(flush.timeoutMs, clock);
+  if (!peers.isUpToDate())
+    await new WaitBudget(run, clock).spend(run.wait, (signal) => peers.catchUp(signal));
 }

@@ -1,22 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { MINUTE_MS } from '../../src/base/duration.ts';
+import { FIRST_REPLICA } from '../../src/cluster/testing/first-replica.ts';
 import type { Peers } from '../../src/notify/dependencies.ts';
 import { mail } from '../../src/receivers/kinds/email/testing/service.ts';
 import { alerts } from './alerts.ts';
 import { Lab } from './lab.ts';
-
-/** A replica that never waits for peers. Each attempt uses the group's current state. */
-const alone: Peers = {
-  settled: () => Promise.resolve(),
-  isInformed: () => true,
-  hasPeers: () => true,
-  claim: () => ({
-    wait: () => Promise.resolve('first'),
-    mayNotify: () => Promise.resolve(true),
-    begin: () => undefined,
-    end: () => undefined,
-  }),
-};
 
 function lab(to: string, ports: { readonly peers?: Peers } = {}): Lab {
   const server = { smarthost: 'mail.test:25', require_tls: false };
@@ -31,7 +19,7 @@ function recipients({ service }: Lab): readonly string[] {
 
 describe.each([
   ['one process', {}],
-  ['a cluster replica', { peers: alone }],
+  ['a cluster replica', { peers: FIRST_REPLICA }],
 ])('email from %s', (_name, ports) => {
   it('reaches each recipient once while one address is greylisted across flushes', async () => {
     const harness = lab('a@example.org, new@example.org, b@example.org', ports);

@@ -8,7 +8,8 @@ import type { LogEntry } from '../../src/notify/log/log-entry.ts';
 import type { NotificationLog } from '../../src/notify/log/notification-log.ts';
 import { type LogRecord, nsToMs, type SilenceRecord } from '../../src/state/records/records.ts';
 import type { Silences } from '../../src/muting/silences/silences.ts';
-import type { PeerPosition } from '../../src/cluster/cluster-connection.ts';
+import type { PeerPosition } from '../../src/cluster/peer-wait.ts';
+import { FIRST_REPLICA } from '../../src/cluster/testing/first-replica.ts';
 import { type Clock, sleep } from '../../src/base/clock.ts';
 import type { Invariant } from './checks/check.ts';
 
@@ -18,7 +19,7 @@ export interface Overrides {
   readonly log: (log: IntegrationLogs, clock: Clock) => IntegrationLogs;
   readonly silences: (silences: AlertMuter) => AlertMuter;
   readonly notifier: (notifier: Notifier, clock: Clock) => Notifier;
-  readonly peers: (peers: PeerPosition, clock: Clock) => PeerPosition;
+  readonly peers: (clock: Clock) => Partial<PeerPosition>;
   readonly history: (store: HistoryStore) => HistoryStore;
   /** Merges a record from a peer. */
   readonly mergeSilence: (
@@ -37,8 +38,6 @@ export interface Overrides {
   readonly writesAhead: boolean;
   /** If false, the log entry in a released lease is ignored. */
   readonly mergesReleasedEntries: boolean;
-  /** If false, the peers' claims and leases are ignored. */
-  readonly receivesClaims: boolean;
   /** If false, failed peers are never contacted again. */
   readonly reconnects: boolean;
   /** If false, every process starts with an empty disk. */
@@ -72,14 +71,13 @@ export const NO_OVERRIDES: Overrides = {
   log: (log) => log,
   silences: (silences) => silences,
   notifier: (notifier) => notifier,
-  peers: (peers) => peers,
+  peers: () => ({}),
   history: (store) => store,
   mergeSilence: (silences, record, nowMs) => silences.merge(record, nowMs),
   mergeEntry: (log, record, nowNs) => log.merge(record, nowNs),
   gossipsEntries: true,
   writesAhead: true,
   mergesReleasedEntries: true,
-  receivesClaims: true,
   reconnects: true,
   keepsDisk: true,
   confirmsCommitsEarly: false,
@@ -103,6 +101,8 @@ export interface Mutation {
 }
 
 type MutationOptions = Partial<Overrides & Pick<Mutation, 'fromSeed'>>;
+
+const { lease, settled, wait, waitMs } = FIRST_REPLICA;
 
 export const MUTATIONS: readonly Mutation[] = [
   single('acknowledgements are ignored', ['acknowledged'], {
@@ -194,23 +194,17 @@ export const MUTATIONS: readonly Mutation[] = [
   }),
   single('clock steps are ignored', ['silenced'], { fromSeed: 518, handlesClockSteps: false }),
   clustered('the peer wait is skipped', ['notified once'], {
-    peers: (peers) => ({ ...delegateTo(peers), waitMs: () => 0, claim: () => IMMEDIATE_CLAIM }),
+    peers: () => ({ waitMs, wait, lease }),
   }),
   clustered('replicas do not wait for the cluster to settle', ['notified once'], {
     fromSeed: 3,
-    peers: (peers) => ({ ...delegateTo(peers), settled: () => Promise.resolve() }),
+    peers: () => ({ settled }),
   }),
   clustered('the notification log is read before the wait, not after', ['notified once'], {
     log: wrapLog(withStaleReads),
   }),
   clustered('replicas disagree on their order', ['notified once'], {
-    peers: (peers, clock) => {
-      const isFirst = clock.monotonic() % 20 < 10;
-      return {
-        ...delegateTo(peers),
-        claim: (groupKey) => (isFirst ? IMMEDIATE_CLAIM : peers.claim(groupKey)),
-      };
-    },
+    peers: (clock) => (clock.monotonic() % 20 < 10 ? { wait, lease } : {}),
   }),
   clustered('retries do not read the log again', ['notified once'], {
     fromSeed: 32,
@@ -228,7 +222,7 @@ export const MUTATIONS: readonly Mutation[] = [
     mergeEntry: () => false,
   }),
   clustered('entries are not gossiped', ['notified once'], { fromSeed: 76, gossipsEntries: false }),
-  clustered('claims are ignored', ['notified once'], { fromSeed: 93, receivesClaims: false }),
+  clustered('leases are ignored', ['notified once'], { fromSeed: 93, peers: () => ({ lease }) }),
   clustered('replicas do not reconnect', ['membership'], { fromSeed: 4, reconnects: false }),
   clustered('an older log entry replaces a newer one', ['convergence'], {
     mergeEntry: (log, record, nowNs) => {
@@ -247,24 +241,6 @@ export const MUTATIONS: readonly Mutation[] = [
     },
   }),
 ];
-
-/** A claim that never waits for peers. */
-const IMMEDIATE_CLAIM: ReturnType<PeerPosition['claim']> = {
-  wait: () => Promise.resolve('first'),
-  mayNotify: () => Promise.resolve(true),
-  begin: () => undefined,
-  end: () => undefined,
-};
-
-function delegateTo(peers: PeerPosition): PeerPosition {
-  return {
-    settled: (signal) => peers.settled(signal),
-    waitMs: (groupKey) => peers.waitMs(groupKey),
-    claim: (groupKey) => peers.claim(groupKey),
-    isInformed: () => peers.isInformed(),
-    hasPeers: () => peers.hasPeers(),
-  };
-}
 
 function clustered(
   name: string,

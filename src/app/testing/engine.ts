@@ -4,7 +4,9 @@ import type { Alert } from '../../alerts/alert.ts';
 import { sleep } from '../../base/clock.ts';
 import { DAY_MS } from '../../base/duration.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
-import { ClusterConnection, type PeerPosition } from '../../cluster/cluster-connection.ts';
+import { ClusterConnection } from '../../cluster/cluster-connection.ts';
+import type { PeerPosition } from '../../cluster/peer-wait.ts';
+import { FIRST_REPLICA } from '../../cluster/testing/first-replica.ts';
 import { ConfigReloader } from '../../config/reloader.ts';
 import type { HistoryStore } from '../../history/history-store.ts';
 import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
@@ -17,19 +19,6 @@ import type { Application } from '../lifecycle.ts';
 import { flagsOf } from '../virtual/virtual-app.ts';
 import { FIRING_MS, VirtualServer } from '../virtual/virtual-server.ts';
 import { configOf, storageOf } from './test-app.ts';
-
-const FIRST_REPLICA: PeerPosition = {
-  settled: () => Promise.resolve(),
-  claim: () => ({
-    wait: () => Promise.resolve('first'),
-    mayNotify: () => Promise.resolve(true),
-    begin: () => undefined,
-    end: () => undefined,
-  }),
-  isInformed: () => true,
-  hasPeers: () => true,
-  waitMs: () => 0,
-};
 
 class FirstOfCluster extends ClusterConnection {
   override get peers(): PeerPosition {

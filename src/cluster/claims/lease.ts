@@ -15,15 +15,13 @@ export interface LeaseLog {
 export interface Lease {
   /** Whether the attempt may begin without `acquire`: the first replica needs no round trip. */
   isUncontested(): boolean;
-  /** The time since a peer last began an attempt; Infinity if none has recently. */
-  peerAttemptAgeMs(): number;
+  hasPeerAttemptedRecently(): boolean;
   /**
    * Joins the queue for the lease and merges the peers' log entries. Resolves to false if a peer
-   * goes first, unless `maxWaitMs` has elapsed since the first call. An attempt that a peer began
-   * within that time extends it by up to 5 seconds.
+   * goes first. `signal` ends the wait for their responses.
    */
-  acquire(maxWaitMs: number, signal: AbortSignal): Promise<boolean>;
-  /** Resolves when no peer goes first any more, the wait has reached its limit, or `signal` aborts. */
+  acquire(signal: AbortSignal): Promise<boolean>;
+  /** Resolves when no peer goes first any more, or `signal` aborts. */
   waitForTurn(signal: AbortSignal): Promise<void>;
   /** Announces an attempt and renews the lease until `end`. */
   begin(attempt: string): void;

@@ -8,9 +8,9 @@ import { decodeLeaseMessage, encodeLeaseMessage, type LeaseMessage } from './lea
 import { LEASE_MS, type PeerLease, PeerLeases } from './peer-leases.ts';
 
 const RENEW_INTERVAL_MS = 1000;
-/** Limits the renewals of an attempt, and the wait for all peers together. */
+/** Limits the renewals of an attempt. */
 const MAX_HOLD_MS = 60_000;
-/** A peer's request is not presumed to hang before it is this old, even if the wait has reached its limit. */
+/** A peer's request is not presumed to hang before it is this old, however short the peer wait is. */
 const MIN_ATTEMPT_MS = 5000;
 const RESPONSE_TIMEOUT_MS = 3000;
 /** For a peer that missed a response and has been silent since, so that it does not slow every send. */
@@ -37,9 +37,8 @@ interface Holder {
   readonly groupKey: string;
   /** Undefined while idle. */
   message: Exclude<LeaseMessage, { state: 'released' }> | undefined;
-  /** Monotonic times. */
+  /** Monotonic. */
   renewUntilMs: number;
-  waitUntilMs: number;
   /** Set during `waitForTurn`. */
   onChange: (() => void) | undefined;
 }
@@ -73,11 +72,6 @@ export class Leases {
     });
   }
 
-  get reachAllMembers(): boolean {
-    const { link, order } = this.#options;
-    return link.peers.length >= order.size - 1;
-  }
-
   /** Call it before the cluster starts. */
   attach(log: LeaseLog): void {
     this.#log = log;
@@ -90,14 +84,12 @@ export class Leases {
       groupKey,
       message: undefined,
       renewUntilMs: 0,
-      waitUntilMs: 0,
       onChange: undefined,
     };
     return {
       isUncontested: () => this.#isUncontested(holder),
-      peerAttemptAgeMs: () =>
-        this.#options.clock.monotonic() - this.#peerLeases.lastAttemptStartMs(key),
-      acquire: (maxWaitMs, signal) => this.#acquire(holder, maxWaitMs, signal),
+      hasPeerAttemptedRecently: () => this.#peerLeases.wasRecentlyAttempted(key),
+      acquire: (signal) => this.#acquire(holder, signal),
       waitForTurn: (signal) => this.#waitForTurn(holder, signal),
       begin: (attempt) => this.#announce(holder, { key, state: 'sending', attempt }, MAX_HOLD_MS),
       end: () => this.#release(holder),
@@ -116,16 +108,11 @@ export class Leases {
     return order.positionFor(groupKey) === 0 && !this.#peerLeases.wasRecentlyAttempted(key);
   }
 
-  async #acquire(holder: Holder, maxWaitMs: number, signal: AbortSignal): Promise<boolean> {
+  async #acquire(holder: Holder, signal: AbortSignal): Promise<boolean> {
     const { clock } = this.#options;
     const { key } = holder;
     if (this.#isUncontested(holder)) return true;
     const startMs = clock.monotonic();
-    if (holder.message === undefined)
-      holder.waitUntilMs = startMs + Math.min(maxWaitMs, MAX_HOLD_MS);
-    // If the wait ran out in the destination queue, a peer may have begun an attempt since, or be about to.
-    else if (startMs - holder.renewUntilMs > RENEW_INTERVAL_MS)
-      holder.waitUntilMs = Math.max(holder.waitUntilMs, startMs + RENEW_INTERVAL_MS);
     const message = holder.message ?? { key, state: 'waiting', ticket: this.#nextTicket(key) };
     this.#announce(holder, message, RESPONSE_TIMEOUT_MS);
     await this.#queryPeers(key, signal);
@@ -140,15 +127,18 @@ export class Leases {
 
   async #waitForTurn(holder: Holder, signal: AbortSignal): Promise<void> {
     const { clock } = this.#options;
-    if (!this.#mustWait(holder)) return;
     const turn = new AbortController();
+    const ended = AbortSignal.any([signal, turn.signal]);
     holder.onChange = () => {
       if (!this.#mustWait(holder)) turn.abort();
     };
-    holder.renewUntilMs = this.#waitEndMs(holder);
-    const overdueMs = this.#activeLeases(holder.key).map((lease) => this.#overdueAtMs(lease));
-    const leftMs = Math.ceil(Math.min(holder.renewUntilMs, ...overdueMs) - clock.monotonic());
-    await sleep(clock, leftMs, AbortSignal.any([signal, turn.signal]));
+    holder.renewUntilMs = Infinity;
+    while (!ended.aborted && this.#mustWait(holder)) {
+      const nowMs = clock.monotonic();
+      const leftMs = this.#activeLeases(holder.key).map((each) => this.#overdueAtMs(each) - nowMs);
+      // A request that begins during this sleep cannot be overdue before its end.
+      await sleep(clock, Math.ceil(Math.min(MIN_ATTEMPT_MS, ...leftMs)), ended);
+    }
     holder.onChange = undefined;
     // A holder that is stuck in its destination queue must not keep its place.
     holder.renewUntilMs = clock.monotonic();
@@ -159,15 +149,6 @@ export class Leases {
       .of(key)
       .map(({ message }) => (message.state === 'waiting' ? message.ticket : 0));
     return Math.max(0, ...tickets) + 1;
-  }
-
-  /** The limit of the wait, extended for an attempt that a peer began shortly before it. */
-  #waitEndMs({ key, waitUntilMs }: Holder): number {
-    const attemptEndsMs = this.#peerLeases
-      .of(key)
-      .filter(({ message, sinceMs }) => message.state === 'sending' && sinceMs < waitUntilMs)
-      .map(({ sinceMs }) => sinceMs + MIN_ATTEMPT_MS);
-    return Math.max(waitUntilMs, ...attemptEndsMs);
   }
 
   /**
@@ -185,10 +166,9 @@ export class Leases {
     return this.#peerLeases.of(key).filter((lease) => nowMs < this.#overdueAtMs(lease));
   }
 
-  #mustWait(holder: Holder): boolean {
-    const { clock, order } = this.#options;
-    const { key, groupKey, message: own } = holder;
-    if (own?.state !== 'waiting' || clock.monotonic() >= this.#waitEndMs(holder)) return false;
+  #mustWait({ key, groupKey, message: own }: Holder): boolean {
+    const { order } = this.#options;
+    if (own?.state !== 'waiting') return false;
     return this.#activeLeases(key).some(({ peer, message }) => {
       if (message.state === 'sending') return true;
       return message.ticket === own.ticket

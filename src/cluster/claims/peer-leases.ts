@@ -28,8 +28,8 @@ export class PeerLeases {
   readonly #listener: PeerLeaseListener;
   /** Leases by claim key, then by peer. */
   readonly #leases = new Map<string, Map<string, PeerLease>>();
-  /** The latest attempt of a peer, by key; least recently announced first. Times are monotonic. */
-  readonly #attempts = new Map<string, { beganMs: number; announcedMs: number }>();
+  /** When a peer last announced an attempt, by key; oldest first. Times are monotonic. */
+  readonly #attempts = new Map<string, number>();
 
   constructor(clock: Clock, listener: PeerLeaseListener) {
     this.#clock = clock;
@@ -51,12 +51,7 @@ export class PeerLeases {
 
   /** The monotonic time at which a peer last announced or renewed an attempt. */
   lastAttemptMs(key: string): number {
-    return this.#attempts.get(key)?.announcedMs ?? -Infinity;
-  }
-
-  /** The monotonic time at which that attempt began. */
-  lastAttemptStartMs(key: string): number {
-    return this.#attempts.get(key)?.beganMs ?? -Infinity;
+    return this.#attempts.get(key) ?? -Infinity;
   }
 
   update(peer: string, message: LeaseMessage): void {
@@ -69,7 +64,7 @@ export class PeerLeases {
     const nowMs = this.#clock.monotonic();
     const previous = byPeer.get(peer);
     const sinceMs = previous?.message.state === message.state ? previous.sinceMs : nowMs;
-    if (message.state === 'sending') this.#noteAttempt(key, sinceMs);
+    if (message.state === 'sending') this.#noteAttempt(key, nowMs);
     byPeer.set(peer, { peer, message, sinceMs, expiresAtMs: nowMs + LEASE_MS });
     this.#leases.set(key, byPeer);
     this.#listener.changed(key);
@@ -90,12 +85,10 @@ export class PeerLeases {
     this.#listener.changed(key);
   }
 
-  #noteAttempt(key: string, sinceMs: number): void {
-    const nowMs = this.#clock.monotonic();
-    const beganMs = Math.max(sinceMs, this.lastAttemptStartMs(key));
+  #noteAttempt(key: string, nowMs: number): void {
     this.#attempts.delete(key);
-    this.#attempts.set(key, { beganMs, announcedMs: nowMs });
-    for (const [oldest, { announcedMs }] of this.#attempts) {
+    this.#attempts.set(key, nowMs);
+    for (const [oldest, announcedMs] of this.#attempts) {
       if (nowMs - announcedMs < RECENT_MS && this.#attempts.size <= MAX_RECENT) return;
       this.#attempts.delete(oldest);
     }

@@ -6,7 +6,6 @@ import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { steplessClock } from '../../base/testing/stepless-clock.ts';
 import { stub } from '../../base/testing/stub.ts';
 import { testFlags } from '../../base/testing/test-flags.ts';
-import { awaitPermission } from '../../notify/wait.ts';
 import { ClockScheduler } from '../../base/scheduler.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { SeededRandom } from '../../base/testing/seeded-random.ts';
@@ -132,17 +131,15 @@ class Replica {
     const log = this.#log.of(RECEIVER);
     const dueMs = clock.now();
     const isToNotify = (): boolean => (log.query(group)?.timestampMs ?? 0) < dueMs;
-    await this.cluster.peers.settled(signal);
-    const claim = this.cluster.peers.claim(group);
-    await claim.wait(signal);
-    await awaitPermission(claim, signal, isToNotify);
+    const { peers } = this.cluster;
+    await peers.settled(signal);
+    await peers.wait(group, signal);
+    await peers.catchUp(signal);
     if (!isToNotify() || !this.#lives()) return;
-    claim.begin();
     sent.push(`${group} by ${this.#name}`);
     await new Promise<void>((resolve) => clock.after(50, resolve));
     const entry = { firing: [1n], resolved: [], receiverData: new Map(), expiryMs: 0 };
     if (this.#lives()) await log.record(group, entry, clock.now());
-    claim.end();
   }
 
   #lives(): boolean {

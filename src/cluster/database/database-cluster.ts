@@ -52,8 +52,6 @@ export interface DatabaseClusterDeps {
   readonly post: (address: string, bytes: Uint8Array) => Promise<Uint8Array>;
   /** The peer cache, which lets a restarted replica find its peers while the database is unreachable. */
   readonly file: Pick<ReplacedFile, 'read' | 'write'>;
-  /** Wraps the delegate that handles messages from peers. */
-  readonly wrapDelegate?: (delegate: ClusterDelegate) => ClusterDelegate;
   /** Overrides message encryption, which long simulations skip for speed. */
   readonly sealing?: typeof SEALING;
 }
@@ -188,17 +186,11 @@ export class DatabaseCluster {
   }
 
   #openReplicas(replica: OwnReplica, delegate: ClusterDelegate): Replicas {
-    const {
-      clock,
-      random,
-      logger,
-      post,
-      wrapDelegate = (each: ClusterDelegate) => each,
-    } = this.#deps;
+    const { clock, random, logger, post } = this.#deps;
     return new Replicas(replica, {
       clock,
       logger,
-      delegate: wrapDelegate(delegate),
+      delegate,
       hasReadDatabase: () => this.state.readAtMs > -Infinity,
       onFailed: () => this.#failureListeners.forEach((listener) => listener()),
       post: async (address, message) => {

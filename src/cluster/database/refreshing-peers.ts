@@ -1,5 +1,6 @@
 import { type Clock, sleep } from '../../base/clock.ts';
-import type { PeerClaim, PeerWait } from '../peer-wait.ts';
+import type { Lease } from '../claims/lease.ts';
+import type { PeerPosition } from '../peer-wait.ts';
 import type { Ordering } from '../sending-order.ts';
 
 /** Normally, the peers' log entries arrive within this time. */
@@ -12,10 +13,6 @@ const GRACE_MS = 1500;
 /** After a failed refresh, no other starts for this long. */
 const COOLDOWN_MS = 10_000;
 
-/** Worst case for one attempt: a refresh before the peer wait and one after it. */
-const MAX_REFRESH_MS =
-  2 * (MAX_ATTEMPTS * ATTEMPT_TIMEOUT_MS + (MAX_ATTEMPTS - 1) * RETRY_DELAY_MS + GRACE_MS);
-
 /** This replica's view of the entries that peers have recorded. */
 export interface SharedLog {
   /** Monotonic time up to which the view is complete. */
@@ -23,8 +20,6 @@ export interface SharedLog {
   /** Resolves within seconds, whether or not it succeeds. */
   refresh(): Promise<void>;
 }
-
-type PeerPosition = Pick<PeerWait, 'settled' | 'isInformed' | 'hasPeers' | 'waitMs' | 'claim'>;
 
 /**
  * Refreshes the notification log before sending, if a pause or partition has left it stale. If the refresh fails, the
@@ -55,49 +50,38 @@ export class RefreshingPeers implements PeerPosition {
     return this.#peers.hasPeers();
   }
 
-  /** Includes the time for refreshes; otherwise a flush could time out before sending. */
   waitMs(groupKey: string, ordering?: Ordering): number {
-    return this.#peers.waitMs(groupKey, ordering) + MAX_REFRESH_MS;
+    return this.#peers.waitMs(groupKey, ordering);
   }
 
-  claim(groupKey: string, ordering?: Ordering): PeerClaim {
-    const claim = this.#peers.claim(groupKey, ordering);
-    /** When this attempt next refreshes a stale log, relative to the peer wait. */
-    let next: 'before' | 'after' | 'never' = 'before';
-    const didRefresh = async (when: 'before' | 'after', signal: AbortSignal): Promise<boolean> => {
-      if (when !== next) return false;
-      const hasRefreshed = await this.#refreshIfStale(signal);
-      next = hasRefreshed && when === 'after' ? 'never' : 'after';
-      return hasRefreshed;
-    };
-    return {
-      ...claim,
-      wait: async (signal) => {
-        await didRefresh('before', signal);
-        const position = await claim.wait(signal);
-        await didRefresh('after', signal);
-        return position;
-      },
-      mayNotify: async (signal) => {
-        if ((await didRefresh('before', signal)) || !(await claim.mayNotify(signal))) return false;
-        // A peer may have started to send during the refresh.
-        if (await didRefresh('after', signal)) return false;
-        next = 'before';
-        return true;
-      },
-    };
+  wait(groupKey: string, signal: AbortSignal, ordering?: Ordering): Promise<void> {
+    return this.#peers.wait(groupKey, signal, ordering);
   }
 
-  /** Returns whether the log was stale. Concurrent callers share one refresh. */
-  async #refreshIfStale(signal: AbortSignal): Promise<boolean> {
-    if (signal.aborted || this.#isCurrent()) return false;
-    if (this.#clock.monotonic() < this.#cooldownUntilMs) return false;
+  lease(key: string, groupKey: string): Lease {
+    return this.#peers.lease(key, groupKey);
+  }
+
+  isUpToDate(): boolean {
+    return this.#peers.isUpToDate() && !this.#needsRefresh();
+  }
+
+  async catchUp(signal: AbortSignal): Promise<void> {
+    await Promise.all([this.#peers.catchUp(signal), this.#refreshIfStale(signal)]);
+  }
+
+  #needsRefresh(): boolean {
+    return !this.#isCurrent() && this.#clock.monotonic() >= this.#cooldownUntilMs;
+  }
+
+  /** Concurrent callers share one refresh. */
+  async #refreshIfStale(signal: AbortSignal): Promise<void> {
+    if (signal.aborted || !this.#needsRefresh()) return;
     this.#refreshing ??= this.#refresh().finally(() => (this.#refreshing = undefined));
     const aborted = new Promise<void>((resolve) => {
       signal.addEventListener('abort', () => resolve(), { once: true });
     });
     await Promise.race([this.#refreshing, aborted]);
-    return true;
   }
 
   #isCurrent(): boolean {

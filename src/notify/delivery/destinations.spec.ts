@@ -267,7 +267,7 @@ it('removes idle destinations, but not those with queued notifications', async (
     destinations.enter(
       { notifier: answering(() => SENT, { ...MACHINES, key }) } as unknown as Integration,
       notification,
-      new FlushRun(clock.now(), Infinity, false),
+      new FlushRun(clock.now(), false),
     );
   await enter('taken')
     .begin()

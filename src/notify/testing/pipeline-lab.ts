@@ -3,6 +3,7 @@ import type { AlertSharing } from '../../alerts/sharing/alert-sharing.ts';
 import { AlertBuilder } from '../../alerts/testing/builders.ts';
 import { sleep } from '../../base/clock.ts';
 import { FixedRandom } from '../../base/testing/fixed-random.ts';
+import { FIRST_REPLICA } from '../../cluster/testing/first-replica.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { stub } from '../../base/testing/stub.ts';
@@ -163,15 +164,10 @@ export class PipelineLab {
     const after = (s: number, signal: AbortSignal): Promise<void> =>
       s === 0 ? Promise.resolve() : sleep(this.clock, s * SECOND, signal);
     return {
+      ...FIRST_REPLICA,
       settled: (signal) => after(settledAfter, signal),
-      claim: () => ({
-        wait: (signal) => after(seconds, signal).then(() => (seconds > 0 ? 'later' : 'first')),
-        mayNotify: () => Promise.resolve(true),
-        begin: () => undefined,
-        end: () => undefined,
-      }),
+      wait: (_groupKey, signal) => after(seconds, signal),
       isInformed: () => isInformed,
-      hasPeers: () => true,
     };
   }
 

@@ -9,10 +9,7 @@ import type { FlushHandler } from './dispatcher-options.ts';
 /** Alertmanager's `notify.MinTimeout`, which applies if group_interval is shorter. */
 const MIN_FLUSH_TIMEOUT_MS = 10_000;
 
-/**
- * Builds the pipeline's input. `routeLabels` are already rendered; `peerWaitMs` extends the
- * timeout.
- */
+/** Builds the pipeline's input. `routeLabels` are already rendered. */
 export function flushOf(
   group: AggregationGroup,
   { nowMs, alerts, previous }: Omit<Extract<GroupEffect, { kind: 'flush' }>, 'kind'>,
@@ -23,7 +20,7 @@ export function flushOf(
   const last = group.lastReport;
   return {
     nowMs,
-    timeoutMs: Math.max(options.groupIntervalMs, MIN_FLUSH_TIMEOUT_MS) + peerWaitMs,
+    timeoutMs: Math.max(options.groupIntervalMs, MIN_FLUSH_TIMEOUT_MS),
     peerWaitMs,
     groupKey: group.key,
     ...(group.route.isEscalation && { claimKey: group.claimKey }),

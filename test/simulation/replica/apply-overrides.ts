@@ -1,7 +1,7 @@
 import { AlertStore } from '../../../src/alerts/alert-store.ts';
 import type { Application } from '../../../src/app/lifecycle.ts';
 import { Clock } from '../../../src/base/clock.ts';
-import { ClusterConnection, type PeerPosition } from '../../../src/cluster/cluster-connection.ts';
+import { ClusterConnection } from '../../../src/cluster/cluster-connection.ts';
 import type { PeerLink } from '../../../src/cluster/link/peer-link.ts';
 import { Acknowledgements } from '../../../src/on-call/acknowledgements/acknowledgements.ts';
 import { Silences } from '../../../src/muting/silences/silences.ts';
@@ -32,22 +32,8 @@ export function applyOverrides(app: Application, overrides: Overrides): void {
     });
   if (!overrides.mergesReleasedEntries && cluster !== undefined)
     ignoreReleasedEntries(cluster.link, app.get(NotificationLeaseLog));
-  if (peers !== undefined)
-    intercept(peers, ['settled', 'isInformed', 'hasPeers', 'waitMs', 'claim'], (original) =>
-      overrides.peers(original, app.get(Clock)),
-    );
-  if (!overrides.receivesClaims && peers !== undefined) ignoreLeases(peers);
+  if (peers !== undefined) Object.assign(peers, overrides.peers(app.get(Clock)));
   if (!overrides.appliesMuteAction) ignoreMuteActions(app.get(IntegrationBuilder));
-}
-
-function ignoreLeases(peers: PeerPosition): void {
-  intercept(peers, ['claim'], (original) => ({
-    claim: (groupKey) => {
-      const claim = { ...original.claim(groupKey) };
-      delete claim.lease;
-      return claim;
-    },
-  }));
 }
 
 /** A message is handled during `receive`. The entry in a response is merged later, and still takes effect. */

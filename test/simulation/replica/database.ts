@@ -6,9 +6,8 @@ import type { Logger } from '../../../src/base/logger.ts';
 import { ClusterMetrics } from '../../../src/cluster/cluster.metrics.ts';
 import type { SharedDatabase } from '../../../src/state/shared/shared-database.ts';
 import type { SeededRandom } from '../engine/seeded-random.ts';
-import type { Overrides } from '../mutations.ts';
 import type { Settings } from '../plan.ts';
-import { withoutClaims, endpointOf, numberOf, uniqueName } from './membership.ts';
+import { endpointOf, numberOf, uniqueName } from './membership.ts';
 
 /** A process's connections to the database and to its peers. */
 export interface DatabaseAccess {
@@ -27,13 +26,12 @@ interface Parts {
   readonly random: SeededRandom;
   readonly logger: Logger;
   readonly registry: Registry;
-  readonly overrides: Overrides;
 }
 
 /** Builds the production database cluster on simulated connections. */
 export function openDatabaseCluster(
   { settings, database, post, file }: DatabaseAccess,
-  { replica, clock, random, logger, registry, overrides }: Parts,
+  { replica, clock, random, logger, registry }: Parts,
 ): DatabaseCluster {
   const name = `${uniqueName(clock, random)}-r${replica}`;
   const { host, port } = endpointOf(replica);
@@ -49,7 +47,6 @@ export function openDatabaseCluster(
       metrics: new ClusterMetrics(registry, name),
       post: (address, bytes) => post(numberOf({ host: new URL(address).hostname, port }), bytes),
       sealing: { seal: (_key, message) => message, unseal: (_key, message) => message },
-      wrapDelegate: (delegate) => (overrides.receivesClaims ? delegate : withoutClaims(delegate)),
     },
   );
 }

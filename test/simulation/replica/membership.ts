@@ -2,11 +2,9 @@ import type { Clock } from '../../../src/base/clock.ts';
 import type { Endpoint } from '../../../src/base/endpoint.ts';
 import type { Logger } from '../../../src/base/logger.ts';
 import { Cluster } from '../../../src/cluster/cluster.ts';
-import { CLAIMS_KEY } from '../../../src/cluster/claims/legacy/gossiped-claims.ts';
 import { ClusterMetrics } from '../../../src/cluster/cluster.metrics.ts';
 import { Memberlist } from '../../../src/cluster/gossip/memberlist.ts';
-import { type ClusterDelegate, OWN_META } from '../../../src/cluster/membership.ts';
-import { decodePart } from '../../../src/cluster/part.ts';
+import { OWN_META } from '../../../src/cluster/membership.ts';
 import type { Transport } from '../../../src/cluster/gossip/transport/transport.ts';
 import type { Registry } from '@prometheus-io/client';
 import type { SeededRandom } from '../engine/seeded-random.ts';
@@ -63,8 +61,7 @@ export function openCluster(options: MembershipOptions): Cluster {
       logger,
       metrics: new ClusterMetrics(registry, name),
       resolver: { addresses: (host) => Promise.resolve([host]) },
-      membership: (heard: ClusterDelegate) => {
-        const delegate = options.overrides.receivesClaims ? heard : withoutClaims(heard);
+      membership: (delegate) => {
         const members = new Memberlist(
           {
             name,
@@ -81,16 +78,6 @@ export function openCluster(options: MembershipOptions): Cluster {
       },
     },
   );
-}
-
-/** Mutation: drops the peers' claims. */
-export function withoutClaims(delegate: ClusterDelegate): ClusterDelegate {
-  return {
-    ...delegate,
-    message: (data, from) => {
-      if (decodePart(data).key !== CLAIMS_KEY) delegate.message(data, from);
-    },
-  };
 }
 
 /** Mutation: joins peers only at startup. */

@@ -30,7 +30,7 @@ export class IdleSender {
     );
     const signal = AbortSignal.any([shutdown, timeout.signal]);
     const request = (): Promise<SendResult> => integration.notifier.notify(notification, signal);
-    const run = new FlushRun(notification.nowMs, this.clock.monotonic() + TIMEOUT_MS, true);
+    const run = new FlushRun(notification.nowMs, true);
     const ticket = this.destinations.enter(integration, notification, run);
     try {
       const attempt = ticket.begin();

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../../../base/clock.ts';
-import { DAY_MS, MINUTE_MS } from '../../../base/duration.ts';
+import { DAY_MS } from '../../../base/duration.ts';
 import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
 import { isUndeliveredCall } from '../../../contract/call-outcomes.ts';
 import { Calls } from '../../../notify/calls/calls.ts';
@@ -75,9 +75,9 @@ export class NoticeSender {
     const leaseKey = leaseKeyOf(receiver, groupKey);
     const key = hash('sha256', leaseKey);
     const entry = { resolved: [], expiryMs: LOG_EXPIRY_MS };
-    const lease = this.connection.peers?.claim(NOTICES).lease?.(leaseKey);
+    const lease = this.connection.peers?.lease(leaseKey, NOTICES);
     try {
-      if ((await lease?.acquire(MINUTE_MS, signal)) === false) return undefined;
+      if ((await lease?.acquire(signal)) === false) return undefined;
       if (this.wasSent(groupKey, target) || !this.sender.isIdle(integration, notification))
         return undefined;
       const attempt = { ...entry, key, content: key, firing: [], mayResolveGroup: false };
