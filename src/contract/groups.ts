@@ -50,6 +50,10 @@ export const integrationStatusSchema = model(
       z.object({ since: timestamp(), attempts: integer(), message: string() }),
       'Consecutive failed attempts across flushes, with the last error.',
     ),
+    pausedUntil: optional(
+      timestamp(),
+      'The notification waits for a pause that its destination has requested.',
+    ),
     nextRepeatAt: optional(
       timestamp(),
       'The earliest flush that repeats the notification. Omitted if acknowledgements suppress all repeats.',

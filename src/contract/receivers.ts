@@ -17,6 +17,10 @@ export const integrationHealthViewSchema = model(
     ),
     lastSuccessAt: optional(timestamp(), 'The last notification by any running replica.'),
     lastError: optional(string(), 'Without secrets.'),
+    pausedUntil: optional(
+      timestamp(),
+      'Notifications wait for a pause that the destination has requested.',
+    ),
     undelivered: integer('Firing alerts that the failures have kept from being delivered.'),
     undeliveredCritical: integer('The critical alerts among them.'),
   }),

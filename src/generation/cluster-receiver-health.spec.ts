@@ -14,6 +14,7 @@ const IDLE: IntegrationHealth = {
   failingSinceMs: undefined,
   lastSuccessAtMs: undefined,
   lastError: undefined,
+  pausedUntilMs: undefined,
   undelivered: new Set(),
 };
 

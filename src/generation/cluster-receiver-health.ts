@@ -17,6 +17,7 @@ const summarySchema = z.object({
   failingSinceMs: z.optional(z.number()),
   lastSuccessAtMs: z.optional(z.number()),
   lastError: z.optional(z.string()),
+  pausedUntilMs: z.optional(z.number()),
   undelivered: z.int(),
   undeliveredCritical: z.int(),
 });
@@ -99,6 +100,7 @@ function combine(a: HealthSummary, b: HealthSummary): HealthSummary {
     ...worse,
     lastSuccessAtMs: (isLater ? b : a).lastSuccessAtMs,
     lastError: worse.lastError ?? better.lastError,
+    pausedUntilMs: worse.pausedUntilMs ?? better.pausedUntilMs,
     undelivered: Math.max(a.undelivered, b.undelivered),
     undeliveredCritical: Math.max(a.undeliveredCritical, b.undeliveredCritical),
   };

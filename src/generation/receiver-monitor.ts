@@ -28,9 +28,14 @@ export class ReceiverMonitor {
 
   /** The health of each integration that a route uses, in the order of the configuration. */
   *receiverHealth(): Steps<readonly IntegrationHealth[]> {
-    const { dispatcher, integrations, onCall } = this.router.generation;
+    const { dispatcher, integrations, onCall, pipeline } = this.router.generation;
     const preview = onCall.preview.bind(onCall);
-    const all = yield* this.#health.at(this.clock.now(), { dispatcher, integrations, preview });
+    const all = yield* this.#health.at(this.clock.now(), {
+      dispatcher,
+      integrations,
+      preview,
+      pipeline,
+    });
     return all.map((each) => this.#withContactFailure(each));
   }
 

@@ -15,8 +15,11 @@ import type { AttemptIdentity, UnconfirmedAttempt } from './log/unconfirmed.ts';
 import type { Notification, SendFailure, SendResult } from './notifier.ts';
 import { expiryMsOf, logEntryOf, notificationOf } from './pending-notification.ts';
 import { record, recordUndelivered } from './record.ts';
-import { isOverdue, isRetryable } from './retry-rules.ts';
+import { isOverdue, isRetryable, pauseMessage } from './retry-rules.ts';
 import { formatWarnings } from './warnings.ts';
+
+/** Services such as Discord request shorter pauses in normal operation. */
+const MIN_LOGGED_PAUSE_MS = 5000;
 
 export type Sent = Extract<SendOutcome, { kind: 'sent' }>;
 
@@ -46,6 +49,7 @@ export class AttemptSender {
   readonly #warnings = new Map<string, NotificationWarning>();
   /** The last log entry that the trace of the flush accounts for. */
   #tracedEntry: LogEntry | undefined;
+  #hasLoggedPause = false;
 
   constructor(deps: SendDependencies, decision: CurrentDecision, claim: AttemptClaim | undefined) {
     this.#deps = deps;
@@ -105,6 +109,13 @@ export class AttemptSender {
     if (late === undefined) this.claim?.end();
     else this.#deps.lateResponses.add(pending, this.#recordLate(late, start));
     return failure;
+  }
+
+  /** Logs only the first pause of a notification. */
+  logPause(untilMs: number): void {
+    if (this.#hasLoggedPause || untilMs - this.#deps.clock.now() <= MIN_LOGGED_PAUSE_MS) return;
+    this.#hasLoggedPause = true;
+    this.#logger.warn('Notify delayed', { reason: pauseMessage(untilMs) });
   }
 
   async #request(notification: Notification): Promise<SendResult> {

@@ -7,7 +7,7 @@ import type { PeerPosition } from '../cluster/peer-wait.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { LogReceiverRecord } from '../state/records/records.ts';
 import type { Calls } from './calls/calls.ts';
-import type { Integration, Notification, SendFailure, SendResult } from './notifier.ts';
+import type { Integration, Notification, SendResult } from './notifier.ts';
 import type { FlushRun } from './flush-run.ts';
 import type { ReceiverLog } from './log/receiver-log.ts';
 import type { NotifyMetrics } from './notify.metrics.ts';
@@ -33,8 +33,8 @@ export interface DestinationQueues {
 
 /** A notification in the queue of its destination. */
 export interface QueuedNotification {
-  /** The destination's most recent failure. Cleared by a successful send. */
-  readonly lastFailure: SendFailure | undefined;
+  /** The end of the pause that the destination has requested, on the wall clock. Undefined without one. */
+  readonly pausedUntilMs: number | undefined;
   /** Returns an attempt if one may start immediately. */
   begin(): Attempt | undefined;
   /**

@@ -31,7 +31,7 @@ export interface Flush {
   /** The expected wait for earlier replicas. */
   readonly peerWaitMs?: number;
   readonly groupKey: string;
-  /** Identifies the group in the sending order and the leases of replicas. Set only for escalation groups. */
+  /** Identifies the group in the sending order and the leases of the replicas. Set only for escalation groups. */
   readonly claimKey?: string;
   readonly groupLabels: Pairs;
   readonly routeLabels: Pairs;
@@ -215,6 +215,8 @@ export interface IntegrationPreview {
   readonly last: LastNotification | undefined;
   /** Undefined unless the last attempt failed. */
   readonly failing: OngoingFailure | undefined;
+  /** Set while the notification waits for a pause that its destination has requested. */
+  readonly pausedUntilMs: number | undefined;
 }
 
 /** The result of a dry run of the pipeline. */

@@ -21,7 +21,7 @@ import { type EntrySource, inheritEntry } from './inherit-entries.ts';
 import { LateResponses } from './late-responses.ts';
 import { LogReader } from './log-reader.ts';
 import { applyMuters, countMuted, type MuteResult } from './mute.ts';
-import type { Integration } from './notifier.ts';
+import { type Integration, nameOf } from './notifier.ts';
 import { clearFailure, notifyIntegration } from './notify-integration.ts';
 import {
   type DueFlush,
@@ -131,10 +131,17 @@ export class NotificationPipeline {
       dedupAtMs,
     );
     const integrations = evaluations.map(({ target, reason, isWithheld, last }) => {
-      const failing = this.#deps.failures.get({ target, flush });
-      return { integration: target.integration, reason, isWithheld, last, failing };
+      const { failures } = this.#deps;
+      const failing = failures.get({ target, flush });
+      const pausedUntilMs = failures.pausedUntilMs(target.name, flush.groupKey);
+      return { integration: target.integration, reason, isWithheld, last, failing, pausedUntilMs };
     });
     return { muted, alerts, integrations };
+  }
+
+  /** The end of the latest pause for which a notification of the integration waits. */
+  pausedUntilMs(integration: Integration): number | undefined {
+    return this.#deps.failures.pausedUntilMs(nameOf(integration));
   }
 
   /** Ends the failures of the flush's integrations without notifying them. `isAwaited` keeps their log entries alive. */

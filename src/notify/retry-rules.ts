@@ -34,6 +34,10 @@ export function isRateLimited({ retry, reason, pauseMs = 0 }: SendFailure): bool
   return pauseMs > 0 || (retry && reason === 'rateLimited');
 }
 
+export function pauseMessage(untilMs: number): string {
+  return `destination paused until ${new Date(untilMs).toISOString()}`;
+}
+
 export function isRetryable(failure: SendFailure): boolean {
   return failure.retry || isRateLimited(failure);
 }

@@ -12,6 +12,7 @@ import {
   isRateLimited,
   isRetryable,
   isTooLateToRetry,
+  pauseMessage,
   RETRY_BACKOFF,
 } from './retry-rules.ts';
 import type { WaitBudget } from './wait-budget.ts';
@@ -19,6 +20,8 @@ import type { WaitBudget } from './wait-budget.ts';
 /** `reason` is set if the notification stopped being due. */
 export type RetryOutcome = SendOutcome &
   Partial<Pick<IntegrationOutcome, 'reason' | 'unknownAttempts'>>;
+
+type Cause = Pick<SendFailure, 'reason' | 'message'>;
 
 /** The retry stage for one notification. Each attempt waits for the destination's queue and the lease, then decides again. */
 export class RetryLoop {
@@ -49,12 +52,14 @@ export class RetryLoop {
     const { pending } = this.#decision;
     const sinceMs = failures.sinceMs(pending) ?? clock.monotonic();
     const stopTracking = pending.target.metrics.waiting(() => clock.monotonic() - sinceMs);
+    const stopWatching = failures.watch(pending, this.#ticket);
     try {
       const outcome = await this.#retry();
       const { unknownAttempts } = this.#sender;
       return unknownAttempts > 0 ? { ...outcome, unknownAttempts } : outcome;
     } finally {
       stopTracking();
+      stopWatching();
       this.#ticket.leave(this.#keepsPosition);
       this.#sender.claim?.end();
     }
@@ -73,7 +78,7 @@ export class RetryLoop {
       if (result !== undefined && !isRetryable(result)) return this.#rejected(result);
       // A reload cancels retries, but not the attempt that directly follows the peer wait.
       const isImmediate = attempt !== undefined;
-      attempt ??= await this.#ticket.wait(this.#backoffMs(result));
+      attempt ??= await this.#nextAttempt(result);
       if (attempt === undefined) return this.#canceled();
       if (isTooLateToRetry(result, this.#untilDeadlineMs)) {
         attempt.cancel();
@@ -94,6 +99,12 @@ export class RetryLoop {
       if (!isOurTurn && !this.#decision.refresh()) return this.#noLongerDue();
     }
     return result;
+  }
+
+  #nextAttempt(failure: SendFailure | undefined): Promise<Attempt | undefined> {
+    const { pausedUntilMs } = this.#ticket;
+    if (pausedUntilMs !== undefined) this.#sender.logPause(pausedUntilMs);
+    return this.#ticket.wait(this.#backoffMs(failure));
   }
 
   /** Resolves to false if a peer goes first, or if nothing is due any more. */
@@ -137,9 +148,24 @@ export class RetryLoop {
     if (this.#decision.isSentElsewhere && !this.#decision.refresh()) return this.#noLongerDue();
     this.#keepsPosition = true;
     const { pending } = this.#decision;
-    const { attempts, lastFailure = this.#ticket.lastFailure } = this.#sender;
+    const { attempts, lastFailure } = this.#sender;
     if (attempts === 0 && pending.target.integration.hasMinInterval) return { kind: 'skipped' };
-    return canceled(pending, attempts, lastFailure);
+    return canceled(
+      pending,
+      attempts,
+      lastFailure ?? (attempts === 0 ? this.#queueCause : undefined),
+    );
+  }
+
+  /** Only its destination can keep a flush from making an attempt before it times out. */
+  get #queueCause(): Cause | undefined {
+    if (!(this.#decision.pending.run.reason instanceof FlushDeadline)) return undefined;
+    const { pausedUntilMs } = this.#ticket;
+    const message =
+      pausedUntilMs === undefined
+        ? "queued behind the destination's rate limit"
+        : pauseMessage(pausedUntilMs);
+    return { reason: 'rateLimited', message };
   }
 }
 
@@ -147,7 +173,7 @@ export class RetryLoop {
 export function canceled(
   { target, run }: PendingNotification,
   attempts = 0,
-  last?: SendFailure,
+  last?: Cause,
 ): SendOutcome {
   const byDeadline = run.reason instanceof FlushDeadline;
   const failure = last?.reason ?? (byDeadline ? 'contextDeadlineExceeded' : 'contextCanceled');

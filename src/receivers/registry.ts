@@ -19,7 +19,7 @@ export function buildIntegrations(
 ): ReadonlyMap<string, readonly Integration[]> {
   const built = new Map<string, readonly Integration[]>();
   for (const receiver of receivers) {
-    const { name, digest = true, compact = false, muteAction, integrations, contact } = receiver;
+    const { name, digest, compact = false, muteAction, integrations, contact } = receiver;
     built.set(
       name,
       integrations.map((each) => {
@@ -30,7 +30,8 @@ export function buildIntegrations(
           ...(contact?.fields && {
             notifier: redactingFields(integration.notifier, contact.fields),
           }),
-          digest,
+          // A mailbox may belong to a ticket system or a paging service, which needs each group's own subject.
+          digest: digest ?? (each.kind !== 'email' || contact !== undefined),
           ...(each.kind === 'http' && { hasMinInterval: each.config.minIntervalMs > 0 }),
           ...(isPhone && { phoneLine: destinationOf(each.config).key }),
           ...((isPhone || contact !== undefined) && { contact: nameOf(integration) }),

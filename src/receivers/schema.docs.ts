@@ -101,7 +101,7 @@ const deliveryKeys: KeysDocs = {
   },
   digest: {
     text: 'Combine queued notifications into [digests](delivery.md#digests) during an alert storm.',
-    defaultText: '`true`',
+    defaultText: '`true`, except for email',
   },
   compact: {
     text: 'Send [compact messages](../guides/compact-messages.md) instead of the default templates.',

@@ -6,10 +6,11 @@ import { mail } from '../../src/receivers/kinds/email/testing/service.ts';
 import { alerts } from './alerts.ts';
 import { Lab } from './lab.ts';
 
-function lab(to: string, ports: { readonly peers?: Peers } = {}): Lab {
+function lab(to: string, ports: { readonly peers?: Peers } = {}, digest?: true): Lab {
   const server = { smarthost: 'mail.test:25', require_tls: false };
   const item = { ...server, from: 'am@example.org', to, send_resolved: true };
-  return new Lab({ kind: 'email', name: 'mail', item, service: mail }, ports);
+  const extensions = { receivers: [{ name: 'team', digest }] };
+  return new Lab({ kind: 'email', name: 'mail', item, service: mail, extensions }, ports);
 }
 
 /** The recipients of each email, in order. */
@@ -35,9 +36,9 @@ describe.each([
   });
 
   it.each(['full', 'gone'])(
-    'sends each group of a storm once to the other recipients if a mailbox is %s',
+    'sends each group of a digest once to the other recipients if a mailbox is %s',
     async (mailbox) => {
-      const harness = lab(`a@example.org, ${mailbox}@example.org`, ports);
+      const harness = lab(`a@example.org, ${mailbox}@example.org`, ports, true);
       const groups = Array.from({ length: 100 }, (_, i) => `Storm${1000 + i}`);
       await harness.notifyOfMany(groups, 5 * MINUTE_MS);
       const texts = harness.service.shown.map(({ text }) => text);
@@ -46,6 +47,13 @@ describe.each([
       expect(groups.filter((group) => mailsOf(group) !== 1)).toEqual([]);
     },
   );
+
+  it('sends each group of a storm its own email, because the mailbox may open tickets', async () => {
+    const harness = lab('tickets@example.org', ports);
+    const groups = Array.from({ length: 100 }, (_, i) => `Storm${1000 + i}`);
+    await harness.notifyOfMany(groups, 5 * MINUTE_MS);
+    expect(harness.service.shown).toHaveLength(groups.length);
+  });
 
   it('retries an unknown recipient for a few seconds, and only in the first notification', async () => {
     const harness = lab('a@example.org, gone@example.org', ports);

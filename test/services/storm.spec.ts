@@ -19,7 +19,11 @@ function missed(lab: Lab): readonly string[] {
 it.each(PEOPLE.map((each) => [each.kind, each] as const))(
   '%s: delivers each of 500 simultaneous groups once within a minute',
   async (_kind, each) => {
-    const lab = new Lab(each);
+    const lab = new Lab(
+      each.kind === 'email'
+        ? { ...each, extensions: { receivers: [{ name: 'team', digest: true }] } }
+        : each,
+    );
     await lab.notifyOfMany(GROUPS, 60_000);
     expect(missed(lab)).toEqual([]);
   },

@@ -136,6 +136,7 @@ function formatMute({ by, ids, count }: MuteView): string {
 function formatIntegration({
   lastTold,
   failing,
+  pausedUntil,
   next,
   nextRepeatAt,
   acknowledged,
@@ -149,7 +150,9 @@ function formatIntegration({
       ? ''
       : `; failing since ${localRfc3339(failing.since)}, ${failing.attempts} attempts: ${printable(failing.message)}`;
   const cause = acknowledged === true ? ' (all firing alerts are acknowledged)' : '';
-  const nextFlush = next === undefined ? '' : `; next flush: ${NEXT_FLUSH[next] ?? next}${cause}`;
+  const when =
+    pausedUntil === undefined ? 'next flush' : `paused until ${localRfc3339(pausedUntil)}, then`;
+  const nextFlush = next === undefined ? '' : `; ${when}: ${NEXT_FLUSH[next] ?? next}${cause}`;
   const repeat = nextRepeatAt === undefined ? '' : `; next repeat at ${localRfc3339(nextRepeatAt)}`;
   return `${printable(integrationName(integration))}: ${last}${failure}${nextFlush}${repeat}`;
 }

@@ -259,6 +259,21 @@ describe('tocsin explain', () => {
     );
   });
 
+  it('shows until when a destination is paused', async () => {
+    const [route] = RESPONSE.routes;
+    const { at } = RESPONSE;
+    const paused = { pausedUntil: at, next: 'first notification' };
+    const integrations = [{ integration: 'webhook', index: 0, sendResolved: true, ...paused }];
+    const response = {
+      ...RESPONSE,
+      routes: [{ ...route, group: { nextFlushAt: at, integrations } }],
+    };
+    const { out } = await run(['--fingerprint=0123456789abcdef'], 200, response);
+    expect(out).toContain(
+      `never notified; paused until ${localRfc3339(at)}, then: first notification\n`,
+    );
+  });
+
   it('shows why a resolved notification is deferred', async () => {
     const [route] = RESPONSE.routes;
     if (route === undefined) throw new Error('no route');

@@ -17,7 +17,7 @@ import type { LinkMetrics } from './link.metrics.ts';
 import { PeerClocks, type PeerClocksOptions } from './peer-clocks.ts';
 import { noPeerError, Peer } from './peer.ts';
 
-/** Timeout of one attempt to send a batch. A stalled connection must not hold up claims for long. */
+/** Timeout of one attempt to send a batch. A stalled connection must not hold up leases for long. */
 const BATCH_TIMEOUT_MS: Readonly<Record<Priority, number>> = { high: 2000, bulk: 10_000 };
 
 export interface PeerLinkOptions extends PeerClocksOptions {

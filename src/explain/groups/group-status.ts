@@ -115,6 +115,7 @@ function integrationStatus(
     reason,
     last,
     failing,
+    pausedUntilMs: destinationPausedUntilMs,
     step,
   }: IntegrationPreview & { readonly step: StepSummary | undefined },
   { alerts }: FlushPreview,
@@ -154,6 +155,9 @@ function integrationStatus(
       ? {}
       : { lastOutcome: { ...outcomeView(outcome, step), at: toTimestamp(report.nowMs) } }),
     ...(failing === undefined ? {} : { failing: failingView(failing) }),
+    ...(destinationPausedUntilMs === undefined
+      ? {}
+      : { pausedUntil: toTimestamp(destinationPausedUntilMs) }),
     ...(dueMs === Infinity || awaitsEscalation ? {} : { nextRepeatAt: toTimestamp(repeatAtMs) }),
     ...(alerts.length === 0 ? {} : nextOf(isPaused ? 'acknowledged' : reason)),
   };

@@ -11,13 +11,10 @@ function spacingAfter(pauseMs: number, acceptedMs = 1000): number {
   return limiter.delayMs(60_000 + pauseMs, 0);
 }
 
-it.each([
-  { pauseMs: 2000, spacingMs: 10_000 },
-  { pauseMs: 45_000, spacingMs: 45_000 },
-])(
-  'spaces requests by at most $spacingMs ms after a pause of $pauseMs ms',
-  ({ pauseMs, spacingMs }) => {
-    expect(spacingAfter(pauseMs)).toBe(spacingMs);
+it.each([2000, 45_000])(
+  'spaces requests by at most ten seconds after a pause of %i ms',
+  (pauseMs) => {
+    expect(spacingAfter(pauseMs)).toBe(10_000);
   },
 );
 

@@ -1,8 +1,8 @@
-/** Caps a requested pause, so that a wrong header cannot stop notifications for a day. */
-const MAX_PAUSE_MS = 3_600_000;
+/** Caps a requested pause: a maintenance page asks for an hour however soon it ends. A service that still refuses renews it. */
+const MAX_PAUSE_MS = 60_000;
 /** The measured interval halves in this time, so that a recovered service soon runs at full speed. */
 const HALF_LIFE_MS = 30_000;
-/** Caps the spacing, unless the service asked for a longer pause. Idle time and peers' requests inflate the measurement. */
+/** Caps the spacing. Idle time and peers' requests inflate the measurement. */
 const MAX_SPACING_MS = 10_000;
 /** The limit is dropped this long after the last pause. */
 const EXPIRY_MS = 600_000;
@@ -22,7 +22,6 @@ interface Window {
 interface ClosedWindow extends Window {
   /** End of the pause that closed the window. */
   readonly untilMs: number;
-  readonly pauseMs: number;
 }
 
 /**
@@ -41,10 +40,15 @@ export class AdaptiveRateLimiter {
     return this.#previous !== undefined && nowMs - this.#previous.untilMs < EXPIRY_MS;
   }
 
+  /** The rest of the pause that the service requested; not positive without one. */
+  pausedForMs(nowMs: number): number {
+    return (this.#previous?.untilMs ?? -Infinity) - nowMs;
+  }
+
   /** Delay before the next attempt. */
   delayMs(nowMs: number, inFlight: number): number {
     if (this.#previous === undefined || !this.isLimited(nowMs)) return 0;
-    const pausedMs = this.#previous.untilMs - nowMs;
+    const pausedMs = this.pausedForMs(nowMs);
     if (pausedMs > 0) return pausedMs;
     if (this.#isSpacing) return Math.max(0, this.#dueMs - nowMs);
     if (inFlight <= this.#current.accepted) return 0;
@@ -92,12 +96,18 @@ export class AdaptiveRateLimiter {
     const closed = this.wasLimitedSince(startedMs) ? this.#previous : undefined;
     if (closed === undefined) {
       this.#isSpacing = this.#previous !== undefined && this.#current.accepted > 0;
-      this.#previous = { ...this.#current, untilMs, pauseMs };
+      this.#previous = { ...this.#current, untilMs };
     } else {
       this.#previous = { ...closed, untilMs: Math.max(closed.untilMs, untilMs) };
     }
     this.#current = { fromMs: this.#previous.untilMs, accepted: 0 };
     this.#dueMs = this.#previous.untilMs;
+  }
+
+  /** Records a pause that says nothing about a rate, such as for maintenance. A slow start follows it. */
+  recordUnavailable(startedMs: number, nowMs: number, pauseMs: number): void {
+    this.recordLimited(startedMs, nowMs, pauseMs);
+    this.#isSpacing = false;
   }
 
   /** Whether another attempt was rate limited after this one started. */
@@ -107,9 +117,9 @@ export class AdaptiveRateLimiter {
 
   #intervalMs(nowMs: number, maxMs = Infinity): number {
     if (this.#previous === undefined) return 0;
-    const { fromMs, untilMs, accepted, pauseMs } = this.#previous;
+    const { fromMs, untilMs, accepted } = this.#previous;
     const measuredMs = (untilMs - fromMs) / Math.max(1, accepted);
-    return Math.min(measuredMs, Math.max(maxMs, pauseMs)) / decayAfter(nowMs - untilMs);
+    return Math.min(measuredMs, maxMs) / decayAfter(nowMs - untilMs);
   }
 }
 

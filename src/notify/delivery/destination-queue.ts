@@ -37,7 +37,7 @@ export interface QueueLimits {
 /**
  * Schedules the attempts to one destination, across groups, receivers and reloads.
  *
- * Only a rate limit delays a group that has not failed. Failed groups retry with Alertmanager's backoff. While many
+ * Only a rate limit delays the first attempt of a flush. Failed groups retry with Alertmanager's backoff. While many
  * fail and none succeeds, their retries are also throttled.
  */
 export class DestinationQueue {
@@ -54,7 +54,6 @@ export class DestinationQueue {
   #limitedSinceMs: number | undefined;
   #consecutiveFailures = 0;
   #throttle: RetryThrottle | undefined;
-  #lastFailure: SendFailure | undefined;
   #inFlight = 0;
   #timer: Timer | undefined;
 
@@ -94,9 +93,10 @@ export class DestinationQueue {
     return this.#waitList.activeCount > 0;
   }
 
-  /** The result of the latest attempt, if it was a retryable failure. */
-  get lastFailure(): SendFailure | undefined {
-    return this.#lastFailure;
+  /** The end of the pause that the service requested, on the wall clock. Undefined without one. */
+  get pausedUntilMs(): number | undefined {
+    const leftMs = this.#adaptiveLimiter.pausedForMs(this.#clock.monotonic());
+    return leftMs > 0 ? Math.round(this.#clock.now() + leftMs) : undefined;
   }
 
   enter(group: string, isFiring: boolean, audience: Audience | undefined): QueueEntry {
@@ -146,9 +146,8 @@ export class DestinationQueue {
   /** Records the result of a request. `entry` is the one that sent it. */
   complete(entry: QueueEntry, { startedMs }: Permit, result: SendResult): void {
     const failure = result.kind === 'failed' && isRetryable(result) ? result : undefined;
-    this.#lastFailure = failure;
     if (failure === undefined) this.#onAccepted(startedMs, result.pauseMs);
-    else if (isRateLimited(failure)) this.#onRateLimited(entry, startedMs, failure.pauseMs);
+    else if (isRateLimited(failure)) this.#onRateLimited(entry, startedMs, failure);
     else this.#onFailed();
     this.#releasePermit();
   }
@@ -168,16 +167,18 @@ export class DestinationQueue {
     this.#liftThrottle();
   }
 
-  #onRateLimited(entry: QueueEntry, startedMs: number, requestedMs = 0): void {
+  #onRateLimited(entry: QueueEntry, startedMs: number, failure: SendFailure): void {
     const nowMs = this.#clock.monotonic();
-    let pauseMs = requestedMs;
+    let { pauseMs = 0 } = failure;
     // Requests that were in flight together count as one rate-limit response.
     if (!this.#adaptiveLimiter.wasLimitedSince(startedMs)) {
       if (pauseMs <= 0) pauseMs = this.#pauseBackoff.nextMs();
       this.#limitedSinceMs ??= nowMs;
       if (nowMs - this.#limitedSinceMs >= HEAD_OF_LINE_MS) this.#waitList.markFailed(entry);
     }
-    this.#adaptiveLimiter.recordLimited(startedMs, nowMs, pauseMs);
+    if (failure.reason === 'rateLimited')
+      this.#adaptiveLimiter.recordLimited(startedMs, nowMs, pauseMs);
+    else this.#adaptiveLimiter.recordUnavailable(startedMs, nowMs, pauseMs);
     this.#liftThrottle();
   }
 

@@ -145,11 +145,11 @@ describe('a destination that fails', () => {
     new Storm(clock, { r: [down] }).begin('r', groups(5000));
     await clock.advance(0);
     const first = down.calls.length;
-    await clock.advance(300 * SECOND - 1);
+    await clock.advance(60 * SECOND - 1);
     const tried = down.calls.slice(first).map(({ group }) => group);
     expect(first).toBe(5000);
     expect(tried.length).toBeGreaterThan(50);
-    expect(tried.length).toBeLessThan(130);
+    expect(tried.length).toBeLessThan(100);
     expect(new Set(tried).size).toBe(tried.length);
   });
 
@@ -167,10 +167,10 @@ describe('a destination that fails', () => {
     expect((others.at(-1)?.atMs ?? 0) - (first?.atMs ?? 0)).toBe(0);
   });
 
-  it('gets a retry of every group within five minutes', async () => {
+  it('gets a retry of every group within a minute', async () => {
     const down = answering(() => DOWN);
-    new Storm(clock, { r: [down] }, { intervalMs: 60 * SECOND }).begin('r', groups(500));
-    await clock.advance(301 * SECOND);
+    new Storm(clock, { r: [down] }).begin('r', groups(500));
+    await clock.advance(61 * SECOND);
     const retried = down.calls.slice(500).map(({ group }) => group);
     expect(new Set(retried).size).toBe(500);
     expect(retried.length).toBeLessThan(700);
@@ -198,20 +198,61 @@ describe('a destination that fails', () => {
     expect(picky.calls.filter(({ group }) => group !== 'bad')).toHaveLength(100);
   });
 
-  it('reports its last error for a group that was throttled for a whole flush', async () => {
-    const down = answering(() => DOWN);
-    const storm = new Storm(clock, { r: [down] }, { intervalMs: 60 * SECOND });
-    storm.begin('r', groups(2000));
-    await clock.advance(120 * SECOND);
+  it('gets an attempt in every flush', async () => {
+    const storm = new Storm(clock, { r: [answering(() => DOWN)] }, { intervalMs: 10 * SECOND });
+    storm.begin('r', groups(200));
+    await clock.advance(60 * SECOND);
     const outcomes = storm.reports.flatMap(({ integrations }) => integrations);
-    expect(
-      outcomes.filter((each) => each.kind === 'failed' && each.attempts === 0)[0],
-    ).toMatchObject({
-      failure: 'serverError',
-      message: expect.stringMatching(
-        /^r\/webhook\[0\]: notify retry canceled after 0 attempts: 503$/,
-      ),
-    });
+    expect(outcomes).toHaveLength(6 * 200);
+    expect(outcomes.filter((each) => each.kind !== 'failed' || each.attempts === 0)).toEqual([]);
+  });
+});
+
+describe('a destination that asks for a pause of an hour', () => {
+  const MAINTENANCE: SendResult = { ...DOWN, pauseMs: 3600 * SECOND };
+
+  it('gets one request a minute, and all notifications once it has recovered', async () => {
+    const service = answering(() => (clock.monotonic() < 150 * SECOND ? MAINTENANCE : SENT));
+    const storm = new Storm(clock, { r: [service] });
+    storm.begin('r', ['first']);
+    await clock.advance(SECOND);
+    storm.begin('r', groups(20));
+    await clock.advance(200 * SECOND);
+    const seconds = service.calls.map(({ atMs }) => atMs / SECOND);
+    expect(seconds).toEqual([0, 60, 120, ...Array.from({ length: 21 }, () => 180)]);
+  });
+
+  it('is not slowed down after a second maintenance', async () => {
+    let isInMaintenance = false;
+    const service = answering(() => (isInMaintenance ? MAINTENANCE : SENT));
+    const storm = new Storm(clock, { r: [service] });
+    for (const name of ['first', 'second']) {
+      isInMaintenance = true;
+      storm.begin('r', [name]);
+      await clock.advance(SECOND);
+      isInMaintenance = false;
+      storm.begin('r', groups(5, name));
+      await clock.advance(60 * SECOND);
+    }
+    expect(storm.reports.filter(({ success }) => success)).toHaveLength(12);
+  });
+
+  it("reports the pause for a notification that waited, and not another one's error", async () => {
+    const storm = new Storm(
+      clock,
+      { r: [answering(() => MAINTENANCE)] },
+      { intervalMs: 10 * SECOND },
+    );
+    const paused = `destination paused until ${new Date(clock.now() + 60 * SECOND).toISOString()}`;
+    storm.begin('r', ['refused']);
+    await clock.advance(SECOND);
+    storm.begin('r', ['held']);
+    expect(storm.logger.lines.at(-1)).toMatchObject({ level: 'warn', fields: { reason: paused } });
+    await clock.advance(10 * SECOND);
+    expect(storm.reports.flatMap(({ integrations }) => integrations)).toMatchObject([
+      { message: 'r/webhook[0]: notify retry canceled after 1 attempts: 503' },
+      { message: `r/webhook[0]: notify retry canceled after 0 attempts: ${paused}` },
+    ]);
   });
 });
 
@@ -271,10 +312,10 @@ it('removes idle destinations, but not those with queued notifications', async (
     );
   await enter('taken')
     .begin()
-    ?.send(notification, async () => DOWN);
+    ?.send(notification, async () => ({ ...DOWN, pauseMs: SECOND }));
   for (const key of groups(100)) enter(key).leave(false);
   expect(destinations.size).toBeLessThan(4);
-  expect(enter('taken').lastFailure).toEqual(DOWN);
+  expect(enter('taken').pausedUntilMs).toBe(clock.now() + SECOND);
 });
 
 /** Seeded property: whatever the service does, no notification is lost, duplicated or starved. */

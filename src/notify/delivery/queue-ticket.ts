@@ -30,8 +30,8 @@ export class QueueTicket implements QueuedNotification {
     this.#run = run;
   }
 
-  get lastFailure(): QueuedNotification['lastFailure'] {
-    return this.#queue.lastFailure;
+  get pausedUntilMs(): number | undefined {
+    return this.#queue.pausedUntilMs;
   }
 
   begin(): Attempt | undefined {

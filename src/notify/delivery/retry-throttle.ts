@@ -5,7 +5,7 @@ import { RETRY_BACKOFF } from '../retry-rules.ts';
 /** Number of backoff schedules that the failed groups of a destination share. */
 export const RETRY_SCHEDULES = 8;
 /** Upper limit on the throttle's delay, so that a retry is not stuck behind groups that always fail. */
-const MAX_DELAY_MS = 300_000;
+const MAX_DELAY_MS = RETRY_BACKOFF.maxMs;
 
 interface Schedule {
   readonly backoff: Backoff;

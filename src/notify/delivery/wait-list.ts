@@ -33,7 +33,7 @@ export interface QueueEntry {
   readonly group: string;
   /** Whether the notification is a new message with firing alerts. Others have a lower priority. */
   isFiring: boolean;
-  /** Whether an attempt has failed, in this flush or an earlier one. Only such entries are throttled. */
+  /** Whether an attempt has failed in this flush. Only such entries are throttled. */
   hasFailed: boolean;
   /** Whether the destination's recovery may cut the backoff short. */
   canSkipBackoff: boolean;
@@ -116,18 +116,13 @@ export class WaitList {
     this.#expireRetained();
     const retained = this.#retained.get(group)?.entry;
     this.#retained.delete(group);
-    const current = { isFiring, audience, wasOmitted: false };
-    if (retained !== undefined) {
-      // A group that fires again is a new page, not a retry of its resolved notification.
-      if (isFiring && !retained.isFiring) retained.hasFailed = false;
-      return Object.assign(retained, current);
-    }
+    const current = { isFiring, audience, wasOmitted: false, hasFailed: false };
+    if (retained !== undefined) return Object.assign(retained, current);
     return {
       group,
       ...current,
       ...this.#backPosition(),
       addedMs: this.#clock.monotonic(),
-      hasFailed: false,
       canSkipBackoff: true,
       start: undefined,
       backoffTimer: undefined,

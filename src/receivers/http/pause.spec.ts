@@ -43,7 +43,13 @@ it.each<[string, number, Readonly<Record<string, string>>, string, number | unde
   ],
   ['a timestamp in seconds', 429, { 'x-ratelimit-reset': `${in7s / 1000}`, date }, '', 7000],
   ['the body, as Telegram does', 429, {}, '{"parameters":{"retry_after":5}}', 5000],
-  ['days, capped at an hour', 429, { 'retry-after': '172800' }, '', 3_600_000],
+  [
+    'nothing in a success whose quota resets in minutes',
+    200,
+    { 'x-ratelimit-remaining': '0', 'x-ratelimit-reset': '600' },
+    '',
+    undefined,
+  ],
   ['nonsense', 429, { 'retry-after': 'soon' }, '{', undefined],
   ['nothing', 429, {}, '', undefined],
 ])('detects a pause requested by %s', (_name, status, headers, body, pause) => {

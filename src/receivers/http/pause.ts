@@ -1,15 +1,15 @@
 import type { HttpResponse } from '../../http-client/http-sender.ts';
 import { objectAt, parsedObject } from './reply.ts';
 
-/** Longer pauses are capped: the value may have been misread, or may refer to a daily quota. */
-const MAX_PAUSE_MS = 3_600_000;
+/** A longer reset time in a success is usually that of a whole bucket or day, not of the next request. */
+const MAX_PAUSE_AFTER_SUCCESS_MS = 5000;
 /** Larger numbers are Unix timestamps, not durations. */
 const MIN_TIMESTAMP_S = 1_000_000_000;
 
 /**
  * The pause in milliseconds that a response requests for its whole destination, if any. `Retry-After` counts only in a
  * rate-limit response or a 503: in a 202, for example, it is a polling interval. A success pauses only if it exhausted
- * the quota. `isRateLimited` marks a rate-limit response whose status is not 429. Dates are relative to the server's clock.
+ * a quota that resets within seconds. `isRateLimited` marks a rate-limit response whose status is not 429. Dates are relative to the server's clock.
  */
 export function pauseOf(
   { status, headers, body }: HttpResponse,
@@ -26,7 +26,8 @@ export function pauseOf(
   if (isRateLimited || status === 429 || (status === 403 && isExhausted))
     return pauseFrom('retry-after') ?? untilReset() ?? pauseInBody(body);
   if (status === 503) return pauseFrom('retry-after');
-  return status < 300 && isExhausted ? untilReset() : undefined;
+  const resetMs = status < 300 && isExhausted ? untilReset() : undefined;
+  return resetMs !== undefined && resetMs <= MAX_PAUSE_AFTER_SUCCESS_MS ? resetMs : undefined;
 }
 
 /**
@@ -36,24 +37,20 @@ export function pauseOf(
 export function pauseInBody(body: string): number | undefined {
   const reply = parsedObject(body) ?? {};
   const seconds = reply['retry_after'] ?? objectAt(reply, 'parameters')?.['retry_after'];
-  return typeof seconds === 'number' ? bounded(seconds * 1000) : undefined;
+  return typeof seconds === 'number' ? Math.max(0, seconds * 1000) : undefined;
 }
 
 /** Accepts seconds, an HTTP date, or a Unix timestamp in seconds or milliseconds. */
 function pauseIn(text: string | undefined, nowMs: number): number | undefined {
   if (text === undefined) return undefined;
   const number = /^\d+(\.\d+)?$/.test(text) ? Number(text) : NaN;
-  if (number < MIN_TIMESTAMP_S) return bounded(number * 1000);
+  if (number < MIN_TIMESTAMP_S) return number * 1000;
   const atMs = Number.isNaN(number)
     ? Date.parse(text)
     : number < MIN_TIMESTAMP_S * 1000
       ? number * 1000
       : number;
-  return Number.isNaN(atMs - nowMs) ? undefined : bounded(atMs - nowMs);
-}
-
-function bounded(ms: number): number {
-  return Math.min(Math.max(ms, 0), MAX_PAUSE_MS);
+  return Number.isNaN(atMs - nowMs) ? undefined : Math.max(0, atMs - nowMs);
 }
 
 function textAt(headers: HttpResponse['headers'], name: string): string | undefined {

@@ -62,7 +62,7 @@ export class AggregationGroup {
   }
 
   /**
-   * Identifies the group in claims between replicas. An escalation group shares its source's key,
+   * Identifies the group in the sending order and the leases of replicas. An escalation group shares its source's key,
    * but must not wait for the source's claim. Its claim key does not start with `{`, which marks it
    * as a group that no Alertmanager peer notifies.
    */

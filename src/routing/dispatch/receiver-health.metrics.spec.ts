@@ -13,6 +13,7 @@ it('reports failing integrations at scrape time, counting critical alerts separa
     failingSinceMs: 5000,
     lastSuccessAtMs: undefined,
     lastError: 'no',
+    pausedUntilMs: undefined,
     undelivered: new Set([
       LabelSet.of({ alertname: 'A', severity: 'critical' }),
       LabelSet.of({ alertname: 'B' }),

@@ -115,6 +115,7 @@ class Stage {
       dispatcher: this.#dispatcher,
       integrations: this.#integrations,
       preview: this.#pipeline.preview.bind(this.#pipeline),
+      pipeline: this.#pipeline,
     };
     const found = finish(this.health.at(this.clock.now(), source)).find(
       ({ integration }) => integration.name === name,

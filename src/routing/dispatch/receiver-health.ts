@@ -9,6 +9,7 @@ import {
   type FlushReport,
   shouldNotify,
 } from '../../notify/flush.ts';
+import type { NotificationPipeline } from '../../notify/notification-pipeline.ts';
 import type { Dispatcher } from './dispatcher.ts';
 import { failureOf, type FlushFailure } from './group-failures.ts';
 import type { LiveGroup } from './live-group.ts';
@@ -24,6 +25,8 @@ export interface IntegrationHealth {
   /** Not persisted across restarts. */
   readonly lastSuccessAtMs: number | undefined;
   readonly lastError: string | undefined;
+  /** Set while a notification waits for a pause that its destination has requested. */
+  readonly pausedUntilMs: number | undefined;
   /** The firing alerts that were due but not delivered. */
   readonly undelivered: ReadonlySet<LabelSet>;
 }
@@ -33,6 +36,7 @@ export interface HealthSource {
   readonly dispatcher: Pick<Dispatcher, 'liveGroups' | 'flushNow'>;
   readonly integrations: ReadonlyMap<string, readonly Integration[]>;
   readonly preview: (flush: Flush, dedupAtMs: number) => FlushPreview;
+  readonly pipeline: Pick<NotificationPipeline, 'pausedUntilMs'>;
 }
 
 interface GroupFailure {
@@ -66,8 +70,9 @@ export class ReceiverHealth {
       );
       if (outcome.kind === 'sent') state.lastSuccessAtMs = outcome.finishedAtMs;
       // A cancellation by shutdown or reload says nothing about the integration.
-      if (outcome.kind === 'failed' && outcome.failure !== 'contextCanceled')
-        state.lastError = outcome.message;
+      if (outcome.kind !== 'failed' || outcome.failure === 'contextCanceled') continue;
+      // A notification that only waited must not hide the error that paused its destination.
+      if (outcome.attempts > 0) state.lastError = outcome.message;
     }
   }
 
@@ -92,6 +97,7 @@ export class ReceiverHealth {
         lastSuccessAtMs: state?.lastSuccessAtMs,
         lastError:
           state?.lastError ?? failures.find(({ message }) => message !== undefined)?.message,
+        pausedUntilMs: source.pipeline.pausedUntilMs(integration),
         undelivered: new Set(
           isReportable ? failures.flatMap(({ undelivered }) => undelivered) : [],
         ),

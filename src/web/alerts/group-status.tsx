@@ -3,6 +3,7 @@ import type { GroupStatus, IntegrationStatus } from '../../contract/groups.ts';
 import { integrationName } from '../../contract/recipient-names.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useFiringCounts, useTimings } from '../ui/group-texts.ts';
+import { PausedUntil } from '../ui/paused-until.tsx';
 import { Age, Countdown } from '../ui/time.tsx';
 import { visibleText } from '../base/safe-link.ts';
 
@@ -33,7 +34,7 @@ export function GroupStatusView({ group }: { readonly group: GroupStatus }): Rea
 function IntegrationView({ of }: { readonly of: IntegrationStatus }): ReactElement {
   const t = useT();
   const counts = useFiringCounts();
-  const { lastTold, next, nextRepeatAt, failing, acknowledged } = of;
+  const { lastTold, next, nextRepeatAt, failing, pausedUntil, acknowledged } = of;
   return (
     <>
       <span className="mono">{visibleText(integrationName(of))}</span>{' '}
@@ -69,6 +70,7 @@ function IntegrationView({ of }: { readonly of: IntegrationStatus }): ReactEleme
           {t('integration.failing', { n: failing.attempts })} <Age at={failing.since} />
         </span>
       )}
+      {pausedUntil !== undefined && <PausedUntil at={pausedUntil} />}
     </>
   );
 }

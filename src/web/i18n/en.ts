@@ -48,6 +48,7 @@ export const en = {
 
   'cluster.unavailablePeers': 'Results may be incomplete: no response from {names}.',
   'health.failing': '{name} has been failing for {time}',
+  'health.pausedUntil': 'Paused by the service until',
   'health.undelivered': '{n} alerts not delivered',
   'health.undelivered_one': '1 alert not delivered',
   'health.critical': '{n} critical alerts not delivered',

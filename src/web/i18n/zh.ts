@@ -48,6 +48,7 @@ export const zh: Texts = {
 
   'cluster.unavailablePeers': '结果可能不完整：副本 {names} 未响应。',
   'health.failing': '{name} 已持续发送失败 {time}',
+  'health.pausedUntil': '服务方要求暂停发送，直至',
   'health.undelivered': '{n} 条告警未送达',
   'health.undelivered_one': '1 条告警未送达',
   'health.critical': '{n} 条严重告警未送达',

@@ -7,6 +7,7 @@ import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useReceiversHealth } from '../queries/server.ts';
 import { failureReason } from '../ui/failure-reason.ts';
+import { PausedUntil } from '../ui/paused-until.tsx';
 import { Age, Time } from '../ui/time.tsx';
 import { UnavailablePeers } from '../ui/unavailable-peers.tsx';
 import { PersonSelect } from '../ui/recipient-selects.tsx';
@@ -75,6 +76,7 @@ export function ReceiversTable(): ReactElement | null {
               </td>
               <td>
                 <LastError of={one} />
+                {one.pausedUntil !== undefined && <PausedUntil at={one.pausedUntil} />}
               </td>
               {mayTest && <td>{isTestable(one) && <TestReceiverButton of={one} />}</td>}
             </tr>

@@ -21,7 +21,7 @@ export function healthViews(
 }
 
 function healthView(health: HealthSummary, step: StepSummary | undefined): IntegrationHealthView {
-  const { failingSinceMs, lastSuccessAtMs, lastError } = health;
+  const { failingSinceMs, lastSuccessAtMs, lastError, pausedUntilMs } = health;
   return {
     receiver: step?.via ?? step?.team ?? health.receiver,
     integration: health.name,
@@ -30,6 +30,7 @@ function healthView(health: HealthSummary, step: StepSummary | undefined): Integ
     ...(failingSinceMs === undefined ? {} : { failingSince: toTimestamp(failingSinceMs) }),
     ...(lastSuccessAtMs === undefined ? {} : { lastSuccessAt: toTimestamp(lastSuccessAtMs) }),
     ...(lastError === undefined ? {} : { lastError: errorView(lastError, step) }),
+    ...(pausedUntilMs === undefined ? {} : { pausedUntil: toTimestamp(pausedUntilMs) }),
     undelivered: health.undelivered,
     undeliveredCritical: health.undeliveredCritical,
   };
@@ -42,7 +43,7 @@ function merge(a: IntegrationHealthView, b: IntegrationHealthView): IntegrationH
     .sort()
     .at(-1);
   return {
-    ...(a.failingSince === undefined ? { ...a, ...b } : a),
+    ...(a.failingSince === undefined ? { ...a, ...b } : { ...b, ...a }),
     ...(lastSuccessAt !== undefined && { lastSuccessAt }),
     undelivered: Math.max(a.undelivered, b.undelivered),
     undeliveredCritical: Math.max(a.undeliveredCritical, b.undeliveredCritical),
