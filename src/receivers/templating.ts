@@ -1,13 +1,13 @@
+import { CodedError } from '../base/errors.ts';
 import type { Notification } from '../notify/notifier.ts';
 import type { Markup } from './texts/markup.ts';
 
 /** Renders a receiver's templates for a notification. */
 export interface Templating {
   /**
-   * Calls `build` with the notification's texts. If a template fails, the error is logged and counted, and `build` runs
-   * again with a plain-text fallback that names the template and lists the alerts, so that a typo cannot lose a page.
-   * If the fallback is disabled or a `required` text fails, throws a non-retryable CodedError `template` with the
-   * template's name and location.
+   * Calls `build` with the notification's texts. If a template fails, the error is logged and counted, and the fallback
+   * replaces that value, so that a typo cannot lose a page. If the fallback is disabled or a `required` text fails,
+   * throws a non-retryable CodedError `template` with the template's name and location.
    */
   render<T>(notification: Notification, build: (texts: Texts) => T, profile?: TextProfile): T;
   /** Renders one template to identify a destination. Never throws: on error it returns the unrendered template. */
@@ -56,7 +56,7 @@ export interface Texts {
   title(template: string, markup?: Markup): string;
   /** Like `title`, for the text of a push notification. */
   preview(template: string, markup?: Markup): string;
-  /** Links and other secondary fields, always rendered with all alerts. Digests and the fallback use `plain`. */
+  /** Links and other secondary fields, always rendered with all alerts. `plain` replaces a failed template, and any in a digest. */
   detail(template: string, plain?: string): string;
   /** Colors, priorities, sounds and the sender's appearance. A digest uses its most severe group; `plain` replaces a failed template. */
   attribute(template: string, plain?: string): string;
@@ -64,11 +64,12 @@ export interface Texts {
   mentionText(template: string, markup: Markup): string;
   /** User IDs or phone numbers, without empty ones. A digest has those of all its groups. */
   mentionList(templates: readonly string[]): readonly string[];
-  /** Whether Tocsin generates the title or message instead of rendering this template. */
+  /** Whether Tocsin generates the title or message instead of rendering this template. Call it after rendering. */
   isGenerated(template: string): boolean;
-  /** Set in digests, announcements and the plain-text fallback, which skip most templates. */
+  /** Set in digests and announcements, which skip most templates. */
   readonly isPlain?: true;
-  readonly isDigest?: true;
+  /** Set if values whose templates fail are replaced or omitted. */
+  readonly hasFallback?: true;
   /** The message must not mention anyone. */
   readonly isAnnouncement?: true;
 }
@@ -90,14 +91,22 @@ export function uniformTexts(
 }
 
 /**
- * For optional values built from required texts. In the fallback, returns undefined if one of them fails, because
- * omitting the value cannot misroute the notification.
+ * For optional values built from required texts. With the fallback and in plain texts, returns undefined if one of them
+ * fails, because omitting the value cannot misroute the notification.
  */
 export function unlessItFails<T>(texts: Texts, make: () => T): T | undefined {
+  return (texts.hasFallback ?? texts.isPlain) ? unlessTemplateFails(make) : make();
+}
+
+export function unlessTemplateFails<T>(render: () => T): T | undefined {
   try {
-    return make();
+    return render();
   } catch (error) {
-    if (texts.isPlain) return undefined;
+    if (isTemplateError(error)) return undefined;
     throw error;
   }
+}
+
+export function isTemplateError(error: unknown): error is CodedError {
+  return error instanceof CodedError && error.code === 'template';
 }

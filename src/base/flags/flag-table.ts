@@ -73,7 +73,7 @@ export const FLAGS = {
     name: 'templates.fallback',
     kind: 'boolean',
     default: 'true',
-    help: 'Fall back to plain text on template errors, where Alertmanager drops the notification. Enabled by default. Tocsin only.',
+    help: 'Replace a value whose template fails, where Alertmanager drops the notification. Enabled by default. Tocsin only.',
   },
   alertsGcIntervalMs: {
     name: 'alerts.gc-interval',

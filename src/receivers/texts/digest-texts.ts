@@ -1,12 +1,12 @@
 import type { Notification } from '../../notify/notifier.ts';
-import type { Fits, Layout, Texts } from '../templating.ts';
+import { type Fits, type Layout, type Texts, unlessTemplateFails } from '../templating.ts';
 import { alertsLink } from './alerts-link.ts';
 import { digestTitle, digestTone, groupLine, worstGroupsFirst } from './digest-message.ts';
 import { formatMessage } from './generated-message.ts';
 import { ackUrlOf, escalationOf } from './group-summary.ts';
 import { EMAIL_HTML, formatLinks, joinLines, literal, type Markup, PLAIN_TEXT } from './markup.ts';
 import { longestPrefix, mostThatFit } from './most-that-fit.ts';
-import { hasActions, type TemplateTexts, unlessTemplateFails } from './template-texts.ts';
+import { hasActions, type TemplateTexts } from './template-texts.ts';
 
 /** Per field. Source: DingTalk's custom robot documentation; it also keeps mentions from filling a message. */
 const MAX_MENTIONS = 50;
@@ -20,7 +20,6 @@ type GroupMentions = readonly (readonly string[])[];
  */
 export class DigestTexts implements Texts {
   readonly isPlain = true;
-  readonly isDigest = true;
   readonly #digest: Notification;
   readonly #externalUrl: string;
   readonly #templatesOf: (group: Notification) => TemplateTexts;

@@ -15,7 +15,7 @@ import { slackSchema } from '../kinds/slack/schema.ts';
 import { slackPayload } from '../kinds/slack/payload.ts';
 import { snsPublication } from '../kinds/sns/payload.ts';
 import { snsSchema } from '../kinds/sns/schema.ts';
-import { telegramPayload, telegramText } from '../kinds/telegram/payload.ts';
+import { telegramText } from '../kinds/telegram/payload.ts';
 import { telegramSchema } from '../kinds/telegram/schema.ts';
 import { wechatMessage } from '../kinds/wechat/payload.ts';
 import { wechatSchema } from '../kinds/wechat/schema.ts';
@@ -24,6 +24,7 @@ import type { Texts } from '../templating.ts';
 import { configOf } from '../testing/configs.ts';
 import { aFlushedAlert, aNotification } from '../testing/notifications.ts';
 import { TemplateLibrary } from '../../templates/template-library.ts';
+import { AT_MENTION, PLAIN_TEXT } from './markup.ts';
 import { NotificationTexts } from './notification-texts.ts';
 
 const BROKEN = '{{ index .Alerts 99 }}';
@@ -102,7 +103,7 @@ describe('a notification whose template fails', () => {
     expect(result).toMatch(/^\[FIRING:1\] alertname=Down\n.*its template failed: .*\n/);
     expect(outcome).toMatchObject({ outcome: 'plain' });
     expect(result).toContain('instance=host-0');
-    expect(logged).toEqual(['Template failed; sending a plain-text notification']);
+    expect(logged).toEqual(['Template failed; its value is replaced or omitted']);
     expect(failures).toBe(1);
   });
 
@@ -126,7 +127,7 @@ describe('a notification whose template fails', () => {
       `${LOCATION}: template: :1:3: executing "" at <index .Alerts 99>: error calling index: ${REASON}`,
     );
     expect(outcome).toMatchObject({ outcome: 'unsent' });
-    expect(logged).toEqual(['Template for the destination failed; notification not sent']);
+    expect(logged).toEqual(['Template failed; notification not sent']);
     expect(failures).toBe(1);
   });
 
@@ -136,6 +137,33 @@ describe('a notification whose template fails', () => {
     expect(made.logged).toEqual(['Template failed; notification not sent']);
     expect(made.outcome).toMatchObject({ outcome: 'unsent' });
     expect(made.failures).toBe(1);
+  });
+});
+
+describe('the fallback keeps', () => {
+  it('the subject and the other body of an email', async () => {
+    const config = { ...MAIL, text: BROKEN, headers: { Subject: '{{ .Status }}!' } };
+    const { result } = await making((texts) => mailTexts(config, texts));
+    expect(result).toMatchObject({
+      headers: { Subject: 'firing!' },
+      html: 'firing',
+      text: expect.stringContaining(REASON),
+    });
+  });
+
+  it.each([
+    ['title', ['fallback', 'pretext', 'text']],
+    ['text', ['pretext']],
+  ])("Slack's formatting only for the operator's text, if the %s fails", async (key, expected) => {
+    const { message } = configOf(slackSchema, { api_url: URL_OF_HOOK, [key]: BROKEN });
+    const { result } = await making((texts) => slackPayload(message, texts).serialize());
+    expect(JSON.parse(String(result))).toHaveProperty('attachments.0.mrkdwn_in', expected);
+  });
+
+  it('the group name and literal mentions in a field that may be the only text', async () => {
+    const markup = { ...PLAIN_TEXT, mentions: AT_MENTION };
+    const { result } = await making((texts) => texts.mentionText(`@ops ${BROKEN}`, markup));
+    expect(result).toMatch(/^\[FIRING.*Down.* @ops$/);
   });
 });
 
@@ -152,10 +180,9 @@ describe('the fallback omits', () => {
         mattermostPayload(configOf(mattermostSchema, WITH_HOOK).message, texts).body,
     ],
   ])('the channel of %s, whose webhooks have a default', async (_kind, build) => {
-    const { result } = await making(build);
-    const body = JSON.parse(String(result)) as { attachments: { text: string }[] };
-    expect(body).not.toHaveProperty('channel');
-    expect(body.attachments[0]?.text).toContain(REASON);
+    const { result, outcome } = await making(build);
+    expect(JSON.parse(String(result))).not.toHaveProperty('channel');
+    expect(outcome).toMatchObject({ outcome: 'plain' });
   });
 
   it('a failing OpsGenie responder, and notifies the rest', async () => {
@@ -171,7 +198,6 @@ describe('the fallback omits', () => {
     const { result } = await making((texts) => opsgenieRequests(config, aNotification(), texts));
     const [request] = result as ReturnType<typeof opsgenieRequests>;
     expect(JSON.parse(request?.body ?? '')).toMatchObject({
-      description: expect.stringContaining(REASON),
       responders: [{ name: 'Down', type: 'team' }],
     });
   });
@@ -215,7 +241,7 @@ describe('the remaining recipients are notified if the template of one fails', (
     });
     const { result } = await making((texts) => snsPublication(config, aNotification(), texts).body);
     expect(result).toContain('MessageAttributes.entry.1.Name=good');
-    expect(result).toContain(encodeURIComponent('99'));
+    expect(result).not.toContain('entry.2');
   });
 
   it('and none is omitted if no recipient template fails', async () => {
@@ -225,19 +251,14 @@ describe('the remaining recipients are notified if the template of one fails', (
   });
 });
 
-it.each(['MarkdownV2', 'Markdown', 'HTML'])(
-  'Telegram gets a truncated fallback with no parse mode instead of %s',
-  async (parse_mode) => {
-    const settings = { bot_token: new Secret('t'), chat_id: 1, message: BROKEN, parse_mode };
-    const config = configOf(telegramSchema, settings);
-    const build = (texts: Texts): string =>
-      telegramPayload(config, '1', telegramText(config, texts));
-    const { result } = await making(build, { alerts: 30 });
-    const { text, ...rest } = JSON.parse(String(result)) as { readonly text: string };
-    expect(rest).not.toHaveProperty('parse_mode');
-    expect(text).toMatch(/^\[FIRING:30\] alertname=Down\n/);
-    expect(text).toContain(REASON);
-    expect(text).toMatch(/\n… and 19 more$/);
-    expect(text).toHaveLength(4090);
-  },
-);
+it.each([
+  ['MarkdownV2', '\\[FIRING:30\\] alertname\\=Down\n'],
+  ['HTML', '[FIRING:30] alertname=Down\n'],
+])('Telegram gets a truncated fallback that is escaped for %s', async (parse_mode, start) => {
+  const settings = { bot_token: new Secret('t'), chat_id: 1, message: BROKEN, parse_mode };
+  const config = configOf(telegramSchema, settings);
+  const { result } = await making((texts) => telegramText(config, texts).text, { alerts: 30 });
+  expect(String(result).slice(0, start.length)).toBe(start);
+  expect(result).toContain(REASON);
+  expect(result).toMatch(/\n… and \d+ more$/);
+});

@@ -1,20 +1,24 @@
 import type { Counter } from '@prometheus-io/client';
-import { CodedError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { Notification } from '../../notify/notifier.ts';
 import { formatWarnings } from '../../notify/warnings.ts';
 import { isAnnouncement } from '../announcement.ts';
 import { isShiftNotice } from '../shift-notice.ts';
-import type { Templating, TextProfile, Texts } from '../templating.ts';
+import { isTemplateError, type Templating, type TextProfile, type Texts } from '../templating.ts';
 import { announcementTexts } from './announcement-texts.ts';
 import { compactTexts } from './compact-texts.ts';
 import { DigestTexts } from './digest-texts.ts';
-import { fallbackTexts } from './fallback-texts.ts';
+import { FallbackTexts } from './fallback-texts.ts';
 import { noticeTexts } from './notice-texts.ts';
 import { type TemplateContext, TemplateTexts } from './template-texts.ts';
 
 /** Maximum characters per label or annotation value in titles and other details that exceed the size limit. */
 const DETAIL_VALUE_LENGTH = 256;
+
+const FAILURE_MESSAGES = {
+  plain: 'Template failed; its value is replaced or omitted',
+  unsent: 'Template failed; notification not sent',
+};
 
 export interface NotificationTextsOptions extends TemplateContext {
   readonly logger: Logger;
@@ -35,7 +39,7 @@ export class NotificationTexts implements Templating {
   }
 
   render<T>(notification: Notification, build: (texts: Texts) => T, profile?: TextProfile): T {
-    const { fallback, externalUrl } = this.#options;
+    const { externalUrl } = this.#options;
     const { digest } = notification;
     const templatesOf = (group: Notification): TemplateTexts =>
       new TemplateTexts(group, this.#options, profile);
@@ -49,19 +53,22 @@ export class NotificationTexts implements Templating {
     let texts: Texts = templates;
     if (digest !== undefined) texts = new DigestTexts(notification, templatesOf, externalUrl);
     else if (profile?.isCompact) texts = compactTexts(notification, templates, externalUrl);
+    // A digest skips the templates that fail by itself.
+    const hasFallback = this.#options.fallback && digest === undefined;
+    const fallback = hasFallback ? new FallbackTexts(notification, texts, templates) : undefined;
     try {
-      let result = build(texts);
+      let result = build(fallback ?? texts);
       if (templates.areDetailsTooLarge) {
         templates.truncateDetails(DETAIL_VALUE_LENGTH);
-        result = build(texts);
+        result = build(fallback ?? texts);
       }
+      if (fallback?.failure !== undefined)
+        this.#reportFailure(notification, fallback.failure, 'plain');
       if (templates.isTruncated) this.#reportTruncation(notification);
       if (templates.omitted > 0) this.#reportOmitted(notification, templates.omitted);
       return result;
     } catch (error) {
-      if (!isTemplateError(error)) throw error;
-      if (fallback) return this.#renderFallback(notification, templates, error, build);
-      this.#reportFailure(notification, error, 'unsent', 'Template failed; notification not sent');
+      if (isTemplateError(error)) this.#reportFailure(notification, error, 'unsent');
       throw error;
     }
   }
@@ -74,36 +81,21 @@ export class NotificationTexts implements Templating {
     }
   }
 
-  #renderFallback<T>(
-    notification: Notification,
-    templates: TemplateTexts,
-    failure: Error,
-    build: (texts: Texts) => T,
-  ): T {
-    try {
-      const result = build(fallbackTexts(notification, templates, failure));
-      const message = 'Template failed; sending a plain-text notification';
-      this.#reportFailure(notification, failure, 'plain', message);
-      return result;
-    } catch (error) {
-      if (!isTemplateError(error)) throw error;
-      const message = 'Template for the destination failed; notification not sent';
-      this.#reportFailure(notification, error, 'unsent', message);
-      throw error;
-    }
-  }
-
   #reportFailure(
     { receiver, groupKey, addWarning }: Notification,
     error: Error,
-    outcome: 'plain' | 'unsent',
-    message: string,
+    outcome: keyof typeof FAILURE_MESSAGES,
   ): void {
     addWarning?.({ code: 'template_failed', detail: error.message });
     const { logger, failures } = this.#options;
     failures.inc({ receiver, outcome });
     const err = error.message;
-    logger.error(message, { component: 'templates', receiver, aggrGroup: groupKey, err });
+    logger.error(FAILURE_MESSAGES[outcome], {
+      component: 'templates',
+      receiver,
+      aggrGroup: groupKey,
+      err,
+    });
   }
 
   #reportTruncation({ receiver, groupKey, addWarning }: Notification): void {
@@ -121,8 +113,4 @@ export class NotificationTexts implements Templating {
     const fields = { component: 'templates', receiver, aggrGroup: groupKey, num_left_out: alerts };
     logger.info(message, fields);
   }
-}
-
-function isTemplateError(error: unknown): error is CodedError {
-  return error instanceof CodedError && error.code === 'template';
 }

@@ -2,7 +2,13 @@ import { CodedError, messageOf } from '../../base/errors.ts';
 import type { Notification } from '../../notify/notifier.ts';
 import type { Value } from '../../templates/engine/values.ts';
 import type { TemplateLibrary } from '../../templates/template-library.ts';
-import type { Fits, Layout, TextProfile, Texts } from '../templating.ts';
+import {
+  type Fits,
+  type Layout,
+  type TextProfile,
+  type Texts,
+  unlessTemplateFails,
+} from '../templating.ts';
 import { groupLink } from './alerts-link.ts';
 import { EMAIL_HTML, formatLinks, type Markup, PLAIN_TEXT } from './markup.ts';
 import { mostThatFit } from './most-that-fit.ts';
@@ -213,13 +219,4 @@ export class TemplateTexts implements Texts {
 
 export function hasActions(template: string): boolean {
   return template.includes('{{');
-}
-
-export function unlessTemplateFails<T>(render: () => T): T | undefined {
-  try {
-    return render();
-  } catch (error) {
-    if (error instanceof CodedError && error.code === 'template') return undefined;
-    throw error;
-  }
 }

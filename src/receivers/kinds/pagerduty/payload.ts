@@ -68,9 +68,7 @@ function wholeDetails({ config, texts, readYaml }: EventParts): Details | undefi
 function detailsThatFit({ config, texts, readYaml }: EventParts): Details {
   const share = DETAILS_BUDGET / Math.max(Object.keys(config.details).length, 1);
   const fits = (text: string): boolean => Buffer.byteLength(goJson(text)) <= share;
-  const value = (template: string): string =>
-    texts.isPlain ? texts.detail(template) : texts.message(template, fits);
-  return renderedDetails(config.details, value, readYaml);
+  return renderedDetails(config.details, (template) => texts.message(template, fits), readYaml);
 }
 
 function renderedDetails(

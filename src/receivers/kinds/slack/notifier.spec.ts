@@ -403,7 +403,7 @@ describe('the Slack URL', () => {
 });
 
 describe('a Slack notification', () => {
-  it('is complete in the plain-text fallback, and omits empty links', async () => {
+  it('is complete as a generated message, and omits empty links', async () => {
     const texts = uniformTexts({
       isPlain: true,
       required: (template) => template,

@@ -12,7 +12,7 @@ const TITLE_LIMIT = 1024;
 const TEXT_FITS = withinCharacters(38_000);
 /** `chat.update` rejects a longer top-level text. Sources differ on characters or bytes, so the stricter applies. */
 const UPDATE_TEXT_FITS = withinBytes(4000);
-/** Replaces field values in digests and the plain-text fallback. */
+/** Replaces field values in digests. */
 const NO_VALUE = '-';
 const MARKDOWN_IN = ['fallback', 'pretext', 'text'];
 
@@ -67,13 +67,14 @@ function attachmentOf(message: SlackMessage, texts: Texts): GoJson {
     value: mentionText(field?.value) || (texts.isPlain && NO_VALUE),
     short: field?.short ?? message.short_fields ?? false,
   }));
+  const body = texts.message(text, TEXT_FITS, { markup: SLACK_MARKUP, title });
   const isGenerated = texts.isPlain ?? texts.isGenerated(text);
   const defaultMarkdownIn = isGenerated ? ['pretext'] : MARKDOWN_IN;
   return {
     title: unlessEmpty(truncateRunes(texts.title(title, SLACK_MARKUP), TITLE_LIMIT)),
     title_link: detail(message.title_link),
     pretext,
-    text: texts.message(text, TEXT_FITS, { markup: SLACK_MARKUP, title }),
+    text: body,
     fallback: texts.preview(message.fallback ?? '', SLACK_MARKUP),
     callback_id: texts.detail(message.callback_id ?? ''),
     fields: unlessNone(fields),

@@ -31,11 +31,9 @@ export function telegramPayload(
   return `${goJson(parameters)}\n`;
 }
 
-/** The plain-text fallback uses no parse mode, so that nothing about it can be rejected. */
 export function telegramText(config: TelegramConfig, texts: Texts): TelegramText {
   const fits = withinCharacters(MESSAGE_LIMIT);
-  const isFallback = texts.isPlain && !texts.isDigest && !texts.isAnnouncement;
-  const parseMode = isFallback ? '' : config.parseMode;
+  const { parseMode } = config;
   const layout = { markup: telegramMarkup(parseMode) };
   const text =
     parseMode === 'HTML'

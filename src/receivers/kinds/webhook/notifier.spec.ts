@@ -9,7 +9,7 @@ import { keyForBody } from '../../../notify/idempotency.ts';
 import { type Templating, uniformTexts } from '../../templating.ts';
 import { aFlushedAlert, aNotification } from '../../testing/notifications.ts';
 import { receiverDeps } from '../../testing/samples.ts';
-import { failingTemplating, plainTemplating } from '../../testing/templating.ts';
+import { failingTemplating, plainTemplating, realTemplating } from '../../testing/templating.ts';
 import { type Responder, startServer, type TestServer } from '../../testing/test-server.ts';
 import { Opened, turns } from '../../testing/using.ts';
 import { WebhookNotifier } from './notifier.ts';
@@ -177,7 +177,7 @@ describe('a webhook', () => {
     expect(server.received[0]?.body).toBe('{"a":{"k (firing)":null},"b":["x (firing)",12,3]}\n');
   });
 
-  it('keeps literal payload values in the plain-text fallback', async () => {
+  it('keeps literal payload values in a generated message', async () => {
     const server = await startTestServer();
     const plain = (): string => 'plain';
     const texts = uniformTexts({
@@ -194,6 +194,18 @@ describe('a webhook', () => {
     const notifier = building({ url: new Secret(server.origin), payload }, {}, fallbackTemplating);
     await notifier.notify(aNotification(), signal);
     expect(server.received[0]?.body).toBe('{"content":"plain","msgtype":"text"}\n');
+  });
+
+  it('replaces only the payload value whose template fails', async () => {
+    const server = await startTestServer();
+    const payload = { action: '{{ .Status }}', priority: '{{ 1 }}', text: '{{ slice "a" 0 20 }}' };
+    const notifier = building({ url: new Secret(server.origin), payload }, {}, realTemplating());
+    await notifier.notify(aNotification(), signal);
+    expect(JSON.parse(server.received[0]?.body ?? '')).toEqual({
+      action: 'firing',
+      priority: 1,
+      text: expect.stringContaining('its template failed'),
+    });
   });
 
   it('passes at most max_alerts alerts to templates', async () => {

@@ -111,7 +111,7 @@ export class WebhookNotifier implements Notifier {
         const rendered = renderData(payload, {
           // A key that fails to render is kept as written, so that its value is not lost.
           key: (template) => unlessItFails(texts, () => texts.required(template)) ?? template,
-          // The fallback replaces every message, so strings without template actions must bypass it.
+          // A shift notice replaces every message, so strings without template actions must bypass it.
           value: (text) => (text.includes(TEMPLATE) ? texts.message(text) : text),
           readYaml: this.#deps.readYaml,
         });

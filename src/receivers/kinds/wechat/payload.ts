@@ -32,7 +32,6 @@ function renderRecipients({ toUser, toParty, toTag }: WechatConfig, texts: Texts
     unlessItFails(texts, () => texts.required(template)) || undefined;
   const all = { touser: made(toUser), toparty: made(toParty), totag: made(toTag) };
   const hasRecipient = Object.values(all).some((each) => each !== undefined);
-  if (texts.isPlain && !hasRecipient)
-    for (const each of [toUser, toParty, toTag]) texts.required(each);
+  if (!hasRecipient) for (const each of [toUser, toParty, toTag]) texts.required(each);
   return all;
 }
