@@ -1,12 +1,12 @@
 import type { HttpResponse } from '../../../http-client/http-sender.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
 import { attempt } from '../../http/attempt.ts';
-import { CorrectionReporter } from '../../correction-reporter.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import { parsedObject, textAt } from '../../http/reply.ts';
 import { finalFailure } from '../../http/retry.ts';
+import { CorrectionReporter } from './correction-reporter.ts';
 import { ntfyPayload } from './payload.ts';
 import type { NtfyConfig } from './schema.ts';
 import { addressOf, TOPIC_IN_URL, withoutTopic } from './topic.ts';

@@ -34,19 +34,20 @@ export interface OpsgenieRequest {
 }
 
 /**
- * The requests for a notification, in order: close the alert, or create it and optionally update it. Values that had to
- * be corrected are reported in `corrections`.
+ * The requests for a notification, in order: close the alert, or create it and optionally update it. With
+ * `isCorrected`, the secondary fields are limited to what OpsGenie accepts too.
  */
 export function opsgenieRequests(
   config: OpsgenieConfig,
   notification: Notification,
   texts: Texts,
-  corrections: string[] = [],
+  isCorrected = false,
 ): readonly OpsgenieRequest[] {
   const alias = groupKeyHash(notification);
   const ofAlias = (what: string): string =>
     extendUrl(config.apiUrl, `v2/alerts/${alias}/${what}`, { identifierType: 'alias' });
-  const source = truncateRunes(texts.detail(config.source, 'Alertmanager'), LIMITS.source);
+  const limit = (name: keyof typeof LIMITS): number => (isCorrected ? LIMITS[name] : Infinity);
+  const source = truncateRunes(texts.detail(config.source, 'Alertmanager'), limit('source'));
   if (statusOf(notification) === 'resolved') {
     return [request('POST', ofAlias('close'), { source })];
   }
@@ -56,18 +57,19 @@ export function opsgenieRequests(
   );
   const fits = withinCharacters(LIMITS.description);
   const description = texts.message(config.description, fits) || undefined;
+  const priority = texts.detail(config.priority);
   const alert = {
     alias,
     message,
     description,
-    details: limitDetails(detailsOf(config, notification, texts)),
+    details: limitDetails(detailsOf(config, notification, texts), limit('details')),
     source,
     responders: respondersOf(config, texts),
-    tags: parts(texts.detail(config.tags), LIMITS.tags, LIMITS.tag),
-    note: truncateRunes(texts.detail(config.note), LIMITS.note) || undefined,
-    priority: priorityOf(texts.detail(config.priority), corrections),
-    entity: truncateRunes(texts.detail(config.entity), LIMITS.entity) || undefined,
-    actions: parts(texts.detail(config.actions), LIMITS.actions, LIMITS.action),
+    tags: parts(texts.detail(config.tags), limit('tags'), limit('tag')),
+    note: truncateRunes(texts.detail(config.note), limit('note')) || undefined,
+    priority: isCorrected ? validPriority(priority) : priority || undefined,
+    entity: truncateRunes(texts.detail(config.entity), limit('entity')) || undefined,
+    actions: parts(texts.detail(config.actions), limit('actions'), limit('action')),
   };
   const create = request('POST', extendUrl(config.apiUrl, 'v2/alerts'), alert);
   if (!config.updateAlerts) return [create];
@@ -140,17 +142,16 @@ function parts(
 }
 
 /** `P1` to `P5`. Any other value yields undefined, which OpsGenie treats as P3. */
-function priorityOf(text: string, corrections: string[]): string | undefined {
-  const priority = text.trim().toUpperCase();
-  if (priority === '') return undefined;
-  if (/^P[1-5]$/.test(priority)) return priority;
-  corrections.push(`invalid priority ${JSON.stringify(text)}: expected P1 to P5; priority omitted`);
-  return undefined;
+function validPriority(text: string): string | undefined {
+  return /^P[1-5]$/.exec(text.trim().toUpperCase())?.[0];
 }
 
 /** Skips the details that would exceed the size limit, so that one long value does not displace the rest. */
-function limitDetails(details: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
-  let left = LIMITS.details;
+function limitDetails(
+  details: ReadonlyMap<string, string>,
+  limit: number,
+): ReadonlyMap<string, string> {
+  let left = limit;
   const kept = new Map<string, string>();
   for (const [name, value] of details) {
     const size = name.length + value.length;

@@ -3,11 +3,11 @@ import type { ReceiverDeps } from '../../deps.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import type { HttpResponse } from '../../../http-client/http-sender.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
-import { CorrectionReporter } from '../../correction-reporter.ts';
+import { Corrector } from '../../http/corrector.ts';
 import { listAt, parsedObject, textAt } from '../../http/reply.ts';
 import { finalFailure } from '../../http/retry.ts';
 import { withIntegrationTimeout } from '../../../http-client/integration-timeout.ts';
-import { pagerdutyEvent } from './payload.ts';
+import { type PagerdutyEvent, pagerdutyEvent } from './payload.ts';
 import type { PagerdutyConfig } from './schema.ts';
 
 /** Rate-limit status codes other than 429, by API version. Source: PagerDuty's Events API documentation. */
@@ -20,27 +20,29 @@ const KEY = { 1: 'service', 2: 'routing' };
 export function createPagerdutySend(config: PagerdutyConfig, deps: ReceiverDeps): SendFunction {
   const { clock, readText, readYaml, templating } = deps;
   const name = KEY[config.version];
-  const reporter = new CorrectionReporter();
+  const corrector = new Corrector();
   return async (sender, notification, signal) => {
     const given = await readSecret(`${name}_key`, config.key, config.keyFile, readText);
-    const { key, body, corrections } = templating.render(notification, (texts) =>
-      pagerdutyEvent({ config, notification, texts, key: given, readYaml }),
-    );
-    if (key === '') return finalFailure(`${name} key cannot be empty`);
     const own = { kind: 'pagerduty', timeoutMs: config.timeoutMs };
-    const result = await withIntegrationTimeout(clock, own, signal, (limited) =>
-      attempt(sender, {
-        url: config.url,
-        body,
-        signal: limited,
-        notificationSignal: signal,
-        retryCodes: RETRY_CODES[config.version],
-        describe,
-        secrets: [key],
-        defaultPauseMs: DEFAULT_PAUSE_MS,
-      }),
-    );
-    return reporter.report(result, corrections);
+    const render = (isCorrected: boolean): PagerdutyEvent =>
+      templating.render(notification, (texts) =>
+        pagerdutyEvent({ config, notification, texts, key: given, readYaml, isCorrected }),
+      );
+    return corrector.send(render, async ({ key, body }) => {
+      if (key === '') return finalFailure(`${name} key cannot be empty`);
+      return withIntegrationTimeout(clock, own, signal, (limited) =>
+        attempt(sender, {
+          url: config.url,
+          body,
+          signal: limited,
+          notificationSignal: signal,
+          retryCodes: RETRY_CODES[config.version],
+          describe,
+          secrets: [key],
+          defaultPauseMs: DEFAULT_PAUSE_MS,
+        }),
+      );
+    });
   };
 }
 

@@ -24,17 +24,24 @@ it.each([
       text === '{{ .Long }}' ? (fits(long) ? long : 'as many as fit') : text,
   };
   const readYaml = () => ({ tree: undefined, problems: ['no YAML'] });
-  const { body } = pagerdutyEvent({ config, notification, texts, key: 'k', readYaml });
+  const { body } = pagerdutyEvent({
+    config,
+    notification,
+    texts,
+    key: 'k',
+    readYaml,
+    isCorrected: false,
+  });
   const { payload } = JSON.parse(body) as { payload: { custom_details: Record<string, string> } };
   expect(payload.custom_details).toMatchObject({ long: 'as many as fit', other: 'short' });
 });
 
 it.each([
-  ['warning', 'warning', 0],
-  ['CRITICAL', 'critical', 0],
-  ['none', 'critical', 1],
-  ['', 'error', 0],
-])('the severity %p is sent as %s', (given, sent, corrections) => {
+  ['warning', 'warning'],
+  ['CRITICAL', 'critical'],
+  ['none', 'critical'],
+  ['', 'error'],
+])('the severity %p is corrected to %s', (given, sent) => {
   const alerts = ['info', 'critical'].map((severity) =>
     aFlushedAlert('firing', { alertname: 'A', severity }),
   );
@@ -42,7 +49,13 @@ it.each([
   const config = configOf(pagerdutySchema, { routing_key: new Secret('k'), severity: given });
   const readYaml = () => ({ tree: undefined, problems: ['no YAML'] });
   const texts = plainTexts(notification);
-  const event = pagerdutyEvent({ config, notification, texts, key: 'k', readYaml });
+  const event = pagerdutyEvent({
+    config,
+    notification,
+    texts,
+    key: 'k',
+    readYaml,
+    isCorrected: true,
+  });
   expect(JSON.parse(event.body)).toMatchObject({ payload: { severity: sent } });
-  expect(event.corrections).toHaveLength(corrections);
 });

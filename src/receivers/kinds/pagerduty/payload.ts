@@ -28,27 +28,25 @@ export interface EventParts {
   /** The unrendered template. */
   readonly key: string;
   readonly readYaml: ReadYaml;
+  /** Whether to replace a severity that PagerDuty rejects. */
+  readonly isCorrected: boolean;
 }
 
-/** An event, and the corrections applied so that PagerDuty accepts it. */
 export interface PagerdutyEvent {
   /** May be empty, which the caller must reject. */
   readonly key: string;
   readonly body: string;
-  readonly corrections: readonly string[];
 }
 
 export function pagerdutyEvent(parts: EventParts): PagerdutyEvent {
   const { config, texts } = parts;
   const key = texts.required(parts.key);
-  const corrections: string[] = [];
-  const event = config.version === 1 ? eventV1(parts, key) : eventV2(parts, key, corrections);
+  const event = config.version === 1 ? eventV1(parts, key) : eventV2(parts, key);
   const serialize = (details: Details): string => `${goJson(event(details))}\n`;
   const details = wholeDetails(parts);
   const body = details && serialize(details);
-  if (body !== undefined && Buffer.byteLength(body) <= EVENT_LIMIT)
-    return { key, body, corrections };
-  return { key, body: serialize(detailsThatFit(parts)), corrections };
+  if (body !== undefined && Buffer.byteLength(body) <= EVENT_LIMIT) return { key, body };
+  return { key, body: serialize(detailsThatFit(parts)) };
 }
 
 /** Undefined if the details cannot fit. Skips parsing them, which is slow with thousands of alerts. */
@@ -99,11 +97,7 @@ function eventV1(parts: EventParts, key: string): (details: Details) => GoJson {
   return (details) => ({ ...event, details: details.size === 0 ? undefined : details });
 }
 
-function eventV2(
-  parts: EventParts,
-  key: string,
-  corrections: string[],
-): (details: Details) => GoJson {
+function eventV2(parts: EventParts, key: string): (details: Details) => GoJson {
   const { config, notification, texts } = parts;
   const event = {
     routing_key: key,
@@ -114,7 +108,7 @@ function eventV2(
     // PagerDuty requires all three of these fields.
     summary: summaryOf(parts) || plainTitle(notification),
     source: texts.detail(config.source, 'Alertmanager') || 'Alertmanager',
-    severity: severityFor(parts, corrections),
+    severity: severityFor(parts),
     class: texts.detail(config.class) || undefined,
     component: texts.detail(config.component) || undefined,
     group: texts.detail(config.group) || undefined,
@@ -132,17 +126,14 @@ function eventV2(
   });
 }
 
-/** One of PagerDuty's four severities. If invalid or empty, as in a mixed group, the most severe alert's is used. */
-function severityFor({ config, notification, texts }: EventParts, corrections: string[]): string {
+/** The correction of an invalid or empty severity, as in a mixed group, is that of the most severe alert. */
+function severityFor({ config, notification, texts, isCorrected }: EventParts): string {
   const given = texts.detail(config.severity, 'error');
+  if (!isCorrected) return given;
   const usual = given.trim().toLowerCase();
   if (SEVERITIES.includes(usual)) return usual;
   const worst = worstSeverity(notification.alerts);
-  const severity = worst === 'none' ? 'error' : worst;
-  corrections.push(
-    `invalid severity ${JSON.stringify(given)}: expected critical, error, warning or info; using the severity of the most severe alert`,
-  );
-  return severity;
+  return worst === 'none' ? 'error' : worst;
 }
 
 function summaryOf({ config, texts }: EventParts): string {

@@ -1,21 +1,22 @@
 import type { SendResult } from '../../../notify/notifier.ts';
 import { attempt, unrecognizedResponse } from '../../http/attempt.ts';
 import type { ReceiverDeps } from '../../deps.ts';
+import { Corrector } from '../../http/corrector.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import type { HttpResponse } from '../../../http-client/http-sender.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
 import { parsedObject, textAt } from '../../http/reply.ts';
 import { extendUrl, withSlash } from '../../../http-client/url-parts.ts';
-import { rocketchatPayload } from './payload.ts';
+import { type RocketchatMessage, rocketchatPayload } from './payload.ts';
 import type { RocketchatConfig } from './schema.ts';
 
 export function createRocketchatSend(config: RocketchatConfig, deps: ReceiverDeps): SendFunction {
   const { readText, templating } = deps;
   const url = extendUrl(withSlash(config.apiUrl), 'api/v1/chat.postMessage');
+  const corrector = new Corrector();
   return async (sender, notification, signal) => {
-    const { channel, body } = templating.render(notification, (texts) =>
-      rocketchatPayload(config, texts),
-    );
+    const render = (isCorrected: boolean): RocketchatMessage =>
+      templating.render(notification, (texts) => rocketchatPayload(config, texts, isCorrected));
     const token = await readSecret('token', config.token, config.tokenFile, readText);
     const id = await readSecret('token_id', config.tokenId, config.tokenIdFile, readText);
     const headers = {
@@ -23,9 +24,11 @@ export function createRocketchatSend(config: RocketchatConfig, deps: ReceiverDep
       'x-auth-token': token,
       'x-user-id': id,
     };
-    const prefix = `channel ${JSON.stringify(channel)}`;
     const secrets = [token, id];
-    return attempt(sender, { url, body, signal, headers, prefix, secrets, interpret });
+    return corrector.send(render, ({ channel, body }) => {
+      const prefix = `channel ${JSON.stringify(channel)}`;
+      return attempt(sender, { url, body, signal, headers, prefix, secrets, interpret });
+    });
   };
 }
 
@@ -33,7 +36,8 @@ export function createRocketchatSend(config: RocketchatConfig, deps: ReceiverDep
 function interpret({ body }: HttpResponse): SendResult {
   const reply = parsedObject(body);
   if (reply?.['success'] === true) return { kind: 'sent' };
-  if (reply?.['success'] === undefined) return unrecognizedResponse(body);
+  if (reply?.['success'] === undefined)
+    return unrecognizedResponse(body, { retry: reply === undefined });
   const message = `error response from Rocketchat: ${textAt(reply, 'error')}`;
   return { kind: 'failed', retry: false, reason: 'clientError', message };
 }

@@ -6,8 +6,10 @@ import { AT_MENTION, BASIC_MARKDOWN } from '../../texts/markup.ts';
 import type { RocketchatConfig } from './schema.ts';
 
 const TITLE_LIMIT = 1024;
-/** Maximum attachment text in UTF-16 units. Source: Rocket.Chat's `Message_MaxAllowedSize`. */
+/** Maximum attachment text in UTF-16 units. Source: the default of Rocket.Chat's `Message_MaxAllowedSize`. */
 const TEXT_LIMIT = 5000;
+/** Administrators can raise that setting. This keeps a request below the 1 MiB that proxies commonly allow. */
+const RAISED_TEXT_LIMIT = 100_000;
 /** In code points, each of which may be two UTF-16 units. */
 const MESSAGE_TEXT_LIMIT = TEXT_LIMIT / 2;
 const MARKUP = { ...BASIC_MARKDOWN, mentions: AT_MENTION };
@@ -18,17 +20,23 @@ export interface RocketchatMessage {
   readonly body: string;
 }
 
-/** All content goes into one attachment. */
-export function rocketchatPayload(config: RocketchatConfig, texts: Texts): RocketchatMessage {
+/** All content goes into one attachment. The default size limit applies to generated texts, and with `isCorrected`. */
+export function rocketchatPayload(
+  config: RocketchatConfig,
+  texts: Texts,
+  isCorrected: boolean,
+): RocketchatMessage {
   const detail = detailsOf(texts);
   const channel = texts.required(config.channel);
   const attribute = attributesOf(texts);
   const title = unlessEmpty(truncateRunes(texts.title(config.title, MARKUP), TITLE_LIMIT));
   const layout = { markup: MARKUP, title: config.title };
+  const isGenerated = texts.isPlain ?? texts.isGenerated(config.text);
+  const limit = isCorrected || isGenerated ? TEXT_LIMIT : RAISED_TEXT_LIMIT;
   const attachment = {
     title,
     title_link: detail(config.titleLink),
-    text: unlessEmpty(texts.message(config.text, (text) => text.length <= TEXT_LIMIT, layout)),
+    text: unlessEmpty(texts.message(config.text, (text) => text.length <= limit, layout)),
     image_url: detail(config.imageUrl),
     thumb_url: detail(config.thumbUrl),
     color: unlessEmpty(texts.attribute(config.color, 'red')),

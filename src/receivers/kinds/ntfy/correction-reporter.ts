@@ -1,12 +1,9 @@
-import type { SendResult } from '../notify/notifier.ts';
+import type { SendResult } from '../../../notify/notifier.ts';
 
 /** Bounds the set: warnings can contain label values, so each may be unique. */
 const MAX_REPORTED = 100;
 
-/**
- * Reports the corrections that an integration applied to keep the service from rejecting a notification. Each is
- * reported once, with the first notification that it affects.
- */
+/** Reports each correction of a topic or URL once, with the first notification that it affects. */
 export class CorrectionReporter {
   readonly #reported = new Set<string>();
 
