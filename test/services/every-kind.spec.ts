@@ -88,12 +88,12 @@ describe.each(CASES.map((each) => [each.kind, each.name, each] as const))(
       expect(lab.service.shown).toHaveLength(isFinal ? 0 : 1);
     });
 
-    it('shows a group once if a proxy responds instead of the service', async () => {
+    it('shows a group once if a gateway confirms it instead of the service', async () => {
       const lab = new Lab(each);
       lab.fault = async ({ method }, respond) => {
         const own = respond();
         return method === 'POST' && own.status < 300 && lab.service.shown.length > 0
-          ? plain(200, '<html>accepted</html>', { 'content-type': 'text/html' })
+          ? plain(200, 'OK', { 'content-type': 'text/html' })
           : own;
       };
       const report = await lab.notify(alerts(3, lab.clock.now()), { forMs: 300_000 });

@@ -61,3 +61,22 @@ it('pushover: waits five seconds before it repeats a failed request', async () =
   await lab.notify(alerts(1, lab.clock.now()));
   expect(times).toEqual([0, 5000]);
 });
+
+it('msteams: a gateway that echoes an alert about an HTTP error has accepted it', async () => {
+  const lab = new Lab(caseOf('msteams'));
+  const echo = { text: 'Microsoft Teams endpoint returned HTTP error 503' };
+  lab.fault = () => Promise.resolve(json(200, echo));
+  const report = await lab.notify(alerts(1, lab.clock.now()), { forMs: 120_000 });
+  expect(report.integrations).toMatchObject([{ kind: 'sent' }]);
+});
+
+it.each(['slack', 'telegram', 'rocketchat', 'wechat', 'dingtalk', 'feishu', 'wecom_robot'])(
+  '%s: a login page with status 200 is not a delivery',
+  async (kind) => {
+    const lab = new Lab(caseOf(kind));
+    lab.fault = ({ url }, respond) =>
+      Promise.resolve(url.includes('gettoken') ? respond() : plain(200, '<html>Sign in'));
+    const report = await lab.notify(alerts(1, lab.clock.now()), { forMs: 300_000 });
+    expect(report.integrations).toMatchObject([{ kind: 'failed' }]);
+  },
+);

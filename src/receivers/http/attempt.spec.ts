@@ -21,9 +21,26 @@ it('redacts a warning before it truncates it', async () => {
   const sender = new ScriptedSender(SECRET.repeat(1000));
   const result = await attempt(sender, {
     ...request,
-    interpret: ({ body }) => unrecognizedResponse(body),
+    interpret: ({ body }) => ({
+      kind: 'sent',
+      warnings: [{ code: 'unrecognized_response', detail: body }],
+    }),
   });
   expect(result).toMatchObject({
     warnings: [{ code: 'unrecognized_response', detail: expect.stringMatching(/^[<>a-z]+…$/) }],
   });
+});
+
+it.each([
+  ['', 'sent'],
+  ['OK\n', 'sent'],
+  ['{"ok":true}', 'sent'],
+  ['{"success":true}', 'sent'],
+  ['{"result":"success","msg":""}', 'sent'],
+  ['<!doctype html><title>Sign in</title>', 'failed'],
+  ['invalid_payload', 'failed'],
+  ['{"success":false}', 'failed'],
+  ['{"errcode":40008}', 'failed'],
+])('the unrecognized response %j counts as %s', (body, kind) => {
+  expect(unrecognizedResponse(body, { retry: false }).kind).toBe(kind);
 });

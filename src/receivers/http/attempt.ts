@@ -1,6 +1,7 @@
 import type { SendResult } from '../../notify/notifier.ts';
 import type { HttpResponse, HttpSender, RequestBody } from '../../http-client/http-sender.ts';
 import { pauseOf } from './pause.ts';
+import { parsedObject } from './reply.ts';
 import { redactText } from '../../http-client/redact-text.ts';
 import { REDACTED, redactAckLinks, redactUrl } from '../../http-client/redact-url.ts';
 import { resultOfError, resultOfStatus, truncateDetails } from './retry.ts';
@@ -72,9 +73,17 @@ export async function attempt(sender: HttpSender, request: Attempt): Promise<Sen
   }
 }
 
-/** For `interpret`: the response comes from a proxy or relay that accepted the message, so a retry would duplicate it. */
-export function unrecognizedResponse(body: string): SendResult {
-  return { kind: 'sent', warnings: [{ code: 'unrecognized_response', detail: body }] };
+/**
+ * For `interpret`: a 2xx response that is not in the service's format. Login pages, maintenance pages and wrong URLs
+ * respond with 200 too, so it is a failure unless it is empty or reports success, as compatible services do.
+ */
+export function unrecognizedResponse(body: string, { retry }: { retry: boolean }): SendResult {
+  const reply = parsedObject(body) ?? {};
+  const reportsSuccess =
+    reply['ok'] === true || reply['success'] === true || reply['result'] === 'success';
+  if (reportsSuccess || /^(?:ok)?$/i.test(body.trim()))
+    return { kind: 'sent', warnings: [{ code: 'unrecognized_response', detail: body }] };
+  return { kind: 'failed', retry, reason: 'other', message: `unrecognized response: ${body}` };
 }
 
 /** Adds the pause that the response requests, unless `interpret` has set one. */

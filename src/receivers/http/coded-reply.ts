@@ -29,7 +29,8 @@ export function codedReplies(codes: ReplyCodes): Pick<Attempt, 'interpret' | 'is
 function interpretReply({ body }: HttpResponse, codes: ReplyCodes): SendResult {
   const reply = parsedObject(body);
   const code = reply?.[codes.codeKey];
-  if (reply === undefined || typeof code !== 'number') return unrecognizedResponse(body);
+  if (reply === undefined || typeof code !== 'number')
+    return unrecognizedResponse(body, { retry: false });
   if (code === 0) return { kind: 'sent' };
   const message = textAt(reply, codes.messageKey);
   const isLimited =

@@ -48,13 +48,18 @@ describe('a Rocket.Chat response', () => {
       'no success field',
       '{}',
       200,
-      { kind: 'sent', warnings: [{ code: 'unrecognized_response', detail: '{}' }] },
+      { ...failed, reason: 'other', message: 'channel "#a": unrecognized response: {}' },
     ],
     [
       'no JSON',
       'oops',
       200,
-      { kind: 'sent', warnings: [{ code: 'unrecognized_response', detail: 'oops' }] },
+      {
+        kind: 'failed',
+        retry: true,
+        reason: 'other',
+        message: 'channel "#a": unrecognized response: oops',
+      },
     ],
     [
       'a bad status',

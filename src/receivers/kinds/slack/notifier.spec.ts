@@ -62,8 +62,9 @@ describe('a Slack response with status 200', () => {
       'another word',
       respondWith('text/html', 'no_service at /secret-path'),
       {
-        kind: 'sent',
-        warnings: [{ code: 'unrecognized_response', detail: 'no_service at <redacted>' }],
+        kind: 'failed',
+        retry: false,
+        message: 'channel "#a": unrecognized response: no_service at <redacted>',
       },
     ],
     [
@@ -86,8 +87,8 @@ describe('a Slack response with status 200', () => {
       json({ ok: false, error: 'ratelimited' }),
       { kind: 'failed', retry: true, reason: 'rateLimited' },
     ],
-    ['invalid JSON with a JSON content type', json('{'), { kind: 'sent' }],
-    ['JSON that is no object', json('[]'), { kind: 'sent' }],
+    ['invalid JSON with a JSON content type', json('{'), { kind: 'failed', retry: true }],
+    ['JSON that is no object', json('[]'), { kind: 'failed', retry: true }],
   ])('is interpreted by its body: %s', async (_name, respond, expected) => {
     expect(await outcome(respond)).toMatchObject(expected);
   });

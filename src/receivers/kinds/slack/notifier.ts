@@ -246,16 +246,14 @@ function recordMessage(
   return { ...result, receiverData: noted };
 }
 
-/**
- * The API returns JSON and can fail with status 200; a webhook returns `ok`. Any other 200 comes from a compatible
- * service and counts as success, because a retry would duplicate the message.
- */
+/** The API returns JSON and can fail with status 200; a webhook returns `ok`. */
 function interpretResponse({ headers, body }: HttpResponse): SendResult {
   const type = headers['content-type'];
   const isJson = typeof type === 'string' && type.startsWith('application/json');
   const reply = isJson ? parsedObject(body) : undefined;
   if (body === 'ok' || reply?.['ok'] === true) return { kind: 'sent' };
-  if (reply?.['ok'] !== false) return unrecognizedResponse(body);
+  if (reply?.['ok'] !== false)
+    return unrecognizedResponse(body, { retry: isJson && reply === undefined });
   const error = textAt(reply, 'error');
   return {
     kind: 'failed',

@@ -92,7 +92,7 @@ describe('a Telegram response', () => {
       'invalid JSON',
       '<html>',
       200,
-      { kind: 'sent', warnings: [{ code: 'unrecognized_response', detail: '<html>' }] },
+      { kind: 'failed', retry: true, reason: 'other', message: 'unrecognized response: <html>' },
     ],
   ])('is interpreted by its body: %s', async (_name, body, status, expected) => {
     expect(await notify(await startTestServer(body, status))).toMatchObject(expected);

@@ -101,7 +101,7 @@ async function chatOf({ chatId, chatIdFile }: TelegramConfig, read: ReadText): P
 function interpret({ body }: HttpResponse): SendResult {
   const reply = parsedObject(body);
   if (reply?.['ok'] === true) return { kind: 'sent' };
-  if (reply?.['ok'] === undefined) return unrecognizedResponse(body);
+  if (reply?.['ok'] === undefined) return unrecognizedResponse(body, { retry: true });
   const code = Number(reply['error_code'] ?? 0);
   const pauseMs = pauseInBody(body);
   return {

@@ -96,7 +96,7 @@ const INVALID_RECIPIENT_FIELDS = {
 
 function interpret({ body }: HttpResponse, dropToken: () => void): SendResult {
   const reply = parsedObject(body);
-  if (reply === undefined) return unrecognizedResponse(body);
+  if (reply === undefined) return unrecognizedResponse(body, { retry: true });
   const code = reply['errcode'] ?? 0;
   if (code === 0) return sentResult(reply);
   const isTokenError = code === TOKEN_EXPIRED || code === TOKEN_INVALID;

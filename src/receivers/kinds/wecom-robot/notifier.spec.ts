@@ -85,10 +85,10 @@ describe('wecom_robot', () => {
     });
   });
 
-  it('does not resend after an unrecognized response', async () => {
+  it('fails if a web page responds', async () => {
     expect(await sendNotification(new ScriptedSender('<html>'), {})).toMatchObject({
-      kind: 'sent',
-      warnings: [{ code: 'unrecognized_response', detail: '<html>' }],
+      kind: 'failed',
+      message: 'unrecognized response: <html>',
     });
   });
 
