@@ -16,6 +16,7 @@ describe('renderData', () => {
     ['a whole number', '12', '12'],
     ['a number too large for a double', '12345678901234567890', '12345678901234567890'],
     ['nothing', '', 'null'],
+    ['a YAML null', 'null\n', 'null'],
     ['a YAML boolean', 'yes', 'true'],
     ['a quoted number as a string', '"12"', '"12"'],
     ['a quoted number in a map', { field: { id: '"15129"' } }, '{"field":{"id":"15129"}}'],
@@ -47,6 +48,16 @@ describe('renderData', () => {
       expect(JSON.parse(render(text))).toBe(text);
     },
   );
+
+  it.each([
+    '%LINK-3-UPDOWN: Gi0/7',
+    '\n%CPU\n---\na: 1',
+    ': disk full',
+    '...\nlast line',
+    '#alerts',
+  ])('keeps the text %j, which YAML would drop or take for a map', (text) => {
+    expect(JSON.parse(render(text))).toBe(text);
+  });
 
   it('parses toJson output identically on the fast path and as YAML', () => {
     fc.assert(

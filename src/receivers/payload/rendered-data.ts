@@ -38,12 +38,19 @@ export function renderData(value: unknown, rendering: DataRendering): GoJson {
  */
 const QUOTED = /^(?:"[^"\\\n]*(?:\\.[^"\\\n]*)*"|'[^'\n]*(?:''[^'\n]*)*')$/;
 
+/** Any other text that parses as null, such as `#alerts` or `...`, would be lost. */
+const NULL = /^(?:|~|null|Null|NULL)$/;
+/** A directive or an empty key, as in `%LINK-3-UPDOWN` and `: disk full`. Go's parser rejects both. */
+const NOT_YAML = /^\s*(?:%|:(?:\s|$))/;
+
 function valueOf(text: string, readYaml: ReadYaml): GoJson {
   const quick = fromJson(text);
   if (quick !== undefined) return quick;
+  if (NOT_YAML.test(text)) return text;
   const { tree, problems } = readYaml(text);
   if (problems.length > 0) return text;
   const value = tree === undefined ? null : fromTree(tree);
+  if (value === null) return NULL.test(text.trim()) ? null : text;
   return typeof value === 'string' && !QUOTED.test(text.trim()) ? text : value;
 }
 
