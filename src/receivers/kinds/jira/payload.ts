@@ -3,6 +3,7 @@ import { compareBytewise } from '../../../base/compare.ts';
 import type { Notification } from '../../../notify/notifier.ts';
 import { withinCharacters } from '../../payload/fits.ts';
 import { groupKeyHash } from '../../payload/group-key-hash.ts';
+import { oneLine } from '../../payload/one-line.ts';
 import { plainTitle } from '../../payload/plain-title.ts';
 import { type ReadYaml, renderData } from '../../payload/rendered-data.ts';
 import type { Texts } from '../../templating.ts';
@@ -35,11 +36,8 @@ export function jiraIssue(
   readYaml: ReadYaml,
 ): JiraIssue {
   const project = texts.required(config.project);
-  // Jira rejects a summary with line breaks.
-  const oneLine = texts
-    .detail(config.summary.template, plainTitle(notification))
-    .replace(/\s+/g, ' ');
-  const summary = truncateRunes(oneLine.trim(), LIMITS.summary);
+  const title = texts.detail(config.summary.template, plainTitle(notification));
+  const summary = truncateRunes(oneLine(title), LIMITS.summary);
   const description = descriptionOf(config, texts);
   const common: Fields = new Map([
     ['issuetype', named(texts.required(config.issueType))],

@@ -28,7 +28,7 @@ export function pushoverMessage(
   const token = texts.required(keys.token);
   const user = texts.required(keys.userKey);
   // Priority 2 ignores quiet hours and repeats until it is acknowledged in the app.
-  const fallback = statusOf(notification) === 'firing' && texts.isAnnouncement !== true ? '2' : '0';
+  const fallback = statusOf(notification) === 'firing' ? '2' : '0';
   const form = goQuery({
     token,
     user,
@@ -57,9 +57,10 @@ function messageOf({ html, title, message }: PushoverConfig, texts: Texts): stri
   return text.trim() || '(no details)';
 }
 
-/** -2 to 2. Any other value yields the default. */
+/** -2 to 2. An empty value is the normal priority, and an invalid one yields the default. */
 function priorityOf(text: string, fallback: string): string {
-  return /^-?[0-2]$/.test(text.trim()) ? text.trim() : fallback;
+  const priority = text.trim() || '0';
+  return /^-?[0-2]$/.test(priority) ? priority : fallback;
 }
 
 function seconds(ms: number): string {

@@ -3,6 +3,7 @@ import { compareBytewise } from '../../../base/compare.ts';
 import { keyForBody } from '../../../notify/idempotency.ts';
 import type { Notification } from '../../../notify/notifier.ts';
 import { groupKeyHash } from '../../payload/group-key-hash.ts';
+import { oneLine } from '../../payload/one-line.ts';
 import { type Texts, unlessItFails } from '../../templating.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
 import { goQuery } from '../../../http-client/url-parts.ts';
@@ -60,9 +61,9 @@ function deduplicationId(
   return createHash('sha256').update(`${groupKey}\0${nowMs}\0${message}`).digest('hex');
 }
 
-/** SNS rejects subjects that are too long or contain line breaks or control characters. */
+/** SNS rejects subjects that are too long, start with a space, or contain line breaks or control characters. */
 function subjectOf(text: string): string {
-  return truncateRunes(text.replace(/[\s\p{Cc}]+/gu, ' ').trim(), LIMITS.subject);
+  return truncateRunes(oneLine(text).trimStart(), LIMITS.subject);
 }
 
 type Attribute = readonly [name: string, value: string];
