@@ -1,3 +1,4 @@
+import { isRequestUri } from '../../base/schema/go-url.ts';
 import { type Alert, ZERO_TIME_MS } from '../../alerts/alert.ts';
 import { type ParsedTime, parseAlertTime } from '../../base/time-format.ts';
 import { messageOf } from '../../base/errors.ts';
@@ -8,7 +9,6 @@ import { kindOf, required, unreadable as unreadableBody } from './body-errors.ts
 import { dateProblem } from './date-problem.ts';
 import { ApiError } from '../http/api-error.ts';
 import { readJson } from './read-json.ts';
-import { isUri } from './uri.ts';
 
 export interface DecodeOptions {
   readonly interner: LabelInterner;
@@ -103,7 +103,7 @@ function missing(
 ): ApiError | undefined {
   if (fields === undefined) return required(String(i));
   if (labels === undefined) return required(`${i}.labels`);
-  if (generatorUrl === '' || isUri(generatorUrl)) return undefined;
+  if (generatorUrl === '' || isRequestUri(generatorUrl)) return undefined;
   const message = `${i}.generatorURL in body must be of type uri: ${JSON.stringify(generatorUrl)}`;
   return ApiError.withCode(422, message, 601);
 }

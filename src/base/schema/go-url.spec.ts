@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { checkHttpUrl, parseGoUrl, hostAndPort } from './go-url.ts';
+import { checkHttpUrl, isRequestUri, parseGoUrl, hostAndPort } from './go-url.ts';
 
 describe('a URL', () => {
   it.each<[url: string, scheme: string, host: string]>([
@@ -36,6 +36,43 @@ describe('a URL', () => {
     ['http://x\ny', 'net/url: invalid control character in URL'],
   ])('%j is not an HTTP URL', (url, message) => {
     expect(() => checkHttpUrl(url)).toThrow(message);
+  });
+});
+
+// The expected results are those of Alertmanager 0.34.
+describe('a generator URL', () => {
+  it.each([
+    'http://p:9090/graph?g0.expr=a%3Eb&g0.tab=1',
+    'http://p/?a=%zz',
+    'http://p',
+    'http://[::1]:9090/x',
+    'http://p/a b',
+    'http://p/é',
+    'http://u:p@h/',
+    'http://<host>/graph',
+    'http://p:80#a',
+    'http://p/#%zz',
+    '/path',
+    '//a b/x',
+    'mailto:x',
+    '*',
+  ])('%j is accepted', (text) => {
+    expect(isRequestUri(text)).toBe(true);
+  });
+
+  it.each([
+    'http://p/%zz',
+    'http://p:port/',
+    'http://[::1',
+    'http://a b/',
+    '/%zz',
+    'not a url',
+    'example.org/x',
+    'http://p/\u0001',
+    '#a',
+    '',
+  ])('%j is rejected', (text) => {
+    expect(isRequestUri(text)).toBe(false);
   });
 });
 

@@ -13,6 +13,21 @@ export function checkHttpUrl(url: string): void {
   if (host === '') throw invalidUrl('missing host for URL');
 }
 
+/** Fast path for the usual generator URL. */
+const PLAIN_URL = /^https?:\/\/[\w.-]+(?::\d+)?(?:\/[!-$&->@-~]*)?(?:\?[!-~]*)?$/;
+
+/** go-openapi's `format: uri`, which is Go's `url.ParseRequestURI` without the fragment: an absolute URL or path. */
+export function isRequestUri(text: string): boolean {
+  if (PLAIN_URL.test(text)) return true;
+  const [url = ''] = text.split('#', 1);
+  try {
+    // In a request, a path that starts with `//` names no host.
+    return url === '*' || parseGoUrl(url.startsWith('/') ? `http://host${url}` : url).scheme !== '';
+  } catch {
+    return false;
+  }
+}
+
 /**
  * Parses like Go's `net/url`. The scheme is lowercased, and the host includes the port.
  * @throws CodedError `bad_url`
