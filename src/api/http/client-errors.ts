@@ -8,6 +8,8 @@ const ERROR_STATUSES: Readonly<Record<string, string>> = {
   ERR_HTTP_REQUEST_TIMEOUT: '408 Request Timeout',
 };
 
+const INVALID_URL = 'invalid URL: expected printable ASCII; percent-encode other characters\n';
+
 export interface ClientError extends Error {
   readonly code?: string;
   /** The last packet, and how much of it was parsed. */
@@ -16,7 +18,7 @@ export interface ClientError extends Error {
 }
 
 /** Node has no public way to find the response in progress on a connection. */
-type Connection = Duplex & { readonly _httpMessage?: ServerResponse | null };
+export type Connection = Duplex & { readonly _httpMessage?: ServerResponse | null };
 
 /**
  * A `clientError` listener. A client with oversized headers is usually still writing, and would get a reset instead of
@@ -28,7 +30,8 @@ export function rejectRequest({ code = '', rawPacket }: ClientError, socket: Con
   const isResponding = socket._httpMessage?.headersSent === true;
   if (socket.writable && !isResponding) {
     const status = ERROR_STATUSES[code] ?? '400 Bad Request';
-    socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\n\r\n`);
+    const body = code === 'HPE_INVALID_URL' ? INVALID_URL : '';
+    socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\n\r\n${body}`);
   }
   const isDraining = code === 'HPE_HEADER_OVERFLOW' && rawPacket !== undefined && !isResponding;
   if (!isDraining) socket.destroy();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { Controller, Get } from '@nestjs/common';
 import { ApiModule } from '../api.module.ts';
-import { checkRequest, type EarlyResponse } from './early-response.ts';
+import { checkRequest, checkSlashes, type EarlyResponse } from './early-response.ts';
 import { originForm, pathWithin } from './request-path.ts';
 import { RouteTable } from './route-table.ts';
 import { routesOfController, routesOfModule } from './routes.ts';
@@ -27,6 +27,26 @@ function check(
   };
   return checkRequest({ method, path, headers }, table.find(path));
 }
+
+describe('slashes in a path', () => {
+  it.each([
+    ['/', '/api/v2', '/api/v2/'],
+    ['/', '//api/v2//alerts?filter=a//b', '/api/v2/alerts?filter=a//b'],
+    ['/am', '/am//api/v2/alerts', '/am/api/v2/alerts'],
+    ['/am', '//am/api/v2/alerts', '/am/api/v2/alerts'],
+    ['/', '/-/healthy/', '/-/healthy'],
+    ['/am', '/am/metrics/?a=b', '/am/metrics?a=b'],
+  ])('under %s redirect %s to %s', (prefix, url, location) => {
+    expect(checkSlashes(url, prefix, table)).toMatchObject({ status: 307, headers: { location } });
+  });
+
+  it.each(['/', '/api/v2/', '/api/v2/alerts/', '/nope/', '/metrics?a=//'])(
+    'are accepted in %s',
+    (url) => {
+      expect(checkSlashes(url, '/', table)).toBeUndefined();
+    },
+  );
+});
 
 describe('requests without a route', () => {
   it.each<[string, string, number, unknown]>([
@@ -84,8 +104,6 @@ describe('requests without a route', () => {
     ['GET', '/api/v1/zzz', 404, '404 page not found\n'],
     ['GET', '/-/reload', 405, 'Method Not Allowed\n'],
     ['OPTIONS', '/-/healthy', 200, ''],
-    ['GET', '/api/v2', 307, '<a href="/api/v2/">Temporary Redirect</a>.\n\n'],
-    ['GET', '//api/v2//status', 307, '<a href="/api/v2/status">Temporary Redirect</a>.\n\n'],
   ])('%s %s elsewhere', (method, path, status, body) => {
     expect(check(method, path)).toMatchObject({ status, body });
   });

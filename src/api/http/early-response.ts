@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import type { Resource } from './route-table.ts';
+import { pathWithin } from './request-path.ts';
+import type { Resource, RouteTable } from './route-table.ts';
 import { isApiPath, V2_PREFIX } from './routes.ts';
 
 const JSON_TYPE = 'application/json';
@@ -28,8 +29,6 @@ export function checkRequest(
   resource: Resource | undefined,
 ): EarlyResponse | undefined {
   const { method, path, headers } = request;
-  if (path === V2_PREFIX) return redirect(`${V2_PREFIX}/`);
-  if (path.includes('//')) return redirect(path.replace(/\/{2,}/g, '/'));
   const route = resource?.routes.get(method);
   if (route === undefined) {
     const allowed =
@@ -38,6 +37,24 @@ export function checkRequest(
   }
   if (route.consumes === 'form') return checkForm(headers);
   return route.consumes === undefined && isApiPath(path) ? checkJson(headers) : undefined;
+}
+
+/** Redirects a path with repeated slashes, or with a missing or surplus last slash, as Alertmanager's routers do. */
+export function checkSlashes(
+  url: string,
+  routePrefix: string,
+  routes: Pick<RouteTable, 'find'>,
+): EarlyResponse | undefined {
+  const whole = pathWithin('/', url) ?? '';
+  const query = url.slice(whole.length);
+  if (whole.includes('//')) return redirect(whole.replace(/\/{2,}/g, '/') + query);
+  const path = pathWithin(routePrefix, whole) ?? '';
+  if (path === V2_PREFIX) return redirect(`${whole}/${query}`);
+  const hasSurplus =
+    path.endsWith('/') &&
+    routes.find(path) === undefined &&
+    routes.find(path.slice(0, -1)) !== undefined;
+  return hasSurplus ? redirect(whole.slice(0, -1) + query) : undefined;
 }
 
 /** In the format of Go's `http.Error`. */

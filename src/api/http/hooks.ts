@@ -3,7 +3,13 @@ import type { Clock } from '../../base/clock.ts';
 import { formatGoDuration } from '../../base/duration.ts';
 import type { PageAccess } from '../../contract/page.ts';
 import { type CorsPolicy, isCorsPath, isPreflight } from './cors.ts';
-import { checkRequest, type EarlyResponse, noRoute, textResponse } from './early-response.ts';
+import {
+  checkRequest,
+  checkSlashes,
+  type EarlyResponse,
+  noRoute,
+  textResponse,
+} from './early-response.ts';
 import { GetLimit } from './get-limit.ts';
 import type { HttpMetrics } from './http.metrics.ts';
 import { pathWithin } from './request-path.ts';
@@ -101,6 +107,8 @@ function earlyResponse(
 ): EarlyResponse | undefined {
   const { method, url, headers } = request;
   if (method === 'OPTIONS' && url === '*') return { status: 200, headers: {}, body: '' };
+  const redirect = checkSlashes(url, options.routePrefix, options.routes);
+  if (redirect !== undefined) return redirect;
   if (path === undefined) return outsidePrefix(options.routePrefix, request);
   if (path === '/' && options.page.exists) return noRoute(method, ['GET', 'HEAD']);
   return (

@@ -5,7 +5,7 @@ import type { Clock } from '../../base/clock.ts';
 import { HOUR_MS } from '../../base/duration.ts';
 import { CodedError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
-import { acceptBareLineFeeds } from './line-feeds.ts';
+import { acceptLenientRequests } from './lenient-requests.ts';
 import type { Connections, TlsSettings } from './secure-server.ts';
 
 /**
@@ -80,7 +80,7 @@ export async function listenOn(
           : await secureServer(tlsSettings, handle, logger);
       // Like Go, respond to a client that closes its sending side after the request. Node has no documented option for it.
       Object.assign(server, { httpAllowHalfOpen: true });
-      // The connections of `acceptBareLineFeeds` are not sockets.
+      // The connections of `acceptLenientRequests` are not sockets.
       server.on('connection', (socket: Partial<Socket>) => socket.setKeepAlive?.(TCP_KEEPALIVE));
       await listen(server, target);
       servers.push(server);
@@ -109,7 +109,7 @@ async function secureServer(
 
 function plainServer(handle: RequestListener): Listener {
   const server: HttpServer = createServer(HTTP, handle);
-  acceptBareLineFeeds(server);
+  acceptLenientRequests(server);
   const connections: Connections = {
     closeIdle: () => server.closeIdleConnections(),
     closeAll: () => server.closeAllConnections(),

@@ -1,7 +1,8 @@
+import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { acceptBareLineFeeds } from './line-feeds.ts';
+import { acceptLenientRequests } from './lenient-requests.ts';
 
 let server: Server;
 let served: string[] = [];
@@ -16,7 +17,7 @@ beforeEach(async () => {
       response.end();
     });
   });
-  acceptBareLineFeeds(server);
+  acceptLenientRequests(server);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
 });
 
@@ -60,6 +61,31 @@ describe('requests whose lines end in LF', () => {
   ])('%s get a response, then the connection closes', async (_name, parts, expected) => {
     expect(await send(...parts)).toEqual([OK]);
     expect(served).toEqual([expected]);
+  });
+});
+
+describe('a URL with unescaped UTF-8', () => {
+  const FIRST = 'GET /first HTTP/1.1\r\nHost: a\r\n\r\n';
+  const UNESCAPED = 'GET /a?site=Z\xc3\xbcrich HTTP/1.1\r\nHost: a\r\n\r\n';
+  const ESCAPED = 'GET /a?site=Z%c3%bcrich  127.0.0.1';
+
+  it('is escaped', async () => {
+    expect(await send(UNESCAPED)).toEqual([OK]);
+    expect(served).toEqual([ESCAPED]);
+  });
+
+  it('is escaped on a reused connection', async () => {
+    const socket = connect((server.address() as AddressInfo).port, '127.0.0.1');
+    socket.write(FIRST);
+    await once(socket, 'data');
+    socket.write(UNESCAPED, 'latin1');
+    await once(socket.resume(), 'close');
+    expect(served).toEqual(['GET /first  127.0.0.1', ESCAPED]);
+  });
+
+  it('is rejected behind another request in its packet, which is not handled twice', async () => {
+    await send(FIRST + UNESCAPED);
+    expect(served.map((each) => each.split(' ')[1])).toEqual(['/first']);
   });
 });
 

@@ -1,22 +1,29 @@
 import type { Server } from 'node:http';
 import { Socket } from 'node:net';
 import { type Duplex, duplexPair } from 'node:stream';
-import { type ClientError, rejectRequest } from './client-errors.ts';
+import { type ClientError, type Connection, rejectRequest } from './client-errors.ts';
 
 /** Bytes. Such requests are typed by hand or come from scripts, so they are small. */
 const HEAD_LIMIT = 64 * 1024;
 
 /**
- * Accepts requests with bare LF line endings, as Go does: `printf 'GET /-/healthy HTTP/1.0\n\n' | nc …` is the health
- * check in images without curl. Node accepts them only with its insecure parser, which allows request smuggling. So
- * the parser stays strict, and a rejected first request of a connection is resubmitted with CRLF.
+ * Accepts two kinds of request that Go accepts and Node's parser rejects:
+ *
+ * - Bare LF line endings: `printf 'GET /-/healthy HTTP/1.0\n\n' | nc …` is the health check in images without curl.
+ * - Unescaped UTF-8 in the URL: curl sends `?filter=site="Zürich"` as typed.
+ *
+ * Node's insecure parser allows request smuggling. So the parser stays strict, and the request is corrected and
+ * resubmitted.
  */
-export function acceptBareLineFeeds(server: Server): void {
+export function acceptLenientRequests(server: Server): void {
   const corrected = new WeakMap<Duplex, CorrectedRequest>();
   server.on('clientError', (error: ClientError, socket) => {
     const { code, rawPacket: packet } = error;
     let request = corrected.get(socket);
-    if (request === undefined && packet !== undefined && isFirst(packet, error, socket)) {
+    if (
+      request === undefined &&
+      (hasBareLineFeeds(error, socket) || hasUnescapedUrl(error, socket))
+    ) {
       request = new CorrectedRequest(server, socket);
       corrected.set(socket, request);
     }
@@ -27,16 +34,33 @@ export function acceptBareLineFeeds(server: Server): void {
   });
 }
 
-/** Whether the packet starts the connection and holds no complete request, which would be handled twice. */
-function isFirst(packet: Buffer, { bytesParsed = 0 }: ClientError, socket: Duplex): boolean {
-  if (!(socket instanceof Socket) || socket.bytesRead !== packet.length) return false;
+/** Only in a packet that starts the connection and holds no complete request, which would be handled twice. */
+function hasBareLineFeeds(
+  { rawPacket: packet, bytesParsed = 0 }: ClientError,
+  socket: Duplex,
+): boolean {
+  if (!(socket instanceof Socket) || socket.bytesRead !== packet?.length) return false;
   return (
     /(^|[^\r])\n/.test(packet.toString('latin1')) &&
     !packet.subarray(0, bytesParsed).includes('\r\n\r\n')
   );
 }
 
-/** Resubmits a request with CRLF line endings and forwards the response. */
+/**
+ * Only if the parser stopped in a request line that starts the packet, and no response is pending. Proxies reuse their
+ * connections, so this need not be the first request.
+ */
+function hasUnescapedUrl(
+  { code, rawPacket, bytesParsed }: ClientError,
+  socket: Connection,
+): boolean {
+  if (code !== 'HPE_INVALID_URL' || socket._httpMessage || !(socket instanceof Socket))
+    return false;
+  const start = /^[A-Z]+ [!-~]+(?=[\x80-\xff])/.exec(rawPacket?.toString('latin1') ?? '');
+  return start !== null && start[0].length === bytesParsed;
+}
+
+/** Resubmits a request with CRLF line endings and an escaped URL, and forwards the response. */
 class CorrectedRequest {
   readonly #client: Duplex;
   #head = '';
@@ -72,9 +96,13 @@ class CorrectedRequest {
       this.#client.write(this.#head, 'latin1');
       return;
     }
-    const lines = this.#head.slice(0, end.index).split(/\r?\n/);
+    const [requestLine = '', ...fields] = this.#head.slice(0, end.index).split(/\r?\n/);
+    const escaped = requestLine.replace(
+      /[\x80-\xff]/g,
+      (byte) => `%${byte.charCodeAt(0).toString(16)}`,
+    );
     // A client such as `nc` waits for the connection to close.
-    const head = [...lines, 'Connection: close', '', ''].join('\r\n');
+    const head = [escaped, ...fields, 'Connection: close', '', ''].join('\r\n');
     this.#client.write(head + this.#head.slice(end.index + end[0].length), 'latin1');
   }
 }
