@@ -58,7 +58,7 @@ const INTERNAL_ERROR: Rejection = { status: 500, reason: undefined, text: 'Inter
 const CROSS_SITE: Rejection = {
   status: 403,
   reason: 'cross_site',
-  text: 'Cross-origin request rejected; see --web.allow-origin',
+  text: 'Cross-origin request rejected; behind a proxy set --web.external-url, or see --web.allow-origin',
 };
 
 /** Enough for a scheme, the longest host name and a port. */
