@@ -78,6 +78,9 @@ function createCases(): void {
   const sha1 = (issuer?: Certificate, extensions = CA_EXTENSIONS) =>
     create({ issuer, extensions, digest: 'sha1' });
   const [sha1Root, sha1Ca] = [sha1(), sha1(root)];
+  const lower = ca(issuing);
+  const deep = leaf(lower);
+  const unordered = { ...deep, chain: deep.cert + issuing.cert + lower.cert };
   anchorCases = [
     accepted('root CA', usual, root),
     accepted('intermediate CA', usual, issuing),
@@ -104,6 +107,8 @@ function createCases(): void {
     ),
     ...[
       accepted('TLS 1.0 allowed, SHA-256', usual, root),
+      accepted('TLS 1.0 allowed, intermediate CAs in reverse order', unordered, root),
+      rejected('TLS 1.0 allowed, reverse order and another root CA', unordered, ca()),
       accepted('TLS 1.0 allowed, root CA with SHA-1', leaf(ca(sha1Root)), sha1Root),
       accepted('TLS 1.0 allowed, trusted intermediate CA with SHA-1', leaf(sha1Ca), sha1Ca),
       rejected('TLS 1.0 allowed, intermediate CA with SHA-1', leaf(sha1Ca), root),

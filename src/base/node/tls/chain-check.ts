@@ -23,7 +23,10 @@ export function chainCheck(anchors: readonly Anchor[], ciphers = ''): ChainCheck
   };
 }
 
-/** Node's chain is not the one that OpenSSL verified, and may continue past an anchor. */
+/**
+ * Node's chain is not the one that OpenSSL verified. It may continue past an anchor, and ends early if the peer sends
+ * its intermediates out of order. OpenSSL's verdict then stands for the rest.
+ */
 function pathProblem(
   chain: readonly X509Certificate[],
   anchors: readonly Anchor[],
@@ -40,7 +43,8 @@ function pathProblem(
       if (problem === undefined) return undefined;
     }
     const next = chain[i + 1];
-    if (next === undefined || !certificate.verify(next.publicKey)) break;
+    if (next === undefined) return problem;
+    if (!certificate.verify(next.publicKey)) break;
   }
   return problem ?? 'certificate signed by unknown authority';
 }
