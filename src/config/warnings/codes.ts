@@ -29,6 +29,7 @@ export const WARNING_CODES: readonly string[] = [
   'service_ends',
   'step_holds_later_steps',
   'template_may_fail',
+  'time_intervals_not_inherited',
   'undefined_name',
   'url_fragment',
   'variable_not_expanded',

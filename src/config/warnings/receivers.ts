@@ -8,6 +8,13 @@ import type { RoutesByReceiver } from './routes.ts';
 const DISCARDING_NAME =
   /null|black.?hole|(?<![a-z])(?:discard|drop|dummy|empty|ignore|no.?op|no.?receiver|none|void)/i;
 
+export function discardsAlerts({
+  integrations,
+  followUps = [],
+}: Config['receivers'][number]): boolean {
+  return integrations.length === 0 && followUps.length === 0;
+}
+
 /** Receivers that are unused or empty. Both are often deliberate. */
 export function receiverNotes(config: Config, used: RoutesByReceiver): readonly UnlocatedWarning[] {
   const { receivers, extensions } = config;
@@ -17,15 +24,15 @@ export function receiverNotes(config: Config, used: RoutesByReceiver): readonly 
       .flatMap((each) => (each.notices ?? []).flatMap((notice) => recipients.all(notice, each)))
       .map(({ name }) => name),
   );
-  return receivers.filter(isDeclared).flatMap(({ name, integrations, followUps = [] }, index) => {
+  return receivers.filter(isDeclared).flatMap((receiver, index) => {
+    const { name, integrations } = receiver;
     const path = ['receivers', index];
     const quoted = JSON.stringify(name);
     if (!used.has(name) && !usedByNotices.has(name) && integrations.length > 0) {
       const message = `no route or follow-up uses receiver ${quoted}; add a route, or remove it`;
       return [{ code: 'receiver_unused', message, path }];
     }
-    const isEmpty = integrations.length === 0 && followUps.length === 0;
-    if (!used.has(name) || !isEmpty || DISCARDING_NAME.test(name)) return [];
+    if (!used.has(name) || !discardsAlerts(receiver) || DISCARDING_NAME.test(name)) return [];
     const message = `receiver ${quoted} has no integrations, so alerts routed to it are discarded; add an integration, or name it "null" if that is intended`;
     return [{ code: 'receiver_empty', message, path }];
   });

@@ -55,6 +55,36 @@ describe('route_unreachable', () => {
   });
 });
 
+describe('time_intervals_not_inherited', () => {
+  const withChildren = (key: string, children: string): string =>
+    withRoutes(`{ match: { a: 1 }, ${key}: [night], routes: [${children}] }`).replace(
+      'receivers: [',
+      'time_intervals: [{ name: night }]\nreceivers: [{ name: "null" }, ',
+    );
+
+  it.each(['mute_time_intervals', 'active_time_intervals'])(
+    'names the children that lack %s',
+    (key) => {
+      const text = withChildren(
+        key,
+        `{ match: { b: 1 }, ${key}: [night] }, { match: { b: 2 } }, {}`,
+      );
+      expect(findings(text)).toEqual([
+        `a.yml:6 time_intervals_not_inherited: child routes do not inherit ${key}, so route.routes[0].routes[1] and 1 more can notify at any time; repeat the key in each child route that it should apply to`,
+      ]);
+      expect(loadConfig({ text, file: 'a.yml', mode: 'fallback' }).warnings).toEqual([]);
+    },
+  );
+
+  it.each([
+    ['has no children', ''],
+    ['has a child with intervals of its own', '{ active_time_intervals: [night] }'],
+    ['has a child that discards its alerts', '{ receiver: "null" }'],
+  ])('is quiet if the route %s', (_name, children) => {
+    expect(findings(withChildren('mute_time_intervals', children))).toEqual([]);
+  });
+});
+
 describe('inhibit_rule_unscoped', () => {
   const withRule = (rule: string): string => `${withRoutes('{}')}inhibit_rules:\n  - ${rule}\n`;
 

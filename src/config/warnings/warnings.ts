@@ -8,7 +8,7 @@ import { escalationWarnings } from './escalation.ts';
 import { groupLabelWarnings, type RoutesBySection } from './group-labels.ts';
 import { inhibitRuleWarnings } from './inhibit-rules.ts';
 import { integrationValueWarnings } from './integration-values.ts';
-import { intervalWarnings } from './intervals.ts';
+import { intervalWarnings, timeIntervalNotes } from './intervals.ts';
 import { matcherWarnings } from './matchers.ts';
 import { minIntervalWarnings } from './min-interval.ts';
 import { receiverNotes } from './receivers.ts';
@@ -56,7 +56,14 @@ export function* warningsOf(
     ...(yield* scalarWarnings(main, mode, { receivers: used })),
   ];
   const warnings = locate(inMain, main);
-  const notes = locate([...receiverNotes(config, used), ...teamsConnectorNotes(inMainFile)], main);
+  const notes = locate(
+    [
+      ...receiverNotes(config, used),
+      ...routes.flatMap((route) => timeIntervalNotes(route, config)),
+      ...teamsConnectorNotes(inMainFile),
+    ],
+    main,
+  );
   if (extensions === undefined) return { warnings, notes };
   const inExtensionsFile = [...receiversAt(receivers.extensions), ...contactsAt(config)];
   const bySection = { receivers: used, contact_methods: routesByMethod(config, used) };
