@@ -240,3 +240,7 @@ describe('request targets', () => {
     expect(originForm(url)).toBe(target);
   });
 });
+
+it('escapes the UTF-8 bytes of an HTTP/2 path', () => {
+  expect(originForm('/a?site=Z\xc3\xbcrich')).toBe('/a?site=Z%c3%bcrich');
+});

@@ -2,6 +2,7 @@ import type { Server } from 'node:http';
 import { Socket } from 'node:net';
 import { type Duplex, duplexPair } from 'node:stream';
 import { type ClientError, type Connection, rejectRequest } from './client-errors.ts';
+import { escapeNonAscii } from './request-path.ts';
 
 /** Bytes. Such requests are typed by hand or come from scripts, so they are small. */
 const HEAD_LIMIT = 64 * 1024;
@@ -97,12 +98,8 @@ class CorrectedRequest {
       return;
     }
     const [requestLine = '', ...fields] = this.#head.slice(0, end.index).split(/\r?\n/);
-    const escaped = requestLine.replace(
-      /[\x80-\xff]/g,
-      (byte) => `%${byte.charCodeAt(0).toString(16)}`,
-    );
     // A client such as `nc` waits for the connection to close.
-    const head = [escaped, ...fields, 'Connection: close', '', ''].join('\r\n');
+    const head = [escapeNonAscii(requestLine), ...fields, 'Connection: close', '', ''].join('\r\n');
     this.#client.write(head + this.#head.slice(end.index + end[0].length), 'latin1');
   }
 }

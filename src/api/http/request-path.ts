@@ -1,8 +1,17 @@
-/** Removes the scheme and host from an absolute-form request target (RFC 9112, section 3.2.2). */
-export function originForm(url: string): string {
+/**
+ * Removes the scheme and host from an absolute-form request target (RFC 9112, section 3.2.2), and escapes it. Node
+ * reads the unescaped UTF-8 of an HTTP/2 path as Latin-1.
+ */
+export function originForm(target: string): string {
+  const url = escapeNonAscii(target);
   const [, path] = /^https?:\/\/[^/?#]*(.*)$/is.exec(url) ?? [];
   if (path === undefined) return url;
   return path.startsWith('/') ? path : `/${path}`;
+}
+
+/** Percent-encodes the bytes outside ASCII, given as Latin-1 characters. */
+export function escapeNonAscii(bytes: string): string {
+  return bytes.replace(/[\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16)}`);
 }
 
 /** Returns the path without the route prefix and the query, or undefined if it is outside the prefix. */
