@@ -12,6 +12,8 @@ describe('parseAddresses', () => {
     ['"Team, all of it" <a@example.org>, b@example.org', ['a@example.org', 'b@example.org']],
     ['Team: a@example.org, b@example.org;', ['a@example.org', 'b@example.org']],
     ['a@example.org (the one)', ['a@example.org']],
+    ['a@ example.org', ['a@example.org']],
+    ['"Team\tA" <a@example.org>', ['a@example.org']],
     ['a+b@localhost', ['a+b@localhost']],
     ['a@[127.0.0.1]', ['a@[127.0.0.1]']],
     ['a@[IPv6:::1]', ['a@[IPv6:::1]']],
@@ -50,6 +52,7 @@ describe('parseAddresses', () => {
     ['A: b@c', 'expected ";" at the end'],
     ['a@ü%', 'invalid domain "ü%"'],
     ['"a<b"@c', 'invalid address "\\"a<b\\"@c": not allowed in SMTP'],
+    ['"a\tb"@c', 'invalid address "\\"a\\tb\\"@c": not allowed in SMTP'],
     [
       'ops@x.example other <evil@x.example>',
       'expected a comma at character 15: "other <evil@x.example>"',

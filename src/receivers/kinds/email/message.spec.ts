@@ -54,11 +54,11 @@ describe('composeMessage', () => {
     expect(shown.match(/text\/\w+/g)).toEqual([type]);
   });
 
-  it('includes the required headers', async () => {
+  it('adds only the headers that Alertmanager adds', async () => {
+    expect((await simpleParser(composed())).date).toEqual(new Date(NOW_MS));
     expect(headerLines({})).toEqual([
-      'Message-ID: <1.2@alerts.example>',
-      'Date: Sat, 21 Nov 2026 05:06:07 +0000',
-      'Auto-Submitted: auto-generated',
+      'Message-Id: <1.2@alerts.example>',
+      expect.stringMatching(/^Date: \w{3}, 2\d Nov 2026 \d\d:\d\d:07 [+-]\d{4}$/),
       'Subject: Down',
       'To: a@example.org',
       'From: am@example.org',
@@ -76,10 +76,30 @@ describe('composeMessage', () => {
   });
 
   it('lets configured headers override the defaults', () => {
-    const headers = { 'Message-Id': '<mine@example.org>', 'Auto-Submitted': 'no' };
-    const lines = headerLines({ headers }).map((line) => line.toLowerCase());
-    const own = lines.filter((line) => /^(message-id|auto-submitted):/.test(line));
-    expect(own).toEqual(['message-id: <mine@example.org>', 'auto-submitted: no']);
+    const headers = { 'Message-Id': '<mine@example.org>', Date: 'today' };
+    const own = headerLines({ headers }).filter((line) => /^(message-id|date):/i.test(line));
+    expect(own).toEqual(['Message-Id: <mine@example.org>', 'Date: today']);
+  });
+
+  it.each([
+    ['X-Smtpapi', '{"category":["alerts"],  "a_b":"=?"}'],
+    ['List-Id', '"Database alerts" <db.example.org>'],
+    ['Subject', `[FIRING:1]\t"Down" ${'word '.repeat(150)}`],
+    ['References', 'ticket-1 ticket-2'],
+    ['X-Token', 'x'.repeat(980)],
+    ['X-Empty', ''],
+    ['Bcc', 'Audit <audit@example.org>'],
+  ])('sends printable ASCII in %s as written, on one line', (name, value) => {
+    const lines = composed({ headers: { [name]: value } })
+      .toString()
+      .split('\r\n');
+    expect(lines).toContain(`${name}: ${value}`);
+  });
+
+  it('keeps punctuation readable for mail filters when it encodes a header', () => {
+    expect(headerLines({ headers: { Subject: '[FIRING:1] "Öl" a_b=?\n' } })).toContain(
+      'Subject: =?utf-8?q?[FIRING:1]_"=C3=96l"_a=5Fb=3D=3F?=',
+    );
   });
 
   it('encodes non-ASCII text', async () => {
@@ -95,7 +115,7 @@ describe('composeMessage', () => {
     expect(parsed.subject).toBe(headers.Subject);
     expect(parsed.from?.value).toEqual([{ name: 'Ä, B', address: 'am@example.org' }]);
     // The parser leaves encoded words in custom headers undecoded.
-    expect(parsed.headers.get('x-team')).toBe('=?UTF-8?Q?=C3=96l?=');
+    expect(parsed.headers.get('x-team')).toBe('=?utf-8?q?=C3=96l?=');
     expect(JSON.stringify(parsed.to)).toContain('Jürgen');
   });
 
@@ -105,7 +125,10 @@ describe('composeMessage', () => {
     ['To', '"Team, all" <"a b"@example.org>,c@d (on call)', undefined],
     ['From', 'Alerts', 'Alerts'],
     ['Reply-To', 'a@b; c@d', 'a@b, c@d'],
-    ['Cc', 'ungenannte Empfänger', '=?UTF-8?Q?ungenannte_Empf=C3=A4nger?='],
+    ['To', 'Team: "A; B" <a@b>, c@d (e; f);', undefined],
+    ['To', '"A, B" <a@b>; =?utf-8?q?C?= <c@d>', '"A, B" <a@b>, =?utf-8?q?C?= <c@d>'],
+    ['From', 'Öl <a@ größe.example>', '=?UTF-8?Q?=C3=96l?= <a@xn--gre-6ka8i.example>'],
+    ['Cc', 'ungenannte Empfänger', '=?utf-8?q?ungenannte_Empf=C3=A4nger?='],
   ])('keeps the addresses in %s as written: %j', (name, typed, shown = typed) => {
     expect(headerLines({ headers: { [name]: typed } })).toContain(`${name}: ${shown}`);
   });
@@ -114,18 +137,15 @@ describe('composeMessage', () => {
     const headers = {
       'Content-Type': 'text/plain',
       'Mime-Version': '2',
-      Bcc: 'a@b',
       'Content-Transfer-Encoding': 'base64',
       'a b': 'x',
       'X-A: b\r\nEvil': 'x',
       'X-Größe': 'x',
       'X-Good': 'yes',
-      'X-Empty': '',
     };
     expect(headerLines({ headers }).map((line) => line.split(':')[0])).toEqual([
-      'Message-ID',
+      'Message-Id',
       'Date',
-      'Auto-Submitted',
       'X-Good',
       'MIME-Version',
       'Content-Type',
@@ -140,6 +160,7 @@ describe('composeMessage', () => {
     ['Reply-To', `${'z'.repeat(1200)}@example.org`],
     ['References', `<${'r'.repeat(2000)}>`],
     ['X-Own', 'x'.repeat(3000)],
+    ['X-Own', `a${' '.repeat(3000)}b`],
     ['X'.repeat(100), 'x'.repeat(3000)],
     ['X'.repeat(1000), 'too long a name'],
   ])('never exceeds the line length limit (%#)', (name, value) => {
@@ -152,7 +173,7 @@ describe('composeMessage', () => {
     'prevents header and body injection through %s',
     async (name) => {
       const spaces = ' \t\r\n\0\v\f\u0085\u00a0\u2028\u2029\u3000\ufeff'.split('');
-      const pieces = fc.constantFrom('\r\n', 'x'.repeat(40), ...spaces);
+      const pieces = fc.constantFrom('\r\n', 'x'.repeat(40), 'x'.repeat(500), ...spaces);
       const words = fc.constantFrom('Evil: 1', 'a@b.c', '<', '>', '"', '=?utf-8?q?=0AEvil:?=', 'ä');
       const value = fc.array(fc.oneof(pieces, words), { maxLength: 12 });
       fc.assert(
@@ -164,7 +185,6 @@ describe('composeMessage', () => {
           const allowed = [
             'message-id',
             'date',
-            'auto-submitted',
             'mime-version',
             'content-type',
             name.toLowerCase(),

@@ -266,7 +266,7 @@ describe('rejected recipients', () => {
         { kind: 'sent' },
       ]);
       expect(server.mails.map(({ to }) => to)).toEqual([['a@example.org'], ['b@example.org']]);
-      const ids = server.mails.map(({ data }) => /^Message-ID: .*$/m.exec(data)?.[0]);
+      const ids = server.mails.map(({ data }) => /^Message-Id: .*$/m.exec(data)?.[0]);
       expect(new Set(ids).size).toBe(1);
     },
   );

@@ -130,7 +130,7 @@ export class SmtpSession {
   /** Rejects with SmtpError. */
   send({ from, to, message }: Mail, signal: AbortSignal): Promise<Delivery> {
     this.#mails++;
-    const envelope = { from, to: [...to], size: message.length };
+    const envelope = { from, to: [...to], size: message.length, use8BitMime: true };
     return this.#run<Delivery>(SEND_STEP, signal, (done) =>
       this.#connection.send(envelope, message, (error, info) => {
         const rejections = error === null ? info.rejectedErrors : error.rejectedErrors;
