@@ -50,10 +50,11 @@ describe('a rejected login', () => {
     expect(seconds).toEqual([0, 2, 12, 72, 192]);
   });
 
-  it('fails all concurrent logins', async () => {
+  it.each([0, 1])('fails all concurrent logins, after %d successful ones', async (successes) => {
+    if (successes > 0) await login();
     const all = await Promise.allSettled(Array.from({ length: 50 }, () => login(550)));
     expect(all.every(({ status }) => status === 'rejected')).toBe(true);
-    expect(attempts).toBe(1);
+    expect(attempts).toBe(successes + 1);
   });
 
   it('includes a rejection for too many attempts', async () => {
@@ -69,13 +70,14 @@ describe('a rejected login', () => {
     expect(attempts).toBe(2);
   });
 
-  it('counts once for concurrent logins after a password expires', async () => {
-    await login();
+  it('counts once for logins that were already running in parallel', async () => {
+    const first = login();
     const slow = logins.run('a', signal, async () => {
       await sleep(clock, 3000, signal);
       throw new SmtpError('535 no', { retry: true, replyCode: 535 });
     });
     const all = Promise.allSettled([slow, login(535), login(535), login(535)]);
+    await first;
     await clock.advance(3000);
     expect((await all).map(({ status }) => status)).not.toContain('fulfilled');
     await login();
@@ -95,6 +97,17 @@ it.each([[undefined], [454], [432]])(
     expect(attempts).toBe(1);
   },
 );
+
+it.each([
+  [2000, 4000],
+  [15_000, 30_000],
+])('50 logins of %d ms each take %d ms, because only one goes first', async (eachMs, allMs) => {
+  let finished = 0;
+  for (let i = 0; i < 50; i++)
+    void logins.run('a', signal, () => sleep(clock, eachMs, signal)).then(() => finished++);
+  await clock.advance(allMs);
+  expect(finished).toBe(50);
+});
 
 it('a hanging login blocks the others for at most ten seconds', async () => {
   void logins.run('a', signal, () => new Promise(() => undefined));

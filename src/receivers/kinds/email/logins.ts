@@ -18,9 +18,9 @@ const MAX_WAIT_MS = 60_000;
 const LOGIN_WAIT_MS = 10_000;
 
 interface Account {
-  hasWorked: boolean;
+  successes: number;
   /** The login that is verifying the credentials. Others wait for it. */
-  pendingLogin: Promise<void> | undefined;
+  pendingLogin: PromiseWithResolvers<undefined> | undefined;
   /** Since the last successful login. */
   rejections: number;
   pausedUntilMs: number;
@@ -40,18 +40,22 @@ export class Logins {
 
   /**
    * Runs `login` unless the same credentials were rejected recently. `key` identifies the server and credentials.
+   * A password can change at any time, so one login goes first, and those that waited for its success run in parallel.
    * Rejects with the login's error; after a rejection, that is an SmtpError with `pauseMs`.
    */
   async run(key: string, signal: AbortSignal, login: () => Promise<unknown>): Promise<void> {
     const account = this.#account(key);
-    while (account.pendingLogin !== undefined) await this.#waitFor(account.pendingLogin, signal);
+    const { successes } = account;
+    const isVerified = (): boolean => account.successes > successes;
+    while (account.pendingLogin !== undefined && !isVerified())
+      await this.#waitFor(account.pendingLogin.promise, signal);
     this.#throwIfPaused(account);
     const attempt = login();
-    const { hasWorked, rejections } = account;
-    if (!hasWorked || rejections > 0) this.#blockOthers(account, attempt);
+    const { rejections } = account;
+    if (!isVerified()) this.#blockOthers(account, attempt);
     try {
       await attempt;
-      account.hasWorked = true;
+      account.successes++;
       account.rejections = 0;
       account.error = undefined;
     } catch (error) {
@@ -72,7 +76,7 @@ export class Logins {
     const known = this.#accounts.get(key);
     if (known !== undefined) return known;
     const created: Account = {
-      hasWorked: false,
+      successes: 0,
       pendingLogin: undefined,
       rejections: 0,
       pausedUntilMs: 0,
@@ -91,19 +95,19 @@ export class Logins {
   }
 
   #blockOthers(account: Account, attempt: Promise<unknown>): void {
-    account.pendingLogin = new Promise((resolve) => {
-      const end = (): void => {
-        timer.cancel();
-        account.pendingLogin = undefined;
-        resolve();
-      };
-      const timer = this.#clock.after(LOGIN_WAIT_MS, end);
-      attempt.then(end, end);
-    });
+    account.pendingLogin = Promise.withResolvers();
+    // A login that ends after its timer also ends the wait for its successor.
+    const end = (): void => {
+      timer.cancel();
+      account.pendingLogin?.resolve(undefined);
+      account.pendingLogin = undefined;
+    };
+    const timer = this.#clock.after(LOGIN_WAIT_MS, end);
+    attempt.then(end, end);
   }
 
   #recordRejection(account: Account, error: SmtpError): void {
-    const prompt = account.hasWorked ? PROMPT_PAUSES_MS : [];
+    const prompt = account.successes > 0 ? PROMPT_PAUSES_MS : [];
     const pauseMs =
       prompt[account.rejections] ??
       Math.min(MAX_PAUSE_MS, FIRST_PAUSE_MS * 2 ** (account.rejections - prompt.length));
