@@ -87,19 +87,15 @@ describe('email', () => {
     expect(await messageId('abc123', { from: 'north@example.org' })).not.toBe(id);
   });
 
-  it('repeats the Date of an email whose outcome is unknown', async () => {
+  it('dates a retry when it is sent, so that an inbox does not sort it into the past', async () => {
     const clock = new ManualClock(Date.parse('2026-03-02T02:00:00Z'));
     const { server, notifier } = await world({ clock });
     const notification = { ...aNotification(), idempotencyKey: 'abc123' };
     const aborted = await notifier.notify(notification, AbortSignal.abort(new Error('over')));
     expect(aborted).toMatchObject({ isOutcomeUnknown: true });
-    await clock.advance(5000);
+    await clock.advance(30 * 60_000);
     await notifier.notify(notification, signal);
-    await notifier.notify({ ...notification, idempotencyKey: 'abc124' }, signal);
-    expect(server.mails.map(({ data }) => /^Date: .* (\S+) \+0000/m.exec(data)?.[1])).toEqual([
-      '02:00:00',
-      '02:00:05',
-    ]);
+    expect((await simpleParser(server.mails[0]?.data ?? '')).date).toEqual(new Date(clock.now()));
   });
 
   it('sends resolved notifications', async () => {

@@ -8,7 +8,6 @@ import { groupKeyHash } from '../../payload/group-key-hash.ts';
 import { finalFailure, resultOfError } from '../../http/retry.ts';
 import { parseAddresses } from './addresses.ts';
 import { type Deliveries, type GroupContent, groupContent, type Batch } from './deliveries.ts';
-import { ExpiringCache } from './expiring-cache.ts';
 import { mailTexts, type MailTexts } from './mail-texts.ts';
 import { composeMessage } from './message.ts';
 import type { EmailConfig } from './schema.ts';
@@ -40,8 +39,6 @@ export class EmailNotifier implements Notifier {
   #maxBytes = Infinity;
   /** Makes the Message-IDs of test notifications unique to this notifier. */
   readonly #salt: Uint8Array;
-  /** The `Date` of emails with an unknown outcome, by idempotency key. Exchange detects duplicates by Message-ID and date. */
-  readonly #datesMs: ExpiringCache<number>;
 
   constructor(config: EmailConfig, deps: ReceiverDeps) {
     this.#config = config;
@@ -51,7 +48,6 @@ export class EmailNotifier implements Notifier {
     this.#deliveries = deps.mail.deliveries;
     this.#id = createHash('sha256').update(JSON.stringify(config)).digest('hex');
     this.#salt = deps.mail.random.bytes(8);
-    this.#datesMs = new ExpiringCache(deps.clock);
     const { host, port, auth } = config.smtp;
     const { clientId, clientSecret } = auth?.oauth2 ?? {};
     const passwords = [auth?.password, auth?.passwordFile, auth?.secret, auth?.secretFile];
@@ -65,25 +61,19 @@ export class EmailNotifier implements Notifier {
       groupContent(this.#id, each),
     );
     const rejections: Rejection[] = [];
-    const { idempotencyKey: key } = notification;
-    const dateMs =
-      (key === undefined ? undefined : this.#datesMs.get(key)) ?? this.#deps.clock.now();
     try {
-      const mail = this.#buildMail(notification, contents, dateMs);
+      const mail = this.#buildMail(notification, contents);
       for (const batch of this.#deliveries.pendingBatches(contents, mail.to)) {
         const isWhole = batch.contents.length === contents.length;
         const delivery = await (isWhole
-          ? this.#send(notification, batch, dateMs, signal, mail)
-          : this.#send(partOf(notification, batch), batch, dateMs, signal));
+          ? this.#send(notification, batch, signal, mail)
+          : this.#send(partOf(notification, batch), batch, signal));
         this.#deliveries.recordAttempt(batch, delivery);
         rejections.push(...delivery.rejections);
       }
       return resultOf(this.#deliveries.finish(contents, rejections), rejections);
     } catch (error) {
-      const result = resultOfFailure(error, signal);
-      if (key !== undefined && result.kind === 'failed' && result.isOutcomeUnknown === true)
-        this.#datesMs.set(key, dateMs);
-      return result;
+      return resultOfFailure(error, signal);
     }
   }
 
@@ -95,11 +85,10 @@ export class EmailNotifier implements Notifier {
   async #send(
     notification: Notification,
     { contents, to }: Batch,
-    dateMs: number,
     signal: AbortSignal,
-    first = this.#buildMail(notification, contents, dateMs),
+    first = this.#buildMail(notification, contents),
   ): Promise<Delivery> {
-    for (let mail = first; ; mail = this.#buildMail(notification, contents, dateMs)) {
+    for (let mail = first; ; mail = this.#buildMail(notification, contents)) {
       try {
         return await this.#sender.send({ ...mail, to }, signal);
       } catch (error) {
@@ -112,7 +101,8 @@ export class EmailNotifier implements Notifier {
    * Builds the email for all recipients.
    * @throws SmtpError, not retryable, if it cannot be built
    */
-  #buildMail(notification: Notification, contents: readonly GroupContent[], nowMs: number): Mail {
+  #buildMail(notification: Notification, contents: readonly GroupContent[]): Mail {
+    const nowMs = this.#deps.clock.now();
     try {
       const rendered = this.#deps.templating.render(notification, (texts) =>
         mailTexts(this.#config, texts, this.#maxBytes),
