@@ -55,12 +55,13 @@ describe.each([
     expect(harness.service.shown).toHaveLength(groups.length);
   });
 
-  it('retries an unknown recipient for a few seconds, and only in the first notification', async () => {
+  it('retries an unknown recipient for 15 minutes, and only in the first notification', async () => {
     const harness = lab('a@example.org, gone@example.org', ports);
     const group = alerts(1, harness.clock.now());
-    const [first] = (await harness.notify(group, { forMs: 15_000 })).integrations;
-    expect(first).toMatchObject({ kind: 'sent' });
-    expect(first).not.toMatchObject({ attempts: 1 });
+    const outcomes = [];
+    for (let i = 0; i < 4; i++)
+      outcomes.push(...(await harness.notify(group, { forMs: 5 * MINUTE_MS })).integrations);
+    expect(outcomes.map(({ kind }) => kind)).toEqual(['failed', 'failed', 'failed', 'sent']);
     const second = await harness.notify(group, { group: 'other' });
     expect(second.integrations).toMatchObject([{ kind: 'sent', attempts: 1 }]);
     expect(recipients(harness)).toEqual(['a@example.org', 'a@example.org']);
@@ -71,6 +72,20 @@ describe.each([
     await harness.notify(alerts(1, harness.clock.now()), { forMs: 5 * MINUTE_MS });
     await harness.notify(alerts(2, harness.clock.now()), { forMs: 5 * MINUTE_MS });
     expect(recipients(harness)).toEqual(['a@example.org', 'a@example.org']);
+  });
+
+  it('notifies the other recipients of an alert that fires again after a partly delivered resolution', async () => {
+    const harness = lab('a@example.org, full@example.org', ports);
+    const flush = (resolved: number): Promise<unknown> =>
+      harness.notify(alerts(1, harness.clock.now(), resolved), { forMs: 5 * MINUTE_MS });
+    const firing = alerts(1, harness.clock.now());
+    for (let i = 0; i < 4; i++) await harness.notify(firing, { forMs: 5 * MINUTE_MS });
+    // The retry window of the full mailbox starts over after an idle hour.
+    await harness.clock.advance(60 * MINUTE_MS);
+    await flush(1);
+    await flush(0);
+    const statuses = harness.service.shown.map(({ text }) => /FIRING|RESOLVED/.exec(text)?.[0]);
+    expect(statuses).toEqual(['FIRING', 'RESOLVED', 'FIRING']);
   });
 
   it('eventually skips a full mailbox, so that the others get the resolved notification', async () => {

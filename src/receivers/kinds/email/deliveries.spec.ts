@@ -84,27 +84,25 @@ describe('a partially delivered notification', () => {
     expect(deliveries.pendingBatches([CONTENT], TO)).toMatchObject([{ to: TO }]);
   });
 
-  it('waits 15 minutes for a temporarily rejected recipient', async () => {
+  it.each(['deferred', 'rejected'])('waits 15 minutes for a recipient that is %s', async (how) => {
     for (let minute = 0; minute < 15; minute++) {
-      expect(attempt({ deferred: ['b'] }).isSent).toBe(false);
+      expect(attempt({ [how]: ['b'] }).isSent).toBe(false);
       await clock.advance(MINUTE_MS);
     }
-    expect(attempt({ deferred: ['b'] }).isSent).toBe(true);
+    expect(attempt({ [how]: ['b'] }).isSent).toBe(true);
     const next = { ...CONTENT, groupKey: 'h' };
-    expect(attempt({ contents: [next], deferred: ['b'] }).isSent).toBe(true);
+    expect(attempt({ contents: [next], [how]: ['b'] }).isSent).toBe(true);
     attempt();
-    expect(attempt({ deferred: ['b'] }).isSent).toBe(false);
+    expect(attempt({ [how]: ['b'] }).isSent).toBe(false);
   });
 
-  it('waits five seconds for a permanently rejected recipient, and not again for the next notification', async () => {
-    attempt({ deferred: ['b'] });
-    await clock.advance(MINUTE_MS);
-    for (let second = 0; second < 5; second++) {
-      expect(attempt({ rejected: ['b'] }).isSent).toBe(false);
-      await clock.advance(1000);
-    }
-    expect(attempt({ rejected: ['b'] }).isSent).toBe(true);
-    expect(attempt({ rejected: ['b'] })).toMatchObject({ batches: [{ to: TO }], isSent: true });
+  it.each([
+    ['deferred', false],
+    ['rejected', true],
+  ])('to a recipient that was already %s a day ago counts as sent: %p', async (how, isSent) => {
+    attempt({ [how]: ['b'] });
+    await clock.advance(24 * 60 * MINUTE_MS);
+    expect(attempt({ [how]: ['b'] })).toMatchObject({ batches: [{ to: TO }], isSent });
   });
 
   it.each(['deferred', 'rejected'])('waits indefinitely if all recipients are %s', async (how) => {

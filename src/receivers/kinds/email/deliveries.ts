@@ -4,13 +4,11 @@ import type { Notification } from '../../../notify/notifier.ts';
 import { ExpiringCache } from './expiring-cache.ts';
 import type { Delivery, Rejection } from './smtp-sender.ts';
 
-/** How long a recipient is retried after a 4xx once others have the email. Greylisting takes minutes. */
-const TEMPORARY_RETRY_MS = 15 * 60_000;
 /**
- * The same after a 5xx, which one faulty server of a pool may send. It is short, because the notification is not
- * recorded meanwhile: peers would send it again, and escalation would treat it as undelivered.
+ * How long a rejected recipient is retried once others have the email. Greylisting takes minutes, and so does a 5xx
+ * while a directory is updated. The notification is not recorded meanwhile, so peers send it too.
  */
-const PERMANENT_RETRY_MS = 5000;
+const RETRY_WINDOW_MS = 15 * 60_000;
 
 /** Identifies the content of a notification for one group. */
 export interface GroupContent {
@@ -41,13 +39,16 @@ export class Deliveries {
   readonly #clock: Clock;
   /** Keyed by integration and group. */
   readonly #unfinished: ExpiringCache<Progress>;
-  /** Monotonic times of the first rejections since the last delivery, by address. */
-  readonly #rejectedSince: ExpiringCache<{ temporaryMs?: number; permanentMs?: number }>;
+  /** The monotonic time of the first 4xx since the last delivery, by address. Expires, as greylisting starts over. */
+  readonly #deferredSinceMs: ExpiringCache<number>;
+  /** The same for a 5xx. It does not expire, so that an obsolete address causes only one period of retries. */
+  readonly #rejectedSinceMs: ExpiringCache<number>;
 
   constructor(clock: Clock) {
     this.#clock = clock;
     this.#unfinished = new ExpiringCache(clock);
-    this.#rejectedSince = new ExpiringCache(clock);
+    this.#deferredSinceMs = new ExpiringCache(clock);
+    this.#rejectedSinceMs = new ExpiringCache(clock, Infinity);
   }
 
   /** The emails still to send: one for a new notification, none if every recipient has it. */
@@ -72,7 +73,10 @@ export class Deliveries {
   recordAttempt({ contents, to }: Batch, { rejections }: Delivery): void {
     const missing = new Set(rejections.map(({ address }) => address));
     const reached = to.filter((address) => !missing.has(address));
-    for (const address of reached) this.#rejectedSince.delete(address);
+    for (const address of reached) {
+      this.#deferredSinceMs.delete(address);
+      this.#rejectedSinceMs.delete(address);
+    }
     for (const each of contents) {
       const { alerts, received } = this.#progress(each);
       this.#unfinished.set(keyOf(each), { alerts, received: new Set([...received, ...reached]) });
@@ -100,11 +104,10 @@ export class Deliveries {
   /** The window belongs to the address, so that one that is always rejected does not delay every notification. */
   #isWithinRetryWindow({ address, temporary }: Rejection): boolean {
     const nowMs = this.#clock.monotonic();
-    const since = this.#rejectedSince.get(address) ?? {};
-    this.#rejectedSince.set(address, since);
-    return temporary
-      ? nowMs - (since.temporaryMs ??= nowMs) < TEMPORARY_RETRY_MS
-      : nowMs - (since.permanentMs ??= nowMs) < PERMANENT_RETRY_MS;
+    const firstTimesMs = temporary ? this.#deferredSinceMs : this.#rejectedSinceMs;
+    const sinceMs = firstTimesMs.get(address) ?? nowMs;
+    firstTimesMs.set(address, sinceMs);
+    return nowMs - sinceMs < RETRY_WINDOW_MS;
   }
 }
 

@@ -240,7 +240,7 @@ describe('rejected recipients', () => {
     const results: SendResult[] = [];
     for (let i = 0; i < count; i++) {
       results.push(await made.notifier.notify(aNotification(), signal));
-      await clock.advance(5000);
+      await clock.advance(15 * 60_000);
     }
     return { ...made, results };
   }
@@ -258,6 +258,7 @@ describe('rejected recipients', () => {
           retry: true,
           reason: 'other',
           message: `send RCPT command: b@example.org: ${reply}`,
+          isOutcomeUnknown: true,
         },
         { kind: 'sent' },
       ]);

@@ -61,6 +61,7 @@ export class EmailNotifier implements Notifier {
       groupContent(this.#id, each),
     );
     const rejections: Rejection[] = [];
+    let hasDelivered = false;
     try {
       const mail = this.#buildMail(notification, contents);
       for (const batch of this.#deliveries.pendingBatches(contents, mail.to)) {
@@ -70,8 +71,13 @@ export class EmailNotifier implements Notifier {
           : this.#send(partOf(notification, batch), batch, signal));
         this.#deliveries.recordAttempt(batch, delivery);
         rejections.push(...delivery.rejections);
+        hasDelivered ||= delivery.rejections.length < batch.to.length;
       }
-      return resultOf(this.#deliveries.finish(contents, rejections), rejections);
+      const result = resultOf(this.#deliveries.finish(contents, rejections), rejections);
+      // The recipients now disagree on the group's state, so the log must not suppress a return to the previous one.
+      return result.kind === 'failed' && hasDelivered
+        ? { ...result, isOutcomeUnknown: true }
+        : result;
     } catch (error) {
       return resultOfFailure(error, signal);
     }
