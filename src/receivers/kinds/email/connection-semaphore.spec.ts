@@ -105,16 +105,16 @@ describe('ConnectionSemaphore', () => {
     expect(started).toContain('healthy');
   });
 
-  it('enforces a learned limit, doubles it every minute and then forgets it', async () => {
+  it('enforces a learned limit, doubles it every two seconds and forgets it after 20', async () => {
     send('storm', 1000, 3);
     await clock.advance(0);
     expect(semaphore.learnLimit()).toBe(true);
     send('storm', 1000, 200);
-    await clock.advance(30_000);
+    await clock.advance(1500);
     expect(semaphore.active).toBe(2);
-    await clock.advance(31_000);
+    await clock.advance(2000);
     expect(semaphore.active).toBe(4);
-    await clock.advance(540_000);
+    await clock.advance(16_500);
     send('storm', HANGS, 5000);
     await clock.advance(500);
     expect(semaphore.active).toBe(5000);

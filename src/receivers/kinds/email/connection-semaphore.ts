@@ -13,8 +13,8 @@ const RESET_MS = 1000;
 /** A send that takes longer may be on a dead connection, so it no longer counts against a strict limit. */
 const STALL_MS = 5000;
 /** A learned limit doubles at this interval, because the server may only have been busy. */
-const RELAX_INTERVAL_MS = 60_000;
-const LEARNED_LIMIT_TTL_MS = 600_000;
+const RELAX_INTERVAL_MS = 2000;
+const LEARNED_LIMIT_TTL_MS = 20_000;
 
 /** Returns a permit. Call it once. */
 export type Release = (outcome: 'accepted' | 'failed') => void;
@@ -57,6 +57,10 @@ export class ConnectionSemaphore {
   /** The number of sends that are in progress and not stalled. */
   get active(): number {
     return this.#permits.size - this.#stalled;
+  }
+
+  get hasWaiters(): boolean {
+    return this.#queues.size > 0;
   }
 
   /** The current limit on `active`. */
@@ -152,7 +156,7 @@ export class ConnectionSemaphore {
       this.#queues.set(key, queue);
       waiter?.admit();
     }
-    if (this.#queues.size > 0 && this.#strictLimit() === Infinity) {
+    if (this.hasWaiters && this.#strictLimit() === Infinity) {
       this.#tickTimer ??= this.#clock.after(TICK_MS, () => this.#tick());
     } else {
       this.#tickTimer?.cancel();

@@ -267,12 +267,13 @@ describe('connections', () => {
       );
     });
 
-    it('are closed 250 ms after its end, except for six', async () => {
+    it('are closed 250 ms after its end', async () => {
       const { clock, server } = await afterBurst();
       await clock.advance(250);
-      const open = (): number => server.conversations.filter(({ socket }) => !socket.closed).length;
-      while (open() > 6) await turns(1);
-      expect(open()).toBe(6);
+      while (server.conversations.some(({ socket }) => !socket.closed)) await turns(1);
+      expect(server.conversations.map(({ lines }) => lines.at(-1))).toEqual(
+        Array<string>(BURST).fill('QUIT'),
+      );
     });
 
     it.each<[string, (socket: Socket) => void]>([
@@ -436,7 +437,7 @@ describe('connections', () => {
     const server = await startTestServer();
     await createSender(server.port, {}, { clock }).send(aMail(), signal);
     const gone = new Promise((resolve) => server.conversations[0]?.socket.once('close', resolve));
-    await clock.advance(5000);
+    await clock.advance(250);
     await gone;
     expect(server.conversations[0]?.lines.at(-1)).toBe('QUIT');
   });

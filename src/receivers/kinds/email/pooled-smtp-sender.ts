@@ -109,8 +109,7 @@ export class PooledSmtpSender implements SmtpSender {
     const mailsBefore = reused?.mails;
     const delivery = reused && (await unlessSpent(reused, mail, sendOn(reused), signal));
     if (delivery !== undefined) return delivery;
-    pool.evictSurplus();
-    const result = await sendOn(await this.#connect(tls, signal));
+    const result = await sendOn(await pool.open(() => this.#connect(tls, signal)));
     if (mailsBefore !== undefined) pool.learnMailLimit(mailsBefore);
     return result;
   }

@@ -29,7 +29,7 @@ async function storm(acceptMs: number): Promise<{ connections: number; delaysMs:
   const send = async (): Promise<void> => {
     const startMs = clock.monotonic();
     const release = await pool.semaphore.acquire('team', signal);
-    const session = (await pool.takeIdle('', signal)) ?? (await connect());
+    const session = (await pool.takeIdle('', signal)) ?? (await pool.open(connect));
     mailsBySession.set(session, session.mails + 1);
     delaysMs.push(clock.monotonic() - startMs);
     await sleep(acceptMs);
@@ -43,6 +43,28 @@ async function storm(acceptMs: number): Promise<{ connections: number; delaysMs:
   await clock.advance(1000);
   return { connections: mailsBySession.size, delaysMs };
 }
+
+it('SmtpPool keeps no idle connection while a server with one process has others waiting', async () => {
+  const clock = new VirtualClock(0);
+  const pool = new SmtpPool(clock, 'mail.test');
+  let lastClose: Promise<unknown> = Promise.resolve();
+  const connect = async (): Promise<SmtpSession> => {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const previousClose = lastClose;
+    lastClose = promise;
+    await previousClose;
+    return stub<SmtpSession>({ isReusable: true, mails: 1, quit: async () => resolve() });
+  };
+  let sent = 0;
+  for (let i = 0; i < 20; i++) {
+    void pool.open(connect).then((session) => {
+      sent++;
+      pool.put(session, '');
+    });
+  }
+  await clock.advance(300);
+  expect(sent).toBe(20);
+});
 
 describe('SmtpPool at 100 emails a second', () => {
   it.each([60, 105, 150])(

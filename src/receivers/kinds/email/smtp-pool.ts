@@ -11,12 +11,8 @@ import type { SmtpSession } from './smtp-session.ts';
 const MAX_MAILS_PER_CONNECTION = 10;
 /** A learned limit expires, because the server may only have been restarting. */
 const LEARNED_LIMIT_TTL_MS = 3_600_000;
-/** Longer than the gaps in an alert storm. */
-const IDLE_TIMEOUT_MS = 5000;
-/** Idle connections count against the server's limit for all clients, which is 20 in Exim. Leaves room for three replicas. */
-const MAX_IDLE_CONNECTIONS = 6;
-/** Further idle connections stay open only for the next batch of a storm. */
-const SURPLUS_TIMEOUT_MS = 250;
+/** Only until the next batch of a storm: an idle connection counts against the server's limit for all clients. */
+const IDLE_TIMEOUT_MS = 250;
 /** Source: Microsoft, "Message storage and concurrent connection throttling". Applies per mailbox. */
 const MICROSOFT_365_CONNECTIONS = 3;
 /** Client submission endpoints. The limit does not apply to direct send (`*.mail.protection.outlook.com`). */
@@ -36,6 +32,8 @@ export class SmtpPool {
   readonly #clock: Clock;
   /** Oldest first. */
   readonly #idle = new Set<IdleSession>();
+  /** One entry per connection that has been opening for longer than the idle timeout. */
+  readonly #slowOpens = new Set<Timer>();
   #learnedLimit = { mails: MAX_MAILS_PER_CONNECTION, untilMs: 0 };
 
   constructor(clock: Clock, host: string) {
@@ -58,23 +56,31 @@ export class SmtpPool {
     }
   }
 
-  /** Keeps a session for reuse, or closes it if it could delay or fail the next email. */
+  /** Keeps a session for reuse, or closes it if it could delay or fail another email. */
   put(session: SmtpSession, settingsKey: string): void {
-    if (!session.isReusable || this.#isExhausted(session)) {
+    // A server whose processes are all busy greets the next connection only when one closes.
+    const mayBlock = this.#slowOpens.size > 0 && !this.semaphore.hasWaiters;
+    if (mayBlock || !session.isReusable || this.#isExhausted(session)) {
       void session.quit();
       return;
     }
-    const timeoutMs = this.#idle.size < MAX_IDLE_CONNECTIONS ? IDLE_TIMEOUT_MS : SURPLUS_TIMEOUT_MS;
-    const timer = this.#clock.after(timeoutMs, () => void this.#remove(idle).quit());
+    const timer = this.#clock.after(IDLE_TIMEOUT_MS, () => void this.#remove(idle).quit());
     const idle = { session, settingsKey, timer };
     this.#idle.add(idle);
   }
 
-  /** Call before opening a connection: idle sessions with other settings count against the limit too. */
-  evictSurplus(): void {
+  /** Opens a session with `connect`. Idle sessions with other settings count against the limit, and make way. */
+  async open(connect: () => Promise<SmtpSession>): Promise<SmtpSession> {
     for (const idle of this.#idle) {
-      if (this.#idle.size + this.semaphore.active <= this.semaphore.limit) return;
+      if (this.#idle.size + this.semaphore.active <= this.semaphore.limit) break;
       void this.#remove(idle).quit();
+    }
+    const timer = this.#clock.after(IDLE_TIMEOUT_MS, () => this.#slowOpens.add(timer));
+    try {
+      return await connect();
+    } finally {
+      timer.cancel();
+      this.#slowOpens.delete(timer);
     }
   }
 
