@@ -70,6 +70,7 @@ describe.each([
       line: `CONNECT webhook.test:${server.port}`,
       headers: {
         host: `webhook.test:${server.port}`,
+        'user-agent': 'Alertmanager/test',
         'x-own': '1, 2',
         'proxy-authorization': `Basic ${Buffer.from('user:pass').toString('base64')}`,
       },

@@ -11,6 +11,13 @@ it.each([
   ['/a..b/...', '/a..b/...'],
   ['/?q=/../x', '/?q=/../x'],
   ['', '/'],
+  ['?a', '/?a'],
+  ['/a|b^c', '/a%7Cb%5Ec'],
+  ['/(a)[b]', '/(a)[b]'],
+  ['/(a)[b]%2F|', '/%28a%29%5Bb%5D%2F%7C'],
+  ["/?a='b'|{c}", "/?a='b'|{c}"],
+  ['/?a="ü b"', '/?a=%22%C3%BC%20b%22'],
+  ['/?', '/?'],
 ])('requests the path of %j as written', (written, path) => {
   const targets = new Targets(() => undefined);
   expect(targets.of(`http://user:pass@service.example:81${written}`).path).toBe(path);

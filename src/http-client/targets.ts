@@ -2,6 +2,7 @@ import { requestError } from './http-error.ts';
 import type { FlatHeaders } from './header-values.ts';
 import type { ProxyFor } from './proxy-rules.ts';
 import { proxyAuthorization, type Route, routeTo, userAuthorization } from './route.ts';
+import { percentEncoded } from './url-parts.ts';
 
 /** Cache size. Templated URLs can take any number of values. */
 const MAX_CACHED_TARGETS = 256;
@@ -51,7 +52,7 @@ export class Targets {
       throw requestError('http_url', `unsupported protocol scheme "${url.protocol.slice(0, -1)}"`);
     }
     const route = routeTo(url, this.#proxyFor(url));
-    const path = pathOf(text, url) + url.search;
+    const path = requestTarget(text, url);
     const forward = route.kind === 'forward';
     return {
       route,
@@ -67,21 +68,21 @@ export class Targets {
   }
 }
 
-const PATH = /^[^:]+:\/\/[^/?#\\]*([^?#]*)/;
-const CHANGED_WHEN_PARSED = /\\|(^|\/)(\.|%2e){1,2}(\/|$)/i;
+const PATH_AND_QUERY = /^[^:]+:\/\/[^/?#\\]*(\/[^?#]*)?(\?[^#]*)?(?:#|$)/;
+const INVALID_IN_PATH = /[^\w.~$&+,/:;=@%!'()*[\]-]/;
+/** In a path that needs any escape, Go also escapes `!'()*[]`. */
+const ESCAPED_IN_PATH = /[^\w.~$&+,/:;=@%-]/gu;
+/** Go sends these unescaped, and many servers respond with 400. */
+const ESCAPED_IN_QUERY = /["<>]|[^\x21-\x7e]/gu;
 
 /**
- * Keeps the path as written, as Alertmanager does. URL parsing resolves `..` and treats a backslash as a slash, so a
- * label value in a template could otherwise select a different path.
+ * Keeps the path and query as written, as Alertmanager does. URL parsing resolves `..` and treats a backslash as a
+ * slash, so a label value in a template could otherwise select a different path.
  */
-function pathOf(text: string, url: URL): string {
-  const written = PATH.exec(text.trim())?.[1] ?? '';
-  if (!CHANGED_WHEN_PARSED.test(written)) return url.pathname;
-  return written
-    .split('/')
-    .map((segment) => {
-      const rest = segment.replaceAll('\\', '%5C');
-      return /^(\.|%2e){1,2}$/i.test(rest) ? rest : new URL(`http://x/${rest}`).pathname.slice(1);
-    })
-    .join('/');
+function requestTarget(text: string, url: URL): string {
+  const written = PATH_AND_QUERY.exec(text.trim());
+  if (written === null) return url.pathname + url.search;
+  const [, path = '/', query = ''] = written;
+  const escaped = INVALID_IN_PATH.test(path) ? path.replace(ESCAPED_IN_PATH, percentEncoded) : path;
+  return escaped + query.replace(ESCAPED_IN_QUERY, percentEncoded);
 }

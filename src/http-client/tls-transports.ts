@@ -9,6 +9,7 @@ import { readTls, tlsOptions, type TlsTexts, usesTlsFiles } from './tls-material
 import { Transport } from './transport.ts';
 
 export interface TransportDeps extends DialDeps {
+  readonly userAgent: string;
   readonly secureContexts: SecureContexts;
   readonly idleConnections: IdleConnections;
 }
@@ -57,10 +58,14 @@ export class TlsTransports {
 
   #createTransport(texts: TlsTexts): Transport {
     const { tls, enableHttp2: allowHttp2, proxy } = this.#config;
-    const { clock, resolver, secureContexts, idleConnections } = this.#deps;
-    const connectHeaders = Object.entries(proxy.proxyConnectHeader).flatMap(([name, values]) =>
+    const { clock, resolver, secureContexts, idleConnections, userAgent } = this.#deps;
+    const configured = Object.entries(proxy.proxyConnectHeader).flatMap(([name, values]) =>
       values.flatMap((value) => [canonicalHeader(name), encodeHeaderValue(value.reveal())]),
     );
+    const hasAgent = Object.keys(proxy.proxyConnectHeader).some(
+      (name) => canonicalHeader(name) === 'User-Agent',
+    );
+    const connectHeaders = hasAgent ? configured : ['User-Agent', userAgent, ...configured];
     return new Transport({
       tls: tlsOptions(tls, texts, secureContexts),
       allowHttp2,

@@ -166,7 +166,7 @@ describe('a webhook', () => {
     const server = await startTestServer();
     const url = new Secret(`${server.origin}/{{ template "x" . }}`);
     expect(await building({ url }).notify(aNotification(), signal)).toMatchObject({ kind: 'sent' });
-    expect(server.received[0]?.url).toBe('/x%20(firing)');
+    expect(server.received[0]?.url).toBe('/x%20%28firing%29');
   });
 
   it('posts a custom payload, with strings rendered and parsed as YAML and keys sorted bytewise', async () => {
