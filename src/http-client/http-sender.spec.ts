@@ -5,7 +5,12 @@ import { Secret } from '../base/secret.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { orAborted } from '../base/timeout.ts';
 import { aSender, post } from '../receivers/testing/senders.ts';
-import { type Responder, startServer, type TestServer } from '../receivers/testing/test-server.ts';
+import {
+  PROTOCOLS,
+  type Responder,
+  startServer,
+  type TestServer,
+} from '../receivers/testing/test-server.ts';
 import { Opened, turns } from '../receivers/testing/using.ts';
 import { HttpError, RESPONSE_BODY_LIMIT, type HttpSender } from './http-sender.ts';
 import { IdleConnections } from './idle-connections.ts';
@@ -296,6 +301,15 @@ describe('a redirect', () => {
       expect([response.status, response.isDiverted]).toEqual([200, isDiverted]);
     },
   );
+
+  it.each(PROTOCOLS)('to an unescaped UTF-8 path is escaped once, over %s', async (protocol) => {
+    const location = Buffer.from('/告警').toString('latin1');
+    const respond: Responder = ({ url }, response) =>
+      response.writeHead(url === '/' ? 307 : 200, { location }).end();
+    const server = opened.add(await startServer({ protocol, respond }));
+    await createSender({ tls: { insecureSkipVerify: true } }).send(post(server.origin));
+    expect(server.received[1]?.url).toBe('/%E5%91%8A%E8%AD%A6');
+  });
 
   it('is not followed if follow_redirects is false', async () => {
     const server = await redirecting(302, () => '/end');

@@ -4,6 +4,7 @@ import { canonicalHeader } from './headers-schema.ts';
 import { type ExtraHeaders, type FlatHeaders, encodeHeaderValue } from './header-values.ts';
 import { httpError, requestError } from './http-error.ts';
 import type { HttpRequest, HttpResponse, HttpSender } from './http-sender.ts';
+import { isKeyError, withoutKey } from './idempotency-key.ts';
 import { redactText } from './redact-text.ts';
 import { hasSameContent, headersFor, type Hop, nextHop } from './redirects.ts';
 import type { Targets } from './targets.ts';
@@ -35,7 +36,8 @@ export class NodeHttpSender implements HttpSender {
   async send(request: HttpRequest): Promise<HttpResponse> {
     try {
       request.signal.throwIfAborted();
-      const response = await this.#follow(request);
+      const first = await this.#follow(request);
+      const response = isKeyError(first) ? await this.#repeatWithoutKey(request, first) : first;
       if (response.isPartial === true && request.needsFullBody === true)
         throw requestError('http_answer', 'incomplete response, or response too large');
       return response;
@@ -52,6 +54,14 @@ export class NodeHttpSender implements HttpSender {
   async close(): Promise<void> {
     this.#deps.transports.close();
     await this.#deps.credentials.close();
+  }
+
+  /** Alertmanager sends no idempotency key, so ours must not cost a notification. Some servers require one. */
+  async #repeatWithoutKey(request: HttpRequest, rejection: HttpResponse): Promise<HttpResponse> {
+    const body = withoutKey(request.body);
+    if (body === undefined) return rejection;
+    const response = await this.#follow({ ...request, body });
+    return isKeyError(response) ? rejection : response;
   }
 
   async #follow(request: HttpRequest): Promise<HttpResponse> {

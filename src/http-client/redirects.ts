@@ -1,5 +1,6 @@
 import type { HttpResponse, RequestBody } from './http-sender.ts';
 import { requestError } from './http-error.ts';
+import { withNextKey } from './idempotency-key.ts';
 
 /** The parts of a request that change with each redirect. */
 export interface Hop {
@@ -29,7 +30,7 @@ export function nextHop(hop: Hop, first: string, response: HttpResponse): Hop | 
       };
     case 307:
     case 308:
-      return { ...target(hop, first, location), method: hop.method, body: hop.body };
+      return { ...target(hop, first, location), method: hop.method, body: withNextKey(hop.body) };
     default:
       return undefined;
   }
@@ -40,7 +41,12 @@ function target(
   first: string,
   location: string,
 ): { readonly url: string; readonly leftHost: boolean } {
-  const url = URL.parse(location, hop.url);
+  // Node reads a header as one character per byte, which URL parsing would encode as UTF-8 again.
+  const escaped = location.replace(
+    /[\x80-\xff]/g,
+    (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase()}`,
+  );
+  const url = URL.parse(escaped, hop.url);
   if (url === null) throw requestError('http_redirect', 'failed to parse Location header');
   const leftHost = hop.leftHost || !isWithin(url.hostname, new URL(first).hostname);
   return { url: url.href, leftHost };
