@@ -7,6 +7,7 @@ import type { HttpResponse, HttpSender } from './http-sender.ts';
 import { basicAuthorization } from './header-values.ts';
 import { signedJwt } from './jwt.ts';
 import type { OAuth2 } from './schema.ts';
+import { goQuery } from './url-parts.ts';
 
 /** A token, formatted for the `Authorization` header. */
 export interface Token {
@@ -54,7 +55,8 @@ export async function fetchToken(
   }
   const headers: Record<string, string> = { ...FORM };
   if (!assertion) addClient(config.clientId, credential, clientInBody, form, headers);
-  const request = { method: 'POST', url: config.tokenUrl, headers, body: form.toString(), signal };
+  const body = goQuery(Object.fromEntries(form));
+  const request = { method: 'POST', url: config.tokenUrl, headers, body, signal };
   const response = await deps.sender.send({ ...request, needsFullBody: true });
   return readToken(response, deps.clock.monotonic());
 }
@@ -76,7 +78,7 @@ function addClient(
 
 /** RFC 6749, 2.3.1: the client ID and secret are form-encoded before they are joined. */
 function formEncoded(text: string): string {
-  return new URLSearchParams([['', text]]).toString().slice(1);
+  return goQuery({ '': text }).slice(1);
 }
 
 function signAssertion(
