@@ -38,7 +38,7 @@ interface Status {
 export const WAIT_MS = 30_000;
 
 /** The program of this kind; the real Alertmanager has to be installed. */
-function programOf(kind: Kind): ServerProgram {
+export function programOf(kind: Kind): ServerProgram {
   if (kind === 'tocsin') return tocsinProgram();
   const found = alertmanagerProgram();
   if (found === undefined) throw new Error('the interop tests need prometheus-alertmanager');
