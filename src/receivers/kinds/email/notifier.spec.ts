@@ -166,28 +166,26 @@ describe('email', () => {
 });
 
 describe('an email that exceeds the size limit of the server', () => {
-  let attempts = 0;
+  const config = { text: 'x'.repeat(2_000_000), html: '' };
 
-  it.each<[string, SmtpOptions]>([
-    ['an announced size limit', { announces: ['SIZE 300000'] }],
-    [
-      'a rejection',
-      {
-        respond: (line) =>
-          line === 'mail' && ++attempts < 4 ? '552 5.3.4 message too big for system' : undefined,
-      },
-    ],
-  ])('is shortened after %s, and so are later emails', async (_by, server) => {
-    const text = 'x'.repeat(2_000_000);
-    const made = await world({ server, config: { text, html: '' } });
-    for (let i = 0; i < 2; i++) {
-      expect(await made.notifier.notify(aNotification(), signal)).toEqual({ kind: 'sent' });
-    }
-    expect(made.server.mails).toHaveLength(2);
-    for (const { data } of made.server.mails) {
-      expect(data.length).toBeLessThan(300_000);
-      expect(data.length).toBeGreaterThan(100_000);
-    }
+  it('is shortened to an announced limit', async () => {
+    const { server, notifier } = await world({ server: { announces: ['SIZE 300000'] }, config });
+    expect(await notifier.notify(aNotification(), signal)).toEqual({ kind: 'sent' });
+    expect(server.mails[0]?.data.length).toBeLessThan(300_000);
+    expect(server.mails[0]?.data.length).toBeGreaterThan(100_000);
+  });
+
+  it('is shortened after a rejection, but the next one is whole if the limit was raised', async () => {
+    let attempts = 0;
+    const respond = (line: string): string | undefined =>
+      line === 'mail' && ++attempts < 4 ? '552 5.3.4 message too big for system' : undefined;
+    const { server, notifier } = await world({ server: { respond }, config });
+    for (let i = 0; i < 2; i++)
+      expect(await notifier.notify(aNotification(), signal)).toEqual({ kind: 'sent' });
+    const [first = 0, second = 0] = server.mails.map(({ data }) => data.length);
+    expect(first).toBeLessThan(300_000);
+    expect(first).toBeGreaterThan(100_000);
+    expect(second).toBeGreaterThan(2_000_000);
   });
 
   it('fails if the server accepts no size', async () => {

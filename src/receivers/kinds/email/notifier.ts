@@ -35,8 +35,6 @@ export class EmailNotifier implements Notifier {
   readonly #deliveries: Deliveries;
   /** A hash of the configuration; stable across reloads. */
   readonly #id: string;
-  /** The size limit learned from the server's rejections. */
-  #maxBytes = Infinity;
   /** Makes the Message-IDs of test notifications unique to this notifier. */
   readonly #salt: Uint8Array;
 
@@ -87,18 +85,21 @@ export class EmailNotifier implements Notifier {
     return this.#sender.close();
   }
 
-  /** Shrinks the email until the server accepts its size. */
+  /** Halves the email until the server accepts its size. */
   async #send(
     notification: Notification,
     { contents, to }: Batch,
     signal: AbortSignal,
-    first = this.#buildMail(notification, contents),
+    mail = this.#buildMail(notification, contents),
   ): Promise<Delivery> {
-    for (let mail = first; ; mail = this.#buildMail(notification, contents)) {
+    for (;;) {
       try {
         return await this.#sender.send({ ...mail, to }, signal);
       } catch (error) {
-        if (!this.#lowerSizeLimit(mail, error)) throw error;
+        const maxBytes = Math.floor(mail.message.length / 2);
+        if (!(error instanceof SmtpError) || !error.isTooLarge || maxBytes < MIN_SIZE_LIMIT)
+          throw error;
+        mail = this.#buildMail(notification, contents, maxBytes);
       }
     }
   }
@@ -107,11 +108,15 @@ export class EmailNotifier implements Notifier {
    * Builds the email for all recipients.
    * @throws SmtpError, not retryable, if it cannot be built
    */
-  #buildMail(notification: Notification, contents: readonly GroupContent[]): Mail {
+  #buildMail(
+    notification: Notification,
+    contents: readonly GroupContent[],
+    maxBytes = Infinity,
+  ): Mail {
     const nowMs = this.#deps.clock.now();
     try {
       const rendered = this.#deps.templating.render(notification, (texts) =>
-        mailTexts(this.#config, texts, this.#maxBytes),
+        mailTexts(this.#config, texts, maxBytes),
       );
       const { headers, text, html } = rendered;
       const from = senderOf(rendered.from);
@@ -123,15 +128,6 @@ export class EmailNotifier implements Notifier {
     } catch (error) {
       throw new SmtpError(messageOf(error), { retry: false, cause: error });
     }
-  }
-
-  /** Halves the size limit if the email was too large. Returns whether to try again. */
-  #lowerSizeLimit({ message }: Mail, error: unknown): boolean {
-    const maxBytes = Math.floor(message.length / 2);
-    if (!(error instanceof SmtpError) || !error.isTooLarge || maxBytes < MIN_SIZE_LIMIT)
-      return false;
-    this.#maxBytes = maxBytes;
-    return true;
   }
 
   /** A synthetic message ID. Email clients thread the messages that reference it. */
