@@ -66,7 +66,9 @@ async function startWebhook({ config, protocol = 'HTTP/2' }: WebhookCase): Promi
       ...tunnels().slice(0, 1).map(connectTranscript),
       ...requests().map(httpTranscript),
     ],
-    [Symbol.asyncDispose]: async () => void (await Promise.all([server.close(), proxy.close()])),
+    [Symbol.asyncDispose]: async () => {
+      await Promise.all([server.close(), proxy.close()]);
+    },
   };
 }
 

@@ -21,7 +21,7 @@ type Expected = Readonly<Record<string, unknown>>;
 const COMMON: Partial<Record<Subject, (theirs: Transcript) => Expected | false>> = {
   'SMTP envelope': ({ 'MAIL FROM': from = '', 'RCPT TO': to = '' }) => {
     const utf8 = /[^\0-\x7f].*@/.test(from + to) ? ' SMTPUTF8' : '';
-    const pattern = RegExp.escape(from.replace(/ (BODY=8BITMIME) SMTPUTF8$/, `${utf8} $1`));
+    const pattern = from.replace(/ (BODY=8BITMIME) SMTPUTF8$/, `${utf8} $1`);
     return (
       from.endsWith('SMTPUTF8') && { 'MAIL FROM': expect.stringMatching(`^${pattern} SIZE=\\d+$`) }
     );

@@ -49,11 +49,11 @@ it('SmtpPool keeps no idle connection while a server with one process has others
   const pool = new SmtpPool(clock, 'mail.test');
   let lastClose: Promise<unknown> = Promise.resolve();
   const connect = async (): Promise<SmtpSession> => {
-    const { promise, resolve } = Promise.withResolvers<void>();
+    const { promise, resolve } = Promise.withResolvers<undefined>();
     const previousClose = lastClose;
     lastClose = promise;
     await previousClose;
-    return stub<SmtpSession>({ isReusable: true, mails: 1, quit: async () => resolve() });
+    return stub<SmtpSession>({ isReusable: true, mails: 1, quit: async () => resolve(undefined) });
   };
   let sent = 0;
   for (let i = 0; i < 20; i++) {
