@@ -186,8 +186,8 @@ async function deliveries(
   const outcomes: Record<string, boolean> = {};
   for (const [i, mock] of mocks.entries()) {
     const name = cases[i]?.name ?? '';
-    // A second connection is the retry after a failed handshake.
-    await eventually(() => mock.received.length > 0 || mock.connections() > 1, name, 30_000);
+    // A slow handshake causes a second connection, so only the third is a retry after a failure.
+    await eventually(() => mock.received.length > 0 || mock.connections() > 2, name, 30_000);
     outcomes[name] = mock.received.length > 0;
   }
   return outcomes;
