@@ -155,8 +155,8 @@ describe('email', () => {
     });
   });
 
-  it('has a plain subject when the templates fail', async () => {
-    const config = { html: '{{ index .Alerts 99 }}' };
+  it('has a plain subject when its template fails', async () => {
+    const config = { headers: { Subject: '{{ index .Alerts 99 }}' } };
     const { server, notifier } = await world({ templating: realTemplating(), config });
     const alerts = [aFlushedAlert(), aFlushedAlert(), aFlushedAlert('resolved')];
     const groupLabels = Pairs.of({ alertname: 'Down', job: 'db' });
