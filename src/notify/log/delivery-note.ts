@@ -6,8 +6,9 @@ import { type Mark, MARK_FIELDS, NO_MARK } from './mark.ts';
 import { readUnconfirmed } from './unconfirmed.ts';
 
 /**
- * The value is `timestampNs:sentNs:from.after.groupResolvedUntil`, followed by `,times:hashes` for each distinct mark.
- * Log times are in base 36. Other programs copy receiver data when they notify: if the timestamp no longer matches the
+ * The value is `timestampNs:sentNs:from.latest.groupResolvedUntil,<after.predecessors`, followed by `,times:hashes` for each
+ * distinct mark. Log times are in base 36. Releases until 0.6.0 lack the second part, and take every request until `latest`
+ * for a predecessor. Other programs copy receiver data when they notify: if the timestamp no longer matches the
  * entry's, only the marks still hold.
  */
 export const MARKS_KEY = 'tocsin_marks';
@@ -21,16 +22,18 @@ export const LEGACY_KEYS = [POSSIBLY_FIRING_KEY, RESOLVED_KEY, 'tocsin_predecess
 const RADIX = 36;
 // Records may come from the network, so these match only what can be decoded.
 const HEADER = /^(-?\d{1,20}):(-?\d{1,20}):(-?[0-9a-z]{0,10}(?:\.-?[0-9a-z]{0,10}){2})(?:,|$)/;
+const PREDECESSORS = /,<([0-9a-z]{0,10}(?:\.[0-9a-z]{1,10}){0,32})(?:,|$)/;
 const MARK_BATCH = /,([0-9a-z]{0,10}(?:\.[0-9a-z]{0,10}){5}):([0-9a-f]+)/g;
 const RESOLVED_BATCH = /(\d{1,15}):([0-9a-f]+)/g;
 
 export function encodeDelivery(state: DeliveryState, timestampNs: bigint): string {
-  const { sentNs, from, after, groupResolvedUntil, marks } = state;
+  const { sentNs, from, predecessors, after, groupResolvedUntil, marks } = state;
   const byHash = [...marks].sort(([a], [b]) => (a < b ? -1 : 1));
   const texts = new Map(Array.from(new Set(marks.values()), (mark) => [mark, encodeMark(mark)]));
   const batches = Map.groupBy(byHash, ([, mark]) => texts.get(mark) ?? '');
   return [
-    `${timestampNs}:${sentNs}:${encodeTimes([from, after, groupResolvedUntil])}`,
+    `${timestampNs}:${sentNs}:${encodeTimes([from, predecessors[0] ?? after, groupResolvedUntil])}`,
+    `<${encodeTimes([after, ...predecessors])}`,
     ...Array.from(batches, ([times, batch]) => `${times}:${encodeHashes(batch.map(([id]) => id))}`),
   ].join(',');
 }
@@ -51,8 +54,10 @@ export function decodeDelivery(record: LogRecord, sentNs: bigint): DeliveryState
 function readHeader(record: LogRecord, note: string): DeliveryState | undefined {
   const [, timestampNs, sentNs = '', times = ''] = HEADER.exec(note) ?? [];
   if (timestampNs !== `${record.timestampNs}`) return undefined;
-  const [from = 0, after = 0, groupResolvedUntil = 0] = decodeTimes(times);
-  return { ...plainState(record, BigInt(sentNs)), from, after, groupResolvedUntil };
+  const [from = 0, latest = 0, groupResolvedUntil = 0] = decodeTimes(times);
+  const [, named] = PREDECESSORS.exec(note) ?? [];
+  const [after = latest, ...predecessors] = named === undefined ? [] : decodeTimes(named);
+  return { ...plainState(record, BigInt(sentNs)), from, predecessors, after, groupResolvedUntil };
 }
 
 function withLegacyNotes(plain: DeliveryState, record: LogRecord): DeliveryState {

@@ -96,19 +96,29 @@ describe('merging two replicas', () => {
       'firing',
     ],
     [
+      'a resolution that the next sender did not know may be later, on a clock that is behind',
+      () => replica().confirm([A], [], 0).confirm([], [A], 10),
+      () => replica().confirm([A], [], 0).confirm([A], [], 300),
+      'unknown',
+    ],
+    [
+      'a resolution before the last eight requests is known',
+      () => replica().confirm([], [A], 0),
+      () =>
+        many(20).reduce(
+          (each, _, i) => each.confirm([A], [], i + 1),
+          replica().confirm([], [A], 0),
+        ),
+      'firing',
+    ],
+    [
       'a resolution during a slow request may have been processed last',
       () => replica().confirm([B], [A], 10),
       () => replica().confirm([A, B], [], 5, 15),
       'unknown',
     ],
     [
-      'a request that ended just before another began may overlap it on a skewed clock',
-      () => replica().confirm([B], [A], 10),
-      () => replica().confirm([A, B], [], 10.5),
-      'unknown',
-    ],
-    [
-      'a request that the next sender knew does not',
+      'a request that the next sender knew leaves no doubt',
       () => replica().confirm([B], [A], 10),
       () => replica().confirm([B], [A], 10).confirm([A, B], [], 10.001),
       'firing',
@@ -166,6 +176,22 @@ describe('merging two replicas', () => {
       expect(merged.knows(A)).toBe(expected);
       expect(replica().from(merged).knows(A)).toBe(expected);
     }
+  });
+
+  it('doubts a concurrent request only once', () => {
+    const stale = replica().confirm([], [A], 10);
+    const subject = replica().confirm([A], [], 20).from(stale).confirm([A], [], 30);
+    expect(replica().from(subject).from(stale).knows(A)).toBe('firing');
+  });
+
+  it('takes every earlier request for a predecessor if the note does not name them', () => {
+    const tocsin_marks = `${msToNs(at(20))}:${msToNs(at(20))}:${at(20).toString(36)}.${at(10).toString(36)}.`;
+    const mergedWith = (second: number) =>
+      replica()
+        .confirm([], [A], second)
+        .receive(foreign([A], 20, { tocsin_marks }))
+        .knows(A);
+    expect([mergedWith(10), mergedWith(11)]).toEqual(['firing', 'unknown']);
   });
 
   it.each(Array.from({ length: 40 }, (_, seed) => seed))('converges with seed %i', (seed) => {

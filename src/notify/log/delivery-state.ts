@@ -16,8 +16,8 @@ import {
 export const MAX_MARKS = 500;
 /** Covers the 15 minutes for which Prometheus resends a resolved alert, and a replica's restart. */
 const MARK_RETENTION_MS = 3_600_000;
-/** Added to the end of a request that the next sender did not know of, because their clocks may differ. */
-const SKEW_MARGIN_MS = 1000;
+/** How many of its predecessors a request names. */
+const MAX_PREDECESSORS = 8;
 
 const NO_MARKS: ReadonlyMap<bigint, Mark> = new Map();
 
@@ -30,7 +30,9 @@ export interface AlertLists {
 /** Log times are wall-clock milliseconds, except that a request starts after everything that its sender knew. */
 export interface RequestStart {
   readonly from: number;
-  /** The latest log time that the sender knew. */
+  /** The latest confirmed requests that the sender knew, newest first. A request's ID is its end. */
+  readonly predecessors: readonly number[];
+  /** Requests that ended until then count as predecessors too. */
   readonly after: number;
 }
 
@@ -59,8 +61,9 @@ export interface UnknownRequest {
 
 /** The state of an entry without marks, such as Alertmanager's. Its request counts as an instant. */
 export function plainState({ firing, resolved }: AlertLists, sentNs: bigint): DeliveryState {
-  const from = nsToMs(sentNs);
-  return { firing, resolved, sentNs, from, after: from, groupResolvedUntil: 0, marks: NO_MARKS };
+  const from = Math.round(nsToMs(sentNs));
+  const start = { from, predecessors: [], after: from };
+  return { firing, resolved, sentNs, ...start, groupResolvedUntil: 0, marks: NO_MARKS };
 }
 
 export function markOf(state: DeliveryState, hash: bigint): Mark {
@@ -82,9 +85,10 @@ export function mayShowFiring(state: DeliveryState, hash: bigint): boolean {
 }
 
 export function requestStart(state: DeliveryState | undefined, nowMs: number): RequestStart {
-  let after = state === undefined ? 0 : Math.max(endOf(state), state.groupResolvedUntil);
-  for (const mark of state?.marks.values() ?? []) after = Math.max(after, latestTimeOf(mark));
-  return { from: Math.max(nowMs, after + 1), after };
+  if (state === undefined) return { from: nowMs, predecessors: [], after: 0 };
+  let known = Math.max(endOf(state), state.groupResolvedUntil);
+  for (const mark of state.marks.values()) known = Math.max(known, latestTimeOf(mark));
+  return { from: Math.max(nowMs, known + 1), ...predecessorsWith(state, state) };
 }
 
 /** The state after a confirmed request, which `sent` describes. */
@@ -93,8 +97,7 @@ export function withConfirmed(
   sent: DeliveryState,
   retention: Retention,
 ): DeliveryState {
-  const isOverlapping = endOf(previous) > sent.after;
-  if (isOverlapping || retention === 'everything') return joinStates(sent, previous);
+  if (retention === 'everything' || !follows(sent, previous)) return joinStates(sent, previous);
   const marks = new MarkEditor(sent);
   marks.addMarksOf(previous);
   if (retention === 'resolutions') marks.add(previous.resolved, resolvedMark(previous));
@@ -130,8 +133,9 @@ export function joinStates(winner: DeliveryState, loser: DeliveryState): Deliver
   const marks = new MarkEditor(winner);
   marks.addMarksOf(loser);
   if (loser.sentNs === winner.sentNs) return marks.state();
-  const isKnown = endOf(loser) <= winner.after;
-  const until = endOf(loser) + (isKnown ? 0 : SKEW_MARGIN_MS);
+  const isKnown = follows(winner, loser);
+  // If neither sender knew of the other, their clocks cannot tell which request the receiver processed last.
+  const until = Math.max(endOf(loser), isKnown ? 0 : winner.from + 1);
   const isSuperseded = (hash: bigint): boolean => isKnown && hasHash(winner.firing, hash);
   marks.add(
     loser.firing.filter((hash) => !isSuperseded(hash)),
@@ -139,7 +143,7 @@ export function joinStates(winner: DeliveryState, loser: DeliveryState): Deliver
   );
   marks.add(loser.resolved, { resolvedFrom: loser.from, resolvedUntil: until });
   if (loser.firing.length === 0 && loser.resolved.length > 0) marks.resolveGroup(until);
-  return marks.state();
+  return isKnown ? marks.state() : { ...marks.state(), ...predecessorsWith(winner, loser) };
 }
 
 /** Whether two states with the same lists differ in a way that can make a notification due. */
@@ -154,7 +158,23 @@ export function differInOpenMarks(a: DeliveryState, b: DeliveryState): boolean {
 }
 
 function endOf({ sentNs, from }: DeliveryState): number {
-  return Math.max(nsToMs(sentNs), from);
+  return Math.round(Math.max(nsToMs(sentNs), from));
+}
+
+/** Whether the sender of `later` knew of the last request of `earlier`, or that request is too old to matter. */
+function follows(later: RequestStart, earlier: DeliveryState): boolean {
+  const id = endOf(earlier);
+  return (
+    later.predecessors.includes(id) || id <= Math.max(later.after, later.from - MARK_RETENTION_MS)
+  );
+}
+
+function predecessorsWith(known: RequestStart, added: DeliveryState): Omit<RequestStart, 'from'> {
+  const ids = [...new Set([...known.predecessors, ...added.predecessors, endOf(added)])].sort(
+    (a, b) => b - a,
+  );
+  const after = Math.max(known.after, added.after, ids[MAX_PREDECESSORS] ?? 0);
+  return { predecessors: ids.filter((id) => id > after), after };
 }
 
 function firingMark(state: DeliveryState): Mark {

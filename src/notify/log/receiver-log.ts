@@ -225,8 +225,9 @@ export class ReceiverLog {
     const entry = entryOf(record, nsToMs(nowNs), this.#options.clocks);
     const isAccepted = this.#entries.merge(entry, nowNs);
     if (isAccepted) this.#options.journal.keep(entry);
-    if (existing === undefined || record.expiresAtNs < nowNs) return isAccepted;
+    if (existing === undefined) return isAccepted;
     const [winner, loser] = isAccepted ? [entry, existing] : [existing, entry];
+    if (loser.expiresAtNs < nowNs) return isAccepted;
     const delivery = joinStates(winner.delivery, loser.delivery);
     if (delivery === winner.delivery) return isAccepted;
     // Marks that only prevent duplicates are replicated with the next notification.
