@@ -40,6 +40,8 @@ export interface LogEntry extends LogRecord {
    */
   readonly timestampMs: number;
   readonly expiresAtMs: number;
+  /** Set while the local times lack the conversion from the sender's clock. */
+  readonly isSkewUnknown?: boolean;
   /** The real send time, if the entry was later renewed without a notification. */
   readonly notifiedAtMs?: number;
   /** The latest attempt since this notification whose outcome is unknown. */
@@ -53,12 +55,14 @@ export type LogClocks = Pick<PeerClocks, 'ownId' | 'isSkewed' | 'skewOfClockMs'>
 export function entryOf(record: LogRecord, nowMs: number, clocks?: LogClocks): LogEntry {
   const { timestampNs, receiverData } = record;
   const clockId = receiverData.get(CLOCK_ID);
-  const skewMs = (typeof clockId === 'string' ? clocks?.skewOfClockMs(clockId) : 0) ?? 0;
+  const measuredMs = typeof clockId === 'string' ? clocks?.skewOfClockMs(clockId) : 0;
+  const skewMs = measuredMs ?? 0;
   const notifiedNs = receiverData.get(NOTIFIED_AT);
   const isRenewed = receiverData.get(RENEWED_AT) === timestampNs && typeof notifiedNs === 'bigint';
   const unconfirmed = readUnconfirmed(record);
   return {
     ...record,
+    ...(clockId !== undefined && { isSkewUnknown: measuredMs === undefined }),
     ...(unconfirmed !== undefined && { unconfirmed }),
     ...(isRenewed && { notifiedAtMs: Math.min(nsToMs(notifiedNs) + skewMs, nowMs) }),
     timestampMs: Math.min(nsToMs(timestampNs) + skewMs, nowMs),

@@ -1,8 +1,12 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
+import type { Logger } from '../../base/logger.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { steplessClock } from '../../base/testing/stepless-clock.ts';
+import { stub } from '../../base/testing/stub.ts';
 import { testFlags } from '../../base/testing/test-flags.ts';
+import { PeerClocks } from '../../cluster/link/peer-clocks.ts';
+import type { ClusterMember } from '../../cluster/membership.ts';
 import { stubRecords } from '../../cluster/testing/stub-records.ts';
 import { type LogRecord, type LogRecordId, msToNs } from '../../state/records/records.ts';
 import {
@@ -69,6 +73,32 @@ const aRecord = (over: Partial<LogRecord> = {}): LogRecord => ({
   receiverData: new Map(),
   expiresAtNs: msToNs(NOW + RETENTION),
   ...over,
+});
+
+describe('an entry from a skewed clock', () => {
+  it('is converted once, when the skew is first measured', () => {
+    const clock = new ManualClock();
+    const clocks = new PeerClocks({ clock, logger: stub<Logger>({}), maxRequestWaitMs: () => 0 });
+    const log = new NotificationLog(
+      Object.assign(stubRecords(journal), { clocks }),
+      new NotificationLogMetrics(registry),
+      testFlags({}),
+      steplessClock(clock),
+    );
+    const peer = stub<ClusterMember>({ name: 'peer', endpoint: { host: '10.0.0.2', port: 9094 } });
+    const receiverData = new Map([['tocsin_clock', '10.0.0.2:9094']]);
+    log.restore(
+      [aRecord({ timestampNs: msToNs(clock.now() - 50_000), receiverData })],
+      clock.now(),
+    );
+    const ageMs = (): number => clock.now() - log.of(RECEIVER).query('g')!.timestampMs;
+
+    clocks.observe(peer, clock.now() - 45_000);
+    expect(ageMs()).toBe(5000);
+    // The peer's clock is corrected later.
+    clocks.observe(peer, clock.now());
+    expect(ageMs()).toBe(5000);
+  });
 });
 
 describe('the notification log', () => {

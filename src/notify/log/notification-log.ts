@@ -35,6 +35,9 @@ export class NotificationLog {
       },
     };
     clock.onStep((step) => this.onClockStep(step));
+    records.clocks?.onChange(() => {
+      for (const log of this.#receivers.values()) log.onSkewMeasured(clock.now());
+    });
     this.publish = records.register(NOTIFICATION_KIND, {
       values: () => this.entries(),
       restore: (stored, nowMs) => this.restore(stored, nowMs),

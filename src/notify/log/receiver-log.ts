@@ -238,10 +238,20 @@ export class ReceiverLog {
 
   /** Loads a record from the journal. */
   restore(record: LogRecord, nowMs: number): void {
-    const entry = entryOf(record, nowMs);
+    const entry = entryOf(record, nowMs, this.#options.clocks);
     const existing = this.#entries.get(entry.groupKey);
     if (existing === undefined || this.#entries.compare(existing, entry) < 0)
       this.#entries.set(entry);
+  }
+
+  /** Converts the times of the entries that arrived before the skew of their clock was measured. */
+  onSkewMeasured(nowMs: number): void {
+    for (const entry of this.#entries.values())
+      if (entry.isSkewUnknown)
+        this.#entries.set({
+          ...entryOf(entry, nowMs, this.#options.clocks),
+          delivery: entry.delivery,
+        });
   }
 
   /** Preserves the age of each entry across a clock step, and never shortens its lifetime. */
