@@ -140,9 +140,7 @@ export class AlertStore {
     const stored: Alert[] = [];
     const replaced: (Alert | undefined)[] = [];
     const replication = origin === 'sender' ? this.#replication : undefined;
-    // A replica derives its own alerts some time after their start, which is on its clock.
-    const earliestMs = origin === 'internal' ? -Infinity : this.#earliestStartMs(nowMs);
-    const assignFiring = firingAssigner(nowMs, earliestMs);
+    const assignFiring = firingAssigner(nowMs, this.#earliestStartMs(nowMs), origin === 'internal');
     for (const incoming of alerts) {
       const held = this.#alerts.get(incoming.labels);
       const version = replication ? replication.versionOf(incoming, held) : incoming.updatedAtMs;

@@ -75,4 +75,9 @@ describe('firingAssigner', () => {
   ])('%s', (_, alert, last, earliestMs, expected) => {
     expect(firingAssigner(NOW_MS, earliestMs)(alert, last)).toEqual(expected);
   });
+
+  it('begins an internal alert at its start, also after an ended firing', () => {
+    const assign = firingAssigner(NOW_MS, NOW_MS, true);
+    expect(assign(fires(70, 100), ended(10, 50))).toEqual(ongoing(70, 50));
+  });
 });

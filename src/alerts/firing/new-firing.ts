@@ -43,16 +43,22 @@ export function unseenEnd(
   return { sinceMs: firingOf(held).sinceMs, afterMs: Math.min(endMs, nowMs - 1), hasEnded: true };
 }
 
-/** Assigns firings to the alerts of one request. An unknown alert begins at its start, but not before `earliestMs`. */
+/**
+ * Assigns firings to the alerts of one request. An unknown alert begins at its start, but not before `earliestMs`. An
+ * internal alert always does: its start is on the replicas' clock, and a replica may derive it long after its peers.
+ */
 export function firingAssigner(
   nowMs: number,
   earliestMs: number,
+  isInternal = false,
 ): (alert: Alert, last: Firing | undefined) => Firing {
   // Shared, to save memory.
   const firstFiring = nextFiring(NO_FIRING, nowMs);
   return (alert, last) => {
     if (isResolvedAt(alert, nowMs)) return last ?? NO_FIRING;
-    if (last !== undefined) return last.hasEnded ? nextFiring(last, nowMs) : last;
+    if (last?.hasEnded === false) return last;
+    if (isInternal) return nextFiring(last ?? NO_FIRING, Math.min(alert.startsAtMs, nowMs));
+    if (last !== undefined) return nextFiring(last, nowMs);
     const sinceMs = Math.max(alert.startsAtMs, earliestMs);
     return sinceMs < nowMs ? nextFiring(NO_FIRING, sinceMs) : firstFiring;
   };
