@@ -63,7 +63,8 @@ export class AlertSharing {
     const records = registry.collection(SOURCE_ALERT_KIND);
     if (cluster === undefined || !flags.clusterShareAlerts) return;
 
-    const alerts = new SharedAlerts({ store, heapLimit, interner, cluster, clock });
+    const { clocks } = cluster.link;
+    const alerts = new SharedAlerts({ store, heapLimit, interner, cluster, clocks, clock });
     const replicator = new AlertReplicator({
       alerts,
       link: cluster.link,

@@ -1,4 +1,5 @@
 import type { Clock } from '../../base/clock.ts';
+import type { PeerClocks } from '../../cluster/link/peer-clocks.ts';
 import type { LabelInterner } from '../../labels/interner.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { type Alert, isResolvedAt, versionOf } from '../alert.ts';
@@ -32,6 +33,7 @@ const LATE_RESOLUTION_MS = 10_000;
 
 export interface SharedAlertsOptions {
   readonly cluster: ReplicaConditions;
+  readonly clocks: Pick<PeerClocks, 'isSkewed'>;
   readonly store: AlertStore;
   readonly heapLimit: HeapLimit;
   readonly interner: LabelInterner;
@@ -334,7 +336,10 @@ export class SharedAlerts {
     const isResolved = isResolvedAt(alert, alert.updatedAtMs);
     if (!isResolved) this.renewals.schedule(alert);
     const isKnown = previous !== undefined && !this.#unconfirmed.has(previous);
-    if (origin === 'sender' && isKnown && this.renewals.isRoutine(alert, previous)) return;
+    // A peer whose clock is behind has ignored the first resolution, because its end had not passed there.
+    const mayBeIgnored = isResolved && this.#options.clocks.isSkewed;
+    if (origin === 'sender' && isKnown && !mayBeIgnored && this.renewals.isRoutine(alert, previous))
+      return;
     if (origin === 'peer') this.renewals.markRelayed(alert);
 
     const key = keyOf(alert.labels);
@@ -346,7 +351,7 @@ export class SharedAlerts {
     const isRepeatedEnd =
       isResolved && previous === undefined && this.#tombstones.get(key) !== undefined;
     if (isResolved) this.#tombstones.add(summarize(alert, alert.updatedAtMs), previous?.endsAtMs);
-    if (origin === 'sender' && !isRepeatedEnd) this.#announce(key);
+    if (origin === 'sender' && (mayBeIgnored || !isRepeatedEnd)) this.#announce(key);
     if (origin === 'peer' && isResolved && isKnown && this.#isLateResolution(alert, previous))
       this.#lateResolutions.add(key);
   }
