@@ -11,9 +11,9 @@ import type { Silences } from '../../src/muting/silences/silences.ts';
 import type { PeerPosition } from '../../src/cluster/peer-wait.ts';
 import { FIRST_REPLICA } from '../../src/cluster/testing/first-replica.ts';
 import { type Clock, sleep } from '../../src/base/clock.ts';
-import type { Invariant } from './checks/check.ts';
+import type { FindingKind } from './oracle/finding.ts';
 
-/** Hooks that inject bugs into a replica, to verify that the checks detect them. */
+/** Hooks that inject bugs into a replica, to verify that the oracle detects them. */
 export interface Overrides {
   readonly clock: (machine: Clock) => Clock;
   readonly log: (log: IntegrationLogs, clock: Clock) => IntegrationLogs;
@@ -93,51 +93,39 @@ export const NO_OVERRIDES: Overrides = {
 export interface Mutation {
   readonly name: string;
   readonly overrides: Overrides;
-  /** At least one of these invariants must be violated. */
-  readonly detectedBy: readonly Invariant[];
-  readonly needsCluster: boolean;
-  /** A seed that detects it. After a change in timing, the search continues with the following seeds. */
-  readonly fromSeed: number;
+  /** The violation that the plan of the same name in `plans/mutations` must have with it. */
+  readonly detectedAs: FindingKind;
 }
-
-type MutationOptions = Partial<Overrides & Pick<Mutation, 'fromSeed'>>;
 
 const { lease, settled, wait, waitMs } = FIRST_REPLICA;
 
 export const MUTATIONS: readonly Mutation[] = [
-  single('acknowledgements are ignored', ['acknowledged'], {
-    fromSeed: 68,
+  mutation('acknowledgements are ignored', 'acknowledged escalation', {
     appliesAcknowledgements: false,
   }),
-  single('every alert counts as acknowledged', ['escalated in time'], {
-    fromSeed: 2,
+  mutation('every alert counts as acknowledged', 'lost step', {
     acknowledgements: () => ({ of: () => ANY_ACKNOWLEDGEMENT }),
   }),
-  single('acknowledged alerts are muted', ['notified in time', 'resolved in time'], {
-    fromSeed: 10,
+  mutation('acknowledged alerts are muted', 'lost', {
     mutesAcknowledged: true,
   }),
-  single('alerts escalate too early', ['no early escalation'], {
-    fromSeed: 4,
+  mutation('alerts escalate too early', 'early escalation', {
     escalationSpeedup: 2,
   }),
-  single('mute_action has no effect', ['resolved while muted'], {
-    fromSeed: 99,
+  mutation('mute_action has no effect', 'lost', {
     appliesMuteAction: false,
   }),
-  single('the notification log is never read', ['notified once'], {
+  mutation('the notification log is never read', 'duplicate', {
     log: wrapLog((log) => ({ ...otherMethods(log), query: () => undefined })),
   }),
-  single('the notification log omits resolved alerts', ['notified once'], {
-    fromSeed: 2,
+  mutation('the notification log omits resolved alerts', 'duplicate', {
     log: wrapLog((log) => ({
       ...otherMethods(log),
       query: (groupKey) => log.query(groupKey),
       record: (groupKey, record, nowMs) => log.record(groupKey, { ...record, resolved: [] }, nowMs),
     })),
   }),
-  single('every entry of the notification log looks new', ['repeated in time'], {
-    fromSeed: 21,
+  mutation('every entry of the notification log looks new', 'missing repeat', {
     log: wrapLog((log) => ({
       ...otherMethods(log),
       query: (groupKey) => {
@@ -146,19 +134,16 @@ export const MUTATIONS: readonly Mutation[] = [
       },
     })),
   }),
-  single('a restart finds an empty disk', ['notified once', 'durable silences'], {
-    fromSeed: 3,
+  mutation('a restart finds an empty disk', 'duplicate', {
     keepsDisk: false,
   }),
-  single('commits are confirmed before they are durable', ['durable silences'], {
-    fromSeed: 6,
+  mutation('commits are confirmed before they are durable', 'lost', {
     confirmsCommitsEarly: true,
   }),
-  single('silences are ignored', ['silenced'], {
+  mutation('silences are ignored', 'muted', {
     silences: () => ({ decide: () => ({ kind: 'active' }) }),
   }),
-  single('a failed send counts as sent', ['notified in time'], {
-    fromSeed: 9,
+  mutation('a failed send counts as sent', 'lost', {
     notifier: (notifier) => ({
       notify: async (notification, signal) => {
         await notifier.notify(notification, signal);
@@ -166,8 +151,7 @@ export const MUTATIONS: readonly Mutation[] = [
       },
     }),
   }),
-  single('a failed send is not retried', ['notified in time'], {
-    fromSeed: 9,
+  mutation('a failed send is not retried', 'lost', {
     notifier: (notifier) => ({
       notify: async (notification, signal) => {
         const result = await notifier.notify(notification, signal);
@@ -176,7 +160,7 @@ export const MUTATIONS: readonly Mutation[] = [
       },
     }),
   }),
-  single('resolved notifications are dropped', ['resolved in time'], {
+  mutation('resolved notifications are dropped', 'lost', {
     notifier: (notifier) => ({
       notify: (notification, signal) =>
         notification.alerts.every(({ status }) => status === 'resolved')
@@ -184,30 +168,27 @@ export const MUTATIONS: readonly Mutation[] = [
           : notifier.notify(notification, signal),
     }),
   }),
-  single('delays are measured by the wall clock', ['notified in time'], {
-    fromSeed: 9,
+  mutation('delays are measured by the wall clock', 'late', {
     clock: (machine) => ({
       now: () => machine.now(),
       monotonic: () => machine.now(),
       after: (delayMs, run) => machine.after(delayMs, run),
     }),
   }),
-  single('clock steps are ignored', ['silenced'], { fromSeed: 518, handlesClockSteps: false }),
-  clustered('the peer wait is skipped', ['notified once'], {
+  mutation('clock steps are ignored', 'missing repeat', { handlesClockSteps: false }),
+  mutation('the peer wait is skipped', 'duplicate', {
     peers: () => ({ waitMs, wait, lease }),
   }),
-  clustered('replicas do not wait for the cluster to settle', ['notified once'], {
-    fromSeed: 3,
+  mutation('replicas do not wait for the cluster to settle', 'duplicate', {
     peers: () => ({ settled }),
   }),
-  clustered('the notification log is read before the wait, not after', ['notified once'], {
+  mutation('the notification log is read before the wait, not after', 'duplicate', {
     log: wrapLog(withStaleReads),
   }),
-  clustered('replicas disagree on their order', ['notified once'], {
+  mutation('replicas disagree on their order', 'duplicate', {
     peers: (clock) => (clock.monotonic() % 20 < 10 ? { wait, lease } : {}),
   }),
-  clustered('retries do not read the log again', ['notified once'], {
-    fromSeed: 32,
+  mutation('retries do not read the log again', 'duplicate', {
     notifier: (notifier, clock) => ({
       notify: async (notification, signal) => {
         for (;;) {
@@ -218,23 +199,38 @@ export const MUTATIONS: readonly Mutation[] = [
       },
     }),
   }),
-  clustered('log entries from peers are ignored', ['notified once', 'convergence'], {
+  mutation('log entries from peers are ignored', 'duplicate', {
     mergeEntry: () => false,
   }),
-  clustered('entries are not gossiped', ['notified once'], { fromSeed: 76, gossipsEntries: false }),
-  clustered('leases are ignored', ['notified once'], { fromSeed: 93, peers: () => ({ lease }) }),
-  clustered('replicas do not reconnect', ['membership'], { fromSeed: 4, reconnects: false }),
-  clustered('an older log entry replaces a newer one', ['convergence'], {
+  mutation('entries are not gossiped', 'duplicate', { gossipsEntries: false }),
+  mutation('leases are ignored', 'duplicate', { peers: () => ({ lease }) }),
+  mutation('replicas do not reconnect', 'missing member', { reconnects: false }),
+  mutation('an older log entry replaces a newer one', 'different logs', {
     mergeEntry: (log, record, nowNs) => {
       log.restore([{ ...record, timestampNs: record.timestampNs + 1n }], nsToMs(nowNs));
       return log.merge(record, nowNs);
     },
   }),
-  clustered('silences from peers are ignored', ['durable silences', 'convergence'], {
+  mutation('silences from peers are ignored', 'muted', {
     mergeSilence: () => false,
   }),
-  clustered('arrival order breaks ties between silence versions', ['convergence'], {
-    fromSeed: 5,
+  mutation('an attempt is not written to disk first', 'late', { writesAhead: false }),
+  mutation('a released lease carries no log entry', 'lost', { mergesReleasedEntries: false }),
+  mutation('alerts escalate too late', 'late step', { escalationSpeedup: 0.8 }),
+  mutation('the history reports failed attempts as sent', 'timeline claims a delivery', {
+    history: replacingOutcome('failed', 'sent'),
+  }),
+  mutation('the history reports unknown outcomes as failures', 'timeline denies a delivery', {
+    history: replacingOutcome('unknown', 'failed'),
+  }),
+  mutation('retries have new idempotency keys', 'new idempotency key', {
+    notifier: (notifier, clock) => ({
+      ...notifier,
+      notify: (notification, signal) =>
+        notifier.notify({ ...notification, idempotencyKey: `${clock.monotonic()}` }, signal),
+    }),
+  }),
+  mutation('arrival order breaks ties between silence versions', 'different silences', {
     mergeSilence: (silences, record, nowMs) => {
       const known = silences.get(record.id, nowMs)?.record;
       return known?.updatedAtNs === record.updatedAtNs ? false : silences.merge(record, nowMs);
@@ -242,21 +238,20 @@ export const MUTATIONS: readonly Mutation[] = [
   }),
 ];
 
-function clustered(
-  name: string,
-  detectedBy: readonly Invariant[],
-  options: MutationOptions,
-): Mutation {
-  return { ...single(name, detectedBy, options), needsCluster: true };
+function mutation(name: string, detectedAs: FindingKind, changes: Partial<Overrides>): Mutation {
+  return { name, detectedAs, overrides: { ...NO_OVERRIDES, ...changes } };
 }
 
-function single(
-  name: string,
-  detectedBy: readonly Invariant[],
-  { fromSeed = 1, ...changes }: MutationOptions,
-): Mutation {
-  const overrides = { ...NO_OVERRIDES, ...changes };
-  return { name, detectedBy, overrides, needsCluster: false, fromSeed };
+function replacingOutcome(outcome: string, wrong: string): Overrides['history'] {
+  return (store) => {
+    const read = store.alertFlushes.bind(store);
+    store.alertFlushes = async (query) =>
+      (await read(query)).map((flush) => ({
+        ...flush,
+        detail: flush.detail.replaceAll(`"outcome":"${outcome}"`, `"outcome":"${wrong}"`),
+      }));
+    return store;
+  };
 }
 
 function wrapLog(change: (log: IntegrationLog, clock: Clock) => IntegrationLog): Overrides['log'] {

@@ -1,9 +1,7 @@
 import { beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { createAlertHash } from '../../src/labels/alert-hash.ts';
 import { checkNotices, pageDifferences } from './on-call/notice-checks.ts';
 import { simulateOnCall } from './on-call/scenario.ts';
-import { Configurations } from './replica/configuration.ts';
-import type { Shared } from './simulation.ts';
+import { createShared, type Shared } from './scenario.ts';
 
 // CI runs the simulation at the lowest priority, so a test can wait minutes for the CPU.
 jest.setTimeout(900_000);
@@ -14,7 +12,7 @@ const NOTICE_SEEDS = [2];
 
 let shared: Shared;
 beforeAll(async () => {
-  shared = { hash: await createAlertHash(), configurations: new Configurations() };
+  shared = await createShared();
 });
 
 describe.each(['gossip', 'database'])(

@@ -1,10 +1,8 @@
 import { beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { createAlertHash } from '../../src/labels/alert-hash.ts';
-import type { Plan } from './plan.ts';
-import { Configurations } from './replica/configuration.ts';
-import { type Outcome, type Shared, simulate } from './simulation.ts';
-import type { Fault } from './world/faults.ts';
-import type { Attempt } from './world/pager.ts';
+import type { Delivery } from './observations.ts';
+import type { Disruption, Plan } from './plan/plan.ts';
+import { completePlan } from './plan/saved-plan.ts';
+import { createShared, type Outcome, type Shared, simulate } from './scenario.ts';
 
 const SECOND = 1000;
 /** The storm begins after the cluster has settled. */
@@ -15,82 +13,66 @@ jest.setTimeout(900_000);
 
 let shared: Shared;
 beforeAll(async () => {
-  shared = { hash: await createAlertHash(), configurations: new Configurations() };
+  shared = await createShared();
 });
 
 /** Groups that all begin to fire at once, and integrations that accept one request per second. */
-function storm(groups: number, forMs: number, ...faults: readonly Fault[]) {
-  return (plan: Plan): Plan => {
-    const firing = [[STORM_MS, Infinity]] as const;
-    const alerts = Array.from({ length: groups }, (_, i) => ({
-      ...({ name: `S${i}`, cluster: 'c', instance: 'i', severity: 'warning', firing } as const),
-    }));
-    const limited = {
-      kind: 'receiver is rate limited',
-      everyMs: SECOND,
-      atMs: 0,
-      forMs: Infinity,
-    } as const;
-    const settings = {
-      ...plan.settings,
+function storm(groups: number, forMs: number, ...disruptions: readonly Disruption[]): Plan {
+  const alerts = Array.from({ length: groups }, (_, i) => ({
+    id: `S${i}/c/i`,
+    severity: 'warning' as const,
+    firing: [[STORM_MS, Infinity] as const],
+  }));
+  return completePlan({
+    seed: 1,
+    replicas: 3,
+    database: false,
+    settings: {
       groupWaitMs: 10 * SECOND,
       groupIntervalMs: 300 * SECOND,
-      peerTimeoutMs: 15 * SECOND,
       repeatIntervalMs: 3600 * SECOND,
-      evaluationMs: 15 * SECOND,
-      pushPullMs: 60 * SECOND,
-      compress: false,
-    };
-    return {
-      ...plan,
-      settings,
-      alerts,
-      prometheuses: 1,
-      order: 'ring',
-      silences: [],
-      acknowledgements: [],
-      faultClasses: ['receiver'],
-      faults: [limited, ...faults],
-      calmFromMs: STORM_MS,
-      endMs: STORM_MS + forMs,
-    };
-  };
+      peerTimeoutMs: 15 * SECOND,
+    },
+    senders: [{ name: 'p0', alerts, resendMs: 60 * SECOND }],
+    faults: [{ kind: 'receiver is rate limited', everyMs: SECOND, atMs: 0, forMs: Infinity }],
+    disruptions,
+    endMs: STORM_MS + forMs,
+  });
 }
 
 /** An integration's notifications of each firing alert, in chronological order. */
 function deliveriesByAlert(
-  { trace }: Outcome,
+  { observations }: Outcome,
   integration: string,
-): ReadonlyMap<string, readonly Attempt[]> {
-  const found = new Map<string, Attempt[]>();
-  for (const each of trace.deliveries())
+): ReadonlyMap<string, readonly Delivery[]> {
+  const found = new Map<string, Delivery[]>();
+  for (const each of observations.deliveries)
     if (each.integration === integration)
       for (const id of each.firing) found.set(id, [...(found.get(id) ?? []), each]);
   return found;
 }
 
 /** Time from the first group's notification to the last group's. */
-function lastMs(named: ReadonlyMap<string, readonly Attempt[]>): number {
-  const first = [...named.values()].map(([each]) => each?.deliveredMs ?? Infinity);
+function lastMs(named: ReadonlyMap<string, readonly Delivery[]>): number {
+  const first = [...named.values()].map(([each]) => each?.atMs ?? Infinity);
   return first.reduce((last, ms) => Math.max(last, ms), 0) - Math.min(...first);
 }
 
 const duplicated = (
-  named: ReadonlyMap<string, readonly Attempt[]>,
-): readonly (readonly Attempt[])[] => [...named.values()].filter((attempts) => attempts.length > 1);
+  named: ReadonlyMap<string, readonly Delivery[]>,
+): readonly (readonly Delivery[])[] =>
+  [...named.values()].filter((attempts) => attempts.length > 1);
 
 describe('three replicas whose integrations accept one request per second', () => {
   it('notify a webhook of each of 100 groups once, within 110 s', async () => {
-    const change = storm(100, 150 * SECOND);
-    const outcome = await simulate(1, shared, { replicas: 3, change });
+    const outcome = await simulate(storm(100, 150 * SECOND), shared);
     const named = deliveriesByAlert(outcome, 'team/1');
     expect([named.size, duplicated(named)]).toEqual([100, []]);
     expect(lastMs(named)).toBeLessThan(110 * SECOND);
   });
 
   it('notify a chat of each of 500 groups once, within 60 s', async () => {
-    const change = storm(500, 90 * SECOND);
-    const outcome = await simulate(1, shared, { replicas: 3, change });
+    const outcome = await simulate(storm(500, 90 * SECOND), shared);
     const named = deliveriesByAlert(outcome, 'team/0');
     expect([named.size, duplicated(named)]).toEqual([500, []]);
     expect(lastMs(named)).toBeLessThan(60 * SECOND);
@@ -103,17 +85,16 @@ describe('three replicas whose integrations accept one request per second', () =
         kind: 'crash',
         replica,
         atMs: STORM_MS + 40 * SECOND,
-        forMs: Infinity,
+        downMs: Infinity,
       } as const;
-      const change = storm(100, 240 * SECOND, crash);
-      const outcome = await simulate(replica, shared, { replicas: 3, change });
+      const outcome = await simulate(storm(100, 240 * SECOND, crash), shared);
       for (const integration of ['team/0', 'team/1']) {
         const named = deliveriesByAlert(outcome, integration);
         expect(named.size).toBe(100);
         // Only requests in flight at the crash are duplicated.
         for (const [first] of duplicated(named)) {
-          expect(first?.sender.replica).toBe(replica);
-          expect(crash.atMs - (first?.beganMs ?? 0)).toBeLessThan(SECOND);
+          expect(first?.replica).toBe(replica);
+          expect(crash.atMs - (first?.atMs ?? 0)).toBeLessThan(SECOND);
         }
       }
     },

@@ -11,7 +11,7 @@ import {
 import { MachineClock } from './engine/machine-clock.ts';
 import { Schedule } from './engine/schedule.ts';
 import type { SeededRandom } from './engine/seeded-random.ts';
-import type { Trace } from './trace.ts';
+import type { Plan } from './plan/plan.ts';
 import type { Overrides } from './mutations.ts';
 import { numberOf } from './replica/membership.ts';
 import { Replica, type DatabaseEnvironment, type Environment } from './replica/replica.ts';
@@ -21,41 +21,48 @@ import { HttpNetwork } from './world/http.ts';
 import { Pager } from './world/pager.ts';
 
 export interface TestbedOptions {
-  readonly trace: Trace;
+  readonly plan: Plan;
   readonly random: SeededRandom;
   readonly hash: AlertHash;
-  /** Loads a variant of the configuration. Replicas start with variant 0. */
-  readonly load: (variant: number) => LoadedConfig;
+  readonly load: () => LoadedConfig;
   readonly overrides: Overrides;
   readonly verbose: boolean;
   /** Otherwise the replicas discard their history. */
   readonly keepsHistory?: boolean;
 }
 
-/** The replicas, their network, database and receivers, and the fault injector. Each scenario adds its own clients. */
+/** The replicas, their network, database and receivers, and the fault injector. */
 export class Testbed {
   readonly schedule = new Schedule();
   readonly timeline = new Timeline(this.schedule);
   readonly pager: Pager;
   readonly replicas: readonly Replica[];
   readonly faults: FaultRunner;
-  readonly #trace: Trace;
+  readonly #plan: Plan;
 
-  constructor({ trace, random, hash, load, overrides, verbose, keepsHistory }: TestbedOptions) {
+  constructor({ plan, random, hash, load, overrides, verbose, keepsHistory }: TestbedOptions) {
     const { schedule, timeline } = this;
-    this.#trace = trace;
-    this.pager = new Pager(schedule, random.fork('pager'), timeline);
+    this.#plan = plan;
     const network = new MemoryNetwork({
       clock: new MachineClock(schedule),
       random: random.fork('network'),
     });
     const database = new MemoryDatabase(new MachineClock(schedule));
+    const replicas = (): readonly Replica[] => this.replicas;
+    this.faults = new FaultRunner({
+      schedule,
+      random: random.fork('faults'),
+      timeline,
+      replicas,
+      database,
+    });
+    this.pager = new Pager(schedule, random.fork('pager'), timeline, this.faults.active);
     const environment = {
       network,
-      shared: trace.plan.database ? this.#shareDatabase(database, random) : undefined,
+      shared: plan.database ? this.#shareDatabase(database, random) : undefined,
       schedule,
       timeline,
-      trace,
+      plan,
       pager: this.pager,
       hash,
       overrides,
@@ -63,16 +70,9 @@ export class Testbed {
       historyOf: keepsHistory === true ? this.#histories(database, overrides) : () => undefined,
     };
     this.replicas = Array.from(
-      { length: trace.plan.replicas },
-      (_, i) => new Replica(i, environment, random.fork(`replica ${i}`), () => load(0)),
+      { length: plan.replicas },
+      (_, i) => new Replica(i, environment, random.fork(`replica ${i}`), load),
     );
-    this.faults = new FaultRunner({
-      ...environment,
-      random: random.fork('faults'),
-      replicas: this.replicas,
-      load,
-      database,
-    });
     network.link = (from, to) => {
       const sender = numberOf(from);
       const receiver = numberOf(to);
@@ -83,7 +83,7 @@ export class Testbed {
 
   /** Schedules the plan's faults and the startup of every replica. */
   start(): void {
-    for (const fault of this.#trace.plan.faults) this.faults.plan(fault);
+    for (const fault of this.#plan.faults) this.faults.plan(fault);
     for (const replica of this.replicas)
       this.schedule.after(replica.number * 10, () => replica.start());
   }
@@ -92,7 +92,7 @@ export class Testbed {
   #histories(database: MemoryDatabase, overrides: Overrides): Environment['historyOf'] {
     const stores = new WeakMap<object, HistoryStore>();
     return (disk, clock) => {
-      const owner = this.#trace.plan.database ? database : disk;
+      const owner = this.#plan.database ? database : disk;
       const store =
         stores.get(owner) ?? overrides.history(memoryHistory(new MachineClock(this.schedule)));
       stores.set(owner, store);
@@ -110,11 +110,11 @@ export class Testbed {
         new MemoryConnection(database, {
           clock,
           delayMs: () => {
-            const { hangs, slowestMs } = this.faults.databaseConditions(replica);
-            return hangs ? Infinity : latency.between(0.2, slowestMs);
+            const slowestMs = this.faults.databaseMs(replica);
+            return slowestMs === Infinity ? Infinity : latency.between(0.2, slowestMs);
           },
           refusal: () =>
-            this.faults.databaseConditions(replica).refuses ? 'connection refused' : undefined,
+            this.faults.has('database is down', replica) ? 'connection refused' : undefined,
         }),
     };
   }

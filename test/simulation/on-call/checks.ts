@@ -1,8 +1,9 @@
 import { SECOND_MS } from '../../../src/base/duration.ts';
-import type { Downtime } from '../black-box/observations.ts';
-import { partitionsOf } from '../black-box/oracle/conditions.ts';
-import type { BlackBoxPlan } from '../black-box/plan.ts';
+import type { Downtime } from '../observations.ts';
+import { partitionsOf } from '../oracle/fault-periods.ts';
+import { alertsOf, type Plan } from '../plan/plan.ts';
 import type { Attempt } from '../world/pager.ts';
+import { EVALUATION_MS } from '../world/prometheus.ts';
 
 /** The on-call receiver, whose own integration is notified in a gap. */
 export const GAP = 'team';
@@ -21,7 +22,7 @@ export interface Duty {
 }
 
 export interface Run {
-  readonly plan: BlackBoxPlan;
+  readonly plan: Plan;
   /** A later duty takes precedence. */
   readonly duties: readonly Duty[];
   readonly attempts: readonly Attempt[];
@@ -66,13 +67,13 @@ interface DuePage {
 
 /** A page is due in every shift that overlaps a firing until the deadline. */
 function duePages(run: Run, shift: Duty): DuePage[] {
-  const { alerts, settings, endMs } = run.plan;
-  const flushMs = settings.evaluationMs + settings.groupWaitMs + settings.groupIntervalMs;
-  return alerts.flatMap(({ name, cluster, instance, firing }) =>
+  const { settings, endMs } = run.plan;
+  const flushMs = EVALUATION_MS + settings.groupWaitMs + settings.groupIntervalMs;
+  return alertsOf(run.plan).flatMap(({ id, firing }) =>
     firing.flatMap(([firedAtMs, resolvedAtMs]) => {
       const deadlineMs = deadlineOf(run, Math.max(shift.fromMs, firedAtMs + flushMs));
       if (deadlineMs >= Math.min(shift.toMs, resolvedAtMs, endMs)) return [];
-      return { shift, alert: `${name}/${cluster}/${instance}`, firedAtMs, deadlineMs };
+      return { shift, alert: id, firedAtMs, deadlineMs };
     }),
   );
 }
@@ -117,13 +118,15 @@ function offDutyPages({ plan, attempts, downtimes }: Run, shifts: readonly Duty[
     (attempt) =>
       attempt.firing.length > 0 &&
       shiftOf(attempt, shifts) === undefined &&
-      !partitions.some(([fromMs, toMs]) => fromMs <= attempt.beganMs && attempt.beganMs <= toMs),
+      !partitions.some(
+        ({ during: [fromMs, toMs] }) => fromMs <= attempt.beganMs && attempt.beganMs <= toMs,
+      ),
   );
 }
 
-/** Faults may cause duplicates; the black-box scenario checks which. */
+/** Faults may cause duplicates; the oracle checks which. */
 function duplicates(run: Run, shifts: readonly Duty[]): Attempt[] {
-  if (run.plan.features.length > 0) return [];
+  if (run.plan.faults.length + run.plan.disruptions.length > 0) return [];
   return run.attempts.filter((attempt, position) => {
     const previous = run.attempts
       .slice(0, position)
@@ -138,9 +141,9 @@ function duplicates(run: Run, shifts: readonly Duty[]): Attempt[] {
 
 /** The last notification of a group to a member, if it lists firing alerts that have all resolved since. */
 function unresolved({ plan, attempts }: Run): Attempt[] {
-  const stillFiring = plan.alerts
+  const stillFiring = alertsOf(plan)
     .filter(({ firing }) => firing.at(-1)?.[1] === Infinity)
-    .map(({ name, cluster, instance }) => `${name}/${cluster}/${instance}`);
+    .map(({ id }) => id);
   const delivered = attempts.filter(({ deliveredMs }) => deliveredMs !== undefined);
   return [...new Map(delivered.map((each) => [keyOf(each), each])).values()].filter(
     ({ firing }) => firing.length > 0 && !firing.some((alert) => stillFiring.includes(alert)),

@@ -1,18 +1,18 @@
-// The black-box scenario's alerts and faults, with a schedule that hands over every few minutes.
+// The scenario's alerts and faults, with a schedule that hands over every few minutes.
 import { MINUTE_MS, SECOND_MS } from '../../../src/base/duration.ts';
 import { Overrides } from '../../../src/on-call/schedules/overrides.ts';
 import { Router } from '../../../src/generation/router.ts';
-import { isReady } from '../black-box/api.ts';
-import { Clients } from '../black-box/clients.ts';
-import type { Feature } from '../black-box/features.ts';
-import { Orchestrator } from '../black-box/orchestrator.ts';
-import { type BlackBoxPlan, makeBlackBoxPlan } from '../black-box/plan.ts';
+import { isReady } from '../clients/api.ts';
+import { Senders } from '../clients/senders.ts';
+import type { Feature } from '../plan/features.ts';
+import { Orchestrator } from '../clients/orchestrator.ts';
+import { generatePlan } from '../plan/generate.ts';
+import type { Plan } from '../plan/plan.ts';
 import { EPOCH_MS } from '../engine/machine-clock.ts';
 import { SeededRandom } from '../engine/seeded-random.ts';
 import { NO_OVERRIDES } from '../mutations.ts';
-import type { Shared } from '../simulation.ts';
+import type { Shared } from '../scenario.ts';
 import { Testbed } from '../testbed.ts';
-import { Trace } from '../trace.ts';
 import type { Attempt } from '../world/pager.ts';
 import { checkOnCall, type Duty, GAP, type Run, type Verdict } from './checks.ts';
 
@@ -49,12 +49,11 @@ export async function simulateOnCall(
 ): Promise<OnCallResult> {
   const random = new SeededRandom(seed);
   const faults = only ?? FAULTS.filter((fault) => random.fork(fault).chance(0.5));
-  const plan = makeBlackBoxPlan(seed, random.fork('plan'), { database, only: faults });
+  const plan = generatePlan(seed, { database, only: faults });
   const rotations = makeRotations(random.fork('rotations'), plan.endMs);
   const load = () => configurations.load(configText(plan), extensionsText(rotations, hasNotices));
-  const trace = new Trace(plan, new Map(), new Map());
   const testbed = new Testbed({
-    trace,
+    plan,
     random,
     hash,
     load,
@@ -65,7 +64,7 @@ export async function simulateOnCall(
   const overrides: Duty[] = [];
 
   testbed.start();
-  new Clients(plan, testbed, random.fork('clients')).start();
+  new Senders(plan, testbed).start();
   void orchestrator.run();
   const user = random.fork('overrides');
   for (const id of ['first', 'second'])
@@ -119,7 +118,7 @@ function override(id: string, { replicas }: Testbed, random: SeededRandom, accep
   });
 }
 
-function configText({ settings }: BlackBoxPlan): string {
+function configText({ settings }: Plan): string {
   const receivers = [GAP, ...MEMBERS].map(
     (name) => `- { name: ${name}, webhook_configs: [{ url: http://${name}/0 }] }`,
   );

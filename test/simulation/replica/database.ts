@@ -6,7 +6,7 @@ import type { Logger } from '../../../src/base/logger.ts';
 import { ClusterMetrics } from '../../../src/cluster/cluster.metrics.ts';
 import type { SharedDatabase } from '../../../src/state/shared/shared-database.ts';
 import type { SeededRandom } from '../engine/seeded-random.ts';
-import type { Settings } from '../plan.ts';
+import type { Settings } from '../plan/plan.ts';
 import { endpointOf, numberOf, uniqueName } from './membership.ts';
 
 /** A process's connections to the database and to its peers. */

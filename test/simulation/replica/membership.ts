@@ -8,7 +8,7 @@ import { OWN_META } from '../../../src/cluster/membership.ts';
 import type { Transport } from '../../../src/cluster/gossip/transport/transport.ts';
 import type { Registry } from '@prometheus-io/client';
 import type { SeededRandom } from '../engine/seeded-random.ts';
-import type { Settings } from '../plan.ts';
+import type { Settings } from '../plan/plan.ts';
 import type { Overrides } from '../mutations.ts';
 
 const PORT = 9094;
@@ -20,8 +20,6 @@ export interface MembershipOptions {
   readonly replica: number;
   readonly replicas: number;
   readonly settings: Settings;
-  /** Whether peers see it as an Alertmanager, and so use the sorted order. */
-  readonly posesAsAlertmanager: boolean;
   readonly clock: Clock;
   readonly random: SeededRandom;
   readonly logger: Logger;
@@ -66,10 +64,10 @@ export function openCluster(options: MembershipOptions): Cluster {
           {
             name,
             endpoint: endpointOf(replica),
-            meta: options.posesAsAlertmanager ? new Uint8Array() : OWN_META,
+            meta: OWN_META,
             label: '',
-            compress: settings.compress,
-            pushPullIntervalMs: settings.pushPullMs,
+            compress: false,
+            pushPullIntervalMs: 60_000,
           },
           { transport, clock, random, logger, delegate },
         );

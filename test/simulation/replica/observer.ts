@@ -1,38 +1,27 @@
 import type { LogFields, Logger, LogLevel } from '../../../src/base/logger.ts';
 import type { Records } from '../../../src/cluster/records/records.ts';
-import { SILENCE_KIND } from '../../../src/muting/silences/silence-kind.ts';
 import { NOTIFICATION_KIND } from '../../../src/notify/log/notification-kind.ts';
-import type {
-  LogRecord,
-  RecordJournal,
-  SilenceRecord,
-} from '../../../src/state/records/records.ts';
+import type { LogRecord } from '../../../src/state/records/records.ts';
 import { intercept } from './intercept.ts';
 
-/** Receives a replica's internal events. */
-export interface ReplicaObserver {
-  /** A notification log entry took effect. */
-  logged(record: LogRecord): void;
-  /** A silence took effect. */
-  silenced(record: SilenceRecord): void;
-  line(level: LogLevel, message: string, fields: LogFields): void;
-}
+/** Adds an event of a replica to the timeline. The oracle never reads it. */
+export type Observer = (action: string, details: string) => void;
 
-/** Reports records when they are handed to the journals, which is when they take effect. */
-export function observeJournals(records: Records, observer: ReplicaObserver): void {
-  observe(records.journal(NOTIFICATION_KIND), (record) => observer.logged(record));
-  observe(records.journal(SILENCE_KIND), (record) => observer.silenced(record));
-}
-
-function observe<T, Id>(journal: RecordJournal<T, Id>, report: (record: T) => void): void {
-  intercept(journal, ['save', 'keep'], ({ save, keep }) => ({
-    save: (records) => {
-      for (const record of records) report(record);
-      return save(records);
+/** Reports notification log entries when they are handed to the journal, which is when they take effect. */
+export function observeLog(records: Records, observer: Observer): void {
+  const report = ({ receiver, groupKey, timestampNs, firing, resolved }: LogRecord): void =>
+    observer(
+      'log',
+      `${receiver.groupName}/${receiver.index} ${groupKey} at ${timestampNs}: ${firing.length} firing, ${resolved.length} resolved`,
+    );
+  intercept(records.journal(NOTIFICATION_KIND), ['save', 'keep'], ({ save, keep }) => ({
+    save: (entries) => {
+      entries.forEach(report);
+      return save(entries);
     },
-    keep: (record) => {
-      report(record);
-      keep(record);
+    keep: (entry) => {
+      report(entry);
+      keep(entry);
     },
   }));
 }
@@ -40,10 +29,10 @@ function observe<T, Id>(journal: RecordJournal<T, Id>, report: (record: T) => vo
 /** Forwards warnings and errors to the observer; with `verbose`, all levels. */
 export class ObservedLogger implements Logger {
   readonly debugEnabled: boolean;
-  readonly #observer: ReplicaObserver;
+  readonly #observer: Observer;
   readonly #fields: LogFields;
 
-  constructor(observer: ReplicaObserver, verbose: boolean, fields: LogFields = {}) {
+  constructor(observer: Observer, verbose: boolean, fields: LogFields = {}) {
     this.#observer = observer;
     this.debugEnabled = verbose;
     this.#fields = fields;
@@ -70,6 +59,10 @@ export class ObservedLogger implements Logger {
   }
 
   #line(level: LogLevel, message: string, fields: LogFields = {}): void {
-    this.#observer.line(level, message, { ...this.#fields, ...fields });
+    this.#observer(level, `${message} ${JSON.stringify({ ...this.#fields, ...fields }, plain)}`);
   }
+}
+
+function plain(_key: string, value: unknown): unknown {
+  return value instanceof Error ? value.message : value;
 }

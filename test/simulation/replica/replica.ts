@@ -6,7 +6,7 @@ import type { Transport } from '../../../src/cluster/gossip/transport/transport.
 import { MachineClock } from '../engine/machine-clock.ts';
 import type { Schedule } from '../engine/schedule.ts';
 import type { SeededRandom } from '../engine/seeded-random.ts';
-import type { Trace, ProcessSpan, Span } from '../trace.ts';
+import type { Plan } from '../plan/plan.ts';
 import type { Overrides } from '../mutations.ts';
 import type { Timeline } from '../timeline.ts';
 import type { Pager } from '../world/pager.ts';
@@ -26,7 +26,7 @@ const BOOT_MS = 300;
 export interface Environment {
   readonly schedule: Schedule;
   readonly timeline: Timeline;
-  readonly trace: Trace;
+  readonly plan: Plan;
   readonly pager: Pager;
   readonly hash: AlertHash;
   readonly overrides: Overrides;
@@ -56,11 +56,11 @@ export class Replica {
   #clock: MachineClock | undefined;
   #offsetMs = 0;
   #process: ReplicaProcess | undefined;
-  #span: ProcessSpan | undefined;
+  #state: 'down' | 'starting' | 'listening' | 'stopping' = 'down';
+  /** Pauses can overlap. */
+  #freezes = 0;
   #processes = 0;
   #transport: Transport | undefined;
-  #stopping = false;
-  #stopped: Promise<void> = Promise.resolve();
 
   constructor(
     number: number,
@@ -77,34 +77,21 @@ export class Replica {
 
   /** Undefined unless a process is running and accepts requests. */
   get process(): ReplicaProcess | undefined {
-    return !this.#stopping && this.#clock?.isRunning === true && this.#span?.readyMs !== Infinity
+    return this.#state === 'listening' && this.#clock?.isRunning === true
       ? this.#process
       : undefined;
   }
 
-  get isUp(): boolean {
-    return this.#span !== undefined;
-  }
-
   get isPaused(): boolean {
-    return this.isUp && this.#clock?.isRunning === false;
+    return this.#state !== 'down' && this.#clock?.isRunning === false;
   }
 
   start(): void {
-    if (this.#span !== undefined) return;
-    const { schedule, trace, timeline, overrides, pager, hash, verbose } = this.#environment;
+    const { schedule, timeline, overrides, pager, hash, verbose } = this.#environment;
     if (!overrides.keepsDisk) this.#disk = new MemoryDisk();
     const clock = new MachineClock(schedule, this.#offsetMs);
-    const span: ProcessSpan = {
-      fromMs: schedule.nowMs,
-      readyMs: Infinity,
-      toMs: Infinity,
-      end: 'alive',
-    };
-    trace.processes[this.number]?.push(span);
     this.#clock = clock;
-    this.#span = span;
-    this.#stopping = false;
+    this.#state = 'starting';
     timeline.add(this.name, 'starts');
     const process = new ReplicaProcess({
       replica: this.number,
@@ -116,7 +103,7 @@ export class Replica {
       pager,
       hash,
       config: () => this.config(),
-      observer: this.#observer(clock),
+      observer: (action, details) => timeline.add(this.name, action, details),
       overrides,
       verbose,
       ...(this.#environment.shared === undefined
@@ -126,7 +113,7 @@ export class Replica {
     this.#process = process;
     clock.after(BOOT_MS, () => {
       void process.start().then(() => {
-        span.readyMs = schedule.nowMs;
+        if (this.#state === 'starting') this.#state = 'listening';
         timeline.add(this.name, 'is ready');
       });
     });
@@ -143,9 +130,6 @@ export class Replica {
   /** Undefined ends the fault. */
   setDiskFault(fault: StorageFault | undefined): void {
     this.#disk.faults.set(fault);
-    const { timeline } = this.#environment;
-    if (fault === undefined) timeline.add(this.name, 'fault ended: disk fault');
-    else timeline.add(this.name, 'DISK FAULT', JSON.stringify(fault));
   }
 
   /** Kills the process. Uncommitted writes are lost. */
@@ -154,91 +138,58 @@ export class Replica {
   }
 
   /** Graceful shutdown. Resolves when the process has exited. */
-  stop(): Promise<void> {
-    const process = this.#process;
-    const span = this.#span;
-    if (process === undefined || span === undefined) return Promise.resolve();
-    // A second signal has no effect.
-    if (this.#stopping) return this.#stopped;
+  async stop(): Promise<void> {
     this.#environment.timeline.add(this.name, 'gets SIGTERM');
-    this.#stopping = true;
-    this.#stopped = process.stop().then(() => {
-      if (this.#span === span) this.#end('stop');
-    });
-    return this.#stopped;
+    this.#state = 'stopping';
+    await this.#process?.stop();
+    this.#end('stop');
   }
 
   #end(how: 'crash' | 'stop'): void {
-    const { schedule, timeline } = this.#environment;
-    if (this.#span === undefined) return;
     this.#clock?.kill();
     void this.#transport?.close();
     this.#environment.shared?.http.close(this.number);
-    this.#span.toMs = schedule.nowMs;
-    this.#span.end = how;
-    this.#span = undefined;
+    this.#state = 'down';
     this.#process = undefined;
-    timeline.add(this.name, how === 'crash' ? 'CRASHES' : 'has stopped');
+    this.#environment.timeline.add(this.name, how === 'crash' ? 'CRASHES' : 'has stopped');
   }
 
   /** Pauses the process until `thaw`. */
-  freeze(): Span {
-    const { schedule, trace, timeline } = this.#environment;
-    const span: Span = { fromMs: schedule.nowMs, toMs: Infinity };
-    trace.freezes[this.number]?.push(span);
+  freeze(): void {
+    this.#freezes++;
     this.#clock?.freeze();
-    timeline.add(this.name, 'FREEZES');
-    return span;
   }
 
   thaw(): void {
-    const { schedule, trace, timeline } = this.#environment;
-    for (const span of trace.freezes[this.number] ?? [])
-      if (span.toMs === Infinity) span.toMs = schedule.nowMs;
-    this.#clock?.thaw();
-    timeline.add(this.name, 'thaws');
+    if (--this.#freezes === 0) this.#clock?.thaw();
   }
 
-  /** Skews the wall clock of this process and later ones. */
-  setOffset(offsetMs: number): void {
-    this.#offsetMs = offsetMs;
-    if (this.#clock !== undefined) this.#clock.offsetMs = offsetMs;
-    this.#environment.timeline.add(this.name, 'CLOCK', `is ahead by ${offsetMs} ms`);
+  /** Sets the wall clock of this process and later ones ahead. */
+  shiftClock(byMs: number): void {
+    this.#offsetMs += byMs;
+    if (this.#clock !== undefined) this.#clock.offsetMs = this.#offsetMs;
   }
 
   /** Delivers a request; a paused process handles it when it resumes. Returns false if the replica is down. */
   receive(what: (process: ReplicaProcess) => void): boolean {
-    const { clock, process } = { clock: this.#clock, process: this.#process };
-    if (
-      this.#stopping ||
-      clock === undefined ||
-      process === undefined ||
-      this.#span?.readyMs === Infinity
-    )
-      return false;
-    clock.run(() => what(process));
+    const process = this.#process;
+    if (this.#state !== 'listening' || process === undefined) return false;
+    this.#clock?.run(() => what(process));
     return true;
   }
 
   #membership(clock: MachineClock): ConstructorParameters<typeof ReplicaProcess>[0]['cluster'] {
-    const { trace, network } = this.#environment;
-    const { replicas, settings, order, gossipsAlone = false } = trace.plan;
-    if (replicas === 1 && !gossipsAlone) return undefined;
-    const transport = new ProcessTransport(network, endpointOf(this.number), clock);
-    this.#transport = transport;
-    // A single member that is not Tocsin makes the cluster use the sorted order.
-    return {
-      replicas,
-      settings,
-      transport,
-      posesAsAlertmanager: order === 'sorted' && this.number === 0,
-    };
+    const { plan, network } = this.#environment;
+    const { replicas, settings } = plan;
+    if (replicas === 1 && settings.gossipsAlone !== true) return undefined;
+    this.#transport = new ProcessTransport(network, endpointOf(this.number), clock);
+    return { replicas, settings, transport: this.#transport };
   }
 
   #database(clock: MachineClock, { http, connect }: DatabaseEnvironment): DatabaseAccess {
     const replica = this.number;
     return {
-      settings: this.#environment.trace.plan.settings,
+      settings: this.#environment.plan.settings,
       database: connect(replica, clock),
       post: (to, bytes) => http.post({ replica, clock }, to, bytes),
       file: {
@@ -251,44 +202,4 @@ export class Replica {
       listen: (hear) => http.listen(replica, { clock, hear }),
     };
   }
-
-  #observer(clock: MachineClock): ConstructorParameters<typeof ReplicaProcess>[0]['observer'] {
-    const { trace, timeline, schedule, pager } = this.#environment;
-    const replica = this.number;
-    return {
-      logged: (record) => {
-        trace.logged.push({ replica, atMs: schedule.nowMs, record });
-        const { groupName, index } = record.receiver;
-        const integration = `${groupName}/${index}`;
-        const sent = pager.attempts.findLast(
-          (each) =>
-            each.sender.clock === clock &&
-            each.integration === integration &&
-            each.groupKey === record.groupKey,
-        );
-        const isOwn = sent?.respondedMs === schedule.nowMs && sent.recorded === undefined;
-        if (isOwn) Object.assign(sent, { recordedMs: schedule.nowMs, recorded: record });
-        timeline.add(
-          this.name,
-          isOwn ? `records #${sent.number}` : 'log',
-          `${integration} ${record.groupKey} at ${record.timestampNs}: ${record.firing.length} firing, ${record.resolved.length} resolved`,
-        );
-      },
-      silenced: (record) => {
-        trace.silenced.push({ replica, atMs: schedule.nowMs, record });
-        timeline.add(
-          this.name,
-          'silence',
-          `${record.id.slice(0, 4)} of ${record.updatedAtNs}: ${record.startsAtNs} to ${record.endsAtNs}`,
-        );
-      },
-      line: (level, message, fields) => {
-        timeline.add(this.name, level, `${message} ${JSON.stringify(fields, plain)}`);
-      },
-    };
-  }
-}
-
-function plain(_key: string, value: unknown): unknown {
-  return value instanceof Error ? value.message : value;
 }

@@ -11,45 +11,22 @@ import type { Endpoint } from '../../../src/base/endpoint.ts';
 import type { MachineClock } from '../engine/machine-clock.ts';
 import type { Fault } from './faults.ts';
 
-export type NetworkFault = Extract<
-  Fault,
-  {
-    kind:
-      'packet loss' | 'packet duplication' | 'network is slow' | 'partition' | 'one-way partition';
-  }
->;
-
 /** Latency without faults, as between availability zones. */
 const NORMAL_DELAY_MS = [0.2, 5] as const;
 
 /** The conditions from one replica to another under the given faults. */
-export function linkUnder(
-  faults: Iterable<NetworkFault>,
-  from: number,
-  to: number,
-): LinkConditions {
+export function linkUnder(faults: Iterable<Fault>, from: number, to: number): LinkConditions {
   let cut = false;
   let loss = 0;
   let duplication = 0;
   let slowestMs: number = NORMAL_DELAY_MS[1];
   for (const fault of faults) {
-    switch (fault.kind) {
-      case 'packet loss':
-        loss = Math.max(loss, fault.rate);
-        break;
-      case 'packet duplication':
-        duplication = Math.max(duplication, fault.rate);
-        break;
-      case 'network is slow':
-        slowestMs = Math.max(slowestMs, fault.maxMs);
-        break;
-      case 'partition':
-        cut ||= fault.side.includes(from) !== fault.side.includes(to);
-        break;
-      case 'one-way partition':
-        cut ||= fault.side.includes(from) && !fault.side.includes(to);
-        break;
-    }
+    if (fault.kind === 'packet loss') loss = Math.max(loss, fault.rate);
+    if (fault.kind === 'packet duplication') duplication = Math.max(duplication, fault.rate);
+    if (fault.kind === 'network is slow') slowestMs = Math.max(slowestMs, fault.maxMs);
+    if (fault.kind === 'partition') cut ||= fault.side.includes(from) !== fault.side.includes(to);
+    if (fault.kind === 'one-way partition')
+      cut ||= fault.side.includes(from) && !fault.side.includes(to);
   }
   const reordering = slowestMs > NORMAL_DELAY_MS[1] ? 0.2 : 0;
   return { cut, loss, duplication, reordering, delayMs: [NORMAL_DELAY_MS[0], slowestMs] };

@@ -1,5 +1,4 @@
 import { TokenBucket } from '../../../src/receivers/testing/service.ts';
-import type { LogRecord } from '../../../src/state/records/records.ts';
 import type { Clock } from '../../../src/base/clock.ts';
 import type { Notification, SendResult } from '../../../src/notify/notifier.ts';
 import type { LabelSet } from '../../../src/labels/label-set.ts';
@@ -7,13 +6,12 @@ import type { MachineClock } from '../engine/machine-clock.ts';
 import type { Schedule } from '../engine/schedule.ts';
 import type { SeededRandom } from '../engine/seeded-random.ts';
 import type { Timeline } from '../timeline.ts';
+import { affects, type Fault } from './faults.ts';
 
 export interface Sender {
   readonly replica: number;
   readonly name: string;
   readonly clock: MachineClock;
-  /** Converts the sender's wall-clock time to virtual time. */
-  readonly virtualTime: (wallMs: number) => number;
 }
 
 /** One group's part of a request to a receiver, and its outcome. */
@@ -24,8 +22,7 @@ export interface Attempt {
   readonly integration: string;
   readonly groupKey: string;
   readonly reason: string;
-  /** When the flush began, in virtual time. */
-  readonly tickMs: number;
+  readonly idempotencyKey: string | undefined;
   readonly beganMs: number;
   /** Alert IDs. */
   readonly firing: readonly string[];
@@ -36,18 +33,6 @@ export interface Attempt {
   respondedMs: number | undefined;
   /** When the request ended, with or without a response. Undefined if its sender crashed. */
   closedMs: number | undefined;
-  /** Whether the sender cannot know if the receiver accepted it. True until a response arrives. */
-  isOutcomeUnknown: boolean;
-  /** When the sender wrote the log entry `recorded`. */
-  recordedMs: number | undefined;
-  recorded: LogRecord | undefined;
-}
-
-export interface ReceiverFault {
-  readonly kind:
-    'receiver fails' | 'receiver hangs' | 'receiver responses are lost' | 'receiver is slow';
-  /** Undefined affects all replicas. */
-  readonly replica: number | undefined;
 }
 
 /** The sender writes the request, the receiver accepts it, and the sender reads a successful response. */
@@ -59,32 +44,34 @@ const BURST = 3;
 /** A digest has one attempt per group. */
 interface Request {
   readonly attempts: readonly Attempt[];
-  readonly kinds: ReadonlySet<ReceiverFault['kind']>;
+  readonly kinds: ReadonlySet<Fault['kind']>;
   /** Set on arrival. 0 if the request is accepted. */
   retryAfterMs: number;
+  readonly callId: string | undefined;
 }
 
 /** Simulates all receivers. A healthy one responds within tens of milliseconds. */
 export class Pager {
   readonly attempts: Attempt[] = [];
-  readonly receiverFaults = new Set<ReceiverFault>();
+  /** Called when the provider accepts a call. */
+  onCall: (integration: string, callId: string, hasRung: boolean) => void = () => undefined;
   readonly #listeners = new Set<(stage: Stage, attempt: Attempt) => void>();
   readonly #buckets = new Map<string, TokenBucket>();
-  #everyMs: number | undefined;
+  readonly #faults: ReadonlySet<Fault>;
   readonly #schedule: Schedule;
   readonly #random: SeededRandom;
   readonly #timeline: Timeline;
 
-  constructor(schedule: Schedule, random: SeededRandom, timeline: Timeline) {
+  constructor(
+    schedule: Schedule,
+    random: SeededRandom,
+    timeline: Timeline,
+    faults: ReadonlySet<Fault>,
+  ) {
+    this.#faults = faults;
     this.#schedule = schedule;
     this.#random = random;
     this.#timeline = timeline;
-  }
-
-  /** Limits each integration to one request per `everyMs`. Undefined removes the limit. */
-  limit(everyMs: number | undefined): void {
-    this.#everyMs = everyMs;
-    this.#buckets.clear();
   }
 
   /** Resolves with the next matching attempt that reaches `stage`, or with undefined at `untilMs`. */
@@ -109,7 +96,7 @@ export class Pager {
   /** The request arrives even if its sender crashes. */
   attempt(
     sender: Sender,
-    index: number,
+    { index, isPhone }: { readonly index: number; readonly isPhone: boolean },
     notification: Notification,
     signal: AbortSignal,
   ): Promise<SendResult> {
@@ -119,19 +106,26 @@ export class Pager {
     const attempts = groups.map((group) =>
       this.#createAttempt(sender, index, { ...group, receiver }),
     );
-    const kinds = new Set<ReceiverFault['kind']>();
-    for (const { kind, replica } of this.receiverFaults)
-      if (replica === undefined || replica === sender.replica) kinds.add(kind);
+    const faults = [...this.#faults].filter((each) => affects(each, sender.replica));
+    const kinds = new Set(faults.map(({ kind }) => kind));
     const slowMs = kinds.has('receiver is slow') ? this.#random.between(1000, 25_000) : 0;
-    const request: Request = { attempts, kinds, retryAfterMs: 0 };
+    const callId = isPhone
+      ? Buffer.from(this.#random.bytes(12)).toString('hex').slice(1)
+      : undefined;
+    // Half of the calls during an outage are accepted, and then do not ring.
+    const isDown = kinds.has('receiver fails');
+    if (isDown && isPhone && this.#random.chance(0.5)) kinds.delete('receiver fails');
+    const request: Request = { attempts, kinds, retryAfterMs: 0, callId };
     const requestMs = this.#random.between(2, 60);
     const responseMs = this.#random.between(2, 60) + slowMs;
     this.#emit('request', attempts);
     if (kinds.has('receiver hangs')) return this.#respond(request, sender, Infinity, signal);
     this.#schedule.after(requestMs, () => {
       if (kinds.has('receiver fails')) return;
-      request.retryAfterMs = this.#takeToken(`${notification.receiver}/${index}`);
-      if (request.retryAfterMs === 0) attempts.forEach((each) => this.#deliver(each));
+      request.retryAfterMs = this.#takeToken(`${receiver}/${index}`);
+      if (request.retryAfterMs > 0) return;
+      if (callId !== undefined) this.onCall(`${receiver}/${index}`, callId, !isDown);
+      if (!isDown) attempts.forEach((each) => this.#deliver(each));
     });
     return this.#respond(request, sender, requestMs + responseMs, signal);
   }
@@ -142,10 +136,11 @@ export class Pager {
   }
 
   #takeToken(integration: string): number {
-    if (this.#everyMs === undefined) return 0;
+    const limit = [...this.#faults].find((each) => each.kind === 'receiver is rate limited');
+    if (limit === undefined) return 0;
     const bucket =
       this.#buckets.get(integration) ??
-      new TokenBucket(BURST, this.#everyMs, () => this.#schedule.nowMs);
+      new TokenBucket(BURST, limit.everyMs, () => this.#schedule.nowMs);
     this.#buckets.set(integration, bucket);
     return bucket.take();
   }
@@ -156,15 +151,12 @@ export class Pager {
     afterMs: number,
     signal: AbortSignal,
   ): Promise<SendResult> {
-    const { attempts, kinds } = request;
+    const { attempts, kinds, callId } = request;
     return new Promise((resolve) => {
       const end = (result: SendResult): void => {
         signal.removeEventListener('abort', onAbort);
         timer.cancel();
-        for (const each of attempts) {
-          each.closedMs = this.#schedule.nowMs;
-          each.isOutcomeUnknown = result.kind === 'failed' && result.isOutcomeUnknown === true;
-        }
+        for (const each of attempts) each.closedMs = this.#schedule.nowMs;
         const what = result.kind === 'sent' ? 'send ok' : 'send failed';
         this.#timeline.add(name, what, attempts.map(({ number }) => `#${number}`).join(' '));
         resolve(result);
@@ -176,7 +168,7 @@ export class Pager {
         else if (request.retryAfterMs > 0) end(rateLimited(request.retryAfterMs));
         else {
           for (const each of attempts) each.respondedMs = this.#schedule.nowMs;
-          end({ kind: 'sent' });
+          end({ kind: 'sent', ...(callId !== undefined && { callId }) });
           this.#emit('response', attempts);
         }
       });
@@ -191,7 +183,7 @@ export class Pager {
   }
 
   #createAttempt(sender: Sender, index: number, notification: Notification): Attempt {
-    const { receiver, groupKey, reason, nowMs, alerts } = notification;
+    const { receiver, groupKey, reason, alerts, idempotencyKey } = notification;
     const named = (wanted: 'firing' | 'resolved'): string[] =>
       alerts.filter(({ status }) => status === wanted).map(({ alert }) => alertId(alert.labels));
     const attempt: Attempt = {
@@ -200,16 +192,13 @@ export class Pager {
       integration: `${receiver}/${index}`,
       groupKey,
       reason,
-      tickMs: sender.virtualTime(nowMs),
+      idempotencyKey,
       beganMs: this.#schedule.nowMs,
       firing: named('firing'),
       resolved: named('resolved'),
       deliveredMs: undefined,
       respondedMs: undefined,
       closedMs: undefined,
-      isOutcomeUnknown: true,
-      recordedMs: undefined,
-      recorded: undefined,
     };
     this.attempts.push(attempt);
     const { integration, firing, resolved } = attempt;

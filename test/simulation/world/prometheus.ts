@@ -1,6 +1,8 @@
 import { EPOCH_MS } from '../engine/machine-clock.ts';
 import type { Schedule } from '../engine/schedule.ts';
-import type { AlertSpec, Settings } from '../plan.ts';
+import { type AlertSpec, labelsOf, type Sender } from '../plan/plan.ts';
+
+export const EVALUATION_MS = 5000;
 
 /** How long Prometheus resends a resolved alert (its `resolvedRetention`). */
 const RESOLVED_RETENTION_MS = 15 * 60_000;
@@ -18,14 +20,6 @@ export interface PostedAlert {
   readonly endsAtMs: number;
 }
 
-/** How a sender's timestamps differ from those of a healthy Prometheus. */
-export interface Timestamps {
-  /** Offset of its clock from virtual time. */
-  readonly skewMs: number;
-  /** Whether every firing of an alert has the `startsAt` of the first. */
-  readonly reusesStartsAt: boolean;
-}
-
 interface RuleState {
   readonly spec: AlertSpec;
   state: 'inactive' | 'firing' | 'resolved';
@@ -39,27 +33,16 @@ interface RuleState {
  * Follows `sendAlerts` and `AlertingRule.Eval` in Prometheus.
  */
 export class Prometheus {
-  readonly name: string;
   readonly #schedule: Schedule;
-  readonly #settings: Settings;
-  readonly #timestamps: Timestamps;
+  readonly #sender: Sender;
   readonly #rules: RuleState[];
-  readonly #post: (name: string, alerts: readonly PostedAlert[]) => void;
+  readonly #post: (alerts: readonly PostedAlert[]) => void;
 
-  constructor(
-    name: string,
-    schedule: Schedule,
-    settings: Settings,
-    specs: readonly AlertSpec[],
-    post: (name: string, alerts: readonly PostedAlert[]) => void,
-    timestamps: Timestamps = { skewMs: 0, reusesStartsAt: false },
-  ) {
-    this.#timestamps = timestamps;
-    this.name = name;
+  constructor(sender: Sender, schedule: Schedule, post: (alerts: readonly PostedAlert[]) => void) {
+    this.#sender = sender;
     this.#schedule = schedule;
-    this.#settings = settings;
     this.#post = post;
-    this.#rules = specs.map((spec) => ({
+    this.#rules = sender.alerts.map((spec) => ({
       spec,
       state: 'inactive',
       firedAtMs: 0,
@@ -72,7 +55,7 @@ export class Prometheus {
   start(phaseMs: number): void {
     this.#schedule.after(phaseMs, () => {
       this.#evaluate();
-      this.start(this.#settings.evaluationMs);
+      this.start(EVALUATION_MS);
     });
   }
 
@@ -80,10 +63,7 @@ export class Prometheus {
     const nowMs = Math.floor(this.#schedule.nowMs);
     const toSend = this.#rules.filter((each) => this.#isDue(each, nowMs));
     if (toSend.length === 0) return;
-    this.#post(
-      this.name,
-      toSend.map((each) => this.#posted(each, nowMs)),
-    );
+    this.#post(toSend.map((each) => this.#posted(each, nowMs)));
   }
 
   #isDue(rule: RuleState, nowMs: number): boolean {
@@ -91,7 +71,7 @@ export class Prometheus {
     const holds = spec.firing.some(([from, to]) => from <= nowMs && nowMs < to);
     let changed = false;
     if (holds && state !== 'firing') {
-      if (state === 'inactive' || !this.#timestamps.reusesStartsAt) rule.firedAtMs = nowMs;
+      if (state === 'inactive' || this.#sender.reusesStartsAt !== true) rule.firedAtMs = nowMs;
       rule.state = 'firing';
       changed = true;
     } else if (!holds && state === 'firing') {
@@ -100,26 +80,23 @@ export class Prometheus {
     }
     if (rule.state === 'inactive') return false;
     const isOld = rule.state === 'resolved' && nowMs - rule.resolvedAtMs > RESOLVED_RETENTION_MS;
-    if (isOld || (!changed && nowMs - rule.lastSentMs < this.#settings.resendMs)) return false;
+    if (isOld || (!changed && nowMs - rule.lastSentMs < this.#sender.resendMs)) return false;
     rule.lastSentMs = nowMs;
     return true;
   }
 
   #posted({ spec, state, firedAtMs, resolvedAtMs }: RuleState, nowMs: number): PostedAlert {
-    const { name, cluster, instance, severity } = spec;
-    const { resendMs, evaluationMs } = this.#settings;
+    const { resendMs, skewMs = 0 } = this.#sender;
     const firing = state === 'firing';
-    const { skewMs } = this.#timestamps;
     const startsAtMs = firedAtMs + skewMs;
-    const endsAtMs =
-      (firing ? nowMs + 4 * Math.max(resendMs, evaluationMs) : resolvedAtMs) + skewMs;
+    const endsAtMs = (firing ? nowMs + 4 * resendMs : resolvedAtMs) + skewMs;
     return {
-      id: `${name}/${cluster}/${instance}`,
+      id: spec.id,
       firing,
       startsAtMs,
       endsAtMs,
       json: {
-        labels: { alertname: name, cluster, instance, severity },
+        labels: labelsOf(spec),
         startsAt: new Date(EPOCH_MS + startsAtMs).toISOString(),
         endsAt: new Date(EPOCH_MS + endsAtMs).toISOString(),
       },

@@ -1,0 +1,160 @@
+import { EPOCH_MS } from './engine/machine-clock.ts';
+import { INHIBITING_ALERT_NAME, METRIC_ALERT_NAME } from './plan/alerts.ts';
+import { groupsByCluster, INCIDENT_ALERT_NAME } from './plan/incidents.ts';
+import type { Plan } from './plan/plan.ts';
+
+export const SOURCE_NAME = 'events';
+export const HEARTBEAT_ID = 'Watchdog/h0/i0';
+export const HEARTBEAT_MISSING_ID = 'ExpectedAlertMissing/h0/i0';
+export const HEARTBEAT_TIMEOUT_MS = 60_000;
+export const CALL_INTERVAL_MS = 10_000;
+
+/** Integration 0 is a chat, which gets digests; integration 1 is a webhook, which does not. */
+export const TEAM_INTEGRATIONS = ['team/0', 'team/1'] as const;
+
+/** The escalation chain of critical alerts, in order. */
+export function escalationIntegrations({ settings: { escalation } }: Plan): readonly string[] {
+  if (escalation === undefined) return [];
+  return escalation.by === 'follow-ups' ? ['phone/0', 'lead/0'] : ['ann/call/0', 'ben/call/0'];
+}
+
+/** Whether the integration places calls whose outcome the provider reports. */
+export function isPhone(plan: Plan, integration: string): boolean {
+  return (
+    plan.settings.escalation?.by === 'calls' && escalationIntegrations(plan).includes(integration)
+  );
+}
+
+export function sendsResolved(plan: Plan, integration: string): boolean {
+  return (
+    !isPhone(plan, integration) &&
+    !(integration === 'team/1' && plan.settings.omitsResolved === true)
+  );
+}
+
+/** The main file before or after the route edit, as JSON, which is valid YAML. */
+export function configText(plan: Plan, isEdited: boolean): string {
+  const { settings, routeEdit } = plan;
+  const webhook = (integration: string) => ({
+    url: `http://${integration}`,
+    send_resolved: sendsResolved(plan, integration),
+  });
+  const incidents = {
+    matchers: [
+      `alertname="${INCIDENT_ALERT_NAME}"`,
+      ...(isEdited && routeEdit?.kind === 'matchers' ? ['severity!="info"'] : []),
+    ],
+    group_by: ['alertname', ...(groupsByCluster(routeEdit, isEdited) ? ['cluster'] : [])],
+  };
+  const [start_time, end_time] = (settings.muteInterval ?? []).map((ms) =>
+    timestampOf(ms).slice(11, 16),
+  );
+  const metrics = {
+    matchers: [`alertname="${METRIC_ALERT_NAME}"`],
+    mute_time_intervals: ['quiet'],
+  };
+  return JSON.stringify({
+    route: {
+      receiver: (settings.escalation?.by ?? 'follow-ups') === 'follow-ups' ? 'team' : 'ops',
+      group_by: ['alertname', 'cluster'],
+      group_wait: `${settings.groupWaitMs}ms`,
+      group_interval: `${settings.groupIntervalMs}ms`,
+      repeat_interval: `${settings.repeatIntervalMs}ms`,
+      routes: [
+        { receiver: 'discard', matchers: ['alertname="Watchdog"'] },
+        incidents,
+        ...(settings.muteInterval ? [metrics] : []),
+      ],
+    },
+    time_intervals: settings.muteInterval && [
+      { name: 'quiet', time_intervals: [{ times: [{ start_time, end_time }] }] },
+    ],
+    inhibit_rules: [
+      {
+        source_matchers: [`alertname="${INHIBITING_ALERT_NAME}"`],
+        target_matchers: metrics.matchers,
+        equal: ['cluster'],
+      },
+    ],
+    receivers: [
+      { name: 'discard' },
+      { name: 'team', webhook_configs: TEAM_INTEGRATIONS.map(webhook) },
+      ...['ops', 'phone', 'lead'].map((name) => ({
+        name,
+        webhook_configs: [webhook(`${name}/0`)],
+      })),
+    ],
+  });
+}
+
+/** The extensions file before or after the rollout. A mutation divides the escalation delay by `speedup`. */
+export function extensionsText(plan: Plan, isRolledOut: boolean, speedup: number): string {
+  const heartbeat = {
+    name: 'prometheus',
+    matchers: ['alertname="Watchdog"'],
+    group_by: ['cluster'],
+    for: `${HEARTBEAT_TIMEOUT_MS}ms`,
+    labels: { instance: 'i0', severity: 'critical' },
+  };
+  const silences = plan.plannedSilences.flatMap(({ group, during, change }, i) => {
+    if (change === (isRolledOut ? 'removed' : 'added')) return [];
+    const [name, cluster] = group.split('/');
+    const [starts_at, ends_at] = during.map(timestampOf);
+    const matchers = [`alertname="${name}"`, `cluster="${cluster}"`];
+    return { name: `maintenance-${i}`, matchers, starts_at, ends_at };
+  });
+  return JSON.stringify({
+    sources: [{ name: SOURCE_NAME, kind: 'alertmanager' }],
+    expected_alerts: plan.heartbeatOutages.length > 0 ? [heartbeat] : [],
+    silences,
+    ...escalationKeys(plan, speedup),
+  });
+}
+
+function escalationKeys({ settings }: Plan, speedup: number): object {
+  const { escalation, resolvesWhenMuted } = settings;
+  const team = {
+    name: 'team',
+    ...(resolvesWhenMuted && { mute_action: 'send_resolved_when_muted' }),
+  };
+  if (escalation === undefined) return { receivers: [team] };
+  const step = { after: `${escalation.afterMs / speedup}ms`, matchers: ['severity="critical"'] };
+  if (escalation.by === 'follow-ups') {
+    const to = (receiver: string) => ({
+      follow_ups: [{ ...step, unless: 'acknowledged', receiver }],
+    });
+    return {
+      receivers: [
+        { ...team, ...to('phone') },
+        { name: 'phone', ...to('lead') },
+      ],
+    };
+  }
+  const rotation = { start: '2025-12-31T09:00', every: '1w', members: ['ann', 'ben'] };
+  const steps = [
+    { receiver: 'team' },
+    { ...step, by: 'call' },
+    { after: step.after, by: 'call', to: 'backup' },
+  ];
+  const call = {
+    url: 'http://provider.example.org/calls',
+    form: { To: '${person.phone}', Twiml: '{{ .TwiML }}', StatusCallback: '{{ .StatusURL }}' },
+    send_resolved: false,
+    min_interval: `${CALL_INTERVAL_MS}ms`,
+  };
+  const method =
+    escalation.by === 'calls'
+      ? { http_configs: [call] }
+      : { webhook_configs: [{ url: 'http://call/0' }] };
+  return {
+    ...(escalation.by === 'calls' && { acknowledge: { link_key_file: 'link.key' } }),
+    people: rotation.members.map((name, i) => ({ name, phone: `+1555555010${i}` })),
+    contact_methods: [{ name: 'call', ...method }],
+    schedules: [{ name: 'ops', location: 'UTC', rotations: [rotation] }],
+    receivers: [team, { name: 'ops', escalation: { schedule: 'ops', steps } }],
+  };
+}
+
+function timestampOf(virtualMs: number): string {
+  return new Date(EPOCH_MS + virtualMs).toISOString();
+}

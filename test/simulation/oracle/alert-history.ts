@@ -1,0 +1,202 @@
+// What the senders' requests imply about each alert. A request without a response may or may not have taken effect, so
+// every state has a lower bound (`certainly`) and an upper bound (`possibly`).
+import { HEARTBEAT_ID, HEARTBEAT_MISSING_ID, HEARTBEAT_TIMEOUT_MS } from '../configuration.ts';
+import { containing, type Interval, overlapsAny, union, without } from '../intervals.ts';
+import type { Post } from '../observations.ts';
+import { INHIBITING_ALERT_NAME } from '../plan/alerts.ts';
+import { alertsOf, groupOf } from '../plan/plan.ts';
+import { type Acknowledged, acknowledgedPeriods } from './acknowledged-periods.ts';
+import type { Conditions } from './conditions.ts';
+import type { Circumstances } from './evidence.ts';
+import { REPLICATION_MS } from './fault-periods.ts';
+import { mutePeriods } from './mute-periods.ts';
+
+/** From `heartbeat-monitoring.md`: replicas share heartbeats, and check for missing ones, every quarter of the timeout. */
+const HEARTBEAT_LAG_MS = HEARTBEAT_TIMEOUT_MS / 4;
+
+export interface Periods {
+  readonly certainly: readonly Interval[];
+  readonly possibly: readonly Interval[];
+}
+
+export interface AlertHistory {
+  readonly id: string;
+  readonly escalates: boolean;
+  readonly firing: Periods;
+  /** When it may have fired again. While two senders disagree, that is whenever a firing post follows a resolution. */
+  readonly refiringsMs: readonly number[];
+  readonly muted: Periods;
+  readonly acknowledged: Acknowledged;
+  /** The part of `firing.certainly` in which a running replica could know of the alert and reach the receivers. */
+  readonly notifiable: readonly Interval[];
+  /**
+   * When one sender has it firing at a replica, and the other resends an old resolution only to other replicas.
+   * The notifications may flap then, as in Alertmanager, but the firing must be notified.
+   */
+  readonly contested: readonly Interval[];
+}
+
+type AcceptedPost = Post & { readonly acceptedMs: number };
+
+type FiringHistory = Pick<AlertHistory, 'firing' | 'refiringsMs' | 'notifiable' | 'contested'>;
+
+export function alertHistories(circumstances: Circumstances): AlertHistory[] {
+  const { plan, posts } = circumstances;
+  const postsById = Map.groupBy(posts, ({ id }) => id);
+  const alerts = alertsOf(plan).map(({ id, severity }) => ({
+    id,
+    severity,
+    ...firingPeriods(postsById.get(id) ?? [], circumstances),
+  }));
+  const heartbeats = postsById.get(HEARTBEAT_ID);
+  if (heartbeats !== undefined)
+    alerts.push({
+      id: HEARTBEAT_MISSING_ID,
+      severity: 'critical',
+      ...missingHeartbeat(heartbeats, circumstances),
+    });
+  return alerts.map(({ severity, ...alert }) => {
+    const [, cluster] = alert.id.split('/');
+    const inhibitor = alerts.find(
+      ({ id }) => groupOf(id) === `${INHIBITING_ALERT_NAME}/${cluster}`,
+    );
+    return {
+      ...alert,
+      escalates: severity === 'critical' && plan.settings.escalation !== undefined,
+      muted: mutePeriods(groupOf(alert.id), inhibitor?.firing, circumstances),
+      acknowledged: acknowledgedPeriods(alert.id, alert.firing, circumstances),
+    };
+  });
+}
+
+/** Unlike a source's 200, that of `/api/v2/alerts` does not promise that the alerts survive a crash. */
+function isDurable(post: Post, conditions: Conditions): post is AcceptedPost {
+  const { sender, replica, acceptedMs } = post;
+  if (acceptedMs === undefined) return false;
+  const unreplicated: Interval = [acceptedMs, acceptedMs + REPLICATION_MS];
+  if (sender === 'source') return true;
+  return (
+    conditions.crashOf(replica, unreplicated) === undefined &&
+    !overlapsAny(unreplicated, conditions.stallsOf(replica))
+  );
+}
+
+/** As in Alertmanager, a resolution from a clock that is ahead has no effect until it is resent after its `endsAt`. */
+function hasEnded({ sender, endsAtMs, sentMs }: Post, behindMs: number): boolean {
+  return sender === 'source' || endsAtMs + behindMs <= sentMs;
+}
+
+/** Whether a resolution concerns an earlier firing, and went to another replica than `post`. */
+function isOldAndRemote(resolution: Post, post: Post): boolean {
+  return (
+    resolution.senderName !== post.senderName &&
+    resolution.replica !== post.replica &&
+    resolution.endsAtMs < (post.startsAtMs ?? -Infinity)
+  );
+}
+
+/**
+ * While two senders disagree, the alert is possibly firing: either status is true to one of them. The same holds while the
+ * clocks of two replicas disagree on whether its end time has passed.
+ */
+function firingPeriods(
+  posts: readonly Post[],
+  { plan, contract: { skew }, conditions }: Circumstances,
+): FiringHistory {
+  const certainly: Interval[] = [];
+  const possibly: Interval[] = [];
+  const notifiable: Interval[] = [];
+  const contested: Interval[] = [];
+  const hasRightClock = (replica: number): boolean =>
+    !plan.faults.some((each) => each.kind === 'clock' && each.replica === replica);
+  for (const [i, post] of posts.entries()) {
+    if (!post.firing) continue;
+    const isOwn = ({ senderName }: Post): boolean => senderName === post.senderName;
+    // Another sender's earlier request may still be replicating, and take effect after this one.
+    const resolutions = posts.filter(
+      (each, j) =>
+        !each.firing && (j > i || (!isOwn(each) && each.sentMs > post.sentMs - REPLICATION_MS)),
+    );
+    const resolvedMs = resolutions.find(
+      (each) => isOwn(each) && hasEnded(each, skew.behindMs) && isDurable(each, conditions),
+    )?.acceptedMs;
+    possibly.push([
+      post.sentMs,
+      Math.min(conditions.expiryMs(post) + skew.behindMs, resolvedMs ?? Infinity),
+    ]);
+    if (!isDurable(post, conditions)) continue;
+
+    const until = (resolution: Post | undefined): Interval => [
+      post.acceptedMs,
+      Math.min(post.endsAtMs, resolution?.sentMs ?? Infinity),
+    ];
+    const [, endMs] = until(resolutions[0]);
+    const period: Interval = [post.acceptedMs, Math.min(endMs, post.endsAtMs - skew.aheadMs)];
+    if (period[1] <= period[0] && hasRightClock(post.replica))
+      contested.push(...without([post.acceptedMs, endMs], conditions.outagesOf(post.replica)));
+    certainly.push(period);
+    // Until a partition heals, only the replica that accepted the post can act on it.
+    const healedMs = conditions.replicatedMs(post.acceptedMs);
+    const stranded = conditions
+      .outagesOf(post.replica)
+      .map(([fromMs, toMs]): Interval => [fromMs, Math.min(toMs, healedMs)]);
+    notifiable.push(...without(period, union(stranded)));
+    const ending = resolutions.find((each) => !isOldAndRemote(each, post));
+    if (ending !== resolutions[0])
+      contested.push(...without(until(ending), conditions.outagesOf(post.replica)));
+  }
+  return {
+    firing: { certainly: union(certainly), possibly: union(possibly) },
+    refiringsMs: [...laterStarts(union(possibly)), ...afterResolutions(posts)],
+    notifiable: union(notifiable),
+    contested: union(contested),
+  };
+}
+
+function laterStarts(periods: readonly Interval[]): number[] {
+  return periods.slice(1).map(([fromMs]) => fromMs);
+}
+
+function afterResolutions(posts: readonly Post[]): number[] {
+  return posts
+    .filter(({ firing }, i) => firing && posts[i - 1]?.firing === false)
+    .map(({ sentMs }) => sentMs);
+}
+
+function missingHeartbeat(
+  heartbeats: readonly Post[],
+  { plan, downtimes, conditions }: Circumstances,
+): FiringHistory {
+  const durable = heartbeats.filter((post) => isDurable(post, conditions));
+  const firstMs = durable[0]?.acceptedMs ?? Infinity;
+  const possibly = without(
+    [heartbeats[0]?.sentMs ?? Infinity, Infinity],
+    durable.map((post) => [post.acceptedMs + HEARTBEAT_LAG_MS, post.sentMs + HEARTBEAT_TIMEOUT_MS]),
+  ).filter(([, toMs]) => toMs > firstMs + HEARTBEAT_LAG_MS);
+  const overdue = without(
+    [firstMs, Infinity],
+    heartbeats.map(({ sentMs }) => [sentMs, sentMs + HEARTBEAT_TIMEOUT_MS + HEARTBEAT_LAG_MS]),
+  );
+  // A replica reports no sender as missing until the timeout has elapsed since its own startup.
+  const startups = union(
+    downtimes.map(({ fromMs, toMs }) => [fromMs, toMs + HEARTBEAT_TIMEOUT_MS + HEARTBEAT_LAG_MS]),
+  );
+  const isAnyReplicaWarm = (atMs: number): boolean =>
+    new Set(
+      downtimes
+        .filter(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs + HEARTBEAT_TIMEOUT_MS)
+        .map(({ replica }) => replica),
+    ).size < Math.min(2, plan.replicas);
+  const certainly = union(
+    overdue.map(([fromMs, toMs]) => [
+      isAnyReplicaWarm(fromMs) ? fromMs : (containing(startups, fromMs)?.[1] ?? fromMs),
+      toMs,
+    ]),
+  );
+  return {
+    firing: { certainly, possibly },
+    refiringsMs: laterStarts(possibly),
+    notifiable: certainly,
+    contested: [],
+  };
+}

@@ -1,0 +1,203 @@
+import { CALL_INTERVAL_MS, isPhone } from '../configuration.ts';
+import { containing, type Interval, overlaps, overlapsAny, union, without } from '../intervals.ts';
+import type { Call, Delivery, Downtime, Observations, Post } from '../observations.ts';
+import { RELOAD_SPACING_MS } from '../plan/incidents.ts';
+import type { Plan } from '../plan/plan.ts';
+import { affects, type Fault } from '../world/faults.ts';
+import type { Contract } from './contract.ts';
+import {
+  faultPeriods,
+  isStall,
+  type Partition,
+  partitionsOf,
+  REPLICATION_MS,
+  SETTLE_MS,
+} from './fault-periods.ts';
+
+/** From `calls.md`: how long a call without an outcome holds its line, and the pause after one that did not ring. */
+const MAX_CALL_MS = 120_000;
+const FAILED_CALL_PAUSE_MS = 60_000;
+
+/** What the replicas could know and do, given the injected faults. */
+export class Conditions {
+  readonly partitions: readonly Partition[];
+  /** From when the first replica may have the edited route until all have it. */
+  readonly routeEdit: Interval | undefined;
+  readonly #plan: Plan;
+  readonly #downtimes: readonly Downtime[];
+  readonly #calls: readonly Call[];
+  readonly #contract: Contract;
+  readonly #partitioned: readonly Interval[];
+
+  constructor({ plan, downtimes, calls }: Observations, contract: Contract) {
+    this.#plan = plan;
+    this.#downtimes = downtimes;
+    this.#calls = calls;
+    this.#contract = contract;
+    this.partitions = partitionsOf(plan, downtimes);
+    this.#partitioned = union(this.partitions.map(({ during }) => during));
+    this.routeEdit = routeEditOf(plan, downtimes);
+  }
+
+  /** When the flush of a delivery began at the earliest. A starting replica's first flush also waits to settle. */
+  earliestFlushMs({ replica, atMs }: Delivery): number {
+    const { stalenessMs } = this.#contract;
+    const lagMs = overlapsAny([atMs - stalenessMs, atMs], this.periodsOf('lag')) ? stalenessMs : 0;
+    const earliestMs = atMs - stalenessMs - lagMs;
+    const restart = this.#downtimes.find(
+      (each) =>
+        each.replica === replica && each.toMs < earliestMs && earliestMs < each.toMs + SETTLE_MS,
+    );
+    return restart?.startMs ?? earliestMs;
+  }
+
+  /** When faults of a kind affect one replica, or without `replica` all of them. */
+  periodsOf(kind: Fault['kind'], replica?: number): Interval[] {
+    const alone = this.#plan.replicas === 1 ? 0 : -1;
+    return faultPeriods(
+      this.#plan,
+      (fault) => fault.kind === kind && affects(fault, replica ?? alone),
+    );
+  }
+
+  /** Whether a request to a receiver may have failed, or had to wait for one. */
+  hasReceiverFault(during: Interval): boolean {
+    return overlapsAny(
+      during,
+      faultPeriods(this.#plan, ({ kind }) => kind.startsWith('receiver')),
+    );
+  }
+
+  /** Whether a replica may have had a notification for which it saw no delivery. */
+  mayBeUndelivered(during: Interval): boolean {
+    const unreachable = [
+      ...this.#partitioned,
+      ...faultPeriods(this.#plan, isStall),
+      ...this.#serverOutages(),
+    ];
+    return this.hasReceiverFault(during) || overlapsAny(during, unreachable);
+  }
+
+  isPartitioned(during: Interval): boolean {
+    return overlapsAny(during, this.#partitioned);
+  }
+
+  /** Whether two replicas may be on different sides of a partition at some time in the period. */
+  areSeparated(a: number, b: number, period: Interval): boolean {
+    return this.partitions.some(
+      ({ during, side }) =>
+        a !== b &&
+        overlaps(during, period) &&
+        (side === undefined || side.includes(a) !== side.includes(b)),
+    );
+  }
+
+  /** When every running replica must know of a request that was accepted at `atMs`, apart from the replication delay. */
+  replicatedMs(atMs: number): number {
+    return containing(this.#partitioned, atMs)?.[1] ?? atMs;
+  }
+
+  knownToAllMs(atMs: number): number {
+    return this.replicatedMs(atMs) + REPLICATION_MS;
+  }
+
+  /** The parts of a period in which the replicas can communicate. */
+  whileConnected(period: Interval): Interval[] {
+    return without(period, this.#partitioned);
+  }
+
+  /** When a firing post times out at the latest. A single server could not receive resends while down, so it adds its downtime. */
+  expiryMs({ sentMs, endsAtMs }: Post): number {
+    return this.endWithDowntimeMs([sentMs, endsAtMs]);
+  }
+
+  /** The end of a period that pauses while a single server is down. */
+  endWithDowntimeMs([startMs, endMs]: Interval): number {
+    if (this.#plan.replicas > 1) return endMs;
+    return this.#downtimes.reduce(
+      (laterMs, { fromMs, toMs }) =>
+        startMs < fromMs && fromMs < laterMs ? laterMs + toMs - fromMs : laterMs,
+      endMs,
+    );
+  }
+
+  crashOf(replica: number, during: Interval): Downtime | undefined {
+    return this.#downtimes.find(
+      (each) =>
+        each.kind === 'crash' &&
+        each.replica === replica &&
+        overlaps([each.fromMs, each.fromMs], during),
+    );
+  }
+
+  downtimesOf(replica: number): Interval[] {
+    return this.#downtimes
+      .filter((each) => each.replica === replica)
+      .map(({ fromMs, toMs }) => [fromMs, toMs]);
+  }
+
+  /** When a replica is paused or starved. A lagging one still runs every few seconds. */
+  stallsOf(replica: number): Interval[] {
+    return [...this.periodsOf('freeze', replica), ...this.periodsOf('starvation', replica)];
+  }
+
+  /** When a replica is down, stalled or cannot reach the receivers. */
+  outagesOf(replica: number): Interval[] {
+    return [
+      ...this.downtimesOf(replica),
+      ...this.periodsOf('receiver fails', replica),
+      ...this.periodsOf('receiver hangs', replica),
+      ...this.stallsOf(replica),
+    ];
+  }
+
+  /**
+   * When no replica can notify an integration. Digests get a chat past its rate limit, unless every
+   * response is lost, so that no replica can learn of the limit.
+   */
+  receiverOutages(integration: string): Interval[] {
+    const limited = this.periodsOf('receiver is rate limited');
+    const responsive = without([0, Infinity], this.periodsOf('receiver responses are lost'));
+    const isChat = integration.endsWith('/0');
+    return union([
+      ...this.periodsOf('receiver fails'),
+      ...this.#serverOutages(),
+      ...(isChat ? limited.flatMap((period) => without(period, responsive)) : limited),
+      ...(isPhone(this.#plan, integration) ? this.#linePeriods(integration) : []),
+    ]);
+  }
+
+  /** When a single server cannot notify. Like Alertmanager, it waits to settle if gossip is enabled. */
+  #serverOutages(): Interval[] {
+    const { replicas, settings, database } = this.#plan;
+    if (replicas > 1) return [];
+    const settleMs = settings.gossipsAlone === true || database ? SETTLE_MS : 0;
+    const starts = [[0, 0], ...this.downtimesOf(0)].map(([fromMs = 0, toMs = 0]): Interval => [
+      fromMs,
+      toMs + settleMs,
+    ]);
+    return [...starts, ...this.outagesOf(0)];
+  }
+
+  /** A phone takes one call at a time. */
+  #linePeriods(integration: string): Interval[] {
+    return this.#calls
+      .filter((call) => call.integration === integration)
+      .map(({ atMs, hasRung, report }): Interval => {
+        const reportedMs = this.replicatedMs(report?.acceptedMs ?? Infinity);
+        const endMs = Math.max(atMs + CALL_INTERVAL_MS, Math.min(reportedMs, atMs + MAX_CALL_MS));
+        return [atMs, hasRung ? endMs : Math.max(endMs, atMs + FAILED_CALL_PAUSE_MS)];
+      });
+  }
+}
+
+function routeEditOf(
+  { routeEdit, replicas }: Plan,
+  downtimes: readonly Downtime[],
+): Interval | undefined {
+  if (routeEdit === undefined) return undefined;
+  const { reloadAtMs } = routeEdit;
+  if (reloadAtMs !== undefined) return [reloadAtMs, reloadAtMs + replicas * RELOAD_SPACING_MS];
+  const rollout = downtimes.filter(({ kind }) => kind === 'rollout');
+  return [rollout[0]?.fromMs ?? Infinity, rollout[replicas - 1]?.toMs ?? Infinity];
+}

@@ -1,0 +1,95 @@
+// The two contracts of docs/operations/high-availability.md. Every bound follows from them and from the configuration.
+import { type Interval, overlaps, overlapsAny, union } from '../intervals.ts';
+import type { Observations } from '../observations.ts';
+import { LAG_MS } from '../world/faults.ts';
+import { allFaultPeriods, faultPeriods, SETTLE_MS } from './fault-periods.ts';
+
+/** The contracts' allowance for replication, coordination and the request. */
+export const SLACK_MS = 5000;
+
+export class Contract {
+  /** The longest time from a change until the next flush of its group. */
+  readonly flushMs: number;
+  /** The wait of the last replica in the sending order. */
+  readonly peerWaitMs: number;
+  /** The largest offsets of the replicas' clocks at any time. */
+  readonly skew: { readonly aheadMs: number; readonly behindMs: number };
+  /** When only the contract for several faults applies: from the second fault until two flushes after the last one. */
+  readonly combined: readonly Interval[];
+  readonly #faulty: readonly Interval[];
+  readonly #lags: readonly Interval[];
+  readonly #isAlone: boolean;
+
+  constructor({ plan, downtimes }: Observations) {
+    const { groupWaitMs, groupIntervalMs, peerTimeoutMs } = plan.settings;
+    this.flushMs = Math.max(groupWaitMs, groupIntervalMs);
+    this.peerWaitMs = (plan.replicas - 1) * peerTimeoutMs;
+    const offsets = plan.faults.flatMap((each) => (each.kind === 'clock' ? each.offsetMs : []));
+    const sumOf = (sign: number): number =>
+      offsets.reduce((sum, each) => sum + Math.max(0, sign * each), 0);
+    this.skew = { aheadMs: sumOf(1), behindMs: sumOf(-1) };
+    this.#isAlone = plan.replicas === 1;
+    this.#lags = faultPeriods(plan, ({ kind }) => kind === 'lag');
+    const faults = allFaultPeriods(plan, downtimes);
+    this.#faulty = union([[0, SETTLE_MS], ...faults]);
+    const recovering = faults.map(([fromMs, toMs]): Interval => [
+      fromMs,
+      toMs + this.#twoFlushesMs,
+    ]);
+    this.combined = union(recovering).flatMap(([fromMs, toMs]): Interval[] => {
+      const startsMs = recovering
+        .map(([startMs]) => startMs)
+        .filter((each) => fromMs <= each && each < toMs);
+      // Clocks that disagree are a fault of their own.
+      const secondMs = startsMs.sort((a, b) => a - b)[this.peerSkewMs > 0 ? 0 : 1];
+      return secondMs === undefined ? [] : [[secondMs, toMs]];
+    });
+  }
+
+  get skewMs(): number {
+    return this.skew.aheadMs + this.skew.behindMs;
+  }
+
+  /** How far the replicas may disagree. A single server measures delays on its monotonic clock. */
+  get peerSkewMs(): number {
+    return this.#isAlone ? 0 : this.skewMs;
+  }
+
+  /** How old the content of a notification may be: an alert that changes during the peer wait is sent as it was. */
+  get stalenessMs(): number {
+    return this.peerWaitMs + SLACK_MS;
+  }
+
+  /** The longest time from a change until its notification, with one fault. */
+  get boundMs(): number {
+    return this.flushMs + this.peerWaitMs + SLACK_MS;
+  }
+
+  get #twoFlushesMs(): number {
+    return 2 * (this.flushMs + this.peerWaitMs) + SLACK_MS;
+  }
+
+  /** When a change at `atMs` must have been delivered. A healthy cluster has no peer wait, unless its replicas disagree. */
+  deadlineMs(atMs: number, { isContested = false } = {}): number {
+    const healthyMs = atMs + this.flushMs + SLACK_MS;
+    const isHealthy = !isContested && !this.isFaulty([atMs - this.boundMs, healthyMs]);
+    const boundMs = this.peerSkewMs > 0 ? this.#twoFlushesMs : this.boundMs;
+    const deadlineMs =
+      isHealthy && this.peerSkewMs === 0
+        ? healthyMs
+        : atMs + boundMs + this.lagMs([atMs, atMs + boundMs]);
+    const combined = this.combined.findLast((each) => overlaps(each, [atMs, deadlineMs]));
+    return Math.max(deadlineMs, combined?.[1] ?? 0);
+  }
+
+  /** Whether any fault or the first startup falls in the period. */
+  isFaulty(during: Interval): boolean {
+    return overlapsAny(during, this.#faulty);
+  }
+
+  /** A paused process can do nothing. It may have to read a post, start a flush and send, each after a pause. */
+  lagMs(during: Interval): number {
+    const [, pauseMs] = LAG_MS[this.#isAlone ? 'slowest' : 'others'];
+    return overlapsAny(during, this.#lags) ? 3 * pauseMs : 0;
+  }
+}

@@ -1,0 +1,233 @@
+// Notifications that tell a receiver nothing new.
+import { type Interval, overlapsAny } from '../intervals.ts';
+import type { Delivery, ReceiverRequest } from '../observations.ts';
+import { acknowledgedMs, isUnreplicated } from './acknowledgements.ts';
+import { SLACK_MS } from './contract.ts';
+import { describeDelivery, type Evidence } from './evidence.ts';
+import { REPLICATION_MS } from './fault-periods.ts';
+import type { Cause, Finding } from './finding.ts';
+
+/** The repeat interval counts from the send, and requests differ in latency. */
+const LATENCY_MS = 500;
+
+export function checkDuplicates(evidence: Evidence): Finding[] {
+  const groups = Map.groupBy(evidence.deliveries, (each) => `${each.integration} ${each.groupKey}`);
+  return [...groups.values()].flatMap((deliveries) => {
+    const findings = deliveries.flatMap((delivery, i) =>
+      judgeDelivery(evidence, deliveries.slice(0, i), delivery),
+    );
+    return [...findings, ...unbounded(evidence, findings)];
+  });
+}
+
+function judgeDelivery(
+  evidence: Evidence,
+  earlier: readonly Delivery[],
+  delivery: Delivery,
+): Finding[] {
+  const previous = earlier.at(-1);
+  if (previous === undefined || hasNews(evidence, earlier, delivery)) return [];
+  const { atMs } = delivery;
+  const message = `${describeDelivery(delivery)} repeats #${previous.number}`;
+  const cause = causeOf(evidence, earlier, previous, delivery);
+  if (!isRepeatDue(evidence, previous, delivery)) {
+    const isKeyMissing = lacksKey(evidence, earlier, previous, delivery);
+    return [
+      { kind: 'duplicate', atMs, message, cause },
+      ...(isKeyMissing ? [{ kind: 'new idempotency key', atMs, message } as const] : []),
+    ];
+  }
+  const firing = evidence.alerts.filter(({ id }) => delivery.firing.includes(id));
+  const sinceMs = Math.max(
+    ...firing.map((alert) => acknowledgedMs(evidence, alert, delivery) ?? Infinity),
+  );
+  if (sinceMs === Infinity) return [];
+  const isCutOff = isUnreplicated(evidence, sinceMs, delivery);
+  return [{ kind: 'acknowledged repeat', atMs, message, cause: isCutOff ? 'partition' : cause }];
+}
+
+function isRepeatDue({ plan }: Evidence, previous: Delivery, { atMs, firing }: Delivery): boolean {
+  return firing.length > 0 && atMs >= previous.atMs + plan.settings.repeatIntervalMs - LATENCY_MS;
+}
+
+/** Whatever the faults, only retries after an unknown outcome come more often than once per replica and flush. */
+function unbounded({ plan, contract }: Evidence, findings: readonly Finding[]): Finding[] {
+  const counted = findings.filter(
+    ({ kind, cause }) => kind === 'duplicate' && cause !== 'unknown outcome',
+  );
+  const excess = counted.find(
+    ({ atMs }, i) => atMs - (counted[i - 2 * plan.replicas]?.atMs ?? -Infinity) < contract.flushMs,
+  );
+  return excess === undefined
+    ? []
+    : [{ kind: 'unbounded duplicates', atMs: excess.atMs, message: excess.message }];
+}
+
+/** Whether an alert has another status than the receiver last saw, may have fired again since, or pages again. */
+function hasNews(evidence: Evidence, earlier: readonly Delivery[], delivery: Delivery): boolean {
+  const { alerts, conditions } = evidence;
+  const previous = earlier.at(-1);
+  if (previous === undefined || relistsResolution(evidence, previous, delivery)) return true;
+  return [...delivery.firing, ...delivery.resolved].some((id) => {
+    const last = earlier.findLast((each) => each.firing.includes(id) || each.resolved.includes(id));
+    const isFiring = delivery.firing.includes(id);
+    if (last?.firing.includes(id) !== isFiring) return true;
+    const alert = alerts.find((each) => each.id === id);
+    const sinceMs = conditions.earliestFlushMs(last);
+    const hasRefired = alert?.refiringsMs.some(
+      (fromMs) => sinceMs < fromMs && fromMs < delivery.atMs && (!isFiring || last.atMs < fromMs),
+    );
+    const mayRestart = isFiring && evidence.plan.settings.escalation !== undefined;
+    return (
+      hasRefired === true ||
+      (mayRestart && overlapsAny([last.atMs, delivery.atMs], alert?.acknowledged.ends ?? []))
+    );
+  });
+}
+
+/**
+ * Like Alertmanager, Tocsin reports a resent resolution again if the group's last notification omitted it. Only a
+ * cluster prevents that, and only if the alert ended before its resolution was notified, which a second sender's did not.
+ */
+function relistsResolution(
+  { plan }: Evidence,
+  previous: Delivery,
+  { resolved }: Delivery,
+): boolean {
+  return (
+    (plan.replicas === 1 || plan.senders.length > 1) &&
+    previous.firing.length > 0 &&
+    resolved.some((id) => !previous.resolved.includes(id))
+  );
+}
+
+function causeOf(
+  evidence: Evidence,
+  earlier: readonly Delivery[],
+  previous: Delivery,
+  delivery: Delivery,
+): Cause | undefined {
+  const { contract, conditions, rejections } = evidence;
+  /** Whether one server would have sent it, had it made only these of the earlier requests. */
+  const isNeededAfter = (isKnown: (each: Delivery) => boolean): boolean => {
+    const known = earlier.filter(isKnown);
+    const last = known.at(-1);
+    return (
+      last === undefined ||
+      hasNews(evidence, known, delivery) ||
+      (isRepeatDue(evidence, last, delivery) && !isRepeatDue(evidence, previous, delivery))
+    );
+  };
+  const sinceOf = ({ atMs }: Delivery): Interval => [atMs, delivery.atMs];
+  const isConfirmed = (each: Delivery): boolean => isConfirmedFor(evidence, each, delivery);
+  const isSameSide = (each: Delivery): boolean =>
+    !conditions.areSeparated(each.replica, delivery.replica, [each.atMs, each.atMs]) ||
+    conditions.replicatedMs(each.atMs) < conditions.earliestFlushMs(delivery);
+  const isUnstalled = (each: Delivery): boolean =>
+    each.replica === delivery.replica || !isEitherStalled(evidence, each, delivery, sinceOf(each));
+
+  if (isNeededAfter(isConfirmed)) return 'unknown outcome';
+  if (isNeededAfter((each) => isConfirmed(each) && isSameSide(each))) return 'partition';
+  if (isNeededAfter((each) => isConfirmed(each) && isUnstalled(each))) return 'stalled sender';
+  // Two requests that neither sender knew of leave the receiver's state unknown, so the next flush sends it again.
+  const rival = [
+    ...earlier,
+    ...rejections.filter(({ closedMs, atMs }) => (closedMs ?? Infinity) - atMs > SLACK_MS),
+  ].findLast(
+    (each) =>
+      each !== previous && differs(each, previous) && wereConcurrent(evidence, each, previous),
+  );
+  const settledMs = Math.max(
+    ...[previous, rival ?? previous].map(({ atMs, closedMs = atMs }) =>
+      conditions.knownToAllMs(closedMs),
+    ),
+  );
+  if (rival !== undefined && delivery.atMs <= contract.deadlineMs(settledMs, { isContested: true }))
+    return conditions.isPartitioned([previous.atMs, previous.atMs])
+      ? 'partition'
+      : 'unknown outcome';
+  // The clocks disagree on when a repeat is due, and on whether an alert has expired.
+  return contract.peerSkewMs > 0 ? 'clock skew' : undefined;
+}
+
+/**
+ * Whether the sender of `later` can know that the receiver accepted a request. It cannot without a response, or if the
+ * replica crashed with it. It must wait for a peer's response, but for no more than the contract's five seconds.
+ */
+function isConfirmedFor({ conditions }: Evidence, request: Delivery, later: Delivery): boolean {
+  const { replica, atMs, respondedMs } = request;
+  if (respondedMs === undefined) return false;
+  if (
+    conditions.crashOf(replica, [atMs, Math.min(respondedMs + REPLICATION_MS, later.atMs)]) !==
+    undefined
+  )
+    return false;
+  return !overtakes(later, request);
+}
+
+function overtakes(later: ReceiverRequest, pending: ReceiverRequest): boolean {
+  const hasWaited = later.atMs - pending.atMs >= SLACK_MS - LATENCY_MS;
+  return hasWaited && (pending.closedMs ?? Infinity) > later.atMs - LATENCY_MS;
+}
+
+/** A stalled replica may neither respond to its peers, nor read what they have sent. */
+function isEitherStalled(
+  { conditions }: Evidence,
+  a: ReceiverRequest,
+  b: ReceiverRequest,
+  during: Interval,
+): boolean {
+  const stallsOf = ({ replica }: ReceiverRequest): Interval[] => [
+    ...conditions.stallsOf(replica),
+    ...conditions.periodsOf('lag'),
+  ];
+  const [fromMs, toMs] = during;
+  return (
+    overlapsAny([fromMs, fromMs + REPLICATION_MS], stallsOf(a)) ||
+    overlapsAny([toMs - SLACK_MS, toMs], stallsOf(b))
+  );
+}
+
+function wereConcurrent(evidence: Evidence, a: ReceiverRequest, b: ReceiverRequest): boolean {
+  const [first, second] = a.atMs < b.atMs ? [a, b] : [b, a];
+  const during: Interval = [first.atMs, second.atMs];
+  if (a.replica === b.replica) return false;
+  return (
+    overtakes(second, first) ||
+    evidence.conditions.areSeparated(a.replica, b.replica, during) ||
+    isEitherStalled(evidence, first, second, during)
+  );
+}
+
+/** Whether two requests give one receiver different states of one group. */
+function differs(a: ReceiverRequest, b: ReceiverRequest): boolean {
+  const isSameTarget = a.integration === b.integration && a.groupKey === b.groupKey;
+  return isSameTarget && String(a.firing) !== String(b.firing);
+}
+
+/** A replica's first retry after a lost response lets the receiver drop the duplicate. Later ones may replace the key. */
+function lacksKey(
+  { rejections }: Evidence,
+  earlier: readonly Delivery[],
+  previous: Delivery,
+  delivery: Delivery,
+): boolean {
+  const isRetry =
+    previous.respondedMs === undefined &&
+    previous.closedMs !== undefined &&
+    previous.replica === delivery.replica;
+  const isFirst = earlier.at(-2)?.respondedMs !== undefined || earlier.length === 1;
+  const wasRejected = rejections.some(
+    (each) =>
+      each.groupKey === delivery.groupKey && previous.atMs < each.atMs && each.atMs < delivery.atMs,
+  );
+  const isSame =
+    !differs(previous, delivery) && String(previous.resolved) === String(delivery.resolved);
+  return (
+    isRetry &&
+    isFirst &&
+    isSame &&
+    !wasRejected &&
+    previous.idempotencyKey !== delivery.idempotencyKey
+  );
+}

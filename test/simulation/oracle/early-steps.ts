@@ -1,0 +1,156 @@
+// Escalation steps that come before the incident's timer is due.
+import { reachablePeriods } from './incident-rule.ts';
+import {
+  containing,
+  covers,
+  type Interval,
+  overlapsAny,
+  union,
+  within,
+  without,
+} from '../intervals.ts';
+import { escalationIntegrations } from '../configuration.ts';
+import type { Delivery } from '../observations.ts';
+import type { AlertHistory } from './alert-history.ts';
+import { REPLICATION_MS } from './fault-periods.ts';
+import {
+  announcementsOf,
+  deliveriesOf,
+  describeDelivery,
+  type Evidence,
+  shownFiring,
+} from './evidence.ts';
+import type { Finding } from './finding.ts';
+import { type Incident, incidentsOf } from './incidents.ts';
+
+/** From `people.md`: with `escalation.steps`, the next step follows this soon if a step was not delivered. */
+const UNDELIVERED_AFTER_MS = 45_000;
+
+export function checkEarlySteps(evidence: Evidence): Finding[] {
+  const { alerts, contract, conditions, plan } = evidence;
+  const incidents = incidentsOf(evidence);
+  return escalationIntegrations(plan).flatMap((integration, level) =>
+    alerts.flatMap((alert) =>
+      announcementsOf(evidence, integration, alert).flatMap((delivery): Finding[] => {
+        const { atMs } = delivery;
+        // The alert may have resolved during the peer wait.
+        const flush: Interval = [conditions.earliestFlushMs(delivery), atMs + contract.skewMs];
+        const isDue = incidents.some(
+          (incident) =>
+            incident.members.some(
+              (each) => each.alert === alert && overlapsAny(flush, [each.belongs.possibly]),
+            ) && overlapsAny(flush, reachable(evidence, incident, level, delivery)),
+        );
+        const isRelisted =
+          isCorrection(evidence, alert, delivery) || reportsOthers(evidence, alert, delivery);
+        if (isDue || isRelisted) return [];
+        const message = `${describeDelivery(delivery)} escalates ${alert.id}`;
+        const cause = conditions.isPartitioned([atMs, atMs]) ? 'partition' : undefined;
+        return [{ kind: 'early escalation', atMs, message, cause }];
+      }),
+    ),
+  );
+}
+
+/** Whether the step had already announced this firing, and a replica has since reported it as resolved. */
+function isCorrection(evidence: Evidence, alert: AlertHistory, delivery: Delivery): boolean {
+  const { id, firing, refiringsMs, acknowledged } = alert;
+  const announced = deliveriesOf(evidence, delivery.integration, id).findLast(
+    (each) => each.atMs < delivery.atMs && each.firing.includes(id),
+  );
+  if (announced === undefined) return false;
+  const since: Interval = [announced.atMs, evidence.conditions.earliestFlushMs(delivery)];
+  return (
+    covers(firing.possibly, since) &&
+    !overlapsAny([announced.atMs, delivery.atMs], acknowledged.restarts) &&
+    !refiringsMs.some((atMs) => since[0] < atMs && atMs < delivery.atMs)
+  );
+}
+
+/** The resolution of another alert lists this one if the step shows it as firing, also while it awaits a restart. */
+function reportsOthers(evidence: Evidence, { id }: AlertHistory, delivery: Delivery): boolean {
+  const { integration, resolved, atMs } = delivery;
+  const wasShown = (each: string): boolean =>
+    containing(shownFiring(evidence, integration, each), atMs - 1) !== undefined;
+  return wasShown(id) && resolved.some(wasShown);
+}
+
+/** When the incident may reach a step, judging by the events before `delivery`. */
+function reachable(
+  evidence: Evidence,
+  { members }: Incident,
+  level: number,
+  delivery: Delivery,
+): Interval[] {
+  const { contract, conditions, plan } = evidence;
+  const integrations = escalationIntegrations(plan);
+  const waitingFor = (integration: string | undefined): Interval[] =>
+    members.flatMap(({ alert, belongs }) =>
+      within(possiblyWaiting(evidence, alert, integration, delivery), belongs.possibly),
+    );
+  const open = union(waitingFor(undefined));
+  const { afterMs: escalateAfterMs = Infinity, by } = plan.settings.escalation ?? {};
+  const timers: Interval = [
+    delivery.atMs - (level + 1) * escalateAfterMs - contract.boundMs,
+    delivery.atMs,
+  ];
+  const afterMs =
+    by !== 'follow-ups' && (conditions.mayBeUndelivered(timers) || contract.skewMs > 0)
+      ? Math.min(escalateAfterMs, UNDELIVERED_AFTER_MS)
+      : escalateAfterMs;
+  const steps = integrations.slice(0, level + 1).map((integration) => ({
+    waiting: waitingFor(integration),
+    afterMs,
+  }));
+  // Mutes apply to whole groups. The timers notice it at the next flush that contains an alert.
+  const paused = open.flatMap(([startMs, endMs]) =>
+    (members[0]?.alert.muted.certainly ?? []).map(([fromMs, toMs]): Interval => [
+      Math.max(fromMs, startMs) + contract.flushMs + REPLICATION_MS,
+      Math.min(toMs, endMs),
+    ]),
+  );
+  return reachablePeriods(open, steps, paused);
+}
+
+/**
+ * When an alert may be open and not yet announced by a step; without a step, when it may be open. An alert stays open
+ * until the flush that reports its resolution.
+ */
+function possiblyWaiting(
+  evidence: Evidence,
+  alert: AlertHistory,
+  integration: string | undefined,
+  judged: Delivery,
+): Interval[] {
+  const { contract, conditions } = evidence;
+  const { id, firing, refiringsMs, acknowledged } = alert;
+  const episodes = union(
+    firing.possibly.map(([fromMs, toMs]): Interval => [
+      fromMs,
+      conditions.endWithDowntimeMs([toMs, contract.deadlineMs(conditions.replicatedMs(toMs))]),
+    ]),
+  );
+  const earlier = (integration === undefined ? [] : deliveriesOf(evidence, integration, id)).filter(
+    ({ atMs }) => atMs < judged.atMs,
+  );
+  const listings = earlier.filter((each) => each.firing.includes(id));
+  // A false resolution makes the alert new to the step again.
+  const resolutionsMs = earlier
+    .filter(({ resolved, atMs }) => resolved.includes(id) && containing(firing.possibly, atMs))
+    .map((each) => conditions.earliestFlushMs(each));
+  const [firstMs = Infinity] = episodes[0] ?? [];
+  const restartsMs = acknowledged.ends.map(([fromMs]) => fromMs);
+  return [firstMs, ...refiringsMs, ...resolutionsMs, ...restartsMs].flatMap((startMs) => {
+    const [, endMs = startMs] = containing(episodes, startMs) ?? [];
+    // A notification just after a new firing may still be about the previous one.
+    const announced = listings.find((each) =>
+      startMs === firstMs ? each.atMs > startMs : conditions.earliestFlushMs(each) > startMs,
+    );
+    const [acknowledgedMs] =
+      acknowledged.certainly.find(([fromMs]) => fromMs - REPLICATION_MS > startMs) ?? [];
+    const knownMs = [announced?.atMs, acknowledgedMs].map((atMs) =>
+      atMs === undefined ? Infinity : conditions.knownToAllMs(atMs),
+    );
+    return without([startMs, endMs], [[Math.min(...knownMs), Infinity]]);
+  });
+}

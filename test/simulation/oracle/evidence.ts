@@ -1,0 +1,97 @@
+import { sendsResolved } from '../configuration.ts';
+import { containing, type Interval } from '../intervals.ts';
+import type { Delivery, Observations } from '../observations.ts';
+import type { AlertHistory } from './alert-history.ts';
+import type { Conditions } from './conditions.ts';
+import type { Contract } from './contract.ts';
+
+/** The observations, and what every check derives from them. */
+export interface Evidence extends Circumstances {
+  readonly alerts: readonly AlertHistory[];
+}
+
+export interface Circumstances extends Observations {
+  readonly contract: Contract;
+  readonly conditions: Conditions;
+}
+
+/** The notifications of one integration that list an alert. */
+export function deliveriesOf(
+  { deliveries }: Observations,
+  integration: string,
+  id: string,
+): Delivery[] {
+  return deliveries.filter(
+    (each) =>
+      each.integration === integration && (each.firing.includes(id) || each.resolved.includes(id)),
+  );
+}
+
+/** When the latest notification of an integration showed the alert as firing. */
+export function shownFiring(evidence: Observations, integration: string, id: string): Interval[] {
+  return periodsOf(deliveriesOf(evidence, integration, id), id, []);
+}
+
+/**
+ * When an integration needs no notification of a firing alert. Unlike `shownFiring`, that also ends when paging restarts
+ * after an acknowledgement, and with a firing whose resolution the integration does not get.
+ */
+export function notifiedPeriods(
+  evidence: Evidence,
+  integration: string,
+  alert: AlertHistory,
+): Interval[] {
+  const endsMs = [
+    ...(alert.escalates ? alert.acknowledged.restarts.map(([fromMs]) => fromMs) : []),
+    ...(sendsResolved(evidence.plan, integration) ? [] : unsentResolutionsMs(evidence, alert)),
+  ];
+  return periodsOf(deliveriesOf(evidence, integration, alert.id), alert.id, endsMs);
+}
+
+/** Without escalation, as in Alertmanager, an alert is new again only after its whole group has resolved. */
+function unsentResolutionsMs(
+  evidence: Evidence,
+  { id, escalates, firing }: AlertHistory,
+): number[] {
+  const { contract, conditions } = evidence;
+  return deliveriesOf(evidence, 'team/0', id)
+    .filter((each) => each.resolved.includes(id) && (escalates || each.firing.length === 0))
+    .map((each): Interval => [conditions.earliestFlushMs(each), each.atMs])
+    .filter(([fromMs, toMs]) => !contract.isFaulty([fromMs - contract.boundMs, toMs]))
+    .filter(([, toMs]) => !containing(firing.possibly, toMs))
+    .map(([, toMs]) => toMs);
+}
+
+function periodsOf(
+  deliveries: readonly Delivery[],
+  id: string,
+  endsMs: readonly number[],
+): Interval[] {
+  const events = [
+    ...deliveries.map(({ atMs, firing }) => ({ atMs, isFiring: firing.includes(id) })),
+    ...endsMs.map((atMs) => ({ atMs, isFiring: false })),
+  ];
+  const periods: [number, number][] = [];
+  for (const { atMs, isFiring } of events.sort((a, b) => a.atMs - b.atMs)) {
+    const open = periods.find(([, toMs]) => toMs === Infinity);
+    if (open === undefined && isFiring) periods.push([atMs, Infinity]);
+    else if (open !== undefined && !isFiring) open[1] = atMs;
+  }
+  return periods;
+}
+
+/** The notifications that begin the periods of `notifiedPeriods`. */
+export function announcementsOf(
+  evidence: Evidence,
+  integration: string,
+  alert: AlertHistory,
+): Delivery[] {
+  const startsMs = notifiedPeriods(evidence, integration, alert).map(([fromMs]) => fromMs);
+  return deliveriesOf(evidence, integration, alert.id).filter(
+    ({ atMs, firing }) => firing.includes(alert.id) && startsMs.includes(atMs),
+  );
+}
+
+export function describeDelivery({ number, replica, integration }: Delivery): string {
+  return `#${number} from r${replica} to ${integration}`;
+}

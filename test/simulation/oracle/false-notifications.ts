@@ -1,0 +1,86 @@
+// Notifications that contradict what the senders posted, or that should have been muted.
+import { sendsResolved } from '../configuration.ts';
+import { covers, type Interval, overlapsAny, without } from '../intervals.ts';
+import type { Delivery } from '../observations.ts';
+import type { AlertHistory } from './alert-history.ts';
+import { deliveriesOf, describeDelivery, type Evidence } from './evidence.ts';
+import type { Cause, Finding, FindingKind } from './finding.ts';
+
+export function checkFalseNotifications(evidence: Evidence): Finding[] {
+  const { alerts, deliveries, conditions } = evidence;
+  return deliveries.flatMap((delivery) => {
+    const { atMs, firing, resolved } = delivery;
+    const recently: Interval = [conditions.earliestFlushMs(delivery), atMs];
+    return [...firing, ...resolved].flatMap((id): Finding[] => {
+      const alert = alerts.find((each) => each.id === id);
+      const kind =
+        alert === undefined ? 'falsely firing' : contradiction(evidence, delivery, alert, recently);
+      if (kind === undefined) return [];
+      const cause = kind === 'muted' ? undefined : causeOf(evidence, delivery, id, recently);
+      return [{ kind, atMs, message: `${describeDelivery(delivery)} lists ${id}`, cause }];
+    });
+  });
+}
+
+function contradiction(
+  evidence: Evidence,
+  delivery: Delivery,
+  alert: AlertHistory,
+  recently: Interval,
+): FindingKind | undefined {
+  const { id, firing, muted } = alert;
+  if (delivery.resolved.includes(id))
+    return covers(firing.certainly, recently) ? 'falsely resolved' : undefined;
+  if (!overlapsAny(recently, firing.possibly) && !isOnlyNotice(evidence, delivery, alert))
+    return 'falsely firing';
+  return covers(muted.certainly, recently) ? 'muted' : undefined;
+}
+
+/**
+ * Whether this is the first notification of a firing that has ended, and still within that firing's deadline. After a
+ * failed request, only an integration without resolutions gets it as firing.
+ */
+function isOnlyNotice(
+  evidence: Evidence,
+  delivery: Delivery,
+  { id, firing }: AlertHistory,
+): boolean {
+  const { contract, conditions, plan } = evidence;
+  const { integration, atMs } = delivery;
+  const [fromMs, toMs] = firing.possibly.findLast(([startMs]) => startMs < atMs) ?? [0, 0];
+  const isKnown = deliveriesOf(evidence, integration, id).some(
+    (each) => fromMs < each.atMs && each.atMs < atMs && each.respondedMs !== undefined,
+  );
+  const outages = sendsResolved(plan, integration) ? [] : conditions.receiverOutages(integration);
+  const [acceptedMs] = without([toMs, Infinity], outages).findLast(
+    ([startMs]) => startMs <= atMs,
+  ) ?? [toMs];
+  return !isKnown && atMs <= contract.deadlineMs(acceptedMs);
+}
+
+/** A partition excuses a replica only if the alert's latest post did not reach its side. */
+function causeOf(
+  evidence: Evidence,
+  delivery: Delivery,
+  id: string,
+  recently: Interval,
+): Cause | undefined {
+  const { posts, downtimes, conditions } = evidence;
+  const { replica, atMs } = delivery;
+  const accepted = posts.filter(
+    (each) => each.id === id && (each.acceptedMs ?? Infinity) < recently[0],
+  );
+  const latestMs = accepted.at(-1)?.sentMs ?? Infinity;
+  const hasLostDisk = downtimes.some(
+    (each) => each.replica === replica && latestMs < (each.emptyStartMs ?? 0) && each.fromMs < atMs,
+  );
+  const since: Interval = [latestMs, atMs];
+  // A firing post that has expired says nothing: its resends may have reached only the other side.
+  const wasTold = accepted.some(
+    (each) =>
+      each.sentMs === latestMs &&
+      !(each.firing && each.endsAtMs < atMs) &&
+      !conditions.areSeparated(each.replica, replica, since),
+  );
+  return conditions.isPartitioned(recently) && (hasLostDisk || !wasTold) ? 'partition' : undefined;
+}

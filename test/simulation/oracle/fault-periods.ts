@@ -1,0 +1,110 @@
+// When the injected faults affect the replicas. The durations follow from Alertmanager's flags, which keep their defaults.
+import { type Interval, overlaps, overlapsAny } from '../intervals.ts';
+import type { Downtime } from '../observations.ts';
+import type { Plan } from '../plan/plan.ts';
+import { affects, type Fault } from '../world/faults.ts';
+
+/** How long a change may take to reach every connected replica. It is part of the contract's five seconds. */
+export const REPLICATION_MS = 2000;
+/** After a partition: `--cluster.tcp-timeout` and `--cluster.reconnect-interval` pass, and state is exchanged. */
+const RECONNECT_MS = 10_000 + 10_000 + 5000;
+/** `--cluster.pushpull-interval`, which repairs lost gossip. */
+const PUSH_PULL_MS = 60_000;
+/** A starting member notifies once it has seen the same members at five polls, ten gossip intervals apart. */
+export const SETTLE_MS = 10_000;
+/** From the start of a process until its first read of the database. */
+const STARTUP_MS = 500;
+/** After a storage fault, changes are saved within this time; see `storage.md`. */
+const WRITE_RETRY_MS = 15_000;
+
+/** A period in which a replica may lack what another one knows. */
+export interface Partition {
+  readonly during: Interval;
+  /** The replicas on one side. Undefined if any two may be separated. */
+  readonly side: readonly number[] | undefined;
+}
+
+export function faultPeriods({ faults }: Plan, matches: (fault: Fault) => boolean): Interval[] {
+  return faults.filter(matches).map(({ atMs, forMs }) => [atMs, atMs + forMs]);
+}
+
+export function isStall({ kind }: Fault): boolean {
+  return kind === 'freeze' || kind === 'starvation' || kind === 'lag';
+}
+
+/** A restart during a partition prolongs it. */
+export function partitionsOf(plan: Plan, downtimes: readonly Downtime[]): Partition[] {
+  const injected = plan.faults.flatMap((fault): Partition[] => {
+    const endMs = fault.atMs + fault.forMs;
+    if (fault.kind === 'packet loss')
+      return [{ during: [fault.atMs, endMs + PUSH_PULL_MS], side: undefined }];
+    return 'side' in fault
+      ? [{ during: [fault.atMs, endMs + RECONNECT_MS], side: fault.side }]
+      : [];
+  });
+  return [...injected, ...isolatedStarts(plan, downtimes)].map(
+    ({ during: [fromMs, endMs], side }) => {
+      let toMs = endMs;
+      for (const each of downtimes)
+        if (overlaps([each.fromMs, each.toMs], [fromMs, toMs]))
+          toMs = Math.max(toMs, each.toMs + REPLICATION_MS);
+      return { during: [fromMs - REPLICATION_MS, toMs], side };
+    },
+  );
+}
+
+/** A replica with an empty disk finds its peers only through the database, so an outage partitions it from them. */
+function isolatedStarts(plan: Plan, downtimes: readonly Downtime[]): Partition[] {
+  const firstStarts = Array.from({ length: plan.replicas }, (_, replica) => ({
+    replica,
+    emptyStartMs: 0,
+  }));
+  return [...firstStarts, ...downtimes].flatMap(({ replica, emptyStartMs }): Partition[] => {
+    if (emptyStartMs === undefined || plan.replicas === 1) return [];
+    const outage = faultPeriods(
+      plan,
+      (fault) => fault.kind.startsWith('database') && affects(fault, replica),
+    ).find((each) => overlaps(each, [emptyStartMs, emptyStartMs + STARTUP_MS]));
+    return outage === undefined
+      ? []
+      : [{ during: [emptyStartMs, outage[1] + RECONNECT_MS], side: [replica] }];
+  });
+}
+
+/** When a replica may have changes that are not on its disk or in the database. */
+export function unsavedPeriods({ faults }: Plan, replica: number): Interval[] {
+  return faults.flatMap((each): Interval[] => {
+    const isStorage = each.kind === 'disk fault' || each.kind.startsWith('database');
+    if (!isStorage || !affects(each, replica)) return [];
+    const delayMs = 'fault' in each && each.fault.kind === 'slow' ? each.fault.delayMs : 0;
+    return [[each.atMs, each.atMs + each.forMs + delayMs + WRITE_RETRY_MS]];
+  });
+}
+
+export function losesWrites(plan: Plan, { replica, fromMs, exitMs = fromMs }: Downtime): boolean {
+  // A pause uses up the time that a shutdown waits for storage.
+  const pauses = faultPeriods(plan, (each) => isStall(each) && affects(each, replica));
+  return overlapsAny(
+    [fromMs, exitMs],
+    [...unsavedPeriods(plan, replica), ...(exitMs > fromMs ? pauses : [])],
+  );
+}
+
+/** Each fault that ends, from its start until the cluster can be whole again. A rollout is one fault. */
+export function allFaultPeriods(plan: Plan, downtimes: readonly Downtime[]): Interval[] {
+  const { rollout = [], crash = [] } = Object.groupBy(downtimes, ({ kind }) => kind);
+  const restarts = [...crash.map((each) => [each]), ...(rollout.length > 0 ? [rollout] : [])];
+  return [
+    ...restarts.map((each): Interval => [
+      each[0]?.fromMs ?? 0,
+      (each.at(-1)?.toMs ?? 0) + SETTLE_MS,
+    ]),
+    ...plan.faults
+      .filter(({ forMs }) => forMs < Infinity)
+      .map((fault): Interval => {
+        const alone = { ...plan, faults: [fault] };
+        const ends = partitionsOf(alone, downtimes).map(({ during }) => during[1]);
+        return [fault.atMs, Math.max(fault.atMs + fault.forMs, ...ends)];
+      }),
+  ];
+}

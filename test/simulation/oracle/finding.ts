@@ -1,0 +1,37 @@
+export type FindingKind =
+  | 'lost'
+  | 'late'
+  | 'lost step'
+  | 'late step'
+  | 'incomplete step'
+  | 'missing repeat'
+  | 'falsely resolved'
+  | 'falsely firing'
+  | 'muted'
+  | 'early escalation'
+  | 'acknowledged escalation'
+  | 'acknowledged repeat'
+  | 'acknowledgement rejected'
+  | 'duplicate'
+  | 'unbounded duplicates'
+  | 'new idempotency key'
+  | 'request failed'
+  | 'slow restart'
+  | 'missing member'
+  | 'different silences'
+  | 'different logs'
+  | 'timeline claims a delivery'
+  | 'timeline denies a delivery'
+  | 'timeline invents a gap';
+
+/** Why a contract allows a finding. The README has the argument for each. */
+export type Cause =
+  'partition' | 'unknown outcome' | 'stalled sender' | 'clock skew' | 'several faults';
+
+export interface Finding {
+  readonly kind: FindingKind;
+  readonly atMs: number;
+  readonly message: string;
+  /** Undefined for a violation. */
+  readonly cause?: Cause | undefined;
+}

@@ -1,0 +1,163 @@
+// An unanswered incident reaches each step on time, whichever alerts it has.
+import {
+  containing,
+  covers,
+  type Interval,
+  overlapsAny,
+  union,
+  within,
+  without,
+} from '../intervals.ts';
+import { clockTime } from '../timeline.ts';
+import { escalationIntegrations } from '../configuration.ts';
+import type { Delivery } from '../observations.ts';
+import type { AlertHistory } from './alert-history.ts';
+import { SLACK_MS } from './contract.ts';
+import {
+  announcementsOf,
+  deliveriesOf,
+  describeDelivery,
+  type Evidence,
+  notifiedPeriods,
+} from './evidence.ts';
+import { SETTLE_MS } from './fault-periods.ts';
+import type { Finding } from './finding.ts';
+import { type Incident, incidentsOf } from './incidents.ts';
+import { certainlyOpen } from './missing.ts';
+
+interface Step {
+  readonly integration: string;
+  readonly previous: string;
+  readonly afterMs: number;
+}
+
+export function checkLateSteps(evidence: Evidence): Finding[] {
+  const { afterMs } = evidence.plan.settings.escalation ?? {};
+  if (afterMs === undefined) return [];
+  const steps = escalationIntegrations(evidence.plan).map((integration, i, all) => ({
+    integration,
+    previous: all[i - 1] ?? 'team/0',
+    afterMs,
+  }));
+  return incidentsOf(evidence).flatMap((incident) =>
+    steps.flatMap((step) => [
+      ...overdueTimers(evidence, incident, step),
+      ...omissions(evidence, incident, step),
+    ]),
+  );
+}
+
+/** The timer runs at the latest from when the previous step is notified of an alert that waits for this one. */
+function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Finding[] {
+  const { contract, conditions, plan } = evidence;
+  const { integration, previous, afterMs } = step;
+  const members = incident.members.map(({ alert, belongs }) => ({
+    alert,
+    waiting: within(certainlyWaiting(evidence, alert, integration), belongs.certainly),
+  }));
+  const startsMs = members.flatMap(({ alert, waiting }) =>
+    announcementsOf(evidence, previous, alert)
+      .map(({ atMs }) => atMs)
+      .filter((atMs) => containing(waiting, atMs) !== undefined),
+  );
+  const announcedMs = incident.members.flatMap(({ alert, belongs }) =>
+    announcementsOf(evidence, integration, alert)
+      .map(({ atMs }) => atMs)
+      .filter((atMs) => containing([belongs.possibly], atMs) !== undefined),
+  );
+  // An incident outlasts its alerts until the next flush. An alert that fires meanwhile is announced after that flush.
+  const closed = without(
+    [0, Infinity],
+    incident.members.flatMap(({ alert }) => certainlyOpen(alert)),
+  ).map(([fromMs, toMs]): Interval => [fromMs, toMs + contract.flushMs]);
+  const outages = [...conditions.receiverOutages(integration), ...closed];
+  // Reaching the step clears its timer, also for an alert that joins just too late to be listed.
+  const reached = announcedMs.map((atMs): Interval => [atMs, atMs + 1]);
+  const periods = union(members.flatMap(({ waiting }) => waiting)).flatMap((period) =>
+    without(period, reached),
+  );
+  return periods.flatMap(([fromMs, toMs]): Finding[] => {
+    const dueMs = Math.min(...startsMs.filter((atMs) => fromMs <= atMs && atMs < toMs)) + afterMs;
+    const missed = without([dueMs, toMs], outages).find(
+      ([pendingMs, untilMs]) => stepDeadlineMs(evidence, pendingMs) < Math.min(untilMs, plan.endMs),
+    );
+    if (missed === undefined) return [];
+    return [
+      {
+        kind: announcedMs.includes(toMs) ? 'late step' : 'lost step',
+        atMs: stepDeadlineMs(evidence, missed[0]),
+        message: `${incident.name} did not reach ${integration}, due at ${clockTime(dueMs)}`,
+      },
+    ];
+  });
+}
+
+/** Without faults or a route edit, a step does not wait for its group's next flush. */
+function stepDeadlineMs({ contract, conditions }: Evidence, dueMs: number): number {
+  const deadlineMs = contract.deadlineMs(dueMs) + contract.skewMs;
+  const during: Interval = [dueMs - contract.boundMs, deadlineMs];
+  const isSteady =
+    !contract.isFaulty(during) && !overlapsAny(during, [conditions.routeEdit ?? [-1, -1]]);
+  return isSteady ? deadlineMs - contract.flushMs : deadlineMs;
+}
+
+/** A step announces all open alerts, so that one answer stops the incident. */
+function omissions(evidence: Evidence, { members }: Incident, { integration }: Step): Finding[] {
+  const { contract, conditions } = evidence;
+  const announcements = new Set(
+    members.flatMap(({ alert, belongs }) =>
+      announcementsOf(evidence, integration, alert).filter(
+        ({ atMs }) => containing([belongs.certainly], atMs) !== undefined,
+      ),
+    ),
+  );
+  return [...announcements].flatMap((delivery) => {
+    const { atMs, firing } = delivery;
+    // A retry lists the alerts of its first attempt.
+    if (contract.isFaulty([atMs - contract.boundMs, atMs])) return [];
+    const flush: Interval = [conditions.earliestFlushMs(delivery), atMs];
+    return members
+      .filter(({ alert, belongs }) => {
+        const waiting = within(certainlyWaiting(evidence, alert, integration), belongs.certainly);
+        const notified = notifiedPeriods(evidence, 'team/0', alert);
+        return (
+          !firing.includes(alert.id) &&
+          covers(waiting, flush) &&
+          covers(notified, flush) &&
+          covers(certainlyOpen(alert), flush)
+        );
+      })
+      .map(({ alert }): Finding => {
+        const message = `${describeDelivery(delivery)} omits open ${alert.id}`;
+        return { kind: 'incomplete step', atMs, message };
+      });
+  });
+}
+
+/** When an alert is certainly open, and the step does not show it as firing. */
+function certainlyWaiting(
+  evidence: Evidence,
+  alert: AlertHistory,
+  integration: string,
+): Interval[] {
+  const shown = notifiedPeriods(evidence, integration, alert);
+  return certainlyOpen(alert)
+    .map(([fromMs, toMs]): Interval => [fromMs, flushedMs(evidence, alert, toMs)])
+    .flatMap((period) => without(period, shown));
+}
+
+/** An incident continues until the flush that reports a resolution. With faults, the time of that flush is unknown. */
+function flushedMs(evidence: Evidence, alert: AlertHistory, endMs: number): number {
+  const { contract, acknowledgements } = evidence;
+  const next: Delivery | undefined = deliveriesOf(evidence, 'team/0', alert.id).find(
+    ({ atMs }) => atMs > endMs,
+  );
+  if (next?.resolved.includes(alert.id) !== true) return endMs;
+  const during: Interval = [endMs, next.atMs];
+  const isUncertain =
+    contract.skewMs > 0 ||
+    contract.isFaulty([SETTLE_MS + 1, next.atMs]) ||
+    overlapsAny(during, alert.muted.possibly) ||
+    acknowledgements.some(({ ids, sentMs }) => ids.includes(alert.id) && sentMs < next.atMs);
+  return isUncertain ? endMs : Math.max(endMs, next.atMs - SLACK_MS);
+}

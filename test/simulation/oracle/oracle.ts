@@ -1,0 +1,66 @@
+import { containing } from '../intervals.ts';
+import type { Observations } from '../observations.ts';
+import { checkAcknowledgements } from './acknowledgements.ts';
+import { alertHistories } from './alert-history.ts';
+import { checkAvailability } from './availability.ts';
+import { Conditions } from './conditions.ts';
+import { Contract } from './contract.ts';
+import { checkConvergence } from './convergence.ts';
+import { checkDuplicates } from './duplicates.ts';
+import { checkEarlySteps } from './early-steps.ts';
+import { checkFalseNotifications } from './false-notifications.ts';
+import type { Finding, FindingKind } from './finding.ts';
+import { checkLateSteps } from './late-steps.ts';
+import { checkMissing } from './missing.ts';
+import { checkTimelines, type TimelineReading } from './timelines.ts';
+
+/** Several faults allow these until the cluster has recovered. They only postpone the deadlines of the others. */
+const TRANSIENT: readonly FindingKind[] = [
+  'falsely resolved',
+  'falsely firing',
+  'muted',
+  'duplicate',
+  'new idempotency key',
+  'acknowledgement rejected',
+];
+
+/** These can also follow later, because an acknowledgement or a timer may not have survived several faults. */
+const LASTING: readonly FindingKind[] = [
+  'late step',
+  'lost step',
+  'incomplete step',
+  'early escalation',
+  'acknowledged escalation',
+  'acknowledged repeat',
+];
+
+/** Compares what the receivers got with what the clients posted. Returns the findings in order of time. */
+export function judge(observations: Observations, timelines?: TimelineReading): Finding[] {
+  const contract = new Contract(observations);
+  const conditions = new Conditions(observations, contract);
+  const alerts = alertHistories({ ...observations, contract, conditions });
+  const evidence = { ...observations, contract, conditions, alerts };
+  const checks = [
+    checkMissing,
+    checkLateSteps,
+    checkEarlySteps,
+    checkFalseNotifications,
+    checkAcknowledgements,
+    checkDuplicates,
+    checkAvailability,
+    checkConvergence,
+  ];
+  const findings = checks.flatMap((check) => check(evidence));
+  // A timeline's timestamps are on the clocks of the replicas that recorded them.
+  if (timelines !== undefined && contract.skewMs === 0)
+    findings.push(...checkTimelines(observations, timelines));
+  return findings.map((each) => underSeveralFaults(each, contract)).sort((a, b) => a.atMs - b.atMs);
+}
+
+function underSeveralFaults(finding: Finding, { combined }: Contract): Finding {
+  const { kind, atMs, cause } = finding;
+  const isAllowed = TRANSIENT.includes(kind)
+    ? containing(combined, atMs) !== undefined
+    : LASTING.includes(kind) && combined.some(([fromMs]) => fromMs <= atMs);
+  return isAllowed ? { ...finding, cause: cause ?? 'several faults' } : finding;
+}

@@ -1,0 +1,212 @@
+// The faults of a plan.
+import type { StorageFault } from '../../../src/state/testing/storage-faults.ts';
+import type { SeededRandom } from '../engine/seeded-random.ts';
+import type { Fault } from '../world/faults.ts';
+import type { Feature } from './features.ts';
+import type { Disruption } from './plan.ts';
+import { ACTIVE_MS, MINUTE, SECOND } from './time.ts';
+
+export interface Cluster {
+  readonly replicas: number;
+  /** Whether each feature may add only one fault. */
+  readonly hasOneFault: boolean;
+  readonly mayLoseDisk: boolean;
+}
+
+type Window = Pick<Fault, 'atMs' | 'forMs'>;
+type Generators<T, Context> = Partial<
+  Record<Feature, (random: SeededRandom, context: Context) => T[]>
+>;
+
+export const DISRUPTIONS: Generators<Disruption, Cluster> = {
+  crashes: (random, cluster) =>
+    Array.from({ length: cluster.hasOneFault ? 1 : random.integer(1, 2) }, () => ({
+      kind: 'crash',
+      atMs: random.between(30 * SECOND, ACTIVE_MS),
+      replica: anyReplica(random, cluster),
+      downMs: random.between(SECOND, 90 * SECOND),
+      losesDisk: random.chance(0.5) && cluster.mayLoseDisk,
+    })),
+  'request-crashes': (random, { hasOneFault, mayLoseDisk }) =>
+    Array.from({ length: hasOneFault ? 1 : 3 }, () => ({
+      kind: 'request crash',
+      atMs: random.between(30 * SECOND, 4 * MINUTE),
+      status: random.pick(['firing', 'resolved', 'resolved']),
+      after: random.pick(['request', 'response']),
+      // Spans the commit of the log entry and the release of the lease, but rarely a gossip round.
+      delayMs: random.between(0, 40),
+      downMs: random.between(SECOND, random.pick([5, 90]) * SECOND),
+      losesDisk: random.chance(0.5) && mayLoseDisk,
+    })),
+  rollouts: (random, { mayLoseDisk }) => [
+    {
+      kind: 'rollout',
+      atMs: random.between(MINUTE, 5 * MINUTE),
+      downMs: random.between(SECOND, 10 * SECOND),
+      pauseMs: random.pick([0, 10, 30]) * SECOND,
+      losesDisk: mayLoseDisk,
+    },
+  ],
+};
+
+/** `downAtMs` are times at which a replica is down. */
+export const FAULTS: Generators<Fault, Cluster & { readonly downAtMs: readonly number[] }> = {
+  partitions: (random, cluster) => [
+    {
+      kind: random.pick(['partition', 'partition', 'one-way partition']),
+      ...faultWindow(random),
+      side: [anyReplica(random, cluster)],
+    },
+  ],
+  'long-partition': (random, cluster) => [
+    {
+      kind: 'partition',
+      atMs: random.between(MINUTE, 3 * MINUTE),
+      forMs: 4 * MINUTE,
+      side: [anyReplica(random, cluster)],
+    },
+  ],
+  'packet-loss': (random) => [
+    {
+      kind: random.pick(['packet loss', 'packet loss', 'packet duplication']),
+      ...faultWindow(random),
+      rate: random.pick([0.05, 0.2, 0.5]),
+    },
+  ],
+  'slow-network': (random) => [
+    { kind: 'network is slow', atMs: 0, forMs: ACTIVE_MS, maxMs: random.between(100, 300) },
+  ],
+  'unreachable-replica': (random, cluster) => [
+    {
+      kind: 'posts are lost',
+      ...faultWindow(random, 3 * MINUTE),
+      replica: anyReplica(random, cluster),
+    },
+  ],
+  'receiver-outages': (random, cluster) => [
+    { kind: 'receiver fails', ...faultWindow(random), ...oneOrAllReplicas(random, cluster) },
+  ],
+  'lost-responses': (random, cluster) => [
+    {
+      kind: random.pick(['receiver responses are lost', 'receiver is slow']),
+      ...faultWindow(random),
+      ...oneOrAllReplicas(random, cluster),
+    },
+  ],
+  'unreachable-receiver': (random, cluster) => [
+    {
+      kind: 'receiver hangs',
+      ...faultWindow(random, 4 * MINUTE),
+      replica: anyReplica(random, cluster),
+    },
+  ],
+  'rate-limit': (random) => [
+    {
+      kind: 'receiver is rate limited',
+      atMs: random.between(MINUTE, 3 * MINUTE),
+      forMs: 2 * MINUTE,
+      everyMs: 5 * SECOND,
+    },
+  ],
+  pauses: (random, cluster) => [
+    { kind: 'freeze', ...faultWindow(random), replica: anyReplica(random, cluster) },
+  ],
+  starvation: (random, cluster) => [
+    {
+      kind: 'starvation',
+      ...faultWindow(random, 3 * MINUTE),
+      replica: anyReplica(random, cluster),
+      backlogMs: random.between(2 * SECOND, MINUTE),
+    },
+  ],
+  lag: (random, cluster) => [
+    {
+      kind: 'lag',
+      atMs: random.between(MINUTE, 3 * MINUTE),
+      forMs: 2 * MINUTE,
+      slowest: anyReplica(random, cluster),
+    },
+  ],
+  'disk-faults': (random, cluster) => [
+    {
+      kind: 'disk fault',
+      ...storageFault(random, cluster.downAtMs),
+      ...(random.chance(0.5) && { replica: anyReplica(random, cluster) }),
+    },
+  ],
+  'database-outages': (random, cluster) => [
+    {
+      kind: random.pick(['database is down', 'database hangs', 'database is slow']),
+      ...faultWindow(random),
+      ...oneOrAllReplicas(random, cluster),
+    },
+  ],
+  'database-faults': (random, { downAtMs }) => [
+    random.chance(0.15)
+      ? { kind: 'database rolls back', ...faultWindow(random, 10 * SECOND) }
+      : { kind: 'database fault', ...storageFault(random, downAtMs) },
+  ],
+  'clock-steps': (random, cluster) => [{ ...wrongClock(random, cluster), ...faultWindow(random) }],
+  // As on a host without NTP.
+  'clock-skew': (random, cluster) => [{ ...wrongClock(random, cluster), atMs: 0, forMs: Infinity }],
+  'failing-gateway': failingGateway,
+};
+
+/**
+ * During a partition, the receivers' gateway forwards only the requests of the isolated replica, and loses their
+ * responses. It then rejects all requests until after the partition has healed.
+ */
+function failingGateway(random: SeededRandom, { replicas }: Cluster): Fault[] {
+  const [isolated = 0, ...others] = random.shuffled(Array.from({ length: replicas }, (_, i) => i));
+  const atMs = random.between(90 * SECOND, 4 * MINUTE);
+  return [
+    { kind: 'partition', side: [isolated], atMs: 15 * SECOND, forMs: atMs + 45 * SECOND },
+    { kind: 'receiver responses are lost', replica: isolated, atMs, forMs: 30 * SECOND },
+    ...others.map((replica): Fault => ({
+      kind: 'receiver fails',
+      replica,
+      atMs,
+      forMs: 30 * SECOND,
+    })),
+    { kind: 'receiver fails', atMs: atMs + 30 * SECOND, forMs: MINUTE },
+  ];
+}
+
+/** Begins at a random time, before the first startup, or when a replica is down. */
+function storageFault(
+  random: SeededRandom,
+  downAtMs: readonly number[],
+): Window & { readonly fault: StorageFault } {
+  const slow = { kind: 'slow', delayMs: random.pick([0.5, 2, 5, 20]) * SECOND } as const;
+  const runningMs = random.between(30 * SECOND, 5 * MINUTE);
+  return {
+    fault: random.pick<StorageFault>([
+      { kind: 'full' },
+      { kind: 'read-only' },
+      { kind: 'hung' },
+      slow,
+    ]),
+    atMs: random.pick([runningMs, runningMs, 0, random.pick([runningMs, ...downAtMs])]),
+    forMs: random.between(30 * SECOND, 3 * MINUTE),
+  };
+}
+
+function wrongClock(random: SeededRandom, cluster: Cluster) {
+  const offsetMs = random.pick([-1, 1]) * random.pick([3, 15, 45, 120, 300]) * SECOND;
+  return { kind: 'clock', replica: anyReplica(random, cluster), offsetMs } as const;
+}
+
+function faultWindow(random: SeededRandom, maxMs = 90 * SECOND): Window {
+  return {
+    atMs: random.between(30 * SECOND, 5 * MINUTE),
+    forMs: random.between(10 * SECOND, maxMs),
+  };
+}
+
+function anyReplica(random: SeededRandom, { replicas }: Cluster): number {
+  return random.integer(0, replicas - 1);
+}
+
+function oneOrAllReplicas(random: SeededRandom, cluster: Cluster): { readonly replica?: number } {
+  return random.chance(0.3) ? { replica: anyReplica(random, cluster) } : {};
+}

@@ -1,0 +1,153 @@
+import type { SeededRandom } from '../engine/seeded-random.ts';
+
+/** How likely a seed is to use each part of the workload. README.md describes them. */
+const WORKLOAD = {
+  'single-server': 0.1,
+  'two-replicas': 0.1,
+  'five-replicas': 0.03,
+  'default-intervals': 0.08,
+  'short-intervals': 0.1,
+  'no-resolved': 0.3,
+  'balanced-prometheus': 0.4,
+  'second-prometheus': 0.2,
+  'skewed-sender': 0.15,
+  'reused-starts-at': 0.1,
+  sources: 0.7,
+  refiring: 0.4,
+  'immediate-refiring': 0.25,
+  heartbeats: 0.4,
+  silences: 0.3,
+  'planned-silences': 0.3,
+  inhibition: 0.25,
+  'time-intervals': 0.15,
+  'mute-action': 0.3,
+  acknowledgements: 0.6,
+  'ending-acknowledgements': 0.4,
+  escalation: 0.6,
+  'escalation-steps': 0.5,
+  'call-outcomes': 0.5,
+  incidents: 0.5,
+  'route-edits': 0.4,
+  'lost-disks': 0.6,
+} as const;
+
+/** How likely each fault is in a seed with several. In a seed with one, this is its weight. */
+const FAULTS = {
+  crashes: 0.35,
+  'request-crashes': 0.15,
+  rollouts: 0.4,
+  partitions: 0.25,
+  'long-partition': 0.05,
+  'packet-loss': 0.05,
+  'slow-network': 0.1,
+  'unreachable-replica': 0.15,
+  'receiver-outages': 0.25,
+  'lost-responses': 0.2,
+  'unreachable-receiver': 0.07,
+  'rate-limit': 0.12,
+  pauses: 0.12,
+  starvation: 0.05,
+  lag: 0.05,
+  'disk-faults': 0.15,
+  'database-outages': 0.25,
+  'database-faults': 0.15,
+  'clock-steps': 0.07,
+  'clock-skew': 0.12,
+  'failing-gateway': 0.05,
+} as const;
+
+type FaultFeature = keyof typeof FAULTS;
+export type Feature = keyof typeof WORKLOAD | FaultFeature;
+
+const FAULT_FEATURES = Object.keys(FAULTS) as readonly FaultFeature[];
+export const FEATURES = [...Object.keys(WORKLOAD), ...FAULT_FEATURES] as readonly Feature[];
+
+/** The share of the seeds with at most one fault that have none. */
+const FAULTLESS = 0.05;
+/** By themselves, these are more than the contract for one fault allows. */
+const COMBINED: readonly Feature[] = ['clock-steps', 'clock-skew', 'failing-gateway'];
+
+const REQUIRES: Partial<Record<Feature, Feature>> = {
+  'ending-acknowledgements': 'acknowledgements',
+  'escalation-steps': 'escalation',
+  'call-outcomes': 'escalation-steps',
+  incidents: 'escalation',
+  'route-edits': 'incidents',
+};
+
+/** A single server has no peers, and no design survives the loss of its disk. */
+const CLUSTER_FEATURES: readonly Feature[] = [
+  'two-replicas',
+  'five-replicas',
+  'lost-disks',
+  'partitions',
+  'long-partition',
+  'packet-loss',
+  'slow-network',
+  'unreachable-receiver',
+  'clock-skew',
+  'failing-gateway',
+];
+
+export interface FeatureOptions {
+  readonly database?: boolean;
+  /** Exactly these features, instead of the seed's choice. */
+  readonly only?: readonly Feature[];
+  readonly with?: readonly Feature[];
+  readonly without?: readonly Feature[];
+}
+
+/** Odd seeds have at most one fault, and even ones at least two. */
+export function hasOneFault(seed: number): boolean {
+  return seed % 2 === 1;
+}
+
+export function chooseFeatures(
+  seed: number,
+  random: SeededRandom,
+  options: FeatureOptions,
+): Feature[] {
+  const { database = false, only, with: added = [], without = [] } = options;
+  if (only !== undefined) return [...only];
+  const features: Feature[] = [];
+  const isPossible = (feature: Feature): boolean => {
+    const required = REQUIRES[feature];
+    if (without.includes(feature) || (required && !features.includes(required))) return false;
+    if (feature.startsWith('database') && !database) return false;
+    return !(features.includes('single-server') && CLUSTER_FEATURES.includes(feature));
+  };
+  for (const [feature, probability] of Object.entries(WORKLOAD) as [Feature, number][]) {
+    const isDrawn = random.fork(`uses ${feature}`).chance(probability) || added.includes(feature);
+    if (isDrawn && isPossible(feature)) features.push(feature);
+  }
+  const faults = FAULT_FEATURES.filter(isPossible);
+  const required = faults.filter((each) => added.includes(each));
+  const choice = random.fork('faults');
+  if (!hasOneFault(seed)) return [...features, ...severalOf(faults, required, choice)];
+  if (required.length > 0 || choice.chance(FAULTLESS)) return [...features, ...required];
+  return [
+    ...features,
+    ...oneOf(
+      faults.filter((each) => !COMBINED.includes(each)),
+      choice,
+    ),
+  ];
+}
+
+function oneOf(faults: readonly FaultFeature[], random: SeededRandom): FaultFeature[] {
+  let left = random.between(
+    0,
+    faults.reduce((sum, each) => sum + FAULTS[each], 0),
+  );
+  for (const fault of faults) if ((left -= FAULTS[fault]) < 0) return [fault];
+  return [];
+}
+
+function severalOf(
+  faults: readonly FaultFeature[],
+  required: readonly FaultFeature[],
+  random: SeededRandom,
+): FaultFeature[] {
+  const drawn = faults.filter((each) => random.chance(FAULTS[each]) || required.includes(each));
+  return drawn.length >= Math.min(2, faults.length) ? drawn : severalOf(faults, required, random);
+}

@@ -1,0 +1,170 @@
+import { SeededRandom } from '../engine/seeded-random.ts';
+import type { Interval } from '../intervals.ts';
+import {
+  makeAlerts,
+  makeHeartbeatOutages,
+  makeInhibitingAlerts,
+  makeRefirings,
+  makeShortAlerts,
+  makeStorm,
+  METRIC_ALERT_NAME,
+} from './alerts.ts';
+import { DISRUPTIONS, FAULTS } from './faults.ts';
+import { chooseFeatures, type Feature, type FeatureOptions, hasOneFault } from './features.ts';
+import { makeAnswers, makeIncidents, makeRouteEdit } from './incidents.ts';
+import type { AlertSpec, Plan, Settings } from './plan.ts';
+import { decodePlan, encodePlan } from './saved-plan.ts';
+import { makeSenders } from './senders.ts';
+import { ACTIVE_MS, MINUTE, SECOND } from './time.ts';
+import { makeAcknowledgements, generatePlannedSilences, makeSilences } from './users.ts';
+
+/** After `ACTIVE_MS`: long enough for the last fault to end, and the last notification to be overdue. */
+const CALM_MS = 5 * MINUTE;
+/** With the default intervals, a run needs this much longer for a few flushes. */
+const DEFAULTS_STRETCH = 3;
+
+/** With these, no replica can tell a source's old event from a new one unless the payload has `startsAt`. */
+const REORDERING_FEATURES: readonly Feature[] = ['pauses', 'starvation', 'long-partition'];
+
+/** Each feature draws from its own random stream, so that removing one leaves the rest of a seed unchanged. */
+export function generatePlan(seed: number, options: FeatureOptions = {}): Plan {
+  const random = new SeededRandom(seed, 'plan');
+  const features = chooseFeatures(seed, random, options);
+  const has = (feature: Feature): boolean => features.includes(feature);
+  const planFor = <T>(feature: Feature, make: (random: SeededRandom) => T[]): T[] =>
+    has(feature) ? make(random.fork(feature)) : [];
+
+  const replicas = replicasOf(has);
+  const cluster = { replicas, hasOneFault: hasOneFault(seed), mayLoseDisk: has('lost-disks') };
+  const disruptions = features
+    .flatMap((feature) => DISRUPTIONS[feature]?.(random.fork(feature), cluster) ?? [])
+    .sort((a, b) => a.atMs - b.atMs);
+  const downAtMs = disruptions.map(({ atMs, downMs }) => atMs + downMs / 2);
+  const faults = features.flatMap(
+    (feature) => FAULTS[feature]?.(random.fork(feature), { ...cluster, downAtMs }) ?? [],
+  );
+
+  const metrics = makeAlerts(random.fork('alerts'), METRIC_ALERT_NAME);
+  const events = planFor('sources', (each) => makeAlerts(each, 'Event'));
+  const refirings = planFor('refiring', (each) => makeRefirings(each, 'Refire'));
+  const flaps = planFor('immediate-refiring', (each) =>
+    makeRefirings(each, 'Flap').map((spec) => ({
+      ...spec,
+      refiresAfterMs: each.between(1, each.pick([20, 2000])),
+    })),
+  );
+  const rules = [
+    ...metrics,
+    ...refirings,
+    ...planFor('inhibition', makeInhibitingAlerts),
+    ...planFor('incidents', (each) => makeIncidents(each, ACTIVE_MS)),
+    ...faults.flatMap(({ kind, atMs }) => {
+      if (kind === 'lag') return makeShortAlerts(random.fork('short alerts'), atMs);
+      return kind === 'receiver is rate limited' ? makeStorm(atMs) : [];
+    }),
+  ];
+  const sendsStartsAt = REORDERING_FEATURES.some(has) || random.fork('startsAt').chance(0.3);
+  const plan: Plan = {
+    seed,
+    replicas,
+    database: options.database ?? false,
+    settings: makeSettings(random.fork('settings'), has),
+    senders: makeSenders(random, rules, {
+      replicas,
+      isPair: has('second-prometheus'),
+      isSkewed: has('skewed-sender'),
+      reusesStartsAt: has('reused-starts-at'),
+      hasDefaults: has('default-intervals'),
+    }),
+    sourceAlerts: [...events, ...flaps].map((spec) => ({ ...spec, sendsStartsAt })),
+    heartbeatOutages: planFor('heartbeats', makeHeartbeatOutages),
+    plannedSilences: planFor('planned-silences', (each) =>
+      generatePlannedSilences(each, [...metrics, ...events]),
+    ),
+    silences: planFor('silences', (each) => makeSilences(each, [...metrics, ...events])),
+    acknowledgements: planFor('acknowledgements', (each) =>
+      makeAcknowledgements(each, [...refirings, ...flaps], has('ending-acknowledgements')),
+    ),
+    answers: planFor('incidents', (each) => makeAnswers(each.fork('answers'))),
+    routeEdit: planFor('route-edits', (each) => [makeRouteEdit(each, has('rollouts'))])[0],
+    disruptions,
+    faults,
+    endMs: ACTIVE_MS + CALM_MS,
+  };
+  // A printed plan must reproduce the run, so it gets the rounding of its encoding.
+  return decodePlan(
+    encodePlan(has('default-intervals') ? stretched(plan, DEFAULTS_STRETCH) : plan),
+  );
+}
+
+function replicasOf(has: (feature: Feature) => boolean): number {
+  if (has('single-server')) return 1;
+  if (has('two-replicas')) return 2;
+  return has('five-replicas') ? 5 : 3;
+}
+
+function makeSettings(random: SeededRandom, has: (feature: Feature) => boolean): Settings {
+  const draw = (name: string, seconds: readonly number[]): number =>
+    random.fork(name).pick(seconds) * SECOND;
+  const stepKind = has('call-outcomes') ? 'calls' : 'steps';
+  const by = has('escalation-steps') ? stepKind : 'follow-ups';
+  const muteFromMs = draw('mute from', [60, 120, 180]);
+  // Coordination has the least time with the shortest flush timeout.
+  const isShort = has('short-intervals') || has('lag');
+  const intervals = has('default-intervals')
+    ? {
+        groupWaitMs: 30 * SECOND,
+        groupIntervalMs: 5 * MINUTE,
+        repeatIntervalMs: 240 * MINUTE,
+        peerTimeoutMs: 15 * SECOND,
+      }
+    : {
+        groupWaitMs: draw('wait', [5, 10]),
+        groupIntervalMs: draw('interval', isShort ? [10] : [20, 30, 60]),
+        repeatIntervalMs: draw('repeat', [180, 3600]),
+        peerTimeoutMs: draw('peer timeout', [5, 15]),
+      };
+  return {
+    ...intervals,
+    ...(has('escalation') && { escalation: { by, afterMs: draw('after', [60, 120]) } }),
+    ...(has('ending-acknowledgements') && { acknowledgeForMs: draw('acknowledge', [60, 150]) }),
+    ...(has('time-intervals') && {
+      muteInterval: [muteFromMs, muteFromMs + draw('mute for', [60, 180])],
+    }),
+    omitsResolved: has('no-resolved'),
+    resolvesWhenMuted: has('mute-action'),
+    isBalanced: has('balanced-prometheus'),
+    gossipsAlone: has('single-server') && random.fork('gossips alone').chance(0.5),
+  };
+}
+
+/** Spreads the events of a plan over a longer run. Faults keep their durations. */
+function stretched(plan: Plan, factor: number): Plan {
+  const period = ([fromMs, toMs]: Interval): Interval => [fromMs * factor, toMs * factor];
+  const later = <T extends { readonly atMs: number }>(event: T): T => ({
+    ...event,
+    atMs: event.atMs * factor,
+  });
+  const alert = <T extends AlertSpec>(spec: T): T => ({ ...spec, firing: spec.firing.map(period) });
+  const { routeEdit } = plan;
+  return {
+    ...plan,
+    senders: plan.senders.map((each) => ({ ...each, alerts: each.alerts.map(alert) })),
+    sourceAlerts: plan.sourceAlerts.map(alert),
+    heartbeatOutages: plan.heartbeatOutages.map(period),
+    plannedSilences: plan.plannedSilences.map((each) => ({ ...each, during: period(each.during) })),
+    silences: plan.silences.map(({ group, during, edits = [] }) => ({
+      group,
+      during: period(during),
+      edits: edits.map(later),
+    })),
+    acknowledgements: plan.acknowledgements.map(later),
+    routeEdit:
+      routeEdit?.reloadAtMs === undefined
+        ? routeEdit
+        : { ...routeEdit, reloadAtMs: routeEdit.reloadAtMs * factor },
+    disruptions: plan.disruptions.map(later),
+    faults: plan.faults.map(later),
+    endMs: plan.endMs * factor,
+  };
+}

@@ -1,0 +1,52 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from '@jest/globals';
+import { MUTATIONS } from './mutations.ts';
+import { generatePlan } from './plan/generate.ts';
+import type { Plan } from './plan/plan.ts';
+import { decodePlan, encodePlan } from './plan/saved-plan.ts';
+import { shrink } from './shrink.ts';
+import { run } from './testing.ts';
+
+const PLANS = new URL('plans/', import.meta.url);
+
+function savedPlan(path: string): Plan {
+  return decodePlan(readFileSync(new URL(path, PLANS), 'utf8'));
+}
+
+describe('a saved plan', () => {
+  const files = readdirSync(PLANS).filter((name) => name.endsWith('.json'));
+
+  it.each(files)('%s has no violation', async (file) => {
+    const { violations, observations } = await run(savedPlan(file));
+    expect(violations).toEqual([]);
+    expect(observations.deliveries).not.toEqual([]);
+  });
+});
+
+describe('the oracle', () => {
+  it.each(MUTATIONS)('reports $detectedAs if $name', async ({ name, overrides, detectedAs }) => {
+    const plan = savedPlan(`mutations/${name.replaceAll(/[^a-z]+/g, '-')}.json`);
+    expect((await run(plan)).violations).toEqual([]);
+    const { violations } = await run(plan, overrides);
+    expect(violations.map(({ kind }) => kind)).toContain(detectedAs);
+  });
+});
+
+describe('a plan', () => {
+  it.each([false, true])('has the same events after it is saved, database %s', async (database) => {
+    const plan = generatePlan(2, { database, only: ['sources', 'crashes', 'partitions'] });
+    const [original, saved] = [await run(plan), await run(decodePlan(encodePlan(plan)))];
+    expect(saved.timeline.events).toEqual(original.timeline.events);
+  });
+
+  it('is reduced to what its violation needs', async () => {
+    const { overrides } = MUTATIONS.find(({ name }) => name === 'a failed send counts as sent')!;
+    const only = ['single-server', 'sources', 'heartbeats', 'receiver-outages', 'crashes'] as const;
+    const runMutated = (plan: Plan) => run(plan, overrides);
+    const reduced = await shrink(await runMutated(generatePlan(1, { only })), runMutated);
+    const { faults, disruptions, heartbeatOutages } = reduced.observations.plan;
+    expect(faults.map(({ kind }) => kind)).toEqual(['receiver fails']);
+    expect([...disruptions, ...heartbeatOutages]).toEqual([]);
+    expect(reduced.violations).not.toEqual([]);
+  });
+});
