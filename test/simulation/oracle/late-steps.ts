@@ -65,11 +65,11 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
       .map(({ atMs }) => atMs)
       .filter((atMs) => containing([belongs.possibly], atMs) !== undefined),
   );
-  // An incident outlasts its alerts until the next flush. An alert that fires meanwhile is announced after that flush.
+  // An incident outlasts its alerts until the next flush, but has nothing to announce meanwhile.
   const closed = without(
     [0, Infinity],
     incident.members.flatMap(({ alert }) => certainlyOpen(alert)),
-  ).map(([fromMs, toMs]): Interval => [fromMs, toMs + contract.flushMs]);
+  );
   const outages = [...conditions.receiverOutages(integration), ...closed];
   // Reaching the step clears its timer, also for an alert that joins just too late to be listed.
   const reached = announcedMs.map((atMs): Interval => [atMs, atMs + 1]);
@@ -78,14 +78,18 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
   );
   return periods.flatMap(([fromMs, toMs]): Finding[] => {
     const dueMs = Math.min(...startsMs.filter((atMs) => fromMs <= atMs && atMs < toMs)) + afterMs;
+    const deadlineOf = ([pendingMs]: Interval): number =>
+      pendingMs === dueMs
+        ? stepDeadlineMs(evidence, dueMs)
+        : contract.deadlineMs(pendingMs) + contract.skewMs;
     const missed = without([dueMs, toMs], outages).find(
-      ([pendingMs, untilMs]) => stepDeadlineMs(evidence, pendingMs) < Math.min(untilMs, plan.endMs),
+      (each) => deadlineOf(each) < Math.min(each[1], plan.endMs),
     );
     if (missed === undefined) return [];
     return [
       {
         kind: announcedMs.includes(toMs) ? 'late step' : 'lost step',
-        atMs: stepDeadlineMs(evidence, missed[0]),
+        atMs: deadlineOf(missed),
         message: `${incident.name} did not reach ${integration}, due at ${clockTime(dueMs)}`,
       },
     ];
@@ -113,8 +117,13 @@ function omissions(evidence: Evidence, { members }: Incident, { integration }: S
   );
   return [...announcements].flatMap((delivery) => {
     const { atMs, firing } = delivery;
-    // A retry lists the alerts of its first attempt.
-    if (contract.isFaulty([atMs - contract.boundMs, atMs])) return [];
+    // A retry, or a call that has waited for the phone, lists the alerts for which the step was reached.
+    const recently: Interval = [atMs - contract.boundMs, atMs - 1];
+    if (
+      contract.isFaulty(recently) ||
+      overlapsAny(recently, conditions.receiverOutages(integration))
+    )
+      return [];
     const flush: Interval = [conditions.earliestFlushMs(delivery), atMs];
     return members
       .filter(({ alert, belongs }) => {
