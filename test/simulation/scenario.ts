@@ -87,7 +87,12 @@ export async function simulate(
       process ? finalState(process, number) : [],
     ),
   };
-  const findings = judge(structuredClone(observations), await readTimelines(testbed));
+  // A shortened plan can end during a fault, which may keep the history from being read.
+  const endsCalm = plan.faults.every(({ atMs, forMs }) => atMs + forMs < plan.endMs);
+  const findings = judge(
+    structuredClone(observations),
+    endsCalm ? await readTimelines(testbed) : undefined,
+  );
   return {
     observations,
     violations: findings.filter(({ cause }) => cause === undefined),

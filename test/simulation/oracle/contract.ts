@@ -7,6 +7,9 @@ import { allFaultPeriods, faultPeriods, SETTLE_MS } from './fault-periods.ts';
 /** The contracts' allowance for replication, coordination and the request. */
 export const SLACK_MS = 5000;
 
+/** From `delivery.md`: a rate-limited chat accepts a group, in a digest, after this time at the latest. */
+const DIGEST_AFTER_MS = 30_000;
+
 export class Contract {
   /** The longest time from a change until the next flush of its group. */
   readonly flushMs: number;
@@ -18,6 +21,7 @@ export class Contract {
   readonly combined: readonly Interval[];
   readonly #faulty: readonly Interval[];
   readonly #lags: readonly Interval[];
+  readonly #rateLimits: readonly Interval[];
   readonly #isAlone: boolean;
 
   constructor({ plan, downtimes }: Observations) {
@@ -30,6 +34,7 @@ export class Contract {
     this.skew = { aheadMs: sumOf(1), behindMs: sumOf(-1) };
     this.#isAlone = plan.replicas === 1;
     this.#lags = faultPeriods(plan, ({ kind }) => kind === 'lag');
+    this.#rateLimits = faultPeriods(plan, ({ kind }) => kind === 'receiver is rate limited');
     const faults = allFaultPeriods(plan, downtimes);
     this.#faulty = union([[0, SETTLE_MS], ...faults]);
     const recovering = faults.map(([fromMs, toMs]): Interval => [
@@ -74,10 +79,10 @@ export class Contract {
     const healthyMs = atMs + this.flushMs + SLACK_MS;
     const isHealthy = !isContested && !this.isFaulty([atMs - this.boundMs, healthyMs]);
     const boundMs = this.peerSkewMs > 0 ? this.#twoFlushesMs : this.boundMs;
-    const deadlineMs =
-      isHealthy && this.peerSkewMs === 0
-        ? healthyMs
-        : atMs + boundMs + this.lagMs([atMs, atMs + boundMs]);
+    const during: Interval = [atMs, atMs + boundMs];
+    const heldMs =
+      this.lagMs(during) + (overlapsAny(during, this.#rateLimits) ? DIGEST_AFTER_MS : 0);
+    const deadlineMs = isHealthy && this.peerSkewMs === 0 ? healthyMs : atMs + boundMs + heldMs;
     const combined = this.combined.findLast((each) => overlaps(each, [atMs, deadlineMs]));
     return Math.max(deadlineMs, combined?.[1] ?? 0);
   }
