@@ -1,9 +1,10 @@
 // Notifications that tell a receiver nothing new.
-import { type Interval, overlapsAny } from '../intervals.ts';
+import { sendsResolved } from '../configuration.ts';
+import { containing, type Interval, overlapsAny } from '../intervals.ts';
 import type { Delivery, ReceiverRequest } from '../observations.ts';
 import { acknowledgedMs, isUnreplicated } from './acknowledgements.ts';
 import { SLACK_MS } from './contract.ts';
-import { describeDelivery, type Evidence } from './evidence.ts';
+import { deliveriesOf, describeDelivery, type Evidence } from './evidence.ts';
 import { REPLICATION_MS } from './fault-periods.ts';
 import type { Cause, Finding } from './finding.ts';
 
@@ -72,6 +73,8 @@ function hasNews(evidence: Evidence, earlier: readonly Delivery[], delivery: Del
     const last = earlier.findLast((each) => each.firing.includes(id) || each.resolved.includes(id));
     const isFiring = delivery.firing.includes(id);
     if (last?.firing.includes(id) !== isFiring) return true;
+    if (isFiring && hasUnsentResolution(evidence, id, [last.atMs, delivery.atMs], delivery))
+      return true;
     const alert = alerts.find((each) => each.id === id);
     const sinceMs = conditions.earliestFlushMs(last);
     const hasRefired = alert?.refiringsMs.some(
@@ -83,6 +86,21 @@ function hasNews(evidence: Evidence, earlier: readonly Delivery[], delivery: Del
       (mayRestart && overlapsAny([last.atMs, delivery.atMs], alert?.acknowledged.ends ?? []))
     );
   });
+}
+
+/** An integration without resolutions is notified again after one that the team got, which is judged by itself. */
+function hasUnsentResolution(
+  evidence: Evidence,
+  id: string,
+  during: Interval,
+  { integration }: Delivery,
+): boolean {
+  return (
+    !sendsResolved(evidence.plan, integration) &&
+    deliveriesOf(evidence, 'team/0', id).some(
+      ({ resolved, atMs }) => resolved.includes(id) && containing([during], atMs),
+    )
+  );
 }
 
 /**

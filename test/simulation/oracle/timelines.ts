@@ -35,7 +35,8 @@ export interface TimelineReading {
 export function checkTimelines(observations: Observations, reading: TimelineReading): Finding[] {
   const byAlert = Map.groupBy(reading.timelines, ({ labels }) => alertIdOf(labels));
   const settled = reading.deliveries.filter(
-    ({ atMs }) => atMs < observations.plan.endMs - MAX_RESPONSE_MS,
+    ({ atMs }) =>
+      atMs < observations.plan.endMs - MAX_RESPONSE_MS && !isRecordedOutOfOrder(observations, atMs),
   );
   return [
     ...reading.timelines.flatMap((timeline) => [
@@ -155,6 +156,13 @@ function isPeerFailure({ plan, downtimes }: Observations, atMs: number): boolean
     ...faultPeriods(plan, isStall),
   ];
   return plan.database && overlapsAny([atMs - DETECTION_MS, atMs], failures);
+}
+
+/** Replicas that reach neither each other nor the database know different firings, and write them later in any order. */
+function isRecordedOutOfOrder({ plan, downtimes }: Observations, atMs: number): boolean {
+  const outages = faultPeriods(plan, ({ kind }) => kind.startsWith('database'));
+  const partitions = partitionsOf(plan, downtimes).map(({ during }) => during);
+  return containing(outages, atMs) !== undefined && containing(partitions, atMs) !== undefined;
 }
 
 function alertIdOf(labels: Timeline['labels']): string {
