@@ -86,6 +86,14 @@ function hasEnded({ sender, endsAtMs, sentMs }: Post, behindMs: number): boolean
   return sender === 'source' || endsAtMs + behindMs <= sentMs;
 }
 
+/** As in Alertmanager, a replica whose clock is past a firing post's `endsAt` takes it for a resolution. */
+function mayResolve(
+  { firing, endsAtMs, sentMs, acceptedMs = sentMs }: Post,
+  aheadMs: number,
+): boolean {
+  return !firing || endsAtMs - aheadMs <= acceptedMs;
+}
+
 /** Whether a resolution concerns an earlier firing, and went to another replica than `post`. */
 function isOldAndRemote(resolution: Post, post: Post): boolean {
   return (
@@ -115,7 +123,8 @@ function firingPeriods(
     // Another sender's earlier request may still be replicating, and take effect after this one.
     const resolutions = posts.filter(
       (each, j) =>
-        !each.firing && (j > i || (!isOwn(each) && each.sentMs > post.sentMs - REPLICATION_MS)),
+        mayResolve(each, skew.aheadMs) &&
+        (j > i || (!isOwn(each) && each.sentMs > post.sentMs - REPLICATION_MS)),
     );
     const resolvedMs = resolutions.find(
       (each) => isOwn(each) && hasEnded(each, skew.behindMs) && isDurable(each, conditions),

@@ -17,7 +17,7 @@ export function checkDuplicates(evidence: Evidence): Finding[] {
     const findings = deliveries.flatMap((delivery, i) =>
       judgeDelivery(evidence, deliveries.slice(0, i), delivery),
     );
-    return [...findings, ...unbounded(evidence, findings)];
+    return [...findings, ...unbounded(evidence, deliveries, findings)];
   });
 }
 
@@ -52,9 +52,16 @@ function isRepeatDue({ plan }: Evidence, previous: Delivery, { atMs, firing }: D
 }
 
 /** Whatever the faults, only retries after an unknown outcome come more often than once per replica and flush. */
-function unbounded({ plan, contract }: Evidence, findings: readonly Finding[]): Finding[] {
+function unbounded(
+  { plan, contract }: Evidence,
+  deliveries: readonly Delivery[],
+  findings: readonly Finding[],
+): Finding[] {
+  const retriesMs = deliveries
+    .filter((_, i) => deliveries[i - 1]?.respondedMs === undefined)
+    .map(({ atMs }) => atMs);
   const counted = findings.filter(
-    ({ kind, cause }) => kind === 'duplicate' && cause !== 'unknown outcome',
+    ({ kind, atMs }) => kind === 'duplicate' && !retriesMs.includes(atMs),
   );
   const excess = counted.find(
     ({ atMs }, i) => atMs - (counted[i - 2 * plan.replicas]?.atMs ?? -Infinity) < contract.flushMs,
