@@ -8,7 +8,7 @@ import { backdateFutureEntries } from '../notify/log/future-entries.ts';
 import { NotificationLog } from '../notify/log/notification-log.ts';
 import type { StoredState } from '../state/change.ts';
 import { ChangeQueue } from '../state/change-queue.ts';
-import { importOnce } from '../state/import-once.ts';
+import { importAlertmanagerFiles } from '../state/import-alertmanager.ts';
 import { msToNs } from '../state/records/records.ts';
 import { Storage } from '../state/storage.ts';
 import {
@@ -18,9 +18,6 @@ import {
 } from './legacy/acknowledgements-file.ts';
 
 type Application = Pick<INestApplicationContext, 'get'>;
-
-/** The stored number that marks Alertmanager's files as imported. */
-const IMPORTED = 'imported';
 
 /** Loads all record kinds and imports files of other programs and releases. Returns counts for the log. */
 export function restoreRecords(app: Application, stored: StoredState): LogFields {
@@ -34,20 +31,16 @@ export function restoreRecords(app: Application, stored: StoredState): LogFields
 }
 
 function importAlertmanagerState(app: Application, { numbers, lives }: StoredState): void {
-  const { directory } = app.get(Storage);
+  const { directory, opening } = app.get(Storage);
   if (directory === undefined) return;
-  const isDone = numbers.has(IMPORTED);
-  const found = importOnce(
-    { directory, isDone, lastAliveMs: lives.at(-1)?.aliveMs },
-    app.get(Logger),
-  );
-  if (found === undefined) return;
+  const isSalvaged = opening.how === 'salvaged';
+  const found = importAlertmanagerFiles({ directory, numbers, lives, isSalvaged }, app.get(Logger));
   const nowMs = app.get(Clock).now();
   const silences = app.get(Silences);
   const log = app.get(NotificationLog);
   for (const record of found.silences) silences.merge(record, nowMs);
   for (const record of found.log) log.merge(record, msToNs(nowMs));
-  if (!found.isLeft) markImported(app, IMPORTED, 1);
+  for (const [name, value] of found.markers) markImported(app, name, value);
 }
 
 function importAcknowledgements(app: Application, { numbers }: StoredState): void {

@@ -1,12 +1,4 @@
-import {
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  readdirSync,
-  rmSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
@@ -15,7 +7,9 @@ import { encodeMeshSilence } from './records/wire/mesh-silence.ts';
 import { writeStream } from './records/wire/stream.ts';
 import { readAlertmanagerFiles } from './alertmanager-files.ts';
 import { exportState } from './export-state.ts';
-import { importOnce } from './import-once.ts';
+import { type AlertmanagerImport, importAlertmanagerFiles } from './import-alertmanager.ts';
+import { msToNs, type SilenceRecord } from './records/records.ts';
+import { aSilence } from './testing/changes.ts';
 import { openTestState } from './testing/open-test-state.ts';
 
 const golden = JSON.parse(
@@ -28,11 +22,23 @@ const unread = (what: string): never => {
 
 let directory: string;
 let logger: MemoryLogger;
+let numbers: Map<string, number>;
 beforeEach(() => {
+  numbers = new Map();
   logger = new MemoryLogger();
   directory = mkdtempSync(join(tmpdir(), 'tocsin-files-'));
 });
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
+
+const LAST_ALIVE_MS = Date.parse('2026-03-02T02:00:00Z');
+
+/** Imports as a startup does, and stores the markers. */
+function start(isSalvaged = false): AlertmanagerImport {
+  const lives = [{ id: 1, beganMs: 0, aliveMs: LAST_ALIVE_MS, isClosed: true }];
+  const found = importAlertmanagerFiles({ directory, numbers, lives, isSalvaged }, logger);
+  for (const [name, value] of found.markers) numbers.set(name, value);
+  return found;
+}
 
 function putFiles(release: '25' | '34'): void {
   for (const name of ['silences', 'nflog'])
@@ -42,24 +48,22 @@ function putFiles(release: '25' | '34'): void {
 describe.each(['25', '34'] as const)('the data directory of Alertmanager 0.%s', (release) => {
   it('is imported once and exported unchanged', async () => {
     putFiles(release);
-    const found = importOnce({ directory, isDone: false, lastAliveMs: undefined }, logger);
-    expect(found?.silences.length).toBeGreaterThan(0);
-    expect(found?.log.length).toBeGreaterThan(0);
-    expect(importOnce({ directory, isDone: true, lastAliveMs: undefined }, logger)).toBeUndefined();
-    // Alertmanager has rewritten the files since the import.
-    expect(importOnce({ directory, isDone: true, lastAliveMs: 1000 }, logger)).toEqual(found);
+    const found = start();
+    expect(found.silences.length).toBeGreaterThan(0);
+    expect(found.log.length).toBeGreaterThan(0);
+    expect(start()).toEqual({ silences: [], log: [], markers: new Map() });
 
     const { store } = openTestState(directory);
     await store.commit([
-      (found?.silences ?? []).map((record) => ({ kind: 'silence', record })),
-      (found?.log ?? []).map((record) => ({ kind: 'notification', record })),
+      found.silences.map((record) => ({ kind: 'silence', record })),
+      found.log.map((record) => ({ kind: 'notification', record })),
     ]);
     const to = mkdtempSync(join(directory, 'out-'));
     // The server is still running.
     const counts = exportState({ from: directory, to, force: false, unread });
     expect(counts).toEqual({
-      silences: found?.silences.length,
-      log: found?.log.length,
+      silences: found.silences.length,
+      log: found.log.length,
       hasAccessControl: false,
     });
     const before = readAlertmanagerFiles(directory);
@@ -82,30 +86,66 @@ it('imports a truncated file up to the truncation, and logs the file and offset'
   const first = readAlertmanagerFiles(directory).silences.slice(0, 1);
   const oneLength = writeStream(first.map(encodeMeshSilence)).length;
   writeFileSync(file, whole.subarray(0, oneLength + 10));
-  const found = importOnce({ directory, isDone: false, lastAliveMs: undefined }, logger);
-  expect(found?.silences).toEqual(first);
+  expect(start().silences).toEqual(first);
   const [line] = logger.lines.filter(({ level }) => level === 'error');
   expect(line?.fields['err']).toMatch(`${file}: at byte ${oneLength}: truncated message: `);
   expect(readFileSync(file).length).toBe(oneLength + 10);
 });
 
-it('imports files copied with their timestamps, and retries a file that cannot be opened', () => {
-  putFiles('34');
-  const copiedAtMs = Date.now();
-  utimesSync(join(directory, 'silences'), 1, 1);
-  utimesSync(join(directory, 'nflog'), 1, 1);
-  const again = { directory, isDone: true, lastAliveMs: copiedAtMs - 60_000 };
-  expect(importOnce(again, logger)).toMatchObject({ isLeft: false });
-  rmSync(join(directory, 'nflog'));
-  mkdirSync(join(directory, 'nflog'));
-  expect(importOnce(again, logger)).toMatchObject({ log: [], isLeft: true });
-  expect(logger.lines.filter(({ level }) => level === 'error')).toHaveLength(1);
-});
+describe('after the first import', () => {
+  const NOW_NS = msToNs(LAST_ALIVE_MS);
+  const [before, after] = [NOW_NS - 10n ** 9n, NOW_NS + 10n ** 9n].map((updatedAtNs, i) =>
+    aSilence(`${i}`, { updatedAtNs }),
+  ) as [SilenceRecord, SilenceRecord];
+  const putSilences = (...records: readonly SilenceRecord[]): void =>
+    writeFileSync(join(directory, 'silences'), writeStream(records.map(encodeMeshSilence)));
+  const importedIds = (isSalvaged = false): string[] =>
+    start(isSalvaged).silences.map(({ id }) => id);
 
-it('imports and logs nothing without Alertmanager files', () => {
-  const found = importOnce({ directory, isDone: false, lastAliveMs: undefined }, logger);
-  expect(found).toEqual({ silences: [], log: [], isLeft: false });
-  expect(logger.lines).toEqual([]);
+  it('a file is imported again only if its own content has changed', () => {
+    putFiles('34');
+    putSilences(before);
+    expect(importedIds()).toEqual([before.id]);
+    rmSync(join(directory, 'silences'));
+    expect(importedIds()).toEqual([]);
+    putFiles('25');
+    putSilences(before);
+    expect(importedIds()).toEqual([]);
+    putSilences(before, after);
+    expect(importedIds()).toEqual([before.id, after.id]);
+  });
+
+  it('an export into the same directory is imported only into a new store', async () => {
+    start();
+    const { store } = openTestState(directory);
+    await store.commit([[{ kind: 'silence', record: before }]]);
+    await store.close();
+    exportState({ from: directory, to: directory, force: false, unread });
+    expect(importedIds()).toEqual([]);
+    numbers.clear();
+    expect(importedIds()).toEqual([before.id]);
+  });
+
+  it('by a release without checksums, only the records written since it last ran are imported', () => {
+    numbers.set('imported', 1);
+    putSilences(before, after);
+    expect(importedIds()).toEqual([after.id]);
+    expect(importedIds()).toEqual([]);
+  });
+
+  it('the loss of the checksums to corruption does not import old records again', () => {
+    putSilences(before, after);
+    expect(importedIds(true)).toEqual([after.id]);
+  });
+
+  it.each(['missing', 'unreadable'])('a file that was %s is imported whole', (state) => {
+    if (state === 'unreadable') mkdirSync(join(directory, 'silences'));
+    expect(importedIds()).toEqual([]);
+    expect(logger.lines).toHaveLength(state === 'unreadable' ? 1 : 0);
+    rmSync(join(directory, 'silences'), { recursive: true, force: true });
+    putSilences(before);
+    expect(importedIds()).toEqual([before.id]);
+  });
 });
 
 it('fails to export from a directory without a store', () => {

@@ -11,63 +11,60 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { CodedError, messageOf } from '../base/errors.ts';
+import { codeOf } from './directory-access.ts';
+import { NOTIFICATION_FORMAT, SILENCE_FORMAT } from './records/alertmanager-formats.ts';
+import type { RecordFormat } from './records/record-kind.ts';
 import type { LogRecord, SilenceRecord } from './records/records.ts';
-import { decodeMeshEntry } from './records/wire/mesh-entry.ts';
-import { decodeMeshSilence } from './records/wire/mesh-silence.ts';
 import { readStream, writeStream } from './records/wire/stream.ts';
 
 /** The names of Alertmanager's files below its `--storage.path`. */
 export const ALERTMANAGER_FILES = { silences: 'silences', log: 'nflog' } as const;
 
-/** Error code for a file that cannot be opened, which the operator may fix. */
-export const UNOPENED = 'import-unopened';
-
 export interface AlertmanagerState {
   readonly silences: readonly SilenceRecord[];
   readonly log: readonly LogRecord[];
   /** Read errors, with file and offset. The records before each offset are in the lists. */
-  readonly problems: readonly CodedError[];
+  readonly problems: readonly string[];
 }
 
 /** A missing file counts as empty. */
 export function readAlertmanagerFiles(directory: string): AlertmanagerState {
-  const problems: CodedError[] = [];
-  const read = <T>(name: string, decode: (message: Uint8Array) => T): readonly T[] => {
+  const problems: string[] = [];
+  const read = <T>(name: string, format: Decoder<T>): readonly T[] => {
     const file = join(directory, name);
-    if (!existsSync(file)) return [];
-    const { records, problem } = readFile(file, decode);
-    if (problem) problems.push(problem);
-    return records;
+    try {
+      const { records, problem } = decodeAlertmanagerFile(readFileSync(file), format);
+      if (problem !== undefined) problems.push(`${file}: ${problem}`);
+      return records;
+    } catch (error) {
+      if (codeOf(error) !== 'ENOENT') problems.push(messageOf(error));
+      return [];
+    }
   };
-  const silences = read(ALERTMANAGER_FILES.silences, decodeMeshSilence);
-  const log = read(ALERTMANAGER_FILES.log, decodeMeshEntry);
+  const silences = read(ALERTMANAGER_FILES.silences, SILENCE_FORMAT);
+  const log = read(ALERTMANAGER_FILES.log, NOTIFICATION_FORMAT);
   return { silences, log, problems };
 }
 
-interface Read<T> {
-  readonly records: readonly T[];
-  readonly problem?: CodedError;
-}
+type Decoder<T> = Pick<RecordFormat<T>, 'decode'>;
 
-function readFile<T>(file: string, decode: (message: Uint8Array) => T): Read<T> {
+/** Returns the records before the first invalid one, and the error with its offset. */
+export function decodeAlertmanagerFile<T>(
+  bytes: Uint8Array,
+  format: Decoder<T>,
+): { readonly records: readonly T[]; readonly problem?: string } {
   const records: T[] = [];
   let at = '';
-  let bytes: Buffer;
-  try {
-    bytes = readFileSync(file);
-  } catch (error) {
-    return { records, problem: new CodedError(UNOPENED, messageOf(error)) };
-  }
   try {
     // A record with unknown fields keeps a view of the file's buffer; most have none.
     for (const { offset, message } of readStream(bytes)) {
       at = `at byte ${offset}: `;
-      records.push(decode(message));
+      records.push(format.decode(message));
       at = '';
     }
     return { records };
   } catch (error) {
-    return { records, problem: new CodedError('import-file', `${file}: ${at}${messageOf(error)}`) };
+    return { records, problem: `${at}${messageOf(error)}` };
   }
 }
 

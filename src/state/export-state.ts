@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { CodedError } from '../base/errors.ts';
@@ -7,6 +7,7 @@ import { encodeMeshSilence } from './records/wire/mesh-silence.ts';
 import { hadAccessControl } from './access-marker.ts';
 import { writeAlertmanagerFiles } from './alertmanager-files.ts';
 import type { StoredRecords, StoredState } from './change.ts';
+import { markExported } from './import-alertmanager.ts';
 import { readLegacyStore } from './lmdb/legacy-store.ts';
 import { lmdbStateFile, stateFile } from './open-state.ts';
 import { connectToRead, missingFeature } from './sqlite/connection.ts';
@@ -45,6 +46,7 @@ export function exportState({ from, to, force, unread }: ExportOptions): Exporte
     log: notifications.map(encodeMeshEntry),
   };
   writeAlertmanagerFiles(to, files, force);
+  if (realpathSync(to) === realpathSync(from)) markExported(to);
   return {
     silences: silences.length,
     log: notifications.length,

@@ -26,7 +26,7 @@ export const importCommand = defineCommand({
 function importFiles(from: string, to: string, force: boolean): string {
   const { silences, log, problems } = readAlertmanagerFiles(from);
   const [problem] = problems;
-  if (problem !== undefined) throw problem;
+  if (problem !== undefined) throw new CodedError('import-file', problem);
   const names = Object.values(ALERTMANAGER_FILES).filter((name) => existsSync(join(from, name)));
   if (names.length === 0)
     throw new CodedError('import-empty', `no "silences" or "nflog" file found in ${from}`);

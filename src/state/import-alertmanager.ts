@@ -1,0 +1,102 @@
+import { hash } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { messageOf } from '../base/errors.ts';
+import type { Logger } from '../base/logger.ts';
+import { ALERTMANAGER_FILES, decodeAlertmanagerFile } from './alertmanager-files.ts';
+import type { StoredState } from './change.ts';
+import { codeOf } from './directory-access.ts';
+import { NOTIFICATION_FORMAT, SILENCE_FORMAT } from './records/alertmanager-formats.ts';
+import type { RecordFormat } from './records/record-kind.ts';
+import { type LogRecord, nsToMs, type SilenceRecord } from './records/records.ts';
+
+/** The only marker of releases up to 0.6.0. Still written, so that they do not import again after a rollback. */
+const IMPORTED = 'imported';
+/** The checksum of a file that has never been imported. */
+const NO_CHECKSUM = 0;
+const EXPORTED_FILE = join('tocsin', 'exported');
+
+export interface AlertmanagerImport {
+  readonly silences: readonly SilenceRecord[];
+  readonly log: readonly LogRecord[];
+  /** The numbers to store with the records. */
+  readonly markers: ReadonlyMap<string, number>;
+}
+
+export interface ImportOptions extends Pick<StoredState, 'numbers' | 'lives'> {
+  /** `--storage.path`. */
+  readonly directory: string;
+  /** Whether corruption may have destroyed the markers. */
+  readonly isSalvaged: boolean;
+}
+
+/**
+ * Reads each of Alertmanager's files whose content has changed since its last import. Importing the same content again
+ * would reactivate the silences that have since been expired and deleted. A corrupt file is used up to the corruption.
+ */
+export function importAlertmanagerFiles(
+  { directory, numbers, lives, isSalvaged }: ImportOptions,
+  logger: Logger,
+): AlertmanagerImport {
+  const markers = new Map(numbers.has(IMPORTED) ? [] : [[IMPORTED, 1]]);
+  // Without a checksum, only a record that was written after Tocsin last ran is known to be new.
+  const lastAliveMs = numbers.has(IMPORTED) || isSalvaged ? lives.at(-1)?.aliveMs : undefined;
+  const report = (err: string): void =>
+    logger.error('failed to read an Alertmanager state file completely; leaving it in place', {
+      err,
+    });
+
+  const read = <T, Id>(name: string, format: RecordFormat<T, Id>): readonly T[] => {
+    const [path, marker] = [join(directory, name), `imported ${name}`];
+    const known = numbers.get(marker);
+    let bytes: Buffer;
+    try {
+      bytes = readFileSync(path);
+    } catch (error) {
+      const isMissing = codeOf(error) === 'ENOENT';
+      if (!isMissing) report(messageOf(error));
+      if (known === undefined && (isMissing || lastAliveMs === undefined))
+        markers.set(marker, NO_CHECKSUM);
+      return [];
+    }
+    const checksum = checksumOf(bytes);
+    if (checksum === known) return [];
+    markers.set(marker, checksum);
+    if (lastAliveMs !== undefined && !isSalvaged && isOwnExport(directory, checksum)) return [];
+    const { records, problem } = decodeAlertmanagerFile(bytes, format);
+    if (problem !== undefined) report(`${path}: ${problem}`);
+    if (known !== undefined || lastAliveMs === undefined) return records;
+    return records.filter((record) => nsToMs(format.versionNs(record)) > lastAliveMs);
+  };
+
+  const silences = read(ALERTMANAGER_FILES.silences, SILENCE_FORMAT);
+  const log = read(ALERTMANAGER_FILES.log, NOTIFICATION_FORMAT);
+  if (silences.length + log.length > 0)
+    logger.info('imported Alertmanager state', {
+      directory,
+      silences: silences.length,
+      notification_log: log.length,
+    });
+  return { silences, log, markers };
+}
+
+/** Notes that the files in `directory` were exported from its own store, which may have moved on by the next startup. */
+export function markExported(directory: string): void {
+  const checksums = Object.values(ALERTMANAGER_FILES).map((name) =>
+    checksumOf(readFileSync(join(directory, name))),
+  );
+  writeFileSync(join(directory, EXPORTED_FILE), checksums.join('\n'));
+}
+
+function isOwnExport(directory: string, checksum: number): boolean {
+  try {
+    return readFileSync(join(directory, EXPORTED_FILE), 'utf8').split('\n').includes(`${checksum}`);
+  } catch {
+    return false;
+  }
+}
+
+/** 48 bits, so that it is a safe integer. */
+function checksumOf(bytes: Uint8Array): number {
+  return hash('sha256', bytes, 'buffer').readUIntBE(0, 6);
+}
