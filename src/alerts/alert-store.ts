@@ -22,8 +22,9 @@ const STARTUP_MS = 300_000;
  * - `sender`: this replica received it through the API.
  * - `peer`: another replica received it.
  * - `internal`: this replica derived it, for example after a clock step. It is never shared.
+ * - `storage`: it was loaded from disk after startup. It is never shared either.
  */
-export type AlertOrigin = 'sender' | 'peer' | 'internal';
+export type AlertOrigin = 'sender' | 'peer' | 'internal' | 'storage';
 
 /** The versions and firings that replicas share. */
 export interface Replication {
@@ -202,6 +203,14 @@ export class AlertStore {
     const held = this.#alerts.get(alert.labels);
     this.#alerts.set(alert.labels, alert);
     this.#publish([alert], [held], 'peer');
+  }
+
+  /** Adds alerts that the store does not hold, and returns those within the per-alertname limit. */
+  putFromStorage(alerts: readonly Alert[], nowMs: number): readonly Alert[] {
+    const admitted = alerts.filter((alert) => this.#admit(alert, nowMs));
+    for (const alert of admitted) this.#alerts.set(alert.labels, alert);
+    if (admitted.length > 0) this.#publish(admitted, [], 'storage');
+    return admitted;
   }
 
   /**

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { Registry } from '@prometheus-io/client';
-import { messageOf } from '../base/errors.ts';
+import { CodedError, messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { NodeClock } from '../base/node/node-clock.ts';
 import { ReplacedFile } from '../base/node/replaced-file.ts';
@@ -9,7 +9,7 @@ import { copyStoredHistory } from '../history/copy-stored-history.ts';
 import { ACKNOWLEDGEMENT_KIND } from '../on-call/acknowledgements/acknowledgement-kind.ts';
 import type { StoredRecords } from '../state/change.ts';
 import { readRecords } from '../state/export-state.ts';
-import { openState } from '../state/open-state.ts';
+import { openStorage } from '../state/open-storage.ts';
 import { isConnectionString } from '../state/postgres/connection-string.ts';
 import { parseDatabaseUrl } from '../state/postgres/database-url.ts';
 import { compareVersions, type EncodedRecord, recordKey } from '../state/records/encoded-record.ts';
@@ -35,7 +35,7 @@ interface RecordStore {
 /** Copies the records that the target lacks or has in an older version, then the history, which may be large. */
 export const copyState: StateCopier = async ({ from, to, unread, reached }) => {
   const found = await readSource(from, unread);
-  const target = isConnectionString(to) ? await openDatabase(to) : openDirectory(to, unread);
+  const target = await (isConnectionString(to) ? openDatabase(to) : openDirectory(to, unread));
   try {
     const known = new KnownVersions();
     known.add(await target.read());
@@ -80,14 +80,18 @@ async function openDatabase(url: string): Promise<RecordStore> {
   };
 }
 
-/** @throws CodedError if a server is running on the directory */
-function openDirectory(directory: string, unread: OnUnreadable): RecordStore {
-  const { opening, store } = openState({
+/** @throws CodedError if the directory is not writable, or a server is running on it */
+async function openDirectory(directory: string, unread: OnUnreadable): Promise<RecordStore> {
+  const { opening, store } = await openStorage({
     directory,
     clock: new NodeClock(),
     logger: errorLogger(unread),
     metrics: new StorageMetrics(new Registry()),
   });
+  if (opening.problem !== undefined) {
+    await store.close();
+    throw new CodedError('storage-write', opening.problem);
+  }
   return {
     read: () => Promise.resolve(recordsOf(directory, opening.take(), unread)),
     write: async (records) => {

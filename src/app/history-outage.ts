@@ -11,12 +11,10 @@ const FAILING_SINCE = 'history-failing-since';
 /** Well within the margin of a crash gap. */
 const CHECK_INTERVAL_MS = 5000;
 
-/** Starts tracking, and returns the previous runs, of which the last ends when its history began to fail. */
 export function trackHistoryOutage(
   app: Pick<INestApplicationContext, 'get'>,
-  runs: readonly ProcessRun[],
   numbers: StoredState['numbers'],
-): readonly ProcessRun[] {
+): void {
   let sinceMs = numbers.get(FAILING_SINCE) ?? 0;
   const [history, queue] = [app.get(History), app.get(ChangeQueue)];
   const check = (): void => {
@@ -26,7 +24,15 @@ export function trackHistoryOutage(
     queue.keep(`number ${FAILING_SINCE}`, { kind: 'number', name: FAILING_SINCE, value: sinceMs });
   };
   app.get(Scheduler).every('history outage', CHECK_INTERVAL_MS, check, { isOptional: () => true });
-  const last = runs.at(-1);
-  if (last === undefined || sinceMs === 0) return runs;
-  return runs.with(-1, { ...last, aliveMs: Math.min(last.aliveMs, sinceMs) });
+}
+
+/** The previous runs, of which the last ends when its history began to fail. */
+export function runsUntilHistoryOutage({
+  lives,
+  numbers,
+}: Pick<StoredState, 'lives' | 'numbers'>): readonly ProcessRun[] {
+  const sinceMs = numbers.get(FAILING_SINCE) ?? 0;
+  const last = lives.at(-1);
+  if (last === undefined || sinceMs === 0) return lives;
+  return lives.with(-1, { ...last, aliveMs: Math.min(last.aliveMs, sinceMs) });
 }

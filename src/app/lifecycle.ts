@@ -3,7 +3,6 @@
 import type { INestApplicationContext } from '@nestjs/common';
 import { AccessControl } from '../access/access-control.ts';
 import { ExpectedAlerts } from '../alerts/expected/expected-alerts.ts';
-import { HeapLimit } from '../alerts/heap-limit.ts';
 import { AlertSharing } from '../alerts/sharing/alert-sharing.ts';
 import { settlesWithin } from '../base/clock.ts';
 import { Logger } from '../base/logger.ts';
@@ -15,13 +14,11 @@ import { ConfigReloader } from '../config/reloader.ts';
 import { EventRecording } from '../history/event-recorder/event-recording.ts';
 import { History } from '../history/history.ts';
 import { Router } from '../generation/router.ts';
-import { type RestoredRouting, RoutingJournal } from '../generation/routing-journal.ts';
 import { ChangeQueue } from '../state/change-queue.ts';
-import type { StoredState } from '../state/change.ts';
 import { Storage } from '../state/storage.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
 import { trackHistoryOutage } from './history-outage.ts';
-import { restoreRecords } from './restore-records.ts';
+import { mergeState, repairHistory, restoreState } from './restore-state.ts';
 
 /**
  * How long after a stop signal sends in flight may take to finish. An aborted send has often arrived,
@@ -42,11 +39,13 @@ export type Application = Pick<INestApplicationContext, 'get'>;
  * @throws CodedError if the configuration is invalid
  */
 export async function startApplication(app: Application): Promise<void> {
-  const { dropped, stale, numbers } = await restoreState(app);
+  const restored = await restoreState(app);
   await app.get(ConfigReloader).reload();
   app.get(AlertSharing).start();
-  repairHistory(app, numbers, dropped + stale > 0);
+  trackHistoryOutage(app, restored.numbers);
+  repairHistory(app, restored);
   watchClock(app);
+  app.get(ChangeQueue).onLoad((opening) => mergeState(app, opening));
   app.get(ChangeQueue).start();
   app.get(Records).start();
   app.get(Scheduler).start();
@@ -91,10 +90,10 @@ export async function stopApplication(
 /** @throws if closing a store fails */
 async function closeStores(app: Application, timeoutMs: number): Promise<boolean> {
   const [clock, queue, history] = [app.get(WatchedClock), app.get(ChangeQueue), app.get(History)];
-  const closing = Promise.all([
-    queue.stop().then(() => app.get(Storage).store.close()),
-    history.stop(),
-  ]);
+  // Closing the store releases the lock, which the history needs too.
+  const closing = Promise.all([queue.stop(), history.stop()]).then(() =>
+    app.get(Storage).store.close(),
+  );
   const firstMs = Math.min(FAILING_STORE_TIMEOUT_MS, timeoutMs);
   const isClosed =
     (await settlesWithin(clock, firstMs, closing)) ||
@@ -103,43 +102,6 @@ async function closeStores(app: Application, timeoutMs: number): Promise<boolean
   if (isClosed) await closing;
   else app.get(Logger).error('storage did not respond at shutdown; recent changes may be lost');
   return isClosed;
-}
-
-async function restoreState(
-  app: Application,
-): Promise<RestoredRouting & Pick<StoredState, 'numbers'>> {
-  const { opening } = app.get(Storage);
-  const stored = opening.take();
-  const records = restoreRecords(app, stored);
-  const restored = await app.get(Router).restore(stored, app.get(HeapLimit));
-  const { count, groups, absenceMs } = restored;
-  app.get(Logger)[opening.how === 'salvaged' ? 'warn' : 'info']('State is restored', {
-    store: opening.how,
-    ...records,
-    alerts: count,
-    groups: groups.groups.length,
-    absence_seconds: absenceMs / 1000,
-  });
-  return { ...restored, numbers: stored.numbers };
-}
-
-/**
- * A crash loses the last flushes. After one, after dropping stored alerts, or with a shared history, alerts may also be
- * recorded as firing that no longer are.
- */
-function repairHistory(
-  app: Application,
-  numbers: StoredState['numbers'],
-  hasDroppedAlerts: boolean,
-): void {
-  const history = app.get(History);
-  const { previousRuns } = app.get(RoutingJournal);
-  const previousProcess = previousRuns.at(-1);
-  history.resume(trackHistoryOutage(app, previousRuns, numbers));
-  if (app.get(ClusterConnection).database !== undefined)
-    void history.endMissed(app.get(WatchedClock).now());
-  else if (previousProcess !== undefined && (!previousProcess.isClosed || hasDroppedAlerts))
-    void history.endMissed(previousProcess.aliveMs);
 }
 
 function watchClock(app: Application): void {

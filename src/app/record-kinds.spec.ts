@@ -25,7 +25,7 @@ import type { EscalationRequest } from '../on-call/escalation/request-kind.ts';
 import type { Override } from '../on-call/schedules/override-kind.ts';
 import { NotifierAdapter } from '../receivers/notifier-adapter.ts';
 import { NOTHING_STORED, type StoredState } from '../state/change.ts';
-import { stateFile } from '../state/open-state.ts';
+import { stateFile } from '../state/state-files.ts';
 import { type EncodedRecord, NEVER_NS } from '../state/records/encoded-record.ts';
 import { encodeStored } from '../state/records/record-changes.ts';
 import { msToNs } from '../state/records/records.ts';
@@ -271,14 +271,14 @@ beforeAll(async () => {
   addSamples(origin);
   await clock.advance(2000);
   expected = recordsOf(origin);
-  const { store } = openTestState(join(root, 'origin'));
+  const { store } = await openTestState(join(root, 'origin'));
   await store.commit([...origin.store.commits, [{ kind: 'record', record: FROM_LATER_RELEASE }]]);
   await store.close();
 });
 afterAll(() => rmSync(root, { recursive: true }));
 
 async function readStore(name: string): Promise<StoredState> {
-  const { opening, store } = openTestState(join(root, name));
+  const { opening, store } = await openTestState(join(root, name));
   const stored = opening.take();
   const alerts = [...stored.alerts];
   await store.close();

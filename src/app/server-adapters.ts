@@ -9,15 +9,18 @@ import { openHistoryStore } from '../history/open-history-store.ts';
 import { createAlertHash } from '../labels/alert-hash.ts';
 import { matcherModeOf } from '../labels/matcher-parser.ts';
 import { NotifierAdapter } from '../receivers/notifier-adapter.ts';
+import type { DiskStorage } from '../state/open-storage.ts';
 import type { Adapters } from './adapters.module.ts';
 import type { Options } from './options.ts';
 
 /** The adapters that `serve` opens itself, because the cluster connection or a failed start needs them. */
-type Opened = Pick<Adapters, 'clock' | 'logger' | 'output' | 'registry' | 'cluster' | 'storage'>;
+type Opened = Pick<Adapters, 'clock' | 'logger' | 'output' | 'registry' | 'cluster'> & {
+  readonly storage: DiskStorage;
+};
 
 /** The real history, configuration files and notifiers. @throws CodedError */
 export async function serverAdapters(options: Options, opened: Opened): Promise<Adapters> {
-  const { clock, logger } = opened;
+  const { clock, logger, storage } = opened;
   const slices = new TimeSlices(clock);
   return {
     ...opened,
@@ -27,7 +30,7 @@ export async function serverAdapters(options: Options, opened: Opened): Promise<
     heap: new NodeHeap(),
     hasher: { hash: await createAlertHash() },
     config: fileConfigSource(options, opened, slices),
-    history: await openHistoryStore(options, options.database?.address, clock, logger),
+    history: await openHistoryStore(options, options.database?.address, { clock, logger, storage }),
     notifiers: new NotifierAdapter(),
   };
 }

@@ -6,7 +6,7 @@ import { Clock } from '../base/clock.ts';
 import { messageOf } from '../base/errors.ts';
 import { Logger } from '../base/logger.ts';
 import type { Commit, Reloadable } from '../base/reloadable.ts';
-import { forEachInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
+import { finish, forEachInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
 import type { ClockStep } from '../base/watched-clock.ts';
 import { LabelInterner } from '../labels/interner.ts';
 import { Inhibition } from '../muting/inhibition/inhibition.ts';
@@ -41,7 +41,10 @@ export class Router implements Reloadable<RoutingConfig> {
     private readonly clock: Clock,
     private readonly logger: Logger,
   ) {
-    store.subscribe('dispatcher', (alerts) => this.#generation?.dispatcher.accept(alerts));
+    store.subscribe('dispatcher', (alerts, _replaced, origin) => {
+      // `merge` routes stored alerts into their stored groups.
+      if (origin !== 'storage') this.#generation?.dispatcher.accept(alerts);
+    });
     store.useGroups(() => this.#generation?.dispatcher);
   }
 
@@ -72,6 +75,16 @@ export class Router implements Reloadable<RoutingConfig> {
     const target = { interner, store, heapLimit, nowMs: clock.now() };
     this.#restored = await this.slices.run(journal.restore(target, stored));
     return this.#restored;
+  }
+
+  /** Adds the alerts and groups of a store that is loaded after startup. It does not yield, so no update can interleave. */
+  async merge(stored: StoredState, heapLimit: HeapLimit): Promise<RestoredRouting> {
+    await Promise.allSettled([this.#takeover]);
+    const { journal, interner, store, clock } = this;
+    const merged = journal.merge({ interner, store, heapLimit, nowMs: clock.now() }, stored);
+    if (merged.open.length > 0)
+      finish(this.generation.dispatcher.restore(merged.groups, merged.open));
+    return merged;
   }
 
   async prepare(loaded: RoutingConfig): Promise<Commit> {

@@ -1,17 +1,15 @@
 import { Injectable } from '@nestjs/common';
 import type { AlertStore } from '../alerts/alert-store.ts';
 import type { Alert } from '../alerts/alert.ts';
-import {
-  AlertJournal,
-  type RestoredAlerts,
-  type RestoreTarget,
-} from '../alerts/durable/alert-journal.ts';
+import { AlertJournal } from '../alerts/durable/alert-journal.ts';
+import { AlertMerger } from '../alerts/durable/alert-merger.ts';
+import type { RestoredAlerts, RestoreTarget } from '../alerts/durable/stored-alerts.ts';
 import { Clock } from '../base/clock.ts';
 import { Logger } from '../base/logger.ts';
 import type { Steps } from '../base/time-slices.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import { ChangeQueue, crashedByMs } from '../state/change-queue.ts';
-import type { ProcessRun, StoredState } from '../state/change.ts';
+import type { StoredState } from '../state/change.ts';
 import {
   type DispatchJournal,
   GroupJournal,
@@ -29,34 +27,46 @@ export interface RestoredRouting extends RestoredAlerts {
 export class RoutingJournal implements DispatchJournal {
   readonly #alerts: AlertJournal;
   readonly #groups: GroupJournal;
+  readonly #merger: AlertMerger;
   #isHeld: (labels: LabelSet) => boolean = () => false;
+  /** Monotonic. */
+  #startedAtMs = 0;
 
   constructor(
     private readonly queue: ChangeQueue,
-    clock: Clock,
+    private readonly clock: Clock,
     logger: Logger,
   ) {
     this.#alerts = new AlertJournal({ clock, logger, isHeld: (labels) => this.#isHeld(labels) });
     this.#groups = new GroupJournal(logger);
-  }
-
-  /** The processes before this one, oldest first, once `restore` has run. */
-  get previousRuns(): readonly ProcessRun[] {
-    return this.#alerts.previousRuns;
+    this.#merger = new AlertMerger(clock, logger);
   }
 
   /** Puts the alerts back into the store without notifying its subscribers. */
   *restore(target: RestoreTarget, stored: StoredState): Steps<RestoredRouting> {
-    const alerts = yield* this.#alerts.restore(target, stored);
+    this.#startedAtMs = this.clock.monotonic();
+    return this.#withGroups(yield* this.#alerts.restore(target, stored), stored);
+  }
+
+  /** Like `restore`, after startup. The time since then does not extend alerts, because senders could resend them. */
+  merge(target: RestoreTarget, stored: StoredState): RestoredRouting {
+    const startedAtMs = target.nowMs - Math.floor(this.clock.monotonic() - this.#startedAtMs);
+    const lastAliveMs = Math.min(stored.lives.at(-1)?.aliveMs ?? 0, target.nowMs);
+    const nowMs = Math.max(startedAtMs, lastAliveMs);
+    return this.#withGroups(this.#merger.merge({ ...target, nowMs }, stored), stored);
+  }
+
+  #withGroups(alerts: RestoredAlerts, stored: StoredState): RestoredRouting {
     // Empty groups would take the heap space that dropping alerts has saved. Groups too are stored oldest first.
     const keptShare = alerts.dropped === 0 ? 1 : alerts.count / (alerts.count + alerts.dropped);
     const groups = stored.groups.slice(0, Math.ceil(keptShare * stored.groups.length));
+    const previousRun = stored.lives.at(-1);
     return {
       ...alerts,
       groups: {
         ...this.#groups.restore({ ...stored, groups }),
-        lastAliveMs: alerts.lastAliveMs,
-        crashedByMs: crashedByMs(stored.lives.at(-1)),
+        lastAliveMs: previousRun?.aliveMs,
+        crashedByMs: crashedByMs(previousRun),
       },
     };
   }
@@ -65,6 +75,9 @@ export class RoutingJournal implements DispatchJournal {
   follow(store: AlertStore, isHeld: (labels: LabelSet) => boolean): void {
     this.#isHeld = isHeld;
     this.#alerts.follow(store);
+    store.onCollected((alerts) => {
+      if (!this.queue.isLoaded) this.#merger.rememberEnds(alerts);
+    });
     this.queue.follow(this.#alerts);
     this.queue.follow(this.#groups);
   }

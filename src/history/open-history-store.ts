@@ -2,11 +2,18 @@ import { randomUUID } from 'node:crypto';
 import type { Clock } from '../base/clock.ts';
 import type { Flags } from '../base/flags/flags.ts';
 import type { Logger } from '../base/logger.ts';
+import type { DiskStorage } from '../state/open-storage.ts';
 import type { DatabaseAddress } from '../state/postgres/database-url.ts';
 import type { HistoryLimits, HistoryStore } from './history-store.ts';
 import { historyFile, SqliteHistory } from './sqlite/sqlite-history.ts';
 
 const MIB = 1024 * 1024;
+
+interface Dependencies {
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly storage: Pick<DiskStorage, 'expectLocked'>;
+}
 
 export function historyLimitsOf(flags: Flags): HistoryLimits {
   return {
@@ -20,13 +27,16 @@ export function historyLimitsOf(flags: Flags): HistoryLimits {
 export async function openHistoryStore(
   flags: Flags,
   database: DatabaseAddress | undefined,
-  clock: Clock,
-  logger: Logger,
+  { clock, logger, storage }: Dependencies,
 ): Promise<HistoryStore> {
   const limits = historyLimitsOf(flags);
   if (database === undefined) {
     const path = historyFile(flags.storagePath);
-    return new SqliteHistory({ path, limits }, logger.with({ component: 'history' }));
+    return new SqliteHistory(
+      { path, limits },
+      logger.with({ component: 'history' }),
+      storage.expectLocked,
+    );
   }
   // Most installations never load the PostgreSQL client.
   const { PostgresHistory } = await import('./postgres/postgres-history.ts');

@@ -51,9 +51,9 @@ describe.each(['25', '34'] as const)('the data directory of Alertmanager 0.%s', 
     const found = start();
     expect(found.silences.length).toBeGreaterThan(0);
     expect(found.log.length).toBeGreaterThan(0);
-    expect(start()).toEqual({ silences: [], log: [], markers: new Map() });
+    expect(start()).toEqual({ silences: [], log: [], markers: found.markers });
 
-    const { store } = openTestState(directory);
+    const { store } = await openTestState(directory);
     await store.commit([
       found.silences.map((record) => ({ kind: 'silence', record })),
       found.log.map((record) => ({ kind: 'notification', record })),
@@ -117,7 +117,7 @@ describe('after the first import', () => {
 
   it('an export into the same directory is imported only into a new store', async () => {
     start();
-    const { store } = openTestState(directory);
+    const { store } = await openTestState(directory);
     await store.commit([[{ kind: 'silence', record: before }]]);
     await store.close();
     exportState({ from: directory, to: directory, force: false, unread });

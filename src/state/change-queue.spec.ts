@@ -174,23 +174,47 @@ describe('a corrupt store', () => {
     await Promise.all([save('a'), keep(), clock.advance(2000)]);
     store.damage();
     alerts.come(2);
-    await clock.advance(1000);
-    expect(disk.stored).toMatchObject({ silences: [], notifications: [], alerts: [] });
     const record = aSilence('a', { comment: 'newer' });
-    clock.after(1000, () => queue.keep('a', { kind: 'silence', record }));
-    await clock.advance(1000);
-    expect(kinds().at(-1)).toEqual([
-      'alive',
-      'silence',
-      'notification',
-      'silence',
-      'alert',
-      'alert',
-    ]);
+    expect(await outcome(write('a', { kind: 'silence', record }))).toBe('written');
+    expect(kinds().at(-1)?.join(' ')).toBe(
+      'alive cleared silence notification silence alert alert',
+    );
     expect(disk.stored).toMatchObject({ silences: [record], notifications: [{}] });
     alerts.come(3);
     await clock.advance(1000);
     expect(kinds().at(-1)).toEqual(['alive', 'alert']);
+  });
+});
+
+describe('a store that is not loaded', () => {
+  let merge: () => Promise<void>;
+  beforeEach(() => {
+    disk.faults.set({ kind: 'unreadable' });
+    store = new MemoryStore({ disk, clock, commitMs: () => 0 });
+    const storage = stub<Storage>({ store, opening: disk.open() });
+    queue = new ChangeQueue(storage, new ClockScheduler(clock, logger), clock, logger);
+    merge = () => Promise.resolve();
+    queue.onLoad(() => merge());
+    queue.start();
+  });
+
+  it('is reported at once, and written only after it has been merged', async () => {
+    expect(queue.problem?.reason).toBe('stored state not loaded: unreadable');
+    expect(await outcome(save('a'))).toBe('queued');
+    merge = () => Promise.reject(new Error('merge failed'));
+    disk.faults.set(undefined);
+    await clock.advance(60_000);
+    expect([kinds(), queue.problem?.reason]).toEqual([[], 'stored state not loaded: merge failed']);
+    merge = () => Promise.resolve();
+    await clock.advance(7000);
+    expect([silences(), queue.problem]).toEqual([['a'], undefined]);
+  });
+
+  it('is loaded at shutdown, if the disk has recovered', async () => {
+    await outcome(save('a'));
+    disk.faults.set(undefined);
+    await Promise.all([queue.stop(), clock.advance(0)]);
+    expect(silences()).toEqual(['a']);
   });
 });
 

@@ -1,9 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { Clock, nextTurn, type Timer } from '../base/clock.ts';
-import { CodedError } from '../base/errors.ts';
+import { messageOf } from '../base/errors.ts';
 import { Logger } from '../base/logger.ts';
 import { Scheduler } from '../base/scheduler.ts';
 import type { Change, ProcessRun } from './change.ts';
+import type { Opening } from './state-store.ts';
 import { Storage } from './storage.ts';
 import { WriteMonitor, type WriteProblem } from './write-monitor.ts';
 
@@ -42,7 +43,7 @@ export interface ChangeSource {
   take(): Iterable<readonly Change[]>;
   /** Reports the outcome of the commit. After a failure, `take` must return those changes again. */
   settled(isWritten: boolean): void;
-  /** The store was corrupt: the next `take` must return everything. */
+  /** The store is being rewritten: the next `take` must return everything. */
   lost(): void;
   /** Called while writes fail or hang: releases deleted items, so that pending changes do not outgrow the state. */
   compact(): void;
@@ -50,7 +51,8 @@ export interface ChangeSource {
 
 /**
  * Orders all writes to the local store. Each commit includes every pending change, so no change reaches the disk before
- * an earlier one. Changes of a failed commit stay queued.
+ * an earlier one. Changes of a failed commit stay queued. A store that is not loaded is first loaded and merged into
+ * memory, and then rewritten from it.
  */
 @Injectable()
 export class ChangeQueue {
@@ -58,8 +60,11 @@ export class ChangeQueue {
   readonly #monitor: WriteMonitor;
   /** Pending changes by key. Only the latest change of each key is written. */
   #kept = new Map<string, Change>();
-  /** All in-memory records, for rewriting a corrupt store. */
+  readonly #numbers = new Map<string, number>();
   #records: () => Iterable<Change> = () => [];
+  #merge: (opening: Opening) => Promise<void> = () => Promise.resolve();
+  /** Stays set if a merge fails. */
+  #isMerging = false;
   #needsRewrite = false;
   #isStarted = false;
   #isCommitRequested = false;
@@ -84,19 +89,35 @@ export class ChangeQueue {
     return this.#monitor.problem;
   }
 
+  /** Whether memory has everything that is stored. */
+  get isLoaded(): boolean {
+    return this.storage.store.isLoaded && !this.#isMerging;
+  }
+
+  /** The numbers that this process has passed to `keep`. */
+  get numbers(): ReadonlyMap<string, number> {
+    return this.#numbers;
+  }
+
   /** Includes the source's changes in every commit. */
   follow(source: ChangeSource): void {
     this.#sources.push(source);
   }
 
-  /** Registers the records to rewrite if the store turns out to be corrupt. */
+  /** Registers all in-memory records, for a rewrite. */
   remember(records: () => Iterable<Change>): void {
     this.#records = records;
+  }
+
+  /** Registers the merge of a store that is loaded after startup. */
+  onLoad(merge: (opening: Opening) => Promise<void>): void {
+    this.#merge = merge;
   }
 
   /** Queues a change that is already in effect. */
   keep(key: string, change: Change): void {
     this.#kept.set(key, change);
+    if (change.kind === 'number') this.#numbers.set(change.name, change.value);
     this.#requestCommit();
   }
 
@@ -109,6 +130,7 @@ export class ChangeQueue {
   /** Nothing is written before this call. */
   start(): void {
     this.#isStarted = true;
+    if (!this.isLoaded) this.#monitor.failed(notLoaded(this.storage.opening.problem));
     if (this.storage.store.isEphemeral !== true)
       this.#timer = this.scheduler.repeat('state commits', INTERVAL_MS, () => this.#commitIfDue());
     this.#requestCommit();
@@ -147,7 +169,6 @@ export class ChangeQueue {
       idleMs >= MAX_IDLE_MS ||
       (idleMs >= EXACT_UPTIME_IDLE_MS && this.#sources.some((each) => each.needsExactUptime)) ||
       this.problem !== undefined ||
-      this.#needsRewrite ||
       this.#kept.size > 0 ||
       this.#sources.some(({ hasPendingChanges }) => hasPendingChanges)
     );
@@ -173,45 +194,76 @@ export class ChangeQueue {
   }
 
   async #commitNext(): Promise<void> {
-    const kept = this.#kept;
-    this.#kept = new Map();
     try {
-      await this.#monitor.write(() => this.#writeAll(kept).then(() => true));
+      await this.#monitor.write(() => this.#write().then(() => true));
       this.#failures = 0;
     } catch {
       const waitMs = Math.min(FIRST_RETRY_MS * 2 ** this.#failures++, MAX_RETRY_MS);
       this.#retryAtMs = this.clock.monotonic() + waitMs;
-      await this.#writeWithoutAlerts(kept);
-      this.#kept = new Map([...kept, ...this.#kept]);
+      if (this.isLoaded) await this.#writeWithoutAlerts();
     }
   }
 
-  async #writeAll(kept: ReadonlyMap<string, Change>): Promise<void> {
+  async #write(): Promise<void> {
+    try {
+      if (this.isLoaded) {
+        await this.#writeAll();
+        return;
+      }
+    } catch (error) {
+      if (this.isLoaded) throw error;
+    }
+    await this.#load();
+    await this.#writeAll();
+  }
+
+  async #load(): Promise<void> {
+    this.#isMerging = true;
+    try {
+      await this.#merge(await this.storage.store.load());
+    } catch (error) {
+      throw notLoaded(messageOf(error));
+    }
+    this.#isMerging = false;
+    // Row IDs in memory are unrelated to those in the store.
+    this.#needsRewrite = true;
+    for (const source of this.#sources) source.lost();
+  }
+
+  async #writeAll(): Promise<void> {
+    const kept = this.#kept;
+    this.#kept = new Map();
     // Written first, so that pending changes overwrite them.
-    const rewritten = this.#needsRewrite ? this.#records() : [];
+    const rewritten = this.#needsRewrite ? this.#rewrite() : [];
     // Taken synchronously: a notification must not reach the disk before the current state of its alerts.
     const taken = this.#sources.map((source) => source.take());
     try {
       await this.#commit([rewritten, kept.values()], taken);
     } catch (error) {
+      this.#kept = new Map([...kept, ...this.#kept]);
       for (const source of this.#sources) source.settled(false);
-      this.#rewriteIfCorrupt(error);
       throw error;
     }
     for (const source of this.#sources) source.settled(true);
     this.#needsRewrite = false;
   }
 
-  /** On a nearly full disk, small changes that are safe without the alerts may still fit. Removes those that did. */
-  async #writeWithoutAlerts(kept: Map<string, Change>): Promise<void> {
-    const safe = new Map([...kept].filter(([, change]) => isSafeAlone(change)));
+  *#rewrite(): Generator<Change> {
+    yield { kind: 'cleared' };
+    for (const [name, value] of this.#numbers) yield { kind: 'number', name, value };
+    yield* this.#records();
+  }
+
+  /** On a nearly full disk, small changes that are safe without the alerts may still fit. */
+  async #writeWithoutAlerts(): Promise<void> {
+    const safe = new Map([...this.#kept].filter(([, change]) => isSafeAlone(change)));
     if (safe.size === 0) return;
     try {
       await this.#commit([safe.values()], []);
-      for (const key of safe.keys()) kept.delete(key);
-    } catch (error) {
-      this.#rewriteIfCorrupt(error);
+    } catch {
+      return;
     }
+    for (const [key, change] of safe) if (this.#kept.get(key) === change) this.#kept.delete(key);
   }
 
   async #commit(
@@ -222,12 +274,10 @@ export class ChangeQueue {
     await this.storage.store.commit(pagesOf([[alive], ...changes], taken));
     this.#lastCommitMs = this.clock.monotonic();
   }
+}
 
-  #rewriteIfCorrupt(error: unknown): void {
-    if (!(error instanceof CodedError && error.code === 'storage-salvaged')) return;
-    this.#needsRewrite = true;
-    for (const source of this.#sources) source.lost();
-  }
+function notLoaded(reason = 'read error'): Error {
+  return new Error(`stored state not loaded: ${reason}`);
 }
 
 /**

@@ -65,6 +65,8 @@ export type Change =
   | { readonly kind: 'group-gone'; readonly id: number }
   /** A row without routes is deleted. */
   | { readonly kind: 'part'; readonly row: PartRow }
+  /** Deletes everything but the numbers and the runs. */
+  | { readonly kind: 'cleared' }
   | { readonly kind: 'number'; readonly name: string; readonly value: number }
   /** Records that the process is running, from which downtime is computed. */
   | { readonly kind: 'alive'; readonly atMs: number }

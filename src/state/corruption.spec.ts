@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { seeded } from '../../test/support/seeded.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
 import type { Change } from './change.ts';
-import { stateFile } from './open-state.ts';
+import { stateFile } from './state-files.ts';
 import { aNotification, anAlert, aSilence } from './testing/changes.ts';
 import { openTestState, takeAll } from './testing/open-test-state.ts';
 
@@ -25,7 +25,7 @@ const silence = (id: string): Change => ({ kind: 'silence', record: aSilence(id)
 
 /** Returns the content of a store with several pages of alerts and silences. Alert IDs are sparse, as after a long run. */
 async function filledStore(): Promise<Buffer> {
-  const { store } = openTestState(directory);
+  const { store } = await openTestState(directory);
   const group = { id: 4, route: 'r', grouping: '[]', labels: '{}', nextFlush: 99, last: null };
   await store.commit([
     Array.from({ length: ALERTS }, (_, i) => anAlert((i + 1) * 1_000_000, 'x'.repeat(150))),
@@ -55,12 +55,12 @@ function keptFile(suffix = 'Z'): Buffer {
 /** Opens the store and commits once, then checks that the next startup finds the same data in a healthy file. */
 async function recover() {
   const logger = new MemoryLogger();
-  const first = openTestState(directory, logger);
+  const first = await openTestState(directory, logger);
   const stored = takeAll(first.opening);
   await first.store.commit([[{ kind: 'number', name: 'written', value: 1 }]]);
   await first.store.close();
 
-  const { opening, store } = openTestState(directory);
+  const { opening, store } = await openTestState(directory);
   const { alerts, silences, numbers } = takeAll(opening);
   await store.close();
   expect(opening.how).not.toBe('salvaged');
@@ -126,20 +126,19 @@ describe('a corrupt state.db', () => {
   it('is rebuilt at runtime, also if the highest alert ID is unreadable', async () => {
     const whole = await filledStore();
     const logger = new MemoryLogger();
-    const { opening, store } = openTestState(directory, logger);
+    const { opening, store } = await openTestState(directory, logger);
     const changes = takeAll(opening).alerts.map(({ id }) => anAlert(id, 'changed'));
     const at = whole.lastIndexOf(`"${ALERTS * 1_000_000}"`);
     const start = at - (at % PAGE_BYTES);
     writeFileSync(path, whole.fill(0xee, start, start + PAGE_BYTES));
-    await expect(store.commit([changes])).rejects.toMatchObject({
-      code: 'storage-salvaged',
-      message: expect.stringContaining('malformed'),
-    });
+    await expect(store.commit([changes])).rejects.toThrow('malformed');
+    expect(store.isLoaded).toBe(false);
+    await store.load();
     await store.commit([changes]);
     await store.close();
     expect(logger.lines).toMatchObject([
       { level: 'error', fields: { file: path } },
-      { level: 'warn', fields: { kept_as: expect.stringContaining('state.db.damaged-') } },
+      { level: 'error', fields: { kept_as: expect.stringContaining('state.db.damaged-') } },
     ]);
     expect(await recover()).toMatchObject({
       alerts: { length: ALERTS },
@@ -165,7 +164,7 @@ describe('a corrupt state.db', () => {
 describe('the write-ahead log after a crash', () => {
   /** Each of ten commits adds a silence and one frame. */
   async function crashedStore(): Promise<[content: Buffer, wal: Buffer]> {
-    const { store } = openTestState(directory);
+    const { store } = await openTestState(directory);
     for (let id = 0; id < 10; id++) await store.commit([[silence(`${id}`)]]);
     const files: [Buffer, Buffer] = [readFileSync(path), readFileSync(`${path}-wal`)];
     await store.close();

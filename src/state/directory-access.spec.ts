@@ -16,34 +16,34 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
-function asSomebody(run: () => void): void {
+async function asSomebody(run: () => Promise<void>): Promise<void> {
   process.seteuid?.(user);
   try {
-    run();
+    await run();
   } finally {
     process.seteuid?.(self);
   }
 }
 
 describe('a data directory that is not writable', () => {
-  it('is rejected with the file and the fix', () => {
+  it('is rejected with the file and the fix', async () => {
     const file = join(directory, 'state.mdb-lock');
     writeFileSync(file, '');
     chmodSync(file, 0);
-    asSomebody(() => {
+    await asSomebody(async () => {
       const cure =
         self === user ? `chmod u+rwX ${file}` : `and Tocsin runs as user ${user}; run: chown -R`;
-      expect(() => expectWritable([join(directory, 'not there'), file])).toThrow(cure);
-      expect(() => expectWritable([file])).toThrow(`cannot write to ${file}: `);
+      await expect(expectWritable([join(directory, 'not there'), file])).rejects.toThrow(cure);
+      await expect(expectWritable([file])).rejects.toThrow(`cannot write to ${file}: `);
     });
   });
 
-  it('is named if its subdirectory cannot be created', () => {
+  it('is named if its subdirectory cannot be created', async () => {
     mkdirSync(join(directory, 'data'));
     chmodSync(join(directory, 'data'), 0o555);
-    asSomebody(() => {
+    await asSomebody(async () => {
       const refusal = `cannot write to ${join(directory, 'data')}: `;
-      expect(() => prepareDirectory(join(directory, 'data', 'tocsin'))).toThrow(refusal);
+      await expect(prepareDirectory(join(directory, 'data', 'tocsin'))).rejects.toThrow(refusal);
     });
   });
 });

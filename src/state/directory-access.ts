@@ -1,13 +1,5 @@
-import {
-  accessSync,
-  closeSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  openSync,
-  statSync,
-} from 'node:fs';
-import { rm, writeFile } from 'node:fs/promises';
+import { constants, existsSync, statSync } from 'node:fs';
+import { access, mkdir, open, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { CodedError, messageOf } from '../base/errors.ts';
 import { processUser } from '../base/node/runtime.ts';
@@ -15,51 +7,50 @@ import { processUser } from '../base/node/runtime.ts';
 /** Error code for a disk that cannot be written now. Startup continues, and commits are retried. */
 export const WRITE_FAILED = 'storage-write';
 /** Error code for a wrong path, owner or mode, which stops startup. */
-const OPEN_FAILED = 'storage-open';
+export const OPEN_FAILED = 'storage-open';
 const SETUP_ERRORS = ['EACCES', 'EPERM', 'EEXIST', 'EISDIR', 'ENOTDIR', 'ELOOP'];
 
-/** Resolves once the disk has responded to a write in the directory, even with an error. */
-export async function touch(directory: string): Promise<void> {
-  const path = join(directory, 'probe');
+/** Creates the directory if needed, and waits until it responds to a write. @throws CodedError that names the fix */
+export async function prepareDirectory(directory: string): Promise<void> {
   try {
-    await writeFile(path, '');
-    await rm(path);
-  } catch {
-    // The caller's own use of the directory reports the error.
-  }
-}
-
-/** Creates the directory if needed. @throws CodedError that names the path and the fix */
-export function prepareDirectory(directory: string): void {
-  try {
-    mkdirSync(directory, { recursive: true });
-    accessSync(directory, constants.R_OK | constants.W_OK | constants.X_OK);
+    await mkdir(directory, { recursive: true });
+    await access(directory, constants.R_OK | constants.W_OK | constants.X_OK);
   } catch (error) {
     throw noAccess(directory, error);
   }
+  const probe = join(directory, 'probe');
+  // A full disk can still be locked and read.
+  await writeFile(probe, '').catch(() => undefined);
+  await rm(probe).catch(() => undefined);
 }
 
 /**
  * Throws a CodedError if a file exists but is not writable, typically because another user created or restored it.
  * SQLite would only fail at the first write.
  */
-export function expectWritable(files: readonly string[]): void {
+export async function expectWritable(files: readonly string[]): Promise<void> {
   for (const file of files) {
     try {
-      closeSync(openSync(file, 'r+'));
+      await (await open(file, 'r+')).close();
     } catch (error) {
       if (codeOf(error) !== 'ENOENT') throw noAccess(file, error);
     }
   }
 }
 
+/** Whether a file system error is due to a wrong path, owner or mode. */
+export function isSetupError(error: unknown): boolean {
+  return SETUP_ERRORS.includes(codeOf(error) ?? '');
+}
+
 function noAccess(path: string, error: unknown): CodedError {
-  const denied = resolve(nearestExisting(path));
-  const owner = existsSync(denied) ? statSync(denied).uid : undefined;
+  // A failing disk must not be used from the event loop.
+  const isSetup = isSetupError(error);
+  const denied = resolve(isSetup ? nearestExisting(path) : path);
+  const owner = isSetup && existsSync(denied) ? statSync(denied).uid : undefined;
   const remedy = remedyFor(codeOf(error), denied, { owner, user: processUser() });
-  const isSetupError = SETUP_ERRORS.includes(codeOf(error) ?? '');
   const message = `cannot write to ${denied}: ${remedy ?? messageOf(error)}`;
-  return new CodedError(isSetupError ? OPEN_FAILED : WRITE_FAILED, message);
+  return new CodedError(isSetup ? OPEN_FAILED : WRITE_FAILED, message);
 }
 
 /** The cause and fix of a file system error; undefined if unknown. */

@@ -4,8 +4,7 @@ import { platform } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { CodedError, messageOf } from '../base/errors.ts';
-import type { Logger } from '../base/logger.ts';
-import { expectWritable } from './directory-access.ts';
+import { WRITE_FAILED } from './directory-access.ts';
 import { primaryCodeOf, SQLITE_BUSY } from './sqlite/result-codes.ts';
 
 export interface DirectoryLock {
@@ -19,17 +18,14 @@ export interface DirectoryLock {
  */
 export function lockDirectory(
   directory: string,
-  logger: Logger,
   { hasFileLocks } = { hasFileLocks: true },
 ): DirectoryLock {
   const socket = lockBySocket(directory);
   try {
-    const file = hasFileLocks
-      ? lockByFile(directory, logger)
-      : unlocked(directory, 'the file system does not support file locks', logger);
+    const file = hasFileLocks ? lockByFile(directory) : undefined;
     return {
       release: () => {
-        file.release();
+        file?.release();
         socket.release();
       },
     };
@@ -39,10 +35,14 @@ export function lockDirectory(
   }
 }
 
+/** Closing any descriptor of this file releases the lock. */
+export function lockFile(directory: string): string {
+  return join(directory, 'lock');
+}
+
 /** Uses an empty SQLite database, because Node has no file locks. */
-function lockByFile(directory: string, logger: Logger): DirectoryLock {
-  const path = join(directory, 'lock');
-  expectWritable([path]);
+function lockByFile(directory: string): DirectoryLock {
+  const path = lockFile(directory);
   let file: DatabaseSync | undefined;
   try {
     file = new DatabaseSync(path);
@@ -51,14 +51,8 @@ function lockByFile(directory: string, logger: Logger): DirectoryLock {
   } catch (error) {
     file?.close();
     if (primaryCodeOf(error) === SQLITE_BUSY) throw inUse(directory);
-    return unlocked(directory, messageOf(error), logger);
+    throw new CodedError(WRITE_FAILED, `cannot lock ${path}: ${messageOf(error)}`);
   }
-}
-
-function unlocked(directory: string, err: string, logger: Logger): DirectoryLock {
-  const fields = { directory, err };
-  logger.warn('cannot lock the data directory; make sure that no other process uses it', fields);
-  return { release: () => undefined };
 }
 
 /** Binds an abstract socket named after the directory's device and inode. Works on Linux, within one network namespace. */

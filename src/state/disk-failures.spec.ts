@@ -8,7 +8,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
-import { stateFile } from './open-state.ts';
+import { stateFile } from './state-files.ts';
 import { anAlert } from './testing/changes.ts';
 import { openTestState, takeAll } from './testing/open-test-state.ts';
 
@@ -48,7 +48,7 @@ it('confirmed commits survive a kill at any moment', async () => {
     const acknowledged = await killedWriter(Math.random() * 250);
     expect(acknowledged).toBeGreaterThan(0);
     const logger = new MemoryLogger();
-    const { opening, store } = openTestState(directory, logger);
+    const { opening, store } = await openTestState(directory, logger);
     expect(opening.how).toBe('unclean');
     expect(logger.lines).toEqual([]);
     const { numbers, alerts } = takeAll(opening);
@@ -75,7 +75,7 @@ async function fullDisk(mode: string, kib: number): Promise<string> {
 
 it('a full disk rejects writes, keeps existing data and recovers', async () => {
   expect(await fullDisk('fill', 2048)).toContain('cannot write to');
-  const { opening, store } = openTestState(directory);
+  const { opening, store } = await openTestState(directory);
   const { silences, alerts } = takeAll(opening);
   expect(silences.map(({ id }) => id)).toEqual(['after', 'kept']);
   expect(alerts.length).toBeGreaterThan(10);
@@ -83,11 +83,11 @@ it('a full disk rejects writes, keeps existing data and recovers', async () => {
 }, 30_000);
 
 it('startup on a full disk loads everything, and writes resume once there is space', async () => {
-  const previous = openTestState(directory);
+  const previous = await openTestState(directory);
   await previous.store.commit([[anAlert(1), anAlert(2)]]);
   await previous.store.close();
   expect(await fullDisk('read', 16)).toMatch(/^2 alerts; cannot write to /);
-  const { opening, store } = openTestState(directory);
+  const { opening, store } = await openTestState(directory);
   const { silences, alerts } = takeAll(opening);
   expect([silences.length, alerts.length]).toEqual([1, 2]);
   await store.close();
@@ -95,7 +95,7 @@ it('startup on a full disk loads everything, and writes resume once there is spa
 
 it('a long read transaction does not block writes, and the WAL shrinks afterwards', async () => {
   const MIB = 1024 * 1024;
-  const { store } = openTestState(directory);
+  const { store } = await openTestState(directory);
   await store.commit([[anAlert(1)]]);
   const reader = new DatabaseSync(stateFile(directory));
   reader.exec('BEGIN');

@@ -9,7 +9,7 @@ import { writeAlertmanagerFiles } from './alertmanager-files.ts';
 import type { StoredRecords, StoredState } from './change.ts';
 import { markExported } from './import-alertmanager.ts';
 import { readLegacyStore } from './lmdb/legacy-store.ts';
-import { lmdbStateFile, stateFile } from './open-state.ts';
+import { lmdbStateFile, stateFile } from './state-files.ts';
 import { connectToRead, missingFeature } from './sqlite/connection.ts';
 import { loadRecords } from './sqlite/load.ts';
 import { isCorruption, primaryCodeOf, SQLITE_BUSY } from './sqlite/result-codes.ts';

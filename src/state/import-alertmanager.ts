@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
@@ -9,17 +9,17 @@ import { codeOf } from './directory-access.ts';
 import { NOTIFICATION_FORMAT, SILENCE_FORMAT } from './records/alertmanager-formats.ts';
 import type { RecordFormat } from './records/record-kind.ts';
 import { type LogRecord, nsToMs, type SilenceRecord } from './records/records.ts';
+import { exportedFile } from './state-files.ts';
 
 /** The only marker of releases up to 0.6.0. Still written, so that they do not import again after a rollback. */
 const IMPORTED = 'imported';
 /** The checksum of a file that has never been imported. */
 const NO_CHECKSUM = 0;
-const EXPORTED_FILE = join('tocsin', 'exported');
 
 export interface AlertmanagerImport {
   readonly silences: readonly SilenceRecord[];
   readonly log: readonly LogRecord[];
-  /** The numbers to store with the records. */
+  /** The numbers to store with the records, including unchanged ones. */
   readonly markers: ReadonlyMap<string, number>;
 }
 
@@ -38,7 +38,7 @@ export function importAlertmanagerFiles(
   { directory, numbers, lives, isSalvaged }: ImportOptions,
   logger: Logger,
 ): AlertmanagerImport {
-  const markers = new Map(numbers.has(IMPORTED) ? [] : [[IMPORTED, 1]]);
+  const markers = new Map([[IMPORTED, 1]]);
   // Without a checksum, only a record that was written after Tocsin last ran is known to be new.
   const lastAliveMs = numbers.has(IMPORTED) || isSalvaged ? lives.at(-1)?.aliveMs : undefined;
   const report = (err: string): void =>
@@ -55,13 +55,13 @@ export function importAlertmanagerFiles(
     } catch (error) {
       const isMissing = codeOf(error) === 'ENOENT';
       if (!isMissing) report(messageOf(error));
-      if (known === undefined && (isMissing || lastAliveMs === undefined))
-        markers.set(marker, NO_CHECKSUM);
+      if (known !== undefined || isMissing || lastAliveMs === undefined)
+        markers.set(marker, known ?? NO_CHECKSUM);
       return [];
     }
     const checksum = checksumOf(bytes);
-    if (checksum === known) return [];
     markers.set(marker, checksum);
+    if (checksum === known) return [];
     if (lastAliveMs !== undefined && !isSalvaged && isOwnExport(directory, checksum)) return [];
     const { records, problem } = decodeAlertmanagerFile(bytes, format);
     if (problem !== undefined) report(`${path}: ${problem}`);
@@ -85,12 +85,14 @@ export function markExported(directory: string): void {
   const checksums = Object.values(ALERTMANAGER_FILES).map((name) =>
     checksumOf(readFileSync(join(directory, name))),
   );
-  writeFileSync(join(directory, EXPORTED_FILE), checksums.join('\n'));
+  // An earlier export may have run as another user.
+  rmSync(exportedFile(directory), { force: true });
+  writeFileSync(exportedFile(directory), checksums.join('\n'));
 }
 
 function isOwnExport(directory: string, checksum: number): boolean {
   try {
-    return readFileSync(join(directory, EXPORTED_FILE), 'utf8').split('\n').includes(`${checksum}`);
+    return readFileSync(exportedFile(directory), 'utf8').split('\n').includes(`${checksum}`);
   } catch {
     return false;
   }

@@ -16,7 +16,7 @@ import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
 import { nsToMs } from './records/records.ts';
 import { exportState } from './export-state.ts';
-import { lmdbStateFile, stateFile } from './open-state.ts';
+import { lmdbStateFile, stateFile } from './state-files.ts';
 import { aSilence } from './testing/changes.ts';
 import { openTestState, takeAll } from './testing/open-test-state.ts';
 
@@ -51,7 +51,7 @@ beforeEach(() => {
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 async function opened(logger = new MemoryLogger()): Promise<All & { readonly how: string }> {
-  const { opening, store } = openTestState(directory, logger);
+  const { opening, store } = await openTestState(directory, logger);
   const all = takeAll(opening);
   await store.close();
   return { how: opening.how, ...all };
@@ -142,7 +142,7 @@ it('completes an interrupted import at the next startup', async () => {
   expect(taken.silences).toHaveLength(12);
   // Interrupted between the two renames: data written since then is kept.
   renameSync(`${legacyFile}.imported`, legacyFile);
-  const { store } = openTestState(directory);
+  const { store } = await openTestState(directory);
   await store.commit([[{ kind: 'silence', record: aSilence('new') }]]);
   await store.close();
   renameSync(`${legacyFile}.imported`, legacyFile);

@@ -4,12 +4,13 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { Change } from './change.ts';
-import { type OpenState, stateFile } from './open-state.ts';
+import { stateFile } from './state-files.ts';
+import type { Storage } from './storage.ts';
 import { aNotification, anAlert, aSilence } from './testing/changes.ts';
 import { openTestState, takeAll } from './testing/open-test-state.ts';
 
 let directory: string;
-let open: OpenState[] = [];
+let open: Storage[] = [];
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), 'tocsin-state-'));
 });
@@ -19,8 +20,8 @@ afterEach(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-function opened(): OpenState {
-  const state = openTestState(directory);
+async function opened(): Promise<Storage> {
+  const state = await openTestState(directory);
   open.push(state);
   return state;
 }
@@ -29,11 +30,11 @@ function opened(): OpenState {
 async function after(
   ...commits: readonly (readonly Change[])[]
 ): Promise<ReturnType<typeof takeAll>> {
-  const { store } = openTestState(directory);
+  const { store } = await openTestState(directory);
   for (const changes of commits) await store.commit([[{ kind: 'alive', atMs: 1000 }, ...changes]]);
   await store.commit([[{ kind: 'closed' }]]);
   await store.close();
-  return takeAll(opened().opening);
+  return takeAll((await opened()).opening);
 }
 
 describe('stored state', () => {
@@ -116,7 +117,7 @@ describe('stored state', () => {
   });
 
   it('has all of a commit or none of it', async () => {
-    const { store } = opened();
+    const { store } = await opened();
     await store.commit([[anAlert(1)]]);
     const wrong = { kind: 'number', name: 'x', value: 'no number' as unknown as number } as const;
     await expect(store.commit([[anAlert(2)], [wrong]])).rejects.toMatchObject({
@@ -124,14 +125,16 @@ describe('stored state', () => {
     });
     await store.commit([[anAlert(3)]]);
     await open.pop()?.store.close();
-    expect(takeAll(opened().opening).alerts.map(({ id }) => id)).toEqual([1, 3]);
+    expect(takeAll((await opened()).opening).alerts.map(({ id }) => id)).toEqual([1, 3]);
   });
 });
 
 describe('opening fails', () => {
-  it('if another process uses the directory', () => {
-    opened();
-    expect(() => openTestState(directory)).toThrow('another process uses the data directory');
+  it('if another process uses the directory', async () => {
+    await opened();
+    await expect(openTestState(directory)).rejects.toThrow(
+      'another process uses the data directory',
+    );
   });
 
   it('if a later release wrote the store', async () => {
@@ -140,11 +143,11 @@ describe('opening fails', () => {
     const db = new DatabaseSync(stateFile(directory));
     db.exec('PRAGMA user_version = 99');
     db.close();
-    expect(() => openTestState(directory)).toThrow('was written by a later release');
+    await expect(openTestState(directory)).rejects.toThrow('was written by a later release');
   });
 
-  it('if the directory cannot be created', () => {
+  it('if the directory cannot be created', async () => {
     writeFileSync(join(directory, 'tocsin'), 'in the way');
-    expect(() => openTestState(directory)).toThrow('cannot write to');
+    await expect(openTestState(directory)).rejects.toThrow('cannot write to');
   });
 });

@@ -3,15 +3,20 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { Registry } from '@prometheus-io/client';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
 import { VirtualClock } from '../base/virtual-clock.ts';
-import { NOTHING_STORED } from './change.ts';
-import { stateFile } from './open-state.ts';
+import { stateFile } from './state-files.ts';
 import { DISK_TIMEOUT_MS, openStorage } from './open-storage.ts';
 import { StorageMetrics } from './storage.metrics.ts';
+import type { Opening } from './state-store.ts';
 import type { Storage } from './storage.ts';
+import { anAlert, aSilence } from './testing/changes.ts';
+import { takeAll } from './testing/open-test-state.ts';
+import { DataDirectory } from './data-directory.ts';
+import { SqliteStore } from './sqlite/sqlite-store.ts';
 
 let directory: string;
 let clock: VirtualClock;
@@ -27,24 +32,60 @@ afterEach(() => rmSync(directory, { recursive: true, force: true }));
 const opened = (): Promise<Storage> =>
   openStorage({ directory, clock, logger, metrics: new StorageMetrics(new Registry()) });
 
-it('runs from memory, and saves nothing, if the disk does not respond at startup', async () => {
+it('starts without the state if the disk does not respond, and loads it once it does', async () => {
+  const previous = await opened();
+  await previous.store.commit([[{ kind: 'silence', record: aSilence('a') }]]);
+  await previous.store.close();
   // Opening a named pipe blocks until its other end is opened.
-  execFileSync('mkfifo', [stateFile(directory)]);
+  const pipe = join(directory, 'silences');
+  execFileSync('mkfifo', [pipe]);
   const opening = opened();
-  await clock.advance(DISK_TIMEOUT_MS);
-  const storage = await opening;
-  let isClosed = false;
-  const closed = storage.store.close().then(() => (isClosed = true));
-  await clock.advance(0);
-  expect(isClosed).toBe(false);
-  await (await open(stateFile(directory), 'w')).close();
-  await closed;
+  let storage: Storage | undefined;
+  void opening.then((each) => (storage = each));
+  while (storage === undefined) await clock.advance(DISK_TIMEOUT_MS).then(() => setImmediate());
 
-  expect(storage.opening.take()).toEqual(NOTHING_STORED);
-  expect(storage.directory).toBeUndefined();
-  const reason = expect.stringContaining('did not respond for 15s at startup; restart Tocsin');
-  expect(logger.lines).toMatchObject([{ level: 'error', fields: { err: reason } }]);
-  await expect(storage.store.commit([[]])).rejects.toMatchObject({ message: reason });
+  const problem = expect.stringContaining('did not respond for 15s');
+  expect(storage.opening).toMatchObject({ how: 'partial', problem });
+  expect(storage.opening.take().silences).toEqual([]);
+  expect(logger.lines).toMatchObject([{ level: 'error', fields: { err: problem } }]);
+  await expect(storage.store.commit([[]])).rejects.toThrow('is not loaded');
+  await expect(storage.file('replicas').write('')).rejects.toThrow('is not locked');
+
+  const { store } = storage;
+  const load = (): Promise<Opening> => store.load().catch(load);
+  const loaded = load();
+  const otherEnd = await open(pipe, 'w');
+  rmSync(pipe);
+  await otherEnd.close();
+  expect((await loaded).take().silences).toEqual([aSilence('a')]);
+  await store.commit([[]]);
+  await store.close();
+});
+
+it('omits a state that was read without the lock, unless it has changed since', async () => {
+  const write = async (atMs: number): Promise<void> => {
+    const { store } = await opened();
+    await store.commit([[{ kind: 'alive', atMs }, anAlert(atMs)]]);
+    await store.close();
+  };
+  const options = { clock, logger, metrics: new StorageMetrics(new Registry()) };
+  const alertCountsAfter = async (between: () => Promise<void>): Promise<number[]> => {
+    const store = new SqliteStore({
+      ...options,
+      directory: new DataDirectory(directory, clock, logger),
+    });
+    const owner = await opened();
+    await expect(store.load()).rejects.toThrow('another process');
+    const unlocked = takeAll(store.readUnlocked());
+    await owner.store.close();
+    await between();
+    const loaded = takeAll(await store.load());
+    await store.close();
+    return [unlocked.alerts.length, loaded.alerts.length];
+  };
+  await write(1);
+  expect(await alertCountsAfter(() => Promise.resolve())).toEqual([1, 0]);
+  expect(await alertCountsAfter(() => write(2))).toEqual([1, 2]);
 });
 
 it('does not start if another process uses the directory', async () => {

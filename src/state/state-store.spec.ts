@@ -12,9 +12,9 @@ import { storeContract } from './testing/store-contract.ts';
 storeContract('SQLite', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'tocsin-state-'));
   return {
-    open: () => {
-      const { opening, store } = openTestState(directory);
-      return Promise.resolve({ store, kept: takeAll(opening) });
+    open: async () => {
+      const { opening, store } = await openTestState(directory);
+      return { store, kept: takeAll(opening) };
     },
     drop: () => rm(directory, { recursive: true }),
   };

@@ -46,7 +46,7 @@ withPostgres(() => {
   beforeAll(async () => {
     directory = mkdtempSync(join(tmpdir(), 'tocsin-copy-'));
     postgres = await Postgres.start();
-    const { store } = openTestState(path('old'));
+    const { store } = await openTestState(path('old'));
     const silences = Array.from({ length: 1200 }, (_, i) => aSilence(`s${i}`));
     const changes = silences.map((record) => ({ kind: 'silence', record }) as const);
     await store.commit([changes, [{ kind: 'notification', record: aNotification('g') }]]);
@@ -76,7 +76,7 @@ withPostgres(() => {
 Found 3 history entries; copied 3`;
       expect(await copy(path('old'), url)).toBe(all);
       expect(await copy(url, path('new'))).toBe(all);
-      const { opening, store } = openTestState(path('new'));
+      const { opening, store } = await openTestState(path('new'));
       const { silences, notifications, records } = opening.take();
       await store.close();
       expect(silences).toHaveLength(1200);
@@ -96,7 +96,7 @@ Found 3 history entries; copied 3`;
 
     it('keeps newer records in the destination', async () => {
       const url = postgres.url('later');
-      const { store } = openTestState(path('later'));
+      const { store } = await openTestState(path('later'));
       const record = aSilence('s7', { updatedAtNs: 1_700_000_000_123_456_790n, comment: 'later' });
       await store.commit([[{ kind: 'silence', record }]]);
       await store.close();
@@ -106,7 +106,7 @@ Found 3 history entries; copied 3`;
     });
 
     it('rejects a directory that is in use or empty', async () => {
-      const { store } = openTestState(path('open'));
+      const { store } = await openTestState(path('open'));
       expect(await copy(path('old'), path('open'))).toContain('1 tocsin: error');
       await store.close();
       expect(await copy(path('nothing'), path('open'))).toContain('state store not found');

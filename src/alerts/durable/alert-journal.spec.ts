@@ -17,7 +17,8 @@ import { AlertsMetrics } from '../alerts.metrics.ts';
 import { ID_ANNOTATION } from '../source-identity.ts';
 import { AlertBuilder, type AlertOverrides } from '../testing/builders.ts';
 import { noHeapLimit } from '../testing/heap-limit.ts';
-import { AlertJournal, type RestoredAlerts } from './alert-journal.ts';
+import { AlertJournal } from './alert-journal.ts';
+import type { RestoredAlerts } from './stored-alerts.ts';
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
@@ -35,6 +36,7 @@ class Process {
   readonly onDisk: MemoryStore;
   readonly store: AlertStore;
   readonly restored: RestoredAlerts;
+  readonly absenceMs: number;
   readonly logger = new MemoryLogger();
   readonly #builder = new AlertBuilder(start);
   readonly journal: AlertJournal;
@@ -53,6 +55,7 @@ class Process {
     this.journal = new AlertJournal({ clock, logger, isHeld: (labels) => this.#held.has(labels) });
     const target = { interner, store: this.store, heapLimit: noHeapLimit(), nowMs: clock.now() };
     this.restored = finish(this.journal.restore(target, disk.stored));
+    this.absenceMs = clock.now() - (disk.stored.lives.at(-1)?.aliveMs ?? clock.now());
     this.#held = new Set(this.restored.open.map(({ labels }) => labels));
     this.journal.follow(this.store);
     const queue = new ChangeQueue(
@@ -196,7 +199,7 @@ describe('an end time that passes during downtime', () => {
     before.put('A', { endsAtMs: start + 2 * MINUTE });
     await clock.advance(MINUTE);
     const after = await before.crash(10 * MINUTE);
-    expect(after.restored.absenceMs).toBe(10 * MINUTE);
+    expect(after.absenceMs).toBe(10 * MINUTE);
     expect(after.open).toEqual(['A']);
     expect([...after.store.values()][0]?.endsAtMs).toBe(start + 12 * MINUTE);
   });
@@ -263,7 +266,7 @@ describe('an end time that passes during downtime', () => {
       await clock.advance(MINUTE);
       before.put('A', { endsAtMs: start + 10 * MINUTE + byMs, annotations: { value: '2' } });
       await clock.advance(MINUTE);
-      expect((await before.crash(5 * SECOND)).restored.absenceMs).toBe(absenceSeconds * SECOND);
+      expect((await before.crash(5 * SECOND)).absenceMs).toBe(absenceSeconds * SECOND);
     },
   );
 });
@@ -441,7 +444,7 @@ describe('random operation sequences', () => {
         const written = before.state();
         before.put('late');
         const after = await before.crash();
-        const { absenceMs, open } = after.restored;
+        const [{ absenceMs }, { open }] = [after, after.restored];
         // An alert held by a group is restored even if the store collected it.
         const names = new Set([...written.keys(), ...open.map(nameOf)]);
         expect(new Set(after.state().keys())).toEqual(names);

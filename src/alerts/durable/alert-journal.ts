@@ -1,17 +1,20 @@
 import type { Clock } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { TimeDetail } from '../../base/time-format.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
-import type { LabelInterner } from '../../labels/interner.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
-import type { Change, ProcessRun, StoredState } from '../../state/change.ts';
+import type { Change } from '../../state/change.ts';
 import { type Alert, isResolvedAt, MAX_RESENT_LIFETIME_MS, TIME_TOLERANCE_MS } from '../alert.ts';
 import type { AlertStore } from '../alert-store.ts';
 import { firingOf, isSameFiring } from '../firing/firing.ts';
-import type { HeapLimit } from '../heap-limit.ts';
-import { alertOf, alertRow, isFromSource, isStale } from './alert-rows.ts';
+import { alertRow } from './alert-rows.ts';
 import { idOf, isResent, NO_SLOT, type SendState, sendStateOf, slotOf } from './journal-slot.ts';
+import {
+  readStoredAlerts,
+  type RestoredAlerts,
+  type RestoreTarget,
+  type StoredAlerts,
+} from './stored-alerts.ts';
 
 /** Changes serialized per event loop turn. */
 const PAGE_SIZE = 500;
@@ -23,48 +26,12 @@ const PAGE_CHARS = 1_000_000;
  * it.
  */
 const LIFETIME_TOLERANCE = 1 / 4;
-/** Measured heap space that dispatching adds to a restored alert, and to a stored group with its notification log entry. */
-const DISPATCH_BYTES_PER_ALERT = 150;
-const DISPATCH_BYTES_PER_GROUP = 4200;
 
 export interface AlertJournalOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   /** Whether an aggregation group holds the alert. Not called before `follow`. */
   readonly isHeld: (labels: LabelSet) => boolean;
-}
-
-export interface RestoreTarget {
-  readonly interner: LabelInterner;
-  readonly store: AlertStore;
-  readonly heapLimit: HeapLimit;
-  /** Startup time, in wall-clock milliseconds. */
-  readonly nowMs: number;
-}
-
-export interface RestoredAlerts {
-  /** Number of alerts in the store. */
-  readonly count: number;
-  /** Number of alerts that exceeded the heap limit. */
-  readonly dropped: number;
-  /** Number of alerts that expired during a long downtime. */
-  readonly stale: number;
-  /** The alerts to dispatch again: firing, or resolved but not yet notified. */
-  readonly open: readonly Alert[];
-  /** The downtime. 0 if it is unknown because the clock was set back. */
-  readonly absenceMs: number;
-  /** When the previous process was last alive, by its wall clock. Undefined on the first start. */
-  readonly lastAliveMs: number | undefined;
-}
-
-type StoredAlerts = Pick<StoredState, 'alerts' | 'alertCount' | 'groups' | 'lives'>;
-
-interface ReadAlerts {
-  readonly found: ReadonlyMap<LabelSet, Alert>;
-  /** The alerts whose resolution was notified. */
-  readonly notified: ReadonlySet<Alert>;
-  readonly dropped: number;
-  readonly stale: number;
 }
 
 interface PendingChanges {
@@ -97,23 +64,31 @@ export class AlertJournal {
   #nextEndMs = Infinity;
   /** A lower bound for the start of the last hour of the firing alerts that were sent once. */
   #nextLastHourMs = Infinity;
-  #previousRuns: readonly ProcessRun[] = [];
 
   constructor(options: AlertJournalOptions) {
     this.#options = options;
   }
 
-  /** Oldest first, once `restore` has run. */
-  get previousRuns(): readonly ProcessRun[] {
-    return this.#previousRuns;
-  }
-
-  /** Loads the stored alerts without notifying the store's subscribers. */
+  /** Loads the stored alerts at startup, without notifying the store's subscribers. */
   *restore(target: RestoreTarget, stored: StoredAlerts): Steps<RestoredAlerts> {
-    const { store, heapLimit, nowMs } = target;
+    const { store, nowMs } = target;
     this.#store = store;
-    const { found, notified, dropped, stale } = yield* this.#read(target, stored);
-    if (dropped > 0) heapLimit.recordRejected('storage', dropped);
+    const found = new Map<LabelSet, Alert>();
+    const notified = new Set<Alert>();
+    const skipped = yield* readStoredAlerts(target, stored, this.#options.logger, (row, alert) => {
+      this.#nextId = Math.max(this.#nextId, row.id + 1);
+      // A skipped alert would miss its resolution, and fire again after a later restart.
+      if (alert === undefined) {
+        this.#pending.deleted.push(row.id);
+        return;
+      }
+      const { labels } = alert;
+      // Duplicate labels occur only in a corrupt database. The later row wins.
+      if (found.has(labels)) this.#pending.deleted.push(idOf(labels.journalSlot));
+      labels.journalSlot = slotOf(row.id, row.times.resent ? 'resent' : 'once');
+      found.set(labels, alert);
+      if (row.times.notified) notified.add(alert);
+    });
     yield* forEachInSteps(found.values(), (alert) => store.restore([alert], nowMs));
     const open: Alert[] = [];
     yield* forEachInSteps(found, ([labels, alert]) => {
@@ -129,55 +104,8 @@ export class AlertJournal {
       if (isOpen && !isStored) this.#collected.set(labels, alert);
       if (isOpen) open.push(alert);
     });
-    this.#previousRuns = stored.lives;
-    const lastAliveMs = stored.lives.at(-1)?.aliveMs;
-    store.beginStartup(nowMs, lastAliveMs);
-    const absenceMs = Math.max(0, nowMs - (lastAliveMs ?? nowMs));
-    return { count: store.size, dropped, stale, open, absenceMs, lastAliveMs };
-  }
-
-  /**
-   * Parses rows, oldest first, and assigns their slots. Rows that exceed the heap limit are deleted:
-   * they would miss their resolution, and fire again after a later restart.
-   */
-  *#read({ interner, heapLimit, nowMs }: RestoreTarget, stored: StoredAlerts): Steps<ReadAlerts> {
-    const { alerts, lives } = stored;
-    const bytesPerAlert = dispatchBytesPerAlert(stored);
-    const found = new Map<LabelSet, Alert>();
-    const notified = new Set<Alert>();
-    let dropped = 0;
-    let stale = 0;
-    yield* forEachInSteps(alerts, (row) => {
-      this.#nextId = Math.max(this.#nextId, row.id + 1);
-      if (isStale(row, lives, nowMs)) {
-        this.#pending.deleted.push(row.id);
-        stale++;
-        return;
-      }
-      if (!heapLimit.canRestore(found.size * bytesPerAlert, isFromSource(row))) {
-        this.#pending.deleted.push(row.id);
-        dropped++;
-        return;
-      }
-      try {
-        const alert = alertOf(row, interner, { lives, nowMs });
-        const { labels } = alert;
-        // Duplicate labels occur only in a corrupt database. The later row wins.
-        if (found.has(labels)) this.#pending.deleted.push(idOf(labels.journalSlot));
-        labels.journalSlot = slotOf(row.id, row.times.resent ? 'resent' : 'once');
-        found.set(labels, alert);
-        if (row.times.notified) notified.add(alert);
-      } catch (error) {
-        const fields = { id: row.id, err: messageOf(error) };
-        this.#options.logger.error('failed to read stored alert; skipping it', fields);
-      }
-    });
-    if (stale > 0)
-      this.#options.logger.warn(
-        'stored alerts expired during a long downtime; waiting for senders to resend them',
-        { alerts: stale },
-      );
-    return { found, notified, dropped, stale };
+    store.beginStartup(nowMs, stored.lives.at(-1)?.aliveMs);
+    return { ...skipped, count: store.size, open };
   }
 
   /** Subscribes to the store. Call after dispatching the alerts that `restore` returned. */
@@ -342,11 +270,6 @@ export class AlertJournal {
     const resent = isResent(labels.journalSlot);
     return { kind: 'alert', row: alertRow(id, alert, { resent, notified: isResolved && !isHeld }) };
   }
-}
-
-function dispatchBytesPerAlert({ groups, alertCount = Infinity }: StoredAlerts): number {
-  const groupsPerAlert = groups.length / Math.max(1, alertCount);
-  return DISPATCH_BYTES_PER_ALERT + groupsPerAlert * DISPATCH_BYTES_PER_GROUP;
 }
 
 /** Whether the alert is unchanged except for an extended end time. */

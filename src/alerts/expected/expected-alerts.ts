@@ -83,9 +83,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
     return () => this.replace(config.extensions?.expectedAlerts ?? []);
   }
 
-  /**
-   * Applies a configuration. Also restores senders from the stored records and alerts.
-   */
+  /** Applies a configuration. */
   replace(expectations: readonly Expectation[]): void {
     this.metrics.reset();
     const previous = new Map(this.#all.map((each) => [each.expectation.name, each]));
@@ -95,6 +93,11 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
       if (known?.expectation.groupBy.join() === expectation.groupBy.join()) next.inherit(known);
       return next;
     });
+    this.restoreSenders();
+  }
+
+  /** Finds senders in the records and alerts. Call it again when stored ones are merged. */
+  restoreSenders(): void {
     for (const record of this.#records.values()) if (!record.isDeleted) this.#applyRecord(record);
     if (this.#all.length > 0) for (const alert of this.store.values()) this.#discoverSenders(alert);
     for (const expected of this.#all) this.#restoreHeartbeats(expected);

@@ -344,7 +344,7 @@ export class SharedAlerts {
 
     const key = keyOf(alert.labels);
     if (previous === undefined) this.#labels.set(key, alert.labels);
-    if (origin === 'internal') {
+    if (origin === 'internal' || origin === 'storage') {
       this.#unconfirmed.add(alert);
       return;
     }

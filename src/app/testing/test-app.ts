@@ -42,10 +42,10 @@ export function configOf(clock: Clock, main: string, extensions = ''): LoadedCon
 
 /** One process's view of a disk that may outlive it. */
 export function storageOf(disk: MemoryDisk, store: StateStore): Storage {
-  const { stored, files } = disk;
+  const { files } = disk;
   return {
     store,
-    opening: { how: stored.lives.length === 0 ? 'new' : 'unclean', take: () => stored },
+    opening: disk.open(),
     directory: undefined,
     file: (name) => ({
       read: () => files.get(name),

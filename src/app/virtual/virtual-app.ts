@@ -11,6 +11,7 @@ import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { HistoryStore } from '../../history/history-store.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { NOTHING_STORED } from '../../state/change.ts';
+import type { Opening } from '../../state/state-store.ts';
 import type { Storage } from '../../state/storage.ts';
 import type { Adapters } from '../adapters.module.ts';
 import { AppModule } from '../app.module.ts';
@@ -42,9 +43,17 @@ const DISCARDING_HISTORY: HistoryStore = {
   close: () => Promise.resolve(),
 };
 
+const NEW_STORE: Opening = { how: 'new', take: () => NOTHING_STORED };
+
 const DISCARDING_STORAGE: Storage = {
-  store: { isEphemeral: true, commit: () => Promise.resolve(), close: () => Promise.resolve() },
-  opening: { how: 'new', take: () => NOTHING_STORED },
+  store: {
+    isEphemeral: true,
+    isLoaded: true,
+    load: () => Promise.resolve(NEW_STORE),
+    commit: () => Promise.resolve(),
+    close: () => Promise.resolve(),
+  },
+  opening: NEW_STORE,
   directory: undefined,
   file: () => ({ read: () => undefined, write: () => Promise.resolve() }),
 };

@@ -97,7 +97,26 @@ export class Records {
     return collection;
   }
 
+  /** Fills the empty sets at startup. */
   restore(stored: StoredRecords): void {
+    for (const [{ set }, records] of this.#byKind(stored)) set.restore(records, this.clock.now());
+  }
+
+  /** Merges records from the local disk as if a peer had sent them. */
+  merge(stored: StoredRecords): void {
+    const nowMs = this.clock.now();
+    for (const [{ set }, records] of this.#byKind(stored))
+      for (const record of records) set.merge(record, nowMs);
+  }
+
+  /** The valid records of one kind. */
+  decode<T extends object>(kind: RecordKind<T>, records: readonly EncodedRecord[]): T[] {
+    return records.flatMap(
+      (each) => (each.kind === kind.name && (this.#decode(each) as T | undefined)) || [],
+    );
+  }
+
+  *#byKind(stored: StoredRecords): Generator<readonly [Registration, readonly object[]]> {
     const decoded = new Map([...this.#registrations.keys()].map((name) => [name, Array<object>()]));
     for (const encoded of stored.records) {
       const record = this.#decode(encoded);
@@ -106,8 +125,10 @@ export class Records {
       else if (encoded.expires > msToNs(this.clock.now())) this.#unknown.set(key, encoded);
       else this.queue.keep(key, { kind: 'record-gone', of: encoded });
     }
-    for (const { kind, set } of this.registrations)
-      set.restore(kind.table?.read(stored) ?? decoded.get(kind.name) ?? [], this.clock.now());
+    for (const registration of this.registrations) {
+      const { table, name } = registration.kind;
+      yield [registration, table?.read(stored) ?? decoded.get(name) ?? []];
+    }
   }
 
   /** Starts replication, and with it the cluster, if there is one. Call `restore` first. */
@@ -122,7 +143,7 @@ export class Records {
     }
     this.clock.onStep(() => database.state.readAgain());
     database.start(
-      { merge: (records) => this.#merge(records), all: () => this.#allEncoded() },
+      { merge: (records) => this.#mergeEncoded(records), all: () => this.#allEncoded() },
       this.scheduler,
     );
   }
@@ -150,7 +171,7 @@ export class Records {
     return (record) => replicator.push(record);
   }
 
-  #merge(records: readonly EncodedRecord[]): void {
+  #mergeEncoded(records: readonly EncodedRecord[]): void {
     const nowMs = this.clock.now();
     for (const encoded of records) {
       const record = this.#decode(encoded);
@@ -174,7 +195,7 @@ export class Records {
       for (const record of set.values()) yield encodeRecord(kind, record);
   }
 
-  /** Everything that a corrupt store is rewritten with. */
+  /** Everything that the local store is rewritten with. */
   *#allChanges(): Generator<Change> {
     for (const record of this.#unknown.values()) yield { kind: 'record', record };
     for (const { kind, set } of this.registrations)

@@ -104,7 +104,7 @@ export class EnabledEventRecording implements EventRecording {
     if (!this.#recorder.isOn) return;
     // After the dispatcher, which then knows the routes of each alert.
     this.#unsubscribe = this.#deps.store.subscribe('event-recorder', (alerts, replaced, origin) => {
-      if (origin !== 'peer') this.#recordAlerts(alerts, replaced);
+      if (origin !== 'peer' && origin !== 'storage') this.#recordAlerts(alerts, replaced);
     });
   }
 

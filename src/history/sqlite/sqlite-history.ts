@@ -3,6 +3,7 @@ import { CodedError, messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { moduleUrl } from '../../base/node/module-url.ts';
 import { WorkerClient } from '../../base/node/worker-client.ts';
+import { stateDirectory } from '../../state/state-files.ts';
 import { RejectedDataError } from '../../state/write-errors.ts';
 import type { HistoryEvent } from '../history-event.ts';
 import type {
@@ -24,15 +25,18 @@ const THREAD = moduleUrl({
 
 /** Path of the history database under `--storage.path`. */
 export function historyFile(storagePath: string): string {
-  return join(storagePath, 'tocsin', 'history.db');
+  return join(stateDirectory(storagePath), 'history.db');
 }
 
 /** Stores the history in a separate SQLite database, accessed from a worker thread. */
 export class SqliteHistory implements HistoryStore {
   readonly #worker: WorkerClient<Request, Reply, string>;
+  readonly #expectLocked: () => void;
   #isClosed = false;
 
-  constructor(options: HistoryFileOptions, logger: Logger) {
+  /** `expectLocked` throws while this process may not use the directory. */
+  constructor(options: HistoryFileOptions, logger: Logger, expectLocked = (): void => undefined) {
+    this.#expectLocked = expectLocked;
     this.#worker = new WorkerClient({
       name: 'history',
       url: THREAD,
@@ -85,6 +89,7 @@ export class SqliteHistory implements HistoryStore {
   async #call<M extends Method>(method: M, argument: unknown): Promise<ResultOf<M>> {
     // A call after close would start a thread that nothing stops.
     if (this.#isClosed) throw new CodedError('history', 'the history is closed');
+    this.#expectLocked();
     const reply = await this.#worker.call({ method, argument }).catch((error: unknown) => {
       throw new CodedError('history', messageOf(error));
     });

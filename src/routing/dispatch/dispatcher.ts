@@ -208,7 +208,7 @@ export class Dispatcher {
 
   /**
    * Resumes the previous process's groups whose routes are unchanged, and routes `alerts`: the
-   * stored alerts that are firing or not yet notified as resolved. Call before any `accept`.
+   * stored alerts that are firing or not yet notified as resolved. Running groups keep their timers.
    * No group flushes before the last step.
    */
   *restore(saved: SavedGroups, alerts: readonly Alert[]): Steps<void> {

@@ -52,7 +52,7 @@ export function* restoreGroups(
   yield* resumeExtension(context, 'restart');
 }
 
-/** Skips groups whose route was removed or changed. Of two with the same labels, the later wins. */
+/** Skips groups that are running, or whose route was removed or changed. Of two with the same labels, the later wins. */
 function* createSavedGroups(
   { registry, flusher }: DispatchContext,
   groups: readonly SavedGroup[],
@@ -63,7 +63,7 @@ function* createSavedGroups(
     const route = routes.get(saved.route);
     if (route === undefined || groupingOf(route) !== saved.grouping) return;
     const duplicate = registry.index.get(route.index, saved.labels);
-    if (duplicate !== undefined) created.delete(duplicate);
+    if (duplicate !== undefined && !created.delete(duplicate)) return;
     created.set(registry.create(route, saved.labels, flusher), saved);
   });
   return created;

@@ -38,6 +38,11 @@ export function load(db: DatabaseSync): StoredState {
   return { ...small, alerts: allAlerts(page), alertCount };
 }
 
+export function lastRunOf(db: DatabaseSync): ProcessRun | undefined {
+  const row = db.prepare('SELECT * FROM life ORDER BY id DESC LIMIT 1').get();
+  return row && processRunOf(row);
+}
+
 /** Checks the structure of all pages, in about 0.1 s for 200,000 alerts. */
 function checkIntegrity(db: DatabaseSync): void {
   const found = db.prepare('PRAGMA quick_check(1)').get()?.['quick_check'];

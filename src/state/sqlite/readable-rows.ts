@@ -19,13 +19,17 @@ interface Column {
   readonly pk: number;
 }
 
-/** Reads the rows of a table around its corrupt pages. Never throws. */
-export function readableRows(db: DatabaseSync, table: string): ReadableRows {
+/** Reads the rows of a table around its corrupt pages, which it stops searching once `isOverdue`. Never throws. */
+export function readableRows(
+  db: DatabaseSync,
+  table: string,
+  isOverdue: () => boolean,
+): ReadableRows {
   try {
     const columns = columnsOf(table);
     const key = columns.filter(({ pk }) => pk > 0).sort((a, b) => a.pk - b.pk);
     const hasRowId = key.length === 1 && key[0]?.type === 'INTEGER';
-    const found = hasRowId ? byRowId(db, table) : fromBothEnds(db, table, key);
+    const found = hasRowId ? byRowId(db, table, isOverdue) : fromBothEnds(db, table, key);
     const rows = found.rows.filter((row) => columns.every((column) => hasType(row, column)));
     return { rows, isComplete: found.isComplete && rows.length === found.rows.length };
   } catch {
@@ -48,9 +52,10 @@ function hasType(row: Row, { name, type, notnull, pk }: Column): boolean {
   return type === 'TEXT' ? typeof value === 'string' : ArrayBuffer.isView(value);
 }
 
-function byRowId(db: DatabaseSync, table: string): ReadableRows {
+function byRowId(db: DatabaseSync, table: string, isOverdue: () => boolean): ReadableRows {
   const select = db.prepare(`SELECT * FROM ${table} WHERE id >= ? ORDER BY id`);
   const isReadable = (id: number): boolean => {
+    if (isOverdue()) return false;
     try {
       return Number(select.get(id)?.['id'] ?? id) >= id;
     } catch {

@@ -1,8 +1,7 @@
 import { CodedError } from '../../base/errors.ts';
 
-export const SQLITE_ERROR = 1;
+const SQLITE_ERROR = 1;
 export const SQLITE_BUSY = 5;
-export const SQLITE_IOERR = 10;
 const SQLITE_CORRUPT = 11;
 const SQLITE_NOTADB = 26;
 
@@ -23,4 +22,11 @@ export function isCorruption(error: unknown): boolean {
   if (error instanceof CodedError) return error.code === 'storage-damaged';
   const code = primaryCodeOf(error);
   return code === SQLITE_CORRUPT || code === SQLITE_NOTADB;
+}
+
+/** For errors while loading. A corrupt schema fails as an invalid query, and a corrupt value as invalid JSON or an oversized number. */
+export function isInvalidContent(error: unknown): boolean {
+  const { name } = error as Error;
+  const isInvalidValue = name === 'SyntaxError' || name === 'RangeError';
+  return isCorruption(error) || primaryCodeOf(error) === SQLITE_ERROR || isInvalidValue;
 }

@@ -23,7 +23,7 @@ export interface Salvaged {
 }
 
 /** Reads as much of a corrupt store as possible, in bounded time, without changing it. */
-export function readSalvageable(path: string): Salvaged {
+export function readSalvageable(path: string, isOverdue = () => false): Salvaged {
   const nothing = {
     stored: { ...NOTHING_STORED, alerts: [] },
     incomplete: Object.values(CONTENTS),
@@ -33,7 +33,7 @@ export function readSalvageable(path: string): Salvaged {
     using db = connectToRead(path);
     const incomplete = new Set<string>();
     const table = <T>(name: string, decode: (row: Row) => T): T[] => {
-      const { rows, isComplete } = readableRows(db, name);
+      const { rows, isComplete } = readableRows(db, name, isOverdue);
       const decoded = rows.flatMap((row) => decodedOrNone(row, decode));
       if (!isComplete || decoded.length < rows.length) incomplete.add(name);
       return decoded;
@@ -52,16 +52,17 @@ export function readSalvageable(path: string): Salvaged {
 
 /**
  * Replaces a corrupt store by one with its readable data. No connection may be open.
- * @returns the new name of the corrupt file, which includes the wall-clock time `nowMs`
+ * @returns that data, and the new name of the corrupt file, which includes the wall-clock time `nowMs`
  */
-export function salvage(path: string, nowMs: number): string {
+export function salvage(path: string, nowMs: number): Salvaged & { readonly keptAs: string } {
   const keptAs = `${path}.damaged-${new Date(nowMs).toISOString()}`;
-  buildStore(path, readSalvageable(path).stored, () => {
+  const salvaged = readSalvageable(path);
+  buildStore(path, salvaged.stored, () => {
     keepAside(path, keptAs);
     for (const end of AUXILIARY_SUFFIXES)
       if (existsSync(`${path}${end}`)) renameSync(`${path}${end}`, `${keptAs}${end}`);
   });
-  return keptAs;
+  return { ...salvaged, keptAs };
 }
 
 /** Links or copies instead of renaming, so that `path` exists at all times. */

@@ -3,12 +3,23 @@ import { CodedError, messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { moduleUrl } from '../../base/node/module-url.ts';
 import { WorkerClient } from '../../base/node/worker-client.ts';
-import type { Change } from '../change.ts';
+import {
+  type Change,
+  type FoundAlert,
+  NOTHING_STORED,
+  type ProcessRun,
+  type StoredState,
+} from '../change.ts';
+import type { DataDirectory } from '../data-directory.ts';
 import { WRITE_FAILED } from '../directory-access.ts';
-import type { StateStore } from '../state-store.ts';
+import { needsRecovery, readUnrecovered } from '../recover.ts';
+import { stateFile } from '../state-files.ts';
+import type { Opening, StateStore } from '../state-store.ts';
 import type { StorageMetrics } from '../storage.metrics.ts';
+import { type FoundState, NOTHING_FOUND, readStore } from './read-store.ts';
+import { isInvalidContent } from './result-codes.ts';
 import { type Call, callsOf } from './statements.ts';
-import type { WriteReply, WriteRequest, WriterOptions } from './writer.ts';
+import type { LogLine, WriteReply, WriteRequest, WriterOptions } from './writer.ts';
 
 const THREAD = moduleUrl({
   from: import.meta.url,
@@ -16,41 +27,79 @@ const THREAD = moduleUrl({
   bundle: './state-thread.js',
 });
 
-export interface SqliteStoreOptions extends WriterOptions {
-  /** The `ProcessRun.id` of this process. */
-  readonly life: number;
-  /** Whether the file must be salvaged before the first commit. */
-  readonly isCorrupt: boolean;
-  /** Runs before each commit, which fails if it rejects. */
-  readonly prepare: () => Promise<void>;
+export interface SqliteStoreOptions {
+  readonly directory: DataDirectory;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: StorageMetrics;
 }
 
-/** Stores the state in a SQLite database, written from a worker thread. */
+/** Stores the state in a SQLite database. Whatever writes or syncs runs on a worker thread. */
 export class SqliteStore implements StateStore {
   readonly #options: SqliteStoreOptions;
-  readonly #worker: WorkerClient<WriteRequest, WriteReply>;
-  #isCorrupt: boolean;
+  readonly #path: string;
+  readonly #worker: WorkerClient<WriteRequest, WriteReply, LogLine>;
+  #preparing: Promise<FoundState> | undefined;
+  /** Its alerts may still be streaming. */
+  #found: FoundState = NOTHING_FOUND;
+  #isLoaded = false;
+  /** The `ProcessRun.id` of this process. */
+  #life = 0;
+  /** The runs whose writes are reflected in memory: `aliveMs` by `beganMs`. Infinity for the runs of this process. */
+  readonly #knownRuns = new Map<number, number>();
 
   constructor(options: SqliteStoreOptions) {
+    const { directory, logger } = options;
     this.#options = options;
-    this.#isCorrupt = options.isCorrupt;
+    this.#path = stateFile(directory.path);
     this.#worker = new WorkerClient({
       name: 'state',
       url: THREAD,
-      workerData: { path: options.path } satisfies WriterOptions,
+      workerData: { directory: directory.path } satisfies WriterOptions,
       maxYoungGenerationSizeMb: 4,
+      onNotice: ({ level, message, fields }) => logger[level](message, fields),
     });
   }
 
+  get isLoaded(): boolean {
+    return this.#isLoaded;
+  }
+
+  /** Begins the next `load`, for a caller that may stop waiting. */
+  prepare(): Promise<FoundState> {
+    return (this.#preparing ??= this.#lockAndRead().catch((error: unknown) => {
+      this.#preparing = undefined;
+      this.#options.metrics.failed();
+      throw error;
+    }));
+  }
+
+  async load(): Promise<Opening> {
+    const found = await this.prepare();
+    this.#preparing = undefined;
+    const { lives } = found.stored;
+    const last = lives.at(-1);
+    const knownUntilMs = (last && this.#knownRuns.get(last.beganMs)) ?? -Infinity;
+    const isOwn = knownUntilMs === Infinity;
+    this.#life = (last?.id ?? 0) + (isOwn ? 0 : 1);
+    this.#isLoaded = true;
+    if (last === undefined || last.aliveMs > knownUntilMs) return this.#openingOf(found);
+    return this.#openingOf({ ...found, stored: { ...NOTHING_STORED, lives: isOwn ? [] : lives } });
+  }
+
+  /** Whatever is readable of a store that cannot be loaded. @throws CodedError `storage-newer` */
+  readUnlocked(): Opening {
+    const { directory, clock, logger } = this.#options;
+    if (!directory.isReadable) return this.#openingOf({ ...NOTHING_FOUND, how: 'partial' });
+    return this.#openingOf(readUnrecovered(directory.path, clock, logger));
+  }
+
   async commit(pages: Iterable<readonly Change[]>): Promise<void> {
-    const { clock, metrics, prepare } = this.#options;
+    const { clock, metrics } = this.#options;
     const begin = clock.monotonic();
     try {
-      await prepare();
-      if (this.#isCorrupt) await this.#send({ kind: 'salvage' });
+      if (!this.#isLoaded) throw new CodedError(WRITE_FAILED, `${this.#path} is not loaded`);
+      this.#found.close();
       const bytes = await this.#commit(pages);
       metrics.committed((clock.monotonic() - begin) / 1000, bytes);
     } catch (error) {
@@ -59,13 +108,58 @@ export class SqliteStore implements StateStore {
     }
   }
 
-  close(): Promise<void> {
-    return this.#worker.close();
+  async close(): Promise<void> {
+    (await this.#preparing?.catch(() => undefined))?.close();
+    this.#found.close();
+    await this.#worker.close();
+    this.#options.directory.release();
+  }
+
+  async #lockAndRead(): Promise<FoundState> {
+    const { directory } = this.#options;
+    this.#found.close();
+    await directory.acquire();
+    try {
+      if (!needsRecovery(directory.path)) return readStore(this.#path);
+    } catch (error) {
+      if (!isInvalidContent(error)) throw error;
+    }
+    const reply = await this.#send({ kind: 'recover' });
+    const found = readStore(this.#path);
+    return { ...found, how: (reply.kind === 'recovered' ? reply.how : undefined) ?? found.how };
+  }
+
+  #openingOf({ how, stored, close }: FoundState): Opening {
+    // Without the state, which the caller must be able to release.
+    this.#found = { ...NOTHING_FOUND, close };
+    const alerts = this.#stream(stored.alerts, how === 'partial' ? [] : stored.lives);
+    let held: StoredState = { ...stored, alerts };
+    return {
+      how,
+      take: () => {
+        const taken = held;
+        held = NOTHING_STORED;
+        return taken;
+      },
+    };
+  }
+
+  /** Alerts are read last, so only their end completes the load. */
+  *#stream(alerts: Iterable<FoundAlert>, runs: readonly ProcessRun[]): Generator<FoundAlert> {
+    try {
+      yield* alerts;
+      for (const { beganMs, aliveMs } of runs)
+        this.#knownRuns.set(beganMs, Math.max(aliveMs, this.#knownRuns.get(beganMs) ?? aliveMs));
+    } catch (error) {
+      this.#isLoaded = false;
+      this.#options.logger.error('failed to read the stored alerts; retrying in the background', {
+        err: messageOf(error),
+      });
+    }
   }
 
   /** Reads one page ahead, to mark the last one. Returns the size of the store in bytes. */
   async #commit(pages: Iterable<readonly Change[]>): Promise<number> {
-    const { life } = this.#options;
     let held: readonly Call[] | undefined;
     let isFirst = true;
     for (const changes of pages) {
@@ -73,30 +167,27 @@ export class SqliteStore implements StateStore {
         await this.#send({ kind: 'page', calls: held, isFirst, isLast: false });
         isFirst = false;
       }
-      held = changes.flatMap((change) => callsOf(change, life));
+      held = changes.flatMap((change) => callsOf(change, this.#life));
     }
     const reply = await this.#send({ kind: 'page', calls: held ?? [], isFirst, isLast: true });
-    return reply.kind === 'written' ? reply.bytes : 0;
+    if (reply.kind !== 'committed') return 0;
+    if (reply.lastRun?.id === this.#life) this.#knownRuns.set(reply.lastRun.beganMs, Infinity);
+    return reply.bytes;
   }
 
   /** @throws CodedError if the request failed */
   async #send(request: WriteRequest): Promise<WriteReply> {
-    const { logger, path } = this.#options;
     const reply = await this.#worker.call(request).catch(async (error: unknown) => {
       // The connection may be inside a transaction; the next commit starts a new thread.
       await this.#worker.terminate();
-      return { kind: 'failed', reason: messageOf(error), isCorrupt: false } as const;
+      return { kind: 'failed', reason: messageOf(error), isLost: false } as const;
     });
-    if (reply.kind === 'salvaged') {
-      this.#isCorrupt = false;
-      logger.warn('corrupt state database moved aside and rebuilt', { kept_as: reply.keptAs });
-    }
     if (reply.kind !== 'failed') return reply;
-    const message = `cannot write to ${path}: ${reply.reason}`;
-    if (!reply.isCorrupt) throw new CodedError(WRITE_FAILED, message);
-    this.#isCorrupt = true;
-    const fields = { file: path, damage: reply.reason };
-    logger.error('state database corrupt; rewriting it from memory', fields);
-    throw new CodedError('storage-salvaged', message);
+    if (reply.isLost) {
+      this.#isLoaded = false;
+      const fields = { file: this.#path, err: reply.reason };
+      this.#options.logger.error('state database lost; rewriting it from memory', fields);
+    }
+    throw new CodedError(WRITE_FAILED, `cannot write to ${this.#path}: ${reply.reason}`);
   }
 }

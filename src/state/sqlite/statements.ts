@@ -24,6 +24,10 @@ export const STATEMENTS = {
   part: put('alert_part', 3),
   partGone: 'DELETE FROM alert_part WHERE fingerprint = ?',
   partsGone: 'DELETE FROM alert_part',
+  silencesGone: 'DELETE FROM silence',
+  notificationsGone: 'DELETE FROM notification',
+  recordsGone: 'DELETE FROM record',
+  alertsGone: 'DELETE FROM alert',
   number: put('meta', 2),
   alive:
     'INSERT INTO life(id, began, alive) VALUES (?1, ?2, ?2) ON CONFLICT(id) DO UPDATE SET alive = ?2',
@@ -32,6 +36,15 @@ export const STATEMENTS = {
 
 /** A statement and its parameters. Arrays are copied to a worker twice as fast as objects. */
 export type Call = readonly [name: keyof typeof STATEMENTS, ...values: Value[]];
+
+const CLEAR_CALLS: readonly Call[] = [
+  ['silencesGone'],
+  ['notificationsGone'],
+  ['recordsGone'],
+  ['alertsGone'],
+  ['groupsGone'],
+  ['partsGone'],
+];
 
 /** `life` is the `ProcessRun.id` of the writing process. */
 export function callsOf(change: Change, life: number): readonly Call[] {
@@ -69,6 +82,8 @@ export function callsOf(change: Change, life: number): readonly Call[] {
       if (routes.length === 0) return [['partGone', fingerprint]];
       return [['part', fingerprint, updated, JSON.stringify(routes)]];
     }
+    case 'cleared':
+      return CLEAR_CALLS;
     case 'number':
       return [['number', change.name, change.value]];
     case 'alive':

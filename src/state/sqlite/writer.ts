@@ -1,14 +1,17 @@
-import { existsSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 import type { Clock } from '../../base/clock.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
-import { NOTHING_STORED } from '../change.ts';
+import type { LogFields } from '../../base/logger.ts';
+import { NOTHING_STORED, type ProcessRun } from '../change.ts';
 import { freeBytes } from '../free-bytes.ts';
+import { recover, type Recovery, type RecoveryLogger } from '../recover.ts';
+import { stateFile } from '../state-files.ts';
 import { buildStore } from './build.ts';
 import { Calls } from './calls.ts';
 import { connect } from './connection.ts';
-import { isCorruption, primaryCodeOf, SQLITE_IOERR } from './result-codes.ts';
-import { salvage } from './salvage.ts';
+import { lastRunOf } from './load.ts';
+import { isCorruption } from './result-codes.ts';
 import { addMissingTables, versionOf } from './schema.ts';
 import type { Call } from './statements.ts';
 
@@ -23,16 +26,24 @@ export interface Page {
   readonly isLast: boolean;
 }
 
-export type WriteRequest = Page | { readonly kind: 'salvage' };
+export type WriteRequest = Page | { readonly kind: 'recover' };
 
-/** A failure rolls back the whole transaction. */
+/** A failure rolls back the whole transaction. `isLost`: earlier commits may be lost too. */
 export type WriteReply =
-  | { readonly kind: 'written'; readonly bytes: number }
-  | { readonly kind: 'salvaged'; readonly keptAs: string }
-  | { readonly kind: 'failed'; readonly reason: string; readonly isCorrupt: boolean };
+  | { readonly kind: 'written' }
+  | { readonly kind: 'committed'; readonly bytes: number; readonly lastRun: ProcessRun | undefined }
+  | { readonly kind: 'recovered'; readonly how: Recovery | undefined }
+  | { readonly kind: 'failed'; readonly reason: string; readonly isLost: boolean };
+
+export interface LogLine {
+  readonly level: keyof RecoveryLogger;
+  readonly message: string;
+  readonly fields: LogFields | undefined;
+}
 
 export interface WriterOptions {
-  readonly path: string;
+  /** `--storage.path`. */
+  readonly directory: string;
 }
 
 interface Connection {
@@ -43,29 +54,29 @@ interface Connection {
 
 /** Runs in the worker thread. The first write creates the file. */
 export class SqliteWriter {
+  readonly #directory: string;
   readonly #path: string;
   readonly #clock: Pick<Clock, 'now'>;
+  readonly #logger: RecoveryLogger;
   #connection: Connection | undefined;
 
-  constructor({ path }: WriterOptions, clock: Pick<Clock, 'now'>) {
-    this.#path = path;
+  constructor({ directory }: WriterOptions, clock: Pick<Clock, 'now'>, logger: RecoveryLogger) {
+    this.#directory = directory;
+    this.#path = stateFile(directory);
     this.#clock = clock;
+    this.#logger = logger;
   }
 
   handle(request: WriteRequest): WriteReply {
     try {
       if (request.kind === 'page') return this.#write(request);
-      this.close();
-      return { kind: 'salvaged', keptAs: salvage(this.#path, this.#clock.now()) };
+      return { kind: 'recovered', how: recover(this.#directory, this.#clock.now(), this.#logger) };
     } catch (error) {
-      const db = this.#connection?.db;
-      // An I/O error can outlast its cause on the same descriptors, as after a remount. Closing also rolls back.
-      if (primaryCodeOf(error) === SQLITE_IOERR) this.close();
-      // On a full disk, SQLite has already rolled back.
-      else if (db?.isTransaction === true) db.exec('ROLLBACK');
+      // Rolls back. An I/O error can also outlast its cause on the same descriptors, as after a remount.
+      this.close();
       const cause = freeBytes(this.#path) < LOW_SPACE_BYTES ? ': no space left on device' : '';
-      const reason = `${messageOf(error)}${cause}`;
-      return { kind: 'failed', reason, isCorrupt: isCorruption(error) };
+      const isLost = request.kind === 'page' && isCorruption(error);
+      return { kind: 'failed', reason: `${messageOf(error)}${cause}`, isLost };
     }
   }
 
@@ -82,14 +93,16 @@ export class SqliteWriter {
     if (!db.isTransaction) throw new Error('the transaction was interrupted by a worker restart');
     if (isFirst && !connection.hasAllTables) addMissingTables(db);
     for (const call of calls) connection.calls.run(call);
-    if (!isLast) return { kind: 'written', bytes: 0 };
+    if (!isLast) return { kind: 'written' };
+    const lastRun = lastRunOf(db);
     db.exec('COMMIT');
     connection.hasAllTables = true;
-    return { kind: 'written', bytes: this.#size() };
+    return { kind: 'committed', bytes: this.#size(), lastRun };
   }
 
   #connect(): Connection {
-    if (!existsSync(this.#path)) buildStore(this.#path, NOTHING_STORED);
+    if (statSync(this.#path, { throwIfNoEntry: false }) === undefined)
+      buildStore(this.#path, NOTHING_STORED);
     const db = connect(this.#path);
     try {
       db.exec('PRAGMA synchronous = FULL');

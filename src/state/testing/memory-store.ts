@@ -1,16 +1,22 @@
 import type { Clock } from '../../base/clock.ts';
-import { CodedError } from '../../base/errors.ts';
 import { type EncodedRecord, recordKey } from '../records/encoded-record.ts';
 import { logRecordKey } from '../records/wire/mesh-entry.ts';
-import type { Change, FoundAlert, GroupRow, ProcessRun, PartRow, StoredState } from '../change.ts';
-import type { StateStore } from '../state-store.ts';
+import {
+  type Change,
+  type FoundAlert,
+  type GroupRow,
+  NOTHING_STORED,
+  type ProcessRun,
+  type PartRow,
+  type StoredState,
+} from '../change.ts';
+import type { Opening, StateStore } from '../state-store.ts';
 import { StorageFaults } from './storage-faults.ts';
 
 /** An in-memory disk, which outlives the stores that write to it. */
 export class MemoryDisk {
   /** The small files next to the database, by name. */
   readonly files = new Map<string, string>();
-  /** They affect commits. A starting process can always read the stored state. */
   readonly faults = new StorageFaults();
   readonly #silences = new Map<string, StoredState['silences'][number]>();
   readonly #notifications = new Map<string, StoredState['notifications'][number]>();
@@ -35,13 +41,22 @@ export class MemoryDisk {
     };
   }
 
+  /** What a starting process finds. A slow or hung disk still serves reads from its cache. */
+  open(): Opening {
+    const { stored, faults } = this;
+    const problem = faults.current?.kind;
+    if (problem === 'unreadable') return { how: 'partial', problem, take: () => NOTHING_STORED };
+    if (problem === 'unmounted') return { how: 'new', problem, take: () => NOTHING_STORED };
+    const how = stored.lives.length === 0 ? 'new' : 'unclean';
+    return { how, take: () => stored, ...(problem === 'read-only' && { problem }) };
+  }
+
   /** The `ProcessRun.id` of a starting process. */
   get nextLife(): number {
     return (this.#lives.at(-1)?.id ?? 0) + 1;
   }
 
-  /** Simulates corruption: loses everything except numbers and previous runs. */
-  lose(): void {
+  #clear(): void {
     const tables = [
       this.#silences,
       this.#notifications,
@@ -102,6 +117,9 @@ export class MemoryDisk {
         if (change.row.routes.length === 0) this.#parts.delete(change.row.fingerprint);
         else this.#parts.set(change.row.fingerprint, change.row);
         break;
+      case 'cleared':
+        this.#clear();
+        break;
       case 'number':
         this.#numbers.set(change.name, change.value);
         break;
@@ -133,10 +151,61 @@ export interface MemoryStoreOptions {
   readonly commitMs: () => number;
 }
 
+/** One process's use of a `MemoryDisk`. Subclasses decide when a commit reaches it. */
+export abstract class MemoryDiskStore implements StateStore {
+  readonly #disk: MemoryDisk;
+  readonly #clock: Clock;
+  #isLoaded: boolean;
+  /** Whether memory reflects the stored state. */
+  #hasRead: boolean;
+  /** Assigned by the first commit. */
+  #life: number | undefined;
+
+  constructor(disk: MemoryDisk, clock: Clock) {
+    this.#disk = disk;
+    this.#clock = clock;
+    const { problem } = disk.open();
+    this.#isLoaded = problem === undefined;
+    this.#hasRead = problem === undefined || problem === 'read-only';
+  }
+
+  get isLoaded(): boolean {
+    return this.#isLoaded;
+  }
+
+  load(): Promise<Opening> {
+    const disk = this.#disk;
+    // Taking the lock is a write.
+    return disk.faults.run('write', this.#clock, () => {
+      this.#isLoaded = true;
+      const stored = this.#hasRead ? NOTHING_STORED : disk.stored;
+      this.#hasRead = true;
+      return Promise.resolve({ how: 'unclean', take: () => stored });
+    });
+  }
+
+  abstract commit(pages: Iterable<readonly Change[]>): Promise<void>;
+
+  close(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  protected apply(changes: readonly Change[]): void {
+    if (!this.#isLoaded) throw new Error('the store is not loaded');
+    this.#life ??= this.#disk.nextLife;
+    for (const change of changes) this.#disk.apply(change, this.#life);
+  }
+
+  /** Loses everything except the numbers and runs, as corruption may. */
+  protected lose(): void {
+    this.#disk.apply({ kind: 'cleared' }, 0);
+    this.#isLoaded = false;
+  }
+}
+
 /** Writes to a `MemoryDisk` with latency. Unfinished commits are lost in a crash. */
-export class MemoryStore implements StateStore {
+export class MemoryStore extends MemoryDiskStore {
   readonly #options: MemoryStoreOptions;
-  readonly #life: number;
   /** Returns whether a commit fails. */
   refuses: (changes: readonly Change[]) => boolean = () => false;
   /** All successful commits. */
@@ -145,8 +214,8 @@ export class MemoryStore implements StateStore {
   #isDamaged = false;
 
   constructor(options: MemoryStoreOptions) {
+    super(options.disk, options.clock);
     this.#options = options;
-    this.#life = options.disk.nextLife;
   }
 
   async commit(pages: Iterable<readonly Change[]>): Promise<void> {
@@ -159,20 +228,12 @@ export class MemoryStore implements StateStore {
   }
 
   async #write(changes: readonly Change[]): Promise<void> {
-    const { disk } = this.#options;
     if (this.#isCrashed) await new Promise(() => undefined);
     if (this.refuses(changes)) throw new Error('no space left on device');
-    if (this.#isDamaged) {
-      this.#isDamaged = false;
-      disk.lose();
-      throw new CodedError('storage-salvaged', 'database disk image is malformed');
-    }
-    for (const change of changes) disk.apply(change, this.#life);
+    if (this.#isDamaged) this.lose();
+    this.#isDamaged = false;
+    this.apply(changes);
     this.commits.push(changes);
-  }
-
-  close(): Promise<void> {
-    return Promise.resolve();
   }
 
   /** Makes the next commit find the store corrupt. */

@@ -2,14 +2,17 @@ import { Registry } from '@prometheus-io/client';
 import { NodeClock } from '../../base/node/node-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import type { FoundAlert, StoredState } from '../change.ts';
-import { type OpenState, openState } from '../open-state.ts';
+import { type DiskStorage, openStorage } from '../open-storage.ts';
 import type { Opening } from '../state-store.ts';
 import { StorageMetrics } from '../storage.metrics.ts';
 
 /** Opens the state on the real clock. */
-export function openTestState(directory: string, logger = new MemoryLogger()): OpenState {
+export function openTestState(
+  directory: string,
+  logger = new MemoryLogger(),
+): Promise<DiskStorage> {
   const metrics = new StorageMetrics(new Registry());
-  return openState({ directory, clock: new NodeClock(), logger, metrics });
+  return openStorage({ directory, clock: new NodeClock(), logger, metrics });
 }
 
 /** The loaded state, with all alerts read. */

@@ -3,14 +3,20 @@ import type { Clock } from '../../base/clock.ts';
 export type StorageFault =
   /** Writes fail. */
   | { readonly kind: 'full' | 'read-only' }
+  /** Reads and writes fail. */
+  | { readonly kind: 'unreadable' }
+  /** The same for a running process. A starting one finds an empty, read-only mount point. */
+  | { readonly kind: 'unmounted' }
   /** Each operation takes `delayMs` longer. */
   | { readonly kind: 'slow'; readonly delayMs: number }
   /** No operation completes until the fault ends. */
   | { readonly kind: 'hung' };
 
-const WRITE_ERRORS = {
+const ERRORS = {
   full: 'no space left on device',
   'read-only': 'read-only file system',
+  unreadable: 'i/o error',
+  unmounted: 'read-only file system',
 } as const;
 
 /** The current fault of an in-memory disk or database. It outlives processes, so it also applies at startup. */
@@ -39,9 +45,10 @@ export class StorageFaults {
         return operation();
       case 'full':
       case 'read-only':
-        return access === 'read'
-          ? operation()
-          : Promise.reject(new Error(WRITE_ERRORS[fault.kind]));
+        return access === 'read' ? operation() : Promise.reject(new Error(ERRORS[fault.kind]));
+      case 'unreadable':
+      case 'unmounted':
+        return Promise.reject(new Error(ERRORS[fault.kind]));
       case 'slow':
         return new Promise((resolve) => clock.after(fault.delayMs, () => resolve(operation())));
       case 'hung':

@@ -8,7 +8,7 @@ export type Kept = Pick<StoredState, 'silences' | 'notifications' | 'numbers'>;
 
 /** An open store and the state that it loaded. */
 export interface OpenedStore {
-  readonly store: StateStore;
+  readonly store: Pick<StateStore, 'commit' | 'close'>;
   readonly kept: Kept;
 }
 

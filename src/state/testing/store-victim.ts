@@ -11,7 +11,7 @@ import { anAlert, aSilence } from './changes.ts';
 import { openTestState } from './open-test-state.ts';
 
 const [directory = '', mode] = process.argv.slice(2);
-const { opening, store } = openTestState(directory);
+const { opening, store } = await openTestState(directory);
 
 async function write(): Promise<void> {
   let last = opening.take().numbers.get('last') ?? 0;

@@ -1,20 +1,18 @@
 import type { Change } from '../../../src/state/change.ts';
-import type { StateStore } from '../../../src/state/state-store.ts';
-import type { MemoryDisk } from '../../../src/state/testing/memory-store.ts';
+import { type MemoryDisk, MemoryDiskStore } from '../../../src/state/testing/memory-store.ts';
 import type { MachineClock } from './machine-clock.ts';
 
 /**
  * The disk writes of one process. Commits are sequential and take time. A crash loses unfinished
  * commits, and may prevent the confirmation of a finished one.
  */
-export class DiskWriter implements StateStore {
+export class DiskWriter extends MemoryDiskStore {
   readonly #clock: MachineClock;
   readonly #commitMs: () => number;
   #freeAtMs = 0;
 
   readonly #confirmsEarly: boolean;
   readonly #disk: MemoryDisk;
-  readonly #process: number;
 
   /** `confirmsEarly` simulates a disk that confirms writes before they are durable. */
   constructor(
@@ -23,8 +21,8 @@ export class DiskWriter implements StateStore {
     commitMs: () => number,
     confirmsEarly: boolean,
   ) {
+    super(disk, clock);
     this.#disk = disk;
-    this.#process = disk.nextLife;
     this.#clock = clock;
     this.#commitMs = confirmsEarly ? () => 5000 + commitMs() : commitMs;
     this.#confirmsEarly = confirmsEarly;
@@ -32,13 +30,7 @@ export class DiskWriter implements StateStore {
 
   commit(pages: Iterable<readonly Change[]>): Promise<void> {
     const changes = [...pages].flat();
-    return this.#write(() => {
-      for (const change of changes) this.#disk.apply(change, this.#process);
-    });
-  }
-
-  close(): Promise<void> {
-    return Promise.resolve();
+    return this.#write(() => this.apply(changes));
   }
 
   #write(write: () => void): Promise<void> {

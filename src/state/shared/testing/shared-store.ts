@@ -9,7 +9,7 @@ import { type SharedChange, sharedPut, sharedRemoval } from '../shared-change.ts
 import type { SharedState } from '../shared-state.ts';
 
 /** Adapts `SharedState` to the store contract. Alerts and groups are not stored. */
-export class SharedStore implements StateStore {
+export class SharedStore implements Pick<StateStore, 'commit' | 'close'> {
   readonly #state: Pick<SharedState, 'write' | 'stop'>;
 
   constructor(state: Pick<SharedState, 'write' | 'stop'>) {

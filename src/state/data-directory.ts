@@ -1,0 +1,109 @@
+import { createReadStream } from 'node:fs';
+import { join } from 'node:path';
+import type { Clock } from '../base/clock.ts';
+import { CodedError, messageOf } from '../base/errors.ts';
+import type { Logger } from '../base/logger.ts';
+import { ALERTMANAGER_FILES } from './alertmanager-files.ts';
+import { codeOf, expectWritable, isSetupError, prepareDirectory } from './directory-access.ts';
+import { type DirectoryLock, lockDirectory, lockFile } from './directory-lock.ts';
+import { AUXILIARY_SUFFIXES, missingFeature } from './sqlite/connection.ts';
+import { lmdbStateFile, stateDirectory, stateFile } from './state-files.ts';
+
+/**
+ * Access to `--storage.path`. SQLite's calls block the event loop, so the disk is first used from the thread pool, which
+ * shows that it responds and fills the page cache.
+ */
+export class DataDirectory {
+  readonly path: string;
+  readonly #clock: Pick<Clock, 'monotonic'>;
+  readonly #logger: Logger;
+  #lock: DirectoryLock | undefined;
+  #lockProblem: string;
+  #hasWarned = false;
+  #respondedAtMs: number;
+  #isReadable = false;
+
+  constructor(path: string, clock: Pick<Clock, 'monotonic'>, logger: Logger) {
+    this.path = path;
+    this.#clock = clock;
+    this.#logger = logger;
+    this.#respondedAtMs = clock.monotonic();
+    this.#lockProblem = `the data directory ${path} is not locked`;
+  }
+
+  /** The monotonic time of the last read. */
+  get respondedAtMs(): number {
+    return this.#respondedAtMs;
+  }
+
+  /** Whether the last `acquire` has got a response to every read, even if it was an error. */
+  get isReadable(): boolean {
+    return this.#isReadable;
+  }
+
+  /** No file in the directory may be written without the lock. @throws CodedError */
+  expectLocked(): void {
+    if (this.#lock === undefined) throw new CodedError('storage-unlocked', this.#lockProblem);
+  }
+
+  /**
+   * Reads the state files to their end, and locks the directory that is now at the path.
+   * @throws CodedError `storage-in-use`, `OPEN_FAILED`, or another error if the disk may recover
+   */
+  async acquire(): Promise<void> {
+    const database = stateFile(this.path);
+    const own = [database, ...AUXILIARY_SUFFIXES.map((end) => `${database}${end}`)];
+    own.push(lmdbStateFile(this.path));
+    const imported = Object.values(ALERTMANAGER_FILES).map((name) => join(this.path, name));
+    this.#isReadable = false;
+    let readError: CodedError | undefined;
+    for (const file of [...own, ...imported]) readError ??= await this.#readThrough(file);
+    this.#isReadable = true;
+    try {
+      await this.#lockDirectory(own);
+    } catch (error) {
+      this.release();
+      this.#lockProblem = messageOf(error);
+      throw error;
+    }
+    if (readError !== undefined) throw readError;
+  }
+
+  release(): void {
+    this.#lock?.release();
+    this.#lock = undefined;
+  }
+
+  /** Returns an I/O error. A wrong owner is reported by the code that uses the file. */
+  async #readThrough(file: string): Promise<CodedError | undefined> {
+    try {
+      await new Promise<void>((resolve, reject) => {
+        createReadStream(file, { start: 0 })
+          .on('data', () => (this.#respondedAtMs = this.#clock.monotonic()))
+          .on('error', reject)
+          .on('close', resolve);
+      });
+      return undefined;
+    } catch (error) {
+      if (codeOf(error) === 'ENOENT' || isSetupError(error)) return undefined;
+      return new CodedError('storage-read', `cannot read ${file}: ${messageOf(error)}`);
+    }
+  }
+
+  async #lockDirectory(files: readonly string[]): Promise<void> {
+    const directory = stateDirectory(this.path);
+    await prepareDirectory(directory);
+    await expectWritable([lockFile(directory), ...files]);
+    // A volume may have been mounted over the locked directory.
+    this.release();
+    const missing = missingFeature(directory);
+    this.#lock = lockDirectory(directory, { hasFileLocks: missing !== 'file locks' });
+    if (missing === undefined || this.#hasWarned) return;
+    this.#hasWarned = true;
+    const consequence =
+      missing === 'file locks'
+        ? 'make sure that no other process uses the data directory'
+        : 'other programs cannot read the databases while Tocsin runs';
+    this.#logger.warn(`the file system does not support ${missing}; ${consequence}`, { directory });
+  }
+}

@@ -1,0 +1,81 @@
+import { statSync } from 'node:fs';
+import type { Clock } from '../base/clock.ts';
+import { messageOf } from '../base/errors.ts';
+import type { Logger } from '../base/logger.ts';
+import { codeOf } from './directory-access.ts';
+import { importLmdb, withLmdb } from './import-lmdb.ts';
+import { type FoundState, NOTHING_FOUND, readStore } from './sqlite/read-store.ts';
+import { isInvalidContent } from './sqlite/result-codes.ts';
+import { readSalvageable, salvage } from './sqlite/salvage.ts';
+import { lmdbStateFile, stateFile } from './state-files.ts';
+
+/** How long startup searches for readable rows. Each read of a bad sector can take seconds. */
+const SEARCH_TIMEOUT_MS = 5000;
+
+export type Recovery = 'salvaged' | 'taken-over';
+export type RecoveryLogger = Pick<Logger, 'info' | 'error'>;
+
+/** Whether `state.db` alone does not have the whole state. Corruption shows only when it is read. */
+export function needsRecovery(storagePath: string): boolean {
+  return hasLmdb(storagePath);
+}
+
+/** Leaves the whole state in a healthy `state.db`. It writes and syncs: hold the lock, and close all connections. */
+export function recover(
+  storagePath: string,
+  nowMs: number,
+  logger: RecoveryLogger,
+): Recovery | undefined {
+  const path = stateFile(storagePath);
+  const damage = damageOf(path);
+  if (damage !== undefined) {
+    const { stored, incomplete, keptAs } = salvage(path, nowMs);
+    logger.error('state database corrupt; moved aside and rebuilt from the readable data', {
+      kept_as: keptAs,
+      damage,
+      ...(incomplete.length > 0 && { data_lost_from: incomplete.join(', ') }),
+      silences: stored.silences.length,
+      notification_log: stored.notifications.length,
+      alerts: stored.alerts.length,
+    });
+  }
+  const imported = hasLmdb(storagePath) ? importLmdb(storagePath, logger) : undefined;
+  return damage === undefined ? imported : 'salvaged';
+}
+
+/** Reads as much as possible without a write. @throws CodedError `storage-newer` */
+export function readUnrecovered(
+  storagePath: string,
+  clock: Pick<Clock, 'monotonic'>,
+  logger: RecoveryLogger,
+): FoundState {
+  const path = stateFile(storagePath);
+  try {
+    const found = readStore(path);
+    return hasLmdb(storagePath) ? withLmdb(found, storagePath, logger) : found;
+  } catch (error) {
+    if (codeOf(error) === 'storage-newer') throw error;
+  }
+  try {
+    const endMs = clock.monotonic() + SEARCH_TIMEOUT_MS;
+    const { stored } = readSalvageable(path, () => clock.monotonic() > endMs);
+    return { ...NOTHING_FOUND, how: 'partial', stored };
+  } catch {
+    return { ...NOTHING_FOUND, how: 'partial' };
+  }
+}
+
+function damageOf(path: string): string | undefined {
+  try {
+    readStore(path).close();
+    return undefined;
+  } catch (error) {
+    if (!isInvalidContent(error)) throw error;
+    return messageOf(error);
+  }
+}
+
+/** Not `existsSync`, which takes an I/O error for a missing file. */
+function hasLmdb(storagePath: string): boolean {
+  return statSync(lmdbStateFile(storagePath), { throwIfNoEntry: false }) !== undefined;
+}

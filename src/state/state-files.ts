@@ -1,0 +1,20 @@
+import { join } from 'node:path';
+
+/** Tocsin's own files are in this subdirectory of `--storage.path`. */
+export function stateDirectory(storagePath: string): string {
+  return join(storagePath, 'tocsin');
+}
+
+export function stateFile(storagePath: string): string {
+  return join(stateDirectory(storagePath), 'state.db');
+}
+
+/** The LMDB file of releases before 0.2. */
+export function lmdbStateFile(storagePath: string): string {
+  return join(stateDirectory(storagePath), 'state.mdb');
+}
+
+/** The checksums of the last export into `--storage.path` itself. */
+export function exportedFile(storagePath: string): string {
+  return join(stateDirectory(storagePath), 'exported');
+}
