@@ -18,7 +18,7 @@ const INTEGRATION_IN_SRC = [
   'src/on-call/scenarios/!(escalation-steps|follow-ups|incidents).spec.ts',
   'src/cli/commands/test.spec.ts',
   'src/explain/{explain,timeline/timeline}.spec.ts',
-  'src/state/{corruption,disk-failures,open-state}.spec.ts',
+  'src/state/{corruption,disk-failures,open-state,replaced-store}.spec.ts',
 ];
 
 const specsIn = (...directories: readonly string[]): string[] =>

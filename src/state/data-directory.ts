@@ -6,7 +6,8 @@ import type { Logger } from '../base/logger.ts';
 import { ALERTMANAGER_FILES } from './alertmanager-files.ts';
 import { codeOf, expectWritable, isSetupError, prepareDirectory } from './directory-access.ts';
 import { type DirectoryLock, lockDirectory, lockFile } from './directory-lock.ts';
-import { AUXILIARY_SUFFIXES, missingFeature } from './sqlite/connection.ts';
+import { missingFeature } from './sqlite/connection.ts';
+import { filesOf } from './sqlite/database-files.ts';
 import { lmdbStateFile, stateDirectory, stateFile } from './state-files.ts';
 
 /**
@@ -51,9 +52,7 @@ export class DataDirectory {
    * @throws CodedError `storage-in-use`, `OPEN_FAILED`, or another error if the disk may recover
    */
   async acquire(): Promise<void> {
-    const database = stateFile(this.path);
-    const own = [database, ...AUXILIARY_SUFFIXES.map((end) => `${database}${end}`)];
-    own.push(lmdbStateFile(this.path));
+    const own = [...filesOf(stateFile(this.path)), lmdbStateFile(this.path)];
     const imported = Object.values(ALERTMANAGER_FILES).map((name) => join(this.path, name));
     this.#isReadable = false;
     let readError: CodedError | undefined;
@@ -62,14 +61,15 @@ export class DataDirectory {
     try {
       await this.#lockDirectory(own);
     } catch (error) {
-      this.release();
-      this.#lockProblem = messageOf(error);
+      this.release(messageOf(error));
       throw error;
     }
     if (readError !== undefined) throw readError;
   }
 
-  release(): void {
+  /** `problem` is what `expectLocked` reports from now on. */
+  release(problem = this.#lockProblem): void {
+    this.#lockProblem = problem;
     this.#lock?.release();
     this.#lock = undefined;
   }

@@ -1,11 +1,9 @@
-import { statSync } from 'node:fs';
 import type { Clock } from '../base/clock.ts';
-import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { codeOf } from './directory-access.ts';
 import { importLmdb, withLmdb } from './import-lmdb.ts';
-import { type FoundState, NOTHING_FOUND, readStore } from './sqlite/read-store.ts';
-import { isInvalidContent } from './sqlite/result-codes.ts';
+import { fileIdOf } from './sqlite/database-files.ts';
+import { damageOf, type FoundState, NOTHING_FOUND, readStore } from './sqlite/read-store.ts';
 import { readSalvageable, salvage } from './sqlite/salvage.ts';
 import { lmdbStateFile, stateFile } from './state-files.ts';
 
@@ -65,17 +63,6 @@ export function readUnrecovered(
   }
 }
 
-function damageOf(path: string): string | undefined {
-  try {
-    readStore(path).close();
-    return undefined;
-  } catch (error) {
-    if (!isInvalidContent(error)) throw error;
-    return messageOf(error);
-  }
-}
-
-/** Not `existsSync`, which takes an I/O error for a missing file. */
 function hasLmdb(storagePath: string): boolean {
-  return statSync(lmdbStateFile(storagePath), { throwIfNoEntry: false }) !== undefined;
+  return fileIdOf(lmdbStateFile(storagePath)) !== undefined;
 }

@@ -40,11 +40,22 @@ int fcntl64(int fd, int command, ...) {
   return syscall(SYS_fcntl, fd, command, argument);
 }
 
+// Reads fail until the file $FAULTY_VOLUME.failing is deleted.
+ssize_t pread64(int fd, void *bytes, size_t count, off64_t offset) {
+  char flag[PATH_MAX];
+  if (has_fault(fd, "read-errors") && sprintf(flag, "%s.failing", getenv("FAULTY_VOLUME")) && access(flag, F_OK) == 0) {
+    errno = EIO;
+    return -1;
+  }
+  return syscall(SYS_pread64, fd, bytes, count, offset);
+}
+
 int fsync(int fd) {
   while (has_fault(fd, "hung-fsync")) pause();
   return syscall(SYS_fsync, fd);
 }
 
 void *mmap(void *, size_t, int, int, int, off_t) __attribute__((alias("mmap64")));
+ssize_t pread(int, void *, size_t, off_t) __attribute__((alias("pread64")));
 int fcntl(int, int, ...) __attribute__((alias("fcntl64")));
 int fdatasync(int) __attribute__((alias("fsync")));

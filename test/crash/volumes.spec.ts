@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { mkdir, mkdtemp, rm, stat, truncate } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { eventually } from '../support/eventually.ts';
 import { getJson, postJson } from '../support/http.ts';
 import { type Server, type ServerOptions, startServer, tocsinProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
@@ -47,7 +48,7 @@ function readOnly(): Volume {
   return { program: { name, command: 'unshare', args: unshare }, env: { TMPDIR: storage } };
 }
 
-function faulty(fault: 'no-shared-memory' | 'no-locks' | 'hung-fsync'): Volume {
+function faulty(fault: 'no-shared-memory' | 'no-locks' | 'hung-fsync' | 'read-errors'): Volume {
   const library = join(root, 'faulty-volume.so');
   const source = join(import.meta.dirname, 'faulty-volume.c');
   execFileSync('gcc', ['-shared', '-fPIC', '-o', library, source]);
@@ -98,6 +99,32 @@ describe('on a read-only volume', () => {
     const { url } = await start(readOnly());
     await postJson(`${url}/api/v2/alerts`, [{ labels: { alertname: 'loud' } }]);
     expect(await sink.waitUntil(({ length }) => length > 0, 20_000)).toHaveLength(1);
+  }, 60_000);
+});
+
+describe('read errors', () => {
+  it('at startup delay the load until they end', async () => {
+    await storeSilence('shutdown');
+    await writeFile(`${storage}.failing`, '');
+    const server = await start(faulty('read-errors'));
+    const problems = async (): Promise<string> =>
+      JSON.stringify(await getJson(`${server.url}/api/ext/v1/status`));
+    expect(await problems()).toMatch(/stored state not loaded: [^"]*i\/o error/i);
+    await rm(`${storage}.failing`);
+    await eventually(async () => !(await problems()).includes('not loaded'), 'the load', 20_000);
+    await expectSilenceAndPage(server);
+  }, 60_000);
+
+  it('at runtime move no file aside', async () => {
+    await storeSilence('shutdown');
+    const server = await start(faulty('read-errors'));
+    const audit = `${server.url}/api/ext/v1/audit`;
+    await getJson(`${server.url}/api/ext/v1/history`);
+    await writeFile(`${storage}.failing`, '');
+    expect((await fetch(audit)).status).toBe(503);
+    await rm(`${storage}.failing`);
+    expect(JSON.stringify(await getJson(audit))).toContain('silence created');
+    expect((await readdir(join(storage, 'tocsin'))).join()).not.toContain('damaged');
   }, 60_000);
 });
 

@@ -1,8 +1,14 @@
-import { existsSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, renameSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import type { Clock } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import { connect } from '../../state/sqlite/connection.ts';
+import {
+  AUXILIARY_SUFFIXES,
+  fileIdOf,
+  nextCopyName,
+  readToEnd,
+} from '../../state/sqlite/database-files.ts';
 import { isCorruption } from '../../state/sqlite/result-codes.ts';
 import { freeBytes } from '../../state/free-bytes.ts';
 import { RejectedDataError } from '../../state/write-errors.ts';
@@ -54,6 +60,8 @@ export class HistoryFile {
   readonly #clock: Pick<Clock, 'now' | 'monotonic'>;
   readonly #report: (problem: string) => void;
   #open: OpenDatabase | undefined;
+  /** Of the file that was last opened; see `fileIdOf`. */
+  #fileId: string | undefined;
   #isNew = false;
   /** Events staged for `append`; undefined until `begin`. */
   #parts: (readonly HistoryEvent[])[] | undefined;
@@ -98,8 +106,8 @@ export class HistoryFile {
         throw isDataError(error) ? new RejectedDataError(error) : error;
       }
       this.#prune(open, events.length + PRUNE_BATCH_ROWS);
-      open.db.exec('COMMIT');
       this.#vacuum(open);
+      open.db.exec('COMMIT');
       const isNew = this.#isNew;
       this.#isNew = false;
       return { isNew };
@@ -149,15 +157,33 @@ export class HistoryFile {
   }
 
   #use<T>(work: (open: OpenDatabase) => T): T {
-    try {
-      return work((this.#open ??= this.#openDatabase()));
-    } catch (error) {
-      // Closing rolls back any open transaction.
-      this.close();
-      if (!isCorruption(error)) throw error;
-      this.#moveAside('damaged', messageOf(error));
-      return work((this.#open = this.#openDatabase()));
+    const { path } = this.#options;
+    for (let failures = 0; ; failures++) {
+      try {
+        return work(this.#currentDatabase());
+      } catch (error) {
+        // Closing rolls back any open transaction.
+        this.close();
+        if (!isCorruption(error) || failures > 1) throw error;
+        readToEnd(path);
+        if (failures > 0) this.#moveAside('damaged', messageOf(error));
+      }
     }
+  }
+
+  #currentDatabase(): OpenDatabase {
+    const { path } = this.#options;
+    if (path === IN_MEMORY) return (this.#open ??= this.#openDatabase());
+    if (this.#fileId !== undefined && this.#fileId !== fileIdOf(path)) {
+      // It was deleted or replaced, and lacks what was written so far.
+      this.close();
+      this.#isNew = true;
+    }
+    if (this.#open === undefined) {
+      this.#open = this.#openDatabase();
+      this.#fileId = fileIdOf(path);
+    }
+    return this.#open;
   }
 
   #openDatabase(): OpenDatabase {
@@ -189,15 +215,11 @@ export class HistoryFile {
     }
   }
 
-  /** Replaces any file moved aside earlier, since these files can be large. */
-  #moveAside(how: string, reason: string): void {
+  #moveAside(how: 'damaged' | 'later', reason: string): void {
     const { path } = this.#options;
-    this.close();
-    const aside = `${path}.${how}`;
-    for (const end of ['', '-wal', '-shm']) {
-      rmSync(`${aside}${end}`, { force: true });
+    const aside = nextCopyName(path, how, this.#clock.now());
+    for (const end of ['', ...AUXILIARY_SUFFIXES])
       if (existsSync(`${path}${end}`)) renameSync(`${path}${end}`, `${aside}${end}`);
-    }
     this.#report(`${reason}; moved to ${aside}`);
   }
 

@@ -2,7 +2,8 @@ import { closeSync, fsyncSync, openSync, renameSync, rmSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 import type { Change, StoredState } from '../change.ts';
 import { Calls } from './calls.ts';
-import { AUXILIARY_SUFFIXES, connect, removeDatabase } from './connection.ts';
+import { connect } from './connection.ts';
+import { AUXILIARY_SUFFIXES, removeDatabase } from './database-files.ts';
 import { addMissingTables, createTables, prepareNew, TABLES } from './schema.ts';
 import { callsOf } from './statements.ts';
 

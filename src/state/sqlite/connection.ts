@@ -1,15 +1,12 @@
 // SQLite's WAL mode normally needs file locks and a shared memory mapping, which some network and FUSE file systems
 // lack. In exclusive locking mode it keeps the WAL index on the heap instead, and is as durable.
 import { randomUUID } from 'node:crypto';
-import { rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { pathToFileURL } from 'node:url';
+import { removeDatabase } from './database-files.ts';
 import { extendedCodeOf, SQLITE_BUSY } from './result-codes.ts';
 import { scanWal, type WalScan } from './wal.ts';
-
-/** Suffixes of SQLite's auxiliary files. */
-export const AUXILIARY_SUFFIXES = ['-wal', '-shm', '-journal'] as const;
 
 /** How long a write waits for another program's lock. */
 const BUSY_TIMEOUT_MS = 2000;
@@ -41,10 +38,6 @@ export function missingFeature(directory: string): MissingFeature | undefined {
       removeDatabase(path);
     }
   }
-}
-
-export function removeDatabase(path: string): void {
-  for (const end of ['', ...AUXILIARY_SUFFIXES]) rmSync(`${path}${end}`, { force: true });
 }
 
 /** Opens a database for writing. Other programs can read it meanwhile, unless the file system lacks a feature. */

@@ -1,15 +1,19 @@
 import { statSync } from 'node:fs';
-import { CodedError } from '../../base/errors.ts';
-import { NOTHING_STORED, type StoredState } from '../change.ts';
+import { CodedError, messageOf } from '../../base/errors.ts';
+import { NOTHING_STORED, type ProcessRun, type StoredState } from '../change.ts';
 import type { Opening } from '../state-store.ts';
 import { connectToRead } from './connection.ts';
-import { load } from './load.ts';
+import { fileIdOf, readToEnd } from './database-files.ts';
+import { lastRunOf, load } from './load.ts';
+import { isInvalidContent } from './result-codes.ts';
 import { VERSION, versionOf } from './schema.ts';
 import { scanWal } from './wal.ts';
 
 /** Alerts are streamed from the file until `close`. */
 export interface FoundState extends Pick<Opening, 'how'> {
   readonly stored: StoredState;
+  /** See `fileIdOf`. */
+  readonly fileId?: string | undefined;
   readonly close: () => void;
 }
 
@@ -28,7 +32,31 @@ export function readStore(path: string): FoundState {
   if (size === undefined) return NOTHING_FOUND;
   // A store is renamed into place with its tables, so it is never empty.
   if (size === 0) throw new CodedError('storage-damaged', 'the file is empty');
-  return readWhole(path);
+  return { fileId: fileIdOf(path), ...readWhole(path) };
+}
+
+/** What is corrupt; undefined if nothing is. @throws the error of the file system */
+export function damageOf(path: string): string | undefined {
+  readToEnd(path);
+  try {
+    const alerts = readStore(path).stored.alerts[Symbol.iterator]();
+    while (alerts.next().done !== true);
+    return undefined;
+  } catch (error) {
+    if (!isInvalidContent(error)) throw error;
+    readToEnd(path);
+    return messageOf(error);
+  }
+}
+
+/** Undefined if it cannot be read. */
+export function readLastRun(path: string): ProcessRun | undefined {
+  try {
+    using db = connectToRead(path);
+    return lastRunOf(db);
+  } catch {
+    return undefined;
+  }
 }
 
 function readWhole(path: string): FoundState {

@@ -1,7 +1,8 @@
 import { copyFileSync, existsSync, linkSync, renameSync, statSync } from 'node:fs';
 import { type FoundAlert, NOTHING_STORED, type StoredState } from '../change.ts';
 import { buildStore } from './build.ts';
-import { AUXILIARY_SUFFIXES, connectToRead } from './connection.ts';
+import { connectToRead } from './connection.ts';
+import { AUXILIARY_SUFFIXES, nextCopyName, readToEnd } from './database-files.ts';
 import { storedState } from './load.ts';
 import { readableRows } from './readable-rows.ts';
 import type { Row } from './record-rows.ts';
@@ -55,9 +56,12 @@ export function readSalvageable(path: string, isOverdue = () => false): Salvaged
  * @returns that data, and the new name of the corrupt file, which includes the wall-clock time `nowMs`
  */
 export function salvage(path: string, nowMs: number): Salvaged & { readonly keptAs: string } {
-  const keptAs = `${path}.damaged-${new Date(nowMs).toISOString()}`;
   const salvaged = readSalvageable(path);
+  // Rows that were skipped because of a read error are not lost yet.
+  readToEnd(path);
+  let keptAs = '';
   buildStore(path, salvaged.stored, () => {
+    keptAs = nextCopyName(path, 'damaged', nowMs);
     keepAside(path, keptAs);
     for (const end of AUXILIARY_SUFFIXES)
       if (existsSync(`${path}${end}`)) renameSync(`${path}${end}`, `${keptAs}${end}`);

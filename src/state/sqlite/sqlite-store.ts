@@ -16,16 +16,19 @@ import { needsRecovery, readUnrecovered } from '../recover.ts';
 import { stateFile } from '../state-files.ts';
 import type { Opening, StateStore } from '../state-store.ts';
 import type { StorageMetrics } from '../storage.metrics.ts';
-import { type FoundState, NOTHING_FOUND, readStore } from './read-store.ts';
+import { type FoundState, NOTHING_FOUND, readLastRun, readStore } from './read-store.ts';
 import { isInvalidContent } from './result-codes.ts';
 import { type Call, callsOf } from './statements.ts';
-import type { LogLine, WriteReply, WriteRequest, WriterOptions } from './writer.ts';
+import type { LogLine, Stamp, WriteReply, WriteRequest, WriterOptions } from './writer.ts';
 
 const THREAD = moduleUrl({
   from: import.meta.url,
   source: './writer-thread.ts',
   bundle: './state-thread.js',
 });
+
+/** A running process commits at least once a minute. */
+const OTHER_WRITER_TIMEOUT_MS = 120_000;
 
 export interface SqliteStoreOptions {
   readonly directory: DataDirectory;
@@ -38,11 +41,15 @@ export interface SqliteStoreOptions {
 export class SqliteStore implements StateStore {
   readonly #options: SqliteStoreOptions;
   readonly #path: string;
+  readonly #openedAtMs: number;
   readonly #worker: WorkerClient<WriteRequest, WriteReply, LogLine>;
   #preparing: Promise<FoundState> | undefined;
   /** Its alerts may still be streaming. */
   #found: FoundState = NOTHING_FOUND;
-  #isLoaded = false;
+  /** Undefined unless the store is loaded. */
+  #stamp: Stamp | undefined;
+  /** Whether the store was lost after a load. */
+  #wasLost = false;
   /** The `ProcessRun.id` of this process. */
   #life = 0;
   /** The runs whose writes are reflected in memory: `aliveMs` by `beganMs`. Infinity for the runs of this process. */
@@ -52,6 +59,7 @@ export class SqliteStore implements StateStore {
     const { directory, logger } = options;
     this.#options = options;
     this.#path = stateFile(directory.path);
+    this.#openedAtMs = options.clock.now();
     this.#worker = new WorkerClient({
       name: 'state',
       url: THREAD,
@@ -62,7 +70,7 @@ export class SqliteStore implements StateStore {
   }
 
   get isLoaded(): boolean {
-    return this.#isLoaded;
+    return this.#stamp !== undefined;
   }
 
   /** Begins the next `load`, for a caller that may stop waiting. */
@@ -79,10 +87,10 @@ export class SqliteStore implements StateStore {
     this.#preparing = undefined;
     const { lives } = found.stored;
     const last = lives.at(-1);
-    const knownUntilMs = (last && this.#knownRuns.get(last.beganMs)) ?? -Infinity;
+    const knownUntilMs = this.#knownUntilMs(last);
     const isOwn = knownUntilMs === Infinity;
     this.#life = (last?.id ?? 0) + (isOwn ? 0 : 1);
-    this.#isLoaded = true;
+    this.#stamp = { fileId: found.fileId, lastRun: last };
     if (last === undefined || last.aliveMs > knownUntilMs) return this.#openingOf(found);
     return this.#openingOf({ ...found, stored: { ...NOTHING_STORED, lives: isOwn ? [] : lives } });
   }
@@ -98,7 +106,7 @@ export class SqliteStore implements StateStore {
     const { clock, metrics } = this.#options;
     const begin = clock.monotonic();
     try {
-      if (!this.#isLoaded) throw new CodedError(WRITE_FAILED, `${this.#path} is not loaded`);
+      if (!this.isLoaded) throw new CodedError(WRITE_FAILED, `${this.#path} is not loaded`);
       this.#found.close();
       const bytes = await this.#commit(pages);
       metrics.committed((clock.monotonic() - begin) / 1000, bytes);
@@ -119,14 +127,34 @@ export class SqliteStore implements StateStore {
     const { directory } = this.#options;
     this.#found.close();
     await directory.acquire();
+    if (this.#wasLost) this.#expectNoOtherWriter();
     try {
-      if (!needsRecovery(directory.path)) return readStore(this.#path);
+      if (!this.#wasLost && !needsRecovery(directory.path)) return readStore(this.#path);
     } catch (error) {
       if (!isInvalidContent(error)) throw error;
     }
     const reply = await this.#send({ kind: 'recover' });
     const found = readStore(this.#path);
     return { ...found, how: (reply.kind === 'recovered' ? reply.how : undefined) ?? found.how };
+  }
+
+  /** Where locks are local to each mount, a second process shows only by its commits. The one that notices yields. */
+  #expectNoOtherWriter(): void {
+    const { directory, clock } = this.#options;
+    const last = readLastRun(this.#path);
+    if (last === undefined || last.isClosed || last.aliveMs <= this.#knownUntilMs(last)) return;
+    if (
+      last.aliveMs < this.#openedAtMs ||
+      Math.abs(clock.now() - last.aliveMs) > OTHER_WRITER_TIMEOUT_MS
+    )
+      return;
+    const problem = `another process writes to the data directory ${directory.path} despite its lock: stop it, or use another --storage.path`;
+    directory.release(problem);
+    throw new CodedError(WRITE_FAILED, problem);
+  }
+
+  #knownUntilMs(run: ProcessRun | undefined): number {
+    return (run && this.#knownRuns.get(run.beganMs)) ?? -Infinity;
   }
 
   #openingOf({ how, stored, close }: FoundState): Opening {
@@ -148,30 +176,38 @@ export class SqliteStore implements StateStore {
   *#stream(alerts: Iterable<FoundAlert>, runs: readonly ProcessRun[]): Generator<FoundAlert> {
     try {
       yield* alerts;
-      for (const { beganMs, aliveMs } of runs)
-        this.#knownRuns.set(beganMs, Math.max(aliveMs, this.#knownRuns.get(beganMs) ?? aliveMs));
+      for (const run of runs)
+        this.#knownRuns.set(run.beganMs, Math.max(run.aliveMs, this.#knownUntilMs(run)));
     } catch (error) {
-      this.#isLoaded = false;
-      this.#options.logger.error('failed to read the stored alerts; retrying in the background', {
-        err: messageOf(error),
-      });
+      this.#unload(
+        'failed to read the stored alerts; retrying in the background',
+        messageOf(error),
+      );
     }
+  }
+
+  #unload(message: string, err: string): void {
+    this.#stamp = undefined;
+    this.#wasLost = true;
+    this.#options.logger.error(message, { file: this.#path, err });
   }
 
   /** Reads one page ahead, to mark the last one. Returns the size of the store in bytes. */
   async #commit(pages: Iterable<readonly Change[]>): Promise<number> {
     let held: readonly Call[] | undefined;
-    let isFirst = true;
+    let expected = this.#stamp;
     for (const changes of pages) {
       if (held !== undefined) {
-        await this.#send({ kind: 'page', calls: held, isFirst, isLast: false });
-        isFirst = false;
+        await this.#send({ kind: 'page', calls: held, expected, isLast: false });
+        expected = undefined;
       }
       held = changes.flatMap((change) => callsOf(change, this.#life));
     }
-    const reply = await this.#send({ kind: 'page', calls: held ?? [], isFirst, isLast: true });
+    const reply = await this.#send({ kind: 'page', calls: held ?? [], expected, isLast: true });
     if (reply.kind !== 'committed') return 0;
-    if (reply.lastRun?.id === this.#life) this.#knownRuns.set(reply.lastRun.beganMs, Infinity);
+    this.#stamp = reply.stamp;
+    const { lastRun } = reply.stamp;
+    if (lastRun?.id === this.#life) this.#knownRuns.set(lastRun.beganMs, Infinity);
     return reply.bytes;
   }
 
@@ -183,11 +219,7 @@ export class SqliteStore implements StateStore {
       return { kind: 'failed', reason: messageOf(error), isLost: false } as const;
     });
     if (reply.kind !== 'failed') return reply;
-    if (reply.isLost) {
-      this.#isLoaded = false;
-      const fields = { file: this.#path, err: reply.reason };
-      this.#options.logger.error('state database lost; rewriting it from memory', fields);
-    }
+    if (reply.isLost) this.#unload('state database lost; rewriting it from memory', reply.reason);
     throw new CodedError(WRITE_FAILED, `cannot write to ${this.#path}: ${reply.reason}`);
   }
 }

@@ -1,28 +1,40 @@
 import { statSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
+import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '../../base/clock.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import type { LogFields } from '../../base/logger.ts';
 import { NOTHING_STORED, type ProcessRun } from '../change.ts';
+import { codeOf } from '../directory-access.ts';
 import { freeBytes } from '../free-bytes.ts';
 import { recover, type Recovery, type RecoveryLogger } from '../recover.ts';
-import { stateFile } from '../state-files.ts';
+import { stateDirectory, stateFile } from '../state-files.ts';
 import { buildStore } from './build.ts';
 import { Calls } from './calls.ts';
 import { connect } from './connection.ts';
+import { fileIdOf } from './database-files.ts';
 import { lastRunOf } from './load.ts';
-import { isCorruption } from './result-codes.ts';
+import { damageOf } from './read-store.ts';
+import { isInvalidContent } from './result-codes.ts';
 import { addMissingTables, versionOf } from './schema.ts';
 import type { Call } from './statements.ts';
 
 /** With less free space, a failed write is attributed to a full disk, whatever SQLite reports. */
 const LOW_SPACE_BYTES = 1024 * 1024;
+const CHANGED = 'storage-changed';
+
+/** Identifies a file and its last commit, which has updated the liveness marker. */
+export interface Stamp {
+  readonly fileId: string | undefined;
+  readonly lastRun: ProcessRun | undefined;
+}
 
 /** One page of a transaction. */
 export interface Page {
   readonly kind: 'page';
   readonly calls: readonly Call[];
-  readonly isFirst: boolean;
+  /** Set on the first page: what this process last loaded or wrote. */
+  readonly expected: Stamp | undefined;
   readonly isLast: boolean;
 }
 
@@ -31,7 +43,7 @@ export type WriteRequest = Page | { readonly kind: 'recover' };
 /** A failure rolls back the whole transaction. `isLost`: earlier commits may be lost too. */
 export type WriteReply =
   | { readonly kind: 'written' }
-  | { readonly kind: 'committed'; readonly bytes: number; readonly lastRun: ProcessRun | undefined }
+  | { readonly kind: 'committed'; readonly bytes: number; readonly stamp: Stamp }
   | { readonly kind: 'recovered'; readonly how: Recovery | undefined }
   | { readonly kind: 'failed'; readonly reason: string; readonly isLost: boolean };
 
@@ -49,6 +61,7 @@ export interface WriterOptions {
 interface Connection {
   readonly db: DatabaseSync;
   readonly calls: Calls;
+  readonly fileId: string | undefined;
   hasAllTables: boolean;
 }
 
@@ -59,6 +72,8 @@ export class SqliteWriter {
   readonly #clock: Pick<Clock, 'now'>;
   readonly #logger: RecoveryLogger;
   #connection: Connection | undefined;
+  /** The file that was created for a commit, until one succeeds. */
+  #createdId: string | undefined;
 
   constructor({ directory }: WriterOptions, clock: Pick<Clock, 'now'>, logger: RecoveryLogger) {
     this.#directory = directory;
@@ -75,7 +90,8 @@ export class SqliteWriter {
       // Rolls back. An I/O error can also outlast its cause on the same descriptors, as after a remount.
       this.close();
       const cause = freeBytes(this.#path) < LOW_SPACE_BYTES ? ': no space left on device' : '';
-      const isLost = request.kind === 'page' && isCorruption(error);
+      const isLost = request.kind === 'page' && this.#isLost(error);
+      if (isLost) this.#createdId = undefined;
       return { kind: 'failed', reason: `${messageOf(error)}${cause}`, isLost };
     }
   }
@@ -85,29 +101,54 @@ export class SqliteWriter {
     this.#connection = undefined;
   }
 
-  #write({ calls, isFirst, isLast }: Page): WriteReply {
-    const connection = (this.#connection ??= this.#connect());
-    const { db } = connection;
-    if (isFirst) db.exec('BEGIN IMMEDIATE');
+  #write({ calls, expected, isLast }: Page): WriteReply {
+    if (expected !== undefined) this.#begin(expected);
+    const connection = this.#connection;
     // The earlier pages went to a worker that has crashed.
-    if (!db.isTransaction) throw new Error('the transaction was interrupted by a worker restart');
-    if (isFirst && !connection.hasAllTables) addMissingTables(db);
+    if (connection === undefined)
+      throw new Error('the transaction was interrupted by a worker restart');
     for (const call of calls) connection.calls.run(call);
     if (!isLast) return { kind: 'written' };
-    const lastRun = lastRunOf(db);
-    db.exec('COMMIT');
+    const stamp = { fileId: connection.fileId, lastRun: lastRunOf(connection.db) };
+    connection.db.exec('COMMIT');
     connection.hasAllTables = true;
-    return { kind: 'committed', bytes: this.#size(), lastRun };
+    this.#createdId = undefined;
+    return { kind: 'committed', bytes: this.#size(), stamp };
+  }
+
+  #begin({ fileId, lastRun }: Stamp): void {
+    const foundId = fileIdOf(this.#path);
+    const hasDirectory = fileIdOf(stateDirectory(this.#directory)) !== undefined;
+    if (foundId !== (fileId ?? this.#createdId) || !hasDirectory)
+      throw new CodedError(CHANGED, 'the file was deleted or replaced');
+    if (foundId === undefined) {
+      buildStore(this.#path, NOTHING_STORED);
+      this.#createdId = fileIdOf(this.#path);
+    }
+    const { db, hasAllTables } = (this.#connection ??= this.#connect());
+    db.exec('BEGIN IMMEDIATE');
+    if (!isDeepStrictEqual(lastRunOf(db), lastRun))
+      throw new CodedError(CHANGED, 'the file was changed by another process');
+    if (!hasAllTables) addMissingTables(db);
+  }
+
+  #isLost(error: unknown): boolean {
+    try {
+      return (
+        codeOf(error) === CHANGED || (isInvalidContent(error) && damageOf(this.#path) !== undefined)
+      );
+    } catch {
+      return false;
+    }
   }
 
   #connect(): Connection {
-    if (statSync(this.#path, { throwIfNoEntry: false }) === undefined)
-      buildStore(this.#path, NOTHING_STORED);
+    const fileId = fileIdOf(this.#path);
     const db = connect(this.#path);
     try {
       db.exec('PRAGMA synchronous = FULL');
       if (versionOf(db) === 0) throw new CodedError('storage-damaged', 'the file is empty');
-      return { db, calls: new Calls(db), hasAllTables: false };
+      return { db, calls: new Calls(db), fileId, hasAllTables: false };
     } catch (error) {
       db.close();
       throw error;
