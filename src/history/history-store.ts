@@ -183,9 +183,8 @@ export interface HistorySize {
 export abstract class HistoryStore {
   /**
    * Writes the events atomically and in order; calls must not overlap. Events come in parts so that passing them does
-   * not block the event loop. Resolves after fsync if there is an audit event, and otherwise once they would survive a
-   * process crash. `isNew` means that the store was empty, so firing alerts must be recorded again. Rejects with
-   * `RejectedDataError` if an event can never be stored.
+   * not block the event loop. Resolves once they are durable. `isNew` means that the store lacks earlier events, so
+   * firing alerts must be recorded again. Rejects with `RejectedDataError` if an event can never be stored.
    */
   abstract append(parts: Iterable<readonly HistoryEvent[]>): Promise<{ readonly isNew: boolean }>;
   /** Newest first. */

@@ -1,17 +1,19 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { seeded } from '../../test/support/seeded.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
 import type { Change } from './change.ts';
+import { hasHotJournal } from './sqlite/database-files.ts';
 import { stateFile } from './state-files.ts';
 import { aNotification, anAlert, aSilence } from './testing/changes.ts';
 import { openTestState, takeAll } from './testing/open-test-state.ts';
 
-const PAGE_BYTES = 16_384;
-const ALERTS = 300;
-const SILENCES = 100;
+const PAGE_BYTES = 4096;
+const ALERTS = 75;
+const SILENCES = 25;
 
 let directory: string;
 let path: string;
@@ -40,15 +42,15 @@ async function filledStore(): Promise<Buffer> {
   return readFileSync(path);
 }
 
-function replaceStore(content: Buffer, wal?: Buffer): void {
+function replaceStore(content: Buffer, journal?: readonly [suffix: string, content: Buffer]): void {
   rmSync(dirname(path), { recursive: true, force: true });
   mkdirSync(dirname(path));
   writeFileSync(path, content);
-  if (wal !== undefined) writeFileSync(`${path}-wal`, wal);
+  if (journal !== undefined) writeFileSync(`${path}${journal[0]}`, journal[1]);
 }
 
-function keptFile(suffix = 'Z'): Buffer {
-  const isKept = (name: string): boolean => name.includes('.damaged-') && name.endsWith(suffix);
+function keptFile(): Buffer {
+  const isKept = (name: string): boolean => name.includes('.damaged-') && name.endsWith('Z');
   return readFileSync(join(dirname(path), readdirSync(dirname(path)).find(isKept) ?? 'missing'));
 }
 
@@ -95,8 +97,8 @@ describe('a corrupt state.db', () => {
       ).toEqual(lost.sort());
       alertCounts.add(alerts.length);
     }
-    // A root page takes all alerts with it, and a leaf page at most 70.
-    expect([...alertCounts].filter((count) => count > 0 && count < ALERTS - 70)).toEqual([]);
+    // A root page takes all alerts with it, and a leaf page at most 20.
+    expect([...alertCounts].filter((count) => count > 0 && count < ALERTS - 20)).toEqual([]);
     expect(alertCounts.size).toBeGreaterThan(2);
   }, 120_000);
 
@@ -161,34 +163,31 @@ describe('a corrupt state.db', () => {
   }, 120_000);
 });
 
-describe('the write-ahead log after a crash', () => {
-  /** Each of ten commits adds a silence and one frame. */
-  async function crashedStore(): Promise<[content: Buffer, wal: Buffer]> {
-    const { store } = await openTestState(directory);
-    for (let id = 0; id < 10; id++) await store.commit([[silence(`${id}`)]]);
-    const files: [Buffer, Buffer] = [readFileSync(path), readFileSync(`${path}-wal`)];
-    await store.close();
-    return files;
+describe('after a crash', () => {
+  /** Returns the files as they are on disk once `sql` has run on a filled store. */
+  async function filesAfter(sql: string, suffix: string): Promise<[Buffer, [string, Buffer]]> {
+    await filledStore();
+    using db = new DatabaseSync(path);
+    db.exec(sql);
+    return [readFileSync(path), [suffix, readFileSync(`${path}${suffix}`)]];
   }
-  const frameAt = (index: number): number => 32 + index * (24 + PAGE_BYTES);
 
-  it.each([
-    ['frame', frameAt(4) + 100, 4, 'invalid write-ahead log frame; at least 6 commits are lost'],
-    ['header', 0, 0, 'invalid write-ahead log header; all commits in the log are lost'],
-  ])('is reported and kept if a %s is corrupt', async (_, at, count, damage) => {
-    const [content, wal] = await crashedStore();
-    replaceStore(content, wal.fill(0xee, at, at + 20));
-    expect(await recover()).toMatchObject({ silences: { length: count }, report: { damage } });
-    expect(keptFile('-wal').equals(wal)).toBe(true);
-  });
-
-  it('is not reported if only the last commit is torn', async () => {
-    const [content, wal] = await crashedStore();
-    replaceStore(content, wal.fill(0, frameAt(9) + 4096));
+  it('an interrupted commit is rolled back', async () => {
+    // The small cache makes the transaction write to the file.
+    const sql = 'PRAGMA cache_size = 1; BEGIN; DELETE FROM alert WHERE id > 5; DELETE FROM silence';
+    replaceStore(...(await filesAfter(sql, '-journal')));
+    expect(hasHotJournal(path)).toBe(true);
     expect(await recover()).toMatchObject({
       how: 'unclean',
-      silences: { length: 9 },
-      report: undefined,
+      alerts: { length: ALERTS },
+      silences: { length: SILENCES },
     });
+  });
+
+  it('the write-ahead log of an earlier release is applied and removed', async () => {
+    const sql = "PRAGMA journal_mode = WAL; DELETE FROM silence WHERE id = '1'";
+    replaceStore(...(await filesAfter(sql, '-wal')));
+    expect(await recover()).toMatchObject({ how: 'unclean', silences: { length: SILENCES - 1 } });
+    expect(readdirSync(dirname(path)).sort()).toEqual(['lock', 'state.db', 'state.db-journal']);
   });
 });

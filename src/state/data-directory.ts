@@ -6,7 +6,7 @@ import type { Logger } from '../base/logger.ts';
 import { ALERTMANAGER_FILES } from './alertmanager-files.ts';
 import { codeOf, expectWritable, isSetupError, prepareDirectory } from './directory-access.ts';
 import { type DirectoryLock, lockDirectory, lockFile } from './directory-lock.ts';
-import { missingFeature } from './sqlite/connection.ts';
+import { hasFileLocks } from './sqlite/connection.ts';
 import { filesOf } from './sqlite/database-files.ts';
 import { lmdbStateFile, stateDirectory, stateFile } from './state-files.ts';
 
@@ -96,14 +96,13 @@ export class DataDirectory {
     await expectWritable([lockFile(directory), ...files]);
     // A volume may have been mounted over the locked directory.
     this.release();
-    const missing = missingFeature(directory);
-    this.#lock = lockDirectory(directory, { hasFileLocks: missing !== 'file locks' });
-    if (missing === undefined || this.#hasWarned) return;
+    const fileLocks = { hasFileLocks: hasFileLocks(directory) };
+    this.#lock = lockDirectory(directory, fileLocks);
+    if (fileLocks.hasFileLocks || this.#hasWarned) return;
     this.#hasWarned = true;
-    const consequence =
-      missing === 'file locks'
-        ? 'make sure that no other process uses the data directory'
-        : 'other programs cannot read the databases while Tocsin runs';
-    this.#logger.warn(`the file system does not support ${missing}; ${consequence}`, { directory });
+    this.#logger.warn(
+      'the file system does not support file locks; make sure that no other process uses the data directory',
+      { directory },
+    );
   }
 }

@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, statSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -86,28 +86,29 @@ it('startup on a full disk loads everything, and writes resume once there is spa
   const previous = await openTestState(directory);
   await previous.store.commit([[anAlert(1), anAlert(2)]]);
   await previous.store.close();
-  expect(await fullDisk('read', 16)).toMatch(/^2 alerts; cannot write to /);
+  expect(await fullDisk('read', 2)).toMatch(/^2 alerts; cannot write to /);
   const { opening, store } = await openTestState(directory);
   const { silences, alerts } = takeAll(opening);
   expect([silences.length, alerts.length]).toEqual([1, 2]);
   await store.close();
 }, 30_000);
 
-it('a long read transaction does not block writes, and the WAL shrinks afterwards', async () => {
-  const MIB = 1024 * 1024;
+it('a long read transaction fails commits instead of holding them, until it ends', async () => {
   const { store } = await openTestState(directory);
   await store.commit([[anAlert(1)]]);
   const reader = new DatabaseSync(stateFile(directory));
-  reader.exec('BEGIN');
-  const count = (): unknown => reader.prepare('SELECT count(*) AS count FROM alert').get();
-  expect(count()).toEqual({ count: 1 });
-  const journal = (): number => statSync(`${stateFile(directory)}-wal`).size / MIB;
-  for (let part = 0; part < 3; part++)
-    await store.commit([Array.from({ length: 100 }, (_, i) => anAlert(i, 'x'.repeat(MIB / 10)))]);
-  expect(count()).toEqual({ count: 1 });
-  expect(journal()).toBeGreaterThan(20);
+  reader.exec('BEGIN; SELECT count(*) FROM alert');
+  await expect(store.commit([[anAlert(2)]])).rejects.toThrow('database is locked');
+  reader.exec('COMMIT');
+  await store.commit([[anAlert(2)]]);
+  expect(reader.prepare('SELECT count(*) AS count FROM alert').get()).toEqual({ count: 2 });
   reader.close();
-  for (let id = 1; id < 4; id++) await store.commit([[anAlert(id)]]);
-  expect(journal()).toBeLessThan(17);
   await store.close();
-}, 30_000);
+});
+
+it('maps no file into memory', async () => {
+  const { store } = await openTestState(directory);
+  await store.commit([[anAlert(1)]]);
+  expect(readFileSync('/proc/self/maps', 'utf8')).not.toContain(directory);
+  await store.close();
+});

@@ -10,7 +10,7 @@ import type { StoredRecords, StoredState } from './change.ts';
 import { markExported } from './import-alertmanager.ts';
 import { readLegacyStore } from './lmdb/legacy-store.ts';
 import { lmdbStateFile, stateFile } from './state-files.ts';
-import { connectToRead, missingFeature } from './sqlite/connection.ts';
+import { connectToRead, hasFileLocks } from './sqlite/connection.ts';
 import { loadRecords } from './sqlite/load.ts';
 import { isCorruption, primaryCodeOf, SQLITE_BUSY } from './sqlite/result-codes.ts';
 import { versionOf } from './sqlite/schema.ts';
@@ -83,9 +83,9 @@ function openSnapshot(path: string): DatabaseSync {
     return db;
   } catch (error) {
     db.close();
-    if (primaryCodeOf(error) === SQLITE_BUSY && missingFeature(dirname(path)) !== 'file locks')
-      throw new CodedError('storage-in-use', `the state store ${path} is locked; stop the server`);
-    // The file system is full or read-only, or lacks shared memory or locks.
+    if (primaryCodeOf(error) === SQLITE_BUSY && hasFileLocks(dirname(path)))
+      throw new CodedError('storage-in-use', `the state store ${path} is locked; try again`);
+    // The file system is full or read-only, or lacks locks.
     return connectToRead(path);
   }
 }

@@ -2,8 +2,10 @@ import type { Clock } from '../base/clock.ts';
 import type { Logger } from '../base/logger.ts';
 import { codeOf } from './directory-access.ts';
 import { importLmdb, withLmdb } from './import-lmdb.ts';
-import { fileIdOf } from './sqlite/database-files.ts';
+import { connect } from './sqlite/connection.ts';
+import { fileIdOf, hasHotJournal, hasWal, sizeOf } from './sqlite/database-files.ts';
 import { damageOf, type FoundState, NOTHING_FOUND, readStore } from './sqlite/read-store.ts';
+import { isCorruption } from './sqlite/result-codes.ts';
 import { readSalvageable, salvage } from './sqlite/salvage.ts';
 import { lmdbStateFile, stateFile } from './state-files.ts';
 
@@ -15,7 +17,7 @@ export type RecoveryLogger = Pick<Logger, 'info' | 'error'>;
 
 /** Whether `state.db` alone does not have the whole state. Corruption shows only when it is read. */
 export function needsRecovery(storagePath: string): boolean {
-  return hasLmdb(storagePath);
+  return hasPendingJournal(stateFile(storagePath)) || hasLmdb(storagePath);
 }
 
 /** Leaves the whole state in a healthy `state.db`. It writes and syncs: hold the lock, and close all connections. */
@@ -25,6 +27,7 @@ export function recover(
   logger: RecoveryLogger,
 ): Recovery | undefined {
   const path = stateFile(storagePath);
+  if (hasPendingJournal(path)) applyJournal(path);
   const damage = damageOf(path);
   if (damage !== undefined) {
     const { stored, incomplete, keptAs } = salvage(path, nowMs);
@@ -50,6 +53,8 @@ export function readUnrecovered(
   const path = stateFile(storagePath);
   try {
     const found = readStore(path);
+    // An interrupted commit may have moved rows without breaking the structure.
+    if (hasHotJournal(path)) return { ...found, how: 'partial' };
     return hasLmdb(storagePath) ? withLmdb(found, storagePath, logger) : found;
   } catch (error) {
     if (codeOf(error) === 'storage-newer') throw error;
@@ -60,6 +65,18 @@ export function readUnrecovered(
     return { ...NOTHING_FOUND, how: 'partial', stored };
   } catch {
     return { ...NOTHING_FOUND, how: 'partial' };
+  }
+}
+
+function hasPendingJournal(path: string): boolean {
+  return sizeOf(path) > 0 && (hasHotJournal(path) || hasWal(path));
+}
+
+function applyJournal(path: string): void {
+  try {
+    connect(path).close();
+  } catch (error) {
+    if (!isCorruption(error) || damageOf(path) === undefined) throw error;
   }
 }
 

@@ -66,7 +66,7 @@ async function silence({ url }: Server, alertname: string): Promise<void> {
   expect(status).toBe(200);
 }
 
-/** Leaves a silence for the alert `silenced` in the store. After a crash, it is only in the write-ahead log. */
+/** Leaves a silence for the alert `silenced` in the store. */
 async function storeSilence(end: 'crash' | 'shutdown'): Promise<void> {
   const server = await start();
   await silence(server, 'silenced');
@@ -137,23 +137,23 @@ describe('while fsync hangs', () => {
   it('starts with a corrupt store', async () => {
     await storeSilence('shutdown');
     const path = join(storage, 'tocsin', 'state.db');
-    await truncate(path, (await stat(path)).size - 16_384);
+    await truncate(path, (await stat(path)).size - 4096);
     await expectSilenceAndPage(await start(faulty('hung-fsync')));
   }, 60_000);
 });
 
 it.each([
-  ['no-shared-memory', 'does not support shared memory'],
-  ['no-locks', 'does not support file locks'],
+  ['no-shared-memory', 0],
+  ['no-locks', 1],
 ] as const)(
   'keeps silences and the audit log through a crash with %s',
-  async (fault, warning) => {
+  async (fault, warnings) => {
     const volume = faulty(fault);
     const first = await start(volume);
     await silence(first, 'silenced');
     await expect(start(volume)).rejects.toThrow('another process uses the data directory');
     await kill(first);
-    expect(first.program.output.split(warning)).toHaveLength(2);
+    expect(first.program.output.split('does not support')).toHaveLength(warnings + 1);
 
     const { command, args } = tocsinProgram();
     const exportArgs = ['export', `--storage.path=${storage}`, `--output=${join(root, 'export')}`];

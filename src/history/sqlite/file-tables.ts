@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { DatabaseSync, type StatementSync } from 'node:sqlite';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import { freeBytes } from '../../state/free-bytes.ts';
+import { BEGIN_WRITE } from '../../state/sqlite/connection.ts';
 import type { Added, HistoryRows, HistoryTables } from '../copy-history.ts';
 import type { Marker } from '../history-store.ts';
 import { RESERVE_BYTES } from './history-file.ts';
@@ -137,8 +138,7 @@ export class FileTables implements HistoryTables {
       if (freeBytes(this.#path) < RESERVE_BYTES)
         throw new Error('low disk space; the remainder is reserved for alerts and silences');
       if (versionOf(db) === 0) createSchema(db);
-      // Rows lost to a power failure are restored by copying again.
-      db.exec('PRAGMA synchronous = NORMAL; BEGIN IMMEDIATE');
+      db.exec(BEGIN_WRITE);
       const result = transaction(db);
       db.exec('COMMIT');
       return result;

@@ -2,7 +2,7 @@ import { existsSync, renameSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import type { Clock } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
-import { connect } from '../../state/sqlite/connection.ts';
+import { BEGIN_WRITE, connect } from '../../state/sqlite/connection.ts';
 import {
   AUXILIARY_SUFFIXES,
   fileIdOf,
@@ -32,9 +32,9 @@ export const RESERVE_BYTES = 16 * 1024 * 1024;
 const PRUNE_BATCH_ROWS = 200;
 /** Firing periods outlive the flushes that refer to them by this long. */
 const FIRING_GRACE_MS = 3_600_000;
-/** Free pages above which an incremental vacuum runs. */
-const VACUUM_THRESHOLD_PAGES = 1024;
-const VACUUM_STEP_PAGES = 64;
+/** Free space above which an incremental vacuum runs. Files of earlier releases have larger pages. */
+const VACUUM_THRESHOLD_BYTES = 16 * 1024 * 1024;
+const VACUUM_STEP_BYTES = 1024 * 1024;
 /** SQLITE_TOOBIG, SQLITE_CONSTRAINT and SQLITE_MISMATCH. */
 const DATA_ERRORS = [18, 19, 20];
 
@@ -98,8 +98,7 @@ export class HistoryFile {
     if (path !== IN_MEMORY && freeBytes(path) < RESERVE_BYTES)
       throw new Error('low disk space; history writes paused');
     return this.#use((open) => {
-      const isAwaited = events.some(({ kind }) => kind === 'audit');
-      open.db.exec(`PRAGMA synchronous = ${isAwaited ? 'FULL' : 'NORMAL'}; BEGIN IMMEDIATE`);
+      open.db.exec(BEGIN_WRITE);
       try {
         for (const event of events) add(open, event);
       } catch (error) {
@@ -199,7 +198,6 @@ export class HistoryFile {
         createSchema(db);
         this.#isNew = true;
       }
-      // Set after the schema, because SQLite converts it to pages and a new file has only now got its page size.
       db.exec(`PRAGMA cache_size = -${CACHE_KIB}`);
       const firings = new FiringTable(db);
       return {
@@ -238,8 +236,9 @@ export class HistoryFile {
   }
 
   #vacuum({ db }: OpenDatabase): void {
-    if (pragma(db, 'freelist_count') > VACUUM_THRESHOLD_PAGES)
-      db.exec(`PRAGMA incremental_vacuum(${VACUUM_STEP_PAGES})`);
+    const pageBytes = pragma(db, 'page_size');
+    if (pragma(db, 'freelist_count') * pageBytes > VACUUM_THRESHOLD_BYTES)
+      db.exec(`PRAGMA incremental_vacuum(${VACUUM_STEP_BYTES / pageBytes})`);
   }
 }
 

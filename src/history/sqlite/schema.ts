@@ -25,6 +25,6 @@ CREATE INDEX audit_target ON audit(target);
 
 /** Initializes an empty database. */
 export function createSchema(db: DatabaseSync): void {
-  db.exec('PRAGMA page_size = 16384; PRAGMA auto_vacuum = INCREMENTAL; PRAGMA journal_mode = WAL');
+  db.exec('PRAGMA auto_vacuum = INCREMENTAL');
   db.exec(`BEGIN;${SCHEMA}PRAGMA user_version = ${VERSION};COMMIT`);
 }

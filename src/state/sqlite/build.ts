@@ -2,9 +2,9 @@ import { closeSync, fsyncSync, openSync, renameSync, rmSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 import type { Change, StoredState } from '../change.ts';
 import { Calls } from './calls.ts';
-import { connect } from './connection.ts';
+import { BEGIN_WRITE, connect } from './connection.ts';
 import { AUXILIARY_SUFFIXES, removeDatabase } from './database-files.ts';
-import { addMissingTables, createTables, prepareNew, TABLES } from './schema.ts';
+import { addMissingTables, createTables, TABLES } from './schema.ts';
 import { callsOf } from './statements.ts';
 
 /**
@@ -17,13 +17,10 @@ export function buildStore(path: string, stored: StoredState, before?: () => voi
   try {
     using db = connect(built);
     // Synced once at the end: each fsync is expensive on a slow disk.
-    db.exec('PRAGMA synchronous = OFF');
-    prepareNew(db);
-    db.exec('BEGIN');
+    db.exec('PRAGMA synchronous = OFF; PRAGMA journal_mode = MEMORY; BEGIN');
     createTables(db);
     fill(db, stored);
-    // Closing would ignore a failed checkpoint, and leave the data in a WAL that is not renamed.
-    db.exec('COMMIT; PRAGMA wal_checkpoint(TRUNCATE)');
+    db.exec('COMMIT');
   } catch (error) {
     // Frees the space on a full disk.
     removeDatabase(built);
@@ -31,7 +28,7 @@ export function buildStore(path: string, stored: StoredState, before?: () => voi
   }
   sync(built);
   before?.();
-  // SQLite would apply the previous file's WAL to the new one.
+  // SQLite would apply the previous file's journal to the new one.
   for (const end of AUXILIARY_SUFFIXES) rmSync(`${path}${end}`, { force: true });
   renameSync(built, path);
 }
@@ -39,7 +36,7 @@ export function buildStore(path: string, stored: StoredState, before?: () => voi
 /** Replaces the contents of a store in one transaction. */
 export function replaceStored(path: string, stored: StoredState): void {
   using db = connect(path);
-  db.exec('PRAGMA synchronous = FULL; BEGIN IMMEDIATE');
+  db.exec(BEGIN_WRITE);
   addMissingTables(db);
   for (const table of TABLES) db.exec(`DELETE FROM ${table}`);
   fill(db, stored);

@@ -24,6 +24,29 @@ export function fileIdOf(path: string): string | undefined {
   return found && `${found.dev}:${found.ino}`;
 }
 
+/** Whether a release up to 0.6.0 has left commits in a write-ahead log. */
+export function hasWal(path: string): boolean {
+  return sizeOf(`${path}-wal`) > 0;
+}
+
+/** Whether a crash interrupted a commit. A complete one zeroes the header of the journal. */
+export function hasHotJournal(path: string): boolean {
+  if (sizeOf(`${path}-journal`) === 0) return false;
+  const file = openSync(`${path}-journal`, 'r');
+  try {
+    const first = Buffer.alloc(1);
+    readSync(file, first, 0, 1, 0);
+    return first[0] !== 0;
+  } finally {
+    closeSync(file);
+  }
+}
+
+/** 0 if the file is missing. */
+export function sizeOf(path: string): number {
+  return statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+}
+
 /**
  * SQLite reports a failed read as corruption. A database is therefore corrupt only if a new connection fails again,
  * and this succeeds before and after. No connection may be open.

@@ -14,13 +14,18 @@ import { hasNanoseconds, hasTable } from './schema.ts';
 /** Alert rows per query. Few, because a page is read before the heap limit is checked, and rows can be large. */
 const PAGE = 20;
 
-/** Skips alerts and groups. @throws if any row is corrupt */
+/** Skips alerts and groups. Ends the caller's transaction before decoding, because it blocks a server's commits. @throws if any row is corrupt */
 export function loadRecords(db: DatabaseSync): StoredRecords & Pick<StoredState, 'numbers'> {
+  const silences = readTable(db, 'silence');
+  const notifications = readTable(db, 'notification');
+  const records = readTable(db, 'record');
+  const numbers = readTable(db, 'meta');
+  if (db.isTransaction) db.exec('COMMIT');
   return {
-    silences: readTable(db, 'silence').map(silenceOf),
-    notifications: readTable(db, 'notification').map(notificationOf),
-    records: readTable(db, 'record').map(recordOf),
-    numbers: new Map(readTable(db, 'meta').map(numberOf)),
+    silences: silences.map(silenceOf),
+    notifications: notifications.map(notificationOf),
+    records: records.map(recordOf),
+    numbers: new Map(numbers.map(numberOf)),
   };
 }
 

@@ -1,13 +1,11 @@
-import { statSync } from 'node:fs';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import { NOTHING_STORED, type ProcessRun, type StoredState } from '../change.ts';
 import type { Opening } from '../state-store.ts';
 import { connectToRead } from './connection.ts';
-import { fileIdOf, readToEnd } from './database-files.ts';
+import { fileIdOf, readToEnd, sizeOf } from './database-files.ts';
 import { lastRunOf, load } from './load.ts';
 import { isInvalidContent } from './result-codes.ts';
 import { VERSION, versionOf } from './schema.ts';
-import { scanWal } from './wal.ts';
 
 /** Alerts are streamed from the file until `close`. */
 export interface FoundState extends Pick<Opening, 'how'> {
@@ -28,11 +26,11 @@ export const NOTHING_FOUND: FoundState = {
  * @throws CodedError `storage-newer`, an error of the file system, or one for which `isInvalidContent` is true
  */
 export function readStore(path: string): FoundState {
-  const size = statSync(path, { throwIfNoEntry: false })?.size;
-  if (size === undefined) return NOTHING_FOUND;
+  const fileId = fileIdOf(path);
+  if (fileId === undefined) return NOTHING_FOUND;
   // A store is renamed into place with its tables, so it is never empty.
-  if (size === 0) throw new CodedError('storage-damaged', 'the file is empty');
-  return { fileId: fileIdOf(path), ...readWhole(path) };
+  if (sizeOf(path) === 0) throw new CodedError('storage-damaged', 'the file is empty');
+  return { fileId, ...readWhole(path) };
 }
 
 /** What is corrupt; undefined if nothing is. @throws the error of the file system */
@@ -60,9 +58,7 @@ export function readLastRun(path: string): ProcessRun | undefined {
 }
 
 function readWhole(path: string): FoundState {
-  const wal = scanWal(path);
-  if (wal.damage !== undefined) throw new CodedError('storage-damaged', wal.damage);
-  const db = connectToRead(path, wal);
+  const db = connectToRead(path);
   const close = (): void => {
     if (db.isOpen) db.close();
   };

@@ -57,11 +57,6 @@ export function hasTable(db: DatabaseSync, name: string): boolean {
   return db.prepare('SELECT 1 FROM sqlite_schema WHERE name = ?').get(name) !== undefined;
 }
 
-/** These settings must precede the first table. */
-export function prepareNew(db: DatabaseSync): void {
-  db.exec('PRAGMA page_size = 16384; PRAGMA auto_vacuum = INCREMENTAL; PRAGMA journal_mode = WAL');
-}
-
 /** Call it in the transaction that first fills the file, so that a store never lacks tables. */
 export function createTables(db: DatabaseSync): void {
   db.exec(`${SCHEMA}${ADDED_TABLES}PRAGMA user_version = ${VERSION}`);

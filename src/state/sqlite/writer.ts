@@ -1,4 +1,3 @@
-import { statSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '../../base/clock.ts';
@@ -11,8 +10,8 @@ import { recover, type Recovery, type RecoveryLogger } from '../recover.ts';
 import { stateDirectory, stateFile } from '../state-files.ts';
 import { buildStore } from './build.ts';
 import { Calls } from './calls.ts';
-import { connect } from './connection.ts';
-import { fileIdOf } from './database-files.ts';
+import { BEGIN_WRITE, connect } from './connection.ts';
+import { fileIdOf, sizeOf } from './database-files.ts';
 import { lastRunOf } from './load.ts';
 import { damageOf } from './read-store.ts';
 import { isInvalidContent } from './result-codes.ts';
@@ -113,7 +112,7 @@ export class SqliteWriter {
     connection.db.exec('COMMIT');
     connection.hasAllTables = true;
     this.#createdId = undefined;
-    return { kind: 'committed', bytes: this.#size(), stamp };
+    return { kind: 'committed', bytes: sizeOf(this.#path), stamp };
   }
 
   #begin({ fileId, lastRun }: Stamp): void {
@@ -126,7 +125,7 @@ export class SqliteWriter {
       this.#createdId = fileIdOf(this.#path);
     }
     const { db, hasAllTables } = (this.#connection ??= this.#connect());
-    db.exec('BEGIN IMMEDIATE');
+    db.exec(BEGIN_WRITE);
     if (!isDeepStrictEqual(lastRunOf(db), lastRun))
       throw new CodedError(CHANGED, 'the file was changed by another process');
     if (!hasAllTables) addMissingTables(db);
@@ -146,19 +145,11 @@ export class SqliteWriter {
     const fileId = fileIdOf(this.#path);
     const db = connect(this.#path);
     try {
-      db.exec('PRAGMA synchronous = FULL');
       if (versionOf(db) === 0) throw new CodedError('storage-damaged', 'the file is empty');
       return { db, calls: new Calls(db), fileId, hasAllTables: false };
     } catch (error) {
       db.close();
       throw error;
     }
-  }
-
-  #size(): number {
-    return [this.#path, `${this.#path}-wal`].reduce(
-      (sum, file) => sum + (statSync(file, { throwIfNoEntry: false })?.size ?? 0),
-      0,
-    );
   }
 }
