@@ -4,19 +4,20 @@ import { CodedError, messageOf } from '../../base/errors.ts';
 import { NodeClock } from '../../base/node/node-clock.ts';
 import { nodeResolver } from '../../base/node/node-resolver.ts';
 import { SecureContexts } from '../../base/node/tls/secure-contexts.ts';
+import { UNREACHABLE } from '../shared/shared-database.ts';
 import { UnconfirmedCommitError } from '../write-errors.ts';
 import type { DatabaseAddress, DatabaseHost } from './database-url.ts';
 import { HostAddresses } from './host-addresses.ts';
 import { openClient, QUERY_TIMEOUT_MS } from './open-client.ts';
+
+const IS_WRITABLE = `SELECT current_setting('transaction_read_only') = 'off' AS is_writable`;
 
 /**
  * The server-side timeouts end work that the client has abandoned; without them, each retry would leave a backend waiting for a
  * lock. They are local to the transaction because a pooler hands the session to other clients afterwards.
  */
 const BEGIN = `BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL statement_timeout = 2500;
-SET LOCAL idle_in_transaction_session_timeout = ${QUERY_TIMEOUT_MS}`;
-
-const IS_WRITABLE = `SELECT current_setting('transaction_read_only') = 'off' AS is_writable`;
+SET LOCAL idle_in_transaction_session_timeout = ${QUERY_TIMEOUT_MS}; ${IS_WRITABLE}`;
 
 /** SQLSTATE classes: data exception, integrity constraint violation, program limit exceeded. */
 const DATA_ERROR = /^(?:22|23|54)/;
@@ -26,18 +27,21 @@ export type Rows = readonly Readonly<Record<string, unknown>>[];
 /** Runs a statement. Without `values`, the text may hold several statements. */
 export type Run = (text: string, values?: unknown[]) => Promise<Rows>;
 
+class ReadOnlyError extends Error {}
+
 /** Whether the server rejected the values of a statement, so that a retry would fail again. */
 export function isDataError(error: unknown): boolean {
   return error instanceof pg.DatabaseError && DATA_ERROR.test(error.code ?? '');
 }
 
 /**
- * A single connection, opened on demand, that runs one transaction at a time. After a failure it reconnects to the first writable
- * host, because the previous one may have become a standby.
+ * A single connection, opened on demand, that runs one transaction at a time. After a failure, or once its server is read-only, it
+ * reconnects to the first writable host.
  */
 export class Connection {
   readonly #address: DatabaseAddress;
   readonly #prepare: (run: Run) => Promise<void>;
+  readonly #acceptsReadOnly: boolean;
   readonly #trust = new SecureContexts();
   readonly #addresses: HostAddresses;
   #client: Promise<pg.Client> | undefined;
@@ -46,11 +50,13 @@ export class Connection {
   #pending = 0;
   #isClosed = false;
 
-  /** `prepare` runs on every new connection, each of its statements in a separate transaction. */
+  /** `prepare` runs on every new connection, each of its statements in a separate transaction. With `acceptsReadOnly`, the first host that responds is used. */
   constructor(
     address: DatabaseAddress,
     prepare: (run: Run) => Promise<void> = () => Promise.resolve(),
+    { acceptsReadOnly = false } = {},
   ) {
+    this.#acceptsReadOnly = acceptsReadOnly;
     this.#address = address;
     this.#prepare = prepare;
     const clock = new NodeClock();
@@ -64,7 +70,13 @@ export class Connection {
   /** Rejects with `UnconfirmedCommitError` if the outcome is unknown. After any other error, nothing was committed. */
   transaction<T>(work: (run: Run) => Promise<T>): Promise<T> {
     this.#pending++;
-    const result = this.#queueTail.then(() => this.#execute(work)).finally(() => this.#pending--);
+    const result = this.#queueTail
+      .then(() => this.#execute(work))
+      // After a switchover. The work has not begun.
+      .catch((error: unknown) =>
+        error instanceof ReadOnlyError ? this.#execute(work) : Promise.reject(error as Error),
+      )
+      .finally(() => this.#pending--);
     this.#queueTail = result.catch(() => undefined);
     return result;
   }
@@ -89,7 +101,7 @@ export class Connection {
       throw error;
     }
     try {
-      return await inTransaction(client, work);
+      return await this.#inTransaction(client, work);
     } catch (error) {
       // Isolating a rejected entry takes many attempts, which should not each cost a connection.
       const isReusable = isDataError(error) && (await tryRollback(client));
@@ -123,8 +135,10 @@ export class Connection {
 
   async #connect(): Promise<pg.Client> {
     const failures = new Set<string>();
+    let code = UNREACHABLE;
     for (const host of this.#address.hosts) {
       const fail = (error: unknown): never[] => {
+        if (error instanceof ReadOnlyError) code = 'storage-read-only';
         failures.add(`${formatHost(host)}: ${messageOf(error)}`);
         return [];
       };
@@ -136,7 +150,7 @@ export class Connection {
         }
       }
     }
-    throw new CodedError('storage-unreachable', [...failures].join('; '));
+    throw new CodedError(code, [...failures].join('; '));
   }
 
   /** One entry for each address of the host. As in libpq, each gets the full `connect_timeout`. */
@@ -149,26 +163,33 @@ export class Connection {
   async #connectTo(host: DatabaseHost): Promise<pg.Client> {
     const client = await openClient(this.#address, host, this.#trust);
     try {
-      const [row] = await query(client, IS_WRITABLE);
-      if (row?.['is_writable'] !== true) throw new Error('server is read-only');
-      await this.#prepare((text, values) => inTransaction(client, (run) => run(text, values)));
+      this.#expectWritable(await query(client, IS_WRITABLE));
+      await this.#prepare((text, values) =>
+        this.#inTransaction(client, (run) => run(text, values)),
+      );
       return client;
     } catch (error) {
       discard(client);
       throw error;
     }
   }
-}
 
-async function inTransaction<T>(client: pg.Client, work: (run: Run) => Promise<T>): Promise<T> {
-  await query(client, BEGIN);
-  const result = await work((text, values) => query(client, text, values));
-  try {
-    await query(client, 'COMMIT');
-  } catch (error) {
-    throw new UnconfirmedCommitError(error);
+  async #inTransaction<T>(client: pg.Client, work: (run: Run) => Promise<T>): Promise<T> {
+    this.#expectWritable(await query(client, BEGIN));
+    const result = await work((text, values) => query(client, text, values));
+    try {
+      await query(client, 'COMMIT');
+    } catch (error) {
+      throw new UnconfirmedCommitError(error);
+    }
+    return result;
   }
-  return result;
+
+  /** Also for reads, which would otherwise stay on a former primary and never fail. */
+  #expectWritable([row]: Rows): void {
+    if (row?.['is_writable'] !== true && !this.#acceptsReadOnly)
+      throw new ReadOnlyError('server is read-only');
+  }
 }
 
 function tryRollback(client: pg.Client): Promise<boolean> {
@@ -178,9 +199,10 @@ function tryRollback(client: pg.Client): Promise<boolean> {
   );
 }
 
+/** Returns the rows of the last statement. */
 async function query(client: pg.Client, text: string, values?: unknown[]): Promise<Rows> {
-  const result: unknown = await client.query(text, values);
-  return (result as { rows?: Rows }).rows ?? [];
+  const results: unknown = await client.query(text, values);
+  return ([results].flat().at(-1) as { rows?: Rows }).rows ?? [];
 }
 
 /** Does not wait, because an unreachable server never confirms the close. */

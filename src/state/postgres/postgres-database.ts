@@ -25,10 +25,12 @@ import { migrator } from './migrations.ts';
 
 /** Shared state in PostgreSQL 13 or later, with one connection for reads and one for writes. */
 export class PostgresDatabase implements SharedDatabase {
+  readonly #address: DatabaseAddress;
   readonly #reading: Connection;
   readonly #writing: Connection;
 
   constructor(address: DatabaseAddress) {
+    this.#address = address;
     const migrate = migrator('step', MIGRATIONS);
     this.#reading = new Connection(address, migrate);
     this.#writing = new Connection(address, migrate);
@@ -52,16 +54,24 @@ export class PostgresDatabase implements SharedDatabase {
   }
 
   async read(since: Mark | undefined, after: EncodedRecord | undefined): Promise<RecordPage> {
-    const from = [after?.kind ?? '', after?.id ?? ''];
-    const rows = await (since === undefined
-      ? this.#reading.run(READ_ALL, from)
-      : this.#reading.run(READ_SINCE, [...from, since]));
-    const mark = String(rows[0]?.['mark']);
+    const page = await readPage(this.#reading, since, after);
     // Transaction IDs only grow, so a lower mark means a different server: read everything.
-    if (since !== undefined && BigInt(mark) < BigInt(since)) return this.read(undefined, after);
-    const records = rows.flatMap((row) => (row['kind'] === null ? [] : [toRecord(row)]));
-    const bytes = records.reduce((sum, { body }) => sum + body.length, 0);
-    return { records, mark, isLast: records.length < PAGE_ROWS && bytes < PAGE_BYTES };
+    const isOtherServer = since !== undefined && BigInt(page.mark) < BigInt(since);
+    return isOtherServer ? this.read(undefined, after) : page;
+  }
+
+  async readFromAnyServer(): Promise<readonly EncodedRecord[]> {
+    const connection = new Connection(this.#address, undefined, { acceptsReadOnly: true });
+    const records: EncodedRecord[] = [];
+    try {
+      for (;;) {
+        const page = await readPage(connection, undefined, records.at(-1));
+        records.push(...page.records);
+        if (page.isLast) return records;
+      }
+    } finally {
+      void connection.close();
+    }
   }
 
   async replicas(): Promise<readonly ReplicaRow[]> {
@@ -89,6 +99,21 @@ export class PostgresDatabase implements SharedDatabase {
   async close(): Promise<void> {
     await Promise.all([this.#reading.close(), this.#writing.close()]);
   }
+}
+
+async function readPage(
+  connection: Connection,
+  since: Mark | undefined,
+  after: EncodedRecord | undefined,
+): Promise<RecordPage> {
+  const from = [after?.kind ?? '', after?.id ?? ''];
+  const rows = await (since === undefined
+    ? connection.run(READ_ALL, from)
+    : connection.run(READ_SINCE, [...from, since]));
+  const records = rows.flatMap((row) => (row['kind'] === null ? [] : [toRecord(row)]));
+  const bytes = records.reduce((sum, { body }) => sum + body.length, 0);
+  const isLast = records.length < PAGE_ROWS && bytes < PAGE_BYTES;
+  return { records, mark: String(rows[0]?.['mark']), isLast };
 }
 
 function versionColumns(records: readonly RecordVersion[]): unknown[][] {

@@ -36,6 +36,7 @@ export function countedDatabase(database: SharedDatabase, registry: Registry): S
   return {
     write: (write) => counted(database.write(write), write.records.length),
     read: (since, after) => counted(database.read(since, after)),
+    readFromAnyServer: () => counted(database.readFromAnyServer()),
     replicas: () => counted(database.replicas()),
     key: () => counted(database.key()),
     sweep: () => counted(database.sweep()),

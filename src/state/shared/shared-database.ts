@@ -42,6 +42,8 @@ export interface SharedDatabase {
   write(write: SharedWrite): Promise<number>;
   /** Reads all records, or those committed since a mark, possibly with repeats. `after` is the previous page's last record. */
   read(since: Mark | undefined, after: EncodedRecord | undefined): Promise<RecordPage>;
+  /** Reads all records from the first server that responds, even if it is read-only. */
+  readFromAnyServer(): Promise<readonly EncodedRecord[]>;
   replicas(): Promise<readonly ReplicaRow[]>;
   /** The 32-byte key that encrypts messages between replicas. It never changes. */
   key(): Promise<Uint8Array>;
@@ -51,5 +53,8 @@ export interface SharedDatabase {
   leave(name: string): Promise<void>;
   close(): Promise<void>;
 }
+
+/** Error code for a database of which no server accepts a connection. */
+export const UNREACHABLE = 'storage-unreachable';
 
 export const LEASE_MS = 15_000;

@@ -93,6 +93,18 @@ const ends = async <T>(promise: Promise<T>, withinMs: number): Promise<T> => {
   return promise;
 };
 
+it('a replica that starts during an outage reads the database once it is back, even read-only', async () => {
+  await ends(a.save(silence('one')), 10);
+  const c = new Replica('c', database, clock);
+  c.refusal = 'no route to host';
+  c.start();
+  await clock.advance(5000);
+  database.faults.set({ kind: 'read-only' });
+  c.refusal = undefined;
+  await clock.advance(5000);
+  expect([c.received, c.state.status.kind]).toEqual([['one'], 'away']);
+});
+
 describe('a write by one replica', () => {
   it('reaches the others within about two seconds', async () => {
     await ends(a.save(silence('one')), 10);

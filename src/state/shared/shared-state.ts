@@ -1,10 +1,16 @@
 import { type Clock, nextTurn, sleep } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
+import { CodedError, messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { RejectedDataError } from '../write-errors.ts';
 import { WriteMonitor, type WriteProblem } from '../write-monitor.ts';
 import { KnownVersions } from './known-versions.ts';
-import type { Mark, OwnReplica, ReplicaRow, SharedDatabase } from './shared-database.ts';
+import {
+  type Mark,
+  type OwnReplica,
+  type ReplicaRow,
+  type SharedDatabase,
+  UNREACHABLE,
+} from './shared-database.ts';
 import type { RecordVersion, EncodedRecord } from '../records/encoded-record.ts';
 import { changeKey, type SharedChange } from './shared-change.ts';
 
@@ -72,6 +78,8 @@ export class SharedState {
   #renewedAtMs = -Infinity;
   #sweptAtMs = 0;
   #readAtMs = -Infinity;
+  /** Whether a poll has merged all records. */
+  #hasRead = false;
   /** Set while polls fail. */
   #outage: Failure | undefined;
   /** Set while records cannot be written. On a full disk, polls and lease renewals still succeed. */
@@ -101,7 +109,7 @@ export class SharedState {
     return this.#readAtMs;
   }
 
-  /** Reads all records at startup. Rejects if the database is unreachable; `start` still works then. */
+  /** Reads all records at startup. Rejects if the database cannot be read; `start` still works then. */
   async load(): Promise<readonly EncodedRecord[]> {
     const records: EncodedRecord[] = [];
     const beganMs = this.#options.clock.monotonic();
@@ -112,7 +120,7 @@ export class SharedState {
       if (this.#local === undefined) this.#readAtMs = beganMs;
     } catch (error) {
       this.#markUnreachable(error);
-      throw error;
+      return this.#readWithoutLease(error);
     }
     return records;
   }
@@ -247,6 +255,7 @@ export class SharedState {
       const rows = await database.replicas();
       await this.#read(since, (page) => this.#local?.merge(page));
       this.#readAtMs = beganMs;
+      this.#hasRead = true;
       this.#local?.replicas(rows, beganMs);
       this.#markReachable();
       if (this.problem !== undefined) void this.#flush();
@@ -255,8 +264,22 @@ export class SharedState {
       return true;
     } catch (error) {
       this.#markUnreachable(error);
+      if (!this.#hasRead) await this.#mergeWithoutLease(error);
       return false;
     }
+  }
+
+  /** A database that is read-only or full may have the only copy of the silences. */
+  async #readWithoutLease(error: unknown): Promise<readonly EncodedRecord[]> {
+    if (error instanceof CodedError && error.code === UNREACHABLE) throw error;
+    return this.#options.database.readFromAnyServer();
+  }
+
+  async #mergeWithoutLease(error: unknown): Promise<void> {
+    const records = await this.#readWithoutLease(error).catch(() => undefined);
+    if (records === undefined) return;
+    this.#local?.merge(records);
+    this.#hasRead = true;
   }
 
   async #sweep(nowMs: number): Promise<void> {

@@ -1,4 +1,5 @@
 import type { Clock } from '../../../base/clock.ts';
+import { CodedError } from '../../../base/errors.ts';
 import {
   LEASE_MS,
   type Mark,
@@ -7,6 +8,7 @@ import {
   type ReplicaRow,
   type SharedDatabase,
   type SharedWrite,
+  UNREACHABLE,
 } from '../shared-database.ts';
 import { compareVersions, type EncodedRecord, recordKey } from '../../records/encoded-record.ts';
 import { StorageFaults } from '../../testing/storage-faults.ts';
@@ -152,6 +154,15 @@ export class MemoryConnection implements SharedDatabase {
     return page ?? { records: [], mark: '0', isLast: true };
   }
 
+  async readFromAnyServer(): Promise<readonly EncodedRecord[]> {
+    const records: EncodedRecord[] = [];
+    for (;;) {
+      const page = await this.read(undefined, records.at(-1));
+      records.push(...page.records);
+      if (page.isLast) return records;
+    }
+  }
+
   async replicas(): Promise<readonly ReplicaRow[]> {
     let rows: readonly ReplicaRow[] = [];
     await this.#ask('read', [() => (rows = this.#database.replicas())]);
@@ -198,7 +209,9 @@ export class MemoryConnection implements SharedDatabase {
         timeout.cancel();
         act();
       };
-      const timeout = clock.after(TIMEOUT_MS, () => end(() => reject(new Error('timed out'))));
+      const timeout = clock.after(TIMEOUT_MS, () =>
+        end(() => reject(new CodedError(UNREACHABLE, 'timed out'))),
+      );
       const wait = (then: () => void): void => {
         const ms = this.#database.faults.current?.kind === 'hung' ? Infinity : delayMs();
         if (ms !== Infinity) this.#database.clock.after(ms, then);
@@ -208,7 +221,7 @@ export class MemoryConnection implements SharedDatabase {
         wait(() => {
           const reason = refusal(what);
           const run = steps[at];
-          if (reason !== undefined) answer(() => reject(new Error(reason)));
+          if (reason !== undefined) answer(() => reject(new CodedError(UNREACHABLE, reason)));
           else if (run === undefined) answer(resolve);
           else {
             try {
