@@ -101,7 +101,7 @@ ${commands.map(commandSection).join('\n\n')}
 | Code | Meaning |
 | --- | --- |
 | 0 | Success, or graceful shutdown. |
-| 1 | The command failed or is unknown, a server flag is invalid, or the server failed to start. |
+| 1 | The command failed or is unknown, a server flag is invalid, or the server failed to start or to save its changes at shutdown. |
 | 2 | Invalid flags or arguments for a command other than \`serve\`. |
 
 ## Environment variables

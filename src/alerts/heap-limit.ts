@@ -10,10 +10,16 @@ import { AlertsMetrics, type RejectionOrigin } from './alerts.metrics.ts';
 /** Above this, resolved alerts are collected early, so that they do not cause rejections. */
 const NEAR_SHARE = 0.5;
 const REJECT_SHARE = 0.65;
-/** Higher, so that the alerts that were accepted normally fit after a restart. */
-const RESTORE_SHARE = 0.75;
-/** Higher still, because a source may never send its alert again. */
-const RESTORE_SOURCE_SHARE = 0.8;
+const RESTORE_SHARES = {
+  /** An alert that may not fit into this heap. */
+  untested: 0.75,
+  /** The same from a source, which may never send it again. */
+  source: 0.8,
+  /** An alert that the previous process held. Groups grow after their alerts were accepted, and loading takes memory too. */
+  held: 0.9,
+} as const;
+
+export type RestoreClass = keyof typeof RESTORE_SHARES;
 
 const LOG_INTERVAL_MS = 60_000;
 const MIB = 1024 * 1024;
@@ -28,8 +34,7 @@ export const HEAP_LIMIT_RETRY_SECONDS = 30;
 @Injectable()
 export class HeapLimit {
   readonly #reject: HeapThreshold;
-  readonly #restore: HeapThreshold;
-  readonly #restoreSource: HeapThreshold;
+  readonly #restore: Readonly<Record<RestoreClass, HeapThreshold>>;
   /** Monotonic. */
   readonly #nextLogAtMs = new Map<RejectionOrigin, number>();
   readonly #logger: Logger;
@@ -42,8 +47,15 @@ export class HeapLimit {
   ) {
     this.#logger = logger.with({ component: 'provider' });
     this.#reject = new HeapThreshold(heap, clock, REJECT_SHARE);
-    this.#restore = new HeapThreshold(heap, clock, RESTORE_SHARE);
-    this.#restoreSource = new HeapThreshold(heap, clock, RESTORE_SOURCE_SHARE);
+    this.#restore = {
+      untested: new HeapThreshold(heap, clock, RESTORE_SHARES.untested),
+      source: new HeapThreshold(heap, clock, RESTORE_SHARES.source),
+      held: new HeapThreshold(heap, clock, RESTORE_SHARES.held),
+    };
+  }
+
+  get bytes(): number {
+    return this.heap.limitBytes;
   }
 
   /** Counts garbage too. */
@@ -57,8 +69,8 @@ export class HeapLimit {
   }
 
   /** Whether a stored alert fits at startup. `reservedBytes` is what dispatching the restored alerts will allocate. */
-  canRestore(reservedBytes: number, isFromSource: boolean): boolean {
-    return !(isFromSource ? this.#restoreSource : this.#restore).isExceeded(reservedBytes);
+  canRestore(reservedBytes: number, restoreClass: RestoreClass): boolean {
+    return !this.#restore[restoreClass].isExceeded(reservedBytes);
   }
 
   /** Counts rejected alerts, and logs at most once a minute for each origin. */

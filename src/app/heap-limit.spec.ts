@@ -122,10 +122,22 @@ describe('stored alerts that exceed the heap limit', () => {
     replica = await cluster.start('a', { disk: replica.parts.disk, heap: withHeap });
   }
 
-  it('are dropped for good, newest first, and those of sources last', async () => {
+  it('are kept if the previous process held them, unless it is crashing repeatedly', async () => {
+    post(storm(5));
+    heap.live = () => 0.89;
+    await restart(heap);
+    expect(replica.firingNames).toHaveLength(5);
+    await cluster.advance(400_000);
+    await restart(heap);
+    expect(replica.firingNames).toHaveLength(5);
+    await restart(heap);
+    expect(replica.firingNames).toEqual([]);
+  });
+
+  it('are dropped for good from a smaller heap, newest first, and those of sources last', async () => {
     post(storm(5));
     await postToSource(PROBLEM);
-    const small = new FakeHeap();
+    const small = Object.assign(new FakeHeap(), { limitBytes: heap.limitBytes / 2 });
     let rows = 0;
     small.live = () => (rows++ < 2 ? 0.7 : 0.81);
     await restart(small);

@@ -51,11 +51,14 @@ export async function startApplication(app: Application): Promise<void> {
   app.get(Scheduler).start();
 }
 
-/** `close` closes the HTTP listeners. Resolves with false if a store is still busy, which may block the exit. */
+/** `unsaved`: the final write to a store failed. `blocked`: a store is still busy, which may block the exit. */
+export type Shutdown = 'saved' | 'unsaved' | 'blocked';
+
+/** `close` closes the HTTP listeners. */
 export async function stopApplication(
   app: Application,
   close?: () => Promise<void>,
-): Promise<boolean> {
+): Promise<Shutdown> {
   const clock = app.get(WatchedClock);
   const signaledAtMs = clock.monotonic();
   const leftOf = (limitMs: number): number =>
@@ -80,18 +83,18 @@ export async function stopApplication(
     app.get(Tracing).stop(),
     app.get(AccessControl).stop(),
   ]);
-  const [isClosed] = await Promise.all([
+  const [shutdown] = await Promise.all([
     closeStores(app, leftOf(WRITE_DEADLINE_MS)),
     connection.close(),
   ]);
-  return isClosed;
+  return shutdown;
 }
 
 /** @throws if closing a store fails */
-async function closeStores(app: Application, timeoutMs: number): Promise<boolean> {
+async function closeStores(app: Application, timeoutMs: number): Promise<Shutdown> {
   const [clock, queue, history] = [app.get(WatchedClock), app.get(ChangeQueue), app.get(History)];
   // Closing the store releases the lock, which the history needs too.
-  const closing = Promise.all([queue.stop(), history.stop()]).then(() =>
+  const closing = Promise.all([queue.stop(), history.stop()]).finally(() =>
     app.get(Storage).store.close(),
   );
   const firstMs = Math.min(FAILING_STORE_TIMEOUT_MS, timeoutMs);
@@ -99,9 +102,17 @@ async function closeStores(app: Application, timeoutMs: number): Promise<boolean
     (await settlesWithin(clock, firstMs, closing)) ||
     ((queue.problem ?? history.problem) === undefined &&
       (await settlesWithin(clock, timeoutMs - firstMs, closing)));
-  if (isClosed) await closing;
-  else app.get(Logger).error('storage did not respond at shutdown; recent changes may be lost');
-  return isClosed;
+  if (!isClosed) {
+    app.get(Logger).error('storage did not respond at shutdown; recent changes may be lost');
+    return 'blocked';
+  }
+  const [isStateSaved, isHistorySaved] = await closing;
+  if (isStateSaved && isHistorySaved) return 'saved';
+  app.get(Logger).error('failed to save at shutdown; changes that no other replica has are lost', {
+    store: isStateSaved ? 'history' : 'disk',
+    err: (isStateSaved ? history : queue).problem?.reason,
+  });
+  return 'unsaved';
 }
 
 function watchClock(app: Application): void {

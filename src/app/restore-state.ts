@@ -28,8 +28,7 @@ export interface RestoredState extends Pick<StoredState, 'lives' | 'numbers'> {
 /** Fills the empty memory at startup. */
 export async function restoreState(app: Application): Promise<RestoredState> {
   const { opening } = app.get(Storage);
-  const stored = opening.take();
-  app.get(Records).restore(recordsOf(app, stored));
+  const stored = restoreRecords(app, opening.take());
   importFiles(app, opening.how, stored);
   const routing = await app.get(Router).restore(stored, app.get(HeapLimit));
   const level = opening.how === 'salvaged' || opening.how === 'partial' ? 'warn' : 'info';
@@ -80,6 +79,12 @@ function mergeIncidents(app: Application, { records }: StoredRecords): void {
     // An incident is written only if it is ahead of the last record that it has seen.
     incidents?.onRecord(app.get(IncidentRecords).get(stored.key) ?? current);
   }
+}
+
+/** Returns the remaining state, so that the decoded records do not take heap space from the alerts. */
+function restoreRecords(app: Application, stored: StoredState): StoredState {
+  app.get(Records).restore(recordsOf(app, stored));
+  return { ...stored, silences: [], notifications: [], records: [] };
 }
 
 function recordsOf(app: Application, stored: StoredState): StoredRecords {

@@ -41,7 +41,7 @@ const LOG_TIMEOUT_MS = 500;
 
 /**
  * Runs the server until a signal stops it. Returns the exit code: 0 after a normal shutdown, 1 if it
- * failed to start. `started` is called once it serves requests.
+ * failed to start or to save its changes. `started` is called once it serves requests.
  */
 export async function serve(options: Options, started?: () => void): Promise<number> {
   const output = openStandardOutput();
@@ -89,12 +89,14 @@ export async function serve(options: Options, started?: () => void): Promise<num
     await untilStopped(() => app.get(Audit).reload(app.get(ConfigReloader)), clock, logger);
     allowExit = stayAlive();
     const close = (): Promise<void> => closeServers(servers, clock, CLOSE_TIMEOUT_MS);
-    if (!(await stopApplication(app, close))) {
+    const shutdown = await stopApplication(app, close);
+    if (shutdown === 'blocked') {
       // Not `flush`, which syncs: the log may be a file on the same disk.
       await settlesWithin(clock, LOG_TIMEOUT_MS, output.written(''));
       forceExit(1);
     }
     await app.close();
+    if (shutdown !== 'saved') return 1;
     logger.info('Stopped');
     return 0;
   } catch (error) {

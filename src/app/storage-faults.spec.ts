@@ -89,10 +89,13 @@ describe.each(FAULTS)('on a $kind disk', (fault) => {
     expect([rows.length, history.problem]).toEqual([2, undefined]);
   });
 
-  it('shutdown takes at most ten seconds', async () => {
+  it('shutdown takes at most ten seconds, and reports unsaved changes', async () => {
     const { engine, fail } = await start();
     fail(fault);
-    expect(await durationOf(engine, stopApplication(engine.app))).toBeLessThanOrEqual(10_000);
+    const shutdown = stopApplication(engine.app);
+    expect(await durationOf(engine, shutdown)).toBeLessThanOrEqual(10_000);
+    const outcomes: Record<string, string> = { slow: 'saved', hung: 'blocked' };
+    expect(await shutdown).toBe(outcomes[fault.kind] ?? 'unsaved');
   });
 });
 

@@ -3,7 +3,11 @@ import type { AlertStore } from '../alerts/alert-store.ts';
 import type { Alert } from '../alerts/alert.ts';
 import { AlertJournal } from '../alerts/durable/alert-journal.ts';
 import { AlertMerger } from '../alerts/durable/alert-merger.ts';
-import type { RestoredAlerts, RestoreTarget } from '../alerts/durable/stored-alerts.ts';
+import {
+  heapLimitMarker,
+  type RestoredAlerts,
+  type RestoreTarget,
+} from '../alerts/durable/stored-alerts.ts';
 import { Clock } from '../base/clock.ts';
 import { Logger } from '../base/logger.ts';
 import type { Steps } from '../base/time-slices.ts';
@@ -45,6 +49,7 @@ export class RoutingJournal implements DispatchJournal {
   /** Puts the alerts back into the store without notifying its subscribers. */
   *restore(target: RestoreTarget, stored: StoredState): Steps<RestoredRouting> {
     this.#startedAtMs = this.clock.monotonic();
+    this.queue.keep('heap limit', heapLimitMarker(target.heapLimit));
     return this.#withGroups(yield* this.#alerts.restore(target, stored), stored);
   }
 

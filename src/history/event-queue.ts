@@ -138,12 +138,13 @@ export class EventQueue {
     }
   }
 
-  /** Makes a final attempt, ignoring the backoff. */
-  async stop(): Promise<void> {
+  /** Makes a final attempt, ignoring the backoff. Resolves with whether every event is written. */
+  async stop(): Promise<boolean> {
     this.#retryAtMs = 0;
     await this.flush();
     this.#delay.cancel();
     this.#timer?.cancel();
+    return this.#size === 0;
   }
 
   #push(entry: Entry): void {

@@ -253,12 +253,13 @@ export class History {
     await settlesWithin(this.clock, FLUSH_WAIT_MS, this.#queue.flush());
   }
 
-  /** Writes the queued events and closes the store. */
-  async stop(): Promise<void> {
+  /** Writes the queued events and closes the store. Resolves with whether all were written. */
+  async stop(): Promise<boolean> {
     this.#endMissedTimer?.cancel();
     this.#firings.enqueuePending();
-    await this.#queue.stop();
+    const isWritten = await this.#queue.stop();
     await this.#store.close();
+    return isWritten;
   }
 
   async #markers(fromMs: number): Promise<readonly Marker[]> {

@@ -136,14 +136,15 @@ export class ChangeQueue {
     this.#requestCommit();
   }
 
-  /** Commits pending changes and records a clean shutdown. Never resolves on a hung disk. */
-  async stop(): Promise<void> {
-    if (!this.#isStarted) return;
+  /** Commits pending changes and records a clean shutdown. Resolves with whether that succeeded; never on a hung disk. */
+  async stop(): Promise<boolean> {
+    if (!this.#isStarted) return true;
     this.#timer?.cancel();
     await this.#running;
     this.#retryAtMs = 0;
     this.keep('closed', { kind: 'closed' });
     await this.#running;
+    return !this.#kept.has('closed');
   }
 
   #commitIfDue(): void {

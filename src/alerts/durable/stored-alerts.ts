@@ -2,17 +2,24 @@ import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { LabelInterner } from '../../labels/interner.ts';
-import type { FoundAlert, StoredState } from '../../state/change.ts';
+import type { Change, FoundAlert, StoredState } from '../../state/change.ts';
 import type { Alert } from '../alert.ts';
 import type { AlertStore } from '../alert-store.ts';
 import type { HeapLimit } from '../heap-limit.ts';
 import { alertOf, isFromSource, isStale } from './alert-rows.ts';
 
-/** Measured heap space that dispatching adds to a restored alert, and to a stored group with its notification log entry. */
+/** Measured heap space that dispatching adds to a restored alert and to its group, and that a first flush adds to the group. */
 const DISPATCH_BYTES_PER_ALERT = 150;
-const DISPATCH_BYTES_PER_GROUP = 4200;
+const DISPATCH_BYTES_PER_GROUP = 1700;
+const FLUSH_BYTES_PER_GROUP = 2500;
+/** A process that crashes this soon after restoring from a crash may have run out of memory for its alerts. */
+const CRASH_LOOP_MS = 300_000;
+const HEAP_LIMIT = 'heap limit';
 
-export type StoredAlerts = Pick<StoredState, 'alerts' | 'alertCount' | 'groups' | 'lives'>;
+export type StoredAlerts = Pick<
+  StoredState,
+  'alerts' | 'alertCount' | 'groups' | 'lives' | 'numbers'
+>;
 
 export interface RestoreTarget {
   readonly interner: LabelInterner;
@@ -44,14 +51,16 @@ export function* readStoredAlerts(
   visit: (row: FoundAlert, alert: Alert | undefined) => void,
 ): Steps<SkippedAlerts> {
   const { alerts, lives } = stored;
-  const bytesPerAlert = dispatchBytesPerAlert(stored);
+  const wasHeld = fittedBefore(stored, heapLimit);
+  const bytesPerAlert = dispatchBytesPerAlert(stored, wasHeld);
   let [count, dropped, stale] = [0, 0, 0];
   const parse = (row: FoundAlert): Alert | undefined => {
     if (isStale(row, lives, nowMs)) {
       stale++;
       return undefined;
     }
-    if (!heapLimit.canRestore(count * bytesPerAlert, isFromSource(row))) {
+    const restoreClass = wasHeld ? 'held' : isFromSource(row) ? 'source' : 'untested';
+    if (!heapLimit.canRestore(count * bytesPerAlert, restoreClass)) {
       dropped++;
       return undefined;
     }
@@ -76,7 +85,26 @@ export function* readStoredAlerts(
   return { dropped, stale };
 }
 
-function dispatchBytesPerAlert({ groups, alertCount = Infinity }: StoredAlerts): number {
+/** Tells the next process which heap the stored alerts have fitted into. */
+export function heapLimitMarker({ bytes }: HeapLimit): Change {
+  return { kind: 'number', name: HEAP_LIMIT, value: Math.floor(bytes) };
+}
+
+function fittedBefore({ numbers, lives }: StoredAlerts, heapLimit: HeapLimit): boolean {
+  const [previous, last] = [lives.at(-2), lives.at(-1)];
+  const isCrashLoop =
+    previous?.isClosed === false &&
+    last?.isClosed === false &&
+    last.aliveMs - last.beganMs < CRASH_LOOP_MS;
+  // The default limit is a share of the machine's memory, which varies slightly.
+  return !isCrashLoop && heapLimit.bytes >= 0.98 * (numbers.get(HEAP_LIMIT) ?? 0);
+}
+
+function dispatchBytesPerAlert(
+  { groups, alertCount = Infinity }: StoredAlerts,
+  wasHeld: boolean,
+): number {
   const groupsPerAlert = groups.length / Math.max(1, alertCount);
-  return DISPATCH_BYTES_PER_ALERT + groupsPerAlert * DISPATCH_BYTES_PER_GROUP;
+  const bytesPerGroup = DISPATCH_BYTES_PER_GROUP + (wasHeld ? 0 : FLUSH_BYTES_PER_GROUP);
+  return DISPATCH_BYTES_PER_ALERT + groupsPerAlert * bytesPerGroup;
 }
