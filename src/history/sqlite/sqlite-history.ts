@@ -89,7 +89,13 @@ export class SqliteHistory implements HistoryStore {
   async #call<M extends Method>(method: M, argument: unknown): Promise<ResultOf<M>> {
     // A call after close would start a thread that nothing stops.
     if (this.#isClosed) throw new CodedError('history', 'the history is closed');
-    this.#expectLocked();
+    try {
+      this.#expectLocked();
+    } catch (error) {
+      // An open file would keep a failed file system from being unmounted.
+      void this.#worker.close();
+      throw error;
+    }
     const reply = await this.#worker.call({ method, argument }).catch((error: unknown) => {
       throw new CodedError('history', messageOf(error));
     });

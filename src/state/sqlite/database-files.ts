@@ -24,6 +24,16 @@ export function fileIdOf(path: string): string | undefined {
   return found && `${found.dev}:${found.ino}`;
 }
 
+/** Whether the file system has failed, as after an error in its own journal. No connection may be open. */
+export function hasFileSystemFailed(path: string): boolean {
+  try {
+    closeSync(openSync(path, 'r+'));
+    return false;
+  } catch (error) {
+    return ['EIO', 'EROFS', 'ESTALE'].includes(codeOf(error) ?? '');
+  }
+}
+
 /** Whether a release up to 0.6.0 has left commits in a write-ahead log. */
 export function hasWal(path: string): boolean {
   return sizeOf(`${path}-wal`) > 0;

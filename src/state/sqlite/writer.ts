@@ -11,7 +11,7 @@ import { stateDirectory, stateFile } from '../state-files.ts';
 import { buildStore } from './build.ts';
 import { Calls } from './calls.ts';
 import { BEGIN_WRITE, connect } from './connection.ts';
-import { fileIdOf, sizeOf } from './database-files.ts';
+import { fileIdOf, hasFileSystemFailed, sizeOf } from './database-files.ts';
 import { lastRunOf } from './load.ts';
 import { damageOf } from './read-store.ts';
 import { isInvalidContent } from './result-codes.ts';
@@ -131,11 +131,11 @@ export class SqliteWriter {
     if (!hasAllTables) addMissingTables(db);
   }
 
+  /** A failed file system may have lost commits, and can be unmounted only once the lock is released. */
   #isLost(error: unknown): boolean {
+    if (codeOf(error) === CHANGED || hasFileSystemFailed(this.#path)) return true;
     try {
-      return (
-        codeOf(error) === CHANGED || (isInvalidContent(error) && damageOf(this.#path) !== undefined)
-      );
+      return isInvalidContent(error) && damageOf(this.#path) !== undefined;
     } catch {
       return false;
     }
