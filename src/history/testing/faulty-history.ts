@@ -18,6 +18,7 @@ export function faultyHistory(
     audit: (query) => read(() => store.audit(query)),
     markers: (fromMs) => read(() => store.markers(fromMs)),
     size: () => read(() => store.size()),
-    close: () => read(() => store.close()),
+    // Closing can hang, but reports no error.
+    close: () => read(() => store.close()).catch(() => undefined),
   };
 }

@@ -49,8 +49,13 @@ export const DISRUPTIONS: Generators<Disruption, Cluster> = {
   ],
 };
 
-/** `downAtMs` are times at which a replica is down. */
-export const FAULTS: Generators<Fault, Cluster & { readonly downAtMs: readonly number[] }> = {
+interface DisruptedCluster extends Cluster {
+  readonly disruptions: readonly Disruption[];
+  /** Times at which a replica is down. */
+  readonly downAtMs: readonly number[];
+}
+
+export const FAULTS: Generators<Fault, DisruptedCluster> = {
   partitions: (random, cluster) => [
     {
       kind: random.pick(['partition', 'partition', 'one-way partition']),
@@ -134,6 +139,17 @@ export const FAULTS: Generators<Fault, Cluster & { readonly downAtMs: readonly n
       ...(random.chance(0.5) && { replica: anyReplica(random, cluster) }),
     },
   ],
+  // Read errors or a late mount, from each crash until after the restart.
+  'late-disks': (random, { disruptions }) =>
+    disruptions
+      .filter((each) => each.kind === 'crash')
+      .map(({ replica, atMs, downMs }) => ({
+        kind: 'disk fault',
+        fault: { kind: random.pick(['unreadable', 'unmounted'] as const) },
+        replica,
+        atMs: atMs + 100,
+        forMs: downMs + random.between(5 * SECOND, 2 * MINUTE),
+      })),
   'database-outages': (random, cluster) => [
     {
       kind: random.pick(['database is down', 'database hangs', 'database is slow']),

@@ -29,6 +29,8 @@ const WORKLOAD = {
   incidents: 0.5,
   'route-edits': 0.4,
   'lost-disks': 0.6,
+  // Only on request, until the oracle allows for a replica that lacks its stored state.
+  'late-disks': 0,
 } as const;
 
 /** How likely each fault is in a seed with several. In a seed with one, this is its weight. */

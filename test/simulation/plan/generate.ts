@@ -41,7 +41,8 @@ export function generatePlan(seed: number, options: FeatureOptions = {}): Plan {
     .sort((a, b) => a.atMs - b.atMs);
   const downAtMs = disruptions.map(({ atMs, downMs }) => atMs + downMs / 2);
   const faults = features.flatMap(
-    (feature) => FAULTS[feature]?.(random.fork(feature), { ...cluster, downAtMs }) ?? [],
+    (feature) =>
+      FAULTS[feature]?.(random.fork(feature), { ...cluster, disruptions, downAtMs }) ?? [],
   );
 
   const metrics = makeAlerts(random.fork('alerts'), METRIC_ALERT_NAME);
