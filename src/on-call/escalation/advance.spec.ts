@@ -1,21 +1,19 @@
 import { describe, expect, it } from '@jest/globals';
 import { AlertBuilder } from '../../alerts/testing/builders.ts';
+import { createMatcher } from '../../labels/matcher.ts';
 import type { EscalationRule } from '../../notify/escalation-rule.ts';
 import { RouteTree } from '../../routing/tree/route.ts';
 import { aRoute } from '../../routing/tree/testing/builders.ts';
-import { advance, type RuleAlert } from './advance.ts';
-import { Chains } from './chain.ts';
+import { advance, type RuleAlert, type Situation } from './advance.ts';
+import { type Chain, Chains } from './chain.ts';
 import { NO_INCIDENT } from './incident.ts';
 
 const START_MS = Date.parse('2026-03-02T02:00:00Z');
 const msOf = (minute: number): number => START_MS + minute * 60_000;
 
-function rule(receiver: string, minutes: number, more: Partial<EscalationRule>): EscalationRule {
-  const conditions = { matchers: [], muteTimeIntervals: [], activeTimeIntervals: [] };
-  const timing = { afterMs: minutes * 60_000, repeatIntervalMs: undefined };
-  return { unless: 'acknowledged', receiver, ...conditions, ...timing, ...more };
-}
+type Minutes = readonly [from: number, to: number];
 
+/** The chain is `chat`, then `call` after 3 minutes, then `backup` after 5. Times are minutes. */
 interface Timetable {
   /**
    * One character per minute and alert: `.` resolved, `f` firing, `m` muted, `a` acknowledged, and `r` firing when its
@@ -24,73 +22,121 @@ interface Timetable {
   readonly alerts: Readonly<Record<string, string>>;
   /** Changes the rule from `chat` to `call`. */
   readonly first?: Partial<EscalationRule>;
-  /** The minute from which a step is delivered. Default: at once. */
+  /** Default: 1. */
+  readonly groupInterval?: number;
+  /** From when a step is delivered. Default: at once. */
   readonly deliveredFrom?: number;
-  /** The minutes in which the time intervals of `call` mute it. */
-  readonly callMuted?: readonly [from: number, to: number];
+  /** Until then, the delivery is a call that can still fail, and it does. */
+  readonly callFailsAt?: number;
+  /** Until then, the first step's phone is on another call. */
+  readonly engagedUntil?: number;
+  /** When the time intervals of `call` mute it. */
+  readonly callMuted?: Minutes;
   /** A fires again at minute 0, while a peer sends its resolution. The next flush is at this minute. */
   readonly flapUntil?: number;
   readonly handoversAt?: readonly number[];
   readonly gapEndsAt?: number;
   /** When a user escalates A to `call`. */
   readonly requestedAt?: number;
+  /** When the process is not running. */
+  readonly down?: Minutes;
+  readonly reloadAt?: number;
+  /** Until the reload, `backup` follows `chat` after 8 minutes. */
+  readonly insertsCall?: true;
+  /** Until then, an Alertmanager notifies the first step. */
+  readonly migratedAt?: number;
 }
 
-/** `chat`, then `call` after 3 minutes, then `backup` after 5. Every group flushes each minute. */
-function reachedSteps(timetable: Timetable): readonly string[] {
-  const { first = {}, deliveredFrom = 0, callMuted, handoversAt = [] } = timetable;
-  const { gapEndsAt = Infinity, requestedAt = Infinity, flapUntil = 0 } = timetable;
-  const tree = new RouteTree(aRoute({ receiver: 'chat' }));
-  const rules = new Map([
-    ['chat', [rule('call', 3, first)]],
-    ['call', [rule('backup', 5, {})]],
-  ]);
-  const chain = new Chains(tree, rules).find(tree.root)?.chain;
+function rule(receiver: string, minutes: number, more?: Partial<EscalationRule>): EscalationRule {
+  const conditions = { matchers: [], muteTimeIntervals: [], activeTimeIntervals: [] };
+  const timing = { afterMs: minutes * 60_000, repeatIntervalMs: undefined };
+  return { unless: 'acknowledged', receiver, ...conditions, ...timing, ...more };
+}
+
+function chainOf(rules: Readonly<Record<string, EscalationRule[]>>, areSteps = false): Chain {
+  const steps = (areSteps ? ['chat', 'call', 'backup'] : []).map(
+    (id) => [id, { id, team: 'chat' }] as const,
+  );
+  const tree = new RouteTree(aRoute({ receiver: 'chat' }), new Map(steps));
+  const chain = new Chains(tree, new Map(Object.entries(rules))).find(tree.root)?.chain;
   if (chain === undefined) throw new Error('no chain');
-  const builder = new AlertBuilder(START_MS);
+  return chain;
+}
+
+function alertsAt(minute: number, timetable: Timetable): readonly RuleAlert[] {
+  return Object.entries(timetable.alerts).flatMap(([name, states]): RuleAlert[] => {
+    const past = states.padEnd(minute + 1, states.at(-1)).slice(0, minute + 1);
+    const state = past.at(-1);
+    if (state === '.') return [];
+    const sinceMs = msOf(past.lastIndexOf('.') + 1);
+    const restartedAtMs = past.includes('r') ? msOf(past.lastIndexOf('r')) : -Infinity;
+    const { labels } = new AlertBuilder(START_MS).alert({ labels: { alertname: name } });
+    const flags = { isAcknowledged: state === 'a', isMuted: state === 'm' };
+    const firing = { sinceMs, afterMs: 0, hasEnded: false };
+    return [{ fingerprint: name, labels, firing, restartedAtMs, ...flags }];
+  });
+}
+
+function situationAt(minute: number, chain: Chain, timetable: Timetable): Situation {
+  const { groupInterval = 1, deliveredFrom = 0, flapUntil = 0, handoversAt = [] } = timetable;
+  const { gapEndsAt = Infinity, requestedAt = Infinity, reloadAt = Infinity } = timetable;
+  const { callFailsAt = Infinity, engagedUntil = -Infinity, migratedAt } = timetable;
+  const restartAt = timetable.down?.[1] ?? Infinity;
+  const nowMs = Math.round(msOf(minute));
+  const isFlush = minute % groupInterval === 0;
+  const isDelivered = minute >= deliveredFrom && minute < callFailsAt;
+  const resumedAt = Math.min(restartAt, reloadAt);
+  const after = restartAt < reloadAt ? 'restart' : 'reload';
+  return {
+    nowMs,
+    alerts: alertsAt(Math.floor(minute), timetable),
+    resumed: minute < resumedAt ? undefined : { atMs: msOf(resumedAt), after },
+    flushes: new Map(isFlush ? chain.map((step) => [step, 0]) : []),
+    firstAnnouncement: ({ firing }) => {
+      if (!isFlush || (minute > 0 && minute < flapUntil)) return undefined;
+      const isEstimate = minute === migratedAt;
+      const atMs = isEstimate ? firing.sinceMs : nowMs;
+      const resumedAtMs = isEstimate ? nowMs : undefined;
+      return { atMs, sinceMs: atMs, revision: 0, resumedAtMs, isFlap: minute < flapUntil };
+    },
+    stateOf: ({ id }) => ({
+      isMuted: id === 'call' && isDuring(minute, timetable.callMuted),
+      handoverAtMs: msOf(handoversAt.findLast((each) => each <= minute) ?? -Infinity),
+      gapEndedAtMs: minute >= gapEndsAt ? msOf(gapEndsAt) : -Infinity,
+      deliveredAtMs: isDelivered ? nowMs : -Infinity,
+      awaitsCallOutcome: callFailsAt < Infinity,
+      engagedUntilMs: msOf(engagedUntil),
+      isDelivered: () => isDelivered && minute >= flapUntil,
+      requesterOf: ({ fingerprint }) =>
+        id === 'call' && fingerprint === 'A' && minute >= requestedAt ? 'ann' : undefined,
+    }),
+  };
+}
+
+function isDuring(minute: number, [from, to]: Minutes = [0, 0]): boolean {
+  return minute >= from && minute < to;
+}
+
+/** Evaluates every 10 seconds. Returns lines such as `3:10 call AB`: the time, the step, and the alerts that reach it. */
+function reachedSteps(timetable: Timetable): readonly string[] {
+  const { first, insertsCall, reloadAt = 0, migratedAt = 0, down } = timetable;
+  const rules = { chat: [rule('call', 3, first)], call: [rule('backup', 5)] };
+  const after = chainOf(rules, insertsCall);
+  const before = insertsCall ? chainOf({ chat: [rule('backup', 8)] }, true) : after;
   let incident = NO_INCIDENT;
   const lines: string[] = [];
-  for (let minute = 0; minute < 20; minute++) {
-    const alerts = Object.entries(timetable.alerts).flatMap(([name, states]): RuleAlert[] => {
-      const past = states.padEnd(minute + 1, states.at(-1)).slice(0, minute + 1);
-      const state = past.at(-1);
-      if (state === '.') return [];
-      const sinceMs = msOf(past.lastIndexOf('.') + 1);
-      const restartedAtMs = past.includes('r') ? msOf(past.lastIndexOf('r')) : -Infinity;
-      const { labels } = builder.alert({ labels: { alertname: name } });
-      const flags = { isAcknowledged: state === 'a', isMuted: state === 'm' };
-      const firing = { sinceMs, afterMs: 0, hasEnded: false };
-      return [{ fingerprint: name, labels, firing, restartedAtMs, ...flags }];
-    });
-    const nowMs = msOf(minute);
-    const progress = advance(chain, incident, {
-      nowMs,
-      alerts,
-      resumed: undefined,
-      flushes: new Map(chain.map((step) => [step, 0])),
-      firstAnnouncement: () =>
-        minute > 0 && minute < flapUntil
-          ? undefined
-          : { atMs: nowMs, sinceMs: nowMs, revision: 0, isFlap: minute < flapUntil },
-      stateOf: ({ id }) => ({
-        isMuted:
-          id === 'call' &&
-          callMuted !== undefined &&
-          minute >= callMuted[0] &&
-          minute < callMuted[1],
-        handoverAtMs: msOf(handoversAt.findLast((each) => each <= minute) ?? -Infinity),
-        gapEndedAtMs: minute >= gapEndsAt ? msOf(gapEndsAt) : -Infinity,
-        deliveredAtMs: minute >= deliveredFrom ? nowMs : -Infinity,
-        isDelivered: () => minute >= Math.max(deliveredFrom, flapUntil),
-        requesterOf: ({ fingerprint }) =>
-          id === 'call' && fingerprint === 'A' && minute >= requestedAt ? 'ann' : undefined,
-      }),
-    });
+  for (let second = migratedAt * 60; second < 20 * 60; second += 10) {
+    const minute = second / 60;
+    if (isDuring(minute, down)) continue;
+    const chain = minute < reloadAt ? before : after;
+    const situation = situationAt(minute, chain, timetable);
+    const progress = advance(chain, incident, situation);
     incident = progress.incident;
+    const time = second % 60 === 0 ? `${minute}` : `${Math.floor(minute)}:${second % 60}`;
     for (const { to } of progress.reached) {
       const announced = [...(incident.get(to.id)?.announced ?? [])];
-      const names = announced.filter(([, { atMs }]) => atMs === nowMs).map(([name]) => name);
-      lines.push(`${minute} ${to.id} ${names.sort().join('')}`);
+      const names = announced.flatMap(([name, { atMs }]) => (atMs === situation.nowMs ? name : []));
+      lines.push(`${time} ${to.id} ${names.sort().join('')}`);
     }
   }
   return lines;
@@ -98,35 +144,85 @@ function reachedSteps(timetable: Timetable): readonly string[] {
 
 const FALLBACK = { unless: 'delivered' } as const;
 const STEP = { restartsAtHandover: true } as const;
+const ONLY_B = { matchers: [createMatcher('=', 'alertname', 'B')] };
 
+/** By the name of the rule in docs/reference/escalation.md. */
 // prettier-ignore
-const CASES: [string, Timetable, string[]][] = [
-  ['one alert reaches each step after its delay', { alerts: { A: 'f' } }, ['3 call A', '8 backup A']],
-  ['a step announces all open alerts', { alerts: { A: 'f', B: '..f' } }, ['3 call AB', '8 backup AB']],
-  ['a later alert starts a new timer, but no later step waits for it', { alerts: { A: 'f', B: '......f' } }, ['3 call A', '8 backup AB', '9 call B']],
-  ['a timer runs while alerts replace each other', { alerts: { A: 'ff.', B: '..ff.', C: '....ff.', D: '......fff.' } }, ['3 call B', '7 call D', '8 backup D']],
-  ['a flush that finds nothing firing ends the incident', { alerts: { A: 'ff.', B: '...f' } }, ['6 call B', '11 backup B']],
-  ['a new firing starts over', { alerts: { A: 'ffff.f' } }, ['3 call A', '8 call A', '13 backup A']],
-  ['an acknowledgement stops the timers', { alerts: { A: 'ffffa' } }, ['3 call A']],
-  ['an acknowledged alert leaves the timer to the others', { alerts: { A: 'ffa', B: '.f' } }, ['3 call B', '8 backup B']],
-  ['an alert that joins an acknowledged incident starts at the first step', { alerts: { A: 'fa', B: '..f' } }, ['5 call B', '10 backup B']],
-  ['the end of an acknowledgement starts over', { alerts: { A: 'ffffaarf' } }, ['3 call A', '9 call A', '14 backup A']],
-  ['the timers pause while all open alerts are muted', { alerts: { A: 'ffmmmf' } }, ['6 call A', '11 backup A']],
-  ['a pause keeps the progress of replaced alerts', { alerts: { A: 'f.', B: '.fmmmf' } }, ['6 call B', '11 backup B']],
-  ['a muted alert is announced later', { alerts: { A: 'f', B: 'fmmmmmmmmmf' } }, ['3 call A', '8 backup A', '12 call B', '17 backup B']],
-  ['a step outside its time interval holds later steps', { alerts: { A: 'f' }, callMuted: [0, 6] }, ['3 call A', '11 backup A']],
-  ['a time interval that closes later delays nothing', { alerts: { A: 'f' }, callMuted: [4, 20] }, ['3 call A', '8 backup A']],
-  ['a handover gives the new member the full delay', { alerts: { A: 'f' }, first: STEP, handoversAt: [2] }, ['5 call A', '10 backup A']],
-  ['a series of handovers at most doubles the delay', { alerts: { A: 'f' }, first: STEP, handoversAt: [2, 4, 5] }, ['6 call A', '11 backup A']],
-  ['the end of a schedule gap starts over', { alerts: { A: 'f' }, gapEndsAt: 6 }, ['3 call A', '9 call A', '14 backup A']],
-  ['a request reaches a step with the requested alert only', { alerts: { A: 'f', B: 'f' }, requestedAt: 1 }, ['1 call A', '3 call B', '6 backup AB']],
-  ['a delivery stops the fallback', { alerts: { A: 'f' }, first: FALLBACK, deliveredFrom: 2 }, []],
-  ['a flap whose resolution was sent waits for the next flush', { alerts: { A: 'f' }, first: FALLBACK, flapUntil: 5 }, []],
-  ['a fallback follows although the alerts replace each other', { alerts: { A: 'ff.', B: '..ff.' }, first: FALLBACK, deliveredFrom: Infinity }, ['3 call B']],
-];
+const RULES: Record<string, [title: string, given: Timetable, reached: string[]][]> = {
+  Start: [
+    ['one alert reaches each step after its delay', { alerts: { A: 'f' } }, ['3 call A', '8 backup A']],
+    ['the first timer starts at the flush', { alerts: { A: '.f' }, groupInterval: 2 }, ['5 call A', '10 backup A']],
+    ['a later alert starts a new timer, but no later step waits for it', { alerts: { A: 'f', B: '......f' } }, ['3 call A', '8 backup AB', '9 call B']],
+    ['an alert that joins an acknowledged incident starts at the first step', { alerts: { A: 'fa', B: '..f' } }, ['5 call B', '10 backup B']],
+    ["an alert that fails a step's matchers starts no timer, and reaches no later step", { alerts: { A: 'f', B: '..f' }, first: ONLY_B }, ['5 call B', '10 backup B']],
+  ],
+  Run: [
+    ['a timer runs while alerts replace each other', { alerts: { A: 'ff.', B: '..ff.', C: '....ff.', D: '......fff.' } }, ['3 call B', '7 call D', '8 backup D']],
+    ['an acknowledgement stops the timers', { alerts: { A: 'ffffa' } }, ['3 call A']],
+    ['an acknowledged alert leaves the timer to the others', { alerts: { A: 'ffa', B: '.f' } }, ['3 call B', '8 backup B']],
+  ],
+  Reach: [
+    ['all open alerts reach a step together', { alerts: { A: 'f', B: '..f' } }, ['3 call AB', '8 backup AB']],
+    ['a step does not wait for a flush', { alerts: { A: 'f' }, groupInterval: 5 }, ['3 call A', '8 backup A']],
+  ],
+  End: [
+    ['a flush that finds nothing firing ends the incident', { alerts: { A: 'ff.', B: '...f' } }, ['6 call B', '11 backup B']],
+    ['an alert that fires before that flush continues it', { alerts: { A: 'f.', B: '..f' }, groupInterval: 5 }, ['3 call B', '8 backup B']],
+  ],
+  Mute: [
+    ['the timers pause while all open alerts are muted', { alerts: { A: 'ffmmmf' } }, ['6 call A', '11 backup A']],
+    ['a later timer pauses too', { alerts: { A: 'fffffmmmf' } }, ['3 call A', '11 backup A']],
+    ['a pause keeps the progress of replaced alerts', { alerts: { A: 'f.', B: '.fmmmf' } }, ['6 call B', '11 backup B']],
+    ['a muted alert reaches the steps later', { alerts: { A: 'f', B: 'fmmmmmmmmmf' } }, ['3 call A', '8 backup A', '12 call B', '17 backup B']],
+    ['a timer that is due while muted resumes at a flush, with 10 seconds left', { alerts: { A: 'ffmmf' }, groupInterval: 5 }, ['5:10 call A', '10:10 backup A']],
+  ],
+  Hold: [
+    ['a step outside its time intervals holds later steps', { alerts: { A: 'f' }, callMuted: [0, 6] }, ['3 call A', '11 backup A']],
+    ['a time interval that closes later delays nothing', { alerts: { A: 'f' }, callMuted: [4, 20] }, ['3 call A', '8 backup A']],
+    ['nor does it prolong a pause', { alerts: { A: 'fffffmf' }, callMuted: [4, 20] }, ['3 call A', '9 backup A']],
+  ],
+  Delivery: [
+    ['a delivery stops the fallback', { alerts: { A: 'f' }, first: FALLBACK, deliveredFrom: 2 }, []],
+    ['so does an acknowledgement', { alerts: { A: 'ffa' }, first: FALLBACK, deliveredFrom: Infinity }, []],
+    ['a flap whose resolution was sent waits for the next flush', { alerts: { A: 'f' }, first: FALLBACK, flapUntil: 5 }, []],
+    ['a fallback follows although the alerts replace each other', { alerts: { A: 'ff.', B: '..ff.' }, first: FALLBACK, deliveredFrom: Infinity }, ['3 call B']],
+    ['a call that fails late is undelivered since its start', { alerts: { A: 'f' }, first: FALLBACK, callFailsAt: 4 }, ['4 call A', '9 backup A']],
+  ],
+  'Call in progress': [
+    ['the fallback waits for a call that the person is on', { alerts: { A: 'f' }, first: FALLBACK, deliveredFrom: Infinity, engagedUntil: 4 }, ['4:10 call A', '9:10 backup A']],
+    ['it waits for at most two minutes', { alerts: { A: 'f' }, first: FALLBACK, deliveredFrom: Infinity, engagedUntil: 9 }, ['5 call A', '10 backup A']],
+  ],
+  'Start over': [
+    ['a new firing starts over', { alerts: { A: 'ffff.f' } }, ['3 call A', '8 call A', '13 backup A']],
+    ['the end of an acknowledgement starts over', { alerts: { A: 'ffffaarf' } }, ['3 call A', '9 call A', '14 backup A']],
+    ['the end of a schedule gap starts over', { alerts: { A: 'f' }, gapEndsAt: 6 }, ['3 call A', '9 call A', '14 backup A']],
+  ],
+  Handover: [
+    ['a step gives the new member the full delay', { alerts: { A: 'f' }, first: STEP, handoversAt: [2] }, ['5 call A', '10 backup A']],
+    ['a series of handovers at most doubles the delay', { alerts: { A: 'f' }, first: STEP, handoversAt: [2, 4, 5] }, ['6 call A', '11 backup A']],
+    ['the timer of a follow-up continues', { alerts: { A: 'f' }, handoversAt: [2] }, ['3 call A', '8 backup A']],
+    ['that of a fallback restarts', { alerts: { A: 'f' }, first: FALLBACK, deliveredFrom: Infinity, handoversAt: [2, 4] }, ['7 call A', '12 backup A']],
+  ],
+  'Escalate now': [
+    ['a request reaches a step with the requested alert only', { alerts: { A: 'f', B: 'f' }, requestedAt: 1 }, ['1 call A', '3 call B', '6 backup AB']],
+    ['a muted alert waits', { alerts: { A: 'fmf' }, requestedAt: 1 }, ['2 call A', '7 backup A']],
+  ],
+  'Grace period': [
+    ['an overdue step follows 10 seconds after a restart, and the next one counts from then', { alerts: { A: 'f' }, down: [2, 10] }, ['10:10 call A', '15:10 backup A']],
+    ['a reload delays no step that is not overdue', { alerts: { A: 'f' }, reloadAt: 2.9 }, ['3 call A', '8 backup A']],
+  ],
+  'Inserted step': [
+    ['an overdue one does not postpone the next step', { alerts: { A: 'f' }, insertsCall: true, reloadAt: 6 }, ['6:10 call A', '8 backup A']],
+    ['one that is not overdue is an ordinary step', { alerts: { A: 'f' }, insertsCall: true, reloadAt: 2 }, ['3 call A', '8 backup A']],
+  ],
+  Migration: [
+    ["the timer counts from the alert's start", { alerts: { A: 'f' }, migratedAt: 2 }, ['3 call A', '8 backup A']],
+    ['an overdue step follows after 10 seconds', { alerts: { A: 'f' }, migratedAt: 6 }, ['6:10 call A', '11:10 backup A']],
+  ],
+};
 
-describe('advance', () => {
-  it.each(CASES)('%s', (_title, timetable, expected) => {
+describe.each(Object.entries(RULES))('the rule "%s"', (_rule, cases) => {
+  it.each(cases)('%s', (_title, timetable, expected) => {
     expect(reachedSteps(timetable)).toEqual(expected);
   });
 });
