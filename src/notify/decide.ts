@@ -87,6 +87,15 @@ interface Candidate {
   readonly delivery: AlertDelivery;
 }
 
+/** What `Decider.decide` found while it selected the alerts. */
+interface Findings {
+  readonly all: readonly FlushedAlert[];
+  /** The selected alerts, without the outdated ones. */
+  readonly current: readonly Candidate[];
+  readonly hasOutdated: boolean;
+  readonly hasCanceled: boolean;
+}
+
 export function decide(situation: Situation, rules: Rules): Decision {
   return new Decider(situation, rules).decide();
 }
@@ -115,16 +124,13 @@ class Decider {
     const firing = listed.filter(({ isFiring }) => isFiring);
     const resolved = listed.filter(({ isFiring }) => !isFiring);
 
-    let reason = this.#reasonFor(firing, resolved, this.#changedSinceFlush(group.all));
-    const mayLackAlerts = !this.#rules.isInformed || current.length < selected.length;
-    if (reason === 'all alerts resolved' && mayLackAlerts && this.#lacksNotifiedAlert())
-      reason = 'held';
-    if (reason === 'none' && current.some(isCanceled)) reason = 'acknowledged';
-    // It would either page a previous member off duty, or close an incident that is still open.
-    if (flush.onCall?.hasEnded && group.all.some(({ status }) => status === 'firing'))
-      reason = 'none';
-    const isOnHold = reason === 'acknowledged';
-    if (isOnHold && current.some((each) => flush.awaitsTurn?.(each.flushed.alert))) reason = 'none';
+    const dueReason = this.#reasonFor(firing, resolved, this.#changedSinceFlush(group.all));
+    const { reason, isOnHold = false } = this.#override(dueReason, {
+      all: group.all,
+      current,
+      hasOutdated: current.length < selected.length,
+      hasCanceled: current.some(isCanceled),
+    });
 
     const isUndelivered = (each: Candidate): boolean =>
       each.isFiring ? each.delivery.listedAs !== 'firing' : this.#isOwed(each);
@@ -138,6 +144,25 @@ class Decider {
       all: group.all,
       undelivered: sendResolved ? listed.filter(isUndelivered).map(labelsOf) : [],
     };
+  }
+
+  /** The exceptions to Alertmanager's rules. The first one that applies decides. */
+  #override(
+    reason: DedupReason,
+    { all, current, hasOutdated, hasCanceled }: Findings,
+  ): { readonly reason: DedupReason; readonly isOnHold?: true } {
+    const { onCall, awaitsTurn } = this.#situation.flush;
+    // It would either page a previous member off duty, or close an incident that is still open.
+    if (onCall?.hasEnded && all.some(({ status }) => status === 'firing'))
+      return { reason: 'none' };
+    const mayLackAlerts = !this.#rules.isInformed || hasOutdated;
+    if (reason === 'all alerts resolved' && mayLackAlerts && this.#lacksNotifiedAlert())
+      return { reason: 'held' };
+    const isOnHold = reason === 'acknowledged' || (reason === 'none' && hasCanceled);
+    if (!isOnHold) return { reason };
+    // An alert that awaits its turn is not acknowledged, so reports must not say that it is.
+    const isAwaitingTurn = current.some(({ flushed }) => awaitsTurn?.(flushed.alert));
+    return { reason: isAwaitingTurn ? 'none' : 'acknowledged', isOnHold };
   }
 
   #reasonFor(
