@@ -104,10 +104,11 @@ const SAMPLES: Readonly<Record<string, object>> = {
       [
         'ops/call/backup:运维',
         {
-          announced: new Map([
+          arrivals: new Map([
             [
               '00000000000000ff',
               {
+                kind: 'running',
                 atMs: NOW_MS,
                 sinceMs: NOW_MS + 1,
                 revision: 2,
@@ -116,7 +117,9 @@ const SAMPLES: Readonly<Record<string, object>> = {
               },
             ],
           ]),
-          timers: new Map([['d0 ops/fallback', { sinceMs: NOW_MS, clearedAtMs: 0 }]]),
+          timers: new Map([
+            ['d0 ops/fallback', { kind: 'running', sinceMs: NOW_MS, stoppedAtMs: 0 }],
+          ]),
           cause: {
             from: 'ops',
             unless: 'acknowledged',

@@ -4,9 +4,10 @@ import { createMatcher } from '../../labels/matcher.ts';
 import type { EscalationRule } from '../../notify/escalation-rule.ts';
 import { RouteTree } from '../../routing/tree/route.ts';
 import { aRoute } from '../../routing/tree/testing/builders.ts';
-import { advance, type RuleAlert, type Situation } from './advance.ts';
+import { advance } from './advance.ts';
 import { type Chain, Chains } from './chain.ts';
 import { NO_INCIDENT } from './incident.ts';
+import type { RuleAlert, Situation } from './situation.ts';
 
 const START_MS = Date.parse('2026-03-02T02:00:00Z');
 const msOf = (minute: number): number => START_MS + minute * 60_000;
@@ -92,12 +93,13 @@ function situationAt(minute: number, chain: Chain, timetable: Timetable): Situat
     alerts: alertsAt(Math.floor(minute), timetable),
     resumed: minute < resumedAt ? undefined : { atMs: msOf(resumedAt), after },
     flushes: new Map(isFlush ? chain.map((step) => [step, 0]) : []),
-    firstAnnouncement: ({ firing }) => {
+    firstArrival: ({ firing }) => {
       if (!isFlush || (minute > 0 && minute < flapUntil)) return undefined;
       const isEstimate = minute === migratedAt;
       const atMs = isEstimate ? firing.sinceMs : nowMs;
       const resumedAtMs = isEstimate ? nowMs : undefined;
-      return { atMs, sinceMs: atMs, revision: 0, resumedAtMs, isFlap: minute < flapUntil };
+      const isFlap = minute < flapUntil;
+      return { kind: 'running', atMs, sinceMs: atMs, revision: 0, resumedAtMs, isFlap };
     },
     stateOf: ({ id }) => ({
       isMuted: id === 'call' && isDuring(minute, timetable.callMuted),
@@ -134,8 +136,8 @@ function reachedSteps(timetable: Timetable): readonly string[] {
     incident = progress.incident;
     const time = second % 60 === 0 ? `${minute}` : `${Math.floor(minute)}:${second % 60}`;
     for (const { to } of progress.reached) {
-      const announced = [...(incident.get(to.id)?.announced ?? [])];
-      const names = announced.flatMap(([name, { atMs }]) => (atMs === situation.nowMs ? name : []));
+      const arrivals = [...(incident.get(to.id)?.arrivals ?? [])];
+      const names = arrivals.flatMap(([name, { atMs }]) => (atMs === situation.nowMs ? name : []));
       lines.push(`${time} ${to.id} ${names.sort().join('')}`);
     }
   }

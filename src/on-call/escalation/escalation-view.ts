@@ -11,9 +11,9 @@ import type { Link, Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
 import { type Incident, NO_INCIDENT, UNANSWERED_TIMER } from './incident.ts';
 import type { Incidents } from './incidents.ts';
-import { announcements } from './live-incident.ts';
+import { arrivalsAt } from './live-incident.ts';
 import { isSkipped, notifiesAuthor } from './requester.ts';
-import { isStepMuted, situationOf } from './situation.ts';
+import { isStepMuted, situationOf } from './read-situation.ts';
 
 export interface UpcomingEscalation {
   readonly rule: EscalationRule;
@@ -53,9 +53,9 @@ export class EscalationView {
     return advance(chain, facts, situation)
       .pending.flatMap(({ link: { from, to, rule }, dueMs, alerts }) => {
         if (isMutedAt(to, dueMs) || (from === chain[0] && isMutedAt(from, dueMs))) return [];
-        const announcementOf = announcements(incident, from, this.#deps);
+        const arrivalOf = arrivalsAt(incident, from, this.#deps);
         const { length } = alerts.filter(({ alert, labels, isMuted }) => {
-          const { route } = announcementOf(alert) ? from : chain[0];
+          const { route } = arrivalOf(alert) ? from : chain[0];
           const isListed = route === group.route && !isMuted && isWanted(labels);
           return isListed && !isSkipped(to, alert, this.#deps);
         });
@@ -92,7 +92,7 @@ export class EscalationView {
       (step) =>
         isFirst(step) ||
         requests.isDue({ alert, route: step.route }) ||
-        announcements(incident, step, this.#deps)(alert) !== undefined,
+        arrivalsAt(incident, step, this.#deps)(alert) !== undefined,
     );
     // Ending the acknowledgement restarts the chain, so a responder can ask for help even after its last step.
     if (acknowledgements.of(alert, clock.now()) !== undefined && chain.some(isOwn))
@@ -127,7 +127,7 @@ export class EscalationView {
     return (alert) => {
       if (isSkipped(step, alert, this.#deps)) return true;
       const incident = group.route.isEscalation ? this.#incidents.existing(group) : undefined;
-      return incident !== undefined && !announcements(incident, step, this.#deps)(alert);
+      return incident !== undefined && !arrivalsAt(incident, step, this.#deps)(alert);
     };
   }
 

@@ -11,8 +11,8 @@ import type { EscalationDeps } from './deps.ts';
 import { withEscalationLabels } from './escalation-labels.ts';
 import { EscalationView } from './escalation-view.ts';
 import { Incidents } from './incidents.ts';
-import { announcements, eventsOf, type LiveIncident } from './live-incident.ts';
-import { isAlertMuted } from './situation.ts';
+import { arrivalsAt, eventsOf, type LiveIncident } from './live-incident.ts';
+import { isAlertMuted } from './read-situation.ts';
 
 /** The alert that replaces a resolved one often arrives in the next request. Also bounds the evaluations in a storm. */
 const RESOLUTION_DELAY_MS = 1000;
@@ -100,7 +100,7 @@ export class Escalator implements GroupExtension {
       const incident = this.incidents.existing(group);
       if (incident === undefined) return true;
       if (incident.events?.flaps?.has(alert.labels.fingerprint) === true) return false;
-      return announcements(incident, step, this.#deps)(alert)?.isFlap !== true;
+      return arrivalsAt(incident, step, this.#deps)(alert)?.isFlap !== true;
     };
     const onDecision: Flush['onDecision'] = (alerts, isNotifying) => {
       flush.onDecision?.(alerts, isNotifying);
@@ -153,10 +153,10 @@ export class Escalator implements GroupExtension {
   #involvesMuting({ facts }: LiveIncident, step: Step, group: AggregationGroup): boolean {
     const { muters, clock } = this.#deps;
     const nowMs = clock.now();
-    const announced = facts.get(step.id)?.announced;
+    const arrivals = facts.get(step.id)?.arrivals;
     return [...group.alerts()].some(
       ({ labels }) =>
-        announced?.get(labels.fingerprint)?.pausedAtMs !== undefined ||
+        (arrivals?.get(labels.fingerprint)?.kind ?? 'running') !== 'running' ||
         isAlertMuted(labels, muters, nowMs),
     );
   }
@@ -165,13 +165,13 @@ export class Escalator implements GroupExtension {
   #noteJoined(source: AggregationGroup, first: Step, alerts: Flush['alerts']): void {
     const incident = this.incidents.existing(source);
     if (incident === undefined) return;
-    const announcementOf = announcements(incident, first, this.#deps);
-    if (alerts.every(({ alert, status }) => status === 'resolved' || announcementOf(alert))) return;
+    const arrivalOf = arrivalsAt(incident, first, this.#deps);
+    if (alerts.every(({ alert, status }) => status === 'resolved' || arrivalOf(alert))) return;
     eventsOf(incident).flushedAtMs ??= this.#deps.clock.now();
     this.incidents.evaluateWithin(incident, 0);
   }
 
-  /** The first step is not notified again of an alert that it still shows as firing, so no flush announces it. */
+  /** The first step is not notified again of an alert that it still shows as firing, so no flush makes it arrive. */
   #noteFlap(incident: LiveIncident, { labels }: Alert): void {
     const { route, key, labels: groupLabels } = incident.source;
     // The log does not yet have the resolution that this flush may be sending.

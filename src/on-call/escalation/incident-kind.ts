@@ -8,11 +8,17 @@ import {
   type RecordKind,
 } from '../../state/records/record-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
-import type { Announcement, Incident, StepFacts } from './incident.ts';
+import {
+  type Arrival,
+  type Incident,
+  type RunningArrival,
+  type StepFacts,
+  timerOf,
+} from './incident.ts';
 
 /** An incident that lasts longer writes its record again. */
 const RETENTION_MS = 5 * DAY_MS;
-/** Per step. Keeps a record well below 4 MiB. Further announcements are known only to the replica that made them. */
+/** Per step. Keeps a record well below 4 MiB. Further arrivals are known only to the replica that made them. */
 const MAX_RECORDED_ALERTS = 20_000;
 
 export interface IncidentRecord {
@@ -37,7 +43,7 @@ interface RecordedStep {
 
 /** Times are milliseconds before `changedAtMs`, and fingerprints are concatenated in Base64. */
 const time = z.nullable(z.int());
-const announcementSchema = z.tuple([z.base64(), z.int(), z.int(), z.int(), time, time, z.int()]);
+const arrivalSchema = z.tuple([z.base64(), z.int(), z.int(), z.int(), time, time, z.int()]);
 const timerSchema = z.tuple([z.string(), time, time]);
 const causeSchema = z.tuple([
   z.string(),
@@ -50,7 +56,7 @@ const stepSchema = z.tuple([
   z.string(),
   z.int(),
   z.string(),
-  z.array(announcementSchema),
+  z.array(arrivalSchema),
   z.array(timerSchema),
   z.nullable(causeSchema),
 ]);
@@ -73,8 +79,8 @@ function encode(record: IncidentRecord): Uint8Array {
   const steps = Array.from(
     [...record.steps].filter(([id]) => incident.has(id)),
     ([id, { position, channel }]): z.infer<typeof stepSchema> => {
-      const { announced = [], timers = [], cause } = incident.get(id) ?? {};
-      const batches = Map.groupBy([...announced].slice(0, MAX_RECORDED_ALERTS), ([, each]) => each);
+      const { arrivals = [], timers = [], cause } = incident.get(id) ?? {};
+      const batches = Map.groupBy([...arrivals].slice(0, MAX_RECORDED_ALERTS), ([, each]) => each);
       return [
         id,
         position,
@@ -86,14 +92,14 @@ function encode(record: IncidentRecord): Uint8Array {
           ago(each.atMs),
           ago(each.sinceMs),
           each.revision,
-          optional(each.pausedAtMs),
-          optional(each.resumedAtMs),
+          optional(storedPauseMs(each)),
+          optional(each.kind === 'running' ? each.resumedAtMs : undefined),
           each.isFlap ? 1 : 0,
         ]),
         Array.from(timers, ([name, each]) => [
           name,
           optional(each.sinceMs),
-          optional(each.clearedAtMs),
+          optional(each.stoppedAtMs),
         ]),
         cause
           ? [cause.from, cause.unless, cause.afterMs, ago(cause.atMs), cause.requestedBy ?? null]
@@ -117,26 +123,26 @@ function decode(bytes: Uint8Array): IncidentRecord {
   const optional = (ago: number | null): number | undefined =>
     ago === null ? undefined : changedAtMs - ago;
   const factsOf = ([, , , batches, timers, cause]: z.infer<typeof stepSchema>): StepFacts => {
-    const announced = new Map<string, Announcement>();
+    const arrivals = new Map<string, Arrival>();
     for (const [alerts, at, since, revision, paused, resumed, isFlap] of batches) {
-      const announcement = {
+      const arrival = storedArrival({
         atMs: changedAtMs - at,
         sinceMs: changedAtMs - since,
         revision,
         pausedAtMs: optional(paused),
         resumedAtMs: optional(resumed),
         isFlap: isFlap === 1,
-      };
+      });
       const binary = Buffer.from(alerts, 'base64');
       for (let i = 0; i < binary.length; i += 8)
-        announced.set(binary.toString('hex', i, i + 8), announcement);
+        arrivals.set(binary.toString('hex', i, i + 8), arrival);
     }
     return {
-      announced,
+      arrivals,
       timers: new Map(
-        timers.map(([name, since, cleared]) => [
+        timers.map(([name, since, stopped]) => [
           name,
-          { sinceMs: optional(since), clearedAtMs: optional(cleared) ?? 0 },
+          timerOf(optional(since), optional(stopped) ?? 0),
         ]),
       ),
       cause: cause === null ? undefined : causeOf(cause, changedAtMs),
@@ -146,6 +152,21 @@ function decode(bytes: Uint8Array): IncidentRecord {
   const incident = new Map(encoded.map((step) => [step[0], factsOf(step)]));
   const head = { key, version: changedAtMs + lead, changedAtMs, clockId: clockId ?? undefined };
   return { ...head, groupKey, steps, chainLength, incident };
+}
+
+/** The encoding has no `kind`, because 0.6.0 reads it. It stores a held arrival as one that paused when it arrived. */
+function storedPauseMs(arrival: Arrival): number | undefined {
+  if (arrival.kind === 'running') return undefined;
+  return arrival.kind === 'held' ? arrival.atMs : arrival.pausedAtMs;
+}
+
+/** The inverse of `storedPauseMs`. */
+export function storedArrival({
+  pausedAtMs,
+  ...arrival
+}: Omit<RunningArrival, 'kind'> & { readonly pausedAtMs: number | undefined }): Arrival {
+  if (pausedAtMs === undefined) return { ...arrival, kind: 'running' };
+  return { ...arrival, kind: pausedAtMs === arrival.atMs ? 'held' : 'paused', pausedAtMs };
 }
 
 function causeOf(

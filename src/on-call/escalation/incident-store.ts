@@ -14,7 +14,7 @@ import {
   withoutStaleTimers,
 } from './incident.ts';
 import type { IncidentRecord } from './incident-kind.ts';
-import { alertFinder, announcements, incidentKey, type LiveIncident } from './live-incident.ts';
+import { alertFinder, arrivalsAt, incidentKey, type LiveIncident } from './live-incident.ts';
 
 /** An unchanged record is written again at this age, long before it expires. */
 const REFRESH_MS = DAY_MS;
@@ -51,8 +51,8 @@ export class IncidentStore {
   index(record: IncidentRecord): void {
     const keys = this.#index?.keys;
     if (keys === undefined) return;
-    for (const { announced } of record.incident.values())
-      for (const fingerprint of announced.keys()) {
+    for (const { arrivals } of record.incident.values())
+      for (const fingerprint of arrivals.keys()) {
         const known = keys.get(fingerprint) ?? [];
         if (!known.includes(record.key)) keys.set(fingerprint, [...known, record.key]);
       }
@@ -60,10 +60,10 @@ export class IncidentStore {
 
   /** Brings in the progress of the alerts that a change of the configuration has moved to this group. */
   adopt(incident: LiveIncident): void {
-    const announcementOf = announcements(incident, incident.chain[0], this.#deps);
+    const arrivalOf = arrivalsAt(incident, incident.chain[0], this.#deps);
     const moved = new Map<string, Alert[]>();
     for (const alert of incident.source.alerts())
-      for (const key of announcementOf(alert) ? [] : this.#previousKeys(alert)) {
+      for (const key of arrivalOf(alert) ? [] : this.#previousKeys(alert)) {
         const alerts = moved.get(key) ?? [];
         moved.set(key, alerts);
         alerts.push(alert);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { type FindAlert, type Incident, isAhead, mergeIncidents } from './incident.ts';
+import { type FindAlert, type Incident, isAhead, mergeIncidents, timerOf } from './incident.ts';
 
 /** Far enough apart to exceed the tolerance. */
 const time = fc.integer({ min: 1, max: 6 }).map((n) => n * 10_000);
@@ -10,18 +10,23 @@ const mapOf = <T>(keys: readonly string[], value: fc.Arbitrary<T>) =>
 const incident: fc.Arbitrary<Incident> = mapOf(
   ['chat', 'call'],
   fc.record({
-    announced: mapOf(
+    arrivals: mapOf(
       ['A', 'B', 'gone'],
-      fc.record({ atMs: time, sinceMs: time, revision: fc.nat(2) }),
+      fc.record({
+        kind: fc.constant('running' as const),
+        atMs: time,
+        sinceMs: time,
+        revision: fc.nat(2),
+      }),
     ),
     timers: mapOf(
       ['a0 call', ''],
-      fc.record({ sinceMs: fc.option(time, { nil: undefined }), clearedAtMs: time }),
+      fc.tuple(fc.option(time, { nil: undefined }), time).map((each) => timerOf(...each)),
     ),
   }),
 );
 
-/** B began to fire after some of the announcements. */
+/** B began to fire after some of the arrivals. */
 const find: FindAlert = (fingerprint) => {
   const sinceMs = { A: 0, B: 30_000 }[fingerprint];
   if (sinceMs === undefined) return undefined;
@@ -36,8 +41,8 @@ const merge = (...all: Incident[]): Incident => all.reduce((a, b) => mergeIncide
 
 function factsOf(merged: Incident): readonly string[] {
   return [...merged]
-    .flatMap(([id, { announced, timers }]) =>
-      [...announced, ...timers].map((each) => `${id} ${JSON.stringify(each)}`),
+    .flatMap(([id, { arrivals, timers }]) =>
+      [...arrivals, ...timers].map((each) => `${id} ${JSON.stringify(each)}`),
     )
     .sort();
 }

@@ -9,35 +9,45 @@ export type Incident = ReadonlyMap<string, StepFacts>;
 
 export interface StepFacts {
   /** By fingerprint. */
-  readonly announced: ReadonlyMap<string, Announcement>;
-  /** The timers that this step has started, by `timerName`. */
+  readonly arrivals: ReadonlyMap<string, Arrival>;
+  /** The timers of the next steps, by `timerName`. One that has never run is absent. */
   readonly timers: ReadonlyMap<string, StepTimer>;
   /** The last time that the step was reached. `from` is a step ID. */
   readonly cause?: (EscalationCause & { readonly atMs: number }) | undefined;
 }
 
-/** A step has taken on an alert. Alerts that were announced together share the object. */
-export interface Announcement {
+/** An alert at a step that it has reached. Alerts that arrived together share the object. */
+export type Arrival = RunningArrival | PausedArrival;
+
+interface ArrivalBase {
   readonly atMs: number;
-  /** `atMs`, shifted by the time spent muted. The next steps are due no later than their delays after it. */
+  /** `atMs`, shifted by the time spent paused or held. The next steps are due no later than their delays after it. */
   readonly sinceMs: number;
   /** Counts pauses and resumptions. */
   readonly revision: number;
-  readonly pausedAtMs?: number | undefined;
-  /** The next steps wait for a grace period after this time. */
-  readonly resumedAtMs?: number | undefined;
   /** The alert fired again before the step had reported its resolution, so the step is not notified again. */
   readonly isFlap?: boolean | undefined;
   /** When this replica found it in the notification log, where another notification may replace it. Not replicated. */
   readonly deliveredAtMs?: number | undefined;
 }
 
-export interface StepTimer {
-  /** Undefined unless it is running. */
-  readonly sinceMs: number | undefined;
-  /** When it last stopped, or 0. */
-  readonly clearedAtMs: number;
+/** Keeps the timers of the next steps running. */
+export interface RunningArrival extends ArrivalBase {
+  readonly kind: 'running';
+  /** The next steps wait for a grace period after this time. */
+  readonly resumedAtMs?: number | undefined;
 }
+
+export interface PausedArrival extends ArrivalBase {
+  /** `paused`: the alert is muted. `held`: it arrived outside the step's time intervals, which have not opened since. */
+  readonly kind: 'paused' | 'held';
+  readonly pausedAtMs: number;
+}
+
+/** `stoppedAtMs` is when its previous run ended, or 0 in its first run. */
+export type StepTimer =
+  | { readonly kind: 'running'; readonly sinceMs: number; readonly stoppedAtMs: number }
+  | { readonly kind: 'stopped'; readonly sinceMs?: undefined; readonly stoppedAtMs: number };
 
 /** A firing alert of an incident. */
 export interface IncidentAlert {
@@ -48,18 +58,28 @@ export interface IncidentAlert {
 }
 
 export const NO_INCIDENT: Incident = new Map();
-export const NO_FACTS: StepFacts = { announced: new Map(), timers: new Map() };
+export const NO_FACTS: StepFacts = { arrivals: new Map(), timers: new Map() };
 
 /** The first step's timer that runs while the incident has an open alert. It only serves the views. */
 export const UNANSWERED_TIMER = '';
 
+/** "Start over": an arrival is void once the alert has fired again, or an acknowledgement or a schedule gap has ended. */
+export function arrivalOf(
+  facts: StepFacts | undefined,
+  alert: IncidentAlert,
+  gapEndedAtMs: number,
+): Arrival | undefined {
+  const found = facts?.arrivals.get(alert.fingerprint);
+  return found && isCurrent(found, alert) && found.atMs >= gapEndedAtMs ? found : undefined;
+}
+
 /** Whether it is of the alert's current firing, and no acknowledgement has ended since. */
 export function isCurrent(
-  announcement: Announcement | undefined,
+  arrival: Arrival | undefined,
   { firing, restartedAtMs }: IncidentAlert,
 ): boolean {
-  if (announcement === undefined) return false;
-  return announcement.atMs >= restartedAtMs && hadBegunBy(firing, announcement.atMs);
+  if (arrival === undefined) return false;
+  return arrival.atMs >= restartedAtMs && hadBegunBy(firing, arrival.atMs);
 }
 
 /** Looks up the incident's firing alerts by fingerprint. */
@@ -68,8 +88,8 @@ export type FindAlert = (fingerprint: string) => IncidentAlert | undefined;
 /** Each fact takes the maximum of a total order, so the result does not depend on the order of merging. */
 export function mergeIncidents(ours: Incident, theirs: Incident, find: FindAlert): Incident {
   return mergeMaps(ours, theirs, (a, b) => ({
-    announced: mergeMaps(a.announced, b.announced, (x, y, fingerprint) =>
-      compareAnnouncements(x, y, find(fingerprint), 0) >= 0 ? x : y,
+    arrivals: mergeMaps(a.arrivals, b.arrivals, (x, y, fingerprint) =>
+      compareArrivals(x, y, find(fingerprint), 0) >= 0 ? x : y,
     ),
     timers: mergeMaps(a.timers, b.timers, (x, y) => (compareTimers(x, y, 0) >= 0 ? x : y)),
     cause: (a.cause?.atMs ?? 0) >= (b.cause?.atMs ?? 0) ? a.cause : b.cause,
@@ -78,7 +98,7 @@ export function mergeIncidents(ours: Incident, theirs: Incident, find: FindAlert
 
 /** Whether peers need `ours`. Replicas act at slightly different times, which is not worth a write. */
 export function isAhead(ours: Incident, theirs: Incident, find: FindAlert): boolean {
-  for (const [id, { announced, timers }] of ours) {
+  for (const [id, { arrivals, timers }] of ours) {
     const other = theirs.get(id) ?? NO_FACTS;
     for (const [name, timer] of timers) {
       const known = other.timers.get(name);
@@ -87,22 +107,21 @@ export function isAhead(ours: Incident, theirs: Incident, find: FindAlert): bool
       if (isSame || name.startsWith(LINK_KINDS.delivered)) continue;
       if (known === undefined || compareTimers(timer, known, TIME_TOLERANCE_MS) > 0) return true;
     }
-    if (announced === other.announced) continue;
-    for (const [fingerprint, announcement] of announced) {
-      const known = other.announced.get(fingerprint);
-      const alert = known === announcement ? undefined : find(fingerprint);
-      if (alert === undefined || !isCurrent(announcement, alert)) continue;
-      if (!known || compareAnnouncements(announcement, known, alert, TIME_TOLERANCE_MS) > 0)
-        return true;
+    if (arrivals === other.arrivals) continue;
+    for (const [fingerprint, arrival] of arrivals) {
+      const known = other.arrivals.get(fingerprint);
+      const alert = known === arrival ? undefined : find(fingerprint);
+      if (alert === undefined || !isCurrent(arrival, alert)) continue;
+      if (!known || compareArrivals(arrival, known, alert, TIME_TOLERANCE_MS) > 0) return true;
     }
   }
   return false;
 }
 
-/** Stops the timers unless the incident has announced a current firing: otherwise they belong to an earlier incident. */
+/** Stops the timers unless a current firing has reached a step: otherwise they belong to an earlier incident. */
 export function withoutStaleTimers(incident: Incident, find: FindAlert): Incident {
-  const isLive = [...incident.values()].some(({ announced }) =>
-    [...announced].some(([fingerprint, each]) => {
+  const isLive = [...incident.values()].some(({ arrivals }) =>
+    [...arrivals].some(([fingerprint, each]) => {
       const alert = find(fingerprint);
       return alert !== undefined && hadBegunBy(alert.firing, each.atMs);
     }),
@@ -110,34 +129,33 @@ export function withoutStaleTimers(incident: Incident, find: FindAlert): Inciden
   if (isLive) return incident;
   return mapValues(incident, (facts) => ({
     ...facts,
-    timers: mapValues(facts.timers, ({ clearedAtMs }) => ({ sinceMs: undefined, clearedAtMs })),
+    timers: mapValues(facts.timers, ({ stoppedAtMs }) => timerOf(undefined, stoppedAtMs)),
   }));
 }
 
-/** Copies the current announcements that `ours` lacks. With any of them come all timers; of two, the earlier one wins. */
+/** Copies the current arrivals that `ours` lacks. With any of them come all timers; of two, the earlier one wins. */
 export function adoptAlerts(ours: Incident, theirs: Incident, find: FindAlert): Incident {
   const result = new Map(ours);
   let hasAdopted = false;
-  for (const [id, { announced, timers, cause }] of theirs) {
+  for (const [id, { arrivals, timers, cause }] of theirs) {
     const own = ours.get(id) ?? NO_FACTS;
-    const adopted = [...announced].filter(([fingerprint, each]) => {
+    const adopted = [...arrivals].filter(([fingerprint, each]) => {
       const alert = find(fingerprint);
-      return alert && isCurrent(each, alert) && !isCurrent(own.announced.get(fingerprint), alert);
+      return alert && isCurrent(each, alert) && !isCurrent(own.arrivals.get(fingerprint), alert);
     });
     hasAdopted ||= adopted.length > 0;
     result.set(id, {
-      announced: new Map([...own.announced, ...adopted]),
-      timers: mergeMaps(own.timers, timers, (a, b) => ({
-        sinceMs: (a.sinceMs ?? Infinity) < (b.sinceMs ?? Infinity) ? a.sinceMs : b.sinceMs,
-        clearedAtMs: a.clearedAtMs,
-      })),
+      arrivals: new Map([...own.arrivals, ...adopted]),
+      timers: mergeMaps(own.timers, timers, (a, b) =>
+        timerOf(earliest([a.sinceMs, b.sinceMs]), a.stoppedAtMs),
+      ),
       cause: own.cause ?? cause,
     });
   }
   return hasAdopted ? result : ours;
 }
 
-/** Drops the announcements of alerts that have left the incident, unless the step has yet to report their resolution. */
+/** Drops the arrivals of alerts that have left the incident, unless the step has yet to report their resolution. */
 export function withoutEnded(
   incident: Incident,
   find: FindAlert,
@@ -145,9 +163,9 @@ export function withoutEnded(
 ): Incident {
   let result = incident;
   for (const [id, facts] of incident) {
-    const kept = [...facts.announced].filter(([each]) => find(each) ?? isHeld(id, each));
-    if (kept.length < facts.announced.size)
-      result = new Map(result).set(id, { ...facts, announced: new Map(kept) });
+    const kept = [...facts.arrivals].filter(([each]) => find(each) ?? isHeld(id, each));
+    if (kept.length < facts.arrivals.size)
+      result = new Map(result).set(id, { ...facts, arrivals: new Map(kept) });
   }
   return result;
 }
@@ -155,27 +173,36 @@ export function withoutEnded(
 /** Converts all times, for another clock. */
 export function mapTimes(incident: Incident, convert: (ms: number) => number): Incident {
   const optional = (ms: number | undefined): number | undefined => ms && convert(ms);
-  const converted = sharing((each: Announcement) => ({
-    ...each,
-    atMs: convert(each.atMs),
-    sinceMs: convert(each.sinceMs),
-    pausedAtMs: optional(each.pausedAtMs),
-    resumedAtMs: optional(each.resumedAtMs),
-    deliveredAtMs: optional(each.deliveredAtMs),
-  }));
-  return mapValues(incident, ({ announced, timers, cause }) => ({
-    announced: mapValues(announced, converted),
-    timers: mapValues(timers, ({ sinceMs, clearedAtMs }) => ({
-      sinceMs: optional(sinceMs),
-      clearedAtMs: clearedAtMs && convert(clearedAtMs),
-    })),
+  const converted = sharing((each: Arrival): Arrival => {
+    const [atMs, sinceMs] = [convert(each.atMs), convert(each.sinceMs)];
+    const times = { atMs, sinceMs, deliveredAtMs: optional(each.deliveredAtMs) };
+    return each.kind === 'running'
+      ? { ...each, ...times, resumedAtMs: optional(each.resumedAtMs) }
+      : { ...each, ...times, pausedAtMs: convert(each.pausedAtMs) };
+  });
+  return mapValues(incident, ({ arrivals, timers, cause }) => ({
+    arrivals: mapValues(arrivals, converted),
+    timers: mapValues(timers, ({ sinceMs, stoppedAtMs }) =>
+      timerOf(optional(sinceMs), stoppedAtMs && convert(stoppedAtMs)),
+    ),
     cause: cause && { ...cause, atMs: convert(cause.atMs) },
   }));
 }
 
-/** Memoizes a change, so that alerts which share an announcement also share the result. */
-export function sharing<T>(change: (from: T) => Announcement): (from: T) => Announcement {
-  const results = new Map<T, Announcement>();
+export function timerOf(sinceMs: number | undefined, stoppedAtMs: number): StepTimer {
+  return sinceMs === undefined
+    ? { kind: 'stopped', stoppedAtMs }
+    : { kind: 'running', sinceMs, stoppedAtMs };
+}
+
+export function earliest(timesMs: readonly (number | undefined)[]): number | undefined {
+  const known = timesMs.filter((ms) => ms !== undefined);
+  return known.length === 0 ? undefined : known.reduce((a, b) => Math.min(a, b));
+}
+
+/** Memoizes a change, so that alerts which share an arrival also share the result. */
+export function sharing<T, R>(change: (from: T) => R): (from: T) => R {
+  const results = new Map<T, R>();
   return (from) => {
     const result = results.get(from) ?? change(from);
     results.set(from, result);
@@ -183,24 +210,25 @@ export function sharing<T>(change: (from: T) => Announcement): (from: T) => Anno
   };
 }
 
-/** Positive if `a` wins: a current announcement, then the higher revision, then the earlier start. */
-function compareAnnouncements(
-  a: Announcement,
-  b: Announcement,
+/** Positive if `a` wins: a current arrival, then the higher revision, then the earlier start. */
+function compareArrivals(
+  a: Arrival,
+  b: Arrival,
   alert: IncidentAlert | undefined,
   toleranceMs: number,
 ): number {
-  const [isA, isB] = [a, b].map((each) => alert !== undefined && isCurrent(each, alert));
-  if (isA !== isB) return isA ? 1 : -1;
-  const order = a.revision - b.revision || b.sinceMs - a.sinceMs - toleranceMs;
-  // Of two that this replica cannot match to a firing, the later may be of one that it has yet to receive.
-  return isA ? order || b.atMs - a.atMs : a.atMs - b.atMs || order;
+  const isLive = (each: Arrival): boolean => alert !== undefined && isCurrent(each, alert);
+  if (isLive(a) !== isLive(b)) return isLive(a) ? 1 : -1;
+  const byProgress = a.revision - b.revision || b.sinceMs - a.sinceMs - toleranceMs;
+  if (isLive(a)) return byProgress || b.atMs - a.atMs;
+  // This replica can match neither to a firing. The later one may belong to a firing that it has yet to receive.
+  return a.atMs - b.atMs || byProgress;
 }
 
 /** Positive if `a` wins: the later run, then the earlier start. */
 function compareTimers(a: StepTimer, b: StepTimer, toleranceMs: number): number {
   const startOf = ({ sinceMs = Number.MAX_SAFE_INTEGER }: StepTimer): number => sinceMs;
-  return a.clearedAtMs - b.clearedAtMs || startOf(b) - startOf(a) - toleranceMs;
+  return a.stoppedAtMs - b.stoppedAtMs || startOf(b) - startOf(a) - toleranceMs;
 }
 
 function isClose(aMs = 0, bMs = 0): boolean {

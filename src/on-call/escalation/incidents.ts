@@ -13,7 +13,7 @@ import {
 import type { IncidentRecord } from './incident-kind.ts';
 import { IncidentStore } from './incident-store.ts';
 import { alertFinder, incidentKey, type LiveIncident } from './live-incident.ts';
-import { situationOf } from './situation.ts';
+import { situationOf } from './read-situation.ts';
 import { StepGroups } from './step-groups.ts';
 
 /** How long an evaluation waits after a stall, during which peers may have received a resolution or acknowledgement. */

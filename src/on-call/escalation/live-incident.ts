@@ -6,9 +6,15 @@ import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.
 import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
 import type { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
 import type { OnCallStage } from '../schedules/on-call-stage.ts';
-import { announcementOf, type Situation } from './advance.ts';
 import type { Chain, Step } from './chain.ts';
-import type { Announcement, FindAlert, Incident, IncidentAlert } from './incident.ts';
+import {
+  type Arrival,
+  arrivalOf,
+  type FindAlert,
+  type Incident,
+  type IncidentAlert,
+} from './incident.ts';
+import type { Situation } from './situation.ts';
 
 /** An aggregation group of a route with escalation, and this replica's facts about it. */
 export interface LiveIncident {
@@ -48,7 +54,7 @@ export function eventsOf(incident: LiveIncident): IncidentEvents {
   return (incident.events ??= { flushes: new Map() });
 }
 
-export interface AnnouncementDeps {
+export interface ArrivalDeps {
   readonly acknowledgements: Acknowledgements;
   readonly onCall: OnCallStage;
   readonly clock: Clock;
@@ -63,7 +69,7 @@ export function incidentKey({ route, key }: AggregationGroup, groups: GroupOpera
 
 export function incidentAlertOf(
   alert: Alert,
-  { acknowledgements }: AnnouncementDeps,
+  { acknowledgements }: ArrivalDeps,
   nowMs: number,
 ): IncidentAlert {
   return {
@@ -74,7 +80,7 @@ export function incidentAlertOf(
 }
 
 /** Includes the resolved alerts whose firing has not ended, because it continues if they fire again. */
-export function alertFinder({ source }: LiveIncident, deps: AnnouncementDeps): FindAlert {
+export function alertFinder({ source }: LiveIncident, deps: ArrivalDeps): FindAlert {
   let alerts: Map<string, Alert> | undefined;
   const nowMs = deps.clock.now();
   return (fingerprint) => {
@@ -86,15 +92,15 @@ export function alertFinder({ source }: LiveIncident, deps: AnnouncementDeps): F
   };
 }
 
-/** Returns a lookup of the step's current announcements. */
-export function announcements(
+/** Returns a lookup of the step's current arrivals. */
+export function arrivalsAt(
   { facts }: Pick<LiveIncident, 'facts'>,
   { id, route }: Step,
-  deps: AnnouncementDeps,
-): (alert: Alert) => Announcement | undefined {
+  deps: ArrivalDeps,
+): (alert: Alert) => Arrival | undefined {
   const own = facts.get(id);
   if (own === undefined) return () => undefined;
   const nowMs = deps.clock.now();
   const gapEndedAtMs = deps.onCall.gapEndedAtMs(route.options.receiver);
-  return (alert) => announcementOf(own, incidentAlertOf(alert, deps, nowMs), gapEndedAtMs);
+  return (alert) => arrivalOf(own, incidentAlertOf(alert, deps, nowMs), gapEndedAtMs);
 }

@@ -1,156 +1,44 @@
-// Collects the input of `advance` from the group, the muters, the acknowledgements, the schedules and the notification log.
-import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
+// The input of `advance`. Times are wall-clock milliseconds, and -Infinity for an event that has never happened.
 import type { LabelSet } from '../../labels/label-set.ts';
-import { isUndeliveredCall } from '../../contract/call-outcomes.ts';
-import { hasNotified } from '../../notify/flush-trace.ts';
-import type { Muters } from '../../notify/flush.ts';
-import type { NotifiedFiring } from '../../notify/log-reader.ts';
-import { flushRouteOf } from '../../routing/dispatch/flush-of.ts';
-import type { RuleAlert, Situation, StepState } from './advance.ts';
 import type { Step } from './chain.ts';
-import type { EscalationDeps } from './deps.ts';
-import { type Announcement, sharing } from './incident.ts';
-import { type IncidentEvents, incidentAlertOf, type LiveIncident } from './live-incident.ts';
-import { isSkipped } from './requester.ts';
+import type { Arrival, IncidentAlert } from './incident.ts';
 
-export interface FiringAlert extends RuleAlert {
-  readonly alert: Alert;
+export interface Situation<A extends RuleAlert = RuleAlert> {
+  readonly nowMs: number;
+  /** The firing alerts. */
+  readonly alerts: readonly A[];
+  stateOf(step: Step): StepState<A>;
+  /** The steps whose groups have begun a flush, with their peer waits. */
+  readonly flushes: ReadonlyMap<Step, number>;
+  /** For an alert that has not reached the first step. Undefined if it has to wait for a flush. */
+  firstArrival(alert: A): Arrival | undefined;
+  /** The last restart or reload, if the incident began before it. */
+  readonly resumed: { readonly atMs: number; readonly after: 'restart' | 'reload' } | undefined;
+  /** For a forecast: no step is reached. */
+  readonly isDryRun?: boolean;
 }
 
-const NO_FLUSHES: Situation['flushes'] = new Map();
-
-export function situationOf(
-  incident: LiveIncident,
-  events: IncidentEvents | undefined,
-  deps: EscalationDeps,
-): Situation<FiringAlert> {
-  const { source, chain, resumed } = incident;
-  const { acknowledgements, muters } = deps;
-  const nowMs = deps.clock.now();
-  const alerts: FiringAlert[] = [];
-  for (const alert of source.alerts()) {
-    if (isResolvedAt(alert, nowMs)) continue;
-    const { labels } = alert;
-    const { fingerprint, firing, restartedAtMs } = incidentAlertOf(alert, deps, nowMs);
-    const isAcknowledged = acknowledgements.of(alert, nowMs) !== undefined;
-    const isMuted = isAlertMuted(labels, muters, nowMs);
-    alerts.push({ alert, labels, fingerprint, firing, restartedAtMs, isAcknowledged, isMuted });
-  }
-  const states = new Map<Step, LoggedStep>();
-  const stateOf = (step: Step): LoggedStep => {
-    let state = states.get(step);
-    if (state === undefined)
-      states.set(step, (state = new LoggedStep(step, source.key, deps, nowMs)));
-    return state;
-  };
-  return {
-    nowMs,
-    alerts,
-    stateOf,
-    resumed,
-    flushes: events?.flushes ?? NO_FLUSHES,
-    firstAnnouncement: firstAnnouncer(stateOf(chain[0]), events ?? {}, deps),
-  };
-}
-
-export function isAlertMuted(
-  labels: LabelSet,
-  { inhibition, silences }: Muters,
-  atMs: number,
-): boolean {
-  return (
-    inhibition?.decide(labels, atMs).kind === 'muted' ||
-    silences?.decide(labels, atMs).kind === 'muted'
-  );
-}
-
-export function isStepMuted({ route }: Step, { timeIntervals }: Muters, atMs: number): boolean {
-  return timeIntervals?.decide(flushRouteOf(route), atMs).kind === 'muted';
-}
-
-class LoggedStep implements StepState<FiringAlert> {
+export interface RuleAlert extends IncidentAlert {
+  readonly labels: LabelSet;
+  readonly isAcknowledged: boolean;
+  /** Silenced or inhibited. */
   readonly isMuted: boolean;
-  readonly handoverAtMs: number;
-  readonly gapEndedAtMs: number;
-  #log: NotifiedFiring | undefined;
-  readonly step: Step;
-  readonly groupKey: string;
-  readonly #deps: EscalationDeps;
-
-  constructor(step: Step, groupKey: string, deps: EscalationDeps, nowMs: number) {
-    this.step = step;
-    this.groupKey = groupKey;
-    this.#deps = deps;
-    const { receiver } = step.route.options;
-    this.isMuted = isStepMuted(step, deps.muters, nowMs);
-    this.handoverAtMs = deps.onCall.handoverAtMs(receiver);
-    this.gapEndedAtMs = deps.onCall.gapEndedAtMs(receiver);
-  }
-
-  get deliveredAtMs(): number {
-    const { entries, integrations } = this.#delivered;
-    const timesMs = entries.map(({ atMs, call }) =>
-      isUndeliveredCall(call?.outcome) ? -Infinity : atMs,
-    );
-    return entries.length < integrations ? -Infinity : Math.min(...timesMs);
-  }
-
-  get awaitsCallOutcome(): boolean {
-    return this.#delivered.entries.some(({ call }) => call?.outcome === 'queued');
-  }
-
-  get engagedUntilMs(): number {
-    return this.#delivered.engagedUntilMs;
-  }
-
-  isDelivered({ alert, restartedAtMs }: FiringAlert, known: Announcement | undefined): boolean {
-    if (isSkipped(this.step, alert, this.#deps)) return true;
-    const { entries, integrations } = this.#delivered;
-    if (entries.length < integrations) return false;
-    return entries.every((entry) =>
-      known?.isFlap === true
-        ? entry.statusOf(alert.labels) === 'firing'
-        : hasNotified(entry, alert, restartedAtMs),
-    );
-  }
-
-  requesterOf({ alert }: FiringAlert): string | undefined {
-    const { requests } = this.#deps;
-    if (requests.isEmpty) return undefined;
-    const step = { alert, route: this.step.route };
-    return requests.isDue(step) ? requests.find(step)?.by : undefined;
-  }
-
-  get #delivered(): NotifiedFiring {
-    return (this.#log ??= this.#deps.onCall.delivered(
-      this.step.route.options.receiver,
-      this.groupKey,
-    ));
-  }
 }
 
-function firstAnnouncer(
-  { step: { route }, groupKey, gapEndedAtMs }: LoggedStep,
-  { flushedAtMs, flaps }: Partial<IncidentEvents>,
-  deps: EscalationDeps,
-): Situation<FiringAlert>['firstAnnouncement'] {
-  const nowMs = deps.clock.now();
-  const at = sharing((atMs: number) => ({ atMs, sinceMs: atMs, revision: 0 }));
-  let entries: NotifiedFiring['entries'] | undefined;
-  return ({ alert, fingerprint, firing, restartedAtMs }) => {
-    if (flaps?.has(fingerprint) === true) return { ...at(nowMs), isFlap: true };
-    const fromMs = Math.max(restartedAtMs, gapEndedAtMs);
-    entries ??= deps.pipeline.log.evidence(route.options.receiver, groupKey);
-    const notified = entries.find((entry) => hasNotified(entry, alert, fromMs));
-    // A flush that waits for the cluster to settle may have begun before this firing.
-    const flushedMs = Math.max(flushedAtMs ?? Infinity, firing.sinceMs);
-    // A peer has notified it, and it may resolve before this replica's next flush.
-    const isRecent =
-      notified !== undefined && notified.atMs >= nowMs - route.options.groupIntervalMs;
-    if (isRecent && deps.isInformed()) return at(Math.min(notified.atMs, flushedMs));
-    if (flushedAtMs === undefined) return undefined;
-    if (notified === undefined) return at(Math.max(flushedMs, fromMs));
-    // An Alertmanager has notified it, or a configuration without escalation. The estimate errs toward escalating early.
-    return { ...at(Math.max(firing.sinceMs, fromMs)), resumedAtMs: nowMs };
-  };
+export interface StepState<A = never> {
+  /** By its time intervals. */
+  readonly isMuted: boolean;
+  /** When its on-call member last changed. */
+  readonly handoverAtMs: number;
+  /** Like `handoverAtMs`, if nobody was on call before. */
+  readonly gapEndedAtMs: number;
+  /** The time by which all of its integrations were last notified. */
+  readonly deliveredAtMs: number;
+  /** Whether its last notification is a call that may still fail. */
+  readonly awaitsCallOutcome: boolean;
+  /** See `NotifiedFiring`. */
+  readonly engagedUntilMs: number;
+  isDelivered(alert: A, arrival: Arrival | undefined): boolean;
+  /** The user who has asked to escalate the alert to this step now. */
+  requesterOf(alert: A): string | undefined;
 }

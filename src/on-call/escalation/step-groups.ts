@@ -6,10 +6,10 @@ import type { GroupOperations } from '../../routing/dispatch/group-extension.ts'
 import type { LiveGroup } from '../../routing/dispatch/live-group.ts';
 import type { Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
-import { announcements, type LiveIncident } from './live-incident.ts';
+import { arrivalsAt, type LiveIncident } from './live-incident.ts';
 
 /**
- * The aggregation groups of later steps, which notify like any other. Each holds the alerts that its step has announced,
+ * The aggregation groups of later steps, which notify like any other. Each holds the alerts that have reached its step,
  * and those whose resolution its receiver is owed.
  */
 export class StepGroups {
@@ -47,7 +47,7 @@ export class StepGroups {
     const log = this.#deps.pipeline.log.notifiedFiring(step.route.options.receiver, source.key);
     const mayBeNotified = (alert: Alert): boolean => {
       if (log.entries.some((entry) => hasNotified(entry, alert))) return true;
-      const { atMs = 0 } = facts.get(step.id)?.announced.get(alert.labels.fingerprint) ?? {};
+      const { atMs = 0 } = facts.get(step.id)?.arrivals.get(alert.labels.fingerprint) ?? {};
       return hadBegunBy(firingOf(alert), atMs) && log.mayShow(alert.labels);
     };
     const removed = idle.filter((alert) => !mayBeNotified(alert)).map(({ labels }) => labels);
@@ -95,10 +95,10 @@ export class StepGroups {
 
   #dueTest(incident: LiveIncident, step: Step): (alert: Alert) => boolean {
     const { acknowledgements, clock } = this.#deps;
-    const announcementOf = announcements(incident, step, this.#deps);
+    const arrivalOf = arrivalsAt(incident, step, this.#deps);
     const nowMs = clock.now();
     return (alert) =>
-      announcementOf(alert) !== undefined && acknowledgements.of(alert, nowMs) === undefined;
+      arrivalOf(alert) !== undefined && acknowledgements.of(alert, nowMs) === undefined;
   }
 
   /** It may belong to another route, with which the step shares its notification log entries. */

@@ -9,8 +9,9 @@ import type { AggregationGroup } from '../../../routing/dispatch/aggregation-gro
 import type { SavedClock } from '../../../routing/dispatch/durable/saved-group.ts';
 import type { GroupOperations } from '../../../routing/dispatch/group-extension.ts';
 import type { Step } from '../chain.ts';
-import { type Announcement, type Incident, type StepFacts } from '../incident.ts';
-import { type AnnouncementDeps, announcements, type LiveIncident } from '../live-incident.ts';
+import { type Arrival, type Incident, type StepFacts } from '../incident.ts';
+import { storedArrival } from '../incident-kind.ts';
+import { type ArrivalDeps, arrivalsAt, type LiveIncident } from '../live-incident.ts';
 import { ESCALATION_CLOCKS_KIND, type GroupClocks, MAX_SHARED_CLOCKS } from './clock-kind.ts';
 
 type LegacyClock = Omit<GroupClocks['clocks'][number], 'firingSinceMs' | 'revision'> & {
@@ -62,7 +63,7 @@ export class LegacyClocks {
   clocksOf(
     incident: LiveIncident,
     step: Step,
-    deps: AnnouncementDeps,
+    deps: ArrivalDeps,
   ): (SavedClock & { readonly firingSinceMs: number })[] {
     if (step.outgoing.length === 0) return [];
     const { timers } = incident.facts.get(step.id) ?? {};
@@ -70,20 +71,21 @@ export class LegacyClocks {
       .filter(({ rule }) => rule.unless === 'acknowledged')
       .map((link) => ({
         sinceMs: timers?.get(link.timer)?.sinceMs ?? Infinity,
-        isOver: announcements(incident, link.to, deps),
+        isOver: arrivalsAt(incident, link.to, deps),
       }));
-    const announcementOf = announcements(incident, step, deps);
+    const arrivalOf = arrivalsAt(incident, step, deps);
     return [...incident.source.alerts()].flatMap((alert) => {
-      const { sinceMs, pausedAtMs } = announcementOf(alert) ?? {};
-      if (sinceMs === undefined) return [];
+      const arrival = arrivalOf(alert);
+      if (arrival === undefined) return [];
+      const { sinceMs } = arrival;
       const clock = { fingerprint: alert.labels.fingerprint, firingSinceMs: firingSinceOf(alert) };
-      if (pausedAtMs !== undefined) return { ...clock, sinceMs, mutedAtMs: pausedAtMs };
+      if (arrival.kind !== 'running') return { ...clock, sinceMs, mutedAtMs: arrival.pausedAtMs };
       const startsMs = waits.map((each) => (each.isOver(alert) ? Infinity : each.sinceMs));
       return { ...clock, sinceMs: Math.min(sinceMs, ...startsMs) };
     });
   }
 
-  export(incident: LiveIncident, groups: GroupOperations, deps: AnnouncementDeps): void {
+  export(incident: LiveIncident, groups: GroupOperations, deps: ArrivalDeps): void {
     if (this.connection.cluster === undefined || !this.connection.isCaughtUp) return;
     const nowMs = this.clock.now();
     for (const step of incident.chain) {
@@ -101,15 +103,15 @@ export class LegacyClocks {
   /** A clock without a start is that of an acknowledged alert, which starts over when the acknowledgement ends. */
   #factsOf({ outgoing }: Step, clocks: readonly LegacyClock[]): StepFacts {
     const nowMs = this.clock.now();
-    const announced = new Map<string, Announcement>();
+    const arrivals = new Map<string, Arrival>();
     for (const { fingerprint, sinceMs, mutedAtMs: pausedAtMs, firingSinceMs = 0 } of clocks) {
       if (sinceMs === undefined) continue;
       const times = { atMs: Math.max(sinceMs, firingSinceMs), sinceMs: Math.min(sinceMs, nowMs) };
-      announced.set(fingerprint, { ...times, pausedAtMs, revision: 0 });
+      arrivals.set(fingerprint, storedArrival({ ...times, pausedAtMs, revision: 0 }));
     }
     // A step without a timer would count as newly inserted.
-    const stopped = { sinceMs: undefined, clearedAtMs: 0 };
-    return { announced, timers: new Map(outgoing.map((link) => [link.timer, stopped])) };
+    const stopped = { kind: 'stopped', stoppedAtMs: 0 } as const;
+    return { arrivals, timers: new Map(outgoing.map((link) => [link.timer, stopped])) };
   }
 }
 

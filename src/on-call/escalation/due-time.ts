@@ -1,0 +1,57 @@
+// When a running timer is due: `after` from its start, unless one of these rules postpones it.
+import { MAX_CALL_MS } from '../../notify/calls/call-kinds.ts';
+import type { EscalationRule } from '../../notify/escalation-rule.ts';
+import { earliest, type RunningArrival } from './incident.ts';
+import type { Situation, StepState } from './situation.ts';
+
+/** Time for the previous step to notify before the next one is reached. */
+const GRACE_MS = 10_000;
+
+interface RunningTimer {
+  readonly rule: EscalationRule;
+  readonly sinceMs: number;
+  /** The state of the previous step. */
+  readonly from: StepState;
+  /** The arrivals at the previous step that wait for this timer. */
+  readonly arrivals: readonly RunningArrival[];
+  readonly resumed: Situation['resumed'];
+}
+
+export function dueMsOf(timer: RunningTimer): number {
+  const rules = [afterCallInProgress, afterHandover, afterPause, afterGracePeriod];
+  return rules.reduce(
+    (dueMs, rule) => Math.max(dueMs, rule(timer, dueMs)),
+    timer.sinceMs + timer.rule.afterMs,
+  );
+}
+
+/** An alert that waits while the person is on another call from us is delivered by the next one. */
+function afterCallInProgress({ rule, from }: RunningTimer, dueMs: number): number {
+  if (rule.unless !== 'delivered') return dueMs;
+  return Math.min(from.engagedUntilMs + GRACE_MS, dueMs + MAX_CALL_MS);
+}
+
+function afterHandover({ rule, from }: RunningTimer, dueMs: number): number {
+  const restartedDueMs = from.handoverAtMs + rule.afterMs;
+  if (rule.unless === 'delivered') return restartedDueMs;
+  // A series of handovers must not postpone an unanswered incident indefinitely.
+  return rule.restartsAtHandover ? Math.min(restartedDueMs, dueMs + rule.afterMs) : dueMs;
+}
+
+/** An alert that was never paused has had its time, so the timer does not wait for the others. */
+function afterPause({ rule, arrivals }: RunningTimer, dueMs: number): number {
+  const resumedAtMs = earliest(arrivals.map((each) => each.resumedAtMs));
+  if (resumedAtMs === undefined || arrivals.some((each) => each.resumedAtMs === undefined))
+    return dueMs;
+  return resumedAtMs + graceMsOf(rule);
+}
+
+/** A restart gives all timers a grace period, and a reload those that were overdue. */
+function afterGracePeriod({ rule, resumed }: RunningTimer, dueMs: number): number {
+  if (resumed === undefined || (resumed.after === 'reload' && dueMs > resumed.atMs)) return dueMs;
+  return resumed.atMs + graceMsOf(rule);
+}
+
+function graceMsOf({ afterMs }: EscalationRule): number {
+  return Math.min(afterMs, GRACE_MS);
+}
