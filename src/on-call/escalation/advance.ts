@@ -71,7 +71,7 @@ class Advance<A extends RuleAlert> {
         return { incident: this.#incident, reached: this.#reached, pending };
       }
       // Its alerts may have been muted since the last flush. The timer may then continue for others.
-      if (!this.#pause(due.link.from, due.alerts)) this.#reachWhenDue(due);
+      if (!this.#pause(due.link.from, due.alerts)) this.#reachWhenDue(due.link);
     }
   }
 
@@ -150,7 +150,7 @@ class Advance<A extends RuleAlert> {
       this.#stopTimer(from, link.timer);
       return undefined;
     }
-    if (!this.#isInserted(link, sinceMs)) this.#startTimer(from, link.timer, sinceMs);
+    this.#startTimer(from, link.timer, sinceMs, this.#kindAtStart(link, sinceMs));
     const { resumed } = this.#situation;
     const timer = { rule, sinceMs, from: this.#situation.stateOf(from), arrivals, resumed };
     return { link, alerts: waiting.map(({ alert }) => alert), dueMs: dueMsOf(timer) };
@@ -173,12 +173,14 @@ class Advance<A extends RuleAlert> {
     return isDelivered ? undefined : sinceMs;
   }
 
-  /** Whether the configuration has just added the step, and it is overdue. */
-  #isInserted(link: Link, sinceMs: number): boolean {
-    const { from, to, rule } = link;
-    if (to.route.stepId === undefined || rule.unless !== 'acknowledged') return false;
-    const isOverdue = sinceMs + rule.afterMs < (this.#situation.resumed?.atMs ?? -Infinity);
-    return isOverdue && !this.#facts(from).timers.has(link.timer);
+  /** "Inserted step": its timer's first run was due before this configuration was loaded. */
+  #kindAtStart({ from, to, rule, timer }: Link, sinceMs: number): 'running' | 'inserted' {
+    const known = this.#facts(from).timers.get(timer);
+    if (known !== undefined) return known.kind === 'inserted' ? 'inserted' : 'running';
+    const { resumed } = this.#situation;
+    const isOverdue = resumed !== undefined && sinceMs + rule.afterMs < resumed.atMs;
+    const isStep = to.route.stepId !== undefined && rule.unless === 'acknowledged';
+    return isStep && isOverdue ? 'inserted' : 'running';
   }
 
   /** "Delivery". Notes each final delivery in its arrival, where it counts until the next handover. */
@@ -197,14 +199,17 @@ class Advance<A extends RuleAlert> {
   }
 
   /** "Reach": takes along all open alerts, not only those that kept the timer running. */
-  #reachWhenDue({ link, alerts }: PendingStep<A>): void {
+  #reachWhenDue(link: Link): void {
     const { from, to, rule } = link;
-    const startMs = earliest(alerts.map((alert) => this.#arrival(from, alert)?.sinceMs));
-    const isInserted = startMs !== undefined && this.#isInserted(link, startMs);
+    const timer = this.#facts(from).timers.get(link.timer);
     const open = this.#unacknowledged.filter(
       (alert) => this.#awaits(link, alert) && this.#isOpen(link, alert),
     );
-    this.#reach(link, open, isInserted ? { dueSinceMs: startMs + rule.afterMs } : {});
+    this.#reach(
+      link,
+      open,
+      timer?.kind === 'inserted' ? { dueSinceMs: timer.sinceMs + rule.afterMs } : {},
+    );
     for (const each of to.incoming) this.#stopTimer(each.from, each.timer);
   }
 
@@ -254,7 +259,7 @@ class Advance<A extends RuleAlert> {
       ...open.map((alert) => this.#arrival(first, alert)?.atMs),
     ]);
     if (open.length === 0 || sinceMs === undefined) this.#stopTimer(first, UNANSWERED_TIMER);
-    else this.#startTimer(first, UNANSWERED_TIMER, sinceMs);
+    else this.#startTimer(first, UNANSWERED_TIMER, sinceMs, 'running');
   }
 
   #awaits(link: Link, alert: A): boolean {
@@ -301,13 +306,13 @@ class Advance<A extends RuleAlert> {
     return arrivals !== undefined;
   }
 
-  #startTimer(step: Step, name: string, sinceMs: number): void {
+  #startTimer(step: Step, name: string, sinceMs: number, kind: 'running' | 'inserted'): void {
     const known = this.#facts(step).timers.get(name);
     if (known?.sinceMs === sinceMs) return;
     // A later start begins a new run, which must win against the peers' copies of the previous one.
     const isNewRun = known?.sinceMs !== undefined && sinceMs > known.sinceMs;
     const stoppedAtMs = isNewRun ? this.#situation.nowMs : (known?.stoppedAtMs ?? 0);
-    this.#setTimer(step, name, { kind: 'running', sinceMs, stoppedAtMs });
+    this.#setTimer(step, name, { kind, sinceMs, stoppedAtMs });
   }
 
   #stopTimer(step: Step, name: string): void {

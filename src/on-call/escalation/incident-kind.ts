@@ -96,11 +96,9 @@ function encode(record: IncidentRecord): Uint8Array {
           optional(each.kind === 'running' ? each.resumedAtMs : undefined),
           each.isFlap ? 1 : 0,
         ]),
-        Array.from(timers, ([name, each]) => [
-          name,
-          optional(each.sinceMs),
-          optional(each.stoppedAtMs),
-        ]),
+        [...timers]
+          .filter(([, { kind }]) => kind !== 'inserted')
+          .map(([name, each]) => [name, optional(each.sinceMs), optional(each.stoppedAtMs)]),
         cause
           ? [cause.from, cause.unless, cause.afterMs, ago(cause.atMs), cause.requestedBy ?? null]
           : null,

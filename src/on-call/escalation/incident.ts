@@ -44,9 +44,16 @@ export interface PausedArrival extends ArrivalBase {
   readonly pausedAtMs: number;
 }
 
-/** `stoppedAtMs` is when its previous run ended, or 0 in its first run. */
+/**
+ * `inserted`: running, for a step that the configuration added when it was already overdue. Not replicated, because 0.6.0
+ * would read it as `running`. `stoppedAtMs` is when the previous run ended, or 0 in the first run.
+ */
 export type StepTimer =
-  | { readonly kind: 'running'; readonly sinceMs: number; readonly stoppedAtMs: number }
+  | {
+      readonly kind: 'running' | 'inserted';
+      readonly sinceMs: number;
+      readonly stoppedAtMs: number;
+    }
   | { readonly kind: 'stopped'; readonly sinceMs?: undefined; readonly stoppedAtMs: number };
 
 /** A firing alert of an incident. */
@@ -104,7 +111,7 @@ export function isAhead(ours: Incident, theirs: Incident, find: FindAlert): bool
       const known = other.timers.get(name);
       const isSame = isClose(timer.sinceMs, known?.sinceMs);
       // Each replica reads from the notification log that an `unless: delivered` timer has stopped.
-      if (isSame || name.startsWith(LINK_KINDS.delivered)) continue;
+      if (isSame || timer.kind === 'inserted' || name.startsWith(LINK_KINDS.delivered)) continue;
       if (known === undefined || compareTimers(timer, known, TIME_TOLERANCE_MS) > 0) return true;
     }
     if (arrivals === other.arrivals) continue;

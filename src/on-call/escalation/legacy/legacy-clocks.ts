@@ -109,7 +109,7 @@ export class LegacyClocks {
       const times = { atMs: Math.max(sinceMs, firingSinceMs), sinceMs: Math.min(sinceMs, nowMs) };
       arrivals.set(fingerprint, storedArrival({ ...times, pausedAtMs, revision: 0 }));
     }
-    // A step without a timer would count as newly inserted.
+    // These steps were configured, so none of them counts as inserted.
     const stopped = { kind: 'stopped', stoppedAtMs: 0 } as const;
     return { arrivals, timers: new Map(outgoing.map((link) => [link.timer, stopped])) };
   }
