@@ -4,6 +4,7 @@ import type { MutedBy, MuteView } from '../contract/common.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { Acknowledgement } from '../on-call/acknowledgements/acknowledgement.ts';
 import type { RouteReader } from '../generation/route-reader.ts';
+import { flushRouteOf } from '../routing/dispatch/flush-of.ts';
 import type { Route } from '../routing/tree/route.ts';
 import { muteView } from './views.ts';
 
@@ -52,10 +53,7 @@ export class MutedRoutes {
     const { timeIntervals } = muters;
     if (timeIntervals === undefined) return;
     for (const route of all) {
-      const { id, muteTimeIntervals, activeTimeIntervals, options } = route;
-      const { receiver, repeatIntervalMs } = options;
-      const subject = { id, receiver, repeatIntervalMs, muteTimeIntervals, activeTimeIntervals };
-      const muted = muteView(timeIntervals.decide(subject, nowMs));
+      const muted = muteView(timeIntervals.decide(flushRouteOf(route), nowMs));
       if (muted !== undefined) this.#muted.set(route, muted);
     }
   }

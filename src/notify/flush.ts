@@ -20,6 +20,8 @@ export interface FlushRoute {
   readonly repeatIntervalMs: number;
   readonly muteTimeIntervals: readonly string[];
   readonly activeTimeIntervals: readonly string[];
+  /** For an escalation step, the route that it belongs to. */
+  readonly source?: FlushRoute;
 }
 
 /** The input of the pipeline: a snapshot of an aggregation group that is due. */

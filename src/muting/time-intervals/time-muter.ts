@@ -9,6 +9,13 @@ function greatestDivisor(a: number, b: number): number {
   return b === 0 ? a : greatestDivisor(b, a % b);
 }
 
+interface RouteIntervals {
+  readonly muteTimeIntervals: readonly string[];
+  readonly activeTimeIntervals: readonly string[];
+  /** The route that an escalation step belongs to. Its intervals mute the step too. */
+  readonly source?: RouteIntervals | undefined;
+}
+
 /** Mutes a route according to its active and mute time intervals. */
 export class TimeMuter {
   readonly #intervals: ReadonlyMap<string, readonly TimeInterval[]>;
@@ -24,13 +31,9 @@ export class TimeMuter {
    * Checks active intervals first, as Alertmanager does. Outside all of them, `ids` lists them all.
    * Otherwise `ids` lists the mute intervals that contain `nowMs`.
    */
-  decide(
-    route: {
-      readonly muteTimeIntervals: readonly string[];
-      readonly activeTimeIntervals: readonly string[];
-    },
-    nowMs: number,
-  ): MuteDecision {
+  decide(route: RouteIntervals, nowMs: number): MuteDecision {
+    const bySource = route.source && this.decide(route.source, nowMs);
+    if (bySource?.kind === 'muted') return bySource;
     const isNow = (name: string): boolean => this.holds(name, nowMs);
     const { muteTimeIntervals, activeTimeIntervals } = route;
     if (activeTimeIntervals.length > 0 && !activeTimeIntervals.some(isNow)) {

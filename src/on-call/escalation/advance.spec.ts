@@ -102,7 +102,7 @@ function situationAt(minute: number, chain: Chain, timetable: Timetable): Situat
       return { kind: 'running', atMs, sinceMs: atMs, revision: 0, resumedAtMs, isFlap };
     },
     stateOf: ({ id }) => ({
-      isMuted: id === 'call' && isDuring(minute, timetable.callMuted),
+      isOutsideIntervals: id === 'call' && isDuring(minute, timetable.callMuted),
       handoverAtMs: msOf(handoversAt.findLast((each) => each <= minute) ?? -Infinity),
       gapEndedAtMs: minute >= gapEndsAt ? msOf(gapEndsAt) : -Infinity,
       deliveredAtMs: isDelivered ? nowMs : -Infinity,

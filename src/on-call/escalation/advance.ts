@@ -82,11 +82,8 @@ class Advance<A extends RuleAlert> {
 
   /** "Start". */
   #reachFirstStep(): void {
-    const [first] = this.#chain;
-    this.#changeArrivals(first, this.#situation.alerts, (alert, known) =>
-      known !== undefined || this.#isMuted(first, alert)
-        ? undefined
-        : this.#situation.firstArrival(alert),
+    this.#changeArrivals(this.#chain[0], this.#situation.alerts, (alert, known) =>
+      known !== undefined || alert.isMuted ? undefined : this.#situation.firstArrival(alert),
     );
   }
 
@@ -101,7 +98,7 @@ class Advance<A extends RuleAlert> {
     );
     return this.#changeArrivals(step, alerts, (alert, known) => {
       if (known?.kind !== 'running') return undefined;
-      if (step.outgoing.length === 0 || !this.#isMuted(step, alert)) return undefined;
+      if (step.outgoing.length === 0 || !alert.isMuted) return undefined;
       const timersMs = step.outgoing
         .filter((link) => link.rule.unless === 'acknowledged' && this.#awaits(link, alert))
         .flatMap((link) => this.#runningSinceMs(link) ?? []);
@@ -121,9 +118,8 @@ class Advance<A extends RuleAlert> {
       revision: known.revision + 1,
     }));
     this.#changeArrivals(step, this.#unacknowledged, (alert, known) => {
-      if (known === undefined || known.kind === 'running' || this.#isMuted(step, alert))
-        return undefined;
-      const isStillHeld = known.kind === 'held' && this.#situation.stateOf(step).isMuted;
+      if (known === undefined || known.kind === 'running' || alert.isMuted) return undefined;
+      const isStillHeld = known.kind === 'held' && this.#situation.stateOf(step).isOutsideIntervals;
       return isStillHeld ? undefined : resume(known);
     });
   }
@@ -137,7 +133,7 @@ class Advance<A extends RuleAlert> {
       .filter(({ alert, arrival }) =>
         // An alert that has not reached the previous step starts no timer, but keeps one running.
         arrival === undefined
-          ? runningSinceMs !== undefined && this.#isOpen(link, alert)
+          ? runningSinceMs !== undefined && !alert.isMuted
           : arrival.kind === 'running',
       );
     const arrivals = waiting.flatMap(({ arrival }) => (arrival?.kind === 'running' ? arrival : []));
@@ -203,7 +199,7 @@ class Advance<A extends RuleAlert> {
     const { from, to, rule } = link;
     const timer = this.#facts(from).timers.get(link.timer);
     const open = this.#unacknowledged.filter(
-      (alert) => this.#awaits(link, alert) && this.#isOpen(link, alert),
+      (alert) => this.#awaits(link, alert) && !alert.isMuted,
     );
     this.#reach(
       link,
@@ -221,7 +217,7 @@ class Advance<A extends RuleAlert> {
     const alerts = this.#unacknowledged.filter(
       (alert) =>
         state.requesterOf(alert) !== undefined &&
-        !this.#isMuted(this.#chain[0], alert) &&
+        !alert.isMuted &&
         this.#arrival(step, alert) === undefined,
     );
     const last = alerts.at(-1);
@@ -246,14 +242,15 @@ class Advance<A extends RuleAlert> {
   #newArrival(step: Step, dueSinceMs: number | undefined): Arrival {
     const { nowMs } = this.#situation;
     const now = { atMs: nowMs, sinceMs: nowMs, revision: 0 };
-    if (this.#situation.stateOf(step).isMuted) return { ...now, kind: 'held', pausedAtMs: nowMs };
+    if (this.#situation.stateOf(step).isOutsideIntervals)
+      return { ...now, kind: 'held', pausedAtMs: nowMs };
     if (dueSinceMs === undefined) return { ...now, kind: 'running' };
     return { ...now, kind: 'running', sinceMs: dueSinceMs, resumedAtMs: nowMs };
   }
 
   #runUnansweredTimer(): void {
     const [first] = this.#chain;
-    const open = this.#unacknowledged.filter((alert) => !this.#isMuted(first, alert));
+    const open = this.#unacknowledged.filter((alert) => !alert.isMuted);
     const sinceMs = earliest([
       this.#facts(first).timers.get(UNANSWERED_TIMER)?.sinceMs,
       ...open.map((alert) => this.#arrival(first, alert)?.atMs),
@@ -264,15 +261,6 @@ class Advance<A extends RuleAlert> {
 
   #awaits(link: Link, alert: A): boolean {
     return this.#arrival(link.to, alert) === undefined && passes(link, alert.labels);
-  }
-
-  #isOpen({ from }: Link, alert: A): boolean {
-    return !this.#isMuted(this.#arrival(from, alert) ? from : this.#chain[0], alert);
-  }
-
-  /** The time intervals of the route hold an alert only at the first step, and those of a later step only on arrival. */
-  #isMuted(step: Step, alert: A): boolean {
-    return alert.isMuted || (step === this.#chain[0] && this.#situation.stateOf(step).isMuted);
   }
 
   #facts({ id }: Step): StepFacts {

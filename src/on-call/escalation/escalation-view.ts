@@ -48,11 +48,9 @@ export class EscalationView {
     if (incident === undefined) return [];
     const { chain, facts } = incident;
     const situation = { ...situationOf(incident, undefined, this.#deps), isDryRun: true };
-    const isMutedAt = (step: Step, atMs: number): boolean =>
-      isStepMuted(step, this.#deps.muters, atMs);
     return advance(chain, facts, situation)
       .pending.flatMap(({ link: { from, to, rule }, dueMs, alerts }) => {
-        if (isMutedAt(to, dueMs) || (from === chain[0] && isMutedAt(from, dueMs))) return [];
+        if (isStepMuted(to, this.#deps.muters, dueMs)) return [];
         const arrivalOf = arrivalsAt(incident, from, this.#deps);
         const { length } = alerts.filter(({ alert, labels, isMuted }) => {
           const { route } = arrivalOf(alert) ? from : chain[0];

@@ -12,7 +12,7 @@ import { withEscalationLabels } from './escalation-labels.ts';
 import { EscalationView } from './escalation-view.ts';
 import { Incidents } from './incidents.ts';
 import { arrivalsAt, eventsOf, type LiveIncident } from './live-incident.ts';
-import { isAlertMuted } from './read-situation.ts';
+import { isAlertMuted, isStepMuted } from './read-situation.ts';
 
 /** The alert that replaces a resolved one often arrives in the next request. Also bounds the evaluations in a storm. */
 const RESOLUTION_DELAY_MS = 1000;
@@ -153,6 +153,7 @@ export class Escalator implements GroupExtension {
   #involvesMuting({ facts }: LiveIncident, step: Step, group: AggregationGroup): boolean {
     const { muters, clock } = this.#deps;
     const nowMs = clock.now();
+    if (isStepMuted(step, muters, nowMs)) return true;
     const arrivals = facts.get(step.id)?.arrivals;
     return [...group.alerts()].some(
       ({ labels }) =>

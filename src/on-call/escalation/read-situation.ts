@@ -27,13 +27,14 @@ export function situationOf(
   const { source, chain, resumed } = incident;
   const { acknowledgements, muters } = deps;
   const nowMs = deps.clock.now();
+  const isRouteMuted = isStepMuted(chain[0], muters, nowMs);
   const alerts: FiringAlert[] = [];
   for (const alert of source.alerts()) {
     if (isResolvedAt(alert, nowMs)) continue;
     const { labels } = alert;
     const { fingerprint, firing, restartedAtMs } = incidentAlertOf(alert, deps, nowMs);
     const isAcknowledged = acknowledgements.of(alert, nowMs) !== undefined;
-    const isMuted = isAlertMuted(labels, muters, nowMs);
+    const isMuted = isRouteMuted || isAlertMuted(labels, muters, nowMs);
     alerts.push({ alert, labels, fingerprint, firing, restartedAtMs, isAcknowledged, isMuted });
   }
   const states = new Map<Step, LoggedStep>();
@@ -64,12 +65,17 @@ export function isAlertMuted(
   );
 }
 
-export function isStepMuted({ route }: Step, { timeIntervals }: Muters, atMs: number): boolean {
+/** By its own time intervals, or by those of its route. */
+export function isStepMuted(
+  { route }: Pick<Step, 'route'>,
+  { timeIntervals }: Muters,
+  atMs: number,
+): boolean {
   return timeIntervals?.decide(flushRouteOf(route), atMs).kind === 'muted';
 }
 
 class LoggedStep implements StepState<FiringAlert> {
-  readonly isMuted: boolean;
+  readonly isOutsideIntervals: boolean;
   readonly handoverAtMs: number;
   readonly gapEndedAtMs: number;
   #log: NotifiedFiring | undefined;
@@ -82,7 +88,7 @@ class LoggedStep implements StepState<FiringAlert> {
     this.groupKey = groupKey;
     this.#deps = deps;
     const { receiver } = step.route.options;
-    this.isMuted = isStepMuted(step, deps.muters, nowMs);
+    this.isOutsideIntervals = isStepMuted(step, deps.muters, nowMs);
     this.handoverAtMs = deps.onCall.handoverAtMs(receiver);
     this.gapEndedAtMs = deps.onCall.gapEndedAtMs(receiver);
   }

@@ -21,13 +21,13 @@ export interface Situation<A extends RuleAlert = RuleAlert> {
 export interface RuleAlert extends IncidentAlert {
   readonly labels: LabelSet;
   readonly isAcknowledged: boolean;
-  /** Silenced or inhibited. */
+  /** Silenced, inhibited, or outside the time intervals of the route. */
   readonly isMuted: boolean;
 }
 
 export interface StepState<A = never> {
-  /** By its time intervals. */
-  readonly isMuted: boolean;
+  /** Whether time intervals mute it. */
+  readonly isOutsideIntervals: boolean;
   /** When its on-call member last changed. */
   readonly handoverAtMs: number;
   /** Like `handoverAtMs`, if nobody was on call before. */

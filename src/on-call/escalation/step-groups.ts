@@ -3,10 +3,10 @@ import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { hasNotified } from '../../notify/flush-trace.ts';
 import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
-import type { LiveGroup } from '../../routing/dispatch/live-group.ts';
 import type { Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
 import { arrivalsAt, type LiveIncident } from './live-incident.ts';
+import { isStepMuted } from './read-situation.ts';
 
 /**
  * The aggregation groups of later steps, which notify like any other. Each holds the alerts that have reached its step,
@@ -87,7 +87,7 @@ export class StepGroups {
   /** Returns whether any of the selected alerts was missing. */
   #add({ source }: LiveIncident, step: Step, isSelected: (alert: Alert) => boolean): boolean {
     const missing = [...source.alerts()].filter(
-      (alert) => this.#holderOf(alert.labels, source.key, step) === undefined && isSelected(alert),
+      (alert) => !this.#isInGroup(alert.labels, source.key, step) && isSelected(alert),
     );
     if (missing.length > 0) this.#groups.add(step.route, source.labels, missing);
     return missing.length > 0;
@@ -101,15 +101,17 @@ export class StepGroups {
       arrivalOf(alert) !== undefined && acknowledgements.of(alert, nowMs) === undefined;
   }
 
-  /** It may belong to another route, with which the step shares its notification log entries. */
-  #holderOf(labels: LabelSet, key: string, { route }: Step): LiveGroup | undefined {
-    return this.#groups
-      .holding(labels)
-      .find(
-        ({ group }) =>
-          group.route.options.receiver === route.options.receiver &&
-          group.key === key &&
-          group.has(labels),
-      );
+  /** The group may belong to another route, with which the step shares its notification log entries. */
+  #isInGroup(labels: LabelSet, key: string, step: Step): boolean {
+    const { muters, clock } = this.#deps;
+    const isMuted = (each: Pick<Step, 'route'>): boolean => isStepMuted(each, muters, clock.now());
+    return this.#groups.holding(labels).some(
+      ({ group }) =>
+        group.route.options.receiver === step.route.options.receiver &&
+        group.key === key &&
+        group.has(labels) &&
+        // At night, the group of a daytime route does not notify for that of the night route.
+        (!isMuted(group) || isMuted(step)),
+    );
   }
 }

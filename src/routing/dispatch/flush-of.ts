@@ -34,9 +34,10 @@ export function flushOf(
 }
 
 export function flushRouteOf(route: Route): FlushRoute {
-  const { id, options, muteTimeIntervals, activeTimeIntervals } = route;
+  const { id, options, muteTimeIntervals, activeTimeIntervals, source } = route;
   const { receiver, repeatIntervalMs } = options;
-  return { id, receiver, repeatIntervalMs, muteTimeIntervals, activeTimeIntervals };
+  const own = { id, receiver, repeatIntervalMs, muteTimeIntervals, activeTimeIntervals };
+  return source === undefined ? own : { ...own, source: flushRouteOf(source) };
 }
 
 /** Handlers must not reject. If one does, the flush counts as failed and is repeated. */
