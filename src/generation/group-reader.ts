@@ -1,7 +1,9 @@
+import type { Alert } from '../alerts/alert.ts';
+import type { Cancellation } from '../contract/timeline.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { Pairs } from '../labels/pairs.ts';
 import type { Flush, FlushPreview } from '../notify/flush.ts';
-import type { LogEvidence } from '../notify/flush-trace.ts';
+import { hasNotified, type LogEvidence } from '../notify/flush-trace.ts';
 import { groupId } from '../notify/group-id.ts';
 import type { Integration } from '../notify/notifier.ts';
 import type { EscalationView } from '../on-call/escalation/escalation-view.ts';
@@ -83,6 +85,22 @@ export class GroupReader {
   /** See `Flush.awaitsTurn`. */
   awaitsTurn(group: AggregationGroup): Flush['awaitsTurn'] {
     return this.escalation?.turnTest(group);
+  }
+
+  /** What keeps the route from sending an alert to the integrations that lack it. */
+  canceledBy(route: Route, alert: Alert, nowMs: number): Cancellation | undefined {
+    const isAcknowledged = this.#generation.acknowledgements.of(alert, nowMs) !== undefined;
+    if (isAcknowledged && (route.isEscalation || this.#awaitsOnlyCalls(route, alert)))
+      return 'acknowledgement';
+    return this.escalation?.isSkipped(route, alert) === true ? 'escalation' : undefined;
+  }
+
+  #awaitsOnlyCalls(route: Route, alert: Alert): boolean {
+    const notified = this.evidence(route, route.groupKey(route.groupLabels(alert.labels)))
+      .filter((each) => hasNotified(each, alert))
+      .map(({ integration }) => integration);
+    const waiting = this.integrationsOf(route).filter((each) => !notified.includes(each));
+    return waiting.length > 0 && waiting.every(({ isCall }) => isCall);
   }
 
   hasSchedule(route: Route): boolean {

@@ -30,7 +30,7 @@ export function respondersOf(generation: () => Generation, clock: Clock): Respon
       const pages = pagesOf(generation(), alert).filter(({ atMs }) => atMs >= sinceMs);
       return [...new Set(pages.map(({ person }) => person))];
     },
-    unreachable: (alert) => [...new Set(unreachablePeople(generation(), alert))],
+    failed: (alert) => [...new Set(failedPeople(generation(), alert))],
     onCall({ labels }) {
       if (generation().directory.steps.size === 0) return [];
       const { routes, recipients } = new GroupReader(generation());
@@ -44,7 +44,7 @@ export function respondersOf(generation: () => Generation, clock: Clock): Respon
   };
 }
 
-function unreachablePeople(generation: Generation, alert: Alert): readonly string[] {
+function failedPeople(generation: Generation, alert: Alert): readonly string[] {
   const groups = new GroupReader(generation);
   return groups.of(alert.labels).flatMap(({ group: { route, key, failures } }) => {
     const rejected = groups

@@ -16,7 +16,7 @@ const REPEAT_S = 3600;
  * Alerts are letters: `A` fires, `a` is resolved. Times are seconds after the flush. Unless a case says otherwise, the
  * firings began long ago and ended just before the flush, or just after it if the flush saw them firing.
  */
-interface Case extends Partial<Pick<Rules, 'sendResolved' | 'hasPeers' | 'isInformed'>> {
+interface Case extends Partial<Pick<Rules, 'sendResolved' | 'isCall' | 'hasPeers' | 'isInformed'>> {
   /** Earlier requests of all replicas, in order. A `failed` one lists the alerts that it left undelivered. */
   readonly log?: readonly (readonly [
     outcome: 'sent' | 'unknown' | 'failed',
@@ -50,6 +50,7 @@ type Row = readonly [title: string, given: Case, reason: DedupReason, content?: 
 const sent = (alerts: string, second = -100): NonNullable<Case['log']> => [
   ['sent', alerts, second],
 ];
+const call = { isCall: true, sendResolved: false } as const;
 const cluster = { hasPeers: true } as const;
 
 // prettier-ignore
@@ -127,6 +128,15 @@ const TABLES: Record<string, readonly Row[]> = {
     ['is still sent if it replaces an undelivered page', { flush: 'A', now: 'a', isRetry: true, isEscalation: true, isFallback: true, sendResolved: false }, 'first notification', 'A'],
     ['notifies a firing once', { log: sent('A'), flush: 'A', isEscalation: true, sendResolved: false }, 'none'],
     ['skips an acknowledged later firing', { log: sent('A'), flush: 'A', since: -20, isEscalation: true, sendResolved: false, acknowledged: 'A' }, 'none'],
+  ],
+  'a call': [
+    ['is not placed for an acknowledged alert, even by the first step', { ...call, flush: 'A', acknowledged: 'A' }, 'acknowledged', ''],
+    ['omits it if another alert is unacknowledged', { ...call, flush: 'AB', acknowledged: 'A' }, 'first notification', 'B'],
+    ['is dropped if the alert resolves during the peer wait', { ...call, ...cluster, flush: 'A', now: 'a' }, 'none'],
+    ['is dropped even if it replaces an undelivered page', { ...call, flush: 'A', now: 'a', isRetry: true, isEscalation: true, isFallback: true }, 'none'],
+    ['reports no resolution of an alert that it never reported', { isCall: true, flush: 'a', undelivered: 'A' }, 'none'],
+    ['reports no resolution in a step while the firing alerts are acknowledged', { isCall: true, log: sent('AB'), flush: 'Ab', acknowledged: 'A', isEscalation: true }, 'acknowledged'],
+    ['reports the last resolution with send_resolved', { isCall: true, log: sent('A'), flush: 'a', isEscalation: true }, 'all alerts resolved'],
   ],
   'an on-call member': [
     ['who was notified in an earlier shift gets a repeat', { log: sent('A'), flush: 'A', shift: -50 }, 'repeat interval elapsed'],
@@ -237,6 +247,7 @@ function decisionFor(given: Case): { reason: DedupReason; content: string } {
     },
     {
       sendResolved: given.sendResolved ?? true,
+      isCall: given.isCall ?? false,
       muteAction: 'ignore',
       repeatIntervalMs: REPEAT_S * 1000,
       hasPeers: given.hasPeers ?? false,

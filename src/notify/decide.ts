@@ -47,6 +47,7 @@ export interface Situation {
 
 export interface Rules {
   readonly sendResolved: boolean;
+  readonly isCall: boolean;
   readonly muteAction: MuteAction;
   readonly repeatIntervalMs: number;
   readonly hasPeers: boolean;
@@ -92,6 +93,8 @@ interface Findings {
   readonly all: readonly FlushedAlert[];
   /** The selected alerts, without the outdated ones. */
   readonly current: readonly Candidate[];
+  /** The firing alerts that the notification would list. */
+  readonly firing: readonly Candidate[];
   readonly hasOutdated: boolean;
   readonly hasCanceled: boolean;
 }
@@ -128,6 +131,7 @@ class Decider {
     const { reason, isOnHold = false } = this.#override(dueReason, {
       all: group.all,
       current,
+      firing,
       hasOutdated: current.length < selected.length,
       hasCanceled: current.some(isCanceled),
     });
@@ -149,7 +153,7 @@ class Decider {
   /** The exceptions to Alertmanager's rules. The first one that applies decides. */
   #override(
     reason: DedupReason,
-    { all, current, hasOutdated, hasCanceled }: Findings,
+    { all, current, firing, hasOutdated, hasCanceled }: Findings,
   ): { readonly reason: DedupReason; readonly isOnHold?: true } {
     const { onCall, awaitsTurn } = this.#situation.flush;
     // It would either page a previous member off duty, or close an incident that is still open.
@@ -158,11 +162,19 @@ class Decider {
     const mayLackAlerts = !this.#rules.isInformed || hasOutdated;
     if (reason === 'all alerts resolved' && mayLackAlerts && this.#lacksNotifiedAlert())
       return { reason: 'held' };
-    const isOnHold = reason === 'acknowledged' || (reason === 'none' && hasCanceled);
+    const isOnHold =
+      reason === 'none' ? hasCanceled : reason === 'acknowledged' || this.#isNeedlessCall(firing);
     if (!isOnHold) return { reason };
     // An alert that awaits its turn is not acknowledged, so reports must not say that it is.
     const isAwaitingTurn = current.some(({ flushed }) => awaitsTurn?.(flushed.alert));
     return { reason: isAwaitingTurn ? 'none' : 'acknowledged', isOnHold };
+  }
+
+  /** A call reads out the firing alerts, even if it is due for the resolution of others. */
+  #isNeedlessCall(firing: readonly Candidate[]): boolean {
+    // Only an escalation step can skip a resolution, and still be notified when that alert fires again.
+    if (!this.#rules.isCall || this.#situation.flush.pagesEachFiring === undefined) return false;
+    return firing.length > 0 && firing.every(({ flushed }) => this.#isOnHold(flushed.alert));
   }
 
   #reasonFor(
@@ -243,6 +255,8 @@ class Decider {
 
   /** Whether a flush saw the now resolved alert firing, and no confirmed request has listed that firing. */
   #isOwed({ flushed: { alert }, hash, delivery }: Candidate): boolean {
+    // A call would wake somebody who has nothing left to acknowledge.
+    if (this.#rules.isCall) return false;
     const { flush, undelivered, otherMembers, isRetry } = this.#situation;
     const { listedAs, isDue, firingAtMs, resolvedAtMs } = delivery;
     const endedAtMs = resolvedSinceOf(alert);
@@ -291,11 +305,12 @@ class Decider {
     return !delivery.mayShowFiring && delivery.resolvedAtMs >= firingSinceOf(flushed.alert);
   }
 
-  /** An acknowledgement also cancels an escalation that is already being flushed. */
+  /** An acknowledgement cancels an escalation or a call, even one that is already being flushed. */
   #isCanceled({ flushed, isFiring, delivery }: Candidate): boolean {
     const { escalation, awaitsTurn } = this.#situation.flush;
     if (!isFiring || delivery.showsFiring) return false;
-    return escalation ? this.#isOnHold(flushed.alert) : awaitsTurn?.(flushed.alert) === true;
+    if (escalation !== undefined || this.#rules.isCall) return this.#isOnHold(flushed.alert);
+    return awaitsTurn?.(flushed.alert) === true;
   }
 
   /** For a later escalation step, an acknowledgement lasts until the restarted escalation reaches that step. */

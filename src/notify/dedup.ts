@@ -67,6 +67,7 @@ export class DedupStage {
       },
       {
         sendResolved: target.integration.sendResolved,
+        isCall: target.integration.isCall === true,
         muteAction: group.isSentBySibling ? 'ignore' : muteActionOf(target),
         repeatIntervalMs: Math.min(flush.route.repeatIntervalMs, redialMs ?? Infinity),
         hasPeers: peers?.hasPeers() === true,

@@ -25,8 +25,8 @@ export type ReceiverData = ReadonlyMap<string, string | bigint | number>;
 export interface Responders {
   /** Who was notified of the current firing since its last acknowledgement ended, according to the notification log. */
   paged(alert: Alert): readonly string[];
-  /** Whose last notification of the alert's groups failed, including a call that did not ring. */
-  unreachable(alert: Alert): readonly string[];
+  /** Whose last notification of the alert's groups failed by any method, including a call that did not ring. */
+  failed(alert: Alert): readonly string[];
   /** The recipient of the first escalation step of each of the alert's teams, such as `alice (platform)`. */
   onCall(alert: Alert): readonly string[];
 }
@@ -190,6 +190,8 @@ export interface Integration {
   readonly digest?: boolean;
   /** The rate limit of its destination is a configured `min_interval`, which replicas share instead of dividing it. */
   readonly hasMinInterval?: boolean;
+  /** Whether it rings a phone. */
+  readonly isCall?: boolean;
   /** Identifies the phone, if the provider reports the outcome of calls. Implies `hasMinInterval`. */
   readonly phoneLine?: string;
   /** Identifies a contact method's integration, or one with a `phoneLine`, across the steps and teams that use it. */

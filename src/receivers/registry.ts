@@ -32,7 +32,10 @@ export function buildIntegrations(
           }),
           // A mailbox may belong to a ticket system or a paging service, which needs each group's own subject.
           digest: digest ?? (each.kind !== 'email' || contact !== undefined),
-          ...(each.kind === 'http' && { hasMinInterval: each.config.minIntervalMs > 0 }),
+          ...(each.kind === 'http' && {
+            hasMinInterval: each.config.minIntervalMs > 0,
+            isCall: each.config.isCall,
+          }),
           ...(isPhone && { phoneLine: destinationOf(each.config).key }),
           ...((isPhone || contact !== undefined) && { contact: nameOf(integration) }),
           ...(muteAction === undefined ? {} : { muteAction }),

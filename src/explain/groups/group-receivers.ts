@@ -92,7 +92,7 @@ function* receiverOf(
     const notified = listed.filter((each) => hasNotified(each, alert));
     if (notified.length > 0) sent.push(alert);
     if (notified.length === integrations.length) return;
-    if (groups.escalation?.canceledBy(group.route, alert) !== undefined) canceled.push(alert);
+    if (groups.canceledBy(group.route, alert, nowMs) !== undefined) canceled.push(alert);
     else if (listed.length < integrations.length) unsent.push(alert);
     else refired.push(alert);
   });

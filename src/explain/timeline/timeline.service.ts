@@ -244,7 +244,7 @@ export class TimelineService {
         })),
         hasSchedule: groups.hasSchedule(route),
         isWithheld: live !== undefined && groups.isWithheld(live.group),
-        canceledBy: alert && groups.escalation?.canceledBy(route, alert),
+        canceledBy: alert && groups.canceledBy(route, alert, nowMs),
         muted: muted && { by: muted.by, ids: muted.ids },
         nextFlushAtMs: live?.group.has(labels) === true ? live.nextFlushAtMs : undefined,
         willNotify: (id) =>

@@ -20,7 +20,7 @@ const REPLY_MS = 15_000;
 const REDIAL_AFTER_MS = 15_000;
 /** Many phones report a declined call as busy, so further attempts wait for the group's regular flushes. */
 const MAX_REDIALS = 3;
-/** The shortest pause before a regular flush repeats a call that did not ring. Replicas can flush at different times. */
+/** The shortest pause before a regular flush repeats a call that did not ring, and between calls to a line that stays busy. */
 const RETRY_AFTER_MS = MINUTE_MS;
 /** Busy calls that are further apart do not count as consecutive. */
 const REDIAL_WINDOW_MS = 15 * MINUTE_MS;
@@ -83,11 +83,11 @@ export class Calls {
     return this.#reports.get(answerIdOfCall(callId))?.outcome ?? reported ?? 'queued';
   }
 
-  /** Whether the call found the line busy, and should be repeated ahead of the group's next flush. */
+  /** Whether the line's last call found it busy, and should be repeated ahead of the group's next flush. */
   needsRedial(callId: string): boolean {
     if (this.outcomeOf(callId) !== 'busy') return false;
     const line = [...this.#lines.values()].find((each) => each.callId === callId);
-    return (line?.busyCalls ?? 0) < MAX_REDIALS;
+    return line !== undefined && line.busyCalls < MAX_REDIALS;
   }
 
   /** Replaces a longer `repeat_interval` after a call that did not ring. */
@@ -100,7 +100,8 @@ export class Calls {
   freeInMs(line: string): number {
     const last = this.#lines.get(line);
     if (last === undefined) return -Infinity;
-    const pauseMs = this.outcomeOf(last.callId) === 'busy' ? REDIAL_AFTER_MS : 0;
+    const busyMs = last.busyCalls < MAX_REDIALS ? REDIAL_AFTER_MS : RETRY_AFTER_MS;
+    const pauseMs = this.outcomeOf(last.callId) === 'busy' ? busyMs : 0;
     return this.#endOf(last) + pauseMs - this.clock.monotonic();
   }
 

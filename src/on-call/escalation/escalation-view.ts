@@ -1,5 +1,4 @@
 import type { Alert } from '../../alerts/alert.ts';
-import type { Cancellation } from '../../contract/timeline.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { matchesAll } from '../../labels/matcher.ts';
 import type { EscalationRule, EscalationRules } from '../../notify/escalation-rule.ts';
@@ -129,13 +128,10 @@ export class EscalationView {
     };
   }
 
-  /** What keeps the route from sending an alert that it has not sent yet. */
-  canceledBy(route: Route, alert: Alert): Cancellation | undefined {
-    const { chains, acknowledgements, clock } = this.#deps;
-    if (route.isEscalation && acknowledgements.of(alert, clock.now()) !== undefined)
-      return 'acknowledgement';
-    const step = chains.find(route)?.step;
-    return step !== undefined && isSkipped(step, alert, this.#deps) ? 'escalation' : undefined;
+  /** Whether the route's recipient has escalated the alert to a later step. */
+  isSkipped(route: Route, alert: Alert): boolean {
+    const step = this.#deps.chains.find(route)?.step;
+    return step !== undefined && isSkipped(step, alert, this.#deps);
   }
 
   /** Since when the group's incident has had open alerts without a break. Infinity if it has none. */

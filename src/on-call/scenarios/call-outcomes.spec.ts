@@ -11,7 +11,7 @@ import { stub } from '../../base/testing/stub.ts';
 import { finish } from '../../base/time-slices.ts';
 import { formatDelivery, formatTimeline } from '../../cli/commands/timeline-text.ts';
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
-import { deliveryName, recipientName } from '../../contract/recipient-names.ts';
+import { recipientName } from '../../contract/recipient-names.ts';
 import { ClusterReceiverHealth } from '../../generation/cluster-receiver-health.ts';
 import { ReceiverTester } from '../../receivers/receiver-test.ts';
 import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
@@ -93,6 +93,14 @@ describe('a call that does not ring', () => {
     expect(team.twilio.calls[0]?.speech).toContain('alice could not be reached.');
   });
 
+  it('does not call a person unreachable whom another method has reached', async () => {
+    const team = await paging('failed', (text) => text);
+    await team.untilCall(2);
+    expect(team.twilio.calls[1]?.speech).toBe(
+      'Critical alert: Outage. alice was paged and has not acknowledged. Press 1 to acknowledge.',
+    );
+  });
+
   it('is repeated soon if the line is busy, without paging the backup', async () => {
     const team = await paging('busy');
     team.twilio.behaviors.clear();
@@ -117,6 +125,22 @@ describe('a call that does not ring', () => {
       '90s alice busy',
       '183s alice busy',
     ]);
+  });
+});
+
+describe('a line that stays busy', () => {
+  it('is redialed three times, and then called at most once a minute, for any number of incidents', async () => {
+    const team = await ExampleTeam.start({ replicas: ['a'], edit: withCallSteps });
+    team.twilio.behaviors.set(ALICE, 'busy').set(BOB, 'hang up');
+    for (let i = 0; i < 6; i++) {
+      team.fire(`Incident${i}`);
+      await team.cluster.advance(10_000);
+    }
+    await team.cluster.advance(10 * MINUTE_MS);
+    const timesMs = team.twilio.calls.filter(({ to }) => to === ALICE).map(({ atMs }) => atMs);
+    const gapsMs = timesMs.slice(1).map((atMs, i) => atMs - (timesMs[i] ?? 0));
+    expect(gapsMs.filter((ms) => ms < MINUTE_MS)).toEqual([30_000, 30_000, 30_000]);
+    expect(gapsMs.length).toBeGreaterThan(6);
   });
 });
 
@@ -180,8 +204,8 @@ describe('a call that is canceled', () => {
     const list = await team.settle(service.cachedList(query));
     const [row] = finish(service.groupsPage(list, { limit: 1, offset: 0 }, 1)).page;
     const { receivers = [] } = (await team.timeline(name)) ?? {};
-    const delivery = receivers.find(
-      (each) => each.method === 'call' && !deliveryName(each).startsWith('bob'),
+    const delivery = receivers.find(({ integrations }) =>
+      integrations.some(({ person, method }) => person === 'alice' && method === 'call'),
     );
     const listed = row?.receivers.find((each) => recipientName(each) === 'alice (call)');
     expect(row?.receivers.map(recipientName)).toContain('alice (email)');
@@ -189,8 +213,8 @@ describe('a call that is canceled', () => {
   }
 
   /** The call about `Latency` waits for the one about `Outage`. */
-  async function waiting(): Promise<ExampleTeam> {
-    const team = await paging('no-answer', (text) => text);
+  async function waiting(edit = (text: string) => text): Promise<ExampleTeam> {
+    const team = await paging('no-answer', edit);
     team.fire('Latency');
     await team.cluster.advance(33_000);
     expect(await statesOf(team, 'Latency')).toEqual(['waiting', 'being notified']);
@@ -203,6 +227,16 @@ describe('a call that is canceled', () => {
     const canceled = [undefined, 'not notified: canceled by an acknowledgement'];
     expect(await statesOf(team, 'Latency')).toEqual(canceled);
     await team.cluster.advance(6 * MINUTE_MS);
+    expect(await statesOf(team, 'Latency')).toEqual(canceled);
+  });
+
+  it('is canceled in the first step too', async () => {
+    const team = await waiting((text) =>
+      text.replace(STEPS, 'steps: &steps [{ by: call }, { after: 0s, by: email }]\n'),
+    );
+    await team.cluster.advance(3 * MINUTE_MS);
+    expect(team.calls).toEqual(['0s alice no-answer']);
+    const canceled = [undefined, 'not notified: canceled by an acknowledgement'];
     expect(await statesOf(team, 'Latency')).toEqual(canceled);
   });
 

@@ -34,7 +34,7 @@ function speechFor(labels: Record<string, string>, annotations: Record<string, s
 
 const paging = (...people: string[]): Partial<Notification> => ({
   person: 'carol',
-  responders: { paged: () => people, unreachable: () => [], onCall: () => [] },
+  responders: { paged: () => people, failed: () => [], onCall: () => [] },
 });
 
 describe('the text of a call', () => {

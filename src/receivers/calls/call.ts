@@ -124,7 +124,7 @@ function recipientOf(notification: Notification): string {
   return others.length === 0 ? person : receiver;
 }
 
-/** What happened to the pages of other people. */
+/** What happened to the pages of other people. A person is unreachable only if no method has reached them. */
 function otherPages(notification: Notification, alert: Alert, phrases: Phrases): readonly string[] {
   const { digest = [notification], requestedBy } = notification;
   const responders = digest[0]?.responders;
@@ -133,10 +133,10 @@ function otherPages(notification: Notification, alert: Alert, phrases: Phrases):
       .filter((name) => name !== requestedBy && !digest.some(({ person }) => person === name))
       .slice(0, MAX_UNANSWERED_PEOPLE)
       .map(shortName);
-  const failed = responders?.unreachable(alert) ?? [];
+  const failed = responders?.failed(alert) ?? [];
   const paged = responders?.paged(alert) ?? [];
-  const unreachable = others(failed);
-  const unanswered = others(paged.filter((name) => !failed.includes(name)));
+  const unreachable = others(failed.filter((name) => !paged.includes(name)));
+  const unanswered = others(paged);
   return [
     unreachable.length > 0 ? phrases.unreachable(unreachable) : '',
     unanswered.length > 0 ? phrases.unanswered(unanswered) : '',
