@@ -6,6 +6,7 @@ import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.
 import type { SavedClock } from '../../routing/dispatch/durable/saved-group.ts';
 import type { GroupExtension, GroupOperations } from '../../routing/dispatch/group-extension.ts';
 import type { Route } from '../../routing/tree/route.ts';
+import { SKEW_MS } from '../acknowledgements/local-views.ts';
 import type { Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
 import { withEscalationLabels } from './escalation-labels.ts';
@@ -94,8 +95,10 @@ export class Escalator implements GroupExtension {
     if (step === undefined) return flush;
     const escalation = this.view.causeOf(group);
     const awaitsTurn = this.view.turnTest(group);
-    if (escalation !== undefined)
-      return { ...flush, escalation, awaitsTurn, pagesEachFiring: () => true };
+    if (escalation !== undefined) {
+      const restartedAtMs = (alert: Alert): number => this.#restartedAtMs(group, step, alert);
+      return { ...flush, escalation, awaitsTurn, restartedAtMs, pagesEachFiring: () => true };
+    }
     const pagesEachFiring = (alert: Alert): boolean => {
       const incident = this.incidents.existing(group);
       if (incident === undefined) return true;
@@ -147,6 +150,14 @@ export class Escalator implements GroupExtension {
   exportClocks(): void {
     for (const incident of this.incidents.all())
       this.#deps.legacy.export(incident, this.#parts.groups, this.#deps);
+  }
+
+  /** A later step restarts at its turn. A notification before then, such as a resolution, has only listed the alert. */
+  #restartedAtMs(group: AggregationGroup, step: Step, alert: Alert): number {
+    const endedAtMs = this.#deps.acknowledgements.restartedAtMs(alert, this.#deps.clock.now());
+    const incident = endedAtMs === -Infinity ? undefined : this.incidents.existing(group);
+    const arrival = incident && arrivalsAt(incident, step, this.#deps)(alert);
+    return arrival === undefined ? endedAtMs : Math.max(endedAtMs, arrival.atMs - SKEW_MS);
   }
 
   /** The flush of a later step only pauses and resumes timers. */

@@ -44,7 +44,7 @@ export class OnCallStage {
   /** Addresses a flush to the member who is on call now. A configured `on_call` route label takes precedence. */
   assign(due: Flush): Flush {
     if (!this.restartsPaging(due.route.receiver, due.escalation !== undefined)) return due;
-    const flush = { ...due, restartedAtMs: this.#deps.restartedAtMs };
+    const flush = { restartedAtMs: this.#deps.restartedAtMs, ...due };
     const shift = this.roster.shiftAt(flush.route.receiver, this.#deps.clock.now());
     if (shift === undefined) return flush;
     const { member, startsAtMs: sinceMs } = shift;
