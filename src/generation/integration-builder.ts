@@ -13,6 +13,7 @@ import { tracedIntegrations, tracedSender } from '../notify/traced.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
 import type { TemplateLibrary } from '../templates/template-library.ts';
 import type { SpokenLanguage } from '../receivers/calls/phrases.ts';
+import { hasPublicHostName } from '../receivers/calls/twilio.ts';
 import { createReceiverDeps } from '../receivers/create-receiver-deps.ts';
 import type { ReceiverDeps } from '../receivers/deps.ts';
 import { RECEIVER_KINDS } from '../receivers/kinds.ts';
@@ -20,9 +21,12 @@ import { throttleLargeGroups } from '../receivers/large-notifications.ts';
 import { NotifierAdapter } from '../receivers/notifier-adapter.ts';
 import { renderingMetrics } from '../receivers/receivers.metrics.ts';
 import { buildIntegrations } from '../receivers/registry.ts';
-import type { ReceiverConfig } from '../receivers/schema.ts';
+import type { IntegrationConfig, ReceiverConfig } from '../receivers/schema.ts';
 import { NotificationTexts } from '../receivers/texts/notification-texts.ts';
 import { ContactTracker } from './contact-tracker.ts';
+
+const NO_PUBLIC_URL =
+  '--web.external-url has no public host name for Twilio to reach; calls ring, but their outcomes and key presses are unavailable';
 
 type TextOptions = ConstructorParameters<typeof NotificationTexts>[0];
 
@@ -44,6 +48,7 @@ export interface ReceiversConfig {
 export class IntegrationBuilder {
   readonly #shared: Omit<ReceiverDeps, 'templating' | 'calls'>;
   readonly #texts: Omit<TextOptions, 'library' | 'locateTemplate'>;
+  #hasWarned = false;
 
   constructor(
     private readonly links: AckLinks,
@@ -77,6 +82,7 @@ export class IntegrationBuilder {
     { config, library, locateTemplate }: ReceiversConfig,
     names: ReadonlySet<string>,
   ): ReadonlyMap<string, readonly Integration[]> {
+    this.#checkExternalUrl(config.receivers);
     const isTraced = config.tracing !== undefined;
     const built = buildIntegrations(
       config.receivers.filter(({ name }) => names.has(name)),
@@ -105,6 +111,19 @@ export class IntegrationBuilder {
       this.#shared.clock,
     );
   }
+
+  /** Warns once, because the flag cannot change. */
+  #checkExternalUrl(receivers: readonly ReceiverConfig[]): void {
+    const { externalUrl, logger } = this.#texts;
+    if (this.#hasWarned || hasPublicHostName(externalUrl)) return;
+    this.#hasWarned = receivers.some(({ integrations }) => integrations.some(needsCallbacks));
+    if (this.#hasWarned) logger.warn(NO_PUBLIC_URL, { externalUrl });
+  }
+}
+
+function needsCallbacks({ kind, config }: IntegrationConfig): boolean {
+  if (kind !== 'http' || config.twilioResource !== 'call') return false;
+  return config.acceptsKeyPress || config.reportsOutcome;
 }
 
 function linkingDigests(notifier: Notifier, links: AckLinks): Notifier {

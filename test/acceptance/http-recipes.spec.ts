@@ -35,6 +35,18 @@ const EXPECTED = {
       ],
     ],
   },
+  'SMS through Twilio': {
+    method: 'POST',
+    path: '/2010-04-01/Accounts/ACCOUNT_SID/Messages.json',
+    query: [],
+    authorization: basic('ACCOUNT_SID'),
+    type: FORM,
+    body: [
+      ['Body', containing(`${SUMMARY} http://`)],
+      ['From', '+15555550100'],
+      ['To', '+15555550101'],
+    ],
+  },
   SMS: {
     method: 'GET',
     path: '/cgi-bin/sendsms',

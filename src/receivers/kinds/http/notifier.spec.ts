@@ -235,3 +235,37 @@ describe('an http destination', () => {
     expect(new Set(settings.map((each) => keyOf(each))).size).toBe(settings.length);
   });
 });
+
+describe('a request to Twilio', () => {
+  const api = (resource: string): Secret => new Secret(`https://api.test/AC0/${resource}.json`);
+  const StatusCallback = '{{ .StatusURL }}';
+
+  it.each([{ url: api('Messages') }, { url: undefined, url_file: 'https://api.test/' }])(
+    'is no call if it sends an SMS, even with a status callback: %#',
+    async (target) => {
+      const settings = { ...target, form: { Body: '{{ .Summary }}', StatusCallback } };
+      expect(configOf(http.schema, settings)).toMatchObject({
+        isCall: false,
+        reportsOutcome: false,
+      });
+      const { result, body } = await send(settings);
+      expect(result).not.toHaveProperty('callId');
+      expect([...new URLSearchParams(body).keys()]).toEqual(['Body']);
+    },
+  );
+
+  it('is placed again without callbacks if Twilio rejects their URL', async () => {
+    const sender = new ScriptedSender([400, '{"code": 21609, "status": 400}'], [201, '{}']);
+    const settings = { url: api('Calls'), form: { Twiml: '{{ .TwiML }}', StatusCallback } };
+    const result = await build(settings, sender).notify(
+      aNotification(),
+      new AbortController().signal,
+    );
+    expect(result).toMatchObject({ kind: 'sent', warnings: [{ code: 'other' }] });
+    expect(result).not.toHaveProperty('callId');
+    expect(sender.requests.map(({ body }) => body.match(/StatusCallback|Press/g))).toEqual([
+      ['StatusCallback', 'Press'],
+      null,
+    ]);
+  });
+});

@@ -4,6 +4,7 @@ import { compileRe2 } from '../../../labels/regexp.ts';
 import type { Notification, SendResult } from '../../../notify/notifier.ts';
 import { type CallData, callDataOf } from '../../calls/call.ts';
 import { statusCallbackOf } from '../../calls/status-callback.ts';
+import { isStatusCallbackRejected } from '../../calls/twilio.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { attempt } from '../../http/attempt.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
@@ -25,8 +26,28 @@ const NO_CALL: CallData = { Speech: '', AnswerURL: '', TwiML: '' };
 const DIVERTED =
   'redirected to a page that did not receive the message, such as a login page: check url and the credentials';
 
+const NO_CALLBACKS = {
+  code: 'other',
+  detail:
+    'Twilio rejected StatusCallback, so the call has no outcome and no key press: set --web.external-url to a public URL',
+} as const;
+
 export function createHttpSend(config: HttpReceiverConfig, deps: ReceiverDeps): SendFunction {
-  const { method, timeoutMs, minIntervalMs, isCall, acceptsKeyPress } = config;
+  const send = createRequestSend(config, deps);
+  if (!config.reportsOutcome) return send;
+  const withoutCallbacks = { ...config, reportsOutcome: false, acceptsKeyPress: false };
+  const sendWithoutCallbacks = createRequestSend(withoutCallbacks, deps);
+  return async (...args) => {
+    const result = await send(...args);
+    // Twilio places no call at all if it cannot reach the external URL.
+    if (!isStatusCallbackRejected(result)) return result;
+    const plain = await sendWithoutCallbacks(...args);
+    return plain.kind === 'sent' ? { ...plain, warnings: [NO_CALLBACKS] } : plain;
+  };
+}
+
+function createRequestSend(config: HttpReceiverConfig, deps: ReceiverDeps): SendFunction {
+  const { method, timeoutMs, minIntervalMs, usesCallData, acceptsKeyPress } = config;
   const callOptions = { maxLength: config.message.maxLength, acceptsKeyPress };
   const line = config.reportsOutcome ? destinationOf(config).key : undefined;
   const renderer = new RequestRenderer();
@@ -34,7 +55,7 @@ export function createHttpSend(config: HttpReceiverConfig, deps: ReceiverDeps): 
   return async (sender, given, signal) => {
     const notification = minIntervalMs > 0 ? coveringAllGroups(given) : given;
     const url = await readSecret('url', config.url, config.urlFile, deps.readText);
-    const call = isCall ? callDataOf(notification, callOptions, deps.calls) : NO_CALL;
+    const call = usesCallData ? callDataOf(notification, callOptions, deps.calls) : NO_CALL;
     const status =
       line === undefined ? undefined : statusCallbackOf(notification, call, line, deps.calls.links);
     const data = deps.templating.render(notification, (texts) =>

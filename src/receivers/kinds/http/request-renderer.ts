@@ -14,6 +14,7 @@ const NO_HEADERS = {};
 const MAX_STEPS = 200_000;
 /** The host must end before the first template action. */
 const LITERAL_ORIGIN = /^https?:\/\/[^/?#{]+(?:[/?]|$)/i;
+const STATUS_URL = /^\{\{-?\s*\$?\.StatusURL\s*-?\}\}/;
 
 type Fields = Readonly<Record<string, string>>;
 
@@ -39,7 +40,8 @@ export class RequestRenderer {
 
   /** Values are encoded after rendering, so their content cannot change the structure of the request. */
   request(url: string, templates: RequestTemplates, data: RequestData): RenderedRequest {
-    const { query, form, json } = templates;
+    const { query, json } = templates;
+    const form = templates.form && withoutEmptyCallback(templates.form, data);
     const render = (template: string): string => this.value(template, data);
     const bodyValues: string[] = [];
     const renderInBody = (template: string): string => {
@@ -83,6 +85,12 @@ export class RequestRenderer {
     const type = structOf(Object.keys(fields).map((name) => ({ name, type: STRING })));
     return set.execute('', new GoStruct(named(typeName, type), fields), MAX_STEPS);
   }
+}
+
+/** An empty value is not a valid callback URL. */
+function withoutEmptyCallback(form: Fields, { StatusURL }: RequestData): Fields {
+  if (StatusURL !== '') return form;
+  return Object.fromEntries(Object.entries(form).filter(([, value]) => !STATUS_URL.test(value)));
 }
 
 function mapValues(fields: Fields, map: (value: string) => string): Fields {

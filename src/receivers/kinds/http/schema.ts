@@ -15,6 +15,7 @@ import type { Secret } from '../../../base/secret.ts';
 import { atMostOne, countGiven } from '../../../http-client/rules.ts';
 import type { HttpConfig } from '../../../http-client/schema.ts';
 import { assertPattern } from '../../../labels/regexp.ts';
+import { type TwilioResource, twilioResourceOf } from '../../calls/twilio.ts';
 import { kindSchema } from '../../kind-schema.ts';
 import { BASIC_MARKDOWN, PLAIN_TEXT, TAGGED_TEXT } from '../../texts/markup.ts';
 import { checkRequest, usesField } from './check-request.ts';
@@ -38,11 +39,14 @@ export interface HttpReceiverConfig {
   readonly urlFile: string | undefined;
   readonly method: string;
   readonly request: RequestTemplates;
+  readonly twilioResource: TwilioResource | undefined;
   /** Whether a request template uses a field of `CallData`. */
+  readonly usesCallData: boolean;
+  /** Whether it rings a phone. */
   readonly isCall: boolean;
   /** Whether the request contains the answer URL. */
   readonly acceptsKeyPress: boolean;
-  /** Whether the request contains the status URL. */
+  /** Whether the request is a call that contains the status URL. */
   readonly reportsOutcome: boolean;
   readonly message: MessageSettings;
   /** 0 leaves the rate limit to the service's responses. */
@@ -95,26 +99,36 @@ export const httpSchema = kindSchema({
       report('invalid min_interval: expected at most 1h', { path: ['min_interval'] });
     checkRequest(url?.reveal(), { query, form, json }, report);
   },
-  resolve: (settings, { http }): HttpReceiverConfig => ({
-    http: http.effective,
-    url: settings.url,
-    urlFile: settings.url_file,
-    method: settings.method,
-    request: { query: settings.query, form: settings.form, json: settings.json },
-    isCall: usesField(settings, ['Speech', 'AnswerURL', 'StatusURL', 'TwiML']),
-    acceptsKeyPress: usesField(settings, ['AnswerURL', 'TwiML']),
-    reportsOutcome: usesField(settings, ['StatusURL']),
-    message: {
-      template: settings.message,
-      markup: MARKUPS[settings.markup],
-      maxLength: settings.max_length,
-    },
-    minIntervalMs: usesField(settings, ['StatusURL'])
-      ? Math.max(settings.min_interval, SHORTEST_CALL_INTERVAL_MS)
-      : settings.min_interval,
-    successPattern: settings.success_pattern,
-    timeoutMs: settings.timeout,
-  }),
+  resolve: (settings, { http }): HttpReceiverConfig => {
+    const twilioResource = twilioResourceOf(settings.url?.reveal(), settings.form);
+    const usesCallData = usesField(settings, ['Speech', 'AnswerURL', 'StatusURL', 'TwiML']);
+    // The manual of 0.6.0 derived SMS from the call recipe, including its `StatusCallback`.
+    const isCall = usesCallData && twilioResource !== 'message';
+    const reportsOutcome = isCall && usesField(settings, ['StatusURL']);
+    return {
+      http: http.effective,
+      url: settings.url,
+      urlFile: settings.url_file,
+      method: settings.method,
+      request: { query: settings.query, form: settings.form, json: settings.json },
+      twilioResource,
+      usesCallData,
+      isCall,
+      acceptsKeyPress: usesField(settings, ['AnswerURL', 'TwiML']),
+      reportsOutcome,
+      message: {
+        template: settings.message,
+        markup: MARKUPS[settings.markup],
+        maxLength: settings.max_length,
+      },
+      minIntervalMs: Math.max(
+        settings.min_interval,
+        reportsOutcome ? SHORTEST_CALL_INTERVAL_MS : 0,
+      ),
+      successPattern: settings.success_pattern,
+      timeoutMs: settings.timeout,
+    };
+  },
 });
 
 function keyword<const W extends string>(key: string, words: readonly W[]): Schema<W> {
