@@ -75,6 +75,7 @@ const SAMPLES: Readonly<Record<string, object>> = {
     untilMs: END_MS,
     changedAtMs: NOW_MS,
   } satisfies Acknowledgement,
+  'answered-incident': { group: '5f0d4c55', isAnswered: true, atMs: NOW_MS },
   'phone-line': { line: '5f0d4c55', callId: '9d0e3f6a', atMs: NOW_MS, busyCalls: 1 },
   'call-report': { id: '9d0e3f6a', outcome: 'busy', atMs: NOW_MS, expiresAtMs: END_MS },
   'contact-health': {

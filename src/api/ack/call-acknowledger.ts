@@ -7,6 +7,7 @@ import { TimeSlices } from '../../base/time-slices.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import { AcknowledgementsService } from '../../on-call/acknowledgements/acknowledgements.service.ts';
 import { type AnsweredCall, AnswerLinks } from '../../on-call/acknowledgements/answer-links.ts';
+import { linkedGroup } from '../../on-call/acknowledgements/links.ts';
 import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import type { Phrases } from '../../receivers/calls/phrases.ts';
 import { CALL_AUTHOR_SUFFIX, spokenAuthor } from '../../receivers/calls/speech.ts';
@@ -49,19 +50,17 @@ export class CallAcknowledger {
     const others = unknown + open.length - current.length;
     if (current.length === 0 && others > 0)
       return { outcome: unknown > 0 ? 'unavailable' : 'stale' };
-    try {
-      if (current.length > 0) await this.#save(call, current, caller);
-    } catch (error) {
-      const fields = { component: 'acknowledgements', err: messageOf(error) };
-      this.logger.error('failed to acknowledge by key press; escalation continues', fields);
-      return { outcome: 'failed' };
-    }
+    const counts = await Promise.all(
+      this.#byGroup(call, current).map((alerts) => this.#save(call, alerts, caller)),
+    );
+    const saved = counts.reduce((sum, count) => sum + count, 0);
+    if (saved === 0 && current.length > 0) return { outcome: 'failed' };
 
-    const remaining = others + (await this.#countNewer(call, known));
+    const remaining = others + current.length - saved + (await this.#countNewer(call, known));
     const rest = remaining > 0 ? ` ${phrases.others(remaining)}` : '';
-    if (current.length > 0) {
+    if (saved > 0) {
       const scope = call.includeNew ? ` ${phrases.includesNew}` : '';
-      return { outcome: 'acknowledged', text: phrases.acknowledged(current.length) + scope + rest };
+      return { outcome: 'acknowledged', text: phrases.acknowledged(saved) + scope + rest };
     }
     const owner = acknowledged[0]?.[0].by;
     if (owner === undefined) return { outcome: 'resolved', text: phrases.resolved + rest };
@@ -69,27 +68,40 @@ export class CallAcknowledger {
     return { outcome: 'already_acknowledged', text };
   }
 
-  async #save(call: PressedCall, alerts: readonly Alert[], caller: Caller): Promise<void> {
+  /** Each incident of a combined call gets its own acknowledgement, so that it can be escalated or withdrawn alone. */
+  #byGroup(call: AnsweredCall, alerts: readonly Alert[]): readonly (readonly Alert[])[] {
+    const { tree } = this.groups.current.routes;
+    const groupOf = ({ labels }: Alert): string | undefined =>
+      tree
+        .match(labels)
+        .map((route) => linkedGroup(route.groupKey(route.groupLabels(labels))))
+        .find((group) => call.groups.has(group));
+    return [...Map.groupBy(alerts, groupOf).values()];
+  }
+
+  /** Resolves to the number of alerts that it has acknowledged. */
+  async #save(call: PressedCall, alerts: readonly Alert[], caller: Caller): Promise<number> {
     const by = call.recipient + CALL_AUTHOR_SUFFIX;
     const forMs = this.config.current.acknowledgeForMs;
     const inclusionsOf = call.includeNew
       ? this.incidents.planner({ groups: call.groups, seenAtMs: call.asOfMs })
       : undefined;
     // Release 0.4 rejects a record with a channel that it does not know.
-    const saved = await this.service.acknowledge({
-      alerts,
-      by,
-      via: 'link',
-      comment: '',
-      forMs,
-      inclusionsOf,
-    });
-    await this.audit.record(caller, {
-      action: 'alerts acknowledged',
-      target: saved.id,
-      claimedUser: by,
-      after: acknowledgementState(saved),
-    });
+    const request = { alerts, by, via: 'link', comment: '', forMs, inclusionsOf } as const;
+    try {
+      const saved = await this.service.acknowledge(request);
+      await this.audit.record(caller, {
+        action: 'alerts acknowledged',
+        target: saved.id,
+        claimedUser: by,
+        after: acknowledgementState(saved),
+      });
+      return alerts.length;
+    } catch (error) {
+      const fields = { component: 'acknowledgements', err: messageOf(error) };
+      this.logger.error('failed to acknowledge by key press; escalation continues', fields);
+      return 0;
+    }
   }
 
   /** Includes alerts that began before the call, but had not escalated to it. */

@@ -11,7 +11,7 @@ import { stub } from '../../base/testing/stub.ts';
 import { finish } from '../../base/time-slices.ts';
 import { formatDelivery, formatTimeline } from '../../cli/commands/timeline-text.ts';
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
-import { recipientName } from '../../contract/recipient-names.ts';
+import { deliveryName, recipientName } from '../../contract/recipient-names.ts';
 import { ClusterReceiverHealth } from '../../generation/cluster-receiver-health.ts';
 import { ReceiverTester } from '../../receivers/receiver-test.ts';
 import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
@@ -204,8 +204,10 @@ describe('a call that is canceled', () => {
     const list = await team.settle(service.cachedList(query));
     const [row] = finish(service.groupsPage(list, { limit: 1, offset: 0 }, 1)).page;
     const { receivers = [] } = (await team.timeline(name)) ?? {};
-    const delivery = receivers.find(({ integrations }) =>
-      integrations.some(({ person, method }) => person === 'alice' && method === 'call'),
+    const delivery = receivers.find(
+      (each) =>
+        (each.method ?? each.integrations[0]?.method) === 'call' &&
+        !deliveryName(each).startsWith('bob'),
     );
     const listed = row?.receivers.find((each) => recipientName(each) === 'alice (call)');
     expect(row?.receivers.map(recipientName)).toContain('alice (email)');

@@ -76,8 +76,7 @@ describe('key 2', () => {
     await replace(lab, 2);
     await lab.cluster.advance(4 * MINUTE_MS);
     expect(lab.owners).toEqual({ 'db-3': 'alice (call)', 'db-9': 'alice (call)' });
-    expect(recipientsOf(lab)).not.toContain('bob/call');
-    expect(lab.answer(-1).heard).not.toContain(OFFER);
+    expect(recipientsOf(lab)).toEqual(['alice/call', 'alice/call']);
   });
 
   it('is not implied by key 1, and is still offered once the acknowledged alert is gone', async () => {
@@ -87,6 +86,22 @@ describe('key 2', () => {
     await lab.cluster.advance(3 * MINUTE_MS);
     expect([lab.owners, lab.calls.at(-1)?.to]).toEqual([{}, 'bob/call']);
     expect(lab.answer(-1).heard).toContain(OFFER);
+  });
+
+  it('is not offered in a call that also counts another incident', async () => {
+    const lab = await CallLab.start(DEFAULT_TRANSPORT);
+    await lab.post([DISK]);
+    await lab.pressOne();
+    await lab.cluster.advance(40_000);
+    await lab.post(['Latency/api']);
+    await lab.post(['DiskFull/db-2', 'Down/db-9', 'Slow/db-8']);
+    await lab.cluster.advance(45_000);
+    expect(lab.answer(-1).heard).toMatch(/2 more alerts are firing\. Press 1 to acknowledge\.$/);
+    expect(await lab.pressOne(-1)).toBe('Acknowledged 3 alerts.');
+    const sizes = [...lab.replica('b').parts.app.get(Acknowledgements).all].map(
+      ({ alerts }) => alerts.length,
+    );
+    expect(sizes).toEqual([1, 1, 1, 1]);
   });
 
   it('is not offered in the next incident', async () => {

@@ -1,22 +1,30 @@
 import { Injectable } from '@nestjs/common';
 import { type Alert, firingSinceOf, TIME_TOLERANCE_MS } from '../../../alerts/alert.ts';
 import { Clock } from '../../../base/clock.ts';
+import type { RecordCollection } from '../../../cluster/records/record-collection.ts';
+import { Records } from '../../../cluster/records/records.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
 import { Router } from '../../../generation/router.ts';
 import type { Flush } from '../../../notify/flush.ts';
+import { groupId } from '../../../notify/group-id.ts';
 import type { OutgoingCall } from '../../../receivers/calls/call-links.ts';
-import type { AggregationGroup } from '../../../routing/dispatch/aggregation-group.ts';
 import { Acknowledgements } from '../../acknowledgements/acknowledgements.ts';
 import { AnswerLinks } from '../../acknowledgements/answer-links.ts';
 import { fitsInclusions } from '../../acknowledgements/capacity.ts';
 import { linkedGroup } from '../../acknowledgements/links.ts';
-import { planInclusions, routingOf } from './plan-inclusions.ts';
+import { ANSWERED_KIND, type AnsweredRecord } from './answered-kind.ts';
+import {
+  canInclude,
+  type Incident,
+  isLinked,
+  planInclusions,
+  routingOf,
+} from './plan-inclusions.ts';
 
-/** Decides whether a call offers key 2: only once an incident pages again after an acknowledgement. */
+/** Decides whether a call offers key 2: for one incident, name and severity, once it pages again after an acknowledgement. */
 @Injectable()
 export class AnsweredIncidents {
-  /** Groups that have had an acknowledged alert. Not stored: losing it only postpones the offer. */
-  readonly #answered = new WeakSet<AggregationGroup>();
+  readonly #records: RecordCollection<AnsweredRecord>;
 
   constructor(
     private readonly acknowledgements: Acknowledgements,
@@ -24,38 +32,44 @@ export class AnsweredIncidents {
     private readonly clock: Clock,
     router: Router,
     links: AnswerLinks,
+    records: Records,
   ) {
+    this.#records = records.collection(ANSWERED_KIND);
     router.onFlush((flush) => this.#onFlush(flush));
     links.useInclusionOffer((call) => this.#isOffered(call));
   }
 
   #isOffered({ alerts, groupKeys }: OutgoingCall): boolean {
     if (this.acknowledgements.size === 0) return false;
-    const groups = this.groups.current;
-    const incidents = new Set(
-      alerts
-        .flatMap(({ labels }) => routingOf(labels, groups.routes).incidents)
-        .flatMap(({ route, labels }) => groups.get(route, labels)?.group ?? []),
-    );
-    const isAnswered = (group: AggregationGroup): boolean =>
-      this.#answered.has(group) ||
-      [...group.alerts()].some((alert) => this.#wasAcknowledged(alert));
-    if (![...incidents].some(isAnswered)) return false;
-    const scope = { groups: new Set(groupKeys.map(linkedGroup)) };
-    const planned = planInclusions(alerts, groups.routes, scope, this.clock.now());
-    return planned.length > 0 && fitsInclusions(planned);
+    const { routes } = this.groups.current;
+    // The call names one alert and only counts the others, so they must not widen what the key includes.
+    const [first] = alerts;
+    const planned = planInclusions(alerts, routes, {}, this.clock.now());
+    if (first === undefined || planned.length !== 1 || !fitsInclusions(planned)) return false;
+    if (!alerts.every((alert) => canInclude(alert, routes))) return false;
+    const routing = routingOf(first.labels, routes);
+    if (!isLinked(routing, new Set(groupKeys.map(linkedGroup)))) return false;
+    return routing.incidents.some((incident) => this.#isAnswered(incident));
   }
 
-  #onFlush({ alerts, route, claimKey }: Flush): void {
-    if (this.acknowledgements.size === 0 || claimKey !== undefined) return;
-    const hasEnded = alerts.every(({ status }) => status === 'resolved');
-    const found = alerts.find(({ alert }) => hasEnded || this.#wasAcknowledged(alert));
-    if (found === undefined) return;
-    const live = this.groups.current.of(found.alert.labels);
-    const group = live.find((each) => each.group.route.id === route.id)?.group;
-    if (group === undefined) return;
-    if (hasEnded) this.#answered.delete(group);
-    else this.#answered.add(group);
+  #isAnswered({ route, labels, groupKey }: Incident): boolean {
+    if (this.#records.get(groupId(route.id, groupKey))?.isAnswered === true) return true;
+    const alerts = this.groups.current.get(route, labels)?.group.alerts() ?? [];
+    return [...alerts].some((alert) => this.#wasAcknowledged(alert));
+  }
+
+  /** Remembers an acknowledged alert, which leaves its group when it resolves. Only incidents have `restartedAtMs`. */
+  #onFlush({ alerts, route, groupKey, escalation, restartedAtMs }: Flush): void {
+    if (this.acknowledgements.size === 0 || escalation || restartedAtMs === undefined) return;
+    const group = groupId(route.id, groupKey);
+    const known = this.#records.get(group);
+    const wasAnswered = known?.isAnswered === true;
+    const isAnswered =
+      alerts.some(({ status }) => status === 'firing') &&
+      (wasAnswered || alerts.some(({ alert }) => this.#wasAcknowledged(alert)));
+    if (isAnswered === wasAnswered) return;
+    const nowMs = Math.floor(this.clock.now());
+    this.#records.put({ group, isAnswered, atMs: Math.max(nowMs, (known?.atMs ?? 0) + 1) }, nowMs);
   }
 
   /** Unlike coverage, this holds after the acknowledgement has ended, and after a flush has ended the firing. */

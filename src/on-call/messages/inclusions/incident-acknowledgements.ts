@@ -163,18 +163,22 @@ export class IncidentAcknowledgements {
   }
 
   #hasJoined(alert: Alert, watched: Watched, routes: RouteReader, nowMs: number): boolean {
-    const { id, equal, sample, joinedAfterMs, routing } = watched;
-    const { labels } = alert;
+    const { joinedAfterMs, routing } = watched;
     if (isResolvedAt(alert, nowMs) || firingSinceOf(alert) <= joinedAfterMs) return false;
-    if (!equal.every((name) => labels.get(name) === sample.get(name))) return false;
-    if ([...this.acknowledgements.allOf(alert, nowMs)].some((each) => each.id === id)) return false;
-    return canInclude(alert, routes) && routingOf(labels, routes).key === routing.key;
+    if (!hasEqualLabels(alert, watched) || this.#covers(watched, alert)) return false;
+    return canInclude(alert, routes) && routingOf(alert.labels, routes).key === routing.key;
   }
 
-  /** Runs after the flush, which may have taken minutes. The end is dated back, so later alerts are no longer covered. */
+  #covers({ id }: Watched, alert: Alert): boolean {
+    return [...this.acknowledgements.allOf(alert, this.clock.now())].some((each) => each.id === id);
+  }
+
+  /**
+   * Ends the inclusions none of whose alerts the flush found firing. Runs after the flush, which may have taken minutes, so
+   * the end is dated back and later alerts are no longer covered.
+   */
   #onFlush({ route, groupKey, alerts, nowMs }: Flush): void {
-    if (this.acknowledgements.size === 0 || alerts.some(({ status }) => status === 'firing'))
-      return;
+    if (this.acknowledgements.size === 0) return;
     this.#update();
     for (const watched of this.#watched.values()) {
       const incident = watched.routing.incidents.find(
@@ -182,9 +186,12 @@ export class IncidentAcknowledgements {
       );
       if (incident === undefined || nowMs < (this.acknowledgements.get(watched.id)?.atMs ?? 0))
         continue;
+      const isCovered = (alert: Alert): boolean =>
+        hasEqualLabels(alert, watched) && this.#covers(watched, alert);
+      if (alerts.some(({ alert, status }) => status === 'firing' && isCovered(alert))) continue;
       // A starting replica may have received the firing alerts during the flush.
       const wasFiring = (alert: Alert): boolean =>
-        !isResolvedAt(alert, this.clock.now()) && firingSinceOf(alert) < nowMs;
+        !isResolvedAt(alert, this.clock.now()) && firingSinceOf(alert) < nowMs && isCovered(alert);
       if (!this.#alertsOf(incident).some(wasFiring)) this.#end(watched, nowMs);
     }
   }
@@ -212,4 +219,8 @@ export class IncidentAcknowledgements {
   #end({ id, index }: Watched, endedAtMs: number): void {
     this.acknowledgements.include(id, index, { alerts: {}, endedAtMs }, this.clock.now());
   }
+}
+
+function hasEqualLabels({ labels }: Alert, { equal, sample }: Watched): boolean {
+  return equal.every((name) => labels.get(name) === sample.get(name));
 }

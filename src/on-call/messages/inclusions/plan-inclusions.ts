@@ -25,6 +25,10 @@ export interface Routing {
    * include an alert that also notifies another team.
    */
   readonly key: string;
+  /** The labels that an included alert shares. With the group labels, a route edit that merges incidents widens nothing. */
+  readonly equal: readonly string[];
+  /** The groups that hold all such alerts: those of the incidents, and of other routes that group no finer. */
+  readonly enclosingGroupKeys: readonly string[];
 }
 
 /** What the user is authorized for, and has seen. */
@@ -42,12 +46,22 @@ export function routingOf(labels: LabelSet, routes: RouteReader): Routing {
     const groupLabels = route.groupLabels(labels);
     return { route, labels: groupLabels, groupKey: route.groupKey(groupLabels) };
   });
-  const ids = routes.tree.match(labels).map(({ id }) => id);
-  return { incidents, key: JSON.stringify([ids, incidents.map(({ groupKey }) => groupKey)]) };
+  const matched = routes.tree.match(labels);
+  const groupBy = incidents.flatMap(({ route }) => [...route.options.groupBy]);
+  const equal = new Set([...NAME_AND_SEVERITY, ...groupBy]);
+  return {
+    incidents,
+    key: JSON.stringify([matched.map(({ id }) => id), incidents.map(({ groupKey }) => groupKey)]),
+    equal: [...equal],
+    enclosingGroupKeys: matched
+      .filter(({ options }) => !options.groupByAll && equal.isSupersetOf(options.groupBy))
+      .map((route) => route.groupKey(route.groupLabels(labels))),
+  };
 }
 
-export function isLinked({ incidents }: Routing, groups: ReadonlySet<string>): boolean {
-  return incidents.some(({ groupKey }) => groups.has(linkedGroup(groupKey)));
+/** A link or a call must not include alerts that its own groups would not show. */
+export function isLinked({ enclosingGroupKeys }: Routing, groups: ReadonlySet<string>): boolean {
+  return enclosingGroupKeys.some((groupKey) => groups.has(linkedGroup(groupKey)));
 }
 
 /** A manual page is one person's request for another, so it always pages. */
@@ -65,11 +79,7 @@ export function planInclusions(
   const planned = new Map<string, Inclusion | undefined>();
   for (const { labels } of alerts.filter((alert) => canInclude(alert, routes))) {
     const routing = routingOf(labels, routes);
-    // The group labels are kept, so that merging incidents by a route edit does not widen what the user chose.
-    const groupBy = routing.incidents.flatMap(({ route }) => [...route.options.groupBy]);
-    const equal = [
-      ...new Set([...NAME_AND_SEVERITY, ...groupBy, ...(scopeLabels?.(labels) ?? [])]),
-    ];
+    const equal = [...new Set([...routing.equal, ...(scopeLabels?.(labels) ?? [])])];
     const key = routing.key + JSON.stringify(equal.map((name) => [name, labels.get(name)]));
     if (planned.has(key)) continue;
     const joinedAfterMs = Math.min(seenAtMs, nowMs);

@@ -1,0 +1,37 @@
+import * as z from 'zod/mini';
+import { DAY_MS } from '../../../base/duration.ts';
+import { jsonCodec } from '../../../base/json-codec.ts';
+import {
+  compareByEncoding,
+  type RecordFormat,
+  type RecordKind,
+} from '../../../state/records/record-kind.ts';
+import { msToNs } from '../../../state/records/records.ts';
+
+/** An incident that lasts longer is recorded again with its next acknowledged alert. */
+const RETENTION_MS = 5 * DAY_MS;
+
+const answeredSchema = z.object({
+  /** The ID of the incident's group. */
+  group: z.string(),
+  /** False once the incident has ended. */
+  isAnswered: z.boolean(),
+  atMs: z.int(),
+});
+
+/** Whether an incident has had an acknowledged alert. */
+export type AnsweredRecord = Readonly<z.infer<typeof answeredSchema>>;
+
+const FORMAT: RecordFormat<AnsweredRecord> = {
+  name: 'answered-incident',
+  key: ({ group }) => group,
+  versionNs: ({ atMs }) => msToNs(atMs),
+  expiresAtNs: ({ atMs }) => msToNs(atMs + RETENTION_MS),
+  ...jsonCodec(answeredSchema, { isCanonical: true }),
+};
+
+export const ANSWERED_KIND: RecordKind<AnsweredRecord> = {
+  ...FORMAT,
+  compareContent: compareByEncoding(FORMAT),
+  durability: 'disk',
+};
