@@ -108,7 +108,7 @@ export const acknowledgementViewSchema = model(
     at: timestamp(),
     until: optional(timestamp(), 'Omitted if it lasts until the alerts resolve.'),
     withdrawnAt: optional(timestamp()),
-    alerts: integer('Number of alerts originally acknowledged.'),
+    alerts: integer('Number of alerts originally acknowledged, except those removed since.'),
     included: optional(
       integer(),
       'Number of alerts that have joined since. Omitted unless `includeNew` was set.',

@@ -136,6 +136,7 @@ describe('every route', () => {
       `POST ${EXT}/acknowledgements`,
       `POST ${EXT}/acknowledgements/{id}/updates`,
       `DELETE ${EXT}/acknowledgements/{id}`,
+      `DELETE ${EXT}/acknowledgements/{id}/alerts/{fingerprint}`,
       `POST ${EXT}/alerts/{fingerprint}/resolve`,
       `POST ${EXT}/escalations`,
       `POST ${EXT}/schedules/{name}/pages`,

@@ -41,8 +41,9 @@ route:
   group_interval: 1h
   routes:
     - { receiver: ops, matchers: ['alertname!=Plain'], continue: true }
+    - { receiver: wide, matchers: [alertname=Linked], group_by: [alertname], continue: true }
     - { receiver: chat, group_by: [alertname, pod] }
-receivers: [{ name: ops, ${hook} }, { name: chat, ${hook} }]`,
+receivers: [{ name: ops, ${hook} }, { name: chat, ${hook} }, { name: wide, ${hook} }]`,
     flags: files.flags,
   });
   admin = clientOf(server.url, bearer('admin'));
@@ -107,6 +108,15 @@ describe('the API', () => {
 });
 
 describe('a scoped responder', () => {
+  it('lets a responder withdraw the one alert that is in scope', async () => {
+    const alerts = [await post('Split', '1'), await post('Split', '2', { team: 'web' })];
+    const { id } = JSON.parse((await admin('POST', ACKS, { alerts })).text) as AcknowledgementView;
+    const withdraw = async (index: number): Promise<number> =>
+      (await dba('DELETE', `${ACKS}/${id}/alerts/${alerts[index]}`)).status;
+    expect([await withdraw(1), await withdraw(0), await withdraw(0)]).toEqual([403, 204, 404]);
+    expect((await viewOf(id))?.page.map(({ fingerprint }) => fingerprint)).toEqual(alerts.slice(1));
+  });
+
   it('includes only alerts in scope', async () => {
     const id = await acknowledge(dba, 'Scoped');
     await post('Scoped', '2', { team: 'web' });
@@ -135,7 +145,7 @@ describe('a scoped responder', () => {
   });
 });
 
-it("offers the choice on the link of the incident, but not on a narrower group's", async () => {
+it("offers the choice on the links of the incident and of a chat, but not on a narrower group's", async () => {
   const alert = await post('Linked', '1');
   const linkOf = async (receiver: string): Promise<string> => {
     const isOurs = ({ payload }: Delivery): boolean =>
@@ -152,12 +162,17 @@ it("offers the choice on the link of the incident, but not on a narrower group's
       headers: { 'content-type': 'application/x-www-form-urlencoded' },
       body: new URLSearchParams({ by: 'ann', ...fields }).toString(),
     });
-  const [incident, narrower] = [await linkOf('ops'), await linkOf('chat')];
+  const [incident, chat, narrower] = [
+    await linkOf('ops'),
+    await linkOf('wide'),
+    await linkOf('chat'),
+  ];
+  expect((await httpRequest(chat)).text).toContain('name="include-new"');
   expect((await httpRequest(incident)).text).toContain('name="include-new"');
   expect((await httpRequest(narrower)).text).not.toContain('name="include-new"');
   const form = { alert, seen: String(Date.now()), 'include-new': 'on' };
   expect((await submit(narrower, form)).status).toBe(409);
-  const { headers } = await submit(incident, form);
+  const { headers } = await submit(chat, form);
   const id = String(headers['location']).split('=')[1] ?? '';
   expect((await viewOf(id))?.includesNew).toEqual([{ alertname: 'Linked' }]);
   expect((await submit(narrower, { 'take-over': id, by: 'bob' })).status).toBe(409);

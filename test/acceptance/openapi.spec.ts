@@ -172,6 +172,9 @@ it('documents the responses of every operation', async () => {
     target: `/acknowledgements/${acknowledgement.id}/updates`,
     body: { by: 'bob', takeOver: true, forMs: 86_400_000, comment: 'night shift' },
   });
+  await call('DELETE /acknowledgements/{id}/alerts/{fingerprint}', 404, {
+    target: `/acknowledgements/${acknowledgement.id}/alerts/0000000000000000`,
+  });
   await call('DELETE /acknowledgements/{id}', 204, {
     target: `/acknowledgements/${acknowledgement.id}`,
   });

@@ -208,11 +208,18 @@ describe('alerts of several teams and severities', () => {
 });
 
 describe("the withdraw button on an alert's page", () => {
-  it('counts all alerts of the acknowledgement', async () => {
+  it('affects only that alert', async () => {
     await world.post([alert('Both', 'a'), alert('Both', 'b')]);
     await world.acknowledge('Both');
     const page = await open(`#/alerts/${await fingerprintOf('Both')}`);
-    await page.getByRole('button', { name: 'Withdraw for 2 alerts' }).waitFor();
+    await page.getByRole('button', { name: /^Withdraw: / }).click();
+    await page.getByRole('button', { name: 'Acknowledge', exact: true }).waitFor();
+    await page.goto(world.at('#/acknowledgements'));
+    await page
+      .getByRole('row')
+      .filter({ hasText: 'Both' })
+      .getByRole('button', { name: /^Withdraw: / })
+      .waitFor();
     await page.close();
   });
 });

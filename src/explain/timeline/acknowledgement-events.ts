@@ -39,6 +39,7 @@ export function acknowledgementEvents(
   // Replay the log oldest first, so that extending an acknowledgement updates its original event.
   for (const entry of audit.toReversed()) {
     const { action, target: id, at, by, before, after } = entry;
+    if (records.some(({ splitFrom }) => splitFrom === id)) continue;
     if (!ids.has(id) && (after ?? before)?.fingerprints?.includes(fingerprint) !== true) continue;
     if (action === 'acknowledgement withdrawn') {
       // The audit entry can be later than the notification that the withdrawal caused.

@@ -31,6 +31,10 @@ export interface Acknowledgement {
   readonly updates?: readonly Update[];
   /** Set if it also covers alerts that join its incidents. Earlier releases keep the field, and page for those alerts. */
   readonly inclusions?: readonly Inclusion[];
+  /** The fingerprints that a user has withdrawn from it, sorted. They are not in `alerts`, and are never included again. */
+  readonly withdrawn?: readonly string[];
+  /** Set in the ended record of such an alert: the ID of the acknowledgement that it was withdrawn from. */
+  readonly splitFrom?: string;
 }
 
 type Expiry = Pick<Acknowledgement, 'untilMs'>;
@@ -80,9 +84,14 @@ export function openInclusions(
 }
 
 /** The fingerprints of all alerts that it may cover. */
-export function namedAlerts({ alerts, inclusions }: Acknowledgement): readonly string[] {
+export function namedAlerts({
+  alerts,
+  inclusions,
+  withdrawn = [],
+}: Acknowledgement): readonly string[] {
   if (inclusions === undefined) return alerts;
-  return [...alerts, ...inclusions.flatMap((each) => Object.keys(each.alerts))];
+  const included = inclusions.flatMap((each) => Object.keys(each.alerts));
+  return [...alerts, ...included.filter((fingerprint) => !withdrawn.includes(fingerprint))];
 }
 
 /** The format for storage and replication. */
@@ -101,9 +110,13 @@ export function decodeAcknowledgement(bytes: Uint8Array): Acknowledgement {
   }
   const fields = (parsed ?? {}) as Partial<Record<keyof Acknowledgement, unknown>>;
   const { id, alerts, by, comment, via, untilMs, endedAtMs, clockId = '' } = fields;
+  const { withdrawn = [], splitFrom = '' } = fields;
   const times = [fields.firedBeforeMs, fields.atMs, fields.changedAtMs];
   const isValid =
-    [id, alerts, by, comment, clockId].every((each) => typeof each === 'string') &&
+    Array.isArray(withdrawn) &&
+    [id, alerts, by, comment, clockId, splitFrom, ...(withdrawn as unknown[])].every(
+      (each) => typeof each === 'string',
+    ) &&
     WAYS.includes(via as Way) &&
     times.every(Number.isSafeInteger) &&
     [untilMs, endedAtMs].every((each) => each === undefined || Number.isSafeInteger(each)) &&

@@ -93,9 +93,12 @@ export class AcknowledgementsService {
     return result;
   }
 
-  /** @throws CodedError `not_found` */
-  async withdraw(id: string): Promise<Acknowledgement> {
-    const ended = await this.acknowledgements.withdraw(id, this.clock.now());
+  /** With `alert`, ends it only for that alert. @throws CodedError `not_found` */
+  async withdraw(id: string, alert?: Alert): Promise<Acknowledgement> {
+    const nowMs = this.clock.now();
+    const ended = await (alert === undefined
+      ? this.acknowledgements.withdraw(id, nowMs)
+      : this.acknowledgements.withdrawAlert(id, alert, nowMs));
     if (ended === undefined) throw new CodedError('not_found', 'active acknowledgement not found');
     return ended;
   }

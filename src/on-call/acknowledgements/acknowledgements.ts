@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { AlertStore } from '../../alerts/alert-store.ts';
-import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
+import { type Alert, firingSinceOf, isResolvedAt } from '../../alerts/alert.ts';
 import { Flags } from '../../base/flags/flags.ts';
 import { UuidGenerator } from '../../base/uuid-generator.ts';
 import { type ClockStep, WatchedClock } from '../../base/watched-clock.ts';
@@ -29,6 +29,7 @@ import {
   type InclusionChange,
   mergeVersions,
   type UpdateRequest,
+  withoutAlerts,
 } from './updates.ts';
 
 /** Short, because collection also evicts ended acknowledgements beyond the limits. */
@@ -196,6 +197,43 @@ export class Acknowledgements {
     const changedAtMs = Math.max(endedAtMs, known.changedAtMs + 1);
     const saved = await this.#change({ ...known, endedAtMs, changedAtMs }, nowMs);
     return this.get(id) ?? saved;
+  }
+
+  /**
+   * Ends an acknowledgement for one of its alerts. That alert gets an ended record of its own, which is returned, so that
+   * it restarts as after any withdrawal.
+   */
+  async withdrawAlert(
+    id: string,
+    alert: Alert,
+    nowMs: number,
+  ): Promise<Acknowledgement | undefined> {
+    const [known, local] = [this.record(id), this.get(id)];
+    if (known === undefined || local === undefined || !isInEffect(local, nowMs)) return undefined;
+    const { by, via, comment, original, updates } = local;
+    const { fingerprint } = alert.labels;
+    const clockId = this.connection.cluster?.link.clocks.ownId;
+    const ended = {
+      // Replicas that withdraw the same alert write the same record.
+      id: `${id}.${fingerprint}`,
+      splitFrom: id,
+      ...scopeOf([alert], nowMs, 0),
+      by,
+      via,
+      comment,
+      ...(original && updates && { original, updates }),
+      atMs: Math.min(nowMs, Math.max(local.atMs, firingSinceOf(alert))),
+      endedAtMs: nowMs,
+      changedAtMs: nowMs,
+      ...(clockId && { clockId }),
+    };
+    const changedAtMs = Math.max(nowMs + known.atMs - local.atMs, known.changedAtMs + 1);
+    // In this order, so that no replica sees the alert unacknowledged, but with the progress of its earlier escalation.
+    const [saved] = await Promise.all([
+      this.#change(withExpiry(ended, expiryMs(local)), nowMs),
+      this.#change({ ...withoutAlerts(known, [fingerprint]), changedAtMs }, nowMs),
+    ]);
+    return saved;
   }
 
   /** The longest-lasting acknowledgement that covers a firing alert. */

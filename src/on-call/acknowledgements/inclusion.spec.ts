@@ -3,12 +3,13 @@ import {
   type Acknowledgement,
   decodeAcknowledgement,
   encodeAcknowledgement,
+  namedAlerts,
   openInclusions,
 } from './acknowledgement.ts';
 import { checkInclusions } from './capacity.ts';
 import { countIncluded, includedSinceMs, type Inclusion } from './inclusion.ts';
 import { LocalViews } from './local-views.ts';
-import { applyInclusion, type InclusionChange, mergeVersions } from './updates.ts';
+import { applyInclusion, type InclusionChange, mergeVersions, withoutAlerts } from './updates.ts';
 
 const [A, B, C] = ['a'.repeat(16), 'b'.repeat(16), 'c'.repeat(16)];
 const INCLUSION: Inclusion = {
@@ -51,6 +52,11 @@ describe('concurrent versions of an inclusion', () => {
     const latest = results.reduce(mergeVersions);
     expect(results).toContain(latest);
     expect(versions.every((each) => mergeVersions(each, latest) === latest)).toBe(true);
+  });
+
+  it('keep the withdrawal of an alert that a later version lacks', () => {
+    const withdrawn = { ...withoutAlerts(CREATED, [...CREATED.alerts, A]), changedAtMs: 1500 };
+    expect(namedAlerts(versions.reduce(mergeVersions, withdrawn))).toEqual([B, C]);
   });
 
   it('do not cover a firing that a replica included after the incident had ended', () => {

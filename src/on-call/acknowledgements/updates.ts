@@ -68,8 +68,19 @@ export function applyInclusion(
   return { ...known, inclusions, changedAtMs: Math.max(nowMs + aheadMs, known.changedAtMs + 1) };
 }
 
+/** Returns `known` if it already lacks these alerts. */
+export function withoutAlerts(
+  known: Acknowledgement,
+  fingerprints: readonly string[] = [],
+): Acknowledgement {
+  const withdrawn = new Set([...(known.withdrawn ?? []), ...fingerprints]);
+  if (withdrawn.size === (known.withdrawn?.length ?? 0)) return known;
+  const alerts = known.alerts.filter((each) => !withdrawn.has(each));
+  return { ...known, alerts, withdrawn: [...withdrawn].sort() };
+}
+
 /**
- * Merges two versions of an acknowledgement: the updates and included alerts of both, the last owner, the later
+ * Merges two versions of an acknowledgement: the updates, included and withdrawn alerts of both, the last owner, the later
  * expiry and any withdrawal. Returns the later version if it has all of that. Otherwise the result is a new version, so
  * that it also wins in PostgreSQL and on replicas of earlier releases, which only compare versions.
  */
@@ -81,13 +92,15 @@ export function mergeVersions(a: Acknowledgement, b: Acknowledgement): Acknowled
   const untilMs = Math.max(expiryMs(later), expiryMs(earlier));
   const inclusions = later.inclusions && mergeInclusions(later.inclusions, earlier.inclusions);
   const hasSameEnd = endedAtMs === later.endedAtMs && untilMs === expiryMs(later);
-  if (missing.length === 0 && hasSameEnd && inclusions === later.inclusions) return later;
+  const remaining = withoutAlerts(later, earlier.withdrawn);
+  const hasSameAlerts = remaining === later && inclusions === later.inclusions;
+  if (missing.length === 0 && hasSameEnd && hasSameAlerts) return later;
   const updates = [...(later.updates ?? []), ...missing].sort(
     (x, y) => x.atMs - y.atMs || (keyOf(x) < keyOf(y) ? -1 : 1),
   );
   const original = later.original ?? earlier.original;
   const merged = {
-    ...later,
+    ...remaining,
     by: lastTakeover({ updates })?.by ?? later.by,
     ...(original !== undefined && { original, updates }),
     ...(endedAtMs !== undefined && { endedAtMs }),

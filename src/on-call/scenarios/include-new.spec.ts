@@ -10,6 +10,7 @@ import { TimelineService } from '../../explain/timeline/timeline.service.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
 import { openInclusions } from '../acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+import { AnswerLinks } from '../acknowledgements/answer-links.ts';
 import { MAX_INCLUDED_ALERTS } from '../acknowledgements/capacity.ts';
 import { IncidentAcknowledgements } from '../messages/inclusions/incident-acknowledgements.ts';
 import type { Application } from '../../app/lifecycle.ts';
@@ -148,16 +149,54 @@ describe('an acknowledgement that includes new alerts', () => {
     await expect(acknowledgeAll(engine)).rejects.toThrow('none of these alerts is in a group');
   });
 
-  it('continues through a gap between two flushes, and while only other alerts fire', async () => {
+  it('continues through a gap between two flushes', async () => {
     const { engine } = await acknowledged();
     await engine.until('02:01:15');
     engine.resolve('Crash', pod('1'));
     await engine.until('02:02:05');
-    engine.fire('Down', pod('other'));
+    engine.fire('Crash', pod('2'));
+    await engine.until('02:20');
+    expect(podsSentTo(engine, 'phone')).toEqual([]);
+  });
+
+  it.each([
+    ['an alert with another name', 'Down', []],
+    ['a silenced alert that it does not cover', 'Crash', ['old']],
+  ])('ends with its alerts, although the group still has %s', async (_name, name, silenced) => {
+    const engine = await Engine.start(FILES, '2026-03-02T02:00:00Z');
+    for (const each of silenced) await engine.silence('pod', each, DAY_MS);
+    engine.fire('Crash', pod('1'));
+    const selected = firingIn(engine.app, engine.clock.now());
+    engine.fire(name, pod('old'));
+    await engine.until('02:01');
+    await engine.settle(acknowledge(engine.app, selected, engine.clock.now()));
+    engine.resolve('Crash', pod('1'));
     await engine.until('02:10');
     engine.fire('Crash', pod('2'));
     await engine.until('02:20');
-    expect(podsSentTo(engine, 'phone')).toEqual(['other']);
+    expect(podsSentTo(engine, 'phone')).toContain('2');
+  });
+
+  it.each(['1', '2'])('is withdrawn for pod %s alone, which starts over', async (name) => {
+    const { engine, id } = await acknowledged();
+    const { app, clock } = engine;
+    engine.fire('Crash', pod('2'));
+    await engine.until('02:10');
+    for (const alert of firingIn(app, clock.now()))
+      if (alert.labels.get('pod') === name) {
+        await engine.settle(app.get(Acknowledgements).withdrawAlert(id, alert, clock.now()));
+        const timeline = await engine.settle(app.get(TimelineService).timeline(alert.labels));
+        const kinds = timeline?.events
+          .map(({ kind }) => kind)
+          .filter((kind) => kind.endsWith('acknowledged'));
+        expect(kinds).toEqual(['acknowledged', 'unacknowledged']);
+      }
+    engine.fire('Crash', pod('3'));
+    await engine.until('02:20');
+    expect(engine.notified.filter((line) => line.includes('phone'))).toEqual([
+      '02:13:00 phone Crash',
+    ]);
+    expect(podsSentTo(engine, 'phone')).toEqual([name]);
   });
 
   it('covers an acknowledged alert that fires again during the incident', async () => {
@@ -223,6 +262,20 @@ describe('an acknowledgement that includes new alerts', () => {
     await engine.until('02:25');
     expect(podsSentTo(engine, 'chat')).toEqual(['1', '2', '3', '4']);
     expect(podsSentTo(engine, 'phone')).toEqual([]);
+  });
+
+  it('is still offered as key 2 after a restart, once the acknowledged alert is gone', async () => {
+    const first = await Engine.start(FILES, '2026-03-02T02:00:00Z');
+    first.fire('Crash', pod('1'));
+    await first.until('02:01');
+    await first.acknowledge('Crash');
+    replace(first, '1', '2');
+    await first.until('02:05');
+    const { app, clock, notifications } = await first.crash();
+    const nowMs = clock.now();
+    const groupKeys = notifications.slice(0, 1).map(({ groupKey }) => groupKey);
+    const call = { recipient: 'ann', groupKeys, alerts: firingIn(app, nowMs), nowMs };
+    expect(app.get(AnswerLinks).shouldOfferInclusion(call)).toBe(true);
   });
 
   it('keeps its group labels when a route edit merges incidents', async () => {

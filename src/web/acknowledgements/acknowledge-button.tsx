@@ -17,6 +17,8 @@ import { AcknowledgementNotes } from './acknowledgement-notes.tsx';
 import { HandoverForm } from './handover-form.tsx';
 import { Inclusions } from './inclusions.tsx';
 
+type ShownAlert = Pick<AlertView, 'fingerprint' | 'labels'>;
+
 /** Renders nothing if the alert is already acknowledged. */
 export function AcknowledgeAlert({
   alert,
@@ -45,8 +47,10 @@ export function AcknowledgeAlert({
 
 /** Shows who owns an alert's acknowledgement and until when, with its notes and actions. */
 export function AcknowledgedNow({
+  alert,
   by: { id, by, at, until, takenOverAt, included },
 }: {
+  readonly alert: ShownAlert;
   readonly by: Acknowledged;
 }): ReactElement {
   const t = useT();
@@ -68,7 +72,7 @@ export function AcknowledgedNow({
       </span>
       {whole !== undefined && (
         <>
-          <AcknowledgementActions of={whole} />
+          <AcknowledgementActions of={whole} alert={alert} />
           <Inclusions of={whole} />
           <AcknowledgementNotes of={whole} />
         </>
@@ -77,7 +81,13 @@ export function AcknowledgedNow({
   );
 }
 
-export function AcknowledgementActions({ of }: { readonly of: AcknowledgementView }): ReactElement {
+interface ActionsProps {
+  readonly of: AcknowledgementView;
+  /** Set on the page of one alert. */
+  readonly alert?: ShownAlert | undefined;
+}
+
+export function AcknowledgementActions({ of, alert }: ActionsProps): ReactElement {
   const t = useT();
   const [isOpen, setIsOpen] = useState(false);
   const close = (): void => setIsOpen(false);
@@ -91,7 +101,7 @@ export function AcknowledgementActions({ of }: { readonly of: AcknowledgementVie
       >
         {t('handover.open')}
       </ActionButton>
-      <WithdrawButton of={of} />
+      <WithdrawButton of={of} alert={alert} />
       <Dialog opened={isOpen} onClose={close} title={t('handover.title')}>
         <HandoverForm of={of} onClose={close} />
       </Dialog>
@@ -99,23 +109,19 @@ export function AcknowledgementActions({ of }: { readonly of: AcknowledgementVie
   );
 }
 
-/** Withdraws an acknowledgement for all of its alerts, and shows their number. */
-function WithdrawButton({
-  of: { id, by, firing, page },
-}: {
-  readonly of: AcknowledgementView;
-}): ReactElement {
+/** Withdraws an acknowledgement for `alert`, or else for all of its alerts, and shows their number. */
+function WithdrawButton({ of: { id, by, firing, page }, alert }: ActionsProps): ReactElement {
   const t = useT();
-  const withdraw = useUnacknowledge();
-  const label = t('acknowledge.withdraw', { n: Math.max(1, firing) });
+  const withdraw = useUnacknowledge(id);
+  const label = t('acknowledge.withdraw', { n: alert ? 1 : Math.max(1, firing) });
   return (
     <ActionButton
-      on={{ alerts: page }}
+      on={{ alerts: alert ? [alert] : page }}
       className="button button-small"
       aria-label={`${label}: ${visibleText(by)}`}
       disabled={withdraw.isPending}
       onClick={() =>
-        withdraw.mutate([id], {
+        withdraw.mutate(alert?.fingerprint, {
           onSuccess: () => showToast('good', t('acknowledge.withdrawn')),
           onError: (error) => showToast('bad', error.message),
         })

@@ -104,7 +104,9 @@ function AlertDetails({ alert, at }: AlertProps): ReactElement {
       <Annotations of={alert} />
       <div className="alert-columns">
         <div>
-          {alert.acknowledged !== undefined && <AcknowledgedNow by={alert.acknowledged} />}
+          {alert.acknowledged !== undefined && (
+            <AcknowledgedNow alert={alert} by={alert.acknowledged} />
+          )}
           <SuppressedBy detail={alert} heading="h2" />
           <Notifications alert={alert} at={at} />
           <RelatedAlerts alert={alert} />

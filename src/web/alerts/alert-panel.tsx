@@ -99,7 +99,9 @@ function Next({
     return error === null ? <Loading /> : <p className="field-error">{error.message}</p>;
   return (
     <>
-      {detail.acknowledged !== undefined && <AcknowledgedNow by={detail.acknowledged} />}
+      {detail.acknowledged !== undefined && (
+        <AcknowledgedNow alert={detail} by={detail.acknowledged} />
+      )}
       <UnansweredBanner alert={detail} />
       <SuppressedBy detail={detail} />
       <Notifications of={detail} />

@@ -108,7 +108,9 @@ function Explained({ response }: { readonly response: ExplainResponse }): ReactE
       <section className="card">
         <ExplainSummary response={response} />
         <MutedNow response={response} />
-        {response.acknowledged !== undefined && <AcknowledgedNow by={response.acknowledged} />}
+        {response.acknowledged !== undefined && (
+          <AcknowledgedNow alert={response} by={response.acknowledged} />
+        )}
         <div className="explain-head">
           <span className={`badge ${response.fires ? 'badge-critical' : ''}`}>
             {t(response.fires ? 'explain.fires' : 'explain.firesNot')}

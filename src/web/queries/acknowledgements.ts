@@ -63,12 +63,13 @@ export function useUpdateAcknowledgement(
   });
 }
 
-/** Deletes acknowledgements by ID. */
-export function useUnacknowledge(): UseMutationResult<void, Error, readonly string[]> {
+/** Withdraws an acknowledgement, or only the alert with the given fingerprint. */
+export function useUnacknowledge(id: string): UseMutationResult<void, Error, string | undefined> {
   const client = useQueryClient();
+  const path = `${EXT}/acknowledgements/${encodeURIComponent(id)}`;
   return useMutation({
-    mutationFn: async (ids: readonly string[]) => {
-      for (const id of ids) await sendDelete(`${EXT}/acknowledgements/${encodeURIComponent(id)}`);
+    mutationFn: async (fingerprint: string | undefined) => {
+      await sendDelete(fingerprint === undefined ? path : `${path}/alerts/${fingerprint}`);
     },
     // Not awaited: the refetch may unmount the caller, whose callbacks would then never run.
     onSettled: () => {

@@ -157,6 +157,34 @@ export class AcknowledgementsController {
     await this.audit.record(caller, { action: 'acknowledgement withdrawn', target: id, before });
   }
 
+  @Delete(':id/alerts/:fingerprint')
+  @HttpCode(204)
+  @Endpoint({
+    summary: 'Remove one alert from an acknowledgement',
+    role: 'responder',
+    errors: {
+      404: 'No active acknowledgement with this ID covers this firing alert.',
+    },
+  })
+  async removeAlert(
+    @Param('id') id: string,
+    @Param('fingerprint') fingerprint: string,
+    @CurrentCaller() caller: Caller,
+  ): Promise<void> {
+    const covered = this.service.coveredAlerts().get(id) ?? [];
+    const alert = covered.find(({ labels }) => labels.fingerprint === fingerprint);
+    if (alert === undefined)
+      throw ApiError.withCode(404, 'active acknowledgement of this alert not found');
+    caller.checkAlerts([alert]);
+    const ended = await this.service.withdraw(id, covered.length > 1 ? alert : undefined);
+    const before = acknowledgementState(ended);
+    await this.audit.record(caller, {
+      action: 'acknowledgement withdrawn',
+      target: ended.id,
+      before,
+    });
+  }
+
   /** An extension also applies to future alerts. While no alert is firing, they decide for every change. */
   #authorize(id: string, caller: Caller, { isExtension }: { readonly isExtension: boolean }): void {
     const firing = this.service.coveredAlerts().get(id) ?? [];

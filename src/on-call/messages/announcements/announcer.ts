@@ -7,7 +7,7 @@ import { type Steps, TimeSlices } from '../../../base/time-slices.ts';
 import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import { ACK_URL } from '../../../receivers/texts/ack-url.ts';
-import { endMsOf } from '../../acknowledgements/acknowledgement.ts';
+import { type Acknowledgement, endMsOf } from '../../acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../../acknowledgements/acknowledgements.ts';
 import { AckLinks } from '../../acknowledgements/links.ts';
 import type { AcknowledgeConfig } from '../../acknowledgements/schema.ts';
@@ -121,7 +121,7 @@ export class Announcer implements Reloadable<Loaded> {
       nowMs,
     });
     // The log cannot tell: a takeover has the ID of the acknowledgement that was announced before.
-    const unsent = narrow(audiences, (key, id) => events.get(id)?.done.has(key) === false);
+    const unsent = narrow(audiences, (key, { id }) => events.get(id)?.done.has(key) === false);
     return unsent.map((audience) => ({
       audience,
       event: { kind: 'acknowledged' },
@@ -144,7 +144,8 @@ export class Announcer implements Reloadable<Loaded> {
     });
     const unsent = narrow(
       audiences,
-      (key, id) => this.log.has('acknowledged', key, id) && !this.log.has('ended', key, id),
+      (key, { id, splitFrom = id }) =>
+        this.log.has('acknowledged', key, splitFrom) && !this.log.has('ended', key, id),
     );
     return unsent.map((audience) => ({
       audience,
@@ -198,10 +199,10 @@ export class Announcer implements Reloadable<Loaded> {
 /** Keeps the acknowledgements that `isUnsent` selects, and the audiences that have any. */
 function narrow(
   audiences: readonly Audience[],
-  isUnsent: (audienceKey: string, acknowledgementId: string) => boolean,
+  isUnsent: (audienceKey: string, acknowledgement: Acknowledgement) => boolean,
 ): readonly Audience[] {
   return audiences.flatMap((audience) => {
-    const unsent = [...audience.alerts].filter(([{ id }]) => isUnsent(audience.key, id));
+    const unsent = [...audience.alerts].filter(([each]) => isUnsent(audience.key, each));
     return unsent.length === 0 ? [] : { ...audience, alerts: new Map(unsent) };
   });
 }
