@@ -214,6 +214,41 @@ describe('shift notices', () => {
     },
   );
 
+  it('correct it again when the edit is undone', async () => {
+    const engine = await Engine.start(filesOf([HANDOVER]), MONDAY);
+    for (const members of ['carol, bob', 'bob, carol']) {
+      await engine.clock.advance(15 * MINUTE_MS);
+      await engine.reload(filesOf([HANDOVER], WEEKLY.replace('bob, carol', members)));
+    }
+    await engine.clock.advance(15 * MINUTE_MS);
+    expect(textsOf(engine).map((text) => text.split(' ')[0])).toEqual(['bob', 'carol', 'bob']);
+  });
+
+  it('are not corrected back by a replica that still has the previous file', async () => {
+    const cluster = new TestCluster('gossip', filesOf([HANDOVER]));
+    cluster.skip(Date.parse('2036-03-24T08:01:00Z') - cluster.nowMs);
+    const edited = filesOf([HANDOVER], WEEKLY.replace('alice, bob, carol', 'bob, carol, alice'));
+    await cluster.start('a');
+    await cluster.advance(2 * MINUTE_MS);
+    await cluster.start('b', { files: edited });
+    await cluster.advance(10 * MINUTE_MS);
+    expect(cluster.notified).toHaveLength(2);
+  });
+
+  it('reach a member who is on call every day once a week', async () => {
+    const evenings = "start: '2036-03-24T09:00', members: [bob], active_time_intervals: [evening]";
+    const cluster = new TestCluster('gossip', filesOf([REMINDER.replace('3d', '1h')], evenings));
+    cluster.skip(Date.parse('2036-03-24T17:30:00Z') - cluster.nowMs);
+    await cluster.start('a');
+    const days: number[] = [];
+    for (let day = 0; day < 15; day++) {
+      await cluster.advance(MINUTE_MS);
+      if (cluster.notified.splice(0).length > 0) days.push(day);
+      cluster.skip(DAY_MS - MINUTE_MS);
+    }
+    expect(days).toEqual([0, 7, 14]);
+  });
+
   it('are not alerts: they neither mute nor are muted, and confirming acknowledges nothing', async () => {
     const engine = await Engine.start(filesOf([CHECK]), MONDAY);
     await engine.silence('alertname', 'OnCallShift', HOUR_MS);
@@ -392,7 +427,7 @@ describe('a check', () => {
     expect(textsOf(engine)[0]).toContain('could not be sent, or the service did not respond');
   });
 
-  it('is neither sent nor reported until the replica has read the shared database', async () => {
+  it('is neither sent nor reported until a replica with an empty disk has read the shared database', async () => {
     const engine = await Engine.start(filesOf([CHECK]), MONDAY);
     const state = { readAtMs: -Infinity };
     Object.assign(engine.app.get(ClusterConnection), {
@@ -402,6 +437,17 @@ describe('a check', () => {
     state.readAtMs = engine.clock.monotonic();
     await engine.until('07:58:00');
     expect(engine.notified).toEqual(['07:56:05 bob/call OnCallShift']);
+  });
+
+  it('is sent by a replica that restarts while the shared database is unreachable', async () => {
+    const first = await Engine.start(filesOf([REMINDER, CHECK]), MONDAY);
+    await first.until('07:49:00');
+    const engine = await first.crash();
+    Object.assign(engine.app.get(ClusterConnection), {
+      database: stub<DatabaseCluster>({ state: { readAtMs: -Infinity } }),
+    });
+    await engine.until('07:52:00');
+    expect(engine.notified.slice(1)).toEqual(['07:50:00 bob/call OnCallShift']);
   });
 
   it('is not sent more than an hour late', async () => {

@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../base/duration.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, WEEK_MS } from '../../../base/duration.ts';
 import type { TimeMuter } from '../../../muting/time-intervals/time-muter.ts';
 import { contains } from '../../schedules/rotation.ts';
 import type { MemberShift } from './member-shifts.ts';
@@ -14,6 +14,10 @@ const LAST_CHANCE_MS = 5 * MINUTE_MS;
 /** Per shift. Replicas with different configurations would otherwise correct each other without end. */
 const MAX_REVISIONS = 6;
 
+/** A notice covers the shifts that follow short breaks for this long. Daylight saving time can shorten a week. */
+export const MAX_COVERED_MS = WEEK_MS - HOUR_MS;
+const A_MONDAY_MS = Date.UTC(1970, 0, 5);
+
 type AllowedTimes = ReturnType<TimeMuter['recurrence']>;
 
 /** The state of one notice of a schedule. */
@@ -22,6 +26,10 @@ export interface NoticeState {
   readonly config: NoticeConfig;
   /** The current and upcoming shifts, by start time. */
   readonly shifts: readonly MemberShift[];
+  /** Also those of the last `MAX_COVERED_MS`. */
+  readonly recentShifts: readonly MemberShift[];
+  /** When this replica's configuration or overrides last changed. */
+  readonly changedAtMs: number;
   readonly records: readonly NoticeRecord[];
   readonly nowMs: number;
 }
@@ -50,10 +58,10 @@ export function recordOf(
 /** The records of the notices that are due, but not recorded yet. */
 export function newlyDue(state: NoticeState, intervals: TimeMuter): readonly NoticeRecord[] {
   const { schedule, config, shifts, nowMs } = state;
-  const { name: notice, beforeMs, afterBreakMs, confirm } = config;
+  const { name: notice, beforeMs, confirm } = config;
   // The check of an unreachable member becomes overdue, which warns the team of the gap.
   const eligible = shifts.filter(
-    (shift) => shift.breakMs >= afterBreakMs && (!shift.isUnreachable || confirm !== undefined),
+    (shift) => !isCovered(shift, state) && (!shift.isUnreachable || confirm !== undefined),
   );
   const allowed = allowedTimes(config, intervals);
   const isAllowed = allowed.isInside(nowMs);
@@ -95,14 +103,31 @@ export function canceledReminders(state: NoticeState): readonly NoticeRecord[] {
     );
 }
 
+/** Whether an earlier shift's notice covers this one. A member who never has a break gets one for the first shift of each week. */
+function isCovered(shift: MemberShift, { config, recentShifts }: NoticeState): boolean {
+  const followsBreak = ({ breakMs }: MemberShift): boolean => breakMs >= config.afterBreakMs;
+  const weekOf = ({ startsAtMs }: MemberShift): number =>
+    Math.floor((startsAtMs - A_MONDAY_MS) / WEEK_MS);
+  if (followsBreak(shift)) return false;
+  return recentShifts.some((each) => {
+    const earlierMs = shift.startsAtMs - each.startsAtMs;
+    if (each.member !== shift.member || earlierMs <= 0 || earlierMs >= MAX_COVERED_MS) return false;
+    return followsBreak(each) || weekOf(each) === weekOf(shift);
+  });
+}
+
 function isReminder({ beforeMs, confirm }: NoticeConfig): boolean {
   return beforeMs > 0 && confirm === undefined;
 }
 
-/** Whether the reminder of a shift, or a later one to the same member, is no longer true. */
+/** Whether the notice of a shift, or a later one, is no longer true. */
 function isOutdated(record: NoticeRecord, shift: MemberShift, state: NoticeState): boolean {
   const { config, shifts, records, nowMs } = state;
-  if (!isReminder(config)) return false;
+  if (!isReminder(config)) {
+    // Only a later change corrects it again, so that replicas with different files do not keep correcting each other.
+    const last = contains(shift, nowMs) ? outdatedStartNotice(shift.member, state) : undefined;
+    return last !== undefined && last.dueAtMs < state.changedAtMs && config.confirm === undefined;
+  }
   if (record.isCanceled) return true;
   const extensionMs = shift.continues ? 0 : shift.endsAtMs - record.endsAtMs;
   // The extension of a current shift is announced like a shift that starts at the previous end.

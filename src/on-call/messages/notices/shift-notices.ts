@@ -8,7 +8,14 @@ import { ActiveRoster } from '../../../generation/active-roster.ts';
 import { Overrides } from '../../schedules/overrides.ts';
 import { contains, type Period } from '../../schedules/rotation.ts';
 import type { Schedule } from '../../schedules/schedule.ts';
-import { canceledReminders, leadMs, newlyDue, type NoticeState, recordOf } from './due.ts';
+import {
+  canceledReminders,
+  leadMs,
+  MAX_COVERED_MS,
+  newlyDue,
+  type NoticeState,
+  recordOf,
+} from './due.ts';
 import { type MemberShift, memberShifts } from './member-shifts.ts';
 import { type Confirmation, NOTICE_KIND, noticeKey, type NoticeRecord } from './notice-kind.ts';
 import type { NoticeConfig } from '../../schedules/notices-schema.ts';
@@ -31,7 +38,10 @@ export interface ShiftCheck extends OpenNotice {
 
 interface CachedShifts extends Period {
   readonly revision: number;
+  /** When this schedule was first read with this revision of the overrides. */
+  readonly changedAtMs: number;
   readonly shifts: readonly MemberShift[];
+  readonly recentShifts: readonly MemberShift[];
 }
 
 /** The notices that have become due on any replica, and the confirmations of checks. */
@@ -56,6 +66,10 @@ export class ShiftNotices {
     return [...this.roster.current.schedules.values()].filter(
       ({ config: { notices = [] } }) => notices.length > 0,
     );
+  }
+
+  get hasRecords(): boolean {
+    return this.#records.size > 0;
   }
 
   recordDue(schedule: Schedule): void {
@@ -120,24 +134,29 @@ export class ShiftNotices {
     const { name, notices = [] } = schedule.config;
     if (notices.length === 0) return [];
     const nowMs = Math.floor(this.clock.now());
-    const shifts = this.#shiftsOf(schedule, nowMs).filter(({ endsAtMs }) => endsAtMs > nowMs);
+    const { shifts: cached, recentShifts, changedAtMs } = this.#shiftsOf(schedule, nowMs);
+    const shifts = cached.filter(({ endsAtMs }) => endsAtMs > nowMs);
     const all = [...this.#records.values()].filter((record) => record.schedule === name);
     return notices.map((config) => {
       const records = all.filter(({ notice }) => notice === config.name);
-      return { schedule: name, config, shifts, records, nowMs };
+      return { schedule: name, config, shifts, recentShifts, changedAtMs, records, nowMs };
     });
   }
 
-  #shiftsOf(schedule: Schedule, nowMs: number): readonly MemberShift[] {
+  #shiftsOf(schedule: Schedule, nowMs: number): CachedShifts {
     const { revision } = this.overrides;
     const cached = this.#shifts.get(schedule);
-    if (cached?.revision === revision && contains(cached, nowMs)) return cached.shifts;
+    if (cached?.revision === revision && contains(cached, nowMs)) return cached;
     const { notices = [] } = schedule.config;
     const valid = { startsAtMs: nowMs, endsAtMs: nowMs + CACHE_TTL_MS };
     const endsAtMs = valid.endsAtMs + Math.max(...notices.map(leadMs));
     const shifts = memberShifts(this.roster.current, schedule, { ...valid, endsAtMs });
-    this.#shifts.set(schedule, { ...valid, revision, shifts });
-    return shifts;
+    const recent = { startsAtMs: nowMs - MAX_COVERED_MS, endsAtMs };
+    const recentShifts = memberShifts(this.roster.current, schedule, recent);
+    const changedAtMs = cached?.revision === revision ? cached.changedAtMs : nowMs;
+    const result = { ...valid, revision, changedAtMs, shifts, recentShifts };
+    this.#shifts.set(schedule, result);
+    return result;
   }
 }
 
