@@ -102,6 +102,35 @@ describe('an announcement', () => {
     expect(announced(engine)).toEqual([]);
   });
 
+  it('is sent after a restart if it was pending, and only then', async () => {
+    let engine = await start(ANNOUNCING);
+    for (const change of [() => engine.acknowledge('A'), () => takeOver(engine)]) {
+      engine.cut('chat');
+      await change();
+      await engine.clock.advance(90_000);
+      engine.cut('chat', false);
+      for (let i = 0; i < 2; i++) {
+        engine = await engine.crash();
+        await engine.clock.advance(30_000);
+      }
+    }
+    expect(announced(engine)).toEqual(['chat: ann', 'chat: bob']);
+  });
+
+  it('tells of an alert that is withdrawn from its acknowledgement', async () => {
+    const engine = await start(ANNOUNCING, 'A B');
+    await engine.acknowledge('A B');
+    await engine.until('02:03:00');
+    const store = engine.app.get(Acknowledgements);
+    for (const { id } of store.all)
+      for (const alert of [...engine.store.values()].slice(1))
+        await engine.settle(store.withdrawAlert(id, alert, engine.clock.now()));
+    await engine.until('02:04:00');
+    expect(engine.notifications.filter(isAnnouncement).slice(1)).toMatchObject([
+      { event: { kind: 'ended' }, acknowledgements: [{ alerts: [{ status: 'firing' }] }] },
+    ]);
+  });
+
   it('combines the acknowledgements of a storm into one message per minute', async () => {
     const names = Array.from({ length: 50 }, (_, i) => `A${i}`);
     const engine = await start(ANNOUNCING, names.join(' '));

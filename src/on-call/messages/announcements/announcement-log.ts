@@ -33,8 +33,11 @@ const ANNOUNCEMENT_KIND: RecordKind<AnnouncementRecord> = {
   durability: 'disk',
 };
 
-/** An event of an acknowledgement. A handover is identified by the start of its shift. */
-export type Topic = 'acknowledged' | 'ended' | `handover ${number}`;
+/**
+ * An event of an acknowledgement. `acknowledged` is logged when an attempt starts, and `owner` when the attempts have ended,
+ * with the number of takeovers. A handover is identified by the start of its shift.
+ */
+export type Topic = 'acknowledged' | `owner ${number}` | 'ended' | `handover ${number}`;
 
 type Entry = [topic: Topic, audienceKey: string, acknowledgementId: string];
 

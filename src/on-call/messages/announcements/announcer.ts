@@ -11,6 +11,7 @@ import { type Acknowledgement, endMsOf } from '../../acknowledgements/acknowledg
 import { Acknowledgements } from '../../acknowledgements/acknowledgements.ts';
 import { AckLinks } from '../../acknowledgements/links.ts';
 import type { AcknowledgeConfig } from '../../acknowledgements/schema.ts';
+import { lastTakeover } from '../../acknowledgements/updates.ts';
 import { linkedPerson } from '../../acknowledgements/with-ack-link.ts';
 import { AcknowledgementEnds } from '../acknowledgement-ends.ts';
 import type { Generation } from '../../../generation/generation.ts';
@@ -48,6 +49,7 @@ interface Queue {
 @Injectable()
 export class Announcer implements Reloadable<Loaded> {
   #receivers: ReadonlySet<string> = new Set();
+  #hasResumed = false;
 
   constructor(
     acknowledgements: Acknowledgements,
@@ -76,8 +78,10 @@ export class Announcer implements Reloadable<Loaded> {
       if (this.#receivers.size > 0 && isRecent) ended.events.add(acknowledgement.id);
     });
     handovers.onHandover((receiver) => handedOver.events.add(receiver));
-    const announce = (): Promise<unknown> =>
-      Promise.all([owned, handedOver, ended].map((queue) => this.#announce(queue)));
+    const announce = (): Promise<unknown> => {
+      if (!this.#hasResumed && connection.isReady) this.#resume(owned.events, acknowledgements.all);
+      return Promise.all([owned, handedOver, ended].map((queue) => this.#announce(queue)));
+    };
     scheduler.every('announcements', OUTBOX_INTERVAL_MS, announce, { isOptional: () => true });
   }
 
@@ -85,6 +89,14 @@ export class Announcer implements Reloadable<Loaded> {
     return () => {
       this.#receivers = new Set(config.extensions?.acknowledge.announceTo);
     };
+  }
+
+  /** Queues what the previous process may have left unsent. The other events are raised again at every startup. */
+  #resume(events: PendingEvents, all: Iterable<Acknowledgement>): void {
+    this.#hasResumed = true;
+    const sinceMs = this.clock.now() - MAX_WAIT_MS;
+    for (const each of this.#receivers.size > 0 ? all : [])
+      if ((lastTakeover(each) ?? each).atMs >= sinceMs) events.add(each.id);
   }
 
   #queue(
@@ -120,8 +132,7 @@ export class Announcer implements Reloadable<Loaded> {
         [...generation.acknowledgements.allOf(alert, nowMs)].filter(({ id }) => events.has(id)),
       nowMs,
     });
-    // The log cannot tell: a takeover has the ID of the acknowledgement that was announced before.
-    const unsent = narrow(audiences, (key, { id }) => events.get(id)?.done.has(key) === false);
+    const unsent = narrow(audiences, (key, each) => !this.log.has(ownerTopic(each), key, each.id));
     return unsent.map((audience) => ({
       audience,
       event: { kind: 'acknowledged' },
@@ -129,7 +140,8 @@ export class Announcer implements Reloadable<Loaded> {
       // Logged first, so that the end is announced even if it, or a crash, occurs during the request.
       onStart: () => this.#record('acknowledged', audience),
       onDone: () => {
-        for (const id of idsOf(audience)) events.get(id)?.done.add(audience.key);
+        for (const each of audience.alerts.keys())
+          this.log.add(ownerTopic(each), audience.key, each.id);
       },
     }));
   }
@@ -205,6 +217,10 @@ function narrow(
     const unsent = [...audience.alerts].filter(([each]) => isUnsent(audience.key, each));
     return unsent.length === 0 ? [] : { ...audience, alerts: new Map(unsent) };
   });
+}
+
+function ownerTopic({ updates = [] }: Acknowledgement): Topic {
+  return `owner ${updates.filter(({ takenOverFrom }) => takenOverFrom !== undefined).length}`;
 }
 
 function idsOf({ alerts }: Audience): readonly string[] {

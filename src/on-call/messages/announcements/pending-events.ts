@@ -3,11 +3,9 @@ import { MINUTE_MS } from '../../../base/duration.ts';
 
 export const MAX_WAIT_MS = 15 * MINUTE_MS;
 
-export interface PendingEvent {
+interface PendingEvent {
   /** Monotonic. */
   readonly sinceMs: number;
-  /** The keys of the audiences to which this replica makes no further attempt. */
-  readonly done: Set<string>;
 }
 
 export type EventsByKey = ReadonlyMap<string, PendingEvent>;
@@ -18,7 +16,7 @@ interface PendingEventsOptions {
   readonly clock: Pick<Clock, 'monotonic'>;
 }
 
-/** The events of one type that an audience may still be waiting for. They are lost at a restart. */
+/** The events of one type that an audience may still be waiting for. */
 export class PendingEvents {
   readonly #events = new Map<string, PendingEvent>();
   readonly #options: PendingEventsOptions;
@@ -31,7 +29,7 @@ export class PendingEvents {
   add(key: string): void {
     const { limit, onDropped, clock } = this.#options;
     if (this.#events.size >= limit && !this.#events.has(key)) onDropped();
-    else this.#events.set(key, { sinceMs: clock.monotonic(), done: new Set() });
+    else this.#events.set(key, { sinceMs: clock.monotonic() });
   }
 
   get isEmpty(): boolean {
