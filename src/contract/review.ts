@@ -25,10 +25,10 @@ export const reviewRowSchema = model('ReviewRow', 'The counts of a set of alerts
   unconfirmed: integer(
     'Attempts with an unknown outcome, such as a timeout. Not included in `notifications`.',
   ),
-  acknowledged: integer('The firings that were acknowledged.'),
+  acknowledged: integer('The firings that were acknowledged, or included in an acknowledgement.'),
   medianTimeToAcknowledgeMs: optional(
     integer(),
-    'From the start of a firing to its first acknowledgement. Omitted if none was acknowledged.',
+    'From the start of a firing to its first acknowledgement. Included firings do not count. Omitted if no other was acknowledged.',
   ),
   dailyFirings: array(integer(), 'One count for each of `days`.'),
   dailyNotifications: array(integer(), 'One count for each of `days`.'),

@@ -17,6 +17,7 @@ describe('acknowledgementTimes with an audit entry that names only some alerts',
   it('is incomplete once the record has expired', () => {
     expect(finish(acknowledgementTimes([], audit))).toEqual({
       timesMs: new Map([['a', [5]]]),
+      included: new Map(),
       isIncomplete: true,
     });
   });

@@ -1,3 +1,4 @@
+import { TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
 import type { ReviewSort } from '../../contract/review-options.ts';
 import type { ReviewPerson, ReviewRow } from '../../contract/review.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
@@ -17,6 +18,8 @@ interface Sum {
   readonly counts: NotificationCounts;
   readonly dailyFirings: number[];
   readonly acknowledgeDelaysMs: number[];
+  /** Firings that an acknowledgement included. Nobody responded to them, so they have no delay. */
+  included: number;
 }
 
 interface ReviewInput {
@@ -58,13 +61,19 @@ export function* reviewRows({
   }
   yield* forEachInSteps(alerts, ([fingerprint, { sum, periods }]) => {
     const timesMs = acknowledged.timesMs.get(fingerprint)?.toSorted((a, b) => a - b) ?? [];
+    const included = acknowledged.included.get(fingerprint) ?? [];
     for (const { startsMs, endsMs = Infinity } of mergePeriods(periods)) {
       if (startsMs < fromMs || startsMs > toMs) continue;
       const day = calendar.dayOf(startsMs) - firstDay;
       const acknowledgedMs = timesMs.find((atMs) => atMs >= startsMs && atMs <= endsMs);
-      for (const { dailyFirings, acknowledgeDelaysMs } of [sum, total]) {
+      const isIncluded = included.some(
+        (span) => startsMs <= span.toMs + TIME_TOLERANCE_MS && endsMs >= span.fromMs,
+      );
+      for (const each of [sum, total]) {
+        const { dailyFirings, acknowledgeDelaysMs } = each;
         dailyFirings[day] = (dailyFirings[day] ?? 0) + 1;
         if (acknowledgedMs !== undefined) acknowledgeDelaysMs.push(acknowledgedMs - startsMs);
+        else if (isIncluded) each.included++;
       }
     }
   });
@@ -109,7 +118,7 @@ export function rankRows(rows: readonly ReviewRow[], sort: ReviewSort): readonly
 
 function emptySum(values: readonly string[], days: number): Sum {
   const dailyFirings = new Array<number>(days).fill(0);
-  return { values, counts: emptyCounts(days), dailyFirings, acknowledgeDelaysMs: [] };
+  return { values, counts: emptyCounts(days), dailyFirings, acknowledgeDelaysMs: [], included: 0 };
 }
 
 function toRow(sum: Sum, countBy: readonly string[]): ReviewRow {
@@ -119,7 +128,7 @@ function toRow(sum: Sum, countBy: readonly string[]): ReviewRow {
     labels: Object.fromEntries(countBy.map((name, i) => [name, values[i] ?? ''])),
     firings: dailyFirings.reduce((all, count) => all + count, 0),
     ...counts,
-    acknowledged: acknowledgeDelaysMs.length,
+    acknowledged: acknowledgeDelaysMs.length + sum.included,
     ...(acknowledgeDelaysMs.length > 0 && {
       medianTimeToAcknowledgeMs: median(acknowledgeDelaysMs),
     }),

@@ -56,11 +56,15 @@ export function includedSinceMs(
   return latestMs;
 }
 
-export function countIncluded({ inclusions = [] }: Including): number {
-  const fingerprints = inclusions.flatMap(({ alerts, endedAtMs = Infinity }) =>
-    Object.entries(alerts).flatMap(([key, sinceMs]) => (sinceMs <= endedAtMs ? key : [])),
+/** The fingerprints of the included alerts, with the start of their last included firing. */
+export function includedFirings({ inclusions = [] }: Including): readonly [string, number][] {
+  return inclusions.flatMap(({ alerts, endedAtMs = Infinity }) =>
+    Object.entries(alerts).filter(([, sinceMs]) => sinceMs <= endedAtMs),
   );
-  return new Set(fingerprints).size;
+}
+
+export function countIncluded(including: Including): number {
+  return new Map(includedFirings(including)).size;
 }
 
 /** Whether a repeated request asks for what the existing acknowledgement still includes. */

@@ -6,6 +6,7 @@ import { PagesService } from '../../api/ext/incident-actions/pages.service.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { stub } from '../../base/testing/stub.ts';
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
+import { ReviewService } from '../../explain/review/review.service.ts';
 import { TimelineService } from '../../explain/timeline/timeline.service.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
 import { openInclusions } from '../acknowledgements/acknowledgement.ts';
@@ -314,6 +315,29 @@ describe('an acknowledgement that includes new alerts', () => {
     expect(await engine.settle(acknowledge(app, selected, clock.now()))).toBe(id);
     await engine.until('02:10');
     expect(podsSentTo(engine, 'phone')).toEqual([]);
+  });
+
+  it('counts each included firing as acknowledged in the review, but not toward the time to acknowledge', async () => {
+    const { engine } = await acknowledged();
+    const fromMs = engine.clock.now() - HOUR_MS;
+    for (const [from, to] of ['12', '23', '32']) {
+      await engine.clock.advance(5 * MINUTE_MS);
+      replace(engine, from ?? '', to ?? '');
+    }
+    await engine.clock.advance(5 * MINUTE_MS);
+    const period = { fromMs, toMs: engine.clock.now(), timeZone: 'UTC' };
+    const workingHours = { weekdays: [], fromMinute: 0, toMinute: 0 };
+    const query = {
+      ...period,
+      workingHours,
+      countBy: [],
+      conditions: [],
+      receiver: null,
+      sort: 'firings',
+      limit: 1,
+    } as const;
+    const { total } = await engine.settle(engine.app.get(ReviewService).review(query));
+    expect(total).toMatchObject({ firings: 4, acknowledged: 4, medianTimeToAcknowledgeMs: 60_000 });
   });
 
   it('appears in the timeline of an included alert when that fires', async () => {
