@@ -193,7 +193,7 @@ describe('a feed URL with access control', () => {
       expect((await fetch(url.slice(0, -12) + ending)).status).toBe(404);
   });
 
-  it('is revoked with its member, its key or the calendar setting', async () => {
+  it('is revoked with its member, its key, its revision or the calendar setting', async () => {
     const urls = [await urlOf(), await urlOf('dave')];
     const statusesWith = async (extensions: string, keys: readonly string[]): Promise<number[]> => {
       files.writeExtensions(extensions);
@@ -205,6 +205,9 @@ describe('a feed URL with access control', () => {
     expect(await statusesWith(EXTENSIONS.replace('calendar: true', ''), ['link'])).toEqual([
       404, 404,
     ]);
+    const revised = EXTENSIONS.replace('calendar: true', '$&\n    calendar_revision: 1');
+    expect(await statusesWith(revised, ['link'])).toEqual([404, 404]);
+    expect((await fetch(await urlOf())).status).toBe(200);
     expect(await statusesWith(EXTENSIONS, ['new'])).toEqual([404, 404]);
     expect(await statusesWith(EXTENSIONS, ['new', 'link'])).toEqual([200, 200]);
   });

@@ -29,7 +29,7 @@ const noticeDocs: SectionDocs = {
     by: 'Contact method by which the member is notified. Required for people, unless `receiver` is set.',
     receiver: 'Receiver to notify instead of the member.',
     after_break:
-      'Skips a shift that follows a shorter break of its member. At most `4d`. Defaults to `1d`, or to `0s` with `receiver`.',
+      'Skips a shift that follows a shorter break of its member. Without such a break, the member gets one notice a week. At most `4d`. Defaults to `1d`, or to `0s` with `receiver`.',
     active_time_intervals:
       'Postpones the notice until one of these time intervals is active, or the shift starts.',
     confirm: { text: 'Requires the member to confirm the notice.', section: confirmDocs },
@@ -50,6 +50,7 @@ const scheduleDocs: SectionDocs = {
       section: noticeDocs,
     },
     calendar: 'Serves the shifts as iCalendar feeds. Requires `acknowledge.link_key_file`.',
+    calendar_revision: 'Any text. Changing it revokes the URLs of all feeds of the schedule.',
     page_labels:
       'Labels of the alert that [paging this team](incident-actions.md#page-a-team) creates. They must route to its receiver.',
     any_responder_can_page:

@@ -51,6 +51,8 @@ export interface ScheduleConfig {
   readonly substitutes: readonly string[];
   readonly notices?: readonly NoticeConfig[] | undefined;
   readonly hasCalendarFeeds: boolean;
+  /** Signed into the URLs of the feeds. */
+  readonly calendarRevision?: string | undefined;
 }
 
 /** Everyone who can be on call: the members of all rotations, and the substitutes. */
@@ -90,6 +92,7 @@ function scheduleSchema(parser: MatcherParser): Schema<ScheduleConfig | undefine
     substitutes: list(text()),
     notices: noticesSchema(),
     calendar: bool(),
+    calendar_revision: nonEmptyText(),
   };
   return transform(object(shape), (given, report) => {
     if (given === undefined) return undefined;
@@ -107,6 +110,7 @@ function scheduleSchema(parser: MatcherParser): Schema<ScheduleConfig | undefine
       substitutes,
       notices: given.notices,
       hasCalendarFeeds,
+      calendarRevision: given.calendar_revision,
     };
     if (membersOf(schedule).length > MAX_MEMBERS)
       report(`too many members and substitutes in schedule: expected at most ${MAX_MEMBERS}`);

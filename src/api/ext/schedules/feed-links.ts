@@ -56,6 +56,7 @@ function idOf({ config }: Schedule): string {
 }
 
 function signature({ schedule, member }: Feed, key: Secret): string {
-  const signed = `tocsin/calendar ${JSON.stringify([schedule.config.name, member])}`;
+  const { name, calendarRevision = '' } = schedule.config;
+  const signed = `tocsin/calendar ${JSON.stringify([name, member])}${calendarRevision}`;
   return createHmac('sha256', key.reveal()).update(signed).digest('hex').slice(0, 32);
 }
