@@ -55,6 +55,19 @@ describe("a person's fields", () => {
     expect(settingsOf(load({ person: `name: alice, id: '${id}'` }))).toContain(`"${expected}"`);
   });
 
+  it.each([
+    ['https://sms.test/send?to=${person.id}&k={{ .Key }}', '+1 5&a=b', 'to=%2B1%205%26a%3Db&k'],
+    ['https://sms.test/{{ .Key }}?to=${person.id}', '%2B15', 'to=%2B15'],
+    ['https://chat.test/rooms/${person.id}/send', '#ops 50%', '/rooms/%23ops%2050%25/send'],
+    ['https://chat.test/${person.id}', 'T0/B1?key=a', 'https://chat.test/T0/B1?key=a'],
+    ['${person.id}', 'https://chat.test/a?b=c+d', 'https://chat.test/a?b=c+d'],
+  ])('are encoded for their place in %s', (url, id, expected) => {
+    const method = `http_configs: [{ url: '${url}' }]`;
+    const { config } = load({ person: `name: alice, id: '${id}'`, method });
+    const [found] = config.receivers.find(({ contact }) => contact)?.integrations ?? [];
+    expect(found?.kind === 'http' && found.config.url?.reveal()).toContain(expected);
+  });
+
   it('become a number where the key requires one', () => {
     expect(settingsOf(load({ person: "name: alice, id: '-1001'", method: TELEGRAM }))).toContain(
       ':-1001',

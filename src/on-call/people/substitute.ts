@@ -2,6 +2,11 @@ import { isTreeMap, LAST_MAP, Scalar, type Tree } from '../../base/schema/scalar
 
 const REFERENCE = /\$\{person\.([^{}]*)\}/g;
 const TEMPLATE_ACTION = /\{\{[^]*?(?:\}\}|$)/g;
+const URL_PATH = /^https?:\/\/[^/?\s]*[/?]\S*$/i;
+const QUERY_VALUE = /\?.*=[^&]*$/;
+const RESERVED_IN_VALUE = /%(?![\da-f]{2})|[^%]/giu;
+/** A field can be the whole rest of a URL, so `/` and `?` keep their meaning. */
+const RESERVED_IN_PATH = /%(?![\da-f]{2})|[#\s]/giu;
 
 type Path = readonly (string | number)[];
 
@@ -52,7 +57,16 @@ export function substitute(node: Tree, fields: ReadonlyMap<string, string>): Tre
 }
 
 export function substituteText(text: string, fields: ReadonlyMap<string, string>): string {
-  return text.replace(REFERENCE, (_match, field: string) => fields.get(field) ?? '');
+  return text.replace(REFERENCE, (_match, field: string, offset: number) =>
+    encodeFor(text.slice(0, offset).replace(TEMPLATE_ACTION, ''), fields.get(field) ?? ''),
+  );
+}
+
+/** Percent-encodes a field that follows `prefix` in a URL. A field that is already encoded stays as it is. */
+function encodeFor(prefix: string, value: string): string {
+  if (!URL_PATH.test(prefix)) return value;
+  const reserved = QUERY_VALUE.test(prefix) ? RESERVED_IN_VALUE : RESERVED_IN_PATH;
+  return value.toWellFormed().replace(reserved, (character) => encodeURIComponent(character));
 }
 
 /** Only keys that require a number or a boolean read this value. All others read the text. */
