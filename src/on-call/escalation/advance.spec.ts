@@ -17,8 +17,8 @@ type Minutes = readonly [from: number, to: number];
 /** The chain is `chat`, then `call` after 3 minutes, then `backup` after 5. Times are minutes. */
 interface Timetable {
   /**
-   * One character per minute and alert: `.` resolved, `f` firing, `m` muted, `a` acknowledged, and `r` firing when its
-   * acknowledgement has just ended. The last character lasts.
+   * One character per minute and alert: `.` resolved, `f` firing, `m` muted, `a` acknowledged, `u` awaiting a
+   * resend, and `r` firing when its acknowledgement has just ended. The last character lasts.
    */
   readonly alerts: Readonly<Record<string, string>>;
   /** Changes the rule from `chat` to `call`. */
@@ -72,7 +72,11 @@ function alertsAt(minute: number, timetable: Timetable): readonly RuleAlert[] {
     const sinceMs = msOf(past.lastIndexOf('.') + 1);
     const restartedAtMs = past.includes('r') ? msOf(past.lastIndexOf('r')) : -Infinity;
     const { labels } = new AlertBuilder(START_MS).alert({ labels: { alertname: name } });
-    const flags = { isAcknowledged: state === 'a', isMuted: state === 'm' };
+    const flags = {
+      isAcknowledged: state === 'a',
+      isMuted: state === 'm',
+      awaitsResend: state === 'u',
+    };
     const firing = { sinceMs, afterMs: 0, hasEnded: false };
     return [{ fingerprint: name, labels, firing, restartedAtMs, ...flags }];
   });
@@ -212,6 +216,10 @@ const RULES: Record<string, [title: string, given: Timetable, reached: string[]]
   'Grace period': [
     ['an overdue step follows 10 seconds after a restart, and the next one counts from then', { alerts: { A: 'f' }, down: [2, 10] }, ['10:10 call A', '15:10 backup A']],
     ['a reload delays no step that is not overdue', { alerts: { A: 'f' }, reloadAt: 2.9 }, ['3 call A', '8 backup A']],
+  ],
+  Downtime: [
+    ['an overdue step waits until an alert is resent', { alerts: { A: 'ffuuuuuuuuf' }, down: [2, 8] }, ['10 call A', '15 backup A']],
+    ['it is not reached if the alert times out', { alerts: { A: 'ffuuuuuuuu.' }, down: [2, 8] }, []],
   ],
   'Inserted step': [
     ['an overdue one does not postpone the next step', { alerts: { A: 'f' }, insertsCall: true, reloadAt: 6 }, ['6:10 call A', '8 backup A']],

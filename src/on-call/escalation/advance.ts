@@ -147,6 +147,8 @@ class Advance<A extends RuleAlert> {
       return undefined;
     }
     this.#startTimer(from, link.timer, sinceMs, this.#kindAtStart(link, sinceMs));
+    // "Downtime": the timer runs, but is not due until the sender has confirmed one of its alerts.
+    if (waiting.every(({ alert }) => alert.awaitsResend)) return undefined;
     const { resumed } = this.#situation;
     const timer = { rule, sinceMs, from: this.#situation.stateOf(from), arrivals, resumed };
     return { link, alerts: waiting.map(({ alert }) => alert), dueMs: dueMsOf(timer) };

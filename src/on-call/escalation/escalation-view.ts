@@ -4,6 +4,7 @@ import { matchesAll } from '../../labels/matcher.ts';
 import type { EscalationRule, EscalationRules } from '../../notify/escalation-rule.ts';
 import { type EscalationCause, isEscalated } from '../../notify/flush.ts';
 import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
+import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
 import type { Route } from '../../routing/tree/route.ts';
 import { advance } from './advance.ts';
 import type { Link, Step } from './chain.ts';
@@ -24,9 +25,11 @@ export interface UpcomingEscalation {
 /** Read-only access to the facts that the escalator acts on. */
 export class EscalationView {
   readonly #incidents: Incidents;
+  readonly #groups: GroupOperations;
   readonly #deps: EscalationDeps;
 
-  constructor(incidents: Incidents, deps: EscalationDeps) {
+  constructor(incidents: Incidents, groups: GroupOperations, deps: EscalationDeps) {
+    this.#groups = groups;
     this.#incidents = incidents;
     this.#deps = deps;
   }
@@ -46,7 +49,10 @@ export class EscalationView {
     const incident = this.#incidents.existing(group);
     if (incident === undefined) return [];
     const { chain, facts } = incident;
-    const situation = { ...situationOf(incident, undefined, this.#deps), isDryRun: true };
+    const situation = {
+      ...situationOf(incident, undefined, this.#groups, this.#deps),
+      isDryRun: true,
+    };
     return advance(chain, facts, situation)
       .pending.flatMap(({ link: { from, to, rule }, dueMs, alerts }) => {
         if (isStepMuted(to, this.#deps.muters, dueMs)) return [];
@@ -123,6 +129,7 @@ export class EscalationView {
     if (step === undefined) return () => false;
     return (alert) => {
       if (isSkipped(step, alert, this.#deps)) return true;
+      if (group.route.isEscalation && this.#groups.awaitsResend(alert)) return true;
       const incident = group.route.isEscalation ? this.#incidents.existing(group) : undefined;
       return incident !== undefined && !arrivalsAt(incident, step, this.#deps)(alert);
     };

@@ -41,7 +41,7 @@ export class Escalator implements GroupExtension {
 
   attach(groups: GroupOperations): void {
     const incidents = new Incidents(groups, this.#deps);
-    this.#attached = { incidents, groups, view: new EscalationView(incidents, this.#deps) };
+    this.#attached = { incidents, groups, view: new EscalationView(incidents, groups, this.#deps) };
   }
 
   beforeInsert(group: AggregationGroup, alert: Alert): void {
@@ -59,8 +59,9 @@ export class Escalator implements GroupExtension {
     if (incident === undefined) return;
     const wasResolved = held !== undefined && isResolvedAt(held, alert.updatedAtMs);
     if (isNewFiring) this.#noteFlap(incident, alert);
-    // A step may have become due while the alert, or the whole group, was resolved.
-    if (isNewFiring || (!isResolved && (wasResolved || incident.isEmpty)))
+    const wasMissing = wasResolved || (held !== undefined && this.#parts.groups.awaitsResend(held));
+    // A step may have become due while the alert awaited a resend, or it or the whole group was resolved.
+    if (isNewFiring || (!isResolved && (wasMissing || incident.isEmpty)))
       this.incidents.evaluateWithin(incident, 0);
     else if (isResolved && !wasResolved)
       this.incidents.evaluateWithin(incident, RESOLUTION_DELAY_MS);

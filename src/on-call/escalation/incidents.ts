@@ -185,7 +185,7 @@ export class Incidents {
         );
       incident.mayRepair = true;
     }
-    const situation = situationOf(incident, events, this.#deps);
+    const situation = situationOf(incident, events, this.#groups, this.#deps);
     const { incident: facts, reached, pending } = advance(chain, incident.facts, situation);
     incident.facts = facts;
     incident.isEmpty = situation.alerts.length === 0;

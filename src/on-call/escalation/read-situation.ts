@@ -6,6 +6,7 @@ import { hasNotified } from '../../notify/flush-trace.ts';
 import type { Muters } from '../../notify/flush.ts';
 import type { NotifiedFiring } from '../../notify/log-reader.ts';
 import { flushRouteOf } from '../../routing/dispatch/flush-of.ts';
+import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
 import type { Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
 import { type Arrival, type RunningArrival, sharing } from './incident.ts';
@@ -22,6 +23,7 @@ const NO_FLUSHES: Situation['flushes'] = new Map();
 export function situationOf(
   incident: LiveIncident,
   events: IncidentEvents | undefined,
+  groups: GroupOperations,
   deps: EscalationDeps,
 ): Situation<FiringAlert> {
   const { source, chain, resumed } = incident;
@@ -33,9 +35,16 @@ export function situationOf(
     if (isResolvedAt(alert, nowMs)) continue;
     const { labels } = alert;
     const { fingerprint, firing, restartedAtMs } = incidentAlertOf(alert, deps, nowMs);
-    const isAcknowledged = acknowledgements.of(alert, nowMs) !== undefined;
-    const isMuted = isRouteMuted || isAlertMuted(labels, muters, nowMs);
-    alerts.push({ alert, labels, fingerprint, firing, restartedAtMs, isAcknowledged, isMuted });
+    alerts.push({
+      alert,
+      labels,
+      fingerprint,
+      firing,
+      restartedAtMs,
+      isAcknowledged: acknowledgements.of(alert, nowMs) !== undefined,
+      isMuted: isRouteMuted || isAlertMuted(labels, muters, nowMs),
+      awaitsResend: groups.awaitsResend(alert),
+    });
   }
   const states = new Map<Step, LoggedStep>();
   const stateOf = (step: Step): LoggedStep => {

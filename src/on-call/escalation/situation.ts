@@ -23,6 +23,8 @@ export interface RuleAlert extends IncidentAlert {
   readonly isAcknowledged: boolean;
   /** Silenced, inhibited, or outside the time intervals of the route. */
   readonly isMuted: boolean;
+  /** Restored after a downtime that was longer than its lifetime, so it may have resolved. */
+  readonly awaitsResend: boolean;
 }
 
 export interface StepState<A = never> {

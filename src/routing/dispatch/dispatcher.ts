@@ -47,7 +47,7 @@ export class Dispatcher {
       dropped: (running, alerts) => this.#registry.release(running, alerts),
     };
     this.#flusher = new GroupFlusher(options, hooks);
-    options.extension?.attach(groupOperations(this.#context));
+    options.extension?.attach(groupOperations(this.#context, () => this.#restored));
   }
 
   get routes(): RouteTree {
@@ -212,9 +212,9 @@ export class Dispatcher {
    * No group flushes before the last step.
    */
   *restore(saved: SavedGroups, alerts: readonly Alert[]): Steps<void> {
-    const { clock, reconcile, metrics } = this.#options;
+    const { clock, reconcile, extension, metrics } = this.#options;
     const nowMs = clock.now();
-    if (reconcile !== undefined && saved.lastAliveMs !== undefined)
+    if ((reconcile ?? extension) !== undefined && saved.lastAliveMs !== undefined)
       this.#restored = new RestoredAlerts(alerts, saved.lastAliveMs, nowMs, saved.crashedByMs);
     const { promise, resolve } = Promise.withResolvers<undefined>();
     this.#flusher.pause(promise);

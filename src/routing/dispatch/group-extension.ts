@@ -39,6 +39,8 @@ export interface GroupOperations {
   holding(labels: LabelSet): readonly LiveGroup[];
   /** Identifies a route across restarts and replicas. */
   nameOf(route: Route): string;
+  /** See `RestoredAlerts.awaitsResend`. */
+  awaitsResend(alert: Alert): boolean;
   /** Adds alerts to a group of a derived route. A new group flushes immediately. */
   add(route: Route, labels: Pairs, alerts: readonly Alert[]): void;
   /** Removes alerts from a group of a derived route, without a notification. */

@@ -4,8 +4,12 @@ import type { DispatchContext } from './dispatch-context.ts';
 import type { GroupOperations } from './group-extension.ts';
 import type { RunningGroup } from './group-flusher.ts';
 import { withoutGroups } from './membership.ts';
+import type { RestoredAlerts } from './restored-alerts.ts';
 
-export function groupOperations({ options, registry, flusher }: DispatchContext): GroupOperations {
+export function groupOperations(
+  { options, registry, flusher }: DispatchContext,
+  restored: () => RestoredAlerts | undefined,
+): GroupOperations {
   const { index, memberships } = registry;
   const find = (route: Route, labels: Pairs): RunningGroup | undefined => {
     const running = index.get(route.index, labels);
@@ -16,6 +20,7 @@ export function groupOperations({ options, registry, flusher }: DispatchContext)
     all: () => index.values(),
     holding: (labels) => registry.groupsOf(labels),
     nameOf: (route) => registry.nameOf(route),
+    awaitsResend: (alert) => restored()?.awaitsResend(alert, options.clock.now()) === true,
     add(route, labels, alerts) {
       const existing = find(route, labels);
       const running = existing ?? registry.replace(route, labels, flusher);

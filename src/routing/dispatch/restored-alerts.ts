@@ -1,4 +1,5 @@
 import { type Alert, isResolvedAt, MAX_RESENT_LIFETIME_MS } from '../../alerts/alert.ts';
+import { storedIdentity } from '../../alerts/source-identity.ts';
 import type { LoggedState } from '../../notify/log-reader.ts';
 
 /** The current state of a restored alert. */
@@ -35,6 +36,13 @@ export class RestoredAlerts {
 
   isUnconfirmed(alert: Alert, nowMs: number): boolean {
     return this.#unconfirmed.has(alert) && !isResolvedAt(alert, nowMs);
+  }
+
+  /** Whether an unconfirmed alert fires only because the downtime was added to its end. A source may never resend. */
+  awaitsResend(alert: Alert, nowMs: number): boolean {
+    if (!this.isUnconfirmed(alert, nowMs) || storedIdentity(alert) !== '') return false;
+    const lifetimeMs = alert.endsAtMs - this.#startedAtMs;
+    return lifetimeMs <= MAX_RESENT_LIFETIME_MS && lifetimeMs < this.#minDowntimeMs;
   }
 
   /** When an unconfirmed alert had ended at the latest; undefined if it may still be firing. */
