@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Caller } from '../../api/access/caller.ts';
 import { AnswersService } from '../../api/ack/answers.service.ts';
 import { parseQueryString } from '../../api/http/query-string.ts';
+import type { Clock } from '../../base/clock.ts';
 import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
 import { Secret } from '../../base/secret.ts';
 import { stub } from '../../base/testing/stub.ts';
@@ -25,6 +26,7 @@ interface TeamOptions {
   readonly replicas?: readonly string[];
   /** Changes the text of the extensions file. */
   readonly edit?: (extensions: string) => string;
+  readonly editMain?: (main: string) => string;
 }
 
 /** The configuration of config/on-call, with the real call recipe and a mock of Twilio. alice is on call, and bob is her backup. */
@@ -36,15 +38,17 @@ export class ExampleTeam {
 
   private constructor(cluster: TestCluster) {
     this.cluster = cluster;
-    this.twilio = new MockTwilio(cluster.network.clock, this.post);
+    const after: Clock['after'] = (delayMs, run) => cluster.network.clock.after(delayMs, run);
+    this.twilio = new MockTwilio({ now: () => cluster.nowMs, after }, this.post);
   }
 
   static async start({
     transport = TRANSPORTS[0],
     replicas = ['a', 'b', 'c'],
     edit = (text) => text,
+    editMain = (text) => text,
   }: TeamOptions = {}): Promise<ExampleTeam> {
-    const main = exampleFile('alertmanager.yml');
+    const main = editMain(exampleFile('alertmanager.yml'));
     const extensions = edit(exampleFile('extensions.yml'));
     const team = new ExampleTeam(new TestCluster(transport, { main, extensions }));
     // 520 weeks after the start of the rotation.

@@ -14,6 +14,7 @@ export interface PlacedCall {
   readonly to: string;
   readonly atMs: number;
   readonly speech: string;
+  readonly twiml: MockCall;
   readonly statusUrl: string | undefined;
   status: string;
   /** The reply to the key press. */
@@ -29,10 +30,10 @@ export class MockTwilio implements HttpSender {
   listenMs = 12_000;
   losesCallbacks = false;
   readonly #inUse = new Set<string>();
-  readonly #clock: Clock;
+  readonly #clock: Pick<Clock, 'now' | 'after'>;
   readonly #post: PostForm;
 
-  constructor(clock: Clock, post: PostForm) {
+  constructor(clock: Pick<Clock, 'now' | 'after'>, post: PostForm) {
     this.#clock = clock;
     this.#post = post;
   }
@@ -45,16 +46,24 @@ export class MockTwilio implements HttpSender {
       return Promise.resolve({ status: 400, headers: {}, body: '{"code":21211}' });
     const twiml = new MockCall(form.get('Twiml') ?? '');
     const statusUrl = form.get('StatusCallback') ?? undefined;
-    const call = { to, atMs: this.#clock.now(), speech: twiml.heard, statusUrl, status: 'queued' };
+    const call = {
+      to,
+      atMs: this.#clock.now(),
+      speech: twiml.heard,
+      twiml,
+      statusUrl,
+      status: 'queued',
+    };
     this.calls.push(call);
-    void this.#run(call, twiml, behavior);
+    void this.#run(call, behavior);
     return Promise.resolve({ status: 201, headers: {}, body: '{"status":"queued"}' });
   };
 
   redact = (text: string): string => text;
   close = (): Promise<void> => Promise.resolve();
 
-  async #run(call: PlacedCall, twiml: MockCall, behavior: Behavior): Promise<void> {
+  async #run(call: PlacedCall, behavior: Behavior): Promise<void> {
+    const { twiml } = call;
     if (behavior === 'failed' || behavior === 'busy' || this.#inUse.has(call.to)) {
       await this.#sleep(REJECTION_MS);
       call.status = behavior === 'failed' ? behavior : 'busy';

@@ -1,0 +1,229 @@
+// Random alerts, silences, time intervals and key presses. The model knows only what the person on call hears.
+import { expect, it } from '@jest/globals';
+import { ALICE, BOB, ExampleTeam } from '../../app/testing/example-team.ts';
+import type { PlacedCall } from '../../app/testing/mock-twilio.ts';
+import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
+import { SeededRandom } from '../../base/testing/seeded-random.ts';
+import { Silences } from '../../muting/silences/silences.ts';
+import { equal } from '../../muting/silences/testing/a-silence.ts';
+import { msToNs } from '../../state/records/records.ts';
+import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+
+const SEEDS = Number(process.env['SEEDS'] ?? 8);
+const TICK_MS = 10_000;
+const MINUTES = 45;
+/** The example's `group_interval`, and a tick. */
+const FLUSH_MS = MINUTE_MS + TICK_MS;
+/** How long a call can wait for the line after its flush. */
+const QUEUE_MS = 2 * MINUTE_MS;
+const STEPS = [
+  '[{ by: email }, { after: 0s, by: call, repeat_interval: 2m }, { after: 3m, by: call, to: backup }]',
+  '[{ by: call }, { after: 2m, by: call, to: backup, repeat_interval: 2m }]',
+];
+
+/** One firing. Its `instance` label is never reused. */
+interface Firing {
+  readonly labels: { alertname: string; instance: string; severity: string; team: string };
+  readonly startsAtMs: number;
+  endsAtMs: number;
+  silencedUntilMs: number;
+}
+
+/** What key 2 includes. It lasts while its members fire. */
+interface Inclusion {
+  readonly named: Firing;
+  readonly calledAtMs: number;
+  readonly members: Set<Firing>;
+}
+
+class Run {
+  readonly violations: string[] = [];
+  readonly seen = new Set<string>();
+  readonly #firings: Firing[] = [];
+  readonly #answered = new Set<Firing>();
+  readonly #inclusions: Inclusion[] = [];
+  /** The alerts that were open when each call was placed. */
+  readonly #open = new Map<PlacedCall, readonly Firing[]>();
+  readonly #team: ExampleTeam;
+  readonly #random: SeededRandom;
+  readonly #muted: readonly number[];
+
+  /** The route is muted from minute `muted[0]` after noon to `muted[1]`. */
+  constructor(team: ExampleTeam, random: SeededRandom, muted: readonly number[]) {
+    this.#team = team;
+    this.#random = random;
+    this.#muted = muted;
+  }
+
+  async tick(): Promise<void> {
+    this.#changeAlerts();
+    await this.#advance(TICK_MS);
+    for (const call of this.#open.keys())
+      if (call.status === 'queued' && call.reply === undefined && this.#chance(0.2))
+        await this.#press(call);
+    this.#checkIncluded();
+  }
+
+  #changeAlerts(): void {
+    const { nowMs } = this.#team.cluster;
+    if (this.#chance(0.25)) {
+      const alertname = this.#pick(['Crash', 'Crash', 'Down', 'Slow']) ?? '';
+      const instance = `host${this.#firings.length}`;
+      const labels = { alertname, instance, severity: 'critical', team: 'platform' };
+      const firing = { labels, startsAtMs: nowMs, endsAtMs: nowMs + DAY_MS, silencedUntilMs: 0 };
+      this.#firings.push(firing);
+      if (this.#chance(0.1)) this.#silence(firing, DAY_MS);
+      this.#post(firing);
+    }
+    const firing = this.#pick(this.#firing().filter((each) => each.silencedUntilMs <= nowMs));
+    if (firing === undefined) return;
+    if (this.#chance(0.2)) this.#post(Object.assign(firing, { endsAtMs: nowMs }));
+    else if (this.#chance(0.05)) this.#silence(firing, this.#random.next() * 10 * MINUTE_MS);
+  }
+
+  /** Checks each call that is placed meanwhile. */
+  async #advance(ms: number): Promise<void> {
+    const { cluster, twilio } = this.#team;
+    const unanswered = this.#firing().filter((each) => !this.#answered.has(each));
+    await cluster.advance(ms);
+    for (const call of twilio.calls.filter((each) => !this.#open.has(each))) {
+      const open = unanswered.filter(({ silencedUntilMs }) => silencedUntilMs <= call.atMs);
+      this.#open.set(call, open);
+      if (this.#isMutedAt(call.atMs)) this.#fail('called while the route is muted', call);
+      if (open.length === 0) this.#fail('called without an open alert', call);
+    }
+    if (this.#isMutedAt(cluster.nowMs) && unanswered.length > 0) this.seen.add('muted route');
+  }
+
+  async #press(call: PlacedCall): Promise<void> {
+    const { speech, atMs } = call;
+    const key = speech.includes('or 2') && this.#chance(0.7) ? '2' : '1';
+    const counted = 1 + Number(/(\d+) more/.exec(speech)?.[1] ?? 0);
+    const named = this.#firings.find(({ labels }) => speech.includes(` ${labels.instance}.`));
+    const open = this.#open.get(call) ?? [];
+    const before = this.#acknowledged();
+    const reply = call.twiml.press(key, this.#team.post);
+    await this.#team.cluster.advance(0);
+    call.reply = await reply;
+    const added = [...this.#acknowledged().difference(before)];
+    const heard = added.filter((each) => open.includes(each));
+    if (key === '2' && named !== undefined && call.reply.includes('are included')) {
+      this.seen.add('key 2');
+      const members = heard.filter((each) => isAlike(each, named));
+      this.#inclusions.push({ named, calledAtMs: atMs, members: new Set(members) });
+    }
+    // After key 2, the named incident's alerts need not have been counted.
+    const others = heard.filter(
+      (each) => key === '1' || named === undefined || !isAlike(each, named),
+    );
+    if (others.length > counted) this.#fail('acknowledged more alerts than it counted', call);
+    if (new Set(heard.map(({ labels }) => labels.alertname)).size > 1)
+      this.seen.add('combined call');
+    for (const each of heard) this.#answered.add(each);
+  }
+
+  /** Every other acknowledged alert must have joined an incident that a call named, before that ended. */
+  #checkIncluded(): void {
+    for (const firing of this.#acknowledged().difference(this.#answered)) {
+      const inclusion = this.#inclusions.find(
+        ({ named, calledAtMs, members }) =>
+          isAlike(firing, named) &&
+          firing.startsAtMs >= calledAtMs - QUEUE_MS &&
+          [...members].some(({ endsAtMs }) => firing.startsAtMs <= endsAtMs + FLUSH_MS),
+      );
+      if (inclusion === undefined)
+        this.violations.push(`${firing.labels.instance} counts as answered`);
+      else this.seen.add('included alert');
+      inclusion?.members.add(firing);
+      this.#answered.add(firing);
+    }
+  }
+
+  #acknowledged(): ReadonlySet<Firing> {
+    const { firing, parts } = this.#team.replica(0);
+    const acknowledgements = parts.app.get(Acknowledgements);
+    const instances = firing
+      .filter((alert) => acknowledgements.of(alert, this.#team.cluster.nowMs))
+      .map(({ labels }) => labels.get('instance'));
+    return new Set(this.#firings.filter(({ labels }) => instances.includes(labels.instance)));
+  }
+
+  #firing(): readonly Firing[] {
+    return this.#firings.filter(({ endsAtMs }) => endsAtMs > this.#team.cluster.nowMs);
+  }
+
+  #isMutedAt(atMs: number): boolean {
+    const [from = 0, to = 0] = this.#muted;
+    const minute = new Date(atMs).getUTCMinutes();
+    return minute >= from && minute < to;
+  }
+
+  #post({ labels, startsAtMs, endsAtMs }: Firing): void {
+    this.#team.replica(0).post({ labels, annotations: {}, startsAtMs, endsAtMs });
+  }
+
+  #silence(firing: Firing, forMs: number): void {
+    const { nowMs } = this.#team.cluster;
+    firing.silencedUntilMs = nowMs + Math.ceil(forMs);
+    const silence = {
+      id: '',
+      matcherSets: [[equal('instance', firing.labels.instance)]],
+      startsAtNs: msToNs(nowMs),
+      endsAtNs: msToNs(firing.silencedUntilMs),
+      createdBy: 'ann',
+      comment: '',
+      annotations: {},
+    };
+    void this.#team.replica(0).parts.app.get(Silences).set(silence, nowMs);
+  }
+
+  #fail(problem: string, { atMs, speech }: PlacedCall): void {
+    this.violations.push(`${new Date(atMs).toISOString()} ${problem}: ${speech}`);
+  }
+
+  #chance(probability: number): boolean {
+    return this.#random.next() < probability;
+  }
+
+  #pick<T>(items: readonly T[]): T | undefined {
+    return items[Math.floor(this.#random.next() * items.length)];
+  }
+}
+
+function isAlike(a: Firing, b: Firing): boolean {
+  return a.labels.alertname === b.labels.alertname;
+}
+
+async function run(seed: number): Promise<Run> {
+  const random = new SeededRandom(seed);
+  const from = 10 + Math.floor(random.next() * 20);
+  const to = from + 2 + Math.floor(random.next() * 8);
+  const team = await ExampleTeam.start({
+    replicas: ['a'],
+    edit: (text) => text.replace(/&steps\n(?: {8}- .*\n)+/, `&steps ${STEPS[seed % 2]}\n`),
+    editMain: (text) =>
+      `${text.replace('receiver: platform,', '$& mute_time_intervals: [pause],')}
+  - { name: pause, time_intervals: [{ times: [{ start_time: '12:${from}', end_time: '12:${to}' }] }] }`,
+  });
+  team.twilio.behaviors.set(ALICE, 'hang up').set(BOB, 'hang up');
+  const result = new Run(team, random, [from, to]);
+  for (let ms = 0; ms < MINUTES * MINUTE_MS; ms += TICK_MS) await result.tick();
+  await team.kill('a');
+  return result;
+}
+
+it(
+  'calls only for open alerts of an active route, and counts as answered only what a call counted or named',
+  async () => {
+    const violations: string[] = [];
+    const seen = new Set<string>();
+    for (let seed = 1; seed <= SEEDS; seed++) {
+      const result = await run(seed);
+      violations.push(...result.violations.map((each) => `seed ${seed}: ${each}`));
+      for (const each of result.seen) seen.add(each);
+    }
+    expect(violations).toEqual([]);
+    expect(seen).toEqual(new Set(['muted route', 'combined call', 'key 2', 'included alert']));
+  },
+  SEEDS * 15_000,
+);
