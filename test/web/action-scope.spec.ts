@@ -216,7 +216,7 @@ describe("the withdraw button on an alert's page", () => {
     await page.getByRole('button', { name: 'Acknowledge', exact: true }).waitFor();
     await page.goto(world.at('#/acknowledgements'));
     await page
-      .getByRole('row')
+      .getByRole('article')
       .filter({ hasText: 'Both' })
       .getByRole('button', { name: /^Withdraw: / })
       .waitFor();

@@ -106,3 +106,13 @@ it("fills in the name on a person's own link, unless another person is signed in
   const signedIn = await fetch(link, { headers: { 'X-User': 'a.meyer' } });
   expect(await signedIn.text()).toContain('value="alice"');
 });
+
+it('marks a member whose contact method is failing on the On call page', async () => {
+  phones.respond = () => 400;
+  await world.post([{ labels: { alertname: 'Outage' } }]);
+  const { page } = await browser.open(world.at('#/on-call'));
+  const marks = page.locator('.schedule-summary dd > div', { hasText: 'call failing' });
+  await marks.waitFor();
+  expect(await marks.allInnerTexts()).toEqual([expect.stringMatching(/^alice\s+call failing$/)]);
+  await page.close();
+});

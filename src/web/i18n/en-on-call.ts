@@ -18,6 +18,8 @@ export const onCallTexts = {
   'onCall.overrideTitle': 'Add an override to {name}',
   'onCall.overrideText':
     'When the override starts, the member is notified of unacknowledged firing alerts.',
+  'onCall.failingMethods': 'Contact methods',
+  'onCall.methodFailing': '{method} failing',
   'onCall.unreachable': 'Nobody on call: {name} is unreachable',
   'onCall.displayZone': 'Times shown in {zone}',
   'onCall.noBackup': 'None',

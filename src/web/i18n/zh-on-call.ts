@@ -17,6 +17,8 @@ export const onCallTexts = {
   'onCall.override': '添加替班',
   'onCall.overrideTitle': '为 {name} 添加替班',
   'onCall.overrideText': '替班开始时，该成员会收到尚未确认的触发中告警。',
+  'onCall.failingMethods': '联系方式',
+  'onCall.methodFailing': '{method} 发送失败',
   'onCall.unreachable': '无人值班：无法通知 {name}',
   'onCall.displayZone': '显示时区：{zone}',
   'onCall.noBackup': '无',

@@ -8,6 +8,7 @@ import { Dialog } from '../ui/dialog.tsx';
 import { Fact } from '../ui/fact.tsx';
 import { Countdown, DayAndTime } from '../ui/time.tsx';
 import { CheckStatus } from './check-status.tsx';
+import { FailingMethods } from './failing-methods.tsx';
 import { FeedButton } from './feed-button.tsx';
 import { Member } from './member.tsx';
 import { OverrideButton } from './override-button.tsx';
@@ -104,6 +105,7 @@ function CurrentShift({ of }: { readonly of: ScheduleView }): ReactElement {
           ))}
         </Fact>
       )}
+      <FailingMethods members={of.members} />
     </dl>
   );
 }
