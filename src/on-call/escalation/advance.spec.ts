@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { AlertBuilder } from '../../alerts/testing/builders.ts';
 import { createMatcher } from '../../labels/matcher.ts';
@@ -230,6 +231,21 @@ const RULES: Record<string, [title: string, given: Timetable, reached: string[]]
     ['an overdue step follows after 10 seconds', { alerts: { A: 'f' }, migratedAt: 6 }, ['6:10 call A', '11:10 backup A']],
   ],
 };
+
+it('has cases for each rule of the manual that `advance` decides, which names code that exists', () => {
+  const rows = readFileSync('docs/reference/escalation.md', 'utf8').matchAll(
+    /^\| ([\w ]+) \|.*\| (`.*`) \|$/gm,
+  );
+  const rules = new Map(Array.from(rows, ([, name, code]) => [name, code ?? '']));
+  expect(new Set(rules.keys())).toEqual(
+    new Set([...Object.keys(RULES), 'Resolution', 'Route edit']),
+  );
+  const source = globSync('src/on-call/escalation/*.ts')
+    .map((file) => readFileSync(file, 'utf8'))
+    .join();
+  const names = [...rules.values()].flatMap((code) => code.match(/#?\w+(?=`)/g) ?? []);
+  expect(names.filter((name) => !source.includes(` ${name}(`))).toEqual([]);
+});
 
 describe.each(Object.entries(RULES))('the rule "%s"', (_rule, cases) => {
   it.each(cases)('%s', (_title, timetable, expected) => {

@@ -25,12 +25,13 @@ export function dueMsOf(timer: RunningTimer): number {
   );
 }
 
-/** An alert that waits while the person is on another call from us is delivered by the next one. */
+/** "Call in progress": an alert that waits while the person is on another call from us is delivered by the next one. */
 function afterCallInProgress({ rule, from }: RunningTimer, dueMs: number): number {
   if (rule.unless !== 'delivered') return dueMs;
   return Math.min(from.engagedUntilMs + GRACE_MS, dueMs + MAX_CALL_MS);
 }
 
+/** "Handover": the new person gets the full time. */
 function afterHandover({ rule, from }: RunningTimer, dueMs: number): number {
   const restartedDueMs = from.handoverAtMs + rule.afterMs;
   if (rule.unless === 'delivered') return restartedDueMs;
@@ -38,7 +39,7 @@ function afterHandover({ rule, from }: RunningTimer, dueMs: number): number {
   return rule.restartsAtHandover ? Math.min(restartedDueMs, dueMs + rule.afterMs) : dueMs;
 }
 
-/** An alert that was never paused has had its time, so the timer does not wait for the others. */
+/** "Mute": the previous step gets time to notify after a pause, unless one of the alerts was never paused. */
 function afterPause({ rule, arrivals }: RunningTimer, dueMs: number): number {
   const resumedAtMs = earliest(arrivals.map((each) => each.resumedAtMs));
   if (resumedAtMs === undefined || arrivals.some((each) => each.resumedAtMs === undefined))
@@ -46,7 +47,7 @@ function afterPause({ rule, arrivals }: RunningTimer, dueMs: number): number {
   return resumedAtMs + graceMsOf(rule);
 }
 
-/** A restart gives all timers a grace period, and a reload those that were overdue. */
+/** "Grace period": a restart gives all timers a grace period, and a reload those that were overdue. */
 function afterGracePeriod({ rule, resumed }: RunningTimer, dueMs: number): number {
   if (resumed === undefined || (resumed.after === 'reload' && dueMs > resumed.atMs)) return dueMs;
   return resumed.atMs + graceMsOf(rule);

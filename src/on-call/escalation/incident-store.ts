@@ -58,7 +58,7 @@ export class IncidentStore {
       }
   }
 
-  /** Brings in the progress of the alerts that a change of the configuration has moved to this group. */
+  /** "Route edit": brings in the progress of the alerts that a change of the configuration has moved to this group. */
   adopt(incident: LiveIncident): void {
     const arrivalOf = arrivalsAt(incident, incident.chain[0], this.#deps);
     const moved = new Map<string, Alert[]>();

@@ -21,7 +21,7 @@ export class StepGroups {
     this.#deps = deps;
   }
 
-  /** Adds the alerts that the receiver was notified of by a peer, the previous process or an earlier run of the chain. */
+  /** "Resolution": adds the alerts that the receiver was notified of by a peer, the previous process or an earlier run of the chain. */
   fill(incident: LiveIncident, step: Step): void {
     const { source, facts } = incident;
     const log = this.#deps.pipeline.log.notifiedFiring(step.route.options.receiver, source.key);

@@ -8,7 +8,7 @@ import {
 } from '../../../state/records/record-kind.ts';
 import { msToNs } from '../../../state/records/records.ts';
 
-/** An incident that lasts longer is recorded again with its next acknowledged alert. */
+/** After that, the offer of key 2 needs another acknowledged alert. */
 const RETENTION_MS = 5 * DAY_MS;
 
 const answeredSchema = z.object({

@@ -39,7 +39,7 @@ interface Watched extends Pick<Inclusion, 'equal' | 'joinedAfterMs'> {
 }
 
 /**
- * Adds the alerts that join an incident to the acknowledgements that include them, and records the end of the incident.
+ * Adds the alerts that join an incident to the acknowledgements that include them, and records when they have all resolved.
  * Every replica does both, and the versions merge. Everything else sees only an acknowledgement that covers more alerts.
  */
 @Injectable()
