@@ -1,7 +1,7 @@
 import type { Steps } from '../../base/time-slices.ts';
+import { isContradiction, normalizeMatchers } from '../../labels/equivalence.ts';
 import { impliesAll, pinnedValues } from '../../labels/implication.ts';
-import { createMatcher, equalMatchers, type Matcher } from '../../labels/matcher.ts';
-import { allMatchers } from '../../labels/schema.ts';
+import { equalMatchers, type Matcher } from '../../labels/matcher.ts';
 import type { GivenRoute } from '../../routing/tree/schema.ts';
 import type { Path } from '../problem.ts';
 
@@ -32,8 +32,8 @@ export function* unreachableRoutes(root: GivenRoute): Steps<readonly Unreachable
 
   function reasonFor(matchers: readonly Matcher[], path: Path): UnreachableRoute | undefined {
     const constraints = constraintsByLabel(matchers);
-    for (const [label, constraint] of constraints)
-      if (isContradiction(constraint)) return { kind: 'contradiction', label, path };
+    for (const [label, { matchers: onLabel, values }] of constraints)
+      if (isContradiction(onLabel, values)) return { kind: 'contradiction', label, path };
     comparisons += shadows.length;
     if (comparisons > MAX_COMPARISONS) return undefined;
     const shadow = shadows.find(
@@ -52,7 +52,7 @@ export function* unreachableRoutes(root: GivenRoute): Steps<readonly Unreachable
     const outerShadows = shadows.length;
     for (const [index, route] of parent.routes.entries()) {
       const path = [...parentPath, 'routes', index];
-      const own = normalizedMatchers(route);
+      const own = normalizeMatchers(route.matchers);
       const matchers = [...inherited, ...own];
       const reason = reasonFor(matchers, path);
       if (reason === undefined) yield* visit(route, path, matchers);
@@ -67,22 +67,6 @@ export function* unreachableRoutes(root: GivenRoute): Steps<readonly Unreachable
   return found;
 }
 
-/** Gives equivalent matchers one form: `match_re` without its anchors, `.+` as a test for presence, and no `=~".*"`. */
-function normalizedMatchers({ given }: GivenRoute): readonly Matcher[] {
-  const patterns = Object.entries(given.matchRe ?? {}).map(([name, value]) =>
-    createMatcher('=~', name, value),
-  );
-  return [...allMatchers({ ...given, matchRe: undefined }), ...patterns].flatMap((matcher) => {
-    const { operator, name } = matcher;
-    const wildcard = /^\^?(\.[*+])\$?$/.exec(matcher.value)?.[1];
-    if (operator === '=~' && wildcard === '.*') return [];
-    if (operator === '=~' && wildcard === '.+') return [createMatcher('!=', name, '')];
-    return [matcher];
-  });
-}
-
-const NEGATION = { '=': '!=', '!=': '=', '=~': '!~', '!~': '=~' } as const;
-
 /** The matchers on one label, and the values that satisfy them if those are finite. */
 interface Constraint {
   readonly matchers: readonly Matcher[];
@@ -95,15 +79,6 @@ function constraintsByLabel(matchers: readonly Matcher[]): ReadonlyMap<string, C
       Map.groupBy(matchers, ({ name }) => name),
       ([name, onLabel]) => [name, { matchers: onLabel, values: pinnedValues(onLabel, name) }],
     ),
-  );
-}
-
-function isContradiction({ matchers, values }: Constraint): boolean {
-  const conditions = new Set(matchers.map(({ operator, value }) => `${operator} ${value}`));
-  return (
-    values?.length === 0 ||
-    conditions.has('!~ .*') ||
-    matchers.some(({ operator, value }) => conditions.has(`${NEGATION[operator]} ${value}`))
   );
 }
 
