@@ -13,6 +13,7 @@ import { renderAll, RouteLabelRenderer } from './route-labels.ts';
 import type { RenderedRouteLabels } from './route-labels.ts';
 import { SHARED_TEMPLATES } from './shared-templates.ts';
 import type { TemplateSource } from './template-files.ts';
+import { templateFingerprint } from './template-fingerprint.ts';
 import { calledTemplates, undefinedReferences } from './undefined-references.ts';
 import { readJsonData } from './values/json-data.ts';
 import { alertCountOf, DataBuilder, routeLabelsOf } from './values/notification-data.ts';
@@ -166,6 +167,17 @@ export class TemplateLibrary {
       for (const called of calledTemplates(tree)) names.add(called);
     }
     return false;
+  }
+
+  /** Equal for texts that differ only in notation and in the names of the templates that they call. Never throws. */
+  fingerprint(text: string): string {
+    if (!text.includes('{{')) return text;
+    try {
+      return templateFingerprint(this.#textSet(text), '');
+    } catch {
+      // A setting with a syntax error loads, and fails only when it is rendered.
+      return text;
+    }
   }
 
   /**
