@@ -18,6 +18,10 @@ interface Store {
   readonly warnings?: readonly string[];
   /** The longest period that a query may cover. */
   readonly limitS?: number;
+  /** Every query of `up` that ends after this time fails. */
+  readonly upFailsAfterS?: number;
+  /** Whether alerts have a staleness marker between their samples. */
+  readonly isStale?: boolean;
 }
 
 function prometheus({
@@ -26,6 +30,8 @@ function prometheus({
   config = 'global: {}',
   warnings,
   limitS = Infinity,
+  upFailsAfterS = Infinity,
+  isStale = false,
 }: Store): typeof fetch {
   const matrix = (series: typeof alerts, fromS: number, toS: number): Response => {
     if (toS - fromS > limitS)
@@ -47,10 +53,23 @@ function prometheus({
     const param = (name: string): number => Number(/[\d.]+/.exec(searchParams.get(name) ?? ''));
     if (pathname.endsWith('/query'))
       return matrix(alerts, param('time') - param('query'), param('time'));
+    if (searchParams.get('query')?.startsWith('ALERTS{') === true)
+      return matrix(isStale ? [] : [[{}, [param('end') - FROM_S]]], param('end') - 1, param('end'));
+    if (param('end') > FROM_S + upFailsAfterS)
+      return Response.json(
+        { error: 'the number of matching series exceeds 300000' },
+        { status: 422 },
+      );
     if (pathname.endsWith('/query_range')) return matrix([[{}, up]], param('start'), param('end'));
     if (config === null) return new Response('unsupported path', { status: 400 });
     return Response.json({
-      data: { yaml: config, groups: [{ interval: 30, rules: [{ name: 'A' }] }] },
+      data: {
+        yaml: config,
+        groups: [
+          { interval: 30, rules: [{ name: 'A' }, { name: 'B' }, { name: 'Twice' }] },
+          { interval: 120, rules: [{ name: 'Twice' }] },
+        ],
+      },
     });
   };
 }
@@ -76,6 +95,81 @@ describe('from Prometheus', () => {
     ['omits a firing that ended before the period', [-120, 60], ['60..90']],
   ])('%s', async (_, times, expected) => {
     expect(periodsOf(await record({ alerts: [[{}, times]] }))).toEqual(expected);
+  });
+
+  it.each([
+    ['was longer', [...range(0, 3600, 120), 4200, 4320], ['0..3720', '4200..4440']],
+    [
+      'is lowered during a firing',
+      [...range(0, 360, 120), ...range(450, 600), 660],
+      ['0..630', '660..690'],
+    ],
+    [
+      'was shorter',
+      [...range(0, 50, 10), 80, ...range(200, 230, 10)],
+      ['0..60', '80..90', '200..240'],
+    ],
+    ['is raised during a firing', [...range(0, 50, 10), ...range(85, 175)], ['0..205']],
+    [
+      'was longer for a while',
+      [0, 30, 60, ...range(600, 1800, 60), 3000, 3030],
+      ['0..90', '600..1860', '3000..3060'],
+    ],
+    [
+      'is unchanged, and the alert flaps',
+      [0, 30, 90, 150, 210],
+      ['0..60', '90..120', '150..180', '210..240'],
+    ],
+    ['is unchanged, and a reload shifts it', [0, 30, 37, 67, 97, 104, 134], ['0..164']],
+  ])('records a rule whose interval %s', async (_, times, expected) => {
+    expect(periodsOf(await record({ alerts: [[{}, times]] }))).toEqual(expected);
+  });
+
+  it.each([
+    ['its pending samples', { alertstate: 'pending' }],
+    ['another rule with the same interval', { alertname: 'B' }],
+  ])('takes the past interval of a short firing from %s', async (_, labels) => {
+    const alerts = [
+      [labels, [-60, 0, 60]],
+      [{}, [120, 180]],
+    ] as const;
+    expect(periodsOf(await record({ alerts }))).toContain('120..240');
+  });
+
+  it('does not apply the past interval of a rule after that of other rules has changed', async () => {
+    const alerts = [
+      [{}, [0, 120, 240, 1020, 1110]],
+      [{ alertname: 'B' }, [...range(0, 480, 120), ...range(510, 1200)]],
+    ] as const;
+    expect(periodsOf(await record({ alerts }))).toEqual([
+      '0..360',
+      '0..1230',
+      '1020..1050',
+      '1110..1140',
+    ]);
+  });
+
+  it('keeps the firings of an alert that resolves at every other evaluation', async () => {
+    const times = range(0, 900, 60);
+    expect(periodsOf(await record({ alerts: [[{}, times]], isStale: true }))).toEqual(
+      times.map((start) => `${start}..${start + 30}`),
+    );
+  });
+
+  it('splits no firing of a slower rule with the same name', async () => {
+    const alerts = [
+      [{ alertname: 'Twice', severity: 'critical' }, range(0, 900)],
+      [{ alertname: 'Twice', severity: 'warning' }, [300, 420]],
+    ] as const;
+    expect(periodsOf(await record({ alerts }))).toEqual(['0..930', '300..540']);
+  });
+
+  it('only warns if the search for gaps fails, and keeps the gaps that it has found', async () => {
+    const result = await record({ up: range(600, 7200, 60), upFailsAfterS: 3600 });
+    expect([result.code, periodsOf(result)]).toEqual([0, ['60..90']]);
+    expect(result.err).toMatch(
+      /^Warning: no samples.*\nWarning: failed to search for gaps.*exceeds 300000.*\nRecorded/,
+    );
   });
 
   it('infers the interval of an unlisted rule', async () => {
@@ -209,7 +303,7 @@ describe('from Prometheus', () => {
     };
     await runTestCli(COMMAND, { fetch: prometheus({}), io });
     expect(written.slice(-3)).toEqual([
-      '\r\x1b[KRecording: 66%',
+      '\r\x1b[KRecording: 83%',
       '\r\x1b[K',
       'Recorded 1 firing.\n',
     ]);

@@ -1,5 +1,12 @@
-import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
+import { MINUTE_MS } from '../../base/duration.ts';
 import type { Labels } from '../../contract/common.ts';
+import {
+  EvaluationIntervals,
+  type IntervalLookup,
+  MAX_INFERRED_INTERVAL_MS,
+  roundSpacing,
+  type StalenessProbe,
+} from './evaluation-intervals.ts';
 import { MAX_FIRINGS, tooLargeError } from './limits.ts';
 import { type Firing, labelsKey } from './recording.ts';
 
@@ -7,11 +14,8 @@ import { type Firing, labelsKey } from './recording.ts';
 const MAX_SPACING = 1.5;
 /** Prometheus's default `evaluation_interval`. */
 const DEFAULT_INTERVAL_MS = MINUTE_MS;
-/** A longer spacing is more likely the pause between two firings than an evaluation interval, unless it is regular. */
-export const MAX_COMMON_INTERVAL_MS = 5 * MINUTE_MS;
-const MAX_INFERRED_INTERVAL_MS = HOUR_MS;
-/** How much the spacing of evaluations can vary. */
-const JITTER_MS = 1000;
+/** So many evenly spaced samples are one firing, whatever the rule's interval was before and after. */
+const STEADY_SAMPLES = 10;
 
 export interface Series {
   readonly labels: Labels;
@@ -19,110 +23,156 @@ export interface Series {
   readonly timesMs: readonly number[];
 }
 
-/** Consecutive samples with `alertstate="firing"`. */
-interface Run {
-  readonly labels: Labels;
+/** Evenly spaced samples with `alertstate="firing"`: part of one firing, or a firing each. */
+interface Stretch {
   readonly firstMs: number;
   lastMs: number;
-  intervalMs: number;
-  pendingAgainAtMs?: number;
+  samples: number;
+  /** The first pending sample after the last one. */
+  pendingAgainAtMs?: number | undefined;
+}
+
+interface AlertSamples {
+  readonly labels: Labels;
+  readonly stretches: Stretch[];
+  /** Of the last sample, firing or pending. */
+  lastMs: number;
+  lastSpacingMs: number;
+  /** How many spacings in a row were equal to the last one. */
+  streak: number;
 }
 
 /** Turns samples of `ALERTS` into firings, without retaining the samples. */
 export class AlertSeries {
-  readonly #ruleIntervalsMs: ReadonlyMap<string, number>;
-  readonly #inferredIntervalsMs = new Map<string, number>();
-  /** By alert name, the samples that do not show an interval yet. They are sparse, so few. */
-  readonly #undecided = new Map<string, readonly Series[]>();
-  readonly #runs: Run[] = [];
-  readonly #lastRuns = new Map<string, Run>();
+  readonly #intervals: EvaluationIntervals;
+  readonly #alerts = new Map<string, AlertSamples>();
 
-  /** By alert name. The interval of a deleted or unlisted rule is inferred from its samples. */
-  constructor(ruleIntervalsMs: ReadonlyMap<string, number>) {
-    this.#ruleIntervalsMs = ruleIntervalsMs;
+  /** The current intervals, by alert name. */
+  constructor(ruleIntervalsMs: ReadonlyMap<string, readonly number[]>) {
+    this.#intervals = new EvaluationIntervals(ruleIntervalsMs);
   }
 
   /** Takes the series of one time window. Windows must ascend, and may overlap. */
   add(window: readonly Series[]): void {
-    for (const [name, ofRule] of Map.groupBy(window, ({ labels }) => labels['alertname'] ?? '')) {
-      const series = joinSeries([...(this.#undecided.get(name) ?? []), ...ofRule]);
-      const intervalMs = this.#ruleIntervalsMs.get(name) ?? this.#inferInterval(name, series);
-      if (intervalMs === undefined) this.#undecided.set(name, series);
-      else this.#addRule(name, series, intervalMs);
+    let newestMs = 0;
+    for (const [key, states] of Map.groupBy(window, ({ labels }) =>
+      labelsKey(alertLabels(labels)),
+    )) {
+      const alert = this.#alerts.get(key) ?? {
+        labels: alertLabels(states[0]?.labels ?? {}),
+        stretches: [],
+        lastMs: -Infinity,
+        lastSpacingMs: 0,
+        streak: 0,
+      };
+      this.#alerts.set(key, alert);
+      const samples = states
+        .flatMap(({ labels, timesMs }) =>
+          timesMs.map((atMs) => ({ atMs, isFiring: labels['alertstate'] === 'firing' })),
+        )
+        .sort((a, b) => a.atMs - b.atMs);
+      for (const { atMs, isFiring } of samples)
+        if (atMs > alert.lastMs) this.#addSample(alert, atMs, isFiring);
+      newestMs = Math.max(newestMs, alert.lastMs);
     }
-    const undecided = [...this.#undecided.values()].flat().flatMap(({ timesMs }) => timesMs);
-    if (this.#runs.length + undecided.length > MAX_FIRINGS)
-      throw tooLargeError(MAX_FIRINGS, 'firings');
+
+    let stretches = 0;
+    for (const [
+      key,
+      {
+        stretches: { length },
+        lastMs,
+      },
+    ] of this.#alerts) {
+      // No limit counts the alerts that were only pending.
+      if (length === 0 && newestMs - lastMs > MAX_INFERRED_INTERVAL_MS) this.#alerts.delete(key);
+      stretches += length;
+    }
+    // A firing can have more than one stretch.
+    if (stretches > 3 * MAX_FIRINGS) throw tooLargeError(MAX_FIRINGS, 'firings');
   }
 
   /** A firing ends one evaluation after its last sample, unless that evaluation may be yet to come at `toMs`. */
-  firings(toMs: number): Firing[] {
-    for (const [name, series] of this.#undecided) this.#addRule(name, series, DEFAULT_INTERVAL_MS);
-    return this.#runs.map(({ labels, firstMs, lastMs, intervalMs, pendingAgainAtMs }) => ({
-      labels,
-      startsAtMs: firstMs,
-      endsAtMs: toMs - lastMs > MAX_SPACING * intervalMs ? lastMs + intervalMs : undefined,
-      evaluationIntervalMs: intervalMs,
-      pendingAgainAtMs,
-    }));
-  }
-
-  #addRule(name: string, series: readonly Series[], intervalMs: number): void {
-    this.#undecided.delete(name);
-    const alerts = Map.groupBy(series, ({ labels }) => labelsKey(alertLabels(labels)));
-    for (const [key, states] of alerts) this.#addAlert(key, states, intervalMs);
-  }
-
-  #addAlert(key: string, states: readonly Series[], intervalMs: number): void {
-    const samples = states
-      .flatMap(({ labels, timesMs }) => timesMs.map((atMs) => ({ labels, atMs })))
-      .sort((a, b) => a.atMs - b.atMs);
-    let run = this.#lastRuns.get(key);
-    for (const { labels, atMs } of samples) {
-      if (run !== undefined && atMs <= run.lastMs) continue;
-      if (labels['alertstate'] !== 'firing') {
-        if (run !== undefined) run.pendingAgainAtMs ??= atMs;
-      } else if (run !== undefined && atMs - run.lastMs <= MAX_SPACING * intervalMs) {
-        run.lastMs = atMs;
-        run.intervalMs = intervalMs;
-      } else {
-        run = { labels: alertLabels(labels), firstMs: atMs, lastMs: atMs, intervalMs };
-        this.#runs.push(run);
-        this.#lastRuns.set(key, run);
+  async firings(toMs: number, isStale: StalenessProbe): Promise<Firing[]> {
+    const lookup = await this.#intervals.lookup(isStale);
+    const firings: Firing[] = [];
+    for (const alert of this.#alerts.values())
+      for (const { firstMs, lastMs, intervalMs, pendingAgainAtMs } of runsOf(alert, lookup)) {
+        if (firings.length === MAX_FIRINGS) throw tooLargeError(MAX_FIRINGS, 'firings');
+        firings.push({
+          labels: alert.labels,
+          startsAtMs: firstMs,
+          endsAtMs: toMs - lastMs > MAX_SPACING * intervalMs ? lastMs + intervalMs : undefined,
+          evaluationIntervalMs: intervalMs,
+          pendingAgainAtMs,
+        });
       }
+    return firings;
+  }
+
+  #addSample(alert: AlertSamples, atMs: number, isFiring: boolean): void {
+    const spacingMs = roundSpacing(atMs - alert.lastMs);
+    alert.streak = spacingMs === alert.lastSpacingMs ? alert.streak + 1 : 1;
+    this.#intervals.observe(alert.labels, alert.lastMs, atMs, alert.streak);
+    const last = alert.stretches.at(-1);
+    if (!isFiring) {
+      if (last !== undefined) last.pendingAgainAtMs ??= atMs;
+    } else if (last?.lastMs === alert.lastMs && (last.samples === 1 || alert.streak > 1)) {
+      last.lastMs = atMs;
+      last.samples++;
+    } else alert.stretches.push({ firstMs: atMs, lastMs: atMs, samples: 1 });
+    alert.lastMs = atMs;
+    alert.lastSpacingMs = spacingMs;
+  }
+}
+
+/** Samples of consecutive evaluations. */
+interface Run extends Omit<Stretch, 'samples'> {
+  /** At the last sample. */
+  readonly intervalMs: number;
+}
+
+function runsOf({ labels, stretches }: AlertSamples, lookup: IntervalLookup): readonly Run[] {
+  const runs: Run[] = [];
+  for (const stretch of stretches)
+    for (const part of partsOf(stretch, labels['alertname'] ?? '', lookup)) {
+      const last = runs.at(-1);
+      const continues =
+        last !== undefined &&
+        last.pendingAgainAtMs === undefined &&
+        part.firstMs - last.lastMs <= MAX_SPACING * Math.max(last.intervalMs, part.intervalMs);
+      if (continues) runs[runs.length - 1] = { ...part, firstMs: last.firstMs };
+      else runs.push(part);
     }
-  }
-
-  /** The median spacing in this window, or else in the last one that had consecutive samples. */
-  #inferInterval(name: string, series: readonly Series[]): number | undefined {
-    const spacingsMs = series
-      .flatMap(({ timesMs }) => timesMs.map((atMs, i) => atMs - (timesMs[i - 1] ?? atMs)))
-      .filter((ms) => ms > 0)
-      .sort((a, b) => a - b);
-    const shortMs = spacingsMs.filter((ms) => ms <= MAX_COMMON_INTERVAL_MS);
-    const intervalMs =
-      shortMs[(shortMs.length - 1) >> 1] ??
-      this.#inferredIntervalsMs.get(name) ??
-      regularSpacing(spacingsMs);
-    if (intervalMs !== undefined) this.#inferredIntervalsMs.set(name, intervalMs);
-    return intervalMs;
-  }
+  return runs;
 }
 
-/** The shortest of the ascending spacings, if it occurs three times. */
-function regularSpacing([shortestMs = Infinity, , thirdMs = Infinity]: readonly number[]):
-  number | undefined {
-  const isRegular =
-    thirdMs - shortestMs <= JITTER_MS && shortestMs <= MAX_INFERRED_INTERVAL_MS + JITTER_MS;
-  return isRegular ? shortestMs : undefined;
-}
-
-/** Joins the parts of each series, which ascend and may overlap. */
-function joinSeries(parts: readonly Series[]): readonly Series[] {
-  return [...Map.groupBy(parts, ({ labels }) => labelsKey(labels)).values()].map((group) => ({
-    labels: group[0]?.labels ?? {},
-    timesMs: [...new Set(group.flatMap(({ timesMs }) => timesMs))],
-  }));
+/** A steady stretch as a whole, or else each sample. */
+function* partsOf(
+  stretch: Stretch,
+  name: string,
+  { intervalAt, canBeInterval }: IntervalLookup,
+): Iterable<Run> {
+  const { firstMs, lastMs, samples, pendingAgainAtMs } = stretch;
+  const spacingMs = (lastMs - firstMs) / Math.max(1, samples - 1);
+  const roundedMs = roundSpacing(spacingMs);
+  const commonMs = canBeInterval(name, roundedMs) ? roundedMs : undefined;
+  if (samples >= STEADY_SAMPLES && commonMs !== undefined) {
+    const intervalMs = intervalAt(name, lastMs) ?? 0;
+    return yield {
+      ...stretch,
+      intervalMs: roundSpacing(intervalMs) === commonMs ? intervalMs : commonMs,
+    };
+  }
+  for (let i = 0; i < samples; i++) {
+    const atMs = Math.round(firstMs + i * spacingMs);
+    yield {
+      firstMs: atMs,
+      lastMs: atMs,
+      intervalMs: intervalAt(name, atMs) ?? commonMs ?? DEFAULT_INTERVAL_MS,
+      pendingAgainAtMs: i === samples - 1 ? pendingAgainAtMs : undefined,
+    };
+  }
 }
 
 function alertLabels(labels: Labels): Labels {

@@ -1,11 +1,16 @@
 // https://prometheus.io/docs/prometheus/latest/querying/api/
 import { parse as parseYaml } from 'yaml';
 import * as z from 'zod/mini';
+import { MINUTE_MS } from '../../base/duration.ts';
 import { CodedError } from '../../base/errors.ts';
 import type { Labels } from '../../contract/common.ts';
+import { isClassicLabelName } from '../../labels/label-name.ts';
 import type { ApiClient } from '../api-client.ts';
 import type { Series } from './alert-series.ts';
 import type { Period } from './recording.ts';
+
+/** Prometheus's default. VictoriaMetrics takes it from the step of the query. */
+const LOOKBACK_MS = 5 * MINUTE_MS;
 
 const labelsSchema = z.record(z.string(), z.string());
 
@@ -58,15 +63,14 @@ export class PrometheusApi {
     };
   }
 
-  /** By alert name. Of rules with the same name, the longest interval counts, so that no firing is split. */
-  async ruleIntervalsMs(): Promise<ReadonlyMap<string, number>> {
+  /** By alert name. Rules with the same name can have different intervals. */
+  async ruleIntervalsMs(): Promise<ReadonlyMap<string, readonly number[]>> {
     const data = await this.#getOptional('rules?type=alert', rulesSchema);
-    return new Map(
-      data?.groups
-        .filter(({ interval }) => interval > 0)
-        .sort((a, b) => a.interval - b.interval)
-        .flatMap(({ interval, rules }) => rules.map(({ name }) => [name, secondsToMs(interval)])),
-    );
+    const intervalsMs = new Map<string, readonly number[]>();
+    for (const { interval, rules } of data?.groups.filter((each) => each.interval > 0) ?? [])
+      for (const { name } of rules)
+        intervalsMs.set(name, [...new Set(intervalsMs.get(name)).add(secondsToMs(interval))]);
+    return intervalsMs;
   }
 
   /** Starts a second early, because Prometheus 3 excludes the start of a range. */
@@ -78,6 +82,18 @@ export class PrometheusApi {
   queryRange(query: string, { fromMs, toMs }: Period, stepMs: number): Promise<Series[]> {
     const range = { start: `${fromMs / 1000}`, end: `${toMs / 1000}`, step: `${stepMs / 1000}` };
     return this.#matrix('query_range', { query, ...range });
+  }
+
+  /** Unlike a range selector, an evaluation at one time observes staleness markers. False if the query fails. */
+  async isStale(labels: Labels, atMs: number): Promise<boolean> {
+    const matchers = Object.entries(labels)
+      .filter(([name]) => isClassicLabelName(name))
+      .map(([name, value]) => `${name}=${JSON.stringify(value)}`);
+    const query = `ALERTS{${matchers.join(',')}}`;
+    return this.queryRange(query, { fromMs: atMs, toMs: atMs }, LOOKBACK_MS).then(
+      (series) => series.every(({ timesMs }) => timesMs.length === 0),
+      () => false,
+    );
   }
 
   async #matrix(endpoint: string, params: Record<string, string>): Promise<Series[]> {

@@ -4,10 +4,12 @@ import { toTimestamp } from '../../base/time-format.ts';
 import type { Labels } from '../../contract/common.ts';
 import type { ApiClient } from '../api-client.ts';
 import { UsageError } from '../command.ts';
-import { AlertSeries, MAX_COMMON_INTERVAL_MS, type Series } from './alert-series.ts';
+import { AlertSeries, type Series } from './alert-series.ts';
+import { MAX_COMMON_INTERVAL_MS } from './evaluation-intervals.ts';
 import { PrometheusApi } from './prometheus-api.ts';
 import {
   type Firing,
+  GAP_SEARCH_FAILED,
   labelsKey,
   normalizeFirings,
   type Period,
@@ -44,29 +46,22 @@ export async function recordPrometheus(
   // One evaluation before the period shows which alerts were already firing.
   const leadMs = Math.min(
     DAY_MS,
-    Math.max(MAX_COMMON_INTERVAL_MS, ...new Set(intervalsMs.values())),
+    Math.max(MAX_COMMON_INTERVAL_MS, ...new Set([...intervalsMs.values()].flat())),
   );
   const windows = hourlyWindows({ ...period, fromMs: period.fromMs - leadMs });
-  const coveredMs: number[] = [];
   for (const [index, window] of windows.entries()) {
-    onProgress(index / windows.length);
+    onProgress(index / windows.length / 2);
     series.add(await inParts(window, (part) => api.rawSamples('ALERTS', part)));
-    const coverage = await inParts(window, (part) =>
-      api.queryRange(COVERAGE_QUERY, part, COVERAGE_STEP_MS),
-    );
-    coveredMs.push(...coverage.flatMap(({ timesMs }) => timesMs));
   }
+  const gaps = await findGaps(api, windows, period, (share) => onProgress((1 + share) / 2));
 
   const removed = Object.fromEntries(Object.entries(labels).filter(([, value]) => value === ''));
-  const firings = series.firings(period.toMs).map((firing) => ({
+  const recorded = await series.firings(period.toMs, (...alert) => api.isStale(...alert));
+  const firings = recorded.map((firing) => ({
     ...firing,
     labels: { ...config?.externalLabels, ...labels, ...firing.labels, ...removed },
   }));
-  const warnings = [
-    ...gapWarnings(coveredMs, period),
-    ...replicaWarnings(firings),
-    ...api.warnings,
-  ];
+  const warnings = [...gaps, ...replicaWarnings(firings), ...api.warnings];
   if (config === undefined && Object.values(labels).every((value) => value === ''))
     warnings.unshift(
       'external labels may be missing, because /api/v1/status/config is unavailable; set them with --label',
@@ -119,6 +114,29 @@ function* replicaWarnings(firings: readonly Firing[]): Iterable<string> {
     if ([...copies.values()].filter(({ length }) => length > 1).length > copies.size / 2)
       yield `most alerts are recorded once per value of the label ${name}, as from an HA pair; merge them with --label=${name}=`;
   }
+}
+
+/** Returns warnings, also if a query fails: `up` alone can exceed a store's series limit, and the firings are complete without it. */
+async function findGaps(
+  api: PrometheusApi,
+  windows: readonly Period[],
+  period: Period,
+  onProgress: ProgressListener,
+): Promise<readonly string[]> {
+  const coveredMs: number[] = [];
+  for (const [index, window] of windows.entries()) {
+    onProgress(index / windows.length);
+    try {
+      const coverage = await inParts(window, (part) =>
+        api.queryRange(COVERAGE_QUERY, part, COVERAGE_STEP_MS),
+      );
+      coveredMs.push(...coverage.flatMap(({ timesMs }) => timesMs));
+    } catch (error) {
+      const gaps = gapWarnings(coveredMs, { ...period, toMs: window.fromMs });
+      return [...gaps, `${GAP_SEARCH_FAILED}: ${messageOf(error)}`];
+    }
+  }
+  return [...gapWarnings(coveredMs, period)];
 }
 
 /** Samples can resume at any time within the step before a covered one. */

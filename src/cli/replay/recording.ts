@@ -29,6 +29,9 @@ export interface Recording extends Period {
   readonly firings: readonly Firing[];
 }
 
+/** Starts the only warning that does not fail `--strict`: no firing is known to be missing, and recording again would not help. */
+export const GAP_SEARCH_FAILED = 'failed to search for gaps, so outages are not reported';
+
 /** Receives the completed share of the work, from 0 to 1. */
 export type ProgressListener = (share: number) => void;
 
