@@ -1,16 +1,17 @@
 import type { Finding } from '../../cli/replay/replayer.ts';
+import { matchersKey } from '../../labels/equivalence.ts';
 import { matchesAll } from '../../labels/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { membersOf } from '../../on-call/schedules/schema.ts';
 import { isDeclared } from '../../receivers/schema.ts';
 import type { Route } from '../../routing/tree/route.ts';
+import { digestOf } from './digest.ts';
 import type { ReplayConfig } from './replay-config.ts';
 
 /** A part of the configuration, other than a route or an integration, that decides who is notified. */
 interface Definition {
   readonly name: string;
-  /** Compared as JSON. */
-  readonly content: unknown;
+  readonly digest: string;
   /** Whether a change to it can be the cause of the finding. */
   readonly explains: (finding: Pick<Finding, 'firing' | 'reason' | 'person'>) => boolean;
 }
@@ -26,8 +27,8 @@ export function onlyIn(
   side: ReplayConfig,
   other: ReplayConfig,
 ): readonly Definition[] {
-  const known = new Set(section(other, side).map(({ content }) => JSON.stringify(content)));
-  return section(side, other).filter(({ content }) => !known.has(JSON.stringify(content)));
+  const known = new Set(section(other, side).map(({ digest }) => digest));
+  return section(side, other).filter(({ digest }) => !known.has(digest));
 }
 
 export function addsMuting(side: ReplayConfig, other: ReplayConfig): boolean {
@@ -63,7 +64,7 @@ function inhibitRules({ config, locate }: ReplayConfig): readonly Definition[] {
     const { name, location } = locate(['inhibit_rules', index]);
     return {
       name,
-      content: [sourceMatchers, targetMatchers, equal.toSorted()],
+      digest: digestOf([[sourceMatchers, targetMatchers].map(matchersKey), equal.toSorted()]),
       explains: ({ reason }) => reason.location === location,
     };
   });
@@ -72,7 +73,7 @@ function inhibitRules({ config, locate }: ReplayConfig): readonly Definition[] {
 function plannedSilences(side: ReplayConfig): readonly Definition[] {
   return (side.config.extensions?.silences ?? []).map(({ name, matchers, plan }) => ({
     name: `planned silence ${JSON.stringify(name)}`,
-    content: [matchers, plan.kind === 'intervals' ? intervalsOf(plan.names, side) : plan],
+    digest: digestOf([matchers, plan.kind === 'intervals' ? intervalsOf(plan.names, side) : plan]),
     explains: ({ firing }) => matchesAll(matchers, Pairs.of(firing.labels)),
   }));
 }
@@ -85,7 +86,7 @@ function schedules(side: ReplayConfig, other: ReplayConfig): readonly Definition
     const members = membersOf(counterpart ?? schedule);
     return {
       name: `schedule ${JSON.stringify(name)}`,
-      content: [name, location, rotations, substitutes, intervals],
+      digest: digestOf([name, location, rotations, substitutes, intervals]),
       explains: ({ person = '' }) => members.includes(person),
     };
   });
@@ -102,7 +103,7 @@ function escalations(side: ReplayConfig, other: ReplayConfig): readonly Definiti
       );
       return {
         name: `the escalation or on_call of receiver ${JSON.stringify(name)}`,
-        content: [side.rename(name), escalation ?? [onCall, followUps], intervals],
+        digest: digestOf([side.rename(name), escalation ?? [onCall, followUps], intervals]),
         explains: ({ firing }) =>
           side.match(Pairs.of(firing.labels)).some(({ receiver }) => receiver === name),
       };

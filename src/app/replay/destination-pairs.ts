@@ -1,4 +1,7 @@
-import { CONTENT_KEYS, type Destination } from './destinations.ts';
+import { shellQuote } from '../../cli/replay/shell-quote.ts';
+import { RECEIVERS } from '../../receivers/kinds.ts';
+import type { Destination } from './destinations.ts';
+import type { Delivery, Outcome } from './playback.ts';
 import type { ReplayConfig } from './replay-config.ts';
 
 interface DestinationChange {
@@ -37,6 +40,12 @@ export class DestinationPairs {
     return this.#unpairedReceivers.has(a.receiver) && this.#unpairedReceivers.has(b.receiver);
   }
 
+  deliveriesTo({ deliveries }: Outcome, destination: Destination): readonly Delivery[] {
+    return deliveries.filter(({ target }) =>
+      target.destinations.some((each) => this.matches(destination, each)),
+    );
+  }
+
   isNew({ address }: Destination): boolean {
     return !this.#oldAddresses.has(address);
   }
@@ -65,12 +74,13 @@ export function changeOf(before: Destination, after: Destination): DestinationCh
   const keys = [...new Set([...before.settings.keys(), ...after.settings.keys()])].filter(
     (key) => before.settings.get(key) !== after.settings.get(key),
   );
+  const { content } = RECEIVERS[after.kind].keys;
   const paths = keys.map((key) => `${after.path}.${key}`);
   if (!after.usesReceiverName || before.receiver === after.receiver)
-    return { keys: paths, isContentOnly: keys.every((key) => CONTENT_KEYS.has(key)) };
+    return { keys: paths, isContentOnly: keys.every((key) => content.includes(key)) };
   const name =
     after.person !== undefined
       ? `the name of the person or contact method of ${after.path}`
-      : `the receiver name sent by ${after.path} (accept it with --rename)`;
+      : `the receiver name sent by ${after.path} (accept it with --rename=${shellQuote(`${before.receiver}=${after.receiver}`)})`;
   return { keys: [...paths, name], isContentOnly: false };
 }

@@ -2,7 +2,7 @@ import { expect, it } from '@jest/globals';
 import { Secret } from '../../base/secret.ts';
 import { loadConfig } from '../../config/load.ts';
 import { importFromKind } from '../../receivers/import-from-kind.ts';
-import { RECEIVER_KINDS, type ReceiverKind } from '../../receivers/kinds.ts';
+import { RECEIVER_KINDS, type ReceiverKind, RECEIVERS } from '../../receivers/kinds.ts';
 import { listKey } from '../../receivers/schema.ts';
 import type { Sample } from '../../receivers/testing/sample.ts';
 import { type Destination, destinationsOf } from './destinations.ts';
@@ -17,7 +17,7 @@ function load(kind: ReceiverKind, settings: object): readonly Destination[] {
     },
     mode: 'fallback',
   });
-  return config.receivers.flatMap((each) => destinationsOf(each, each.name));
+  return config.receivers.flatMap((each) => destinationsOf(each, each.name, (text) => text));
 }
 
 it.each(RECEIVER_KINDS.filter((kind) => kind !== 'webhook' && kind !== 'email'))(
@@ -35,5 +35,18 @@ it.each(RECEIVER_KINDS.filter((kind) => kind !== 'webhook' && kind !== 'email'))
     });
     expect(same).toEqual(first);
     expect(other?.address).not.toBe(first?.address);
+  },
+);
+
+it.each(RECEIVER_KINDS.filter((kind) => kind !== 'webhook'))(
+  'declares a role only for keys of %s, and only one',
+  (kind) => {
+    const { keys, schema } = RECEIVERS[kind];
+    const declared = (Object.values(keys) as string[][]).flat().sort();
+    expect(declared).toEqual(
+      Object.keys(schema.shape())
+        .filter((key) => declared.includes(key))
+        .sort(),
+    );
   },
 );

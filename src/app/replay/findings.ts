@@ -6,7 +6,7 @@ import type { Destination } from './destinations.ts';
 import { flushesAsEarly, Phases } from './phases.ts';
 import { OVERRUN_MS } from './play.ts';
 import type { Delivery, Outcome, Playback, Target } from './playback.ts';
-import { whyDelayed, whyNotNotified, whyRepeated } from './reasons.ts';
+import { whyDelayed, whyNotified, whyNotNotified, whyRepeated } from './reasons.ts';
 import type { LocatedRoute, ReplayConfig } from './replay-config.ts';
 
 /** The default `group_interval`. Any change to a group can shift its flushes by this much. */
@@ -19,11 +19,11 @@ const TOLERATED_REPEATS = 5;
 /** A finding for one destination. */
 export interface Difference extends Pick<
   Finding,
-  'kind' | 'reason' | 'effect' | 'delayMs' | 'isNewDestination' | 'isInReceiver'
+  'kind' | 'reason' | 'effect' | 'delayMs' | 'isNewDestination' | 'isTooBroad' | 'isInReceiver'
 > {
   /** In the new configuration. */
   readonly outcome: Outcome;
-  /** With `destination`, from the new configuration for a gain, and otherwise from the old one. */
+  /** With `destination`, from the new configuration for `gained` and `more-notifications`, and otherwise from the old one. */
   readonly target: Target;
   readonly destination: Destination;
 }
@@ -31,7 +31,7 @@ export interface Difference extends Pick<
 type Verdict = Omit<Difference, 'outcome' | 'target' | 'destination'>;
 
 /** A firing in the old and the new configuration. */
-type Outcomes = Readonly<Record<'before' | 'after', Outcome>>;
+export type Outcomes = Readonly<Record<'before' | 'after', Outcome>>;
 
 /** Compares what two configurations did with each firing and destination. */
 export class Comparison {
@@ -58,7 +58,8 @@ export class Comparison {
       for (const verdict of this.#compare(outcome, delivery, destination))
         yield { ...verdict, outcome, target: delivery.target, destination };
     for (const [{ target }, destination] of this.#notified(outcome)) {
-      const gain = this.#gain(before, target, destination);
+      const gain =
+        this.#gain(before, target, destination) ?? this.#duplicate(outcomes, target, destination);
       if (gain !== undefined) yield { ...gain, outcome, target, destination };
     }
   }
@@ -70,14 +71,8 @@ export class Comparison {
         for (const destination of delivery.target.destinations) yield [delivery, destination];
   }
 
-  #deliveriesTo({ deliveries }: Outcome, destination: Destination): readonly Delivery[] {
-    return deliveries.filter(({ target }) =>
-      target.destinations.some((each) => this.#pairs.matches(destination, each)),
-    );
-  }
-
   *#compare(after: Outcome, old: Delivery, destination: Destination): Iterable<Verdict> {
-    const deliveries = this.#deliveriesTo(after, destination);
+    const deliveries = this.#pairs.deliveriesTo(after, destination);
     const change = this.#change(deliveries, destination);
     if (change !== undefined) yield change;
 
@@ -128,16 +123,31 @@ export class Comparison {
   }
 
   #gain(before: Outcome, target: Target, destination: Destination): Verdict | undefined {
-    const deliveries = this.#deliveriesTo(before, destination);
+    const deliveries = this.#pairs.deliveriesTo(before, destination);
     if (deliveries.some(({ notifiedAtMs }) => notifiedAtMs !== undefined)) return undefined;
     const gain = { kind: 'gained', isNewDestination: this.#pairs.isNew(destination) } as const;
     if (deliveries.length === 0 && this.#isUnpaired(this.#old, before, target, destination))
       return { ...gain, reason: { message: `${destination.name} is added` }, isInReceiver: true };
-    const { message, location } = whyNotNotified(this.#old, before, target, deliveries.length > 0);
-    const reason = { message: `in the old configuration, ${message}`, location };
+    const reason = whyNotified(this.#old, before, target, deliveries.length > 0);
     if (this.#oldPhases.openRoutes(before, target, destination).length === 0)
       return { ...gain, reason };
     return { kind: 'timing', effect: 'gained', reason };
+  }
+
+  /** An entry that was copied without changing its address. */
+  #duplicate(
+    { before, after }: Outcomes,
+    target: Target,
+    destination: Destination,
+  ): Verdict | undefined {
+    if (target.isEscalation || this.#pairs.counterpartOf(destination) !== undefined)
+      return undefined;
+    const countIn = (outcome: Outcome): number =>
+      this.#pairs.deliveriesTo(outcome, destination).filter((each) => !each.target.isEscalation)
+        .length;
+    if (countIn(after) <= Math.max(1, countIn(before))) return undefined;
+    const message = `${destination.name} is added, with the address of another entry that is also notified`;
+    return { kind: 'more-notifications', reason: { message }, isInReceiver: true };
   }
 
   /** Whether `config` routes the firing to the same receiver, which has integrations but lacks this destination. */
@@ -150,7 +160,7 @@ export class Comparison {
     return (
       this.#pairs.counterpartOf(destination) === undefined &&
       (config.destinations.get(destination.receiver) ?? []).length > 0 &&
-      this.#deliveriesTo(outcome, destination).length === 0 &&
+      this.#pairs.deliveriesTo(outcome, destination).length === 0 &&
       config.match(Pairs.of(outcome.firing.labels)).some((each) => each.receiver === route.receiver)
     );
   }

@@ -14,6 +14,7 @@ import { Router } from '../../generation/router.ts';
 import type { VirtualServer } from '../virtual/virtual-server.ts';
 import { type Destination, integrationPath } from './destinations.ts';
 import {
+  alertNameOf,
   type Delivery,
   type Mute,
   NO_COUNTS,
@@ -89,6 +90,7 @@ export class FlushObserver {
     }
     if (unmuted.length === 0) return;
 
+    let byName: ReadonlyMap<string, readonly Outcome[]> | undefined;
     // Nothing fails or waits, so a notification has exactly the unmuted alerts of its flush.
     for (const { integration, index, kind, reason } of report.integrations) {
       const key = `${integration}[${index}]`;
@@ -101,7 +103,12 @@ export class FlushObserver {
       const isContinuation = reason !== 'first notification' && reason !== 'new alerts added';
       for (const outcome of unmuted) {
         const delivery = this.#deliveryOf(outcome, target, flush, isContinuation);
-        if (kind === 'sent') addNotification(delivery, nowMs, reason === 'repeat interval elapsed');
+        if (kind !== 'sent') continue;
+        addNotification(delivery, nowMs, reason === 'repeat interval elapsed');
+        if (nowMs > this.#request.recording.toMs) continue;
+        byName ??= Map.groupBy(unmuted, alertNameOf);
+        delivery.share += 1 / unmuted.length;
+        delivery.shareOfAlertName += 1 / (byName.get(alertNameOf(outcome))?.length ?? 1);
       }
       if (kind === 'sent') this.#count(target, nowMs);
     }
@@ -134,6 +141,8 @@ export class FlushObserver {
       longestGapMs: 0,
       notifications: 0,
       repeats: 0,
+      share: 0,
+      shareOfAlertName: 0,
       mute: undefined,
     };
     deliveries.push(delivery);

@@ -30,6 +30,10 @@ export interface Delivery {
   notifications: number;
   /** The notifications that only `repeat_interval` caused. */
   repeats: number;
+  /** Each notification is divided among its firings, so that the shares of all firings add up to the number of notifications. */
+  share: number;
+  /** Likewise, among the firings with the same alert name. */
+  shareOfAlertName: number;
   /** The last mute after the first flush. */
   mute: Mute | undefined;
 }
@@ -65,6 +69,10 @@ export const NO_COUNTS: Counts = {
   escalations: 0,
   offHoursEscalations: 0,
 };
+
+export function alertNameOf({ firing }: Outcome): string {
+  return firing.labels['alertname'] ?? '';
+}
 
 /** Ignores the person and the contact method. */
 export function isSameReceiver(a: Target, b: Target): boolean {

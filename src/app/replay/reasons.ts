@@ -26,8 +26,7 @@ export function whyNotNotified(
   const candidates = config
     .match(labels)
     .filter(({ receiver }) => receiver === target.route.receiver);
-  const route =
-    candidates.find((each) => each.route.key === target.route.route.key) ?? candidates[0];
+  const route = candidates.find((each) => each.key === target.route.key) ?? candidates[0];
   if (route === undefined) return whyNotRouted(config, labels, target.route);
   const empty = target.isEscalation ? undefined : whyEmpty(config, route);
   if (empty !== undefined) return empty;
@@ -54,6 +53,26 @@ export function whyNotNotified(
     message: `${outcome.firing.endsAtMs === undefined ? 'the replay ends' : 'resolves'} before the next flush of ${timersOf(route)}`,
     location: route.location,
   };
+}
+
+/** Why only the new configuration, which has `target`, notifies it. `outcome` belongs to `old`. */
+export function whyNotified(
+  old: ReplayConfig,
+  outcome: Outcome,
+  target: Target,
+  isDeduplicated: boolean,
+): Reason {
+  const { route } = target;
+  const { message, location } = whyNotNotified(old, outcome, target, isDeduplicated);
+  const before = `in the old configuration, ${message}`;
+  const isRouteOf = ({ receiver }: LocatedRoute): boolean => receiver === route.receiver;
+  if (isDeduplicated || old.match(Pairs.of(outcome.firing.labels)).some(isRouteOf))
+    return { message: before, location };
+  const matchers = chainOf(route).flatMap((each) => each.route.matchers);
+  const now = `${route.name} ${matchers.length > 0 ? `matches {${matchers.join(', ')}}` : 'has no matchers'}`;
+  return counterpartOf(route, old) === undefined
+    ? { message: now, location: route.location }
+    : { message: `${now}; ${before}`, location };
 }
 
 /** `outcome` and `delivery` belong to `config`. `earlier` is the target in the other configuration. */
@@ -127,7 +146,7 @@ function whyNotRouted(config: ReplayConfig, labels: Pairs, wanted: LocatedRoute)
 function counterpartOf(wanted: LocatedRoute, { routes }: ReplayConfig): LocatedRoute | undefined {
   const candidates = routes.filter(({ receiver }) => receiver === wanted.receiver);
   return (
-    candidates.find(({ route }) => route.key === wanted.route.key) ??
+    candidates.find(({ key }) => key === wanted.key) ??
     candidates.find(({ path }) => path === wanted.path) ??
     (candidates.length === 1 ? candidates[0] : undefined)
   );
@@ -200,8 +219,12 @@ function whyEmpty({ config, locate }: ReplayConfig, route: LocatedRoute): Reason
   };
 }
 
-function timersOf({ name, route: { options } }: LocatedRoute): string {
+export function timersOf({ name, route: { options } }: LocatedRoute): string {
   return `${name}: group_wait ${formatPromDuration(options.groupWaitMs)}, group_interval ${formatPromDuration(options.groupIntervalMs)}`;
+}
+
+export function groupByOf({ route: { options } }: LocatedRoute): string {
+  return `[${options.groupByAll ? '...' : [...options.groupBy].join(', ')}]`;
 }
 
 function quote(text: string): string {

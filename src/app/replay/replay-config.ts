@@ -16,13 +16,15 @@ import {
 import { rotationWarnings } from '../../config/warnings/rotations.ts';
 import { scheduleGapWarnings } from '../../config/warnings/schedule-gaps.ts';
 import { templateWarnings } from '../../config/warnings/templates.ts';
+import { matchersKey } from '../../labels/equivalence.ts';
 import { matcherModeOf } from '../../labels/matcher-parser.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
 import { type Route, RouteTree } from '../../routing/tree/route.ts';
 import { readTemplateFiles } from '../../templates/template-files.ts';
 import { type ConfigFactory, offlineConfig } from '../virtual/offline-config.ts';
-import { type Destination, destinationsOf, digestOf } from './destinations.ts';
+import { type Destination, destinationsOf } from './destinations.ts';
+import { digestOf, type TemplateResolver } from './digest.ts';
 
 /** A node of the main file. */
 interface Place {
@@ -35,6 +37,8 @@ interface Place {
 
 export interface LocatedRoute extends Place {
   readonly route: Route;
+  /** Like `route.key`, but equal for equivalent matchers. */
+  readonly key: string;
   /** After renames. */
   readonly receiver: string;
   /** The root comes first. */
@@ -54,8 +58,9 @@ export interface ReplayConfig {
   readonly unplayed: ReadonlyMap<string, string>;
   /** The warnings of `check-config --skip-secret-files`, at the end of the recording. */
   readonly warnings: readonly ConfigWarning[];
-  /** The texts of the template files. */
-  readonly templates: string;
+  /** Whether each pattern of `templates`, as written, matches a file. */
+  readonly templatePatterns: ReadonlyMap<string, boolean>;
+  readonly resolveTemplates: TemplateResolver;
   readonly match: (labels: Pairs) => readonly LocatedRoute[];
   readonly locate: (path: Path) => Place;
   readonly rename: (receiver: string) => string;
@@ -92,7 +97,9 @@ export async function loadReplayConfig(
   const tree = new RouteTree(config.route);
   const routes = new Map<Route, LocatedRoute>();
   const visit = (route: Route, path: Path, ancestors: readonly LocatedRoute[]): void => {
-    const located = { ...locate(path), route, receiver: rename(route.options.receiver), ancestors };
+    const key = (ancestors.at(-1)?.key ?? '') + matchersKey(route.matchers);
+    const receiver = rename(route.options.receiver);
+    const located = { ...locate(path), route, key, receiver, ancestors };
     routes.set(route, located);
     for (const [index, child] of route.routes.entries())
       visit(child, [...path, 'routes', index], [...ancestors, located]);
@@ -101,11 +108,18 @@ export async function loadReplayConfig(
   const match: ReplayConfig['match'] = (labels) =>
     tree.match(labels).flatMap((route) => routes.get(route) ?? []);
   const written = loadAsWritten(options);
+  const resolveTemplates: TemplateResolver = (text) => library.fingerprint(text);
   const destinations = new Map(
-    written.receivers.map((each) => [rename(each.name), destinationsOf(each, rename(each.name))]),
+    written.receivers.map((each) => [
+      rename(each.name),
+      destinationsOf(each, rename(each.name), resolveTemplates),
+    ]),
   );
-  const sources = await readTemplateFiles(config.templates, new NodeTemplateFiles());
-  const templates = JSON.stringify(sources.map(({ text }) => text));
+  const templatePatterns = new Map<string, boolean>();
+  for (const [index, pattern] of config.templates.entries()) {
+    const sources = await readTemplateFiles([pattern], new NodeTemplateFiles());
+    templatePatterns.set(written.templates[index] ?? pattern, sources.length > 0);
+  }
   const receivers = new Map(config.receivers.map((each) => [each.name, each]));
   return {
     config,
@@ -115,7 +129,8 @@ export async function loadReplayConfig(
     destinations,
     unplayed: unplayedSections(written),
     warnings,
-    templates,
+    templatePatterns,
+    resolveTemplates,
     match,
     locate,
     rename,

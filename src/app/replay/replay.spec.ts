@@ -1,6 +1,3 @@
-import { mkdtempDisposable, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import type { CliResult } from '../../cli/testing/run-cli.ts';
 import { at, type Comparison, firing, runCompare } from './testing/compare.ts';
@@ -415,20 +412,6 @@ describe('limits of the result', () => {
     ],
   ])('names %s that the recording does not test', async (_, files, text) => {
     expect((await compare({ files })).out).toContain(`does not test\n  ${text}`);
-  });
-
-  it('names a destination whose template file is changed', async () => {
-    await using directory = await mkdtempDisposable(join(tmpdir(), 'tocsin-templates-'));
-    const configWith = async (channel: string): Promise<string> => {
-      const file = join(directory.path, channel);
-      await writeFile(file, `{{ define "channel" }}${channel}{{ end }}`);
-      const slack = `slack_configs: [{ api_url: 'http://s', channel: '{{ template "channel" . }}' }]`;
-      return `${withReceiver(slack)}templates: ['${file}']`;
-    };
-    const { out } = await compare({
-      files: { old: await configWith('a'), new: await configWith('b') },
-    });
-    expect(out).toContain('receiver "db" takes the address of slack_configs[0] from a template');
   });
 
   it('reports only the warnings that the change adds', async () => {

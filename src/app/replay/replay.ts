@@ -1,6 +1,5 @@
 import type { Counts, Load, ReplayRequest, ReplayResult } from '../../cli/replay/replayer.ts';
 import { didYouMean } from '../../cli/suggestion.ts';
-import { formatWarning } from '../../config/problem.ts';
 import { isDeclared } from '../../receivers/schema.ts';
 import { DestinationPairs } from './destination-pairs.ts';
 import { Comparison, findingsOf, unnotified } from './findings.ts';
@@ -9,6 +8,7 @@ import { play } from './play.ts';
 import { NO_COUNTS, type Outcome, type Playback } from './playback.ts';
 import { loadReplayConfig, type ReplayConfig } from './replay-config.ts';
 import { untestedChanges } from './untested-changes.ts';
+import { markBroadGains, storms } from './volume.ts';
 
 /** The `Replayer`. Tests replace `playOf` to play an unchanged configuration only once. */
 export async function replay(request: ReplayRequest, playOf = play): Promise<ReplayResult> {
@@ -33,6 +33,7 @@ export async function replay(request: ReplayRequest, playOf = play): Promise<Rep
           shiftedFirings: 0,
           untestedChanges: [],
           configWarnings: [],
+          sharesTemplateFiles: false,
         }),
     receivers: loadsOf(old?.receivers, now.receivers),
     people: loadsOf(old?.people, now.people),
@@ -50,13 +51,21 @@ function compare(
   const pairs = new DestinationPairs(old.config, now.config);
   const comparison = new Comparison(old.config, now.config, pairs, toMs);
   const outcomes = now.outcomes.map((after, i) => ({ before: old.outcomes[i] ?? after, after }));
-  const differences = outcomes.map((each) => [...comparison.differences(each)]);
+  const ofFirings = outcomes.flatMap((each) => [...comparison.differences(each)]);
+  const differences = [
+    ...markBroadGains(ofFirings, now.outcomes),
+    ...storms(outcomes, pairs, ofFirings),
+  ];
+  const byOutcome = Map.groupBy(differences, ({ outcome }) => outcome);
   return {
-    findings: differences.flatMap(findingsOf),
+    findings: now.outcomes.flatMap((outcome) => findingsOf(byOutcome.get(outcome) ?? [])),
     shiftedFirings: outcomes.filter(({ before, after }) => timesOf(before) !== timesOf(after))
       .length,
-    untestedChanges: untestedChanges(old.config, now, pairs, differences.flat()),
-    configWarnings: newWarnings(old.config.warnings, now.config.warnings).map(formatWarning),
+    untestedChanges: untestedChanges(old.config, now, pairs, differences),
+    configWarnings: newWarnings(old.config.warnings, now.config.warnings),
+    sharesTemplateFiles: now.config.config.templates.some((pattern) =>
+      old.config.config.templates.includes(pattern),
+    ),
   };
 }
 

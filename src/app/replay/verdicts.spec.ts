@@ -4,7 +4,7 @@ import type { CliResult } from '../../cli/testing/run-cli.ts';
 import { play } from './play.ts';
 import type { Playback } from './playback.ts';
 import { replay } from './replay.ts';
-import { runCompare } from './testing/compare.ts';
+import { runCompare, suggestedFlags } from './testing/compare.ts';
 import { STACK_CONFIG, STACK_EXTENSIONS, STACK_FIRINGS } from './testing/kube-prometheus-stack.ts';
 
 type Replacement = readonly [from: string | RegExp, to: string];
@@ -173,6 +173,31 @@ const MISTAKES: readonly (readonly [string, Files, RegExp])[] = [
     /group_by.*"alert_name"/,
   ],
   [
+    'group_interval in seconds instead of minutes',
+    edit(['group_interval: 5m', 'group_interval: 5s']),
+    /group_interval 5m -> 5s/,
+  ],
+  [
+    'grouping by all labels',
+    edit(pagerOption("group_by: ['...']")),
+    /group_by \[namespace] -> \[...]/,
+  ],
+  [
+    'a swap of routes that match the same alerts',
+    edit([/( {4}- receiver: pager\n.*\n.*\n.*\n)([^]*falco]\n)/, '$2$1']),
+    /pager: PaymentErrors.*matches first/s,
+  ],
+  [
+    'a copied integration with the same channel',
+    edit(["- { channel: '#incidents' }", '$&\n      $&']),
+    /slack_configs\[1] is added, with the address of another entry/,
+  ],
+  [
+    'a template path that does not exist',
+    edit(['route:', 'templates: [/nonexistent/*.tmpl]\n$&']),
+    /"\/nonexistent\/\*.tmpl", which matches no file/,
+  ],
+  [
     'a Watchdog without its timers',
     edit(['      group_interval: 1m\n      repeat_interval: 2m\n', '']),
     /less often\n +heartbeat: Watchdog/,
@@ -302,6 +327,28 @@ const HARMLESS: readonly (readonly [string, Files, 0 | 1])[] = [
     edit(['route:', '# Owned by SRE.\nroute:'], ['12h', '720m'], ['= payments', '="payments"']),
     0,
   ],
+  [
+    'other spellings of matchers',
+    edit(
+      ['matchers: [namespace =~ postgres|redis]', 'match_re: { namespace: (redis|postgres) }'],
+      ['matchers: [namespace = falco]', 'matchers: [namespace =~ ^falco$, pod =~ .*]'],
+      [
+        'target_matchers: [severity =~ warning|info]',
+        'target_match_re: { severity: info|warning }',
+      ],
+    ),
+    0,
+  ],
+  [
+    'a swap of routes that exclude each other',
+    edit([/( {4}- receiver: database\n.*\n)([^]*falco]\n)/, '$2$1']),
+    0,
+  ],
+  [
+    'a swap of routes that match no common alert of the recording',
+    edit([/( {4}- receiver: 'null'\n.*\n)( {4}- receiver: pager\n.*\n.*\n.*\n)/, '$2$1']),
+    1,
+  ],
   ['a shorter group_wait', edit(['group_wait: 30s', 'group_wait: 10s']), 0],
   ['a shorter group_interval', edit(['group_interval: 5m', 'group_interval: 3m']), 0],
   ['a shorter repeat_interval', edit(['12h', '4h']), 0],
@@ -365,6 +412,7 @@ const HARMLESS: readonly (readonly [string, Files, 0 | 1])[] = [
     'other notation in the extensions file',
     editExtensions(
       ['for: 5m', 'for: 300s'],
+      ['alertname = Watchdog', 'alertname =~ Watchdog'],
       ['alertname: BuildFailed, severity: critical', 'severity: critical, alertname: BuildFailed'],
     ),
     0,
@@ -387,11 +435,16 @@ describe('edits of a kube-prometheus-stack configuration, with --strict', () => 
     expect(code).toBe(1);
   });
 
-  it.each(HARMLESS)('reports no loss for %s', async (_, changed, expected) => {
-    const { code, out } = await compare(changed);
-    expect(out).not.toMatch(/no longer/i);
-    expect({ code, out }).toMatchObject({ code: expected });
-  });
+  it.each(HARMLESS)(
+    'passes %s, or names the flags that accept it',
+    async (_, changed, expected) => {
+      const result = await compare(changed);
+      expect(result.out).not.toMatch(/no longer/i);
+      expect(result).toMatchObject({ code: expected });
+      const accepted = expected === 0 ? result : await compare(changed, ...suggestedFlags(result));
+      expect(accepted).toMatchObject({ code: 0 });
+    },
+  );
 
   it.each(['text', 'markdown', 'json'])('prints no changed secret as %s', async (format) => {
     const { out } = await compare(

@@ -2,9 +2,6 @@ import { messageOf } from '../../base/errors.ts';
 import { databaseZone } from '../../base/zones/zones.ts';
 import { DEFAULT_WORKING_HOURS, parseWorkingHours } from '../../contract/review-options.ts';
 import { Calendar } from '../../history/review/calendar.ts';
-import { createMatcherParser } from '../../labels/matcher-parser.ts';
-import { type Matcher, matchesAll } from '../../labels/matcher.ts';
-import { Pairs } from '../../labels/pairs.ts';
 import {
   type CommandContext,
   defineCommand,
@@ -14,10 +11,11 @@ import {
 } from '../command.ts';
 import { envToExpand, EXPAND_ENV_FLAG, FORMAT_FLAG } from '../common-flags.ts';
 import { FEATURES_FLAG, parseFeaturesFlag } from '../features-flag.ts';
+import { covers, parseAccept, parseAllow, reportCaveat } from '../replay/acceptance.ts';
 import { parsePairs } from '../replay/pair-flag.ts';
 import { withProgress } from '../replay/progress.ts';
 import { readRecording } from '../replay/recording-file.ts';
-import type { Finding } from '../replay/replayer.ts';
+import { GAP_SEARCH_FAILED } from '../replay/recording.ts';
 import { REPORT_FORMATS } from '../replay/report-formats.ts';
 import { failsStrict, failureOf, type Report } from '../replay/verdict.ts';
 import { printable } from '../text.ts';
@@ -38,6 +36,12 @@ const FLAGS = {
       'Accept lost or changed notifications for alerts that match all of these comma-separated matchers. __receiver__ and __person__ match the recipient.',
     repeatable: true,
   },
+  accept: {
+    valueName: 'ids',
+    description:
+      'Accept reviewed untested changes and warnings, by their comma-separated IDs in the report.',
+    repeatable: true,
+  },
   rename: {
     valueName: 'old=new',
     description: 'A receiver that the change renames.',
@@ -45,7 +49,7 @@ const FLAGS = {
   },
   strict: {
     description:
-      'Also exit with 1 for changed destinations, long delays, much rarer or more frequent repeats, more alerts for an existing destination, untested changes and warnings.',
+      'Also exit with 1 for changed destinations, long delays, much rarer repeats, many more notifications, more alerts for an existing destination, too many for a new one, untested changes and warnings.',
   },
   format: {
     ...FORMAT_FLAG,
@@ -106,6 +110,7 @@ async function createReport(
   )
     throw new UsageError('--old.extensions, --rename and --allow require --old');
   const allowed = flags.allow.map(parseAllow);
+  const acceptedIds = parseAccept(flags.accept);
   const calendar = parseCalendar(hours, zone);
   const request = {
     old: old === undefined ? undefined : { main: old, extensions: flags['old.extensions'] },
@@ -125,28 +130,15 @@ async function createReport(
       ...each,
       isAllowed: failsStrict(each) && allowed.some((matchers) => covers(matchers, each)),
     })),
+    untestedChanges: result.untestedChanges.map((each) => reportCaveat(each, acceptedIds)),
+    configWarnings: result.configWarnings.map((each) => reportCaveat(each, acceptedIds)),
+    recordingWarnings: request.recording.warnings
+      .filter((message) => !message.startsWith(GAP_SEARCH_FAILED))
+      .map((message) => reportCaveat({ message, identity: message }, acceptedIds)),
     recording: request.recording,
     isComparison: old !== undefined,
     workingHours: `${hours} ${zone}`,
   };
-}
-
-function parseAllow(text: string): readonly Matcher[] {
-  try {
-    const matchers = createMatcherParser('fallback').parseMatchers(text, 'cli');
-    // An unset variable in a CI job must not allow every loss.
-    if (matchers.length === 0) throw new Error('expected at least one matcher');
-    return matchers;
-  } catch (error) {
-    throw new UsageError(`invalid --allow ${JSON.stringify(text)}: ${messageOf(error)}`);
-  }
-}
-
-function covers(matchers: readonly Matcher[], { firing, receiver, person = '' }: Finding): boolean {
-  return matchesAll(
-    matchers,
-    Pairs.of({ ...firing.labels, __receiver__: receiver, __person__: person }),
-  );
 }
 
 function parseCalendar(hours: string, zone: string): Calendar {

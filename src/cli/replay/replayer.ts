@@ -41,6 +41,7 @@ export interface Finding extends ReplayRecipient {
    * - `deduplicated`: both configurations treat the firing as part of an earlier one, and only the old one repeats it.
    * - `delayed`: the first notification is over five minutes later.
    * - `fewer-repeats`, `more-repeats`: the gaps between notifications are much longer, or much shorter.
+   * - `more-notifications`: the destinations get several times as many notifications, or each one twice.
    * - `changed`: the destinations have another address or delivery option. `content-changed`: only their messages differ.
    * - `timing`: see `effect`.
    * - `unnotified`: nobody is notified. The only kind without an old configuration.
@@ -52,16 +53,19 @@ export interface Finding extends ReplayRecipient {
     | 'delayed'
     | 'fewer-repeats'
     | 'more-repeats'
+    | 'more-notifications'
     | 'changed'
     | 'content-changed'
     | 'timing'
     | 'unnotified';
   /** For `timing`, the difference that the phase of the flushes alone causes. */
   readonly effect?: 'lost' | 'gained' | 'delayed' | 'fewer-repeats';
-  /** Such as `slack_configs[0]`, in the new configuration for a gain, and otherwise in the old one. Never values. */
+  /** Such as `slack_configs[0]`, in the new configuration for `gained` and `more-notifications`, and otherwise in the old one. Never values. */
   readonly destinations: readonly string[];
   /** For `gained`, whether no receiver of the old configuration has the destinations. */
   readonly isNewDestination?: boolean;
+  /** For a new destination, whether it gets most firings, or pages for a warning or info alert. */
+  readonly isTooBroad?: boolean;
   /** Whether the cause is an edit of the receiver's integrations, rather than of routing, muting or timers. */
   readonly isInReceiver?: boolean;
   readonly firing: Firing;
@@ -86,6 +90,13 @@ export interface Load {
   readonly new: Counts;
 }
 
+/** Something that a person must review, because no recorded firing shows whether it is harmless. */
+export interface Caveat {
+  readonly message: string;
+  /** Changes with the reviewed content, but not with line numbers. Can include digests of secrets, so it is never printed. */
+  readonly identity: string;
+}
+
 export interface ReplayResult {
   /** In the order of the firings. */
   readonly findings: readonly Finding[];
@@ -96,9 +107,11 @@ export interface ReplayResult {
   /** The number of firings whose notifications differ in time or number, by however little. */
   readonly shiftedFirings: number;
   /** The warnings of `check-config` that only the new configuration has. */
-  readonly configWarnings: readonly string[];
+  readonly configWarnings: readonly Caveat[];
   /** Changes whose effect the recording cannot show. */
-  readonly untestedChanges: readonly string[];
+  readonly untestedChanges: readonly Caveat[];
+  /** Whether a pattern of `templates` is the same path in both configurations, which hides changes of its files. */
+  readonly sharesTemplateFiles: boolean;
 }
 
 /** Rejects if a configuration is invalid or a limit is exceeded. */

@@ -92,17 +92,9 @@ function codeSpan(text: string): string {
   return longestRun === 0 ? `${fence}${text}${fence}` : `${fence} ${text} ${fence}`;
 }
 
-function toJson({
-  recording,
-  findings,
-  receivers,
-  people,
-  unnotifiedFirings,
-  shiftedFirings,
-  untestedChanges,
-  configWarnings,
-  workingHours,
-}: Report): string {
+function toJson(report: Report): string {
+  const { recording, findings, receivers, people, unnotifiedFirings, shiftedFirings } = report;
+  const { untestedChanges, configWarnings, recordingWarnings, workingHours } = report;
   return jsonLine({
     from: toTimestamp(recording.fromMs),
     to: toTimestamp(recording.toMs),
@@ -118,9 +110,10 @@ function toJson({
     receivers,
     people,
     workingHours,
-    untestedChanges,
-    configWarnings,
+    untestedChanges: untestedChanges.map(({ message }) => message),
+    configWarnings: configWarnings.map(({ message }) => message),
     warnings: recording.warnings,
-    notTested: notTested(recording),
+    caveats: [...untestedChanges, ...configWarnings, ...recordingWarnings],
+    notTested: notTested(report),
   });
 }

@@ -3,7 +3,7 @@ import { toTimestamp } from '../../base/time-format.ts';
 import { truncateRunes } from '../../receivers/payload/truncate.ts';
 import { labelPairs, pluralize } from '../text.ts';
 import { localTime } from '../times.ts';
-import type { Recording } from './recording.ts';
+import type { ReportedCaveat } from './acceptance.ts';
 import type { Counts, Finding, Load } from './replayer.ts';
 import { roundedDuration } from './rounded-duration.ts';
 import { type Report, type ReportedFinding, verdictOf } from './verdict.ts';
@@ -35,6 +35,8 @@ const TITLES = {
   delayedEscalation: 'Escalated over five minutes later (if nobody acknowledges)',
   'fewer-repeats': 'Repeated much less often',
   'more-repeats': 'Repeated much more often',
+  'more-notifications': 'Notified many more times',
+  tooBroad: 'Newly notified, probably of too many alerts',
   gained: 'Newly notified',
   gainedEscalation: 'Newly escalated (if nobody acknowledges)',
   allowed: 'Allowed by --allow',
@@ -50,7 +52,7 @@ const TIMING_EFFECTS = {
   'fewer-repeats': 'repeated less often',
 } as const;
 
-export function notTested({ ignoresRelabeling }: Recording): readonly string[] {
+export function notTested({ recording, sharesTemplateFiles }: Report): readonly string[] {
   return [
     'delivery (URLs, credentials, templates, rate limits)',
     'manual silences',
@@ -58,21 +60,17 @@ export function notTested({ ignoresRelabeling }: Recording): readonly string[] {
     'on-call overrides',
     'heartbeat monitoring',
     'shift notices',
-    ...(ignoresRelabeling ? ['alert relabeling in Prometheus'] : []),
+    ...(sharesTemplateFiles ? ['template files (both configurations read the same path)'] : []),
+    ...(recording.ignoresRelabeling ? ['alert relabeling in Prometheus'] : []),
     'alerts that did not fire in this period',
   ];
 }
 
 export function blocksOf(report: Report): readonly Block[] {
-  const { recording, findings, untestedChanges, configWarnings } = report;
+  const { recording, findings, untestedChanges, configWarnings, recordingWarnings } = report;
   const sections = Map.groupBy(findings, (finding) => TITLES[sectionOf(finding)]);
   const paragraph = (text: string): Block => ({ kind: 'paragraph', text });
   const list = (title: string, items: readonly Item[]): Block => ({ kind: 'list', title, items });
-  const lines = (title: string, texts: readonly string[]): Block =>
-    list(
-      title,
-      texts.map((text) => [text]),
-    );
   const period = `from ${timeOf(recording.fromMs)} to ${timeOf(recording.toMs)}`;
   return [
     paragraph(
@@ -82,24 +80,36 @@ export function blocksOf(report: Report): readonly Block[] {
       ].join('\n'),
     ),
     ...Object.values(TITLES).map((title) => list(title, itemsOf(sections.get(title) ?? []))),
-    lines('Warning: changes that this recording does not test', untestedChanges),
-    lines('Warning: new check-config warnings', configWarnings),
-    lines('Warning: problems with the recording', recording.warnings),
+    list('Warning: changes that this recording does not test', untestedChanges.map(caveatItem)),
+    list('Warning: new check-config warnings', configWarnings.map(caveatItem)),
+    list(
+      'Warning: problems with the recording',
+      recording.warnings.map((text) => {
+        const caveat = recordingWarnings.find(({ message }) => message === text);
+        return caveat === undefined ? [text] : caveatItem(caveat);
+      }),
+    ),
     loadTable('Receiver', report.receivers),
     loadTable('Person', report.people),
     paragraph(
-      `Off-hours are outside ${report.workingHours}.\nNot tested: ${notTested(recording).join(', ')}.`,
+      `Off-hours are outside ${report.workingHours}.\nNot tested: ${notTested(report).join(', ')}.`,
     ),
   ].filter((block) => block.kind === 'paragraph' || block.items.length > 0);
+}
+
+function caveatItem({ id, message, isAccepted }: ReportedCaveat): Item {
+  return [message, `${isAccepted ? 'Accepted by' : 'After a review, add'} --accept=${id}`];
 }
 
 function sectionOf({
   kind,
   isAllowed,
+  isTooBroad,
   isEscalation,
   reachesNobody,
 }: ReportedFinding): keyof typeof TITLES {
   if (isAllowed) return 'allowed';
+  if (isTooBroad === true) return 'tooBroad';
   if (kind !== 'lost' && kind !== 'gained' && kind !== 'delayed') return kind;
   if (isEscalation) return `${kind}Escalation`;
   return reachesNobody ? 'nobody' : kind;
@@ -135,8 +145,8 @@ function itemKeyOf(finding: Finding): string {
 }
 
 /** An item per alert name would repeat the same cause many times. */
-function isAboutAllAlerts({ kind, isInReceiver }: Finding): boolean {
-  return isInReceiver === true || kind === 'timing';
+function isAboutAllAlerts({ kind, isInReceiver, isTooBroad }: Finding): boolean {
+  return isInReceiver === true || isTooBroad === true || kind === 'timing';
 }
 
 function headingOf(finding: Finding): string {

@@ -1,4 +1,5 @@
 import { pluralize } from '../text.ts';
+import { acceptingFlags, type ReportedCaveat } from './acceptance.ts';
 import type { Recording } from './recording.ts';
 import type { Counts, Finding, ReplayResult } from './replayer.ts';
 
@@ -7,8 +8,11 @@ export interface ReportedFinding extends Finding {
   readonly isAllowed: boolean;
 }
 
-export interface Report extends ReplayResult {
+export interface Report extends Omit<ReplayResult, 'untestedChanges' | 'configWarnings'> {
   readonly findings: readonly ReportedFinding[];
+  readonly untestedChanges: readonly ReportedCaveat[];
+  readonly configWarnings: readonly ReportedCaveat[];
+  readonly recordingWarnings: readonly ReportedCaveat[];
   readonly recording: Recording;
   readonly isComparison: boolean;
   /** With the time zone. */
@@ -22,6 +26,7 @@ const EFFECTS = {
   delayed: 'be notified over five minutes later',
   'fewer-repeats': 'be repeated much less often',
   'more-repeats': 'be repeated much more often',
+  'more-notifications': 'cause many more notifications',
   gained: 'reach an additional destination',
   'content-changed': 'have different message content',
   deduplicated: 'be deduplicated with an earlier firing',
@@ -30,24 +35,46 @@ const EFFECTS = {
 } as const satisfies Record<Finding['kind'], string>;
 
 /** A gain can be a false page, unless the change adds its destination. */
-export function failsStrict({ kind, isNewDestination }: Finding): boolean {
-  if (kind === 'gained') return isNewDestination !== true;
-  return ['lost', 'changed', 'delayed', 'fewer-repeats', 'more-repeats'].includes(kind);
+export function failsStrict({ kind, isNewDestination, isTooBroad }: Finding): boolean {
+  if (kind === 'gained') return isNewDestination !== true || isTooBroad === true;
+  return [
+    'lost',
+    'changed',
+    'delayed',
+    'fewer-repeats',
+    'more-repeats',
+    'more-notifications',
+  ].includes(kind);
 }
 
-/** Why the command exits with 1, or undefined if it passes. */
+/** Why the command exits with 1 and how to accept that, or undefined if it passes. */
 export function failureOf(report: Report, isStrict: boolean): string | undefined {
-  const findings = report.findings.filter(({ isAllowed }) => !isAllowed);
-  if (findings.some(({ kind }) => kind === 'lost'))
-    return 'the new configuration loses notifications; if that is intended, use --allow or --rename';
-  const causes = Object.entries({
-    'changed notifications (accept them with --allow)': findings.filter(failsStrict),
-    'untested changes (review them manually)': report.untestedChanges,
-    'new configuration warnings': report.configWarnings,
-    'warnings about the recording (fix them, or record another period with --from and --to)':
-      report.recording.warnings,
-  }).flatMap(([cause, { length }]) => (length > 0 ? cause : []));
-  return isStrict && causes.length > 0 ? `--strict fails on ${causes.join(', ')}` : undefined;
+  const findings = report.findings.filter((each) => failsStrict(each) && !each.isAllowed);
+  const { losses = [], changes = [] } = Object.groupBy(findings, ({ kind }) =>
+    kind === 'lost' ? 'losses' : 'changes',
+  );
+  const withRemedy = (cause: string, flags: string): string =>
+    `${cause}\nIf you have reviewed the report and all of it is intended, add: ${flags}`;
+  const loss = 'the new configuration loses notifications';
+  if (!isStrict)
+    return losses.length > 0 ? withRemedy(loss, acceptingFlags(losses, [])) : undefined;
+
+  const open = (caveats: readonly ReportedCaveat[]): readonly ReportedCaveat[] =>
+    caveats.filter(({ isAccepted }) => !isAccepted);
+  const caveats = {
+    'untested changes': open(report.untestedChanges),
+    'new configuration warnings': open(report.configWarnings),
+    'warnings about the recording': open(report.recordingWarnings),
+  };
+  const strictCauses = Object.entries({ 'changed notifications': changes, ...caveats }).flatMap(
+    ([cause, { length }]) => (length > 0 ? cause : []),
+  );
+  const causes = [
+    ...(losses.length > 0 ? [loss] : []),
+    ...(strictCauses.length > 0 ? [`--strict fails on ${strictCauses.join(', ')}`] : []),
+  ];
+  if (causes.length === 0) return undefined;
+  return withRemedy(causes.join('; '), acceptingFlags(findings, Object.values(caveats).flat()));
 }
 
 /** One sentence per line. "No difference" stands alone, because a reader may stop there. */

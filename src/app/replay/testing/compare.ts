@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { mkdir, mkdtempDisposable, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -22,6 +23,8 @@ export function firing(labels: Labels, start: number, end?: number): Firing {
 export interface Comparison {
   /** The content of each file, by flag. */
   readonly files: Readonly<Record<string, string | undefined>>;
+  /** The content of `a.tmpl` next to each main file, by its flag. */
+  readonly templates?: Readonly<Record<string, string>>;
   readonly firings: readonly Firing[];
   readonly warnings?: readonly string[];
   readonly replayer?: Replayer;
@@ -29,7 +32,7 @@ export interface Comparison {
 
 /** Runs `tocsin replay compare` on two hours. Each file is in its own directory, which the output omits. */
 export async function runCompare(
-  { files, firings, warnings = [], replayer = replay }: Comparison,
+  { files, templates = {}, firings, warnings = [], replayer = replay }: Comparison,
   ...flags: string[]
 ): Promise<CliResult> {
   await using directory = await mkdtempDisposable(join(tmpdir(), 'tocsin-replay-'));
@@ -42,8 +45,16 @@ export async function runCompare(
     const file = join(directory.path, flag, `${flag}.yml`);
     await mkdir(join(directory.path, flag));
     await writeFile(file, text);
+    await writeFile(join(directory.path, flag, 'a.tmpl'), templates[flag] ?? '');
     args.push(`--${flag}=${file}`);
   }
   const result = await runTestCli(args, { replay: replayer });
   return { ...result, out: result.out.replaceAll(/\/[^\s"(`]*tocsin-replay-\w+\/[\w.]+\//g, '') };
+}
+
+/** The flags that a failure suggests, as a shell splits them. */
+export function suggestedFlags({ err }: CliResult): string[] {
+  const words = /, add: (.*)/.exec(err)?.[1] ?? '';
+  const output = execFileSync('sh', ['-c', `printf '%s\\n' ${words}`], { encoding: 'utf8' });
+  return output.trimEnd().split('\n');
 }
