@@ -54,12 +54,12 @@ describe('the number of notifications', () => {
     [
       'an alert name',
       [...pods('A', 4, 5), ...pods('A', 4, 65), ...others(4)],
-      '2 -> 8 notifications of this alert name;',
+      '2 -> 8 notifications for this alert name;',
     ],
     [
       'an incident',
       [...pods('A', 6, 5), ...pods('A', 1, 65), ...pods('A', 1, 95)],
-      '1 -> 6 notifications of the firings',
+      '1 -> 6 notifications for the firings',
     ],
   ])('fails if it multiplies for %s', async (_, firings, counts) => {
     const { code, out } = await compare(BY_POD, { firings });

@@ -30,12 +30,12 @@ interface Scope {
 /** Widest first. The total of a busy channel would hide a storm of one alert, and that of an alert a storm of one incident. */
 const SCOPES: readonly Scope[] = [
   { keyOf: () => '', share: 'share', suffix: '' },
-  { keyOf: alertNameOf, share: 'shareOfAlertName', suffix: ' of this alert name' },
+  { keyOf: alertNameOf, share: 'shareOfAlertName', suffix: ' for this alert name' },
   {
     keyOf: (outcome) =>
       `${Math.floor(outcome.firing.startsAtMs / HOUR_MS)} ${alertNameOf(outcome)}`,
     share: 'shareOfAlertName',
-    suffix: ' of the firings of this alert name that start in the same hour',
+    suffix: ' for the firings that start in the same hour',
   },
 ];
 
