@@ -22,7 +22,7 @@ jobs:
       fail-fast: false
       matrix:
         group: ${{ fromJSON(inputs.groups || '["checks", "unit", "integration", "simulation", "external", "web", "release"]') }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-26.04
     timeout-minutes: ${{ inputs.timeout-minutes || 30 }}
     container:
       # .ci/run installs Debian packages. The release and network tests need chroots and namespaces.

@@ -15,7 +15,7 @@ env:
 
 jobs:
   packages:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-26.04
     timeout-minutes: 20
     # The image in which CI tests the packages. They include its libatomic.
     container: node:20-bookworm
@@ -46,7 +46,7 @@ jobs:
   # Only the jobs below can write, and they run no code of npm dependencies.
   image:
     needs: [packages, ci]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-26.04
     timeout-minutes: 30
     permissions:
       contents: read
@@ -58,7 +58,8 @@ jobs:
       - uses: actions/download-artifact@v5
         with:
           name: release
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq buildah qemu-user-static
+      # The emulator must be statically linked to run inside the image. On Ubuntu 24.04, this package's is not.
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq buildah qemu-user-binfmt
       - run: printf %s "$TOKEN" | buildah login --username="$ACCOUNT" --password-stdin "$IMAGE_REGISTRY"
         env:
           ACCOUNT: ${{ vars.REGISTRY_USER || github.actor }}
@@ -70,7 +71,7 @@ jobs:
   publish:
     # Last, because the notes name the image.
     needs: image
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-26.04
     timeout-minutes: 15
     permissions:
       contents: write
