@@ -20,5 +20,8 @@ export function changesOf(changelog: string, version: string, filesUrl: string):
   return lines
     .join('\n')
     .trim()
-    .replace(/(?<=\]\()(?![a-z]+:)[^)]+/g, (link) => new URL(link, `${filesUrl}/CHANGELOG.md`).href);
+    .replace(
+      /(?<=\]\()(?![a-z]+:)[^)]+/g,
+      (link) => new URL(link, `${filesUrl}/CHANGELOG.md`).href,
+    );
 }

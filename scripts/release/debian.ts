@@ -40,7 +40,10 @@ export function makeDebianPackage(
   symlinkSync('../lib/tocsin/dist/tocsin', targetPath('usr/bin/tocsin'));
   copyFileSync(join(tarball, 'tocsin.yml'), targetPath('etc/tocsin/tocsin.yml'));
   copyFileSync('deploy/debian/defaults', targetPath('etc/default/tocsin'));
-  copyFileSync(join(tarball, 'tocsin.service'), targetPath('usr/lib/systemd/system/tocsin.service'));
+  copyFileSync(
+    join(tarball, 'tocsin.service'),
+    targetPath('usr/lib/systemd/system/tocsin.service'),
+  );
   const manual = gzipSync(readFileSync(join(tarball, 'tocsin.1')), { level: 9 });
   writeFileSync(targetPath('usr/share/man/man1/tocsin.1.gz'), manual);
   const licences = ['LICENSE', 'THIRD-PARTY-LICENSES.txt'].map((name) =>

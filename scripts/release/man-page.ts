@@ -1,6 +1,11 @@
 import { serverFlagSyntax } from '../../src/base/flags/flag-help.ts';
 import { flagEntries } from '../../src/base/flags/flag-table.ts';
-import { flagHelpWithDefault, flagSyntax, type NamedCommand, usageOf } from '../../src/cli/command.ts';
+import {
+  flagHelpWithDefault,
+  flagSyntax,
+  type NamedCommand,
+  usageOf,
+} from '../../src/cli/command.ts';
 import type { Release } from './sbom.ts';
 
 /** Renders `man tocsin` in troff. */
@@ -25,7 +30,10 @@ export function manPage({ version, date }: Release, commands: readonly NamedComm
     ...commands.flatMap(commandSection),
     '.SH SIGNALS',
     ...item('HUP', 'Reloads the configuration. If it is invalid, the previous one stays active.'),
-    ...item('INT, TERM', 'Shuts down gracefully. Another signal, more than a second later, exits immediately.'),
+    ...item(
+      'INT, TERM',
+      'Shuts down gracefully. Another signal, more than a second later, exits immediately.',
+    ),
     '.SH EXIT STATUS',
     '0 on success, 1 on failure, 2 for invalid flags or arguments of a command other than serve.',
     '.SH FILES',

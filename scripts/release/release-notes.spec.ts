@@ -51,7 +51,12 @@ it.each([
   ],
   ['an unset registry', {}, { IMAGE_REGISTRY: '' }, 'missing repository variable'],
   ['an unset maintainer', {}, { TOCSIN_MAINTAINER: '' }, 'missing repository variable'],
-  ['a maintainer without an address', {}, { TOCSIN_MAINTAINER: 'Team' }, 'expected "Name <address>"'],
+  [
+    'a maintainer without an address',
+    {},
+    { TOCSIN_MAINTAINER: 'Team' },
+    'expected "Name <address>"',
+  ],
 ])('rejects %s', (_, commit, env, message) => {
   expect(() => releaseNotes({ ...COMMIT, ...commit }, { ...ENV, ...env })).toThrow(message);
 });

@@ -9,7 +9,10 @@ export interface TaggedCommit {
 }
 
 /** Throws unless the commit can be published under its tag, with the settings in `env`. */
-export function releaseNotes({ tag, version, changelog }: TaggedCommit, env: NodeJS.ProcessEnv): string {
+export function releaseNotes(
+  { tag, version, changelog }: TaggedCommit,
+  env: NodeJS.ProcessEnv,
+): string {
   if (tag !== `v${version}`)
     throw new Error(`invalid tag "${tag}": expected v${version}, the version in package.json`);
   const { sourceUrl, maintainer } = publisherOf(env);

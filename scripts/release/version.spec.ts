@@ -30,10 +30,18 @@ describe('the repository', () => {
 });
 
 it.each([
-  ['README.md', 'tocsin_1.2.3_amd64.deb tocsin-1.2.3.tgz', 'tocsin_2.0.0_amd64.deb tocsin-2.0.0.tgz'],
+  [
+    'README.md',
+    'tocsin_1.2.3_amd64.deb tocsin-1.2.3.tgz',
+    'tocsin_2.0.0_amd64.deb tocsin-2.0.0.tgz',
+  ],
   ['README.md', 'tocsin:1.2.3, unlike release 1.2.3', 'tocsin:2.0.0, unlike release 1.2.3'],
   ['docs/upgrading.md', 'roll back to tocsin:1.2.3', 'roll back to tocsin:1.2.3'],
-  ['package-lock.json', '"name": "other", "version": "1.2.3"', '"name": "other", "version": "1.2.3"'],
+  [
+    'package-lock.json',
+    '"name": "other", "version": "1.2.3"',
+    '"name": "other", "version": "1.2.3"',
+  ],
 ])('rewrites only the current version in %s: %s', (path, before, after) => {
   expect(withVersion(path, before, '2.0.0')).toBe(after);
 });

@@ -77,7 +77,8 @@ export class BareDebian {
   }
 
   remove(): void {
-    for (const directory of [this.root, this.work]) rmSync(directory, { recursive: true, force: true });
+    for (const directory of [this.root, this.work])
+      rmSync(directory, { recursive: true, force: true });
   }
 }
 

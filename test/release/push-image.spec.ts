@@ -1,5 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
@@ -26,7 +34,8 @@ beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'tocsin-push-'));
   mkdirSync(inRoot('release'));
   writeFileSync(inRoot('release/Dockerfile'), DOCKERFILE);
-  for (const { name } of PLATFORMS) writeFileSync(inRoot(`release/tocsin-1.2.3.${name}.tar.gz`), name);
+  for (const { name } of PLATFORMS)
+    writeFileSync(inRoot(`release/tocsin-1.2.3.${name}.tar.gz`), name);
   const files = readdirSync(inRoot('release')).map((name) => inRoot('release', name));
   writeFileSync(inRoot('release/sha256sums.txt'), checksums(files));
   const storage = `driver = "vfs"\ngraphroot = "${inRoot('graph')}"\nrunroot = "${inRoot('run')}"`;
@@ -61,7 +70,9 @@ it('pushes one image per platform, each with its own tarball and the source labe
     };
     return {
       platform: `${image.platform.os}-${image.platform.architecture}`,
-      files: layers.map((layer) => execFileSync('tar', ['-tf', blobPath(layer)], { encoding: 'utf8' })),
+      files: layers.map((layer) =>
+        execFileSync('tar', ['-tf', blobPath(layer)], { encoding: 'utf8' }),
+      ),
       image: readJson(blobPath(config)),
     };
   });

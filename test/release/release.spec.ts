@@ -40,7 +40,10 @@ for (const each of [...debians.values(), gitPrefix]) each.catch(() => undefined)
 
 beforeAll(async () => {
   const args = [...process.execArgv, 'scripts/release/release.ts'];
-  await promisify(execFile)(process.execPath, args, { cwd: ROOT, env: { ...process.env, ...PUBLISHER } });
+  await promisify(execFile)(process.execPath, args, {
+    cwd: ROOT,
+    env: { ...process.env, ...PUBLISHER },
+  });
 });
 afterAll(async () => {
   for (const each of await Promise.allSettled(debians.values()))
@@ -82,7 +85,12 @@ describe('a release', () => {
   it('passes the smoke test on arm64', async () => {
     const directory = mkdtempSync(join(scratch, 'arm64-'));
     const emulate = emulateArm64(join(RELEASE, `tocsin-${version}.linux-arm64.tar.gz`), directory);
-    await doMainJob({ start: (args) => withTestCa(directory, emulate(args)), directory, innerDirectory: directory, uid: 0 });
+    await doMainJob({
+      start: (args) => withTestCa(directory, emulate(args)),
+      directory,
+      innerDirectory: directory,
+      uid: 0,
+    });
   });
 });
 
@@ -181,7 +189,12 @@ describe('a global npm installation from Git', () => {
   it('passes the smoke test', async () => {
     const command = join(await gitPrefix, 'bin/tocsin');
     const directory = mkdtempSync(join(scratch, 'git-job-'));
-    await doMainJob({ start: (args) => withTestCa(directory, { command, args }), directory, innerDirectory: directory, uid: 0 });
+    await doMainJob({
+      start: (args) => withTestCa(directory, { command, args }),
+      directory,
+      innerDirectory: directory,
+      uid: 0,
+    });
   });
 });
 
