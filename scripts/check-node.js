@@ -1,10 +1,10 @@
 // Fails unless npm scripts run under the pinned Node. Plain JavaScript, so that an older Node can report the mismatch.
 import { readFileSync } from 'node:fs';
 
-const { dependencies } = JSON.parse(
+const { optionalDependencies } = JSON.parse(
   readFileSync(new URL('../package.json', import.meta.url), 'utf8'),
 );
-const [pinned] = /\d+/.exec(dependencies.node) ?? [];
+const [pinned] = /\d+/.exec(optionalDependencies.node) ?? [];
 const [running] = process.versions.node.split('.');
 if (running !== pinned) {
   console.error(

@@ -47,6 +47,14 @@ if (existsSync(pinned)) {
   const { status, stderr } = spawnSync(pinned, ['--version'], { encoding: 'utf8' });
   if (status !== 0)
     fail(`The pinned Node does not start: ${stderr}Debian and Ubuntu: apt-get install libatomic1`);
+} else if (!existsSync(`${root}node_modules/node`)) {
+  // npm skips this optional dependency if its binary cannot be downloaded. Those for macOS can lag behind.
+  const { version } = packagesOf('package-lock.json')['node_modules/node'];
+  const major = Number.parseInt(version, 10);
+  if (Number.parseInt(process.versions.node, 10) < major)
+    fail(
+      `npm could not install Node.js ${version} for ${process.platform}-${process.arch}: install Node.js ${major} yourself, or retry with npm ci`,
+    );
 } else if (!existsSync(`${pinned}.exe`)) {
   fail(
     'The pinned Node is missing, because npm ran no install scripts: npm rebuild node --ignore-scripts=false',

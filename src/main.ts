@@ -11,7 +11,7 @@ const MIN_NODE_VERSION = 24;
 
 const { node } = process.versions;
 if (Number.parseInt(node, 10) < MIN_NODE_VERSION) {
-  const hint = 'run dist/tocsin, which uses the bundled Node.js';
+  const hint = 'install it, or run dist/tocsin on a platform with a bundled Node.js';
   process.stderr.write(
     `tocsin: requires Node.js ${MIN_NODE_VERSION} or newer, found ${node}; ${hint}\n`,
   );

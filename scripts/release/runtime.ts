@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stripped } from './elf.ts';
 import { verifyNodeBinary } from './node-checksums.ts';
-import { packageFor, readManifest } from './npm-packages.ts';
+import { packageFor } from './npm-packages.ts';
 import { ownPlatform, type Platform } from './platforms.ts';
 
 /** Required by Node, but missing on minimal systems. */
@@ -22,7 +22,10 @@ const LIBATOMIC = 'libatomic.so.1';
 
 /** The version of Node that the repository pins. */
 export function nodeVersion(): string {
-  return readManifest('node_modules/node').version;
+  const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8')) as {
+    readonly packages: { readonly 'node_modules/node': { readonly version: string } };
+  };
+  return packages['node_modules/node'].version;
 }
 
 /** Directory of the npm package with Node and its license for `platform`. */

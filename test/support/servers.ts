@@ -19,7 +19,11 @@ const ROOT = resolve(import.meta.dirname, '../..');
 export function tocsinProgram(root = ROOT): ServerProgram {
   const main = join(root, 'dist/main.js');
   if (!existsSync(main)) throw new Error('dist/main.js is not there: run `npm run build` first');
-  return { name: 'tocsin', command: join(root, 'node_modules/.bin/node'), args: [main] };
+  return {
+    name: 'tocsin',
+    command: root === ROOT ? process.execPath : join(root, 'node_modules/.bin/node'),
+    args: [main],
+  };
 }
 
 /** The installed Alertmanager (Debian: prometheus-alertmanager), if any. */
