@@ -4,12 +4,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { HOUR_MS } from '../../src/base/duration.ts';
-import { getJson, httpRequest, submitForm } from '../support/http.ts';
+import { getJson, httpRequest, postForm, submitForm } from '../support/http.ts';
 import { tocsinProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
-import { clockAt, eventsOf, flagsOf, unpack } from './previous-release/fixture.ts';
+import { callOutcomesOf } from './previous-release/call-outcomes-scenario.ts';
+import { clockAt, eventsOf, flagsOf, SCENARIOS, unpack } from './previous-release/fixture.ts';
 import { untilFlushedTwice } from './previous-release/groups.ts';
-import { describeDelivery, ON_CALL_SCENARIO } from './previous-release/on-call-scenario.ts';
+import { describeDelivery } from './previous-release/on-call-scenario.ts';
 import { listFields } from './previous-release/scenario.ts';
 import { Victim } from './victim.ts';
 
@@ -17,15 +18,16 @@ jest.setTimeout(300_000);
 const DELIVERY_LIMIT_MS = 120_000;
 
 // The tests continue one another.
-describe('after an upgrade from 4c4b4514', () => {
+describe.each(['4c4b4514', '7eb5aa8f'] as const)('after an upgrade from %s', (release) => {
+  const scenario = SCENARIOS[release];
   const root = mkdtempSync(join(tmpdir(), 'tocsin-upgrade-'));
   let fixture: Required<ReturnType<typeof unpack>>;
   let sink: WebhookSink;
   let victim: Victim;
 
   async function startAt(nowMs: number): Promise<void> {
-    victim = new Victim(root, flagsOf(ON_CALL_SCENARIO, sink.url(''), root), clockAt(nowMs));
-    await victim.start(ON_CALL_SCENARIO.config(sink.url('')));
+    victim = new Victim(root, flagsOf(scenario, sink.url(''), root), clockAt(nowMs));
+    await victim.start(scenario.config(sink.url('')));
   }
 
   /** Takes the deliveries so far, once they name all `alerts`, and every group has had the chance to add one. */
@@ -39,7 +41,7 @@ describe('after an upgrade from 4c4b4514', () => {
   }
 
   beforeAll(async () => {
-    fixture = unpack('4c4b4514', 'sqlite', join(root, 'data', 'tocsin')) as typeof fixture;
+    fixture = unpack(release, 'sqlite', join(root, 'data', 'tocsin')) as typeof fixture;
     sink = await WebhookSink.start();
     await startAt(fixture.killedAtMs);
   });
@@ -53,17 +55,13 @@ describe('after an upgrade from 4c4b4514', () => {
     const { text } = await httpRequest(victim.url + fixture.paths.calendar);
     expect(fixture.events).toContainEqual(expect.stringContaining('dave'));
     // Unlike in 0.5.0, a UID depends on the end of its shift.
-    const isStable = (line: string): boolean => !line.startsWith('UID:');
+    const isStable = (line: string): boolean => release !== '4c4b4514' || !line.startsWith('UID:');
     expect(eventsOf(text).filter(isStable)).toEqual(fixture.events.filter(isStable));
   });
 
   it('an acknowledgement link and an answer URL acknowledge their alerts', async () => {
     expect((await submitForm(victim.url + fixture.paths.link, { by: 'ann' })).status).toBe(303);
-    const answer = await httpRequest(victim.url + fixture.paths.answer, {
-      method: 'POST',
-      headers: { 'Content-Type': 'application/x-www-form-urlencoded' },
-      body: 'Digits=1',
-    });
+    const answer = await postForm(victim.url + fixture.paths.answer, { Digits: '1' });
     expect(answer.status).toBe(200);
     const url = `${victim.url}/api/ext/v1/acknowledgements`;
     expect(await listFields(url, 'acknowledgements', ['by', 'page'])).toEqual([
@@ -72,6 +70,16 @@ describe('after an upgrade from 4c4b4514', () => {
       expect.stringMatching(/^\["dave \(call\)",.*"Answered"/),
     ]);
   });
+
+  if (release !== '4c4b4514')
+    it('a status URL reports the outcome of its call', async () => {
+      const callback = await postForm(victim.url + fixture.statusPath, { CallStatus: 'completed' });
+      expect(callback.status).toBe(200);
+      expect(await callOutcomesOf(victim.url)).toEqual([
+        'Ringing: answered',
+        'Unanswered: unanswered',
+      ]);
+    });
 
   it('the link of a shift check confirms the shift', async () => {
     await submitForm(victim.url + fixture.paths.check);
@@ -124,6 +132,6 @@ describe('after an upgrade from 4c4b4514', () => {
       '--format=json',
     ];
     const report = execFileSync(command, [...args, ...compare], { encoding: 'utf8' });
-    expect(JSON.parse(report)).toMatchObject({ firings: 6 });
+    expect(JSON.parse(report)).toMatchObject({ firings: fixture.snapshot['alerts']?.length });
   });
 });

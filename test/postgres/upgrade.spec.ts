@@ -51,7 +51,7 @@ withPostgres(() => {
 
       // ac3e5e2 does not share escalation clocks, and the shared record of d24e23d1 expires after five days.
       const notShared = disk === 'an empty' &&
-        release !== '4c4b4514' && { escalations: expect.anything() };
+        ['ac3e5e2', 'd24e23d1'].includes(release) && { escalations: expect.anything() };
       expect(await scenario.snapshotOf(server.url)).toEqual({ ...snapshot, ...notShared });
       expect(sink.deliveries).toEqual([]);
     },

@@ -74,6 +74,17 @@ export async function submitForm(
     const of = (name: string): string => new RegExp(` ${name}="([^"]*)"`).exec(input)?.[1] ?? '';
     if (fields[of('name')] === undefined) form.append(of('name'), of('value'));
   }
+  return postForm(url, form);
+}
+
+export function postForm(
+  url: string,
+  fields: URLSearchParams | Readonly<Record<string, string>>,
+): Promise<HttpResponse> {
   const headers = { 'Content-Type': 'application/x-www-form-urlencoded' };
-  return httpRequest(url, { method: 'POST', headers, body: form.toString() });
+  return httpRequest(url, {
+    method: 'POST',
+    headers,
+    body: new URLSearchParams(fields).toString(),
+  });
 }

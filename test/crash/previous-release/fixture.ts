@@ -2,6 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
+import { CALL_OUTCOMES_SCENARIO } from './call-outcomes-scenario.ts';
 import { FOLLOW_UPS_SCENARIO } from './follow-ups-scenario.ts';
 import { ON_CALL_SCENARIO } from './on-call-scenario.ts';
 import { LONG, type Scenario, type Snapshot, withoutMilliseconds } from './scenario.ts';
@@ -10,9 +11,12 @@ export const SCENARIOS = {
   ac3e5e2: FOLLOW_UPS_SCENARIO,
   d24e23d1: FOLLOW_UPS_SCENARIO,
   '4c4b4514': ON_CALL_SCENARIO,
+  '7eb5aa8f': CALL_OUTCOMES_SCENARIO,
 } as const;
 export type Release = keyof typeof SCENARIOS;
 export const RELEASES = Object.keys(SCENARIOS) as readonly Release[];
+/** The commit with which mixed clusters and rollback are promised and tested. */
+export const PREVIOUS_RELEASE: Release = '7eb5aa8f';
 export type Backend = 'sqlite' | 'postgres';
 
 export const EXTERNAL_URL = 'https://alerts.example.org';
@@ -28,6 +32,8 @@ export interface Fixture {
   readonly killedAtMs?: number;
   /** The paths of the signed URLs that the release handed out. */
   readonly paths?: Readonly<Record<'link' | 'answer' | 'check' | 'calendar', string>>;
+  /** The status URL of a call whose outcome has not been reported. */
+  readonly statusPath?: string;
   /** The events that it served at `paths.calendar`. */
   readonly events?: readonly string[];
   /** The output of `tocsin replay record`. */

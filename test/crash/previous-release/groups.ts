@@ -10,6 +10,11 @@ export async function groupsOf(url: string): Promise<readonly Group[]> {
   return ((await getJson(`${url}/api/ext/v1/alerts`)) as { readonly page: readonly Group[] }).page;
 }
 
+export async function fingerprintsOf(url: string, alertname: string): Promise<string[]> {
+  const alerts = await getJson(`${url}/api/v2/alerts?filter=alertname%3D${alertname}`);
+  return (alerts as readonly { readonly fingerprint: string }[]).map((each) => each.fingerprint);
+}
+
 /** Resolves when the next flush of every group, which consults the notification log, has been followed by another. */
 export async function untilFlushedTwice(url: string): Promise<void> {
   const nextFlushMs = async ({ id }: Group): Promise<number> => {

@@ -6,16 +6,20 @@ import { commonSnapshotOf, listFields, LONG, type Scenario, scheduleFields } fro
 /** In the future, because PostgreSQL deletes expired records by its own clock, which a test cannot set. */
 export const RECORDING_START = '2099-01-05T12:00:00Z';
 
-/** Each alert is its own group. */
 export const ALERT_NAMES = ['Acknowledged', 'Escalating', 'Requested', 'Linked', 'Answered'];
 
-/** The scenario of release 4c4b4514. Dave covers Alice's absence, and Bob is the backup. */
-export const ON_CALL_SCENARIO: Scenario = {
-  alerts: ALERT_NAMES.map((alertname) => ({
+/** Each alert is its own group. */
+export function alertNamed(alertname: string): object {
+  return {
     labels: { alertname, cluster: '华东-1' },
     startsAt: RECORDING_START,
     endsAt: '2100-01-01T00:00:00Z',
-  })),
+  };
+}
+
+/** The scenario of release 4c4b4514. Dave covers Alice's absence, and Bob is the backup. */
+export const ON_CALL_SCENARIO: Scenario = {
+  alerts: ALERT_NAMES.map(alertNamed),
 
   config: (sinkOrigin) => `
 route:

@@ -1,11 +1,11 @@
-// Records the fixtures of a release with the on-call scenario; see ../fixtures/README.md.
+// Records the fixtures of the previous release; see ../fixtures/README.md.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { brotliCompressSync } from 'node:zlib';
-import { getJson, httpRequest, submitForm } from '../../support/http.ts';
+import { getJson, httpRequest, postForm, submitForm } from '../../support/http.ts';
 import { BIN, Postgres } from '../../support/postgres.ts';
 import { startServer } from '../../support/servers.ts';
 import { WebhookSink } from '../../support/webhook-sink.ts';
@@ -17,22 +17,21 @@ import {
   type Fixture,
   fixtureFile,
   flagsOf,
+  PREVIOUS_RELEASE,
+  SCENARIOS,
 } from './fixture.ts';
-import {
-  ALERT_NAMES,
-  describeDelivery,
-  ON_CALL_SCENARIO,
-  RECORDING_START,
-} from './on-call-scenario.ts';
+import { fingerprintsOf } from './groups.ts';
+import { ALERT_NAMES, describeDelivery, RECORDING_START } from './on-call-scenario.ts';
 
 /** Covers the delay of announcements, and the batched writes of the history and the escalation timers. */
 const SETTLE_MS = 20_000;
 const by = 'Zoë';
 
-const [release, launcher] = process.argv.slice(2);
-if (release === undefined || launcher === undefined)
-  throw new Error('usage: node test/crash/previous-release/record.ts COMMIT PATH/TO/dist/tocsin');
+const [launcher] = process.argv.slice(2);
+if (launcher === undefined)
+  throw new Error('usage: node test/crash/previous-release/record.ts PATH/TO/dist/tocsin');
 const command = resolve(launcher);
+const scenario = SCENARIOS[PREVIOUS_RELEASE];
 
 async function send(method: string, url: string, json: unknown): Promise<{ readonly id?: string }> {
   const headers = { 'Content-Type': 'application/json' };
@@ -71,18 +70,19 @@ async function play(url: string, sink: WebhookSink): Promise<NonNullable<Fixture
   });
   await submitForm(url + (await delivered(sink, '/dave/push OnCallShift')));
 
-  await send('POST', `${url}/api/v2/alerts`, ON_CALL_SCENARIO.alerts);
+  await send('POST', `${url}/api/v2/alerts`, scenario.alerts);
   await send('POST', `${ext}/schedules/ops/pages`, { id: 'one', message: 'Checkout is down', by });
   for (const name of [...ALERT_NAMES, 'ManualPage']) await delivered(sink, `/dave/call ${name}`);
 
-  const fingerprints = async (name: string): Promise<string[]> => {
-    const alerts = await getJson(`${url}/api/v2/alerts?filter=alertname%3D${name}`);
-    return (alerts as readonly { readonly fingerprint: string }[]).map((each) => each.fingerprint);
+  const acknowledgement = {
+    alerts: await fingerprintsOf(url, 'Acknowledged'),
+    by,
+    comment: '正在处理',
+    includeNew: true,
   };
-  const acknowledgement = { alerts: await fingerprints('Acknowledged'), by, comment: '正在处理' };
   const { id } = await send('POST', `${ext}/acknowledgements`, acknowledgement);
   await send('POST', `${ext}/acknowledgements/${id}/updates`, { by, comment: 'disk ordered' });
-  const alerts = await fingerprints('Requested');
+  const alerts = await fingerprintsOf(url, 'Requested');
   const preview = await send('POST', `${ext}/escalations/preview`, { alerts });
   await send('POST', `${ext}/escalations`, { alerts, preview: preview.id, by });
   await delivered(sink, '/bob/call Requested');
@@ -105,7 +105,7 @@ async function record(backend: Backend): Promise<Fixture> {
   sink.onDelivery = (delivery) => console.log(`${backend}: ${describeDelivery(delivery)}`);
   const root = mkdtempSync(join(tmpdir(), 'tocsin-fixture-'));
   cleanup.defer(() => rmSync(root, { recursive: true }));
-  const flags = flagsOf(ON_CALL_SCENARIO, sink.url(''), root);
+  const flags = flagsOf(scenario, sink.url(''), root);
   const postgres = backend === 'postgres' ? await Postgres.start() : undefined;
   cleanup.defer(() => postgres?.stop());
   if (postgres !== undefined)
@@ -114,10 +114,13 @@ async function record(backend: Backend): Promise<Fixture> {
   const offsetMs = Date.parse(RECORDING_START) - Date.now();
   const env = clockAt(Date.parse(RECORDING_START));
   const program = { name: 'tocsin', command, args: [] };
-  const config = ON_CALL_SCENARIO.config(sink.url(''));
+  const config = scenario.config(sink.url(''));
   const server = await startServer({ program, config, flags, env, storage: root, readyMs: 90_000 });
   cleanup.defer(() => server.stop());
   const paths = await play(server.url, sink);
+  const statusPath = await delivered(sink, '/phone/Ringing Ringing');
+  const unanswered = await delivered(sink, '/phone/Unanswered Unanswered');
+  await postForm(server.url + unanswered, { CallStatus: 'no-answer' });
   await wait(SETTLE_MS);
 
   const events = eventsOf((await httpRequest(server.url + paths.calendar)).text);
@@ -126,7 +129,7 @@ async function record(backend: Backend): Promise<Fixture> {
     encoding: 'utf8',
     env: { ...process.env, ...env },
   });
-  const snapshot = await ON_CALL_SCENARIO.snapshotOf(server.url);
+  const snapshot = await scenario.snapshotOf(server.url);
   server.program.signal('SIGKILL');
   await server.program.exited;
   const killedAtMs = Date.now() + offsetMs;
@@ -137,7 +140,7 @@ async function record(backend: Backend): Promise<Fixture> {
   const files = Object.fromEntries(
     names.map((name) => [name, readFileSync(join(directory, name), 'base64')]),
   );
-  return { snapshot, files, killedAtMs, paths, events, recording };
+  return { snapshot, files, killedAtMs, paths, statusPath, events, recording };
 }
 
 /** Plain SQL, without psql's meta-commands. Leases are omitted, because they hold the host name. */
@@ -151,6 +154,6 @@ function dump(postgres: Postgres): string {
 
 for (const backend of ['sqlite', 'postgres'] as const)
   writeFileSync(
-    fixtureFile(release, backend),
+    fixtureFile(PREVIOUS_RELEASE, backend),
     brotliCompressSync(JSON.stringify(await record(backend))),
   );
