@@ -1,4 +1,4 @@
-name: Long suites
+name: Weekly
 
 on:
   schedule:
@@ -14,3 +14,10 @@ jobs:
     with:
       groups: '["network", "load-balancer", "real-network", "soak", "synapse"]'
       timeout-minutes: 150
+
+  node-update:
+    runs-on: ubuntu-26.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v5
+      - run: node scripts/release/check-node-update.js
