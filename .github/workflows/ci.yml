@@ -30,6 +30,9 @@ jobs:
       options: --privileged --init
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The upgrade test builds the previous release from the history.
+          fetch-depth: ${{ matrix.group != 'upgrade' && 1 || 0 }}
       - uses: mamba-org/setup-micromamba@v2
         if: matrix.group == 'checks' || matrix.group == 'external'
         with:

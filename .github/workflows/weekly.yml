@@ -12,7 +12,7 @@ jobs:
   long:
     uses: ./.github/workflows/ci.yml
     with:
-      groups: '["network", "load-balancer", "real-network", "soak", "synapse"]'
+      groups: '["network", "load-balancer", "upgrade", "real-network", "soak", "synapse"]'
       timeout-minutes: 150
 
   node-update:

@@ -2,15 +2,29 @@
 //
 //     npm test -- load-balancer             # as root, on Linux; four minutes for each of seventeen cases
 //     npm test -- load-balancer --cluster=gossip --fault=rollout --verbose
-//     npm test -- load-balancer --cluster=gossip --fault=upgrade --fault=rollback --from=/path/to/earlier/tocsin
+//     npm test -- load-balancer --fault=upgrade [--from=/path/to/dist/tocsin]
 //
-// Alertmanager does not support a load balancer, so there the senders post to every replica. --from needs 0.3.0 or later.
-// Fails if Tocsin loses an alert, or sends any wrong notification with the fault `none` or `rollout`.
+// `upgrade` replaces the previous release with this build and rolls back, while incidents escalate. Without --from, it
+// builds that release from Git history.
+// Alertmanager does not support a load balancer, so there the senders post to every replica.
+// Fails if Tocsin loses an alert or a page, or sends any wrong notification with the fault `none` or `rollout`.
+import { mkdtempDisposableSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
+import { buildPreviousRelease } from '../crash/previous-release/build.ts';
 import { Postgres } from '../support/postgres.ts';
+import type { ServerProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 import { startLoadBalancer } from './haproxy.ts';
+import {
+  INCIDENT_FIGURES,
+  INCIDENT_RECEIVER,
+  INCIDENT_ROUTE,
+  incidentExtensions,
+  Incidents,
+} from './incidents.ts';
 import { insideNetwork, programNamed } from './inside.ts';
 import { CUT, NetworkLab, NO_FAULT } from './lab.ts';
 import { Ledger, LEDGER_FIGURES } from './ledger.ts';
@@ -34,7 +48,7 @@ const FIGURES = {
   dropped: 'Alerts that Prometheus failed to send',
   retried: 'Requests that the source had to retry',
 } as const;
-type Figures = Record<keyof typeof FIGURES, number>;
+type Figures = Record<keyof typeof FIGURES | keyof typeof INCIDENT_FIGURES, number>;
 
 const { values: options } = parseArgs({
   options: {
@@ -53,7 +67,7 @@ const { values: options } = parseArgs({
       ],
     },
     groups: { type: 'string', default: '2000' },
-    from: { type: 'string', default: 'tocsin' },
+    from: { type: 'string' },
     verbose: { type: 'boolean', default: false },
   },
 });
@@ -105,17 +119,24 @@ const FAULTS: Readonly<Record<string, Fault>> = {
     await postgres?.restore();
     await postgres?.resume();
   }),
-  upgrade: replaceWith('tocsin'),
-  rollback: replaceWith(options.from),
+  upgrade: async (testbed) => {
+    await replaceWith(programNamed('tocsin'), testbed);
+    await replaceWith(previousRelease(), testbed);
+  },
 };
 
-function replaceWith(program: string): Fault {
-  return async ({ lab, replicas }) => {
-    for (const host of lab.hosts()) {
-      await replicas.stop(host);
-      await Promise.all([replicas.start(host, programNamed(program)), wait(FIRING_MS / 2)]);
-    }
-  };
+function previousRelease(): ServerProgram {
+  return { name: 'previous release', command: resolve(options.from ?? ''), args: [] };
+}
+
+/** Follows docs/upgrading.md, and takes as long as the alerts fire. */
+async function replaceWith(program: ServerProgram, { lab, replicas }: Testbed): Promise<void> {
+  for (const host of lab.hosts()) {
+    const turn = wait(FIRING_MS / lab.count);
+    await replicas.stop(host);
+    await replicas.start(host, program);
+    await Promise.all([replicas.untilSettled(), turn]);
+  }
 }
 
 function whileFiringAndResolving(fault: Fault): Fault {
@@ -127,8 +148,16 @@ function whileFiringAndResolving(fault: Fault): Fault {
 
 function config(webhookUrl: string): string {
   return `
-route: { receiver: sink, group_by: [volume], group_wait: 10s, group_interval: 30s, repeat_interval: 12h }
-receivers: [{ name: sink, webhook_configs: [{ url: "${webhookUrl}" }] }]
+route:
+  receiver: sink
+  group_by: [volume]
+  group_wait: 10s
+  group_interval: 30s
+  repeat_interval: 12h
+  routes: [${INCIDENT_ROUTE}]
+receivers:
+  - { name: sink, webhook_configs: [{ url: "${webhookUrl}" }] }
+  - { name: ${INCIDENT_RECEIVER}, webhook_configs: [{ url: "${webhookUrl}fallback" }] }
 `;
 }
 
@@ -143,7 +172,6 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
   const lab = cleanup.adopt(new NetworkLab(3), (each) => each.close());
   const ledger = new Ledger();
   const sink = cleanup.adopt(await WebhookSink.start(0, lab.runner), (each) => each.close());
-  sink.onDelivery = (delivery) => ledger.received(delivery);
 
   const flags = isTocsin ? ['--config.extensions=extensions.yml'] : [];
   const postgres = cluster === 'postgres' ? await Postgres.start() : undefined;
@@ -152,8 +180,8 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
   const program = programNamed(isTocsin ? 'tocsin' : 'alertmanager');
   const replicas = new Replicas(lab, program, config(sink.url()), flags);
   cleanup.defer(() => replicas.close());
-  replicas.writeFile('extensions.yml', EXTENSIONS);
-  await replicas.startAll(isUpgrade ? programNamed(options.from) : program);
+  replicas.writeFile('extensions.yml', EXTENSIONS + incidentExtensions(sink.url()));
+  await replicas.startAll(isUpgrade ? previousRelease() : program);
 
   let urls = lab.hosts().map((host) => replicas.url(host));
   if (isTocsin) {
@@ -167,18 +195,23 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
   const workload = new Workload({ groups: Number(options.groups), urls, sourceApi, ledger });
   cleanup.defer(() => workload.stop());
   await workload.start();
+  const incidents = new Incidents(urls[0] ?? '');
+  sink.onDelivery = (delivery) => (delivery.path === '/' ? ledger : incidents).received(delivery);
 
   await Promise.all([
     workload.run(),
+    isUpgrade && incidents.run(FAULT_DELAY_MS + 2 * FIRING_MS),
     wait(FAULT_DELAY_MS).then(() => fault({ lab, replicas, sink, postgres })),
   ]);
   await wait(DRAIN_MS);
+  for (const page of incidents.lost) console.log(`Lost: ${page}`);
   if (options.verbose)
     console.log(
       [...ledger.faultyTimelines().slice(0, MAX_TIMELINES), replicas.logs()].join('\n\n'),
     );
   return {
     ...ledger.figures,
+    ...incidents.figures,
     dropped: await workload.droppedAlerts(),
     retried: workload.failedSourceRequests,
   };
@@ -186,18 +219,29 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
 
 function isAcceptable(fault: string, figures: Figures): boolean {
   const wrong = figures.duplicates + figures.falselyResolved + figures.falselyFiring;
-  return figures.lost === 0 && (wrong === 0 || !['none', 'rollout'].includes(fault));
+  const lost = figures.lost + figures.lostPages;
+  return lost === 0 && (wrong === 0 || !['none', 'rollout'].includes(fault));
+}
+
+const hasUpgrade = options.fault.includes('upgrade');
+using cleanup = new DisposableStack();
+// Before entering the network namespace, where npm could not reach its registry.
+if (hasUpgrade && options.from === undefined) {
+  const { path } = cleanup.use(mkdtempDisposableSync(join(tmpdir(), 'tocsin-previous-')));
+  process.argv.push(`--from=${buildPreviousRelease(path)}`);
 }
 
 await insideNetwork(async () => {
+  const rows = hasUpgrade ? { ...FIGURES, ...INCIDENT_FIGURES } : FIGURES;
   const columns = new Map<string, Figures>();
   let exitCode = 0;
   for (const cluster of options.cluster)
     for (const fault of options.fault) {
       if (fault.startsWith('database-') && cluster !== 'postgres') continue;
+      if (fault === 'upgrade' && cluster === 'alertmanager') continue;
       const figures = await measure(cluster, fault);
       columns.set(`${cluster}, ${fault}`, figures);
-      console.log(`\n${markdownTable(FIGURES, columns)}`);
+      console.log(`\n${markdownTable<string>(rows, columns)}`);
       if (cluster !== 'alertmanager' && !isAcceptable(fault, figures)) exitCode = 1;
     }
   return exitCode;

@@ -40,8 +40,12 @@ export class Replicas {
 
   /** Starts all replicas, and resolves when the cluster has settled. */
   async startAll(program = this.#program): Promise<void> {
+    for (const host of this.#lab.hosts()) await this.start(host, program);
+    await this.untilSettled();
+  }
+
+  async untilSettled(): Promise<void> {
     const hosts = this.#lab.hosts();
-    for (const host of hosts) await this.start(host, program);
     for (const host of hosts) {
       const isSettled = async (): Promise<boolean> =>
         (await this.members(host)) === hosts.length && (await this.settled(host));
