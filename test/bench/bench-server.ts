@@ -33,8 +33,6 @@ export interface Timing {
   /** The gossip address. Defaults to no cluster. */
   readonly clusterAddress?: string;
   readonly environment?: Readonly<Record<string, string>>;
-  /** The cores that the server may use. Defaults to one. */
-  readonly cores?: string;
   /** A command that execs the server's command line. */
   readonly wrapper?: readonly string[];
   /** Writes to the data directory before the server starts. */
@@ -81,7 +79,7 @@ export class BenchServer {
       'taskset',
       [
         '-c',
-        timing.cores ?? SERVER_CORES,
+        SERVER_CORES,
         ...(timing.wrapper ?? []),
         program.command,
         ...program.args,

@@ -35,7 +35,7 @@ function service(n: number): string {
 }
 
 /** Builds the given number of routes with typical regular expressions. */
-export function regexRoutes(count: number): string[] {
+function regexRoutes(count: number): string[] {
   return [
     '  routes:',
     ...Array.from(
