@@ -1,8 +1,8 @@
 import { expect, it } from '@jest/globals';
 import { setTimeout as wait } from 'node:timers/promises';
 import { postJson } from '../support/http.ts';
-import { WebhookSink } from '../support/webhook-sink.ts';
-import { type Kind, Replica, untilTogether } from './replica.ts';
+import { InteropCluster } from './cluster.ts';
+import type { Kind } from './replica.ts';
 
 const REPEAT_MS = 10_000;
 
@@ -16,48 +16,40 @@ it.each<[first: Kind, second: Kind, groupInterval: string]>([
 ])(
   'in a cluster of %s and %s nobody repeats what is acknowledged, and what is new comes at once',
   async (first, second, groupInterval) => {
-    const sink = await WebhookSink.start();
+    await using cluster = await InteropCluster.create();
+    const { sink, replicas } = cluster;
     const config = `
 route: { receiver: hook, group_by: [team], group_wait: 1s, group_interval: ${groupInterval}, repeat_interval: ${REPEAT_MS}ms }
 receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url()}' }] }]
 `;
-    const replicas: Replica[] = [];
-    try {
-      for (const kind of [first, second]) {
-        const peers = [...replicas];
-        const flags = ['--cluster.peer-timeout=4s'];
-        replicas.push(await Replica.start({ kind, config, peers, flags }));
-      }
-      await untilTogether(replicas);
-      const post = async (names: readonly string[], endsAt?: string): Promise<void> => {
-        const alerts = names.map((alertname) => ({ labels: { alertname, team: 'db' }, endsAt }));
-        await Promise.all(replicas.map((replica) => replica.post(alerts)));
-      };
-      const notified = (): string[] =>
-        sink.deliveries.map(({ payload }) =>
-          payload.alerts.map(({ labels, status }) => `${labels['alertname']}:${status}`).join(' '),
-        );
-      await post(['A']);
-      await sink.waitUntil((all) => all.length > 0, 30_000);
-      const tocsin = replicas.find(({ kind }) => kind === 'tocsin');
-      const found = await fetch(`${tocsin?.server.url ?? ''}/api/v2/alerts`);
-      const alerts = ((await found.json()) as readonly { readonly fingerprint: string }[]).map(
-        ({ fingerprint }) => fingerprint,
+    const flags = ['--cluster.peer-timeout=4s'];
+    for (const kind of [first, second]) await cluster.start(kind, { config, flags });
+    await cluster.together();
+    const post = async (names: readonly string[], endsAt?: string): Promise<void> => {
+      const alerts = names.map((alertname) => ({ labels: { alertname, team: 'db' }, endsAt }));
+      await cluster.postAlerts(alerts);
+    };
+    const notified = (): string[] =>
+      sink.deliveries.map(({ payload }) =>
+        payload.alerts.map(({ labels, status }) => `${labels['alertname']}:${status}`).join(' '),
       );
-      const url = `${tocsin?.server.url ?? ''}/api/ext/v1/acknowledgements`;
-      expect((await postJson(url, { alerts, by: 'ann' })).status).toBe(201);
-      const before = notified().length;
-      await wait(3 * REPEAT_MS);
-      expect(notified()).toHaveLength(before);
-      await post(['A', 'B']);
-      await sink.waitUntil((all) => all.length > before, 10_000);
-      await post(['A', 'B'], new Date().toISOString());
-      await wait(AFTER_ALL_TURNS_MS);
-      expect(notified().slice(before)).toEqual(['A:firing B:firing', 'A:resolved B:resolved']);
-    } finally {
-      await Promise.all(replicas.map((replica) => replica.stop()));
-      await sink.close();
-    }
+    await post(['A']);
+    await sink.waitUntil((all) => all.length > 0, 30_000);
+    const tocsin = replicas.find(({ kind }) => kind === 'tocsin');
+    const found = await fetch(`${tocsin?.server.url ?? ''}/api/v2/alerts`);
+    const alerts = ((await found.json()) as readonly { readonly fingerprint: string }[]).map(
+      ({ fingerprint }) => fingerprint,
+    );
+    const url = `${tocsin?.server.url ?? ''}/api/ext/v1/acknowledgements`;
+    expect((await postJson(url, { alerts, by: 'ann' })).status).toBe(201);
+    const before = notified().length;
+    await wait(3 * REPEAT_MS);
+    expect(notified()).toHaveLength(before);
+    await post(['A', 'B']);
+    await sink.waitUntil((all) => all.length > before, 10_000);
+    await post(['A', 'B'], new Date().toISOString());
+    await wait(AFTER_ALL_TURNS_MS);
+    expect(notified().slice(before)).toEqual(['A:firing B:firing', 'A:resolved B:resolved']);
   },
   180_000,
 );

@@ -1,12 +1,10 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect } from '@jest/globals';
 import { setTimeout as wait } from 'node:timers/promises';
+import { Cluster, type ReplicaSettings } from '../support/cluster.ts';
 import { eventually } from '../support/eventually.ts';
-import { httpRequest } from '../support/http.ts';
+import type { Replica } from '../support/replica.ts';
+import type { ServerProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
-import { type Kind, Replica, type ReplicaOptions, WAIT_MS, untilTogether } from './replica.ts';
+import { type Kind, programOf, WAIT_MS } from './replica.ts';
 
 const config = (url: string): string => `
 route: { receiver: hook, group_by: [alertname], group_wait: 1s, group_interval: 10s, repeat_interval: 1h }
@@ -26,66 +24,35 @@ const NOTIFIED_MS = 60_000;
 const CLUES = /msg="?(flushing|peer (joined|left)|gossip settled|Notify success)|received=Notify/;
 
 /** A loopback cluster of Tocsin and Alertmanager replicas, and the notifications that it sends. */
-export class InteropCluster {
-  /** In the order in which they started. */
-  readonly replicas: Replica[] = [];
-  /** Replicas that were stopped or killed. */
-  readonly #gone: Replica[] = [];
+export class InteropCluster extends Cluster {
   readonly sink: WebhookSink;
-  readonly directory: string;
-  /** Settings shared by all replicas. */
-  flags: readonly string[] = FLAGS;
 
-  private constructor(sink: WebhookSink, directory: string) {
+  private constructor(sink: WebhookSink) {
+    super(config(sink.url()), FLAGS);
     this.sink = sink;
-    this.directory = directory;
+  }
+
+  /** An empty cluster. */
+  static async create(): Promise<InteropCluster> {
+    return new InteropCluster(await WebhookSink.start());
   }
 
   /** Calls `use` with an empty cluster, and stops all replicas afterwards. */
   static async with(use: (cluster: InteropCluster) => Promise<void>): Promise<void> {
-    const directory = await mkdtemp(join(tmpdir(), 'tocsin-interop-'));
-    const cluster = new InteropCluster(await WebhookSink.start(), directory);
-    try {
-      await use(cluster);
-    } finally {
-      await Promise.allSettled(cluster.replicas.map((replica) => replica.stop()));
-      await cluster.sink.close();
-      await rm(directory, { recursive: true, force: true });
-    }
+    await using cluster = await InteropCluster.create();
+    await use(cluster);
   }
 
-  /** The configuration of every replica. */
-  get config(): string {
-    return config(this.sink.url());
+  override start(
+    program: Kind | ServerProgram,
+    settings?: Partial<ReplicaSettings>,
+  ): Promise<Replica> {
+    return super.start(typeof program === 'string' ? programOf(program) : program, settings);
   }
 
-  /** Starts a replica that joins the running ones. */
-  async start(kind: Kind, more: Partial<Omit<ReplicaOptions, 'kind'>> = {}): Promise<Replica> {
-    const peers = [...this.replicas];
-    const options = { kind, config: this.config, peers, flags: this.flags, ...more };
-    const replica = await Replica.start(options);
-    this.replicas.push(replica);
-    return replica;
-  }
-
-  /** A data directory that outlives a replica. */
-  storage(name: string): string {
-    return join(this.directory, name);
-  }
-
-  stop(replica: Replica): Promise<void> {
-    this.#forget(replica);
-    return replica.stop();
-  }
-
-  kill(replica: Replica): Promise<void> {
-    this.#forget(replica);
-    return replica.kill();
-  }
-
-  /** Waits until every replica lists exactly the running members. */
-  together(): Promise<void> {
-    return untilTogether(this.replicas);
+  override async [Symbol.asyncDispose](): Promise<void> {
+    await super[Symbol.asyncDispose]();
+    await this.sink.close();
   }
 
   /** Checks that silences created on each replica, and expired on possibly another, reach all replicas. */
@@ -94,13 +61,8 @@ export class InteropCluster {
       this.replicas.map((replica) => replica.silence('team', 'x', comment)),
     );
     await this.allHave('active', ids);
-    await Promise.all(
-      ids.map(async (id, made) => {
-        const other = this.replicas[(made + 1) % this.replicas.length];
-        const url = `${other?.server.url ?? ''}/api/v2/silence/${id}`;
-        expect((await httpRequest(url, { method: 'DELETE' })).status).toBe(200);
-      }),
-    );
+    for (const [index, id] of ids.entries())
+      await this.replicas[(index + 1) % this.replicas.length]?.expire(id);
     await this.allHave('expired', ids);
   }
 
@@ -113,22 +75,11 @@ export class InteropCluster {
 
   /** Waits until every replica has these silences in this state. */
   async allHave(state: string, ids: readonly string[]): Promise<void> {
-    for (const replica of this.replicas) {
-      const what = `${ids.length} silences ${state} at ${replica.kind} ${replica.gossip}`;
-      await eventually(
-        async () => {
-          const seen = await replica.silences(state);
-          return ids.every((id) => seen.includes(id));
-        },
-        what,
-        WAIT_MS,
-      );
-    }
+    await eventually(() => this.hasSilences(state, ids), `${state} silences everywhere`, WAIT_MS);
   }
 
   async post(alertnames: readonly string[], endsAt?: string): Promise<void> {
-    const alerts = alertnames.map((alertname) => ({ labels: { alertname }, endsAt }));
-    await Promise.all(this.replicas.map((replica) => replica.post(alerts)));
+    await this.postAlerts(alertnames.map((alertname) => ({ labels: { alertname }, endsAt })));
   }
 
   /** Fires and then resolves these groups, and expects exactly one notification for each change. */
@@ -156,7 +107,7 @@ export class InteropCluster {
       const port = new URL(externalURL).port;
       return `${new Date(atMs).toISOString()} ${payload.status} ${groupLabels['alertname'] ?? ''} by ${port}`;
     });
-    const views = [...this.#gone, ...this.replicas].flatMap(({ kind, server }) => [
+    const views = this.started.flatMap(({ kind, server }) => [
       `${kind} ${new URL(server.url).port}:`,
       ...server.program.output.split('\n').filter((line) => CLUES.test(line)),
     ]);
@@ -176,9 +127,5 @@ export class InteropCluster {
       .filter(({ payload }) => payload.status === status)
       .map(({ payload }) => payload.groupLabels['alertname'] ?? '')
       .sort();
-  }
-
-  #forget(replica: Replica): void {
-    this.#gone.push(...this.replicas.splice(this.replicas.indexOf(replica), 1));
   }
 }

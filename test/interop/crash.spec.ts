@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
+import type { Replica } from '../support/replica.ts';
 import { InteropCluster } from './cluster.ts';
-import type { Kind, Replica } from './replica.ts';
+import type { Kind } from './replica.ts';
 
 const LIMIT_MS = 200_000;
 

@@ -1,11 +1,10 @@
 import { expect, it } from '@jest/globals';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { getJson, postJson } from '../support/http.ts';
-import { WebhookSink } from '../support/webhook-sink.ts';
-import { type Kind, Replica, untilTogether } from './replica.ts';
+import { InteropCluster } from './cluster.ts';
+import type { Kind } from './replica.ts';
 
 /** A repeat comes with a flush: after 12 s. */
 const REPEAT_MS = 11_000;
@@ -25,8 +24,8 @@ it.each<readonly [Kind, Kind, Kind]>([
 ])(
   'in a cluster of %s, %s and %s one replica follows up what nobody has acknowledged, and all heed who has',
   async (...kinds) => {
-    const sink = await WebhookSink.start();
-    const directory = await mkdtemp(join(tmpdir(), 'tocsin-interop-'));
+    await using cluster = await InteropCluster.create();
+    const { sink, replicas, directory } = cluster;
     const extensions = join(directory, 'tocsin.yml');
     await writeFile(extensions, EXTENSIONS);
     const hook = `webhook_configs: [{ url: '${sink.url()}' }]`;
@@ -34,56 +33,45 @@ it.each<readonly [Kind, Kind, Kind]>([
 route: { receiver: chat, group_by: [alertname], group_wait: 1s, group_interval: ${GROUP_INTERVAL_MS}ms, repeat_interval: ${REPEAT_MS}ms }
 receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]
 `;
-    const replicas: Replica[] = [];
-    try {
-      for (const kind of kinds) {
-        const own = kind === 'tocsin' ? [`--config.extensions=${extensions}`] : [];
-        const flags = ['--cluster.peer-timeout=2s', ...own];
-        replicas.push(await Replica.start({ kind, config, peers: [...replicas], flags }));
-      }
-      await untilTogether(replicas);
-      const post = async (names: readonly string[], endsAt?: string): Promise<void> => {
-        const alerts = names.map((alertname) => ({ labels: { alertname }, endsAt }));
-        await Promise.all(replicas.map((replica) => replica.post(alerts)));
-      };
-      /** `phone A firing`, in the order of receivers and alerts. */
-      const notified = (from = 0): readonly string[] =>
-        sink.deliveries
-          .slice(from)
-          .map(({ payload }) =>
-            [payload.receiver, payload.groupLabels['alertname'], payload.status].join(' '),
-          )
-          .sort();
-
-      await post(['A', 'B']);
-      await sink.waitUntil((all) => all.length === 2, 30_000);
-      expect(notified()).toEqual(['chat A firing', 'chat B firing']);
-      const url = replicas.find(({ kind }) => kind === 'tocsin')?.server.url ?? '';
-      const all = (await getJson(`${url}/api/v2/alerts`)) as readonly {
-        readonly fingerprint: string;
-        readonly labels: Readonly<Record<string, string>>;
-      }[];
-      const alerts = all
-        .filter(({ labels }) => labels['alertname'] === 'B')
-        .map((each) => each.fingerprint);
-      expect(
-        (await postJson(`${url}/api/ext/v1/acknowledgements`, { alerts, by: 'ann' })).status,
-      ).toBe(201);
-
-      // A escalates once and repeats at its receiver. B does neither.
-      await sink.waitUntil((all) => all.length === 5, 60_000);
-      expect(notified(2)).toEqual(['chat A firing', 'chat A firing', 'phone A firing']);
-      // After its peer wait, Alertmanager notifies with the alerts as they were when the wait began.
-      await wait(GROUP_INTERVAL_MS - 1000);
-      const before = sink.deliveries.length;
-      await post(['A', 'B'], new Date().toISOString());
-      await wait(AFTER_ALL_MS);
-      expect(notified(before)).toEqual(['chat A resolved', 'chat B resolved', 'phone A resolved']);
-    } finally {
-      await Promise.all(replicas.map((replica) => replica.stop()));
-      await sink.close();
-      await rm(directory, { recursive: true, force: true });
+    for (const kind of kinds) {
+      const own = kind === 'tocsin' ? [`--config.extensions=${extensions}`] : [];
+      const flags = ['--cluster.peer-timeout=2s', ...own];
+      await cluster.start(kind, { config, flags });
     }
+    await cluster.together();
+    /** `phone A firing`, in the order of receivers and alerts. */
+    const notified = (from = 0): readonly string[] =>
+      sink.deliveries
+        .slice(from)
+        .map(({ payload }) =>
+          [payload.receiver, payload.groupLabels['alertname'], payload.status].join(' '),
+        )
+        .sort();
+
+    await cluster.post(['A', 'B']);
+    await sink.waitUntil((all) => all.length === 2, 30_000);
+    expect(notified()).toEqual(['chat A firing', 'chat B firing']);
+    const url = replicas.find(({ kind }) => kind === 'tocsin')?.server.url ?? '';
+    const all = (await getJson(`${url}/api/v2/alerts`)) as readonly {
+      readonly fingerprint: string;
+      readonly labels: Readonly<Record<string, string>>;
+    }[];
+    const alerts = all
+      .filter(({ labels }) => labels['alertname'] === 'B')
+      .map((each) => each.fingerprint);
+    expect(
+      (await postJson(`${url}/api/ext/v1/acknowledgements`, { alerts, by: 'ann' })).status,
+    ).toBe(201);
+
+    // A escalates once and repeats at its receiver. B does neither.
+    await sink.waitUntil((all) => all.length === 5, 60_000);
+    expect(notified(2)).toEqual(['chat A firing', 'chat A firing', 'phone A firing']);
+    // After its peer wait, Alertmanager notifies with the alerts as they were when the wait began.
+    await wait(GROUP_INTERVAL_MS - 1000);
+    const before = sink.deliveries.length;
+    await cluster.post(['A', 'B'], new Date().toISOString());
+    await wait(AFTER_ALL_MS);
+    expect(notified(before)).toEqual(['chat A resolved', 'chat B resolved', 'phone A resolved']);
   },
   180_000,
 );

@@ -4,8 +4,9 @@ import { expect, it } from '@jest/globals';
 import { startServer } from '../../src/receivers/testing/test-server.ts';
 import { eventually } from '../support/eventually.ts';
 import { getJson, postJson } from '../support/http.ts';
+import type { Replica } from '../support/replica.ts';
 import { InteropCluster } from './cluster.ts';
-import { type Replica, WAIT_MS } from './replica.ts';
+import { WAIT_MS } from './replica.ts';
 
 interface SlackRequest {
   readonly thread_ts?: string;

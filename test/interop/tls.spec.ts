@@ -1,8 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { httpRequest } from '../support/http.ts';
+import { Replica } from '../support/replica.ts';
 import { writeTlsConfig } from './certificates.ts';
 import { InteropCluster } from './cluster.ts';
-import { type Kind, Replica } from './replica.ts';
+import { type Kind, programOf } from './replica.ts';
 
 const LIMIT_MS = 150_000;
 
@@ -11,7 +12,11 @@ const SENT = /^alertmanager_tls_transport_packet_bytes_sent_total [1-9]/m;
 
 /** A replica without TLS tries to join, and must not become a member. */
 const outsider = (cluster: InteropCluster): Promise<Replica> =>
-  Replica.start({ kind: 'tocsin', config: cluster.config, peers: cluster.replicas });
+  Replica.start({
+    program: programOf('tocsin'),
+    config: cluster.config,
+    peers: cluster.replicas.map(({ gossip }) => gossip),
+  });
 
 describe('over mutual TLS', () => {
   it.concurrent.each<[first: Kind, second: Kind]>([

@@ -13,7 +13,7 @@ import type { ServerProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 import { insideNetwork, programs } from './inside.ts';
 import { NetworkLab, type Traffic } from './lab.ts';
-import { GOSSIP, Replicas, timeUntil } from './replicas.ts';
+import { GOSSIP, LabCluster, timeUntil } from './replicas.ts';
 import { markdownTable } from './table.ts';
 
 const SIZES = [3, 7];
@@ -70,19 +70,18 @@ async function evenly(count: number, run: (i: number) => Promise<unknown>): Prom
 
 class Costs {
   readonly #lab: NetworkLab;
-  readonly #replicas: Replicas;
+  readonly #replicas: LabCluster;
   readonly #sink: WebhookSink;
   /** Datagrams per millisecond in an idle cluster. */
   #idle = NOTHING;
 
-  constructor(lab: NetworkLab, replicas: Replicas, sink: WebhookSink) {
+  constructor(lab: NetworkLab, replicas: LabCluster, sink: WebhookSink) {
     this.#lab = lab;
     this.#replicas = replicas;
     this.#sink = sink;
   }
 
   async measure(): Promise<Figures> {
-    await this.#replicas.startAll();
     await wait(QUIET_MS);
     const idle = await this.#idleCosts();
     return { ...idle, ...(await this.#silences()), ...(await this.#notifications()) };
@@ -103,13 +102,15 @@ class Costs {
 
   async #silences() {
     const { udp } = await this.#during(async () => {
-      await evenly(SILENCES, (i) => this.#replicas.silence(1, `cost ${i}`));
+      await evenly(SILENCES, (i) => this.#replicas.on(1).silence('test', `cost ${i}`));
       await wait(QUIET_MS);
     });
     const times: number[] = [];
     for (let i = 0; i < TIMED; i++) {
-      const id = await this.#replicas.silence(1, `timed ${i}`);
-      times.push(await timeUntil('everywhere', () => this.#isEverywhere(id), LIMIT_MS));
+      const id = await this.#replicas.on(1).silence('test', `timed ${i}`);
+      times.push(
+        await timeUntil('everywhere', () => this.#replicas.hasSilences('active', [id]), LIMIT_MS),
+      );
     }
     times.sort((a, b) => a - b);
     return {
@@ -124,7 +125,7 @@ class Costs {
     const before = this.#sink.deliveries.length;
     const { udp } = await this.#during(async () => {
       await evenly(GROUPS, (i) =>
-        this.#replicas.post([{ labels: { alertname: 'Cost', group: String(i) } }]),
+        this.#replicas.postAlerts([{ labels: { alertname: 'Cost', group: String(i) } }]),
       );
       const notified = (): boolean => this.#sink.deliveries.length - before >= GROUPS;
       await timeUntil('all are notified', () => Promise.resolve(notified()), LIMIT_MS);
@@ -151,13 +152,6 @@ class Costs {
       tookMs,
     };
   }
-
-  async #isEverywhere(id: string): Promise<boolean> {
-    const states = await Promise.all(
-      this.#lab.hosts().map((host) => this.#replicas.silenceState(host, id)),
-    );
-    return states.every((each) => each === 'active');
-  }
 }
 
 async function measure(program: ServerProgram, size: number): Promise<Figures> {
@@ -167,11 +161,11 @@ async function measure(program: ServerProgram, size: number): Promise<Figures> {
 route: { receiver: sink, group_by: [group], group_wait: 1s, group_interval: 1h, repeat_interval: 12h }
 receivers: [{ name: sink, webhook_configs: [{ url: "${sink.url()}" }] }]
 `;
-  const replicas = new Replicas(lab, program, config, FLAGS);
   try {
+    await using replicas = new LabCluster(lab, config, FLAGS);
+    await replicas.startAll(program);
     return await new Costs(lab, replicas, sink).measure();
   } finally {
-    await replicas.close();
     await sink.close();
     lab.close();
   }

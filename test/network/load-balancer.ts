@@ -8,7 +8,7 @@
 // builds that release from Git history.
 // Alertmanager does not support a load balancer, so there the senders post to every replica.
 // Fails if Tocsin loses an alert or a page, or sends any wrong notification with the fault `none` or `rollout`.
-import { mkdtempDisposableSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -28,7 +28,7 @@ import {
 import { insideNetwork, programNamed } from './inside.ts';
 import { CUT, NetworkLab, NO_FAULT } from './lab.ts';
 import { Ledger, LEDGER_FIGURES } from './ledger.ts';
-import { Replicas } from './replicas.ts';
+import { LabCluster } from './replicas.ts';
 import { markdownTable } from './table.ts';
 import { EXTENSIONS, FIRING_MS, Workload } from './workload.ts';
 
@@ -74,7 +74,8 @@ const { values: options } = parseArgs({
 
 interface Testbed {
   readonly lab: NetworkLab;
-  readonly replicas: Replicas;
+  readonly replicas: LabCluster;
+  readonly program: ServerProgram;
   readonly sink: WebhookSink;
   readonly postgres: Postgres | undefined;
 }
@@ -83,20 +84,20 @@ type Fault = (testbed: Testbed) => Promise<unknown>;
 
 const FAULTS: Readonly<Record<string, Fault>> = {
   none: () => Promise.resolve(),
-  rollout: whileFiringAndResolving(async ({ lab, replicas }) => {
+  rollout: whileFiringAndResolving(async ({ lab, replicas, program }) => {
     for (const host of lab.hosts()) {
-      await replicas.stop(host);
+      await replicas.stop(replicas.on(host));
       replicas.eraseDisk(host);
-      await replicas.start(host);
+      await replicas.startOn(host, program);
     }
   }),
-  kill: whileFiringAndResolving(async ({ replicas, sink }) => {
+  kill: whileFiringAndResolving(async ({ replicas, program, sink }) => {
     // Strikes in the middle of a burst of notifications.
     const count = sink.deliveries.length + 50;
     await sink.waitUntil((deliveries) => deliveries.length >= count, FIRING_MS);
-    await replicas.kill(1);
+    await replicas.kill(replicas.on(1));
     await wait(DOWNTIME_MS);
-    await replicas.start(1);
+    await replicas.startOn(1, program);
   }),
   pause: whileFiringAndResolving(({ replicas }) => replicas.pause(2, PAUSE_MS)),
   // The isolated replica still reaches the senders, the receiver and the database.
@@ -120,7 +121,7 @@ const FAULTS: Readonly<Record<string, Fault>> = {
     await postgres?.resume();
   }),
   upgrade: async (testbed) => {
-    await replaceWith(programNamed('tocsin'), testbed);
+    await replaceWith(testbed.program, testbed);
     await replaceWith(previousRelease(), testbed);
   },
 };
@@ -133,9 +134,9 @@ function previousRelease(): ServerProgram {
 async function replaceWith(program: ServerProgram, { lab, replicas }: Testbed): Promise<void> {
   for (const host of lab.hosts()) {
     const turn = wait(FIRING_MS / lab.count);
-    await replicas.stop(host);
-    await replicas.start(host, program);
-    await Promise.all([replicas.untilSettled(), turn]);
+    await replicas.stop(replicas.on(host));
+    await replicas.startOn(host, program);
+    await Promise.all([replicas.together(), turn]);
   }
 }
 
@@ -173,14 +174,16 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
   const ledger = new Ledger();
   const sink = cleanup.adopt(await WebhookSink.start(0, lab.runner), (each) => each.close());
 
-  const flags = isTocsin ? ['--config.extensions=extensions.yml'] : [];
   const postgres = cluster === 'postgres' ? await Postgres.start() : undefined;
   cleanup.defer(() => postgres?.stop());
-  if (postgres !== undefined) flags.push(`--storage.url=${postgres.socketUrl}`);
+  const replicas = cleanup.use(new LabCluster(lab, config(sink.url())));
+  const extensions = join(replicas.directory, 'extensions.yml');
+  writeFileSync(extensions, EXTENSIONS + incidentExtensions(sink.url()));
+  replicas.flags = [
+    ...(isTocsin ? [`--config.extensions=${extensions}`] : []),
+    ...(postgres === undefined ? [] : [`--storage.url=${postgres.socketUrl}`]),
+  ];
   const program = programNamed(isTocsin ? 'tocsin' : 'alertmanager');
-  const replicas = new Replicas(lab, program, config(sink.url()), flags);
-  cleanup.defer(() => replicas.close());
-  replicas.writeFile('extensions.yml', EXTENSIONS + incidentExtensions(sink.url()));
   await replicas.startAll(isUpgrade ? previousRelease() : program);
 
   let urls = lab.hosts().map((host) => replicas.url(host));
@@ -201,7 +204,7 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
   await Promise.all([
     workload.run(),
     isUpgrade && incidents.run(FAULT_DELAY_MS + 2 * FIRING_MS),
-    wait(FAULT_DELAY_MS).then(() => fault({ lab, replicas, sink, postgres })),
+    wait(FAULT_DELAY_MS).then(() => fault({ lab, replicas, program, sink, postgres })),
   ]);
   await wait(DRAIN_MS);
   for (const page of incidents.lost) console.log(`Lost: ${page}`);

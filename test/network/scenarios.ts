@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { ServerProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 import { CUT, NetworkLab, NO_FAULT } from './lab.ts';
-import { Replicas, timeUntil } from './replicas.ts';
+import { LabCluster, timeUntil } from './replicas.ts';
 
 /** The measurements, in table order. Times are in milliseconds. */
 export const FIGURES = {
@@ -47,22 +47,22 @@ receivers: [{ name: sink, webhook_configs: [{ url: "${url}" }] }]
 class Scenarios {
   readonly figures: Partial<Figures> = { missed: 0 };
   readonly #lab: NetworkLab;
-  readonly #replicas: Replicas;
+  readonly #replicas: LabCluster;
   readonly #sink: WebhookSink;
+  readonly #program: ServerProgram;
   #batch = 0;
 
-  constructor(lab: NetworkLab, replicas: Replicas, sink: WebhookSink) {
+  constructor(lab: NetworkLab, replicas: LabCluster, sink: WebhookSink, program: ServerProgram) {
     this.#lab = lab;
     this.#replicas = replicas;
     this.#sink = sink;
+    this.#program = program;
   }
 
   async run(): Promise<void> {
-    for (const host of this.#lab.hosts()) await this.#replicas.start(host);
+    for (const host of this.#lab.hosts()) await this.#replicas.startOn(host, this.#program);
     await this.#time('formed', () => this.#see([1, 2, 3], 3));
-    const settled = async (): Promise<boolean> =>
-      (await Promise.all(this.#lab.hosts().map((h) => this.#replicas.settled(h)))).every(Boolean);
-    await this.#time('settled', settled);
+    await this.#time('settled', () => this.#areSettled());
     this.figures.settled = (this.figures.settled ?? 0) + (this.figures.formed ?? 0);
     await this.#silences();
     await this.#notify('calm');
@@ -72,19 +72,19 @@ class Scenarios {
   }
 
   async #silences(): Promise<void> {
-    const id = await this.#replicas.silence(1, 'one');
-    await this.#time('silence', () => this.#everywhere(id, 'active'));
-    await this.#replicas.expire(2, id);
-    await this.#time('silenceRemoved', () => this.#everywhere(id, 'expired'));
+    const id = await this.#replicas.on(1).silence('test', 'one');
+    await this.#time('silence', () => this.#replicas.hasSilences('active', [id]));
+    await this.#replicas.on(2).expire(id);
+    await this.#time('silenceRemoved', () => this.#replicas.hasSilences('expired', [id]));
   }
 
   async #death(): Promise<void> {
-    await this.#replicas.kill(3);
+    await this.#replicas.kill(this.#replicas.on(3));
     await this.#time('killed', () => this.#see([1, 2], 2));
     await this.#notify('afterKill');
-    await this.#replicas.start(3);
+    await this.#replicas.startOn(3, this.#program);
     await this.#time('back', () => this.#see([1, 2, 3], 3));
-    await timeUntil('settled again', () => this.#replicas.settled(3), LIMIT_MS);
+    await timeUntil('settled again', () => this.#areSettled(), LIMIT_MS);
   }
 
   async #partition(): Promise<void> {
@@ -92,18 +92,13 @@ class Scenarios {
     await this.#time('cut', () => this.#see([1, 2], 2));
     await this.#time('cutOff', () => this.#see([3], 1));
     this.figures.cutOff = (this.figures.cutOff ?? 0) + (this.figures.cut ?? 0);
-    const near = await this.#replicas.silence(1, 'near');
-    const far = await this.#replicas.silence(3, 'far');
+    const near = await this.#replicas.on(1).silence('test', 'near');
+    const far = await this.#replicas.on(3).silence('test', 'far');
     await this.#notify('whileCut');
     await this.#lab.isolate(3, NO_FAULT);
     const [healed, converged] = await Promise.all([
       timeUntil('healed', () => this.#see([1, 2, 3], 3), LIMIT_MS),
-      timeUntil(
-        'converged',
-        async () =>
-          (await this.#everywhere(near, 'active')) && (await this.#everywhere(far, 'active')),
-        LIMIT_MS,
-      ),
+      timeUntil('converged', () => this.#replicas.hasSilences('active', [near, far]), LIMIT_MS),
     ]);
     Object.assign(this.figures, { healed, converged });
     await this.#notify('afterHeal');
@@ -115,8 +110,8 @@ class Scenarios {
     const begin = performance.now();
     await this.#lab.faultAll({ loss: 0.2, delayMs: 300 });
     await wait(10_000);
-    const id = await this.#replicas.silence(1, 'disturbed');
-    await this.#time('lossySilence', () => this.#everywhere(id, 'active'));
+    const id = await this.#replicas.on(1).silence('test', 'disturbed');
+    await this.#time('lossySilence', () => this.#replicas.hasSilences('active', [id]));
     await this.#notify('lossy');
     await wait(Math.max(0, 60_000 - (performance.now() - begin)));
     this.figures.falseDeaths = (await this.#replicas.metric(lost)) - before;
@@ -126,7 +121,7 @@ class Scenarios {
   async #notify(figure: Figure): Promise<void> {
     const batch = ++this.#batch;
     const before = this.#sink.deliveries.length;
-    await this.#replicas.post(
+    await this.#replicas.postAlerts(
       Array.from({ length: GROUPS }, (_, i) => ({
         labels: { alertname: 'Network', group: `${batch}-${i}` },
       })),
@@ -143,15 +138,13 @@ class Scenarios {
   }
 
   async #see(hosts: readonly number[], members: number): Promise<boolean> {
-    const seen = await Promise.all(hosts.map((host) => this.#replicas.members(host)));
-    return seen.every((count) => count === members);
+    const views = await Promise.all(hosts.map((host) => this.#replicas.on(host).cluster()));
+    return views.every(({ peers }) => peers.length === members);
   }
 
-  async #everywhere(id: string, state: string): Promise<boolean> {
-    const states = await Promise.all(
-      this.#lab.hosts().map((host) => this.#replicas.silenceState(host, id)),
-    );
-    return states.every((each) => each === state);
+  async #areSettled(): Promise<boolean> {
+    const views = await Promise.all(this.#replicas.replicas.map((replica) => replica.cluster()));
+    return views.every(({ status }) => status === 'ready');
   }
 }
 
@@ -159,13 +152,12 @@ class Scenarios {
 export async function measure(program: ServerProgram): Promise<Figures> {
   const lab = new NetworkLab(3);
   const sink = await WebhookSink.start(0, lab.runner);
-  const replicas = new Replicas(lab, program, config(sink.url()), FLAGS);
-  const scenarios = new Scenarios(lab, replicas, sink);
   try {
+    await using replicas = new LabCluster(lab, config(sink.url()), FLAGS);
+    const scenarios = new Scenarios(lab, replicas, sink, program);
     await scenarios.run();
     return scenarios.figures as Figures;
   } finally {
-    await replicas.close();
     await sink.close();
     lab.close();
   }

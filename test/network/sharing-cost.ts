@@ -13,7 +13,7 @@ import type { ServerProgram } from '../support/servers.ts';
 import { ALERT_NAME, volumeLabels } from './alerts.ts';
 import { insideNetwork, programNamed } from './inside.ts';
 import { NetworkLab } from './lab.ts';
-import { GOSSIP, Replicas } from './replicas.ts';
+import { GOSSIP, LabCluster } from './replicas.ts';
 import { markdownTable } from './table.ts';
 
 const RESEND_INTERVAL_MS = 60_000;
@@ -97,7 +97,11 @@ class Sender {
   }
 }
 
-async function sampleMinute(lab: NetworkLab, replicas: Replicas, sender: Sender): Promise<Sample> {
+async function sampleMinute(
+  lab: NetworkLab,
+  replicas: LabCluster,
+  sender: Sender,
+): Promise<Sample> {
   const trafficBytes = async (): Promise<number> => {
     const { udp, tcp } = await lab.traffic(GOSSIP);
     return udp.bytes + tcp.bytes;
@@ -117,9 +121,9 @@ function mean(samples: readonly Sample[], field: keyof Sample): number {
 
 async function measure({ program, alerts, replicas: count, feed }: Case): Promise<Figures> {
   const lab = new NetworkLab(count);
-  const replicas = new Replicas(lab, program, CONFIG, []);
   try {
-    await replicas.startAll();
+    await using replicas = new LabCluster(lab, CONFIG);
+    await replicas.startAll(program);
     const urls = (feed === 'all' ? lab.hosts() : [1]).map((host) => replicas.url(host));
     const sender = new Sender(urls, alerts);
     const storm = await sampleMinute(lab, replicas, sender);
@@ -135,7 +139,6 @@ async function measure({ program, alerts, replicas: count, feed }: Case): Promis
       firing: (await replicas.metric('alertmanager_alerts')) / count,
     };
   } finally {
-    await replicas.close();
     lab.close();
   }
 }

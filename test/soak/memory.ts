@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { residentBytes } from '../bench/proc.ts';
-import { timeUntil } from '../network/replicas.ts';
+import { eventually } from '../support/eventually.ts';
 import type { Server } from '../support/servers.ts';
 import { ALERTS_PER_MINUTE } from './churn.ts';
 
@@ -66,7 +66,7 @@ async function liveHeapBytes({ program, configFile }: Server): Promise<number> {
   const file = join(dirname(configFile), 'heap');
   rmSync(file, { force: true });
   program.signal('SIGUSR2');
-  await timeUntil('heap probe', () => Promise.resolve(existsSync(file)), PROBE_TIMEOUT_MS);
+  await eventually(() => existsSync(file), 'the heap probe', PROBE_TIMEOUT_MS);
   return Number(readFileSync(file, 'utf8'));
 }
 

@@ -10,12 +10,10 @@ import { parseArgs } from 'node:util';
 import { cpuSeconds } from '../bench/proc.ts';
 import { startLoadBalancer } from '../network/haproxy.ts';
 import { Ledger, LEDGER_FIGURES } from '../network/ledger.ts';
-import { timeUntil } from '../network/replicas.ts';
 import { markdownTable } from '../network/table.ts';
-import { getJson } from '../support/http.ts';
-import { freePort } from '../support/ports.ts';
+import { Cluster } from '../support/cluster.ts';
 import { Postgres } from '../support/postgres.ts';
-import { type Server, startServer } from '../support/servers.ts';
+import type { Server } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 import { Churn, GROUP_SECONDS } from './churn.ts';
 import {
@@ -92,39 +90,19 @@ receivers:
 `;
 }
 
-/** The flags of each replica. */
-async function clusterFlags(cleanup: AsyncDisposableStack): Promise<string[][]> {
+async function startReplicas(cleanup: AsyncDisposableStack, webhookUrl: string): Promise<Server[]> {
+  const flags = [...RETENTION_FLAGS];
   if (options.cluster === 'postgres') {
     const postgres = cleanup.adopt(await Postgres.start(), (each) => each.stop());
-    return Array.from({ length: REPLICAS }, () => [`--storage.url=${postgres.socketUrl}`]);
+    flags.push(`--storage.url=${postgres.socketUrl}`);
   }
-  const ports = await Promise.all(Array.from({ length: REPLICAS }, () => freePort()));
-  const peers = ports.map((port) => `--cluster.peer=127.0.0.1:${port}`);
-  return ports.map((port) => [`--cluster.listen-address=127.0.0.1:${port}`, ...peers]);
-}
-
-async function startReplicas(cleanup: AsyncDisposableStack, webhookUrl: string): Promise<Server[]> {
-  const replicas: Server[] = [];
-  for (const flags of await clusterFlags(cleanup)) {
-    const replica = await startServer({
-      program: { name: 'tocsin', command: LAUNCHER, args: [] },
-      config: config(webhookUrl, 0),
-      flags: [...flags, ...RETENTION_FLAGS],
-      env: { NODE_OPTIONS: `${process.env['NODE_OPTIONS'] ?? ''} ${PROBE_OPTIONS}` },
-      readyMs: STARTUP_TIMEOUT_MS,
-    });
-    replicas.push(cleanup.adopt(replica, (each) => each.stop()));
-  }
-  for (const { url } of replicas) {
-    const isSettled = async (): Promise<boolean> => {
-      const { cluster } = (await getJson(`${url}/api/v2/status`)) as {
-        readonly cluster: { readonly status: string; readonly peers: readonly unknown[] };
-      };
-      return cluster.status === 'ready' && cluster.peers.length === REPLICAS;
-    };
-    await timeUntil(`${url} has settled`, isSettled, STARTUP_TIMEOUT_MS);
-  }
-  return replicas;
+  const cluster = cleanup.use(new Cluster(config(webhookUrl, 0), flags));
+  const program = { name: 'tocsin', command: LAUNCHER, args: [] };
+  const env = { NODE_OPTIONS: `${process.env['NODE_OPTIONS'] ?? ''} ${PROBE_OPTIONS}` };
+  for (let index = 0; index < REPLICAS; index++)
+    await cluster.start(program, { env, readyMs: STARTUP_TIMEOUT_MS });
+  await cluster.together();
+  return cluster.replicas.map(({ server }) => server);
 }
 
 async function reload(replica: Server, text: string): Promise<void> {

@@ -70,18 +70,16 @@ export class ChildProgram {
   }
 
   /** Sends SIGTERM and waits for the exit. On timeout, kills the process and throws. */
-  async stop(): Promise<ProcessExit> {
+  async stop(limitMs = STOP_LIMIT_MS): Promise<ProcessExit> {
     if (this.running) this.signal('SIGTERM');
     const limit = new AbortController();
-    const late = wait(STOP_LIMIT_MS, 'late' as const, { signal: limit.signal, ref: false });
+    const late = wait(limitMs, 'late' as const, { signal: limit.signal, ref: false });
     const end = await Promise.race([this.exited, late.catch(() => 'late' as const)]);
     limit.abort();
     if (end !== 'late') return end;
     this.signal('SIGKILL');
     await this.exited;
-    throw new Error(
-      `${this.name} did not end within ${STOP_LIMIT_MS} ms of SIGTERM\n${this.#output}`,
-    );
+    throw new Error(`${this.name} did not end within ${limitMs} ms of SIGTERM\n${this.#output}`);
   }
 }
 

@@ -70,6 +70,8 @@ export interface ServerOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** A data directory that outlives the server. Defaults to a temporary directory. */
   readonly storage?: string;
+  /** Defaults to loopback. */
+  readonly host?: string;
   /** Defaults to a free port. */
   readonly port?: number;
   /** Overrides the readiness timeout. */
@@ -96,9 +98,9 @@ export class Server {
     await writeFile(this.configFile, text);
   }
 
-  async stop(): Promise<void> {
+  async stop(limitMs?: number): Promise<void> {
     try {
-      await this.program.stop();
+      await this.program.stop(limitMs);
     } finally {
       await rm(this.#directory, { recursive: true, force: true });
     }
@@ -110,7 +112,7 @@ export class Server {
  * is off unless a flag enables it.
  */
 export async function startServer(options: ServerOptions): Promise<Server> {
-  const { program, config, flags = [], prefix = '' } = options;
+  const { program, config, flags = [], prefix = '', host = '127.0.0.1' } = options;
   const directory = await mkdtemp(join(tmpdir(), 'tocsin-test-'));
   const configFile = join(directory, 'alertmanager.yml');
   await writeFile(configFile, config);
@@ -122,14 +124,14 @@ export async function startServer(options: ServerOptions): Promise<Server> {
       ...program.args,
       `--config.file=${configFile}`,
       `--storage.path=${options.storage ?? join(directory, 'data')}`,
-      `--web.listen-address=127.0.0.1:${port}`,
+      `--web.listen-address=${host}:${port}`,
       ...(flags.some((flag) => flag.startsWith(CLUSTER_LISTEN)) ? [] : [CLUSTER_LISTEN]),
       ...flags,
     ],
     cwd: directory,
     env: { SSL_CERT_FILE: fixturePath('ca'), ...options.env },
   });
-  const server = new Server(`http://127.0.0.1:${port}${prefix}`, configFile, child, directory);
+  const server = new Server(`http://${host}:${port}${prefix}`, configFile, child, directory);
   try {
     await untilReady(child, `${server.url}/-/ready`, options.readyMs);
   } catch (error) {
