@@ -1,4 +1,4 @@
-import { execFile, execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFile, readFile, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TLSSocket } from 'node:tls';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import { CA_EXTENSIONS, issue } from '../support/certificate-authority.ts';
 import { eventually } from '../support/eventually.ts';
 import { freePort } from '../support/ports.ts';
 import { ChildProgram } from '../support/process.ts';
@@ -24,50 +25,15 @@ let directory: string;
 /** Creates a CA, a server certificate, a client certificate and a self-signed certificate. */
 beforeAll(async () => {
   directory = await mkdtemp(join(tmpdir(), 'tocsin-tls-'));
-  const openssl = (...args: readonly string[]): void => {
-    execFileSync('openssl', args, { cwd: directory, stdio: ['ignore', 'ignore', 'pipe'] });
-  };
-  const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes'];
-  const own = (name: string): void =>
-    openssl(
-      'req',
-      '-x509',
-      ...key,
-      '-keyout',
-      `${name}.key`,
-      '-out',
-      `${name}.crt`,
-      '-days',
-      '2',
-      '-subj',
-      `/CN=${name}`,
-    );
-  const signed = async (name: string, names: string, usage: string): Promise<void> => {
-    await writeFile(join(directory, 'ext'), `subjectAltName=${names}\nextendedKeyUsage=${usage}\n`);
-    openssl('req', ...key, '-keyout', `${name}.key`, '-out', `${name}.csr`, '-subj', `/CN=${name}`);
-    openssl(
-      'x509',
-      '-req',
-      '-in',
-      `${name}.csr`,
-      '-CA',
-      'ca.crt',
-      '-CAkey',
-      'ca.key',
-      '-CAcreateserial',
-      '-days',
-      '2',
-      '-out',
-      `${name}.crt`,
-      '-extfile',
-      'ext',
-    );
-  };
-  own('ca');
-  own('self');
-  await signed('server', 'DNS:localhost,IP:127.0.0.1', 'serverAuth');
-  await signed('newer', 'DNS:localhost,IP:127.0.0.1', 'serverAuth');
-  await signed('client', 'DNS:client.example,URI:spiffe://a/b', 'clientAuth');
+  const issuer = issue(directory, 'ca', { extensions: CA_EXTENSIONS });
+  issue(directory, 'self', { extensions: ['basicConstraints=critical,CA:TRUE'] });
+  const server = ['subjectAltName=DNS:localhost,IP:127.0.0.1', 'extendedKeyUsage=serverAuth'];
+  for (const name of ['server', 'newer']) issue(directory, name, { issuer, extensions: server });
+  const client = [
+    'subjectAltName=DNS:client.example,URI:spiffe://a/b',
+    'extendedKeyUsage=clientAuth',
+  ];
+  issue(directory, 'client', { issuer, extensions: client });
   await writeFile(
     join(directory, 'am.yml'),
     'route: { receiver: nobody }\nreceivers: [{ name: nobody }]\n',

@@ -1,10 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { CA_EXTENSIONS, type Certificate, issue } from '../../support/certificate-authority.ts';
 
 export type Issuer = 'issuer-1' | 'issuer-2';
-
-const CA = ['basicConstraints=critical,CA:TRUE', 'keyUsage=critical,keyCertSign'];
 
 /** A private root CA with two issuing CAs. Files are replaced atomically, as a Kubernetes secret is. */
 export class Pki {
@@ -12,19 +10,23 @@ export class Pki {
   /** The bundle for `ca_file`. It never contains the root. */
   readonly caFile: string;
   readonly #directory: string;
+  readonly #issuers: Readonly<Record<Issuer, Certificate>>;
 
   constructor(directory: string) {
+    const root = issue(directory, 'root', { extensions: CA_EXTENSIONS });
+    const request = { issuer: root, extensions: CA_EXTENSIONS };
     this.#directory = directory;
-    this.rootFile = join(directory, 'root.crt');
+    this.#issuers = {
+      'issuer-1': issue(directory, 'issuer-1', request),
+      'issuer-2': issue(directory, 'issuer-2', request),
+    };
+    this.rootFile = root.certFile;
     this.caFile = join(directory, 'ca-bundle.pem');
-    this.#create('root', CA);
-    this.#create('issuer-1', CA, 'root');
-    this.#create('issuer-2', CA, 'root');
     this.trust('issuer-1');
   }
 
   trust(...issuers: readonly Issuer[]): void {
-    replace(this.caFile, issuers.map((issuer) => this.#read(`${issuer}.crt`)).join(''));
+    replace(this.caFile, issuers.map((issuer) => this.#issuers[issuer].cert).join(''));
   }
 
   /** The file with the certificate, issuing CA and key of `host`. */
@@ -34,31 +36,18 @@ export class Pki {
 
   /** The current certificate of `host`, followed by its issuing CA, and its key. */
   pemOf(host: string): { readonly cert: string; readonly key: string } {
-    const key = this.#read(`${host}.key`);
-    return { cert: this.#read(`${host}.pem`).replace(key, ''), key };
+    const read = (suffix: string): string =>
+      readFileSync(join(this.#directory, `${host}.${suffix}`), 'utf8');
+    return { cert: read('chain'), key: read('key') };
   }
 
   /** Replaces the key and the certificate of `host`. */
   issue(host: string, issuer: Issuer): void {
-    this.#create(host, ['basicConstraints=CA:FALSE', `subjectAltName=DNS:${host}`], issuer);
-    const parts = [`${host}.crt`, `${issuer}.crt`, `${host}.key`];
-    replace(this.fileOf(host), parts.map((part) => this.#read(part)).join(''));
-  }
-
-  #create(name: string, extensions: readonly string[], issuer?: string): void {
-    const args = [
-      ...'req -x509 -config /dev/null -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes'.split(
-        ' ',
-      ),
-      ...['-subj', `/CN=${name}`, '-keyout', `${name}.key`, '-out', `${name}.crt`],
-      ...(issuer === undefined ? [] : ['-CA', `${issuer}.crt`, '-CAkey', `${issuer}.key`]),
-      ...extensions.flatMap((extension) => ['-addext', extension]),
-    ];
-    execFileSync('openssl', args, { cwd: this.#directory, stdio: 'pipe' });
-  }
-
-  #read(name: string): string {
-    return readFileSync(join(this.#directory, name), 'utf8');
+    const { chain, key } = issue(this.#directory, host, {
+      issuer: this.#issuers[issuer],
+      extensions: ['basicConstraints=CA:FALSE', `subjectAltName=DNS:${host}`],
+    });
+    replace(this.fileOf(host), chain + key);
   }
 }
 
