@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs';
 const { npm_config_global: isGlobal, ...env } = process.env;
 const isFromGit = env._PACOTE_NO_PREPARE_ !== undefined;
 if (isGlobal === 'true' && isFromGit && env.npm_config_install_links !== 'true') {
-  console.error('A global installation from Git requires: npm install -g --install-links URL');
+  console.error('A global installation from Git requires --install-links');
   process.exit(1);
 }
 

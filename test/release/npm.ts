@@ -19,5 +19,6 @@ export async function installGlobally(prefix: string, args: readonly string[]): 
 /** Installs the checked-out commit of `repository`, without its uncommitted changes. */
 export async function installFromGit(prefix: string, repository: string): Promise<string> {
   const commit = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: repository, encoding: 'utf8' });
-  return installGlobally(prefix, ['--install-links', `git+file://${repository}#${commit.trim()}`]);
+  const flags = ['--install-links', '--allow-git=root', '--allow-scripts=node'];
+  return installGlobally(prefix, [...flags, `git+file://${repository}#${commit.trim()}`]);
 }
