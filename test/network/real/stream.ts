@@ -12,13 +12,16 @@ const MIN_PHASE_MS = 45_000;
 /** Spreads the changes over `group_interval`. */
 const PHASE_SPREAD_S = 30;
 
-/** The value of a series is the number of its episode. */
+/**
+ * The value of a series is the number of its episode, or 0 after it. The range bridges failed scrapes, which would
+ * resolve every alert: the exporter cannot respond while this process waits for openssl.
+ */
 export const RULES = `
 groups:
   - name: storage
     rules:
       - alert: ${ALERT_NAME}
-        expr: volume_full > 0
+        expr: last_over_time(volume_full[1m]) > 0
         labels: { severity: critical }
         annotations: { summary: '卷 {{ $labels.volume }} 即将写满', episode: '{{ $value }}' }
 `;
@@ -49,7 +52,7 @@ export class AlertStream {
         this.#episodes.set(n, episode);
         for (const ledger of ledgers) ledger.sent(labelsOf(n), 'firing', episode);
         await wait(phaseMs);
-        this.#episodes.delete(n);
+        this.#episodes.set(n, 0);
         for (const ledger of ledgers) ledger.sent(labelsOf(n), 'resolved', episode);
       }
     };
