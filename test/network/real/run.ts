@@ -49,9 +49,8 @@ for (const [i, run] of runs.entries()) {
     columns.set(`${title}, ${channel}`, figures);
     if (!isAlertmanager(name) && figures.lost + figures.false > 0)
       fail(`lost or false ${channel} notifications`);
-    // Alertmanager opens an SMTP connection for each email, so there is rarely one to drop.
-    const isPooled = channel === 'webhook' || !isAlertmanager(name);
-    if (isPooled && figures.droppedConnections === 0)
+    // Neither program keeps idle SMTP connections, so there is rarely one to drop.
+    if (channel === 'webhook' && figures.droppedConnections === 0)
       fail(`invalid run: no ${channel} connection was dropped`);
   }
 }
