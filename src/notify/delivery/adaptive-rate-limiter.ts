@@ -1,4 +1,4 @@
-/** Caps a requested pause: a maintenance page asks for an hour however soon it ends. A service that still refuses renews it. */
+/** Caps a requested pause: its time can be that of a daily quota. A service that still refuses renews it. */
 const MAX_PAUSE_MS = 60_000;
 /** The measured interval halves in this time, so that a recovered service soon runs at full speed. */
 const HALF_LIFE_MS = 30_000;

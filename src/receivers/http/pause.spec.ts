@@ -17,7 +17,9 @@ it.each<[string, number, Readonly<Record<string, string>>, string, number | unde
     2000,
   ],
   ['fractional seconds, as sent by Discord', 429, { 'retry-after': '0.35' }, '', 350],
-  ['a date', 503, { 'retry-after': new Date(in7s).toUTCString(), date }, '', 7000],
+  ['a short maintenance', 503, { 'retry-after': '2' }, '', 2000],
+  ['at most five seconds in a 503', 503, { 'retry-after': '3600' }, '', 5000],
+  ['a date', 429, { 'retry-after': new Date(in7s).toUTCString(), date }, '', 7000],
   ['a date in the past', 503, { 'retry-after': 'Fri, 18 Dec 2026 09:00:00 GMT', date }, '', 0],
   ['a date without a Date header', 503, { 'retry-after': date }, '', undefined],
   [

@@ -1,8 +1,11 @@
 import type { HttpResponse } from '../../http-client/http-sender.ts';
 import { objectAt, parsedObject } from './reply.ts';
 
-/** A longer reset time in a success is usually that of a whole bucket or day, not of the next request. */
-const MAX_PAUSE_AFTER_SUCCESS_MS = 5000;
+/**
+ * The longest pause without a rate-limit response. A longer time is usually that of a whole bucket or day, or the
+ * constant of a maintenance page. An alert that resolved meanwhile would not page, although the service was available.
+ */
+const MAX_SHORT_PAUSE_MS = 5000;
 /** Larger numbers are Unix timestamps, not durations. */
 const MIN_TIMESTAMP_S = 1_000_000_000;
 
@@ -25,9 +28,12 @@ export function pauseOf(
   // Some APIs, such as GitHub's, report an exhausted quota with a 403.
   if (isRateLimited || status === 429 || (status === 403 && isExhausted))
     return pauseFrom('retry-after') ?? untilReset() ?? pauseInBody(body);
-  if (status === 503) return pauseFrom('retry-after');
+  if (status === 503) {
+    const pauseMs = pauseFrom('retry-after');
+    return pauseMs && Math.min(pauseMs, MAX_SHORT_PAUSE_MS);
+  }
   const resetMs = status < 300 && isExhausted ? untilReset() : undefined;
-  return resetMs !== undefined && resetMs <= MAX_PAUSE_AFTER_SUCCESS_MS ? resetMs : undefined;
+  return resetMs !== undefined && resetMs <= MAX_SHORT_PAUSE_MS ? resetMs : undefined;
 }
 
 /**
