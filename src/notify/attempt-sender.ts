@@ -87,6 +87,7 @@ export class AttemptSender {
     if (entry !== this.#tracedEntry) traceLogEntry(pending, this.#deps);
     this.#tracedEntry = entry;
     this.attempts++;
+    pending.run.onAttempt(clock);
     const start = requestStart(entry?.delivery, clock.now());
     this.claim?.begin(description);
     const note = target.log.writeAhead(flush.groupKey, description, clock.now());

@@ -1,5 +1,8 @@
 import type { Clock, Timer } from '../base/clock.ts';
 
+/** The time that every attempt gets for its response, even if the flush times out. */
+export const RESPONSE_MS = 5000;
+
 /** The abort reason of a flush that timed out. The message is Alertmanager's. */
 export class FlushDeadline extends Error {
   constructor() {
@@ -37,8 +40,11 @@ export class FlushRun {
   readonly #wait = new LazyAbortController();
   readonly #retries = new LazyAbortController();
   readonly #retryListeners = new Set<() => void>();
+  readonly #timeoutListeners = new Set<() => void>();
   #nowMs: number;
   #deadlineMs = -Infinity;
+  #lastAttemptMs = -Infinity;
+  #hasTimedOut = false;
   #timer: Timer | undefined;
 
   /** A `retired` flush starts with retries disabled. */
@@ -52,13 +58,27 @@ export class FlushRun {
     return this.#deadlineMs;
   }
 
-  /** Aborts the flush after `timeoutMs`, unless it has been allowed longer. */
+  /** Times the flush out after `timeoutMs`, unless it has been allowed longer. */
   allow(timeoutMs: number, clock: Clock): void {
     const deadlineMs = clock.monotonic() + timeoutMs;
-    if (deadlineMs <= this.#deadlineMs) return;
+    if (deadlineMs <= this.#deadlineMs || this.#hasTimedOut) return;
     this.#deadlineMs = deadlineMs;
     this.#timer?.cancel();
-    this.#timer = clock.after(timeoutMs, () => this.abort(new FlushDeadline()));
+    this.#timer = clock.after(timeoutMs, () => this.#timeOut(clock));
+  }
+
+  /** Calls `listener` when the flush is about to time out, which `allow` still prevents. Returns a function that unsubscribes. */
+  beforeTimeout(listener: () => void): () => void {
+    this.#timeoutListeners.add(listener);
+    return () => this.#timeoutListeners.delete(listener);
+  }
+
+  onAttempt(clock: Clock): void {
+    this.#lastAttemptMs = clock.monotonic();
+  }
+
+  get hasTimedOut(): boolean {
+    return this.#hasTimedOut;
   }
 
   /** Call it when the flush has ended. */
@@ -135,6 +155,20 @@ export class FlushRun {
 
   abort(reason: Error): void {
     this.#all.end(reason);
+    this.#wait.end(reason);
+    this.retire(reason);
+  }
+
+  /** Aborting a request that the receiver may have accepted would make the next flush send a duplicate. */
+  #timeOut(clock: Clock): void {
+    const deadlineMs = this.#deadlineMs;
+    for (const listener of this.#timeoutListeners) listener();
+    if (this.#deadlineMs !== deadlineMs) return;
+    this.#hasTimedOut = true;
+    const reason = new FlushDeadline();
+    const leftMs = this.#lastAttemptMs + RESPONSE_MS - clock.monotonic();
+    if (leftMs > 0) this.#timer = clock.after(leftMs, () => this.abort(reason));
+    else this.#all.end(reason);
     this.#wait.end(reason);
     this.retire(reason);
   }

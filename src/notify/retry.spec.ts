@@ -11,24 +11,6 @@ beforeEach(() => {
 });
 
 describe('retrying', () => {
-  it('does not skip a backoff into the last second of the flush when the destination recovers', async () => {
-    const startMs = lab.clock.monotonic();
-    const lateAttempts: string[] = [];
-    const notify = async ({ groupKey }: Notification): Promise<SendResult> => {
-      if (lab.clock.monotonic() - startMs < 59.5 * SECOND) return failing(true);
-      lateAttempts.push(groupKey);
-      return SENT;
-    };
-    const subject = lab.pipeline([integration([], { notifier: { notify } })]);
-    const flush = (groupKey: string): Promise<unknown> =>
-      subject.handle({ ...lab.flush(lab.firing('1')), groupKey });
-    void flush('failing');
-    await lab.clock.advance(59.5 * SECOND);
-    void flush('new');
-    await lab.clock.advance(SECOND);
-    expect(lateAttempts).toEqual(['new']);
-  });
-
   it('backs off from 500 ms by a factor of 1.5', async () => {
     const target = integration([failing(true), failing(true), SENT]);
     const handled = lab.pipeline([target]).handle(lab.flush(lab.firing('1')));
@@ -85,31 +67,21 @@ describe('retrying', () => {
 
   // With 2,375 ms of backoff before the fourth attempt.
   it.each([
-    { timeoutMs: 2400, sentBy: 'the next flush', attempts: [3, 1] },
-    { timeoutMs: 3400, sentBy: 'the same flush', attempts: [4, 0] },
+    { responseMs: 4999, kind: 'sent' },
+    { responseMs: 5001, kind: 'failed' },
   ])(
-    'is sent once, by $sentBy, if the receiver recovers and the timeout is $timeoutMs ms',
-    async ({ timeoutMs, attempts }) => {
+    'is $kind if an attempt just before the timeout gets its response after $responseMs ms',
+    async ({ responseMs, kind }) => {
       const recoveryMs = lab.clock.now() + 2 * SECOND;
-      let accepted = 0;
       const notify = async (_: Notification, signal: AbortSignal): Promise<SendResult> => {
         if (lab.clock.now() < recoveryMs) return failing(true);
-        accepted++;
-        await sleep(lab.clock, 200, signal);
+        await sleep(lab.clock, responseMs, signal);
         return signal.aborted ? failing(true, 'context deadline exceeded') : SENT;
       };
       const subject = lab.pipeline([{ ...integration(), notifier: { notify } }]);
-      const flush = async (): Promise<number> => {
-        const handled = lab.handle(
-          subject,
-          { ...lab.flush(lab.firing('1')), timeoutMs },
-          timeoutMs,
-        );
-        const [outcome] = (await handled).integrations;
-        return outcome !== undefined && 'attempts' in outcome ? outcome.attempts : 0;
-      };
-      const made = [await flush(), await flush()];
-      expect({ accepted, attempts: made }).toEqual({ accepted: 1, attempts });
+      const flush = { ...lab.flush(lab.firing('1')), timeoutMs: 2400 };
+      const report = await lab.handle(subject, flush, 2375 + 5 * SECOND);
+      expect(report.integrations).toMatchObject([{ kind, attempts: 4 }]);
     },
   );
 

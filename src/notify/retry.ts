@@ -3,18 +3,10 @@ import { AttemptClaim } from './attempt-claim.ts';
 import { AttemptSender, type Message, type SendDependencies, type Sent } from './attempt-sender.ts';
 import type { CurrentDecision } from './current-decision.ts';
 import type { Attempt, QueuedNotification } from './dependencies.ts';
-import { FlushDeadline } from './flush-run.ts';
 import type { IntegrationOutcome, SendOutcome } from './flush.ts';
 import type { SendFailure } from './notifier.ts';
 import type { PendingNotification } from './pending-notification.ts';
-import {
-  backoffAroundDeadline,
-  isRateLimited,
-  isRetryable,
-  isTooLateToRetry,
-  pauseMessage,
-  RETRY_BACKOFF,
-} from './retry-rules.ts';
+import { isRateLimited, isRetryable, pauseMessage, RETRY_BACKOFF } from './retry-rules.ts';
 import type { WaitBudget } from './wait-budget.ts';
 
 /** `reason` is set if the notification stopped being due. */
@@ -80,10 +72,6 @@ export class RetryLoop {
       const isImmediate = attempt !== undefined;
       attempt ??= await this.#nextAttempt(result);
       if (attempt === undefined) return this.#canceled();
-      if (isTooLateToRetry(result, this.#untilDeadlineMs)) {
-        attempt.cancel();
-        continue;
-      }
       if (result !== undefined) this.#budget.renew();
       const signal = isImmediate ? run.wait : run.retries;
       const { claim } = this.#sender;
@@ -122,12 +110,7 @@ export class RetryLoop {
 
   /** A rate-limited notification needs no backoff: its destination queue delays it. */
   #backoffMs(failure: SendFailure | undefined): number {
-    if (failure === undefined || isRateLimited(failure)) return 0;
-    return backoffAroundDeadline(this.#backoff.nextMs(), this.#untilDeadlineMs);
-  }
-
-  get #untilDeadlineMs(): number {
-    return this.#decision.pending.run.deadlineMs - this.#deps.clock.monotonic();
+    return failure === undefined || isRateLimited(failure) ? 0 : this.#backoff.nextMs();
   }
 
   #noLongerDue(): RetryOutcome {
@@ -159,7 +142,7 @@ export class RetryLoop {
 
   /** Only its destination can keep a flush from making an attempt before it times out. */
   get #queueCause(): Cause | undefined {
-    if (!(this.#decision.pending.run.reason instanceof FlushDeadline)) return undefined;
+    if (!this.#decision.pending.run.hasTimedOut) return undefined;
     const { pausedUntilMs } = this.#ticket;
     const message =
       pausedUntilMs === undefined
@@ -175,7 +158,7 @@ export function canceled(
   attempts = 0,
   last?: Cause,
 ): SendOutcome {
-  const byDeadline = run.reason instanceof FlushDeadline;
+  const byDeadline = run.hasTimedOut;
   const failure = last?.reason ?? (byDeadline ? 'contextDeadlineExceeded' : 'contextCanceled');
   const cause = last?.message ?? (byDeadline ? 'context deadline exceeded' : 'context canceled');
   const message = `${target.name}: notify retry canceled after ${attempts} attempts: ${cause}`;

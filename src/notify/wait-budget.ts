@@ -1,8 +1,6 @@
 import type { Clock } from '../base/clock.ts';
-import type { FlushRun } from './flush-run.ts';
+import { type FlushRun, RESPONSE_MS } from './flush-run.ts';
 
-/** The part of a flush that is kept for its own request. */
-const RESPONSE_MS = 5000;
 const MAX_WAIT_MS = 60_000;
 
 /**
@@ -13,6 +11,7 @@ export class WaitBudget {
   readonly #run: FlushRun;
   readonly #clock: Clock;
   #leftMs: number;
+  #isRetry = false;
 
   constructor(run: FlushRun, clock: Clock) {
     this.#run = run;
@@ -26,6 +25,7 @@ export class WaitBudget {
 
   /** Call it after a failed attempt. A retry that waits until the flush times out is left to the next flush. */
   renew(): void {
+    this.#isRetry = true;
     this.#leftMs = Math.max(RESPONSE_MS, this.#availableMs);
   }
 
@@ -37,13 +37,16 @@ export class WaitBudget {
     if (this.isSpent) return undefined;
     const spent = new AbortController();
     const endMs = this.#clock.monotonic() + this.#leftMs;
-    const timer = this.#clock.after(this.#leftMs, () => {
-      // In a process that lags, this timer can fire just before the flush times out.
+    const onSpent = (): void => {
       this.#run.allow(RESPONSE_MS, this.#clock);
       spent.abort();
-    });
+    };
+    const timer = this.#clock.after(this.#leftMs, onSpent);
+    // In a process that lags, overdue timers fire in any order.
+    const unsubscribe = this.#isRetry ? undefined : this.#run.beforeTimeout(onSpent);
     const result = await wait(AbortSignal.any([canceled, spent.signal]));
     timer.cancel();
+    unsubscribe?.();
     this.#leftMs = spent.signal.aborted ? 0 : endMs - this.#clock.monotonic();
     return result;
   }

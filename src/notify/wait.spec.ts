@@ -431,19 +431,22 @@ describe('the waits that prevent duplicates', () => {
     expect(await firstAttempt(lab.position(15, 30), 10)).toBe(45);
   });
 
-  it('leave five seconds for the response in a process whose timers are late', async () => {
-    const run = new FlushRun(0, false);
-    run.allow(10 * SECOND, lab.clock);
-    const lagsMs = [4 * SECOND];
-    const late: Clock = {
-      now: () => lab.clock.now(),
-      monotonic: () => lab.clock.monotonic(),
-      after: (delayMs, callback) => lab.clock.after(delayMs + (lagsMs.pop() ?? 0), callback),
-    };
-    void new WaitBudget(run, late).spend(run.wait, after(600));
-    await lab.clock.advance(14 * SECOND - 1);
-    expect(run.reason).toBeUndefined();
-    await lab.clock.advance(1);
-    expect(run.reason).toBeInstanceOf(FlushDeadline);
-  });
+  it.each([4, 8])(
+    'leave five seconds for the response if their timer is %i s late',
+    async (lag) => {
+      const run = new FlushRun(0, false);
+      run.allow(10 * SECOND, lab.clock);
+      const lagsMs = [lag * SECOND];
+      const late: Clock = {
+        now: () => lab.clock.now(),
+        monotonic: () => lab.clock.monotonic(),
+        after: (delayMs, callback) => lab.clock.after(delayMs + (lagsMs.pop() ?? 0), callback),
+      };
+      void new WaitBudget(run, late).spend(run.wait, after(600));
+      await lab.clock.advance((Math.min(5 + lag, 10) + 5) * SECOND - 1);
+      expect(run.reason).toBeUndefined();
+      await lab.clock.advance(1);
+      expect(run.reason).toBeInstanceOf(FlushDeadline);
+    },
+  );
 });
