@@ -15,6 +15,22 @@ jobs:
       groups: '["network", "load-balancer", "upgrade", "real-network", "soak", "synapse"]'
       timeout-minutes: 150
 
+  # Each run takes 2,000 seeds that no earlier run has used.
+  simulation:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { offset: 0, flags: '' }
+          - { offset: 500, flags: '' }
+          - { offset: 1000, flags: --database }
+          - { offset: 1500, flags: --database }
+    runs-on: ubuntu-26.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+      - run: npm run simulate -- --seed $((100000 + 2000 * GITHUB_RUN_NUMBER + ${{ matrix.offset }})) --runs 500 ${{ matrix.flags }}
+
   node-update:
     runs-on: ubuntu-26.04
     timeout-minutes: 10
