@@ -2,7 +2,7 @@ import { MINUTE_MS } from '../../base/duration.ts';
 import type { Finding, Reason } from '../../cli/replay/replayer.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { changeOf, type DestinationPairs } from './destination-pairs.ts';
-import type { Destination } from './destinations.ts';
+import { type Destination, isPager } from './destinations.ts';
 import { flushesAsEarly, Phases } from './phases.ts';
 import { OVERRUN_MS } from './play.ts';
 import type { Delivery, Outcome, Playback, Target } from './playback.ts';
@@ -19,7 +19,14 @@ const TOLERATED_REPEATS = 5;
 /** A finding for one destination. */
 export interface Difference extends Pick<
   Finding,
-  'kind' | 'reason' | 'effect' | 'delayMs' | 'isNewDestination' | 'isTooBroad' | 'isInReceiver'
+  | 'kind'
+  | 'reason'
+  | 'effect'
+  | 'delayMs'
+  | 'isNewDestination'
+  | 'isPager'
+  | 'isTooBroad'
+  | 'isInReceiver'
 > {
   /** In the new configuration. */
   readonly outcome: Outcome;
@@ -125,7 +132,11 @@ export class Comparison {
   #gain(before: Outcome, target: Target, destination: Destination): Verdict | undefined {
     const deliveries = this.#pairs.deliveriesTo(before, destination);
     if (deliveries.some(({ notifiedAtMs }) => notifiedAtMs !== undefined)) return undefined;
-    const gain = { kind: 'gained', isNewDestination: this.#pairs.isNew(destination) } as const;
+    const gain = {
+      kind: 'gained',
+      isNewDestination: this.#pairs.isNew(destination),
+      isPager: isPager(destination),
+    } as const;
     if (deliveries.length === 0 && this.#isUnpaired(this.#old, before, target, destination))
       return { ...gain, reason: { message: `${destination.name} is added` }, isInReceiver: true };
     const reason = whyNotified(this.#old, before, target, deliveries.length > 0);
@@ -197,8 +208,14 @@ export class Comparison {
 
 /** Merges the differences of one firing that are equal except for their destinations. */
 export function findingsOf(differences: readonly Difference[]): readonly Finding[] {
-  const groups = Map.groupBy(differences, ({ kind, target, reason, isNewDestination }) =>
-    JSON.stringify([kind, target.recipient, reason.message, isNewDestination]),
+  const groups = Map.groupBy(differences, (each) =>
+    JSON.stringify([
+      each.kind,
+      each.target.recipient,
+      each.reason.message,
+      each.isNewDestination,
+      each.isPager,
+    ]),
   );
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (first === undefined) return [];

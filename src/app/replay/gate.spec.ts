@@ -104,22 +104,16 @@ describe('a new destination', () => {
     ],
     ['a chat without matchers', '', CHAT, 'gets 7 of 7 notified firings'],
     [
-      'a pager for every team',
-      'severity=critical',
+      "a pager for other teams' alerts",
+      'team!=web, severity=critical',
       PAGER,
-      'gets 3 of 3 notified firings that are not warning',
+      'route.routes[0] (new.yml:6) matches {severity="critical", team!="web"}',
     ],
     [
-      'a pager for every severity',
-      'team=db',
-      PAGER,
-      'pages for a warning or info alert; route.routes[0] (new.yml:6) matches {team="db"}',
-    ],
-    [
-      'a phone for every severity',
+      'a phone',
       'team=db',
       'pushover_configs: [{ user_key: u, token: t }]',
-      'pages for a warning',
+      'route.routes[0] (new.yml:6) matches {team="db"}',
     ],
   ])('fails for %s', async (_, matchers, integration, reason) => {
     const { code, out } = await compare(added(matchers, integration));
@@ -127,8 +121,16 @@ describe('a new destination', () => {
     expect(code).toBe(1);
   });
 
+  it('lists a pager apart from the chat of its receiver, and accepts it with --allow', async () => {
+    const changed = added('team=db, severity=critical', `${CHAT}, ${PAGER}`);
+    const result = await compare(changed);
+    expect(result.out).toMatch(
+      /Newly paged\n.*pagerduty_configs.*Newly notified\n.*discord_configs/s,
+    );
+    expect(await compare(changed, {}, ...suggestedFlags(result))).toMatchObject({ code: 0 });
+  });
+
   it.each([
-    ["a pager for one team's critical alerts", added('team=db, severity=critical', PAGER), 0],
     ['a chat for one team', added('team=db', CHAT), 0],
     ['a second chat of a receiver', CONFIG.replace('name: chat,', `$& ${CHAT},`), 0],
     ['a pager in the receiver for warnings', CONFIG.replace('name: chat,', `$& ${PAGER},`), 1],

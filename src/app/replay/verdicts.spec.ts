@@ -113,7 +113,7 @@ const MISTAKES: readonly (readonly [string, Files, RegExp])[] = [
   [
     'warnings that page',
     edit(['[severity = critical]\n      repeat', '[severity != info]\n      repeat']),
-    /Newly notified\n.*pager: TargetDown/s,
+    /Newly paged\n.*pager: TargetDown/s,
   ],
   [
     'a misspelled equal label',

@@ -1,8 +1,7 @@
 // Differences that only the totals of a destination show.
 import { formatPromDuration, HOUR_MS } from '../../base/duration.ts';
-import { severityOf } from '../../contract/severity.ts';
 import type { DestinationPairs } from './destination-pairs.ts';
-import { type Destination, isPager } from './destinations.ts';
+import type { Destination } from './destinations.ts';
 import type { Difference, Outcomes } from './findings.ts';
 import { alertNameOf, type Delivery, type Outcome } from './playback.ts';
 import { groupByOf, timersOf } from './reasons.ts';
@@ -96,39 +95,26 @@ function stormOf({ outcome, destination, delivery }: Flow, counts: string): Diff
   return { kind: 'more-notifications', reason, outcome, target, destination };
 }
 
-/** Sets `isTooBroad` on the gains of new destinations whose routes probably lack a matcher. */
+/** Sets `isTooBroad` on the gains of a new destination whose routes take most firings, and so probably lack a matcher. */
 export function markBroadGains(
   differences: readonly Difference[],
   outcomes: readonly Outcome[],
 ): readonly Difference[] {
-  const notified = outcomes.filter(({ deliveries }) => deliveries.length > 0);
-  const urgentCount = notified.filter(isUrgent).length;
+  const notified = outcomes.filter(({ deliveries }) => deliveries.length > 0).length;
   const gains = differences.filter(({ isNewDestination }) => isNewDestination);
-  const marked = new Map<Difference, Difference>();
-  for (const group of Map.groupBy(gains, ({ destination }) => destination.address).values()) {
-    const gained = [...new Set(group.map(({ outcome }) => outcome))];
-    const urgent = gained.filter(isUrgent).length;
-    const problemOf = ({ outcome, destination, isInReceiver }: Difference): string | undefined => {
-      // One more recipient or channel of a receiver is meant to get all its alerts.
-      if (isInReceiver === true && !isPager(destination)) return undefined;
-      if (gained.length > notified.length / 2)
-        return `gets ${gained.length} of ${notified.length} notified firings`;
-      if (!isPager(destination)) return undefined;
-      if (!isUrgent(outcome)) return 'pages for a warning or info alert';
-      return urgent > urgentCount / 2
-        ? `gets ${urgent} of ${urgentCount} notified firings that are not warning or info alerts`
-        : undefined;
-    };
-    for (const gain of group) {
-      const problem = problemOf(gain);
-      if (problem === undefined) continue;
-      const reason = { ...gain.reason, message: `${problem}; ${gain.reason.message}` };
-      marked.set(gain, { ...gain, reason, isTooBroad: true });
-    }
-  }
-  return differences.map((each) => marked.get(each) ?? each);
-}
-
-function isUrgent({ firing }: Outcome): boolean {
-  return !['warning', 'info'].includes(severityOf(firing.labels));
+  const counts = new Map(
+    Array.from(
+      Map.groupBy(gains, ({ destination }) => destination.address),
+      ([address, group]) => [address, new Set(group.map(({ outcome }) => outcome)).size],
+    ),
+  );
+  return differences.map((difference) => {
+    const { destination, reason, isInReceiver, isNewDestination } = difference;
+    const count = counts.get(destination.address) ?? 0;
+    // One more recipient or channel of a receiver is meant to get all its alerts.
+    if (isNewDestination !== true || isInReceiver === true || count <= notified / 2)
+      return difference;
+    const message = `gets ${count} of ${notified} notified firings; ${reason.message}`;
+    return { ...difference, reason: { ...reason, message }, isTooBroad: true };
+  });
 }

@@ -49,7 +49,7 @@ const FLAGS = {
   },
   strict: {
     description:
-      'Also exit with 1 for changed destinations, long delays, much rarer repeats, many more notifications, more alerts for an existing destination, too many for a new one, untested changes and warnings.',
+      'Also exit with 1 for changed destinations, long delays, much rarer repeats, many more notifications, more alerts for an existing destination, too many for a new one, any for a new pager, untested changes and warnings.',
   },
   format: {
     ...FORMAT_FLAG,

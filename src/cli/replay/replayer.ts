@@ -64,7 +64,9 @@ export interface Finding extends ReplayRecipient {
   readonly destinations: readonly string[];
   /** For `gained`, whether no receiver of the old configuration has the destinations. */
   readonly isNewDestination?: boolean;
-  /** For a new destination, whether it gets most firings, or pages for a warning or info alert. */
+  /** For `gained`, whether the destinations are paging services or phones. */
+  readonly isPager?: boolean;
+  /** For a new destination, whether its routes take most firings. */
   readonly isTooBroad?: boolean;
   /** Whether the cause is an edit of the receiver's integrations, rather than of routing, muting or timers. */
   readonly isInReceiver?: boolean;

@@ -37,6 +37,7 @@ const TITLES = {
   'more-repeats': 'Repeated much more often',
   'more-notifications': 'Notified many more times',
   tooBroad: 'Newly notified, probably of too many alerts',
+  paged: 'Newly paged',
   gained: 'Newly notified',
   gainedEscalation: 'Newly escalated (if nobody acknowledges)',
   allowed: 'Allowed by --allow',
@@ -104,6 +105,7 @@ function caveatItem({ id, message, isAccepted }: ReportedCaveat): Item {
 function sectionOf({
   kind,
   isAllowed,
+  isPager,
   isTooBroad,
   isEscalation,
   reachesNobody,
@@ -112,6 +114,7 @@ function sectionOf({
   if (isTooBroad === true) return 'tooBroad';
   if (kind !== 'lost' && kind !== 'gained' && kind !== 'delayed') return kind;
   if (isEscalation) return `${kind}Escalation`;
+  if (isPager === true) return 'paged';
   return reachesNobody ? 'nobody' : kind;
 }
 

@@ -34,9 +34,10 @@ const EFFECTS = {
   unnotified: 'reach nobody',
 } as const satisfies Record<Finding['kind'], string>;
 
-/** A gain can be a false page, unless the change adds its destination. */
-export function failsStrict({ kind, isNewDestination, isTooBroad }: Finding): boolean {
-  if (kind === 'gained') return isNewDestination !== true || isTooBroad === true;
+/** A gain can be a false page, unless it is for a new destination other than a pager. */
+export function failsStrict({ kind, isNewDestination, isPager, isTooBroad }: Finding): boolean {
+  if (kind === 'gained')
+    return isNewDestination !== true || isPager === true || isTooBroad === true;
   return [
     'lost',
     'changed',
