@@ -253,6 +253,15 @@ describe('--accept', () => {
     expect(await compare(changed, rest, ...suggestedFlags(result))).toMatchObject({ code: 0 });
   });
 
+  it('accepts a gap in the next recording too, and no other warning', async () => {
+    const gap = (seconds: string): string =>
+      `no samples of up or ALERTS from 2026-01-05T08:10:${seconds}Z to 2026-01-05T08:30:${seconds}Z`;
+    const flags = suggestedFlags(await compare(CONFIG, { warnings: [gap('33.764')] }));
+    const codeOf = async (warning: string) =>
+      (await compare(CONFIG, { warnings: [warning] }, ...flags)).code;
+    expect([await codeOf(gap('14.537')), await codeOf('no response from peer b')]).toEqual([0, 1]);
+  });
+
   it('is not needed for a failed search for gaps', async () => {
     const { code, out } = await compare(CONFIG, { warnings: [`${GAP_SEARCH_FAILED}: timeout`] });
     expect([code, out]).toEqual([0, expect.stringContaining(GAP_SEARCH_FAILED)]);

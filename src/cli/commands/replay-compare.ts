@@ -11,11 +11,16 @@ import {
 } from '../command.ts';
 import { envToExpand, EXPAND_ENV_FLAG, FORMAT_FLAG } from '../common-flags.ts';
 import { FEATURES_FLAG, parseFeaturesFlag } from '../features-flag.ts';
-import { covers, parseAccept, parseAllow, reportCaveat } from '../replay/acceptance.ts';
+import {
+  covers,
+  parseAccept,
+  parseAllow,
+  recordingCaveats,
+  reportCaveat,
+} from '../replay/acceptance.ts';
 import { parsePairs } from '../replay/pair-flag.ts';
 import { withProgress } from '../replay/progress.ts';
 import { readRecording } from '../replay/recording-file.ts';
-import { GAP_SEARCH_FAILED } from '../replay/recording.ts';
 import { REPORT_FORMATS } from '../replay/report-formats.ts';
 import { failsStrict, failureOf, type Report } from '../replay/verdict.ts';
 import { printable } from '../text.ts';
@@ -132,9 +137,9 @@ async function createReport(
     })),
     untestedChanges: result.untestedChanges.map((each) => reportCaveat(each, acceptedIds)),
     configWarnings: result.configWarnings.map((each) => reportCaveat(each, acceptedIds)),
-    recordingWarnings: request.recording.warnings
-      .filter((message) => !message.startsWith(GAP_SEARCH_FAILED))
-      .map((message) => reportCaveat({ message, identity: message }, acceptedIds)),
+    recordingWarnings: recordingCaveats(request.recording).map((each) =>
+      reportCaveat(each, acceptedIds),
+    ),
     recording: request.recording,
     isComparison: old !== undefined,
     workingHours: `${hours} ${zone}`,

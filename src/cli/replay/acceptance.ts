@@ -7,6 +7,7 @@ import { formatMatcher, type Matcher, matchesAll } from '../../labels/matcher.ts
 import { Pairs } from '../../labels/pairs.ts';
 import { UsageError } from '../command.ts';
 import { printable } from '../text.ts';
+import { GAP_SEARCH_FAILED, type Recording } from './recording.ts';
 import type { Caveat, Finding } from './replayer.ts';
 import { shellQuote } from './shell-quote.ts';
 
@@ -50,6 +51,13 @@ export function parseAccept(values: readonly string[]): ReadonlySet<string> {
       `invalid --accept ${JSON.stringify(invalid)}: expected an ID from the report, such as 5e1f07ac`,
     );
   return new Set(ids);
+}
+
+/** A CI job records again on every run, which shifts the timestamps of a gap, so they are not part of its identity. */
+export function recordingCaveats({ warnings }: Recording): readonly Caveat[] {
+  return warnings
+    .filter((message) => !message.startsWith(GAP_SEARCH_FAILED))
+    .map((message) => ({ message, identity: message.replaceAll(/[\d-]{10}T[\d:.]+Z/g, '') }));
 }
 
 /** IDs end up in CI logs. A slow hash makes it expensive to test guessed passwords against them. */
