@@ -30,7 +30,7 @@ const TITLES = {
   lost: 'No longer notified',
   lostEscalation: 'No longer escalated (if nobody acknowledges)',
   unnotified: 'Reaching nobody',
-  changed: 'Changed destinations (directly, or through global or people)',
+  changed: 'Changed destinations (directly, or through global, templates or people)',
   delayed: 'Notified over five minutes later',
   delayedEscalation: 'Escalated over five minutes later (if nobody acknowledges)',
   'fewer-repeats': 'Repeated much less often',
