@@ -77,16 +77,11 @@ export class AlertSeries {
     }
 
     let stretches = 0;
-    for (const [
-      key,
-      {
-        stretches: { length },
-        lastMs,
-      },
-    ] of this.#alerts) {
+    for (const [key, alert] of this.#alerts) {
       // No limit counts the alerts that were only pending.
-      if (length === 0 && newestMs - lastMs > MAX_INFERRED_INTERVAL_MS) this.#alerts.delete(key);
-      stretches += length;
+      if (alert.stretches.length === 0 && newestMs - alert.lastMs > MAX_INFERRED_INTERVAL_MS)
+        this.#alerts.delete(key);
+      stretches += alert.stretches.length;
     }
     // A firing can have more than one stretch.
     if (stretches > 3 * MAX_FIRINGS) throw tooLargeError(MAX_FIRINGS, 'firings');
