@@ -43,7 +43,10 @@ export function* routeChanges(
     ];
   };
   function* describe(route: LocatedRoute, before: LocatedRoute | undefined): Iterable<string> {
-    if (before === undefined) return yield `is new, with matchers ${matchersOf(route)}`;
+    if (before === undefined) {
+      yield `is new, with matchers ${matchersOf(route)}`;
+      return;
+    }
     const parent = route.ancestors.at(-1);
     if (parent !== undefined && counterparts.get(parent) !== before.ancestors.at(-1))
       yield 'has another parent route';

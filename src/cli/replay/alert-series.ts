@@ -154,10 +154,11 @@ function* partsOf(
   const commonMs = canBeInterval(name, roundedMs) ? roundedMs : undefined;
   if (samples >= STEADY_SAMPLES && commonMs !== undefined) {
     const intervalMs = intervalAt(name, lastMs) ?? 0;
-    return yield {
+    yield {
       ...stretch,
       intervalMs: roundSpacing(intervalMs) === commonMs ? intervalMs : commonMs,
     };
+    return;
   }
   for (let i = 0; i < samples; i++) {
     const atMs = Math.round(firstMs + i * spacingMs);
