@@ -67,6 +67,7 @@ export type Change =
   | { readonly kind: 'part'; readonly row: PartRow }
   /** Deletes everything but the numbers and the runs. */
   | { readonly kind: 'cleared' }
+  /** `value` must be a safe integer; any other fails the whole commit. */
   | { readonly kind: 'number'; readonly name: string; readonly value: number }
   /** Records that the process is running, from which downtime is computed. */
   | { readonly kind: 'alive'; readonly atMs: number }

@@ -87,7 +87,9 @@ export function* readStoredAlerts(
 
 /** Tells the next process which heap the stored alerts have fitted into. */
 export function heapLimitMarker({ bytes }: HeapLimit): Change {
-  return { kind: 'number', name: HEAP_LIMIT, value: Math.floor(bytes) };
+  // An unlimited heap reports Infinity.
+  const value = Math.min(Math.floor(bytes), Number.MAX_SAFE_INTEGER);
+  return { kind: 'number', name: HEAP_LIMIT, value };
 }
 
 function fittedBefore({ numbers, lives }: StoredAlerts, heapLimit: HeapLimit): boolean {
