@@ -1,4 +1,12 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -182,6 +190,21 @@ describe('after a crash', () => {
       alerts: { length: ALERTS },
       silences: { length: SILENCES },
     });
+  });
+
+  it('an unfinished commit of 8 MB has not changed the file, which release 0.6.0 reads without the journal', async () => {
+    const { store } = await openTestState(directory);
+    await store.commit([[anAlert(0)]]);
+    const sizes = new Set<number>();
+    function* pages(): Generator<Change[]> {
+      for (let id = 1; id <= 10; id++) {
+        sizes.add(statSync(path).size);
+        yield [{ kind: 'silence', record: aSilence(`${id}`, { comment: 'x'.repeat(800_000) }) }];
+      }
+    }
+    await store.commit(pages());
+    await store.close();
+    expect(sizes.size).toBe(1);
   });
 
   it('the write-ahead log of an earlier release is applied and removed', async () => {

@@ -20,6 +20,11 @@ import type { Call } from './statements.ts';
 
 /** With less free space, a failed write is attributed to a full disk, whatever SQLite reports. */
 const LOW_SPACE_BYTES = 1024 * 1024;
+/**
+ * Changed pages stay in memory up to this size, so that the file is inconsistent only while `COMMIT` writes them.
+ * Releases up to 0.6.0 ignore the journal, and take such a file for corrupt.
+ */
+const MAX_UNWRITTEN_KIB = 16 * 1024;
 const CHANGED = 'storage-changed';
 
 /** Identifies a file and its last commit, which has updated the liveness marker. */
@@ -146,6 +151,7 @@ export class SqliteWriter {
     const db = connect(this.#path);
     try {
       if (versionOf(db) === 0) throw new CodedError('storage-damaged', 'the file is empty');
+      db.exec(`PRAGMA cache_spill = -${MAX_UNWRITTEN_KIB}`);
       return { db, calls: new Calls(db), fileId, hasAllTables: false };
     } catch (error) {
       db.close();
