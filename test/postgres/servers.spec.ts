@@ -16,7 +16,7 @@ const WAIT_MS = 20 * SECOND;
 withPostgres(() => {
   let postgres: Postgres;
   let sink: WebhookSink;
-  let servers: Server[];
+  let servers: Server[] = [];
 
   const start = (storage?: string): Promise<Server> =>
     startServer({
