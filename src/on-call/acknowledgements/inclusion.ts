@@ -12,7 +12,7 @@ export const inclusionsSchema = z.array(
     equal: z.array(z.string()),
     /** Earlier firings were visible to the user, who either selected them or did not. */
     joinedAfterMs: z.number(),
-    /** When its alerts had all resolved, or a limit was reached. */
+    /** When its alerts were all resolved or muted, or a limit was reached. */
     endedAtMs: z.optional(z.number()),
     /** The start of the last included firing, by fingerprint. Sorted, because replicas compare the encoding. */
     alerts: z.record(z.string().check(z.regex(/^[0-9a-f]{16}$/)), z.number()),

@@ -178,6 +178,21 @@ describe('an acknowledgement that includes new alerts', () => {
     expect(podsSentTo(engine, 'phone')).toContain('2');
   });
 
+  it.each([
+    ['the acknowledged alert', '1', '2'],
+    ['an included alert', '2', '1'],
+  ])('ends when only %s is left, and is silenced', async (_name, silenced, resolved) => {
+    const { engine } = await acknowledged();
+    await engine.silence('pod', silenced, DAY_MS);
+    engine.fire('Crash', pod('2'));
+    await engine.until('02:05');
+    engine.resolve('Crash', pod(resolved));
+    await engine.until('02:10');
+    engine.fire('Crash', pod('3'));
+    await engine.until('02:20');
+    expect(podsSentTo(engine, 'phone')).toEqual(['3']);
+  });
+
   it.each(['1', '2'])('is withdrawn for pod %s alone, which starts over', async (name) => {
     const { engine, id } = await acknowledged();
     const { app, clock } = engine;

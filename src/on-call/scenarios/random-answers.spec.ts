@@ -26,13 +26,15 @@ interface Firing {
   readonly labels: { alertname: string; instance: string; severity: string; team: string };
   readonly startsAtMs: number;
   endsAtMs: number;
+  silencedAtMs: number;
   silencedUntilMs: number;
 }
 
-/** What key 2 includes. It lasts while its members fire. */
+/** What key 2 includes. It lasts while its members fire and are not silenced. */
 interface Inclusion {
   readonly named: Firing;
   readonly calledAtMs: number;
+  readonly pressedAtMs: number;
   readonly members: Set<Firing>;
 }
 
@@ -70,7 +72,8 @@ class Run {
       const alertname = this.#pick(['Crash', 'Crash', 'Down', 'Slow']) ?? '';
       const instance = `host${this.#firings.length}`;
       const labels = { alertname, instance, severity: 'critical', team: 'platform' };
-      const firing = { labels, startsAtMs: nowMs, endsAtMs: nowMs + DAY_MS, silencedUntilMs: 0 };
+      const times = { startsAtMs: nowMs, endsAtMs: nowMs + DAY_MS };
+      const firing = { labels, ...times, silencedAtMs: 0, silencedUntilMs: 0 };
       this.#firings.push(firing);
       if (this.#chance(0.1)) this.#silence(firing, DAY_MS);
       this.#post(firing);
@@ -110,7 +113,8 @@ class Run {
     if (key === '2' && named !== undefined && call.reply.includes('are included')) {
       this.seen.add('key 2');
       const members = heard.filter((each) => isAlike(each, named));
-      this.#inclusions.push({ named, calledAtMs: atMs, members: new Set(members) });
+      const pressedAtMs = this.#team.cluster.nowMs;
+      this.#inclusions.push({ named, calledAtMs: atMs, pressedAtMs, members: new Set(members) });
     }
     // After key 2, the named incident's alerts need not have been counted.
     const others = heard.filter(
@@ -125,11 +129,13 @@ class Run {
   /** Every other acknowledged alert must have joined an incident that a call named, before that ended. */
   #checkIncluded(): void {
     for (const firing of this.#acknowledged().difference(this.#answered)) {
+      const activeUntilMs = ({ endsAtMs, silencedAtMs, silencedUntilMs }: Firing): number =>
+        silencedUntilMs > firing.startsAtMs ? Math.min(endsAtMs, silencedAtMs) : endsAtMs;
       const inclusion = this.#inclusions.find(
-        ({ named, calledAtMs, members }) =>
+        ({ named, calledAtMs, pressedAtMs, members }) =>
           isAlike(firing, named) &&
           firing.startsAtMs >= calledAtMs - QUEUE_MS &&
-          [...members].some(({ endsAtMs }) => firing.startsAtMs <= endsAtMs + FLUSH_MS),
+          firing.startsAtMs <= Math.max(pressedAtMs, ...[...members].map(activeUntilMs)) + FLUSH_MS,
       );
       if (inclusion === undefined)
         this.violations.push(`${firing.labels.instance} counts as answered`);
@@ -164,6 +170,7 @@ class Run {
 
   #silence(firing: Firing, forMs: number): void {
     const { nowMs } = this.#team.cluster;
+    firing.silencedAtMs = nowMs;
     firing.silencedUntilMs = nowMs + Math.ceil(forMs);
     const silence = {
       id: '',

@@ -15,6 +15,7 @@ import { openInclusions } from '../../acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../../acknowledgements/acknowledgements.ts';
 import { checkInclusions } from '../../acknowledgements/capacity.ts';
 import type { Inclusion } from '../../acknowledgements/inclusion.ts';
+import { isAlertMuted } from '../../escalation/read-situation.ts';
 import {
   canInclude,
   type Incident,
@@ -39,7 +40,7 @@ interface Watched extends Pick<Inclusion, 'equal' | 'joinedAfterMs'> {
 }
 
 /**
- * Adds the alerts that join an incident to the acknowledgements that include them, and records when they have all resolved.
+ * Adds the alerts that join an incident to the acknowledgements that include them, and records when each inclusion ends.
  * Every replica does both, and the versions merge. Everything else sees only an acknowledgement that covers more alerts.
  */
 @Injectable()
@@ -174,24 +175,27 @@ export class IncidentAcknowledgements {
   }
 
   /**
-   * Ends the inclusions none of whose alerts the flush found firing. Runs after the flush, which may have taken minutes, so
-   * the end is dated back and later alerts are no longer covered.
+   * Ends the inclusions none of whose alerts the flush found firing. Muted alerts do not count, because the responder sees
+   * the incident end without them. The flush may have taken minutes, so the end is dated back to its start.
    */
   #onFlush({ route, groupKey, alerts, nowMs }: Flush): void {
     if (this.acknowledgements.size === 0) return;
     this.#update();
+    const { muters } = this.groups.current.routes;
     for (const watched of this.#watched.values()) {
       const incident = watched.routing.incidents.find(
         (each) => each.route.id === route.id && each.groupKey === groupKey,
       );
       if (incident === undefined || nowMs < (this.acknowledgements.get(watched.id)?.atMs ?? 0))
         continue;
-      const isCovered = (alert: Alert): boolean =>
-        hasEqualLabels(alert, watched) && this.#covers(watched, alert);
-      if (alerts.some(({ alert, status }) => status === 'firing' && isCovered(alert))) continue;
+      const keepsOpen = (alert: Alert): boolean =>
+        hasEqualLabels(alert, watched) &&
+        this.#covers(watched, alert) &&
+        !isAlertMuted(alert.labels, muters, this.clock.now());
+      if (alerts.some(({ alert, status }) => status === 'firing' && keepsOpen(alert))) continue;
       // A starting replica may have received the firing alerts during the flush.
       const wasFiring = (alert: Alert): boolean =>
-        !isResolvedAt(alert, this.clock.now()) && firingSinceOf(alert) < nowMs && isCovered(alert);
+        !isResolvedAt(alert, this.clock.now()) && firingSinceOf(alert) < nowMs && keepsOpen(alert);
       if (!this.#alertsOf(incident).some(wasFiring)) this.#end(watched, nowMs);
     }
   }
