@@ -71,6 +71,12 @@ it('ends an inclusion that has no room for an alert', () => {
   expect([countIncluded(full), openInclusions(full, 2000)]).toEqual([1, []]);
 });
 
+it('does not count a later firing of a withdrawn alert as included', () => {
+  const known = withoutAlerts(CREATED, [A]);
+  const options = { room: 10, aheadMs: 0, nowMs: 2000 };
+  expect(applyInclusion(known, 0, { alerts: { [A]: 2000 } }, options)).toBe(known);
+});
+
 it('stores included alerts on the clock of the record', () => {
   const aheadMs = 60_000;
   const record = { ...CREATED, atMs: 1000 + aheadMs };

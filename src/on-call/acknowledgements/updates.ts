@@ -53,11 +53,11 @@ export function applyInclusion(
   change: InclusionChange,
   { room, aheadMs, nowMs }: Readonly<Record<'room' | 'aheadMs' | 'nowMs', number>>,
 ): Acknowledgement {
-  const { inclusions: before = [] } = known;
+  const { inclusions: before = [], withdrawn = [] } = known;
   const target = before[index];
   if (target === undefined) return known;
   let added = 0;
-  const firings = Object.entries(change.alerts);
+  const firings = Object.entries(change.alerts).filter(([key]) => !withdrawn.includes(key));
   const fitting = firings.filter(([key]) => key in target.alerts || ++added <= room);
   const fullAtMs = Math.max(nowMs, ...fitting.map(([, sinceMs]) => sinceMs));
   const endedAtMs = added > room ? fullAtMs : change.endedAtMs;
