@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { TestCluster } from '../../../app/testing/test-cluster.ts';
+import { type ClusterReplica, TestCluster } from '../../../app/testing/test-cluster.ts';
 import { HOUR_MS, MINUTE_MS } from '../../../base/duration.ts';
 import type { Notifier, SendResult } from '../../../notify/notifier.ts';
 import { isAnnouncement } from '../../../receivers/announcement.ts';
@@ -12,6 +12,24 @@ receivers: [{ name: chat, slack_configs: [{ api_url: 'http://slack.test/' }] }]`
   extensions: 'acknowledge: { announce_to: [chat] }',
 };
 const TEMPORARY = { kind: 'failed', retry: true, reason: 'serverError', message: '503' } as const;
+
+/** Fires an alert, and acknowledges it once it is notified. Resolves to the time of the acknowledgement. */
+async function acknowledgeAlert(
+  cluster: TestCluster,
+  replica: ClusterReplica,
+  forMs: number,
+): Promise<number> {
+  replica.post({
+    labels: { alertname: 'A' },
+    startsAtMs: cluster.nowMs,
+    endsAtMs: cluster.nowMs + HOUR_MS,
+  });
+  await cluster.advance(MINUTE_MS);
+  const { nowMs } = cluster;
+  const request = { alerts: replica.firing, by: 'alice', via: 'api', comment: '', forMs } as const;
+  await cluster.network.clock.complete(replica.parts.app.get(Acknowledgements).add(request, nowMs));
+  return nowMs;
+}
 
 /** Acknowledges a notified alert, and returns the minute and type of each announcement attempt in the next 20 minutes. */
 async function attempts(
@@ -27,17 +45,7 @@ async function attempts(
     return Promise.resolve(result);
   };
   const replica = await cluster.start('a', { notifierOf: () => ({ notify }) });
-  replica.post({
-    labels: { alertname: 'A' },
-    startsAtMs: cluster.nowMs,
-    endsAtMs: cluster.nowMs + HOUR_MS,
-  });
-  await cluster.advance(MINUTE_MS);
-  const startMs = cluster.nowMs;
-  const request = { alerts: replica.firing, by: 'alice', via: 'api', comment: '', forMs } as const;
-  await cluster.network.clock.complete(
-    replica.parts.app.get(Acknowledgements).add(request, startMs),
-  );
+  const startMs = await acknowledgeAlert(cluster, replica, forMs);
   await cluster.advance(20 * MINUTE_MS);
   return made;
 }
@@ -69,5 +77,28 @@ describe('the announcement of an acknowledgement', () => {
       '1 acknowledged',
       '1 ended',
     ]);
+  });
+
+  it('is sent once if it was pending when all replicas restarted', async () => {
+    const cluster = new TestCluster('gossip', FILES);
+    const { clock } = cluster.network;
+    let isChatDown = true;
+    let sent = 0;
+    const notify: Notifier['notify'] = (notification) => {
+      if (!isAnnouncement(notification)) return Promise.resolve({ kind: 'sent' });
+      if (isChatDown) return Promise.resolve(TEMPORARY);
+      sent++;
+      return new Promise((resolve) => clock.after(1000, () => resolve({ kind: 'sent' })));
+    };
+    const options = { notifier: { notify } };
+    const [a, b] = [await cluster.start('a', options), await cluster.start('b', options)];
+    await acknowledgeAlert(cluster, a, HOUR_MS);
+    await cluster.advance(30_000);
+    await Promise.all([a.kill(), b.kill(), cluster.advance(0)]);
+    isChatDown = false;
+    await cluster.start('a', { ...options, disk: a.parts.disk });
+    await cluster.start('b', { ...options, disk: b.parts.disk });
+    await cluster.advance(2 * MINUTE_MS);
+    expect(sent).toBe(1);
   });
 });

@@ -91,12 +91,19 @@ export class Announcer implements Reloadable<Loaded> {
     };
   }
 
-  /** Queues what the previous process may have left unsent. The other events are raised again at every startup. */
+  /**
+   * Queues what the previous process may have left unsent. Replicas that start together all do that, so each waits for its
+   * turn. The other events are raised again at every startup.
+   */
   #resume(events: PendingEvents, all: Iterable<Acknowledgement>): void {
     this.#hasResumed = true;
     const sinceMs = this.clock.now() - MAX_WAIT_MS;
     for (const each of this.#receivers.size > 0 ? all : [])
-      if ((lastTakeover(each) ?? each).atMs >= sinceMs) events.add(each.id);
+      if ((lastTakeover(each) ?? each).atMs >= sinceMs) events.add(each.id, this.#peerWaitMs);
+  }
+
+  get #peerWaitMs(): number {
+    return this.connection.peers?.waitMs(ORDER_KEY) ?? 0;
   }
 
   #queue(
@@ -114,7 +121,7 @@ export class Announcer implements Reloadable<Loaded> {
 
   async #announce({ events, outbox, isShared, findUnsent }: Queue): Promise<void> {
     if (events.isEmpty || (isShared && !this.connection.isReady)) return;
-    const due = events.olderThan(isShared ? (this.connection.peers?.waitMs(ORDER_KEY) ?? 0) : 0);
+    const due = events.olderThan(isShared ? this.#peerWaitMs : 0);
     if (due.size === 0) return;
     const { generation } = this.router;
     const unsent = await this.slices.run(findUnsent(generation, due));

@@ -25,11 +25,11 @@ export class PendingEvents {
     this.#options = options;
   }
 
-  /** Replaces an earlier event with the same key, as a takeover does. */
-  add(key: string): void {
+  /** Replaces an earlier event with the same key, as a takeover does. The event's age counts from the end of `delayMs`. */
+  add(key: string, delayMs = 0): void {
     const { limit, onDropped, clock } = this.#options;
     if (this.#events.size >= limit && !this.#events.has(key)) onDropped();
-    else this.#events.set(key, { sinceMs: clock.monotonic() });
+    else this.#events.set(key, { sinceMs: clock.monotonic() + delayMs });
   }
 
   get isEmpty(): boolean {
