@@ -108,7 +108,7 @@ class Run {
     const reply = call.twiml.press(key, this.#team.post);
     await this.#team.cluster.advance(0);
     call.reply = await reply;
-    const added = [...this.#acknowledged().difference(before)];
+    const added = this.#acknowledged().filter((each) => !before.includes(each));
     const heard = added.filter((each) => open.includes(each));
     if (key === '2' && named !== undefined && call.reply.includes('are included')) {
       this.seen.add('key 2');
@@ -128,7 +128,7 @@ class Run {
 
   /** Every other acknowledged alert must have joined an incident that a call named, before that ended. */
   #checkIncluded(): void {
-    for (const firing of this.#acknowledged().difference(this.#answered)) {
+    for (const firing of this.#acknowledged().filter((each) => !this.#answered.has(each))) {
       const activeUntilMs = ({ endsAtMs, silencedAtMs, silencedUntilMs }: Firing): number =>
         silencedUntilMs > firing.startsAtMs ? Math.min(endsAtMs, silencedAtMs) : endsAtMs;
       const inclusion = this.#inclusions.find(
@@ -145,13 +145,13 @@ class Run {
     }
   }
 
-  #acknowledged(): ReadonlySet<Firing> {
+  #acknowledged(): readonly Firing[] {
     const { firing, parts } = this.#team.replica(0);
     const acknowledgements = parts.app.get(Acknowledgements);
     const instances = firing
       .filter((alert) => acknowledgements.of(alert, this.#team.cluster.nowMs))
       .map(({ labels }) => labels.get('instance'));
-    return new Set(this.#firings.filter(({ labels }) => instances.includes(labels.instance)));
+    return this.#firings.filter(({ labels }) => instances.includes(labels.instance));
   }
 
   #firing(): readonly Firing[] {

@@ -54,7 +54,10 @@ export function routingOf(labels: LabelSet, routes: RouteReader): Routing {
     key: JSON.stringify([matched.map(({ id }) => id), incidents.map(({ groupKey }) => groupKey)]),
     equal: [...equal],
     enclosingGroupKeys: matched
-      .filter(({ options }) => !options.groupByAll && equal.isSupersetOf(options.groupBy))
+      .filter(
+        ({ options }) =>
+          !options.groupByAll && [...options.groupBy].every((name) => equal.has(name)),
+      )
       .map((route) => route.groupKey(route.groupLabels(labels))),
   };
 }
