@@ -34,10 +34,11 @@ const ANNOUNCEMENT_KIND: RecordKind<AnnouncementRecord> = {
 };
 
 /**
- * An event of an acknowledgement. `acknowledged` is logged when an attempt starts, and `owner` when the attempts have ended,
- * with the number of takeovers. A handover is identified by the start of its shift.
+ * An event of an acknowledgement. `attempt` and `acknowledged` are logged when an attempt starts, and `owner` when the attempts
+ * have ended, with the number of takeovers. Releases up to 0.6.0 log only `acknowledged`. A handover is identified by the start
+ * of its shift.
  */
-export type Topic = 'acknowledged' | `owner ${number}` | 'ended' | `handover ${number}`;
+export type Topic = 'attempt' | 'acknowledged' | `owner ${number}` | 'ended' | `handover ${number}`;
 
 type Entry = [topic: Topic, audienceKey: string, acknowledgementId: string];
 

@@ -139,18 +139,28 @@ export class Announcer implements Reloadable<Loaded> {
         [...generation.acknowledgements.allOf(alert, nowMs)].filter(({ id }) => events.has(id)),
       nowMs,
     });
-    const unsent = narrow(audiences, (key, each) => !this.log.has(ownerTopic(each), key, each.id));
+    const unsent = narrow(audiences, (key, each) => !this.#isOwnerAnnounced(key, each));
     return unsent.map((audience) => ({
       audience,
       event: { kind: 'acknowledged' },
       causes: idsOf(audience),
       // Logged first, so that the end is announced even if it, or a crash, occurs during the request.
-      onStart: () => this.#record('acknowledged', audience),
+      onStart: () => {
+        this.#record('attempt', audience);
+        this.#record('acknowledged', audience);
+      },
       onDone: () => {
         for (const each of audience.alerts.keys())
           this.log.add(ownerTopic(each), audience.key, each.id);
       },
     }));
+  }
+
+  #isOwnerAnnounced(audienceKey: string, acknowledgement: Acknowledgement): boolean {
+    const has = (topic: Topic): boolean => this.log.has(topic, audienceKey, acknowledgement.id);
+    const isSentByEarlierRelease =
+      lastTakeover(acknowledgement) === undefined && has('acknowledged') && !has('attempt');
+    return isSentByEarlierRelease || has(ownerTopic(acknowledgement));
   }
 
   *#endMessages(generation: Generation, events: EventsByKey): Steps<readonly Message[]> {
