@@ -8,6 +8,7 @@ import type { Contract } from './contract.ts';
 import {
   faultPeriods,
   isStall,
+  isUnreadableDisk,
   type Partition,
   partitionsOf,
   REPLICATION_MS,
@@ -111,14 +112,14 @@ export class Conditions {
     return this.endWithDowntimeMs([sentMs, endsAtMs]);
   }
 
-  /** The end of a period that pauses while a single server is down. */
+  /** The end of a period that pauses while a single server is down, or cannot read what it knew. */
   endWithDowntimeMs([startMs, endMs]: Interval): number {
     if (this.#plan.replicas > 1) return endMs;
-    return this.#downtimes.reduce(
-      (laterMs, { fromMs, toMs }) =>
-        startMs < fromMs && fromMs < laterMs ? laterMs + toMs - fromMs : laterMs,
-      endMs,
-    );
+    const unreadable = faultPeriods(this.#plan, isUnreadableDisk);
+    return this.#downtimes.reduce((laterMs, { fromMs, toMs }) => {
+      const [, loadedMs = toMs] = containing(unreadable, toMs) ?? [];
+      return startMs < fromMs && fromMs < laterMs ? laterMs + loadedMs - fromMs : laterMs;
+    }, endMs);
   }
 
   crashOf(replica: number, during: Interval): Downtime | undefined {

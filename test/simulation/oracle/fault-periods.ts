@@ -24,6 +24,10 @@ export interface Partition {
   readonly side: readonly number[] | undefined;
 }
 
+export function isUnreadableDisk(fault: Fault): boolean {
+  return fault.kind === 'disk fault' && ['unreadable', 'unmounted'].includes(fault.fault.kind);
+}
+
 export function faultPeriods({ faults }: Plan, matches: (fault: Fault) => boolean): Interval[] {
   return faults.filter(matches).map(({ atMs, forMs }) => [atMs, atMs + forMs]);
 }

@@ -29,8 +29,7 @@ const WORKLOAD = {
   incidents: 0.5,
   'route-edits': 0.4,
   'lost-disks': 0.6,
-  // Only on request, until the oracle allows for a replica that lacks its stored state.
-  'late-disks': 0,
+  'late-disks': 0.3,
 } as const;
 
 /** How likely each fault is in a seed with several. In a seed with one, this is its weight. */
@@ -116,6 +115,8 @@ export function chooseFeatures(
     const required = REQUIRES[feature];
     if (without.includes(feature) || (required && !features.includes(required))) return false;
     if (feature.startsWith('database') && !database) return false;
+    // It adds a second fault to a crash.
+    if (feature === 'late-disks' && hasOneFault(seed)) return false;
     return !(features.includes('single-server') && CLUSTER_FEATURES.includes(feature));
   };
   for (const [feature, probability] of Object.entries(WORKLOAD) as [Feature, number][]) {
