@@ -48,8 +48,6 @@ export function encodeAttempt(attempt: UnconfirmedAttempt, last: LogEntry | unde
     firing: firingDigest(firing),
     newlyFiring: encodeHashes(unshown.slice(0, MAX_MARKS)),
     ...(!mayResolveGroup && resolved.length <= MAX_MARKS && { resolved: encodeHashes(resolved) }),
-    // Only release 0.3.0 reads this.
-    afterNs: `${last?.timestampNs ?? 0n}`,
   });
 }
 
