@@ -10,6 +10,7 @@ import { Leases } from './claims/leases.ts';
 import { HEARTBEAT_INTERVAL_MS, PauseDetector } from './pause-detector.ts';
 import { PeerWait } from './peer-wait.ts';
 import type { ClusterMetrics } from './cluster.metrics.ts';
+import { DeferredGossip } from './deferred-gossip.ts';
 import { FailedPeers } from './failed-peers.ts';
 import { PeerLink } from './link/peer-link.ts';
 import { memberEvents } from './member-events.ts';
@@ -73,6 +74,7 @@ export class Cluster {
   readonly order: SendingOrder;
   readonly link: PeerLink;
   readonly leases: Leases;
+  readonly deferredGossip: DeferredGossip;
   readonly catchUp: CatchUp;
   /** For work that grows with the replicated state. */
   readonly slices: TimeSlices;
@@ -112,6 +114,12 @@ export class Cluster {
       clock,
       logger,
       metrics: metrics.link,
+      onDisruption: () => this.deferredGossip.flushAll(),
+    });
+    this.deferredGossip = new DeferredGossip({
+      clock,
+      isFullyLinked: () =>
+        this.link.reachesAllMembers && this.#failed.unreachableSinceMs === Infinity,
     });
     this.catchUp = new CatchUp({ link: this.link, clock, logger });
     this.order = new SendingOrder(name);

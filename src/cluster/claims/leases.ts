@@ -96,6 +96,11 @@ export class Leases {
     };
   }
 
+  /** Whether this replica holds or awaits the lease. Its release will carry the log entry. */
+  isHeld(key: string): boolean {
+    return this.#holders.has(key);
+  }
+
   close(): void {
     this.#isClosed = true;
     this.#timer?.cancel();
@@ -243,7 +248,7 @@ export class Leases {
       this.#broadcast(this.#ownMessage(key) ?? this.#released(key));
   }
 
-  /** Carries the outcome, because this replica may be killed before its next gossip round. */
+  /** Carries the outcome, which is usually not gossiped. */
   #released(key: string): LeaseMessage {
     const entry = this.#log?.read(key) ?? NO_ENTRY;
     const isIncluded = entry.length > 0 && entry.length <= MAX_RELEASED_ENTRY_BYTES;

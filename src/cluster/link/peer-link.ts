@@ -25,6 +25,8 @@ export interface PeerLinkOptions extends PeerClocksOptions {
   readonly self: string;
   readonly transport: Pick<Membership, 'exchange'>;
   readonly metrics: LinkMetrics;
+  /** Called when a member may have missed recent messages: the members have changed, or a batch has failed. */
+  readonly onDisruption: () => void;
 }
 
 /** A member that receives no link traffic. */
@@ -66,6 +68,13 @@ export class PeerLink {
   /** The remaining members. While there are any, state shared over the link does not reach the whole cluster. */
   get unlinkedMembers(): readonly UnlinkedMember[] {
     return this.#unlinkedMembers;
+  }
+
+  /** Whether there are other members, and all of them are peers that acknowledge their batches. */
+  get reachesAllMembers(): boolean {
+    const { size } = this.#peers;
+    if (size === 0 || this.#unlinkedMembers.length > 0) return false;
+    return this.#peers.values().every((peer) => !peer.isFailing);
   }
 
   /** Whether every queued message has been acknowledged. */
@@ -128,6 +137,7 @@ export class PeerLink {
       if (peer === undefined) this.#addPeer(member, UNKNOWN_SESSION);
       else peer.member = member;
     }
+    this.#options.onDisruption();
   }
 
   /** Called by `Cluster` with an incoming batch. Returns the encoded receipt; never throws. */
@@ -189,6 +199,7 @@ export class PeerLink {
     if (peer.session === UNKNOWN_SESSION) peer.session = session;
     if (peer.session === session) return peer;
     this.#removePeer(peer);
+    this.#options.onDisruption();
     return this.#addPeer(peer.member, session);
   }
 
@@ -209,8 +220,11 @@ export class PeerLink {
       const receipt = decodeReceipt(response);
       if (!receipt.accepted) throw new CodedError('link-rejected', receipt.reason);
       for (const { channel, data } of frames) metrics.transferred(channel, 'sent', data.length);
+      peer.isFailing = false;
       if (!peer.isClosed) this.#observeSession(peer, receipt.session);
     } catch (error) {
+      peer.isFailing = true;
+      if (!peer.isClosed) this.#options.onDisruption();
       metrics.batchFailed();
       logger.debug('failed to send batch to peer', { peer: peer.name, err: messageOf(error) });
       throw error;

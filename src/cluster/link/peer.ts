@@ -28,6 +28,8 @@ export interface PeerDeps {
 export class Peer {
   member: ClusterMember;
   session = UNKNOWN_SESSION;
+  /** Whether the last attempt to send a batch failed. */
+  isFailing = false;
   readonly #deps: PeerDeps;
   readonly #queues: Readonly<Record<Priority, ReplicaLink<QueuedFrame>>>;
   /** Completion callbacks by the sequence number of the request. */

@@ -5,8 +5,9 @@ import { Clock } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import { Logger } from '../../base/logger.ts';
 import type { LeaseLog } from '../../cluster/claims/lease.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
-import { type LogReceiverRecord, msToNs } from '../../state/records/records.ts';
+import { type LogReceiverRecord, type LogRecord, type LogRecordId, msToNs } from '../../state/records/records.ts';
 import { isOversize } from '../../cluster/state-channel.ts';
 import { decodeMeshEntry, encodeMeshEntry } from '../../state/records/wire/mesh-entry.ts';
 import { MAX_MARKS, showsFiring } from './delivery-state.ts';
@@ -16,6 +17,9 @@ import { NotificationLogMetrics } from './notification-log.metrics.ts';
 import { NotificationLog } from './notification-log.ts';
 import type { ReceiverLog } from './receiver-log.ts';
 import type { UnconfirmedAttempt } from './unconfirmed.ts';
+
+/** How long an entry waits for the release of its lease, which a slow disk or another attempt can delay. */
+const MAX_RELEASE_DELAY_MS = 200;
 
 const leaseKeySchema = z.tuple([z.string(), z.string(), z.int(), z.string()]);
 const attemptSchema = z.object({
@@ -66,9 +70,10 @@ function firingDigest(hashes: Iterable<bigint>): string {
   return hash('sha256', BigUint64Array.from(hashes).sort(), 'base64url');
 }
 
-/** Exchanges log entries with a replica that is about to send, and notes lapsed leases in the log. */
+/** Replicates log entries with their leases, or else by gossip, and notes lapsed leases in the log. */
 @Injectable()
 export class NotificationLeaseLog implements LeaseLog {
+  readonly #cluster: Cluster | undefined;
   readonly #logger: Logger;
 
   constructor(
@@ -79,7 +84,14 @@ export class NotificationLeaseLog implements LeaseLog {
     logger: Logger,
   ) {
     this.#logger = logger.with({ component: 'nflog' });
-    cluster?.leases.attach(this);
+    this.#cluster = cluster;
+    if (cluster === undefined) return;
+    cluster.leases.attach(this);
+    log.onRecord((record) => this.#publish(cluster, record));
+    // A member gossips an entry if it cannot reach another one, and then depends on the relay.
+    log.onRedundant(({ receiver, groupKey }) =>
+      cluster.deferredGossip.flush(leaseKeyOf(receiver, groupKey)),
+    );
   }
 
   read(key: string): Uint8Array {
@@ -95,8 +107,10 @@ export class NotificationLeaseLog implements LeaseLog {
       const isNew = this.log.merge(record, msToNs(this.clock.now()));
       if (!isNew || isOversize(entry)) return;
       // Gossip relays only entries that are new, so it would skip one that a lease brought first.
-      this.metrics.propagated(1);
-      this.log.publish(record);
+      this.#cluster?.deferredGossip.add(leaseKeyOf(record.receiver, record.groupKey), () => {
+        this.metrics.propagated(1);
+        this.#gossipLatest(record);
+      });
     } catch (error) {
       this.#logger.warn('ignoring invalid log entry from peer', { err: messageOf(error) });
     }
@@ -113,6 +127,24 @@ export class NotificationLeaseLog implements LeaseLog {
     } catch (error) {
       this.#logger.warn('ignoring invalid lease from peer', { err: messageOf(error) });
     }
+  }
+
+  #publish({ leases, deferredGossip }: Cluster, record: LogRecord): void {
+    const key = leaseKeyOf(record.receiver, record.groupKey);
+    // Oversized entries are sent on streams, whose queue could not take a burst of deferred ones.
+    if (!leases.isHeld(key) || isOversize(encodeMeshEntry(record))) {
+      this.log.publish(record);
+      return;
+    }
+    deferredGossip.add(key, () => this.#gossipLatest(record));
+    this.clock.after(MAX_RELEASE_DELAY_MS, () => {
+      if (leases.isHeld(key)) deferredGossip.flush(key);
+    });
+  }
+
+  #gossipLatest({ receiver, groupKey }: LogRecordId): void {
+    const entry = this.log.of(receiver).query(groupKey);
+    if (entry !== undefined) this.log.publish(entry);
   }
 
   #locate(key: string): { log: ReceiverLog; groupKey: string } {

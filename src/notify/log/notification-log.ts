@@ -14,7 +14,8 @@ export class NotificationLog {
   readonly #receivers = new Map<string, ReceiverLog>();
   readonly #options: ReceiverLogOptions;
   readonly #listeners: ((record: LogRecord) => void)[] = [];
-  /** Sends an entry to the peers. */
+  readonly #redundantListeners: ((record: LogRecord) => void)[] = [];
+  /** Gossips an entry. `NotificationLeaseLog` decides when. */
   readonly publish: (record: LogRecord) => void;
 
   constructor(
@@ -41,7 +42,11 @@ export class NotificationLog {
     this.publish = records.register(NOTIFICATION_KIND, {
       values: () => this.entries(),
       restore: (stored, nowMs) => this.restore(stored, nowMs),
-      merge: (record, nowMs) => this.merge(record, msToNs(nowMs)),
+      merge: (record, nowMs) => {
+        const isNew = this.merge(record, msToNs(nowMs));
+        if (!isNew) for (const listener of this.#redundantListeners) listener(record);
+        return isNew;
+      },
       collect: (nowMs) => {
         const startMs = clock.monotonic();
         this.collect(nowMs);
@@ -49,12 +54,16 @@ export class NotificationLog {
       },
       onRelayed: (count) => metrics.propagated(count),
     });
-    this.onRecord(this.publish);
   }
 
   /** Calls `listener` with each entry that this replica writes. */
   onRecord(listener: (record: LogRecord) => void): void {
     this.#listeners.push(listener);
+  }
+
+  /** Calls `listener` with each replicated record that is not new, and that gossip therefore does not relay. */
+  onRedundant(listener: (record: LogRecord) => void): void {
+    this.#redundantListeners.push(listener);
   }
 
   get size(): number {
