@@ -114,11 +114,16 @@ export class ChangeQueue {
     this.#merge = merge;
   }
 
-  /** Queues a change that is already in effect. */
+  /** Queues a change that is already in effect, and starts a commit. */
   keep(key: string, change: Change): void {
+    this.defer(key, change);
+    this.#requestCommit();
+  }
+
+  /** Like `keep`, but the change waits for the next commit, for at most `INTERVAL_MS`. */
+  defer(key: string, change: Change): void {
     this.#kept.set(key, change);
     if (change.kind === 'number') this.#numbers.set(change.name, change.value);
-    this.#requestCommit();
   }
 
   /** Resolves with whether all changes so far, including those of the sources, are on disk; see `WriteMonitor`. */

@@ -8,17 +8,21 @@ import type { SharedState } from '../../state/shared/shared-state.ts';
 /** Writes one kind to the local disk and, if there is one, the shared database. */
 export function createJournal<T, Id>(
   kind: RecordKind<T, Id>,
-  queue: Pick<ChangeQueue, 'keep' | 'flush'>,
+  queue: Pick<ChangeQueue, 'keep' | 'defer' | 'flush'>,
   database: Pick<SharedState, 'write' | 'writeBehind'> | undefined,
 ): RecordJournal<T, Id> {
-  const keepOnDisk = (record: T): void =>
-    queue.keep(`${kind.name} ${kind.key(record)}`, putChange(kind, record));
+  const keyOf = (record: T): string => `${kind.name} ${kind.key(record)}`;
+  const keepOnDisk = (record: T): void => queue.keep(keyOf(record), putChange(kind, record));
   const keep = (record: T): void => {
     database?.writeBehind([sharedPut(kind, record)]);
     keepOnDisk(record);
   };
   return {
     keep,
+    defer: (record) => {
+      database?.writeBehind([sharedPut(kind, record)]);
+      queue.defer(keyOf(record), putChange(kind, record));
+    },
     save: async (records) => {
       if (database === undefined || kind.durability === 'disk') {
         for (const record of records) keep(record);

@@ -6,6 +6,7 @@ import type { Records } from '../records/records.ts';
 const DISCARDING_JOURNAL = {
   save: () => Promise.resolve(true),
   keep: () => undefined,
+  defer: () => undefined,
   remove: () => undefined,
 };
 

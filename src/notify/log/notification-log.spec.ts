@@ -39,6 +39,10 @@ class Journal implements LogJournal {
     this.records.set(logRecordKey(record), record);
   }
 
+  defer(record: LogRecord): void {
+    this.keep(record);
+  }
+
   remove(ids: readonly LogRecordId[]): void {
     for (const id of ids) this.records.delete(logRecordKey(id));
   }

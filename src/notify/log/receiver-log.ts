@@ -217,14 +217,14 @@ export class ReceiverLog {
   }
 
   /**
-   * Merges a record from a peer or an import, and returns whether it replaced the entry. The marks of both survive. Saves
-   * asynchronously.
+   * Merges a record from a peer or an import, and returns whether it replaced the entry. The marks of both survive. The
+   * next commit saves it.
    */
   merge(record: LogRecord, nowNs: bigint): boolean {
     const existing = this.#entries.get(record.groupKey);
     const entry = entryOf(record, nsToMs(nowNs), this.#options.clocks);
     const isAccepted = this.#entries.merge(entry, nowNs);
-    if (isAccepted) this.#options.journal.keep(entry);
+    if (isAccepted) this.#options.journal.defer(entry);
     if (existing === undefined) return isAccepted;
     const [winner, loser] = isAccepted ? [entry, existing] : [existing, entry];
     if (loser.expiresAtNs < nowNs) return isAccepted;

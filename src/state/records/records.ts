@@ -70,6 +70,8 @@ export interface RecordJournal<T, Id = string> {
   save(records: readonly T[]): Promise<boolean>;
   /** Writes a record in the background. */
   keep(record: T): void;
+  /** Writes a record with the next commit, within a second. For a copy of a record that a peer stores. */
+  defer(record: T): void;
   /** Deletes records in the background. */
   remove(ids: readonly Id[]): void;
 }

@@ -56,6 +56,10 @@ export class MemoryJournal implements RecordJournal<SilenceRecord> {
     this.records.set(record.id, record);
   }
 
+  defer(record: SilenceRecord): void {
+    this.keep(record);
+  }
+
   remove(keys: readonly string[]): void {
     for (const key of keys) this.records.delete(key);
   }
