@@ -68,4 +68,18 @@ describe('a journal with a shared database', () => {
     await clock.advance(10);
     expect([inDatabase, onDisk()]).toEqual([['note one'], ['one']]);
   });
+
+  it('writes a deferred record to disk with the next commit, or within a second', async () => {
+    const journal = open('disk');
+    await clock.advance(10);
+    journal.defer(aNote('one'));
+    await clock.advance(500);
+    expect([inDatabase, onDisk()]).toEqual([['note one'], []]);
+    journal.keep(aNote('two'));
+    await clock.advance(10);
+    expect(onDisk()).toEqual(['one', 'two']);
+    journal.defer(aNote('three'));
+    await clock.advance(1000);
+    expect(onDisk()).toContain('three');
+  });
 });

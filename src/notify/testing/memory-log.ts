@@ -12,6 +12,7 @@ export function memoryLog(clock: Clock, saved = () => Promise.resolve()): Notifi
     stubRecords({
       save: () => saved().then(() => true),
       keep: () => undefined,
+      defer: () => undefined,
       remove: () => undefined,
     }),
     new NotificationLogMetrics(new Registry()),

@@ -20,6 +20,7 @@ function records(
 ): RecordCollection<DigestRecord> {
   const journal = {
     keep: () => undefined,
+    defer: () => undefined,
     save: () => Promise.resolve(true),
     remove: () => undefined,
   };

@@ -71,7 +71,7 @@ function overrideLog(app: Application, overrides: Overrides): void {
   };
   log.restore = merger.restore;
   log.merge = (record, nowNs) => overrides.mergeEntry(merger, record, nowNs);
-  if (!overrides.gossipsEntries) log.onRecord = () => undefined;
+  if (!overrides.gossipsEntries) Object.assign(log, { publish: () => undefined });
 }
 
 function overrideSilences(app: Application, overrides: Overrides): void {
