@@ -74,8 +74,8 @@ export class AttemptSender {
   }
 
   /**
-   * Resolves to undefined if the group is still unsent although no request for it has failed. Unless it was sent,
-   * releases the claim, which carries the log entry to the peers.
+   * Resolves to undefined if the group is still unsent although no request for it has failed. Releases the claim, which
+   * carries the log entry to the peers; after a success, without waiting for the disk.
    */
   async send(attempt: Attempt, message: Message): Promise<Sent | SendFailure | undefined> {
     const { notification, description } = message;
@@ -101,7 +101,9 @@ export class AttemptSender {
       flush.trace?.attempted(target.integration, notification.alerts, result, clock.now());
     if (result?.kind === 'sent') {
       const outcome = this.#succeeded(result.warnings ?? [], groups);
-      await record(pending, { ...result, start }, this.#deps);
+      const saved = record(pending, { ...result, start }, this.#deps);
+      this.claim?.end();
+      await saved;
       return outcome;
     }
     this.#decision.delayedByReceiver();
