@@ -3,7 +3,7 @@ import type { LeaseMessage } from './lease-message.ts';
 
 /** A lease lapses this long after its last message arrived, on the reader's monotonic clock. */
 export const LEASE_MS = 5000;
-/** How long the log entry of a peer's attempt may take to arrive by gossip under load. */
+/** How long the log entry of a peer's attempt may take to arrive under load. */
 const RECENT_MS = 120_000;
 const MAX_RECENT = 100_000;
 

@@ -4,7 +4,7 @@ export interface RecordSet<T> {
   values(): Iterable<T>;
   /** Loads records from the local disk, once, at startup. */
   restore(records: readonly T[], nowMs: number): void;
-  /** Applies a record from a peer or the database and passes it to `RecordJournal.keep`. Returns whether it was new. */
+  /** Applies a record from a peer or the database and passes it to `RecordJournal.keep` or `defer`. Returns whether it was new. */
   merge(record: T, nowMs: number): boolean;
   /** Drops expired records and passes them to `RecordJournal.remove`. */
   collect(nowMs: number): void;

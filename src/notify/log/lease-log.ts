@@ -18,7 +18,7 @@ import { NotificationLog } from './notification-log.ts';
 import type { ReceiverLog } from './receiver-log.ts';
 import type { UnconfirmedAttempt } from './unconfirmed.ts';
 
-/** How long an entry waits for the release of its lease, which a slow disk or another attempt can delay. */
+/** How long an entry waits for the release of its lease, which a slow disk or a running attempt can delay. */
 const MAX_RELEASE_DELAY_MS = 200;
 
 const leaseKeySchema = z.tuple([z.string(), z.string(), z.int(), z.string()]);
