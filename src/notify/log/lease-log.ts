@@ -7,7 +7,12 @@ import { Logger } from '../../base/logger.ts';
 import type { LeaseLog } from '../../cluster/claims/lease.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
-import { type LogReceiverRecord, type LogRecord, type LogRecordId, msToNs } from '../../state/records/records.ts';
+import {
+  type LogReceiverRecord,
+  type LogRecord,
+  type LogRecordId,
+  msToNs,
+} from '../../state/records/records.ts';
 import { isOversize } from '../../cluster/state-channel.ts';
 import { decodeMeshEntry, encodeMeshEntry } from '../../state/records/wire/mesh-entry.ts';
 import { MAX_MARKS, showsFiring } from './delivery-state.ts';
@@ -106,7 +111,7 @@ export class NotificationLeaseLog implements LeaseLog {
       const record = decodeMeshEntry(Uint8Array.from(entry));
       const isNew = this.log.merge(record, msToNs(this.clock.now()));
       if (!isNew || isOversize(entry)) return;
-      // Gossip relays only entries that are new, so it would skip one that a lease brought first.
+      // The sender may be unable to reach a member, or not know it yet.
       this.#cluster?.deferredGossip.add(leaseKeyOf(record.receiver, record.groupKey), () => {
         this.metrics.propagated(1);
         this.#gossipLatest(record);
