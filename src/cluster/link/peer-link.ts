@@ -72,9 +72,8 @@ export class PeerLink {
 
   /** Whether there are other members, and all of them are peers that acknowledge their batches. */
   get reachesAllMembers(): boolean {
-    const { size } = this.#peers;
-    if (size === 0 || this.#unlinkedMembers.length > 0) return false;
-    return this.#peers.values().every((peer) => !peer.isFailing);
+    if (this.#peers.size === 0 || this.#unlinkedMembers.length > 0) return false;
+    return [...this.#peers.values()].every((peer) => !peer.isFailing);
   }
 
   /** Whether every queued message has been acknowledged. */

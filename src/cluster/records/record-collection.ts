@@ -3,15 +3,17 @@ import { msToNs, type RecordJournal } from '../../state/records/records.ts';
 import { ReplicatedMap } from '../../state/records/replicated-map.ts';
 import type { RecordSet } from './record-set.ts';
 
+type Journal<T> = Pick<RecordJournal<T>, 'save' | 'keep' | 'remove'>;
+
 /** A ready-made `RecordSet` for features without indexes of their own. Create it with `Records.collection`. */
 export class RecordCollection<T> implements RecordSet<T> {
   readonly #records: ReplicatedMap<T>;
   readonly #key: (record: T) => string;
-  readonly #journal: RecordJournal<T>;
+  readonly #journal: Journal<T>;
   readonly #publish: (record: T) => void;
   readonly #mergeListeners: ((record: T) => void)[] = [];
 
-  constructor(kind: RecordKind<T>, journal: RecordJournal<T>, publish: (record: T) => void) {
+  constructor(kind: RecordKind<T>, journal: Journal<T>, publish: (record: T) => void) {
     this.#records = new ReplicatedMap(kind);
     this.#key = (record) => kind.key(record);
     this.#journal = journal;

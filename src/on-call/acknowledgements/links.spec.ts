@@ -20,7 +20,6 @@ function records(
 ): RecordCollection<DigestRecord> {
   const journal = {
     keep: () => undefined,
-    defer: () => undefined,
     save: () => Promise.resolve(true),
     remove: () => undefined,
   };

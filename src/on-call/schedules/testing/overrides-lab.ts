@@ -22,7 +22,7 @@ interface OverridesLab {
 
 export function overridesLab(save = (): Promise<boolean> => Promise.resolve(true)): OverridesLab {
   const clock = new ManualClock(START_MS);
-  const journal = { save, keep: () => undefined, defer: () => undefined, remove: () => undefined };
+  const journal = { save, keep: () => undefined, remove: () => undefined };
   const collection = <T>(kind: RecordKind<T>): RecordCollection<T> =>
     new RecordCollection(kind, journal, () => undefined);
   const records = collection(OVERRIDE_KIND);
