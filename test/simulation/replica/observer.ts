@@ -14,14 +14,14 @@ export function observeLog(records: Records, observer: Observer): void {
       'log',
       `${receiver.groupName}/${receiver.index} ${groupKey} at ${timestampNs}: ${firing.length} firing, ${resolved.length} resolved`,
     );
-  intercept(records.journal(NOTIFICATION_KIND), ['save', 'keep'], ({ save, keep }) => ({
+  intercept(records.journal(NOTIFICATION_KIND), ['save', 'defer'], ({ save, defer }) => ({
     save: (entries) => {
       entries.forEach(report);
       return save(entries);
     },
-    keep: (entry) => {
+    defer: (entry) => {
       report(entry);
-      keep(entry);
+      defer(entry);
     },
   }));
 }
