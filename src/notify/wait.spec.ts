@@ -339,20 +339,21 @@ describe('the lease', () => {
         return true;
       },
       begin: () => log.push('begin'),
-      end: () => log.push('end'),
+      // Ending an idle lease has no effect.
+      end: () => log.at(-1) === 'end' || log.push('end'),
     });
 
-  it('is held until the notification is recorded', async () => {
+  it('is released before the log entry is on disk, which the flush waits for', async () => {
     const log: string[] = [];
     let saved: () => void = () => undefined;
     lab.saved = new Promise((resolve) => (saved = resolve));
     const subject = lab.pipeline([integration()], {}, recording(log));
-    const handled = subject.handle(lab.flush(lab.firing('1')));
+    const handled = subject.handle(lab.flush(lab.firing('1'))).then(() => log.push('flushed'));
     await lab.clock.advance(0);
-    expect(log).toEqual(['acquire', 'begin']);
+    expect(log).toEqual(['acquire', 'begin', 'end']);
     saved();
     await handled;
-    expect(log).toEqual(['acquire', 'begin', 'end']);
+    expect(log).toEqual(['acquire', 'begin', 'end', 'flushed']);
   });
 
   it('is released between attempts', async () => {
