@@ -95,7 +95,7 @@ describe('an entry from a skewed clock', () => {
       [aRecord({ timestampNs: msToNs(clock.now() - 50_000), receiverData })],
       clock.now(),
     );
-    const ageMs = (): number => clock.now() - log.of(RECEIVER).query('g')!.timestampMs;
+    const ageMs = (): number => clock.now() - (log.of(RECEIVER).query('g')?.timestampMs ?? NaN);
 
     clocks.observe(peer, clock.now() - 45_000);
     expect(ageMs()).toBe(5000);
