@@ -114,7 +114,6 @@ export class Router implements Reloadable<RoutingConfig> {
   /** Stops dispatching. Sends in flight, including those of previous generations, get `graceMs` to finish. */
   async stop(graceMs: number): Promise<void> {
     await Promise.allSettled([this.#takeover]);
-    this.escalator?.exportClocks();
     const all = [...this.#retiring, this.generation];
     await Promise.all(all.map((each) => stopGeneration(each, this.clock, graceMs)));
   }

@@ -126,12 +126,6 @@ export class Escalator implements GroupExtension {
     this.incidents.forget(group);
   }
 
-  save(group: AggregationGroup): readonly SavedClock[] {
-    const step = this.#deps.chains.find(group.route)?.step;
-    const incident = step && this.incidents.existing(group);
-    return incident ? this.#deps.legacy.clocksOf(incident, step, this.#deps) : [];
-  }
-
   restore(group: AggregationGroup, saved: readonly SavedClock[]): void {
     if (saved.length > 0) this.#deps.legacy.restore(group, saved);
   }
@@ -145,12 +139,6 @@ export class Escalator implements GroupExtension {
 
   stop(): void {
     this.incidents.stop();
-  }
-
-  /** Call it at shutdown, so that a rollback onto empty disks finds the timers. */
-  exportClocks(): void {
-    for (const incident of this.incidents.all())
-      this.#deps.legacy.export(incident, this.#parts.groups, this.#deps);
   }
 
   /** A later step restarts at its turn. A notification before then, such as a resolution, has only listed the alert. */

@@ -1,8 +1,8 @@
 // Incidents across replicas: the shipped modules on virtual time.
 import { hash } from 'node:crypto';
 import { beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { AlertBuilder } from '../../alerts/testing/builders.ts';
 import { Records } from '../../cluster/records/records.ts';
-import { Router } from '../../generation/router.ts';
 import { Silences } from '../../muting/silences/silences.ts';
 import { equal } from '../../muting/silences/testing/a-silence.ts';
 import { INCIDENT_KIND } from '../escalation/incident-kind.ts';
@@ -57,9 +57,9 @@ const escalations = (): number[] =>
     .filter(({ receiver }) => receiver === 'phone')
     .map(({ atMs }) => Math.floor((atMs - startMs) / MINUTE));
 
-function recordsOf({ parts: { app } }: ClusterReplica, name = INCIDENT_KIND.name): object[] {
+function recordsOf({ parts: { app } }: ClusterReplica): object[] {
   return [...app.get(Records).registrations]
-    .filter(({ kind }) => kind.name === name)
+    .filter(({ kind }) => kind.name === INCIDENT_KIND.name)
     .flatMap(({ set }) => [...set.values()]);
 }
 
@@ -95,20 +95,20 @@ describe('an incident in a cluster', () => {
     },
   );
 
-  it('leaves its timers at shutdown in the format of 0.5.0, and resumes from that format', async () => {
-    const a = await cluster.start('a');
-    post([a], startMs - 60 * MINUTE);
-    await until(2);
-    await Promise.all([a.parts.app.get(Router).stop(0), cluster.advance(1)]);
-    const [exported = {}] = recordsOf(a, ESCALATION_CLOCKS_KIND.name);
+  it('resumes from the timers that 0.5.0 shared', async () => {
     // The key and the content are those that 0.5.0 writes for this group.
     const group = hash('sha256', '0 {}\nchat\n{}:{alertname="磁盘已满"}').slice(0, 32);
-    expect(exported).toMatchObject({ group, clocks: [{ revision: 0, sinceMs: startMs }] });
-    await a.kill();
-
+    await until(2);
     const b = await cluster.start('b');
+    const { fingerprint } = new AlertBuilder(startMs).alert({
+      labels: { alertname: '磁盘已满' },
+    }).labels;
+    const clocks = [
+      { fingerprint, firingSinceMs: startMs - 60 * MINUTE, revision: 0, sinceMs: startMs },
+    ];
     for (const { kind, set } of b.parts.app.get(Records).registrations)
-      if (kind.name === ESCALATION_CLOCKS_KIND.name) set.merge(exported, cluster.nowMs);
+      if (kind.name === ESCALATION_CLOCKS_KIND.name)
+        set.merge({ group, changedAtMs: startMs, clocks }, cluster.nowMs);
     post([b], startMs - 60 * MINUTE);
     await until(7);
     expect(escalations()).toEqual([4]);

@@ -23,8 +23,7 @@ export interface GroupExtension {
   extendFlush(group: AggregationGroup, flush: Flush): Flush;
   extendRouteLabels(group: AggregationGroup, labels: Pairs): Pairs;
   onRemoved(group: AggregationGroup): void;
-  /** Stored with the group, and passed to `restore` by the next process. */
-  save(group: AggregationGroup): readonly SavedClock[];
+  /** Passes on the timers that an earlier release stored with the group. */
   restore(group: AggregationGroup, saved: readonly SavedClock[]): void;
   /** Called for each group once all groups have their alerts. */
   resume(group: AggregationGroup, after: 'restart' | 'reload'): void;

@@ -133,7 +133,6 @@ export class GroupRegistry {
 function savedGroup(running: RunningGroup): SavedGroup | undefined {
   const { group, routeName, ended, nextFlushAtMs, flushingSinceMs } = running;
   if (ended || group.destroyed) return undefined;
-  const clocks = running.flusher.extension?.save(group) ?? [];
   return {
     route: routeName,
     grouping: groupingOf(group.route),
@@ -141,6 +140,5 @@ function savedGroup(running: RunningGroup): SavedGroup | undefined {
     nextFlushAtMs: flushingSinceMs ?? nextFlushAtMs,
     report: savedReport(group.lastReport),
     ...(group.failures.length > 0 && { failures: group.failures }),
-    ...(clocks.length > 0 && { clocks }),
   };
 }

@@ -8,7 +8,7 @@ import {
 import { msToNs } from '../../../state/records/records.ts';
 
 /** Keeps a record below 2 MiB. */
-export const MAX_SHARED_CLOCKS = 10_000;
+const MAX_SHARED_CLOCKS = 10_000;
 const RETENTION_MS = 5 * 86_400_000;
 
 const sharedClockSchema = z.object({

@@ -1,8 +1,6 @@
 import { hash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { firingSinceOf } from '../../../alerts/alert.ts';
 import { Clock } from '../../../base/clock.ts';
-import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
 import type { RecordCollection } from '../../../cluster/records/record-collection.ts';
 import { Records } from '../../../cluster/records/records.ts';
 import type { AggregationGroup } from '../../../routing/dispatch/aggregation-group.ts';
@@ -11,8 +9,8 @@ import type { GroupOperations } from '../../../routing/dispatch/group-extension.
 import type { Step } from '../chain.ts';
 import { type Arrival, type Incident, type StepFacts } from '../incident.ts';
 import { storedArrival } from '../incident-kind.ts';
-import { type ArrivalDeps, arrivalsAt, type LiveIncident } from '../live-incident.ts';
-import { ESCALATION_CLOCKS_KIND, type GroupClocks, MAX_SHARED_CLOCKS } from './clock-kind.ts';
+import type { LiveIncident } from '../live-incident.ts';
+import { ESCALATION_CLOCKS_KIND, type GroupClocks } from './clock-kind.ts';
 
 type LegacyClock = Omit<GroupClocks['clocks'][number], 'firingSinceMs' | 'revision'> & {
   readonly firingSinceMs?: number;
@@ -20,7 +18,7 @@ type LegacyClock = Omit<GroupClocks['clocks'][number], 'firingSinceMs' | 'revisi
 
 /**
  * Releases up to 0.5.0 had one clock per alert and step, in the group's row and, in a cluster, in a record. They are
- * converted after an upgrade, and written for a rollback.
+ * converted after an upgrade. 0.6.0 also writes them, next to its incident records.
  */
 @Injectable()
 export class LegacyClocks {
@@ -29,7 +27,6 @@ export class LegacyClocks {
 
   constructor(
     records: Records,
-    private readonly connection: ClusterConnection,
     private readonly clock: Clock,
   ) {
     this.#records = records.collection(ESCALATION_CLOCKS_KIND);
@@ -56,47 +53,6 @@ export class LegacyClocks {
         return clocks === undefined ? [] : [[step.id, this.#factsOf(step, clocks)] as const];
       });
       if (steps.length > 0) yield new Map(steps);
-    }
-  }
-
-  /** Each alert's clock starts with the earliest timer that it waits for, so that no step is late after a rollback. */
-  clocksOf(
-    incident: LiveIncident,
-    step: Step,
-    deps: ArrivalDeps,
-  ): (SavedClock & { readonly firingSinceMs: number })[] {
-    if (step.outgoing.length === 0) return [];
-    const { timers } = incident.facts.get(step.id) ?? {};
-    const waits = step.outgoing
-      .filter(({ rule }) => rule.unless === 'acknowledged')
-      .map((link) => ({
-        sinceMs: timers?.get(link.timer)?.sinceMs ?? Infinity,
-        isOver: arrivalsAt(incident, link.to, deps),
-      }));
-    const arrivalOf = arrivalsAt(incident, step, deps);
-    return [...incident.source.alerts()].flatMap((alert) => {
-      const arrival = arrivalOf(alert);
-      if (arrival === undefined) return [];
-      const { sinceMs } = arrival;
-      const clock = { fingerprint: alert.labels.fingerprint, firingSinceMs: firingSinceOf(alert) };
-      if (arrival.kind !== 'running') return { ...clock, sinceMs, mutedAtMs: arrival.pausedAtMs };
-      const startsMs = waits.map((each) => (each.isOver(alert) ? Infinity : each.sinceMs));
-      return { ...clock, sinceMs: Math.min(sinceMs, ...startsMs) };
-    });
-  }
-
-  export(incident: LiveIncident, groups: GroupOperations, deps: ArrivalDeps): void {
-    if (this.connection.cluster === undefined || !this.connection.isCaughtUp) return;
-    const nowMs = this.clock.now();
-    for (const step of incident.chain) {
-      const group = keyOf(step, incident.source, groups);
-      const known = this.#records.get(group);
-      const revisions = new Map(known?.clocks.map((each) => [each.fingerprint, each.revision]));
-      const clocks = this.clocksOf(incident, step, deps)
-        .slice(0, MAX_SHARED_CLOCKS)
-        .map((each) => ({ ...each, revision: revisions.get(each.fingerprint) ?? 0 }));
-      const changedAtMs = Math.max(Math.floor(nowMs), (known?.changedAtMs ?? 0) + 1);
-      if (clocks.length > 0) this.#records.put({ group, changedAtMs, clocks }, nowMs);
     }
   }
 

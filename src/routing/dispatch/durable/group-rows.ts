@@ -9,6 +9,7 @@ import type { SavedClock, SavedGroup, SavedReport, SavedUndelivered } from './sa
 type StoredState = readonly [
   nowMs: number | null,
   muted: readonly [by: MutedBy, ids: readonly string[]] | null,
+  /** Only releases up to 0.6.0 fill this. */
   clocks?: readonly StoredClock[],
   undelivered?: SavedUndelivered | null,
   /** Only releases up to 0.5.0 fill this. */
@@ -46,19 +47,12 @@ export function groupOf({ route, grouping, labels, nextFlush, last }: GroupRow):
 
 const EMPTY_STATE: StoredState = [null, null];
 
-function storedStateOf({ report, clocks = [], failures }: SavedGroup): StoredState | undefined {
-  if (report === undefined && clocks.length === 0) return undefined;
-  const { nowMs = null, muted, undelivered } = report ?? {};
+function storedStateOf({ report, failures }: SavedGroup): StoredState | undefined {
+  if (report === undefined) return undefined;
+  const { nowMs, muted, undelivered } = report;
   const last = [nowMs, muted === undefined ? null : ([muted.by, muted.ids] as const)] as const;
-  if (failures !== undefined)
-    return [...last, clocks.map(storedClockOf), undelivered ?? null, [], failures];
-  if (undelivered !== undefined) return [...last, clocks.map(storedClockOf), undelivered];
-  return clocks.length === 0 ? last : [...last, clocks.map(storedClockOf)];
-}
-
-function storedClockOf({ fingerprint, sinceMs, mutedAtMs }: SavedClock): StoredClock {
-  if (sinceMs === undefined) return [fingerprint];
-  return mutedAtMs === undefined ? [fingerprint, sinceMs] : [fingerprint, sinceMs, mutedAtMs];
+  if (failures !== undefined) return [...last, [], undelivered ?? null, [], failures];
+  return undelivered === undefined ? last : [...last, [], undelivered];
 }
 
 function reportOf(nowMs: number, muted: StoredState[1], undelivered: StoredState[3]): SavedReport {
