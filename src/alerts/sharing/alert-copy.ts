@@ -4,7 +4,7 @@ import type { Alert } from '../alert.ts';
 import type { AlertSummary } from './alert-summary.ts';
 import type { AlertBody } from './protocol.ts';
 
-export function bodyOf(alert: Alert, previousEndMs: number | undefined): AlertBody {
+export function bodyOf(alert: Alert): AlertBody {
   return {
     labels: alert.labels.toRecord(),
     annotations: alert.annotations.toRecord(),
@@ -14,7 +14,6 @@ export function bodyOf(alert: Alert, previousEndMs: number | undefined): AlertBo
     endsAtDetail: alert.endsAtDetail,
     updatedAtMs: alert.updatedAtMs,
     timeout: alert.timeout,
-    previousEndMs,
   };
 }
 

@@ -62,7 +62,7 @@ const bodySchema = z.object({
   endsAtDetail: z.optional(timeDetail),
   updatedAtMs: time,
   timeout: z.boolean(),
-  /** When the previous firing ended, if the replica knows of one. Only earlier releases read it. */
+  /** Unused. Releases up to 0.6.0 write it, and their records must keep their checksums. */
   previousEndMs: z.optional(time),
 });
 

@@ -134,7 +134,7 @@ export class SharedAlerts {
     const summary = this.summary(key);
     const alert = this.held(key);
     if (summary?.isStored !== true || alert === undefined) return summary && { summary };
-    return { summary, body: bodyOf(alert, this.#tombstones.get(key)?.endsAtMs) };
+    return { summary, body: bodyOf(alert) };
   }
 
   /** When any replica last received a resolution of the alert, on the local wall clock; -Infinity if none is known. */
