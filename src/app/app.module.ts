@@ -21,7 +21,6 @@ import { RoutingModule } from '../generation/routing.module.ts';
 import { StateModule } from '../state/state.module.ts';
 import { TracingModule } from '../telemetry/tracing/tracing.module.ts';
 import { type Adapters, AdaptersModule } from './adapters.module.ts';
-import { LegacyGossipModule } from './legacy/legacy-gossip.module.ts';
 
 @Module({
   imports: [
@@ -45,7 +44,6 @@ import { LegacyGossipModule } from './legacy/legacy-gossip.module.ts';
     EventRecorderModule,
     ExplainModule,
     ConfigModule,
-    LegacyGossipModule,
   ],
 })
 export class AppModule {

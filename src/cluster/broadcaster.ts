@@ -1,9 +1,7 @@
 import type { Clock } from '../base/clock.ts';
-import type { Endpoint } from '../base/endpoint.ts';
 import type { Logger } from '../base/logger.ts';
 import type { ClusterMetrics } from './cluster.metrics.ts';
 import type { Membership } from './membership.ts';
-import { encodePart } from './part.ts';
 import type { RecordState } from './record-state.ts';
 import { StateChannel } from './state-channel.ts';
 import type { StateExchange } from './state-exchange.ts';
@@ -45,21 +43,6 @@ export class Broadcaster {
       const encoded = state.encodeOne(record);
       if (encoded !== undefined) channel.broadcast(encoded);
     };
-  }
-
-  /**
-   * Registers a best-effort channel for small messages, under a key that Alertmanager ignores. `receive` returns
-   * whether a message was new. New messages are relayed, because the origin does not reach every member. Returns the
-   * broadcast function.
-   */
-  channel(key: string, receive: (data: Uint8Array) => boolean): (data: Uint8Array) => void {
-    const { membership, exchange } = this.#options;
-    const broadcast = (data: Uint8Array, receivedFrom?: Endpoint): void =>
-      membership.broadcast(encodePart({ key, data }), receivedFrom);
-    exchange.listen(key, (data, from) => {
-      if (receive(data)) broadcast(data, from);
-    });
-    return broadcast;
   }
 
   prune(): void {

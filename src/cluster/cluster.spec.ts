@@ -231,10 +231,8 @@ describe('Cluster', () => {
   });
 
   it('logs a malformed broadcast', () => {
-    const cluster = open();
-    cluster.gossipChannel('k', (data) => JSON.parse(Buffer.from(data).toString()) === true);
-    cluster.start();
-    membership.delegate?.message(encodePart({ key: 'k', data: Buffer.from('x') }));
+    open().start();
+    membership.delegate?.message(encodePart({ key: 'k', data: Buffer.from('x') }).subarray(0, -1));
     expect(membership.broadcasts).toEqual([]);
     expect(logger.lines).toContainEqual(
       expect.objectContaining({ level: 'warn', message: 'ignoring invalid broadcast from peer' }),

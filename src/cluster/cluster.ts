@@ -163,11 +163,6 @@ export class Cluster {
     return this.#broadcaster.share(state);
   }
 
-  /** See `Broadcaster.channel`; call it before `start`. New features should use `link` instead. */
-  gossipChannel(key: string, receive: (data: Uint8Array) => boolean): (data: Uint8Array) => void {
-    return this.#broadcaster.channel(key, receive);
-  }
-
   /** Joining and settling continue in the background. Replicated state must be restored first. */
   start(scheduler: Scheduler = new ClockScheduler(this.#deps.clock, this.#deps.logger)): void {
     const every: PeerConnectorOptions['every'] = (name, intervalMs, task) => {

@@ -15,13 +15,9 @@ interface Registration {
   readonly channel: StateChannel;
 }
 
-/** Handles a gossip message that is not replicated state; throws if it is malformed. */
-export type Listener = (data: Uint8Array, from?: Endpoint) => void;
-
 /** Routes gossip messages and push/pull state by key. Unknown keys are ignored. */
 export class StateExchange {
   readonly #states = new Map<string, Registration>();
-  readonly #listeners = new Map<string, Listener>();
   readonly #metrics: ClusterMetrics;
   readonly #logger: Logger;
 
@@ -34,11 +30,6 @@ export class StateExchange {
     this.#states.set(state.key, { state, channel });
   }
 
-  /** Registers a key that is not replicated state, and therefore not part of push/pull. */
-  listen(key: string, listener: Listener): void {
-    this.#listeners.set(key, listener);
-  }
-
   /** Whether no oversized message is queued or in flight. */
   get idle(): boolean {
     return [...this.#states.values()].every(({ channel }) => channel.idle);
@@ -48,10 +39,7 @@ export class StateExchange {
   receiveUpdate(bytes: Uint8Array, from?: Endpoint): void {
     this.#metrics.received('update', bytes.length);
     try {
-      const part = decodePart(bytes);
-      const listener = this.#listeners.get(part.key);
-      if (listener === undefined) finish(this.#merge(part, { isFullState: false, from }));
-      else listener(part.data, from);
+      finish(this.#merge(decodePart(bytes), { isFullState: false, from }));
     } catch (error) {
       this.#logger.warn('ignoring invalid broadcast from peer', { err: messageOf(error) });
     }

@@ -64,7 +64,6 @@ class Replica {
       clock,
       this.logger,
     );
-    this.expected.onMissing((each) => this.sent.push(decodeHeartbeat(encodeHeartbeat(each))));
     this.expected.onHeartbeat((each) => this.sent.push(decodeHeartbeat(encodeHeartbeat(each))));
   }
 

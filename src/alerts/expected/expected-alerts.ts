@@ -37,7 +37,6 @@ interface ExpectedAlertsConfig {
 export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
   #all: readonly ExpectedAlert[] = [];
   readonly #listeners: ((heartbeat: Heartbeat) => void)[] = [];
-  readonly #missingListeners: ((heartbeat: Heartbeat) => void)[] = [];
   /** The monotonic time of the latest heartbeat that this replica has sent to its peers. */
   readonly #sharedHeartbeatMs = new WeakMap<Sender, number>();
   /** The sender limit is logged once per expectation and configuration load. */
@@ -69,14 +68,9 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
     return this.#all;
   }
 
-  /** Calls `listener` with the heartbeats to send to peers. */
+  /** Calls `listener` with the heartbeats to send to peers, and when a sender becomes missing. */
   onHeartbeat(listener: (heartbeat: Heartbeat) => void): void {
     this.#listeners.push(listener);
-  }
-
-  /** Calls `listener` when a sender becomes missing. Releases without the peer link would misread the message. */
-  onMissing(listener: (heartbeat: Heartbeat) => void): void {
-    this.#missingListeners.push(listener);
   }
 
   prepare({ config }: ExpectedAlertsConfig): Commit {
@@ -190,7 +184,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
           if (sender.missingSinceMs === undefined) {
             sender.missingSinceMs = this.clock.now();
             const heartbeat = missingHeartbeat(expected.expectation, sender);
-            for (const listener of this.#missingListeners) listener(heartbeat);
+            for (const listener of this.#listeners) listener(heartbeat);
           }
           this.#put(expected, sender, this.clock.now() + ALERT_LIFETIME_MS);
         } else {
@@ -227,7 +221,6 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
       },
     });
     this.onHeartbeat((heartbeat) => channel.broadcast(encodeHeartbeat(heartbeat)));
-    this.onMissing((heartbeat) => channel.broadcast(encodeHeartbeat(heartbeat)));
   }
 
   #remove(expected: ExpectedAlert, labels: Labels): void {

@@ -1,10 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
-import { AlertBuilder } from '../../alerts/testing/builders.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { WatchedClock } from '../../base/watched-clock.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
-import { TestNetwork } from '../../cluster/link/testing/test-network.ts';
-import { OWN_META, tocsinMeta } from '../../cluster/membership.ts';
 import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import { NotifierAdapter } from '../../receivers/notifier-adapter.ts';
 import { MemoryDisk, MemoryStore } from '../../state/testing/memory-store.ts';
@@ -14,7 +11,6 @@ import { configOf, createTestApp, storageOf } from '../testing/test-app.ts';
 async function start(
   clock: ManualClock,
   disk: MemoryDisk,
-  cluster = new ClusterConnection(),
 ): Promise<{ acknowledgements: Acknowledgements; store: MemoryStore }> {
   const store = new MemoryStore({ disk, clock, commitMs: () => 10 });
   const config = configOf(clock, 'route: { receiver: r }\nreceivers: [{ name: r }]');
@@ -23,7 +19,7 @@ async function start(
     config: { load: () => Promise.resolve(config) },
     notifiers: new NotifierAdapter(),
     storage: storageOf(disk, store),
-    cluster,
+    cluster: new ClusterConnection(),
   });
   await Promise.all([startApplication(app), clock.advance(0)]);
   return { acknowledgements: app.get(Acknowledgements), store };
@@ -59,27 +55,4 @@ describe('the acknowledgements file', () => {
     disk.files.set('acknowledgements', lineOf('two', clock.now()));
     expect(await idsAfterRestart()).toEqual(['two']);
   });
-});
-
-it.each([
-  ['is sent while a member without the peer link is present', tocsinMeta(1), true],
-  ['is not sent between current releases', OWN_META, false],
-])('legacy gossip %s', async (_title, meta, isSent) => {
-  const network = new TestNetwork('gossip');
-  const { clock } = network;
-  const peer = network.create('peer', meta).cluster;
-  let received = 0;
-  peer.gossipChannel('tocsin/acks', () => {
-    received++;
-    return false;
-  });
-  peer.start();
-  const connection = new ClusterConnection(network.create('self').cluster);
-  const { acknowledgements } = await start(clock, new MemoryDisk(), connection);
-  await clock.advance(5000);
-  const alert = new AlertBuilder(clock.now()).alert({ labels: { alertname: 'A' } });
-  const alerts = [{ ...alert, endsAtMs: clock.now() + 3_600_000 }];
-  const request = { alerts, by: 'ann', via: 'api', comment: '', forMs: 0 } as const;
-  await Promise.all([acknowledgements.add(request, clock.now()), clock.advance(90_000)]);
-  expect([acknowledgements.size, received > 0]).toEqual([1, isSent]);
 });
