@@ -54,8 +54,10 @@ export function renderCliReference(): string {
 # Command line
 
     tocsin [serve] [<flags>]
-${commands.map((named) => `    ${synopsis(named)}`).join('\n')}
+    tocsin <command> [<flags>] [<arguments>]
     tocsin help [command]
+
+Commands: ${commands.map(({ name }) => `[${code(name)}](#${slug(name)})`).join(', ')}.
 
 Without a command, \`tocsin\` runs the server. In a checkout, run \`npm run build\` and use \`dist/tocsin\`.
 
@@ -117,12 +119,12 @@ const FLAG_COLUMNS = ['Flag', 'Default', 'Description'];
 function commandSection(named: NamedCommand): string {
   const { summary, description, args = [], flags, examples = [] } = named.command;
   const guide = GUIDES[named.name];
-  const argumentRows = args.map((arg) => [code(arg.syntax), arg.description]);
+  const argumentItems = args.map((arg) => `- ${code(arg.syntax)}: ${arg.description}`);
   return [
     `### \`${named.name}\``,
     `    ${synopsis(named)}`,
     formatFlagNames([summary, description, guide && `See ${guide}.`].filter(Boolean).join(' ')),
-    table(['Argument', 'Description'], argumentRows),
+    argumentItems.join('\n'),
     ...flagBlocks(flags),
     examples.length === 0 ? '' : ['```sh', ...examples, '```'].join('\n'),
   ]

@@ -1,3 +1,4 @@
+import { fileVariantText } from '../../src/base/schema/key-docs.ts';
 import { describeConfigFiles } from './config-files.ts';
 import {
   reachableSections,
@@ -72,15 +73,26 @@ function isIntegration({ name }: Key): boolean {
   return name.endsWith('_configs');
 }
 
+/** Such a key shares the row of `of`. One with a description or default of its own does not. */
+function isFileVariant(key: Key, of: Key): boolean {
+  return key.text === fileVariantText(of.name) && defaultText(key) === '';
+}
+
 function renderSection(section: Section, link: Link, page: ConfigPage): string {
   // The extensions file accepts every integration wherever it accepts one, and receivers.md lists them.
   const keys = section.keys.filter((key) => page !== 'extensions.md' || !isIntegration(key));
-  const rows = keys.map((key) => [
-    code(key.name),
-    typeText(key.type, key, link),
-    defaultText(key),
-    key.text,
-  ]);
+  const rows = keys
+    // The introduction of receivers.md describes `http_config` for all integrations.
+    .filter((key) => page !== 'receivers.md' || key.name !== 'http_config')
+    .filter((key) => !keys.some((other) => isFileVariant(key, other)))
+    .map((key) => [
+      [key, ...keys.filter((other) => isFileVariant(other, key))]
+        .map(({ name }) => code(name))
+        .join(', '),
+      typeText(key.type, key, link),
+      defaultText(key),
+      key.text,
+    ]);
   return [
     `${section.name.includes('.') ? '###' : '##'} ${headingOf(section)}`,
     ...(section.intro === undefined ? [] : [section.intro]),

@@ -89,18 +89,17 @@ function operationBlocks(operation: Operation, earlier: readonly Operation[]): s
   const { title, summary, description = '', responses } = operation;
   const statuses = Object.entries(responses)
     .filter(([status]) => status !== 'default')
-    .map(([status, { description: text, content }]) => [
-      status,
-      content === undefined || Number(status) >= 400
-        ? text
-        : typeOf(content['application/json'].schema),
-    ]);
+    .map(([status, { description: text, content }]) => {
+      const hasModel = content !== undefined && Number(status) < 400;
+      return `- ${status}: ${hasModel ? typeOf(content['application/json'].schema) : text}`;
+    });
   return [
     `### ${code(title)}`,
     `${summary}. ${description}`.trim(),
     ...queryBlocks(operation, earlier),
     ...bodyBlocks(operation, earlier),
-    table(['Status', 'Response'], statuses),
+    'Responses:',
+    statuses.join('\n'),
   ];
 }
 

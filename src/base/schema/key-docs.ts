@@ -42,7 +42,11 @@ export function template(text: string): KeyDocs {
 
 /** Describes `key` and its `<key>_file` variant. */
 export function withFile(key: string, docs: string | KeyDocs): KeysDocs {
-  return { [key]: docs, [`${key}_file`]: `File to read \`${key}\` from. Set only one of the two.` };
+  return { [key]: docs, [`${key}_file`]: fileVariantText(key) };
+}
+
+export function fileVariantText(key: string): string {
+  return `File to read \`${key}\` from. Set only one of the two.`;
 }
 
 /** Parses a minimal valid input, to obtain the defaults that the schema applies. */

@@ -13,7 +13,7 @@ const responderDocs: SectionDocs = {
 
 export const docs = integrationDocs(
   opsgenieSchema,
-  'Creates and closes Opsgenie alerts. Opsgenie shuts down on 5 April 2027: [migrate to Jira Service Management](delivery.md#opsgenie-end-of-life).',
+  'Creates and closes Opsgenie alerts. Opsgenie shuts down on 5 April 2027: [migrate to Jira Service Management](tested-integrations.md#retired-and-closing-services).',
   {
     ...withFile(
       'api_key',
