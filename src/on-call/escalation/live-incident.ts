@@ -54,7 +54,7 @@ export function eventsOf(incident: LiveIncident): IncidentEvents {
   return (incident.events ??= { flushes: new Map() });
 }
 
-export interface ArrivalDeps {
+interface ArrivalDeps {
   readonly acknowledgements: Acknowledgements;
   readonly onCall: OnCallStage;
   readonly clock: Clock;
