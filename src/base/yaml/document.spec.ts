@@ -62,7 +62,10 @@ describe('a YAML document', () => {
     ['a: &x [*x]', "1:8 yaml: anchor 'x' value contains itself"],
     ['<<: 1', '1:1 yaml: map merge requires map or sequence of maps as the value'],
     ['[a]: 1', '1:1 yaml: invalid map key: expected a scalar'],
-    ['{{ a }}: 1', '1:2 yaml: invalid map key: expected a scalar'],
+    [
+      '{{ a }}: 1',
+      '1:2 yaml: invalid map key: expected a scalar; quote a template that starts with {{',
+    ],
     ['__proto__: 1', '1:1 the key __proto__ is not supported'],
     ['a: !!int x', '1:10 yaml: cannot decode !!str `x` as a !!int'],
     ['a: "\\/"', '1:5 yaml: found unknown escape character'],

@@ -162,7 +162,9 @@ export class TreeReader {
     const name = this.#node(key, true);
     const tree = this.#node(value);
     if (!(name instanceof Scalar)) {
-      this.#problem('yaml_syntax', 'yaml: invalid map key: expected a scalar', offset);
+      // Unquoted, `{{ .Value }}` is a map whose key is a map.
+      const advice = isMap(key) ? '; quote a template that starts with {{' : '';
+      this.#problem('yaml_syntax', `yaml: invalid map key: expected a scalar${advice}`, offset);
       return;
     }
     const text = name.value === null ? '' : name.text;
