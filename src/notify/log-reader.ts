@@ -8,6 +8,7 @@ import { deliveryOf, listedStatusOf } from './log/alert-delivery.ts';
 import { type LogEntry, loggedCallId } from './log/log-entry.ts';
 import { mayShowPredicate } from './mute-action.ts';
 import type { Integration } from './notifier.ts';
+import { omittedPredicate } from './omitted-alerts.ts';
 import { muteActionOf, type Subject, type Target } from './pending-notification.ts';
 
 type EvidenceDeps = Pick<PipelineDependencies, 'hash' | 'calls'>;
@@ -128,5 +129,9 @@ function entryEvidence(integration: Integration, entry: LogEntry, deps: Evidence
   };
   const atMs = entry.notifiedAtMs ?? entry.timestampMs;
   const isUnconfirmed = entry.unconfirmed !== undefined;
-  return { integration, atMs, isUnconfirmed, ...inheritanceOf(entry), call, statusOf };
+  // Lazy, because escalation reads evidence often and never needs this.
+  let omitted: ((hash: bigint) => boolean) | undefined;
+  const isOmitted = (labels: LabelSet): boolean =>
+    (omitted ??= omittedPredicate(entry))(deps.hash(labels));
+  return { integration, atMs, isUnconfirmed, ...inheritanceOf(entry), call, statusOf, isOmitted };
 }

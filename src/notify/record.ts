@@ -4,6 +4,7 @@ import type { RequestStart, Retention } from './log/delivery-state.ts';
 import { withCallId } from './log/log-entry.ts';
 import { withMutedFiring } from './mute-action.ts';
 import type { FlushedAlert, ReceiverData } from './notifier.ts';
+import { withOmitted } from './omitted-alerts.ts';
 import { expiryMsOf, muteActionOf, type PendingNotification } from './pending-notification.ts';
 
 /** The record stage. A notification counts as sent only once its log entry is on disk. */
@@ -12,12 +13,13 @@ export function record(
   request: {
     readonly receiverData?: ReceiverData;
     readonly callId?: string;
+    readonly omitted?: readonly FlushedAlert[];
     readonly start?: RequestStart;
   },
   { clock, hash, metrics, peers }: PipelineDependencies,
 ): Promise<void> {
   const { target, flush, hashes, alerts, all, isClosing } = pending;
-  const { receiverData = pending.receiverData, callId, start } = request;
+  const { receiverData = pending.receiverData, callId, omitted = [], start } = request;
   if (isClosing) metrics.resolvedAfterMute();
   const tracksMuted = !isClosing && muteActionOf(target) !== 'ignore';
   const data = withMutedFiring(
@@ -28,7 +30,12 @@ export function record(
   const expiryMs = expiryMsOf(flush);
   const sent = {
     ...hashes,
-    receiverData: data,
+    receiverData: withOmitted(
+      data,
+      pending.last,
+      hashes.firing,
+      omitted.map(({ alert }) => hash(alert.labels)),
+    ),
     expiryMs,
     start,
     retention: retentionOf(pending, peers),
