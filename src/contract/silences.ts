@@ -21,6 +21,9 @@ import {
 export const SILENCE_STATES = ['active', 'pending', 'expired'] as const;
 export type SilenceState = (typeof SILENCE_STATES)[number];
 
+export const SILENCE_SORTS = ['newest', 'creator'] as const;
+export type SilenceSort = (typeof SILENCE_SORTS)[number];
+
 const MAX_MATCHERS = 200;
 const MAX_PREVIEW_ALERTS = 500;
 const MAX_EXPIRE_IDS = 1000;
@@ -77,18 +80,11 @@ export const silenceViewSchema = model('SilenceView', 'A silence.', () => ({
 }));
 export type SilenceView = Infer<typeof silenceViewSchema>;
 
-export const silencesResponseSchema = model(
-  'SilencesResponse',
-  'A page of silences, in the order of API v2.',
-  () => ({
-    counts: described(
-      z.record(z.enum(SILENCE_STATES), integer()),
-      'Ignores the `state` parameter.',
-    ),
-    offset: integer(),
-    page: array(silenceViewSchema),
-  }),
-);
+export const silencesResponseSchema = model('SilencesResponse', 'A page of silences.', () => ({
+  counts: described(z.record(z.enum(SILENCE_STATES), integer()), 'Ignores the `state` parameter.'),
+  offset: integer(),
+  page: array(silenceViewSchema),
+}));
 export type SilencesResponse = Infer<typeof silencesResponseSchema>;
 
 export const silenceDetailSchema = model('SilenceDetail', 'A silence with its audit log.', () => ({

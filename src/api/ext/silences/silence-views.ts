@@ -1,20 +1,29 @@
 import type { LabelSet } from '../../../labels/label-set.ts';
 import { createMatcher, matchesAll, type Matcher } from '../../../labels/matcher.ts';
+import { compareBytewise } from '../../../base/compare.ts';
 import { forEachInSteps, type Steps } from '../../../base/time-slices.ts';
 import type { Silences } from '../../../muting/silences/silences.ts';
 import type { SilenceState } from '../../../muting/silences/silence.ts';
 import type { SilenceView as StoredSilence } from '../../../muting/silences/query.ts';
-import type { SilencesResponse, SilenceView } from '../../../contract/silences.ts';
+import type { SilenceSort, SilencesResponse, SilenceView } from '../../../contract/silences.ts';
 import { silenceView } from '../common/views.ts';
 
 const ALL: readonly SilenceState[] = ['active', 'pending', 'expired'];
 /** Limits the pending and expired silences whose matches are counted, because each needs a pass over all alerts. */
 const MAX_INACTIVE_COUNTED = 100;
 
+const COMPARATORS: Readonly<Record<SilenceSort, (a: StoredSilence, b: StoredSilence) => number>> = {
+  newest: (a, b) => Number(b.record.startsAtNs - a.record.startsAtNs),
+  creator: (a, b) =>
+    compareBytewise(a.record.createdBy.toLowerCase(), b.record.createdBy.toLowerCase()),
+};
+
 export interface SilencesQuery {
   readonly states: ReadonlySet<SilenceState> | undefined;
   readonly filter: readonly Matcher[];
   readonly search: string | undefined;
+  /** Undefined keeps the order of API v2. */
+  readonly sort: SilenceSort | undefined;
   readonly limit: number;
   readonly offset: number;
 }
@@ -22,7 +31,7 @@ export interface SilencesQuery {
 /** A page of silences, each with the number of firing alerts that it matches. */
 export function* silencesResponse(
   silences: Silences,
-  { states, filter, search, limit, offset }: SilencesQuery,
+  { states, filter, search, sort, limit, offset }: SilencesQuery,
   alerts: readonly LabelSet[],
   nowMs: number,
 ): Steps<SilencesResponse> {
@@ -31,6 +40,7 @@ export function* silencesResponse(
     .filter((each) => search === undefined || mentions(each, wordsOf(search)));
   const counts = { active: 0, pending: 0, expired: 0 };
   for (const { state } of passing) counts[state]++;
+  if (sort !== undefined) passing.sort(COMPARATORS[sort]);
   const page = passing
     .filter(({ state }) => states === undefined || states.has(state))
     .slice(offset, offset + limit);

@@ -13,6 +13,7 @@ import {
   type PreviewRequest,
   type PreviewResponse,
   previewResponseSchema,
+  SILENCE_SORTS,
   SILENCE_STATES,
   type SilenceDetail,
   silenceDetailSchema,
@@ -23,13 +24,23 @@ import { Endpoint } from '../../http/endpoint.ts';
 import { parseFilter } from '../common/errors.ts';
 import { type ETagReply, NOT_MODIFIED, withETag } from '../common/etag.ts';
 import { ExtController } from '../common/ext-controller.ts';
-import { countParam, enumListParam, listParam, textParam } from '../common/query-params.ts';
+import {
+  countParam,
+  enumListParam,
+  listParam,
+  singleParam,
+  textParam,
+} from '../common/query-params.ts';
 import { SilencesService } from './silences.service.ts';
 
 const listQuery = z.object({
   state: enumListParam(SILENCE_STATES, 'Silences in any of these states.'),
   filter: listParam('A matcher that the silence must contain.'),
   search: textParam('Words to find in the creator, comment, ID or matchers.'),
+  sort: singleParam(
+    z.optional(z.enum(SILENCE_SORTS)),
+    '`newest`: latest start first. By default, as in API v2: the next to end or start comes first.',
+  ),
   limit: countParam('Number of silences.', 100, 500),
   offset: countParam('Number of silences to skip.', 0),
 });
@@ -52,7 +63,7 @@ export class SilencesController {
   })
   async list(
     @Query({ schema: listQuery })
-    { state, filter, search, limit, offset }: z.infer<typeof listQuery>,
+    { state, filter, search, sort, limit, offset }: z.infer<typeof listQuery>,
     @Headers('if-none-match') ifNoneMatch: string | undefined,
     @Res({ passthrough: true }) reply: ETagReply,
   ): Promise<Buffer | undefined> {
@@ -60,6 +71,7 @@ export class SilencesController {
       states: state && new Set(state),
       filter: parseFilter(filter, this.parser),
       search,
+      sort,
       limit,
       offset,
     });
