@@ -50,6 +50,9 @@ export const alertViewSchema = model(
     receivers: array(string(), 'In route order, without duplicates.'),
     muted: array(muteViewSchema, 'Empty if the alert is active.'),
     acknowledged: optional(acknowledgedSchema),
+    undelivered: flag(
+      'In `/alerts/group`: it counts as `undelivered` or `omitted` for a receiver.',
+    ),
     inIncident: flag('Its group escalates, so an acknowledgement of it can set `includeNew`.'),
   }),
 );

@@ -29,6 +29,7 @@ export const listSectionSchema = model(
     severity: optional(oneOf(SEVERITIES), 'Only if the list is sorted by severity.'),
     isNew: boolean('Whether the latest alert of each group started in the last 15 minutes.'),
     groups: integer(),
+    alerts: optional(integer(), 'Distinct alerts in those groups. Omitted by earlier releases.'),
   }),
 );
 export type ListSection = Infer<typeof listSectionSchema>;
@@ -40,11 +41,22 @@ export const groupReceiverSchema = model(
     ...recipientFields(),
     state: oneOf(
       ['failed', 'muted', 'not sent', 'waiting', 'sent', 'none'],
-      'The worst state among its notifications. `muted`: by a time interval. `not sent`: an alert fired again, but the receiver still has its previous firing. `none`: the receiver has no integrations.',
+      'The worst state among its notifications. `muted`: by a time interval. `not sent`: no notification lists an alert, because the receiver still has its previous firing, or see `omitted`. `none`: the receiver has no integrations.',
     ),
     outcomeUnknown: flag('With `failed`: the service may have accepted one of the attempts.'),
     partlySent: flag('With `failed`: an integration was notified of at least one of the alerts.'),
     muted: optional(muteViewSchema),
+    undelivered: optional(
+      integer(),
+      'Number of alerts that a failure or a pause has kept from being delivered. Omitted if zero.',
+    ),
+    omitted: optional(
+      integer(),
+      'Number of alerts that `max_alerts` or a size limit has kept out of every notification. Omitted if zero.',
+    ),
+    error: optional(string(), 'Why the notification of the alert `fingerprint` failed.'),
+    pausedUntil: optional(timestamp(), 'It waits for a pause that the destination has requested.'),
+    fingerprint: optional(string(), 'An alert whose explanation shows why it was not delivered.'),
   }),
 );
 export type GroupReceiver = Infer<typeof groupReceiverSchema>;

@@ -101,3 +101,15 @@ export const unavailablePeersSchema = optional(
   array(string()),
   'Replicas that did not respond, so the result may be incomplete. Omitted if there are none.',
 );
+
+export const departedPeerSchema = model(
+  'DepartedPeer',
+  'A replica that has left a gossip cluster with its part of the history.',
+  () => ({ name: string(), lastSeenAt: timestamp() }),
+);
+export type DepartedPeer = Infer<typeof departedPeerSchema>;
+
+export const departedPeersSchema = optional(
+  array(departedPeerSchema),
+  'Replicas whose entries are missing, earliest first. Omitted if none left during or after the period.',
+);

@@ -50,6 +50,10 @@ export const integrationStatusSchema = model(
       z.object({ since: timestamp(), attempts: integer(), message: string() }),
       'Consecutive failed attempts across flushes, with the last error.',
     ),
+    undelivered: optional(
+      integer(),
+      'While the notification fails or is paused, the firing alerts of the group that the integration lacks.',
+    ),
     pausedUntil: optional(
       timestamp(),
       'The notification waits for a pause that its destination has requested.',

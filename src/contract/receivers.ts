@@ -21,7 +21,9 @@ export const integrationHealthViewSchema = model(
       timestamp(),
       'Notifications wait for a pause that the destination has requested.',
     ),
-    undelivered: integer('Firing alerts that the failures have kept from being delivered.'),
+    undelivered: integer(
+      'Firing alerts that failures or a pause have kept from being delivered, also before `failingSince` is set.',
+    ),
     undeliveredCritical: integer('The critical alerts among them.'),
   }),
 );

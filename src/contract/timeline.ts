@@ -1,6 +1,6 @@
 import { acknowledgementUpdateSchema } from './acknowledgements.ts';
 import { CALL_OUTCOMES } from './call-outcomes.ts';
-import { MUTE_REASONS, unavailablePeersSchema } from './common.ts';
+import { MUTE_REASONS, departedPeersSchema, unavailablePeersSchema } from './common.ts';
 import { escalationCauseSchema, NOTIFY_REASONS } from './history.ts';
 import {
   array,
@@ -160,6 +160,14 @@ export const receiverDeliverySchema = model(
       'What mutes the alert now or, if it has resolved without a notification, muted it last.',
     ),
     dueAt: optional(timestamp(), 'If `pending`, the next flush. Omitted during a flush.'),
+    pausedUntil: optional(
+      timestamp(),
+      'The notification waits for a pause that the destination has requested.',
+    ),
+    groupError: optional(
+      string(),
+      'If `pending`, why the last notification of its group failed, before the alert was part of it.',
+    ),
     cause: optional(
       oneOf(['resolved before flush', 'incomplete history']),
       'Why the state is `not sent` or `unknown`.',
@@ -212,6 +220,7 @@ export const timelineSchema = model(
       'The `handover` events of on-call receivers, oldest first. Omitted if there are none.',
     ),
     gaps: array(timelineGapSchema),
+    departedPeers: departedPeersSchema,
     unavailablePeers: unavailablePeersSchema,
   }),
 );

@@ -6,7 +6,7 @@ import { CALL_ERRORS, isUndeliveredCall } from '../contract/call-outcomes.ts';
 import { Calls } from '../notify/calls/calls.ts';
 import type { SendFailure, SendResult } from '../notify/notifier.ts';
 import { isOverdue, isRateLimited, isRetryable } from '../notify/retry-rules.ts';
-import { REPORT_AFTER_MS } from '../routing/dispatch/receiver-health.ts';
+import { REPORT_AFTER_MS } from '../routing/dispatch/delivery-problems.ts';
 import {
   CONTACT_HEALTH_KIND,
   type ContactFailure,

@@ -8,6 +8,7 @@ import { groupId } from '../notify/group-id.ts';
 import type { Integration } from '../notify/notifier.ts';
 import type { EscalationView } from '../on-call/escalation/escalation-view.ts';
 import type { AggregationGroup } from '../routing/dispatch/aggregation-group.ts';
+import { type DeliveryProblem, deliveryProblems } from '../routing/dispatch/delivery-problems.ts';
 import type { LiveGroup } from '../routing/dispatch/live-group.ts';
 import type { Generation } from './generation.ts';
 import { RecipientReader } from './recipient-reader.ts';
@@ -69,6 +70,11 @@ export class GroupReader {
   ): FlushPreview {
     const { dispatcher, onCall } = this.#generation;
     return onCall.preview(dispatcher.flushNow(group), Math.max(nextFlushAtMs, nowMs));
+  }
+
+  /** What holds up the group's due notifications, per integration. */
+  problems(liveGroup: LiveGroup, nowMs: number): readonly DeliveryProblem[] {
+    return deliveryProblems(liveGroup, nowMs, this.#generation);
   }
 
   /** Whether the member on call is not notified, because the group was acknowledged in an earlier shift. */

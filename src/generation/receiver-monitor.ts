@@ -2,7 +2,6 @@ import { Injectable } from '@nestjs/common';
 import { Registry } from '@prometheus-io/client';
 import { Clock } from '../base/clock.ts';
 import { type Steps, TimeSlices } from '../base/time-slices.ts';
-import { AlertHasher } from '../labels/alert-hash.ts';
 import { receiverHealthMetrics } from '../routing/dispatch/receiver-health.metrics.ts';
 import { type IntegrationHealth, ReceiverHealth } from '../routing/dispatch/receiver-health.ts';
 import { ContactHealth } from './contact-health.ts';
@@ -11,31 +10,22 @@ import { Router } from './router.ts';
 /** Tracks which integrations are failing, across reloads. */
 @Injectable()
 export class ReceiverMonitor {
-  readonly #health: ReceiverHealth;
+  readonly #health = new ReceiverHealth();
 
   constructor(
     private readonly router: Router,
     private readonly contacts: ContactHealth,
-    { hash }: AlertHasher,
     registry: Registry,
     slices: TimeSlices,
     private readonly clock: Clock,
   ) {
-    this.#health = new ReceiverHealth(hash);
     router.onFlush((flush, report) => this.#health.record(flush, report));
     receiverHealthMetrics(registry, this, slices);
   }
 
   /** The health of each integration that a route uses, in the order of the configuration. */
   *receiverHealth(): Steps<readonly IntegrationHealth[]> {
-    const { dispatcher, integrations, onCall, pipeline } = this.router.generation;
-    const preview = onCall.preview.bind(onCall);
-    const all = yield* this.#health.at(this.clock.now(), {
-      dispatcher,
-      integrations,
-      preview,
-      pipeline,
-    });
+    const all = yield* this.#health.at(this.clock.now(), this.router.generation);
     return all.map((each) => this.#withContactFailure(each));
   }
 

@@ -1,15 +1,16 @@
-import type { Alert } from '../../alerts/alert.ts';
+import { type Alert, displayedStartOf } from '../../alerts/alert.ts';
+import { toTimestamp } from '../../base/time-format.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import { hasNotified } from '../../notify/flush-trace.ts';
 import { shouldNotify } from '../../notify/flush.ts';
-import { failureOf } from '../../routing/dispatch/group-failures.ts';
+import { problemCause } from '../../routing/dispatch/delivery-problems.ts';
 import type { LiveGroup } from '../../routing/dispatch/live-group.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { GroupReceiver } from '../../contract/alerts.ts';
 import { isUndeliveredCall } from '../../contract/call-outcomes.ts';
 import type { Recipient } from '../../contract/recipients.ts';
 import type { ListedAlert, MutedRoutes } from '../alert-states.ts';
-import { recipientAt, recipientView } from '../recipient-views.ts';
+import { errorView, recipientAt, recipientView } from '../recipient-views.ts';
 import type { GroupSource } from './group-status.ts';
 
 /** The worst first. */
@@ -22,15 +23,66 @@ const STATES: readonly GroupReceiver['state'][] = [
   'none',
 ];
 
-/**
- * The receivers of a group's unmuted alerts, with their notification state. A list cannot query the history
- * per row, so it uses the part of the timeline's evidence that is in memory: the notification log and failures.
- */
+/** The state of some alerts in one aggregation group. */
+interface GroupDelivery {
+  readonly liveGroup: LiveGroup;
+  readonly view: GroupReceiver;
+  readonly undelivered?: readonly Alert[];
+  readonly omitted?: readonly Alert[];
+}
+
+/** The receivers of a group's unmuted alerts, with their notification state. */
 export function* groupReceivers(
   alerts: readonly ListedAlert[],
   source: GroupSource,
   mutedRoutes: MutedRoutes,
 ): Steps<readonly GroupReceiver[]> {
+  const deliveries = yield* groupDeliveries(alerts, source, mutedRoutes);
+  return Array.from(Map.groupBy(deliveries, ({ view }) => view.receiver).values(), (own) => {
+    const worst = own.reduce((a, b) => (compareSeverity(b, a) < 0 ? b : a));
+    const undelivered = labelsIn(own.flatMap((each) => each.undelivered ?? [])).size;
+    const omitted = labelsIn(own.flatMap((each) => each.omitted ?? [])).size;
+    return {
+      ...worst.view,
+      ...recipientOf(worst.liveGroup, source),
+      ...(undelivered > 0 && { undelivered }),
+      ...(omitted > 0 && { omitted }),
+    };
+  });
+}
+
+/** The alerts that `groupReceivers` counts as undelivered or omitted. */
+export function* undeliveredAlerts(
+  alerts: readonly ListedAlert[],
+  source: GroupSource,
+  mutedRoutes: MutedRoutes,
+): Steps<ReadonlySet<LabelSet>> {
+  const deliveries = yield* groupDeliveries(alerts, source, mutedRoutes);
+  return labelsIn(
+    deliveries.flatMap(({ undelivered = [], omitted = [] }) => [...undelivered, ...omitted]),
+  );
+}
+
+function labelsIn(alerts: readonly Alert[]): ReadonlySet<LabelSet> {
+  return new Set(alerts.map(({ labels }) => labels));
+}
+
+function compareSeverity(a: GroupDelivery, b: GroupDelivery): number {
+  return (
+    STATES.indexOf(a.view.state) - STATES.indexOf(b.view.state) ||
+    (b.undelivered?.length ?? 0) - (a.undelivered?.length ?? 0)
+  );
+}
+
+/**
+ * A list cannot query the history per row, so it uses the part of the timeline's evidence that is in memory: the
+ * notification log and failures.
+ */
+function* groupDeliveries(
+  alerts: readonly ListedAlert[],
+  source: GroupSource,
+  mutedRoutes: MutedRoutes,
+): Steps<readonly GroupDelivery[]> {
   const members = new Map<LiveGroup, Set<LabelSet>>();
   yield* forEachInSteps(alerts, ({ alert: { labels }, muted }) => {
     if (muted.some(({ by }) => by === 'silence' || by === 'inhibition')) return;
@@ -40,16 +92,13 @@ export function* groupReceivers(
       else known.add(labels);
     }
   });
-  const receivers = new Map<string, GroupReceiver>();
+  const deliveries: GroupDelivery[] = [];
   for (const [liveGroup, labels] of members) {
-    const found = yield* receiverOf(liveGroup, labels, source, mutedRoutes);
-    if (found === undefined) continue;
-    const known = receivers.get(found.receiver);
-    if (known === undefined || STATES.indexOf(found.state) < STATES.indexOf(known.state))
-      receivers.set(found.receiver, { ...found, ...recipientOf(liveGroup, source) });
+    const found = yield* deliveryOf(liveGroup, labels, source, mutedRoutes);
+    if (found !== undefined) deliveries.push(found);
     yield;
   }
-  return [...receivers.values()];
+  return deliveries;
 }
 
 /** A group that was acknowledged in an earlier shift names the member who got its last notification. */
@@ -61,72 +110,110 @@ export function recipientOf({ group }: LiveGroup, { groups, nowMs }: GroupSource
 }
 
 /** Undefined for an escalation step that was canceled before its first attempt. */
-function* receiverOf(
+function* deliveryOf(
   liveGroup: LiveGroup,
   wanted: ReadonlySet<LabelSet>,
   source: GroupSource,
   mutedRoutes: MutedRoutes,
-): Steps<GroupReceiver | undefined> {
+): Steps<GroupDelivery | undefined> {
   const { groups, nowMs } = source;
-  const { group } = liveGroup;
-  const { receiver } = group.route.options;
-  const muted = mutedRoutes.of(group.route);
-  if (muted !== undefined) return { receiver, state: 'muted', muted };
+  const { route } = liveGroup.group;
+  const { receiver } = route.options;
+  const muted = mutedRoutes.of(route);
+  if (muted !== undefined) return { liveGroup, view: { receiver, state: 'muted', muted } };
+  if (groups.integrationsOf(route).length === 0)
+    return { liveGroup, view: { receiver, state: 'none' } };
+  const logged = yield* loggedAlerts(liveGroup, wanted, source);
+  const problems = groups.problems(liveGroup, nowMs);
+  const hasFailed = problems.some(({ error }) => error !== undefined);
+  const state = hasFailed ? 'failed' : stateOf(liveGroup, logged, source);
+  if (state === undefined) return undefined;
+  const { sent, unsent, refired, canceled, omitted, isUnknown } = logged;
+  const undelivered = problems
+    .flatMap((each) => each.undelivered)
+    .filter(({ labels }) => wanted.has(labels));
+  const candidates = {
+    failed: [undelivered, unsent, canceled, sent],
+    'not sent': [omitted, refired],
+    waiting: [undelivered],
+    sent: [],
+  }[state];
+  // The oldest alert is the most likely to have been part of an attempt.
+  const example = candidates
+    .find(({ length }) => length > 0)
+    ?.reduce((a, b) => (displayedStartOf(b) < displayedStartOf(a) ? b : a));
+  const { error, pausedUntilMs } = problemCause(problems);
+  const view: GroupReceiver = {
+    receiver,
+    state,
+    ...(state === 'failed' && isUnknown && { outcomeUnknown: true }),
+    ...(state === 'failed' && sent.length > 0 && { partlySent: true }),
+    ...(error !== undefined && { error: errorView(error, groups.recipients.stepOf(receiver)) }),
+    ...(pausedUntilMs !== undefined && { pausedUntil: toTimestamp(pausedUntilMs) }),
+    ...(example !== undefined && { fingerprint: example.labels.fingerprint }),
+  };
+  return { liveGroup, view, undelivered, omitted };
+}
+
+/** Firing alerts by what the notification log says. Those in `sent` may still be missing at some integrations. */
+interface LoggedAlerts extends Readonly<
+  Record<'sent' | 'unsent' | 'refired' | 'canceled' | 'omitted', readonly Alert[]>
+> {
+  readonly isUnknown: boolean;
+  readonly hasFailedCall: boolean;
+}
+
+function* loggedAlerts(
+  { group }: LiveGroup,
+  wanted: ReadonlySet<LabelSet>,
+  { groups, nowMs }: GroupSource,
+): Steps<LoggedAlerts> {
   const integrations = groups.integrationsOf(group.route);
-  if (integrations.length === 0) return { receiver, state: 'none' };
   const evidence = groups
     .evidence(group.route, group.key)
     .filter(({ integration }) => integrations.includes(integration));
-  const isUnknown = evidence.some(({ isUnconfirmed }) => isUnconfirmed);
   const unsent: Alert[] = [];
   const sent: Alert[] = [];
   const refired: Alert[] = [];
   const canceled: Alert[] = [];
+  const omitted: Alert[] = [];
   const firing: Alert[] = [];
   group.forEachFiring(nowMs, (alert) => {
     if (wanted.has(alert.labels)) firing.push(alert);
   });
   yield* forEachInSteps(firing, (alert) => {
-    if (unsent.length > 0 && sent.length > 0) return;
     const listed = evidence.filter((each) => each.statusOf(alert.labels) === 'firing');
     const notified = listed.filter((each) => hasNotified(each, alert));
-    if (notified.length > 0) sent.push(alert);
+    if (notified.some((each) => !each.isOmitted(alert.labels))) sent.push(alert);
+    else if (notified.length > 0) omitted.push(alert);
     if (notified.length === integrations.length) return;
     if (groups.canceledBy(group.route, alert, nowMs) !== undefined) canceled.push(alert);
     else if (listed.length < integrations.length) unsent.push(alert);
     else refired.push(alert);
   });
-  const failed: GroupReceiver = {
-    receiver,
-    state: 'failed',
-    ...(isUnknown && { outcomeUnknown: true }),
-    ...(sent.length > 0 && { partlySent: true }),
-  };
-  if (isFailing(liveGroup, source)) return failed;
+  const isUnknown = evidence.some(({ isUnconfirmed }) => isUnconfirmed);
+  const hasFailedCall = evidence.some(({ call }) => isUndeliveredCall(call?.outcome));
+  return { sent, unsent, refired, canceled, omitted, isUnknown, hasFailedCall };
+}
+
+/** The state of a group without an ongoing failure. */
+function stateOf(
+  liveGroup: LiveGroup,
+  { sent, unsent, refired, canceled, omitted, isUnknown, hasFailedCall }: LoggedAlerts,
+  source: GroupSource,
+): 'failed' | 'not sent' | 'waiting' | 'sent' | undefined {
+  const { group } = liveGroup;
   if (unsent.length === 0 && refired.length === 0) {
-    if (canceled.length === 0) return { receiver, state: 'sent' };
-    const hasFailedCall = evidence.some(({ call }) => isUndeliveredCall(call?.outcome));
-    if (isUnknown || hasFailedCall || group.failures.length > 0) return failed;
-    return sent.length > 0 ? { receiver, state: 'sent' } : undefined;
+    if (canceled.length === 0) return omitted.length === 0 ? 'sent' : 'not sent';
+    if (isUnknown || hasFailedCall || group.failures.length > 0) return 'failed';
+    return sent.length > 0 ? 'sent' : undefined;
   }
-  if (unsent.length === 0 && !willNotify(liveGroup, source)) return { receiver, state: 'not sent' };
-  if (groups.isWithheld(group)) return { receiver, state: 'sent' };
-  return isUnknown ? failed : { receiver, state: 'waiting' };
+  if (unsent.length === 0 && !willNotify(liveGroup, source)) return 'not sent';
+  if (source.groups.isWithheld(group)) return 'sent';
+  return isUnknown ? 'failed' : 'waiting';
 }
 
 function willNotify(liveGroup: LiveGroup, { groups, nowMs }: GroupSource): boolean {
   const { integrations } = groups.preview(liveGroup, nowMs);
   return integrations.some(({ reason }) => shouldNotify(reason));
-}
-
-/** A failure no longer counts once a peer has delivered the notification. */
-function isFailing(liveGroup: LiveGroup, { groups, nowMs }: GroupSource): boolean {
-  const { failures } = liveGroup.group;
-  if (failures.length === 0 && liveGroup.flushingSinceMs === undefined) return false;
-  return groups
-    .preview(liveGroup, nowMs)
-    .integrations.some(
-      ({ integration: { name, index }, reason, failing }) =>
-        shouldNotify(reason) && (failing ?? failureOf(failures, name, index)) !== undefined,
-    );
 }

@@ -1,6 +1,7 @@
 import { isShown } from '../../alerts/alert.ts';
 import { toTimestamp } from '../../base/time-format.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
+import type { DeliveryProblem } from '../../routing/dispatch/delivery-problems.ts';
 import type { LiveGroup } from '../../routing/dispatch/live-group.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
@@ -48,6 +49,7 @@ export function* groupStatus(
   const step = groups.recipients.stepOf(receiver);
   const muted = mutedRoutes.of(route);
   const unconfirmed = groups.evidence(route, key).filter(({ isUnconfirmed }) => isUnconfirmed);
+  const problems = groups.problems(liveGroup, nowMs);
   const repeats = repeatLimits(liveGroup, preview, source);
   const acknowledged = countByAcknowledgement(alerts.map((each) => each.acknowledged));
   return {
@@ -68,10 +70,17 @@ export function* groupStatus(
       ...(unconfirmed.some(({ integration }) => integration === each.integration) && {
         unconfirmed: true,
       }),
+      ...undeliveredField(problems.find(({ integration }) => integration === each.integration)),
     })),
     ...(acknowledged.length === 0 ? {} : { acknowledged }),
     ...escalationFields(group, groups, only),
   };
+}
+
+function undeliveredField(
+  problem: DeliveryProblem | undefined,
+): Pick<IntegrationStatus, 'undelivered'> {
+  return problem === undefined ? {} : { undelivered: problem.undelivered.length };
 }
 
 /** How acknowledgements move a group's next repeat. */

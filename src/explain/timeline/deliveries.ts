@@ -9,6 +9,7 @@ import {
   type IntegrationDelivery,
   type ReceiverDelivery,
 } from '../../contract/timeline.ts';
+import { problemCause, type DeliveryProblem } from '../../routing/dispatch/delivery-problems.ts';
 import { type Attempt, type IntegrationId, integrationKey, kindOf } from './attempts.ts';
 import type { InheritedEntry } from './inherited-entries.ts';
 
@@ -26,6 +27,8 @@ export interface RoutedReceiver {
   readonly muted: FlushedFact['muted'];
   /** The next flush, if a group holds the alert. */
   readonly nextFlushAtMs: number | undefined;
+  /** Those of its group's problems that keep the alert from being delivered. */
+  readonly problems?: readonly DeliveryProblem[];
   /** Predicts whether that flush notifies an integration. Its cost grows with the size of the group. */
   readonly willNotify: (id: IntegrationId) => boolean;
 }
@@ -98,10 +101,22 @@ function receiverDelivery(receiver: string, evidence: Evidence): ReceiverDeliver
     ...(call !== undefined && { call }),
     ...(muted !== undefined && { muted }),
     ...(isWaiting && { dueAt: toTimestamp(dueMs) }),
+    ...problemFields(state, routed),
     ...(cause !== undefined && { cause }),
     ...(skipCause !== undefined && { skipCause }),
     ...(canceledBy !== undefined && { canceledBy }),
     ...(escalation !== undefined && { escalation }),
+  };
+}
+
+function problemFields(
+  state: ReceiverDelivery['state'],
+  routed: readonly RoutedReceiver[],
+): Pick<ReceiverDelivery, 'pausedUntil' | 'groupError'> {
+  const { error, pausedUntilMs } = problemCause(routed.flatMap(({ problems = [] }) => problems));
+  return {
+    ...(pausedUntilMs !== undefined && { pausedUntil: toTimestamp(pausedUntilMs) }),
+    ...(state === 'pending' && error !== undefined && { groupError: error }),
   };
 }
 

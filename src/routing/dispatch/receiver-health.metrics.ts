@@ -41,9 +41,11 @@ export function receiverHealthMetrics(
       this.reset();
       for (const each of found) {
         const labels = labelsOf(each.integration);
-        const critical = countCritical(each);
+        // Alerting rules read this gauge, so it omits the failures that may be transient.
+        const undelivered = each.failingSinceMs === undefined ? [] : [...each.undelivered];
+        const critical = undelivered.filter((alert) => severityOf(alert) === 'critical').length;
         this.inc({ ...labels, critical: 'true' }, critical);
-        this.inc({ ...labels, critical: 'false' }, each.undelivered.size - critical);
+        this.inc({ ...labels, critical: 'false' }, undelivered.length - critical);
       }
     },
   });
@@ -51,10 +53,4 @@ export function receiverHealthMetrics(
 
 function labelsOf({ receiver, name }: Integration): Record<'receiver' | 'integration', string> {
   return { receiver, integration: name };
-}
-
-function countCritical({ undelivered }: IntegrationHealth): number {
-  let count = 0;
-  for (const labels of undelivered) if (severityOf(labels) === 'critical') count++;
-  return count;
 }

@@ -34,7 +34,7 @@ beforeAll(async () => {
 /** A route to a pager and a chat integration with scripted responses, on virtual time. */
 class Stage {
   readonly clock = new ManualClock();
-  readonly health = new ReceiverHealth(hash);
+  readonly health = new ReceiverHealth();
   readonly results: Record<string, SendResult> = {};
   readonly silenced = new Set<LabelSet>();
   readonly #builder = new AlertBuilder(this.clock.now());
@@ -114,7 +114,7 @@ class Stage {
     const source = {
       dispatcher: this.#dispatcher,
       integrations: this.#integrations,
-      preview: this.#pipeline.preview.bind(this.#pipeline),
+      onCall: this.#pipeline,
       pipeline: this.#pipeline,
     };
     const found = finish(this.health.at(this.clock.now(), source)).find(

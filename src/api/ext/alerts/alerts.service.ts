@@ -45,7 +45,11 @@ import {
 import { escalationFields, groupEscalations } from '../../../explain/groups/escalation-views.ts';
 import { groupFacts } from './group-facts.ts';
 import { groupHeadline, MAX_OBJECTS } from './group-headline.ts';
-import { groupReceivers, recipientOf } from '../../../explain/groups/group-receivers.ts';
+import {
+  groupReceivers,
+  recipientOf,
+  undeliveredAlerts,
+} from '../../../explain/groups/group-receivers.ts';
 import { groupStatus } from '../../../explain/groups/group-status.ts';
 import { type PageSource, unansweredPage } from '../../../explain/groups/unanswered-page.ts';
 import { countSeverities, sectionsOf } from './sort-order.ts';
@@ -134,10 +138,14 @@ export class AlertsService {
     if (group === undefined) return { counts: countStates([]), offset, page: [] };
     const sorted = yield* sortedAlerts(cached, group);
     const page = sorted.slice(offset, offset + limit);
+    const undelivered = yield* undeliveredAlerts(page, this.#source(), this.lookup.mutedRoutes());
     return {
       counts: countStates(group.alerts),
       offset,
-      page: page.map((each) => this.lookup.view(each)),
+      page: page.map((each) => ({
+        ...this.lookup.view(each),
+        ...(undelivered.has(each.alert.labels) && { undelivered: true }),
+      })),
     };
   }
 

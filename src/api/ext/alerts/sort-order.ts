@@ -52,19 +52,24 @@ export function compareBy(sort: SortOrder): (a: Ranked, b: Ranked) => number {
 
 /** Splits a sorted list into sections by severity and recency. */
 export function sectionsOf(
-  groups: readonly Ranked[],
+  groups: readonly (Ranked & { readonly alerts: readonly object[] })[],
   sort: SortOrder,
   nowMs: number,
 ): readonly ListSection[] {
-  const sections: { severity?: Severity; isNew: boolean; groups: number }[] = [];
-  for (const { rank } of groups) {
+  const sections: { severity?: Severity; isNew: boolean; members: (readonly object[])[] }[] = [];
+  for (const { rank, alerts } of groups) {
     const isNew = rank.latestMs > nowMs - NEW_MS;
     const last = sections.at(-1);
     const isSame = sort === 'newest' || last?.severity === rank.severity;
-    if (last?.isNew === isNew && isSame) last.groups++;
-    else sections.push({ ...(sort === 'newest' ? {} : rankSeverity(rank)), isNew, groups: 1 });
+    if (last?.isNew === isNew && isSame) last.members.push(alerts);
+    else
+      sections.push({ ...(sort === 'newest' ? {} : rankSeverity(rank)), isNew, members: [alerts] });
   }
-  return sections;
+  return sections.map(({ members, ...section }) => ({
+    ...section,
+    groups: members.length,
+    alerts: new Set(members.flat()).size,
+  }));
 }
 
 function rankSeverity({ severity }: Rank): { readonly severity: Severity } {
