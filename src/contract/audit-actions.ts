@@ -19,7 +19,7 @@ export const AUDIT_ACTIONS = [
 ] as const;
 export type AuditAction = (typeof AUDIT_ACTIONS)[number];
 
-/** The action as shown to people. In JSON and CSV, a rejected reload is `configuration reloaded` with an error. */
+/** The action as shown to people. JSON and CSV have the `outcome` instead. */
 export function describeAction(action: AuditAction, error: string | undefined): string {
   return action === 'configuration reloaded' && error !== undefined
     ? 'configuration reload rejected'

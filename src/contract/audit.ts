@@ -1,5 +1,10 @@
 import { AUDIT_ACTIONS } from './audit-actions.ts';
-import { ACKNOWLEDGEMENT_CHANNELS, matcherViewSchema, unavailablePeersSchema } from './common.ts';
+import {
+  ACKNOWLEDGEMENT_CHANNELS,
+  matcherViewSchema,
+  departedPeersSchema,
+  unavailablePeersSchema,
+} from './common.ts';
 import { recipientSchema } from './incident-actions.ts';
 import {
   array,
@@ -53,7 +58,11 @@ export const auditEntrySchema = model('AuditEntry', 'An entry of the audit log.'
     'The verified identity of a token, proxy or OIDC user, such as `oidc:SUB`.',
   ),
   address: optional(string(), 'The client address, or that of a reverse proxy.'),
-  action: oneOf(AUDIT_ACTIONS),
+  action: oneOf(AUDIT_ACTIONS, 'What was attempted.'),
+  outcome: optional(
+    oneOf(['succeeded', 'failed']),
+    '`failed`: a rejected reload or a failed test notification, with the reason in `after.error`. Omitted by earlier releases.',
+  ),
   target: string(
     'A silence or acknowledgement ID, an alert fingerprint, a receiver, schedule or expected alert name, or the configuration file.',
   ),
@@ -65,6 +74,7 @@ export type AuditEntry = Infer<typeof auditEntrySchema>;
 export const auditResponseSchema = model('AuditResponse', 'A page of the audit log.', () => ({
   entries: array(auditEntrySchema, 'Newest first.'),
   next: optional(integer(), 'Pass as `before` for the next page. Omitted on the last page.'),
+  departedPeers: departedPeersSchema,
   unavailablePeers: unavailablePeersSchema,
 }));
 export type AuditResponse = Infer<typeof auditResponseSchema>;

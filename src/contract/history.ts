@@ -1,4 +1,4 @@
-import { MUTE_REASONS, unavailablePeersSchema } from './common.ts';
+import { MUTE_REASONS, departedPeersSchema, unavailablePeersSchema } from './common.ts';
 import {
   array,
   boolean,
@@ -165,6 +165,7 @@ export const historyResponseSchema = model('HistoryResponse', 'A page of flushes
   ),
   next: optional(integer(), 'Pass as `before` for the next page. Omitted on the last page.'),
   kept: historyKeptSchema,
+  departedPeers: departedPeersSchema,
   unavailablePeers: unavailablePeersSchema,
 }));
 export type HistoryResponse = Infer<typeof historyResponseSchema>;

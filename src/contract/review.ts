@@ -1,4 +1,4 @@
-import { unavailablePeersSchema } from './common.ts';
+import { departedPeersSchema, unavailablePeersSchema } from './common.ts';
 import {
   array,
   flag,
@@ -66,6 +66,7 @@ export const reviewResponseSchema = model(
     ),
     gaps: array(timelineGapSchema, 'Periods for which the counts may be too low.'),
     acknowledgementsIncomplete: flag('The alerts of some acknowledgements are unknown.'),
+    departedPeers: departedPeersSchema,
     unavailablePeers: unavailablePeersSchema,
   }),
 );

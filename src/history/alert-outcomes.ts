@@ -23,6 +23,8 @@ export interface NotifiedAlerts {
   readonly callId?: string;
   readonly firing?: PositionSet;
   readonly resolved?: PositionSet;
+  /** The alerts in `firing` and `resolved` that the request did not list. */
+  readonly omitted?: PositionSet;
 }
 
 export interface RecordedAttempts extends NotifiedAlerts {
@@ -31,8 +33,6 @@ export interface RecordedAttempts extends NotifiedAlerts {
   readonly firstAtMs: number;
   readonly lastAtMs: number;
   readonly error?: string;
-  /** The alerts in `firing` and `resolved` that the request did not list. */
-  readonly omitted?: PositionSet;
 }
 
 /** A notification log entry that the flush read. It survives the history of the replica that wrote it. */
@@ -111,9 +111,11 @@ function distinctEvidence(
 
 function recordedEvidence(evidence: LogEvidence, listed: readonly LabelSet[]): RecordedEvidence {
   const found = { firing: [] as number[], resolved: [] as number[] };
+  const omitted: number[] = [];
   for (const [position, labels] of listed.entries()) {
     const status = evidence.statusOf(labels);
     if (status !== undefined) found[status].push(position);
+    if (status === 'firing' && evidence.isOmitted(labels)) omitted.push(position);
   }
   return {
     integration: evidence.integration.name,
@@ -122,6 +124,7 @@ function recordedEvidence(evidence: LogEvidence, listed: readonly LabelSet[]): R
     ...(evidence.call && { callId: evidence.call.id }),
     ...(evidence.isUnconfirmed && { isUnconfirmed: true }),
     ...byStatus(found),
+    ...(omitted.length > 0 && { omitted: positionSet(omitted) }),
   };
 }
 

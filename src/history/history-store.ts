@@ -36,7 +36,7 @@ export interface RecipientCondition {
   readonly person?: string | undefined;
 }
 
-/** Filter for flushes. Undefined fields match everything. */
+/** Filter for the flushes that overlap the span. Undefined fields match everything. */
 export interface FlushQuery extends Span {
   readonly group: string | undefined;
   readonly receiver: string | undefined;

@@ -3,6 +3,7 @@ import { AlertsModule } from '../alerts/alerts.module.ts';
 import { LabelsModule } from '../labels/labels.module.ts';
 import { RoutingModule } from '../generation/routing.module.ts';
 import { ClusterHistory } from './cluster/cluster-history.ts';
+import { DepartedReplicas } from './cluster/departed-replicas.ts';
 import { HistoryRecorder } from './history-recorder.ts';
 import { HistoryMetrics } from './history.metrics.ts';
 import { History } from './history.ts';
@@ -12,7 +13,15 @@ import { AlertFacts } from './timeline/alert-facts.ts';
 /** Records when alerts fire and resolve, the outcome of each flush, and the audit log. */
 @Module({
   imports: [AlertsModule, LabelsModule, RoutingModule],
-  providers: [HistoryMetrics, HistoryRecorder, History, ClusterHistory, ClusterTallies, AlertFacts],
-  exports: [AlertFacts, ClusterHistory, ClusterTallies, History, HistoryRecorder],
+  providers: [
+    HistoryMetrics,
+    HistoryRecorder,
+    History,
+    ClusterHistory,
+    ClusterTallies,
+    DepartedReplicas,
+    AlertFacts,
+  ],
+  exports: [AlertFacts, ClusterHistory, ClusterTallies, DepartedReplicas, History, HistoryRecorder],
 })
 export class HistoryModule {}

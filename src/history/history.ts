@@ -26,7 +26,7 @@ import { crashGaps, failedPeerGap } from './crash-gaps.ts';
 import { EventQueue } from './event-queue.ts';
 import { FiringRecorder, type HeldAlert } from './firing-recorder.ts';
 import { flushEvent, type NamedFlush } from './flush-event.ts';
-import type { AuditEvent } from './history-event.ts';
+import type { AuditEvent, MarkerEvent } from './history-event.ts';
 import { HistoryMetrics } from './history.metrics.ts';
 import {
   type AlertFlush,
@@ -195,7 +195,7 @@ export class History {
     span: Span,
     routes: readonly RouteShape[],
   ): Promise<AlertHistory> {
-    const markers = await this.#markers(span.fromMs);
+    const markers = await this.markers(span.fromMs);
     const shapes = [...routes, ...routeShapesOf(markers)];
     const groups = [...new Set(shapes.map((shape) => groupIdOf(shape, labels)))];
     const query = { ...span, groups, fingerprint: labels.fingerprint };
@@ -212,7 +212,19 @@ export class History {
 
   /** The periods since `fromMs` whose flushes may be missing. Writes the queued events first. */
   async gaps(fromMs: number): Promise<readonly HistoryGap[]> {
-    return this.#gapsOf(await this.#markers(fromMs)).filter(({ toMs }) => toMs >= fromMs);
+    return this.#gapsOf(await this.markers(fromMs)).filter(({ toMs }) => toMs >= fromMs);
+  }
+
+  /** Writes the queued events first. */
+  async markers(fromMs: number): Promise<readonly Marker[]> {
+    // Only a write reveals that the store is new.
+    if (!this.#queue.hasWritten && this.#queue.size === 0) this.#queue.add(1, 0, () => []);
+    await this.writeQueued();
+    return this.#store.markers(fromMs);
+  }
+
+  recordMarker(marker: MarkerEvent): void {
+    this.#queue.add(1, MARKER_BYTES, () => [marker]);
   }
 
   /** One page from the store, without the queued events. */
@@ -262,13 +274,6 @@ export class History {
     return isWritten;
   }
 
-  async #markers(fromMs: number): Promise<readonly Marker[]> {
-    // Only a write reveals that the store is new.
-    if (!this.#queue.hasWritten && this.#queue.size === 0) this.#queue.add(1, 0, () => []);
-    await this.writeQueued();
-    return this.#store.markers(fromMs);
-  }
-
   #gapsOf(markers: readonly Marker[]): readonly HistoryGap[] {
     const { maxFlushes, retentionMs } = this.limits;
     const keptSinceMs = this.clock.now() - (maxFlushes <= 0 ? 0 : retentionMs);
@@ -276,7 +281,7 @@ export class History {
   }
 
   #recordGap(gap: HistoryGap): void {
-    this.#queue.add(1, MARKER_BYTES, () => [gapMarker(gap)]);
+    this.recordMarker(gapMarker(gap));
   }
 
   async #paginate<

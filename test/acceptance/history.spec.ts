@@ -155,6 +155,8 @@ it('audit entries are persisted before the response and shown with each silence'
     ['silence expired', '', '127.0.0.1'],
     ['silence created', 'Zoë', '127.0.0.1'],
   ]);
+  const reloads = await audit('action=configuration%20reloaded');
+  expect(reloads.map(({ outcome }) => outcome)).toEqual(['failed', 'succeeded']);
   const page = (await getJson(`${server.url}/api/ext/v1/audit?limit=2`)) as AuditResponse;
   const others = await audit(`before=${page.next}`);
   expect([...page.entries, ...others]).toEqual(await audit(''));

@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
+import type { DepartedReplicas } from '../../history/cluster/departed-replicas.ts';
 import type { ClusterHistory } from '../../history/cluster/cluster-history.ts';
 import type { HistorySize } from '../../history/history-store.ts';
 import type { Silences } from '../../muting/silences/silences.ts';
@@ -18,7 +19,14 @@ describe('the history size in the status response', () => {
     resolvers = [];
     const size = (): Promise<HistorySize> => new Promise((resolve) => resolvers.push(resolve));
     const history = { limits: LIMITS, size } as unknown as ClusterHistory;
-    view = new HistoryService(history, {} as PastAlerts, {} as Silences, clock, new MemoryLogger());
+    view = new HistoryService(
+      history,
+      {} as DepartedReplicas,
+      {} as PastAlerts,
+      {} as Silences,
+      clock,
+      new MemoryLogger(),
+    );
   });
 
   it('is reported when available', async () => {

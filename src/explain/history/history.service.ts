@@ -5,6 +5,8 @@ import { Logger } from '../../base/logger.ts';
 import { toTimestamp } from '../../base/time-format.ts';
 import type { FlushDetail } from '../../history/flush-event.ts';
 import { type ClusterFlush, ClusterHistory } from '../../history/cluster/cluster-history.ts';
+import { DepartedReplicas } from '../../history/cluster/departed-replicas.ts';
+import type { DepartedPeer } from '../../contract/common.ts';
 import type {
   AuditQuery,
   FiringQuery,
@@ -74,6 +76,7 @@ export class HistoryService {
 
   constructor(
     private readonly history: ClusterHistory,
+    private readonly departed: DepartedReplicas,
     private readonly past: PastAlerts,
     silences: Silences,
     private readonly clock: Clock,
@@ -85,13 +88,19 @@ export class HistoryService {
   /** @throws CodedError `unavailable` */
   async flushes(query: FlushQuery): Promise<HistoryResponse> {
     const { history } = this;
-    const [{ rows, next, unavailablePeers }, size, oldestAtMs] = await orUnavailable(
-      Promise.all([history.flushes(query), history.size(), history.oldestAtMs()]),
+    const [{ rows, next, unavailablePeers }, size, oldestAtMs, departed] = await orUnavailable(
+      Promise.all([
+        history.flushes(query),
+        history.size(),
+        history.oldestAtMs(),
+        this.departedPeers(query.fromMs),
+      ]),
     );
     return {
       flushes: await withMuterNames(rows.map(flushView), this.#muterSources),
       ...(next === undefined ? {} : { next }),
       kept: this.#sizeView({ ...size, oldestAtMs: oldestAtMs ?? size.oldestAtMs }),
+      ...departed,
       ...unavailablePeersField(unavailablePeers),
     };
   }
@@ -127,6 +136,17 @@ export class HistoryService {
     });
   }
 
+  /** The `departedPeers` field of a response that covers the time from `fromMs`. */
+  async departedPeers(
+    fromMs: number,
+  ): Promise<{ readonly departedPeers?: readonly DepartedPeer[] }> {
+    const departedPeers = (await this.departed.since(fromMs)).map(({ name, lastSeenMs }) => ({
+      name,
+      lastSeenAt: toTimestamp(lastSeenMs),
+    }));
+    return departedPeers.length === 0 ? {} : { departedPeers };
+  }
+
   muterNamer(): MuterNamer {
     return muterNamer(this.#muterSources);
   }
@@ -143,9 +163,12 @@ export class HistoryService {
 
   /** @throws CodedError `unavailable` */
   async audit(query: AuditQuery): Promise<AuditResponse> {
-    const { rows, next, unavailablePeers } = await orUnavailable(this.history.audit(query));
+    const [{ rows, next, unavailablePeers }, departed] = await orUnavailable(
+      Promise.all([this.history.audit(query), this.departedPeers(query.fromMs)]),
+    );
     return {
       entries: rows.map(auditView),
+      ...departed,
       ...(next === undefined ? {} : { next }),
       ...unavailablePeersField(unavailablePeers),
     };
@@ -218,7 +241,8 @@ function flushView(flush: ClusterFlush): FlushView {
 
 function auditView({ id, atMs, by, action, target, detail }: RecordedAudit): AuditEntry {
   const rest = JSON.parse(detail) as AuditDetail;
-  return { id, at: toTimestamp(atMs), by, action: action as AuditAction, target, ...rest };
+  const outcome = rest.after?.error === undefined ? 'succeeded' : 'failed';
+  return { id, at: toTimestamp(atMs), by, action: action as AuditAction, outcome, target, ...rest };
 }
 
 function flushAlertView({ fingerprint, isFiring, labels, annotations }: ShownAlert): FlushAlert {

@@ -12,7 +12,7 @@ import { Calendar, dateOfDay } from '../../history/review/calendar.ts';
 import { ClusterTallies } from '../../history/review/cluster-tallies.ts';
 import type { TallyQuery } from '../../history/review/tally.ts';
 import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
-import { ANY_AUDIT } from '../history/history.service.ts';
+import { ANY_AUDIT, HistoryService } from '../history/history.service.ts';
 import { orUnavailable } from '../history/or-unavailable.ts';
 import { unavailablePeersField } from '../history/unavailable-peers.ts';
 import { acknowledgementTimes } from './acknowledgement-times.ts';
@@ -34,6 +34,7 @@ export class ReviewService {
   constructor(
     private readonly tallies: ClusterTallies,
     private readonly history: ClusterHistory,
+    private readonly service: HistoryService,
     private readonly acknowledgements: Acknowledgements,
     private readonly slices: TimeSlices,
   ) {}
@@ -41,8 +42,12 @@ export class ReviewService {
   /** @throws CodedError `unavailable` */
   async review({ sort, limit, ...query }: ReviewQuery): Promise<ReviewResponse> {
     const { fromMs, toMs, timeZone } = query;
-    const [{ tallies, unavailablePeers }, audit] = await orUnavailable(
-      Promise.all([this.tallies.read(query), this.#auditedAcknowledgements(fromMs)]),
+    const [{ tallies, unavailablePeers }, audit, departed] = await orUnavailable(
+      Promise.all([
+        this.tallies.read(query),
+        this.#auditedAcknowledgements(fromMs),
+        this.service.departedPeers(fromMs),
+      ]),
     );
     const acknowledged = await this.slices.run(
       acknowledgementTimes(this.acknowledgements.all, audit.rows),
@@ -65,6 +70,7 @@ export class ReviewService {
       ...(people.length > 0 && { people }),
       gaps: gapViews(gaps.filter((gap) => (gap.fromMs ?? -Infinity) <= toMs)),
       ...(isIncomplete && { acknowledgementsIncomplete: true }),
+      ...departed,
       ...unavailablePeersField([...new Set([...unavailablePeers, ...audit.unavailablePeers])]),
     };
   }

@@ -5,7 +5,11 @@ import type { AlertFact, AttemptedFact } from '../../history/timeline/alert-fact
 /** A log entry is written just after its attempt ends, and both carry the sender's time. */
 const SAME_SEND_MS = 1000;
 
-export type Attempt = AttemptedFact & { readonly call?: CallOutcome };
+export type Attempt = AttemptedFact & {
+  readonly call?: CallOutcome;
+  /** Known only for an attempt that the notification log supplies. */
+  readonly isEscalation?: boolean | undefined;
+};
 
 export type IntegrationId = Pick<AttemptedFact, 'receiver' | 'integration' | 'index'>;
 

@@ -168,7 +168,8 @@ export function escalationEvents(evidence: Evidence): readonly TimelineEvent[] {
   const { flushes, attempts, startsMs } = evidence;
   const routed = new Set(flushes.filter((each) => !each.escalation).map((each) => each.receiver));
   const escalated = attempts.filter(
-    ({ receiver, status, atMs }) => !routed.has(receiver) && status === 'firing' && atMs > startsMs,
+    ({ receiver, isEscalation = !routed.has(receiver), status, atMs }) =>
+      isEscalation && status === 'firing' && atMs > startsMs,
   );
   const events = new Map<string, TimelineEvent>();
   const current = flushes.filter((each) => !isPreviousEscalation(each, evidence));

@@ -65,9 +65,10 @@ export class TimelineService {
     if (firing === undefined) return undefined;
     const { startsMs, endsMs, isFiring, previous, next } = firing;
     const span = { fromMs: startsMs, toMs: (next?.startsMs ?? Infinity) - 1 };
-    const [{ unavailablePeers, ...found }, acknowledgements, actions, resolution] =
+    const [{ unavailablePeers, ...found }, departed, acknowledgements, actions, resolution] =
       await Promise.all([
         this.facts.read(labels, span),
+        this.history.departedPeers(startsMs),
         this.#acknowledgementEvents(labels.fingerprint, span, endsMs),
         this.#actions(labels.fingerprint, span),
         endsMs === undefined ? undefined : this.#resolvedEvent(labels.fingerprint, endsMs, span),
@@ -83,7 +84,7 @@ export class TimelineService {
     );
     const inherited = await this.#inheritedEntries(labels, firing, facts);
     const gaps = found.gaps.filter(({ fromMs = -Infinity }) => fromMs <= span.toMs);
-    const unread = unavailablePeers.map((): HistoryGap => ({
+    const unread = [...unavailablePeers, ...(departed.departedPeers ?? [])].map((): HistoryGap => ({
       reason: 'unavailable',
       toMs: Infinity,
     }));
@@ -129,6 +130,7 @@ export class TimelineService {
       ...(skipped.length > 0 && { skipped }),
       ...(handovers.length > 0 && { handovers }),
       gaps: gapViews(gaps, flushes.at(-1)?.lastAtMs, firing),
+      ...departed,
       ...unavailablePeersField(unavailablePeers),
     };
   }
@@ -247,6 +249,9 @@ export class TimelineService {
         canceledBy: alert && groups.canceledBy(route, alert, nowMs),
         muted: muted && { by: muted.by, ids: muted.ids },
         nextFlushAtMs: live?.group.has(labels) === true ? live.nextFlushAtMs : undefined,
+        problems: (live === undefined ? [] : groups.problems(live, nowMs)).filter(
+          ({ undelivered }) => undelivered.some((each) => each.labels === labels),
+        ),
         willNotify: (id) =>
           live !== undefined &&
           groups

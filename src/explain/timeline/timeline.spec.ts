@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import type { GroupReceiver } from '../../contract/alerts.ts';
 import type { ExplainedRoute } from '../../contract/explain.ts';
 import type { Timeline, TimelineEvent } from '../../contract/timeline.ts';
 import { alertListQuery } from '../../api/ext/alerts/alert-list-query.ts';
@@ -70,14 +71,18 @@ async function statesOf(engine: Engine, alertname: string): Promise<readonly str
   );
 }
 
-async function rowStates(engine: Engine): Promise<readonly string[]> {
+async function rowReceivers(
+  engine: Engine,
+  filter: string[] = [],
+): Promise<readonly GroupReceiver[]> {
   const alerts = engine.app.get(AlertsService);
-  const list = await engine.settle(alerts.cachedList(alertListQuery.parse({})));
-  const { page } = finish(alerts.groupsPage(list, { limit: 10, offset: 0 }, 10));
-  return (
-    page[0]?.receivers.map(({ receiver, state, partlySent }) =>
-      words(receiver, state, partlySent && 'partly sent'),
-    ) ?? []
+  const list = await engine.settle(alerts.cachedList({ ...alertListQuery.parse({}), filter }));
+  return finish(alerts.groupsPage(list, { limit: 10, offset: 0 }, 10)).page[0]?.receivers ?? [];
+}
+
+async function rowStates(engine: Engine): Promise<readonly string[]> {
+  return (await rowReceivers(engine)).map(({ receiver, state, partlySent }) =>
+    words(receiver, state, partlySent && 'partly sent'),
   );
 }
 
@@ -624,5 +629,59 @@ describe('a list row', () => {
     engine.rejectNotifications('chat');
     await engine.until('03:06:00');
     expect(await rowStates(engine)).toEqual(['pager failed', 'chat failed partly sent']);
+  });
+
+  it('counts the alerts that every notification has omitted, also after a restart', async () => {
+    const first = await start();
+    first.limitAlerts('pager', 1);
+    first.fire('B C');
+    await first.until('02:01:00');
+    // B was listed, and is omitted from now on.
+    first.fire('A');
+    await first.until('02:06:00');
+    const engine = await first.crash();
+    const { fingerprint } = await timelineOf(engine, 'C');
+    expect(await rowReceivers(engine)).toEqual([
+      { receiver: 'pager', state: 'not sent', omitted: 1, fingerprint },
+    ]);
+    expect(await rowReceivers(engine, ['alertname=B'])).toEqual([
+      { receiver: 'pager', state: 'sent' },
+    ]);
+    engine.resolve('A B');
+    engine.limitAlerts('pager', 3);
+    await engine.until('02:12:00');
+    expect(await rowStates(engine)).toEqual(['pager sent']);
+  });
+
+  it('agrees with receiver health and the timeline from the first failed attempt', async () => {
+    const engine = await start();
+    engine.fire('A');
+    await engine.until('02:01:00');
+    engine.cut('pager');
+    engine.fire('B C');
+    await engine.until('02:05:31');
+    const error = 'no answer';
+    const { fingerprint, receivers } = await timelineOf(engine, 'B');
+    expect(receivers).toMatchObject([{ state: 'failed', error }]);
+    expect(await rowReceivers(engine)).toMatchObject([{ undelivered: 2, error, fingerprint }]);
+    const [health] = finish(engine.app.get(ReceiverMonitor).receiverHealth());
+    expect(health).toMatchObject({ failingSinceMs: undefined, lastError: error });
+    expect(health?.undelivered.size).toBe(2);
+    const { routes } = await engine.settle(engine.app.get(ExplainService).explain({ fingerprint }));
+    expect(routes[0]?.group?.integrations).toMatchObject([{ undelivered: 2 }]);
+  });
+
+  it('does not blame an alert for the rejection of a notification that lacked it', async () => {
+    const engine = await start();
+    engine.rejectNotifications('pager');
+    engine.fire('B');
+    await engine.until('02:01:00');
+    engine.fire('A');
+    await engine.until('02:02:00');
+    const [delivery] = (await timelineOf(engine, 'A')).receivers;
+    expect(delivery).toMatchObject({ state: 'pending', groupError: 'no such channel' });
+    expect(delivery?.error).toBeUndefined();
+    const { fingerprint } = await timelineOf(engine, 'B');
+    expect(await rowReceivers(engine)).toMatchObject([{ undelivered: 2, fingerprint }]);
   });
 });

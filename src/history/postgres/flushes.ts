@@ -25,7 +25,7 @@ found AS (SELECT f.*, count(*) OVER () AS matching,
     sum(octet_length(f.alerts)) OVER (ORDER BY f.id DESC) - octet_length(f.alerts) AS bytes_before
   FROM (SELECT s.*, b.firing, b.detail, CASE WHEN $9::boolean THEN b.alerts ELSE substring(b.alerts, 1, 160) END AS alerts
     FROM step s JOIN tocsin.flush_body b ON b.id = s.body
-    WHERE last >= $3::bigint AND at <= $4::bigint AND ($5::text IS NULL OR receiver = $5)
+    WHERE greatest(last, ended) >= $3::bigint AND at <= $4::bigint AND ($5::text IS NULL OR receiver = $5)
       AND ($6::text[] IS NULL OR string_to_array(outcomes, ' ') && $6) AND ($7::bytea IS NULL OR position($7 IN b.alerts) > 0)
     ORDER BY s.id DESC LIMIT $8) f)
 SELECT step.*, found.* FROM (SELECT min(id) AS floor, count(*) AS stepped FROM step) step

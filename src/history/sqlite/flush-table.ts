@@ -218,7 +218,7 @@ function conditionsOf({ fromMs, toMs, receiver, outcomes }: FlushQuery): {
   readonly values: Readonly<Record<string, string | number>>;
 } {
   const filters = [
-    ['last >= :from', { from: fromMs }, fromMs > -Infinity],
+    ['max(last, ended) >= :from', { from: fromMs }, fromMs > -Infinity],
     ['at <= :to', { to: toMs }, toMs < Infinity],
     ['receiver = :receiver', { receiver: receiver ?? '' }, receiver !== undefined],
     [

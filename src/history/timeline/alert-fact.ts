@@ -11,6 +11,9 @@ const times = { atMs: z.number(), lastAtMs: z.number() };
 /** Set for a call whose outcome the provider reports. */
 const callId = z.optional(z.string());
 
+/** The accepted request did not list the alert. Not an outcome, which older peers would reject. */
+const isOmitted = z.optional(z.boolean());
+
 /** The alert was part of one or more flushes of a receiver. */
 const flushedFact = z.object({
   kind: z.literal('flushed'),
@@ -57,8 +60,7 @@ const attemptedFact = z.object({
   ...times,
   status,
   outcome: z.enum(['sent', 'failed', 'unknown']),
-  /** With `sent`: the request did not list the alert. Not an outcome, which older peers would reject. */
-  isOmitted: z.optional(z.boolean()),
+  isOmitted,
   count: z.int(),
   reason: z.optional(z.string()),
   error: z.optional(z.string()),
@@ -73,6 +75,9 @@ const loggedFact = z.object({
   ...integration,
   ...times,
   status,
+  isOmitted,
+  /** The entry belongs to an escalation group. Absent from older peers. */
+  isEscalation: z.optional(z.boolean()),
   callId,
 });
 

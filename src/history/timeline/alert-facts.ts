@@ -133,9 +133,13 @@ export class AlertFacts {
         if (status === undefined || evidence.isCombined === true) return [];
         const { name: integration, index } = evidence.integration;
         const times = { atMs: evidence.atMs, lastAtMs: this.clock.now() };
-        const callId = evidence.call?.id;
+        const request = {
+          callId: evidence.call?.id,
+          isOmitted: evidence.isOmitted(labels),
+          isEscalation: route.isEscalation,
+        };
         return [
-          { kind: 'logged', receiver, integration, index, status, callId, ...times } as const,
+          { kind: 'logged', receiver, integration, index, status, ...request, ...times } as const,
         ];
       });
     });

@@ -95,7 +95,12 @@ function factsOf(
     const { integration, index, atMs, callId } = each;
     const target = { receiver, integration, index, lastAtMs: flushed.lastAtMs };
     const status = statusIn(each, position);
-    if (status !== undefined) facts.push({ kind: 'logged', ...target, atMs, status, callId });
+    const flags = {
+      ...(hasPosition(each.omitted, position) && { isOmitted: true }),
+      ...(flushed.escalation !== undefined && { isEscalation: true }),
+    };
+    if (status !== undefined)
+      facts.push({ kind: 'logged', ...target, atMs, status, callId, ...flags });
     if (each.isUnconfirmed !== true) continue;
     // The attempt may have carried the status that the entry lacks.
     const unconfirmed = { kind: 'unconfirmed', ...target, atMs: flushed.atMs } as const;

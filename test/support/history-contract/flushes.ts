@@ -70,7 +70,9 @@ export function flushesContract(history: StoreUnderTest): void {
         [{ conditions: [{ operator: '!=', name: 'severity', value: 'critical' }] }, 'cba'],
         [{ fromMs: t + 20 }, 'cb'],
         [{ toMs: t + 20 }, 'ba'],
-        [{ fromMs: t + 11, toMs: t + 19 }, ''],
+        // A flush that began before the span and ended in it.
+        [{ fromMs: t + 11, toMs: t + 19 }, 'a'],
+        [{ fromMs: t + 12, toMs: t + 19 }, ''],
       ];
       for (const [query, found] of table)
         expect([query, (await history.groups(query)).join('')]).toEqual([query, found]);
