@@ -88,3 +88,28 @@ describe('--http.config.file', () => {
     expect(result.code).toBe(code);
   });
 });
+
+describe("another service's response", () => {
+  it.each([
+    'config routes',
+    'config routes test a=b',
+    'explain A',
+    'history',
+    'history --count-by=alertname',
+    'audit',
+    'acks',
+    'ack A --by=ann',
+    'on-call',
+    'page db --dry-run',
+    'alert query',
+    'silence query',
+    'silence add a=b -c why -a ann',
+  ])('makes %s advise checking the URL', async (command) => {
+    for (const body of [{ status: 'ok' }, [1]]) {
+      const { code, err } = await runTestCli(command.split(' '), {
+        fetch: async () => Response.json(body),
+      });
+      expect([code, err]).toEqual([1, expect.stringContaining('check that --alertmanager.url')]);
+    }
+  });
+});

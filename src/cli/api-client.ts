@@ -3,6 +3,7 @@ import { CodedError, messageOf } from '../base/errors.ts';
 import { processEnvironment } from '../base/node/runtime.ts';
 import { readTextFile } from '../base/node/text-file.ts';
 import { SECRET_TOKEN } from '../base/secret.ts';
+import { withoutErrorPage } from '../contract/error-page.ts';
 import { type CommandContext, type Flags, type FlagValues, UsageError } from './command.ts';
 import type { CliIo } from './io.ts';
 import { printable } from './text.ts';
@@ -57,6 +58,19 @@ export class ResponseError extends CodedError {
 export interface ApiClient {
   /** `path` is relative to the server URL. @throws CodedError with the server's error message */
   request(method: string, path: string, body?: unknown): Promise<unknown>;
+}
+
+/** @throws ResponseError if the response lacks `field`, as another service's JSON does */
+export function expectObject<T>(response: unknown, field: keyof T & string): T {
+  if (typeof response === 'object' && response !== null && Object.hasOwn(response, field))
+    return response as T;
+  throw responseError(200);
+}
+
+/** @throws ResponseError unless the response is a list whose items have `field` */
+export function expectList<T>(response: unknown, field: keyof T & string): readonly T[] {
+  if (!Array.isArray(response)) throw responseError(200);
+  return response.map((item) => expectObject<T>(item, field));
 }
 
 /** Calls `use` with a client for the server that the flags specify, then closes its connections. */
@@ -163,7 +177,9 @@ async function readResponse(response: Response, url: URL, server: ServerKind): P
   const isPlainText = !response.ok && json === undefined && /^\s*[^\s<]/.test(text);
   // The text of a 404 response only repeats its status.
   if (!isPlainText || response.status === 404) throw responseError(response.status, server);
-  const excerpt = printable(redactQuery(text, url)).slice(0, MAX_TEXT_LENGTH).toWellFormed();
+  const excerpt = printable(redactQuery(withoutErrorPage(text), url))
+    .slice(0, MAX_TEXT_LENGTH)
+    .toWellFormed();
   throw new ResponseError(response.status, `${excerpt}; ${hintFor(response.status, server)}`);
 }
 
@@ -176,7 +192,7 @@ function redactQuery(text: string, { search, searchParams }: URL): string {
 }
 
 /** The error for an unusable response without a message. */
-export function responseError(status: number, server = TOCSIN): ResponseError {
+function responseError(status: number, server = TOCSIN): ResponseError {
   return new ResponseError(status, hintFor(status, server));
 }
 

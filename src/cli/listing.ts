@@ -1,11 +1,11 @@
-import type { ApiClient } from './api-client.ts';
+import { type ApiClient, expectObject } from './api-client.ts';
 import { type Flags, type FlagValues, UsageError } from './command.ts';
 import { FORMAT_FLAG } from './common-flags.ts';
 import { csvHeader, type CsvRow, csvRow } from './csv.ts';
 import type { CliIo } from './io.ts';
 import { jsonLine } from './text.ts';
 import { parseTimeRange } from './times.ts';
-import { type ClusterResponse, warnOfUnavailablePeers } from './unavailable-peers.ts';
+import { type ClusterResponse, warnOfMissingPeers } from './unavailable-peers.ts';
 
 /** The server's maximum page size. */
 export const PAGE_SIZE = 500;
@@ -36,6 +36,8 @@ export const LISTING_FLAGS = {
 /** A paginated API resource and its output formats. */
 export interface ListResource<Row, Body> {
   readonly path: string;
+  /** The field of the response that has the rows. */
+  readonly field: keyof Body & string;
   /** `next` is the `before` parameter of the next page. */
   readonly toPage: (body: Body) => {
     readonly rows: readonly Row[];
@@ -71,7 +73,7 @@ export function parseListRequest(
 
 /** Prints each page as it arrives, newest first, and returns the number of rows. Notices go to standard error. */
 export async function printList<Row, Body>(
-  { path, toPage, toText, csvColumns, toCsv }: ListResource<Row, Body>,
+  { path, field, toPage, toText, csvColumns, toCsv }: ListResource<Row, Body>,
   { query, limit, format }: ListRequest,
   client: ApiClient,
   io: CliIo,
@@ -82,7 +84,7 @@ export async function printList<Row, Body>(
     csv: (row: Row) => toCsv(row).map(csvRow).join(''),
   }[format];
   if (format === 'csv') io.out(csvHeader(csvColumns));
-  const unavailablePeers = new Set<string>();
+  const peers: ClusterResponse[] = [];
   let count = 0;
   let before: string | number | undefined;
   do {
@@ -90,13 +92,14 @@ export async function printList<Row, Body>(
     pageQuery.set('limit', String(Math.min(PAGE_SIZE, limit - count)));
     if (before !== undefined) pageQuery.set('before', String(before));
     const body = await client.request('GET', `${path}?${pageQuery.toString()}`);
-    const { rows, next } = toPage(body as Body);
-    for (const peer of (body as ClusterResponse).unavailablePeers ?? []) unavailablePeers.add(peer);
+    const { rows, next } = toPage(expectObject<Body>(body, field));
+    const { unavailablePeers, departedPeers } = body as ClusterResponse;
+    peers.push({ unavailablePeers, departedPeers });
     io.out(rows.map(formatRow).join(''));
     count += rows.length;
     before = next;
   } while (before !== undefined && count < limit && io.isClosed?.() !== true);
-  warnOfUnavailablePeers(unavailablePeers, io);
+  warnOfMissingPeers(peers, io);
   if (count === 0) io.err('No results.\n');
   else if (before !== undefined && count >= limit)
     io.err(`Output limited to ${count}; use --limit=0 to show all results.\n`);

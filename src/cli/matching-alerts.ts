@@ -1,6 +1,6 @@
 import { CodedError } from '../base/errors.ts';
 import { expandMatcherArgs } from './matcher-args.ts';
-import type { ApiClient } from './api-client.ts';
+import { type ApiClient, expectList } from './api-client.ts';
 import { UsageError } from './command.ts';
 
 /** Converts arguments to the filters of API v2. The first may be an alert name. */
@@ -15,9 +15,8 @@ export async function matchingFingerprints(
   filters: readonly string[],
 ): Promise<readonly string[]> {
   const query = filters.map((filter) => `filter=${encodeURIComponent(filter)}`).join('&');
-  const matching = (await client.request('GET', `/api/v2/alerts?${query}`)) as readonly {
-    readonly fingerprint: string;
-  }[];
+  const response = await client.request('GET', `/api/v2/alerts?${query}`);
+  const matching = expectList<{ readonly fingerprint: string }>(response, 'fingerprint');
   if (matching.length === 0) throw new CodedError('not_found', 'no firing alerts match');
   return matching.map(({ fingerprint }) => fingerprint);
 }

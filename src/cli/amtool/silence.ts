@@ -1,6 +1,6 @@
 import { parsePromDuration } from '../../base/duration.ts';
 import { formatMatcher } from '../../labels/matcher.ts';
-import type { ApiClient } from '../api-client.ts';
+import { type ApiClient, expectObject } from '../api-client.ts';
 import { type Flag, type FlagValues, UsageError } from '../command.ts';
 import { jsonLine } from '../text.ts';
 import type { AMTOOL_FLAGS } from './flags.ts';
@@ -32,7 +32,7 @@ export const QUIET_FLAG = {
 /** Creates a silence, or updates the one with its `id`. Returns the ID, which an update may change. */
 export async function postSilence(client: ApiClient, silence: object): Promise<string> {
   const response = await client.request('POST', '/api/v2/silences', silence);
-  return (response as { readonly silenceID: string }).silenceID;
+  return expectObject<{ readonly silenceID: string }>(response, 'silenceID').silenceID;
 }
 
 /** Returns milliseconds. @throws UsageError */

@@ -4,7 +4,7 @@ import type {
   UpdateAcknowledgementRequest,
 } from '../../contract/acknowledgements.ts';
 import { parsePromDuration } from '../../base/duration.ts';
-import { type ApiClient, CLIENT_FLAGS, withClient } from '../api-client.ts';
+import { type ApiClient, CLIENT_FLAGS, expectObject, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { currentUser } from '../current-user.ts';
 import { alertFilters, matchingFingerprints } from '../matching-alerts.ts';
@@ -89,7 +89,7 @@ async function acknowledge(
   details: Pick<AcknowledgeRequest, 'by' | 'comment' | 'forMs' | 'includeNew'>,
 ): Promise<string> {
   const body = { alerts: await matchingFingerprints(client, filters), ...details };
-  const created = (await client.request('POST', PATH, body)) as AcknowledgementView;
+  const created = expectObject<AcknowledgementView>(await client.request('POST', PATH, body), 'by');
   // Earlier releases ignore the field.
   const isIgnored = details.includeNew === true && created.included === undefined;
   const caveat = isIgnored ? 'New alerts are not included: the server does not support it.\n' : '';
@@ -111,7 +111,10 @@ async function update(
   body: UpdateAcknowledgementRequest,
 ): Promise<string> {
   const path = `${PATH}/${encodeURIComponent(id)}/updates`;
-  const { by, until, firing } = (await client.request('POST', path, body)) as AcknowledgementView;
+  const { by, until, firing } = expectObject<AcknowledgementView>(
+    await client.request('POST', path, body),
+    'by',
+  );
   return `${pluralize(firing, 'alert')} acknowledged by ${printable(by)} ${formatUntil(until)}\n${id}\n`;
 }
 

@@ -2,7 +2,7 @@ import type {
   AcknowledgementsResponse,
   AcknowledgementView,
 } from '../../contract/acknowledgements.ts';
-import { CLIENT_FLAGS, withClient } from '../api-client.ts';
+import { CLIENT_FLAGS, expectObject, withClient } from '../api-client.ts';
 import { defineCommand } from '../command.ts';
 import { FORMAT_FLAG } from '../common-flags.ts';
 import { jsonLine, labelPairs, pluralize, printable } from '../text.ts';
@@ -23,7 +23,10 @@ export const acks = defineCommand({
     const response = await withClient(flags, context, (client) => client.request('GET', path));
     if (flags.format === 'json') context.io.out(jsonLine(response));
     else {
-      const { acknowledgements } = response as AcknowledgementsResponse;
+      const { acknowledgements } = expectObject<AcknowledgementsResponse>(
+        response,
+        'acknowledgements',
+      );
       context.io.out(acknowledgements.map(formatEntry).join('') || 'No acknowledgements.\n');
     }
     return 0;

@@ -3,7 +3,7 @@ import { compareBytewise } from '../../base/compare.ts';
 import { AMTOOL_FLAGS } from '../amtool/flags.ts';
 import { filterParams, MATCHER_ARGS } from '../amtool/matchers.ts';
 import { type Columns, formatDate, formatTable } from '../amtool/table.ts';
-import { withClient } from '../api-client.ts';
+import { expectList, withClient } from '../api-client.ts';
 import { defineCommand } from '../command.ts';
 import { jsonLine } from '../text.ts';
 
@@ -43,9 +43,12 @@ export const alertQuery = defineCommand({
     for (const [name, value] of Object.entries({ active, silenced, inhibited, unprocessed }))
       query.set(name, String(value));
     if (receiver !== '') query.set('receiver', receiver);
-    const alerts = (await withClient(flags, context, (client) =>
-      client.request('GET', `/api/v2/alerts?${query.toString()}`),
-    )) as readonly Alert[];
+    const alerts = expectList<Alert>(
+      await withClient(flags, context, (client) =>
+        client.request('GET', `/api/v2/alerts?${query.toString()}`),
+      ),
+      'labels',
+    );
     if (flags.output === 'json') context.io.out(jsonLine(alerts));
     else {
       const sorted = alerts.toSorted((a, b) => Date.parse(a.startsAt) - Date.parse(b.startsAt));

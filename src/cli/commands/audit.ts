@@ -9,9 +9,20 @@ import { localTime } from '../times.ts';
 
 const AUDIT_LOG: ListResource<AuditEntry, AuditResponse> = {
   path: '/api/ext/v1/audit',
+  field: 'entries',
   toPage: ({ entries, next }) => ({ rows: entries, next }),
   toText: formatEntry,
-  csvColumns: ['time_utc', 'action', 'by', 'verified', 'address', 'target', 'before', 'after'],
+  csvColumns: [
+    'time_utc',
+    'action',
+    'by',
+    'verified',
+    'address',
+    'target',
+    'before',
+    'after',
+    'outcome',
+  ],
   toCsv: (entry) => [toCsvRow(entry)],
 };
 
@@ -44,9 +55,10 @@ export const audit = defineCommand({
 });
 
 function toCsvRow(entry: AuditEntry): CsvRow {
-  const { at, action, by, unverified, address = '', target, before, after } = entry;
+  const { at, action, by, unverified, address = '', target, before, after, outcome = '' } = entry;
+  const verified = unverified === true ? 'no' : 'yes';
   const states = [before, after].map((state) => (state === undefined ? '' : JSON.stringify(state)));
-  return [csvTime(at), action, by, unverified === true ? 'no' : 'yes', address, target, ...states];
+  return [csvTime(at), action, by, verified, address, target, ...states, outcome];
 }
 
 /** A summary line, then one line per changed field. */

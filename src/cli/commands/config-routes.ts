@@ -9,7 +9,7 @@ import { traceRoutes } from '../../routing/tree/trace.ts';
 import { AMTOOL_FLAGS } from '../amtool/flags.ts';
 import { parsePairs } from '../amtool/matchers.ts';
 import { formatRouteTree, type RouteLine } from '../amtool/route-tree.ts';
-import { withClient } from '../api-client.ts';
+import { expectObject, withClient } from '../api-client.ts';
 import { defineCommand, type Flags, type FlagValues } from '../command.ts';
 import { envToExpand, EXPAND_ENV_FLAG } from '../common-flags.ts';
 import { expandLists } from '../matcher-args.ts';
@@ -30,7 +30,10 @@ export const configRoutesShow = defineCommand({
     const root =
       (await readRouteTree(flags))?.root ??
       (await withClient(flags, context, async (client) => {
-        return ((await client.request('GET', '/api/ext/v1/routes')) as RoutesResponse).root;
+        return expectObject<RoutesResponse>(
+          await client.request('GET', '/api/ext/v1/routes'),
+          'root',
+        ).root;
       }));
     context.io.out(formatRouteTree('Routing tree', linesOf(root, 0)));
     return 0;
@@ -56,9 +59,12 @@ export const configRoutesTest = defineCommand({
     const tree = await readRouteTree(flags);
     const { steps } =
       tree === undefined
-        ? ((await withClient(flags, context, (client) =>
-            client.request('POST', '/api/ext/v1/explain', { labels }),
-          )) as ExplainResponse)
+        ? expectObject<ExplainResponse>(
+            await withClient(flags, context, (client) =>
+              client.request('POST', '/api/ext/v1/explain', { labels }),
+            ),
+            'steps',
+          )
         : traceRoutes(tree, LabelSet.of(labels));
     const matching = steps.filter(({ result }) => result !== 'refused');
     if (flags.tree) {

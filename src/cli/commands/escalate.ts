@@ -1,7 +1,7 @@
 import { CodedError } from '../../base/errors.ts';
 import { type EscalationPreview, MAX_ESCALATED_ALERTS } from '../../contract/incident-actions.ts';
 import { recipientName } from '../../contract/recipient-names.ts';
-import { CLIENT_FLAGS, withClient } from '../api-client.ts';
+import { CLIENT_FLAGS, expectObject, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { currentUser } from '../current-user.ts';
 import { alertFilters, matchingFingerprints } from '../matching-alerts.ts';
@@ -50,10 +50,13 @@ export const escalate = defineCommand({
         await confirm(flags.preview);
         return 'Escalated as previewed.\n';
       }
-      const preview = (await client.request('POST', `${PATH}/preview`, {
-        alerts,
-        by,
-      })) as EscalationPreview;
+      const preview = expectObject<EscalationPreview>(
+        await client.request('POST', `${PATH}/preview`, {
+          alerts,
+          by,
+        }),
+        'recipients',
+      );
       if (preview.recipients.length === 0)
         throw new CodedError(
           'conflict',

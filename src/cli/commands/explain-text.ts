@@ -1,3 +1,4 @@
+import { withoutErrorPage } from '../../contract/error-page.ts';
 import type { AlertView } from '../../contract/alert-view.ts';
 import type { Labels, MuteView } from '../../contract/common.ts';
 import type {
@@ -141,6 +142,7 @@ function formatIntegration({
   nextRepeatAt,
   acknowledged,
   unconfirmed,
+  undelivered = 0,
   ...integration
 }: IntegrationStatus): string {
   const none = unconfirmed === true ? 'no confirmed notification' : 'never notified';
@@ -148,13 +150,14 @@ function formatIntegration({
   const failure =
     failing === undefined
       ? ''
-      : `; failing since ${localRfc3339(failing.since)}, ${failing.attempts} attempts: ${printable(failing.message)}`;
+      : `; failing since ${localRfc3339(failing.since)}, ${failing.attempts} attempts: ${printable(withoutErrorPage(failing.message))}`;
+  const missing = undelivered === 0 ? '' : `; ${pluralize(undelivered, 'alert')} not delivered`;
   const cause = acknowledged === true ? ' (all firing alerts are acknowledged)' : '';
   const when =
     pausedUntil === undefined ? 'next flush' : `paused until ${localRfc3339(pausedUntil)}, then`;
   const nextFlush = next === undefined ? '' : `; ${when}: ${NEXT_FLUSH[next] ?? next}${cause}`;
   const repeat = nextRepeatAt === undefined ? '' : `; next repeat at ${localRfc3339(nextRepeatAt)}`;
-  return `${printable(integrationName(integration))}: ${last}${failure}${nextFlush}${repeat}`;
+  return `${printable(integrationName(integration))}: ${last}${missing}${failure}${nextFlush}${repeat}`;
 }
 
 function formatEscalation({ unless, dueAt, alerts, ...recipient }: FollowUpView): string {
@@ -205,7 +208,7 @@ export function formatOutcome(
   const result =
     outcome === 'failed' && unknownAttempts !== undefined ? 'outcome unknown' : OUTCOMES[outcome];
   const detail = cause === 'none' ? '' : ` (${cause === 'held' ? HELD : cause})`;
-  return `${integrationName(integration)} ${result}${detail}${message === undefined ? '' : `: ${message}`}`;
+  return `${integrationName(integration)} ${result}${detail}${message === undefined ? '' : `: ${withoutErrorPage(message)}`}`;
 }
 
 /** Alerts enter an escalation group only by escalating. */

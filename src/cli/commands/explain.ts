@@ -9,11 +9,11 @@ import { LabelSet } from '../../labels/label-set.ts';
 import { RouteTree } from '../../routing/tree/route.ts';
 import { traceRoutes } from '../../routing/tree/trace.ts';
 import { expandMatcherArgs } from '../matcher-args.ts';
-import { CLIENT_FLAGS, withClient } from '../api-client.ts';
+import { CLIENT_FLAGS, expectObject, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { envToExpand, EXPAND_ENV_FLAG, FORMAT_FLAG } from '../common-flags.ts';
 import { jsonLine, printable } from '../text.ts';
-import { warnOfUnavailablePeers } from '../unavailable-peers.ts';
+import { warnOfMissingPeers } from '../unavailable-peers.ts';
 import { localRfc3339 } from '../times.ts';
 import {
   formatCandidates,
@@ -75,7 +75,10 @@ export const explain = defineCommand({
     const isExact = flags.exact || json || fingerprint !== '';
     const response = await withClient(flags, context, async (client) => {
       const request = async (each: ExplainRequest): Promise<ExplainResponse> =>
-        (await client.request('POST', '/api/ext/v1/explain', each)) as ExplainResponse;
+        expectObject<ExplainResponse>(
+          await client.request('POST', '/api/ext/v1/explain', each),
+          'steps',
+        );
       const first = await request(body);
       const [only, ...others] = isExact ? [] : meantAlerts(first);
       if (only === undefined || others.length > 0) return first;
@@ -86,11 +89,7 @@ export const explain = defineCommand({
     const format = isAmbiguous ? formatChoice : formatExplanation;
     const shown = flags.person === undefined ? response : forPerson(response, flags.person);
     context.io.out(json ? jsonLine(shown) : format(shown));
-    const { unavailablePeers = [], timeline } = response;
-    warnOfUnavailablePeers(
-      [...new Set([...unavailablePeers, ...(timeline?.unavailablePeers ?? [])])],
-      context.io,
-    );
+    warnOfMissingPeers([response, response.timeline ?? {}], context.io);
     return 0;
   },
 });

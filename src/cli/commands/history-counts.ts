@@ -2,13 +2,13 @@
 import type { ReviewPerson, ReviewResponse, ReviewRow } from '../../contract/review.ts';
 import { formatPromDuration } from '../../base/duration.ts';
 import { formatTable } from '../amtool/table.ts';
-import type { ApiClient } from '../api-client.ts';
+import { type ApiClient, expectObject } from '../api-client.ts';
 import { csvRow, csvHeader } from '../csv.ts';
 import type { CliIo } from '../io.ts';
 import type { ListRequest } from '../listing.ts';
 import { jsonLine } from '../text.ts';
 import { localTime } from '../times.ts';
-import { warnOfUnavailablePeers } from '../unavailable-peers.ts';
+import { warnOfMissingPeers } from '../unavailable-peers.ts';
 import { GAPS } from './timeline-text.ts';
 
 const GAP_CAUSES = {
@@ -35,7 +35,7 @@ export async function printCounts(
   const params = new URLSearchParams(query);
   params.set('limit', String(Math.min(limit, Number.MAX_SAFE_INTEGER)));
   const path = `/api/ext/v1/history/review?${params.toString()}`;
-  const review = (await client.request('GET', path)) as ReviewResponse;
+  const review = expectObject<ReviewResponse>(await client.request('GET', path), 'rows');
   const { from, to, timeZone, rows, rowCount } = review;
   const names = [...new Set(query.getAll('countBy'))];
   io.err(`From ${localTime(from)} to ${localTime(to)}; working hours in ${timeZone}.\n`);
@@ -103,5 +103,5 @@ function warnIfIncomplete(review: ReviewResponse, io: CliIo): void {
   }
   if (review.acknowledgementsIncomplete === true)
     io.err('Warning: the alerts of some acknowledgements are unknown and not counted.\n');
-  warnOfUnavailablePeers(review.unavailablePeers ?? [], io);
+  warnOfMissingPeers([review], io);
 }

@@ -93,13 +93,14 @@ describe('tocsin history', () => {
     const { out } = await run('history', ['--format=csv'], [one]);
     const [header, muted, failed, end] = out.split('\r\n');
     expect(header).toBe(
-      '\ufefftime_utc,receiver,group,outcome,integration,reason,firing,resolved,alerts,message',
+      '\ufefftime_utc,receiver,group,outcome,integration,reason,firing,resolved,alerts,message,ended_utc',
     );
     const start = `"2026-03-01 02:00:04","'=cmd|1","{team=""db""}"`;
+    const ended = '"2026-03-01 02:00:04"';
     const alerts = '"{alertname=""DiskFull"", path=""a\\""b""} and 1 more"';
-    expect(muted).toBe(`${start},"muted","","silence s1 s2",1,0,${alerts},"Zoë: OPS-12"`);
+    expect(muted).toBe(`${start},"muted","","silence s1 s2",1,0,${alerts},"Zoë: OPS-12",${ended}`);
     expect(failed).toBe(
-      `${start},"failed","webhook[0]","first notification",2,0,${alerts},"'@all =1+1, ""no"""`,
+      `${start},"failed","webhook[0]","first notification",2,0,${alerts},"'@all =1+1, ""no""",${ended}`,
     );
     expect(end).toBe('');
   });
@@ -116,10 +117,10 @@ describe('tocsin history', () => {
     expect(queries).toEqual(['?limit=2', '?limit=1&before=7', '?limit=1&before=6']);
   });
 
-  it('shows the end of a flush, by which the history is ordered', async () => {
+  it('shows the end of a flush, by which the history is ordered, and its start', async () => {
     const endedAt = '2026-03-01T05:06:07.000Z';
     const { out } = await run('history', [], [{ flushes: [{ ...FLUSH, endedAt }], kept: KEPT }]);
-    expect(out.split('  ')[0]).toBe(localTime(endedAt));
+    expect(out.split('  ')[0]).toBe(`${localTime(endedAt)} (started ${localTime(FLUSH.at)})`);
   });
 
   it('filters by time, matchers, receiver and outcomes', async () => {

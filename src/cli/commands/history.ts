@@ -137,6 +137,7 @@ function warnIfUnknown(
 
 const FLUSHES: ListResource<FlushView, HistoryResponse> = {
   path: '/api/ext/v1/history',
+  field: 'flushes',
   toPage: ({ flushes, next }) => ({ rows: flushes, next }),
   toText: formatFlush,
   csvColumns: [
@@ -150,12 +151,14 @@ const FLUSHES: ListResource<FlushView, HistoryResponse> = {
     'resolved',
     'alerts',
     'message',
+    'ended_utc',
   ],
   toCsv: flushToCsv,
 };
 
 const ALERTS: ListResource<PastAlert, PastAlertsResponse> = {
   path: '/api/ext/v1/history/alerts',
+  field: 'alerts',
   toPage: ({ alerts, next }) => ({ rows: alerts, next }),
   toText: ({ startsAt, endsAt, labels, annotations }) => {
     const until = endsAt === undefined ? 'firing' : `until ${localTime(endsAt)}`;
@@ -176,13 +179,15 @@ const ALERTS: ListResource<PastAlert, PastAlertsResponse> = {
 /** A summary line, a line of outcomes, then one line per alert. The time is the one that the history is ordered by. */
 function formatFlush(flush: FlushView): string {
   const { at, endedAt, repeats, repeatedAt, receiver, groupLabels, muted, integrations } = flush;
-  const repeated = repeats === undefined ? '' : ` (${repeats + 1} times since ${localTime(at)})`;
+  const [start, end] = [localTime(at), localTime(repeatedAt ?? endedAt)];
+  const times = repeats === undefined ? 'started' : `${repeats + 1} times since`;
+  const since = repeats === undefined && start === end ? '' : ` (${times} ${start})`;
   const outcomes = [
     ...muted.map(formatFlushMute),
     ...integrations.map((each) => formatOutcome(each, flush.escalation)),
   ].join('; ');
   return [
-    `${localTime(repeatedAt ?? endedAt)}${repeated}  ${printable(flush.via ?? receiver)}  ${printable(formatLabels(groupLabels))}: ${flush.firing} firing, ${flush.resolved} resolved`,
+    `${end}${since}  ${printable(flush.via ?? receiver)}  ${printable(formatLabels(groupLabels))}: ${flush.firing} firing, ${flush.resolved} resolved`,
     `  ${printable(outcomes || 'no integrations to notify')}`,
     ...flush.alerts.map(formatAlertLine),
     ...(omittedAlerts(flush) > 0 ? [`    and ${omittedAlerts(flush)} more`] : []),
@@ -207,13 +212,14 @@ function omittedAlerts({ firing, resolved, alerts }: FlushView): number {
 function flushToCsv(flush: FlushView): readonly CsvRow[] {
   const { receiver, groupLabels, firing, resolved, alerts, muted, integrations } = flush;
   const start = [csvTime(flush.at), flush.via ?? receiver, formatLabels(groupLabels)];
+  const end = csvTime(flush.repeatedAt ?? flush.endedAt);
   const shown = alerts.map(({ labels }) => formatLabels(labels)).join(' ');
   const alertList = omittedAlerts(flush) > 0 ? `${shown} and ${omittedAlerts(flush)} more` : shown;
   return [
     ...muted.map(({ by, ids, names = [], alerts: count }) => {
       const reason = `${by.replaceAll('_', ' ')} ${ids.join(' ')}`;
       const message = names.filter((name) => name !== '').join('; ');
-      return [...start, 'muted', '', reason, count, 0, alertList, message];
+      return [...start, 'muted', '', reason, count, 0, alertList, message, end];
     }),
     ...integrations.map(({ kind, reason, message, warning, ...target }) => {
       // Hand-written integrations keep the name that scripts know.
@@ -222,7 +228,7 @@ function flushToCsv(flush: FlushView): readonly CsvRow[] {
           ? `${target.integration}[${target.index}]`
           : integrationName(target);
       const outcome = [kind, name, reason === 'none' ? '' : reason];
-      return [...start, ...outcome, firing, resolved, alertList, message ?? warning ?? ''];
+      return [...start, ...outcome, firing, resolved, alertList, message ?? warning ?? '', end];
     }),
   ];
 }

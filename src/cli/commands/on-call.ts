@@ -16,7 +16,13 @@ import { toTimestamp } from '../../base/time-format.ts';
 import { localTimeOf, timestampOf } from '../../base/zones/local-time.ts';
 import type { Location } from '../../base/zones/location.ts';
 import { databaseZone } from '../../base/zones/zones.ts';
-import { type ApiClient, CLIENT_FLAGS, NOT_FOUND, withClient } from '../api-client.ts';
+import {
+  type ApiClient,
+  CLIENT_FLAGS,
+  expectObject,
+  NOT_FOUND,
+  withClient,
+} from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { FORMAT_FLAG } from '../common-flags.ts';
 import { currentUser } from '../current-user.ts';
@@ -71,9 +77,14 @@ export const onCallShow = defineCommand({
     const response = await withClient(flags, context, (client) => client.request('GET', path));
     if (flags.format === 'json') context.io.out(jsonLine(response));
     else if (name !== undefined)
-      context.io.out((response as ShiftsResponse).shifts.map(formatShift).join(''));
+      context.io.out(
+        expectObject<ShiftsResponse>(response, 'shifts').shifts.map(formatShift).join(''),
+      );
     else {
-      const { schedules, orphanedOverrides = [] } = response as SchedulesResponse;
+      const { schedules, orphanedOverrides = [] } = expectObject<SchedulesResponse>(
+        response,
+        'schedules',
+      );
       context.io.out(schedules.map(formatSchedule).join('') || 'No schedules.\n');
       context.io.out(formatOrphans(orphanedOverrides));
     }
@@ -112,7 +123,10 @@ export const onCallOverride = defineCommand({
         createdBy: flags.by ?? currentUser(),
         comment: flags.comment ?? '',
       };
-      const override = (await client.request('PUT', path, body)) as OverrideResponse;
+      const override = expectObject<OverrideResponse>(
+        await client.request('PUT', path, body),
+        'member',
+      );
       context.io.out(
         `${formatSaved(name, override, zone)}${formatEffect(override)}${override.id}\n`,
       );
@@ -160,7 +174,10 @@ export const onCallSwap = defineCommand({
         createdBy: flags.by ?? currentUser(),
         comment: flags.comment ?? '',
       };
-      const { overrides, ...effect } = (await client.request('PUT', path, body)) as SwapResponse;
+      const { overrides, ...effect } = expectObject<SwapResponse>(
+        await client.request('PUT', path, body),
+        'overrides',
+      );
       if (overrides.length === 0) context.io.out('Earlier swap deleted.\n');
       for (const override of overrides) context.io.out(formatSaved(name, override, zone));
       context.io.out(formatEffect(effect));
@@ -199,7 +216,10 @@ export const onCallAbsence = defineCommand({
     const id = flags.id ?? randomUUID();
     const path = `/api/ext/v1/absences/${encodeId(id)}`;
     await withClient(flags, context, async (client) => {
-      const { schedules } = (await client.request('GET', PATH)) as SchedulesResponse;
+      const { schedules } = expectObject<SchedulesResponse>(
+        await client.request('GET', PATH),
+        'schedules',
+      );
       const own = schedules.find(({ members, namedPeople = [] }) =>
         [...members, ...namedPeople].includes(person),
       );
@@ -210,7 +230,10 @@ export const onCallAbsence = defineCommand({
         createdBy: flags.by ?? currentUser(),
         comment: flags.comment ?? '',
       };
-      const absence = (await client.request('PUT', path, body)) as AbsenceResponse;
+      const absence = expectObject<AbsenceResponse>(
+        await client.request('PUT', path, body),
+        'overrides',
+      );
       for (const override of absence.overrides) {
         const schedule = schedules.find(({ name }) => name === override.schedule);
         context.io.out(formatSaved(override.schedule, override, zoneOf(schedule)));
@@ -257,7 +280,10 @@ function encodeId(id: string): string {
 }
 
 async function fetchZone(client: ApiClient, name: string): Promise<Location> {
-  const { schedules } = (await client.request('GET', PATH)) as SchedulesResponse;
+  const { schedules } = expectObject<SchedulesResponse>(
+    await client.request('GET', PATH),
+    'schedules',
+  );
   return zoneOf(schedules.find((each) => each.name === name));
 }
 
@@ -275,8 +301,10 @@ async function findShift(
 ): Promise<SwapRequest['first']> {
   const list = async (fromMs: number): Promise<ShiftsResponse['shifts']> => {
     const query = `from=${toTimestamp(fromMs)}&to=${toTimestamp(fromMs + SEARCH_DAYS * DAY_MS)}`;
-    return ((await client.request('GET', `${pathOf(name)}/shifts?${query}`)) as ShiftsResponse)
-      .shifts;
+    return expectObject<ShiftsResponse>(
+      await client.request('GET', `${pathOf(name)}/shifts?${query}`),
+      'shifts',
+    ).shifts;
   };
   const shifts = await list(atMs);
   const shift = shifts.find((each) => each.member === member);

@@ -3,7 +3,7 @@ import { CodedError } from '../../base/errors.ts';
 import type { PagePreview, PageResponse } from '../../contract/incident-actions.ts';
 import { recipientName } from '../../contract/recipient-names.ts';
 import type { Recipient } from '../../contract/recipients.ts';
-import { CLIENT_FLAGS, withClient } from '../api-client.ts';
+import { CLIENT_FLAGS, expectObject, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { currentUser } from '../current-user.ts';
 import { printable } from '../text.ts';
@@ -48,12 +48,17 @@ export const page = defineCommand({
         return 'Resolved.\n';
       }
       if (isDryRun)
-        return formatPreview((await client.request('GET', `${path}/preview`)) as PagePreview);
-      const { fingerprint, recipients } = (await client.request('POST', path, {
-        id,
-        message,
-        by,
-      })) as PageResponse;
+        return formatPreview(
+          expectObject<PagePreview>(await client.request('GET', `${path}/preview`), 'recipients'),
+        );
+      const { fingerprint, recipients } = expectObject<PageResponse>(
+        await client.request('POST', path, {
+          id,
+          message,
+          by,
+        }),
+        'recipients',
+      );
       return `${recipients.length === 0 ? 'This page already exists' : `Paging ${namesOf(recipients)}`}.\n${fingerprint}\n`;
     });
     context.io.out(output);

@@ -1,4 +1,5 @@
-import { CLIENT_FLAGS, responseError, withClient } from '../api-client.ts';
+import { withoutErrorPage } from '../../contract/error-page.ts';
+import { CLIENT_FLAGS, expectObject, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { printable } from '../text.ts';
 
@@ -32,10 +33,12 @@ export const receiversTest = defineCommand({
     const prefix = (flags['web.route-prefix'] ?? '').split('/').filter((part) => part !== '');
     const path = ['', ...prefix, 'api/ext/v1/receivers', encodeURIComponent(name), 'test'];
     const query = flags.method === undefined ? '' : `?method=${encodeURIComponent(flags.method)}`;
-    const { integrations: results } = (await withClient(flags, context, (client) =>
-      client.request('POST', path.join('/') + query),
-    )) as { readonly integrations?: readonly TestResult[] };
-    if (results === undefined) throw responseError(200);
+    const { integrations: results } = expectObject<{
+      readonly integrations: readonly TestResult[];
+    }>(
+      await withClient(flags, context, (client) => client.request('POST', path.join('/') + query)),
+      'integrations',
+    );
     const empty = 'The receiver has no integrations; nothing was sent.\n';
     context.io.out(results.map(formatResult).join('') || empty);
     return results.every(({ status }) => status === 'sent') ? 0 : 1;
@@ -45,8 +48,13 @@ export const receiversTest = defineCommand({
 /** `webhook[0]  sent  12 ms  200: ok`, with any error on the next line. */
 function formatResult(result: TestResult): string {
   const { method, kind, index, status, latencyMs, message, response } = result;
-  const columns = [`${kind}[${index}]`, status, `${latencyMs} ms`, printable(response)];
+  const columns = [
+    `${kind}[${index}]`,
+    status,
+    `${latencyMs} ms`,
+    printable(withoutErrorPage(response)),
+  ];
   if (method !== undefined) columns.unshift(printable(method));
-  const error = message === '' ? '' : `    ${printable(message)}\n`;
+  const error = message === '' ? '' : `    ${printable(withoutErrorPage(message))}\n`;
   return `${columns.join('  ').trimEnd()}\n${error}`;
 }

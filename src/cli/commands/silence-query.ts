@@ -2,7 +2,7 @@ import { parseGoDuration, parsePromDuration } from '../../base/duration.ts';
 import { AMTOOL_FLAGS } from '../amtool/flags.ts';
 import { filterParams, MATCHER_ARGS } from '../amtool/matchers.ts';
 import { formatSilences, QUIET_FLAG, type Silence } from '../amtool/silence.ts';
-import { withClient } from '../api-client.ts';
+import { expectList, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 
 /** `tocsin silence query`. */
@@ -27,9 +27,12 @@ export const silenceQuery = defineCommand({
     const { expired, 'created-by': author = '', id = '' } = flags;
     const withinMs = parseWithin(flags.within ?? '0');
     const query = new URLSearchParams(filterParams(args)).toString();
-    const all = (await withClient(flags, context, (client) =>
-      client.request('GET', `/api/v2/silences?${query}`),
-    )) as readonly Silence[];
+    const all = expectList<Silence>(
+      await withClient(flags, context, (client) =>
+        client.request('GET', `/api/v2/silences?${query}`),
+      ),
+      'matchers',
+    );
     const silences = all.filter(
       (silence) =>
         (silence.status.state === 'expired') === expired &&

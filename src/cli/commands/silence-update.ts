@@ -6,7 +6,7 @@ import {
   QUIET_FLAG,
   type Silence,
 } from '../amtool/silence.ts';
-import { withClient } from '../api-client.ts';
+import { expectObject, withClient } from '../api-client.ts';
 import { defineCommand } from '../command.ts';
 
 /** Undefined keeps the silence's value. */
@@ -48,7 +48,10 @@ export const silenceUpdate = defineCommand({
       await withClient(flags, context, async (client) => {
         for (const id of ids) {
           const path = `/api/v2/silence/${encodeURIComponent(id)}`;
-          const silence = withChanges((await client.request('GET', path)) as Silence, changes);
+          const silence = withChanges(
+            expectObject<Silence>(await client.request('GET', path), 'matchers'),
+            changes,
+          );
           updated.push({ ...silence, id: await postSilence(client, silence) });
         }
       });

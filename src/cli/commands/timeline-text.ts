@@ -1,3 +1,4 @@
+import { withoutErrorPage } from '../../contract/error-page.ts';
 import { type CallOutcome, isUndeliveredCall } from '../../contract/call-outcomes.ts';
 import type { EscalationCause } from '../../contract/history.ts';
 import type {
@@ -54,10 +55,18 @@ const CAUSES: Readonly<
 
 /** Whether a receiver was notified, such as `not notified: delivery failed: status 503`. */
 export function formatDelivery(delivery: ReceiverDelivery): string {
-  const { state, error, muted, call } = delivery;
+  const { state, error, groupError, pausedUntil, muted, call } = delivery;
   const notes = [
     ...(call === undefined || isUndeliveredCall(call) ? [] : [`call ${CALLS[call]}`]),
-    ...(error === undefined || state === 'failed' ? [] : [`last error: ${error}`]),
+    ...(error === undefined || state === 'failed'
+      ? []
+      : [`last error: ${withoutErrorPage(error)}`]),
+    ...(groupError === undefined
+      ? []
+      : [`the group's last notification failed: ${withoutErrorPage(groupError)}`]),
+    ...(pausedUntil === undefined
+      ? []
+      : [`paused by the service until ${localRfc3339(pausedUntil)}`]),
     ...(muted === undefined || state === 'muted' ? [] : [formatMute(muted)]),
   ];
   return printable([formatState(delivery), ...notes].join('; '));
@@ -78,10 +87,11 @@ function formatState(delivery: ReceiverDelivery): string {
     case 'resolved only':
       return `notified only of the resolution${at}`;
     case 'failed':
-      return `not notified: delivery failed: ${error}`;
+      return `not notified: delivery failed: ${withoutErrorPage(error)}`;
     case 'unknown':
       return `delivery unknown${reason || ': the service did not confirm it'}`;
     case 'pending':
+      if (delivery.pausedUntil !== undefined) return 'not notified yet';
       return dueAt === undefined
         ? 'being notified'
         : `will be notified at the next group flush, ${localRfc3339(dueAt)}`;
@@ -171,7 +181,10 @@ function formatAttempts(event: TimelineEvent): string {
   const noun = kind === 'sent' || kind === 'omitted' ? 'notification' : 'attempt';
   const until = lastAt === undefined ? '' : ` until ${localRfc3339(lastAt)}`;
   const run = count > 1 ? `, ${pluralize(count, noun)}${until}` : '';
-  const detail = kind === 'omitted' ? 'exceeds max_alerts or a size limit' : (error ?? warning);
+  const detail =
+    kind === 'omitted'
+      ? 'exceeds max_alerts or a size limit'
+      : ((error && withoutErrorPage(error)) ?? warning);
   const name = integrationName({ ...event, integration, index });
   return `${event.via ?? receiver}${event.person === undefined ? '/' : ': '}${name} ${outcome}${what}${run}${detail === undefined ? '' : `: ${detail}`}`;
 }
