@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { fc } from '../../base/testing/properties.ts';
-import { readHashQuery } from './hash-query.ts';
+import { readHashQuery, withLiteralPlus } from './hash-query.ts';
 import { queryString } from './http.ts';
 
 describe('the query of a hash URL', () => {
@@ -39,4 +39,16 @@ describe('the query of a hash URL', () => {
       { seed: 1 },
     );
   });
+});
+
+it.each([
+  [
+    '?filter=%7Bv%3D%22a+b%22%2C+w%3D%22c+d%22%7D',
+    '?filter=%7Bv%3D%22a%2Bb%22%2C+w%3D%22c%2Bd%22%7D',
+  ],
+  ['?filter={v="R&D+1"}&comment="a+b"', '?filter={v="R&D%2B1"}&comment="a+b"'],
+  ['?filter={v="a\\"+b",+w="c"}', '?filter={v="a\\"%2Bb",+w="c"}'],
+  ['?receiver=team+a', '?receiver=team+a'],
+])('escapes the plus signs in the quoted filter values of %s', (hash, escaped) => {
+  expect(withLiteralPlus(hash)).toBe(escaped);
 });

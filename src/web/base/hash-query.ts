@@ -41,3 +41,16 @@ function decode(text: string): string {
     });
   }
 }
+
+/** A quoted value of a `filter` parameter. Browsers escape the quotes of a link, so those prove nothing. */
+const QUOTED = /(%22|")(?:(?:%5C|\\)(?:%22|"|%5C|\\)|(?!%22)[^"])*(%22|")/gi;
+
+/**
+ * The hash with the plus signs in the quoted values of its filter escaped. Alertmanager keeps them, as in `v1.30.4+k3s1`,
+ * whereas `urlquery` writes a space as a plus.
+ */
+export function withLiteralPlus(hash: string): string {
+  return hash.replace(/(?<=[?&]filter=).*?(?=&\w+=|$)/g, (filter) =>
+    filter.replace(QUOTED, (value) => value.replaceAll('+', '%2B')),
+  );
+}

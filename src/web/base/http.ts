@@ -1,3 +1,4 @@
+import { withoutErrorPage } from '../../contract/error-page.ts';
 import { withoutJson } from './error-text.ts';
 import { currentPreferences } from './preferences.ts';
 
@@ -108,6 +109,9 @@ async function request(
     if (response.type === 'opaqueredirect')
       throw new ApiError(401, 'request redirected: reload the page to sign in again');
     if (!response.ok) throw new ApiError(response.status, await errorMessageOf(response));
+    // A proxy can respond with a sign-in or maintenance page, and status 200.
+    if (isHtml(response))
+      throw new ApiError(502, 'unexpected HTML response: check the proxy, or reload the page');
     return await response.text();
   } catch (error) {
     if (error instanceof ApiError || signal?.aborted === true) throw error;
@@ -118,12 +122,18 @@ async function request(
   }
 }
 
+function isHtml({ headers }: Response): boolean {
+  return headers.get('content-type')?.includes('html') === true;
+}
+
 function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** The API returns errors as a JSON string, as `{code, message}` or as plain text. */
+/** The API returns errors as a JSON string, as `{code, message}` or as plain text. A proxy returns HTML. */
 async function errorMessageOf(response: Response): Promise<string> {
+  const status = `HTTP ${response.status} ${response.statusText}`.trim();
+  if (isHtml(response)) return status;
   const text = (await response.text().catch(() => '')).trim();
   try {
     const body: unknown = JSON.parse(text);
@@ -132,7 +142,5 @@ async function errorMessageOf(response: Response): Promise<string> {
   } catch {
     // Not JSON: use the plain text.
   }
-  return text === ''
-    ? `${response.status} ${response.statusText}`.trim()
-    : withoutJson(text).slice(0, 2000);
+  return withoutJson(withoutErrorPage(text)).slice(0, 2000) || status;
 }
