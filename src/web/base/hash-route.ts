@@ -31,9 +31,9 @@ export function hrefOf(path: string, query: Query = {}): string {
  * Navigates synchronously. Browsers fire `hashchange` later, so keys pressed in between (`g a`,
  * then `/`) would go to the previous page. `replace` adds no history entry.
  */
-export function goTo(href: string, how: 'push' | 'replace' = 'push'): void {
+export function goTo(href: string, how: 'push' | 'replace' = 'push', state: unknown = null): void {
   if (href === window.location.hash) return;
-  if (how === 'push') window.history.pushState(null, '', href);
+  if (how === 'push') window.history.pushState(state, '', href);
   else window.history.replaceState(window.history.state, '', href);
   window.dispatchEvent(new HashChangeEvent('hashchange'));
 }

@@ -19,6 +19,8 @@ export const timelineTexts = {
   'delivery.no integrations': 'has no integrations, so nobody is notified',
   'delivery.would': 'would be notified',
   'delivery.lastError': 'Last error:',
+  'delivery.groupError': 'The last notification of its group failed:',
+  'delivery.paused': 'has not been notified yet',
   'delivery.lastCall': 'Last call: {outcome}',
   'call.queued': 'queued, no outcome reported',
   'call.failed': 'could not connect',

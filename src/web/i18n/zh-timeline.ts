@@ -21,6 +21,8 @@ export const timelineTexts: Readonly<Record<keyof typeof english, string>> = {
   'delivery.no integrations': '没有配置集成，不通知任何人',
   'delivery.would': '触发时会收到通知',
   'delivery.lastError': '最近的错误：',
+  'delivery.groupError': '该分组的上一次通知失败：',
+  'delivery.paused': '尚未收到通知',
   'delivery.lastCall': '最近一次呼叫：{outcome}',
   'call.queued': '已排队，尚无结果',
   'call.failed': '无法接通',

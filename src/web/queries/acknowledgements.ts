@@ -1,10 +1,4 @@
-import {
-  type UseMutationResult,
-  type UseQueryResult,
-  useMutation,
-  useQuery,
-  useQueryClient,
-} from '@tanstack/react-query';
+import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import type {
   AcknowledgementsResponse,
   AcknowledgementView,
@@ -12,8 +6,9 @@ import type {
   UpdateAcknowledgementRequest,
 } from '../../contract/acknowledgements.ts';
 import { getJson, postJson, sendDelete } from '../base/http.ts';
-import { settleEach } from '../base/settle-each.ts';
 import { EXT } from './client.ts';
+
+const PATH = `${EXT}/acknowledgements`;
 
 /** Oldest first. */
 export function useAcknowledgements(
@@ -21,59 +16,30 @@ export function useAcknowledgements(
 ): UseQueryResult<AcknowledgementsResponse> {
   return useQuery({
     queryKey: ['acknowledgements', state],
-    queryFn: ({ signal }) =>
-      getJson<AcknowledgementsResponse>(`${EXT}/acknowledgements`, { state }, signal),
+    queryFn: ({ signal }) => fetchAcknowledgements(state, signal),
   });
 }
 
-export type AcknowledgeVariables = Pick<
-  AcknowledgeRequest,
-  'alerts' | 'startedBy' | 'by' | 'comment' | 'forMs' | 'includeNew'
->;
-
-/** Creates one acknowledgement per request. The mutation never fails: each result may be an error. */
-export function useAcknowledge(): UseMutationResult<
-  readonly (AcknowledgementView | Error)[],
-  never,
-  readonly AcknowledgeVariables[]
-> {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (requests: readonly AcknowledgeVariables[]) =>
-      settleEach(requests, (request) =>
-        postJson<AcknowledgementView>(`${EXT}/acknowledgements`, { ...request, via: 'page' }),
-      ),
-    // Awaited only after a success: an unreachable server would delay the error by more timeouts.
-    onSuccess: async (results) => {
-      const refetched = client.invalidateQueries();
-      if (!results.some((result) => result instanceof Error)) await refetched;
-    },
-  });
+export function fetchAcknowledgements(
+  state: AcknowledgementView['state'],
+  signal?: AbortSignal,
+): Promise<AcknowledgementsResponse> {
+  return getJson<AcknowledgementsResponse>(PATH, { state }, signal);
 }
 
-export function useUpdateAcknowledgement(
+export function acknowledge(request: AcknowledgeRequest): Promise<AcknowledgementView> {
+  return postJson<AcknowledgementView>(PATH, { ...request, via: 'page' });
+}
+
+export async function updateAcknowledgement(
   id: string,
-): UseMutationResult<AcknowledgementView, Error, UpdateAcknowledgementRequest> {
-  const client = useQueryClient();
-  const path = `${EXT}/acknowledgements/${encodeURIComponent(id)}/updates`;
-  return useMutation({
-    mutationFn: (request: UpdateAcknowledgementRequest) =>
-      postJson<AcknowledgementView>(path, { ...request, via: 'page' }),
-    onSuccess: () => client.invalidateQueries(),
-  });
+  request: UpdateAcknowledgementRequest,
+): Promise<void> {
+  await postJson(`${PATH}/${encodeURIComponent(id)}/updates`, { ...request, via: 'page' });
 }
 
 /** Withdraws an acknowledgement, or only the alert with the given fingerprint. */
-export function useUnacknowledge(id: string): UseMutationResult<void, Error, string | undefined> {
-  const client = useQueryClient();
-  const path = `${EXT}/acknowledgements/${encodeURIComponent(id)}`;
-  return useMutation({
-    mutationFn: async (fingerprint: string | undefined) => {
-      await sendDelete(fingerprint === undefined ? path : `${path}/alerts/${fingerprint}`);
-    },
-    // Not awaited: the refetch may unmount the caller, whose callbacks would then never run.
-    onSettled: () => {
-      void client.invalidateQueries();
-    },
-  });
+export function withdrawAcknowledgement(id: string, fingerprint?: string): Promise<void> {
+  const path = `${PATH}/${encodeURIComponent(id)}`;
+  return sendDelete(fingerprint === undefined ? path : `${path}/alerts/${fingerprint}`);
 }

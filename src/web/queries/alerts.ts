@@ -8,10 +8,10 @@ import type {
   LabelsResponse,
   LabelValuesResponse,
 } from '../../contract/alerts.ts';
-import type { HistoryResponse } from '../../contract/history.ts';
+import type { HistoryResponse, PastAlertsResponse } from '../../contract/history.ts';
 import type { Timeline } from '../../contract/timeline.ts';
 import { ApiError, getJson, type Query } from '../base/http.ts';
-import { formatMatcher } from '../base/matchers.ts';
+import { formatMatcher, type Matcher } from '../base/matchers.ts';
 import { EXT } from './client.ts';
 
 /** An alert filter, as API query parameters. */
@@ -156,6 +156,17 @@ export async function firstUnacknowledgedGroups(
   const acknowledged = listing.acknowledged ?? false;
   const query = { ...listingQuery({ ...listing, acknowledged }), limit, alerts: ALERTS_WITH_GROUP };
   return (await getJson<AlertsResponse>(`${EXT}/alerts`, query)).page;
+}
+
+/** Whether a firing alert or one in the history matches. False if that is unknown. */
+export async function hasEverMatched(matchers: readonly Matcher[]): Promise<boolean> {
+  const query = { filter: matchers.map(formatMatcher), limit: 1 };
+  try {
+    if ((await getJson<AlertsResponse>(`${EXT}/alerts`, query)).alerts > 0) return true;
+    return (await getJson<PastAlertsResponse>(`${EXT}/history/alerts`, query)).alerts.length > 0;
+  } catch {
+    return false;
+  }
 }
 
 /** A page of the alerts of one group. */

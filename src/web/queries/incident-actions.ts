@@ -1,10 +1,4 @@
-import {
-  type UseMutationResult,
-  type UseQueryResult,
-  useMutation,
-  useQuery,
-  useQueryClient,
-} from '@tanstack/react-query';
+import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import type { AlertView } from '../../contract/alert-view.ts';
 import type {
   EscalateRequest,
@@ -13,6 +7,7 @@ import type {
   PageRequest,
   PageResponse,
 } from '../../contract/incident-actions.ts';
+import type { ResolveAlertRequest } from '../../contract/sources.ts';
 import { getJson, postJson } from '../base/http.ts';
 import { EXT } from './client.ts';
 import { useRefreshInterval } from './server.ts';
@@ -39,11 +34,17 @@ export function useEscalationPreview(
   });
 }
 
-/** Loads a preview for the given requester on demand, so that polling cannot change it while the user confirms it. */
-export function useLoadEscalationPreview({
-  fingerprint,
-}: AlertView): UseMutationResult<EscalationPreview, Error, string> {
-  return useMutation({ mutationFn: (by) => fetchEscalationPreview(fingerprint, by) });
+/** Loaded for each dialog and requester, and otherwise only on request, so that polling cannot change it. */
+export function useConfirmedEscalation(
+  { fingerprint }: AlertView,
+  by: string,
+): UseQueryResult<EscalationPreview> {
+  return useQuery({
+    queryKey: ['confirmed escalation', fingerprint, by],
+    gcTime: 0,
+    staleTime: 'static',
+    queryFn: ({ signal }) => fetchEscalationPreview(fingerprint, by, signal),
+  });
 }
 
 /** Loaded for each dialog, and again only after a submission, so that the recipients do not change unnoticed. */
@@ -56,21 +57,17 @@ export function usePagePreview(schedule: string): UseQueryResult<PagePreview> {
   });
 }
 
-export function useEscalate(): UseMutationResult<unknown, Error, EscalateRequest> {
-  return useAction(`${EXT}/escalations`);
+export async function escalate(request: EscalateRequest): Promise<void> {
+  await postJson(`${EXT}/escalations`, request);
 }
 
-export function usePageTeam(schedule: string): UseMutationResult<PageResponse, Error, PageRequest> {
-  return useAction(pagesPath(schedule));
+export function pageTeam(schedule: string, request: PageRequest): Promise<PageResponse> {
+  return postJson<PageResponse>(pagesPath(schedule), request);
 }
 
-function useAction<Result, Body>(path: string): UseMutationResult<Result, Error, Body> {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (body) => postJson<Result>(path, body),
-    // Not awaited: the refetch may unmount the caller, whose callbacks would then never run.
-    onSettled: () => {
-      void client.invalidateQueries();
-    },
-  });
+export async function resolveAlert(
+  fingerprint: string,
+  request: ResolveAlertRequest,
+): Promise<void> {
+  await postJson(`${EXT}/alerts/${fingerprint}/resolve`, request);
 }

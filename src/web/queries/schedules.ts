@@ -1,10 +1,4 @@
-import {
-  type UseMutationResult,
-  type UseQueryResult,
-  useMutation,
-  useQuery,
-  useQueryClient,
-} from '@tanstack/react-query';
+import { skipToken, type UseQueryResult, useQuery } from '@tanstack/react-query';
 import type {
   AbsenceRequest,
   FeedsResponse,
@@ -81,28 +75,32 @@ function changePath(change: ScheduleChange): string {
   return `${pathOf(change.schedule)}/${resource}/${id}`;
 }
 
-export function useChangePreview(change: ScheduleChange): UseQueryResult<OverridePreview> {
-  const path = changePath(change);
+/** Disabled without a change. */
+export function useChangePreview(
+  change: ScheduleChange | undefined,
+): UseQueryResult<OverridePreview> {
   return useQuery({
     queryKey: ['change-preview', change],
+    refetchInterval: useRefreshInterval(),
     gcTime: 0,
-    queryFn: ({ signal }) =>
-      change.kind === 'cancellation'
-        ? getJson<OverridePreview>(`${path}/cancellation`, {}, signal)
-        : postJson<OverridePreview>(`${path}/preview`, change.body, signal),
+    queryFn: change === undefined ? skipToken : ({ signal }) => fetchChangePreview(change, signal),
   });
 }
 
-export function useScheduleChange(): UseMutationResult<void, Error, ScheduleChange> {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (change) =>
-      change.kind === 'cancellation'
-        ? sendDelete(changePath(change))
-        : putJson(changePath(change), change.body),
-    // Not awaited: the refetch may unmount the caller, whose callbacks would then never run.
-    onSettled: () => {
-      void client.invalidateQueries({ queryKey: ['schedules'] });
-    },
-  });
+export function fetchChangePreview(
+  change: ScheduleChange,
+  signal?: AbortSignal,
+): Promise<OverridePreview> {
+  return change.kind === 'cancellation'
+    ? getJson<OverridePreview>(`${changePath(change)}/cancellation`, {}, signal)
+    : postJson<OverridePreview>(`${changePath(change)}/preview`, change.body, signal);
+}
+
+export function changeSchedule(
+  change: ScheduleChange,
+  author: Pick<OverrideRequest, 'createdBy' | 'comment'> = {},
+): Promise<void> {
+  return change.kind === 'cancellation'
+    ? sendDelete(changePath(change))
+    : putJson(changePath(change), { ...change.body, ...author });
 }

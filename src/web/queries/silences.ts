@@ -1,10 +1,9 @@
 import {
-  type UseMutationResult,
+  type InfiniteData,
+  type UseInfiniteQueryResult,
   type UseQueryResult,
-  useMutation,
-  useQueries,
+  useInfiniteQuery,
   useQuery,
-  useQueryClient,
 } from '@tanstack/react-query';
 import type { AuditEntry } from '../../contract/audit.ts';
 import type { PlannedSilencesResponse } from '../../contract/planned-silences.ts';
@@ -14,44 +13,40 @@ import type {
   PreviewRequest,
   SilenceDetail,
   SilencesResponse,
+  SilenceSort,
   SilenceState,
   SilenceView,
 } from '../../contract/silences.ts';
-import { getJson, postJson } from '../base/http.ts';
+import { getJson, postJson, type Query } from '../base/http.ts';
 import type { Matcher } from '../base/matchers.ts';
 import type { AlertSelection } from './alerts.ts';
 import { EXT } from './client.ts';
 
 export interface SilenceListing {
   readonly state: SilenceState;
-  readonly search: string;
+  readonly search: string | undefined;
   /** Matchers, as text, that a silence must have. */
-  readonly filters: readonly string[];
+  readonly filter: readonly string[];
+  readonly sort: SilenceSort | undefined;
 }
 
-export const SILENCES_PER_PAGE = 100;
+const SILENCES_PER_PAGE = 100;
 
 export function useSilencePages(
-  { state, search, filters }: SilenceListing,
-  pages: readonly number[],
-): readonly UseQueryResult<SilencesResponse>[] {
-  return useQueries({
-    queries: pages.map((page) => ({
-      queryKey: ['silences', state, search, filters, page],
-      queryFn: ({ signal }: { signal: AbortSignal }) =>
-        getJson<SilencesResponse>(
-          `${EXT}/silences`,
-          {
-            state,
-            search: search === '' ? undefined : search,
-            filter: filters,
-            limit: SILENCES_PER_PAGE,
-            offset: page * SILENCES_PER_PAGE,
-          },
-          signal,
-        ),
-    })),
+  listing: SilenceListing,
+): UseInfiniteQueryResult<InfiniteData<SilencesResponse>> {
+  return useInfiniteQuery({
+    queryKey: ['silences', listing],
+    initialPageParam: 0,
+    queryFn: ({ pageParam: offset, signal }) =>
+      fetchSilences({ ...listing, offset, limit: SILENCES_PER_PAGE }, signal),
+    getNextPageParam: ({ counts, offset }) =>
+      offset + SILENCES_PER_PAGE < counts[listing.state] ? offset + SILENCES_PER_PAGE : undefined,
   });
+}
+
+export function fetchSilences(query: Query, signal?: AbortSignal): Promise<SilencesResponse> {
+  return getJson<SilencesResponse>(`${EXT}/silences`, query, signal);
 }
 
 /**
@@ -71,15 +66,16 @@ export function useSilence(id: string): UseQueryResult<SilenceView | null> {
   return useQuery({
     queryKey: ['silences', 'one', id],
     enabled: id !== '',
-    queryFn: async ({ signal }) => {
-      const { page } = await getJson<SilencesResponse>(
-        `${EXT}/silences`,
-        { search: id, limit: 10 },
-        signal,
-      );
-      return page.find((silence) => silence.id === id) ?? null;
-    },
+    queryFn: ({ signal }) => fetchSilence(id, signal),
+    // Another silence must not appear, least of all in a form.
+    placeholderData: () => undefined,
   });
+}
+
+/** Null if the silence does not exist. */
+export async function fetchSilence(id: string, signal?: AbortSignal): Promise<SilenceView | null> {
+  const { page } = await fetchSilences({ search: id, limit: 10 }, signal);
+  return page.find((silence) => silence.id === id) ?? null;
 }
 
 /** The audit log of a silence, newest first. */
@@ -114,8 +110,15 @@ export function usePreview(
   return useQuery({
     queryKey: ['alerts', 'preview', request],
     enabled: matchers.length > 0,
-    queryFn: ({ signal }) => postJson<PreviewResponse>(`${EXT}/silences/preview`, request, signal),
+    queryFn: ({ signal }) => fetchPreview(request, signal),
   });
+}
+
+export function fetchPreview(
+  request: PreviewRequest,
+  signal?: AbortSignal,
+): Promise<PreviewResponse> {
+  return postJson<PreviewResponse>(`${EXT}/silences/preview`, request, signal);
 }
 
 /** A new silence, or an update if `id` is set. */
@@ -132,40 +135,24 @@ export interface SilenceDraft {
 /**
  * Creates or updates a silence and returns its ID, which is new if the update replaced the silence.
  */
-export function useSaveSilence(): UseMutationResult<string, Error, SilenceDraft> {
-  const refresh = useRefresh();
-  return useMutation({
-    mutationFn: async ({ matchers, ...draft }: SilenceDraft) => {
-      const body = {
-        ...draft,
-        matchers: matchers.map(({ name, operator, value }) => ({
-          name,
-          value,
-          isRegex: operator.endsWith('~'),
-          isEqual: operator.startsWith('='),
-        })),
-      };
-      return (await postJson<{ silenceID: string }>('api/v2/silences', body)).silenceID;
-    },
-    onSuccess: refresh,
-  });
+export async function saveSilence({ matchers, ...draft }: SilenceDraft): Promise<string> {
+  const body = {
+    ...draft,
+    matchers: matchers.map(({ name, operator, value }) => ({
+      name,
+      value,
+      isRegex: operator.endsWith('~'),
+      isEqual: operator.startsWith('='),
+    })),
+  };
+  return (await postJson<{ silenceID: string }>('api/v2/silences', body)).silenceID;
 }
 
-/** The response has a result for each silence. */
-export function useExpireSilences(): UseMutationResult<ExpireResponse, Error, readonly string[]> {
-  const refresh = useRefresh();
-  return useMutation({
-    mutationFn: (ids: readonly string[]) =>
-      postJson<ExpireResponse>(`${EXT}/silences/expire`, { ids }),
-    // Not awaited: the refetch may unmount the caller, whose callbacks would then never run.
-    onSuccess: () => {
-      void refresh();
-    },
-  });
-}
-
-/** Invalidates all queries, since a silence can affect any of them. */
-function useRefresh(): () => Promise<void> {
-  const client = useQueryClient();
-  return () => client.invalidateQueries();
+/** @throws Error that names the silences that could not be expired */
+export async function expireSilences(ids: readonly string[]): Promise<void> {
+  const { silences } = await postJson<ExpireResponse>(`${EXT}/silences/expire`, { ids });
+  const errors = silences
+    .filter(({ outcome }) => outcome !== 'expired')
+    .map(({ id, outcome, message = outcome }) => `${id}: ${message}`);
+  if (errors.length > 0) throw new Error(errors.join('; '));
 }

@@ -5,8 +5,9 @@ import { alertsOfReceiverHref } from '../alerts/alerts-url.ts';
 import { useNow } from '../base/now.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { formatDuration } from '../base/time.ts';
-import { useLanguage, useT } from '../i18n/i18n.tsx';
+import { type Translate, useLanguage, useT } from '../i18n/i18n.tsx';
 import { useReceiversHealth } from '../queries/server.ts';
+import { failureReason } from '../ui/failure-reason.ts';
 import { Icon } from '../ui/icons.tsx';
 
 /** Banner for failing integrations: details of the worst one, and a count of the others. */
@@ -23,15 +24,16 @@ export function FailingReceivers(): ReactElement | null {
     <div className="banner" role="alert" aria-relevant="additions">
       <Icon name="alert" />
       <span>
-        <Failing of={worst} />
-        <span className="wide-only"> · </span>
-        <a href={alertsOfReceiverHref(worst.receiver)}>{t('health.show')}</a>
+        <Failing of={worst} /> <a href={alertsOfReceiverHref(worst.receiver)}>{t('health.show')}</a>
         {others.length > 0 && (
           <>
-            <span className="wide-only"> · </span>
-            <a href="#/routes">{t('health.more', { n: others.length })}</a>
+            {' · '}
+            <a href="#/status">{t('health.more', { n: others.length })}</a>
           </>
         )}
+        <span className="banner-reason">
+          <FailingReason of={worst} />
+        </span>
       </span>
     </div>
   );
@@ -42,18 +44,35 @@ export function Failing({ of }: { readonly of: IntegrationHealthView }): ReactEl
   const t = useT();
   const language = useLanguage();
   const nowMs = useNow();
-  const { receiver, integration, index, failingSince = '', undelivered, undeliveredCritical } = of;
+  const { receiver, integration, index, failingSince = '' } = of;
   const name =
     of.person !== undefined
       ? `${receiver}: ${integrationName(of)}`
       : `${receiver} (${integration}${index === 0 ? '' : `[${index}]`})`;
   const time = formatDuration(Math.max(0, nowMs - Date.parse(failingSince)), language);
-  const isCritical = undeliveredCritical > 0;
-  const count = { n: isCritical ? undeliveredCritical : undelivered };
   return (
     <>
       <strong>{t('health.failing', { name: visibleText(name), time })}</strong>
-      {undelivered > 0 && ` · ${t(isCritical ? 'health.critical' : 'health.undelivered', count)}`}
+      {of.undelivered > 0 && ` · ${undeliveredText(of, t)}`}
     </>
   );
+}
+
+export function undeliveredText(
+  { undelivered: n, undeliveredCritical: critical }: IntegrationHealthView,
+  t: Translate,
+): string {
+  if (critical === n) return t('health.critical', { n });
+  return t(critical === 0 ? 'health.undelivered' : 'health.someCritical', { n, critical });
+}
+
+/** The last error or, if notifications only wait, what they wait for. */
+export function FailingReason({
+  of: { lastError, pausedUntil },
+}: {
+  readonly of: IntegrationHealthView;
+}): ReactElement {
+  const t = useT();
+  if (lastError !== undefined) return <>{visibleText(failureReason(lastError))}</>;
+  return <>{t(pausedUntil === undefined ? 'health.noResponse' : 'health.paused')}</>;
 }

@@ -13,6 +13,7 @@ const KEYS: readonly (readonly [keys: readonly string[], text: TextKey])[] = [
   [['Shift', 'x'], 'selection.all'],
   [['a'], 'help.acknowledge'],
   [['e'], 'help.explain'],
+  [['Ctrl', 'Enter'], 'help.submit'],
   [['Esc'], 'help.escape'],
   [['g', 'a'], 'help.alerts'],
   [['g', 'n'], 'help.notifications'],

@@ -1,10 +1,10 @@
 import { Suspense, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { ReactElement } from 'react';
-import { AcknowledgeDialog } from '../acknowledgements/acknowledge-dialog.tsx';
 import { useSavedViews } from '../alerts/saved-views.ts';
 import { goTo, parseHash, useHash, type HashRoute } from '../base/hash-route.ts';
 import { changePreferences, usePreferences } from '../base/preferences.ts';
 import { useConnection } from '../queries/live.tsx';
+import { DialogHost } from '../ui/dialog.tsx';
 import { Loading } from '../ui/states.tsx';
 import { ConnectionBanner } from './connection.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
@@ -12,6 +12,7 @@ import { FailingReceivers } from './failing-receivers.tsx';
 import { Header } from './header.tsx';
 import { HelpDialog } from './help.tsx';
 import { Page, usePreloadPages } from './pages.tsx';
+import { useResolvedLink } from './plus-links.ts';
 import { ReloadBanner } from './reload-banner.tsx';
 import { useShortcuts } from './shortcuts.ts';
 import { StorageBanner } from './storage-banner.tsx';
@@ -20,7 +21,9 @@ import { ToastContainer } from './toasts.tsx';
 
 /** The application frame around the current page. */
 export function Shell(): ReactElement {
-  const route = parseHash(useHash());
+  const hash = useHash();
+  const route = parseHash(hash);
+  const isResolved = useResolvedLink(hash);
   const [help, setHelp] = useState(false);
   const { zone } = usePreferences();
   const path = route.segments.join('/');
@@ -51,12 +54,12 @@ export function Shell(): ReactElement {
       <main className={isOld ? 'main main-old' : 'main'} id="main" tabIndex={-1}>
         <ErrorBoundary key={path}>
           <Suspense fallback={<Loading />}>
-            <Page route={route} />
+            {isResolved ? <Page route={route} /> : <Loading />}
           </Suspense>
         </ErrorBoundary>
       </main>
       <ToastContainer />
-      <AcknowledgeDialog />
+      <DialogHost path={path} />
       <HelpDialog opened={help} onClose={() => setHelp(false)} />
     </div>
   );

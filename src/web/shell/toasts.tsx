@@ -1,65 +1,69 @@
 import { useSyncExternalStore } from 'react';
 import type { ReactElement } from 'react';
+import { Store } from '../base/store.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 
 interface Toast {
-  readonly id: number;
+  readonly key: string;
   readonly kind: 'good' | 'bad';
   readonly text: string;
+  readonly onUndo?: () => void;
 }
 
 const SHOWN_MS = 6000;
+/** How long a toast offers to undo its change. */
+export const UNDO_MS = 15_000;
 
-class Toasts {
-  #all: readonly Toast[] = [];
-  #last = 0;
-  readonly #listeners = new Set<() => void>();
+const toasts = new Store<readonly Toast[]>([]);
 
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
-
-  readonly all = (): readonly Toast[] => this.#all;
-
-  add(kind: Toast['kind'], text: string): void {
-    const id = ++this.#last;
-    this.#set([...this.#all.slice(-3), { id, kind, text }]);
-    // Errors stay until dismissed.
-    if (kind === 'good') window.setTimeout(() => this.remove(id), SHOWN_MS);
-  }
-
-  remove(id: number): void {
-    this.#set(this.#all.filter((toast) => toast.id !== id));
-  }
-
-  #set(all: readonly Toast[]): void {
-    this.#all = all;
-    for (const listener of this.#listeners) listener();
-  }
+/** Replaces a toast with the same key, which defaults to the text. Errors stay until dismissed. */
+export function showToast(
+  kind: Toast['kind'],
+  text: string,
+  options: Partial<Pick<Toast, 'key' | 'onUndo'>> = {},
+): void {
+  const toast = { kind, text, key: text, ...options };
+  toasts.set([
+    ...toasts
+      .current()
+      .filter(({ key }) => key !== toast.key)
+      .slice(-3),
+    toast,
+  ]);
+  if (kind === 'good') window.setTimeout(() => remove(toast), toast.onUndo ? UNDO_MS : SHOWN_MS);
 }
 
-const toasts = new Toasts();
-
-export function showToast(kind: 'good' | 'bad', text: string): void {
-  toasts.add(kind, text);
+function remove(toast: Toast): void {
+  toasts.set(toasts.current().filter((each) => each !== toast));
 }
 
 export function ToastContainer(): ReactElement {
   const t = useT();
-  const all = useSyncExternalStore(toasts.subscribe, toasts.all);
+  const all = useSyncExternalStore(toasts.subscribe, toasts.current);
   return (
     <div className="toasts" role="status" aria-live="polite">
-      {all.map(({ id, kind, text }) => (
-        <div key={id} className={`toast toast-${kind}`}>
-          <Icon name={kind === 'good' ? 'check' : 'alert'} />
-          <span>{text}</span>
+      {all.map((toast) => (
+        <div key={toast.key} className={`toast toast-${toast.kind}`}>
+          <Icon name={toast.kind === 'good' ? 'check' : 'alert'} />
+          <span>{toast.text}</span>
+          {toast.onUndo && (
+            <button
+              type="button"
+              className="button button-small"
+              onClick={() => {
+                remove(toast);
+                toast.onUndo?.();
+              }}
+            >
+              {t('undo')}
+            </button>
+          )}
           <button
             type="button"
             className="icon-button"
             aria-label={t('close')}
-            onClick={() => toasts.remove(id)}
+            onClick={() => remove(toast)}
           >
             <Icon name="close" size={14} />
           </button>

@@ -83,7 +83,8 @@ function completionKey(
     readonly choose: (completion: Completion) => void;
   },
 ): void {
-  if (event.nativeEvent.isComposing) return;
+  // Ctrl+Enter submits the form.
+  if (event.nativeEvent.isComposing || event.ctrlKey || event.metaKey) return;
   const { text, completions, marked, shown } = props;
   const count = completions.length;
   const take = (): void => {

@@ -1,8 +1,44 @@
-import { useId, useLayoutEffect, useRef } from 'react';
+import {
+  createContext,
+  useContext,
+  useEffect,
+  useId,
+  useLayoutEffect,
+  useRef,
+  useSyncExternalStore,
+} from 'react';
 import type { ReactElement, ReactNode } from 'react';
 import { createPortal } from 'react-dom';
+import { Store } from '../base/store.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Icon } from './icons.tsx';
+
+const shown = new Store<{ readonly key: number; readonly dialog?: ReactElement }>({ key: 0 });
+const CloseContext = createContext((): void => undefined);
+
+/** Shows a dialog outside the component that opens it, so that it survives if its row scrolls away or is removed. */
+export function showDialog(dialog: ReactElement): void {
+  shown.set({ key: shown.current().key + 1, dialog });
+}
+
+/** Closes the enclosing dialog of `showDialog`, and never a later one. */
+export function useCloseDialog(): () => void {
+  return useContext(CloseContext);
+}
+
+/** Renders the dialog of `showDialog` until the `path` of the page changes. */
+export function DialogHost({ path }: { readonly path: string }): ReactElement {
+  const { key, dialog } = useSyncExternalStore(shown.subscribe, shown.current);
+  useEffect(() => () => shown.set({ key: shown.current().key }), [path]);
+  const close = (): void => {
+    if (shown.current().key === key) shown.set({ key });
+  };
+  return (
+    <CloseContext key={key} value={close}>
+      {dialog}
+    </CloseContext>
+  );
+}
 
 interface DialogProps {
   readonly opened: boolean;

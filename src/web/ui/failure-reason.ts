@@ -1,6 +1,8 @@
+import { withoutErrorPage } from '../../contract/error-page.ts';
 import { withoutJson } from '../base/error-text.ts';
 
-/** Strips the integration name and attempt count from an error; the UI shows those separately. */
+/** Strips the integration name and attempt count, which the UI shows separately, and the markup of a response. */
 export function failureReason(message: string): string {
-  return withoutJson(message.replace(/^.*?: notify retry canceled .*?after \d+ attempts: /su, ''));
+  const cause = message.replace(/^.*?: notify retry canceled .*?after \d+ attempts: /su, '');
+  return withoutJson(withoutErrorPage(cause));
 }

@@ -17,10 +17,11 @@ import { Icon } from './icons.tsx';
 interface MatcherInputProps {
   readonly label: string;
   readonly matchers: readonly Matcher[];
-  readonly onChange: (matchers: readonly Matcher[]) => void;
-  /** Search terms. With `onTexts`, input that is not a matcher becomes a search term. */
+  readonly onChange: (matchers: readonly Matcher[], texts: readonly string[]) => void;
+  /** Search terms. If set, input that is not a matcher becomes one. */
   readonly texts?: readonly string[];
-  readonly onTexts?: (texts: readonly string[]) => void;
+  /** Makes a bare word the value of this label. */
+  readonly defaultLabel?: string;
   /** The alerts whose labels are suggested. */
   readonly selection: AlertSelection;
   readonly inputRef?: RefObject<HTMLInputElement | null>;
@@ -35,30 +36,30 @@ interface MatcherInputProps {
   readonly onTyped?: (text: string) => void;
 }
 
+interface Filter {
+  readonly matchers: readonly Matcher[];
+  readonly texts: readonly string[];
+}
+
 const NO_TEXTS: readonly string[] = [];
 
 /** Matchers as chips, with autocomplete and inline validation. */
 export function MatcherInput(props: MatcherInputProps): ReactElement {
-  const { label, matchers, onChange, selection, texts = NO_TEXTS, onTexts } = props;
+  const { label, matchers, onChange, selection, texts = NO_TEXTS } = props;
   const t = useT();
   const ownRef = useRef<HTMLInputElement>(null);
   const inputRef = props.inputRef ?? ownRef;
-  const { text, wrong, change, take } = useTyped(props);
+  const { text, wrong, take, change } = useTyped(props);
   const id = useId();
-  const edit = (typed: string): void => {
-    change(typed);
+  /** Commits the input first, which the chip would otherwise replace. */
+  const edit = (chip: string | undefined, others: Filter): void => {
+    if (chip !== undefined && take(text, others)) change(chip);
     inputRef.current?.focus();
   };
-  const editMatcher = (index: number): void => {
-    const matcher = matchers[index];
-    if (matcher === undefined) return;
-    onChange(matchers.toSpliced(index, 1));
-    edit(formatMatcher(matcher));
-  };
-  const editText = (index: number): void => {
-    onTexts?.(texts.toSpliced(index, 1));
-    edit(texts[index] ?? '');
-  };
+  const editMatcher = (index: number): void =>
+    edit(matchers.map(formatMatcher)[index], { matchers: matchers.toSpliced(index, 1), texts });
+  const editText = (index: number): void =>
+    edit(texts[index], { matchers, texts: texts.toSpliced(index, 1) });
   const isEmpty = matchers.length + texts.length === 0;
   return (
     <div className="matchers">
@@ -69,12 +70,12 @@ export function MatcherInput(props: MatcherInputProps): ReactElement {
         <Icon name="search" />
         <Chips
           of={matchers.map(formatMatcher)}
-          onRemove={(index) => onChange(matchers.toSpliced(index, 1))}
+          onRemove={(index) => onChange(matchers.toSpliced(index, 1), texts)}
           onEdit={editMatcher}
         />
         <Chips
           of={texts}
-          onRemove={(index) => onTexts?.(texts.toSpliced(index, 1))}
+          onRemove={(index) => onChange(matchers, texts.toSpliced(index, 1))}
           onEdit={editText}
         />
         <CompletingInput
@@ -85,7 +86,7 @@ export function MatcherInput(props: MatcherInputProps): ReactElement {
           text={text}
           describedBy={wrong === undefined ? undefined : `${id}-wrong`}
           onText={change}
-          onTake={take}
+          onTake={(typed) => typed.trim() !== '' && take(typed, { matchers, texts })}
           onBack={() =>
             texts.length > 0 ? editText(texts.length - 1) : editMatcher(matchers.length - 1)
           }
@@ -105,37 +106,35 @@ function useTyped(props: MatcherInputProps): {
   readonly text: string;
   readonly wrong: string | undefined;
   readonly change: (text: string) => void;
-  readonly take: (text: string) => void;
+  /** Adds the text to a filter, and returns false if it is invalid. */
+  readonly take: (text: string, to: Filter) => boolean;
 } {
-  const {
-    matchers,
-    onChange,
-    texts = NO_TEXTS,
-    onTexts,
-    startText = '',
-    showIncomplete = false,
-  } = props;
+  const { onChange, defaultLabel, startText = '', showIncomplete = false } = props;
   const [text, setText] = useState(startText);
   const [tried, setTried] = useState(false);
-  const isSearch = (typed: string): boolean => onTexts !== undefined && isPlainText(typed);
+  const isWord = (typed: string): boolean =>
+    (props.texts ?? defaultLabel) !== undefined && isPlainText(typed);
   const problem = useProblem(parseMatchers(text), text, tried || showIncomplete);
   const change = (next: string): void => {
     setText(next);
     setTried(false);
     props.onTyped?.(next);
   };
-  const take = (from: string): void => {
+  const take = (from: string, { matchers, texts }: Filter): boolean => {
     const read = parseMatchers(from);
     if (read.kind === 'ok') {
       const added = read.matchers.filter((m) => !matchers.some((known) => sameMatcher(known, m)));
-      if (added.length > 0) onChange([...matchers, ...added]);
-      change('');
-    } else if (isSearch(from)) {
-      onTexts?.([...new Set([...texts, ...wordsOf(from)])]);
-      change('');
-    } else setTried(true);
+      onChange([...matchers, ...added], texts);
+    } else if (!isWord(from)) {
+      setTried(true);
+      return false;
+    } else if (defaultLabel === undefined)
+      onChange(matchers, [...new Set([...texts, ...wordsOf(from)])]);
+    else onChange([...matchers, { name: defaultLabel, operator: '=', value: from.trim() }], texts);
+    change('');
+    return true;
   };
-  return { text, wrong: (isSearch(text) ? undefined : problem) ?? props.problem, change, take };
+  return { text, wrong: (isWord(text) ? undefined : problem) ?? props.problem, change, take };
 }
 
 /** Reports a syntax error after a submit, or as soon as more typing could not fix it. */

@@ -1,4 +1,5 @@
 import type { VirtualItem } from '@tanstack/react-virtual';
+import { parseHash } from '../../base/hash-route.ts';
 
 /** The scroll and expansion state of a list. */
 export interface ListState {
@@ -9,9 +10,16 @@ export interface ListState {
   opened: ReadonlySet<string>;
 }
 
+/** The URL and the `history.state` of a visit to a list. */
+interface Visit {
+  readonly href: string;
+  readonly historyState: unknown;
+}
+
 /** List state per browser history entry, so that Back returns to the same rows. */
 class ListStateStore {
   readonly #byEntry = new Map<string, ListState>();
+  readonly #lastVisits = new Map<string, Visit>();
 
   current(): ListState {
     const id = entryId(this.#byEntry.size);
@@ -19,6 +27,19 @@ class ListStateStore {
     if (state === undefined)
       this.#byEntry.set(id, (state = { scrollTop: 0, sizes: [], opened: new Set() }));
     return state;
+  }
+
+  /** Like `current`, and notes the list as the one that its page showed last. */
+  visit(): ListState {
+    const state = this.current();
+    const href = window.location.hash || '#/';
+    const [page = 'alerts'] = parseHash(href).segments;
+    this.#lastVisits.set(page, { href, historyState: window.history.state });
+    return state;
+  }
+
+  lastVisit(page: string): Visit | undefined {
+    return this.#lastVisits.get(page);
   }
 }
 

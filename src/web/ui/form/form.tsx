@@ -1,0 +1,112 @@
+import { createContext, useContext, useRef, useState } from 'react';
+import type { KeyboardEvent, ReactElement, ReactNode } from 'react';
+import { flushSync } from 'react-dom';
+import { useT } from '../../i18n/i18n.tsx';
+import { showToast } from '../../shell/toasts.tsx';
+import { Dialog, useCloseDialog } from '../dialog.tsx';
+import { type Action, useActionMutation } from './use-action.ts';
+
+/** Keeps a form open without an error message, because the form itself shows the reason. */
+export class NotSaved extends Error {}
+
+const TriedContext = createContext(false);
+
+/** Whether the user has tried to submit the enclosing form. Until then, its fields show no errors. */
+export function useTried(): boolean {
+  return useContext(TriedContext);
+}
+
+export interface FormProps {
+  readonly submitLabel: string;
+  readonly isDangerous?: boolean;
+  /** For example while its data loads. Invalid fields and open questions block the form by themselves. */
+  readonly isDisabled?: boolean;
+  readonly onSubmit: Action;
+  /** Further submit buttons, which run another action. */
+  readonly buttons?: (submit: (action: Action) => void) => ReactNode;
+  readonly children: ReactNode;
+}
+
+/** Every form that changes something: validates, submits once, also with Ctrl+Enter, and shows the error or a toast. */
+export function Form(
+  props: FormProps & { readonly onDone?: () => void; readonly onCancel: () => void },
+): ReactElement {
+  const { submitLabel, isDangerous = false, isDisabled = false, onSubmit, onDone } = props;
+  const t = useT();
+  const formRef = useRef<HTMLFormElement>(null);
+  const [tried, setTried] = useState(false);
+  const { mutate, isPending, error } = useActionMutation((failure) => {
+    if (formRef.current === null && failure.message !== '') showToast('bad', failure.message);
+    // The form renders the reason once the query cache has notified it.
+    else window.setTimeout(() => focusBlocker(formRef.current));
+  });
+  const submit = (action: Action): void => {
+    flushSync(() => setTried(true));
+    if (focusBlocker(formRef.current) || isDisabled || isPending) return;
+    mutate(action, { onSuccess: () => onDone?.() });
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    submit(onSubmit);
+  };
+  return (
+    <form
+      ref={formRef}
+      noValidate
+      onKeyDown={onKeyDown}
+      onSubmit={(event) => {
+        event.preventDefault();
+        submit(onSubmit);
+      }}
+    >
+      <TriedContext value={tried}>{props.children}</TriedContext>
+      {error !== null && !(error instanceof NotSaved) && <FormError>{error.message}</FormError>}
+      <div className="actions form-buttons">
+        <button
+          type="submit"
+          className={`button ${isDangerous ? 'button-danger' : 'button-primary'}`}
+          title="Ctrl+Enter"
+          aria-keyshortcuts="Control+Enter Meta+Enter"
+          // Not `disabled`, which would refuse the focus.
+          aria-disabled={isDisabled || isPending}
+          data-autofocus
+        >
+          {submitLabel}
+        </button>
+        {props.buttons?.(submit)}
+        <button type="button" className="button" onClick={props.onCancel}>
+          {t('cancel')}
+        </button>
+      </div>
+    </form>
+  );
+}
+
+/** A `Form` for `showDialog`. The first field with `data-autofocus` gets the focus, or else the submit button. */
+export function FormDialog({
+  title,
+  ...form
+}: FormProps & { readonly title: string }): ReactElement {
+  const close = useCloseDialog();
+  return (
+    <Dialog opened title={title} onClose={close}>
+      <Form {...form} onDone={close} onCancel={close} />
+    </Dialog>
+  );
+}
+
+export function FormError({ children }: { readonly children: ReactNode }): ReactElement {
+  return (
+    <p className="field-error" role="alert">
+      {children}
+    </p>
+  );
+}
+
+/** Focuses the first open question or invalid field, and returns whether there is one. */
+function focusBlocker(form: HTMLFormElement | null): boolean {
+  const blocker = form?.querySelector<HTMLElement>('[data-blocker], [aria-invalid=true]');
+  blocker?.focus();
+  return Boolean(blocker);
+}
