@@ -1,15 +1,15 @@
-import { useState } from 'react';
 import type { ReactElement, ReactNode } from 'react';
 import { ActionButton } from '../access/action.tsx';
 import type { PlannedOccurrence, PlannedSilenceView } from '../../contract/planned-silences.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { usePlannedSilences } from '../queries/silences.ts';
+import { expireSilences, usePlannedSilences } from '../queries/silences.ts';
 import { SilenceMatchers } from '../silences/silence-matchers.tsx';
 import { SilencesTabs } from '../silences/silences-tabs.tsx';
-import { useExpiring } from '../silences/use-expiring.ts';
-import { ConfirmDialog } from '../ui/confirm-dialog.tsx';
+import { showDialog } from '../ui/dialog.tsx';
+import { FormDialog } from '../ui/form/form.tsx';
 import { LinkedText } from '../ui/linked-text.tsx';
+import { StableList } from '../ui/list/stable-list.tsx';
 import { Empty, Failure, Loading } from '../ui/states.tsx';
 import { Countdown, DayAndTime } from '../ui/time.tsx';
 import '../silences/silences.css';
@@ -31,13 +31,9 @@ export function PlannedPage(): ReactElement {
       ) : data.planned.length === 0 ? (
         <Empty icon="clock" title={t('planned.none')} />
       ) : (
-        <ul className="acknowledgements">
-          {data.planned.map((one) => (
-            <li key={one.name}>
-              <PlannedRow of={one} />
-            </li>
-          ))}
-        </ul>
+        <StableList className="acknowledgements" rows={data.planned} keyOf={({ name }) => name}>
+          {(one) => <PlannedRow of={one} />}
+        </StableList>
       )}
     </div>
   );
@@ -98,9 +94,7 @@ function When({
         <span className="soft">
           {t('in')} <Countdown to={startsAt} />
         </span>
-        <SkipButton id={id} matchers={matchers}>
-          <strong>{visibleText(name)}</strong>
-          <br />
+        <SkipButton id={id} name={visibleText(name)} matchers={matchers}>
           {times}
         </SkipButton>
       </>
@@ -117,40 +111,45 @@ function When({
   );
 }
 
-/** `children` describes the occurrence in the confirmation dialog. */
+/** `children` is the period of the occurrence. */
 function SkipButton({
   id,
+  name,
   matchers,
   children,
 }: {
   readonly id: string;
+  readonly name: string;
   readonly matchers: PlannedSilenceView['matchers'];
   readonly children: ReactNode;
 }): ReactElement {
   const t = useT();
-  const [opened, setOpened] = useState(false);
-  const { expire, isPending } = useExpiring(() => t('planned.skippedNow'));
-  const close = (): void => setOpened(false);
+  const skip = async (): Promise<string> => {
+    await expireSilences([id]);
+    return t('planned.skippedNow', { name });
+  };
+  const dialog = (
+    <FormDialog
+      title={t('planned.skipTitle')}
+      submitLabel={t('planned.skipConfirm')}
+      isDangerous
+      onSubmit={skip}
+    >
+      <p className="dialog-text">
+        <strong>{name}</strong>
+        <br />
+        {children}
+      </p>
+      <p className="dialog-text soft">{t('planned.skipText')}</p>
+    </FormDialog>
+  );
   return (
-    <>
-      <ActionButton
-        on={{ matcherSets: [matchers] }}
-        className="button button-small"
-        onClick={() => setOpened(true)}
-      >
-        {t('planned.skip')}
-      </ActionButton>
-      <ConfirmDialog
-        opened={opened}
-        title={t('planned.skipTitle')}
-        confirmLabel={t('planned.skipConfirm')}
-        isPending={isPending}
-        onConfirm={() => expire([id], undefined, close)}
-        onClose={close}
-      >
-        <p className="dialog-text">{children}</p>
-        <p className="dialog-text soft">{t('planned.skipText')}</p>
-      </ConfirmDialog>
-    </>
+    <ActionButton
+      on={{ matcherSets: [matchers] }}
+      className="button button-small"
+      onClick={() => showDialog(dialog)}
+    >
+      {t('planned.skip')}
+    </ActionButton>
   );
 }

@@ -8,13 +8,14 @@ import {
   type Matcher,
 } from '../base/matchers.ts';
 import { parseDuration } from '../base/time.ts';
+import type { Editable } from '../ui/form/edit.ts';
 
 /**
  * The state of the silence form. Times are wall-clock milliseconds; without a start, the silence
  * starts when saved.
  */
-export interface Draft {
-  /** Set when editing an existing silence. */
+export interface Draft extends Editable {
+  /** Set when editing a silence that has not expired. */
   readonly id: string | undefined;
   readonly matchers: readonly Matcher[];
   /** Matcher text that is not a chip yet. It is saved with the other matchers. */
@@ -36,13 +37,14 @@ export type DraftProblem =
   | 'noMatchers'
   | 'matchesEmpty'
   | 'matchesAll'
-  | 'noCreator'
   | 'noComment'
   | 'noDuration'
   | 'endsBeforeStart'
   | 'endsInPast';
 
-const DEFAULT_DURATION_MS = 2 * 3_600_000;
+const HOUR_MS = 3_600_000;
+export const DEFAULT_DURATION_MS = 2 * HOUR_MS;
+export const PRESETS_MS = [0.5, 1, 2, 4, 8, 24, 72, 168].map((hours) => hours * HOUR_MS);
 
 /**
  * A new draft from URL parameters. Filters that cannot be parsed are kept as text for the user to
@@ -65,6 +67,7 @@ export function draftFromLink(
   }
   return {
     id: undefined,
+    hasEnded: false,
     matchers,
     typed: unparsed.join(', '),
     startMs: undefined,
@@ -85,6 +88,7 @@ export function draftFromSilence(silence: SilenceView, createdBy: string): Draft
   const isExpired = silence.state === 'expired';
   return {
     id: isExpired ? undefined : silence.id,
+    hasEnded: isExpired,
     matchers: silence.matcherSets[0] ?? [],
     typed: '',
     startMs: isExpired ? undefined : Date.parse(silence.startsAt),
@@ -150,7 +154,6 @@ export function problemsOf(
   // The server rejects these.
   else if (matchers.every(matchesEmpty)) problems.push('matchesEmpty');
   else if (matchers.every(isBroad) && !confirmedAll) problems.push('matchesAll');
-  if (draft.createdBy.trim() === '') problems.push('noCreator');
   if (draft.comment.trim() === '') problems.push('noComment');
   if (isDurationInvalid(draft)) problems.push('noDuration');
   else if (endMs <= startMs) problems.push('endsBeforeStart');

@@ -1,64 +1,55 @@
-import { useState } from 'react';
 import type { ReactElement } from 'react';
 import { ActionButton } from '../access/action.tsx';
 import type { SilenceView } from '../../contract/silences.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { ConfirmDialog } from '../ui/confirm-dialog.tsx';
+import { expireSilences } from '../queries/silences.ts';
+import { showDialog } from '../ui/dialog.tsx';
+import { FormDialog } from '../ui/form/form.tsx';
 import { Icon } from '../ui/icons.tsx';
-import { SilenceMatchers } from './silence-matchers.tsx';
-import { useExpiring } from './use-expiring.ts';
+import { nameOfSilence, SilenceMatchers } from './silence-matchers.tsx';
+
+interface ExpireProps {
+  readonly silences: readonly SilenceView[];
+  /** Set for the bulk action. */
+  readonly onDone?: () => void;
+}
 
 /** Expires one or more silences after confirmation. */
-export function ExpireButton({
-  silences: chosen,
-  single = false,
-  onDone,
-}: {
-  readonly silences: readonly SilenceView[];
-  /** True for the button of one silence, false for the bulk action. */
-  readonly single?: boolean;
-  readonly onDone?: () => void;
-}): ReactElement {
+export function ExpireButton(props: ExpireProps): ReactElement {
+  const { silences, onDone } = props;
   const t = useT();
-  const [isConfirming, setConfirming] = useState(false);
-  const { expire, isPending } = useExpiring((n) => t('expire.done', { n }));
-  const ids = chosen.map(({ id }) => id);
-  // Also close on failure, because the dialog would cover the error toast.
-  const confirm = (): void => expire(ids, onDone, () => setConfirming(false));
   return (
-    <>
-      <ActionButton
-        on={{ matcherSets: chosen.flatMap(({ matcherSets }) => matcherSets) }}
-        className={single ? 'button button-small' : 'button'}
-        disabled={ids.length === 0}
-        onClick={() => setConfirming(true)}
-      >
-        <Icon name="trash" size={14} />
-        {single ? t('expire.one') : t('expire.many', { n: ids.length })}
-      </ActionButton>
-      <ConfirmDialog
-        opened={isConfirming}
-        title={t('expire.title', { n: ids.length })}
-        confirmLabel={t('expire.confirm')}
-        isPending={isPending}
-        onConfirm={confirm}
-        onClose={() => setConfirming(false)}
-      >
-        <WhatExpires silences={chosen} />
-      </ConfirmDialog>
-    </>
+    <ActionButton
+      on={{ matcherSets: silences.flatMap(({ matcherSets }) => matcherSets) }}
+      className={onDone ? 'button button-primary' : 'button button-small'}
+      onClick={() => showDialog(<ExpireDialog {...props} />)}
+    >
+      <Icon name="trash" size={14} />
+      {onDone ? t('expire.many', { n: silences.length }) : t('expire.one')}
+    </ActionButton>
   );
 }
 
-/** The silences to expire, and the number of alerts that will notify again. */
-function WhatExpires({ silences }: { readonly silences: readonly SilenceView[] }): ReactElement {
+/** The matchers of a silence never change, so its ID identifies what the user saw. */
+function ExpireDialog({ silences, onDone }: ExpireProps): ReactElement {
   const t = useT();
+  const n = silences.length;
   const active = silences.filter(({ state }) => state === 'active');
   const alerts = active.reduce((sum, one) => sum + (one.alerts ?? 0), 0);
+  const expire = async (): Promise<string> => {
+    await expireSilences(silences.map(({ id }) => id));
+    onDone?.();
+    return t('expire.done', { n, name: silences.slice(0, 1).map(nameOfSilence).join() });
+  };
   return (
-    <>
-      <ul className="expire-list">
+    <FormDialog
+      title={t('expire.title', { n })}
+      submitLabel={t('expire.confirm')}
+      isDangerous
+      onSubmit={expire}
+    >
+      <ul className="expire-list" tabIndex={0} aria-label={t('nav.silences')}>
         {silences.map((one) => (
           <li key={one.id}>
             <SilenceMatchers sets={one.matcherSets} />
@@ -68,6 +59,6 @@ function WhatExpires({ silences }: { readonly silences: readonly SilenceView[] }
         ))}
       </ul>
       {alerts > 0 && <p>{t('expire.text', { n: alerts })}</p>}
-    </>
+    </FormDialog>
   );
 }

@@ -5,7 +5,7 @@ import { AlertBrief, distinguishingLabels } from '../alerts/brief.tsx';
 import type { Matcher } from '../base/matchers.ts';
 import { severityOf } from '../../contract/severity.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { Icon } from '../ui/icons.tsx';
+import { WarningBox } from '../ui/warning-box.tsx';
 import { Loading } from '../ui/states.tsx';
 
 /** The alerts that the matchers currently match. */
@@ -36,12 +36,7 @@ export function Preview({
       <p aria-live="polite">
         <strong>{t('preview.hits', { n: data.alerts, of: data.of })}</strong>
       </p>
-      {unseen > 0 && (
-        <div className="warning-box" role="alert">
-          <Icon name="alert" />
-          <div>{t('preview.unseen', { n: unseen })}</div>
-        </div>
-      )}
+      {unseen > 0 && <WarningBox>{t('preview.unseen', { n: unseen })}</WarningBox>}
       <ul className="preview-list">
         {data.page.map((alert, index) => (
           <li key={alert.fingerprint} className={`alert alert-${severityOf(alert.labels)}`}>

@@ -4,6 +4,7 @@ import { visibleText } from '../base/safe-link.ts';
 import { usePreview } from '../queries/silences.ts';
 import { useCount, useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
+import { WarningBox } from '../ui/warning-box.tsx';
 import { matchersOfDraft, type Draft } from './draft.ts';
 import { sameMatchers, unrestrictedNames, type Scope } from './scope.ts';
 
@@ -85,12 +86,7 @@ function ScopeNote({
   if (names.length === 0) return null;
   const values = { labels: visibleText(names.join(', ')) };
   if (removed.length === 0) return <p className="scope-note soft">{t('scope.any', values)}</p>;
-  return (
-    <div className="scope-note warning-box" role="alert">
-      <Icon name="alert" />
-      <div>{t('scope.wider', values)}</div>
-    </div>
-  );
+  return <WarningBox className="scope-note">{t('scope.wider', values)}</WarningBox>;
 }
 
 function ScopeButton({

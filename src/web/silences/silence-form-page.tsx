@@ -1,4 +1,3 @@
-import type { UseQueryResult } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ReactElement } from 'react';
 import { withGrant } from '../access/grants.ts';
@@ -27,9 +26,9 @@ export function SilenceFormPage({ route }: { readonly route: HashRoute }): React
   const silence = useSilence(id);
   const fingerprint = route.params.get('alert') ?? '';
   const alert = useAlert(fingerprint, true);
-  const isWaiting = (id !== '' && isLoading(silence)) || (fingerprint !== '' && isLoading(alert));
+  const isWaiting = (id !== '' && silence.isPending) || (fingerprint !== '' && alert.isPending);
   if (me.isPending || isWaiting) return <Loading />;
-  if (silence.error !== null && id !== '')
+  if (silence.error !== null && silence.data === undefined)
     return <Failure error={silence.error} onRetry={() => void silence.refetch()} />;
   if (id !== '' && !silence.data) return <Empty icon="search" title={t('silence.unknown')} />;
   const labels = fingerprint === '' ? undefined : alert.data?.labels;
@@ -59,15 +58,12 @@ export function SilenceFormPage({ route }: { readonly route: HashRoute }): React
       key={`${formId} ${attempt}`}
       formId={formId}
       start={hasDefaultComment ? { ...start, comment: t('scope.reason') } : start}
+      silence={id === '' ? undefined : silence}
+      user={createdBy}
       scopes={isScoped ? scopes : []}
       labels={labels}
       from={route.params.get('from') ?? undefined}
       onRestart={() => setAttempt(attempt + 1)}
     />
   );
-}
-
-/** Placeholder data belongs to the previous form, so it must not prefill this one. */
-function isLoading({ isPending, isPlaceholderData }: UseQueryResult): boolean {
-  return isPending || isPlaceholderData;
 }

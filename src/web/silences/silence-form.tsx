@@ -1,12 +1,24 @@
-import { useEffect, useRef, useState } from 'react';
-import type { ReactElement, RefObject } from 'react';
+import type { UseQueryResult } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { ReactElement } from 'react';
 import { SilenceLimits } from '../access/silence-limits.tsx';
+import type { SilenceView } from '../../contract/silences.ts';
 import { useNow } from '../base/now.ts';
-import { useT } from '../i18n/i18n.tsx';
-import { Icon } from '../ui/icons.tsx';
-import { matchersOfDraft, problemsOf, type Draft, type DraftProblem } from './draft.ts';
-import { FormButtons } from './form-buttons.tsx';
-import { useDraft } from './stored-draft.ts';
+import { visibleText } from '../base/safe-link.ts';
+import { formatDuration } from '../base/time.ts';
+import { useLanguage, useT } from '../i18n/i18n.tsx';
+import { Form, useTried } from '../ui/form/form.tsx';
+import { type Editor, EditQuestion, useEdit } from '../ui/form/use-edit.tsx';
+import { Time } from '../ui/time.tsx';
+import { WarningBox } from '../ui/warning-box.tsx';
+import {
+  draftFromSilence,
+  matchersOfDraft,
+  problemsOf,
+  timesOf,
+  type Draft,
+  type DraftProblem,
+} from './draft.ts';
 import { Preview } from './preview.tsx';
 import type { Scope } from './scope.ts';
 import { TextFields } from './text-fields.tsx';
@@ -19,6 +31,10 @@ interface SilenceFormProps {
   /** Identifies the form for restoring a draft. */
   readonly formId: string;
   readonly start: Draft;
+  /** The silence to edit or recreate. */
+  readonly silence: UseQueryResult<SilenceView | null> | undefined;
+  /** The creator of a recreated silence. */
+  readonly user: string;
   /** Scope presets; empty if there is no choice. */
   readonly scopes: readonly Scope[];
   /** The labels of the alert that the user came from. */
@@ -33,128 +49,110 @@ interface SilenceFormProps {
  * not a chip yet.
  */
 export function SilenceForm(props: SilenceFormProps): ReactElement {
-  const { formId, start, scopes, labels, from, onRestart } = props;
+  const { formId, start, silence, user, from, onRestart } = props;
   const t = useT();
-  const { draft, isRestored, change, forget } = useDraft(formId, start);
+  const select = (found: SilenceView | null): Draft =>
+    found === null ? { ...start, id: undefined, hasEnded: true } : draftFromSilence(found, user);
+  const source = silence && { query: silence, select };
+  const editor = useEdit({ opened: start, source, storageId: formId });
+  const { values: draft, current, question, forget } = editor;
+  const affected = useAffected(draft, from);
+  const isNew = draft.id === undefined && question === undefined;
+  const createLabel = useCreateLabel(draft, affected.isOld ? 0 : affected.preview.data?.alerts);
+  const leave = (to: () => void) => (): void => {
+    forget();
+    to();
+  };
+  return (
+    <div className="page silence-form">
+      <Form
+        submitLabel={isNew ? createLabel : t('silences.save')}
+        onSubmit={useSave(editor)}
+        onCancel={leave(() => window.history.back())}
+      >
+        <h1>{t(isNew ? 'silences.new' : 'silences.change')}</h1>
+        <EditQuestion of={editor} ended={t('silence.hasExpired')} recreate={t('silence.asNew')}>
+          {visibleText(`${current.comment} — ${current.createdBy}`)} · {t('silence.ends')}{' '}
+          {current.endMs !== undefined && <Time at={new Date(current.endMs).toISOString()} />}
+        </EditQuestion>
+        {editor.isRestored && (
+          <p className="draft-back">
+            {t('draft.isBack')}{' '}
+            <button type="button" className="button button-small" onClick={leave(onRestart)}>
+              {t('draft.startOver')}
+            </button>
+          </p>
+        )}
+        {start.typed !== '' && draft.typed === start.typed && (
+          <WarningBox>{t('draft.invalidLink')}</WarningBox>
+        )}
+        <Fields {...props} editor={editor} />
+      </Form>
+      <section className="silence-preview" aria-label={t('preview.title')}>
+        <h2>{t('preview.title')}</h2>
+        <Preview {...affected} />
+      </section>
+    </div>
+  );
+}
+
+/** States the effect, if the silence affects any `alerts` at once. */
+function useCreateLabel(draft: Draft, alerts = 0): string {
+  const t = useT();
+  const language = useLanguage();
+  const nowMs = useNow();
+  const { startMs, endMs } = timesOf(draft, nowMs);
+  if (alerts === 0 || startMs > nowMs || endMs <= startMs) return t('silences.create');
+  return t('silences.createFor', { n: alerts, time: formatDuration(endMs - startMs, language) });
+}
+
+function Fields({
+  start,
+  scopes,
+  labels,
+  editor: { values: draft, current, change },
+}: SilenceFormProps & { readonly editor: Editor<Draft> }): ReactElement {
+  const t = useT();
+  const tried = useTried();
   const [confirmedAll, setConfirmedAll] = useState(false);
-  // Number of submits that failed validation.
-  const [failedSubmits, setFailedSubmits] = useState(0);
-  const formRef = useRef<HTMLFormElement>(null);
-  useFocusOnProblem(formRef, failedSubmits);
-  const tried = failedSubmits > 0;
   const problems = problemsOf(draft, useNow(), confirmedAll);
   const errorFor = (...of: DraftProblem[]): string | undefined => {
     const found = of.find((one) => problems.includes(one));
     return tried && found !== undefined ? t(`draft.${found}`) : undefined;
   };
-  const { saving, save } = useSave(draft, start, forget);
-  const affected = useAffected(draft, from);
-  const startOver = (): void => {
-    forget();
-    onRestart();
-  };
   return (
-    <form
-      ref={formRef}
-      className="page silence-form"
-      noValidate
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (problems.length === 0) save();
-        else setFailedSubmits(failedSubmits + 1);
-      }}
-    >
-      <div className="silence-fields">
-        <h1>{t(draft.id === undefined ? 'silences.new' : 'silences.change')}</h1>
-        {isRestored && <RestoredDraftNotice onRestart={startOver} />}
-        {start.typed !== '' && draft.typed === start.typed && <InvalidLinkNotice />}
-        <SilenceLimits matchers={matchersOfDraft(draft)} />
-        <MatcherFields
-          scopes={scopes}
-          labels={labels}
-          linked={start.matchers}
-          draft={draft}
-          showIncomplete={tried}
-          problem={errorFor('noMatchers', 'matchesEmpty')}
-          onChange={change}
-        />
-        {(problems.includes('matchesAll') || confirmedAll) && (
-          <MatchesAll confirmedAll={confirmedAll} onConfirmAll={setConfirmedAll} />
-        )}
-        <When
-          draft={draft}
-          tried={tried}
-          problem={errorFor('endsBeforeStart', 'endsInPast')}
-          onChange={change}
-        />
-        <TextFields draft={draft} start={start} errorFor={errorFor} onChange={change} />
-        <FormButtons
-          draft={draft}
-          alerts={affected.isOld ? undefined : affected.preview.data?.alerts}
-          saving={saving}
-          onCancel={forget}
-        />
-      </div>
-      <section className="silence-preview" aria-label={t('preview.title')}>
-        <h2>{t('preview.title')}</h2>
-        <Preview {...affected} />
-      </section>
-    </form>
-  );
-}
-
-/** Focuses the first invalid field after a failed submit. */
-function useFocusOnProblem(form: RefObject<HTMLFormElement | null>, failedSubmits: number): void {
-  useEffect(() => {
-    if (failedSubmits === 0) return;
-    form.current?.querySelector<HTMLElement>('[aria-invalid=true], .warning-box input')?.focus();
-  }, [form, failedSubmits]);
-}
-
-function RestoredDraftNotice({ onRestart }: { readonly onRestart: () => void }): ReactElement {
-  const t = useT();
-  return (
-    <p className="draft-back">
-      {t('draft.isBack')}{' '}
-      <button type="button" className="button button-small" onClick={onRestart}>
-        {t('draft.startOver')}
-      </button>
-    </p>
-  );
-}
-
-function InvalidLinkNotice(): ReactElement {
-  const t = useT();
-  return (
-    <div className="warning-box" role="alert">
-      <Icon name="alert" />
-      <div>{t('draft.invalidLink')}</div>
-    </div>
-  );
-}
-
-function MatchesAll({
-  confirmedAll,
-  onConfirmAll,
-}: {
-  readonly confirmedAll: boolean;
-  readonly onConfirmAll: (confirmedAll: boolean) => void;
-}): ReactElement {
-  const t = useT();
-  return (
-    <div className="warning-box" role="alert">
-      <Icon name="alert" />
-      <div>
-        <strong>{t('draft.matchesAll')}</strong>
-        <label>
-          <input
-            type="checkbox"
-            checked={confirmedAll}
-            onChange={(event) => onConfirmAll(event.currentTarget.checked)}
-          />
-          {t('draft.sure')}
-        </label>
-      </div>
-    </div>
+    <>
+      <SilenceLimits matchers={matchersOfDraft(draft)} />
+      <MatcherFields
+        scopes={scopes}
+        labels={labels}
+        linked={start.matchers}
+        draft={draft}
+        showIncomplete={tried}
+        problem={errorFor('noMatchers', 'matchesEmpty')}
+        onChange={change}
+      />
+      {(problems.includes('matchesAll') || confirmedAll) && (
+        <WarningBox>
+          <strong>{t('draft.matchesAll')}</strong>
+          <label>
+            <input
+              type="checkbox"
+              checked={confirmedAll}
+              aria-invalid={tried && !confirmedAll}
+              onChange={(event) => setConfirmedAll(event.currentTarget.checked)}
+            />
+            {t('draft.sure')}
+          </label>
+        </WarningBox>
+      )}
+      <When
+        draft={draft}
+        tried={tried}
+        problem={errorFor('endsBeforeStart', 'endsInPast')}
+        onChange={change}
+      />
+      <TextFields draft={draft} start={current} problem={errorFor('noComment')} onChange={change} />
+    </>
   );
 }

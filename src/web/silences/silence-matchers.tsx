@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react';
 import type { MatcherView } from '../../contract/common.ts';
+import type { SilenceView } from '../../contract/silences.ts';
 import { formatMatcher } from '../base/matchers.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
@@ -28,4 +29,13 @@ export function SilenceMatchers({
       ))}
     </div>
   );
+}
+
+/** Identifies a silence in a toast, by its matchers and comment. */
+export function nameOfSilence({
+  matcherSets,
+  comment,
+}: Pick<SilenceView, 'matcherSets' | 'comment'>): string {
+  const matchers = matcherSets.flat().map(formatMatcher).join(', ');
+  return visibleText(comment === '' ? matchers : `${matchers} (${comment})`);
 }

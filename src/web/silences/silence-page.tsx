@@ -7,8 +7,8 @@ import { visibleText } from '../base/safe-link.ts';
 import { usePreview, useSilence } from '../queries/silences.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Fact } from '../ui/fact.tsx';
-import { Icon } from '../ui/icons.tsx';
 import { LinkedText } from '../ui/linked-text.tsx';
+import { BackLink } from '../ui/list/back-link.tsx';
 import { Empty, Failure, Loading } from '../ui/states.tsx';
 import { Age, Countdown, Time } from '../ui/time.tsx';
 import { Preview } from './preview.tsx';
@@ -39,10 +39,7 @@ function SilenceDetails({ silence }: { readonly silence: SilenceView }): ReactEl
   const preview = usePreview(matchers, 50);
   return (
     <div className="page page-narrow">
-      <a href="#/silences" className="back">
-        <Icon name="right" size={14} />
-        {t('nav.silences')}
-      </a>
+      <BackLink to="silences" />
       <div className="page-head">
         <h1>
           {t('silence.title')}{' '}

@@ -1,43 +1,40 @@
 import type { ReactElement } from 'react';
 import { ActionLink } from '../access/action.tsx';
 import type { SilenceView } from '../../contract/silences.ts';
+import { silenceHref } from '../alerts/alerts-url.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { LinkedText } from '../ui/linked-text.tsx';
+import { SelectBox, type Selection } from '../ui/list/selection.tsx';
 import { Age, Countdown, Time } from '../ui/time.tsx';
 import { ExpireButton } from './expire.tsx';
 import { ExtendButton } from './extend.tsx';
-import { alertsOfSilenceHref } from './silence-links.ts';
+import { alertsOfSilenceHref } from './silences-url.ts';
 import { SilenceMatchers } from './silence-matchers.tsx';
 
 export function SilenceRow({
   silence,
-  chosen,
-  onChosen,
+  selection,
 }: {
   readonly silence: SilenceView;
-  readonly chosen: boolean;
-  readonly onChosen: (silence: SilenceView, on: boolean) => void;
+  readonly selection: Selection<SilenceView>;
 }): ReactElement {
   const t = useT();
   const { id, state, comment, createdBy } = silence;
-  const address = `#/silences/${encodeURIComponent(id)}`;
   const name = visibleText(comment === '' ? id : comment);
   return (
     <article className={`silence silence-${state}`}>
-      {state !== 'expired' && (
-        <input
-          type="checkbox"
-          aria-label={`${t('silences.choose')}: ${name}`}
-          checked={chosen}
-          onChange={(event) => onChosen(silence, event.currentTarget.checked)}
-        />
-      )}
+      {state !== 'expired' && <SelectBox selection={selection} row={silence} name={name} />}
       <div className="silence-text">
         <SilenceMatchers sets={silence.matcherSets} />
         <div className="silence-why">
-          <a href={address} className="silence-link" aria-label={`${t('silences.open')}: ${name}`}>
+          <a
+            href={silenceHref(id)}
+            className="silence-link"
+            data-main
+            aria-label={`${t('silences.open')}: ${name}`}
+          >
             <Icon name="link" size={13} />
           </a>
           <span className="silence-comment">
@@ -78,13 +75,13 @@ export function SilenceButtons({ silence }: { readonly silence: SilenceView }): 
         <ActionLink
           on={{ matcherSets: silence.matcherSets }}
           className="button button-small"
-          href={`#/silences/${encodeURIComponent(id)}/edit`}
+          href={`${silenceHref(id)}/edit`}
         >
           <Icon name={isExpired ? 'refresh' : 'edit'} size={14} />
           {t(isExpired ? 'silence.recreate' : 'silence.edit')}
         </ActionLink>
       )}
-      {!isExpired && <ExpireButton silences={[silence]} single />}
+      {!isExpired && <ExpireButton silences={[silence]} />}
     </div>
   );
 }

@@ -1,18 +1,22 @@
+import { useState } from 'react';
 import type { ReactElement } from 'react';
+import { useNarrow } from '../alerts/heights.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useMe } from '../queries/server.ts';
-import { changesOnlyEnd, type Draft, type DraftProblem } from './draft.ts';
+import { TextField } from '../ui/form/fields.tsx';
+import { changesOnlyEnd, type Draft } from './draft.ts';
 
 /** The creator and comment fields. */
 export function TextFields({
   draft,
   start,
-  errorFor,
+  problem,
   onChange,
 }: {
   readonly draft: Draft;
   readonly start: Draft;
-  readonly errorFor: (...of: DraftProblem[]) => string | undefined;
+  /** The error of the comment. */
+  readonly problem: string | undefined;
   readonly onChange: (changes: Partial<Draft>) => void;
 }): ReactElement {
   const t = useT();
@@ -23,29 +27,21 @@ export function TextFields({
   const replaceProposed = ({ currentTarget }: { currentTarget: HTMLTextAreaElement }): void => {
     if (draft.comment === t('scope.reason')) currentTarget.select();
   };
-  const creator = errorFor('noCreator');
-  const comment = errorFor('noComment');
+  // With matchers from a link, only these fields are left to fill in. On a phone, the keyboard would hide the matchers.
+  const isNarrow = useNarrow();
+  const [takesFocus] = useState(!isNarrow && draft.matchers.length > 0 && draft.typed === '');
   return (
     <>
-      <label className="field">
-        <span className="field-label">{t('silence.createdBy')}</span>
-        <input
-          className="input"
-          value={
-            verified === undefined || changesOnlyEnd(draft, start) ? draft.createdBy : verified
-          }
-          readOnly={verified !== undefined}
-          maxLength={1024}
-          autoComplete="username"
-          aria-invalid={creator !== undefined}
-          onChange={(event) => onChange({ createdBy: event.currentTarget.value })}
-        />
-        {creator !== undefined && (
-          <span className="field-error" role="alert">
-            {creator}
-          </span>
-        )}
-      </label>
+      <TextField
+        label={t('silence.createdBy')}
+        value={verified === undefined || changesOnlyEnd(draft, start) ? draft.createdBy : verified}
+        missing={t('draft.noCreator')}
+        readOnly={verified !== undefined}
+        maxLength={1024}
+        autoComplete="username"
+        autoFocus={takesFocus && draft.createdBy === ''}
+        onChange={(createdBy) => onChange({ createdBy })}
+      />
       <label className="field">
         <span className="field-label">{t('silence.comment')}</span>
         <textarea
@@ -53,14 +49,15 @@ export function TextFields({
           rows={3}
           maxLength={4096}
           value={draft.comment}
-          aria-invalid={comment !== undefined}
+          aria-invalid={problem !== undefined}
+          autoFocus={takesFocus && draft.createdBy !== ''}
           onFocus={replaceProposed}
           onClick={replaceProposed}
           onChange={(event) => onChange({ comment: event.currentTarget.value })}
         />
-        {comment !== undefined && (
+        {problem !== undefined && (
           <span className="field-error" role="alert">
-            {comment}
+            {problem}
           </span>
         )}
       </label>

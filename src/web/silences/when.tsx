@@ -6,12 +6,9 @@ import { formatDuration, formatTimestamp, parseDuration } from '../base/time.ts'
 import { useLanguage, useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { Loading } from '../ui/states.tsx';
-import { isDurationInvalid, timesOf, type Draft } from './draft.ts';
+import { isDurationInvalid, PRESETS_MS, timesOf, type Draft } from './draft.ts';
 
 const Calendar = lazy(async () => ({ default: (await import('./calendar.tsx')).Calendar }));
-
-const HOUR_MS = 3_600_000;
-const PRESETS_MS = [0.5, 1, 2, 4, 8, 24, 72, 168].map((hours) => hours * HOUR_MS);
 
 interface WhenProps {
   readonly draft: Draft;
@@ -61,7 +58,7 @@ export function When({ draft, problem, tried, onChange }: WhenProps): ReactEleme
         </span>
       )}
       {problem !== undefined && (
-        <span className="field-error" role="alert">
+        <span className="field-error" role="alert" tabIndex={-1} data-blocker>
           {problem}
         </span>
       )}

@@ -1,0 +1,95 @@
+import { useState } from 'react';
+import type { ReactElement } from 'react';
+import { SilenceLimits } from '../access/silence-limits.tsx';
+import type { Matcher } from '../base/matchers.ts';
+import { formatDuration } from '../base/time.ts';
+import { useLanguage, useT } from '../i18n/i18n.tsx';
+import { saveSilence } from '../queries/silences.ts';
+import { showToast } from '../shell/toasts.tsx';
+import { AuthorField, Durations, TextField, useAuthor } from '../ui/form/fields.tsx';
+import { FormDialog } from '../ui/form/form.tsx';
+import {
+  type BatchItem,
+  BatchList,
+  BatchLoading,
+  type BatchSource,
+  useBatch,
+} from '../ui/form/use-batch.tsx';
+import { WarningBox } from '../ui/warning-box.tsx';
+import { DEFAULT_DURATION_MS, PRESETS_MS } from './draft.ts';
+import { SilenceMatchers } from './silence-matchers.tsx';
+
+/** The silence for one row of the alert list. */
+export interface GroupSilence extends BatchItem {
+  readonly matchers: readonly Matcher[];
+  /** The number of firing alerts that it matches. */
+  readonly alerts: number;
+  /** How many of those the row did not show. */
+  readonly unseen: number;
+}
+
+/** Creates one silence per selected row, so that each can be extended or expired alone. */
+export function SilenceGroupsDialog(source: BatchSource<GroupSilence>): ReactElement {
+  const t = useT();
+  const language = useLanguage();
+  const createdBy = useAuthor();
+  const { items, loadError, send } = useBatch(source);
+  const [durationMs, setDurationMs] = useState(DEFAULT_DURATION_MS);
+  const [comment, setComment] = useState('');
+  const create = ({ matchers }: GroupSilence): Promise<string> =>
+    saveSilence({
+      matchers,
+      startsAt: new Date().toISOString(),
+      endsAt: new Date(Date.now() + durationMs).toISOString(),
+      createdBy,
+      comment: comment.trim(),
+      annotations: {},
+    });
+  const submit = (): Promise<void> =>
+    send({
+      request: create,
+      report: ({ length: n }) => showToast('good', t('silenceGroups.done', { n })),
+      failure: ({ length: n }) => t('silenceGroups.failed', { n }),
+    });
+  const time = formatDuration(durationMs, language);
+  return (
+    <FormDialog
+      title={t('selection.silence')}
+      submitLabel={
+        items ? t('silenceGroups.confirm', { n: items.length, time }) : t('silences.create')
+      }
+      isDisabled={items === undefined}
+      onSubmit={submit}
+    >
+      <p className="dialog-text soft">{t('silenceGroups.text')}</p>
+      {items?.some(({ unseen }) => unseen > 0) === true && (
+        <WarningBox>{t('silenceGroups.wider')}</WarningBox>
+      )}
+      {items === undefined ? (
+        <BatchLoading error={loadError} />
+      ) : (
+        <BatchList items={items}>
+          {({ matchers, alerts, unseen }) => (
+            <>
+              <span className="soft nowrap">
+                {t('alerts.inGroup', { n: alerts })}
+                {unseen > 0 && <strong> {t('silenceGroups.unseen', { n: unseen })}</strong>}
+              </span>
+              <SilenceMatchers sets={[matchers]} />
+            </>
+          )}
+        </BatchList>
+      )}
+      <SilenceLimits matchers={items?.[0]?.matchers ?? []} />
+      <Durations chosenMs={durationMs} presetsMs={PRESETS_MS} onChoose={setDurationMs} />
+      <AuthorField label={t('silence.createdBy')} />
+      <TextField
+        label={t('silence.comment')}
+        value={comment}
+        missing={t('draft.noComment')}
+        hasInitialFocus
+        onChange={setComment}
+      />
+    </FormDialog>
+  );
+}
