@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import type { ReactElement } from 'react';
 import { ActionButton } from '../access/action.tsx';
 import type { AcknowledgementView } from '../../contract/acknowledgements.ts';
@@ -6,15 +5,19 @@ import type { AlertView } from '../../contract/alert-view.ts';
 import type { Acknowledged } from '../../contract/common.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { useAcknowledgements, useUnacknowledge } from '../queries/acknowledgements.ts';
-import { showToast } from '../shell/toasts.tsx';
+import {
+  fetchAcknowledgements,
+  useAcknowledgements,
+  withdrawAcknowledgement,
+} from '../queries/acknowledgements.ts';
 import { smallButtonClass } from '../ui/button-class.ts';
-import { Dialog } from '../ui/dialog.tsx';
+import { showDialog } from '../ui/dialog.tsx';
+import { useAction } from '../ui/form/use-action.ts';
 import { Icon } from '../ui/icons.tsx';
 import { useClockText } from '../ui/time.tsx';
-import { setAcknowledgeTarget } from './acknowledge-target.ts';
+import { AcknowledgeDialog } from './acknowledge-dialog.tsx';
 import { AcknowledgementNotes } from './acknowledgement-notes.tsx';
-import { HandoverForm } from './handover-form.tsx';
+import { HandoverDialog, nameOfAcknowledgement } from './handover-dialog.tsx';
 import { Inclusions } from './inclusions.tsx';
 
 type ShownAlert = Pick<AlertView, 'fingerprint' | 'labels'>;
@@ -37,7 +40,9 @@ export function AcknowledgeAlert({
       on={{ alerts: [alert] }}
       className={`${smallButtonClass(isPrimary)} alert-acknowledge`}
       data-acknowledge
-      onClick={() => setAcknowledgeTarget({ name, count: 1, groups })}
+      onClick={() =>
+        showDialog(<AcknowledgeDialog name={name} count={1} load={() => Promise.resolve(groups)} />)
+      }
     >
       <Icon name="user-check" size={14} />
       {t('alerts.acknowledge')}
@@ -89,43 +94,42 @@ interface ActionsProps {
 
 export function AcknowledgementActions({ of, alert }: ActionsProps): ReactElement {
   const t = useT();
-  const [isOpen, setIsOpen] = useState(false);
-  const close = (): void => setIsOpen(false);
   return (
     <div className="acknowledgement-actions">
       <ActionButton
         on={{ alerts: of.page }}
         className="button button-small"
         aria-label={`${t('handover.open')}: ${visibleText(of.by)}`}
-        onClick={() => setIsOpen(true)}
+        onClick={() => showDialog(<HandoverDialog of={of} />)}
       >
         {t('handover.open')}
       </ActionButton>
       <WithdrawButton of={of} alert={alert} />
-      <Dialog opened={isOpen} onClose={close} title={t('handover.title')}>
-        <HandoverForm of={of} onClose={close} />
-      </Dialog>
     </div>
   );
 }
 
 /** Withdraws an acknowledgement for `alert`, or else for all of its alerts, and shows their number. */
-function WithdrawButton({ of: { id, by, firing, page }, alert }: ActionsProps): ReactElement {
+function WithdrawButton({ of, alert }: ActionsProps): ReactElement {
   const t = useT();
-  const withdraw = useUnacknowledge(id);
+  const { id, by, firing, page } = of;
+  const name = nameOfAcknowledgement(alert ? { ...of, page: [alert] } : of);
+  const withdraw = useAction(async () => {
+    const { acknowledgements } = await fetchAcknowledgements('active');
+    const owner = acknowledgements.find((each) => each.id === id)?.by;
+    if (owner === undefined) return t('named', { text: t('handover.ended'), name });
+    if (owner !== by)
+      throw new Error(t('acknowledge.notWithdrawn', { who: visibleText(owner), name }));
+    await withdrawAcknowledgement(id, alert?.fingerprint);
+    return t('named', { text: t('acknowledge.withdrawn'), name });
+  });
   const label = t('acknowledge.withdraw', { n: alert ? 1 : Math.max(1, firing) });
   return (
     <ActionButton
       on={{ alerts: alert ? [alert] : page }}
       className="button button-small"
       aria-label={`${label}: ${visibleText(by)}`}
-      disabled={withdraw.isPending}
-      onClick={() =>
-        withdraw.mutate(alert?.fingerprint, {
-          onSuccess: () => showToast('good', t('acknowledge.withdrawn')),
-          onError: (error) => showToast('bad', error.message),
-        })
-      }
+      onClick={withdraw}
     >
       {label}
     </ActionButton>

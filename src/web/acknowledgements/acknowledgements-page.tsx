@@ -3,6 +3,7 @@ import type { AcknowledgementView } from '../../contract/acknowledgements.ts';
 import { hrefOf, type HashRoute } from '../base/hash-route.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useAcknowledgements } from '../queries/acknowledgements.ts';
+import { StableList } from '../ui/list/stable-list.tsx';
 import { Empty, Failure, Loading } from '../ui/states.tsx';
 import { AcknowledgementRow } from './acknowledgement-row.tsx';
 import '../silences/silences.css';
@@ -36,18 +37,19 @@ export function AcknowledgementsPage({ route }: { readonly route: HashRoute }): 
 
 function Listed({ state }: Pick<AcknowledgementView, 'state'>): ReactElement {
   const t = useT();
-  const { data, error, refetch } = useAcknowledgements(state);
+  const { data, error, refetch, isPlaceholderData } = useAcknowledgements(state);
   if (data === undefined)
     return error === null ? <Loading /> : <Failure error={error} onRetry={() => void refetch()} />;
   if (data.acknowledgements.length === 0)
     return <Empty icon="user-check" title={t(`acknowledgement.none.${state}`)} />;
   return (
-    <ul className="acknowledgements">
-      {data.acknowledgements.map((one) => (
-        <li key={one.id}>
-          <AcknowledgementRow of={one} />
-        </li>
-      ))}
-    </ul>
+    <StableList
+      className="acknowledgements"
+      rows={data.acknowledgements}
+      keyOf={({ id }) => id}
+      name={`${state} ${isPlaceholderData}`}
+    >
+      {(one) => <AcknowledgementRow of={one} />}
+    </StableList>
   );
 }

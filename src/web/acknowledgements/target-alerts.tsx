@@ -4,75 +4,45 @@ import { distinguishingLabels } from '../alerts/brief.tsx';
 import { locationOf } from '../alerts/location.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { Icon } from '../ui/icons.tsx';
-import type { AcknowledgeTarget, TargetGroup } from './acknowledge-target.ts';
+import { type BatchItem, BatchList } from '../ui/form/use-batch.tsx';
+import { WarningBox } from '../ui/warning-box.tsx';
 
 const MAX_LISTED = 4;
 
+/** The alerts of one acknowledgement. */
+export interface TargetGroup extends BatchItem {
+  /** Never empty. */
+  readonly alerts: readonly AlertView[];
+  /** How many more alerts it has than the user saw in the list. */
+  readonly added: number;
+}
+
 /** The alerts that will be acknowledged, with a warning if there are more than the user saw. */
 export function TargetAlerts({
-  target: { name, groups, error },
+  name,
+  groups,
 }: {
-  readonly target: AcknowledgeTarget;
+  readonly name: string | undefined;
+  readonly groups: readonly TargetGroup[];
 }): ReactElement {
   const t = useT();
-  if (error !== undefined) return <Problem text={error.message} />;
-  if (groups === undefined)
-    return (
-      <p className="dialog-text soft" role="status">
-        {t('loading')}
-      </p>
-    );
-  const [first] = groups;
-  const added = groups.reduce((sum, group) => sum + group.added, 0);
+  const unseen = groups.reduce((sum, group) => sum + group.added, 0);
   return (
     <>
-      {added > 0 && (
-        <div className="warning-box" role="alert">
-          <Icon name="alert" />
-          <div>{t('acknowledge.added', { n: added })}</div>
-        </div>
-      )}
-      {first?.error !== undefined && (
-        <Problem
-          text={
-            name === undefined ? t('acknowledge.failed', { n: groups.length }) : first.error.message
-          }
-        />
-      )}
+      {unseen > 0 && <WarningBox>{t('acknowledge.added', { n: unseen })}</WarningBox>}
       {name === undefined ? (
-        <GroupList groups={groups} />
+        <BatchList items={groups}>
+          {({ alerts, added }) => (
+            <span className="soft nowrap">
+              {t('alerts.inGroup', { n: alerts.length })}
+              {added > 0 && <strong> {t('acknowledge.new', { n: added })}</strong>}
+            </span>
+          )}
+        </BatchList>
       ) : (
-        <AlertList alerts={first?.alerts ?? []} heading={name} />
+        <AlertList alerts={groups[0]?.alerts ?? []} heading={name} />
       )}
     </>
-  );
-}
-
-function Problem({ text }: { readonly text: string }): ReactElement {
-  return (
-    <p className="dialog-text field-error" role="alert">
-      {text}
-    </p>
-  );
-}
-
-/** Lists every group, because a selection can include rows that were never on the screen. */
-function GroupList({ groups }: { readonly groups: readonly TargetGroup[] }): ReactElement {
-  const t = useT();
-  return (
-    <ul className="dialog-text dialog-groups" tabIndex={0} aria-label={t('selection.title')}>
-      {groups.map(({ id, name, alerts, added, error }) => (
-        <li key={id}>
-          <span>{visibleText(name)}</span>
-          <span className="soft nowrap">
-            {t('alerts.inGroup', { n: alerts.length })}
-            {added > 0 && <strong> {t('acknowledge.new', { n: added })}</strong>}
-          </span>
-          {error !== undefined && <span className="bad">{error.message}</span>}
-        </li>
-      ))}
-    </ul>
   );
 }
 

@@ -3,14 +3,16 @@ import type { ReactElement } from 'react';
 import type { PagePreview } from '../../contract/incident-actions.ts';
 import type { ScheduleView } from '../../contract/schedules.ts';
 import { ActionButton } from '../access/action.tsx';
+import { goTo } from '../base/hash-route.ts';
+import { randomId } from '../base/random-id.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { randomId } from '../on-call/change-form.tsx';
-import { usePagePreview, usePageTeam } from '../queries/incident-actions.ts';
-import { showToast } from '../shell/toasts.tsx';
-import { Dialog } from '../ui/dialog.tsx';
+import { pageTeam, usePagePreview } from '../queries/incident-actions.ts';
+import { showDialog } from '../ui/dialog.tsx';
+import { AuthorField, TextField, useAuthor } from '../ui/form/fields.tsx';
+import { FormDialog } from '../ui/form/form.tsx';
 import { Icon } from '../ui/icons.tsx';
-import { ActionForm, namesOf } from './action-form.tsx';
+import { namesOf } from './names.ts';
 
 /** Renders nothing unless the schedule has `page_labels`. */
 export function PageTeamButton({
@@ -19,79 +21,52 @@ export function PageTeamButton({
   readonly schedule: ScheduleView;
 }): ReactElement | null {
   const t = useT();
-  const [opened, setOpened] = useState(false);
   if (pageLabels === undefined) return null;
-  const close = (): void => setOpened(false);
   return (
-    <>
-      <ActionButton
-        on={anyResponderCanPage ? {} : { alerts: [{ labels: pageLabels }] }}
-        className="button"
-        onClick={() => setOpened(true)}
-      >
-        <Icon name="bell" size={14} />
-        {t('pageTeam.button')}
-      </ActionButton>
-      <Dialog
-        opened={opened}
-        title={t('pageTeam.title', { team: visibleText(name) })}
-        onClose={close}
-      >
-        <PageForm schedule={name} onClose={close} />
-      </Dialog>
-    </>
+    <ActionButton
+      on={anyResponderCanPage ? {} : { alerts: [{ labels: pageLabels }] }}
+      className="button"
+      onClick={() => showDialog(<PageDialog schedule={name} />)}
+    >
+      <Icon name="bell" size={14} />
+      {t('pageTeam.button')}
+    </ActionButton>
   );
 }
 
-function PageForm({
-  schedule,
-  onClose,
-}: {
-  readonly schedule: string;
-  readonly onClose: () => void;
-}): ReactElement {
+function PageDialog({ schedule }: { readonly schedule: string }): ReactElement {
   const t = useT();
+  const by = useAuthor();
   const [id] = useState(randomId);
   const [message, setMessage] = useState('');
-  const { data: preview, error: previewError } = usePagePreview(schedule);
-  const { mutate, isPending, error } = usePageTeam(schedule);
+  const { data: preview, error } = usePagePreview(schedule);
   const who = namesOf(preview?.recipients ?? []);
-  const submit = (by: string | undefined): void =>
-    mutate(
-      { id, message, preview: preview?.id, by },
-      {
-        onSuccess: ({ fingerprint }) => {
-          showToast('good', t('pageTeam.done', { who }));
-          // The alert's page shows whether the page was delivered and acknowledged.
-          location.hash = `/alerts/${fingerprint}`;
-        },
-      },
-    );
+  const submit = async (): Promise<string> => {
+    const { fingerprint } = await pageTeam(schedule, { id, message, preview: preview?.id, by });
+    // The alert's page shows whether the page was delivered and acknowledged.
+    goTo(`#/alerts/${fingerprint}`);
+    return t('pageTeam.done', { who });
+  };
   return (
-    <ActionForm
+    <FormDialog
+      title={t('pageTeam.title', { team: visibleText(schedule) })}
       submitLabel={t('pageTeam.confirm')}
-      isDisabled={isPending || who === ''}
-      problem={(error ?? previewError)?.message}
+      isDisabled={who === ''}
       onSubmit={submit}
-      onClose={onClose}
     >
       <p className="dialog-text" aria-live="polite">
-        {preview ? <Effect of={preview} /> : previewError === null && t('loading')}
+        {preview ? <Effect of={preview} /> : (error?.message ?? t('loading'))}
       </p>
-      <label className="field">
-        <span className="field-label">{t('pageTeam.message')}</span>
-        <input
-          className="input"
-          value={message}
-          placeholder={t('pageTeam.placeholder')}
-          maxLength={1000}
-          required
-          pattern=".*\S.*"
-          data-autofocus
-          onChange={(event) => setMessage(event.currentTarget.value)}
-        />
-      </label>
-    </ActionForm>
+      <TextField
+        label={t('pageTeam.message')}
+        value={message}
+        placeholder={t('pageTeam.placeholder')}
+        missing={t('draft.noComment')}
+        hasInitialFocus
+        onChange={setMessage}
+      />
+      <AuthorField label={t('action.by')} />
+    </FormDialog>
   );
 }
 

@@ -2,19 +2,12 @@ import { useState } from 'react';
 import type { ReactElement } from 'react';
 import type { ScheduleView } from '../../contract/schedules.ts';
 import { ActionButton } from '../access/action.tsx';
+import { randomId } from '../base/random-id.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { type ScheduleChange, useScheduleChange } from '../queries/schedules.ts';
-import { showToast } from '../shell/toasts.tsx';
-import { Dialog } from '../ui/dialog.tsx';
-import {
-  ChangeForm,
-  nameOption,
-  randomId,
-  SelectField,
-  type SubmitHandler,
-} from './change-form.tsx';
-import { ChangePreview } from './change-preview.tsx';
+import { SelectField } from '../ui/form/fields.tsx';
+import { ChangeDialog, nameOption } from './change-dialog.tsx';
+import { useShowDialog } from './override-button.tsx';
 import { PeriodFields, periodRequest } from './period-fields.tsx';
 import { useOwnName } from './use-own-name.ts';
 
@@ -27,28 +20,19 @@ interface AbsenceProps {
 /** Records an absence in all of a person's schedules. */
 export function AbsenceButton({ schedules }: AbsenceProps): ReactElement {
   const t = useT();
-  const [opened, setOpened] = useState(false);
-  const close = (): void => setOpened(false);
+  const show = useShowDialog();
   return (
-    <>
-      <ActionButton
-        className="button"
-        denial={schedules.some(({ canOverride }) => canOverride) ? undefined : t('onCall.outside')}
-        onClick={() => setOpened(true)}
-      >
-        {t('onCall.absence')}
-      </ActionButton>
-      <Dialog opened={opened} title={t('onCall.absence')} onClose={close}>
-        <AbsenceForm schedules={schedules} onClose={close} />
-      </Dialog>
-    </>
+    <ActionButton
+      className="button"
+      denial={schedules.some(({ canOverride }) => canOverride) ? undefined : t('onCall.outside')}
+      onClick={() => show(<AbsenceDialog schedules={schedules} />)}
+    >
+      {t('onCall.absence')}
+    </ActionButton>
   );
 }
 
-function AbsenceForm({
-  schedules,
-  onClose,
-}: AbsenceProps & { readonly onClose: () => void }): ReactElement {
+function AbsenceDialog({ schedules }: AbsenceProps): ReactElement {
   const t = useT();
   const [id] = useState(randomId);
   const [openedAtMs] = useState(Date.now);
@@ -59,7 +43,7 @@ function AbsenceForm({
     startsAtMs: openedAtMs,
     endsAtMs: openedAtMs + DEFAULT_DURATION_MS,
   });
-  const { mutate, isPending, error } = useScheduleChange();
+  const comment = useState('');
   const { person, coveredBy } = draft;
   const own = schedules.filter((schedule) => peopleOf(schedule).includes(person));
   const colleagues = people.filter(
@@ -67,21 +51,13 @@ function AbsenceForm({
   );
   const period = periodRequest(draft, openedAtMs);
   const body = period && { person, coveredBy: coveredBy === '' ? [] : [coveredBy], ...period };
-  const change = body && ({ kind: 'absence', id, body } satisfies ScheduleChange);
-  const onSubmit: SubmitHandler = (author) => {
-    const onSuccess = (): void => {
-      showToast('good', t('onCall.absenceSaved'));
-      onClose();
-    };
-    if (change) mutate({ ...change, body: { ...change.body, ...author } }, { onSuccess });
-  };
   return (
-    <ChangeForm
+    <ChangeDialog
+      title={t('onCall.absence')}
       submitLabel={t('onCall.saveAbsence')}
-      isPending={isPending}
-      problem={change === undefined ? t('onCall.invalidEnd') : error?.message}
-      onSubmit={onSubmit}
-      onClose={onClose}
+      done={t('named', { text: t('onCall.absenceSaved'), name: visibleText(person) })}
+      change={body && { kind: 'absence', id, body }}
+      comment={comment}
     >
       <p className="dialog-text soft">
         {t('onCall.absenceText', {
@@ -107,10 +83,9 @@ function AbsenceForm({
           <option value="">{t('onCall.nextAvailable')}</option>
           {colleagues.map(nameOption)}
         </SelectField>
-        <PeriodFields initial={draft} onChange={(times) => setDraft({ ...draft, ...times })} />
+        <PeriodFields period={draft} onChange={(times) => setDraft({ ...draft, ...times })} />
       </div>
-      {change && <ChangePreview of={change} />}
-    </ChangeForm>
+    </ChangeDialog>
   );
 }
 

@@ -1,17 +1,22 @@
+import type { UseQueryResult } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
-import type { DutyChange } from '../../contract/schedules.ts';
+import type { DutyChange, OverridePreview } from '../../contract/schedules.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { type ScheduleChange, useChangePreview } from '../queries/schedules.ts';
 import { Person } from './person.tsx';
 import { usePeriodText } from './use-period-text.ts';
 
 /** Whose duties a change would move. */
-export function ChangePreview({ of }: { readonly of: ScheduleChange }): ReactElement {
+export function ChangePreview({
+  schedule,
+  of: { data, error, isPlaceholderData },
+}: {
+  readonly schedule: string | undefined;
+  readonly of: UseQueryResult<OverridePreview>;
+}): ReactElement {
   const t = useT();
   const periodText = usePeriodText();
-  const { data, error, isPlaceholderData } = useChangePreview(of);
-  const hasSchedules = data?.changes.some(({ schedule }) => schedule !== of.schedule) === true;
+  const hasSchedules = data?.changes.some((each) => each.schedule !== schedule) === true;
   return (
     <div className="change-preview" role="status" aria-busy={isPlaceholderData}>
       <h3>{t('onCall.preview')}</h3>

@@ -5,9 +5,9 @@ import { useT } from '../i18n/i18n.tsx';
 import { useFeeds } from '../queries/schedules.ts';
 import { CopyLink } from '../ui/copy-link.tsx';
 import { Dialog } from '../ui/dialog.tsx';
+import { SelectField, TextField } from '../ui/form/fields.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
-import { Field, SelectField } from './change-form.tsx';
 
 interface FeedProps {
   readonly schedule: string;
@@ -53,7 +53,7 @@ function FeedLink({ schedule, member: initial = '' }: FeedProps): ReactElement {
           </option>
         ))}
       </SelectField>
-      <Field
+      <TextField
         label={t('onCall.feedUrl')}
         value={url}
         readOnly

@@ -1,28 +1,22 @@
-import { useState } from 'react';
 import type { ReactElement } from 'react';
-import type { OverrideView, ScheduleView } from '../../contract/schedules.ts';
+import type { OverrideView, SchedulesResponse, ScheduleView } from '../../contract/schedules.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { useScheduleChange } from '../queries/schedules.ts';
-import { showToast } from '../shell/toasts.tsx';
-import { ConfirmDialog } from '../ui/confirm-dialog.tsx';
-import { Dialog } from '../ui/dialog.tsx';
-import { DayAndTime } from '../ui/time.tsx';
-import { ChangePreview } from './change-preview.tsx';
+import { useSchedules } from '../queries/schedules.ts';
+import { EditQuestion, useEdit } from '../ui/form/use-edit.tsx';
+import { StableList } from '../ui/list/stable-list.tsx';
+import { ChangeDialog } from './change-dialog.tsx';
+import { findOverride } from './find-override.ts';
 import { OverrideButton } from './override-button.tsx';
-import { OverrideForm } from './override-form.tsx';
-import { Person } from './person.tsx';
+import { OverrideDialog } from './override-dialog.tsx';
+import { OverrideSummary } from './override-summary.tsx';
 
 export function OverrideList({ schedule }: { readonly schedule: ScheduleView }): ReactElement {
   const t = useT();
   return (
     <>
       <h3>{t('onCall.overrides')}</h3>
-      <ul className="schedule-rows schedule-overrides">
-        {schedule.overrides.map((override) => (
-          <OverrideRow key={override.id} schedule={schedule} of={override} />
-        ))}
-      </ul>
+      <OverrideRows schedule={schedule} of={schedule.overrides} />
     </>
   );
 }
@@ -37,11 +31,7 @@ export function OrphanedOverrides({ of }: { readonly of: readonly OverrideView[]
           {t('onCall.orphans')} <small className="soft">{t('onCall.orphansText')}</small>
         </h2>
       </div>
-      <ul className="schedule-rows schedule-overrides">
-        {of.map((override) => (
-          <OverrideRow key={`${override.id}/${override.schedule}`} of={override} />
-        ))}
-      </ul>
+      <OverrideRows of={of} />
     </section>
   );
 }
@@ -52,15 +42,30 @@ interface RowProps {
   readonly of: OverrideView;
 }
 
+function OverrideRows({
+  schedule,
+  of,
+}: Omit<RowProps, 'of'> & { readonly of: readonly OverrideView[] }): ReactElement {
+  return (
+    <StableList
+      className="schedule-rows schedule-overrides"
+      rows={of}
+      keyOf={(each) => `${each.id}/${each.schedule}`}
+    >
+      {(override) => <OverrideRow schedule={schedule} of={override} />}
+    </StableList>
+  );
+}
+
 function OverrideRow({ schedule, of }: RowProps): ReactElement {
   const t = useT();
   const { createdBy, comment, problem } = of;
   const author = createdBy && t('onCall.author', { name: createdBy });
   const note = [comment, author].filter((text) => text !== '').join(' · ');
   return (
-    <li>
+    <>
       <div>
-        <Summary of={of} />
+        <OverrideSummary of={of} />
         {problem && (
           <div className="bad">
             {t(`onCall.problem.${problem}`, { name: visibleText(of.schedule) })}
@@ -69,93 +74,58 @@ function OverrideRow({ schedule, of }: RowProps): ReactElement {
         {note !== '' && <div className="soft">{visibleText(note)}</div>}
       </div>
       <div className="actions">
-        {schedule && !of.absence && <EditButton schedule={schedule} of={of} />}
-        <CancelButton schedule={schedule} of={of} />
+        {schedule && !of.absence && (
+          <OverrideButton
+            schedule={schedule}
+            dialog={<OverrideDialog schedule={schedule} override={of} />}
+          >
+            {t('onCall.edit')}
+          </OverrideButton>
+        )}
+        <OverrideButton schedule={schedule} dialog={<CancelDialog schedule={schedule} of={of} />}>
+          {t(`onCall.cancel.${typeOf({ schedule, of })}`)}
+        </OverrideButton>
       </div>
-    </li>
+    </>
   );
 }
 
-function Summary({ of: { member, replaces, startsAt, endsAt } }: RowProps): ReactElement {
-  const t = useT();
-  const duty =
-    replaces === undefined
-      ? t('onCall.replacingAnyone')
-      : t(replaces === member ? 'onCall.isAbsent' : 'onCall.replacing', {
-          name: visibleText(replaces),
-        });
-  return (
-    <>
-      <strong>
-        <Person name={member} />
-      </strong>{' '}
-      {duty}
-      {' · '}
-      <DayAndTime at={startsAt} />
-      {' – '}
-      <DayAndTime at={endsAt} after={startsAt} />
-    </>
-  );
+function typeOf({ schedule, of }: RowProps): 'override' | 'absence' | 'swap' {
+  if (of.swap !== undefined) return 'swap';
+  return of.absence && schedule ? 'absence' : 'override';
 }
 
 /** Deletes the override together with the rest of its swap or absence. */
-function CancelButton({ schedule, of }: RowProps): ReactElement {
+function CancelDialog({ schedule, of }: RowProps): ReactElement {
   const t = useT();
-  const [opened, setOpened] = useState(false);
-  const { mutate, isPending } = useScheduleChange();
-  const type = of.swap === undefined ? (of.absence && schedule ? 'absence' : 'override') : 'swap';
+  const type = typeOf({ schedule, of });
+  const opened = { ...of, hasEnded: false };
+  const select = (data: SchedulesResponse): typeof opened => {
+    const found = findOverride(data, of);
+    return { ...(found ?? of), hasEnded: found === undefined };
+  };
+  const source = { query: useSchedules(), select };
+  const editor = useEdit({
+    opened,
+    source,
+    dependsOn: ['member', 'replaces', 'startsAt', 'endsAt'],
+  });
   const change = { kind: 'cancellation', schedule: of.schedule, id: of.swap ?? of.id } as const;
-  const cancel = (): void =>
-    mutate(change, {
-      onSuccess: () => showToast('good', t(`onCall.canceled.${type}`)),
-      onError: ({ message }) => showToast('bad', message),
-      onSettled: () => setOpened(false),
-    });
   return (
-    <>
-      <OverrideButton
-        schedule={schedule}
-        className="button button-small"
-        onClick={() => setOpened(true)}
-      >
-        {t(`onCall.cancel.${type}`)}
-      </OverrideButton>
-      <ConfirmDialog
-        opened={opened}
-        title={t(`onCall.cancelTitle.${type}`)}
-        confirmLabel={t(`onCall.cancel.${type}`)}
-        isPending={isPending}
-        onConfirm={cancel}
-        onClose={() => setOpened(false)}
-      >
-        <p className="dialog-text">
-          <Summary of={of} />
-        </p>
-        <ChangePreview of={change} />
-      </ConfirmDialog>
-    </>
-  );
-}
-
-function EditButton({
-  schedule,
-  of,
-}: RowProps & { readonly schedule: ScheduleView }): ReactElement {
-  const t = useT();
-  const [opened, setOpened] = useState(false);
-  const close = (): void => setOpened(false);
-  return (
-    <>
-      <OverrideButton
-        schedule={schedule}
-        className="button button-small"
-        onClick={() => setOpened(true)}
-      >
-        {t('onCall.edit')}
-      </OverrideButton>
-      <Dialog opened={opened} title={t('onCall.editTitle')} onClose={close}>
-        <OverrideForm schedule={schedule} override={of} onClose={close} />
-      </Dialog>
-    </>
+    <ChangeDialog
+      title={t(`onCall.cancelTitle.${type}`)}
+      submitLabel={t(`onCall.cancel.${type}`)}
+      done={t('named', {
+        text: t(`onCall.canceled.${type}`),
+        name: visibleText(`${of.member} (${of.schedule})`),
+      })}
+      change={change}
+      latest={() => editor.latest().then(() => [change, ''])}
+    >
+      <EditQuestion of={editor} ended={t('onCall.ended')} />
+      <p className="dialog-text">
+        <OverrideSummary of={editor.current} />
+      </p>
+    </ChangeDialog>
   );
 }

@@ -4,7 +4,7 @@ import type { OverrideRequest } from '../../contract/schedules.ts';
 import { usePreferences } from '../base/preferences.ts';
 import { parseDateTime, partsOf, zoneName } from '../base/zoned.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { Field } from './change-form.tsx';
+import { TextField } from '../ui/form/fields.tsx';
 
 /** A time is NaN while its field is invalid. */
 export interface DraftPeriod {
@@ -27,10 +27,10 @@ export function periodRequest(
 }
 
 export function PeriodFields({
-  initial,
+  period,
   onChange,
 }: {
-  readonly initial: DraftPeriod;
+  readonly period: DraftPeriod;
   readonly onChange: (change: Partial<DraftPeriod>) => void;
 }): ReactElement {
   const t = useT();
@@ -38,12 +38,12 @@ export function PeriodFields({
     <>
       <TimeField
         label={t('when.starts')}
-        initialMs={initial.startsAtMs}
+        atMs={period.startsAtMs}
         onChange={(startsAtMs) => onChange({ startsAtMs })}
       />
       <TimeField
         label={t('when.ends')}
-        initialMs={initial.endsAtMs}
+        atMs={period.endsAtMs}
         onChange={(endsAtMs) => onChange({ endsAtMs })}
       />
     </>
@@ -52,20 +52,28 @@ export function PeriodFields({
 
 interface TimeProps {
   readonly label: string;
-  readonly initialMs: number;
+  readonly atMs: number;
   readonly onChange: (atMs: number) => void;
 }
 
-function TimeField({ label, initialMs, onChange }: TimeProps): ReactElement {
+function TimeField({ label, atMs, onChange }: TimeProps): ReactElement {
   const { zone } = usePreferences();
-  const [{ day, time }] = useState(() => partsOf(initialMs, zone));
+  // Shown while it is incomplete or still current, so that typing is not reformatted.
+  const [typed, setTyped] = useState('');
+  const parts = Number.isNaN(atMs) ? undefined : partsOf(atMs, zone);
   return (
-    <Field
+    <TextField
       label={`${label} (${zoneName(zone)})`}
       type="datetime-local"
-      defaultValue={`${day}T${time}`}
-      onChange={(event) => onChange(parseDateTime(event.currentTarget.value, zone) ?? NaN)}
-      required
+      value={
+        parts === undefined || parseDateTime(typed, zone) === atMs
+          ? typed
+          : `${parts.day}T${parts.time}`
+      }
+      onChange={(text) => {
+        setTyped(text);
+        onChange(parseDateTime(text, zone) ?? NaN);
+      }}
     />
   );
 }

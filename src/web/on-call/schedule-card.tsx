@@ -4,7 +4,6 @@ import type { ScheduleView } from '../../contract/schedules.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { PageTeamButton } from '../incident-actions/page-team-button.tsx';
-import { Dialog } from '../ui/dialog.tsx';
 import { Fact } from '../ui/fact.tsx';
 import { Countdown, DayAndTime } from '../ui/time.tsx';
 import { CheckStatus } from './check-status.tsx';
@@ -12,7 +11,7 @@ import { FailingMethods } from './failing-methods.tsx';
 import { FeedButton } from './feed-button.tsx';
 import { Member } from './member.tsx';
 import { OverrideButton } from './override-button.tsx';
-import { OverrideForm } from './override-form.tsx';
+import { OverrideDialog } from './override-dialog.tsx';
 import { OverrideList } from './override-list.tsx';
 import { PastShifts } from './past-shifts.tsx';
 import { Person } from './person.tsx';
@@ -27,10 +26,8 @@ interface CardProps {
 
 export function ScheduleCard({ of, view, isCollapsed }: CardProps): ReactElement {
   const t = useT();
-  const [isFormOpen, setFormOpen] = useState(false);
   const [areShiftsOpen, setShiftsOpen] = useState(!isCollapsed);
   const name = visibleText(of.name);
-  const closeForm = (): void => setFormOpen(false);
   return (
     <section className="card schedule" aria-label={name}>
       <div className="schedule-head">
@@ -40,7 +37,11 @@ export function ScheduleCard({ of, view, isCollapsed }: CardProps): ReactElement
         <div className="actions">
           <PageTeamButton schedule={of} />
           {of.hasFeeds && <FeedButton schedule={of.name} />}
-          <OverrideButton schedule={of} className="button" onClick={() => setFormOpen(true)}>
+          <OverrideButton
+            schedule={of}
+            className="button"
+            dialog={<OverrideDialog schedule={of} />}
+          >
             {t('onCall.override')}
           </OverrideButton>
         </div>
@@ -59,9 +60,6 @@ export function ScheduleCard({ of, view, isCollapsed }: CardProps): ReactElement
         <Receivers of={of} />
       </div>
       {of.overrides.length > 0 && <OverrideList schedule={of} />}
-      <Dialog opened={isFormOpen} title={t('onCall.overrideTitle', { name })} onClose={closeForm}>
-        <OverrideForm schedule={of} onClose={closeForm} />
-      </Dialog>
     </section>
   );
 }

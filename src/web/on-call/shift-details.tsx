@@ -1,27 +1,36 @@
 import type { ReactElement } from 'react';
 import type { ScheduleView, ShiftView } from '../../contract/schedules.ts';
+import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
+import { Dialog, useCloseDialog } from '../ui/dialog.tsx';
 import { DayAndTime } from '../ui/time.tsx';
 import { CheckStatus } from './check-status.tsx';
 import { Member } from './member.tsx';
 import { OverrideButton } from './override-button.tsx';
+import { OverrideDialog } from './override-dialog.tsx';
 import { Person } from './person.tsx';
-import { swappable } from './swap-form.tsx';
+import { SwapDialog, swappable } from './swap-dialog.tsx';
 import { usePeriodText } from './use-period-text.ts';
-
-export type ShiftAction = 'cover' | 'swap';
 
 interface DetailsProps {
   readonly schedule: ScheduleView;
   readonly shift: ShiftView;
-  readonly onAction: (action: ShiftAction) => void;
+}
+
+export function ShiftDialog(props: DetailsProps): ReactElement {
+  const title = useT()('onCall.shiftTitle', { name: visibleText(props.schedule.name) });
+  return (
+    <Dialog opened title={title} onClose={useCloseDialog()}>
+      <ShiftDetails {...props} />
+    </Dialog>
+  );
 }
 
 /** A row of the shift list, and the content of a shift's dialog. */
-export function ShiftDetails({ schedule, shift, onAction }: DetailsProps): ReactElement {
+export function ShiftDetails({ schedule, shift }: DetailsProps): ReactElement {
   const t = useT();
   const periodText = usePeriodText();
-  const button = { schedule, className: 'button button-small' };
+  const offered = swappable(shift);
   return (
     <div className="shift-details">
       <strong>
@@ -48,11 +57,17 @@ export function ShiftDetails({ schedule, shift, onAction }: DetailsProps): React
         ))}
       </div>
       <div className="actions">
-        <OverrideButton {...button} onClick={() => onAction('cover')}>
+        <OverrideButton
+          schedule={schedule}
+          dialog={<OverrideDialog schedule={schedule} shift={shift} />}
+        >
           {t('onCall.cover')}
         </OverrideButton>
-        {swappable(shift) && (
-          <OverrideButton {...button} onClick={() => onAction('swap')}>
+        {offered && (
+          <OverrideButton
+            schedule={schedule}
+            dialog={<SwapDialog schedule={schedule.name} shift={offered} />}
+          >
             {t('onCall.swap')}
           </OverrideButton>
         )}

@@ -3,10 +3,11 @@ import type { ReactElement } from 'react';
 import type { ScheduleView, ShiftView } from '../../contract/schedules.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useShifts } from '../queries/schedules.ts';
+import { StableList } from '../ui/list/stable-list.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
+import { useShowDialog } from './override-button.tsx';
 import { ShiftCalendar } from './shift-calendar.tsx';
-import { ShiftDetails } from './shift-details.tsx';
-import { ShiftDialog, type ShiftSelection } from './shift-dialog.tsx';
+import { ShiftDetails, ShiftDialog } from './shift-details.tsx';
 import { usePeriodText } from './use-period-text.ts';
 import { backupDuties } from './weeks.ts';
 
@@ -20,7 +21,7 @@ interface ShiftsProps {
 export function Shifts({ schedule, isList, member }: ShiftsProps): ReactElement {
   const t = useT();
   const [isLong, setLong] = useState(member !== undefined);
-  const [selection, setSelection] = useState<ShiftSelection>();
+  const show = useShowDialog();
   const { data, error, refetch, isPlaceholderData } = useShifts(schedule.name, isLong);
   if (data === undefined)
     return error === null ? <Loading /> : <Failure error={error} onRetry={() => void refetch()} />;
@@ -29,24 +30,22 @@ export function Shifts({ schedule, isList, member }: ShiftsProps): ReactElement 
   );
   return (
     <>
+      {isList && shifts.length === 0 && <p className="soft">{t('onCall.noShifts')}</p>}
       {isList ? (
-        <ul className="schedule-rows schedule-shifts">
-          {shifts.length === 0 && <li className="soft">{t('onCall.noShifts')}</li>}
-          {shifts.map((shift, position) => (
-            <li key={position}>
-              <ShiftDetails
-                schedule={schedule}
-                shift={shift}
-                onAction={(action) => setSelection({ shift, action })}
-              />
-            </li>
-          ))}
-        </ul>
+        <StableList
+          className="schedule-rows schedule-shifts"
+          rows={shifts}
+          // The times at both ends of the list follow the clock.
+          keyOf={(shift) => `${shift.member ?? ''} ${shift.continues ? '' : shift.endsAt}`}
+          name={`${member ?? ''} ${isLong} ${isPlaceholderData}`}
+        >
+          {(shift) => <ShiftDetails schedule={schedule} shift={shift} />}
+        </StableList>
       ) : (
         <ShiftCalendar
           shifts={shifts}
           weekCount={isLong && !isPlaceholderData ? 12 : 4}
-          onSelect={(shift) => setSelection({ shift })}
+          onSelect={(shift) => show(<ShiftDialog schedule={schedule} shift={shift} />)}
         />
       )}
       {member === undefined ? (
@@ -58,9 +57,6 @@ export function Shifts({ schedule, isList, member }: ShiftsProps): ReactElement 
         </div>
       ) : (
         <BackupList shifts={data.shifts} member={member} />
-      )}
-      {selection && (
-        <ShiftDialog schedule={schedule} selection={selection} onChange={setSelection} />
       )}
     </>
   );

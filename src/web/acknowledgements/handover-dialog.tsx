@@ -1,0 +1,86 @@
+import { useState } from 'react';
+import type { ReactElement } from 'react';
+import type {
+  AcknowledgementsResponse,
+  AcknowledgementView,
+} from '../../contract/acknowledgements.ts';
+import { visibleText } from '../base/safe-link.ts';
+import { useT } from '../i18n/i18n.tsx';
+import { updateAcknowledgement, useAcknowledgements } from '../queries/acknowledgements.ts';
+import { AuthorField, Durations, TextField, useAuthor } from '../ui/form/fields.tsx';
+import { FormDialog } from '../ui/form/form.tsx';
+import { EditQuestion, useEdit } from '../ui/form/use-edit.tsx';
+import { useClockText } from '../ui/time.tsx';
+import { PRESETS_MS } from './durations.ts';
+
+/** The names of an acknowledgement's alerts. */
+export function nameOfAcknowledgement({ page, by }: AcknowledgementView): string {
+  const names = new Set(page.flatMap(({ labels }) => labels['alertname'] ?? []));
+  return visibleText([...names].join(', ') || by);
+}
+
+/** Extends an acknowledgement or adds a note, with or without taking it over. */
+export function HandoverDialog({ of }: { readonly of: AcknowledgementView }): ReactElement {
+  const t = useT();
+  const clock = useClockText();
+  const by = useAuthor();
+  const [openedAtMs] = useState(Date.now);
+  const [comment, setComment] = useState('');
+  const [forMs, setForMs] = useState<number>();
+  const opened = { ...of, hasEnded: false };
+  const select = ({ acknowledgements }: AcknowledgementsResponse): typeof opened => {
+    const found = acknowledgements.find(({ id }) => id === of.id);
+    return { ...(found ?? of), hasEnded: found === undefined };
+  };
+  const source = { query: useAcknowledgements('active'), select };
+  const editor = useEdit({ opened, source, dependsOn: ['by', 'until'] });
+  const { by: owner, until, firing } = editor.current;
+  const name = nameOfAcknowledgement(of);
+  const update = async (takeOver: boolean): Promise<string> => {
+    await editor.latest();
+    await updateAcknowledgement(of.id, { by, takeOver, comment, forMs });
+    return t('named', { text: t(takeOver ? 'handover.takenOver' : 'handover.saved'), name });
+  };
+  const ownerText = t('who.acknowledged', { who: visibleText(owner) });
+  return (
+    <FormDialog
+      title={t('handover.title')}
+      submitLabel={t('handover.save')}
+      isDisabled={forMs === undefined && comment.trim() === ''}
+      onSubmit={() => update(false)}
+      buttons={(submit) =>
+        by !== owner && (
+          <button type="button" className="button" onClick={() => submit(() => update(true))}>
+            {t('handover.takeOver')}
+          </button>
+        )
+      }
+    >
+      <EditQuestion of={editor} ended={t('handover.ended')}>
+        {ownerText} ·{' '}
+        {until === undefined
+          ? t('acknowledge.untilResolved')
+          : t('acknowledge.until', { at: clock(until) })}
+      </EditQuestion>
+      <p className="dialog-text">
+        <strong className="block">{name}</strong>
+        <span className="block">{ownerText}</span>
+        <span className="soft">{t('handover.text', { n: firing })}</span>
+      </p>
+      {until !== undefined && (
+        <>
+          <span className="field-label">{t('handover.extend', { at: clock(until) })}</span>
+          <Durations
+            chosenMs={forMs}
+            presetsMs={PRESETS_MS.filter(
+              (ms) => ms === 0 || ms === forMs || openedAtMs + ms > Date.parse(until),
+            )}
+            onChoose={(ms) => setForMs(ms === forMs ? undefined : ms)}
+          />
+        </>
+      )}
+      <AuthorField label={t('handover.name')} />
+      <TextField label={t('handover.note')} value={comment} hasInitialFocus onChange={setComment} />
+    </FormDialog>
+  );
+}
