@@ -1,7 +1,6 @@
 import type { ReactElement } from 'react';
 import type { AlertDetail } from '../../contract/alerts.ts';
 import { severityOf } from '../../contract/severity.ts';
-import { ActionLink } from '../access/action.tsx';
 import { AcknowledgeAlert, AcknowledgedNow } from '../acknowledgements/acknowledge-button.tsx';
 import { goTo, type HashRoute } from '../base/hash-route.ts';
 import { usePageTitle } from '../base/page-title.ts';
@@ -13,10 +12,9 @@ import { useLanguage, useT } from '../i18n/i18n.tsx';
 import { EscalateButton } from '../incident-actions/escalate-button.tsx';
 import { useShortcuts } from '../shell/shortcuts.ts';
 import { TimelineView } from '../timeline/timeline-view.tsx';
-import { smallButtonClass } from '../ui/button-class.ts';
 import { CopyLink } from '../ui/copy-link.tsx';
-import { Icon } from '../ui/icons.tsx';
 import { LinkButtons } from '../ui/link-buttons.tsx';
+import { BackLink } from '../ui/list/back-link.tsx';
 import { Empty, Failure, Loading } from '../ui/states.tsx';
 import { Age, ClockTime, useClockText } from '../ui/time.tsx';
 import { UnavailablePeers } from '../ui/unavailable-peers.tsx';
@@ -33,6 +31,7 @@ import { ResolveButton } from './resolve-button.tsx';
 import { DayStrip } from './day-strip.tsx';
 import { Deliveries } from './deliveries.tsx';
 import { linksOf } from './links.ts';
+import { SilenceButtons, silenceIdOf } from './silence-buttons.tsx';
 import { SuppressedBy } from './suppressed-by.tsx';
 import { UnansweredBanner } from './unanswered.tsx';
 import { locationOf } from './location.ts';
@@ -42,15 +41,11 @@ import './alert-page.css';
 
 /** The alert detail page. Its URL keeps working after the alert resolves. */
 export function AlertPage({ route }: { readonly route: HashRoute }): ReactElement {
-  const t = useT();
   const fingerprint = route.segments[1] ?? '';
   const alert = useAlert(fingerprint, true);
   return (
     <div className="page alert-page">
-      <a href="#/alerts" className="back">
-        <Icon name="right" size={14} />
-        {t('nav.alerts')}
-      </a>
+      <BackLink to="alerts" />
       {alert.data === null ? (
         <ForgottenAlert fingerprint={fingerprint} />
       ) : alert.data !== undefined ? (
@@ -157,14 +152,13 @@ function Actions({
     <div className="actions">
       {!isOver && <AcknowledgeAlert alert={alert} isPrimary={isUnanswered} />}
       {!isOver && (
-        <ActionLink
+        <SilenceButtons
           on={{ alerts: [alert] }}
-          className={`${smallButtonClass(!isUnanswered)} alert-silence`}
           href={silence}
-        >
-          <Icon name="bell-off" size={14} />
-          {t('alerts.silence')}
-        </ActionLink>
+          label={t('alerts.silence')}
+          silenceId={silenceIdOf(alert)}
+          isPrimary={!isUnanswered}
+        />
       )}
       {!isOver && <EscalateButton alert={alert} />}
       {!isOver && <ResolveButton alert={alert} />}
@@ -186,7 +180,7 @@ function Notifications({ alert, at }: AlertProps): ReactElement {
     <>
       <section>
         <h2>{t('panel.next')}</h2>
-        <UnavailablePeers peers={data.unavailablePeers} />
+        <UnavailablePeers peers={data.unavailablePeers} departed={data.departedPeers} />
         <Deliveries timeline={data} alert={alert} />
       </section>
       <TimelineView of={data} />

@@ -1,14 +1,11 @@
 import type { ReactElement } from 'react';
 import type { AlertView } from '../../contract/alert-view.ts';
 import type { AlertDetail, AlertGroup } from '../../contract/alerts.ts';
-import { ActionLink } from '../access/action.tsx';
 import { AcknowledgeAlert, AcknowledgedNow } from '../acknowledgements/acknowledge-button.tsx';
 import { useAlert, useTimeline } from '../queries/alerts.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { EscalateButton } from '../incident-actions/escalate-button.tsx';
-import { smallButtonClass } from '../ui/button-class.ts';
 import { CopyLink } from '../ui/copy-link.tsx';
-import { Icon } from '../ui/icons.tsx';
 import { LinkButtons } from '../ui/link-buttons.tsx';
 import { Loading } from '../ui/states.tsx';
 import { Annotations, Facts, LabelList } from './alert-facts.tsx';
@@ -16,6 +13,7 @@ import { alertHref, explainHref, silenceAlertHref } from './alerts-url.ts';
 import { Deliveries } from './deliveries.tsx';
 import { linksOf } from './links.ts';
 import { ResolveButton } from './resolve-button.tsx';
+import { SilenceButtons, silenceIdOf } from './silence-buttons.tsx';
 import { SuppressedBy } from './suppressed-by.tsx';
 import { UnansweredBanner } from './unanswered.tsx';
 
@@ -61,15 +59,13 @@ function Actions({
   return (
     <div className="actions">
       <AcknowledgeAlert alert={alert} isPrimary={isUnanswered} />
-      <ActionLink
+      <SilenceButtons
         on={{ alerts: [alert] }}
-        className={smallButtonClass(!isUnanswered)}
         href={silenceAlertHref(alert)}
-        data-silence
-      >
-        <Icon name="bell-off" size={14} />
-        {t('alerts.silence')}
-      </ActionLink>
+        label={t('alerts.silence')}
+        silenceId={silenceIdOf(alert)}
+        isPrimary={!isUnanswered}
+      />
       <EscalateButton alert={alert} />
       <ResolveButton alert={alert} />
       <LinkButtons of={linksOf(alert)} />

@@ -1,5 +1,5 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
-import type { ReactElement, RefObject } from 'react';
+import type { ReactElement } from 'react';
 import type { AlertsResponse } from '../../contract/alerts.ts';
 import { goTo, type HashRoute } from '../base/hash-route.ts';
 import { ApiError } from '../base/http.ts';
@@ -9,19 +9,15 @@ import { usePreferences } from '../base/preferences.ts';
 import { type AlertListing, useFirstAlerts } from '../queries/alerts.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useShortcuts } from '../shell/shortcuts.ts';
+import { rowControl } from '../ui/list/virtual-list.tsx';
 import { MatcherInput } from '../ui/matcher-input.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
 import { AlertList } from './alert-list.tsx';
 import { alertsHref, readAlertsView, type AlertsView } from './alerts-url.ts';
 import { Facets } from './facets.tsx';
-import { currentLine } from './list-hooks.ts';
 import { NoAlerts } from './no-alerts.tsx';
-import { SelectionContext, useSelection } from './selection.ts';
-import { SelectionBar } from './selection-bar.tsx';
 import { Toolbar } from './toolbar.tsx';
-import { useItems, type VisiblePages } from './use-items.ts';
 import { useListing } from './use-listing.ts';
-import { useOpened } from './use-opened.ts';
 import { ListContext } from './view-context.ts';
 import { SaveView, ViewTabs } from './view-tabs.tsx';
 import './alerts.css';
@@ -62,12 +58,11 @@ export function AlertsPage({ route }: { readonly route: HashRoute }): ReactEleme
             label={t('alerts.filter')}
             matchers={view.matchers}
             texts={view.texts}
-            onTexts={(texts) => change({ texts })}
             selection={listing}
             inputRef={inputRef}
             placeholder={t('alerts.placeholder')}
             problem={problemOf(view, rejected ? first.error : null, t('alerts.unreadable'))}
-            onChange={(matchers) => change({ matchers })}
+            onChange={(matchers, texts) => change({ matchers, texts })}
           />
           <Toolbar
             view={view}
@@ -122,9 +117,8 @@ interface ListedProps {
 }
 
 function Listed(props: ListedProps): ReactElement {
-  const { listing, view, first, onChange } = props;
-  const scrollRef = useRef<HTMLDivElement>(null);
-  useLineShortcuts(scrollRef);
+  const { listing, view, first, onChange, onFilter } = props;
+  useRowShortcuts();
   // Keep showing the previous list while a new filter loads.
   const [shown, setShown] = useState(listing);
   if (first.data !== undefined && !first.isPlaceholderData && shown !== listing) setShown(listing);
@@ -136,59 +130,21 @@ function Listed(props: ListedProps): ReactElement {
     );
   if (first.data.groups === 0)
     return <NoAlerts response={first.data} view={view} onChange={onChange} />;
-  return <LoadedList {...props} listing={shown} response={first.data} scrollRef={scrollRef} />;
+  return <AlertList listing={shown} response={first.data} onFilter={onFilter} />;
 }
 
-const FIRST_PAGE_ONLY: VisiblePages = { pages: [0], groupPages: [] };
-
-function LoadedList({
-  listing,
-  response,
-  scrollRef,
-  onFilter,
-}: ListedProps & {
-  readonly response: AlertsResponse;
-  readonly scrollRef: RefObject<HTMLDivElement | null>;
-}): ReactElement {
-  const [visiblePages, setVisiblePages] = useState(FIRST_PAGE_ONLY);
-  const name = JSON.stringify(listing);
-  const only = response.groups === 1 ? response.page[0]?.id : undefined;
-  const { opened, userActions, actions } = useOpened(name, only, onFilter);
-  const items = useItems(listing, response, { visiblePages, opened });
-  const selection = useSelection(name, response, items);
-  return (
-    <SelectionContext value={selection}>
-      <div className="alert-column">
-        <SelectionBar selection={selection} response={response} />
-        <AlertList
-          name={name}
-          userActions={userActions}
-          items={items}
-          opened={opened}
-          actions={actions}
-          scrollRef={scrollRef}
-          onVisiblePages={setVisiblePages}
-        />
-      </div>
-    </SelectionContext>
-  );
-}
-
-/** The s, e, x and a keys trigger the controls of the focused or hovered row. For a, a selection takes precedence. */
-function useLineShortcuts(scrollRef: RefObject<HTMLDivElement | null>): void {
-  const control = (selector: string): HTMLElement | null | undefined =>
-    currentLine(scrollRef.current)?.querySelector<HTMLElement>(selector);
-  const follow = (selector: string, otherwise: string): void => {
-    goTo(control(selector)?.getAttribute('href') ?? otherwise);
+/** The s, e and a keys trigger the controls of the focused or hovered row. For s and a, a selection takes precedence. */
+function useRowShortcuts(): void {
+  const control = (name: string): HTMLElement | null | undefined =>
+    document.querySelector<HTMLElement>(`[data-${name}-selection]`) ?? rowControl(`[data-${name}]`);
+  const follow = (name: string, otherwise: string): void => {
+    const found = control(name);
+    if (found instanceof HTMLButtonElement) found.click();
+    else goTo(found?.getAttribute('href') ?? otherwise);
   };
   useShortcuts({
-    s: () => follow('[data-silence]', '#/silences/new'),
-    e: () => follow('[data-explain]', '#/explain'),
-    x: () => control('[data-select]')?.click(),
-    a: () =>
-      (
-        document.querySelector<HTMLElement>('[data-acknowledge-selection]') ??
-        control('[data-acknowledge]')
-      )?.click(),
+    s: () => follow('silence', '#/silences/new'),
+    e: () => follow('explain', '#/explain'),
+    a: () => control('acknowledge')?.click(),
   });
 }

@@ -135,13 +135,18 @@ export function silenceAlertHref({ fingerprint, labels }: AlertView): string {
   return hrefOf('/silences/new', { filter, scope: 'group', alert: fingerprint });
 }
 
-/** Link to the silence form with all labels that a group's alerts share, and the view's matchers on other labels. */
+/** All labels that a group's alerts share, and the view's matchers on other labels. */
+export function groupMatchers(view: AlertsView, group: AlertGroup): readonly Matcher[] {
+  const labels = { ...group.labels, ...group.shared };
+  const added = view.matchers.filter(({ name }) => !Object.hasOwn(labels, name));
+  return [...matchersOf(labels), ...added];
+}
+
+/** Link to the silence form with the `groupMatchers`. */
 export function silenceGroupHref(view: AlertsView, group: AlertGroup): string {
   const [first] = group.alerts;
   if (first !== undefined && group.counts.total === 1) return silenceAlertHref(first);
-  const labels = { ...group.labels, ...group.shared };
-  const added = view.matchers.filter(({ name }) => !Object.hasOwn(labels, name));
-  const matchers = [...matchersOf(labels), ...added];
+  const matchers = groupMatchers(view, group);
   const from = { ...view, matchers, receiver: group.notified?.receiver ?? view.receiver };
   return `${newSilenceHref(matchers, from)}&scope=group`;
 }
@@ -151,7 +156,15 @@ export function explainHref(labels: Readonly<Record<string, string>>): string {
   return hrefOf('/explain', { labels: filterText(matchersOf(labels)) });
 }
 
-function filterText(matchers: readonly Matcher[]): string {
+export function explainAlertHref(fingerprint: string): string {
+  return hrefOf('/explain', { fingerprint });
+}
+
+export function silenceHref(id: string): string {
+  return `#/silences/${encodeURIComponent(id)}`;
+}
+
+export function filterText(matchers: readonly Matcher[]): string {
   return `{${matchers.map(formatMatcher).join(', ')}}`;
 }
 

@@ -1,8 +1,12 @@
+import { Fragment } from 'react';
 import type { ReactElement, ReactNode } from 'react';
 import { visibleText } from '../base/safe-link.ts';
 import { useCount, useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { nameOfGroup, groupLocation, titleOf } from './location.ts';
+
+/** Where a name such as `KubePodNotReady` or `disk_full` may wrap. */
+const WORD_START = /(?<=[a-z\d])(?=[A-Z])|(?<=_)/;
 
 /** The heading of a group row: a toggle button with the name, the alert count and the location. */
 export function GroupHead({
@@ -36,7 +40,14 @@ export function GroupHead({
         aria-label={visibleText(nameOfGroup(group, common, qualifier)) || title}
       >
         <Icon name={isOpen ? 'down' : 'right'} size={14} />
-        <span className="alert-name">{title}</span>
+        <span className="alert-name">
+          {title.split(WORD_START).map((word, index) => (
+            <Fragment key={index}>
+              {index > 0 && <wbr />}
+              {word}
+            </Fragment>
+          ))}
+        </span>
       </button>
       {alerts > 1 && (
         <span className="alert-count" title={t('alerts.inGroup', { n: alerts })}>

@@ -1,22 +1,24 @@
 import { useContext } from 'react';
 import type { ReactElement } from 'react';
 import { ActionButton, ActionLink } from '../access/action.tsx';
+import { usePermissions } from '../access/use-permissions.ts';
 import type { AlertGroup } from '../../contract/alerts.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
+import { SelectBox } from '../ui/list/selection.tsx';
 import { Age } from '../ui/time.tsx';
 import { AlertPanel } from './alert-panel.tsx';
-import { chosen, useAcknowledgeGroups } from './acknowledge-group.ts';
-import { explainHref, silenceGroupHref } from './alerts-url.ts';
+import { chosen, useAcknowledgeGroups } from './acknowledge-group.tsx';
+import { explainAlertHref, explainHref, silenceGroupHref } from './alerts-url.ts';
 import { GroupHead } from './group-head.tsx';
 import { GroupMix } from './group-mix.tsx';
 import type { Item, ItemActions } from './items.ts';
 import { nameOfGroup } from './location.ts';
-import { SelectionContext, useIsSelectable } from './selection.ts';
+import { SelectionContext } from './selected-groups.tsx';
 import { useClick } from './use-click.ts';
 import { ListContext } from './view-context.ts';
-import { NotificationStatus } from './notification-status.tsx';
+import { NotificationStatus, problemsOf } from './notification-status.tsx';
 
 /**
  * A group row: name, count, location, summary, notification status and age. A group with one alert
@@ -30,14 +32,18 @@ export function GroupLine({
   readonly actions: ItemActions;
 }): ReactElement {
   const { common } = useContext(ListContext);
+  const selection = useContext(SelectionContext);
   const { group, isOpen, key } = item;
+  const isPermitted = usePermissions().denial({ group }) === undefined;
   const { counts, severity } = group;
   const [first] = group.alerts;
   const name = visibleText(nameOfGroup(group, common, group.notified?.receiver));
   return (
     <div className={`alert alert-${severity} ${stateClass(group)}${isOpen ? ' alert-open' : ''}`}>
       <div className="alert-line" {...useClick(() => actions.toggle(key))}>
-        <SelectBox group={group} name={name} />
+        {selection && isPermitted && (
+          <SelectBox selection={selection} row={chosen(group)} name={name} />
+        )}
         <span className="alert-text">
           <GroupHead
             group={group}
@@ -57,7 +63,11 @@ export function GroupLine({
             <Age at={group.latestStartsAt} brief />
           </span>
         )}
-        <GroupTools group={group} name={name} />
+        <GroupTools
+          group={group}
+          name={name}
+          isUrgent={isPermitted && group.unanswered !== undefined}
+        />
       </div>
       {isOpen && counts.total === 1 && first !== undefined && (
         <AlertPanel alert={first} group={group} onFilter={actions.filter} />
@@ -90,33 +100,18 @@ function Summary({
   );
 }
 
-interface NamedGroup {
+function GroupTools({
+  group,
+  name,
+  isUrgent,
+}: {
   readonly group: AlertGroup;
   readonly name: string;
-}
-
-function SelectBox({ group, name }: NamedGroup): ReactElement | null {
-  const t = useT();
-  const selection = useContext(SelectionContext);
-  const isSelectable = useIsSelectable();
-  if (selection === undefined || !isSelectable(group)) return null;
-  return (
-    <label className="alert-select">
-      <input
-        type="checkbox"
-        data-select
-        aria-label={`${t('selection.select')}: ${name}`}
-        checked={selection.rows.has(group.id)}
-        onChange={() => selection.toggle(group)}
-      />
-    </label>
-  );
-}
-
-function GroupTools({ group, name }: NamedGroup): ReactElement {
+  readonly isUrgent: boolean;
+}): ReactElement {
   const t = useT();
   const { view } = useContext(ListContext);
-  const isUrgent = useIsSelectable()(group) && group.unanswered !== undefined;
+  const [problem] = problemsOf(group).flatMap(({ fingerprint }) => fingerprint ?? []);
   const silence = silenceGroupHref(view, group);
   const row = chosen(group);
   const openDialog = useAcknowledgeGroups();
@@ -147,7 +142,11 @@ function GroupTools({ group, name }: NamedGroup): ReactElement {
       </ActionLink>
       <a
         className="icon-button wide-only"
-        href={explainHref(group.alerts[0]?.labels ?? group.labels)}
+        href={
+          problem === undefined
+            ? explainHref(group.alerts[0]?.labels ?? group.labels)
+            : explainAlertHref(problem)
+        }
         data-explain
         title={t('alerts.explain')}
         aria-label={`${t('alerts.explain')}: ${name}`}

@@ -24,7 +24,7 @@ export function GroupStatusView({ group }: { readonly group: GroupStatus }): Rea
             {t('group.nextFlush')} <Countdown to={group.nextFlushAt} />
           </>
         ) : (
-          t('group.flushing')
+          t(group.integrations.some((each) => each.pausedUntil) ? 'group.paused' : 'group.flushing')
         )}
       </li>
     </ul>
@@ -34,7 +34,7 @@ export function GroupStatusView({ group }: { readonly group: GroupStatus }): Rea
 function IntegrationView({ of }: { readonly of: IntegrationStatus }): ReactElement {
   const t = useT();
   const counts = useFiringCounts();
-  const { lastTold, next, nextRepeatAt, failing, pausedUntil, acknowledged } = of;
+  const { lastTold, next, nextRepeatAt, failing, pausedUntil, acknowledged, undelivered = 0 } = of;
   return (
     <>
       <span className="mono">{visibleText(integrationName(of))}</span>{' '}
@@ -65,6 +65,7 @@ function IntegrationView({ of }: { readonly of: IntegrationStatus }): ReactEleme
           <Countdown to={nextRepeatAt} />
         </span>
       )}
+      {undelivered > 0 && <div className="bad">{t('health.ofGroup', { n: undelivered })}</div>}
       {failing !== undefined && (
         <span className="bad integration-failure">
           {t('integration.failing', { n: failing.attempts })} <Age at={failing.since} />

@@ -24,8 +24,7 @@ const HEIGHTS = {
 /** The gap below a section. */
 const GAP = 12;
 
-export function estimatedHeight(item: Item | undefined, narrow: boolean): number {
-  if (item === undefined) return 0;
+export function estimatedHeight(item: Item, narrow: boolean): number {
   return HEIGHTS[narrow ? 'narrow' : 'wide'][item.kind] + (item.last ? GAP : 0);
 }
 

@@ -1,22 +1,31 @@
-import type { ReactElement } from 'react';
+import type { ComponentProps, ReactElement } from 'react';
 import type { AlertGroup, GroupReceiver } from '../../contract/alerts.ts';
 import { recipientKey, recipientName } from '../../contract/recipient-names.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
+import { failureReason } from '../ui/failure-reason.ts';
 import { Icon } from '../ui/icons.tsx';
 import { ClockTime, Countdown, useClockText } from '../ui/time.tsx';
+import { explainAlertHref, silenceHref } from './alerts-url.ts';
 import { FollowUps } from './follow-up.tsx';
 import { RecipientLine } from './recipient-line.tsx';
 import { UnansweredLines } from './unanswered.tsx';
 
-const FAILURES = ['failed', 'partial', 'unknown'] as const;
+/** The receivers that lack some of a group's alerts because of a problem, failures first. */
+export function problemsOf({ receivers }: AlertGroup): readonly GroupReceiver[] {
+  const others = receivers.filter(
+    ({ state, undelivered }) =>
+      state === 'not sent' || (state === 'waiting' && undelivered !== undefined),
+  );
+  return [...receivers.filter(({ state }) => state === 'failed'), ...others];
+}
 
 /** The notification status of a group: which receivers were notified, and why others were not. */
 export function NotificationStatus({ group }: { readonly group: AlertGroup }): ReactElement {
-  const t = useT();
   const { receivers, silence, notified, unanswered, counts } = group;
+  const problems = problemsOf(group);
   const of = (state: GroupReceiver['state']): readonly GroupReceiver[] =>
-    receivers.filter((one) => one.state === state);
+    receivers.filter((one) => one.state === state && !problems.includes(one));
   const sent = of('sent').filter(
     ({ receiver }) => unanswered?.paged.some((each) => each.receiver === receiver) !== true,
   );
@@ -25,23 +34,14 @@ export function NotificationStatus({ group }: { readonly group: AlertGroup }): R
       {unanswered !== undefined && <UnansweredLines of={unanswered} total={counts.total} />}
       {silence !== undefined && <Silenced by={silence} />}
       <Inhibited group={group} />
-      {FAILURES.map((failure) => (
-        <RecipientLine
-          key={failure}
-          of={of('failed').filter((one) => failureOf(one) === failure)}
-          state={failure}
-        />
+      {problems.map((one) => (
+        <Problem key={recipientKey(one)} of={one} total={counts.total} />
       ))}
       <Acknowledged group={group} />
       <FollowUps of={[group]} />
       {of('muted').map((one) => (
         <MutedReceiver key={recipientKey(one)} of={one} />
       ))}
-      <RecipientLine
-        of={of('not sent')}
-        state="not sent"
-        hint={`${t('cause.previous firing')} ${t('remedy.previous firing')}`}
-      />
       <RecipientLine of={sent} state={unanswered === undefined ? 'sent' : 'notified'} />
       <RecipientLine of={of('waiting')} state="waiting">
         {notified?.nextFlushAt !== undefined && (
@@ -56,9 +56,40 @@ export function NotificationStatus({ group }: { readonly group: AlertGroup }): R
   );
 }
 
-function failureOf({ partlySent, outcomeUnknown }: GroupReceiver): (typeof FAILURES)[number] {
-  if (partlySent) return 'partial';
-  return outcomeUnknown ? 'unknown' : 'failed';
+/** Names the receiver and the reason, and links to the explanation of an affected alert. */
+function Problem({
+  of,
+  total,
+}: {
+  readonly of: GroupReceiver;
+  readonly total: number;
+}): ReactElement {
+  const t = useT();
+  const clock = useClockText();
+  const { state, undelivered, omitted, error, pausedUntil, fingerprint } = of;
+  const n = state === 'not sent' ? omitted : undelivered;
+  const reasons = [
+    n !== undefined && total > 1 && t('alerts.inGroup', { n }),
+    state === 'not sent' && t(omitted === undefined ? 'cause.previous firing' : 'cause.omitted'),
+    error !== undefined &&
+      visibleText(failureReason(error).replace(/^unexpected status code/, 'HTTP')),
+    pausedUntil !== undefined && `${t('health.pausedUntil')} ${clock(pausedUntil)}`,
+  ].filter((reason) => reason !== false);
+  return (
+    <RecipientLine
+      of={[of]}
+      state={problemState(of)}
+      href={fingerprint && explainAlertHref(fingerprint)}
+      reason={reasons.join(' · ')}
+    />
+  );
+}
+
+function problemState(of: GroupReceiver): ComponentProps<typeof RecipientLine>['state'] {
+  if (of.state === 'waiting') return 'delayed';
+  if (of.state === 'not sent') return 'not sent';
+  if (of.partlySent) return 'partial';
+  return of.outcomeUnknown ? 'unknown' : 'failed';
 }
 
 /** Who acknowledged the group, and until when if there is only one acknowledgement. */
@@ -108,10 +139,10 @@ function Silenced({ by }: { readonly by: NonNullable<AlertGroup['silence']> }): 
   return (
     <span className="who-line who-quiet">
       <Icon name="bell-off" size={13} />
-      <span>
+      <a href={silenceHref(by.id)}>
         {t('who.silenced', { who: visibleText(by.createdBy) || t('silence.nobody') })}{' '}
         <ClockTime at={by.endsAt} />
-      </span>
+      </a>
     </span>
   );
 }

@@ -11,6 +11,7 @@ const STYLES = {
   failed: ['who-bad', 'close'],
   partial: ['who-bad', 'alert'],
   unknown: ['who-bad', 'question'],
+  delayed: ['who-bad', 'clock'],
   'not sent': ['who-bad', 'bell-off'],
   sent: ['who-good', 'check'],
   paged: ['who-paged', 'send'],
@@ -25,13 +26,15 @@ const STYLES = {
 export function RecipientLine({
   of,
   state,
-  hint,
+  href,
+  reason = '',
   children,
 }: {
   readonly of: readonly Recipient[];
   readonly state: keyof typeof STYLES;
-  /** A second line of the tooltip. */
-  readonly hint?: string;
+  readonly href?: string | undefined;
+  /** A second line, which is complete in the tooltip. */
+  readonly reason?: string;
   readonly children?: ReactNode;
 }): ReactElement | null {
   const t = useT();
@@ -41,16 +44,17 @@ export function RecipientLine({
   const more = names.length - MAX_NAMES;
   const shown = more > 1 ? [...names.slice(0, MAX_NAMES), t('who.more', { n: more })] : names;
   const title = `${t(`who.${state}`)} ${names.join(', ')}`;
+  const Text = href === undefined ? 'span' : 'a';
   return (
-    <span
-      className={`who-line ${toneClass}`}
-      title={hint === undefined ? title : `${title}\n${hint}`}
-    >
+    <span className={`who-line ${toneClass}`} title={`${title}\n${reason}`.trim()}>
       <Icon name={icon} size={13} />
       <span>
-        <span className={state === 'sent' ? 'sr-only' : ''}>{t(`who.${state}`)} </span>
-        {shown.join(', ')}
-        {children}
+        <Text href={href}>
+          <span className={state === 'sent' ? 'sr-only' : ''}>{t(`who.${state}`)} </span>
+          {shown.join(', ')}
+          {children}
+        </Text>
+        {reason !== '' && <span className="who-reason">{reason}</span>}
       </span>
     </span>
   );

@@ -1,21 +1,23 @@
 import type { ReactElement } from 'react';
 import type { ListSection } from '../../contract/alerts.ts';
-import { useCount, useT } from '../i18n/i18n.tsx';
+import { useT } from '../i18n/i18n.tsx';
 
-/** A section heading: severity, and whether the alerts are new. */
+/** A section heading: the severity, the number of alerts, and whether their groups have new ones. */
 export function SectionLine({ section }: { readonly section: ListSection }): ReactElement {
   const t = useT();
-  const count = useCount();
-  const { severity, isNew, groups } = section;
-  const when = t(isNew ? 'sections.new' : 'sections.earlier');
+  const { severity, isNew, alerts } = section;
+  const parts = [
+    alerts !== undefined && t('alerts.inGroup', { n: alerts }),
+    t(isNew ? 'sections.new' : 'sections.earlier'),
+  ];
   return (
     <h2 className="section">
-      {severity !== undefined && severity !== 'none' && (
-        <>
-          <span className={`section-${severity}`}>{t(`severity.${severity}`)}</span>{' '}
-        </>
+      {severity !== undefined && (
+        <span className={`section-${severity}`}>
+          {t(severity === 'none' ? 'sections.other' : `severity.${severity}`)}{' '}
+        </span>
       )}
-      <span className="section-when">{when}</span> <span className="soft">{count(groups)}</span>
+      <span className="section-when">{parts.filter(Boolean).join(' · ')}</span>
     </h2>
   );
 }

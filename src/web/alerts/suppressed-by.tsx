@@ -4,7 +4,7 @@ import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { Countdown } from '../ui/time.tsx';
-import { alertsWithHref } from './alerts-url.ts';
+import { alertsWithHref, silenceHref } from './alerts-url.ts';
 
 /** Links to the silences and inhibiting alerts that suppress an alert. */
 export function SuppressedBy({
@@ -25,7 +25,7 @@ export function SuppressedBy({
           <li key={silence.id}>
             <Icon name="bell-off" size={14} />
             <span>
-              <a href={`#/silences/${encodeURIComponent(silence.id)}`}>
+              <a href={silenceHref(silence.id)}>
                 {visibleText(silence.comment === '' ? silence.id : silence.comment)}
               </a>{' '}
               <span className="soft">

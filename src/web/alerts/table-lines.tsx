@@ -1,6 +1,6 @@
 import { useContext } from 'react';
 import type { CSSProperties, ReactElement } from 'react';
-import { ActionButton, ActionLink } from '../access/action.tsx';
+import { ActionButton } from '../access/action.tsx';
 import type { AlertGroup } from '../../contract/alerts.ts';
 import { severityOf } from '../../contract/severity.ts';
 import { visibleText } from '../base/safe-link.ts';
@@ -9,11 +9,13 @@ import { smallButtonClass } from '../ui/button-class.ts';
 import { Icon } from '../ui/icons.tsx';
 import { LinkButtons } from '../ui/link-buttons.tsx';
 import { Age } from '../ui/time.tsx';
-import { chosen, useAcknowledgeGroups } from './acknowledge-group.ts';
+import { chosen, useAcknowledgeGroups } from './acknowledge-group.tsx';
 import { AlertPanel } from './alert-panel.tsx';
-import { explainHref, silenceAlertHref, silenceGroupHref } from './alerts-url.ts';
+import { explainAlertHref, explainHref, silenceAlertHref, silenceGroupHref } from './alerts-url.ts';
 import type { Item, ItemActions } from './items.ts';
 import { linksOf } from './links.ts';
+import { problemsOf } from './notification-status.tsx';
+import { SilenceButtons } from './silence-buttons.tsx';
 import { MuteBadge } from './state-badge.tsx';
 import { useClick } from './use-click.ts';
 import { ListContext } from './view-context.ts';
@@ -37,7 +39,10 @@ function widthsOf(group: AlertGroup): CSSProperties {
     const letters = Math.max(name.length, labels[name]?.length ?? 0);
     return `minmax(0, ${Math.min(COLUMN_CHARS.max, Math.max(COLUMN_CHARS.min, letters))}fr)`;
   });
-  return { '--columns': widths.join(' ') } as CSSProperties;
+  const { active, total, acknowledged } = group.counts;
+  const hasBadges = active < total || acknowledged !== undefined || problemsOf(group).length > 0;
+  // Each row is a grid of its own, so no column may depend on its content.
+  return { '--columns': [...widths, hasBadges ? '200px' : '70px'].join(' ') } as CSSProperties;
 }
 
 /** Bulk actions for a group, and its column headers. */
@@ -48,9 +53,10 @@ export function ColumnsLine({ group }: { readonly group: AlertGroup }): ReactEle
   const row = chosen(group);
   const openDialog = useAcknowledgeGroups();
   const isUnanswered = group.unanswered !== undefined;
-  const silence = silenceGroupHref(view, group);
   return (
-    <div className={`alert-table alert-${group.severity}`}>
+    <div
+      className={`alert-table alert-${group.severity}${group.counts.active === 0 ? ' alert-quiet' : ''}`}
+    >
       <div className="actions">
         {row.count > 0 && (
           <ActionButton
@@ -62,10 +68,13 @@ export function ColumnsLine({ group }: { readonly group: AlertGroup }): ReactEle
             {t('alerts.acknowledgeAll', { n: row.count })}
           </ActionButton>
         )}
-        <ActionLink on={{ group }} className={smallButtonClass(!isUnanswered)} href={silence}>
-          <Icon name="bell-off" size={14} />
-          {t('alerts.silenceThisGroup')}
-        </ActionLink>
+        <SilenceButtons
+          on={{ group }}
+          href={silenceGroupHref(view, group)}
+          label={t('alerts.silenceThisGroup')}
+          silenceId={group.counts.silenced === group.counts.total ? group.silence?.id : undefined}
+          isPrimary={!isUnanswered}
+        />
         {first !== undefined && <LinkButtons of={linksOf(first)} />}
       </div>
       <div className="cells cells-head" style={widthsOf(group)} aria-hidden="true">
@@ -120,6 +129,11 @@ export function AlertLine({
           </span>
         ))}
         <span className="cell-age">
+          {alert.undelivered && (
+            <a className="badge badge-critical" href={explainAlertHref(alert.fingerprint)}>
+              {t('alerts.undelivered')}
+            </a>
+          )}
           {alert.muted.map((mute) => (
             <MuteBadge key={mute.by} mute={mute} />
           ))}
@@ -130,7 +144,9 @@ export function AlertLine({
               {visibleText(alert.acknowledged.by)}
             </span>
           )}
-          <Age at={alert.startsAt} brief />
+          <span className="cell-since">
+            <Age at={alert.startsAt} brief />
+          </span>
         </span>
         {group.summary === undefined && summary !== undefined && (
           <span className="cell-summary">{visibleText(summary)}</span>

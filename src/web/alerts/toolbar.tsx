@@ -11,6 +11,7 @@ import { Icon } from '../ui/icons.tsx';
 import { RecipientSelects } from '../ui/recipient-selects.tsx';
 import { type AlertsView, newSilenceHref, ORDERS, STATES } from './alerts-url.ts';
 import { GroupBy } from './group-by.tsx';
+import { useNarrow } from './heights.ts';
 import { severitiesIn, toggleSeverity, withoutSeverity } from './severity-filter.ts';
 
 interface ToolbarProps {
@@ -28,34 +29,39 @@ export function Toolbar(props: ToolbarProps): ReactElement {
   const { view, shown = 0, selection, onChange } = props;
   const t = useT();
   const { facets } = usePreferences();
+  // On a phone, the toolbar scrolls sideways, and the states get a line of their own.
+  const isNarrow = useNarrow();
   return (
-    <div className="toolbar">
-      <SeverityToggles {...props} />
-      <StateToggles {...props} />
-      <UnacknowledgedToggle {...props} />
-      <RecipientSelects view={view} onChange={onChange} />
-      <div className="toolbar-group">
-        <OrderSelect view={view} onChange={onChange} />
-        <GroupBy view={view} selection={selection} onChange={onChange} />
-        <button
-          type="button"
-          className="tool"
-          aria-pressed={facets}
-          aria-label={t('facets.title')}
-          title={t('facets.title')}
-          onClick={() => changePreferences({ facets: !facets })}
-        >
-          <Icon name="panel" />
-        </button>
-        {props.children}
+    <>
+      {isNarrow && <StateToggles {...props} />}
+      <div className="toolbar">
+        <SeverityToggles {...props} />
+        {!isNarrow && <StateToggles {...props} />}
+        <UnacknowledgedToggle {...props} />
+        <RecipientSelects view={view} onChange={onChange} />
+        <div className="toolbar-group">
+          <OrderSelect view={view} onChange={onChange} />
+          <GroupBy view={view} selection={selection} onChange={onChange} />
+          <button
+            type="button"
+            className="tool"
+            aria-pressed={facets}
+            aria-label={t('facets.title')}
+            title={t('facets.title')}
+            onClick={() => changePreferences({ facets: !facets })}
+          >
+            <Icon name="panel" />
+          </button>
+          {props.children}
+        </div>
+        {view.matchers.length > 0 && shown > 0 && (
+          <ActionLink className="tool tool-end" href={newSilenceHref(view.matchers, view)}>
+            <Icon name="bell-off" />
+            {t('alerts.silenceFilter')}
+          </ActionLink>
+        )}
       </div>
-      {view.matchers.length > 0 && shown > 0 && (
-        <ActionLink className="tool tool-end" href={newSilenceHref(view.matchers, view)}>
-          <Icon name="bell-off" />
-          {t('alerts.silenceFilter')}
-        </ActionLink>
-      )}
-    </div>
+    </>
   );
 }
 

@@ -4,6 +4,7 @@ import type { AlertsResponse, GroupAlertsResponse, ListSection } from '../../con
 import {
   type AlertListing,
   groupPageKey,
+  GROUPS_PER_PAGE,
   type GroupPage,
   pageKey,
   useAlertPages,
@@ -27,7 +28,7 @@ export function useItems(
     visiblePages,
     opened,
   }: { readonly visiblePages: VisiblePages; readonly opened: ReadonlySet<string> },
-): readonly Item[] {
+): { readonly items: readonly Item[]; readonly loadedPages: number } {
   const client = useQueryClient();
   const pages = useAlertPages(listing, visiblePages.pages);
   const groupPages = useGroupPages(listing, visiblePages.groupPages);
@@ -36,16 +37,39 @@ export function useItems(
     .map(({ data, dataUpdatedAt }) => (data === undefined ? 0 : dataUpdatedAt))
     .join();
   return useMemo(
-    () =>
-      listItems({
+    () => {
+      const loaded = new Set<object>();
+      const read = <T extends object>(key: readonly unknown[]): T | undefined => {
+        const response = client.getQueryData<T>(key);
+        if (response !== undefined) loaded.add(response);
+        return response;
+      };
+      const items = listItems({
         totalGroups,
         sections: sections ?? NO_SECTIONS,
-        pageOf: (page) => client.getQueryData<AlertsResponse>(pageKey(listing, page)),
-        groupPageOf: (page) =>
-          client.getQueryData<GroupAlertsResponse>(groupPageKey(listing, page)),
+        pageOf: (page) => read<AlertsResponse>(pageKey(listing, page)),
+        groupPageOf: (page) => read<GroupAlertsResponse>(groupPageKey(listing, page)),
         opened,
-      }),
+      });
+      return { items, loadedPages: loaded.size };
+    },
     // eslint-disable-next-line react-hooks/exhaustive-deps -- `version` tracks the cache contents
     [client, listing, totalGroups, sections, opened, version],
   );
+}
+
+export function visiblePagesOf(items: readonly Item[], first: number, last: number): VisiblePages {
+  const pages = new Set<number>([0]);
+  const groupPages = new Map<string, VisiblePages['groupPages'][number]>();
+  let groups = -1;
+  for (let index = 0; index <= last; index++) {
+    const item = items[index];
+    if (item?.kind === 'group' || item?.kind === 'pending group') groups++;
+    if (item === undefined || index < first) continue;
+    const inGroups = Math.floor(Math.max(0, groups) / GROUPS_PER_PAGE);
+    pages.add(item.kind === 'pending group' ? item.page : inGroups);
+    const page = item.kind === 'pending alert' || item.kind === 'alert' ? item.page : undefined;
+    if (page !== undefined) groupPages.set(`${page.id} ${page.page}`, page);
+  }
+  return { pages: [...pages], groupPages: [...groupPages.values()] };
 }

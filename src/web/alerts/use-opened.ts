@@ -1,12 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Matcher } from '../base/matchers.ts';
+import { listStates } from '../ui/list/list-state.ts';
 import type { ItemActions } from './items.ts';
-import { listStates } from './list-state.ts';
 
 interface Opened {
   readonly opened: ReadonlySet<string>;
-  /** Incremented by each user action. */
-  readonly userActions: number;
   readonly actions: ItemActions;
 }
 
@@ -20,7 +18,6 @@ export function useOpened(
   onFilter: (matcher: Matcher) => void,
 ): Opened {
   const [opened, setOpened] = useState(() => listStates.current().opened);
-  const [userActions, setUserActions] = useState(0);
   const [initializedFor, setInitializedFor] = useState('');
   if (initializedFor !== name) {
     setInitializedFor(name);
@@ -31,10 +28,7 @@ export function useOpened(
   filterRef.current = onFilter;
   const actions = useMemo<ItemActions>(
     () => ({
-      toggle: (key) => {
-        setOpened((keys) => toggled(keys, key));
-        setUserActions((count) => count + 1);
-      },
+      toggle: (key) => setOpened((keys) => toggled(keys, key)),
       filter: (label, value) => filterRef.current({ name: label, operator: '=', value }),
     }),
     [],
@@ -42,7 +36,7 @@ export function useOpened(
   useEffect(() => {
     listStates.current().opened = opened;
   });
-  return { opened, userActions, actions };
+  return { opened, actions };
 }
 
 function toggled(set: ReadonlySet<string>, key: string): ReadonlySet<string> {

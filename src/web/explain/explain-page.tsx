@@ -7,6 +7,7 @@ import { explainHref } from '../alerts/alerts-url.ts';
 import { goTo, type HashRoute } from '../base/hash-route.ts';
 import { parseMatchers, type Matcher } from '../base/matchers.ts';
 import { usePageTitle } from '../base/page-title.ts';
+import { isPlainText } from '../base/search-text.ts';
 import { ALL_ALERTS } from '../queries/alerts.ts';
 import { useExplain, useRoutes } from '../queries/server.ts';
 import { useT } from '../i18n/i18n.tsx';
@@ -44,6 +45,7 @@ export function ExplainPage({ route }: { readonly route: HashRoute }): ReactElem
         <MatcherInput
           label={t('routes.tryLabel')}
           matchers={matchers}
+          defaultLabel="alertname"
           selection={ALL_ALERTS}
           onChange={(changed) =>
             goTo(explainHref(Object.fromEntries(changed.map(({ name, value }) => [name, value]))))
@@ -104,7 +106,10 @@ function Explained({ response }: { readonly response: ExplainResponse }): ReactE
   const { timeline, unavailablePeers = [] } = response;
   return (
     <>
-      <UnavailablePeers peers={[...unavailablePeers, ...(timeline?.unavailablePeers ?? [])]} />
+      <UnavailablePeers
+        peers={[...unavailablePeers, ...(timeline?.unavailablePeers ?? [])]}
+        departed={timeline?.departedPeers}
+      />
       <section className="card">
         <ExplainSummary response={response} />
         <MutedNow response={response} />
@@ -142,5 +147,6 @@ function Explained({ response }: { readonly response: ExplainResponse }): ReactE
 
 function read(text: string): readonly Matcher[] {
   const parsed = parseMatchers(text);
-  return parsed.kind === 'ok' ? parsed.matchers : [];
+  if (parsed.kind === 'ok') return parsed.matchers;
+  return isPlainText(text) ? [{ name: 'alertname', operator: '=', value: text.trim() }] : [];
 }

@@ -2,10 +2,13 @@ import type { InfiniteData, UseInfiniteQueryResult } from '@tanstack/react-query
 import { useRef } from 'react';
 import type { ReactElement, ReactNode, RefObject } from 'react';
 import type { HistoryResponse } from '../../contract/history.ts';
+import { useHash } from '../base/hash-route.ts';
 import { usePreferences } from '../base/preferences.ts';
 import { partsOf } from '../base/zoned.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useShortcuts } from '../shell/shortcuts.ts';
+import { ListFrame, ListRow } from '../ui/list/stable-list.tsx';
+import { useStableRows } from '../ui/list/use-stable-rows.ts';
 import { Empty, Failure, Loading } from '../ui/states.tsx';
 import { Day } from '../ui/time.tsx';
 import { UnavailablePeers } from '../ui/unavailable-peers.tsx';
@@ -18,7 +21,7 @@ interface Row {
 
 interface HistoryListProps {
   readonly response: UseInfiniteQueryResult<
-    InfiniteData<Pick<HistoryResponse, 'unavailablePeers'>>
+    InfiniteData<Pick<HistoryResponse, 'unavailablePeers' | 'departedPeers'>>
   >;
   readonly rows: readonly Row[];
   readonly emptyTitle: string;
@@ -38,25 +41,37 @@ export function HistoryList({
   const listRef = useRef<HTMLDivElement>(null);
   useRowKeys(listRef);
   const { data, error, refetch, hasNextPage, isFetchingNextPage, fetchNextPage } = response;
+  const stable = useStableRows({
+    rows,
+    keyOf: ({ key }) => key,
+    name: `${useHash()} ${response.isPlaceholderData}`,
+    revision: data?.pages.length ?? 0,
+    isMonitored: true,
+  });
   if (data === undefined)
     return error === null ? <Loading /> : <Failure error={error} onRetry={() => void refetch()} />;
-  const days = Map.groupBy(rows, ({ at }) => partsOf(Date.parse(at), zone).day);
+  const days = Map.groupBy(stable.shown, ({ row }) => partsOf(Date.parse(row.at), zone).day);
   return (
     <div className="notifications" ref={listRef}>
-      <UnavailablePeers peers={data.pages.flatMap((page) => page.unavailablePeers ?? [])} />
+      <UnavailablePeers
+        peers={data.pages.flatMap((page) => page.unavailablePeers ?? [])}
+        departed={data.pages[0]?.departedPeers}
+      />
       {rows.length === 0 && !hasNextPage && <Empty icon="search" title={emptyTitle} />}
-      {Array.from(days, ([day, some]) => (
-        <section key={day}>
-          <h2 className="section">{some[0] !== undefined && <Day at={some[0].at} />}</h2>
-          <div role="list">
-            {some.map(({ key, element }) => (
-              <div role="listitem" key={key} className="notification-item">
-                {element}
-              </div>
-            ))}
-          </div>
-        </section>
-      ))}
+      <ListFrame of={stable}>
+        {Array.from(days, ([day, some]) => (
+          <section key={day}>
+            <h2 className="section">{some[0] !== undefined && <Day at={some[0].row.at} />}</h2>
+            <div role="list">
+              {some.map((each) => (
+                <ListRow key={each.key} of={each} className="notification-item">
+                  {each.row.element}
+                </ListRow>
+              ))}
+            </div>
+          </section>
+        ))}
+      </ListFrame>
       {hasNextPage ? (
         <button
           type="button"

@@ -52,12 +52,20 @@ export function NotificationRow({ of: entry }: { readonly of: FoldedFlush }): Re
   );
 }
 
-/** The time of a notification, and its repeat count. */
+/** A flush that retries can take minutes. Shorter ones have one time. */
+const MIN_SHOWN_DURATION_MS = 60_000;
+
+/** When a notification ended, and its start or repeat count. */
 function When({ of: { flush, times, since } }: { readonly of: FoldedFlush }): ReactElement {
   const t = useT();
   return (
     <span className="notification-time">
       <TimeOfDay at={listedAt(flush)} />
+      {times === 1 && Date.parse(flush.endedAt) - Date.parse(since) >= MIN_SHOWN_DURATION_MS && (
+        <span className="soft">
+          {t('notifications.started')} <ClockTime at={since} />
+        </span>
+      )}
       {times > 1 && (
         <span className="soft">
           {t('notifications.times', { n: times })} <ClockTime at={since} />

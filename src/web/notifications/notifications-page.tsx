@@ -45,8 +45,7 @@ export function NotificationsPage({ route }: { readonly route: HashRoute }): Rea
           texts={view.texts}
           selection={ALL_ALERTS}
           inputRef={inputRef}
-          onChange={(matchers) => change({ matchers })}
-          onTexts={(texts) => change({ texts })}
+          onChange={(matchers, texts) => change({ matchers, texts })}
         />
         <Tools view={view} onChange={change} />
       </div>

@@ -91,7 +91,7 @@ function Notices({ review }: { readonly review: ReviewResponse }): ReactElement 
   if (review.acknowledgementsIncomplete === true) texts.push(t('review.unknownAcknowledgements'));
   return (
     <>
-      <UnavailablePeers peers={review.unavailablePeers} />
+      <UnavailablePeers peers={review.unavailablePeers} departed={review.departedPeers} />
       {[...new Set(texts)].map((text) => (
         <p key={text} className="unavailable-peers" role="status">
           <Icon name="alert" />

@@ -9,8 +9,7 @@ import { explainHref } from '../alerts/alerts-url.ts';
 import { ALL_ALERTS } from '../queries/alerts.ts';
 import { useExplain, useReceiversHealth, useRoutes } from '../queries/server.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { Failing } from '../shell/failing-receivers.tsx';
-import { failureReason } from '../ui/failure-reason.ts';
+import { Failing, FailingReason } from '../shell/failing-receivers.tsx';
 import { MatcherInput } from '../ui/matcher-input.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
 import { ConfigWarnings } from './config-warnings.tsx';
@@ -123,7 +122,7 @@ function Receivers({ of }: { readonly of: RoutesResponse }): ReactElement {
                       key={`${one.method ?? ''}/${one.integration}/${one.index}`}
                       className="bad"
                     >
-                      <Failing of={one} /> · {visibleText(failureReason(one.lastError ?? ''))}
+                      <Failing of={one} /> · <FailingReason of={one} />
                     </div>
                   ),
                 )}

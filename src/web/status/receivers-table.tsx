@@ -3,10 +3,13 @@ import type { ReactElement } from 'react';
 import type { IntegrationHealthView } from '../../contract/receivers.ts';
 import { integrationName } from '../../contract/recipient-names.ts';
 import { usePermissions } from '../access/use-permissions.ts';
+import { alertsOfReceiverHref } from '../alerts/alerts-url.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useReceiversHealth } from '../queries/server.ts';
-import { failureReason } from '../ui/failure-reason.ts';
+import { FailingReason, undeliveredText } from '../shell/failing-receivers.tsx';
+import { ListFrame } from '../ui/list/stable-list.tsx';
+import { useStableRows } from '../ui/list/use-stable-rows.ts';
 import { PausedUntil } from '../ui/paused-until.tsx';
 import { Age, Time } from '../ui/time.tsx';
 import { UnavailablePeers } from '../ui/unavailable-peers.tsx';
@@ -27,11 +30,14 @@ export function ReceiversTable(): ReactElement | null {
       one.person !== undefined &&
       one.person === me?.person);
   const mayTest = integrations.some(isTestable);
+  const stable = useStableRows({
+    rows: integrations
+      .filter((one) => person === undefined || one.person === person)
+      .toSorted((a, b) => Number(hasProblem(b)) - Number(hasProblem(a))),
+    keyOf: (one) => `${one.receiver}/${one.method ?? ''}/${one.integration}/${one.index}`,
+    name: person ?? '',
+  });
   if (integrations.length === 0) return null;
-  const isFailing = (one: IntegrationHealthView): boolean => one.failingSince !== undefined;
-  const sorted = integrations
-    .filter((one) => person === undefined || one.person === person)
-    .toSorted((a, b) => Number(isFailing(b)) - Number(isFailing(a)));
   return (
     <section className="card status-receivers">
       <h2>{t('routes.receivers')}</h2>
@@ -41,62 +47,76 @@ export function ReceiversTable(): ReactElement | null {
         onChange={setPerson}
       />
       <UnavailablePeers peers={unavailablePeers} />
-      <table className="table flushes" aria-label={t('routes.receivers')}>
-        <thead>
-          <tr>
-            <th scope="col">{t('routes.receiver')}</th>
-            <th scope="col">{t('status.lastSent')}</th>
-            <th scope="col">{t('status.lastError')}</th>
-            {mayTest && (
-              <th scope="col">
-                <span className="sr-only">{t('receiverTest.button')}</span>
-              </th>
-            )}
-          </tr>
-        </thead>
-        <tbody>
-          {sorted.map((one) => (
-            <tr key={`${one.receiver}/${one.method ?? ''}/${one.integration}/${one.index}`}>
-              <th scope="row">
-                {visibleText(one.receiver)}{' '}
-                <span className="soft mono">
-                  {visibleText(
-                    one.method === undefined
-                      ? `${one.integration}[${one.index}]`
-                      : integrationName(one),
-                  )}
-                </span>
-              </th>
-              <td>
-                {one.lastSuccessAt === undefined ? (
-                  <span className="soft">{t('status.neverSent')}</span>
-                ) : (
-                  <Time at={one.lastSuccessAt} />
-                )}
-              </td>
-              <td>
-                <LastError of={one} />
-                {one.pausedUntil !== undefined && <PausedUntil at={one.pausedUntil} />}
-              </td>
-              {mayTest && <td>{isTestable(one) && <TestReceiverButton of={one} />}</td>}
+      <ListFrame of={stable}>
+        <table className="table flushes" aria-label={t('routes.receivers')}>
+          <thead>
+            <tr>
+              <th scope="col">{t('routes.receiver')}</th>
+              <th scope="col">{t('status.lastSent')}</th>
+              <th scope="col">{t('status.lastError')}</th>
+              {mayTest && (
+                <th scope="col">
+                  <span className="sr-only">{t('receiverTest.button')}</span>
+                </th>
+              )}
             </tr>
-          ))}
-        </tbody>
-      </table>
+          </thead>
+          <tbody>
+            {stable.shown.map(({ key, row: one, isGone }) => (
+              <tr key={key} data-key={key} className="list-row" inert={isGone}>
+                <th scope="row">
+                  {visibleText(one.receiver)}{' '}
+                  <span className="soft mono">
+                    {visibleText(
+                      one.method === undefined
+                        ? `${one.integration}[${one.index}]`
+                        : integrationName(one),
+                    )}
+                  </span>
+                </th>
+                <td>
+                  {one.lastSuccessAt === undefined ? (
+                    <span className="soft">{t('status.neverSent')}</span>
+                  ) : (
+                    <Time at={one.lastSuccessAt} />
+                  )}
+                </td>
+                <td>
+                  <LastError of={one} />
+                  {one.pausedUntil !== undefined && <PausedUntil at={one.pausedUntil} />}
+                </td>
+                {mayTest && <td>{isTestable(one) && <TestReceiverButton of={one} />}</td>}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </ListFrame>
     </section>
   );
 }
 
-function LastError({ of }: { readonly of: IntegrationHealthView }): ReactElement | null {
+function hasProblem({ failingSince, undelivered }: IntegrationHealthView): boolean {
+  return failingSince !== undefined || undelivered > 0;
+}
+
+function LastError({ of }: { readonly of: IntegrationHealthView }): ReactElement {
   const t = useT();
-  const { failingSince, lastError, undelivered } = of;
-  if (lastError === undefined) return null;
-  const reason = visibleText(failureReason(lastError));
-  if (failingSince === undefined) return <span className="soft">{reason}</span>;
+  const { failingSince, lastError, pausedUntil, undelivered } = of;
+  const hasReason = lastError !== undefined || (hasProblem(of) && pausedUntil === undefined);
   return (
-    <span className="bad">
-      {t('status.failingFor')} <Age at={failingSince} brief />: {reason}
-      {undelivered > 0 && ` · ${t('health.undelivered', { n: undelivered })}`}
+    <span className={hasProblem(of) ? 'bad' : 'soft'}>
+      {failingSince !== undefined && (
+        <>
+          {t('status.failingFor')} <Age at={failingSince} brief />
+          {hasReason && ': '}
+        </>
+      )}
+      {hasReason && <FailingReason of={of} />}
+      {undelivered > 0 && (
+        <a className="block text-link bad" href={alertsOfReceiverHref(of.receiver)}>
+          {undeliveredText(of, t)}
+        </a>
+      )}
     </span>
   );
 }

@@ -6,6 +6,7 @@ import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { failureReason } from '../ui/failure-reason.ts';
 import { Icon, type IconName } from '../ui/icons.tsx';
+import { PausedUntil } from '../ui/paused-until.tsx';
 import { ClockTime, Countdown } from '../ui/time.tsx';
 import { CALL_STYLES } from './call-styles.ts';
 import { MutedBy } from './muted-by.tsx';
@@ -38,7 +39,7 @@ interface DeliveryProps {
 /** The server's statement of whether a receiver was notified, as one sentence with notes. */
 export function Delivery({ of, isFiring }: DeliveryProps): ReactElement {
   const t = useT();
-  const { state, error, muted, skipCause, integrations, call } = of;
+  const { state, error, groupError, pausedUntil, muted, skipCause, integrations, call } = of;
   const [tone, icon] = deliveryStyle(of);
   return (
     <span className="delivery">
@@ -72,6 +73,12 @@ export function Delivery({ of, isFiring }: DeliveryProps): ReactElement {
             {t('delivery.lastError')} {visibleText(failureReason(error))}
           </span>
         )}
+        {groupError !== undefined && (
+          <span className="delivery-note bad">
+            {t('delivery.groupError')} {visibleText(failureReason(groupError))}
+          </span>
+        )}
+        {pausedUntil !== undefined && <PausedUntil at={pausedUntil} className="delivery-note" />}
         {muted !== undefined && state !== 'muted' && isFiring && (
           <span className="delivery-note soft">
             {t('delivery.now')} <MutedBy of={muted} />
@@ -104,6 +111,7 @@ function Statement({ of, isFiring }: DeliveryProps): ReactElement {
         </>
       );
     case 'pending':
+      if (of.pausedUntil !== undefined) return <>{t('delivery.paused')}</>;
       if (dueAt === undefined) return <>{t('delivery.sending')}</>;
       return (
         <>

@@ -2,33 +2,32 @@ import { useContext } from 'react';
 import { usePermissions } from '../access/use-permissions.ts';
 import type { AlertView } from '../../contract/alert-view.ts';
 import type { AlertGroup } from '../../contract/alerts.ts';
-import {
-  type AcknowledgeTarget,
-  loadAcknowledgeTarget,
-  type TargetGroup,
-} from '../acknowledgements/acknowledge-target.ts';
+import { AcknowledgeDialog } from '../acknowledgements/acknowledge-dialog.tsx';
+import type { TargetGroup } from '../acknowledgements/target-alerts.tsx';
 import { formatMatcher } from '../base/matchers.ts';
 import { settleEach } from '../base/settle-each.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { unacknowledgedIn } from '../queries/alerts.ts';
+import { showDialog } from '../ui/dialog.tsx';
 import { nameOfGroup, titleOf } from './location.ts';
 import { ListContext } from './view-context.ts';
 
-/** A row to acknowledge. */
+/** A row to act on. */
 export interface ChosenGroup {
+  readonly id: string;
   readonly group: AlertGroup;
   /** Its number of unacknowledged alerts when the user chose it. */
   readonly count: number;
 }
 
 export function chosen(group: AlertGroup): ChosenGroup {
-  return { group, count: group.counts.total - (group.counts.acknowledged ?? 0) };
+  return { id: group.id, group, count: group.counts.total - (group.counts.acknowledged ?? 0) };
 }
 
 /** Returns a function that opens the acknowledge dialog for the unacknowledged alerts of some rows. */
 export function useAcknowledgeGroups(): (
   rows: readonly ChosenGroup[],
-  onSent?: AcknowledgeTarget['onSent'],
+  onSent?: (failedIds: readonly string[]) => void,
 ) => void {
   const t = useT();
   const { listing, common } = useContext(ListContext);
@@ -64,6 +63,8 @@ export function useAcknowledgeGroups(): (
     const [only] = rows.length === 1 ? rows : [];
     const name = only && (titleOf(only.group) || t('alerts.noGroupLabels'));
     const count = rows.reduce((sum, row) => sum + row.count, 0);
-    void loadAcknowledgeTarget({ name, count, onSent }, load(rows));
+    showDialog(
+      <AcknowledgeDialog name={name} count={count} load={() => load(rows)} onSent={onSent} />,
+    );
   };
 }
