@@ -72,13 +72,14 @@ function pinRow(list: HTMLElement, keyOf: () => string | undefined): () => void 
   const settle = (): void => {
     const row = list.querySelector(`[data-key="${CSS.escape(keyOf() ?? '')}"]`);
     const topOf = (): number => row?.getBoundingClientRect().top ?? 0;
-    // After scrolling, by the user or by the browser's own anchoring, the row is where it belongs.
-    const moved =
-      last?.row === row && last.scrollTop === scroller.scrollTop ? topOf() - last.top : 0;
+    const { scrollTop, scrollHeight, clientHeight } = scroller;
+    // After the user has scrolled, the row is where it belongs. A page that shrinks scrolls up to its new end instead.
+    const scrolled = scrollTop - (last?.scrollTop ?? 0);
+    const isClamped = scrolled < 0 && scrollTop + clientHeight >= scrollHeight - 1;
+    const moved = last?.row === row && (scrolled === 0 || isClamped) ? topOf() - last.top : 0;
     if (Math.abs(moved) >= 1) {
-      const wanted = scroller.scrollTop + moved;
-      if (wanted > scroller.scrollHeight - scroller.clientHeight)
-        scroller.classList.add('has-slack');
+      const wanted = scrollTop + moved;
+      if (wanted > scrollHeight - clientHeight) scroller.classList.add('has-slack');
       if (wanted < 0) list.style.marginTop = `${(gap -= wanted)}px`;
       scroller.scrollTo({ top: wanted, behavior: 'instant' });
     }
@@ -87,11 +88,19 @@ function pinRow(list: HTMLElement, keyOf: () => string | undefined): () => void 
   const controller = new AbortController();
   const observer = new ResizeObserver(settle);
   for (const element of [list, scroller, ...scroller.children]) observer.observe(element);
+  // The browser can report that the pointer has left before it reports the resize. A virtual list offsets its own changes.
+  const mutations = new MutationObserver((records) => {
+    if (records.some(({ target }) => !(target as Element).closest('.list-scroll'))) settle();
+  });
+  mutations.observe(document.body, { childList: true, subtree: true });
+  scroller.style.overflowAnchor = 'none';
   for (const type of ['scroll', 'pointerover', 'focusin'])
     scroller.addEventListener(type, settle, { signal: controller.signal });
   return () => {
     controller.abort();
     observer.disconnect();
+    mutations.disconnect();
+    scroller.style.overflowAnchor = '';
     scroller.classList.remove('has-slack');
     list.style.marginTop = '';
   };
