@@ -7,5 +7,7 @@ export function withoutErrorPage(error: string): string {
   if (start < 0) return error;
   const title = HEADING.exec(error.slice(start))?.[1]?.trim().replaceAll(/\s+/g, ' ') ?? '';
   const before = error.slice(0, start);
-  return title === '' ? before.replace(/:? ?$/, '') : before + title;
+  if (title === '') return before.replace(/:? ?$/, '');
+  // A title usually repeats the status code.
+  return (before + title).replace(/\b(\d{3}): \1 /, '$1: ');
 }

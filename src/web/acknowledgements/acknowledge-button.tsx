@@ -113,7 +113,7 @@ export function AcknowledgementActions({ of, alert }: ActionsProps): ReactElemen
 function WithdrawButton({ of, alert }: ActionsProps): ReactElement {
   const t = useT();
   const { id, by, firing, page } = of;
-  const name = nameOfAcknowledgement(alert ? { ...of, page: [alert] } : of);
+  const name = nameOfAcknowledgement(of, alert);
   const withdraw = useAction(async () => {
     const { acknowledgements } = await fetchAcknowledgements('active');
     const owner = acknowledgements.find((each) => each.id === id)?.by;

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { ReactElement } from 'react';
 import type {
+  AcknowledgedAlert,
   AcknowledgementsResponse,
   AcknowledgementView,
 } from '../../contract/acknowledgements.ts';
@@ -13,9 +14,12 @@ import { EditQuestion, useEdit } from '../ui/form/use-edit.tsx';
 import { useClockText } from '../ui/time.tsx';
 import { PRESETS_MS } from './durations.ts';
 
-/** The names of an acknowledgement's alerts. */
-export function nameOfAcknowledgement({ page, by }: AcknowledgementView): string {
-  const names = new Set(page.flatMap(({ labels }) => labels['alertname'] ?? []));
+/** The names of an acknowledgement's alerts, or of `only` one. */
+export function nameOfAcknowledgement(
+  { page, by }: AcknowledgementView,
+  only?: Pick<AcknowledgedAlert, 'labels'>,
+): string {
+  const names = new Set((only ? [only] : page).flatMap(({ labels }) => labels['alertname'] ?? []));
   return visibleText([...names].join(', ') || by);
 }
 

@@ -39,16 +39,16 @@ export function useItems(
   return useMemo(
     () => {
       const loaded = new Set<object>();
-      const read = <T extends object>(key: readonly unknown[]): T | undefined => {
-        const response = client.getQueryData<T>(key);
+      const noted = <T extends object>(response: T | undefined): T | undefined => {
         if (response !== undefined) loaded.add(response);
         return response;
       };
       const items = listItems({
         totalGroups,
         sections: sections ?? NO_SECTIONS,
-        pageOf: (page) => read<AlertsResponse>(pageKey(listing, page)),
-        groupPageOf: (page) => read<GroupAlertsResponse>(groupPageKey(listing, page)),
+        pageOf: (page) => noted(client.getQueryData<AlertsResponse>(pageKey(listing, page))),
+        groupPageOf: (page) =>
+          noted(client.getQueryData<GroupAlertsResponse>(groupPageKey(listing, page))),
         opened,
       });
       return { items, loadedPages: loaded.size };

@@ -68,7 +68,7 @@ export const alertTexts = {
   'severity.warning': 'Warning',
   'severity.info': 'Info',
   'severity.none': 'Other',
-  'sections.new': 'new or growing in the last 15 minutes',
+  'sections.new': 'new or growing',
   'sections.earlier': 'older than 15 minutes',
   'sections.other': 'Other',
   'order.title': 'Order',

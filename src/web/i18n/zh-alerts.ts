@@ -209,7 +209,7 @@ export const alertTexts: Readonly<Record<keyof typeof english, string>> = {
   'notifications.older': '显示更早的通知',
   'notifications.begins': '历史记录始于',
 
-  'groupBy.by': '分组',
+  'groupBy.by': '分组方式',
   'groupBy.title': '分组方式',
   'groupBy.notified': '按通知分组',
   'groupBy.labels': '按标签分组',

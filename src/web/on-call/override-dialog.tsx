@@ -80,7 +80,8 @@ export function OverrideDialog(props: DialogProps): ReactElement {
       latest={() => editor.latest().then((fresh) => [changeOf(fresh), fresh.comment])}
     >
       <EditQuestion of={editor} ended={t('onCall.ended')} recreate={t('onCall.asNew')}>
-        {stored && <OverrideSummary of={stored} />} {visibleText(editor.current.comment)}
+        {stored && <OverrideSummary of={stored} />}
+        <div>{visibleText(editor.current.comment)}</div>
       </EditQuestion>
       <p className="dialog-text soft">
         {draft.replaces === ''

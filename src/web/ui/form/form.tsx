@@ -1,4 +1,4 @@
-import { createContext, useContext, useRef, useState } from 'react';
+import { createContext, useContext, useState } from 'react';
 import type { KeyboardEvent, ReactElement, ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { useT } from '../../i18n/i18n.tsx';
@@ -33,26 +33,33 @@ export function Form(
 ): ReactElement {
   const { submitLabel, isDangerous = false, isDisabled = false, onSubmit, onDone } = props;
   const t = useT();
-  const formRef = useRef<HTMLFormElement>(null);
+  const [form, setForm] = useState<HTMLFormElement | null>(null);
   const [tried, setTried] = useState(false);
   const { mutate, isPending, error } = useActionMutation((failure) => {
-    if (formRef.current === null && failure.message !== '') showToast('bad', failure.message);
+    if (form?.isConnected !== true && failure.message !== '') showToast('bad', failure.message);
     // The form renders the reason once the query cache has notified it.
-    else window.setTimeout(() => focusBlocker(formRef.current));
+    else window.setTimeout(() => focusBlocker(form));
   });
   const submit = (action: Action): void => {
     flushSync(() => setTried(true));
-    if (focusBlocker(formRef.current) || isDisabled || isPending) return;
-    mutate(action, { onSuccess: () => onDone?.() });
+    if (focusBlocker(form) || isDisabled || isPending) return;
+    mutate(async () => {
+      const text = await action();
+      // Close before the refetch, which would request the preview of a deleted object.
+      flushSync(() => onDone?.());
+      return text ?? undefined;
+    });
   };
   const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === 'Escape' && !event.nativeEvent.isComposing)
+      leaveField(event.target as HTMLElement);
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
     submit(onSubmit);
   };
   return (
     <form
-      ref={formRef}
+      ref={setForm}
       noValidate
       onKeyDown={onKeyDown}
       onSubmit={(event) => {
@@ -109,4 +116,9 @@ function focusBlocker(form: HTMLFormElement | null): boolean {
   const blocker = form?.querySelector<HTMLElement>('[data-blocker], [aria-invalid=true]');
   blocker?.focus();
   return Boolean(blocker);
+}
+
+/** Makes the shortcuts available. Dialogs and completions handle Escape themselves. */
+function leaveField(field: HTMLElement): void {
+  if (field.matches('input, textarea') && !field.closest('dialog, [role=combobox]')) field.blur();
 }
