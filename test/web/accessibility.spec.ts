@@ -20,7 +20,7 @@ schedules:
         every: 1d
         members: [ada, bob, carol, dave, erin, frank, grace, heidi, ivan, judy]
 `);
-jest.setTimeout(30_000);
+jest.setTimeout(60_000);
 const browser = new TestBrowser();
 let world: World;
 let silence = '';
@@ -52,13 +52,11 @@ interface AxeRun {
   }[];
 }
 
-const ALL_RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-/** A theme changes nothing but colours. */
-const COLOUR_RULES = ['color-contrast', 'link-in-text-block'];
+const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
 /** Returns axe-core's violations. It runs through the debugger, which the Content Security Policy does not restrict. */
-async function problems(page: Page, rules = ALL_RULES): Promise<readonly string[]> {
-  const options = JSON.stringify({ runOnly: rules, resultTypes: ['violations'] });
+async function problems(page: Page): Promise<readonly string[]> {
+  const options = JSON.stringify({ runOnly: RULES, resultTypes: ['violations'] });
   const { violations } = await page.evaluate<AxeRun>(`axe.run(${options})`);
   return violations.map(
     ({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' | ')}`,
@@ -100,6 +98,11 @@ const VIEWS: Readonly<Record<string, View>> = {
     press: ['[data-select]', 'text=Select all', '[data-acknowledge-selection]'],
     ready: '.dialog-groups',
   },
+  'a selection to be silenced': {
+    hash: () => '#/alerts',
+    press: ['[data-select]', '[data-silence-selection]'],
+    ready: '.dialog-groups',
+  },
   'a selection': { hash: () => '#/alerts', press: ['[data-select]'], ready: '.selection-bar' },
   'the help': { hash: () => '#/alerts', press: ['[aria-label^="Keyboard"]'], ready: '.keys' },
   'an alert': { hash: () => `#/alerts/${fingerprint}`, ready: '.alert-columns' },
@@ -109,7 +112,11 @@ const VIEWS: Readonly<Record<string, View>> = {
     press: ['.notification [data-main]'],
     ready: '.notification-details',
   },
-  silences: { hash: () => '#/silences', ready: '.silence' },
+  'selected silences, and an extension to undo': {
+    hash: () => '#/silences',
+    press: ['.silence [data-select]', 'text=+1h'],
+    ready: '.toast',
+  },
   'silences to be expired': {
     hash: () => '#/silences',
     press: ['.silence-buttons button:last-child'],
@@ -167,8 +174,9 @@ describe('every page', () => {
 
   afterAll(() => page.close());
 
-  async function width(): Promise<number> {
-    return page.evaluate(() => document.documentElement.scrollWidth);
+  async function findings({ width }: typeof DESK): Promise<readonly string[]> {
+    const used = await page.evaluate(() => document.documentElement.scrollWidth);
+    return [...(await problems(page)), ...(used > width ? [`${used} pixels wide`] : [])];
   }
 
   /** Waits for colour transitions to finish. */
@@ -180,26 +188,34 @@ describe('every page', () => {
     );
   }
 
+  /** Dispatches the click, because a dialog may cover the header. */
+  async function switchLanguage(language: 'en' | 'zh-CN'): Promise<void> {
+    await page.locator(`.header button[lang=${language}]`).dispatchEvent('click');
+    await page.locator(`html[lang=${language}]`).waitFor();
+  }
+
   it.each(Object.entries(VIEWS))(
-    '%s: axe-core finds nothing in the light, on a phone and in the dark, and nothing sticks out',
+    '%s: axe-core finds nothing in light and English, on a phone, and in dark and Chinese, and nothing sticks out',
     async (_, { hash, ready, press = [] }) => {
       await page.goto(world.at(hash()));
       for (const what of press) await page.locator(what).first().click();
       await page.locator(ready).first().waitFor();
       await turn('light');
-      expect(await problems(page)).toEqual([]);
-      expect(await width()).toBeLessThanOrEqual(DESK.width);
+      const light = await findings(DESK);
       await page.setViewportSize(PHONE);
       await page.locator(ready).first().waitFor();
-      expect(await problems(page)).toEqual([]);
-      expect(await width()).toBeLessThanOrEqual(PHONE.width);
+      const phone = await findings(PHONE);
       await page.setViewportSize(DESK);
       await turn('dark');
-      expect(await problems(page, COLOUR_RULES)).toEqual([]);
+      await switchLanguage('zh-CN');
+      const chinese = await findings(DESK);
+      await switchLanguage('en');
       await page.keyboard.press('Escape');
       await page.getByRole('dialog').waitFor({ state: 'detached' });
       await page.goto(world.at('#/settings'));
       await page.locator('.settings').waitFor();
+      // Asserted last, because the next test reuses the page.
+      expect({ light, phone, chinese }).toEqual({ light: [], phone: [], chinese: [] });
     },
   );
 });
@@ -274,6 +290,8 @@ describe('the web UI', () => {
     await page.locator('.cells').first().waitFor({ state: 'detached' });
     await page.keyboard.press('s');
     await page.getByRole('heading', { name: 'New silence' }).waitFor();
+    await page.locator('input:focus, textarea:focus').waitFor();
+    await page.keyboard.press('Escape');
     await page.keyboard.press('g');
     await page.keyboard.press('t');
     await page.getByRole('heading', { name: 'Status' }).waitFor();

@@ -44,7 +44,7 @@ describe('the alerts page', () => {
       /^InstanceDown 3 alerts 3 eu .* Notified: on-call \d+[sm]$/,
     );
     expect(await page.locator('.section').allInnerTexts()).toHaveLength(1);
-    expect(await plain(page.locator('.section'))).toBe('Critical Started in the last 15 minutes 2');
+    expect(await plain(page.locator('.section'))).toBe('Critical 4 alerts · new or growing');
     await page.close();
   });
 
@@ -240,7 +240,7 @@ describe('the alerts page', () => {
 });
 
 describe('the list while it is refreshed', () => {
-  it('shows new alerts automatically, without moving the row under the pointer', async () => {
+  it('shows new alerts without moving the row under the pointer', async () => {
     const page = await open();
     const line = lines(page, 'ClusterDown');
     await line.hover();
@@ -251,7 +251,9 @@ describe('the list while it is refreshed', () => {
         annotations: { summary: 'comes first' },
       },
     ]);
-    await page.getByText('List paused').waitFor({ timeout: 20_000 });
+    // The next poll could come after the mouse has rested for too long.
+    await page.locator('.dot-button').dispatchEvent('click');
+    await page.getByText('List paused').waitFor();
     expect((await line.boundingBox())?.y).toBe(before?.y);
     expect(await lines(page, 'comes first').count()).toBe(0);
     await page.mouse.move(600, 20);

@@ -33,11 +33,36 @@ describe('while notifications fail', () => {
     await page.close();
   });
 
+  it('a row shows the error, and links to the explanation of an undelivered alert', async () => {
+    const { page } = await browser.open(world.at('#/alerts?customGrouping=true&group=alertname'));
+    const problem = page.locator('.who-bad', { hasText: 'Not delivered: payments-pager' }).first();
+    await problem.getByText('HTTP 410').waitFor();
+    await problem.getByRole('link').click();
+    await page.getByRole('heading', { name: 'Why did this alert (not) notify?' }).waitFor();
+    await page.getByText(/payments-pager was not notified.*410/).waitFor();
+    await page.close();
+  });
+
+  it("a proxy's error page is not printed", async () => {
+    const { page } = await browser.open(world.at('#/alerts'));
+    await page.locator('.alert').first().waitFor();
+    const body = '<html><head><title>502 Bad Gateway</title></head><body>nginx</body></html>';
+    await page.route('**/api/**', (route) =>
+      route.fulfill({ status: 502, contentType: 'text/html', body }),
+    );
+    await page.getByRole('button', { name: /Refresh now/ }).click();
+    await page.getByText('HTTP 502').waitFor();
+    expect(await page.locator('body').innerText()).not.toContain('<html>');
+    await page.close();
+  });
+
   it('every page shows a warning, also on a phone, until they succeed', async () => {
     const { page } = await browser.open(world.at(''), { phone: true });
     const line = page.getByRole('alert').filter({ hasText: 'payments-pager (webhook)' });
     await line.waitFor({ timeout: 20_000 });
-    expect(await line.innerText()).toMatch(/failing for \d+s · 3 critical alerts not delivered/);
+    expect(await line.innerText()).toMatch(
+      /failing for [\d ms]+ · 3 critical alerts not delivered/,
+    );
     for (const hash of [
       '#/silences',
       '#/silences/new',

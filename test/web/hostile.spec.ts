@@ -77,6 +77,8 @@ describe('untrusted text in alerts and silences', () => {
       expect(href).toMatch(/^(#|https:\/\/good\.example\/x$)/);
       if (target === '_blank') expect(rel).toBe('noopener noreferrer');
     }
+    // Leaves the field that a form has focused.
+    await page.keyboard.press('Escape');
     await page.keyboard.press('?');
     await page.getByRole('dialog').waitFor();
     expect(await page.evaluate(() => 'hacked' in window)).toBe(false);

@@ -144,12 +144,12 @@ describe('20,000 alerts', () => {
   it('show a large group page by page', async () => {
     const page = await open('#/alerts?customGrouping=true&group=alertname,cluster');
     const heights = await page.evaluate(
-      () => document.querySelector('.alert-canvas')?.clientHeight ?? 0,
+      () => document.querySelector('.list-canvas')?.clientHeight ?? 0,
     );
     await page.locator('.alert').first().click();
     await eventually(
       async () =>
-        (await page.evaluate(() => document.querySelector('.alert-canvas')?.clientHeight ?? 0)) >
+        (await page.evaluate(() => document.querySelector('.list-canvas')?.clientHeight ?? 0)) >
         heights,
       'the list is longer',
     );

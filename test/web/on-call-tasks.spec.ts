@@ -110,7 +110,7 @@ describe('an on-call user', () => {
     expect([made?.startsAt, made?.endsAt].map(local)).toEqual(['22:00:00', '00:00:00']);
     // Back returns to the previous page, not to an empty form.
     await page.goBack();
-    await page.getByRole('searchbox').waitFor();
+    await page.locator('.silences-tools').waitFor();
     await page.close();
   });
 
@@ -121,7 +121,8 @@ describe('an on-call user', () => {
     );
     await httpRequest(`${world.server.url}/api/v2/silence/${id}`, { method: 'DELETE' });
     const hand = await open('#/silences');
-    await hand.page.getByRole('searchbox').fill('ReplicaLagging');
+    await hand.page.getByRole('combobox', { name: /^Search/ }).fill('ReplicaLagging');
+    await hand.page.keyboard.press('Enter');
     await hand.press(hand.page.getByRole('button', { name: /^Expired/ }));
     const row = hand.page.locator('.silence', { hasText: 'known' });
     expect((await row.innerText()).replace(/\s+/g, ' ')).toMatch(/— ada.* ended .*\d\d:\d\d/);

@@ -74,7 +74,7 @@ it('shows the shifts of the signed-in person with one click', async () => {
   await page.setExtraHTTPHeaders({ 'X-User': 'a.meyer' });
   await page.goto(world.at('#/on-call'));
   await page.getByRole('link', { name: 'My shifts' }).click();
-  await page.locator('.my-shifts li', { hasText: /alice.*continues after/ }).waitFor();
+  await page.locator('.my-shifts [role=listitem]', { hasText: /alice.*continues after/ }).waitFor();
   await page.close();
 });
 

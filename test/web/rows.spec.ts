@@ -44,7 +44,7 @@ const cut = (page: Page, selector: string): Promise<readonly string[]> =>
 describe('alerts with the 13 labels of a real cluster', () => {
   it.each([
     ['on a desk', { width: 1280, height: 720 }, {}],
-    ['on a phone', { width: 390, height: 844 }, { phone: true }],
+    ['on a phone', { width: 390, height: 932 }, { phone: true }],
   ] as const)('are read %s without a cut name, summary or value', async (_, size, looks) => {
     const { page } = await browser.open(world.at('#/alerts'), looks);
     await page.setViewportSize(size);

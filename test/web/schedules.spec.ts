@@ -112,8 +112,8 @@ it('shows the shifts, and hands an incident over with an override', async () => 
   await page.getByRole('button', { name: 'Add override' }).click();
   await page.getByLabel('Created by').fill('ada');
   await page.getByLabel('Ends').fill('2020-01-01T00:00');
-  await page.getByRole('button', { name: 'Save override' }).click();
   await page.getByText('The end must be in the future').waitFor();
+  await page.getByRole('button', { name: 'Save override', disabled: true }).waitFor();
   await page.getByLabel('Ends').fill(inDays(1));
   await previewed(page, 'On call bob instead of alice');
   await page.getByRole('button', { name: 'Save override' }).click();
@@ -144,7 +144,7 @@ it('previews and saves a swap, a cover and an edit', async () => {
   await page.getByLabel('Created by').fill('ada');
   await page.getByRole('button', { name: 'Swap shifts' }).click();
   await page.getByRole('link', { name: 'List' }).click();
-  const rows = page.locator('.schedule-shifts li');
+  const rows = page.locator('.schedule-shifts [role=listitem]');
   await rows.nth(0).filter({ hasText: 'bob replaces alice' }).waitFor();
   await rows.nth(1).filter({ hasText: 'alice replaces bob' }).waitFor();
 
@@ -154,7 +154,9 @@ it('previews and saves a swap, a cover and an edit', async () => {
   await page.getByRole('button', { name: 'Save override' }).click();
   await rows.nth(2).filter({ hasText: 'bob replaces alice' }).waitFor();
 
-  const override = page.locator('.schedule-overrides li', { hasText: 'Holiday · Created by ada' });
+  const override = page.locator('.schedule-overrides [role=listitem]', {
+    hasText: 'Holiday · Created by ada',
+  });
   await override.getByRole('button', { name: 'Edit' }).click();
   await page.getByText('No shift or backup duty changes').waitFor();
   await page.getByLabel('Ends').fill(inDays(15));
@@ -175,6 +177,6 @@ it('undoes a swap in one action', async () => {
   await previewed(page, 'On call bob instead of alice');
   await page.getByRole('dialog').getByRole('button', { name: 'Undo swap' }).click();
   await page.locator('.schedule-member', { hasText: 'alice' }).waitFor();
-  expect(await page.locator('.schedule-overrides li').count()).toBe(1);
+  expect(await page.locator('.schedule-overrides [role=listitem]').count()).toBe(1);
   expect(pageErrors).toEqual([]);
 });

@@ -157,3 +157,25 @@ it('acknowledges an alert once if it is in the groups of two receivers', async (
   expect(await acknowledged(job)).toEqual(['Twice/a']);
   await page.close();
 });
+
+it('silences the selected groups with the keyboard, and links their rows to the silences', async () => {
+  const job = 'silence';
+  await world.post([alert(job, 'A'), alert(job, 'A', 'b'), alert(job, 'B'), alert(job, 'C')]);
+  const page = await openList(job, {}, '&silenced=true');
+  for (const name of ['A', 'B']) await checkbox(page, name).check();
+  await page.keyboard.press('s');
+  const dialog = page.getByRole('dialog', { name: 'Silence selected' });
+  await dialog.getByRole('listitem').nth(1).waitFor();
+  await dialog.getByLabel('Created by').fill('ada');
+  await dialog.getByLabel('Comment').fill('storm');
+  await page.keyboard.press('Control+Enter');
+  await page.getByText('2 silences created').waitFor();
+  const active = await getJson(world.at(`api/v2/alerts?filter=job%3D${job}&silenced=false`));
+  expect(active).toMatchObject([{ labels: { alertname: 'C' } }]);
+  await page
+    .getByRole('link', { name: /^Silenced by ada/ })
+    .first()
+    .click();
+  await page.waitForURL(/#\/silences\/[\da-f-]+$/);
+  await page.close();
+});

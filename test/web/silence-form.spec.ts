@@ -75,9 +75,10 @@ describe('a silence', () => {
     await page.close();
   });
 
-  it('keeps a matcher that was clicked for editing', async () => {
+  it('keeps the matchers that were clicked for editing', async () => {
     const id = await world.silence({ cluster: 'us-east-1', team: 'search' }, { comment: 'edited' });
     const page = await open(`#/silences/${id}/edit`);
+    await page.getByRole('button', { name: 'Edit: cluster="us-east-1"' }).click();
     await page.getByRole('button', { name: 'Edit: team="search"' }).click();
     await page.getByText('2 of 10 alerts').waitFor();
     await save(page);
@@ -98,6 +99,17 @@ describe('a silence', () => {
     await page.locator('button[type=submit]').click();
     await page.locator('.field-error').waitFor();
     expect(await stored('unreadable')).toEqual([]);
+    await page.close();
+  });
+
+  it('reads a plus in a link as a space only if an alert has that value', async () => {
+    const page = await open('#/silences/new?filter={version="v1.30.4+k3s1"}');
+    await page.getByRole('button', { name: 'Edit: version="v1.30.4+k3s1"' }).waitFor();
+    const spaced = { labels: { alertname: 'Disk full' } };
+    await world.post([spaced]);
+    await page.goto(world.at('#/silences/new?filter=%7Balertname%3D%22Disk+full%22%7D'));
+    await page.getByRole('button', { name: 'Edit: alertname="Disk full"' }).waitFor();
+    await world.post([{ ...spaced, endsAt: new Date().toISOString() }]);
     await page.close();
   });
 

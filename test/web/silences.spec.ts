@@ -166,7 +166,7 @@ describe('a new silence', () => {
 describe('the list of silences', () => {
   it('shows the creator, comment, duration and alert count, and supports search', async () => {
     await world.silence(
-      { alertname: 'InstanceDown' },
+      { alertname: 'InstanceDown', instance: 'web-1' },
       { comment: 'router swap', createdBy: 'linus' },
     );
     await world.silence({ alertname: 'Nothing' }, { comment: 'planned', startsInHours: 5 });
@@ -175,13 +175,15 @@ describe('the list of silences', () => {
     expect(text).toContain('alertname="InstanceDown"');
     expect(text).toContain('linus');
     expect(text).toMatch(/ends in (2h|1h 59m)/);
-    expect(text).toContain('silences 3 alerts');
+    expect(text).toContain('silences 1 alert');
     // Search by the displayed text, including the author.
-    for (const search of ['linus', 'alertname="InstanceDown" LINUS']) {
-      await page.getByRole('searchbox').fill(search);
+    for (const search of ['linus', 'ROUTER linus', '{instance="web-1"}']) {
+      await page.getByRole('combobox', { name: /^Search/ }).fill(search);
+      await page.keyboard.press('Enter');
       await eventually(async () => (await page.locator('.silence').count()) === 1, 'one is found');
+      await page.goBack();
+      await page.locator('.silence').nth(1).waitFor();
     }
-    await page.getByRole('searchbox').fill('');
     await page
       .getByRole('group', { name: 'States' })
       .getByRole('button', { name: 'Pending' })
@@ -228,7 +230,7 @@ describe('the list of silences', () => {
     await page.route('**/silences/expire', (route) => route.abort());
     await row(page, 'stays').getByRole('button', { name: 'Expire' }).click();
     await page.keyboard.press('Enter');
-    await page.locator('.toast-bad').getByRole('button', { name: 'Close' }).click();
+    await page.getByRole('dialog').getByRole('alert').waitFor();
     expect(await stored('stays')).toBeDefined();
     await page.close();
   });
@@ -255,6 +257,22 @@ describe('the list of silences', () => {
     await page.locator('button[type=submit]').click();
     await page.getByText('Silence created').waitFor();
     expect(await stored('many 2')).toBeDefined();
+    await page.close();
+  });
+
+  it('sorts by creator, and keeps the filter after a visit to a silence', async () => {
+    for (const [index, createdBy] of ['zoe', 'amy'].entries())
+      await world.silence({ job: 'sort' }, { createdBy, comment: 'sorted', hours: index + 1 });
+    const page = await open('#/silences?filter={job="sort"}');
+    const first = page.locator('.silence').first();
+    await first.getByText('zoe').waitFor();
+    await page.getByLabel('Order').selectOption('creator');
+    await first.getByText('amy').waitFor();
+    const url = page.url();
+    await first.getByRole('link', { name: /^Open/ }).click();
+    await page.locator('.back').click();
+    await page.locator('.silences-tools').waitFor();
+    expect(page.url()).toBe(url);
     await page.close();
   });
 

@@ -86,11 +86,11 @@ describe('the timeline of an alert', () => {
 
   it('agrees with the list rows', async () => {
     const { page } = await browser.open(world.at('#/alerts'));
-    const lines = page.locator('.who-line');
+    const lines = page.locator('.who-line a');
     await shows(lines, /Not delivered: pager$/);
     await shows(lines, /Partly delivered: mixed$/);
     await shows(lines, /Delivery unknown: gateway$/);
-    await shows(lines, /Notified: chat, lead$/);
+    await shows(page.locator('.who-line'), /Notified: chat, lead$/);
     await page.close();
   });
 
@@ -147,8 +147,7 @@ describe('the timeline of an alert', () => {
     await shows(page.locator('.delivery'), reason);
     await shows(page.locator('.timeline-event'), /Not sent to chat.*previous firing/);
     await page.goto(world.at('#/alerts'));
-    // The previous firing may also have escalated to lead.
-    await shows(page.locator('.who-line'), /New firing not notified: chat(, lead)?$/);
+    await shows(page.locator('.who-line a'), /New firing not notified: chat$/);
     await page.close();
   });
 
