@@ -40,7 +40,8 @@ describe('a plan', () => {
   });
 
   it('is reduced to what its violation needs', async () => {
-    const { overrides } = MUTATIONS.find(({ name }) => name === 'a failed send counts as sent')!;
+    const { overrides } =
+      MUTATIONS.find(({ name }) => name === 'a failed send counts as sent') ?? {};
     const only = ['single-server', 'sources', 'heartbeats', 'receiver-outages', 'crashes'] as const;
     const runMutated = (plan: Plan) => run(plan, overrides);
     const reduced = await shrink(await runMutated(generatePlan(1, { only })), runMutated);

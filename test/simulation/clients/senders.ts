@@ -46,8 +46,11 @@ export class Senders {
     const post = (alerts: readonly PostedAlert[]): void => {
       if (containing(outages, schedule.nowMs) !== undefined) return;
       const body = JSON.stringify(alerts.map(({ json }) => json));
-      const posts = alerts.map(({ json, ...alert }) => ({
-        ...alert,
+      const posts = alerts.map(({ id, firing, startsAtMs, endsAtMs }) => ({
+        id,
+        firing,
+        startsAtMs,
+        endsAtMs,
         sender: 'prometheus' as const,
         senderName: sender.name,
       }));
