@@ -19,6 +19,11 @@ export async function installGlobally(prefix: string, args: readonly string[]): 
 /** Installs the checked-out commit of `repository`, without its uncommitted changes. */
 export async function installFromGit(prefix: string, repository: string): Promise<string> {
   const commit = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: repository, encoding: 'utf8' });
-  const flags = ['--install-links', '--allow-git=root', '--allow-scripts=node'];
+  const isNpm12 =
+    Number.parseInt(execFileSync('npm', ['--version'], { encoding: 'utf8' }), 10) >= 12;
+  const flags = [
+    '--install-links',
+    ...(isNpm12 ? ['--allow-git=root', '--allow-scripts=node'] : []),
+  ];
   return installGlobally(prefix, [...flags, `git+file://${repository}#${commit.trim()}`]);
 }
