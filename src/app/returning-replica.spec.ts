@@ -123,10 +123,12 @@ describe('a replica that returns with a firing alert on its disk', () => {
     expect((await pages(engine)).slice(0, 2)).toEqual([FIRST_PAGE, '02:01:20 chat A']);
   });
 
-  it('keeps it and escalates if peers still list it as firing', async () => {
+  it('keeps it if peers still list it as firing, and escalates when it is resent', async () => {
     const engine = await restarted(RESENT_MS, 10 * MINUTE);
     peerNotified(engine, 'firing');
-    expect(await pages(engine)).toEqual([FIRST_PAGE, '02:11:10 phone A']);
+    await engine.until('02:11:40');
+    post(engine, RESENT_MS);
+    expect(await pages(engine)).toEqual([FIRST_PAGE, '02:11:40 phone A']);
   });
 
   it('keeps an alert that was posted once, which peers may never have received', async () => {
@@ -135,9 +137,11 @@ describe('a replica that returns with a firing alert on its disk', () => {
     expect(await pages(engine)).toContain('02:04:00 chat A');
   });
 
-  it('keeps it without peers', async () => {
+  it('keeps it without peers, and escalates when it is resent', async () => {
     const engine = await restarted(RESENT_MS, 50 * MINUTE, false);
-    expect(await pages(engine)).toContain('02:51:10 phone A');
+    await engine.until('02:51:40');
+    post(engine, RESENT_MS);
+    expect(await pages(engine)).toEqual([FIRST_PAGE, '02:51:40 phone A']);
   });
 });
 

@@ -97,7 +97,12 @@ describe('alerts for the web UI', () => {
     )) as AlertsResponse;
     expect(page.map(({ labels }) => labels['severity'])).toEqual(['critical', 'warning', 'info']);
     expect(sections).toEqual(
-      ['critical', 'warning', 'info'].map((severity) => ({ severity, isNew: true, groups: 1 })),
+      ['critical', 'warning', 'info'].map((severity) => ({
+        severity,
+        isNew: true,
+        groups: 1,
+        alerts: 1,
+      })),
     );
     expect(severities).toEqual({ critical: 1, warning: 1, info: 1, none: 0 });
     expect(common).toEqual({ alertname: 'A' });

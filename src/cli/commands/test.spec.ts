@@ -98,7 +98,7 @@ describe('tocsin test', () => {
       'test.yml': test.replace('member: alice', 'member: bob'),
     });
     expect(out).toContain(
-      'unexpected: { at: 30s, receiver: db-oncall, member: alice, firing: [disk] }',
+      'unexpected: { at: 30s, receiver: db, member: alice, by: push, firing: [disk] }',
     );
   });
 
