@@ -210,9 +210,10 @@ class Decider {
   }
 
   #isFiringDue(each: Candidate): boolean {
-    const { showsFiring, firingAtMs } = each.delivery;
-    if (!showsFiring) return !this.#isCanceled(each);
+    const { showsFiring, listedAs, firingAtMs } = each.delivery;
     const { sendResolved, staleResolutionMs } = this.#rules;
+    // Only a resolution that is sent can overtake the last notification.
+    if (sendResolved ? !showsFiring : listedAs !== 'firing') return !this.#isCanceled(each);
     if (sendResolved && staleResolutionMs(each.flushed.alert) > firingAtMs) return true;
     return this.#isEscalatedAgain(each);
   }
