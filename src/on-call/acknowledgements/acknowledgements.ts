@@ -22,7 +22,7 @@ import { AcknowledgementsMetrics } from './acknowledgements.metrics.ts';
 import { checkCapacity, checkUpdateCapacity, inclusionRoom, toEvict } from './capacity.ts';
 import { covers, isOfFiring, scopeOf } from './coverage.ts';
 import { includeAlike, type Inclusion } from './inclusion.ts';
-import { LocalViews, SKEW_MS } from './local-views.ts';
+import { LocalViews } from './local-views.ts';
 import {
   applyInclusion,
   applyUpdate,
@@ -264,13 +264,12 @@ export class Acknowledgements {
 
   /**
    * When the firing's last acknowledgement ended, or -Infinity. Notifications and escalation clocks from before then no
-   * longer count. Slightly early, so that those of a peer whose clock is behind do.
+   * longer count.
    */
   restartedAtMs(alert: Alert, nowMs: number): number {
     return this.endedOf(alert, nowMs).reduce((latestMs, each) => {
       const seenMs = this.#localViews.withdrawalSeenMs(each.id);
-      const endMs = Math.min(endMsOf(each), seenMs);
-      return Math.max(latestMs, endMs - SKEW_MS, Math.min(each.atMs, endMs));
+      return Math.max(latestMs, Math.min(endMsOf(each), seenMs));
     }, -Infinity);
   }
 
