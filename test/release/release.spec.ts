@@ -186,6 +186,7 @@ describe.each([...debians])(
 );
 
 describe('a global npm installation from Git', () => {
+  // The installation shares the lowest priority with the simulation and the checks.
   it('passes the smoke test', async () => {
     const command = join(await gitPrefix, 'bin/tocsin');
     const directory = mkdtempSync(join(scratch, 'git-job-'));
@@ -195,7 +196,7 @@ describe('a global npm installation from Git', () => {
       innerDirectory: directory,
       uid: 0,
     });
-  });
+  }, 1_200_000);
 });
 
 let npmPrefix: Promise<string> | undefined;
