@@ -72,7 +72,7 @@ export class GroupReader {
     return onCall.preview(dispatcher.flushNow(group), Math.max(nextFlushAtMs, nowMs));
   }
 
-  /** What holds up the group's due notifications, per integration. */
+  /** The delivery problems of the group's due notifications, per integration. */
   problems(liveGroup: LiveGroup, nowMs: number): readonly DeliveryProblem[] {
     return deliveryProblems(liveGroup, nowMs, this.#generation);
   }
@@ -93,7 +93,7 @@ export class GroupReader {
     return this.escalation?.turnTest(group);
   }
 
-  /** What keeps the route from sending an alert to the integrations that lack it. */
+  /** The cancellation reason for the integrations that have not been notified of the alert. */
   canceledBy(route: Route, alert: Alert, nowMs: number): Cancellation | undefined {
     const isAcknowledged = this.#generation.acknowledgements.of(alert, nowMs) !== undefined;
     if (isAcknowledged && (route.isEscalation || this.#awaitsOnlyCalls(route, alert)))

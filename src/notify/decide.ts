@@ -88,7 +88,7 @@ interface Candidate {
   readonly delivery: AlertDelivery;
 }
 
-/** What `Decider.decide` found while it selected the alerts. */
+/** The result of the alert selection, and the input of the overrides. */
 interface Findings {
   readonly all: readonly FlushedAlert[];
   /** The selected alerts, without the outdated ones. */

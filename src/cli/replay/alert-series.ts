@@ -35,7 +35,7 @@ interface Stretch {
 interface AlertSamples {
   readonly labels: Labels;
   readonly stretches: Stretch[];
-  /** Of the last sample, firing or pending. */
+  /** The timestamp of the last sample, firing or pending. */
   lastMs: number;
   lastSpacingMs: number;
   /** How many spacings in a row were equal to the last one. */

@@ -27,7 +27,7 @@ export interface RoutedReceiver {
   readonly muted: FlushedFact['muted'];
   /** The next flush, if a group holds the alert. */
   readonly nextFlushAtMs: number | undefined;
-  /** Those of its group's problems that keep the alert from being delivered. */
+  /** The group's delivery problems that affect this alert. */
   readonly problems?: readonly DeliveryProblem[];
   /** Predicts whether that flush notifies an integration. Its cost grows with the size of the group. */
   readonly willNotify: (id: IntegrationId) => boolean;

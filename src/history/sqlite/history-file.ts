@@ -60,7 +60,7 @@ export class HistoryFile {
   readonly #clock: Pick<Clock, 'now' | 'monotonic'>;
   readonly #report: (problem: string) => void;
   #open: OpenDatabase | undefined;
-  /** Of the file that was last opened; see `fileIdOf`. */
+  /** The ID of the last opened file; see `fileIdOf`. */
   #fileId: string | undefined;
   #isNew = false;
   /** Events staged for `append`; undefined until `begin`. */
