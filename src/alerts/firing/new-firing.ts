@@ -45,7 +45,7 @@ export function unseenEnd(
 
 /**
  * Assigns firings to the alerts of one request. An unknown alert begins at its start, but not before `earliestMs`. An
- * internal alert always does: its start is on the replicas' clock, and a replica may derive it long after its peers.
+ * internal alert always does, even if it learns the start late: a replica may derive the alert long after its peers.
  */
 export function firingAssigner(
   nowMs: number,
@@ -56,7 +56,7 @@ export function firingAssigner(
   const firstFiring = nextFiring(NO_FIRING, nowMs);
   return (alert, last) => {
     if (isResolvedAt(alert, nowMs)) return last ?? NO_FIRING;
-    if (last?.hasEnded === false) return last;
+    if (last?.hasEnded === false && !(isInternal && alert.startsAtMs < last.sinceMs)) return last;
     if (isInternal) return nextFiring(last ?? NO_FIRING, Math.min(alert.startsAtMs, nowMs));
     if (last !== undefined) return nextFiring(last, nowMs);
     const sinceMs = Math.max(alert.startsAtMs, earliestMs);
