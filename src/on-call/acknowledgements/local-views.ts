@@ -3,7 +3,7 @@ import { type Acknowledgement, expiryMs, withExpiry } from './acknowledgement.ts
 import { shiftInclusions } from './inclusion.ts';
 
 /** The clock skew that may go uncorrected. */
-export const SKEW_MS = 10_000;
+const SKEW_MS = 10_000;
 
 /** Times are wall-clock milliseconds minus the clock steps up to then. */
 interface LocalView {

@@ -6,7 +6,6 @@ import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.
 import type { SavedClock } from '../../routing/dispatch/durable/saved-group.ts';
 import type { GroupExtension, GroupOperations } from '../../routing/dispatch/group-extension.ts';
 import type { Route } from '../../routing/tree/route.ts';
-import { SKEW_MS } from '../acknowledgements/local-views.ts';
 import type { Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
 import { withEscalationLabels } from './escalation-labels.ts';
@@ -146,7 +145,7 @@ export class Escalator implements GroupExtension {
     const endedAtMs = this.#deps.acknowledgements.restartedAtMs(alert, this.#deps.clock.now());
     const incident = endedAtMs === -Infinity ? undefined : this.incidents.existing(group);
     const arrival = incident && arrivalsAt(incident, step, this.#deps)(alert);
-    return arrival === undefined ? endedAtMs : Math.max(endedAtMs, arrival.atMs - SKEW_MS);
+    return Math.max(endedAtMs, arrival?.atMs ?? -Infinity);
   }
 
   /** The flush of a later step only pauses and resumes timers. */
