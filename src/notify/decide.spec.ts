@@ -224,7 +224,7 @@ function decisionFor(given: Case): { reason: DedupReason; content: string } {
     unless: given.isFallback ? 'delivered' : 'acknowledged',
     afterMs: 0,
   } as const;
-  const claim = given.isEscalation && { escalation, pagesEachFiring: () => true };
+  const claim = given.isEscalation && { escalation, pagesEachFiring: true as const };
   const shift = given.shift !== undefined && {
     onCall: {
       member: 'm',

@@ -220,10 +220,8 @@ class Decider {
 
   /** After a resolution that was muted or not sent, the entry still lists the previous firing. */
   #isEscalatedAgain({ flushed: { alert } }: Candidate): boolean {
-    const { pagesEachFiring } = this.#situation.flush;
-    if (pagesEachFiring === undefined || hadBegunBy(firingOf(alert), this.#notifiedAtMs))
-      return false;
-    return pagesEachFiring(alert) && !this.#isOnHold(alert);
+    if (this.#situation.flush.pagesEachFiring === undefined) return false;
+    return !hadBegunBy(firingOf(alert), this.#notifiedAtMs) && !this.#isOnHold(alert);
   }
 
   #isResolutionDue(each: Candidate, wasFiring: boolean): boolean {

@@ -63,7 +63,7 @@ export interface Flush {
   /** See `Acknowledgements.restartedAtMs`. Set for receivers with escalation or a schedule. */
   readonly restartedAtMs?: (alert: Alert) => number;
   /** Whether a new firing notifies even if the log still lists the previous one. Set for receivers with escalation. */
-  readonly pagesEachFiring?: (alert: Alert) => boolean;
+  readonly pagesEachFiring?: true;
   /** Whether the escalation skips this group, or has yet to reach it with the alert, as after an acknowledgement has ended. */
   readonly awaitsTurn?: (alert: Alert) => boolean;
   readonly responders?: Responders;

@@ -34,8 +34,6 @@ interface Timetable {
   readonly engagedUntil?: number;
   /** When the time intervals of `call` mute it. */
   readonly callMuted?: Minutes;
-  /** A fires again at minute 0, while a peer sends its resolution. The next flush is at this minute. */
-  readonly flapUntil?: number;
   readonly handoversAt?: readonly number[];
   readonly gapEndsAt?: number;
   /** When a user escalates A to `call`. */
@@ -84,7 +82,7 @@ function alertsAt(minute: number, timetable: Timetable): readonly RuleAlert[] {
 }
 
 function situationAt(minute: number, chain: Chain, timetable: Timetable): Situation {
-  const { groupInterval = 1, deliveredFrom = 0, flapUntil = 0, handoversAt = [] } = timetable;
+  const { groupInterval = 1, deliveredFrom = 0, handoversAt = [] } = timetable;
   const { gapEndsAt = Infinity, requestedAt = Infinity, reloadAt = Infinity } = timetable;
   const { callFailsAt = Infinity, engagedUntil = -Infinity, migratedAt } = timetable;
   const restartAt = timetable.down?.[1] ?? Infinity;
@@ -99,12 +97,11 @@ function situationAt(minute: number, chain: Chain, timetable: Timetable): Situat
     resumed: minute < resumedAt ? undefined : { atMs: msOf(resumedAt), after },
     flushes: new Map(isFlush ? chain.map((step) => [step, 0]) : []),
     firstArrival: ({ firing }) => {
-      if (!isFlush || (minute > 0 && minute < flapUntil)) return undefined;
+      if (!isFlush) return undefined;
       const isEstimate = minute === migratedAt;
       const atMs = isEstimate ? firing.sinceMs : nowMs;
       const resumedAtMs = isEstimate ? nowMs : undefined;
-      const isFlap = minute < flapUntil;
-      return { kind: 'running', atMs, sinceMs: atMs, revision: 0, resumedAtMs, isFlap };
+      return { kind: 'running', atMs, sinceMs: atMs, revision: 0, resumedAtMs };
     },
     stateOf: ({ id }) => ({
       isOutsideIntervals: id === 'call' && isDuring(minute, timetable.callMuted),
@@ -113,7 +110,7 @@ function situationAt(minute: number, chain: Chain, timetable: Timetable): Situat
       deliveredAtMs: isDelivered ? nowMs : -Infinity,
       awaitsCallOutcome: callFailsAt < Infinity,
       engagedUntilMs: msOf(engagedUntil),
-      isDelivered: () => isDelivered && minute >= flapUntil,
+      isDelivered: () => isDelivered,
       requesterOf: ({ fingerprint }) =>
         id === 'call' && fingerprint === 'A' && minute >= requestedAt ? 'ann' : undefined,
     }),
@@ -191,7 +188,6 @@ const RULES: Record<string, [title: string, given: Timetable, reached: string[]]
   Delivery: [
     ['a delivery stops the fallback', { alerts: { A: 'f' }, first: FALLBACK, deliveredFrom: 2 }, []],
     ['so does an acknowledgement', { alerts: { A: 'ffa' }, first: FALLBACK, deliveredFrom: Infinity }, []],
-    ['a flap whose resolution was sent waits for the next flush', { alerts: { A: 'f' }, first: FALLBACK, flapUntil: 5 }, []],
     ['a fallback follows although the alerts replace each other', { alerts: { A: 'ff.', B: '..ff.' }, first: FALLBACK, deliveredFrom: Infinity }, ['3 call B']],
     ['a call that fails late is undelivered since its start', { alerts: { A: 'f' }, first: FALLBACK, callFailsAt: 4 }, ['4 call A', '9 backup A']],
   ],

@@ -188,7 +188,7 @@ class Advance<A extends RuleAlert> {
     const { delivered = [], undelivered = [] } = Object.groupBy(alerts, (alert) => {
       const known = this.#arrival(step, alert);
       if ((known?.deliveredAtMs ?? -Infinity) > state.handoverAtMs) return 'noted';
-      return state.isDelivered(alert, known) ? 'delivered' : 'undelivered';
+      return state.isDelivered(alert) ? 'delivered' : 'undelivered';
     });
     const note = sharing((known: Arrival) => ({ ...known, deliveredAtMs: nowMs }));
     if (delivered.length > 0 && !state.awaitsCallOutcome)
@@ -270,10 +270,7 @@ class Advance<A extends RuleAlert> {
   }
 
   #arrival(step: Step, alert: A): Arrival | undefined {
-    const state = this.#situation.stateOf(step);
-    const known = arrivalOf(this.#facts(step), alert, state.gapEndedAtMs);
-    // A peer may have been sending the resolution when the alert fired again. Then it arrives with the next flush.
-    return known?.isFlap === true && !state.isDelivered(alert, known) ? undefined : known;
+    return arrivalOf(this.#facts(step), alert, this.#situation.stateOf(step).gapEndedAtMs);
   }
 
   /** Replaces the arrivals for which `change` returns one. Returns whether there were any. */

@@ -57,7 +57,6 @@ export class Escalator implements GroupExtension {
     const incident = this.incidents.existing(group);
     if (incident === undefined) return;
     const wasResolved = held !== undefined && isResolvedAt(held, alert.updatedAtMs);
-    if (isNewFiring) this.#noteFlap(incident, alert);
     const wasMissing = wasResolved || (held !== undefined && this.#parts.groups.awaitsResend(held));
     // A step may have become due while the alert awaited a resend, or it or the whole group was resolved.
     if (isNewFiring || (!isResolved && (wasMissing || incident.isEmpty)))
@@ -97,19 +96,13 @@ export class Escalator implements GroupExtension {
     const awaitsTurn = this.view.turnTest(group);
     if (escalation !== undefined) {
       const restartedAtMs = (alert: Alert): number => this.#restartedAtMs(group, step, alert);
-      return { ...flush, escalation, awaitsTurn, restartedAtMs, pagesEachFiring: () => true };
+      return { ...flush, escalation, awaitsTurn, restartedAtMs, pagesEachFiring: true };
     }
-    const pagesEachFiring = (alert: Alert): boolean => {
-      const incident = this.incidents.existing(group);
-      if (incident === undefined) return true;
-      if (incident.events?.flaps?.has(alert.labels.fingerprint) === true) return false;
-      return arrivalsAt(incident, step, this.#deps)(alert)?.isFlap !== true;
-    };
     const onDecision: Flush['onDecision'] = (alerts, isNotifying) => {
       flush.onDecision?.(alerts, isNotifying);
       if (isNotifying && alerts !== flush.alerts) this.#noteJoined(group, step, alerts);
     };
-    return { ...flush, awaitsTurn, pagesEachFiring, onDecision };
+    return { ...flush, awaitsTurn, pagesEachFiring: true, onDecision };
   }
 
   extendRouteLabels(group: AggregationGroup, labels: Pairs): Pairs {
@@ -169,17 +162,6 @@ export class Escalator implements GroupExtension {
     if (alerts.every(({ alert, status }) => status === 'resolved' || arrivalOf(alert))) return;
     eventsOf(incident).flushedAtMs ??= this.#deps.clock.now();
     this.incidents.evaluateWithin(incident, 0);
-  }
-
-  /** The first step is not notified again of an alert that it still shows as firing, so no flush makes it arrive. */
-  #noteFlap(incident: LiveIncident, { labels }: Alert): void {
-    const { route, key, labels: groupLabels } = incident.source;
-    // The log does not yet have the resolution that this flush may be sending.
-    if (this.#parts.groups.find(route, groupLabels)?.flushingSinceMs !== undefined) return;
-    const { entries } = this.#deps.onCall.delivered(route.options.receiver, key);
-    if (!entries.some((entry) => entry.statusOf(labels) === 'firing')) return;
-    const events = eventsOf(incident);
-    (events.flaps ??= new Set()).add(labels.fingerprint);
   }
 
   get #parts(): { incidents: Incidents; view: EscalationView; groups: GroupOperations } {

@@ -43,6 +43,7 @@ interface RecordedStep {
 
 /** Times are milliseconds before `changedAtMs`, and fingerprints are concatenated in Base64. */
 const time = z.nullable(z.int());
+/** The last field is unused, but 0.6.0 requires it. */
 const arrivalSchema = z.tuple([z.base64(), z.int(), z.int(), z.int(), time, time, z.int()]);
 const timerSchema = z.tuple([z.string(), time, time]);
 const causeSchema = z.tuple([
@@ -94,7 +95,7 @@ function encode(record: IncidentRecord): Uint8Array {
           each.revision,
           optional(storedPauseMs(each)),
           optional(each.kind === 'running' ? each.resumedAtMs : undefined),
-          each.isFlap ? 1 : 0,
+          0,
         ]),
         [...timers]
           .filter(([, { kind }]) => kind !== 'inserted')
@@ -122,14 +123,13 @@ function decode(bytes: Uint8Array): IncidentRecord {
     ago === null ? undefined : changedAtMs - ago;
   const factsOf = ([, , , batches, timers, cause]: z.infer<typeof stepSchema>): StepFacts => {
     const arrivals = new Map<string, Arrival>();
-    for (const [alerts, at, since, revision, paused, resumed, isFlap] of batches) {
+    for (const [alerts, at, since, revision, paused, resumed] of batches) {
       const arrival = storedArrival({
         atMs: changedAtMs - at,
         sinceMs: changedAtMs - since,
         revision,
         pausedAtMs: optional(paused),
         resumedAtMs: optional(resumed),
-        isFlap: isFlap === 1,
       });
       const binary = Buffer.from(alerts, 'base64');
       for (let i = 0; i < binary.length; i += 8)

@@ -25,8 +25,6 @@ interface ArrivalBase {
   readonly sinceMs: number;
   /** Counts pauses and resumptions. */
   readonly revision: number;
-  /** The alert fired again before the step had reported its resolution, so the step is not notified again. */
-  readonly isFlap?: boolean | undefined;
   /** When this replica found it in the notification log, where another notification may replace it. Not replicated. */
   readonly deliveredAtMs?: number | undefined;
 }

@@ -46,8 +46,6 @@ export interface IncidentEvents {
   readonly flushes: Map<Step, number>;
   /** When the first step's flush began. */
   flushedAtMs?: number;
-  /** The fingerprints of alerts that fired again before the first step had reported their resolution. */
-  flaps?: Set<string>;
 }
 
 export function eventsOf(incident: LiveIncident): IncidentEvents {

@@ -9,7 +9,7 @@ import { flushRouteOf } from '../../routing/dispatch/flush-of.ts';
 import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
 import type { Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
-import { type Arrival, type RunningArrival, sharing } from './incident.ts';
+import { type RunningArrival, sharing } from './incident.ts';
 import { type IncidentEvents, incidentAlertOf, type LiveIncident } from './live-incident.ts';
 import { isSkipped } from './requester.ts';
 import type { RuleAlert, Situation, StepState } from './situation.ts';
@@ -118,15 +118,11 @@ class LoggedStep implements StepState<FiringAlert> {
     return this.#delivered.engagedUntilMs;
   }
 
-  isDelivered({ alert, restartedAtMs }: FiringAlert, known: Arrival | undefined): boolean {
+  isDelivered({ alert, restartedAtMs }: FiringAlert): boolean {
     if (isSkipped(this.step, alert, this.#deps)) return true;
     const { entries, integrations } = this.#delivered;
     if (entries.length < integrations) return false;
-    return entries.every((entry) =>
-      known?.isFlap === true
-        ? entry.statusOf(alert.labels) === 'firing'
-        : hasNotified(entry, alert, restartedAtMs),
-    );
+    return entries.every((entry) => hasNotified(entry, alert, restartedAtMs));
   }
 
   requesterOf({ alert }: FiringAlert): string | undefined {
@@ -147,7 +143,7 @@ class LoggedStep implements StepState<FiringAlert> {
 /** An alert reaches the first step with a flush of its group on any replica. */
 function firstArrivals(
   { step: { route }, groupKey, gapEndedAtMs }: LoggedStep,
-  { flushedAtMs, flaps }: Partial<IncidentEvents>,
+  { flushedAtMs }: Partial<IncidentEvents>,
   deps: EscalationDeps,
 ): Situation<FiringAlert>['firstArrival'] {
   const nowMs = deps.clock.now();
@@ -158,8 +154,7 @@ function firstArrivals(
     revision: 0,
   }));
   let entries: NotifiedFiring['entries'] | undefined;
-  return ({ alert, fingerprint, firing, restartedAtMs }) => {
-    if (flaps?.has(fingerprint) === true) return { ...at(nowMs), isFlap: true };
+  return ({ alert, firing, restartedAtMs }) => {
     const fromMs = Math.max(restartedAtMs, gapEndedAtMs);
     entries ??= deps.pipeline.log.evidence(route.options.receiver, groupKey);
     const notified = entries.find((entry) => hasNotified(entry, alert, fromMs));

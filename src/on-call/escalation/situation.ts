@@ -40,7 +40,7 @@ export interface StepState<A = never> {
   readonly awaitsCallOutcome: boolean;
   /** See `NotifiedFiring`. */
   readonly engagedUntilMs: number;
-  isDelivered(alert: A, arrival: Arrival | undefined): boolean;
+  isDelivered(alert: A): boolean;
   /** The user who has asked to escalate the alert to this step now. */
   requesterOf(alert: A): string | undefined;
 }
