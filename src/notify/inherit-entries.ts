@@ -38,14 +38,15 @@ export function inheritEntry(
   const existing = log.query(groupKey);
   const notifiedAtMs = previous.notifiedAtMs ?? previous.timestampMs;
   // A notification under the new key has reported any earlier resolution, although Prometheus still resends it.
-  const isCovered = (alert: Alert): boolean =>
-    firingOf(alert).hasEnded
-      ? (existing?.timestampMs ?? -Infinity) < alert.endsAtMs
-      : hadBegunBy(firingOf(alert), notifiedAtMs);
+  const isCovered = (alert: Alert): boolean => {
+    const delivery = deliveryOf(previous, hash(alert.labels));
+    return firingOf(alert).hasEnded
+      ? delivery.mayShowFiring && (existing?.timestampMs ?? -Infinity) < alert.endsAtMs
+      : delivery.showsFiring && hadBegunBy(firingOf(alert), notifiedAtMs);
+  };
   const moved = alerts
     .filter(isCovered)
     .map(({ labels }) => hash(labels))
-    .filter((each) => deliveryOf(previous, each).showsFiring)
     .filter((each) => deliveryOf(existing, each).listedAs === undefined);
   if (moved.length === 0) return;
   const atMs = Math.max(notifiedAtMs, existing?.timestampMs ?? -Infinity);
