@@ -4,7 +4,7 @@ import { HEARTBEAT_ID, HEARTBEAT_MISSING_ID, HEARTBEAT_TIMEOUT_MS } from '../con
 import { containing, type Interval, overlapsAny, union, without } from '../intervals.ts';
 import type { Post } from '../observations.ts';
 import { INHIBITING_ALERT_NAME } from '../plan/alerts.ts';
-import { alertsOf, groupOf } from '../plan/plan.ts';
+import { alertsOf, groupOf, type Plan } from '../plan/plan.ts';
 import { type Acknowledged, acknowledgedPeriods } from './acknowledged-periods.ts';
 import type { Conditions } from './conditions.ts';
 import type { Circumstances } from './evidence.ts';
@@ -94,6 +94,10 @@ function mayResolve(
   return !firing || endsAtMs - aheadMs <= acceptedMs;
 }
 
+function hasRightClock({ faults }: Plan, replica: number): boolean {
+  return !faults.some((each) => each.kind === 'clock' && each.replica === replica);
+}
+
 /** Whether a resolution concerns an earlier firing, and went to another replica than `post`. */
 function isOldAndRemote(resolution: Post, post: Post): boolean {
   return (
@@ -115,8 +119,6 @@ function firingPeriods(
   const possibly: Interval[] = [];
   const notifiable: Interval[] = [];
   const contested: Interval[] = [];
-  const hasRightClock = (replica: number): boolean =>
-    !plan.faults.some((each) => each.kind === 'clock' && each.replica === replica);
   for (const [i, post] of posts.entries()) {
     if (!post.firing) continue;
     const isOwn = ({ senderName }: Post): boolean => senderName === post.senderName;
@@ -141,7 +143,7 @@ function firingPeriods(
     ];
     const [, endMs] = until(resolutions[0]);
     const period: Interval = [post.acceptedMs, Math.min(endMs, post.endsAtMs - skew.aheadMs)];
-    if (period[1] <= period[0] && hasRightClock(post.replica))
+    if (period[1] <= period[0] && hasRightClock(plan, post.replica))
       contested.push(...without([post.acceptedMs, endMs], conditions.outagesOf(post.replica)));
     certainly.push(period);
     // Until a partition heals, only the replica that accepted the post can act on it.
@@ -174,9 +176,11 @@ function afterResolutions(posts: readonly Post[]): number[] {
 
 function missingHeartbeat(
   heartbeats: readonly Post[],
-  { plan, downtimes, conditions }: Circumstances,
+  { plan, downtimes, conditions, contract }: Circumstances,
 ): FiringHistory {
-  const durable = heartbeats.filter((post) => isDurable(post, conditions));
+  const durable = heartbeats
+    .filter((post) => hasRightClock(plan, post.replica) || !mayResolve(post, contract.skew.aheadMs))
+    .filter((post) => isDurable(post, conditions));
   const firstMs = durable[0]?.acceptedMs ?? Infinity;
   const possibly = without(
     [heartbeats[0]?.sentMs ?? Infinity, Infinity],

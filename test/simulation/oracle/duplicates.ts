@@ -1,5 +1,5 @@
 // Notifications that tell a receiver nothing new.
-import { sendsResolved } from '../configuration.ts';
+import { escalationIntegrations, sendsResolved } from '../configuration.ts';
 import { containing, type Interval, overlapsAny } from '../intervals.ts';
 import type { Delivery, ReceiverRequest } from '../observations.ts';
 import { acknowledgedMs, isUnreplicated } from './acknowledgements.ts';
@@ -88,11 +88,18 @@ function hasNews(evidence: Evidence, earlier: readonly Delivery[], delivery: Del
       (fromMs) => sinceMs < fromMs && fromMs < delivery.atMs && (!isFiring || last.atMs < fromMs),
     );
     const mayRestart = isFiring && evidence.plan.settings.escalation !== undefined;
+    const restarts = alert?.acknowledged.ends ?? [];
     return (
       hasRefired === true ||
-      (mayRestart && overlapsAny([last.atMs, delivery.atMs], alert?.acknowledged.ends ?? []))
+      (mayRestart && overlapsAny([earliestRestartMs(evidence, last), delivery.atMs], restarts))
     );
   });
+}
+
+/** After a restart, a later step gets resolutions before its turn. They list the firing alerts, but do not page. */
+function earliestRestartMs({ plan }: Evidence, { integration, atMs, resolved }: Delivery): number {
+  const delays = resolved.length > 0 ? escalationIntegrations(plan).indexOf(integration) + 1 : 0;
+  return atMs - delays * (plan.settings.escalation?.afterMs ?? 0);
 }
 
 /** An integration without resolutions is notified again after one that the team got, which is judged by itself. */

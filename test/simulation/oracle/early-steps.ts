@@ -18,7 +18,7 @@ import {
   deliveriesOf,
   describeDelivery,
   type Evidence,
-  shownFiring,
+  reportsOthers,
 } from './evidence.ts';
 import type { Finding } from './finding.ts';
 import { type Incident, incidentsOf } from './incidents.ts';
@@ -65,14 +65,6 @@ function isCorrection(evidence: Evidence, alert: AlertHistory, delivery: Deliver
     !overlapsAny([announced.atMs, delivery.atMs], acknowledged.restarts) &&
     !refiringsMs.some((atMs) => since[0] < atMs && atMs < delivery.atMs)
   );
-}
-
-/** The resolution of another alert lists this one if the step shows it as firing, also while it awaits a restart. */
-function reportsOthers(evidence: Evidence, { id }: AlertHistory, delivery: Delivery): boolean {
-  const { integration, resolved, atMs } = delivery;
-  const wasShown = (each: string): boolean =>
-    containing(shownFiring(evidence, integration, each), atMs - 1) !== undefined;
-  return wasShown(id) && resolved.some(wasShown);
 }
 
 /** When the incident may reach a step, judging by the events before `delivery`. */

@@ -1,5 +1,5 @@
 import { sendsResolved } from '../configuration.ts';
-import { containing, type Interval } from '../intervals.ts';
+import { containing, type Interval, overlapsAny } from '../intervals.ts';
 import type { Delivery, Observations } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
 import type { Conditions } from './conditions.ts';
@@ -48,15 +48,19 @@ export function notifiedPeriods(
   return periodsOf(deliveriesOf(evidence, integration, alert.id), alert.id, endsMs);
 }
 
-/** Without escalation, as in Alertmanager, an alert is new again only after its whole group has resolved. */
+/**
+ * Without escalation, as in Alertmanager, an alert is new again only after its whole group has resolved unmuted.
+ * `mute_action` does not apply to an integration without resolutions.
+ */
 function unsentResolutionsMs(
   evidence: Evidence,
-  { id, escalates, firing }: AlertHistory,
+  { id, escalates, firing, muted }: AlertHistory,
 ): number[] {
   const { contract, conditions } = evidence;
   return deliveriesOf(evidence, 'team/0', id)
     .filter((each) => each.resolved.includes(id) && (escalates || each.firing.length === 0))
     .map((each): Interval => [conditions.earliestFlushMs(each), each.atMs])
+    .filter((flush) => escalates || !overlapsAny(flush, muted.possibly))
     .filter(([fromMs, toMs]) => !contract.isFaulty([fromMs - contract.boundMs, toMs]))
     .filter(([, toMs]) => !containing(firing.possibly, toMs))
     .map(([, toMs]) => toMs);
@@ -90,6 +94,18 @@ export function announcementsOf(
   return deliveriesOf(evidence, integration, alert.id).filter(
     ({ atMs, firing }) => firing.includes(alert.id) && startsMs.includes(atMs),
   );
+}
+
+/** The resolution of another alert lists this one if the step shows it as firing, also while it awaits a restart. */
+export function reportsOthers(
+  evidence: Evidence,
+  { id }: AlertHistory,
+  delivery: Delivery,
+): boolean {
+  const { integration, resolved, atMs } = delivery;
+  const wasShown = (each: string): boolean =>
+    containing(shownFiring(evidence, integration, each), atMs - 1) !== undefined;
+  return wasShown(id) && resolved.some(wasShown);
 }
 
 export function describeDelivery({ number, replica, integration }: Delivery): string {

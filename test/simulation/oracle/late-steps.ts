@@ -11,6 +11,7 @@ import {
 import { clockTime } from '../timeline.ts';
 import { escalationIntegrations } from '../configuration.ts';
 import type { Delivery } from '../observations.ts';
+import { groupOf } from '../plan/plan.ts';
 import type { AlertHistory } from './alert-history.ts';
 import { SLACK_MS } from './contract.ts';
 import {
@@ -19,6 +20,7 @@ import {
   describeDelivery,
   type Evidence,
   notifiedPeriods,
+  reportsOthers,
 } from './evidence.ts';
 import { SETTLE_MS } from './fault-periods.ts';
 import type { Finding } from './finding.ts';
@@ -111,7 +113,9 @@ function omissions(evidence: Evidence, { members }: Incident, { integration }: S
   const announcements = new Set(
     members.flatMap(({ alert, belongs }) =>
       announcementsOf(evidence, integration, alert).filter(
-        ({ atMs }) => containing([belongs.certainly], atMs) !== undefined,
+        (each) =>
+          containing([belongs.certainly], each.atMs) !== undefined &&
+          !reportsOthers(evidence, alert, each),
       ),
     ),
   );
@@ -167,6 +171,9 @@ function flushedMs(evidence: Evidence, alert: AlertHistory, endMs: number): numb
     contract.skewMs > 0 ||
     contract.isFaulty([SETTLE_MS + 1, next.atMs]) ||
     overlapsAny(during, alert.muted.possibly) ||
-    acknowledgements.some(({ ids, sentMs }) => ids.includes(alert.id) && sentMs < next.atMs);
+    // The timers stop as soon as all firing alerts are acknowledged.
+    acknowledgements.some(
+      ({ ids, sentMs }) => sentMs < next.atMs && ids.map(groupOf).includes(groupOf(alert.id)),
+    );
   return isUncertain ? endMs : Math.max(endMs, next.atMs - SLACK_MS);
 }
