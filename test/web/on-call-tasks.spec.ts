@@ -82,6 +82,7 @@ describe('an on-call user', () => {
     const hand = await open('#/silences');
     const { page } = hand;
     await hand.press(page.getByRole('link', { name: 'New silence' }));
+    await page.getByRole('heading', { name: 'New silence' }).waitFor();
     await hand.press(page.getByRole('combobox'));
     await page.keyboard.type('cluster=us-east-1, severity!=critical');
     await hand.press(page.getByRole('button', { name: 'Set start and end' }));
@@ -137,6 +138,7 @@ describe('an on-call user', () => {
   it('finds in one click which receivers an alert would notify', async () => {
     const hand = await open('#/alerts');
     await hand.press(hand.page.getByRole('link', { name: 'Routes' }));
+    await hand.page.getByRole('heading', { level: 1, name: 'Routes' }).waitFor();
     await hand.page.getByRole('combobox').fill('team=data, severity=critical');
     await hand.page.keyboard.press('Enter');
     await hand.page.getByText('data-pager, data-chat').waitFor();
