@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { Stall } from '../../cluster/stall-detector.ts';
 import { type Alert, isResolvedAt, versionOf } from '../alert.ts';
 import { mergeIncoming } from '../merge.ts';
+import { firingOf, NO_FIRING } from './firing.ts';
 import { messageVersion } from './message-version.ts';
 import { reportOf } from './sender-times.ts';
 import { fires, FROM_SOURCE, resolves } from './testing/messages.ts';
@@ -19,7 +20,7 @@ function outcome(
 ): string {
   const held = earlier.reduce((all, each) => mergeIncoming(all, each, each.updatedAtMs));
   const tombstone = isResolvedAt(held, NOW_MS)
-    ? { ...reportOf(held, NOW_MS), version: versionOf(held) }
+    ? { ...reportOf(held, NOW_MS), version: versionOf(held), firing: firingOf(held) }
     : undefined;
   const conditions = { hasPeers, stall };
   const version = messageVersion(incoming, { held, tombstone, received: NOW_MS }, conditions);
@@ -106,6 +107,14 @@ describe('a firing message after a resolution during the stall', () => {
     ["a source's open connection as a pause ends", 'ignored', FROM_SOURCE, RESUMING],
   ])('with %s is %s', (_, expected, request, stall) => {
     expect(outcome([resolves(10, 80)], fires(10, 100, request), stall)).toBe(expected);
+  });
+
+  it.each([
+    ['Prometheus', 'backdated', {}],
+    ['a source, which would not resend the resolution,', 'ignored', FROM_SOURCE],
+  ])('from %s is %s if no replica has seen the firing', (_, expected, sender) => {
+    const end = resolves(10, 80, { firing: NO_FIRING });
+    expect(outcome([end], fires(10, 100, { ...sender, isAbandoned }), STARVED)).toBe(expected);
   });
 });
 

@@ -1,8 +1,9 @@
 // Is this message late? Decides whether a sender's message applies, and how it ranks against the copies of the peers.
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Stall } from '../../cluster/stall-detector.ts';
-import { type Alert, isResentRegularly, isResolvedAt, versionOf } from '../alert.ts';
+import { type Alert, type Firing, isResentRegularly, isResolvedAt, versionOf } from '../alert.ts';
 import { storedIdentity } from '../source-identity.ts';
+import { NO_FIRING } from './firing.ts';
 import { hasLaterStart, predates, type Report, reportOf, senderTimesOf } from './sender-times.ts';
 
 /** The version clock ignores peers that are ahead by less, so that most versions equal `updatedAtMs` and cost no memory. */
@@ -10,11 +11,13 @@ export const VERSION_TOLERANCE_MS = 1000;
 
 export type ReplicaConditions = Pick<Cluster, 'hasPeers' | 'stall'>;
 
+type Tombstone = Report & { readonly version: number; readonly firing: Firing };
+
 /** The local state of an alert when a message is received. */
 interface Receipt {
   readonly held: Alert | undefined;
   /** Undefined while `held` is firing. */
-  readonly tombstone: (Report & { readonly version: number }) | undefined;
+  readonly tombstone: Tombstone | undefined;
   /** The receipt time on the version clock. */
   readonly received: number;
 }
@@ -43,13 +46,22 @@ export function messageVersion(
   // Routine resends are not announced, so one may have overtaken a resolution unnoticed. A real resolution is resent too.
   const isIgnored =
     message.status === 'firing'
-      ? isOvertaken && isOfResolvedFiring(message, current)
-      : isOvertaken || (held?.timeout === false && isResentRegularly(held));
+      ? isOvertaken && isOfResolvedFiring(incoming, tombstone)
+      : isOvertaken || (held !== undefined && resendsResolution(held));
   return isIgnored ? undefined : version;
 }
 
-function isOfResolvedFiring(message: Report, current: Report | undefined): boolean {
-  return current?.status === 'resolved' && !hasLaterStart(message.senderTimes, current.senderTimes);
+/** Whether a firing message repeats a firing that is known to have ended. */
+function isOfResolvedFiring(incoming: Alert, tombstone: Tombstone | undefined): boolean {
+  if (tombstone?.status !== 'resolved') return false;
+  // On a reused connection, the resolution can overtake every firing message. This one is then the only page.
+  if (tombstone.firing.sinceMs === NO_FIRING.sinceMs && resendsResolution(incoming)) return false;
+  return !hasLaterStart(senderTimesOf(incoming), tombstone.senderTimes);
+}
+
+/** Whether the sender of a firing alert behaves like Prometheus. */
+function resendsResolution(alert: Alert): boolean {
+  return !alert.timeout && isResentRegularly(alert);
 }
 
 /** How long a source's request has waited at most; 0 without evidence. A proxy can hide that its client has disconnected. */
