@@ -32,7 +32,7 @@ export function selectAlerts(
 ): AlertSelection {
   const unchanged: AlertSelection = { alerts, isClosing: false, isWaiting: false };
   if (action === 'ignore' || alerts.length === all.length) return unchanged;
-  if (last === undefined || last.firing.length === 0) return unchanged;
+  if (last === undefined) return unchanged;
   const unmuted = new Set(alerts);
   const notifiedFiring = filterNotifiedFiring(all, last, hash);
   if (notifiedFiring.length === 0 || !alerts.every(isResolved)) return unchanged;
@@ -47,13 +47,13 @@ export function selectAlerts(
   };
 }
 
-/** The resolved alerts that the integration was last notified of as firing. */
+/** The resolved alerts that the integration may show as firing. */
 export function awaitedResolvedOf(
   all: readonly FlushedAlert[],
   last: LogEntry | undefined,
   hash: (labels: LabelSet) => bigint,
 ): readonly LabelSet[] {
-  if (last === undefined || last.firing.length === 0) return [];
+  if (last === undefined) return [];
   return filterNotifiedFiring(all.filter(isResolved), last, hash).map(({ alert }) => alert.labels);
 }
 
@@ -62,8 +62,8 @@ function filterNotifiedFiring(
   last: LogEntry,
   hash: (labels: LabelSet) => bigint,
 ): readonly FlushedAlert[] {
-  const wasNotified = notifiedFiringPredicate(last);
-  return alerts.filter(({ alert }) => wasNotified(hash(alert.labels)));
+  const mayShow = mayShowPredicate(last);
+  return alerts.filter(({ alert }) => mayShow(hash(alert.labels)));
 }
 
 /** Returns a test for alerts that were notified as firing, including ones muted since. */
