@@ -448,6 +448,19 @@ describe('an API v2 request whose client has disconnected', () => {
     expect(cluster.notified).toEqual(['Disk firing', 'Disk resolved', 'Disk firing']);
   });
 
+  it.each(['before', 'after'])(
+    'pages once if it is read just %s a resolution that no replica has notified',
+    async (order) => {
+      await startPair();
+      starve();
+      const message = fires(cluster.nowMs - 20_000);
+      if (order === 'after') await post([b], resolves(message), 500);
+      b.post({ labels: { alertname: 'Disk' }, ...abandoned(message) });
+      await post([b], resolves(message), MINUTE);
+      expect(cluster.notified).toEqual(['Disk firing', 'Disk resolved']);
+    },
+  );
+
   it('does not end a later firing with the same start', async () => {
     await startPair();
     starve();

@@ -68,6 +68,7 @@ export class DispatcherBuilder {
       peerWaitMs: ({ claimKey, route }) =>
         peers?.waitMs(claimKey, deps.pipeline.orderingOf(route.options.receiver)) ?? 0,
       isHeapFull: () => heapLimit.isReached(),
+      hasStalled: () => this.connection.cluster?.stall !== undefined,
       warmUp: (alerts) => this.slices.run(this.#warmCaches(alerts, deps.muters)),
       routeLabels: routeLabelRenderer(library, logger),
       extension,

@@ -40,6 +40,8 @@ export interface Flush {
   readonly route: FlushRoute;
   /** Sorted by job, instance, labels. */
   readonly alerts: readonly FlushedAlert[];
+  /** Whether `alerts` has firing alerts that were read late, and have already resolved. */
+  readonly isBackdated?: true;
   /** Takes a fresh snapshot, in the same order, for use after the peer wait. */
   readonly alertsNow?: () => readonly FlushedAlert[];
   /** Called with all alerts of the group at each decision, to end the firings whose resolution it reports. */

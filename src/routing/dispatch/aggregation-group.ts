@@ -20,6 +20,8 @@ export type GroupEffect =
       readonly alerts: readonly FlushedAlert[];
       /** See `Flush.previous`. */
       readonly previous?: FlushReport;
+      /** See `Flush.isBackdated`. */
+      readonly isBackdated?: true;
     };
 
 /** The alert states of the API and the metrics. */
@@ -47,6 +49,9 @@ export class AggregationGroup {
   #lastReport: FlushReport | undefined;
   #failures = NO_FAILURES;
   #isLingering = false;
+  #hasFlushedFiring = false;
+  /** See `holdForFlush`. */
+  #late: Map<LabelSet, Alert> | undefined;
 
   constructor(route: Route, labels: Pairs) {
     this.route = route;
@@ -92,6 +97,10 @@ export class AggregationGroup {
     return this.#isLingering;
   }
 
+  get hasFlushedFiring(): boolean {
+    return this.#hasFlushedFiring;
+  }
+
   /** The group has a firing alert again. */
   revive(): void {
     this.#isLingering = false;
@@ -102,6 +111,7 @@ export class AggregationGroup {
     this.#failures = failures;
     this.#lastReport = report;
     if (report === undefined) return;
+    this.#hasFlushedFiring = true;
     this.#processed = this.#alerts.size;
     this.#isLingering = this.#lingersAt(report.nowMs);
   }
@@ -135,6 +145,11 @@ export class AggregationGroup {
     return true;
   }
 
+  /** Makes the next flush see this alert as firing, even if it resolves before then. */
+  holdForFlush(alert: Alert): void {
+    (this.#late ??= new Map()).set(alert.labels, alert);
+  }
+
   /** The timer fired. */
   tick(nowMs: number): readonly GroupEffect[] {
     switch (this.#state) {
@@ -151,16 +166,29 @@ export class AggregationGroup {
         }
         const arm: GroupEffect = { kind: 'arm', delayMs: this.route.options.groupIntervalMs };
         this.#state = 'flushing';
-        const alerts = this.snapshot(nowMs);
+        const late = this.#takeLate(nowMs);
+        const alerts = snapshot(late ? new Map([...this.#alerts, ...late]) : this.#alerts, nowMs);
+        this.#hasFlushedFiring ||= alerts.some(({ status }) => status === 'firing');
         const isUnchanged =
           this.#processed === alerts.length && alerts.every(({ status }) => status === 'firing');
         const previous = isUnchanged ? this.#lastReport : undefined;
         this.#inFlight = alerts;
         this.#processed = alerts.length;
         this.#isLingering = this.#lingersAt(nowMs);
-        return [arm, { kind: 'flush', nowMs, alerts, ...(previous && { previous }) }];
+        const flush = { kind: 'flush', nowMs, alerts, ...(previous && { previous }) } as const;
+        return [arm, late ? { ...flush, isBackdated: true } : flush];
       }
     }
+  }
+
+  /** The held alerts that have resolved since. */
+  #takeLate(nowMs: number): readonly [LabelSet, Alert][] | undefined {
+    const late = [...(this.#late ?? [])].filter(([labels]) => {
+      const current = this.#alerts.get(labels);
+      return current !== undefined && isResolvedAt(current, nowMs);
+    });
+    this.#late = undefined;
+    return late.length > 0 ? late : undefined;
   }
 
   /**

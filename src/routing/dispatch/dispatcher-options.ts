@@ -42,6 +42,8 @@ export interface DispatcherOptions {
   readonly peerWaitMs: (group: AggregationGroup) => number;
   /** While it returns true, the number of concurrent flushes does not grow. */
   readonly isHeapFull?: () => boolean;
+  /** Whether messages may have waited through a stall of this replica. */
+  readonly hasStalled?: () => boolean;
   /** Fills the per-alert caches of a flush in time slices, so that the flush itself is short. */
   readonly warmUp?: (alerts: readonly Alert[]) => Promise<void>;
   /** Absent if state is not persisted. */
