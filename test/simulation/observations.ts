@@ -109,4 +109,6 @@ export interface Observations {
   readonly rejections: readonly ReceiverRequest[];
   readonly downtimes: readonly Downtime[];
   readonly finalStates: readonly FinalState[];
+  /** Read one replication delay before the end. */
+  readonly earlierStates: readonly FinalState[];
 }

@@ -9,7 +9,8 @@ import { User } from './clients/user.ts';
 import { configText, extensionsText } from './configuration.ts';
 import { SeededRandom } from './engine/seeded-random.ts';
 import { NO_OVERRIDES, type Overrides } from './mutations.ts';
-import type { Delivery, Observations, ReceiverRequest } from './observations.ts';
+import type { Delivery, FinalState, Observations, ReceiverRequest } from './observations.ts';
+import { REPLICATION_MS } from './oracle/fault-periods.ts';
 import type { Finding } from './oracle/finding.ts';
 import { judge } from './oracle/oracle.ts';
 import type { TimelineReading } from './oracle/timelines.ts';
@@ -71,6 +72,10 @@ export async function simulate(
   user.start();
   const calls = startCallProvider(testbed);
   void orchestrator.run();
+  const readStates = (): FinalState[] =>
+    testbed.replicas.flatMap(({ process, number }) => (process ? finalState(process, number) : []));
+  await testbed.schedule.runUntil(plan.endMs - REPLICATION_MS);
+  const earlierStates = readStates();
   await testbed.schedule.runUntil(plan.endMs);
 
   const { attempts } = testbed.pager;
@@ -83,9 +88,8 @@ export async function simulate(
     deliveries: attempts.flatMap(deliveryOf).sort((a, b) => a.atMs - b.atMs),
     rejections: attempts.filter(({ deliveredMs }) => deliveredMs === undefined).map(requestOf),
     downtimes: orchestrator.downtimes,
-    finalStates: testbed.replicas.flatMap(({ process, number }) =>
-      process ? finalState(process, number) : [],
-    ),
+    finalStates: readStates(),
+    earlierStates,
   };
   // A shortened plan can end during a fault, which may keep the history from being read.
   const endsCalm = plan.faults.every(({ atMs, forMs }) => atMs + forMs < plan.endMs);

@@ -38,14 +38,11 @@ function differences(a: FinalState, b: FinalState, kind: 'silences' | 'log'): st
   return [...keys].filter((key) => a[kind].get(key) !== b[kind].get(key));
 }
 
-/** An entry may be on its way, or have expired on only one replica. */
-function isQuiet(
-  { plan, deliveries, contract }: Evidence,
-  key: string,
-  ...states: FinalState[]
-): boolean {
-  const isRecent = deliveries.some(
-    ({ groupKey, atMs }) => key.includes(groupKey) && atMs > plan.endMs - contract.boundMs,
+/** An entry that has just been written may be on its way. One may also have expired on only one replica. */
+function isQuiet({ earlierStates }: Evidence, key: string, ...states: FinalState[]): boolean {
+  return states.every(
+    ({ replica, log }) =>
+      log.has(key) &&
+      log.get(key) === earlierStates.find((each) => each.replica === replica)?.log.get(key),
   );
-  return !isRecent && states.every(({ log }) => log.has(key));
 }

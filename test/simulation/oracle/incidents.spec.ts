@@ -73,6 +73,7 @@ function findings(
     calls: [],
     rejections: [],
     finalStates: [],
+    earlierStates: [],
     downtimes: [],
     ...rest,
   });

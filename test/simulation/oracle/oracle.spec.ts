@@ -81,6 +81,7 @@ function findings(
     calls: [],
     rejections: [],
     finalStates: [],
+    earlierStates: [],
     downtimes: [],
     ...rest,
   }).map(({ kind, cause }) => (cause === undefined ? kind : `${kind} (${cause})`));
