@@ -111,7 +111,11 @@ describe('a firing message after a resolution during the stall', () => {
 
   it.each([
     ['Prometheus', 'backdated', {}],
-    ['a source, which would not resend the resolution,', 'ignored', FROM_SOURCE],
+    [
+      'a source, which would not resend the resolution,',
+      'ignored',
+      { ...FROM_SOURCE, timeout: true },
+    ],
   ])('from %s is %s if no replica has seen the firing', (_, expected, sender) => {
     const end = resolves(10, 80, { firing: NO_FIRING });
     expect(outcome([end], fires(10, 100, { ...sender, isAbandoned }), STARVED)).toBe(expected);
