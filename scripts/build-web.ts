@@ -64,7 +64,7 @@ const built = changedAt(`${OUT}/index.html`);
 const sources = globSync(SOURCES).filter((path) => !path.endsWith('.spec.ts'));
 if (sources.some((path) => changedAt(path) > built)) {
   // With any other value in the caller's environment, Vite bundles React's development build.
-  process.env.NODE_ENV = 'production';
+  process.env['NODE_ENV'] = 'production';
   const { build } = await import('vite');
   await build({ logLevel: 'warn', plugins: [noteItsPackages] });
   // index.html is not precompressed, because the server inserts a new nonce into each response.
