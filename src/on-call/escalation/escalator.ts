@@ -1,4 +1,4 @@
-import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
+import { type Alert, isResolvedAt, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
 import { firingOf, isLaterFiring } from '../../alerts/firing/firing.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import { type Flush, isEscalated } from '../../notify/flush.ts';
@@ -138,7 +138,8 @@ export class Escalator implements GroupExtension {
     const endedAtMs = this.#deps.acknowledgements.restartedAtMs(alert, this.#deps.clock.now());
     const incident = endedAtMs === -Infinity ? undefined : this.incidents.existing(group);
     const arrival = incident && arrivalsAt(incident, step, this.#deps)(alert);
-    return Math.max(endedAtMs, arrival?.atMs ?? -Infinity);
+    // The replica that has notified the step may have reached it slightly earlier.
+    return Math.max(endedAtMs, (arrival?.atMs ?? -Infinity) - TIME_TOLERANCE_MS);
   }
 
   /** The flush of a later step only pauses and resumes timers. */
