@@ -83,7 +83,13 @@ const CASES: Readonly<Record<string, Case>> = {
       await engine.until('02:13:00');
       engine.resend('A');
     },
-    notified: ['02:00:30 chat A', '02:07:30 phone A', '02:12:30 phone -A', '02:20:00 phone A'],
+    notified: [
+      '02:00:30 chat A',
+      '02:07:30 phone A',
+      '02:12:30 phone -A',
+      '02:15:30 chat A',
+      '02:22:30 phone A',
+    ],
   },
   'escalates an alert that joins a group with the running timer': {
     files: files({ chat: [next('phone', '7m')] }),
@@ -317,14 +323,15 @@ const CASES: Readonly<Record<string, Case>> = {
       await engine.until('02:50:00');
       engine.resolve('A');
     },
-    // `chat` is never notified that the alert resolved at 02:21.
+    // `chat` is never notified that the alert resolved at 02:21, but is paged for the new firing.
     notified: [
       '02:00:30 chat A',
       '02:17:30 phone A',
       '02:22:30 phone -A',
-      '02:40:00 phone A',
+      '02:25:30 chat A',
+      '02:42:30 phone A',
       '02:50:30 chat -A',
-      '02:55:00 phone -A',
+      '02:52:30 phone -A',
     ],
   },
   'starts the whole chain over if an alert fires again after a muted resolution': {
