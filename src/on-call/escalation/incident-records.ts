@@ -34,11 +34,10 @@ export class IncidentRecords {
     return this.#records.get(key);
   }
 
-  /** Converts the facts to this replica's clock. They are in the past, whatever the writer's clock said. */
-  factsOf({ incident, clockId, changedAtMs }: IncidentRecord): Incident {
+  /** Converts the facts to this replica's clock. */
+  factsOf({ incident, clockId }: IncidentRecord): Incident {
     const skewMs = this.connection.cluster?.link.clocks.skewOfClockMs(clockId) ?? 0;
-    const shiftMs = Math.min(skewMs, this.clock.now() - changedAtMs);
-    return shiftMs === 0 ? incident : mapTimes(incident, (ms) => ms + shiftMs);
+    return skewMs === 0 ? incident : mapTimes(incident, (ms) => ms + skewMs);
   }
 
   put(record: Omit<IncidentRecord, 'version' | 'changedAtMs' | 'clockId'>): void {
