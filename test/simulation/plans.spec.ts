@@ -23,6 +23,13 @@ describe('a saved plan', () => {
   });
 });
 
+describe('an open failure', () => {
+  // When one of these passes, move its plan to the regression tests.
+  it.each(readdirSync(new URL('open/', PLANS)))('%s still has its violation', async (file) => {
+    expect((await run(savedPlan(`open/${file}`))).violations).not.toEqual([]);
+  });
+});
+
 describe('the oracle', () => {
   it.each(MUTATIONS)('reports $detectedAs if $name', async ({ name, overrides, detectedAs }) => {
     const plan = savedPlan(`mutations/${name.replaceAll(/[^a-z]+/g, '-')}.json`);
