@@ -1,6 +1,7 @@
 import { type Clock, sleep, type Timer } from '../../base/clock.ts';
 import { type Channel, MAX_PAYLOAD_BYTES } from '../link/channel.ts';
 import type { PeerLink } from '../link/peer-link.ts';
+import { wasPaused } from '../pause-detector.ts';
 import type { SendingOrder } from '../sending-order.ts';
 import type { Lease, LeaseLog } from './lease.ts';
 import { decodeLeaseMessage, encodeLeaseMessage, type LeaseMessage } from './lease-message.ts';
@@ -123,7 +124,9 @@ export class Leases {
     // A response is outdated if its sender finished an attempt while another peer's was pending.
     const hasMissedAttempt =
       this.#peerLeases.lastAttemptMs(key) >= startMs && !this.#mustWait(holder);
-    if (hasMissedAttempt) await this.#queryPeers(key, signal);
+    // After a pause of this process, the responses are outdated or were not read in time.
+    if (hasMissedAttempt || wasPaused(clock, startMs + RESPONSE_TIMEOUT_MS))
+      await this.#queryPeers(key, signal);
     return !this.#mustWait(holder);
   }
 
@@ -196,7 +199,9 @@ export class Leases {
 
   /** Merges the peer's log entry. Resolves to false if the peer has none or does not respond. */
   async #query(peer: string, key: string): Promise<boolean> {
+    const { clock, link } = this.#options;
     const timeoutMs = this.#silentPeers.has(peer) ? SILENT_PEER_TIMEOUT_MS : RESPONSE_TIMEOUT_MS;
+    const dueMs = clock.monotonic() + timeoutMs;
     try {
       const entry = await this.#channel.request(peer, Buffer.from(key), timeoutMs);
       this.#silentPeers.delete(peer);
@@ -204,7 +209,7 @@ export class Leases {
       return entry.length > 0;
     } catch {
       // Send without this peer's response: a duplicate is better than a lost notification.
-      if (this.#options.link.peers.includes(peer)) this.#silentPeers.add(peer);
+      if (link.peers.includes(peer) && !wasPaused(clock, dueMs)) this.#silentPeers.add(peer);
       return false;
     }
   }
@@ -271,17 +276,22 @@ export class Leases {
   /** The timer runs only while there are leases. */
   #scheduleTick(): void {
     if (this.#timer !== undefined || this.#isClosed) return;
-    this.#timer = this.#options.clock.after(RENEW_INTERVAL_MS, () => this.#tick());
+    const { clock } = this.#options;
+    const dueMs = clock.monotonic() + RENEW_INTERVAL_MS;
+    this.#timer = clock.after(RENEW_INTERVAL_MS, () => this.#tick(dueMs));
   }
 
-  #tick(): void {
+  #tick(dueMs: number): void {
+    const { clock } = this.#options;
     this.#timer = undefined;
     for (const key of this.#holders.keys()) {
       const message = this.#ownMessage(key);
       if (message !== undefined) this.#broadcast(message);
     }
-    const nowMs = this.#options.clock.monotonic();
-    this.#peerLeases.lapseWhere(({ expiresAtMs }) => expiresAtMs <= nowMs);
+    // After a pause, renewals may be unread. Compare with an earlier time, so that a process that
+    // is always late still sees leases lapse.
+    const cutoffMs = wasPaused(clock, dueMs) ? dueMs - LEASE_MS : dueMs;
+    this.#peerLeases.lapseWhere(({ expiresAtMs }) => expiresAtMs <= cutoffMs);
     if (this.#holders.size > 0 || !this.#peerLeases.isEmpty) this.#scheduleTick();
   }
 }
