@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { AlertStore } from '../../alerts/alert-store.ts';
-import { type Alert, firingSinceOf, isResolvedAt } from '../../alerts/alert.ts';
+import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import { Flags } from '../../base/flags/flags.ts';
 import { UuidGenerator } from '../../base/uuid-generator.ts';
 import { type ClockStep, WatchedClock } from '../../base/watched-clock.ts';
@@ -14,15 +14,15 @@ import {
   expiryMs,
   isInEffect,
   namedAlerts,
-  withExpiry,
 } from './acknowledgement.ts';
 import { AcknowledgementIndex } from './acknowledgement-index.ts';
 import { ACKNOWLEDGEMENT_KIND } from './acknowledgement-kind.ts';
 import { AcknowledgementsMetrics } from './acknowledgements.metrics.ts';
 import { checkCapacity, checkUpdateCapacity, inclusionRoom, toEvict } from './capacity.ts';
 import { covers, isOfFiring, scopeOf } from './coverage.ts';
-import { includeAlike, type Inclusion } from './inclusion.ts';
+import type { Inclusion } from './inclusion.ts';
 import { LocalViews } from './local-views.ts';
+import { extendedRecord, isSameRequest } from './repeated-request.ts';
 import {
   applyInclusion,
   applyUpdate,
@@ -31,6 +31,7 @@ import {
   type UpdateRequest,
   withoutAlerts,
 } from './updates.ts';
+import { withdrawnRecord } from './withdrawn-record.ts';
 
 /** Short, because collection also evicts ended acknowledgements beyond the limits. */
 const COLLECT_INTERVAL_MS = 15_000;
@@ -210,28 +211,12 @@ export class Acknowledgements {
   ): Promise<Acknowledgement | undefined> {
     const [known, local] = [this.record(id), this.get(id)];
     if (known === undefined || local === undefined || !isInEffect(local, nowMs)) return undefined;
-    const { by, via, comment, original, updates } = local;
-    const { fingerprint } = alert.labels;
-    const clockId = this.connection.cluster?.link.clocks.ownId;
-    const ended = {
-      // Replicas that withdraw the same alert write the same record.
-      id: `${id}.${fingerprint}`,
-      splitFrom: id,
-      ...scopeOf([alert], nowMs, 0),
-      by,
-      via,
-      comment,
-      ...(original && updates && { original, updates }),
-      atMs: Math.min(nowMs, Math.max(local.atMs, firingSinceOf(alert))),
-      endedAtMs: nowMs,
-      changedAtMs: nowMs,
-      ...(clockId && { clockId }),
-    };
+    const ended = withdrawnRecord(local, alert, this.connection.cluster?.link.clocks.ownId, nowMs);
     const changedAtMs = Math.max(nowMs + known.atMs - local.atMs, known.changedAtMs + 1);
     // In this order, so that no replica sees the alert unacknowledged, but with the progress of its earlier escalation.
     const [saved] = await Promise.all([
-      this.#change(withExpiry(ended, expiryMs(local)), nowMs),
-      this.#change({ ...withoutAlerts(known, [fingerprint]), changedAtMs }, nowMs),
+      this.#change(ended, nowMs),
+      this.#change({ ...withoutAlerts(known, [alert.labels.fingerprint]), changedAtMs }, nowMs),
     ]);
     return saved;
   }
@@ -335,36 +320,20 @@ export class Acknowledgements {
   ): Acknowledgement | undefined {
     return Array.from(this.#records.values()).find(
       (each) =>
-        each.by === requested.by &&
-        each.via === requested.via &&
-        each.comment === requested.comment &&
+        isSameRequest(each, requested) &&
         // A record from another clock has shifted times, which would shorten the extension.
         this.#localViews.get(each.id) === each &&
-        each.alerts.length === requested.alerts.length &&
-        each.alerts.every((fingerprint, i) => fingerprint === requested.alerts[i]) &&
-        includeAlike(each, requested) &&
         firing.every((alert) => covers(each, alert, nowMs)),
     );
   }
 
-  /** A new version under the same id, which replicas of any release merge. It never ends earlier than before. */
   async #extend(
     existing: Acknowledgement,
     requested: Acknowledgement,
     nowMs: number,
   ): Promise<Acknowledgement> {
     if (expiryMs(existing) >= expiryMs(requested)) return existing;
-    const { id, atMs, inclusions } = existing;
-    const changedAtMs = Math.max(nowMs, existing.changedAtMs + 1);
-    const extended = {
-      ...existing,
-      ...requested,
-      id,
-      atMs,
-      changedAtMs,
-      ...(inclusions && { inclusions }),
-    };
-    return this.#change(withExpiry(extended, expiryMs(requested)), nowMs);
+    return this.#change(extendedRecord(existing, requested, nowMs), nowMs);
   }
 
   async #create(acknowledgement: Acknowledgement, nowMs: number): Promise<Acknowledgement> {
