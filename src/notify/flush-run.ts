@@ -40,7 +40,8 @@ export class FlushRun {
   readonly #wait = new LazyAbortController();
   readonly #retries = new LazyAbortController();
   readonly #retryListeners = new Set<() => void>();
-  readonly #timeoutListeners = new Set<() => void>();
+  /** Created on first use, because only a wait for peers needs it. */
+  #timeoutListeners: Set<() => void> | undefined;
   #nowMs: number;
   #deadlineMs = -Infinity;
   #lastAttemptMs = -Infinity;
@@ -69,8 +70,8 @@ export class FlushRun {
 
   /** Calls `listener` when the flush is about to time out, which `allow` still prevents. Returns a function that unsubscribes. */
   beforeTimeout(listener: () => void): () => void {
-    this.#timeoutListeners.add(listener);
-    return () => this.#timeoutListeners.delete(listener);
+    const listeners = (this.#timeoutListeners ??= new Set()).add(listener);
+    return () => listeners.delete(listener);
   }
 
   onAttempt(clock: Clock): void {
@@ -162,7 +163,7 @@ export class FlushRun {
   /** Aborting a request that the receiver may have accepted would make the next flush send a duplicate. */
   #timeOut(clock: Clock): void {
     const deadlineMs = this.#deadlineMs;
-    for (const listener of this.#timeoutListeners) listener();
+    for (const listener of this.#timeoutListeners ?? []) listener();
     if (this.#deadlineMs !== deadlineMs) return;
     this.#hasTimedOut = true;
     const reason = new FlushDeadline();

@@ -41,7 +41,7 @@ export interface Flush {
   /** Sorted by job, instance, labels. */
   readonly alerts: readonly FlushedAlert[];
   /** Whether `alerts` has firing alerts that were read late, and have already resolved. */
-  readonly isBackdated?: true;
+  readonly hasStaleAlerts?: true;
   /** Takes a fresh snapshot, in the same order, for use after the peer wait. */
   readonly alertsNow?: () => readonly FlushedAlert[];
   /** Called with all alerts of the group at each decision, to end the firings whose resolution it reports. */

@@ -34,7 +34,7 @@ export function selectAlerts(
   if (action === 'ignore' || alerts.length === all.length) return unchanged;
   if (last === undefined) return unchanged;
   const unmuted = new Set(alerts);
-  const notifiedFiring = filterNotifiedFiring(all, last, hash);
+  const notifiedFiring = filterMayShowFiring(all, last, hash);
   if (notifiedFiring.length === 0 || !alerts.every(isResolved)) return unchanged;
   if (action === 'send_resolved_when_muted' && !all.every(isResolved))
     return { alerts: [], isClosing: false, isWaiting: true };
@@ -54,10 +54,10 @@ export function awaitedResolvedOf(
   hash: (labels: LabelSet) => bigint,
 ): readonly LabelSet[] {
   if (last === undefined) return [];
-  return filterNotifiedFiring(all.filter(isResolved), last, hash).map(({ alert }) => alert.labels);
+  return filterMayShowFiring(all.filter(isResolved), last, hash).map(({ alert }) => alert.labels);
 }
 
-function filterNotifiedFiring(
+function filterMayShowFiring(
   alerts: readonly FlushedAlert[],
   last: LogEntry,
   hash: (labels: LabelSet) => bigint,

@@ -210,7 +210,7 @@ export class NotificationPipeline {
     let group = applyMuters(flush, this.#muters);
     let dueFlush: DueFlush = { flush, due: group.alerts, before };
     const refresh = (): MuteResult => {
-      if (!isStale() && flush.isBackdated === undefined) return group;
+      if (!isStale() && flush.hasStaleAlerts === undefined) return group;
       snapshotAtMs = clock.monotonic();
       return (group = this.#dedup.mute(flush, flush.alertsNow?.() ?? flush.alerts));
     };

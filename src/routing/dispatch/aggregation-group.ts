@@ -20,8 +20,8 @@ export type GroupEffect =
       readonly alerts: readonly FlushedAlert[];
       /** See `Flush.previous`. */
       readonly previous?: FlushReport;
-      /** See `Flush.isBackdated`. */
-      readonly isBackdated?: true;
+      /** See `Flush.hasStaleAlerts`. */
+      readonly hasStaleAlerts?: true;
     };
 
 /** The alert states of the API and the metrics. */
@@ -50,8 +50,8 @@ export class AggregationGroup {
   #failures = NO_FAILURES;
   #isLingering = false;
   #hasFlushedFiring = false;
-  /** See `holdForFlush`. */
-  #late: Map<LabelSet, Alert> | undefined;
+  /** See `keepFiringUntilFlush`. */
+  #overdue: Map<LabelSet, Alert> | undefined;
 
   constructor(route: Route, labels: Pairs) {
     this.route = route;
@@ -146,8 +146,8 @@ export class AggregationGroup {
   }
 
   /** Makes the next flush see this alert as firing, even if it resolves before then. */
-  holdForFlush(alert: Alert): void {
-    (this.#late ??= new Map()).set(alert.labels, alert);
+  keepFiringUntilFlush(alert: Alert): void {
+    (this.#overdue ??= new Map()).set(alert.labels, alert);
   }
 
   /** The timer fired. */
@@ -166,8 +166,8 @@ export class AggregationGroup {
         }
         const arm: GroupEffect = { kind: 'arm', delayMs: this.route.options.groupIntervalMs };
         this.#state = 'flushing';
-        const late = this.#takeLate(nowMs);
-        const alerts = snapshot(late ? new Map([...this.#alerts, ...late]) : this.#alerts, nowMs);
+        const stale = this.#takeStaleAlerts(nowMs);
+        const alerts = snapshot(stale ? new Map([...this.#alerts, ...stale]) : this.#alerts, nowMs);
         this.#hasFlushedFiring ||= alerts.some(({ status }) => status === 'firing');
         const isUnchanged =
           this.#processed === alerts.length && alerts.every(({ status }) => status === 'firing');
@@ -176,19 +176,19 @@ export class AggregationGroup {
         this.#processed = alerts.length;
         this.#isLingering = this.#lingersAt(nowMs);
         const flush = { kind: 'flush', nowMs, alerts, ...(previous && { previous }) } as const;
-        return [arm, late ? { ...flush, isBackdated: true } : flush];
+        return [arm, stale ? { ...flush, hasStaleAlerts: true } : flush];
       }
     }
   }
 
-  /** The held alerts that have resolved since. */
-  #takeLate(nowMs: number): readonly [LabelSet, Alert][] | undefined {
-    const late = [...(this.#late ?? [])].filter(([labels]) => {
+  /** The firing versions of the overdue alerts that have resolved since. */
+  #takeStaleAlerts(nowMs: number): readonly [LabelSet, Alert][] | undefined {
+    const stale = [...(this.#overdue ?? [])].filter(([labels]) => {
       const current = this.#alerts.get(labels);
       return current !== undefined && isResolvedAt(current, nowMs);
     });
-    this.#late = undefined;
-    return late.length > 0 ? late : undefined;
+    this.#overdue = undefined;
+    return stale.length > 0 ? stale : undefined;
   }
 
   /**

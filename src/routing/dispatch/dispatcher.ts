@@ -105,7 +105,7 @@ export class Dispatcher {
     if (existing !== undefined && this.#join(existing, alert, nowMs)) return existing;
     const created = this.#registry.replace(route, labels, this.#flusher);
     created.group.insert(alert);
-    this.#holdIfLate(created.group, alert, nowMs);
+    this.#keepIfOverdue(created.group, alert, nowMs);
     this.#flusher.armNew(created, firstWaitMs(alert, route, nowMs));
     return created;
   }
@@ -114,18 +114,21 @@ export class Dispatcher {
   #join(running: RunningGroup, alert: Alert, nowMs: number): boolean {
     const { group } = running;
     if (!group.insert(alert)) return false;
-    if (this.#holdIfLate(group, alert, nowMs) || (group.isLingering && !isResolvedAt(alert, nowMs)))
+    if (
+      this.#keepIfOverdue(group, alert, nowMs) ||
+      (group.isLingering && !isResolvedAt(alert, nowMs))
+    )
       this.#flusher.restart(running, firstWaitMs(alert, group.route, nowMs));
     return true;
   }
 
   /** A stalled replica can read an alert and its resolution together, after its group's first flush was due. */
-  #holdIfLate(group: AggregationGroup, alert: Alert, nowMs: number): boolean {
+  #keepIfOverdue(group: AggregationGroup, alert: Alert, nowMs: number): boolean {
     if (group.hasFlushedFiring || group.route.isEscalation || isResolvedAt(alert, nowMs))
       return false;
     if (firstWaitMs(alert, group.route, nowMs) > 0 || this.#options.hasStalled?.() !== true)
       return false;
-    group.holdForFlush(alert);
+    group.keepFiringUntilFlush(alert);
     return true;
   }
 

@@ -12,7 +12,12 @@ const MIN_FLUSH_TIMEOUT_MS = 10_000;
 /** Builds the pipeline's input. `routeLabels` are already rendered. */
 export function flushOf(
   group: AggregationGroup,
-  { nowMs, alerts, previous, isBackdated }: Omit<Extract<GroupEffect, { kind: 'flush' }>, 'kind'>,
+  {
+    nowMs,
+    alerts,
+    previous,
+    hasStaleAlerts,
+  }: Omit<Extract<GroupEffect, { kind: 'flush' }>, 'kind'>,
   routeLabels: Pairs,
   peerWaitMs: number,
 ): Flush {
@@ -29,7 +34,7 @@ export function flushOf(
     route: flushRouteOf(group.route),
     alerts,
     ...(previous && { previous }),
-    ...(isBackdated && { isBackdated }),
+    ...(hasStaleAlerts && { hasStaleAlerts }),
     ...(last?.undelivered && { undelivered: last.undelivered, undeliveredAtMs: last.nowMs }),
   };
 }
