@@ -191,6 +191,10 @@ const RULES: Record<string, [title: string, given: Timetable, reached: string[]]
     ['a fallback follows although the alerts replace each other', { alerts: { A: 'ff.', B: '..ff.' }, first: FALLBACK, deliveredFrom: Infinity }, ['3 call B']],
     ['a call that fails late is undelivered since its start', { alerts: { A: 'f' }, first: FALLBACK, callFailsAt: 4 }, ['4 call A', '9 backup A']],
   ],
+  Replacement: [
+    ['the previous step gets 10 seconds for an alert that it has never had', { alerts: { A: 'fff.', B: '...f' }, first: FALLBACK, deliveredFrom: Infinity, groupInterval: 5 }, ['3:10 call B', '8:10 backup B']],
+    ['no fallback follows if it is delivered by then', { alerts: { A: 'fff.', B: '...f' }, first: FALLBACK, deliveredFrom: 3.1, groupInterval: 5 }, []],
+  ],
   'Call in progress': [
     ['the fallback waits for a call that the person is on', { alerts: { A: 'f' }, first: FALLBACK, deliveredFrom: Infinity, engagedUntil: 4 }, ['4:10 call A', '9:10 backup A']],
     ['it waits for at most two minutes', { alerts: { A: 'f' }, first: FALLBACK, deliveredFrom: Infinity, engagedUntil: 9 }, ['5 call A', '10 backup A']],

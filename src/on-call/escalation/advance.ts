@@ -9,6 +9,7 @@ import {
   isCurrent,
   NO_FACTS,
   type PausedArrival,
+  type RunningArrival,
   sharing,
   type StepFacts,
   type StepTimer,
@@ -136,6 +137,7 @@ class Advance<A extends RuleAlert> {
           ? runningSinceMs !== undefined && !alert.isMuted
           : arrival.kind === 'running',
       );
+    const alerts = waiting.map(({ alert }) => alert);
     const arrivals = waiting.flatMap(({ arrival }) => (arrival?.kind === 'running' ? arrival : []));
     // An alert cannot be undelivered for longer than it has been at the step.
     const startsMs = arrivals.map(({ atMs, sinceMs }) =>
@@ -148,10 +150,21 @@ class Advance<A extends RuleAlert> {
     }
     this.#startTimer(from, link.timer, sinceMs, this.#kindAtStart(link, sinceMs));
     // "Downtime": the timer runs, but is not due until the sender has confirmed one of its alerts.
-    if (waiting.every(({ alert }) => alert.awaitsResend)) return undefined;
+    if (alerts.every(({ awaitsResend }) => awaitsResend)) return undefined;
+    if (rule.unless === 'delivered' && arrivals.length === 0)
+      arrivals.push(this.#reachAsReplacement(from, alerts));
     const { resumed } = this.#situation;
     const timer = { rule, sinceMs, from: this.#situation.stateOf(from), arrivals, resumed };
-    return { link, alerts: waiting.map(({ alert }) => alert), dueMs: dueMsOf(timer) };
+    return { link, alerts, dueMs: dueMsOf(timer) };
+  }
+
+  /** "Replacement": the step's alerts may have ended before its first attempt, so a fallback would skip it. */
+  #reachAsReplacement(step: Step, alerts: readonly A[]): RunningArrival {
+    const { nowMs } = this.#situation;
+    const times = { atMs: nowMs, sinceMs: nowMs, resumedAtMs: nowMs };
+    const arrival: RunningArrival = { kind: 'running', ...times, revision: 0 };
+    this.#changeArrivals(step, alerts, () => arrival);
+    return arrival;
   }
 
   /** The alerts that the link's `unless` condition does not stop, and that have yet to reach its step. */

@@ -1,6 +1,6 @@
 import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
 import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
-import { advance } from './advance.ts';
+import { advance, type PendingStep } from './advance.ts';
 import type { EscalationDeps } from './deps.ts';
 import {
   adoptAlerts,
@@ -12,8 +12,8 @@ import {
 } from './incident.ts';
 import type { IncidentRecord } from './incident-kind.ts';
 import { IncidentStore } from './incident-store.ts';
-import { alertFinder, incidentKey, type LiveIncident } from './live-incident.ts';
-import { situationOf } from './read-situation.ts';
+import { alertFinder, arrivalsAt, incidentKey, type LiveIncident } from './live-incident.ts';
+import { type FiringAlert, situationOf } from './read-situation.ts';
 import { StepGroups } from './step-groups.ts';
 
 /** How long an evaluation waits after a stall, during which peers may have received a resolution or acknowledgement. */
@@ -193,6 +193,7 @@ export class Incidents {
     else if (incident.mayRepair) incident.mayRepair = !this.#store.save(incident);
 
     for (const { rule } of reached) if (rule.afterMs > 0) this.#deps.escalated(rule.unless);
+    this.#flushUntried(incident, pending);
     for (const step of chain.slice(1))
       if (facts.has(step.id))
         this.stepGroups.notify(
@@ -201,6 +202,22 @@ export class Incidents {
           reached.some(({ to }) => to === step),
         );
     this.#arm(incident, Math.min(...pending.map(({ dueMs }) => dueMs)) - situation.nowMs);
+  }
+
+  /**
+   * A fallback must not skip the first step because of an alert that this replica has yet to flush. It may be a
+   * replacement, or only a peer has flushed it, and that peer can stop before its turn.
+   */
+  #flushUntried(incident: LiveIncident, pending: readonly PendingStep<FiringAlert>[]): void {
+    const { chain, source } = incident;
+    const undelivered = pending
+      .filter(({ link }) => link.from === chain[0] && link.rule.unless === 'delivered')
+      .flatMap(({ alerts }) => alerts);
+    if (undelivered.length === 0) return;
+    const unflushed = source.unflushed();
+    const arrivalOf = arrivalsAt(incident, chain[0], this.#deps);
+    if (undelivered.some(({ alert }) => unflushed.has(alert.labels) && arrivalOf(alert)))
+      this.#groups.flushSoon(source);
   }
 
   #arm(incident: LiveIncident, delayMs: number): void {

@@ -125,6 +125,11 @@ export class AggregationGroup {
     return this.#alerts.values();
   }
 
+  /** The alerts that have joined since the last flush began. */
+  unflushed(): ReadonlySet<LabelSet> {
+    return new Set(this.#alerts.keys().drop(this.#processed));
+  }
+
   /** The alerts in notification order, with their status at `nowMs`. */
   snapshot(nowMs: number): readonly FlushedAlert[] {
     return snapshot(this.#alerts, nowMs);
