@@ -59,6 +59,7 @@ export class DispatcherBuilder {
     return new Dispatcher({
       routes: tree,
       handle,
+      storedAlert: (labels) => this.store.get(labels),
       endFiring: (alert) => this.store.endFiring(alert),
       journal,
       metrics,

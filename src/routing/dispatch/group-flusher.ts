@@ -1,4 +1,4 @@
-import type { Alert } from '../../alerts/alert.ts';
+import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import { reportedEnds } from '../../alerts/firing/reported-ends.ts';
 import { type Timer, wallTimeOf } from '../../base/clock.ts';
 import type { Pairs } from '../../labels/pairs.ts';
@@ -211,6 +211,16 @@ export class GroupFlusher {
     this.#resumeSchedule(running, report);
   }
 
+  /** A group that a reload has removed gets no more alerts, but its last flush may still wait or retry. */
+  #updateRemoved(group: AggregationGroup): void {
+    const { storedAlert, clock } = this.#options;
+    for (const held of group.alerts()) {
+      const alert = storedAlert(held.labels) ?? held;
+      // An alert that has fired again has not reached this escalation step.
+      if (!group.route.isEscalation || isResolvedAt(alert, clock.now())) group.insert(alert);
+    }
+  }
+
   #track(running: RunningGroup, flush: Promise<void>): void {
     running.flush = flush;
     this.#inFlight.add(flush);
@@ -235,6 +245,7 @@ export class GroupFlusher {
     if (flush.peerWaitMs === 0 || predecessor !== undefined) onDecision(effect.alerts, true);
     extension?.onFlush(group, flush.peerWaitMs ?? 0);
     const alertsNow = (): readonly FlushedAlert[] => {
+      if (running.ended) this.#updateRemoved(group);
       running.flusher.#hooks.beforeSnapshot(running);
       return group.snapshot(clock.now());
     };

@@ -89,6 +89,7 @@ class Stage {
       },
       notBeforeMs: 0,
       peerWaitMs: () => 0,
+      storedAlert: () => undefined,
       endFiring: () => undefined,
     });
   }

@@ -160,6 +160,7 @@ class Life {
       },
       notBeforeMs: clock.monotonic() + startDelayMs,
       peerWaitMs: () => 0,
+      storedAlert: () => undefined,
       endFiring: () => undefined,
       journal: this.#journal,
     });

@@ -74,6 +74,7 @@ export class DispatcherFixture {
       logger: new MemoryLogger(),
       metrics: this.#metrics,
       handle,
+      storedAlert: () => undefined,
       endFiring: () => undefined,
       notBeforeMs,
       peerWaitMs: () => 0,
