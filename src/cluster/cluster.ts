@@ -142,6 +142,7 @@ export class Cluster {
     this.peers = new PeerWait({
       clock,
       order: this.order,
+      hasUnreachablePeers: () => this.peerFailedSinceMs < Infinity,
       leases: this.leases,
       pauses: this.#pauses,
       settling: {

@@ -39,6 +39,7 @@ beforeEach(() => {
       order,
       settling,
       spacingMs,
+      hasUnreachablePeers: () => false,
       leases: { create: FIRST_REPLICA.lease },
       peerTimeoutMs: 15 * SECOND,
       graceMs,

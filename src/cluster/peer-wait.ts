@@ -11,6 +11,7 @@ const INFORMED_AFTER_MS = 300_000;
 export interface PeerWaitOptions {
   readonly clock: Clock;
   readonly order: SendingOrder;
+  readonly hasUnreachablePeers: () => boolean;
   readonly leases: Pick<Leases, 'create'>;
   readonly pauses: PauseDetector;
   readonly settling: Pick<Settling, 'wait'>;
@@ -56,8 +57,9 @@ export class PeerWait {
     this.#informedAtMs = -Infinity;
   }
 
+  /** Includes unreachable members, which may still be notifying. */
   hasPeers(): boolean {
-    return this.#options.order.size > 1;
+    return this.#options.order.size > 1 || this.#options.hasUnreachablePeers();
   }
 
   /** Resolves once notifications may begin, or `signal` aborts. */
