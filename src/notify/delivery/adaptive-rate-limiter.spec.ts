@@ -22,6 +22,17 @@ it('does not count the idle time before the last accepted request', () => {
   expect(spacingAfter(2000, 59_000)).toBe(3000);
 });
 
+it('doubles the concurrent requests instead of spacing them after 10 idle seconds', () => {
+  const limiter = new AdaptiveRateLimiter();
+  limiter.recordLimited(0, 0, 0);
+  limiter.recordAccepted(1000);
+  limiter.recordLimited(2000, 2000, 4000);
+  limiter.recordStart(17_000);
+  expect(limiter.delayMs(17_000, 1)).toBeGreaterThan(0);
+  limiter.recordAccepted(17_000);
+  expect(limiter.delayMs(17_050, 1)).toBe(0);
+});
+
 it('refunds the spacing of the latest start only', () => {
   const limiter = new AdaptiveRateLimiter();
   limiter.recordLimited(0, 0, 0);

@@ -69,6 +69,10 @@ export class AdaptiveRateLimiter {
       this.#previous = undefined;
       this.#isSpacing = false;
       if (nowMs - this.#current.fromMs > SAMPLE_MS) this.#current = { fromMs: nowMs, accepted: 0 };
+    } else if (this.#isSpacing && nowMs - this.#dueMs > MAX_SPACING_MS) {
+      // The limit may have ended while nothing was sent. A slow start finds out without delaying a storm.
+      this.#isSpacing = false;
+      this.#current = { fromMs: nowMs, accepted: 0 };
     } else if (this.#isSpacing) {
       const { untilMs, lastAcceptedMs = -Infinity } = this.#previous;
       // The service itself allowed the next request this long after the last one that it accepted.
