@@ -1,5 +1,5 @@
-// A crash loses the events that wait for a failing history. The start of the failure is kept in the state store, so that
-// the next process reports a gap from then on.
+// A crash or shutdown loses the events that wait for a failing history. The start of the failure is kept in the state
+// store, so that the next process reports a gap from then on.
 import type { INestApplicationContext } from '@nestjs/common';
 import { Scheduler } from '../base/scheduler.ts';
 import { History } from '../history/history.ts';
@@ -26,7 +26,7 @@ export function trackHistoryOutage(
   app.get(Scheduler).every('history outage', CHECK_INTERVAL_MS, check, { isOptional: () => true });
 }
 
-/** The previous runs, of which the last ends when its history began to fail. */
+/** The previous runs, of which the last counts as crashed when its history began to fail. */
 export function runsUntilHistoryOutage({
   lives,
   numbers,
@@ -34,5 +34,5 @@ export function runsUntilHistoryOutage({
   const sinceMs = numbers.get(FAILING_SINCE) ?? 0;
   const last = lives.at(-1);
   if (last === undefined || sinceMs === 0) return lives;
-  return lives.with(-1, { ...last, aliveMs: Math.min(last.aliveMs, sinceMs) });
+  return lives.with(-1, { ...last, aliveMs: Math.min(last.aliveMs, sinceMs), isClosed: false });
 }
