@@ -24,9 +24,16 @@ describe('a saved plan', () => {
 });
 
 describe('an open failure', () => {
+  const kinds: Readonly<Record<string, string>> = {
+    'alerts-are-replaced-while-a-follow-up-fails.json': 'lost step',
+    'call-lists-an-acknowledged-alert-after-a-failed-call.json': 'acknowledged escalation',
+    'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',
+  };
+
   // When one of these passes, move its plan to the regression tests.
-  it.each(readdirSync(new URL('open/', PLANS)))('%s still has its violation', async (file) => {
-    expect((await run(savedPlan(`open/${file}`))).violations).not.toEqual([]);
+  it.each(readdirSync(new URL('open/', PLANS)))('%s has only its violation', async (file) => {
+    const { violations } = await run(savedPlan(`open/${file}`));
+    expect(new Set(violations.map(({ kind }) => kind))).toEqual(new Set([kinds[file]]));
   });
 });
 
