@@ -189,6 +189,21 @@ describe('an acknowledgement', () => {
     expect(paged()).toEqual(['chat', 'chat', 'phone']);
   });
 
+  it('ends on a replica that has continued the firing across a partition', async () => {
+    await startPair();
+    const first = await post([a, b], fires());
+    await acknowledge();
+    cluster.network.isolated.add('b');
+    await post([a], resolves(first));
+    await post([b], fires(first.startsAtMs));
+    cluster.network.isolated.clear();
+    await cluster.advance(25_000);
+    expect([firing(), [a, b].map(isAcknowledged)]).toEqual([
+      ['Disk', 'Disk'],
+      [false, false],
+    ]);
+  });
+
   it('applies on a new replica that first gets the alert from its sender', async () => {
     await startServer();
     const first = await post([a], fires());
