@@ -64,23 +64,35 @@ const decorators: Plugin = {
   },
 };
 
-const NEST_DATE_FORMATTER = /const dateTimeFormatter = (new Intl\.DateTimeFormat\([^)]*\));/;
+/** Edits a file of a dependency. Fails the build if an update has moved or changed that code. */
+function patch(filter: RegExp, code: RegExp, replacement: string): Plugin {
+  return {
+    name: `patch ${filter.source}`,
+    setup: (bundler) => {
+      let isApplied = false;
+      bundler.onLoad({ filter }, ({ path }) => {
+        const source = readFileSync(path, 'utf8');
+        isApplied ||= code.test(source);
+        return { contents: source.replace(code, replacement) };
+      });
+      bundler.onEnd(() => (isApplied ? {} : { errors: [{ text: `no match for ${code.source}` }] }));
+    },
+  };
+}
 
-/**
- * Defers the date formatters that Nest's loggers create on import. Tocsin replaces those loggers, and the first
- * formatter loads 6 MiB of ICU data.
- */
-const lazyNestFormatters: Plugin = {
-  name: 'lazy-nest-formatters',
-  setup: (bundler) => {
-    bundler.onLoad({ filter: /@nestjs\/common\/services\/.*logger\.service\.js$/ }, ({ path }) => ({
-      contents: readFileSync(path, 'utf8').replace(
-        NEST_DATE_FORMATTER,
-        'const dateTimeFormatter = { format: (date) => $1.format(date) };',
-      ),
-    }));
-  },
-};
+/** Tocsin replaces Nest's logger, whose imports would still load 6 MiB of ICU data and Node's fetch implementation. */
+const lazyNestLogger = [
+  patch(
+    /@nestjs\/common\/services\/utils\/format-log-timestamp\.util\.js$/,
+    /const dateTimeFormatter = (new Intl\.DateTimeFormat\([^)]*\));/,
+    'const dateTimeFormatter = { format: (date) => $1.format(date) };',
+  ),
+  patch(
+    /@nestjs\/common\/services\/utils\/redact\.util\.js$/,
+    /const ENTRY_LIST_TYPES = (\[[^\]]*\]);/,
+    'const ENTRY_LIST_TYPES = { find: (test) => $1.find(test) };',
+  ),
+];
 
 const COMMON: BuildOptions = {
   outdir: 'dist',
@@ -108,7 +120,7 @@ function bundleServer(): Promise<{ readonly metafile: Metafile }> {
     footer: { js: '})' },
     define: { TOCSIN_BUILD: JSON.stringify(sourceInfo()), 'import.meta.url': 'fileUrlHere' },
     metafile: true,
-    plugins: [decorators, lazyNestFormatters, requireLazyBuiltins],
+    plugins: [decorators, ...lazyNestLogger, requireLazyBuiltins],
   });
 }
 
