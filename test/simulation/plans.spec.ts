@@ -27,6 +27,10 @@ describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
     'alerts-are-replaced-while-a-follow-up-fails.json': 'lost step',
     'call-lists-an-acknowledged-alert-after-a-failed-call.json': 'acknowledged escalation',
+    'alert-resolves-as-its-step-is-reached.json': 'late',
+    'resolution-reaches-only-a-clock-that-is-ahead.json': 'falsely firing',
+    'resent-resolution-after-two-crashes.json': 'timeline denies a delivery',
+    'route-edit-after-an-unconfirmed-call.json': 'timeline claims a delivery',
     'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',
   };
 
