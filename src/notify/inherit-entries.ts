@@ -48,7 +48,12 @@ export function inheritEntry(
     .filter(isCovered)
     .map(({ labels }) => hash(labels))
     .filter((each) => deliveryOf(existing, each).listedAs === undefined);
-  if (moved.length === 0) return;
+  // An alert that the receiver only may show keeps its mark. Listing it would claim a notification.
+  const { listed = [], marked = [] } = Object.groupBy(moved, (each) =>
+    deliveryOf(previous, each).listedAs === 'firing' ? 'listed' : 'marked',
+  );
+  const unlisted = new Set(marked.filter((each) => !deliveryOf(existing, each).mayShowFiring));
+  if (listed.length === 0 && unlisted.size === 0) return;
   const atMs = Math.max(notifiedAtMs, existing?.timestampMs ?? -Infinity);
   // Prometheus resends resolved alerts for 15 minutes.
   const isReported = (each: bigint): boolean =>
@@ -57,9 +62,9 @@ export function inheritEntry(
     ? new Map(existing.receiverData).set(COMBINED, 1n)
     : withCallId(new Map(), callId);
   const entry: SentNotification = {
-    firing: [...(existing?.firing ?? []), ...moved],
+    firing: [...(existing?.firing ?? []), ...listed],
     resolved: [...(existing?.resolved ?? []), ...previous.resolved.filter(isReported)],
-    marks: [...previous.delivery.marks].filter(([each]) => isReported(each)),
+    marks: [...previous.delivery.marks].filter(([each]) => unlisted.has(each) || isReported(each)),
     retention: 'everything',
     receiverData: new Map(data)
       .set(INHERITED_AT, BigInt(Math.ceil(atMs)))

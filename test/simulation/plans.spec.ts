@@ -30,7 +30,6 @@ describe('an open failure', () => {
     'alert-resolves-as-its-step-is-reached.json': 'late',
     'resolution-reaches-only-a-clock-that-is-ahead.json': 'falsely firing',
     'resent-resolution-after-two-crashes.json': 'timeline denies a delivery',
-    'route-edit-after-an-unconfirmed-call.json': 'timeline claims a delivery',
     'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',
   };
 
