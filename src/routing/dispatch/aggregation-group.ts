@@ -127,7 +127,7 @@ export class AggregationGroup {
 
   /** The alerts that have joined since the last flush began. */
   unflushed(): ReadonlySet<LabelSet> {
-    return new Set(this.#alerts.keys().drop(this.#processed));
+    return new Set([...this.#alerts.keys()].slice(this.#processed));
   }
 
   /** The alerts in notification order, with their status at `nowMs`. */
