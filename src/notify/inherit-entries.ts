@@ -49,11 +49,11 @@ export function inheritEntry(
     .map(({ labels }) => hash(labels))
     .filter((each) => deliveryOf(existing, each).listedAs === undefined);
   // An alert that the receiver only may show keeps its mark. Listing it would claim a notification.
-  const { listed = [], marked = [] } = Object.groupBy(moved, (each) =>
-    deliveryOf(previous, each).listedAs === 'firing' ? 'listed' : 'marked',
+  const { listed = [], unlisted = [] } = Object.groupBy(moved, (each) =>
+    deliveryOf(previous, each).listedAs === 'firing' ? 'listed' : 'unlisted',
   );
-  const unlisted = new Set(marked.filter((each) => !deliveryOf(existing, each).mayShowFiring));
-  if (listed.length === 0 && unlisted.size === 0) return;
+  const marked = new Set(unlisted.filter((each) => !deliveryOf(existing, each).mayShowFiring));
+  if (listed.length === 0 && marked.size === 0) return;
   const atMs = Math.max(notifiedAtMs, existing?.timestampMs ?? -Infinity);
   // Prometheus resends resolved alerts for 15 minutes.
   const isReported = (each: bigint): boolean =>
@@ -64,7 +64,7 @@ export function inheritEntry(
   const entry: SentNotification = {
     firing: [...(existing?.firing ?? []), ...listed],
     resolved: [...(existing?.resolved ?? []), ...previous.resolved.filter(isReported)],
-    marks: [...previous.delivery.marks].filter(([each]) => unlisted.has(each) || isReported(each)),
+    marks: [...previous.delivery.marks].filter(([each]) => marked.has(each) || isReported(each)),
     retention: 'everything',
     receiverData: new Map(data)
       .set(INHERITED_AT, BigInt(Math.ceil(atMs)))

@@ -22,7 +22,7 @@ it('does not count the idle time before the last accepted request', () => {
   expect(spacingAfter(2000, 59_000)).toBe(3000);
 });
 
-it('doubles the concurrent requests instead of spacing them after 10 idle seconds', () => {
+it('replaces the spacing with a slow start after 10 idle seconds', () => {
   const limiter = new AdaptiveRateLimiter();
   limiter.recordLimited(0, 0, 0);
   limiter.recordAccepted(1000);

@@ -4,6 +4,8 @@ const MAX_PAUSE_MS = 60_000;
 const HALF_LIFE_MS = 30_000;
 /** Caps the spacing. Idle time and peers' requests inflate the measurement. */
 const MAX_SPACING_MS = 10_000;
+/** The spacing ends once no request has been waiting for this long. */
+const IDLE_MS = 10_000;
 /** The limit is dropped this long after the last pause. */
 const EXPIRY_MS = 600_000;
 /** Length of the window in which successes are counted while there is no limit. */
@@ -69,7 +71,7 @@ export class AdaptiveRateLimiter {
       this.#previous = undefined;
       this.#isSpacing = false;
       if (nowMs - this.#current.fromMs > SAMPLE_MS) this.#current = { fromMs: nowMs, accepted: 0 };
-    } else if (this.#isSpacing && nowMs - this.#dueMs > MAX_SPACING_MS) {
+    } else if (this.#isSpacing && nowMs - this.#dueMs > IDLE_MS) {
       // The limit may have ended while nothing was sent. A slow start finds out without delaying a storm.
       this.#isSpacing = false;
       this.#current = { fromMs: nowMs, accepted: 0 };

@@ -34,6 +34,7 @@ export interface DispatcherOptions {
   readonly logger: Logger;
   readonly metrics: DispatchMetrics;
   readonly handle: FlushHandler;
+  /** The alert store's current version, for groups that no longer receive updates. */
   readonly storedAlert: (labels: LabelSet) => Alert | undefined;
   /** Called with each alert whose resolution a flush reports. */
   readonly endFiring: (alert: Alert) => void;
