@@ -26,7 +26,7 @@ it('grows the young generation under load, up to a limit', () => {
   const args = ['--input-type=module', '--eval', PROGRAM];
   const mebibytes = Number(execFileSync(process.execPath, args, { encoding: 'utf8' }));
   expect(mebibytes).toBeGreaterThanOrEqual(4);
-  expect(mebibytes).toBeLessThan(32);
+  expect(mebibytes).toBeLessThanOrEqual(8);
 });
 
 it.each([

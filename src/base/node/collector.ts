@@ -1,3 +1,4 @@
+import { PerformanceObserver } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { memoryLimitBytes, nodeOptions } from './runtime.ts';
 
@@ -109,7 +110,8 @@ function capYoungGeneration(maxBytes: number): void {
     setFlagsFromString(`--semi-space-growth-factor=${growth}`);
   };
   adjustGrowth();
-  setInterval(adjustGrowth, CHECK_INTERVAL_MS).unref();
+  // Only a collection resizes the space. Between two checks of a timer, V8 could apply the same factor twice.
+  new PerformanceObserver(adjustGrowth).observe({ type: 'gc' });
 }
 
 /**
