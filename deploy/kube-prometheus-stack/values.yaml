@@ -5,7 +5,7 @@ alertmanager:
     image:
       registry: registry.example.org
       repository: tocsin
-      tag: 0.6.0
+      tag: 0.7.0
     # The operator chooses flags by this Alertmanager version. Without it, the chart uses the tag, which the operator rejects.
     version: v0.34.0
     replicas: 3
