@@ -121,6 +121,11 @@ const TABLES: Record<string, readonly Row[]> = {
     ['a new replica lacks a notified alert', { ...cluster, log: sent('AB'), flush: 'a', isInformed: false }, 'held'],
     ['a new replica has all notified alerts', { ...cluster, log: sent('AB'), flush: 'ab', isInformed: false }, 'all alerts resolved'],
   ],
+  'an escalation whose alert resolves during the peer wait': [
+    ['is dropped if the alert ended as the step was reached', { ...cluster, flush: 'A', now: 'a', ended: 0.2, isEscalation: true }, 'none'],
+    ['is sent if it ended later', { ...cluster, flush: 'A', now: 'a', ended: 5, isEscalation: true }, 'first notification', 'A'],
+    ['is sent if it replaces an undelivered page', { ...cluster, flush: 'A', now: 'a', ended: 0.2, isEscalation: true, isFallback: true }, 'first notification', 'A'],
+  ],
   'an escalation without send_resolved': [
     ['notifies a later firing', { log: sent('A'), flush: 'A', since: -20, isEscalation: true, sendResolved: false }, 'new alerts added'],
     ['is dropped if the alert resolves in the queue', { flush: 'A', now: 'a', isRetry: true, isEscalation: true, sendResolved: false }, 'none'],

@@ -256,7 +256,7 @@ class Decider {
   #isOwed({ flushed: { alert }, hash, delivery }: Candidate): boolean {
     // A call would wake somebody who has nothing left to acknowledge.
     if (this.#rules.isCall) return false;
-    const { flush, undelivered, otherMembers, isRetry } = this.#situation;
+    const { flush, undelivered, isRetry } = this.#situation;
     const { listedAs, isDue, firingAtMs, resolvedAtMs } = delivery;
     const endedAtMs = resolvedSinceOf(alert);
     if (listedAs === 'firing' || flush.nowMs - endedAtMs >= MAX_UNDELIVERED_AGE_MS) return false;
@@ -265,12 +265,23 @@ class Decider {
       resolvedAtMs >= Math.max(endedAtMs - TIME_TOLERANCE_MS, firingSinceOf(alert));
     if (firingAtMs >= firingSinceOf(alert) || isReported) return false;
     if (isDue) return true;
-    // A firing that ends during the peer wait needs no handover. Its acknowledgement may have ended with it.
-    const isHandover =
-      !isRetry &&
-      otherMembers.some((each) => deliveryOf(each, hash).firingAtMs >= firingSinceOf(alert));
-    if (this.#firingAlerts.has(alert.labels) && !isHandover) return flush.nowMs >= resolvedAtMs;
+    if (this.#firingAlerts.has(alert.labels) && (isRetry || !this.#isMoot(alert, hash)))
+      return flush.nowMs >= resolvedAtMs;
     return undelivered?.alerts.has(alert.labels) === true && undelivered.atMs >= resolvedAtMs;
+  }
+
+  /** Whether the end of a firing during the peer wait cancels its page, because somebody else has had the alert. */
+  #isMoot(alert: Alert, hash: bigint): boolean {
+    const { flush, otherMembers } = this.#situation;
+    // Replicas receive a resolution at slightly different times, so the first one may never have reached this step.
+    const endedAtStep =
+      flush.escalation?.unless === 'acknowledged' &&
+      resolvedSinceOf(alert) < flush.nowMs + TIME_TOLERANCE_MS;
+    // The alert's acknowledgement, which would withhold a handover, may have ended with it.
+    const isHandover = otherMembers.some(
+      (each) => deliveryOf(each, hash).firingAtMs >= firingSinceOf(alert),
+    );
+    return endedAtStep || isHandover;
   }
 
   /**
