@@ -97,17 +97,16 @@ describe('a release', () => {
 // Before the tests below, which install files into the base system.
 describe('the image', () => {
   const image = new Image();
+  const cleanup = new DisposableStack();
+  cleanup.defer(() => image.remove());
   let container: BareDebian;
   beforeAll(async () => {
     const base = await debians.get('trixie');
     if (base === undefined) throw new Error('trixie is not among the installed releases');
     image.build(RELEASE, base);
-    container = image.mount();
+    container = cleanup.adopt(image.mount(), (each) => each.remove());
   });
-  afterAll(() => {
-    container.remove();
-    image.remove();
-  });
+  afterAll(() => cleanup.dispose());
 
   it('has the user and entry point of prom/alertmanager, and version labels', () => {
     expect(image.config).toMatchObject({
