@@ -3,6 +3,9 @@ export interface ScheduledEvent {
   cancel(): void;
 }
 
+/** More events without any time passing are a busy loop, which would never end here. */
+const MAX_EVENTS_PER_INSTANT = 10_000;
+
 interface Entry {
   readonly atMs: number;
   readonly order: number;
@@ -17,6 +20,7 @@ export class Schedule {
   #nowMs = 0;
   #order = 0;
   #ran = 0;
+  #ranAtThisInstant = 0;
   readonly #heap: Entry[] = [];
 
   get nowMs(): number {
@@ -45,7 +49,7 @@ export class Schedule {
   /**
    * Runs all events up to `endMs` and drains the microtask queue after each. `process.nextTick`
    * from a microtask runs once that queue is empty, which is much cheaper than an event loop turn.
-   * Rejects if an event throws.
+   * Rejects if an event throws, or if time stands still.
    */
   runUntil(endMs: number): Promise<void> {
     return new Promise((resolve, reject) => {
@@ -58,6 +62,8 @@ export class Schedule {
           return;
         }
         try {
+          if (this.#ranAtThisInstant > MAX_EVENTS_PER_INSTANT)
+            throw new Error(`busy loop: time stands still at ${this.#nowMs} ms`);
           next();
         } catch (error) {
           reject(error instanceof Error ? error : new Error(String(error)));
@@ -74,6 +80,7 @@ export class Schedule {
     for (let top = this.#heap[0]; top !== undefined && top.atMs <= endMs; top = this.#heap[0]) {
       this.#pop();
       if (top.run === undefined) continue;
+      this.#ranAtThisInstant = top.atMs === this.#nowMs ? this.#ranAtThisInstant + 1 : 0;
       this.#nowMs = top.atMs;
       this.#ran++;
       return top.run;
