@@ -67,7 +67,8 @@ export class StepGroups {
     const live = this.#groups.find(step.route, source.labels);
     if (live === undefined) return;
     const flushedAtMs = live.flushingSinceMs ?? live.group.lastReport?.nowMs ?? Infinity;
-    const reachedAtMs = facts.get(step.id)?.cause?.atMs ?? -Infinity;
+    // A peer's clock may be ahead. A flush evaluates the incident, so a future time would start one flush after another.
+    const reachedAtMs = Math.min(facts.get(step.id)?.cause?.atMs ?? -Infinity, nowMs);
     if (isReached || hasAdded || reachedAtMs > flushedAtMs + TIME_TOLERANCE_MS)
       this.#groups.flushSoon(live.group);
   }
