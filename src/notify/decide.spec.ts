@@ -39,6 +39,8 @@ interface Case extends Partial<Pick<Rules, 'sendResolved' | 'isCall' | 'hasPeers
   /** The requests to another member. */
   readonly other?: NonNullable<Case['log']>;
   readonly since?: number;
+  /** Replaces `since` in `now`. */
+  readonly firedAgain?: number;
   readonly ended?: number;
   /** How far the sender's clock is behind. */
   readonly behind?: number;
@@ -97,6 +99,8 @@ const TABLES: Record<string, readonly Row[]> = {
   'a change during the peer wait': [
     ['starts no notification', { ...cluster, log: sent('A'), flush: 'A', now: 'AB' }, 'none'],
     ['starts none if it is a resolution', { ...cluster, log: sent('A', 0), flush: 'A', now: 'a' }, 'none'],
+    ['starts none if it is a new firing', { ...cluster, log: [...sent('A'), ...sent('a', 5)], flush: 'A', now: 'A', firedAgain: 10 }, 'none'],
+    ['does not delay a firing that no peer has notified', { ...cluster, flush: 'A', now: 'A', firedAgain: 10 }, 'first notification'],
     ['is included in one that is due', { ...cluster, flush: 'A', now: 'AB' }, 'first notification'],
     ['is included in a repeat', { ...cluster, log: sent('A', -2 * REPEAT_S), flush: 'A', now: 'AB' }, 'new alerts added'],
     ['starts one in a retry', { ...cluster, log: sent('A'), flush: 'A', now: 'AB', isRetry: true }, 'new alerts added'],
@@ -209,9 +213,9 @@ function entryOf({ log: requests = [], hasPeers = false }: Case): LogEntry | und
 }
 
 function decisionFor(given: Case): { reason: DedupReason; content: string } {
-  const { since = -3 * REPEAT_S, behind = 0 } = given;
+  const { behind = 0 } = given;
   const builder = new AlertBuilder(FLUSH_MS);
-  const alertOf = (letter: string): FlushedAlert => {
+  const alertOf = (letter: string, since = given.since ?? -3 * REPEAT_S): FlushedAlert => {
     const ended = given.ended ?? (given.flush.includes(letter) ? -1 : 1);
     const alert = {
       ...builder.alert({ labels: { alertname: letter.toUpperCase() } }),
@@ -221,8 +225,9 @@ function decisionFor(given: Case): { reason: DedupReason; content: string } {
     };
     return { alert, status: isFiring(letter) ? 'firing' : 'resolved' };
   };
-  const due = lettersOf(given.flush).map(alertOf);
-  const alerts = given.now === undefined ? due : lettersOf(given.now).map(alertOf);
+  const due = lettersOf(given.flush).map((letter) => alertOf(letter));
+  const now = lettersOf(given.now).map((letter) => alertOf(letter, given.firedAgain));
+  const alerts = given.now === undefined ? due : now;
   const undelivered = lettersOf(given.undelivered).map((letter) => alertOf(letter).alert.labels);
   const escalation = {
     from: 'chat',

@@ -1,7 +1,7 @@
 // When an integration is notified, and of which alerts. `decide` is pure, and runs before each attempt. Without peers and
 // failures, it makes the decisions of Alertmanager's `DedupStage`.
 import { type Alert, firingSinceOf, resolvedSinceOf, TIME_TOLERANCE_MS } from '../alerts/alert.ts';
-import { firingOf, hadBegunBy } from '../alerts/firing/firing.ts';
+import { firingOf, hadBegunBy, isLaterFiring } from '../alerts/firing/firing.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import { type DedupReason, type Flush, flushSpanMs } from './flush.ts';
 import { type AlertDelivery, deliveryOf } from './log/alert-delivery.ts';
@@ -347,14 +347,17 @@ class Decider {
     return entry?.firing.some((each) => !known.has(each) && !hasSeenResolved(each)) === true;
   }
 
-  /** A retry counts as a new flush. */
+  /** Includes an alert that has fired again after a peer reported its resolution. A retry counts as a new flush. */
   #changedSinceFlush(all: readonly FlushedAlert[]): ReadonlySet<LabelSet> {
-    const { flush, isRetry } = this.#situation;
+    const { flush, hasPeerNotified, isRetry } = this.#situation;
     if (isRetry || all === flush.alerts) return new Set();
-    const statuses = new Map(flush.alerts.map(({ alert, status }) => [alert.labels, status]));
-    const isChanged = (each: FlushedAlert): boolean =>
-      statuses.get(each.alert.labels) !== each.status &&
-      this.#firingAlerts.get(each.alert.labels) !== each;
+    const flushed = new Map(flush.alerts.map((each) => [each.alert.labels, each]));
+    const isChanged = (each: FlushedAlert): boolean => {
+      const before = flushed.get(each.alert.labels);
+      if (before?.status !== each.status) return this.#firingAlerts.get(each.alert.labels) !== each;
+      const hasFiredAgain = isLaterFiring(firingOf(each.alert), firingOf(before.alert));
+      return each.status === 'firing' && hasFiredAgain && hasPeerNotified;
+    };
     return new Set(all.filter(isChanged).map(({ alert }) => alert.labels));
   }
 
