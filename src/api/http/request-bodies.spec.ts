@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { fastify } from 'fastify';
+import { fastify, type FastifyRequest } from 'fastify';
 import { EXT_BODY } from './body-limits.ts';
 import type { EndpointOptions } from './endpoint.ts';
 import { deferBodyParsing } from './request-bodies.ts';
@@ -19,3 +19,17 @@ it.each(['POST', 'PUT', 'PATCH'])(
     );
   },
 );
+
+it('a request releases its body once it has a response', async () => {
+  const server = fastify();
+  deferBodyParsing(server);
+  const requests: FastifyRequest[] = [];
+  const endpoint = { summary: '', role: 'admin' as const, bodyLimits: EXT_BODY };
+  server.post('/', { config: { endpoint } }, (request) => {
+    request.body = '[]';
+    requests.push(request);
+    return '';
+  });
+  await server.inject({ method: 'POST', url: '/' });
+  expect(requests.map(({ body }) => body)).toEqual([undefined]);
+});
