@@ -32,6 +32,7 @@ interface Case extends Partial<Pick<Rules, 'sendResolved' | 'isCall' | 'hasPeers
   readonly acknowledged?: string;
   readonly isEscalation?: true;
   readonly isFallback?: true;
+  readonly afterMs?: number;
   readonly staleResolution?: number;
   /** When the on-call shift began. */
   readonly shift?: number;
@@ -100,7 +101,7 @@ const TABLES: Record<string, readonly Row[]> = {
     ['starts no notification', { ...cluster, log: sent('A'), flush: 'A', now: 'AB' }, 'none'],
     ['starts none if it is a resolution', { ...cluster, log: sent('A', 0), flush: 'A', now: 'a' }, 'none'],
     ['starts none if it is a new firing', { ...cluster, log: [...sent('A'), ...sent('a', 5)], flush: 'A', now: 'A', firedAgain: 10 }, 'none'],
-    ['does not delay a firing that no peer has notified', { ...cluster, flush: 'A', now: 'A', firedAgain: 10 }, 'first notification'],
+    ['does not delay a firing that no peer has notified', { ...cluster, log: sent('B', 5), flush: 'AB', now: 'AB', firedAgain: 10 }, 'new alerts added'],
     ['is included in one that is due', { ...cluster, flush: 'A', now: 'AB' }, 'first notification'],
     ['is included in a repeat', { ...cluster, log: sent('A', -2 * REPEAT_S), flush: 'A', now: 'AB' }, 'new alerts added'],
     ['starts one in a retry', { ...cluster, log: sent('A'), flush: 'A', now: 'AB', isRetry: true }, 'new alerts added'],
@@ -127,6 +128,7 @@ const TABLES: Record<string, readonly Row[]> = {
   ],
   'an escalation whose alert resolves during the peer wait': [
     ['is dropped if the alert ended as the step was reached', { ...cluster, flush: 'A', now: 'a', ended: 0.2, isEscalation: true }, 'none'],
+    ['is sent if it accompanies the previous step', { ...cluster, flush: 'A', now: 'a', ended: 0.2, isEscalation: true, afterMs: 0 }, 'first notification', 'A'],
     ['is sent if it ended later', { ...cluster, flush: 'A', now: 'a', ended: 5, isEscalation: true }, 'first notification', 'A'],
     ['is sent if it replaces an undelivered page', { ...cluster, flush: 'A', now: 'a', ended: 0.2, isEscalation: true, isFallback: true }, 'first notification', 'A'],
   ],
@@ -232,7 +234,7 @@ function decisionFor(given: Case): { reason: DedupReason; content: string } {
   const escalation = {
     from: 'chat',
     unless: given.isFallback ? 'delivered' : 'acknowledged',
-    afterMs: 0,
+    afterMs: given.afterMs ?? 60_000,
   } as const;
   const claim = given.isEscalation && { escalation, pagesEachFiring: true as const };
   const shift = given.shift !== undefined && {

@@ -270,12 +270,13 @@ class Decider {
     return undelivered?.alerts.has(alert.labels) === true && undelivered.atMs >= resolvedAtMs;
   }
 
-  /** Whether the end of a firing during the peer wait cancels its page, because somebody else has had the alert. */
+  /** Whether a resolution during the peer wait cancels a handover or an escalation step. */
   #isMoot(alert: Alert, hash: bigint): boolean {
     const { flush, otherMembers } = this.#situation;
     // Replicas receive a resolution at slightly different times, so the first one may never have reached this step.
     const endedAtStep =
       flush.escalation?.unless === 'acknowledged' &&
+      flush.escalation.afterMs > 0 &&
       resolvedSinceOf(alert) < flush.nowMs + TIME_TOLERANCE_MS;
     // The alert's acknowledgement, which would withhold a handover, may have ended with it.
     const isHandover = otherMembers.some(
@@ -355,8 +356,9 @@ class Decider {
     const isChanged = (each: FlushedAlert): boolean => {
       const before = flushed.get(each.alert.labels);
       if (before?.status !== each.status) return this.#firingAlerts.get(each.alert.labels) !== each;
+      if (each.status !== 'firing' || !hasPeerNotified) return false;
       const hasFiredAgain = isLaterFiring(firingOf(each.alert), firingOf(before.alert));
-      return each.status === 'firing' && hasFiredAgain && hasPeerNotified;
+      return hasFiredAgain && this.#candidateOf(each).delivery.listedAs === 'resolved';
     };
     return new Set(all.filter(isChanged).map(({ alert }) => alert.labels));
   }
