@@ -265,13 +265,13 @@ class Decider {
       resolvedAtMs >= Math.max(endedAtMs - TIME_TOLERANCE_MS, firingSinceOf(alert));
     if (firingAtMs >= firingSinceOf(alert) || isReported) return false;
     if (isDue) return true;
-    if (this.#firingAlerts.has(alert.labels) && (isRetry || !this.#isMoot(alert, hash)))
+    if (this.#firingAlerts.has(alert.labels) && (isRetry || !this.#isDropped(alert, hash)))
       return flush.nowMs >= resolvedAtMs;
     return undelivered?.alerts.has(alert.labels) === true && undelivered.atMs >= resolvedAtMs;
   }
 
   /** Whether a resolution during the peer wait cancels a handover or an escalation step. */
-  #isMoot(alert: Alert, hash: bigint): boolean {
+  #isDropped(alert: Alert, hash: bigint): boolean {
     const { flush, otherMembers } = this.#situation;
     // Replicas receive a resolution at slightly different times, so the first one may never have reached this step.
     const endedAtStep =

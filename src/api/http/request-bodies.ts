@@ -23,7 +23,7 @@ export function deferBodyParsing(server: FastifyInstance): void {
     if (hasBody && config?.endpoint?.bodyLimits === undefined)
       throw new Error(`route ${url} accepts a body but declares no bodyLimits`);
   });
-  // Nest 12.7 keeps each request in a WeakMap until a full garbage collection. Retained bodies would double their frequency.
+  // Nest 12.7 keeps each request in a WeakMap until a full garbage collection, so bodies would fill the old generation.
   server.addHook('onSend', (request, _reply, _payload, done) => {
     request.body = undefined;
     done();
