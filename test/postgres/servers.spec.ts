@@ -23,7 +23,13 @@ withPostgres(() => {
       program: tocsinProgram(),
       config: `
 route:
-  { receiver: team, group_by: [alertname], group_wait: 1s, group_interval: 2s, routes: [{ matchers: ['alertname=~"many.+"'], group_interval: 5m }] }
+  receiver: team
+  group_by: [alertname]
+  group_wait: 1s
+  group_interval: 2s
+  routes:
+    # group_wait outlasts a large request. Otherwise a group may flush before the rest of its alerts are stored.
+    - { matchers: ['alertname=~"many.+"'], group_wait: 15s, group_interval: 5m }
 receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
 `,
       flags: [`--storage.url=${postgres.url()}`],
