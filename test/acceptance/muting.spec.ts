@@ -85,7 +85,7 @@ describe('an inhibited alert', () => {
   });
 
   it.concurrent('that was notified before is not notified again', async () => {
-    const repeating = { ...soon, group_interval: '1s', repeat_interval: '1ms' };
+    const repeating = { ...soon, group_interval: '2s', repeat_interval: '1ms' };
     const t = await Timetable.start({
       config: (url) =>
         RULE +
@@ -96,10 +96,10 @@ describe('an inhibited alert', () => {
         `receivers:\n${receiver('default', [url('hook')])}${receiver('critical', [url('critical')])}`,
     });
     t.at(0.1).push(warning('a').active(0.1));
-    t.at(0.9).push(critical('a').active(0.9));
+    t.at(1.5).push(critical('a').active(1.5));
     t.at(3.6).run(async (server) => expect(await alertsOf(server)).toHaveLength(2));
-    t.hook('hook').want(between(0.5, 0.9), warning('a').active(0.1));
-    t.hook('critical').want(between(1.3, 2.2), critical('a').active(0.9));
+    t.hook('hook').want(between(0.5, 1.4), warning('a').active(0.1));
+    t.hook('critical').want(between(1.9, 2.8), critical('a').active(1.5));
     await t.run();
   });
 
