@@ -1,6 +1,5 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { residentBytes } from '../bench/proc.ts';
 import { eventually } from '../support/eventually.ts';
 import type { Server } from '../support/servers.ts';
 import { ALERTS_PER_MINUTE } from './churn.ts';
@@ -15,59 +14,33 @@ export const MIN_MINUTES = WARM_UP_MINUTES + 2 * WINDOW_MINUTES;
 /** No flag shortens the retention of resolved alerts' tombstones, so they accumulate until then. */
 const TOMBSTONES_UNTIL_MINUTE = 64;
 const TOMBSTONE_BYTES = 210;
-const TOLERANCE_BYTES = { heap: 1 * MIB, anonymous: 10 * MIB };
-
-/**
- * Only the heap after a full garbage collection shows whether objects leak. V8's code and trusted spaces are omitted: they
- * hold machine code and bytecode, which still grow after the warm-up, as more functions are compiled.
- */
-const HEAP_PROBE = `
-import { renameSync, writeFileSync } from 'node:fs';
-import { getHeapSpaceStatistics } from 'node:v8';
-process.on('SIGUSR2', () => {
-  gc();
-  const spaces = getHeapSpaceStatistics().filter((space) => !/code|trusted/.test(space.space_name));
-  writeFileSync('heap.tmp', String(spaces.reduce((sum, space) => sum + space.space_used_size, 0)));
-  renameSync('heap.tmp', 'heap');
-});`;
+const TOLERANCE_BYTES = { heap: 1 * MIB, other: 10 * MIB };
 const PROBE_TIMEOUT_MS = 30_000;
 
-/** The `NODE_OPTIONS` that `MemoryMeter` requires. */
-export const PROBE_OPTIONS = `--expose-gc --import=data:text/javascript,${encodeURIComponent(HEAP_PROBE)}`;
+/** The `NODE_OPTIONS` that `sampleMemory` requires. */
+export const PROBE_OPTIONS = `--expose-gc --import=${import.meta.resolve('./memory-probe.js')}`;
 
-/** Bytes used by one replica: the main thread's live heap without code, and the mean anonymous resident memory. */
-export type Memory = Readonly<Record<keyof typeof TOLERANCE_BYTES, number>>;
+/**
+ * Bytes used by one replica. The garbage and free pages of the main thread's heap count in neither part. Their mean over a
+ * window varies by more than 10 MiB with the timing of collections, which would fake or hide growth.
+ */
+export interface Memory {
+  /** The main thread's live objects, after a full garbage collection. */
+  readonly heap: number;
+  /** All other anonymous resident memory: code, worker threads, buffers and SQLite. The mean since the previous sample. */
+  readonly other: number;
+}
 
-export class MemoryMeter {
-  readonly #server: Server;
-  readonly #residentBytes: number[] = [];
-
-  constructor(server: Server) {
-    this.#server = server;
-  }
-
-  /** Call it every second. V8's memory reducer lowers single readings by up to 25 MiB, which would fake or hide growth. */
-  readResident(): void {
-    this.#residentBytes.push(residentBytes(this.#server.program.pid, 'RssAnon'));
-  }
-
-  /** Covers the readings since the previous sample. */
-  async sample(): Promise<Memory> {
-    const anonymous = mean(this.#residentBytes.splice(0));
-    return { heap: await liveHeapBytes(this.#server), anonymous };
-  }
+export async function sampleMemory({ program, configFile }: Server): Promise<Memory> {
+  const file = join(dirname(configFile), 'memory.json');
+  rmSync(file, { force: true });
+  program.signal('SIGUSR2');
+  await eventually(() => existsSync(file), 'the memory probe', PROBE_TIMEOUT_MS);
+  return JSON.parse(readFileSync(file, 'utf8')) as Memory;
 }
 
 function mean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
-}
-
-async function liveHeapBytes({ program, configFile }: Server): Promise<number> {
-  const file = join(dirname(configFile), 'heap');
-  rmSync(file, { force: true });
-  program.signal('SIGUSR2');
-  await eventually(() => existsSync(file), 'the heap probe', PROBE_TIMEOUT_MS);
-  return Number(readFileSync(file, 'utf8'));
 }
 
 export interface Growth {
@@ -83,7 +56,7 @@ export function growthAfterWarmUp(samples: readonly Memory[]): Growth[] {
   const minutes =
     Math.min(samples.length - WINDOW_MINUTES, TOMBSTONES_UNTIL_MINUTE) - WARM_UP_MINUTES;
   const tombstoneBytes = minutes * ALERTS_PER_MINUTE * TOMBSTONE_BYTES;
-  return (['heap', 'anonymous'] as const).map((kind) => {
+  return (['heap', 'other'] as const).map((kind) => {
     const level = (window: readonly Memory[]): number => {
       const values = window.map((sample) => sample[kind]);
       return kind === 'heap' ? Math.min(...values) : mean(values);
@@ -91,7 +64,7 @@ export function growthAfterWarmUp(samples: readonly Memory[]): Growth[] {
     return {
       kind,
       bytes: level(last) - level(first),
-      limitBytes: TOLERANCE_BYTES[kind] + tombstoneBytes,
+      limitBytes: TOLERANCE_BYTES[kind] + (kind === 'heap' ? tombstoneBytes : 0),
     };
   });
 }

@@ -20,9 +20,9 @@ import {
   growthAfterWarmUp,
   mebibytes,
   type Memory,
-  MemoryMeter,
   MIN_MINUTES,
   PROBE_OPTIONS,
+  sampleMemory,
 } from './memory.ts';
 import { request } from './request.ts';
 import { Silences } from './silences.ts';
@@ -110,10 +110,10 @@ async function reload(replica: Server, text: string): Promise<void> {
   await request('POST', `${replica.url}/-/reload`);
 }
 
-async function printMemory(meters: readonly MemoryMeter[], label: string): Promise<Memory[]> {
-  const samples = await Promise.all(meters.map((meter) => meter.sample()));
-  const cells = samples.map(({ heap, anonymous }) =>
-    `${mebibytes(heap)} / ${mebibytes(anonymous)}`.padStart(16),
+async function printMemory(replicas: readonly Server[], label: string): Promise<Memory[]> {
+  const samples = await Promise.all(replicas.map(sampleMemory));
+  const cells = samples.map(({ heap, other }) =>
+    `${mebibytes(heap)} / ${mebibytes(other)}`.padStart(16),
   );
   console.log(label.padStart(7) + cells.join(''));
   return samples;
@@ -159,9 +159,8 @@ async function soak(): Promise<boolean> {
   const startMs = Date.now();
   const churnSeconds = minutes * 60;
   const churn = new Churn(ledger, startMs, churnSeconds);
-  const meters = replicas.map((replica) => new MemoryMeter(replica));
   const samples: Memory[][] = [];
-  console.log('Minute, then live heap / mean anonymous resident memory of each replica in MiB:');
+  console.log('Minute, then live heap / other anonymous memory of each replica in MiB:');
   for (let second = 0; second < churnSeconds + GROUP_SECONDS + DRAIN_SECONDS; second++) {
     await wait(Math.max(0, startMs + second * 1000 - Date.now()));
     const isChurning = second < churnSeconds;
@@ -175,12 +174,10 @@ async function soak(): Promise<boolean> {
     if (second % 20 === 10) for (const path of POLLED_PATHS) await request('GET', url + path);
     if (second % 60 === 30)
       for (const replica of replicas) await reload(replica, config(sink.url(), second));
-    if (isChurning) for (const meter of meters) meter.readResident();
     if (isChurning && second % 60 === 59)
-      samples.push(await printMemory(meters, String(samples.length + 1)));
+      samples.push(await printMemory(replicas, String(samples.length + 1)));
   }
-  for (const meter of meters) meter.readResident();
-  await printMemory(meters, 'drained');
+  await printMemory(replicas, 'drained');
 
   const cpu = replicas.reduce((sum, { program }) => sum + cpuSeconds(program.pid), 0);
   const cpuPercent = (100 * cpu) / ((Date.now() - startMs) / 1000);
