@@ -4,6 +4,7 @@ import { getHeapSpaceStatistics } from 'node:v8';
 import { isMainThread } from 'node:worker_threads';
 
 const READING_INTERVAL_MS = 1000;
+const WORKER_GC_INTERVAL_MS = 60_000;
 
 /** Omits V8's code and trusted spaces. They hold machine code and bytecode, which grow as more functions are compiled. */
 function heapBytes(statistic) {
@@ -28,4 +29,7 @@ if (isMainThread) {
     writeFileSync('memory.tmp', JSON.stringify({ heap: heapBytes('space_used_size'), other }));
     renameSync('memory.tmp', 'memory.json');
   });
+} else {
+  // A worker's garbage would accumulate for 40 minutes, and look like growth.
+  setInterval(globalThis.gc, WORKER_GC_INTERVAL_MS).unref();
 }

@@ -14,7 +14,7 @@ export const MIN_MINUTES = WARM_UP_MINUTES + 2 * WINDOW_MINUTES;
 /** No flag shortens the retention of resolved alerts' tombstones, so they accumulate until then. */
 const TOMBSTONES_UNTIL_MINUTE = 64;
 const TOMBSTONE_BYTES = 210;
-const TOLERANCE_BYTES = { heap: 1 * MIB, other: 10 * MIB };
+const TOLERANCE_BYTES = { heap: 1 * MIB, other: 6 * MIB };
 const PROBE_TIMEOUT_MS = 30_000;
 
 /** The `NODE_OPTIONS` that `sampleMemory` requires. */
