@@ -1,5 +1,6 @@
 // Preloaded into each replica. On SIGUSR2, it writes a `Memory` (see memory.ts) to memory.json.
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { setInterval } from 'node:timers';
 import { getHeapSpaceStatistics } from 'node:v8';
 import { isMainThread } from 'node:worker_threads';
 
