@@ -25,7 +25,6 @@ describe('a saved plan', () => {
 
 describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
-    'alert-fires-again-after-only-a-follower-reached-a-step.json': 'early escalation',
     'renewal-by-a-clock-that-is-behind.json': 'different logs',
     'resolution-reaches-only-a-clock-that-is-ahead.json': 'falsely firing',
     'resent-resolution-after-two-crashes.json': 'timeline denies a delivery',

@@ -1,5 +1,5 @@
 // Collects the input of `advance` from the group, the muters, the acknowledgements, the schedules and the notification log.
-import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
+import { type Alert, isResolvedAt, resolvedSinceOf } from '../../alerts/alert.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { isUndeliveredCall } from '../../contract/call-outcomes.ts';
 import { hasNotified } from '../../notify/flush-trace.ts';
@@ -31,8 +31,12 @@ export function situationOf(
   const nowMs = deps.clock.now();
   const isRouteMuted = isStepMuted(chain[0], muters, nowMs);
   const alerts: FiringAlert[] = [];
+  let resolvedAtMs: number | undefined;
   for (const alert of source.alerts()) {
-    if (isResolvedAt(alert, nowMs)) continue;
+    if (isResolvedAt(alert, nowMs)) {
+      resolvedAtMs = Math.max(resolvedAtMs ?? 0, resolvedSinceOf(alert));
+      continue;
+    }
     const { labels } = alert;
     const { fingerprint, firing, restartedAtMs } = incidentAlertOf(alert, deps, nowMs);
     alerts.push({
@@ -56,6 +60,7 @@ export function situationOf(
   return {
     nowMs,
     alerts,
+    resolvedAtMs,
     stateOf,
     resumed,
     flushes: events?.flushes ?? NO_FLUSHES,

@@ -7,6 +7,8 @@ export interface Situation<A extends RuleAlert = RuleAlert> {
   readonly nowMs: number;
   /** The firing alerts. */
   readonly alerts: readonly A[];
+  /** The latest resolution among the group's other alerts. */
+  readonly resolvedAtMs?: number | undefined;
   stateOf(step: Step): StepState<A>;
   /** The steps whose groups have begun a flush, with their peer waits. */
   readonly flushes: ReadonlyMap<Step, number>;
