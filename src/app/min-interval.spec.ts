@@ -14,6 +14,8 @@ interface LabOptions {
   readonly groupInterval?: string;
   /** `chat` escalates to the phone after 5 seconds. */
   readonly receiver?: 'chat' | 'phone';
+  /** The delay after which an undelivered notification of the phone goes to `backup`. */
+  readonly fallbackAfter?: string;
 }
 
 /** Replicas that call one phone. A call is accepted after 3 seconds. */
@@ -22,31 +24,36 @@ class PhoneLab {
   readonly replicas = new Map<string, ClusterReplica>();
   /** What happens to the calls of a replica, by its name. */
   readonly faults = new Map<string, 'fails' | 'hangs'>();
+  /** When `backup` was notified, in seconds since the first alert. */
+  readonly fallbacks: number[] = [];
   readonly #calls: { readonly atMs: number; readonly alerts: number }[] = [];
   readonly #intervalMs: number;
   #firstAlertMs: number | undefined;
 
   constructor(transport: (typeof TRANSPORTS)[number], options: LabOptions = {}) {
-    const { intervalS = 30, groupInterval = '5m', receiver = 'phone' } = options;
+    const { intervalS = 30, groupInterval = '5m', receiver = 'phone', fallbackAfter } = options;
+    const fallback =
+      fallbackAfter && `{ unless: delivered, after: ${fallbackAfter}, receiver: backup }`;
     this.#intervalMs = intervalS * 1000;
     this.cluster = new TestCluster(transport, {
       main: `
 route: { receiver: ${receiver}, group_by: [alertname], group_wait: 0s, group_interval: ${groupInterval} }
-receivers: [{ name: chat, webhook_configs: [{ url: http://chat }] }, { name: phone }]`,
+receivers:
+  - { name: chat, webhook_configs: [{ url: http://chat }] }
+  - { name: backup, webhook_configs: [{ url: http://backup }] }
+  - { name: phone }`,
       extensions: `
 receivers:
   - { name: chat, follow_ups: [{ unless: acknowledged, after: 5s, receiver: phone }] }
   - name: phone
+    follow_ups: [${fallback ?? ''}]
     http_configs: [{ url: http://phone, send_resolved: false, min_interval: ${intervalS}s, form: { say: hi } }]`,
     });
   }
 
   /** The accepted calls: seconds since the first alert, and the number of alerts. */
   get calls(): readonly (readonly [second: number, alerts: number])[] {
-    return this.#calls.map(({ atMs, alerts }) => [
-      Math.round((atMs - (this.#firstAlertMs ?? 0)) / 1000),
-      alerts,
-    ]);
+    return this.#calls.map(({ atMs, alerts }) => [this.#secondOf(atMs), alerts]);
   }
 
   async start(...names: string[]): Promise<this> {
@@ -79,6 +86,10 @@ receivers:
     return [...new Set(texts.join('\n').match(pattern))].sort();
   }
 
+  #secondOf(atMs: number): number {
+    return Math.round((atMs - (this.#firstAlertMs ?? 0)) / 1000);
+  }
+
   #notifier(replica: string): Notifier {
     const { clock } = this.cluster.network;
     const rateLimit = { burst: 1, everyMs: this.#intervalMs };
@@ -89,7 +100,8 @@ receivers:
         ...(key === 'phone' && { rateLimit }),
       }),
       notify: async ({ receiver, alerts }, signal) => {
-        if (receiver === 'chat') return SENT;
+        if (receiver === 'backup') this.fallbacks.push(this.#secondOf(this.cluster.nowMs));
+        if (receiver !== 'phone') return SENT;
         if (this.faults.get(replica) === 'hangs') await sleep(clock, HOUR_MS, signal);
         if (this.faults.has(replica)) return failing(true);
         this.#calls.push({ atMs: this.cluster.nowMs, alerts: alerts.length });
@@ -186,6 +198,41 @@ describe.each(TRANSPORTS)('min_interval over %s', (transport) => {
     lab.post(['Second'], 0);
     await lab.cluster.advance(2 * MINUTE_MS);
     expect(lab.calls).toEqual([[5, 1]]);
+  });
+});
+
+const DEPLOYMENTS = [
+  ['one replica', ['a']],
+  ['three replicas', ['a', 'b', 'c']],
+] as const;
+
+describe.each(DEPLOYMENTS)('a fallback with %s', (_deployment, names) => {
+  const start = (fallbackAfter = '45s'): Promise<PhoneLab> =>
+    new PhoneLab('gossip', { intervalS: 120, fallbackAfter }).start(...names);
+
+  it('is not paged while a notification waits for min_interval', async () => {
+    const lab = await start();
+    lab.post(['First', 'Second']);
+    await lab.cluster.advance(4 * MINUTE_MS);
+    expect(lab.calls.map(([second]) => second)).toEqual([0, 120]);
+    expect(lab.fallbacks).toEqual([]);
+  });
+
+  it('is paged if the request after the wait fails', async () => {
+    const lab = await start();
+    lab.post(['First', 'Second']);
+    await lab.cluster.advance(MINUTE_MS);
+    for (const name of names) lab.faults.set(name, 'fails');
+    await lab.cluster.advance(3 * MINUTE_MS);
+    expect(lab.fallbacks).toEqual([130]);
+  });
+
+  it('does not wait for the interval of a failed request', async () => {
+    const lab = await start('5s');
+    for (const name of names) lab.faults.set(name, 'fails');
+    lab.post(['First']);
+    await lab.cluster.advance(3 * MINUTE_MS);
+    expect(lab.fallbacks).toEqual([5]);
   });
 });
 

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { Clock } from '../base/clock.ts';
+import { type Clock, wallTimeOf } from '../base/clock.ts';
 import { HOUR_MS } from '../base/duration.ts';
 import { jsonCodec } from '../base/json-codec.ts';
 import type { Channel } from './link/channel.ts';
@@ -16,6 +16,15 @@ const MAX_DESTINATIONS = 10_000;
 const reservationCodec = jsonCodec(
   z.object({ key: z.string().check(z.maxLength(64)), forMs: z.number().check(z.lte(HOUR_MS)) }),
 );
+
+/** Times are monotonic. */
+interface Reservation {
+  readonly untilMs: number;
+  /** Excludes the requests in flight, which may fail. */
+  readonly acceptedUntilMs: number;
+}
+
+const NO_RESERVATION: Reservation = { untilMs: -Infinity, acceptedUntilMs: -Infinity };
 
 /** The `min_interval` of one destination, across replicas. */
 export interface SharedInterval {
@@ -34,17 +43,20 @@ export interface SharedInterval {
  * reach the service never blocks the others.
  */
 export class SharedIntervals {
-  readonly #order: SendingOrder;
+  readonly #order: SendingOrder | undefined;
   readonly #clock: Clock;
-  readonly #channel: Channel;
-  /** Monotonic, by destination; least recently reserved first. */
-  readonly #reservedUntilMs = new Map<string, number>();
+  readonly #channel: Channel | undefined;
+  /** By destination; least recently reserved first. */
+  readonly #reservations = new Map<string, Reservation>();
 
   /** Create it before the cluster starts. */
-  constructor(link: PeerLink, order: SendingOrder, clock: Clock) {
-    this.#order = order;
+  constructor(
+    cluster: { readonly link: PeerLink; readonly order: SendingOrder } | undefined,
+    clock: Clock,
+  ) {
+    this.#order = cluster?.order;
     this.#clock = clock;
-    this.#channel = link.channel('intervals', {
+    this.#channel = cluster?.link.channel('intervals', {
       priority: 'high',
       // A message that arrives late extends the reservation by its delay.
       ttlMs: IN_FLIGHT_MS,
@@ -53,9 +65,9 @@ export class SharedIntervals {
         this.#reserve(key, forMs);
       },
       onPeerJoined: (peer) => {
-        for (const [key, untilMs] of this.#reservedUntilMs) {
+        for (const [key, { untilMs }] of this.#reservations) {
           const forMs = untilMs - clock.monotonic();
-          if (forMs > 0) this.#channel.send(peer, reservationCodec.encode({ key, forMs }));
+          if (forMs > 0) this.#channel?.send(peer, reservationCodec.encode({ key, forMs }));
         }
       },
     });
@@ -66,10 +78,10 @@ export class SharedIntervals {
     let wasAccepted = true;
     return {
       delayMs: (heldForMs = -Infinity) => {
-        const untilMs = this.#reservedUntilMs.get(key) ?? -Infinity;
+        const { untilMs } = this.#reservations.get(key) ?? NO_RESERVATION;
         const leftMs = Math.max(heldForMs, untilMs - this.#clock.monotonic());
         // The position may change until the reservation ends.
-        return leftMs > 0 ? leftMs : Math.max(0, leftMs + this.#order.position * TURN_MS);
+        return leftMs > 0 ? leftMs : Math.max(0, leftMs + (this.#order?.position ?? 0) * TURN_MS);
       },
       begin: () => {
         const endMs = this.#clock.monotonic() + intervalMs;
@@ -84,16 +96,25 @@ export class SharedIntervals {
     };
   }
 
+  /** When the interval of the last accepted request ends or ended, on the wall clock; otherwise -Infinity. */
+  endMs(key: string): number {
+    const { acceptedUntilMs } = this.#reservations.get(key) ?? NO_RESERVATION;
+    return wallTimeOf(acceptedUntilMs, this.#clock);
+  }
+
   #announce(key: string, forMs: number): void {
     this.#reserve(key, forMs);
-    this.#channel.broadcast(reservationCodec.encode({ key, forMs }));
+    this.#channel?.broadcast(reservationCodec.encode({ key, forMs }));
   }
 
   #reserve(key: string, forMs: number): void {
-    const reserved = this.#reservedUntilMs;
-    const untilMs = Math.max(reserved.get(key) ?? -Infinity, this.#clock.monotonic() + forMs);
+    const reserved = this.#reservations;
+    const known = reserved.get(key) ?? NO_RESERVATION;
+    const untilMs = Math.max(known.untilMs, this.#clock.monotonic() + forMs);
+    // Messages have only a duration, and a request in flight never reserves more than this.
+    const isAccepted = forMs > IN_FLIGHT_MS;
     reserved.delete(key);
-    reserved.set(key, untilMs);
+    reserved.set(key, { untilMs, acceptedUntilMs: isAccepted ? untilMs : known.acceptedUntilMs });
     const [oldest = key] = reserved.keys();
     if (reserved.size > MAX_DESTINATIONS) reserved.delete(oldest);
   }

@@ -41,8 +41,9 @@ export class TestCallLimiter {
 
   /** `person` is set for a contact method. */
   notifierOf(integration: Integration, person: string | undefined): Notifier {
-    const { name, notifier, isCall, hasMinInterval } = integration;
-    const isPhone = isCall || hasMinInterval || (person !== undefined && PHONE_KINDS.has(name));
+    const { name, notifier, isCall, minInterval } = integration;
+    const isPhone =
+      isCall || minInterval !== undefined || (person !== undefined && PHONE_KINDS.has(name));
     if (!isPhone) return notifier;
     return withNotify(notifier, async (notification, signal) => {
       const rejection =
@@ -59,8 +60,8 @@ export class TestCallLimiter {
     notification: Notification,
     person: string | undefined,
   ): string | undefined {
-    const { key = '', rateLimit } = integration.notifier.destinationOf?.(notification) ?? {};
-    const intervalMs = integration.hasMinInterval ? (rateLimit?.everyMs ?? 0) : 0;
+    const { key = '' } = integration.notifier.destinationOf?.(notification) ?? {};
+    const intervalMs = integration.minInterval?.everyMs ?? 0;
     if (intervalMs > 0 && !this.#isFree(integration, notification)) return LINE_IN_USE;
     const nowMs = Math.floor(this.clock.now());
     const recent = [...this.#records.values()].filter(({ atMs }) => atMs > nowMs - HOUR_MS);

@@ -22,6 +22,8 @@ export interface NotifiedFiring {
   readonly entries: readonly LogEvidence[];
   /** When the last call that rang one of its phones ends or ended, whichever group it was for; otherwise -Infinity. */
   readonly engagedUntilMs: number;
+  /** When `min_interval` allows a request to all integrations that were not notified since then; otherwise -Infinity. */
+  queuedUntilMs(sinceMs: number): number;
   /** Whether the receiver may show the alert as firing. Also covers unknown outcomes and displaced entries. */
   mayShow(labels: LabelSet): boolean;
 }
@@ -50,7 +52,7 @@ export class LogReader {
     groupKey: string,
     only?: Pick<FlushShift, 'member'>,
   ): NotifiedFiring {
-    const { calls, hash } = this.#deps;
+    const { calls, destinations, hash } = this.#deps;
     const targets = this.#targetsOf(receiver).filter(
       ({ integration }) => only === undefined || integration.member === only.member,
     );
@@ -60,12 +62,21 @@ export class LogReader {
     });
     const shown = logged.map(({ entry }) => mayShowPredicate(entry));
     const lines = targets.flatMap(({ integration }) => integration.phoneLine ?? []);
+    const entries = logged.map(({ integration, entry }) =>
+      entryEvidence(integration, entry, this.#deps),
+    );
+    const isNotified = ({ integration }: Target, sinceMs: number): boolean =>
+      entries.some((each) => each.integration === integration && each.atMs >= sinceMs);
     return {
       engagedUntilMs: Math.max(...lines.map((line) => calls?.engagedUntilMs(line) ?? -Infinity)),
       integrations: targets.length,
-      entries: logged.map(({ integration, entry }) =>
-        entryEvidence(integration, entry, this.#deps),
-      ),
+      entries,
+      queuedUntilMs: (sinceMs) =>
+        Math.max(
+          ...targets
+            .filter((each) => !isNotified(each, sinceMs))
+            .map(({ integration }) => destinations.minIntervalEndMs(integration)),
+        ),
       mayShow: (labels) => shown.some((mayShow) => mayShow(hash(labels))),
     };
   }

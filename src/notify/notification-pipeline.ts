@@ -159,7 +159,7 @@ export class NotificationPipeline {
   /** With `min_interval`, the replica that makes the next request must have all waiting groups in its queue. */
   orderingOf(receiver: string): Ordering {
     const targets = this.#targets.get(receiver) ?? [];
-    return targets.some(({ integration }) => integration.hasMinInterval) ? 'by name' : 'by group';
+    return targets.some(({ integration }) => integration.minInterval) ? 'by name' : 'by group';
   }
 
   /** Drops the failure state of the groups and integrations that a reload has removed: no flush would clear it. */

@@ -188,13 +188,13 @@ export interface Integration {
   readonly sendResolved: boolean;
   /** `false` disables digests, even at a destination that people read. */
   readonly digest?: boolean;
-  /** The rate limit of its destination is a configured `min_interval`, which replicas share instead of dividing it. */
-  readonly hasMinInterval?: boolean;
+  /** Set if the rate limit of its destination is a configured `min_interval`, which replicas share instead of dividing it. */
+  readonly minInterval?: { readonly destinationKey: string; readonly everyMs: number } | undefined;
   /** The flush's timeout ends only its retries. The notifier must limit an attempt itself. */
   readonly outlivesFlush?: boolean;
   /** Whether it rings a phone. */
   readonly isCall?: boolean;
-  /** Identifies the phone, if the provider reports the outcome of calls. Implies `hasMinInterval`. */
+  /** Identifies the phone, if the provider reports the outcome of calls. Implies `minInterval`. */
   readonly phoneLine?: string;
   /** Identifies a contact method's integration, or one with a `phoneLine`, across the steps and teams that use it. */
   readonly contact?: string;

@@ -150,7 +150,7 @@ export class RetryLoop {
     this.#keepsPosition = true;
     const { pending } = this.#decision;
     const { attempts, lastFailure } = this.#sender;
-    if (attempts === 0 && pending.target.integration.hasMinInterval) return { kind: 'skipped' };
+    if (attempts === 0 && pending.target.integration.minInterval) return { kind: 'skipped' };
     return canceled(
       pending,
       attempts,

@@ -3,7 +3,7 @@ import { type Integration, nameOf, type Notifier } from '../notify/notifier.ts';
 import type { ReceiverDefinition } from './definition.ts';
 import type { ReceiverDeps } from './deps.ts';
 import { RECEIVERS } from './kinds.ts';
-import { destinationOf } from './kinds/http/destination.ts';
+import { destinationOf, minIntervalOf } from './kinds/http/destination.ts';
 import { NotifierAdapter } from './notifier-adapter.ts';
 import { redactingFields } from './redact-fields.ts';
 import { type IntegrationConfig, listKey, type ReceiverConfig } from './schema.ts';
@@ -34,7 +34,7 @@ export function buildIntegrations(
           digest: digest ?? (each.kind !== 'email' || contact !== undefined),
           ...(RECEIVERS[each.kind].outlivesFlush && { outlivesFlush: true }),
           ...(each.kind === 'http' && {
-            hasMinInterval: each.config.minIntervalMs > 0,
+            minInterval: minIntervalOf(each.config),
             isCall: each.config.isCall,
           }),
           ...(isPhone && { phoneLine: destinationOf(each.config).key }),

@@ -23,12 +23,12 @@ schedules: [{ name: ops, location: UTC, rotations: [{ start: '2026-01-05T09:00',
 receivers: [{ name: team, escalation: { schedule: ops, steps: [{ by: call }, { after: 5m, receiver: mail }] } }]`;
 
 const withFollowUp = (unless: string, after: string): string =>
-  `receivers: [{ name: team, ${phone('1m')}, follow_ups: [{ unless: ${unless}, after: ${after}, receiver: mail }] }]`;
+  `receivers: [{ name: team, ${phone('3m')}, follow_ups: [{ unless: ${unless}, after: ${after}, receiver: mail }] }]`;
 
 describe('min_interval_delays_page', () => {
-  it('reports a contact method of a step once, if its interval exceeds 45 seconds', () => {
-    expect(warningsOf(withSteps('46s'))).toEqual(['2 min_interval_delays_page']);
-    expect(warningsOf(withSteps('45s'))).toEqual([]);
+  it('reports a contact method of a step once, if its interval exceeds 45 seconds by more than 2 minutes', () => {
+    expect(warningsOf(withSteps('166s'))).toEqual(['2 min_interval_delays_page']);
+    expect(warningsOf(withSteps('165s'))).toEqual([]);
   });
 
   it('compares with the delay of an `unless: delivered` follow-up', () => {

@@ -1,4 +1,5 @@
 import { formatPromDuration } from '../../base/duration.ts';
+import { MAX_QUEUED_MS } from '../../on-call/escalation/due-time.ts';
 import { contactName } from '../../on-call/people/contacts.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
 import type { UnlocatedWarning } from '../problem-locator.ts';
@@ -20,10 +21,11 @@ export function minIntervalWarnings(
           .flatMap(({ followUps = [] }) => followUps)
           .map((rule) => (rule.unless === 'delivered' ? rule.afterMs : Infinity)),
       );
-      if (minIntervalMs <= afterMs) return [];
+      const maxWaitMs = afterMs + MAX_QUEUED_MS;
+      if (minIntervalMs <= maxWaitMs) return [];
       return {
         code: 'min_interval_delays_page',
-        message: `min_interval is ${formatPromDuration(minIntervalMs)}, but an undelivered notification escalates after ${formatPromDuration(afterMs)}, so the next step can be paged first; lower min_interval`,
+        message: `min_interval is ${formatPromDuration(minIntervalMs)}, but a fallback waits for at most ${formatPromDuration(maxWaitMs)}, so the next step can be paged first; lower min_interval`,
         path: [...path, 'http_configs', integration.index, 'min_interval'],
       };
     }),

@@ -25,7 +25,7 @@ const EVICTION_CHECKS = 2;
 @Injectable()
 export class Destinations implements DestinationQueues {
   readonly #deps: QueueDeps;
-  readonly #intervals: SharedIntervals | undefined;
+  readonly #intervals: SharedIntervals;
   /** Least recently used or checked first. */
   readonly #queues = new Map<string | Notifier, DestinationQueue>();
 
@@ -36,8 +36,7 @@ export class Destinations implements DestinationQueues {
     private readonly calls?: Calls,
   ) {
     this.#deps = { clock, random, replicas: () => connection.size };
-    const { cluster } = connection;
-    this.#intervals = cluster && new SharedIntervals(cluster.link, cluster.order, clock);
+    this.#intervals = new SharedIntervals(connection.cluster, clock);
     calls?.onChange(() => {
       for (const queue of this.#queues.values()) queue.onCallChange();
     });
@@ -52,6 +51,10 @@ export class Destinations implements DestinationQueues {
     // Creates the queue, because a peer may be using the destination.
     const destination = integration.notifier.destinationOf?.(notification);
     return this.#queueOf(integration, destination).hasFullCapacity();
+  }
+
+  minIntervalEndMs({ minInterval }: Integration): number {
+    return minInterval ? this.#intervals.endMs(minInterval.destinationKey) : -Infinity;
   }
 
   enter(integration: Integration, notification: Notification, run: FlushRun): QueueTicket {
@@ -81,12 +84,12 @@ export class Destinations implements DestinationQueues {
   }
 
   #createQueue(
-    { hasMinInterval, phoneLine }: Integration,
+    { minInterval, phoneLine }: Integration,
     destination?: Destination,
   ): DestinationQueue {
     const limit = destination?.rateLimit;
     const shared =
-      hasMinInterval && limit ? this.#intervals?.of(destination.key, limit.everyMs) : undefined;
+      minInterval && limit && this.#intervals.of(minInterval.destinationKey, limit.everyMs);
     const { calls } = this;
     const lineFreeInMs =
       calls && phoneLine !== undefined ? () => calls.freeInMs(phoneLine) : undefined;

@@ -7,6 +7,9 @@ import type { Situation, StepState } from './situation.ts';
 /** Time for the previous step to notify before the next one is reached. */
 const GRACE_MS = 10_000;
 
+/** How long an overdue fallback waits for the previous step's `min_interval` to end. */
+export const MAX_QUEUED_MS = 120_000;
+
 interface RunningTimer {
   readonly rule: EscalationRule;
   readonly sinceMs: number;
@@ -18,7 +21,13 @@ interface RunningTimer {
 }
 
 export function dueMsOf(timer: RunningTimer): number {
-  const rules = [afterCallInProgress, afterHandover, afterPause, afterGracePeriod];
+  const rules = [
+    afterCallInProgress,
+    afterMinInterval,
+    afterHandover,
+    afterPause,
+    afterGracePeriod,
+  ];
   return rules.reduce(
     (dueMs, rule) => Math.max(dueMs, rule(timer, dueMs)),
     timer.sinceMs + timer.rule.afterMs,
@@ -29,6 +38,13 @@ export function dueMsOf(timer: RunningTimer): number {
 function afterCallInProgress({ rule, from }: RunningTimer, dueMs: number): number {
   if (rule.unless !== 'delivered') return dueMs;
   return Math.min(from.engagedUntilMs + GRACE_MS, dueMs + MAX_CALL_MS);
+}
+
+/** "Queued": a notification that waits for `min_interval` has not failed. If the wait is too long, the fallback is on time. */
+function afterMinInterval({ rule, sinceMs, from }: RunningTimer, dueMs: number): number {
+  if (rule.unless !== 'delivered') return dueMs;
+  const queuedUntilMs = from.queuedUntilMs(sinceMs);
+  return queuedUntilMs <= sinceMs + rule.afterMs + MAX_QUEUED_MS ? queuedUntilMs + GRACE_MS : dueMs;
 }
 
 /** "Handover": the new person gets the full time. */

@@ -123,6 +123,10 @@ class LoggedStep implements StepState<FiringAlert> {
     return this.#delivered.engagedUntilMs;
   }
 
+  queuedUntilMs(sinceMs: number): number {
+    return this.#delivered.queuedUntilMs(sinceMs);
+  }
+
   isDelivered({ alert, restartedAtMs }: FiringAlert): boolean {
     if (isSkipped(this.step, alert, this.#deps)) return true;
     const { entries, integrations } = this.#delivered;

@@ -42,6 +42,8 @@ export interface StepState<A = never> {
   readonly awaitsCallOutcome: boolean;
   /** See `NotifiedFiring`. */
   readonly engagedUntilMs: number;
+  /** See `NotifiedFiring`. */
+  queuedUntilMs(sinceMs: number): number;
   isDelivered(alert: A): boolean;
   /** The user who has asked to escalate the alert to this step now. */
   requesterOf(alert: A): string | undefined;

@@ -48,7 +48,7 @@ export function deliveryProblems(
     const failed = failureOf(group.failures, integration.name, integration.index);
     const error = failing?.message ?? failed?.message;
     // With min_interval, a long flush is no sign of a failure.
-    const isOverdue = isLong && integration.hasMinInterval !== true;
+    const isOverdue = isLong && integration.minInterval === undefined;
     const isHeldUp = error !== undefined || pausedUntilMs !== undefined || isOverdue;
     if (!isHeldUp || !shouldNotify(reason)) return [];
     const { sinceMs = flushingSinceMs ?? nowMs, flushes = 0, isPermanent = false } = failed ?? {};

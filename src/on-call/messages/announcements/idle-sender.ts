@@ -36,7 +36,7 @@ export class IdleSender {
       const attempt = ticket.begin();
       if (attempt === undefined) return undefined;
       // The queue must count the request: some services block a sender that exceeds their rate limit.
-      if (integration.hasMinInterval !== true)
+      if (integration.minInterval === undefined)
         return (await attempt.send(notification, request)).result;
       // Starting `min_interval` would delay the next page, on every replica.
       attempt.cancel();

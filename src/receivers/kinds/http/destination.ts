@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import type { Destination } from '../../../notify/notifier.ts';
+import type { Destination, Integration } from '../../../notify/notifier.ts';
 import { accountOf } from '../../http/destination.ts';
 import type { HttpReceiverConfig } from './schema.ts';
 
@@ -15,4 +15,9 @@ export function destinationOf(config: HttpReceiverConfig): Destination {
     readBy: 'people',
     ...(minIntervalMs > 0 && { rateLimit: { burst: 1, everyMs: minIntervalMs } }),
   };
+}
+
+export function minIntervalOf(config: HttpReceiverConfig): Integration['minInterval'] {
+  const { key, rateLimit } = destinationOf(config);
+  return rateLimit && { destinationKey: key, everyMs: rateLimit.everyMs };
 }
