@@ -236,6 +236,41 @@ describe.each(DEPLOYMENTS)('a fallback with %s', (_deployment, names) => {
   });
 });
 
+describe.each(DEPLOYMENTS)(
+  'an alert that resolves while it waits, with %s',
+  (_deployment, names) => {
+    async function start(): Promise<PhoneLab> {
+      const lab = await new PhoneLab('gossip', { intervalS: 200, groupInterval: '1m' }).start(
+        ...names,
+      );
+      lab.post(['First', 'Short']);
+      await lab.cluster.advance(20_000);
+      lab.post(['Short'], 0);
+      return lab;
+    }
+
+    it('is sent once without send_resolved, and again for its next firing', async () => {
+      const lab = await start();
+      await lab.cluster.advance(580_000);
+      lab.post(['Short']);
+      await lab.cluster.advance(MINUTE_MS);
+      expect(lab.calls.map(([second]) => second)).toEqual([0, 200, 600]);
+    });
+
+    it.each([
+      ['is retried after a failed request', 4, 2],
+      ['is not sent after a long outage', 10, 1],
+    ])('%s', async (_title, outageMinutes, calls) => {
+      const lab = await start();
+      for (const name of names) lab.faults.set(name, 'fails');
+      await lab.cluster.advance(outageMinutes * MINUTE_MS);
+      lab.faults.clear();
+      await lab.cluster.advance(10 * MINUTE_MS);
+      expect(lab.calls).toHaveLength(calls);
+    });
+  },
+);
+
 describe('a wait for min_interval that outlasts its flush', () => {
   it('is not reported as a failure', async () => {
     const lab = await new PhoneLab('gossip', { intervalS: 540 }).start('a');

@@ -41,7 +41,7 @@ class Decider {
 
   decide(): Decision {
     const { entry, flush } = this.#situation;
-    const { hash, isInformed, muteAction, policy, sendResolved } = this.#rules;
+    const { carryOverMs, hash, isInformed, muteAction, policy, sendResolved } = this.#rules;
     const group = this.#withUnsentFirings();
     const selection = selectAlerts(group, muteAction, entry, { hash, nowMs: flush.nowMs });
     const selected = selection.alerts.map((each) => this.#candidateOf(each));
@@ -67,7 +67,8 @@ class Decider {
       alerts: listed.map((c) => c.flushed),
       hashes: { firing: firing.map((c) => c.hash), resolved: resolved.map((c) => c.hash) },
       all: group.all,
-      undelivered: sendResolved ? listed.filter(isUndelivered).map(labelsOf) : [],
+      undelivered:
+        sendResolved || carryOverMs > 0 ? listed.filter(isUndelivered).map(labelsOf) : [],
     };
   }
 
@@ -141,7 +142,8 @@ class Decider {
   #withUnsentFirings(): Pick<Situation, 'alerts' | 'all'> {
     const { alerts, all, due } = this.#situation;
     // Callers recognize an unchanged group by the identity of `all`.
-    if (alerts === due || this.#unsent.staysResolved) return { alerts, all };
+    const isUnchanged = alerts === due && !this.#unsent.mayCarryOver;
+    if (isUnchanged || this.#unsent.staysResolved) return { alerts, all };
     const restore = (each: FlushedAlert): FlushedAlert => {
       if (each.status === 'firing' || this.#unsent.outcomeOf(this.#candidateOf(each)) !== 'firing')
         return each;

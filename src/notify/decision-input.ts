@@ -31,6 +31,8 @@ export interface Rules {
   readonly policy: RecipientPolicy;
   readonly muteAction: MuteAction;
   readonly repeatIntervalMs: number;
+  /** For how long after its end a later flush still sends an undelivered alert as firing. 0 with `sendResolved`. */
+  readonly carryOverMs: number;
   readonly hasPeers: boolean;
   /** When a firing alert had a resolution that an unreachable peer may have notified; -Infinity if it had none. */
   readonly staleResolutionMs: (alert: Alert) => number;

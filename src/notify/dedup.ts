@@ -18,6 +18,7 @@ import {
   type Target,
 } from './pending-notification.ts';
 import type { SeenResolutions } from './seen-resolutions.ts';
+import { carryOverMsOf } from './unsent-alerts.ts';
 
 const NO_DATA: ReceiverData = new Map();
 
@@ -80,6 +81,7 @@ export class DedupStage {
         policy,
         muteAction: group.isSentBySibling ? 'ignore' : muteActionOf(target),
         repeatIntervalMs: Math.min(flush.route.repeatIntervalMs, redialMs ?? Infinity),
+        carryOverMs: carryOverMsOf(target.integration),
         hasPeers: peers?.hasPeers() === true,
         staleResolutionMs: (alert) => sharing?.staleResolutionMs(alert) ?? -Infinity,
         isInformed: peers?.isInformed() !== false,

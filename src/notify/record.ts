@@ -69,7 +69,9 @@ export async function recordUndelivered(
   { isRejected }: { readonly isRejected: boolean },
   { clock, hash, peers }: PipelineDependencies,
 ): Promise<void> {
-  if (undelivered.length === 0 || (!isRejected && peers?.hasPeers() !== true)) return;
+  // A peer can only use the marks to send a resolution.
+  if (undelivered.length === 0 || !target.integration.sendResolved) return;
+  if (!isRejected && peers?.hasPeers() !== true) return;
   const alerts = {
     hashes: undelivered.map(hash),
     flushedAtMs: run.nowMs,

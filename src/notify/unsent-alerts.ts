@@ -2,7 +2,7 @@
 import { firingSinceOf, resolvedSinceOf, TIME_TOLERANCE_MS } from '../alerts/alert.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { Candidate, Rules, Situation } from './decision-input.ts';
-import type { FlushedAlert } from './notifier.ts';
+import type { FlushedAlert, Integration } from './notifier.ts';
 
 /** How long after its end an undelivered alert is retried. Bounds what a dead receiver retains. */
 const MAX_UNDELIVERED_AGE_MS = 24 * 3_600_000;
@@ -64,15 +64,37 @@ export class UnsentAlerts {
     return this.#rules.sendResolved && this.#situation.isRetry;
   }
 
-  /** The alert as the flush saw it, if it was firing and unmuted. */
+  get mayCarryOver(): boolean {
+    return this.#rules.carryOverMs > 0 && this.#situation.undelivered !== undefined;
+  }
+
+  /** The alert as the flush saw it, if it was unmuted, and firing or carried over from the previous flush. */
   firingAtFlush(labels: LabelSet): FlushedAlert | undefined {
     this.#firingAtFlush ??= new Map(
       this.#situation.due
+        .map((each): FlushedAlert =>
+          this.#isCarriedOver(each) ? { ...each, status: 'firing' } : each,
+        )
         .filter(({ status }) => status === 'firing')
         .map((each) => [each.alert.labels, each]),
     );
     return this.#firingAtFlush.get(labels);
   }
+
+  #isCarriedOver({ alert, status }: FlushedAlert): boolean {
+    const { flush, undelivered } = this.#situation;
+    if (!this.mayCarryOver || status === 'firing') return false;
+    const isRecent = flush.nowMs - resolvedSinceOf(alert) < this.#rules.carryOverMs;
+    return isRecent && undelivered?.alerts.has(alert.labels) === true;
+  }
+}
+
+/**
+ * `min_interval` can outlast a flush, and without `send_resolved` the next one would have nothing to report. Two intervals
+ * allow one retry, but no stale pages after an outage. A call is dropped when its alerts resolve.
+ */
+export function carryOverMsOf({ minInterval, sendResolved, isCall }: Integration): number {
+  return minInterval === undefined || sendResolved || isCall ? 0 : 2 * minInterval.everyMs;
 }
 
 /** Whether a confirmed request has listed the alert's current firing. */

@@ -40,10 +40,12 @@ describe('min_interval_delays_page', () => {
 
 describe('min_interval_drops_alert', () => {
   it.each([
-    ['6m, send_resolved: false', ['1 min_interval_drops_alert']],
-    ['5m, send_resolved: false', []],
-    ['6m', []],
-  ])('compares min_interval: %s with the default group_interval', (settings, expected) => {
-    expect(warningsOf(`receivers: [{ name: team, ${phone(settings)} }]`)).toEqual(expected);
+    [false, '1m, send_resolved: false', ['1 min_interval_drops_alert']],
+    [true, '1h, send_resolved: false', []],
+    [false, '0s, send_resolved: false', []],
+    [false, '1m', []],
+  ])('checks digest: %s with min_interval: %s', (digest, settings, expected) => {
+    const text = `receivers: [{ name: team, digest: ${digest}, ${phone(settings)} }]`;
+    expect(warningsOf(text)).toEqual(expected);
   });
 });

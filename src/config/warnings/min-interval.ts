@@ -3,7 +3,6 @@ import { MAX_QUEUED_MS } from '../../on-call/escalation/due-time.ts';
 import { contactName } from '../../on-call/people/contacts.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
 import type { UnlocatedWarning } from '../problem-locator.ts';
-import type { RoutesByReceiver } from './routes.ts';
 import type { ReceiverAt } from './service-shutdowns.ts';
 
 /** Warns if a notification can still be waiting for `min_interval` when it escalates as undelivered. `all` is expanded. */
@@ -32,24 +31,18 @@ export function minIntervalWarnings(
   );
 }
 
-/** Warns if a notification can wait beyond its flush: the next flush can report a resolved alert only as resolved. */
-export function droppedAlertWarnings(
-  given: readonly ReceiverAt[],
-  used: RoutesByReceiver,
-): readonly UnlocatedWarning[] {
+/** Warns if a backlog can outlast `carryOverMsOf`: without digests, each waiting group adds an interval. */
+export function droppedAlertWarnings(given: readonly ReceiverAt[]): readonly UnlocatedWarning[] {
   return given.flatMap(({ receiver, path }) =>
     receiver.integrations.flatMap((integration) => {
-      // A call is dropped on purpose when its alerts resolve.
-      if (integration.kind !== 'http' || integration.sendResolved || integration.config.isCall)
+      if (receiver.digest !== false || integration.kind !== 'http' || integration.sendResolved)
         return [];
-      const { minIntervalMs } = integration.config;
-      const route = used
-        .get(receiver.name)
-        ?.find(({ options }) => options.groupIntervalMs < minIntervalMs);
-      if (route === undefined) return [];
+      // A call is dropped on purpose when its alerts resolve.
+      if (integration.config.minIntervalMs === 0 || integration.config.isCall) return [];
       return {
         code: 'min_interval_drops_alert',
-        message: `min_interval is ${formatPromDuration(minIntervalMs)}, but a route has group_interval ${formatPromDuration(route.options.groupIntervalMs)}, so an alert that resolves while it waits may never be sent; lower min_interval, or set send_resolved: true`,
+        message:
+          'with digest: false, one group is sent per min_interval, so an alert that resolves in a backlog may never be sent; remove digest: false, or set send_resolved: true',
         path: [...path, 'http_configs', integration.index, 'min_interval'],
       };
     }),

@@ -70,7 +70,7 @@ export function* warningsOf(
   const inExtensions = [
     ...serviceShutdownWarnings(inExtensionsFile),
     ...minIntervalWarnings(inExtensionsFile, config.receivers),
-    ...droppedAlertWarnings(inExtensionsFile, used),
+    ...droppedAlertWarnings(inExtensionsFile),
     ...escalationWarnings(receivers.extensions, config, routes),
     ...(yield* scalarWarnings(extensions, mode, bySection)),
   ];

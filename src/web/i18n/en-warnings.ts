@@ -19,7 +19,7 @@ export const warningTexts = {
   'warnings.follow_up_after_paging': 'Acknowledgements do not sync',
   'warnings.escalation_repeat_delayed': 'Escalation repeats are delayed',
   'warnings.min_interval_delays_page': 'min_interval outlasts the escalation delay',
-  'warnings.min_interval_drops_alert': 'min_interval exceeds group_interval',
+  'warnings.min_interval_drops_alert': 'min_interval without digests can drop short alerts',
   'warnings.step_holds_later_steps': 'Step holds later steps',
   'warnings.fallback_of_same_kind': 'Fallback uses the same service',
   'warnings.service_ends': 'Service is shutting down',

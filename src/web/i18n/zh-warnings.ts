@@ -26,7 +26,7 @@ export const warningTexts: Readonly<Record<keyof typeof english, string>> = {
   'warnings.follow_up_after_paging': '值班服务中的确认不会同步：请在该服务中配置升级',
   'warnings.escalation_repeat_delayed': '升级的重复通知会延迟：请减小 group_interval',
   'warnings.min_interval_delays_page': '通知等待期间就会升级：请减小 min_interval',
-  'warnings.min_interval_drops_alert': '等待期间恢复的告警可能不会发送：请减小 min_interval',
+  'warnings.min_interval_drops_alert': '等待期间恢复的告警可能不会发送：请移除 digest: false',
   'warnings.step_holds_later_steps': '步骤的时间段会阻塞后续步骤：请改用两条路由',
   'warnings.fallback_of_same_kind': '备用接收者使用了同一服务：请改用其他服务',
   'warnings.service_ends': '该服务即将停止运营：请按下方说明迁移',
