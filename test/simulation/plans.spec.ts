@@ -28,7 +28,6 @@ describe('an open failure', () => {
     'renewal-by-a-clock-that-is-behind.json': 'different logs',
     'resolution-reaches-only-a-clock-that-is-ahead.json': 'falsely firing',
     'resent-resolution-after-two-crashes.json': 'timeline denies a delivery',
-    'resolution-is-sent-as-an-acknowledgement-expires.json': 'lost step',
     'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',
   };
 

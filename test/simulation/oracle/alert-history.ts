@@ -169,7 +169,11 @@ function firingPeriods(
   }
   return {
     firing: { certainly: union(certainly), possibly: union(possibly) },
-    refiringsMs: [...laterStarts(union(possibly)), ...afterResolutions(posts)],
+    refiringsMs: [
+      ...laterStarts(union(possibly)),
+      ...afterResolutions(posts),
+      ...afterExpiries(posts),
+    ],
     notifiable: union(notifiable),
     contested: union(contested),
   };
@@ -182,6 +186,16 @@ function laterStarts(periods: readonly Interval[]): number[] {
 function afterResolutions(posts: readonly Post[]): number[] {
   return posts
     .filter(({ firing }, i) => firing && posts[i - 1]?.firing === false)
+    .map(({ sentMs }) => sentMs);
+}
+
+/** If the requests without a response were lost, the alert has expired between two accepted ones. */
+function afterExpiries(posts: readonly Post[]): number[] {
+  const accepted = posts.filter(({ firing, acceptedMs }) => firing && acceptedMs !== undefined);
+  return accepted
+    .filter(
+      ({ sentMs }, i) => i > 0 && accepted.slice(0, i).every(({ endsAtMs }) => endsAtMs < sentMs),
+    )
     .map(({ sentMs }) => sentMs);
 }
 

@@ -1,6 +1,6 @@
 // When a change must have reached a receiver.
 import { routedIntegrations } from '../configuration.ts';
-import { containing, type Interval, without } from '../intervals.ts';
+import { containing, type Interval, within, without } from '../intervals.ts';
 import type { Delivery } from '../observations.ts';
 import { clockTime } from '../timeline.ts';
 import type { AlertHistory } from './alert-history.ts';
@@ -17,12 +17,17 @@ interface Subject {
 
 /** The longest time from `atMs` until the alert's next flush: `group_wait` if it has just created its group. */
 export function flushWaitMs(evidence: Evidence, alert: AlertHistory, atMs: number): number {
-  const { contract, plan } = evidence;
+  const { contract, conditions, plan } = evidence;
+  const { groupWaitMs } = plan.settings;
   const postedMs = atMs - REPLICATION_MS;
   const isNewGroup =
     alert.firing.certainly.some(([fromMs]) => fromMs === atMs) &&
     !groupMembers(evidence, alert).some((each) => mayBeInGroup(evidence, each, [postedMs, atMs]));
-  return isNewGroup ? plan.settings.groupWaitMs : contract.flushMs;
+  if (!isNewGroup) return contract.flushMs;
+  // A route edit during that wait creates another group. As in Alertmanager, it has its own `group_wait`.
+  const edits = conditions.routeEdit ? [conditions.routeEdit] : [];
+  const [, createdMs = atMs] = within(edits, [atMs, atMs + groupWaitMs])[0] ?? [];
+  return createdMs - atMs + groupWaitMs;
 }
 
 /**

@@ -59,7 +59,7 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
     waiting: within(certainlyWaiting(evidence, alert, integration), belongs.certainly),
   }));
   const startsMs = members.flatMap(({ alert, waiting }) =>
-    announcementsOf(evidence, previous, alert)
+    turnsOf(evidence, previous, alert)
       .map(({ atMs }) => atMs)
       .filter((atMs) => containing(waiting, atMs) !== undefined),
   );
@@ -102,6 +102,16 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
       },
     ];
   });
+}
+
+/** Until its turn in a restarted escalation, a later step lists the alert only beside the resolutions of others. */
+function turnsOf(evidence: Evidence, integration: string, alert: AlertHistory): Delivery[] {
+  const announcements = announcementsOf(evidence, integration, alert);
+  if (integration === 'team/0') return announcements;
+  const pages = deliveriesOf(evidence, integration, alert.id).filter(
+    (each) => each.firing.includes(alert.id) && !reportsOthers(evidence, alert, each),
+  );
+  return announcements.flatMap(({ atMs }) => pages.find((each) => each.atMs >= atMs) ?? []);
 }
 
 /** Without faults or a route edit, a step does not wait for its group's next flush. */
