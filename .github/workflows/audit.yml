@@ -16,6 +16,6 @@ jobs:
     runs-on: ubuntu-26.04
     timeout-minutes: 10
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       # Includes the development dependencies, because the web UI is bundled from them.
       - run: npm audit --package-lock-only --audit-level=moderate

@@ -29,11 +29,11 @@ jobs:
       image: node:20-bookworm
       options: --privileged --init
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The upgrade test builds the previous release from the history.
           fetch-depth: ${{ matrix.group != 'upgrade' && 1 || 0 }}
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         if: matrix.group == 'checks' || matrix.group == 'external'
         with:
           init-shell: none

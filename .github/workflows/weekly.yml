@@ -28,12 +28,12 @@ jobs:
     runs-on: ubuntu-26.04
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: npm run simulate -- --seed $((100000 + 2000 * GITHUB_RUN_NUMBER + ${{ matrix.offset }})) --runs 500 ${{ matrix.flags }}
 
   node-update:
     runs-on: ubuntu-26.04
     timeout-minutes: 10
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: node scripts/release/check-node-update.js
