@@ -18,7 +18,7 @@ export class CurrentDecision {
   readonly #startMs: number;
   readonly #initialEntry: LogEntry | undefined;
   #pending: PendingNotification;
-  #isRetry = false;
+  #isDelayedByReceiver = false;
 
   constructor(pending: PendingNotification, dedup: DedupStage, clock: Clock) {
     this.#pending = pending;
@@ -44,7 +44,7 @@ export class CurrentDecision {
 
   /** Call it after a failure, a rate limit or a wait for a response. A wait for a peer's lease is part of the peer wait. */
   delayedByReceiver(): void {
-    this.#isRetry = true;
+    this.#isDelayedByReceiver = true;
   }
 
   /** Decides again with the current alerts, muting and log. Returns whether a request is due. */
@@ -55,7 +55,7 @@ export class CurrentDecision {
     const alerts =
       (withNewAlerts ? flush.alertsNow?.() : undefined) ??
       (mayBeStale ? this.#dedup.currentAlerts(this.#pending) : snapshot);
-    this.#pending = this.#dedup.reevaluate(this.#pending, alerts, this.#isRetry);
+    this.#pending = this.#dedup.reevaluate(this.#pending, alerts, this.#isDelayedByReceiver);
     return shouldNotify(this.#pending.reason) && !isUnwantedResolution(this.#pending);
   }
 

@@ -140,9 +140,9 @@ class Decider {
 
   /** The group, with the flushed version of each resolved alert that is still sent as firing. */
   #withUnsentFirings(): Pick<Situation, 'alerts' | 'all'> {
-    const { alerts, all, due } = this.#situation;
+    const { alerts, all, unmutedAtFlush } = this.#situation;
     // Callers recognize an unchanged group by the identity of `all`.
-    const isUnchanged = alerts === due && !this.#unsent.mayCarryOver;
+    const isUnchanged = alerts === unmutedAtFlush && !this.#unsent.mayCarryOver;
     if (isUnchanged || this.#unsent.staysResolved) return { alerts, all };
     const restore = (each: FlushedAlert): FlushedAlert => {
       if (each.status === 'firing' || this.#unsent.outcomeOf(this.#candidateOf(each)) !== 'firing')
@@ -174,9 +174,9 @@ class Decider {
 
   /** Includes an alert that has fired again after a peer reported its resolution. A retry counts as a new flush. */
   #changedSinceFlush(all: readonly FlushedAlert[]): ReadonlySet<LabelSet> {
-    const { flush, hasPeerNotified, isRetry } = this.#situation;
+    const { flush, hasPeerNotified, isDelayedByReceiver } = this.#situation;
     // The identity check only saves time.
-    if (isRetry || all === flush.alerts) return new Set();
+    if (isDelayedByReceiver || all === flush.alerts) return new Set();
     const flushed = new Map(flush.alerts.map((each) => [each.alert.labels, each]));
     const isChanged = (each: FlushedAlert): boolean => {
       const before = flushed.get(each.alert.labels);

@@ -9,8 +9,7 @@ import type { FlushedAlert, MuteAction } from './notifier.ts';
 /** A group and one integration, at the time of an attempt. */
 export interface Situation {
   readonly flush: Pick<Flush, 'nowMs' | 'timeoutMs' | 'peerWaitMs' | 'alerts'>;
-  /** The alerts of the flush that were not muted. */
-  readonly due: readonly FlushedAlert[];
+  readonly unmutedAtFlush: readonly FlushedAlert[];
   /** The alerts that the previous flush failed to notify, and when that flush began. */
   readonly undelivered:
     { readonly alerts: ReadonlySet<LabelSet>; readonly atMs: number } | undefined;
@@ -20,8 +19,8 @@ export interface Situation {
   readonly entry: LogEntry | undefined;
   /** Whether another replica has notified since the flush began. */
   readonly hasPeerNotified: boolean;
-  /** Whether the receiver has delayed this notification, by a failure or a rate limit. */
-  readonly isRetry: boolean;
+  /** By a failure, a rate limit or a late response. A first attempt that was queued therefore counts as a retry. */
+  readonly isDelayedByReceiver: boolean;
   /** The time at which a repeat must be due. */
   readonly nowMs: number;
 }

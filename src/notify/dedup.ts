@@ -43,10 +43,13 @@ export class DedupStage {
 
   /** Decides for one integration. `nowMs` is the time at which a repeat must be due. */
   evaluate(
-    { flush, due, before }: DueFlush,
+    { flush, unmutedAtFlush, before }: DueFlush,
     target: Target,
     group: MuteResult,
-    { nowMs, isRetry = false }: { readonly nowMs: number; readonly isRetry?: boolean },
+    {
+      nowMs,
+      isDelayedByReceiver = false,
+    }: { readonly nowMs: number; readonly isDelayedByReceiver?: boolean },
   ): Evaluation {
     const { acknowledged, calls, clock, hash, peers, sharing } = this.#deps;
     const entry = target.log.query(flush.groupKey);
@@ -66,14 +69,14 @@ export class DedupStage {
     const decision = decide(
       {
         flush,
-        due,
+        unmutedAtFlush,
         undelivered: undelivered && { alerts: undelivered, atMs: flush.undeliveredAtMs ?? nowMs },
         alerts: group.alerts,
         all: group.all,
         entry,
         hasPeerNotified:
           before.has(target) && last?.delivery.sentNs !== before.get(target)?.delivery.sentNs,
-        isRetry,
+        isDelayedByReceiver,
         nowMs,
       },
       {
@@ -99,11 +102,14 @@ export class DedupStage {
   reevaluate(
     pending: PendingNotification,
     alerts: readonly FlushedAlert[],
-    isRetry: boolean,
+    isDelayedByReceiver: boolean,
   ): PendingNotification {
     const { flush, target, run } = pending;
     const group = this.mute(flush, alerts);
-    return { ...pending, ...this.evaluate(pending, target, group, { nowMs: run.nowMs, isRetry }) };
+    return {
+      ...pending,
+      ...this.evaluate(pending, target, group, { nowMs: run.nowMs, isDelayedByReceiver }),
+    };
   }
 
   /** Only a changed status replaces the snapshot, so that other retries have the same body and idempotency key. */

@@ -115,7 +115,11 @@ export class NotificationPipeline {
       if (peers !== undefined) return await this.#notifyInCluster(peers, flush, run);
       run.allow(flush.timeoutMs, clock);
       const group = applyMuters(flush, this.#muters);
-      return await this.#notify({ flush, due: group.alerts, before: NO_ENTRIES }, group, run);
+      return await this.#notify(
+        { flush, unmutedAtFlush: group.alerts, before: NO_ENTRIES },
+        group,
+        run,
+      );
     } finally {
       run.cancelTimeout();
       this.#runs.delete(run);
@@ -130,7 +134,7 @@ export class NotificationPipeline {
     const group = applyMuters(flush, this.#muters);
     const { alerts, muted } = group;
     const evaluations = this.#evaluate(
-      { flush, due: alerts, before: NO_ENTRIES },
+      { flush, unmutedAtFlush: alerts, before: NO_ENTRIES },
       group,
       dedupAtMs,
     );
@@ -221,7 +225,7 @@ export class NotificationPipeline {
     const isStale = (): boolean => clock.monotonic() - snapshotAtMs >= STALE_MS;
     await peers.settled(run.wait);
     let group = applyMuters(flush, this.#muters);
-    let dueFlush: DueFlush = { flush, due: group.alerts, before };
+    let dueFlush: DueFlush = { flush, unmutedAtFlush: group.alerts, before };
     const refresh = (): MuteResult => {
       if (!isStale() && flush.hasStaleAlerts === undefined) return group;
       snapshotAtMs = clock.monotonic();

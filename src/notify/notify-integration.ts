@@ -121,8 +121,10 @@ async function send(
 }
 
 /** See `carryOverMsOf`. Such a flush may be the group's last. */
-function hasOnlyCarriedOver({ target, due }: PendingNotification): boolean {
-  return !target.integration.sendResolved && due.every(({ status }) => status === 'resolved');
+function hasOnlyCarriedOver({ target, unmutedAtFlush }: PendingNotification): boolean {
+  return (
+    !target.integration.sendResolved && unmutedAtFlush.every(({ status }) => status === 'resolved')
+  );
 }
 
 /** An entry that still listed the alerts as firing would suppress their next firing. */

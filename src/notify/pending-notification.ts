@@ -29,8 +29,7 @@ export type LastEntries = ReadonlyMap<Target, LogEntry | undefined>;
 /** A flush, and what was true when it was due. */
 export interface DueFlush {
   readonly flush: Flush;
-  /** The alerts that were not muted. */
-  readonly due: readonly FlushedAlert[];
+  readonly unmutedAtFlush: readonly FlushedAlert[];
   /** Empty without a cluster. */
   readonly before: LastEntries;
 }

@@ -25,16 +25,18 @@ export class UnsentAlerts {
   }
 
   outcomeOf(resolved: Candidate): UnsentOutcome {
-    const { entry, flush, isRetry, undelivered } = this.#situation;
+    const { entry, flush, isDelayedByReceiver, undelivered } = this.#situation;
     const { alert } = resolved.flushed;
-    const { isDue: hasFailedInLog, mayShowResolved, resolvedAtMs } = resolved.delivery;
+    const { isUndelivered: hasFailedInLog, mayShowResolved, resolvedAtMs } = resolved.delivery;
     const endedAtMs = resolvedSinceOf(alert);
     if (isPaged(resolved) || flush.nowMs - endedAtMs >= MAX_UNDELIVERED_AGE_MS) return 'none';
 
     // Without `send_resolved`, a resolution in the log was never sent, so only a page reports the alert.
     if (!this.#rules.sendResolved) {
       const isOwed = this.firingAtFlush(alert.labels) !== undefined;
-      return isOwed && !this.#rules.policy.dropsUnsent(resolved, isRetry) ? 'firing' : 'none';
+      return isOwed && !this.#rules.policy.dropsUnsent(resolved, isDelayedByReceiver)
+        ? 'firing'
+        : 'none';
     }
     // A peer may have received the resolution slightly earlier.
     if (resolvedAtMs >= Math.max(endedAtMs - TIME_TOLERANCE_MS, firingSinceOf(alert)))
@@ -47,7 +49,8 @@ export class UnsentAlerts {
       hasFailedInLog ||
       (undelivered?.alerts.has(alert.labels) === true && undelivered.atMs >= resolvedAtMs);
     if (!isFromThisFlush && !isFromFailedFlush) return 'none';
-    if (this.#rules.policy.dropsUnsent(resolved, isRetry || isFromFailedFlush)) return 'none';
+    if (this.#rules.policy.dropsUnsent(resolved, isDelayedByReceiver || isFromFailedFlush))
+      return 'none';
 
     if (!isFromThisFlush || this.staysResolved) return 'resolved';
     // A page must not follow the resolution that a peer may have sent.
@@ -61,7 +64,7 @@ export class UnsentAlerts {
    * count, because this replica may be able to reach the receiver.
    */
   get staysResolved(): boolean {
-    return this.#rules.sendResolved && this.#situation.isRetry;
+    return this.#rules.sendResolved && this.#situation.isDelayedByReceiver;
   }
 
   get mayCarryOver(): boolean {
@@ -71,7 +74,7 @@ export class UnsentAlerts {
   /** The alert as the flush saw it, if it was unmuted, and firing or carried over from the previous flush. */
   firingAtFlush(labels: LabelSet): FlushedAlert | undefined {
     this.#firingAtFlush ??= new Map(
-      this.#situation.due
+      this.#situation.unmutedAtFlush
         .map((each): FlushedAlert =>
           this.#isCarriedOver(each) ? { ...each, status: 'firing' } : each,
         )

@@ -13,7 +13,7 @@ export interface AlertDelivery {
   /** The last request that may have reached the receiver listed it as resolved. */
   readonly mayShowResolved: boolean;
   /** A flush on some replica saw it firing and failed to notify it. */
-  readonly isDue: boolean;
+  readonly isUndelivered: boolean;
   /** When the last confirmed request with this status began, on the local wall clock; -Infinity if none is known. */
   readonly firingAtMs: number;
   readonly resolvedAtMs: number;
@@ -24,7 +24,7 @@ const NEVER_NOTIFIED: AlertDelivery = {
   showsFiring: false,
   mayShowFiring: false,
   mayShowResolved: false,
-  isDue: false,
+  isUndelivered: false,
   firingAtMs: -Infinity,
   resolvedAtMs: -Infinity,
 };
@@ -38,7 +38,7 @@ export function deliveryOf(entry: LogEntry | undefined, hash: bigint): AlertDeli
     showsFiring: showsFiring(delivery, hash),
     mayShowFiring: mayShowFiring(delivery, hash),
     mayShowResolved: mark.resolvedUntil > mark.firingUntil,
-    isDue: mark.due > 0,
+    isUndelivered: mark.due > 0,
     firingAtMs: localTimeOf(entry, mark.firingFrom),
     resolvedAtMs: localTimeOf(entry, mark.resolvedFrom),
   };

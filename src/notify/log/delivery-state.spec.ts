@@ -57,10 +57,10 @@ class Replica {
   }
 
   knows(hash: bigint): 'firing' | 'unknown' | 'due' | 'not firing' {
-    const { showsFiring, mayShowFiring, isDue } = deliveryOf(this.log.query('g'), hash);
+    const { showsFiring, mayShowFiring, isUndelivered } = deliveryOf(this.log.query('g'), hash);
     if (showsFiring) return 'firing';
     if (mayShowFiring) return 'unknown';
-    return isDue ? 'due' : 'not firing';
+    return isUndelivered ? 'due' : 'not firing';
   }
 }
 

@@ -171,7 +171,7 @@ export function decisionFor(given: Case): Outcome {
   const undelivered = lettersOf(given.undelivered).map((letter) => alertOf(letter).alert.labels);
   const situation: Situation = {
     flush: { nowMs: FLUSH_MS, timeoutMs: 60_000, alerts: due },
-    due,
+    unmutedAtFlush: due,
     undelivered: { alerts: new Set(undelivered), atMs: at(-60) },
     alerts:
       given.muted === undefined
@@ -180,7 +180,7 @@ export function decisionFor(given: Case): Outcome {
     all: alerts,
     entry: entryOf(given),
     hasPeerNotified: given.log?.some(([, , second]) => second > 0) === true,
-    isRetry: given.isRetry === true,
+    isDelayedByReceiver: given.isRetry === true,
     nowMs: FLUSH_MS,
   };
   const rules: Rules = {
