@@ -1,13 +1,10 @@
 import { expect, it } from '@jest/globals';
-import { setTimeout as wait } from 'node:timers/promises';
 import { postJson } from '../support/http.ts';
 import { InteropCluster } from './cluster.ts';
-import type { Kind } from './replica.ts';
+import { flushTimesMs, untilFlushed, untilGroupsDeleted } from './flushes.ts';
+import { type Kind, WAIT_MS } from './replica.ts';
 
 const REPEAT_MS = 10_000;
-
-/** Long enough for both to have waited for the other. */
-const AFTER_ALL_TURNS_MS = 12_000;
 
 it.each<[first: Kind, second: Kind, groupInterval: string]>([
   // Longer than the peer wait: otherwise Alertmanager itself sends a stale snapshot after a resolution.
@@ -22,7 +19,7 @@ it.each<[first: Kind, second: Kind, groupInterval: string]>([
 route: { receiver: hook, group_by: [team], group_wait: 1s, group_interval: ${groupInterval}, repeat_interval: ${REPEAT_MS}ms }
 receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url()}' }] }]
 `;
-    const flags = ['--cluster.peer-timeout=4s'];
+    const flags = ['--cluster.peer-timeout=4s', '--log.level=debug'];
     for (const kind of [first, second]) await cluster.start(kind, { config, flags });
     await cluster.together();
     const post = async (names: readonly string[], endsAt?: string): Promise<void> => {
@@ -43,13 +40,19 @@ receivers: [{ name: hook, webhook_configs: [{ url: '${sink.url()}' }] }]
     const url = `${tocsin?.server.url ?? ''}/api/ext/v1/acknowledgements`;
     expect((await postJson(url, { alerts, by: 'ann' })).status).toBe(201);
     const before = notified().length;
-    await wait(3 * REPEAT_MS);
+    await untilFlushed(replicas, 'db', Date.now() + 3 * REPEAT_MS);
     expect(notified()).toHaveLength(before);
     await post(['A', 'B']);
-    await sink.waitUntil((all) => all.length > before, 10_000);
+    const postedAtMs = Date.now();
+    await sink.waitUntil((all) => all.length > before, WAIT_MS);
     await post(['A', 'B'], new Date().toISOString());
-    await wait(AFTER_ALL_TURNS_MS);
+    await untilGroupsDeleted(replicas);
     expect(notified().slice(before)).toEqual(['A:firing B:firing', 'A:resolved B:resolved']);
+    // No replica finished a flush with the new alert before it was notified.
+    const notifiedAtMs = sink.deliveries[before]?.atMs ?? Infinity;
+    const isBetween = (atMs: number): boolean => atMs > postedAtMs && atMs < notifiedAtMs;
+    for (const replica of replicas)
+      expect(flushTimesMs(replica).filter(isBetween).length).toBeLessThanOrEqual(1);
   },
   180_000,
 );

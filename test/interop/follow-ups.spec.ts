@@ -1,17 +1,15 @@
 import { expect, it } from '@jest/globals';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
 import { getJson, postJson } from '../support/http.ts';
 import { InteropCluster } from './cluster.ts';
+import { flushTimesMs, untilGroupsDeleted, untilPeerWaitsEnded } from './flushes.ts';
 import type { Kind } from './replica.ts';
 
 /** A repeat comes with a flush: after 12 s. */
 const REPEAT_MS = 11_000;
 /** Longer than the third replica's peer wait, so that all replicas flush at the same times unless one stalls. */
 const GROUP_INTERVAL_MS = 6000;
-/** Long enough for all three to have flushed, and waited for the others. */
-const AFTER_ALL_MS = GROUP_INTERVAL_MS + 6000;
 
 const EXTENSIONS = `
 receivers:
@@ -35,7 +33,7 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]
 `;
     for (const kind of kinds) {
       const own = kind === 'tocsin' ? [`--config.extensions=${extensions}`] : [];
-      const flags = ['--cluster.peer-timeout=2s', ...own];
+      const flags = ['--cluster.peer-timeout=2s', '--log.level=debug', ...own];
       await cluster.start(kind, { config, flags });
     }
     await cluster.together();
@@ -67,10 +65,12 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]
     await sink.waitUntil((all) => all.length === 5, 60_000);
     expect(notified(2)).toEqual(['chat A firing', 'chat A firing', 'phone A firing']);
     // After its peer wait, Alertmanager notifies with the alerts as they were when the wait began.
-    await wait(GROUP_INTERVAL_MS - 1000);
+    const flushesPerGroup = Math.max(...replicas.map((each) => flushTimesMs(each, 'B').length));
+    for (const replica of replicas.filter(({ kind }) => kind === 'alertmanager'))
+      await untilPeerWaitsEnded(replica, 2 * flushesPerGroup);
     const before = sink.deliveries.length;
     await cluster.post(['A', 'B'], new Date().toISOString());
-    await wait(AFTER_ALL_MS);
+    await untilGroupsDeleted(replicas);
     expect(notified(before)).toEqual(['chat A resolved', 'chat B resolved', 'phone A resolved']);
   },
   180_000,

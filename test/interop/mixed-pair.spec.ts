@@ -1,14 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { setTimeout as wait } from 'node:timers/promises';
 import { eventually } from '../support/eventually.ts';
 import type { Replica } from '../support/replica.ts';
 import { InteropCluster } from './cluster.ts';
+import { untilFlushed, untilGroupsDeleted } from './flushes.ts';
 import { type Kind, WAIT_MS } from './replica.ts';
 
 const SUITE_MS = 120_000;
-/** Long enough for the second replica to have waited for the first. */
-const FLAGS = ['--cluster.peer-timeout=3s'];
-const AFTER_ALL_TURNS_MS = 6000;
+const FLAGS = ['--cluster.peer-timeout=3s', '--log.level=debug'];
 
 describe.each<[first: Kind, second: Kind]>([
   ['tocsin', 'alertmanager'],
@@ -60,15 +58,15 @@ describe.each<[first: Kind, second: Kind]>([
     'notifies a group once, whoever is first, and of its end once',
     async () => {
       const groups = ['A', 'B', 'C', 'D'];
-      const { sink } = cluster;
+      const { sink, replicas } = cluster;
       await cluster.post(groups);
       await sink.waitUntil((seen) => seen.length >= groups.length, SUITE_MS);
-      await wait(AFTER_ALL_TURNS_MS);
+      for (const group of groups) await untilFlushed(replicas, group);
       expect(cluster.notified('firing')).toEqual(groups);
-      // Midway between two flushes, so that both replicas have it by the next one.
+      // A flush has just started, so both replicas have the resolution by the next one.
       await cluster.post(groups, new Date().toISOString());
       await sink.waitUntil((seen) => seen.length >= 2 * groups.length, SUITE_MS);
-      await wait(AFTER_ALL_TURNS_MS);
+      await untilGroupsDeleted(replicas);
       expect(cluster.notified('resolved')).toEqual(groups);
       expect(sink.deliveries).toHaveLength(2 * groups.length);
     },

@@ -5,8 +5,8 @@ import { type Kind, WAIT_MS } from './replica.ts';
 
 const LIMIT_MS = 150_000;
 const SILENCES = 5000;
-/** Covers process startup and one push/pull, but not the next push/pull a minute later. */
-const SYNC_LIMIT_MS = 30_000;
+/** Leaves only the push/pull of the join. */
+const NO_PERIODIC_SYNC = '--cluster.pushpull-interval=24h';
 
 describe(`a replica that joins one with ${SILENCES} silences`, () => {
   it.concurrent.each<[newcomer: Kind, known: Kind]>([
@@ -16,9 +16,9 @@ describe(`a replica that joins one with ${SILENCES} silences`, () => {
     '%s gets them all of %s at once',
     (newcomer, known) =>
       InteropCluster.with(async (cluster) => {
+        cluster.flags = [...cluster.flags, NO_PERIODIC_SYNC];
         const first = await cluster.start(known);
         const ids = await first.silenceMany(SILENCES);
-        const startedAt = performance.now();
         const late = await cluster.start(newcomer);
         await eventually(
           async () => {
@@ -27,7 +27,6 @@ describe(`a replica that joins one with ${SILENCES} silences`, () => {
           `${SILENCES} silences`,
           WAIT_MS,
         );
-        expect(performance.now() - startedAt).toBeLessThan(SYNC_LIMIT_MS);
         expect(await late.silences('active')).toEqual([...ids].sort());
         // In the other direction, Alertmanager queues a new silence behind the gossip of the existing 5,000.
         await cluster.together();
