@@ -1,5 +1,5 @@
-import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import type { AlertsResponse } from '../../src/contract/alerts.ts';
 import { eventually } from '../support/eventually.ts';
 import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { Postgres } from '../support/postgres.ts';
@@ -8,7 +8,8 @@ import { type Delivery, WebhookSink } from '../support/webhook-sink.ts';
 import { withPostgres } from '../support/with-postgres.ts';
 
 const FIGURES = process.env['FIGURES'] === '1';
-jest.setTimeout(FIGURES ? 600_000 : 120_000);
+// The last replica finishes a flush only after two peer timeouts, 30 seconds.
+jest.setTimeout(FIGURES ? 600_000 : 240_000);
 
 const SECOND = 1000;
 const WAIT_MS = 20 * SECOND;
@@ -56,6 +57,25 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
     sink.deliveries.filter(({ payload }) => payload.groupLabels['alertname'] === name).length;
   const first = (): string => servers[0]?.url ?? '';
   const last = (): string => servers.at(-1)?.url ?? '';
+  /** Waits until every replica has finished a flush, including its peer wait, of `count` matching groups. */
+  const untilFlushed = async (alertname: string, count: number): Promise<void> => {
+    const query = new URLSearchParams({ filter: `alertname=~"${alertname}"`, limit: `${count}` });
+    for (const { url } of servers) {
+      const hasFlushed = async (): Promise<boolean> => {
+        const { page } = (await getJson(
+          `${url}/api/ext/v1/alerts?${query.toString()}`,
+        )) as AlertsResponse;
+        return page.filter(({ notified }) => notified?.lastFlush !== undefined).length === count;
+      };
+      await eventually(hasFlushed, `flushes of ${alertname}`, 90 * SECOND);
+    }
+  };
+  /** Waits until every replica has renewed its lease `count` times. An idle one does so every five seconds. */
+  const untilRenewed = async (count: number): Promise<void> => {
+    const beats = postgres.sql('SELECT json_object_agg(name, beat) FROM tocsin.replica');
+    const renewed = `SELECT bool_and(beat >= ('${beats}'::json ->> name)::bigint + ${count}) FROM tocsin.replica`;
+    await eventually(() => postgres.sql(renewed) === 't', 'lease renewals', count * WAIT_MS);
+  };
 
   beforeAll(async () => {
     [postgres, sink] = await Promise.all([Postgres.start(), WebhookSink.start()]);
@@ -80,15 +100,16 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
   describe('three replicas with --storage.url', () => {
     it('notify once and share silences', async () => {
       expect((await silence(first(), 'quiet')).status).toBe(200);
-      await eventually(
-        async () => (await silencesAt(last())).includes('quiet'),
-        'the silence',
-        WAIT_MS,
-      );
+      for (const { url } of servers)
+        await eventually(
+          async () => (await silencesAt(url)).includes('quiet'),
+          'the silence',
+          WAIT_MS,
+        );
       await fire('quiet');
       await fire('loud');
       await sink.waitUntil(() => notifiedOf('loud') > 0, 20 * SECOND);
-      await wait(3 * SECOND);
+      await untilFlushed('loud|quiet', 2);
       expect([notifiedOf('loud'), notifiedOf('quiet')]).toEqual([1, 0]);
     });
 
@@ -135,18 +156,24 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
     });
 
     it('report their status immediately, even while the history is locked', async () => {
-      const locked = postgres.sqlLater(
-        'BEGIN; LOCK TABLE tocsin.history; SELECT pg_sleep(3); COMMIT',
-        'postgres',
+      const locked = postgres
+        .sqlLater(`BEGIN; LOCK TABLE tocsin.history; SELECT pg_sleep(600)`, 'postgres')
+        .catch(() => undefined);
+      const holder = `FROM pg_stat_activity WHERE wait_event = 'PgSleep'`;
+      await eventually(
+        () => postgres.sql(`SELECT count(*) ${holder}`) === '1',
+        'the lock',
+        WAIT_MS,
       );
-      const locks = `SELECT count(*) FROM pg_locks WHERE mode = 'AccessExclusiveLock' AND granted`;
-      await eventually(() => Promise.resolve(postgres.sql(locks) !== '0'), 'the lock', WAIT_MS);
-      const beganMs = Date.now();
-      expect(await getJson(`${first()}/api/ext/v1/status`)).toMatchObject({
-        history: { flushes: 0, error: 'history query timed out' },
-      });
-      expect(Date.now() - beganMs).toBeLessThan(2 * SECOND);
-      await locked;
+      try {
+        // A response that waited for the statement timeout or the read timeout has a different error.
+        expect(await getJson(`${first()}/api/ext/v1/status`)).toMatchObject({
+          history: { flushes: 0, error: 'history query timed out' },
+        });
+      } finally {
+        postgres.sql(`SELECT pg_cancel_backend(pid) ${holder}`);
+        await locked;
+      }
     });
 
     it('write nothing when 50,000 alerts are resent', async () => {
@@ -188,13 +215,23 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
         (all) => all.length >= 500 && notified(all) === alerts.length,
         60 * SECOND,
       );
-      await wait(5 * SECOND);
+      const logged = `SELECT count(*) FROM tocsin.record WHERE kind = 'notification' AND position('many' IN body) > 0`;
+      await eventually(() => postgres.sql(logged) === '500', 'the notification log', WAIT_MS);
+      await untilFlushed('many.+', 500);
+      for (const { url } of servers) {
+        const isWritten = async (): Promise<boolean> =>
+          (await httpRequest(`${url}/metrics`)).text.includes(
+            '\ntocsin_history_events_waiting 0\n',
+          );
+        await eventually(isWritten, 'an empty history queue', 60 * SECOND);
+      }
+      await untilRenewed(1);
       // Runs now the maintenance that the database would otherwise start later.
       postgres.sql('VACUUM ANALYZE');
       const before = { records: await records(), bytes: walBytes(), atMs: Date.now() };
       await send();
       // With all flushes of five minutes for the docs.
-      await wait((FIGURES ? 300 : 10) * SECOND);
+      await untilRenewed(FIGURES ? 60 : 3);
       expect(await records()).toBe(before.records);
       const bytesAMinute = ((walBytes() - before.bytes) * 60_000) / (Date.now() - before.atMs);
       // Allows for the lease renewals of three replicas, and for flushes that sent nothing.
