@@ -1,6 +1,7 @@
 import { Agent } from 'node:http';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { fc } from '../../src/base/testing/properties.ts';
+import { cpuSeconds } from '../bench/proc.ts';
 import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { startServer, subjectProgram } from '../support/servers.ts';
 import type { Server } from '../support/servers.ts';
@@ -12,8 +13,10 @@ import type { FuzzRequest } from './requests.ts';
 import { silencesPost } from './silence-requests.ts';
 
 const { seed, bodies, requests } = fuzzPlan(process.env);
-/** A slower response counts as a hang. */
-const LIMIT_MS = 5_000;
+/** The server's CPU time during one request, or until one notification. */
+const CPU_LIMIT_MS = 5_000;
+/** Only for a server that hangs. */
+const TIMEOUT_MS = 60_000;
 
 jest.setTimeout(600_000);
 
@@ -44,14 +47,21 @@ beforeAll(async () => {
 
 afterAll(() => cleanup.disposeAsync());
 
-/** Sends a request and asserts a timely response that is not a server error. */
+/** Falls back to elapsed time on systems without /proc. */
+function serverCpuMs(): number {
+  return process.platform === 'linux' ? 1000 * cpuSeconds(server.program.pid) : performance.now();
+}
+
+/** Sends a request and asserts that it stays within the CPU limit and causes no server error. */
 async function answered({ path, options }: FuzzRequest): Promise<number> {
   const url = new URL(server.url);
+  const startMs = serverCpuMs();
   const { status, text } = await httpRequest(`${url.origin}${path}`, {
     ...options,
     agent,
-    timeoutMs: LIMIT_MS,
+    timeoutMs: TIMEOUT_MS,
   });
+  expect(serverCpuMs() - startMs).toBeLessThan(CPU_LIMIT_MS);
   expect({ status: status >= 500 ? `${status} ${text}` : 'fine' }).toEqual({ status: 'fine' });
   return status;
 }
@@ -106,11 +116,13 @@ it('afterwards the same process still serves, and its state and notifications ar
     expect(held.length).toBeGreaterThan(bodies / 20);
   }
   await endSilences();
+  const startMs = serverCpuMs();
   await postJson(`${server.url}/api/v2/alerts`, [{ labels: { alertname: 'the last one' } }]);
   await sink.waitUntil(
     (all) => all.some(({ payload }) => payload.groupLabels['alertname'] === 'the last one'),
-    LIMIT_MS,
+    TIMEOUT_MS,
   );
+  expect(serverCpuMs() - startMs).toBeLessThan(CPU_LIMIT_MS);
   for (const { payload } of sink.deliveries) {
     expect(payload.version).toBe('4');
     expect(payload.alerts.length).toBeGreaterThan(0);
