@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFile, readFile, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
+import { connect } from 'node:http2';
 import { Agent, get } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,6 +13,7 @@ import { eventually } from '../support/eventually.ts';
 import { freePort } from '../support/ports.ts';
 import { ChildProgram } from '../support/process.ts';
 import { findOnPath, tocsinProgram } from '../support/servers.ts';
+import { virtualClock } from '../support/timetable-clock.ts';
 import { Prometheus, prometheusProgram } from './prometheus.ts';
 import { describeWithProgram } from '../support/prerequisites.ts';
 
@@ -76,7 +78,11 @@ afterEach(async () => {
   running = undefined;
 });
 
-async function start(web: string, ...more: readonly string[]): Promise<string> {
+async function start(
+  web: string,
+  more: readonly string[] = [],
+  env: Readonly<Record<string, string>> = {},
+): Promise<string> {
   await writeFile(join(directory, 'web.yml'), web);
   const { command, args } = tocsinProgram();
   const port = await freePort();
@@ -93,6 +99,7 @@ async function start(web: string, ...more: readonly string[]): Promise<string> {
     name: 'tocsin',
     command,
     args: [...args, ...flags],
+    env,
     cwd: directory,
   });
   running = { url, program };
@@ -205,7 +212,7 @@ describe('curl over TLS', () => {
       await writeFile(join(directory, 'link.key'), 'k'.repeat(32));
       await writeFile(join(directory, 'tocsin.yml'), 'acknowledge: { link_key_file: link.key }');
       const policy = 'client_auth_type: RequireAndVerifyClientCert, client_ca_file: ca.crt';
-      const url = await start(`${TLS}, ${policy} }\n`, '--config.extensions=tocsin.yml');
+      const url = await start(`${TLS}, ${policy} }\n`, ['--config.extensions=tocsin.yml']);
       for (const http of ['--http2', '--http1.1']) {
         const status = async (path: string, ...args: readonly string[]): Promise<string> =>
           (await curl(url + path, http, ...args)).slice(0, 3);
@@ -268,11 +275,15 @@ describe('curl over TLS', () => {
   });
 
   it('does not block shutdown with open connections', async () => {
-    const url = await start(`${TLS} }\n`);
-    expect(await curl(`${url}/-/healthy`)).toBe('200 2');
-    const begin = Date.now();
-    await running?.program.stop();
-    expect(Date.now() - begin).toBeLessThan(4000);
+    // The clock is stopped, so a shutdown that waits for its grace period never ends.
+    const url = await start(`${TLS} }\n`, [], (await virtualClock()).env);
+    const ca = await readFile(join(directory, 'ca.crt'));
+    const session = connect(url, { ca });
+    await once(session.request({ ':path': '/-/healthy' }).resume(), 'end');
+    const request = get(`${url}/-/healthy`, { agent: new Agent({ ca, keepAlive: true }) });
+    const [response] = (await once(request, 'response')) as [IncomingMessage];
+    await once(response.resume(), 'end');
+    expect(await running?.program.stop()).toEqual({ code: 0, signal: null });
   });
 });
 
