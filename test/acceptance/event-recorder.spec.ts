@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import { eventually } from '../support/eventually.ts';
 import { httpRequest, postJson } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { type Server, startServer, subjectProgram } from '../support/servers.ts';
@@ -99,8 +100,9 @@ testSince034('the life of an alert is in the file and comes to the webhook', asy
 
 testSince034('a file that is moved away is begun anew', async () => {
   renameSync(fileOf('events'), fileOf('events-1'));
-  // Alertmanager opens the new file when it receives the file system event.
-  await wait(200);
+  // Alertmanager opens the new file when it receives the file system event. Tocsin opens it for each write.
+  if (subjectProgram().name !== 'tocsin')
+    await eventually(() => existsSync(fileOf('events')), 'the new file');
   await postJson(`${server.url}/api/v2/silences`, {
     matchers: [{ name: 'a', value: 'b', isRegex: false }],
     startsAt: new Date().toISOString(),

@@ -1,7 +1,6 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { eventually } from '../support/eventually.ts';
 import { httpRequest, type HttpResponse, type HttpRequestOptions } from '../support/http.ts';
@@ -214,7 +213,11 @@ describe('a change to the web configuration', () => {
     await untilStatus(401, ALICE);
     await untilStatus(200, as('carol', 'secret'));
     await writeFile(webFile, 'nonsense: 1');
-    await wait(300);
+    // Only a request triggers a reload.
+    await eventually(async () => {
+      await to('/metrics', { headers: as('carol', 'secret') });
+      return server.program.output.includes('field nonsense not found');
+    }, 'the failed reload');
     expect((await to('/metrics', { headers: as('carol', 'secret') })).status).toBe(200);
     await writeFile(webFile, `${WEB}rate_limit: { interval: 1h, burst: 1 }\n`);
     await untilStatus(429, ALICE);
@@ -227,7 +230,8 @@ describe('a change to the web configuration', () => {
 describe('repeated failed logins', () => {
   it('are throttled without locking out other clients', async () => {
     const statuses: number[] = [];
-    for (let i = 0; i < 15; i++)
+    // Stops at the first 429, because the throttle may regain an attempt before any later request.
+    for (let i = 0; i < 15 && !statuses.includes(429); i++)
       statuses.push((await to('/metrics', { headers: as('alice', String(i)) })).status);
     expect(statuses).toContain(401);
     expect(statuses.at(-1)).toBe(429);
