@@ -1,3 +1,6 @@
+import { mkdtempDisposable } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import type { AlertsResponse } from '../../src/contract/alerts.ts';
 import { eventually } from '../support/eventually.ts';
@@ -19,7 +22,7 @@ withPostgres(() => {
   let sink: WebhookSink;
   let servers: Server[] = [];
 
-  const start = (storage?: string): Promise<Server> =>
+  const start = (storage?: string, flags = [`--storage.url=${postgres.url()}`]): Promise<Server> =>
     startServer({
       program: tocsinProgram(),
       config: `
@@ -33,7 +36,7 @@ route:
     - { matchers: ['alertname=~"many.+"'], group_wait: 15s, group_interval: 5m }
 receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
 `,
-      flags: [`--storage.url=${postgres.url()}`],
+      flags,
       ...(storage !== undefined && { storage }),
     });
   const silence = (url: string, name: string): ReturnType<typeof postJson> =>
@@ -111,6 +114,17 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
       await sink.waitUntil(() => notifiedOf('loud') > 0, 20 * SECOND);
       await untilFlushed('loud|quiet', 2);
       expect([notifiedOf('loud'), notifiedOf('quiet')]).toEqual([1, 0]);
+    });
+
+    it('get the silences of a server that moves to the database', async () => {
+      await using disk = await mkdtempDisposable(join(tmpdir(), 'tocsin-moved-'));
+      const alone = await start(disk.path, []);
+      await silence(alone.url, 'moved').finally(() => alone.stop());
+      const moved = await start(disk.path);
+      const isShared = async (): Promise<boolean> => (await silencesAt(last())).includes('moved');
+      await eventually(isShared, 'the silence', WAIT_MS).finally(() => moved.stop());
+      const rows = `SELECT count(*) FROM tocsin.record WHERE position('moved' IN body) > 0`;
+      expect(postgres.sql(rows)).toBe('1');
     });
 
     it('share one history, also with a newly started replica', async () => {

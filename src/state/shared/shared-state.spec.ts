@@ -62,6 +62,11 @@ class Replica {
     return this.state.write([put(record)]);
   }
 
+  /** As if it had been read from the local disk. */
+  restore(record: EncodedRecord): void {
+    this.#records.set(record.id, record);
+  }
+
   keep(record: EncodedRecord): void {
     this.#records.set(record.id, record);
     this.state.writeBehind([put(record)]);
@@ -333,6 +338,15 @@ describe('startup', () => {
     await clock.advance(3000);
     const c = new Replica('c', database, clock);
     expect(await ends(c.state.load(), 100)).toHaveLength(1200);
+  });
+
+  it('writes the records that only the local disk has', async () => {
+    const c = new Replica('c', database, clock);
+    c.restore(silence('local'));
+    await ends(c.state.load(), 100);
+    c.start();
+    await clock.advance(5000);
+    expect(a.knows).toEqual(['local']);
   });
 
   it('continues without the database and catches up later', async () => {

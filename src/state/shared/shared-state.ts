@@ -58,8 +58,8 @@ export interface SharedStateOptions {
 
 /**
  * Synchronizes in-memory records with the shared database, which is polled every second. During an outage the replica
- * runs from memory. After an outage, or if the database has lost writes, everything is read again and missing records
- * are rewritten in batches.
+ * runs from memory. At startup, after an outage, or if the database has lost writes, everything is read and missing
+ * records are written in batches.
  */
 export class SharedState {
   readonly #options: SharedStateOptions;
@@ -260,7 +260,8 @@ export class SharedState {
       this.#local?.replicas(rows, beganMs);
       this.#markReachable();
       if (this.problem !== undefined) void this.#flush();
-      if (since === undefined) void this.#resync();
+      // The first full read may have been that of `load`, before the local records were in memory.
+      if (since === undefined || this.#resyncs === 0) void this.#resync();
       await this.#sweep(beganMs);
       return true;
     } catch (error) {
