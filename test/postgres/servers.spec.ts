@@ -283,7 +283,7 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
         WAIT_MS,
       );
       await eventually(
-        async () => (await silencesAt(last())).length === 4,
+        async () => (await silencesAt(last())).length === 5,
         'all silences',
         WAIT_MS,
       );
