@@ -35,22 +35,24 @@ function contradiction(
   if (!overlapsAny(recently, firing.possibly) && !isOnlyNotice(evidence, delivery, alert))
     return 'falsely firing';
   if (covers(muted.certainly, recently)) return 'muted';
-  return hasStaleAnnotation(evidence, delivery, id, recently) ? 'stale annotation' : undefined;
+  return hasStaleAnnotation(evidence, delivery, alert, recently) ? 'stale annotation' : undefined;
 }
 
 /** Without a fault, a notification has the annotations of the latest post to its replica, or newer ones. */
 function hasStaleAnnotation(
   { posts, contract, plan }: Evidence,
   { replica, values, integration }: Delivery,
-  id: string,
+  { id, firing }: AlertHistory,
   recently: Interval,
 ): boolean {
   const evaluatedMs = values?.[id];
   if (evaluatedMs === undefined || !contract.isHealthy(recently)) return false;
   // A call keeps the content of its flush while it waits for the phone.
   if (isPhone(plan, integration)) return false;
+  // As in Alertmanager, an alert that resolves during the peer wait is sent as its flush saw it.
+  const snapshotMs = recently[0] - (covers(firing.certainly, recently) ? 0 : contract.peerWaitMs);
   // The posts of two senders can overtake each other.
-  const newer: Interval = [evaluatedMs + REPLICATION_MS, recently[0]];
+  const newer: Interval = [evaluatedMs + REPLICATION_MS, snapshotMs];
   return posts.some(
     (each) =>
       each.id === id &&
