@@ -3,6 +3,7 @@ import { Registry } from '@prometheus-io/client';
 import { sleep } from '../base/clock.ts';
 import { HOUR_MS, MINUTE_MS } from '../base/duration.ts';
 import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
+import type { HttpSender } from '../http-client/http-sender.ts';
 import type { Notifier } from '../notify/notifier.ts';
 import { failing, SENT } from '../notify/testing/pipeline-lab.ts';
 import { type ClusterReplica, TestCluster } from './testing/test-cluster.ts';
@@ -16,6 +17,8 @@ interface LabOptions {
   readonly receiver?: 'chat' | 'phone';
   /** The delay after which an undelivered notification of the phone goes to `backup`. */
   readonly fallbackAfter?: string;
+  /** A template with `.Speech` makes the request a call. */
+  readonly text?: string;
 }
 
 /** Replicas that call one phone. A call is accepted after 3 seconds. */
@@ -32,6 +35,7 @@ class PhoneLab {
 
   constructor(transport: (typeof TRANSPORTS)[number], options: LabOptions = {}) {
     const { intervalS = 30, groupInterval = '5m', receiver = 'phone', fallbackAfter } = options;
+    const { text = 'hi' } = options;
     const fallback =
       fallbackAfter && `{ unless: delivered, after: ${fallbackAfter}, receiver: backup }`;
     this.#intervalMs = intervalS * 1000;
@@ -47,7 +51,7 @@ receivers:
   - { name: chat, follow_ups: [{ unless: acknowledged, after: 5s, receiver: phone }] }
   - name: phone
     follow_ups: [${fallback ?? ''}]
-    http_configs: [{ url: http://phone, send_resolved: false, min_interval: ${intervalS}s, form: { say: hi } }]`,
+    http_configs: [{ url: http://phone, send_resolved: false, min_interval: ${intervalS}s, form: { say: '${text}' } }]`,
     });
   }
 
@@ -103,6 +107,7 @@ receivers:
         if (receiver === 'backup') this.fallbacks.push(this.#secondOf(this.cluster.nowMs));
         if (receiver !== 'phone') return SENT;
         if (this.faults.get(replica) === 'hangs') await sleep(clock, HOUR_MS, signal);
+        if (alerts[0]?.alert.labels.get('alertname') === 'Rejected') return failing(false);
         if (this.faults.has(replica)) return failing(true);
         this.#calls.push({ atMs: this.cluster.nowMs, alerts: alerts.length });
         await sleep(clock, 3000, signal);
@@ -227,6 +232,23 @@ describe.each(DEPLOYMENTS)('a fallback with %s', (_deployment, names) => {
     expect(lab.fallbacks).toEqual([130]);
   });
 
+  it('does not wait for a call, which is dropped if its alert resolves', async () => {
+    const options = { intervalS: 120, fallbackAfter: '45s', text: '{{ .Speech }}' };
+    const lab = await new PhoneLab('gossip', options).start(...names);
+    lab.post(['First', 'Second']);
+    await lab.cluster.advance(MINUTE_MS);
+    expect(lab.fallbacks).toEqual([45]);
+  });
+
+  it('does not wait for the intervals of other groups after a rejection', async () => {
+    const lab = await new PhoneLab('gossip', { fallbackAfter: '45s' }).start(...names);
+    lab.post(['Rejected']);
+    await lab.cluster.advance(41_000);
+    lab.post(['Other']);
+    await lab.cluster.advance(MINUTE_MS);
+    expect(lab.fallbacks).toEqual([45]);
+  });
+
   it('does not wait for the interval of a failed request', async () => {
     const lab = await start('5s');
     for (const name of names) lab.faults.set(name, 'fails');
@@ -307,4 +329,53 @@ it('combines groups that have already waited for 30 seconds, however few', async
     [0, 1],
     [30, 2],
   ]);
+});
+
+describe('a contact method with a waiting SMS and a push', () => {
+  /** Two groups fire, two minutes before Bob takes over from Alice. Returns the accepted requests. */
+  async function requestsOf(lifetimeMs: number, failingUrl?: string): Promise<readonly string[]> {
+    const cluster = new TestCluster('gossip', {
+      main: `
+route: { receiver: team, group_by: [alertname], group_wait: 0s, group_interval: 1m }
+receivers: [{ name: team }]`,
+      extensions: `
+people: [{ name: alice }, { name: bob }]
+contact_methods:
+  - name: phone
+    http_configs:
+      - { url: 'http://sms/\${person.name}', send_resolved: false, min_interval: 160s }
+      - { url: 'http://push/\${person.name}' }
+schedules:
+  - { name: ops, location: UTC, rotations: [{ start: '2025-12-25T00:03', every: 1w, members: [alice, bob] }] }
+receivers: [{ name: team, http_configs: [{ url: http://team }], escalation: { schedule: ops, steps: [{ by: phone }] } }]`,
+    });
+    const requests: string[] = [];
+    const httpSender: HttpSender = {
+      redact: (text) => text,
+      close: () => Promise.resolve(),
+      send: ({ url }) => {
+        const isFailing = url === failingUrl;
+        if (!isFailing) requests.push(`${Math.round((cluster.nowMs - startsAtMs) / 1000)}s ${url}`);
+        return Promise.resolve({ status: isFailing ? 503 : 200, headers: {}, body: '' });
+      },
+    };
+    const replica = await cluster.start('a', { httpSender });
+    await cluster.advance(MINUTE_MS);
+    const startsAtMs = cluster.nowMs;
+    for (const alertname of ['First', 'Second'])
+      replica.post({ labels: { alertname }, startsAtMs, endsAtMs: startsAtMs + lifetimeMs });
+    await cluster.advance(10 * MINUTE_MS);
+    return requests;
+  }
+
+  it('does not page the next person for an alert that has resolved', async () => {
+    const requests = await requestsOf(20_000);
+    expect(requests).toContain('0s http://sms/alice');
+    expect(requests.filter((each) => each.endsWith('bob'))).toEqual([]);
+  });
+
+  it('falls back on time if the push fails', async () => {
+    const requests = await requestsOf(50_000, 'http://push/alice');
+    expect(requests.filter((each) => each.startsWith('45s http://team'))).toHaveLength(2);
+  });
 });

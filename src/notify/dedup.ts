@@ -59,10 +59,12 @@ export class DedupStage {
     const undelivered = flush.undelivered?.get(target.name);
     const { sendResolved, isCall = false } = target.integration;
     const acknowledgedAtMs = Math.max(nowMs, clock.now());
+    const carryOverMs = carryOverMsOf(target.integration, flush.timeoutMs);
     const policy = new OnCallPolicy(flush, {
       isCall,
       hasLastCallFailed: callId !== undefined && isUndeliveredCall(calls?.outcomeOf(callId)),
       sendResolved,
+      carriesOver: carryOverMs > 0,
       otherMembers: this.#log.entriesOfOtherMembers(flush),
       isAcknowledged: (alert) => acknowledged?.(alert, acknowledgedAtMs) === true,
     });
@@ -84,7 +86,7 @@ export class DedupStage {
         policy,
         muteAction: group.isSentBySibling ? 'ignore' : muteActionOf(target),
         repeatIntervalMs: Math.min(flush.route.repeatIntervalMs, redialMs ?? Infinity),
-        carryOverMs: carryOverMsOf(target.integration),
+        carryOverMs,
         hasPeers: peers?.hasPeers() === true,
         staleResolutionMs: (alert) => sharing?.staleResolutionMs(alert) ?? -Infinity,
         isInformed: peers?.isInformed() !== false,

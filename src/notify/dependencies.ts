@@ -29,8 +29,8 @@ export type Peers = Omit<PeerPosition, 'waitMs'>;
 export interface DestinationQueues {
   /** Adds a notification to the queue of its destination. */
   enter(integration: Integration, notification: Notification, run: FlushRun): QueuedNotification;
-  /** When the `min_interval` of the last accepted request ends or ended, on the wall clock; otherwise -Infinity. */
-  minIntervalEndMs(integration: Integration): number;
+  /** Until when a notification that was due at `sinceMs` waits for `min_interval`; otherwise -Infinity. On the wall clock. */
+  queuedUntilMs(integration: Integration, sinceMs: number): number;
 }
 
 /** A notification in the queue of its destination. */

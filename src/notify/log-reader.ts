@@ -22,7 +22,7 @@ export interface NotifiedFiring {
   readonly entries: readonly LogEvidence[];
   /** When the last call that rang one of its phones ends or ended, whichever group it was for; otherwise -Infinity. */
   readonly engagedUntilMs: number;
-  /** When `min_interval` allows a request to all integrations that were not notified since then; otherwise -Infinity. */
+  /** The end of the wait, if every integration that was not notified since then waits for `min_interval`; otherwise -Infinity. */
   queuedUntilMs(sinceMs: number): number;
   /** Whether the receiver may show the alert as firing. Also covers unknown outcomes and displaced entries. */
   mayShow(labels: LabelSet): boolean;
@@ -71,12 +71,12 @@ export class LogReader {
       engagedUntilMs: Math.max(...lines.map((line) => calls?.engagedUntilMs(line) ?? -Infinity)),
       integrations: targets.length,
       entries,
-      queuedUntilMs: (sinceMs) =>
-        Math.max(
-          ...targets
-            .filter((each) => !isNotified(each, sinceMs))
-            .map(({ integration }) => destinations.minIntervalEndMs(integration)),
-        ),
+      queuedUntilMs: (sinceMs) => {
+        const timesMs = targets
+          .filter((each) => !isNotified(each, sinceMs))
+          .map(({ integration }) => destinations.queuedUntilMs(integration, sinceMs));
+        return timesMs.includes(-Infinity) ? -Infinity : Math.max(...timesMs);
+      },
       mayShow: (labels) => shown.some((mayShow) => mayShow(hash(labels))),
     };
   }

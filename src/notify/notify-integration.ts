@@ -4,12 +4,7 @@ import type { CurrentDecision } from './current-decision.ts';
 import { type IntegrationOutcome, isStillQueued, shouldNotify } from './flush.ts';
 import type { LateAttempt } from './late-responses.ts';
 import { traceLogEntry } from './log-reader.ts';
-import {
-  isUnwantedResolution,
-  notificationOf,
-  type PendingNotification,
-  type Subject,
-} from './pending-notification.ts';
+import { isUnwantedResolution, notificationOf, type Subject } from './pending-notification.ts';
 import { record, renew } from './record.ts';
 import { canceled, RetryLoop, type RetryOutcome } from './retry.ts';
 import { WaitBudget } from './wait-budget.ts';
@@ -111,26 +106,9 @@ async function send(
   if (!shouldNotify(pending.reason)) return { kind: 'skipped' };
   pending.target.metrics.started();
   if (pending.run.isWaitCanceled) return canceled(pending);
-  if (isUnwantedResolution(pending)) {
-    await record(pending, {}, deps);
-    return { kind: 'unwanted' };
-  }
-  const outcome = await new RetryLoop(deps, decision, budget, onLate).send();
-  if (hasOnlyCarriedOver(pending)) await closeEntry(decision, deps);
-  return outcome;
-}
-
-/** See `carryOverMsOf`. Such a flush may be the group's last. */
-function hasOnlyCarriedOver({ target, unmutedAtFlush }: PendingNotification): boolean {
-  return (
-    !target.integration.sendResolved && unmutedAtFlush.every(({ status }) => status === 'resolved')
-  );
-}
-
-/** An entry that still listed the alerts as firing would suppress their next firing. */
-async function closeEntry(decision: CurrentDecision, deps: SendDependencies): Promise<void> {
-  const remainder = decision.remainder();
-  if (remainder.reason === 'all alerts resolved') await record(remainder, {}, deps);
+  if (!isUnwantedResolution(pending)) return new RetryLoop(deps, decision, budget, onLate).send();
+  await record(pending, {}, deps);
+  return { kind: 'unwanted' };
 }
 
 /**

@@ -96,8 +96,10 @@ export class UnsentAlerts {
  * `min_interval` can outlast a flush, and without `send_resolved` the next one would have nothing to report. Two intervals
  * allow one retry, but no stale pages after an outage. A call is dropped when its alerts resolve.
  */
-export function carryOverMsOf({ minInterval, sendResolved, isCall }: Integration): number {
-  return minInterval === undefined || sendResolved || isCall ? 0 : 2 * minInterval.everyMs;
+export function carryOverMsOf(integration: Integration, flushTimeoutMs: number): number {
+  const { minInterval, sendResolved, isCall } = integration;
+  if (minInterval === undefined || sendResolved || isCall) return 0;
+  return minInterval.everyMs >= flushTimeoutMs ? 2 * minInterval.everyMs : 0;
 }
 
 /** Whether a confirmed request has listed the alert's current firing. */

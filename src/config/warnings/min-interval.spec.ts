@@ -31,6 +31,13 @@ describe('min_interval_delays_page', () => {
     expect(warningsOf(withSteps('165s'))).toEqual([]);
   });
 
+  it('allows a call only 45 seconds', () => {
+    const call = (interval: string): string =>
+      withSteps(`${interval}, form: { say: '{{ .Speech }}' }`);
+    expect(warningsOf(call('46s'))).toEqual(['2 min_interval_delays_page']);
+    expect(warningsOf(call('45s'))).toEqual([]);
+  });
+
   it('compares with the delay of an `unless: delivered` follow-up', () => {
     expect(warningsOf(withFollowUp('delivered', '30s'))).toEqual(['1 min_interval_delays_page']);
     expect(warningsOf(withFollowUp('delivered', '5m'))).toEqual([]);

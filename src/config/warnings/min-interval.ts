@@ -13,14 +13,14 @@ export function minIntervalWarnings(
   return given.flatMap(({ receiver, path }) =>
     receiver.integrations.flatMap((integration) => {
       if (integration.kind !== 'http' || integration.config.minIntervalMs === 0) return [];
-      const { minIntervalMs } = integration.config;
+      const { minIntervalMs, isCall } = integration.config;
       const afterMs = Math.min(
         ...all
           .filter((each) => notifies(each, receiver))
           .flatMap(({ followUps = [] }) => followUps)
           .map((rule) => (rule.unless === 'delivered' ? rule.afterMs : Infinity)),
       );
-      const maxWaitMs = afterMs + MAX_QUEUED_MS;
+      const maxWaitMs = isCall ? afterMs : afterMs + MAX_QUEUED_MS;
       if (minIntervalMs <= maxWaitMs) return [];
       return {
         code: 'min_interval_delays_page',

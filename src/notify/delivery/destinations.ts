@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
 import { Clock } from '../../base/clock.ts';
 import { Random } from '../../base/random.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
@@ -53,8 +54,13 @@ export class Destinations implements DestinationQueues {
     return this.#queueOf(integration, destination).hasFullCapacity();
   }
 
-  minIntervalEndMs({ minInterval }: Integration): number {
-    return minInterval ? this.#intervals.endMs(minInterval.destinationKey) : -Infinity;
+  queuedUntilMs({ minInterval, isCall }: Integration, sinceMs: number): number {
+    // A waiting call is dropped if its alerts resolve, so only its fallback would report them.
+    if (minInterval === undefined || isCall === true) return -Infinity;
+    const endMs = this.#intervals.endMs(minInterval.destinationKey);
+    // If an interval has begun since, the notification has had its turn.
+    const beganMs = endMs - minInterval.everyMs;
+    return sinceMs < endMs && beganMs < sinceMs + TIME_TOLERANCE_MS ? endMs : -Infinity;
   }
 
   enter(integration: Integration, notification: Notification, run: FlushRun): QueueTicket {

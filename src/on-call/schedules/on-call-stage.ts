@@ -53,8 +53,9 @@ export class OnCallStage {
         ? flush.routeLabels
         : Pairs.of({ on_call: member, ...flush.routeLabels.toRecord() });
     const timeZone = this.roster.receivers.get(flush.route.receiver)?.schedule.zone.name;
-    const names = this.#integrationsOf(flush.route.receiver, member).map(nameOf);
-    const undelivered = flush.undelivered && inheritUndelivered(flush.undelivered, names);
+    const integrations = this.#deps.integrations.get(flush.route.receiver) ?? [];
+    const undelivered =
+      flush.undelivered && inheritUndelivered(flush.undelivered, integrations, member);
     return {
       ...flush,
       routeLabels,
@@ -125,7 +126,7 @@ export class OnCallStage {
     const own = pipeline.log.notifiedFiring(step.team, groupKey, { member: undefined });
     // The fallback would repeat what the first step has sent to the team's own integrations.
     if (step.isLast && !this.#hasRecipient(step.team)) return own;
-    return { ...own, integrations: 1, entries: [] };
+    return { ...own, integrations: 1, entries: [], queuedUntilMs: () => -Infinity };
   }
 
   #hasRecipient(step: string): boolean {
@@ -205,10 +206,21 @@ export class OnCallStage {
   }
 }
 
-/** What a previous member never received is owed to the current one, whose integrations are `names`. */
-function inheritUndelivered(undelivered: Undelivered, names: readonly string[]): Undelivered {
+/**
+ * What a previous member never received is owed to the current one. Without `send_resolved`, it would page them for an
+ * alert that has resolved, and that the previous member may have handled.
+ */
+function inheritUndelivered(
+  undelivered: Undelivered,
+  integrations: readonly Integration[],
+  member: Recipient,
+): Undelivered {
+  const names = integrations
+    .filter((each) => each.sendResolved && each.member === member)
+    .map(nameOf);
+  const withoutResolved = integrations.filter((each) => !each.sendResolved).map(nameOf);
   const inherited = [...undelivered].flatMap(([name, alerts]) =>
-    names.includes(name) ? [] : [...alerts],
+    names.includes(name) || withoutResolved.includes(name) ? [] : [...alerts],
   );
   const current = names.map(
     (name) => [name, new Set([...(undelivered.get(name) ?? []), ...inherited])] as const,
