@@ -54,11 +54,12 @@ function mayBeInGroup(
           missedDeadlineMs(evidence, each, [conditions.replicatedMs(atMs), Infinity]) ?? Infinity,
       ),
     );
-  const report = deliveriesOf(evidence, 'team/0', id).find(
-    ({ atMs, resolved }) => atMs > endedMs && resolved.includes(id),
-  );
+  const deliveries = deliveriesOf(evidence, 'team/0', id);
+  const report = deliveries.find(({ atMs, resolved }) => atMs > endedMs && resolved.includes(id));
   if (
     report === undefined ||
+    // Each replica has its own timers, so one that has notified the alert keeps it until its own flush.
+    deliveries.some(({ atMs, replica }) => atMs < report.atMs && replica !== report.replica) ||
     !contract.isHealthy([endedMs, toMs + plan.settings.groupWaitMs + SLACK_MS])
   )
     return flushedMs(lastMs) > fromMs;

@@ -120,18 +120,23 @@ function hasUnsentResolution(
 }
 
 /**
- * Like Alertmanager, Tocsin reports a resent resolution again if the group's last notification omitted it. Only a
- * cluster prevents that, and only if the alert ended before its resolution was notified, which a second sender's did not.
+ * Like Alertmanager, Tocsin reports a resent resolution again if the group's last notification omitted it, or had the last
+ * firing alerts. Only running peers prevent that, and only if the alert ended before its resolution was notified, which a
+ * second sender's did not.
  */
 function relistsResolution(
-  { plan }: Evidence,
+  { plan, downtimes }: Evidence,
   previous: Delivery,
-  { resolved }: Delivery,
+  { atMs, replica, firing, resolved }: Delivery,
 ): boolean {
+  const stopped = downtimes.filter(
+    (each) => each.replica !== replica && each.fromMs < atMs && atMs < each.toMs,
+  );
+  const isAlone = stopped.length >= plan.replicas - 1;
+  if (previous.firing.length === 0) return false;
+  if (isAlone && firing.length === 0) return true;
   return (
-    (plan.replicas === 1 || plan.senders.length > 1) &&
-    previous.firing.length > 0 &&
-    resolved.some((id) => !previous.resolved.includes(id))
+    (isAlone || plan.senders.length > 1) && resolved.some((id) => !previous.resolved.includes(id))
   );
 }
 
@@ -141,7 +146,7 @@ function causeOf(
   previous: Delivery,
   delivery: Delivery,
 ): Cause | undefined {
-  const { contract, conditions, rejections } = evidence;
+  const { contract, conditions } = evidence;
   /** Whether one server would have sent it, had it made only these of the earlier requests. */
   const isNeededAfter = (isKnown: (each: Delivery) => boolean): boolean => {
     const known = earlier.filter(isKnown);
@@ -163,7 +168,26 @@ function causeOf(
   if (isNeededAfter(isConfirmed)) return 'unknown outcome';
   if (isNeededAfter((each) => isConfirmed(each) && isSameSide(each))) return 'partition';
   if (isNeededAfter((each) => isConfirmed(each) && isUnstalled(each))) return 'stalled sender';
-  // Two requests that neither sender knew of leave the receiver's state unknown, so the next flush sends it again.
+  // A repair without a response may not have arrived.
+  const contested = [previous, earlier.findLast(isConfirmed) ?? previous].find((each) =>
+    repairs(evidence, earlier, each, delivery),
+  );
+  if (contested !== undefined)
+    return conditions.isPartitioned([contested.atMs, contested.atMs])
+      ? 'partition'
+      : 'unknown outcome';
+  // The clocks disagree on when a repeat is due, and on whether an alert has expired.
+  return contract.peerSkewMs > 0 ? 'clock skew' : undefined;
+}
+
+/** Two requests that neither sender knew of leave the receiver's state unknown, so the next flush sends it again. */
+function repairs(
+  evidence: Evidence,
+  earlier: readonly Delivery[],
+  previous: Delivery,
+  delivery: Delivery,
+): boolean {
+  const { contract, conditions, rejections } = evidence;
   const rival = [
     ...earlier,
     ...rejections.filter(({ closedMs, atMs }) => (closedMs ?? Infinity) - atMs > SLACK_MS),
@@ -171,17 +195,11 @@ function causeOf(
     (each) =>
       each !== previous && differs(each, previous) && wereConcurrent(evidence, each, previous),
   );
+  if (rival === undefined) return false;
   const settledMs = Math.max(
-    ...[previous, rival ?? previous].map(({ atMs, closedMs = atMs }) =>
-      conditions.knownToAllMs(closedMs),
-    ),
+    ...[previous, rival].map(({ atMs, closedMs = atMs }) => conditions.knownToAllMs(closedMs)),
   );
-  if (rival !== undefined && delivery.atMs <= contract.deadlineMs(settledMs, { isContested: true }))
-    return conditions.isPartitioned([previous.atMs, previous.atMs])
-      ? 'partition'
-      : 'unknown outcome';
-  // The clocks disagree on when a repeat is due, and on whether an alert has expired.
-  return contract.peerSkewMs > 0 ? 'clock skew' : undefined;
+  return delivery.atMs <= contract.deadlineMs(settledMs, { isContested: true });
 }
 
 /**

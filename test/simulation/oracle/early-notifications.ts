@@ -61,8 +61,11 @@ function isBeforeGroupInterval(
   const isStep = hasSteps(plan) && integration !== AUDIT_INTEGRATION;
   if (isStep && firing.some((id) => !previous.firing.includes(id))) return false;
   const flushMs = conditions.earliestFlushMs(previous);
+  // A receiver with follow-ups also restarts for the alerts that they do not match.
+  const hasFollowUps =
+    plan.settings.escalation?.by === 'follow-ups' && integration !== AUDIT_INTEGRATION;
   const restarts = members.flatMap(({ escalates, acknowledged }) =>
-    escalates ? acknowledged.ends : [],
+    escalates || hasFollowUps ? acknowledged.ends : [],
   );
   return atMs < flushMs + plan.settings.groupIntervalMs && !overlapsAny([flushMs, atMs], restarts);
 }

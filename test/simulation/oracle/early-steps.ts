@@ -153,7 +153,10 @@ function possiblyWaiting(
   const earlier = (integration === undefined ? [] : deliveriesOf(evidence, integration, id)).filter(
     ({ atMs }) => atMs < judged.atMs,
   );
-  const listings = earlier.filter((each) => each.firing.includes(id));
+  // Without a response, the step counts as undelivered, and the incident's next alert may take this one's place.
+  const listings = earlier.filter(
+    (each) => each.firing.includes(id) && each.respondedMs !== undefined,
+  );
   // A false resolution makes the alert new to the step again.
   const resolutionsMs = earlier
     .filter(({ resolved, atMs }) => resolved.includes(id) && containing(firing.possibly, atMs))
@@ -163,9 +166,11 @@ function possiblyWaiting(
   return [firstMs, ...refiringsMs, ...resolutionsMs, ...restartsMs].flatMap((startMs) => {
     const [, endMs = startMs] = containing(episodes, startMs) ?? [];
     // A notification just after a new firing may still be about the previous one.
-    const announced = listings.find((each) =>
-      startMs === firstMs ? each.atMs > startMs : conditions.earliestFlushMs(each) > startMs,
-    );
+    const announced = listings
+      .filter((each) => !restartsMs.includes(startMs) || !reportsOthers(evidence, alert, each))
+      .find(
+        (each) => (startMs === firstMs ? each.atMs : conditions.earliestFlushMs(each)) > startMs,
+      );
     const [acknowledgedMs] =
       acknowledged.certainly.find(([fromMs]) => fromMs - REPLICATION_MS > startMs) ?? [];
     const knownMs = [announced?.atMs, acknowledgedMs].map((atMs) =>

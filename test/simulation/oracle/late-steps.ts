@@ -71,7 +71,9 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
   // An incident outlasts its alerts until the next flush, but has nothing to announce meanwhile.
   const closed = without(
     [0, Infinity],
-    incident.members.flatMap(({ alert }) => certainlyOpen(alert)),
+    incident.members.flatMap(({ alert, belongs }) =>
+      within(certainlyOpen(alert), belongs.possibly),
+    ),
   );
   const outages = conditions.receiverOutages(integration);
   // Reaching the step clears its timer, also for an alert that joins just too late to be listed.

@@ -28,7 +28,7 @@ export function checkRetries(evidence: Evidence): Finding[] {
 
 /** Any replica may make the retry. A phone has pauses of its own. */
 function missingRetries(evidence: Evidence, requests: readonly ReceiverRequest[]): Finding[] {
-  const { plan, conditions } = evidence;
+  const { plan, conditions, contract } = evidence;
   return requests
     .filter(({ errorStatus, integration }) => errorStatus === 503 && !isPhone(plan, integration))
     .flatMap((failed, earlierFailures): Finding[] => {
@@ -42,7 +42,8 @@ function missingRetries(evidence: Evidence, requests: readonly ReceiverRequest[]
       const during: Interval = [atMs, deadlineMs];
       if (
         (next?.atMs ?? plan.endMs) <= deadlineMs ||
-        conditions.hasRouteEdit(during) ||
+        // A group that an edit replaces during the peer wait makes only its first attempt.
+        conditions.hasRouteEdit([atMs - contract.peerWaitMs, deadlineMs]) ||
         !isStillDue(evidence, failed, during)
       )
         return [];
