@@ -104,5 +104,7 @@ export function carryOverMsOf(integration: Integration, flushTimeoutMs: number):
 
 /** Whether a confirmed request has listed the alert's current firing. */
 export function isPaged({ flushed, delivery }: Candidate): boolean {
-  return delivery.listedAs === 'firing' || delivery.firingAtMs >= firingSinceOf(flushed.alert);
+  // A peer may have sent it just before this replica received it.
+  const sinceMs = firingSinceOf(flushed.alert) - TIME_TOLERANCE_MS;
+  return delivery.listedAs === 'firing' || delivery.firingAtMs >= sinceMs;
 }
