@@ -38,10 +38,11 @@ export function inheritEntry(
   const existing = log.query(groupKey);
   const notifiedAtMs = previous.notifiedAtMs ?? previous.timestampMs;
   // A notification under the new key has reported any earlier resolution, although Prometheus still resends it.
+  const reportedAtMs = existing && !inheritanceOf(existing) ? existing.timestampMs : -Infinity;
   const isCovered = (alert: Alert): boolean => {
     const delivery = deliveryOf(previous, hash(alert.labels));
     return firingOf(alert).hasEnded
-      ? delivery.mayShowFiring && (existing?.timestampMs ?? -Infinity) < alert.endsAtMs
+      ? delivery.mayShowFiring && reportedAtMs < alert.endsAtMs
       : delivery.showsFiring && hadBegunBy(firingOf(alert), notifiedAtMs);
   };
   const moved = alerts
