@@ -511,7 +511,7 @@ describe.each(TRANSPORTS)('a check on three replicas over %s', (transport) => {
   /** Bob's check is due two minutes after the start. Everyone shares one phone. */
   async function start() {
     const rotation = "start: '2025-12-25T01:12', every: 1w, members: [alice, bob]";
-    const { main, extensions = '' } = filesOf([CHECK], rotation);
+    const { main, extensions } = filesOf([CHECK], rotation);
     const withOnePhone = extensions.replace(/form: \{ to: '.+?'/, 'form: { to: team');
     const cluster = new TestCluster(transport, { main, extensions: withOnePhone });
     const startMs = cluster.nowMs;
