@@ -196,7 +196,14 @@ it('explains a missing page after the server crashed and the alert resolved', as
   await post(alertOf('DiskFull', { severity: 'critical' }));
   await flushes('outcome=muted', 1);
   await post(alertOf('DiskFull', { severity: 'critical' }, ago(0)));
-  await history('');
+  const hasEnded = async (): Promise<boolean> => {
+    const response = await getJson(`${server.url}/api/ext/v1/history/alerts`);
+    return (response as PastAlertsResponse).alerts[0]?.endsAt !== undefined;
+  };
+  await eventually(hasEnded, 'the recorded resolution', 60_000);
+  // The response to a silence waits for a commit, which includes the resolution.
+  const unrelated = matchers.map((each) => ({ ...each, value: 'Other' }));
+  await postJson(`${server.url}/api/v2/silences`, { ...silence, matchers: unrelated });
   server.program.signal('SIGKILL');
   await server.stop();
   server = await start();
