@@ -30,7 +30,7 @@ for (const [clock, startMs] of [
 const timers = new Map();
 /** Workers with a pending call; see `WorkerClient`. */
 const busyWorkers = new Set();
-/** By outgoing socket: the bytes that it had read at its last write. */
+/** By outgoing socket: the bytes that it had read at its last write. Undefined for a spare connection, which awaits nothing. */
 const sockets = new Map();
 
 function trackTimers(setName, clearName, isRepeating) {
@@ -64,7 +64,7 @@ function trackRequests() {
   before(Worker.prototype, 'ref', (worker) => busyWorkers.add(worker));
   before(Worker.prototype, 'unref', (worker) => busyWorkers.delete(worker));
   before(Socket.prototype, 'connect', (socket) => {
-    sockets.set(socket, 0);
+    sockets.set(socket, undefined);
     socket.once('close', () => sockets.delete(socket));
   });
   before(Socket.prototype, 'write', (socket) => {
@@ -75,7 +75,9 @@ function trackRequests() {
 function isBusy() {
   return (
     [...busyWorkers].some(({ threadId }) => threadId !== -1) ||
-    [...sockets].some(([socket, bytesRead]) => socket.bytesRead === bytesRead) ||
+    [...sockets].some(
+      ([socket, bytesRead]) => socket.connecting || socket.bytesRead === bytesRead,
+    ) ||
     process.getActiveResourcesInfo().some((name) => /^(Immediate|FSReq)/.test(name))
   );
 }
