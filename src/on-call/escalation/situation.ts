@@ -7,7 +7,7 @@ export interface Situation<A extends RuleAlert = RuleAlert> {
   readonly nowMs: number;
   /** The firing alerts. */
   readonly alerts: readonly A[];
-  /** The latest resolution among the group's other alerts. */
+  /** When the last of the group's resolved alerts ended. Undefined if it has none. */
   readonly resolvedAtMs?: number | undefined;
   stateOf(step: Step): StepState<A>;
   /** The steps whose groups have begun a flush, with their peer waits. */

@@ -51,6 +51,7 @@ export function owing(
 ): Flush {
   const undelivered = new Map(flush.undelivered);
   const labels = alerts.map(({ alert }) => alert.labels);
+  // Without `send_resolved`, an undelivered alert could be carried over as firing.
   for (const name of integrations.filter((each) => each.sendResolved).map(nameOf))
     undelivered.set(name, new Set([...(undelivered.get(name) ?? []), ...labels]));
   return { ...flush, undelivered, undeliveredAtMs: flush.undeliveredAtMs ?? flush.nowMs };
