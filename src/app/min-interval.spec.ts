@@ -3,7 +3,6 @@ import { Registry } from '@prometheus-io/client';
 import { sleep } from '../base/clock.ts';
 import { HOUR_MS, MINUTE_MS } from '../base/duration.ts';
 import { TRANSPORTS } from '../cluster/link/testing/test-network.ts';
-import type { HttpSender } from '../http-client/http-sender.ts';
 import type { Notifier } from '../notify/notifier.ts';
 import { failing, SENT } from '../notify/testing/pipeline-lab.ts';
 import { type ClusterReplica, TestCluster } from './testing/test-cluster.ts';
@@ -329,53 +328,4 @@ it('combines groups that have already waited for 30 seconds, however few', async
     [0, 1],
     [30, 2],
   ]);
-});
-
-describe('a contact method with a waiting SMS and a push', () => {
-  /** Two groups fire, two minutes before Bob takes over from Alice. Returns the accepted requests. */
-  async function requestsOf(lifetimeMs: number, failingUrl?: string): Promise<readonly string[]> {
-    const cluster = new TestCluster('gossip', {
-      main: `
-route: { receiver: team, group_by: [alertname], group_wait: 0s, group_interval: 1m }
-receivers: [{ name: team }]`,
-      extensions: `
-people: [{ name: alice }, { name: bob }]
-contact_methods:
-  - name: phone
-    http_configs:
-      - { url: 'http://sms/\${person.name}', send_resolved: false, min_interval: 160s }
-      - { url: 'http://push/\${person.name}' }
-schedules:
-  - { name: ops, location: UTC, rotations: [{ start: '2025-12-25T00:03', every: 1w, members: [alice, bob] }] }
-receivers: [{ name: team, http_configs: [{ url: http://team }], escalation: { schedule: ops, steps: [{ by: phone }] } }]`,
-    });
-    const requests: string[] = [];
-    const httpSender: HttpSender = {
-      redact: (text) => text,
-      close: () => Promise.resolve(),
-      send: ({ url }) => {
-        const isFailing = url === failingUrl;
-        if (!isFailing) requests.push(`${Math.round((cluster.nowMs - startsAtMs) / 1000)}s ${url}`);
-        return Promise.resolve({ status: isFailing ? 503 : 200, headers: {}, body: '' });
-      },
-    };
-    const replica = await cluster.start('a', { httpSender });
-    await cluster.advance(MINUTE_MS);
-    const startsAtMs = cluster.nowMs;
-    for (const alertname of ['First', 'Second'])
-      replica.post({ labels: { alertname }, startsAtMs, endsAtMs: startsAtMs + lifetimeMs });
-    await cluster.advance(10 * MINUTE_MS);
-    return requests;
-  }
-
-  it('does not page the next person for an alert that has resolved', async () => {
-    const requests = await requestsOf(20_000);
-    expect(requests).toContain('0s http://sms/alice');
-    expect(requests.filter((each) => each.endsWith('bob'))).toEqual([]);
-  });
-
-  it('falls back on time if the push fails', async () => {
-    const requests = await requestsOf(50_000, 'http://push/alice');
-    expect(requests.filter((each) => each.startsWith('45s http://team'))).toHaveLength(2);
-  });
 });

@@ -59,7 +59,7 @@ export class DedupStage {
     const undelivered = flush.undelivered?.get(target.name);
     const { sendResolved, isCall = false } = target.integration;
     const acknowledgedAtMs = Math.max(nowMs, clock.now());
-    const carryOverMs = carryOverMsOf(target.integration, flush.timeoutMs);
+    const carryOverMs = carryOverMsOf(target.integration);
     const policy = new OnCallPolicy(flush, {
       isCall,
       hasLastCallFailed: callId !== undefined && isUndeliveredCall(calls?.outcomeOf(callId)),

@@ -39,6 +39,8 @@ export interface Flush {
   readonly alertsNow?: () => readonly FlushedAlert[];
   /** Called with all alerts of the group at each decision, to end the firings whose resolution it reports. */
   readonly onDecision?: (alerts: readonly FlushedAlert[], isNotifying: boolean) => void;
+  /** Called before a notification may wait for `min_interval`, to save its undelivered alerts in case of a crash. */
+  readonly onQueued?: (integration: string, alerts: readonly LabelSet[]) => void;
   /** The routes of other groups with this key and receiver, which share its log entries. */
   readonly siblingRoutes?: () => readonly FlushRoute[];
   /** The report of the group's previous flush, unless an alert has joined or resolved since. */

@@ -32,7 +32,7 @@ import {
   type Target,
   targetOf,
 } from './pending-notification.ts';
-import { recordUndelivered } from './record.ts';
+import { recordQueued, recordUndelivered } from './record.ts';
 import { SeenResolutions } from './seen-resolutions.ts';
 import { afterSettling } from './settle.ts';
 import { waitForPeers } from './wait.ts';
@@ -264,6 +264,7 @@ export class NotificationPipeline {
     const results = await Promise.all(
       candidates.map(async (evaluation) => {
         const pending = { ...dueFlush, ...evaluation, run };
+        recordQueued(pending, this.#deps);
         const decision = new CurrentDecision(pending, this.#dedup, this.#deps.clock);
         const result = await notifyIntegration(decision, this.#deps);
         if (result.late !== undefined) this.#trackLate(result.late, run);

@@ -1,5 +1,5 @@
 import type { PipelineDependencies } from './dependencies.ts';
-import { flushSpanMs } from './flush.ts';
+import { flushSpanMs, shouldNotify } from './flush.ts';
 import type { RequestStart, Retention } from './log/delivery-state.ts';
 import { withCallId } from './log/log-entry.ts';
 import { withMutedFiring } from './mute-action.ts';
@@ -61,6 +61,15 @@ function hashesWithout(
 ): readonly bigint[] {
   const sent = new Set(alerts);
   return all.filter((each) => !sent.has(each)).map(({ alert }) => hash(alert.labels));
+}
+
+/** A crash during the wait for `min_interval` would lose an alert that has resolved meanwhile, unless a peer also waits. */
+export function recordQueued(
+  { target, flush, reason, undelivered }: PendingNotification,
+  { peers }: PipelineDependencies,
+): void {
+  if (target.integration.minInterval === undefined || peers?.hasPeers() === true) return;
+  if (shouldNotify(reason) && undelivered.length > 0) flush.onQueued?.(target.name, undelivered);
 }
 
 /** Records for the peers which alerts a failure has left undelivered. A single server has them in its group. */

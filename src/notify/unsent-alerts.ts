@@ -6,6 +6,8 @@ import type { FlushedAlert, Integration } from './notifier.ts';
 
 /** How long after its end an undelivered alert is retried. Bounds what a dead receiver retains. */
 const MAX_UNDELIVERED_AGE_MS = 24 * 3_600_000;
+/** Covers a restart, however short the interval. */
+const MIN_CARRY_OVER_MS = 120_000;
 
 /**
  * - `firing`: it is sent as the flush saw it, and the next flush sends its resolution.
@@ -93,13 +95,13 @@ export class UnsentAlerts {
 }
 
 /**
- * `min_interval` can outlast a flush, and without `send_resolved` the next one would have nothing to report. Two intervals
- * allow one retry, but no stale pages after an outage. A call is dropped when its alerts resolve.
+ * A timeout, reload, restart or handover can end a flush that waits for `min_interval`, and without `send_resolved` the next
+ * one would have nothing to report. Two intervals allow one retry, but no stale pages after an outage. A call is dropped
+ * when its alerts resolve.
  */
-export function carryOverMsOf(integration: Integration, flushTimeoutMs: number): number {
-  const { minInterval, sendResolved, isCall } = integration;
+export function carryOverMsOf({ minInterval, sendResolved, isCall }: Integration): number {
   if (minInterval === undefined || sendResolved || isCall) return 0;
-  return minInterval.everyMs >= flushTimeoutMs ? 2 * minInterval.everyMs : 0;
+  return Math.max(2 * minInterval.everyMs, MIN_CARRY_OVER_MS);
 }
 
 /** Whether a confirmed request has listed the alert's current firing. */

@@ -46,6 +46,7 @@ people: [{ name: alice, user: a.smith }, { name: bob }, { name: carol }]
 contact_methods:
   - { name: email, ${CHAT} }
   - { name: call, webhook_configs: [{ url: 'http://calls.test/', send_resolved: false }] }
+  - { name: sms, http_configs: [{ url: 'http://sms.test/', send_resolved: false, min_interval: 30s }] }
 schedules:
   - { name: ops, location: UTC, rotations: [{ start: '2026-03-01T03:00', every: 1d, members: [alice, bob, carol] }] }
 receivers: [{ name: ops, escalation: { schedule: ops, steps: [${steps}] } }]`;
@@ -256,6 +257,15 @@ describe('the resolution after a takeover', () => {
     await takeOver('bob');
     engine.resolve('A');
     expect(await until('02:20:00')).toEqual(['02:11:30 alice/email -A', '02:11:30 bob/email -A']);
+  });
+
+  it('does not page an owner whose contact method sends no resolutions', async () => {
+    await start('{ by: sms }');
+    await engine.acknowledge('A');
+    await until('03:05:00');
+    await takeOver('bob');
+    engine.resolve('A');
+    expect(await until('03:20:00')).toEqual([]);
   });
 
   it('is retried until the owner has it', async () => {

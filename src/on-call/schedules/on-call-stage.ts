@@ -2,11 +2,12 @@ import type { Alert } from '../../alerts/alert.ts';
 import { type Clock, type Timer, wallTimeOf } from '../../base/clock.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { Pairs } from '../../labels/pairs.ts';
-import type { Flush, FlushPreview, FlushReport, Undelivered } from '../../notify/flush.ts';
+import type { Flush, FlushPreview, FlushReport } from '../../notify/flush.ts';
 import type { NotificationPipeline } from '../../notify/notification-pipeline.ts';
 import type { NotifiedFiring } from '../../notify/log-reader.ts';
-import { type Integration, nameOf } from '../../notify/notifier.ts';
+import type { Integration } from '../../notify/notifier.ts';
 import { flushFor, planFlush, type Recipient, resolutionFlush } from './flush-plan.ts';
+import { inheritUndelivered } from './inherit-undelivered.ts';
 import { type OwnerDeps, ownerResolutions, owing } from './owner-resolutions.ts';
 import type { Roster } from './roster.ts';
 import type { ShiftTracker } from './shift-tracker.ts';
@@ -55,7 +56,7 @@ export class OnCallStage {
     const timeZone = this.roster.receivers.get(flush.route.receiver)?.schedule.zone.name;
     const integrations = this.#deps.integrations.get(flush.route.receiver) ?? [];
     const undelivered =
-      flush.undelivered && inheritUndelivered(flush.undelivered, integrations, member);
+      flush.undelivered && inheritUndelivered(flush, integrations, member, this.#deps.pipeline.log);
     return {
       ...flush,
       routeLabels,
@@ -204,28 +205,6 @@ export class OnCallStage {
   #integrationsOf(receiver: string, member: Recipient): readonly Integration[] {
     return (this.#deps.integrations.get(receiver) ?? []).filter((each) => each.member === member);
   }
-}
-
-/**
- * What a previous member never received is owed to the current one. Without `send_resolved`, it would page them for an
- * alert that has resolved, and that the previous member may have handled.
- */
-function inheritUndelivered(
-  undelivered: Undelivered,
-  integrations: readonly Integration[],
-  member: Recipient,
-): Undelivered {
-  const names = integrations
-    .filter((each) => each.sendResolved && each.member === member)
-    .map(nameOf);
-  const withoutResolved = integrations.filter((each) => !each.sendResolved).map(nameOf);
-  const inherited = [...undelivered].flatMap(([name, alerts]) =>
-    names.includes(name) || withoutResolved.includes(name) ? [] : [...alerts],
-  );
-  const current = names.map(
-    (name) => [name, new Set([...(undelivered.get(name) ?? []), ...inherited])] as const,
-  );
-  return new Map([...undelivered, ...current]);
 }
 
 /** The first report is the current member's, which covers all alerts of the group. */

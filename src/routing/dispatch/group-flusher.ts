@@ -1,6 +1,7 @@
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import { reportedEnds } from '../../alerts/firing/reported-ends.ts';
 import { type Timer, wallTimeOf } from '../../base/clock.ts';
+import type { LabelSet } from '../../labels/label-set.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import type { FlushedAlert } from '../../notify/notifier.ts';
 import type { Flush, FlushReport, FlushRoute } from '../../notify/flush.ts';
@@ -29,6 +30,8 @@ export interface RunningGroup extends JournaledGroup, LiveGroup, MemberGroup<Run
   scheduledAtMs: number | undefined;
   /** The flush in progress. */
   flush: Promise<void> | undefined;
+  /** What that flush would report if it were interrupted; see `Flush.onQueued`. */
+  interimReport: FlushReport | undefined;
   /** Ends the retries of a lingering group's flush. */
   lingeringFlush: AbortController | undefined;
   /** The current owner. A reload changes it while the timer and any flush keep running. */
@@ -198,10 +201,29 @@ export class GroupFlusher {
     for (const alert of alerts) this.#options.endFiring(alert);
   }
 
+  #saveQueued(
+    running: RunningGroup,
+    flush: Flush,
+    integration: string,
+    alerts: readonly LabelSet[],
+  ): void {
+    const undelivered = new Map((running.interimReport ?? flush).undelivered);
+    undelivered.set(integration, new Set(alerts));
+    running.interimReport = {
+      nowMs: flush.nowMs,
+      success: false,
+      muted: [],
+      integrations: [],
+      undelivered,
+    };
+    this.#options.journal?.changed(running);
+  }
+
   #completeFlush(running: RunningGroup, flush: Flush, report: FlushReport, nowMs: number): void {
     // A flush interrupted by shutdown stays marked, so that the next process repeats it
     // immediately.
     if (report.success || !this.#stopped) running.flushingSinceMs = undefined;
+    running.interimReport = undefined;
     const effects = running.group.completeFlush(report, nowMs);
     const { journal } = this.#options;
     if (isRepeatedFlush(flush, report)) journal?.rescheduled(running);
@@ -257,10 +279,11 @@ export class GroupFlusher {
     running.lingeringFlush = group.isLingering ? new AbortController() : undefined;
     const superseded = running.lingeringFlush?.signal;
     if (predecessor !== undefined) await predecessor;
-    const complete = {
+    const complete: Flush = {
       ...flush,
       alertsNow,
       onDecision,
+      onQueued: (integration, alerts) => this.#saveQueued(running, flush, integration, alerts),
       siblingRoutes,
       ...(superseded && { superseded }),
     };

@@ -63,6 +63,7 @@ export class GroupRegistry {
       flushingSinceMs: undefined,
       scheduledAtMs: undefined,
       flush: undefined,
+      interimReport: undefined,
       lingeringFlush: undefined,
       flusher,
       ended: false,
@@ -138,7 +139,7 @@ function savedGroup(running: RunningGroup): SavedGroup | undefined {
     grouping: groupingOf(group.route),
     labels: group.labels,
     nextFlushAtMs: flushingSinceMs ?? nextFlushAtMs,
-    report: savedReport(group.lastReport),
+    report: savedReport(running.interimReport ?? group.lastReport),
     ...(group.failures.length > 0 && { failures: group.failures }),
   };
 }
