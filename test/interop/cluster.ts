@@ -1,9 +1,9 @@
-import { setTimeout as wait } from 'node:timers/promises';
 import { Cluster, type ReplicaSettings } from '../support/cluster.ts';
 import { eventually } from '../support/eventually.ts';
 import type { Replica } from '../support/replica.ts';
 import type { ServerProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
+import { untilFlushed, untilGroupsDeleted } from './flushes.ts';
 import { type Kind, programOf, WAIT_MS } from './replica.ts';
 
 const config = (url: string): string => `
@@ -90,12 +90,19 @@ export class InteropCluster extends Cluster {
     await this.notifiedOnce('resolved', alertnames);
   }
 
-  /** Waits until each group is notified, and then until every replica's peer wait has elapsed. */
+  /** Waits until each group is notified, and then until every replica has finished its own flush. */
   async notifiedOnce(status: string, alertnames: readonly string[]): Promise<void> {
     const notified = (): string[] =>
       this.notified(status).filter((name) => alertnames.includes(name));
     await this.sink.waitUntil(() => new Set(notified()).size === alertnames.length, NOTIFIED_MS);
-    await wait(this.turnsMs);
+    if (status === 'firing') {
+      for (const name of alertnames) await untilFlushed(this.replicas, name);
+    } else {
+      const firing = new Set(this.notified('firing')).difference(
+        new Set(this.notified('resolved')),
+      );
+      await untilGroupsDeleted(this.replicas, firing.size);
+    }
     const expected = [...alertnames].sort();
     if (notified().join() !== expected.join()) throw new Error(this.#story(status, expected));
   }
@@ -114,11 +121,6 @@ export class InteropCluster extends Cluster {
     return [`${status} is not notified once: ${expected.join(', ')}`, ...deliveries, ...views].join(
       '\n',
     );
-  }
-
-  /** Time after the first notification by which a duplicate from the last replica would have arrived. */
-  get turnsMs(): number {
-    return (this.replicas.length - 1) * PEER_TIMEOUT_MS + 2000;
   }
 
   /** The notified groups, sorted, with one entry per notification. */

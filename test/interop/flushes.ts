@@ -27,11 +27,15 @@ export function untilFlushed(
   return eventually(() => replicas.every(hasFlushed), `flushes of ${labelValue}`, TIMEOUT_MS);
 }
 
-/** Waits until no replica has a group left to notify. Alertmanager updates this gauge every 30 seconds. */
-export async function untilGroupsDeleted(replicas: readonly Replica[]): Promise<void> {
+/** Waits until no replica has more than `remaining` groups. Alertmanager updates this gauge every 30 seconds. */
+export async function untilGroupsDeleted(
+  replicas: readonly Replica[],
+  remaining = 0,
+): Promise<void> {
   for (const replica of replicas) {
     await eventually(
-      async () => (await metric(replica, 'alertmanager_dispatcher_aggregation_groups')) === 0,
+      async () =>
+        (await metric(replica, 'alertmanager_dispatcher_aggregation_groups')) <= remaining,
       `deletion of the groups of ${replica.kind}`,
       TIMEOUT_MS,
     );

@@ -73,6 +73,8 @@ async function replaceAll(
   } finally {
     await stopFiring();
   }
+  // The last replica may have started after the last resend.
+  await cluster.post(fired);
 }
 
 it(

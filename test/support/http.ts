@@ -49,8 +49,13 @@ export function httpRequest(
 }
 
 /** POSTs `value` as JSON. */
-export function postJson(url: string, value: unknown): Promise<HttpResponse> {
+export function postJson(
+  url: string,
+  value: unknown,
+  options?: Pick<HttpRequestOptions, 'timeoutMs'>,
+): Promise<HttpResponse> {
   return httpRequest(url, {
+    ...options,
     method: 'POST',
     headers: { 'Content-Type': 'application/json' },
     body: JSON.stringify(value),

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
+import { createInterface } from 'node:readline';
 import { setTimeout as wait } from 'node:timers/promises';
 import { httpRequest } from './http.ts';
 
@@ -59,6 +60,12 @@ export class ChildProgram {
   /** The last 200,000 characters of standard output and standard error. */
   get output(): string {
     return this.#output;
+  }
+
+  /** For a log that outgrows `output`. */
+  onLine(listener: (line: string) => void): void {
+    for (const stream of [this.#child.stdout, this.#child.stderr])
+      if (stream !== null) createInterface(stream).on('line', listener);
   }
 
   get running(): boolean {

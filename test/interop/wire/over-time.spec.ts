@@ -1,5 +1,5 @@
 // Sends the same alerts through Alertmanager and Tocsin to slow and failing receivers, and compares what arrives and when.
-// All cases run concurrently, each with its own receivers, in about 100 seconds.
+// All cases run concurrently, each with its own receivers, in about two minutes.
 import { setTimeout as wait } from 'node:timers/promises';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { eventually } from '../../support/eventually.ts';
@@ -33,10 +33,11 @@ const cases: readonly Case[] = GROUP_INTERVALS_S.flatMap((intervalS) =>
 interface Subject {
   readonly server: Server;
   readonly receivers: readonly FaultyReceiver[];
+  /** The number of flushes that have started, by case. */
+  readonly flushes: ReadonlyMap<string, number>;
 }
 
-interface Side {
-  readonly server: Server;
+interface Side extends Omit<Subject, 'receivers'> {
   readonly receiver: FaultyReceiver;
 }
 
@@ -65,15 +66,25 @@ async function startSubject(
       ...cases.map(({ name }, i) => ({ name, ...receivers[i]?.config })),
     ],
   };
-  const server = await startServer({ program, config: JSON.stringify(config) });
+  const server = await startServer({
+    program,
+    config: JSON.stringify(config),
+    flags: ['--log.level=debug'],
+  });
   cleanup.defer(() => server.stop());
-  return { server, receivers };
+  const flushes = new Map<string, number>();
+  server.program.onLine((line) => {
+    const name = /\{case=\\"([\w-]+)\\"\}:\{team=\\"ops\\"\}/.exec(line)?.[1];
+    if (name !== undefined && line.includes('msg=flushing'))
+      flushes.set(name, (flushes.get(name) ?? 0) + 1);
+  });
+  return { server, receivers, flushes };
 }
 
-function sideOf({ server, receivers }: Subject, index: number): Side {
+function sideOf({ receivers, ...subject }: Subject, index: number): Side {
   const receiver = receivers[index];
   if (receiver === undefined) throw new Error(`no receiver for case ${index}`);
-  return { server, receiver };
+  return { ...subject, receiver };
 }
 
 /** A fires, B joins its group once the receivers have misbehaved, and A resolves once both have B. */
@@ -85,7 +96,9 @@ async function compare(each: Case, theirs: Side, ours: Side): Promise<Comparison
   ): Promise<void> => {
     const alert = { labels: { alertname, team, case: each.name }, startsAt, endsAt };
     await Promise.all(
-      [theirs, ours].map(({ server }) => postJson(`${server.url}/api/v2/alerts`, [alert])),
+      [theirs, ours].map(({ server }) =>
+        postJson(`${server.url}/api/v2/alerts`, [alert], { timeoutMs: STEP_TIMEOUT_MS }),
+      ),
     );
   };
   const untilFault = (): Promise<void> =>
@@ -118,12 +131,20 @@ async function compare(each: Case, theirs: Side, ours: Side): Promise<Comparison
     }
   }
   // A duplicate of the last notification would come with the next flush.
-  if (late.length === 0) await wait(each.intervalS * 1000 + 2000);
+  if (late.length === 0)
+    await Promise.all([theirs, ours].map((side) => untilNextFlushEnded(side, each)));
   return {
     late,
     theirDuplicates: theirs.receiver.duplicates,
     ourDuplicates: ours.receiver.duplicates,
   };
+}
+
+/** The flushes of a group never overlap, so the start of one proves that the previous one has ended. */
+function untilNextFlushEnded({ flushes }: Side, { name }: Case): Promise<void> {
+  const started = (): number => flushes.get(name) ?? 0;
+  const before = started();
+  return eventually(() => started() >= before + 2, `flushes of ${name}`, STEP_TIMEOUT_MS);
 }
 
 /** Rejects unless Alertmanager delivers the alert. */
