@@ -40,7 +40,7 @@ function mayBeInGroup(
   [fromMs, toMs]: Interval,
 ): boolean {
   const { contract, conditions, plan, posts } = evidence;
-  const [, endedMs] = firing.possibly.findLast(([startMs]) => startMs < fromMs) ?? [];
+  const [startedMs = 0, endedMs] = firing.possibly.findLast(([startMs]) => startMs < fromMs) ?? [];
   if (endedMs === undefined) return false;
   if (endedMs >= fromMs) return true;
   const resolutionsMs = posts
@@ -54,11 +54,11 @@ function mayBeInGroup(
           missedDeadlineMs(evidence, each, [conditions.replicatedMs(atMs), Infinity]) ?? Infinity,
       ),
     );
-  const deliveries = deliveriesOf(evidence, 'team/0', id);
+  const deliveries = deliveriesOf(evidence, 'team/0', id).filter(({ atMs }) => atMs >= startedMs);
   const report = deliveries.find(({ atMs, resolved }) => atMs > endedMs && resolved.includes(id));
   if (
     report === undefined ||
-    // Each replica has its own timers, so one that has notified the alert keeps it until its own flush.
+    // Each replica has its own timers, so one that has notified this firing keeps it until its own flush.
     deliveries.some(({ atMs, replica }) => atMs < report.atMs && replica !== report.replica) ||
     !contract.isHealthy([endedMs, toMs + plan.settings.groupWaitMs + SLACK_MS])
   )
