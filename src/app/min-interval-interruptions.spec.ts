@@ -43,11 +43,16 @@ receivers: [{ name: team, http_configs: [{ url: http://team }], escalation: { sc
     });
   }
 
-  async start(names: readonly string[] = ['a'], lifetimeMs = 20_000): Promise<this> {
+  async start(names: readonly string[] = ['a'], lifetimeMs?: number): Promise<this> {
     for (const name of names)
       this.replicas.set(name, await this.cluster.start(name, { httpSender: this.#httpSender }));
     await this.cluster.advance(MINUTE_MS);
-    const startsAtMs = (this.#startsAtMs = this.cluster.nowMs);
+    this.#startsAtMs = this.cluster.nowMs;
+    return this.fire(lifetimeMs);
+  }
+
+  fire(lifetimeMs = 20_000): this {
+    const startsAtMs = this.cluster.nowMs;
     for (const replica of this.replicas.values())
       for (const alertname of ['First', 'Second'])
         replica.post({ labels: { alertname }, startsAtMs, endsAtMs: startsAtMs + lifetimeMs });
@@ -83,6 +88,22 @@ describe.each([
     await lab.reload();
     expect(await lab.until(600)).toEqual(['0s sms/alice', '60s sms/alice']);
   });
+
+  it.each([false, true])(
+    'is sent again for its next firing, with another reload: %s',
+    async (reloads) => {
+      const lab = await new Lab([sms('160s')]).start(names);
+      await lab.until(600);
+      lab.fire();
+      await lab.until(640);
+      if (reloads) await lab.reload();
+      expect((await lab.until(1200)).slice(1)).toEqual([
+        '120s sms/bob',
+        '600s sms/bob',
+        '760s sms/bob',
+      ]);
+    },
+  );
 
   it.each(['1m', '5m'])(
     'is sent to the next person, with a group_interval of %s',

@@ -58,7 +58,9 @@ class Decider {
     const { reason, isOnHold } = policy.review(isHeld ? 'held' : dueReason, listing, group.all);
 
     const isUndelivered = (each: Candidate): boolean =>
-      each.isFiring ? each.delivery.listedAs !== 'firing' : this.#isOwed(each);
+      each.isFiring
+        ? each.delivery.listedAs !== 'firing' || this.#unsent.hasFiredAgain(each)
+        : this.#isOwed(each);
     return {
       ...selection,
       reason,
@@ -107,6 +109,7 @@ class Decider {
     // Only a resolution that is sent can overtake the last notification.
     if (sendResolved ? !showsFiring : listedAs !== 'firing') return !policy.isCanceled(each);
     if (sendResolved && staleResolutionMs(each.flushed.alert) > firingAtMs) return true;
+    if (this.#unsent.hasFiredAgain(each)) return !policy.isOnHold(each);
     return policy.isNewAgain(each, this.#notifiedAtMs);
   }
 

@@ -59,12 +59,10 @@ export class DedupStage {
     const undelivered = flush.undelivered?.get(target.name);
     const { sendResolved, isCall = false } = target.integration;
     const acknowledgedAtMs = Math.max(nowMs, clock.now());
-    const carryOverMs = carryOverMsOf(target.integration);
     const policy = new OnCallPolicy(flush, {
       isCall,
       hasLastCallFailed: callId !== undefined && isUndeliveredCall(calls?.outcomeOf(callId)),
       sendResolved,
-      carriesOver: carryOverMs > 0,
       otherMembers: this.#log.entriesOfOtherMembers(flush),
       isAcknowledged: (alert) => acknowledged?.(alert, acknowledgedAtMs) === true,
     });
@@ -86,7 +84,7 @@ export class DedupStage {
         policy,
         muteAction: group.isSentBySibling ? 'ignore' : muteActionOf(target),
         repeatIntervalMs: Math.min(flush.route.repeatIntervalMs, redialMs ?? Infinity),
-        carryOverMs,
+        carryOverMs: carryOverMsOf(target.integration),
         hasPeers: peers?.hasPeers() === true,
         staleResolutionMs: (alert) => sharing?.staleResolutionMs(alert) ?? -Infinity,
         isInformed: peers?.isInformed() !== false,

@@ -13,8 +13,6 @@ interface Recipient {
   /** The log lists the alerts of a call as sent even if the phone did not ring. */
   readonly hasLastCallFailed: boolean;
   readonly sendResolved: boolean;
-  /** See `carryOverMsOf`. Its entry can list alerts as firing after the group's last flush. */
-  readonly carriesOver?: boolean;
   /** The group's entries for the other members of an on-call receiver. */
   readonly otherMembers: readonly LogEntry[];
   readonly isAcknowledged: (alert: Alert) => boolean;
@@ -67,7 +65,7 @@ export class OnCallPolicy implements RecipientPolicy {
 
   /** A step pages for each firing. After a resolution that was muted or not sent, the entry still lists the previous one. */
   isNewAgain(firing: Candidate, notifiedAtMs: number): boolean {
-    if (this.#paging.step === undefined && !this.#recipient.carriesOver) return false;
+    if (this.#paging.step === undefined) return false;
     return !hadBegunBy(firingOf(firing.flushed.alert), notifiedAtMs) && !this.isOnHold(firing);
   }
 

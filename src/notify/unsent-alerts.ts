@@ -1,13 +1,14 @@
 // What happens to an alert that resolves after a flush saw it firing, but before the integration was notified.
 import { firingSinceOf, resolvedSinceOf, TIME_TOLERANCE_MS } from '../alerts/alert.ts';
+import { firingOf, hadBegunBy } from '../alerts/firing/firing.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { Candidate, Rules, Situation } from './decision-input.ts';
 import type { FlushedAlert, Integration } from './notifier.ts';
 
 /** How long after its end an undelivered alert is retried. Bounds what a dead receiver retains. */
 const MAX_UNDELIVERED_AGE_MS = 24 * 3_600_000;
-/** Covers a restart, however short the interval. */
-const MIN_CARRY_OVER_MS = 120_000;
+/** Covers a reboot, however short the interval. */
+const MIN_CARRY_OVER_MS = 5 * 60_000;
 
 /**
  * - `firing`: it is sent as the flush saw it, and the next flush sends its resolution.
@@ -31,7 +32,8 @@ export class UnsentAlerts {
     const { alert } = resolved.flushed;
     const { isUndelivered: hasFailedInLog, mayShowResolved, resolvedAtMs } = resolved.delivery;
     const endedAtMs = resolvedSinceOf(alert);
-    if (isPaged(resolved) || flush.nowMs - endedAtMs >= MAX_UNDELIVERED_AGE_MS) return 'none';
+    const isNotified = isPaged(resolved) && !this.hasFiredAgain(resolved);
+    if (isNotified || flush.nowMs - endedAtMs >= MAX_UNDELIVERED_AGE_MS) return 'none';
 
     // Without `send_resolved`, a resolution in the log was never sent, so only a page reports the alert.
     if (!this.#rules.sendResolved) {
@@ -67,6 +69,13 @@ export class UnsentAlerts {
    */
   get staysResolved(): boolean {
     return this.#rules.sendResolved && this.#situation.isDelayedByReceiver;
+  }
+
+  /** A carry-over can be a group's last flush, so the entry may list a firing that has ended. */
+  hasFiredAgain({ flushed }: Candidate): boolean {
+    const { entry } = this.#situation;
+    if (this.#rules.carryOverMs === 0 || entry === undefined) return false;
+    return !hadBegunBy(firingOf(flushed.alert), entry.notifiedAtMs ?? entry.timestampMs);
   }
 
   get mayCarryOver(): boolean {
