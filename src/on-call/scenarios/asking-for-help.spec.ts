@@ -265,6 +265,9 @@ describe('the resolution after a takeover', () => {
     await until('03:05:00');
     await takeOver('bob');
     engine.resolve('A');
+    expect(await until('03:06:00')).toEqual([]);
+    // Prometheus resends a resolution, and by then the log no longer lists Alice's page.
+    engine.resolve('A');
     expect(await until('03:20:00')).toEqual([]);
   });
 
