@@ -6,7 +6,7 @@ import { HOUR_MS } from '../../base/duration.ts';
 import { CodedError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { acceptLenientRequests } from './lenient-requests.ts';
-import type { Connections, TlsSettings } from './secure-server.ts';
+import type { TlsSettings } from './secure-server.ts';
 
 /**
  * A request that is sent while the server closes an idle connection fails, so the client must close first. Prometheus
@@ -45,7 +45,7 @@ export interface ListenAddress {
 /** An address, or a socket that is already open. */
 export type ListenTarget = ListenAddress | { readonly fd: number };
 
-export type Listener = Server & { readonly connections: Connections };
+export type Listener = Server & Pick<HttpServer, 'closeAllConnections'>;
 
 export interface ListenOptions {
   readonly handle: RequestListener;
@@ -110,28 +110,20 @@ async function secureServer(
 function plainServer(handle: RequestListener): Listener {
   const server: HttpServer = createServer(HTTP, handle);
   acceptLenientRequests(server);
-  const connections: Connections = {
-    closeIdle: () => server.closeIdleConnections(),
-    closeAll: () => server.closeAllConnections(),
-  };
-  return Object.assign(server, { connections });
+  return server;
 }
 
-/** Stops listening, and closes the connections of requests that are still running after `graceMs`. */
+/** Stops listening. Node closes the idle connections; those with a request are closed after `graceMs`. */
 export async function closeServers(
   servers: readonly Listener[],
   clock: Clock,
   graceMs: number,
 ): Promise<void> {
   const timer = clock.after(graceMs, () => {
-    for (const { connections } of servers) connections.closeAll();
+    for (const server of servers) server.closeAllConnections();
   });
   await Promise.all(
-    servers.map((server) => {
-      const closed = new Promise<void>((resolve) => server.close(() => resolve()));
-      server.connections.closeIdle();
-      return closed;
-    }),
+    servers.map((server) => new Promise<void>((resolve) => server.close(() => resolve()))),
   );
   timer.cancel();
 }

@@ -52,19 +52,13 @@ export interface TlsSettings {
   readonly onRejected: (socket: TLSSocket, problem: string) => void;
 }
 
-export interface Connections {
-  /** Lets running requests finish, and accepts no new ones. */
-  closeIdle(): void;
-  closeAll(): void;
-}
-
 /** An HTTPS server whose certificates and client authentication can change at run time. */
 export function createSecureServer(
   { material, http2, allowsUncertified, onRejected }: TlsSettings,
   { keepAliveTimeout, ...options }: ServerOptions & { readonly keepAliveTimeout: number },
   handle: RequestListener,
   logger: Logger,
-): TlsServer & { readonly connections: Connections } {
+): TlsServer & { closeAllConnections(): void } {
   let current = material();
   // Node would close the connection of a rejected client without reporting its address or the reason.
   const secured = { ...options, keepAliveTimeout, ...current.context, rejectUnauthorized: false };
@@ -112,12 +106,10 @@ export function createSecureServer(
     if (sockets.has(socket)) rejectRequest(error, socket);
     else socket.destroy();
   });
-  const connections: Connections = {
-    closeIdle: () => sessions.forEach((session) => session.close()),
-    closeAll: () => {
-      for (const session of sessions) session.destroy();
-      for (const socket of sockets) socket.destroy();
-    },
+  // An HTTP/2 server lacks this method.
+  const closeAllConnections = (): void => {
+    for (const session of sessions) session.destroy();
+    for (const socket of sockets) socket.destroy();
   };
-  return Object.assign(server, { connections });
+  return Object.assign(server, { closeAllConnections });
 }
