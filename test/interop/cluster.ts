@@ -98,9 +98,8 @@ export class InteropCluster extends Cluster {
     if (status === 'firing') {
       for (const name of alertnames) await untilFlushed(this.replicas, name);
     } else {
-      const firing = new Set(this.notified('firing')).difference(
-        new Set(this.notified('resolved')),
-      );
+      const resolved = this.notified('resolved');
+      const firing = new Set(this.notified('firing').filter((name) => !resolved.includes(name)));
       await untilGroupsDeleted(this.replicas, firing.size);
     }
     const expected = [...alertnames].sort();
