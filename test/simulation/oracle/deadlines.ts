@@ -40,7 +40,7 @@ function mayBeInGroup(
   [fromMs, toMs]: Interval,
 ): boolean {
   const { contract, conditions, plan, posts } = evidence;
-  const [startedMs = 0, endedMs] = firing.possibly.findLast(([startMs]) => startMs < fromMs) ?? [];
+  const [, endedMs] = firing.possibly.findLast(([startMs]) => startMs < fromMs) ?? [];
   if (endedMs === undefined) return false;
   if (endedMs >= fromMs) return true;
   const resolutionsMs = posts
@@ -54,7 +54,11 @@ function mayBeInGroup(
           missedDeadlineMs(evidence, each, [conditions.replicatedMs(atMs), Infinity]) ?? Infinity,
       ),
     );
-  const deliveries = deliveriesOf(evidence, 'team/0', id).filter(({ atMs }) => atMs >= startedMs);
+  const all = deliveriesOf(evidence, 'team/0', id);
+  // For a receiver, a firing begins after the previous resolution that was notified.
+  const deliveries = all.slice(
+    all.findLastIndex(({ atMs, resolved }) => atMs <= endedMs && resolved.includes(id)) + 1,
+  );
   const report = deliveries.find(({ atMs, resolved }) => atMs > endedMs && resolved.includes(id));
   if (
     report === undefined ||
