@@ -30,7 +30,7 @@ export interface RunningGroup extends JournaledGroup, LiveGroup, MemberGroup<Run
   scheduledAtMs: number | undefined;
   /** The flush in progress. */
   flush: Promise<void> | undefined;
-  /** What that flush would report if it were interrupted; see `Flush.onQueued`. */
+  /** The partial report of the flush in progress, saved for crash recovery; see `Flush.onQueued`. */
   interimReport: FlushReport | undefined;
   /** Ends the retries of a lingering group's flush. */
   lingeringFlush: AbortController | undefined;
