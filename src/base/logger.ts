@@ -1,4 +1,4 @@
-/** Fields of a log line. An Error is logged as its message, a Secret as `<secret>`. */
+/** Fields of a log line. An Error is logged as its message, with a stack trace if it is a bug; a Secret as `<secret>`. */
 export type LogFields = Readonly<Record<string, unknown>>;
 
 /** The levels of `--log.level`. */

@@ -1,5 +1,4 @@
 import type { Clock, Timer } from './clock.ts';
-import { messageOf } from './errors.ts';
 import type { Logger } from './logger.ts';
 
 export interface TaskOptions {
@@ -58,7 +57,7 @@ export abstract class Scheduler {
     try {
       await task();
     } catch (error) {
-      this.#logger.error('periodic task failed', { task: name, err: messageOf(error) });
+      this.#logger.error('periodic task failed', { task: name, err: error });
     }
   }
 }

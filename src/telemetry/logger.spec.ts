@@ -21,6 +21,11 @@ function fieldsOf(fields: LogFields): string {
   return logged((logger) => logger.info('m', fields)).slice(`${START}m `.length, -1);
 }
 
+it('logs the stack trace of a programming error, but not of an expected one', () => {
+  expect(fieldsOf({ err: new TypeError('bug') })).toMatch(/^err=bug stack=.*logger\.spec\.ts/);
+  expect(fieldsOf({ err: new CodedError('invalid', 'input') })).toBe('err=input');
+});
+
 describe('a text in logfmt', () => {
   // The expected values were printed by Go's log/slog.
   it.each([

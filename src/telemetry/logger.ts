@@ -100,9 +100,16 @@ class LineLogger implements Logger {
     let text = '';
     for (const [key, value] of Object.entries(fields)) {
       if (value !== undefined) text += this.#form.field(key, value);
+      if (isProgrammingError(value)) text += this.#form.field('stack', value.stack);
     }
     return text;
   }
+}
+
+/** Node's own errors have these types too, but they have a `code` and a message that explains them. */
+function isProgrammingError(value: unknown): value is Error {
+  const isBuiltIn = [TypeError, RangeError, ReferenceError].some((type) => value instanceof type);
+  return isBuiltIn && !Object.hasOwn(value as Error, 'code');
 }
 
 function asText(value: unknown): string {

@@ -41,10 +41,7 @@ export class ErrorFilter implements ExceptionFilter {
     if (coded !== undefined) return ApiError.withCode(coded, messageOf(error));
     const status = frameworkStatus(error);
     if (status < 500) return ApiError.withCode(status, messageOf(error));
-    this.#logger.error('unexpected error handling request', {
-      component: 'api',
-      err: messageOf(error),
-    });
+    this.#logger.error('unexpected error handling request', { component: 'api', err: error });
     return ApiError.plain(500, messageOf(error));
   }
 }

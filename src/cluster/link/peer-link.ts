@@ -291,7 +291,7 @@ export class PeerLink {
     try {
       if (handlers !== undefined) call(handlers);
     } catch (error) {
-      this.#options.logger.error('peer link handler failed', { channel, err: messageOf(error) });
+      this.#options.logger.error('peer link handler failed', { channel, err: error });
     }
   }
 }
