@@ -1,5 +1,13 @@
 import { JEST_SUITES } from './scripts/suites.ts';
 import { SWC_OPTIONS } from './scripts/swc.ts';
+import { JEST_NODE_OPTIONS, PRELOAD } from './scripts/test-command.ts';
+
+// `npx jest` and editors start Jest without the Node.js options that `npm test` passes, so restart it with them.
+const [node, ...args] = process.argv;
+if (/\/jest(\.js)?$/.test(args[0]) && !process.execArgv.includes(PRELOAD)) {
+  const options = [...process.execArgv, PRELOAD, ...JEST_NODE_OPTIONS];
+  process.execve(node, [node, ...options, ...args], { ...process.env, TZ: 'UTC' });
+}
 
 const project = ([displayName, { specs, exclude = [] }]) => ({
   displayName,
@@ -21,5 +29,7 @@ export default {
   maxConcurrency: 3,
   // Jest never frees ES modules, so a worker would run out of memory after about 200 specs.
   workerIdleMemoryLimit: '1GB',
+  // A worker writes Node's compile cache when it exits, which can take longer than the default of 500 ms.
+  workerGracefulExitTimeout: 30_000,
   projects: Object.entries(JEST_SUITES).map(project),
 };

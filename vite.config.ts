@@ -28,7 +28,7 @@ export default defineConfig({
     },
   },
   server: {
-    // `npx vite` beside a running Tocsin, for working on the page.
+    // `npm run start:web` beside a running Tocsin, for working on the page.
     proxy: { '/api': process.env['TOCSIN_URL'] ?? 'http://127.0.0.1:9093' },
   },
 });

@@ -42,6 +42,11 @@ function bypassSandbox(runtime: Runtime, testPath: string): void {
     Reflect.set(globalThis, Symbol.for(TEST_TIMEOUT), timeoutMs);
     return jest;
   };
+  // These would silently do nothing, so a test that asserts an absence would always pass.
+  for (const name of ['useFakeTimers', 'mock', 'unstable_mockModule'] as const)
+    jest[name] = () => {
+      throw new Error(`jest.${name} is not available: inject a ManualClock or a stub instead`);
+    };
   runtime.setGlobalsForRuntime = (globals) => setGlobals({ ...globals, jest });
   runtime.unstable_importModule = (path) => import(pathToFileURL(path).href);
   // Loading jest-circus again resets its state.
