@@ -149,9 +149,10 @@ function findObject(
 
 /** The `names` that are `wanted`, with or without the `exported_` prefix, in the order of `wanted`. */
 function among(names: readonly string[], wanted: readonly string[]): readonly string[] {
-  return wanted
-    .flatMap((name) => [EXPORTED_PREFIX + name, name])
-    .filter((name) => names.includes(name));
+  const candidates = names.some((name) => name.startsWith(EXPORTED_PREFIX))
+    ? wanted.flatMap((name) => [EXPORTED_PREFIX + name, name])
+    : wanted;
+  return candidates.filter((name) => names.includes(name));
 }
 
 function withoutLabelDump(text: string): string {

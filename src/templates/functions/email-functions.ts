@@ -7,8 +7,8 @@ import { createMatcher, matchersToString } from '../../labels/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { func, type FuncMap } from '../engine/funcs.ts';
 import { ANY, INT, sliceOf, STRING } from '../engine/types.ts';
-import { stringSlice, type Value } from '../engine/values.ts';
-import { KV, labelEntries, labelMap, sortedEntries } from '../values/label-values.ts';
+import { type GoMap, stringSlice, type Value } from '../engine/values.ts';
+import { KV, labelEntries, labelMap, PairsMap, sortedEntries } from '../values/label-values.ts';
 import { inputOf, labelsOfAlerts, type TemplateInput } from '../values/notification-data.ts';
 
 /** Helpers of the default email; not meant for user templates. */
@@ -47,10 +47,10 @@ function leadingSummary(alerts: TemplateInput['alerts']): string {
 }
 
 /** The names among `candidates` that best locate the alert with these `labels`. */
-function locationNames(labels: Value, candidates: Value, limit: bigint): Value {
+function locationNames(labels: Value, candidates: GoMap, limit: bigint): Value {
   const subject = subjectOf({ labels: pairsOf(labels), annotations: Pairs.empty });
-  const available = pairsOf(candidates);
-  return stringSlice(displayedLabels(subject, (name) => available.has(name), Number(limit)));
+  const isCandidate = (name: string): boolean => candidates.entries?.has(name) === true;
+  return stringSlice(displayedLabels(subject, isCandidate, Number(limit)));
 }
 
 function highestSeverity(alerts: Value): string {
@@ -69,5 +69,10 @@ function silenceFilter(labels: Value): string {
 }
 
 function pairsOf(kv: Value): Pairs {
+  if (kv instanceof PairsMap && isWellFormed(kv.pairs)) return kv.pairs;
   return Pairs.of(Object.fromEntries(labelEntries(kv)));
+}
+
+function isWellFormed({ names, values }: Pairs): boolean {
+  return [...names, ...values].every((text) => text.isWellFormed());
 }

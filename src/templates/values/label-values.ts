@@ -1,4 +1,5 @@
 import { compareBytewise } from '../../base/compare.ts';
+import type { Pairs } from '../../labels/pairs.ts';
 import { DEFAULT_LIMITS } from '../engine/limits.ts';
 import { mapOf, named, sliceOf, STRING, structOf } from '../engine/types.ts';
 import type { MapType, Method, SliceType, StructType } from '../engine/types.ts';
@@ -49,6 +50,22 @@ type Entry = readonly [name: string, value: string];
 /** Builds a `template.KV`. */
 export function labelMap(entries: Iterable<Entry>): GoMap {
   return stringMap(entries, KV);
+}
+
+/** A `template.KV` that knows its source. Lazy, because most templates read few of the maps. */
+export class PairsMap extends GoMap {
+  readonly pairs: Pairs;
+
+  constructor(pairs: Pairs) {
+    super(KV, () => {
+      const { names, values } = pairs;
+      const entries = new Map<string, string>();
+      for (let i = 0; i < values.length; i++)
+        entries.set((names[i] ?? '').toWellFormed(), (values[i] ?? '').toWellFormed());
+      return entries;
+    });
+    this.pairs = pairs;
+  }
 }
 
 /** The entries of a `template.KV`, in no order; none for a nil map. */
@@ -109,6 +126,7 @@ function pairsText(entries: readonly Entry[]): string {
 }
 
 function without(kv: Value, names: readonly string[]): GoMap {
-  const removed = new Set(names);
-  return labelMap(labelEntries(kv).filter(([name]) => !removed.has(name)));
+  const entries = new Map(kv instanceof GoMap ? kv.entries : undefined);
+  for (const name of names) entries.delete(name);
+  return new GoMap(KV, entries);
 }

@@ -10,7 +10,7 @@ import { GoMap, GoPointer, GoSlice, GoStruct, PartialSlice } from '../engine/val
 import type { Value } from '../engine/values.ts';
 import { GoTime } from '../time/go-time.ts';
 import { fixedZone, UTC } from '../../base/zones/location.ts';
-import { KV, labelEntries, labelMap } from './label-values.ts';
+import { KV, labelEntries, labelMap, PairsMap } from './label-values.ts';
 import type { TimeValues } from './time-values.ts';
 
 /** The part of a notification that templates see. `Notification` in notify/ satisfies it. */
@@ -138,10 +138,10 @@ export class DataBuilder {
         alerts.map((each) => this.#ofAlert(each)),
       ),
       NotificationReason: input.reason,
-      GroupLabels: pairsMap(input.groupLabels),
-      CommonLabels: pairsMap(commonPairs(alerts.map(({ alert }) => alert.labels))),
-      CommonAnnotations: pairsMap(commonPairs(alerts.map(({ alert }) => alert.annotations))),
-      RouteLabels: pairsMap(input.routeLabels),
+      GroupLabels: new PairsMap(input.groupLabels),
+      CommonLabels: new PairsMap(commonPairs(alerts.map(({ alert }) => alert.labels))),
+      CommonAnnotations: new PairsMap(commonPairs(alerts.map(({ alert }) => alert.annotations))),
+      RouteLabels: new PairsMap(input.routeLabels),
       ExternalURL: this.#externalUrl,
     });
     return new NotificationData(data, input);
@@ -252,11 +252,11 @@ class AlertFields {
   }
 
   get Labels(): Value {
-    return (this.#labels ??= pairsMap(this.#alert.labels));
+    return (this.#labels ??= new PairsMap(this.#alert.labels));
   }
 
   get Annotations(): Value {
-    return (this.#annotations ??= pairsMap(this.#alert.annotations));
+    return (this.#annotations ??= new PairsMap(this.#alert.annotations));
   }
 
   get StartsAt(): Value {
@@ -276,16 +276,6 @@ class AlertFields {
   get Fingerprint(): Value {
     return this.#alert.labels.fingerprint;
   }
-}
-
-/** Lazy, because most templates read few of the maps. */
-function pairsMap({ names, values }: Pairs): GoMap {
-  return new GoMap(KV, () => {
-    const entries = new Map<string, string>();
-    for (let i = 0; i < values.length; i++)
-      entries.set((names[i] ?? '').toWellFormed(), (values[i] ?? '').toWellFormed());
-    return entries;
-  });
 }
 
 function labelMapOf(labels: PlainLabels): Value {

@@ -46,51 +46,49 @@ export class Caller {
     const { fun, name, isBuiltin } = callee;
     this.#checkCount(fun, name, args.length, final);
     if (isBuiltin && (name === 'and' || name === 'or')) return this.#andOr(name, dot, args, final);
-    const values = args.map((arg, i) => this.#evaluator.argument(dot, paramOf(fun, i), arg));
+    const values: Value[] = [];
+    for (const arg of args)
+      values.push(this.#evaluator.argument(dot, paramOf(fun, values.length), arg));
     if (final !== MISSING) values.push(checkType(this.#frame, final, paramOf(fun, args.length)));
-    this.#chargeArguments(fun, values);
-    const run =
-      isBuiltin && name === 'call'
-        ? (): Value => call(calleeName(args, final), values[0], values.slice(1))
-        : (): Value => this.#invoke(fun, values);
-    return this.#callGuarded(callee, run);
+    for (let i = 0; i < values.length; i++) values[i] = this.#pass(fun, paramOf(fun, i), values[i]);
+    let result: Value;
+    try {
+      result =
+        isBuiltin && name === 'call'
+          ? call(calleeName(args, final), values[0], values.slice(1))
+          : this.#invoke(fun, values);
+    } catch (error) {
+      throw this.#errorOf(callee, error);
+    }
+    this.#meter.chargeResult(this.#frame, unboxed(result));
+    return result;
   }
 
-  /** A function that turns `any` into a string, such as `print` or `toJson`, formats the whole argument. */
-  #chargeArguments(fun: GoFunc, values: readonly Value[]): void {
-    const returnsText = fun.type.result.kind === 'string';
-    for (const [i, value] of values.entries()) {
-      this.#meter.chargeArgument(this.#frame, value, fun.cost.isSlow === true);
-      if (returnsText && paramOf(fun, i).kind === 'interface')
-        this.#meter.chargeExpansion(this.#frame, unboxed(value));
-    }
+  /** Charges for an argument, and returns it as the function receives it. */
+  #pass(fun: GoFunc, param: GoType, value: Value): Value {
+    this.#meter.chargeArgument(this.#frame, value, fun.cost.isSlow === true);
+    if (param.kind !== 'interface' || typeof value !== 'object') return value;
+    const concrete = unboxed(value);
+    // A function that turns `any` into a string, such as `print` or `toJson`, formats the whole argument.
+    if (fun.type.result.kind === 'string') this.#meter.chargeExpansion(this.#frame, concrete);
+    return concrete;
   }
 
   #invoke(fun: GoFunc, values: readonly Value[]): Value {
     if (fun.call === undefined) throw new Error('reflect.Value.Call: call of nil function');
-    const given = values.map((value, i) =>
-      paramOf(fun, i).kind === 'interface' ? unboxed(value) : value,
-    );
     const run = fun.cost.meteredCall?.(this.#meter.charge) ?? fun.call;
-    const result = run(...given) as Value;
+    const result = run(...values) as Value;
     return fun.type.result.text === 'reflect.Value'
       ? result
       : asDeclaredType(fun.type.result, result);
   }
 
-  #callGuarded({ name, node }: Callee, run: () => Value): Value {
-    let result: Value;
-    try {
-      result = run();
-    } catch (error) {
-      this.#frame.node = node;
-      if (error instanceof TemplateError && error.code === 'template.limit')
-        throw this.#frame.limitError(messageOf(error), error);
-      if (error instanceof RangeError) throw error;
-      throw this.#frame.error(`error calling ${name}: ${messageOf(error)}`, error);
-    }
-    this.#meter.chargeResult(this.#frame, unboxed(result));
-    return result;
+  #errorOf({ name, node }: Callee, error: unknown): Error {
+    this.#frame.node = node;
+    if (error instanceof TemplateError && error.code === 'template.limit')
+      return this.#frame.limitError(messageOf(error), error);
+    if (error instanceof RangeError) return error;
+    return this.#frame.error(`error calling ${name}: ${messageOf(error)}`, error);
   }
 
   #checkCount(fun: GoFunc, name: string, count: number, final: Final): void {

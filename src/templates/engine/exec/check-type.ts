@@ -1,5 +1,5 @@
 import { canBeNil, isAssignableValue } from '../reflect.ts';
-import { isAssignable } from '../types.ts';
+import { ANY, isAssignable, STRING } from '../types.ts';
 import type { GoType } from '../types.ts';
 import { Boxed, GoPointer, typeOf, zeroOf } from '../values.ts';
 import type { Value } from '../values.ts';
@@ -11,6 +11,8 @@ import type { Frame } from './frame.ts';
  */
 export function checkType(frame: Frame, value: Value, type: GoType | undefined): Value {
   if (type === undefined || type.text === 'reflect.Value') return value;
+  // Most arguments, including those of every escaper.
+  if (typeof value === 'string' && (type === STRING || type === ANY)) return value;
   if (value === undefined) {
     if (!canBeNil(type)) throw frame.error(`invalid value; expected ${type.text}`);
     return zeroOf(type);

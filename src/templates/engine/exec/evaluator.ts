@@ -150,9 +150,9 @@ export class Evaluator {
 
   #variable(dot: Value, node: VariableNode, args: readonly Operand[], final: Final): Value {
     this.frame.node = node;
-    const [name = '', ...path] = node.path;
-    const value = this.frame.get(name);
-    if (path.length > 0) return this.#chainOfFields(dot, value, node, path, args, final);
+    const { path } = node;
+    const value = this.frame.get(path[0] ?? '');
+    if (path.length > 1) return this.#chainOfFields(dot, value, node, path.slice(1), args, final);
     if (args.length > 0) this.#rejectArguments(args, final);
     else if (final !== MISSING) this.#rejectArguments([node], final);
     return value;
@@ -189,11 +189,9 @@ export class Evaluator {
   ): Value {
     let receiver = start;
     const last = path.length - 1;
-    for (const [i, name] of path.entries()) {
-      const given = i === last ? args.slice(1) : [];
-      receiver = this.#member(dot, receiver, name, node, given, i === last ? final : MISSING);
-    }
-    return receiver;
+    for (let i = 0; i < last; i++)
+      receiver = this.#member(dot, receiver, path[i] ?? '', node, [], MISSING);
+    return this.#member(dot, receiver, path[last] ?? '', node, args.slice(1), final);
   }
 
   #member(

@@ -2,7 +2,7 @@ import { goQuoted } from '../text/quote.ts';
 import { isExported } from '../fmt/printer.ts';
 import { fieldOf, fieldValue, indirect, mapValue } from '../reflect.ts';
 import { funcOf, isAssignable, STRING } from '../types.ts';
-import type { Field, Method } from '../types.ts';
+import type { Field, FuncType, Method } from '../types.ts';
 import { Boxed, GoFunc, GoMap, GoPointer, GoStruct, typeOf, unboxed, zeroOf } from '../values.ts';
 import type { Value } from '../values.ts';
 import type { MissingKey } from './environment.ts';
@@ -78,7 +78,7 @@ function boundMethod(
   if (method === undefined) return undefined;
   const isPointer = value instanceof GoPointer;
   if (method.onPointer === true && !isPointer && !isAddressable) return undefined;
-  const type = funcOf(method.params, method.result, method.variadic);
+  const type = typeOfMethod(method);
   if (isPointer && method.onPointer !== true)
     return new GoFunc(type, () => {
       const pointee = value.type.elem.text;
@@ -88,6 +88,17 @@ function boundMethod(
     });
   const target = isPointer ? value.target : value;
   return new GoFunc(type, (...args: Value[]) => method.call(target, ...args));
+}
+
+const METHOD_TYPES = new WeakMap<Method, FuncType>();
+
+function typeOfMethod(method: Method): FuncType {
+  let type = METHOD_TYPES.get(method);
+  if (type === undefined) {
+    type = funcOf(method.params, method.result, method.variadic);
+    METHOD_TYPES.set(method, type);
+  }
+  return type;
 }
 
 /** A method promoted from an embedded struct, bound to that struct. */
