@@ -267,6 +267,12 @@ describe('connections', () => {
       );
     });
 
+    it('are not probed directly after an email', async () => {
+      const { server, sendBurst } = await afterBurst();
+      await sendBurst();
+      expect(server.conversations.flatMap(({ lines }) => lines)).not.toContain('RSET');
+    });
+
     it('are closed 250 ms after its end', async () => {
       const { clock, server } = await afterBurst();
       await clock.advance(250);
@@ -458,6 +464,7 @@ describe('connections', () => {
     });
     const sender = createSender(server.port, {}, { clock });
     await Promise.all([1, 2, 3].map(() => sender.send(aMail(), signal)));
+    await clock.advance(100);
     const outcome = sender.send(aMail(), signal);
     while (!server.conversations.some(({ lines }) => lines.includes('RSET'))) await turns(1);
     await clock.advance(2000);

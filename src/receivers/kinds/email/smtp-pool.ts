@@ -13,6 +13,8 @@ const MAX_MAILS_PER_CONNECTION = 10;
 const LEARNED_LIMIT_TTL_MS = 3_600_000;
 /** Only until the next batch of a storm: an idle connection counts against the server's limit for all clients. */
 const IDLE_TIMEOUT_MS = 250;
+/** A connection that has accepted an email more recently needs no RSET to show that it is alive. */
+const PROBE_AFTER_MS = 100;
 /** Source: Microsoft, "Message storage and concurrent connection throttling". Applies per mailbox. */
 const MICROSOFT_365_CONNECTIONS = 3;
 /** Client submission endpoints. The limit does not apply to direct send (`*.mail.protection.outlook.com`). */
@@ -23,6 +25,8 @@ interface IdleSession {
   readonly session: SmtpSession;
   /** Equal for senders whose TLS and login settings let them share a session. */
   readonly settingsKey: string;
+  /** Monotonic. */
+  readonly sinceMs: number;
   readonly timer: Timer;
 }
 
@@ -51,7 +55,9 @@ export class SmtpPool {
       const idle = [...this.#idle].findLast((each) => each.settingsKey === settingsKey);
       if (idle === undefined) return undefined;
       const session = this.#remove(idle);
+      const isFresh = this.#clock.monotonic() - idle.sinceMs < PROBE_AFTER_MS;
       if (this.#isExhausted(session)) void session.quit();
+      else if (isFresh && session.isReusable) return session;
       else return (await session.isReady(signal)) ? session : undefined;
     }
   }
@@ -65,7 +71,7 @@ export class SmtpPool {
       return;
     }
     const timer = this.#clock.after(IDLE_TIMEOUT_MS, () => void this.#remove(idle).quit());
-    const idle = { session, settingsKey, timer };
+    const idle = { session, settingsKey, sinceMs: this.#clock.monotonic(), timer };
     this.#idle.add(idle);
   }
 
