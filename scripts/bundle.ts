@@ -186,3 +186,4 @@ notePackages('dist/packages.json', bundles.flatMap(filesIn));
 copyFileSync('src/cli/launcher.sh', 'dist/tocsin');
 chmodSync('dist/tocsin', 0o755);
 copyFileSync('deploy/docker/healthcheck.js', 'dist/healthcheck.js');
+copyFileSync('deploy/docker/save-code-cache.sh', 'dist/save-code-cache.sh');

@@ -35,6 +35,7 @@ COPY --from=program /opt/tocsin /opt/tocsin
 RUN ln -s /opt/tocsin/tocsin /bin/tocsin \
  && ln -s /opt/tocsin/tocsin /bin/alertmanager \
  && install -D -m 644 /opt/tocsin/tocsin.yml /etc/alertmanager/alertmanager.yml \
+ && sh /opt/tocsin/dist/save-code-cache.sh \
  && mkdir -p /alertmanager \
  && chown -R 65534:65534 /etc/alertmanager /alertmanager \
  && chmod -R g+w /alertmanager

@@ -43,7 +43,7 @@ function onlyKept(): string {
 describe('runCompiled', () => {
   it('runs the file and caches its code', () => {
     expect([use(), use()]).toEqual([false, true]);
-    expect(onlyKept()).toMatch(/program\.cjs\.[0-9a-f]+$/);
+    expect(onlyKept()).toContain(`program.cjs.${process.version}`);
   });
 
   it.each([

@@ -1,7 +1,6 @@
 import { accessSync, constants, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
-import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
 // Namespace import: old Node versions lack `crc32`, and must still load this to report their
 // version.
@@ -38,7 +37,8 @@ export interface CompiledFile {
 export function runCompiled(file: string, cacheDir: string): CompiledFile {
   // The build checks that the bundle is ASCII, which V8 stores in one byte per character.
   const source = readFileSync(file, 'latin1');
-  const cachePath = join(cacheDir, `${basename(file)}.${cachedDataVersionTag().toString(16)}`);
+  // Not `cachedDataVersionTag`, which depends on the CPU that built an image. V8 itself rejects a cache for other flags.
+  const cachePath = join(cacheDir, `${basename(file)}.${process.version}-${process.arch}`);
   const cachedData = readCache(cachePath);
   const script = new Script(source, { filename: file, ...(cachedData && { cachedData }) });
   const module = { exports: {} };
