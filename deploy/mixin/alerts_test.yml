@@ -229,6 +229,30 @@ tests:
           - { labels: '{alertname="TocsinHistoryNotWritable", instance="a"}', value: 1 }
           - { labels: '{alertname="TocsinHistoryNotWritable", instance="b"}', value: 1 }
 
+  - name: a locked or foreign data directory raises one alert that names the cause, but not during a rollout
+    interval: 1m
+    input_series:
+      - series: tocsin_storage_directory_unavailable{job="tocsin", instance="a", reason="in_use"}
+        values: 1x60
+      - series: tocsin_storage_directory_unavailable{job="tocsin", instance="a", reason="access_denied"}
+        values: 0x60
+      - series: tocsin_storage_writes_failing{job="tocsin", instance="a", store="disk"}
+        values: 1x60
+      - series: tocsin_storage_writes_failing{job="tocsin", instance="a", store="history"}
+        values: 1x60
+      - series: tocsin_storage_directory_unavailable{job="tocsin", instance="b", reason="access_denied"}
+        values: 1x60
+      - series: tocsin_storage_directory_unavailable{job="tocsin", instance="c", reason="in_use"}
+        values: 0x12 1x2 0x45
+      - series: up{job="tocsin", instance="a"}
+        values: 1x60
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="TocsinDataDirectoryInUse", instance="a"}', value: 1 }
+          - { labels: '{alertname="TocsinDataDirectoryAccessDenied", instance="b"}', value: 1 }
+
   - name: rejected senders alert only if the rejections continue
     interval: 1m
     input_series:

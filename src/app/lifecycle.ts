@@ -18,6 +18,7 @@ import { ChangeQueue } from '../state/change-queue.ts';
 import { Storage } from '../state/storage.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
 import { trackHistoryOutage } from './history-outage.ts';
+import { watchAlertmanagerFiles } from './import-files.ts';
 import { mergeState, repairHistory, restoreState } from './restore-state.ts';
 
 /**
@@ -46,6 +47,7 @@ export async function startApplication(app: Application): Promise<void> {
   trackHistoryOutage(app, restored.numbers);
   repairHistory(app, restored);
   watchClock(app);
+  watchAlertmanagerFiles(app);
   app.get(ChangeQueue).onLoad((opening) => mergeState(app, opening));
   app.get(ChangeQueue).start();
   app.get(Records).start();

@@ -1,10 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import { Clock, nextTurn, type Timer } from '../base/clock.ts';
-import { messageOf } from '../base/errors.ts';
+import { CodedError, messageOf } from '../base/errors.ts';
 import { heapShareBytes } from '../base/heap-shares.ts';
 import { Logger } from '../base/logger.ts';
 import { Scheduler } from '../base/scheduler.ts';
 import type { Change, ProcessRun } from './change.ts';
+import { codeOf, IN_USE } from './directory-access.ts';
 import type { Opening } from './state-store.ts';
 import { Storage } from './storage.ts';
 import { WriteMonitor, type WriteProblem } from './write-monitor.ts';
@@ -20,6 +21,8 @@ const PAGE = 500;
 /** Backoff between attempts while writes fail. */
 const FIRST_RETRY_MS = 1000;
 const MAX_RETRY_MS = 5000;
+/** Retries a lock at every interval, because the groups of its owner do not flush between its exit and the load. */
+const IN_USE_RETRY_MS = INTERVAL_MS / 2;
 const COMPACT_INTERVAL_MS = 30_000;
 /** Queued deletions of one type, of about 300 bytes each. A record whose deletion is dropped expires again after the next startup. */
 const MAX_DELETIONS = Math.min(10_000, heapShareBytes('unsavedDeletions') / 2 / 300);
@@ -209,8 +212,11 @@ export class ChangeQueue {
     try {
       await this.#monitor.write(() => this.#write().then(() => true));
       this.#failures = 0;
-    } catch {
-      const waitMs = Math.min(FIRST_RETRY_MS * 2 ** this.#failures++, MAX_RETRY_MS);
+    } catch (error) {
+      const waitMs =
+        codeOf(error) === IN_USE
+          ? IN_USE_RETRY_MS
+          : Math.min(FIRST_RETRY_MS * 2 ** this.#failures++, MAX_RETRY_MS);
       this.#retryAtMs = this.clock.monotonic() + waitMs;
       if (this.isLoaded) await this.#writeWithoutAlerts();
     }
@@ -234,7 +240,7 @@ export class ChangeQueue {
     try {
       await this.#merge(await this.storage.store.load());
     } catch (error) {
-      throw notLoaded(messageOf(error));
+      throw notLoaded(messageOf(error), codeOf(error));
     }
     this.#isMerging = false;
     // Row IDs in memory are unrelated to those in the store.
@@ -288,8 +294,8 @@ export class ChangeQueue {
   }
 }
 
-function notLoaded(reason = 'read error'): Error {
-  return new Error(`stored state not loaded: ${reason}`);
+function notLoaded(reason = 'read error', code = 'storage-read'): CodedError {
+  return new CodedError(code, `stored state not loaded: ${reason}`);
 }
 
 /**

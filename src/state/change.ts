@@ -117,3 +117,9 @@ export const NOTHING_STORED: StoredState = {
   numbers: new Map(),
   lives: [],
 };
+
+/** Omits the alerts, groups and process runs. */
+export function onlyRecords(stored: StoredState): StoredState {
+  const { silences, notifications, records, numbers } = stored;
+  return { ...NOTHING_STORED, silences, notifications, records, numbers };
+}

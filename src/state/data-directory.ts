@@ -4,7 +4,14 @@ import type { Clock } from '../base/clock.ts';
 import { CodedError, messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { ALERTMANAGER_FILES } from './alertmanager-files.ts';
-import { codeOf, expectWritable, isSetupError, prepareDirectory } from './directory-access.ts';
+import {
+  codeOf,
+  expectWritable,
+  IN_USE,
+  isSetupError,
+  OPEN_FAILED,
+  prepareDirectory,
+} from './directory-access.ts';
 import { type DirectoryLock, lockDirectory, lockFile } from './directory-lock.ts';
 import { hasFileLocks } from './sqlite/connection.ts';
 import { filesOf } from './sqlite/database-files.ts';
@@ -20,7 +27,10 @@ export class DataDirectory {
   readonly #logger: Logger;
   #lock: DirectoryLock | undefined;
   #lockProblem: string;
-  #hasWarned = false;
+  /** The result of the last probe of the file system. */
+  #hasFileLocks = true;
+  /** The error code of the last `acquire`. */
+  #errorCode: string | undefined;
   #respondedAtMs: number;
   #isReadable = false;
 
@@ -42,6 +52,16 @@ export class DataDirectory {
     return this.#isReadable;
   }
 
+  /** Whether the last `acquire` found the lock of another process. */
+  get isInUse(): boolean {
+    return this.#errorCode === IN_USE;
+  }
+
+  /** Whether the last `acquire` found a wrong path, owner or mode. */
+  get isDenied(): boolean {
+    return this.#errorCode === OPEN_FAILED;
+  }
+
   /** No file in the directory may be written without the lock. @throws CodedError */
   expectLocked(): void {
     if (this.#lock === undefined) throw new CodedError('storage-unlocked', this.#lockProblem);
@@ -49,9 +69,34 @@ export class DataDirectory {
 
   /**
    * Reads the state files to their end, and locks the directory that is now at the path.
-   * @throws CodedError `storage-in-use`, `OPEN_FAILED`, or another error if the disk may recover
+   * @throws CodedError `IN_USE`, `OPEN_FAILED`, or another error if the disk fails
    */
   async acquire(): Promise<void> {
+    try {
+      if (this.isInUse) await this.#expectFree();
+      await this.#readAndLock();
+      this.#errorCode = undefined;
+    } catch (error) {
+      this.#errorCode = codeOf(error);
+      throw error;
+    }
+  }
+
+  /** `problem` is what `expectLocked` reports from now on. */
+  release(problem = this.#lockProblem): void {
+    this.#lockProblem = problem;
+    this.#lock?.release();
+    this.#lock = undefined;
+  }
+
+  /** Tests only the lock, so that waiting for another process neither reads its files nor writes to its directory. */
+  async #expectFree(): Promise<void> {
+    const directory = stateDirectory(this.path);
+    await expectWritable([lockFile(directory)]);
+    lockDirectory(directory, { hasFileLocks: this.#hasFileLocks }).release();
+  }
+
+  async #readAndLock(): Promise<void> {
     const own = [...filesOf(stateFile(this.path)), lmdbStateFile(this.path)];
     const imported = Object.values(ALERTMANAGER_FILES).map((name) => join(this.path, name));
     this.#isReadable = false;
@@ -65,13 +110,6 @@ export class DataDirectory {
       throw error;
     }
     if (readError !== undefined) throw readError;
-  }
-
-  /** `problem` is what `expectLocked` reports from now on. */
-  release(problem = this.#lockProblem): void {
-    this.#lockProblem = problem;
-    this.#lock?.release();
-    this.#lock = undefined;
   }
 
   /** Returns an I/O error. A wrong owner is reported by the code that uses the file. */
@@ -96,13 +134,13 @@ export class DataDirectory {
     await expectWritable([lockFile(directory), ...files]);
     // A volume may have been mounted over the locked directory.
     this.release();
-    const fileLocks = { hasFileLocks: hasFileLocks(directory) };
-    this.#lock = lockDirectory(directory, fileLocks);
-    if (fileLocks.hasFileLocks || this.#hasWarned) return;
-    this.#hasWarned = true;
-    this.#logger.warn(
-      'the file system does not support file locks; make sure that no other process uses the data directory',
-      { directory },
-    );
+    const hadFileLocks = this.#hasFileLocks;
+    this.#hasFileLocks = hasFileLocks(directory);
+    if (hadFileLocks && !this.#hasFileLocks)
+      this.#logger.warn(
+        'the file system does not support file locks; make sure that no other process uses the data directory',
+        { directory },
+      );
+    this.#lock = lockDirectory(directory, { hasFileLocks: this.#hasFileLocks });
   }
 }

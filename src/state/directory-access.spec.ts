@@ -49,7 +49,12 @@ describe('a data directory that is not writable', () => {
 });
 
 it.each([
-  ['EACCES', 0, 1000, 'it belongs to user 0, and Tocsin runs as user 1000; run: chown -R 1000 /d'],
+  [
+    'EACCES',
+    0,
+    1000,
+    'it belongs to user 0, and Tocsin runs as user 1000; run: chown -R 1000 /d (in Kubernetes, set fsGroup)',
+  ],
   ['EACCES', 1000, 1000, 'permission denied by its mode; run: chmod u+rwX /d'],
   ['EROFS', 0, 1000, 'its file system is mounted read-only; mount it with write access'],
   ['EIO', 0, 1000, undefined],

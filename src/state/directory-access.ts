@@ -4,10 +4,12 @@ import { dirname, join, resolve } from 'node:path';
 import { CodedError, messageOf } from '../base/errors.ts';
 import { processUser } from '../base/node/runtime.ts';
 
-/** Error code for a disk that cannot be written now. Startup continues, and commits are retried. */
+/** Error code for a disk that is full, read-only or failing. */
 export const WRITE_FAILED = 'storage-write';
-/** Error code for a wrong path, owner or mode, which stops startup. */
+/** Error code for a wrong path, owner or mode. */
 export const OPEN_FAILED = 'storage-open';
+/** Error code for a lock that another process holds. */
+export const IN_USE = 'storage-in-use';
 const SETUP_ERRORS = ['EACCES', 'EPERM', 'EEXIST', 'EISDIR', 'ENOTDIR', 'ELOOP'];
 
 /** Creates the directory if needed, and waits until it responds to a write. @throws CodedError that names the fix */
@@ -64,7 +66,7 @@ export function remedyFor(
   if (owner === undefined || user === undefined) return undefined;
   return owner === user
     ? `permission denied by its mode; run: chmod u+rwX ${path}`
-    : `it belongs to user ${owner}, and Tocsin runs as user ${user}; run: chown -R ${user} ${path}`;
+    : `it belongs to user ${owner}, and Tocsin runs as user ${user}; run: chown -R ${user} ${path} (in Kubernetes, set fsGroup)`;
 }
 
 /** The path or its nearest existing ancestor, which is where creation failed. */

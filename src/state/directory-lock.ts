@@ -4,7 +4,7 @@ import { platform } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { CodedError, messageOf } from '../base/errors.ts';
-import { WRITE_FAILED } from './directory-access.ts';
+import { IN_USE, WRITE_FAILED } from './directory-access.ts';
 import { primaryCodeOf, SQLITE_BUSY } from './sqlite/result-codes.ts';
 
 export interface DirectoryLock {
@@ -14,7 +14,7 @@ export interface DirectoryLock {
 /**
  * Locks a directory until the process exits, however it exits. Takes two locks: a file, which other containers on the
  * volume also see, and the socket that release 0.1 uses.
- * @throws CodedError `storage-in-use`
+ * @throws CodedError `IN_USE`
  */
 export function lockDirectory(
   directory: string,
@@ -69,7 +69,7 @@ function lockBySocket(directory: string): DirectoryLock {
 
 function inUse(directory: string): CodedError {
   return new CodedError(
-    'storage-in-use',
+    IN_USE,
     `another process uses the data directory ${directory}: stop it, or use another --storage.path`,
   );
 }

@@ -1,6 +1,4 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
-import { dirname } from 'node:path';
-import { DatabaseSync } from 'node:sqlite';
 import { CodedError } from '../base/errors.ts';
 import { encodeMeshEntry } from './records/wire/mesh-entry.ts';
 import { encodeMeshSilence } from './records/wire/mesh-silence.ts';
@@ -10,9 +8,9 @@ import type { StoredRecords, StoredState } from './change.ts';
 import { markExported } from './import-alertmanager.ts';
 import { readLegacyStore } from './lmdb/legacy-store.ts';
 import { lmdbStateFile, stateFile } from './state-files.ts';
-import { connectToRead, hasFileLocks } from './sqlite/connection.ts';
+import { openSnapshot } from './sqlite/connection.ts';
 import { loadRecords } from './sqlite/load.ts';
-import { isCorruption, primaryCodeOf, SQLITE_BUSY } from './sqlite/result-codes.ts';
+import { isCorruption } from './sqlite/result-codes.ts';
 import { versionOf } from './sqlite/schema.ts';
 
 export interface ExportOptions {
@@ -30,9 +28,6 @@ export interface Exported {
   readonly log: number;
   readonly hasAccessControl: boolean;
 }
-
-/** How long to wait for a running server's lock. */
-const BUSY_TIMEOUT_MS = 10_000;
 
 /**
  * Writes the silences and the notification log as Alertmanager's files.
@@ -72,20 +67,5 @@ export function readRecords(
     if (!isCorruption(error)) throw error;
     const remedy = 'start the server once to recover the readable data';
     throw new CodedError('storage-damaged', `the state store ${path} is corrupt; ${remedy}`);
-  }
-}
-
-function openSnapshot(path: string): DatabaseSync {
-  const db = new DatabaseSync(path, { timeout: BUSY_TIMEOUT_MS });
-  try {
-    db.exec('BEGIN');
-    versionOf(db);
-    return db;
-  } catch (error) {
-    db.close();
-    if (primaryCodeOf(error) === SQLITE_BUSY && hasFileLocks(dirname(path)))
-      throw new CodedError('storage-in-use', `the state store ${path} is locked; try again`);
-    // The file system is full or read-only, or lacks locks.
-    return connectToRead(path);
   }
 }

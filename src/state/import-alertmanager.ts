@@ -1,10 +1,11 @@
 import { hash } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { ALERTMANAGER_FILES, decodeAlertmanagerFile } from './alertmanager-files.ts';
-import type { StoredState } from './change.ts';
+import type { ProcessRun, StoredState } from './change.ts';
 import { codeOf } from './directory-access.ts';
 import { NOTIFICATION_FORMAT, SILENCE_FORMAT } from './records/alertmanager-formats.ts';
 import type { RecordFormat } from './records/record-kind.ts';
@@ -23,11 +24,17 @@ export interface AlertmanagerImport {
   readonly markers: ReadonlyMap<string, number>;
 }
 
-export interface ImportOptions extends Pick<StoredState, 'numbers' | 'lives'> {
+export interface ImportOptions extends Pick<StoredState, 'numbers'> {
+  readonly lives: readonly Pick<ProcessRun, 'aliveMs'>[];
   /** `--storage.path`. */
   readonly directory: string;
   /** Whether corruption may have destroyed the markers. */
   readonly isSalvaged: boolean;
+}
+
+/** Whether the markers of an import are among the stored numbers. */
+export function hasImported(numbers: StoredState['numbers']): boolean {
+  return numbers.has(IMPORTED);
 }
 
 /**
@@ -40,7 +47,7 @@ export function importAlertmanagerFiles(
 ): AlertmanagerImport {
   const markers = new Map([[IMPORTED, 1]]);
   // Without a checksum, only a record that was written after Tocsin last ran is known to be new.
-  const lastAliveMs = numbers.has(IMPORTED) || isSalvaged ? lives.at(-1)?.aliveMs : undefined;
+  const lastAliveMs = hasImported(numbers) || isSalvaged ? lives.at(-1)?.aliveMs : undefined;
   const report = (err: string): void =>
     logger.error('failed to read an Alertmanager state file completely; leaving it in place', {
       err,
@@ -78,6 +85,33 @@ export function importAlertmanagerFiles(
       notification_log: log.length,
     });
   return { silences, log, markers };
+}
+
+/** Detects changes of Alertmanager's files from the thread pool, so that a hung disk cannot block the event loop. */
+export class AlertmanagerFileWatcher {
+  readonly #paths: readonly string[];
+  #version = '';
+  #isChecking = false;
+
+  constructor(directory: string) {
+    this.#paths = Object.values(ALERTMANAGER_FILES).map((name) => join(directory, name));
+  }
+
+  /** Whether a file differs from the last call. Changed files are then in the page cache. */
+  async hasChanged(): Promise<boolean> {
+    if (this.#isChecking) return false;
+    this.#isChecking = true;
+    let version = '';
+    for (const path of this.#paths) {
+      const found = await stat(path).catch(() => undefined);
+      if (found !== undefined) version += `${found.ino} ${found.ctimeMs} ${found.size}\n`;
+    }
+    const hasChanged = version !== this.#version;
+    if (hasChanged) for (const path of this.#paths) await readFile(path).catch(() => undefined);
+    this.#version = version;
+    this.#isChecking = false;
+    return hasChanged;
+  }
 }
 
 /** Notes that the files in `directory` were exported from its own store, which may have moved on by the next startup. */

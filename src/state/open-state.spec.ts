@@ -129,25 +129,19 @@ describe('stored state', () => {
   });
 });
 
-describe('opening fails', () => {
-  it('if another process uses the directory', async () => {
-    await opened();
-    await expect(openTestState(directory)).rejects.toThrow(
-      'another process uses the data directory',
-    );
-  });
+it.each([
+  ['has stopped', () => open.pop()?.store.close()],
+  ['is running', () => undefined],
+])('opening fails if a later release wrote the store and %s', async (_, then) => {
+  await after([anAlert(1)]);
+  await then();
+  const db = new DatabaseSync(stateFile(directory));
+  db.exec('PRAGMA user_version = 99');
+  db.close();
+  await expect(openTestState(directory)).rejects.toThrow('was written by a later release');
+});
 
-  it('if a later release wrote the store', async () => {
-    await after([anAlert(1)]);
-    await open.pop()?.store.close();
-    const db = new DatabaseSync(stateFile(directory));
-    db.exec('PRAGMA user_version = 99');
-    db.close();
-    await expect(openTestState(directory)).rejects.toThrow('was written by a later release');
-  });
-
-  it('if the directory cannot be created', async () => {
-    writeFileSync(join(directory, 'tocsin'), 'in the way');
-    await expect(openTestState(directory)).rejects.toThrow('cannot write to');
-  });
+it('opens without a load if the directory cannot be created', async () => {
+  writeFileSync(join(directory, 'tocsin'), 'in the way');
+  expect((await opened()).opening.problem).toContain('cannot write to');
 });

@@ -16,6 +16,7 @@ import type { Storage } from './storage.ts';
 import { anAlert, aSilence } from './testing/changes.ts';
 import { takeAll } from './testing/open-test-state.ts';
 import { DataDirectory } from './data-directory.ts';
+import { lockFile } from './directory-lock.ts';
 import { SqliteStore } from './sqlite/sqlite-store.ts';
 
 let directory: string;
@@ -74,10 +75,13 @@ it('omits a state that was read without the lock, unless it has changed since', 
       ...options,
       directory: new DataDirectory(directory, clock, logger),
     });
-    const owner = await opened();
-    await expect(store.load()).rejects.toThrow('another process');
+    // A directory in place of the lock file fails like a volume of another user.
+    const lock = lockFile(dirname(stateFile(directory)));
+    rmSync(lock);
+    mkdirSync(lock);
+    await expect(store.load()).rejects.toThrow('cannot write to');
     const unlocked = takeAll(store.readUnlocked());
-    await owner.store.close();
+    rmSync(lock, { recursive: true });
     await between();
     const loaded = takeAll(await store.load());
     await store.close();
@@ -88,8 +92,26 @@ it('omits a state that was read without the lock, unless it has changed since', 
   expect(await alertCountsAfter(() => write(2))).toEqual([1, 2]);
 });
 
-it('does not start if another process uses the directory', async () => {
-  const { store } = await opened();
-  await expect(opened()).rejects.toThrow('another process uses the data directory');
+it('reads only the records of a directory in use, and loads everything once it is free', async () => {
+  const owner = await opened();
+  await owner.store.commit([
+    [{ kind: 'alive', atMs: 1 }, anAlert(1), { kind: 'silence', record: aSilence('a') }],
+  ]);
+  const registry = new Registry();
+  const metrics = new StorageMetrics(registry);
+  const { store, opening } = await openStorage({ directory, clock, logger, metrics });
+  expect(opening.problem).toContain('another process uses the data directory');
+  expect(takeAll(opening)).toMatchObject({ silences: [aSilence('a')], alerts: [], lives: [] });
+  await expect(store.commit([[]])).rejects.toThrow('is not loaded');
+  await expect(store.load()).rejects.toThrow('another process');
+  expect(await registry.metrics()).toContain('directory_unavailable{reason="in_use"} 1');
+
+  await owner.store.commit([[{ kind: 'silence', record: aSilence('b') }]]);
+  await owner.store.close();
+  expect(takeAll(await store.load())).toMatchObject({
+    silences: [aSilence('a'), aSilence('b')],
+    alerts: [{ id: 1 }],
+  });
+  expect(await registry.metrics()).toContain('directory_unavailable{reason="in_use"} 0');
   await store.close();
 });

@@ -3,7 +3,7 @@ import { type Clock, settlesWithin } from '../base/clock.ts';
 import { messageOf } from '../base/errors.ts';
 import { ReplacedFile } from '../base/node/replaced-file.ts';
 import { DataDirectory } from './data-directory.ts';
-import { codeOf, OPEN_FAILED } from './directory-access.ts';
+import { codeOf } from './directory-access.ts';
 import { SqliteStore, type SqliteStoreOptions } from './sqlite/sqlite-store.ts';
 import { stateDirectory } from './state-files.ts';
 import type { Opening } from './state-store.ts';
@@ -11,8 +11,6 @@ import type { Storage } from './storage.ts';
 
 /** How long startup waits for one disk operation. Generous, because the stored silences may be missing until the load. */
 export const DISK_TIMEOUT_MS = 15_000;
-/** Errors that only an operator can fix. After any other, the disk may recover. */
-const FATAL_ERRORS: readonly unknown[] = [OPEN_FAILED, 'storage-in-use', 'storage-newer'];
 
 export interface OpenStorageOptions extends Omit<SqliteStoreOptions, 'directory'> {
   /** `--storage.path`. */
@@ -28,7 +26,7 @@ export interface DiskStorage extends Storage {
 
 /**
  * Loads the state. If that fails, the server starts with whatever is readable, and `ChangeQueue` retries the load.
- * @throws CodedError if the directory is in use, belongs to another user, or was written by a later release
+ * @throws CodedError if a later release wrote the state
  */
 export async function openStorage(options: OpenStorageOptions): Promise<DiskStorage> {
   const { clock, logger } = options;
@@ -36,16 +34,10 @@ export async function openStorage(options: OpenStorageOptions): Promise<DiskStor
   const store = new SqliteStore({ ...options, directory });
   let opening: Opening;
   try {
-    await expectResponse(store.prepare(), directory, clock);
-    opening = await store.load();
+    opening = await loadOrRead(store, directory, options);
   } catch (error) {
-    if (FATAL_ERRORS.includes(codeOf(error))) {
-      await store.close();
-      throw error;
-    }
-    const problem = messageOf(error);
-    logger.error('failed to load the stored state; retrying in the background', { err: problem });
-    opening = { ...store.readUnlocked(), problem };
+    await store.close();
+    throw error;
   }
   return {
     store,
@@ -64,6 +56,22 @@ export async function openStorage(options: OpenStorageOptions): Promise<DiskStor
       };
     },
   };
+}
+
+async function loadOrRead(
+  store: SqliteStore,
+  directory: DataDirectory,
+  { clock, logger }: OpenStorageOptions,
+): Promise<Opening> {
+  try {
+    await expectResponse(store.prepare(), directory, clock);
+    return await store.load();
+  } catch (error) {
+    if (codeOf(error) === 'storage-newer') throw error;
+    const problem = messageOf(error);
+    logger.error('failed to load the stored state; retrying in the background', { err: problem });
+    return { ...store.readUnlocked(), problem };
+  }
 }
 
 /** Settles like `work`, unless the disk stops responding. */

@@ -1,10 +1,17 @@
 import type { Clock } from '../base/clock.ts';
 import type { Logger } from '../base/logger.ts';
+import { onlyRecords } from './change.ts';
 import { codeOf } from './directory-access.ts';
 import { importLmdb, withLmdb } from './import-lmdb.ts';
 import { connect } from './sqlite/connection.ts';
 import { fileIdOf, hasHotJournal, hasWal, sizeOf } from './sqlite/database-files.ts';
-import { damageOf, type FoundState, NOTHING_FOUND, readStore } from './sqlite/read-store.ts';
+import {
+  damageOf,
+  type FoundState,
+  NOTHING_FOUND,
+  readSnapshot,
+  readStore,
+} from './sqlite/read-store.ts';
 import { isCorruption } from './sqlite/result-codes.ts';
 import { readSalvageable, salvage } from './sqlite/salvage.ts';
 import { lmdbStateFile, stateFile } from './state-files.ts';
@@ -66,6 +73,26 @@ export function readUnrecovered(
   } catch {
     return { ...NOTHING_FOUND, how: 'partial' };
   }
+}
+
+/**
+ * Reads the records of a directory that another process has locked. Its alerts and groups are omitted: that process
+ * still notifies for them, and only it may learn that they have resolved.
+ * @throws CodedError `storage-newer`
+ */
+export function readInUse(
+  storagePath: string,
+  clock: Pick<Clock, 'monotonic'>,
+  logger: RecoveryLogger,
+): FoundState {
+  let found: FoundState | undefined;
+  try {
+    found = readSnapshot(stateFile(storagePath));
+  } catch (error) {
+    if (codeOf(error) === 'storage-newer') throw error;
+  }
+  const { stored, close } = found ?? readUnrecovered(storagePath, clock, logger);
+  return { how: 'partial', stored: onlyRecords(stored), close };
 }
 
 function hasPendingJournal(path: string): boolean {

@@ -48,7 +48,9 @@ function replaceWith(name: string): void {
 it('a deleted directory is created and locked again', async () => {
   rmSync(directory, { recursive: true });
   expect(await reload()).toEqual([]);
-  await expect(openTestState(directory)).rejects.toThrow('another process uses');
+  const second = await openTestState(directory);
+  expect(second.opening.problem).toContain('another process uses');
+  await second.store.close();
 });
 
 it('an older copy of the store is not merged', async () => {

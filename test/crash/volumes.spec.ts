@@ -151,7 +151,9 @@ it.each([
     const volume = faulty(fault);
     const first = await start(volume);
     await silence(first, 'silenced');
-    await expect(start(volume)).rejects.toThrow('another process uses the data directory');
+    const overlapping = await start(volume);
+    expect(overlapping.program.output).toContain('another process uses the data directory');
+    await kill(overlapping);
     await kill(first);
     expect(first.program.output.split('does not support')).toHaveLength(warnings + 1);
 

@@ -136,13 +136,34 @@ spec:
 
         - alert: TocsinStorageNotWritable
           # Not the error counter: a backup can make a commit fail that succeeds moments later.
-          expr: max without (store) (avg_over_time(tocsin_storage_writes_failing{store="disk"}[5m])) > 0.5
+          expr: |
+            max without (store) (avg_over_time(tocsin_storage_writes_failing{store="disk"}[5m])) > 0.5
+              unless ignoring (reason) tocsin_storage_directory_unavailable == 1
           for: 5m
           labels:
             severity: critical
           annotations:
             summary: Tocsin cannot write its state.
             description: '{{ $labels.instance }} keeps new silences and acknowledgements in memory, so a restart may lose them. Notifications continue. Check whether its disk is full, read-only or hung.'
+
+        - alert: TocsinDataDirectoryInUse
+          # Longer than the overlap of a rolling update.
+          expr: tocsin_storage_directory_unavailable{reason="in_use"} == 1
+          for: 5m
+          labels:
+            severity: critical
+          annotations:
+            summary: Another process has locked Tocsin's data directory.
+            description: '{{ $labels.instance }} keeps new silences and acknowledgements in memory, so a restart may lose them. Notifications continue. Stop the other process, or give each replica its own --storage.path.'
+
+        - alert: TocsinDataDirectoryAccessDenied
+          expr: tocsin_storage_directory_unavailable{reason="access_denied"} == 1
+          for: 5m
+          labels:
+            severity: critical
+          annotations:
+            summary: Tocsin has no permission to write to its data directory.
+            description: '{{ $labels.instance }} keeps new silences and acknowledgements in memory, so a restart may lose them. Notifications continue. Give its user the directory with chown, or with fsGroup in Kubernetes. The Status page has the command.'
 
         - alert: TocsinDatabaseAway
           # The metrics exist only with --storage.url.
@@ -168,6 +189,7 @@ spec:
         - alert: TocsinHistoryNotWritable
           expr: |
             max without (store) (avg_over_time(tocsin_storage_writes_failing{store="history"}[5m])) > 0.5
+              unless ignoring (reason) tocsin_storage_directory_unavailable == 1
               or increase(tocsin_history_events_lost_total[30m]) > 0
           for: 10m
           labels:

@@ -250,10 +250,25 @@ export class Engine {
 
   /** Kills the process and starts the next one `downtimeMs` later, optionally on another disk. */
   async crash(downtimeMs = 0, disk = this.#machine.disk): Promise<Engine> {
+    this.kill();
+    await this.clock.advance(downtimeMs);
+    return this.#startNext(disk);
+  }
+
+  /** Starts the next process on the same disk while this one keeps running, as a rolling update does. */
+  overlap(): Promise<Engine> {
+    this.disk.isInUse = true;
+    return this.#startNext(this.disk);
+  }
+
+  kill(): void {
     this.#isDead = true;
     this.#server.kill();
     this.#onDisk.crash();
-    await this.clock.advance(downtimeMs);
+    this.disk.isInUse = false;
+  }
+
+  async #startNext(disk: MemoryDisk): Promise<Engine> {
     const next = new Engine(this.#files, { ...this.#machine, disk });
     for (const [name, atMs] of this.#startedAtMs) next.#startedAtMs.set(name, atMs);
     await next.#begin();

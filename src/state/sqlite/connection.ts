@@ -3,11 +3,15 @@ import { randomUUID } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { pathToFileURL } from 'node:url';
+import { CodedError } from '../../base/errors.ts';
+import { IN_USE } from '../directory-access.ts';
 import { hasWal, removeDatabase } from './database-files.ts';
-import { extendedCodeOf, SQLITE_BUSY } from './result-codes.ts';
+import { extendedCodeOf, primaryCodeOf, SQLITE_BUSY } from './result-codes.ts';
 
 /** How long a write waits for another program's read. Short, because a notification may wait for the write. */
 const BUSY_TIMEOUT_MS = 250;
+/** How long a read waits for the commit of a running server. */
+const SNAPSHOT_TIMEOUT_MS = 10_000;
 const MAX_IDLE_JOURNAL_BYTES = 4 * 1024 * 1024;
 /** SQLite reports ENOLCK as busy, and other lock errors as SQLITE_IOERR_UNLOCK, _RDLOCK, _CHECKRESERVEDLOCK or _LOCK. */
 const LOCK_ERRORS: readonly unknown[] = [SQLITE_BUSY, 2058, 2314, 3594, 3850];
@@ -69,6 +73,21 @@ export function connectToRead(path: string): DatabaseSync {
   } catch (error) {
     db.close();
     throw error;
+  }
+}
+
+/** Begins a read transaction on a database that a server may be writing. That server's commits wait until it ends. */
+export function openSnapshot(path: string): DatabaseSync {
+  const db = new DatabaseSync(path, { timeout: SNAPSHOT_TIMEOUT_MS });
+  try {
+    db.exec('BEGIN; PRAGMA user_version');
+    return db;
+  } catch (error) {
+    db.close();
+    if (primaryCodeOf(error) === SQLITE_BUSY && hasFileLocks(dirname(path)))
+      throw new CodedError(IN_USE, `the state store ${path} is locked; try again`);
+    // The file system is full or read-only, or lacks locks.
+    return connectToRead(path);
   }
 }
 

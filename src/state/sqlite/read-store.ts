@@ -1,9 +1,10 @@
+import type { DatabaseSync } from 'node:sqlite';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import { NOTHING_STORED, type ProcessRun, type StoredState } from '../change.ts';
 import type { Opening } from '../state-store.ts';
-import { connectToRead } from './connection.ts';
+import { connectToRead, openSnapshot } from './connection.ts';
 import { fileIdOf, readToEnd, sizeOf } from './database-files.ts';
-import { lastRunOf, load } from './load.ts';
+import { lastRunOf, load, loadRecords } from './load.ts';
 import { isInvalidContent } from './result-codes.ts';
 import { VERSION, versionOf } from './schema.ts';
 
@@ -31,6 +32,14 @@ export function readStore(path: string): FoundState {
   // A store is renamed into place with its tables, so it is never empty.
   if (sizeOf(path) === 0) throw new CodedError('storage-damaged', 'the file is empty');
   return { fileId, ...readWhole(path) };
+}
+
+/** Reads the records of a store that a server is writing; undefined if it is missing. @throws like `readStore` */
+export function readSnapshot(path: string): FoundState | undefined {
+  if (fileIdOf(path) === undefined) return undefined;
+  using db = openSnapshot(path);
+  expectKnownVersion(db, path);
+  return { ...NOTHING_FOUND, stored: { ...NOTHING_STORED, ...loadRecords(db) } };
 }
 
 /** What is corrupt; undefined if nothing is. @throws the error of the file system */
@@ -65,11 +74,7 @@ function readWhole(path: string): FoundState {
   try {
     // Applies all the checks of the writer's connection.
     db.exec('PRAGMA writable_schema = RESET');
-    if (versionOf(db) > VERSION)
-      throw new CodedError(
-        'storage-newer',
-        `the state store ${path} was written by a later release: upgrade, or use another --storage.path`,
-      );
+    expectKnownVersion(db, path);
     const stored = load(db);
     return {
       how: stored.lives.at(-1)?.isClosed === true ? 'clean' : 'unclean',
@@ -80,6 +85,14 @@ function readWhole(path: string): FoundState {
     close();
     throw error;
   }
+}
+
+function expectKnownVersion(db: DatabaseSync, path: string): void {
+  if (versionOf(db) > VERSION)
+    throw new CodedError(
+      'storage-newer',
+      `the state store ${path} was written by a later release: upgrade, or use another --storage.path`,
+    );
 }
 
 function* closingAfter<T>(rows: Iterable<T>, close: () => void): Generator<T> {

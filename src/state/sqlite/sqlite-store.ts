@@ -12,7 +12,7 @@ import {
 } from '../change.ts';
 import type { DataDirectory } from '../data-directory.ts';
 import { WRITE_FAILED } from '../directory-access.ts';
-import { needsRecovery, readUnrecovered } from '../recover.ts';
+import { needsRecovery, readInUse, readUnrecovered } from '../recover.ts';
 import { stateFile } from '../state-files.ts';
 import type { Opening, StateStore } from '../state-store.ts';
 import type { StorageMetrics } from '../storage.metrics.ts';
@@ -59,6 +59,7 @@ export class SqliteStore implements StateStore {
   constructor(options: SqliteStoreOptions) {
     const { directory, logger } = options;
     this.#options = options;
+    options.metrics.watchDirectory(directory);
     this.#path = stateFile(directory.path);
     this.#openedAtMs = options.clock.now();
     this.#worker = new WorkerClient({
@@ -105,7 +106,8 @@ export class SqliteStore implements StateStore {
   readUnlocked(): Opening {
     const { directory, clock, logger } = this.#options;
     if (!directory.isReadable) return this.#openingOf({ ...NOTHING_FOUND, how: 'partial' });
-    return this.#openingOf(readUnrecovered(directory.path, clock, logger));
+    const read = directory.isInUse ? readInUse : readUnrecovered;
+    return this.#openingOf(read(directory.path, clock, logger));
   }
 
   async commit(pages: Iterable<readonly Change[]>): Promise<void> {

@@ -1,4 +1,6 @@
 import type { Clock } from '../../base/clock.ts';
+import { CodedError } from '../../base/errors.ts';
+import { IN_USE } from '../directory-access.ts';
 import { type EncodedRecord, recordKey } from '../records/encoded-record.ts';
 import type { SilenceRecord } from '../records/records.ts';
 import { logRecordKey } from '../records/wire/mesh-entry.ts';
@@ -7,6 +9,7 @@ import {
   type FoundAlert,
   type GroupRow,
   NOTHING_STORED,
+  onlyRecords,
   type ProcessRun,
   type PartRow,
   type StoredState,
@@ -19,6 +22,8 @@ export class MemoryDisk {
   /** The small files next to the database, by name. */
   readonly files = new Map<string, string>();
   readonly faults = new StorageFaults();
+  /** Whether a starting process finds the lock of a running one. */
+  isInUse = false;
   readonly #silences = new Map<string, SilenceRecord>();
   readonly #notifications = new Map<string, StoredState['notifications'][number]>();
   readonly #records = new Map<string, EncodedRecord>();
@@ -45,6 +50,7 @@ export class MemoryDisk {
   /** What a starting process finds. A slow or hung disk still serves reads from its cache. */
   open(): Opening {
     const { stored, faults } = this;
+    if (this.isInUse) return { how: 'partial', problem: 'in use', take: () => onlyRecords(stored) };
     const problem = faults.current?.kind;
     if (problem === 'unreadable') return { how: 'partial', problem, take: () => NOTHING_STORED };
     if (problem === 'unmounted') return { how: 'new', problem, take: () => NOTHING_STORED };
@@ -176,6 +182,7 @@ export abstract class MemoryDiskStore implements StateStore {
 
   load(): Promise<Opening> {
     const disk = this.#disk;
+    if (disk.isInUse) return Promise.reject(new CodedError(IN_USE, 'in use'));
     // Taking the lock is a write.
     return disk.faults.run('write', this.#clock, () => {
       this.#isLoaded = true;
