@@ -1,10 +1,11 @@
 import { formatEndpoint } from '../../base/endpoint.ts';
 import { createServer, type RequestListener, type Server as HttpServer } from 'node:http';
-import type { Server, Socket } from 'node:net';
+import { isIPv6, type Server, type Socket } from 'node:net';
 import type { Clock } from '../../base/clock.ts';
 import { HOUR_MS } from '../../base/duration.ts';
 import { CodedError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
+import { isUnspecified } from '../../cluster/gossip/transport/advertise.ts';
 import { acceptLenientRequests } from './lenient-requests.ts';
 import type { TlsSettings } from './secure-server.ts';
 
@@ -34,7 +35,7 @@ const HTTP = {
 /** `SD_LISTEN_FDS_START` in systemd's socket activation protocol. */
 const FIRST_DESCRIPTOR = 3;
 
-/** An address to listen on; an empty host means every interface, port 0 any free port. */
+/** An address to listen on; a wildcard host means every interface, port 0 any free port. */
 export interface ListenAddress {
   readonly host: string;
   readonly port: number;
@@ -44,6 +45,8 @@ export interface ListenAddress {
 
 /** An address, or a socket that is already open. */
 export type ListenTarget = ListenAddress | { readonly fd: number };
+
+type NetListenOptions = { fd: number } | { port: number; host?: string };
 
 export type Listener = Server & Pick<HttpServer, 'closeAllConnections'>;
 
@@ -82,7 +85,7 @@ export async function listenOn(
       Object.assign(server, { httpAllowHalfOpen: true });
       // The connections of `acceptLenientRequests` are not sockets.
       server.on('connection', (socket: Partial<Socket>) => socket.setKeepAlive?.(TCP_KEEPALIVE));
-      await listen(server, target);
+      await listen(server, listenOptions(target, targets));
       servers.push(server);
       const address = formatAddress(server.address());
       logger.info('Listening on', { address });
@@ -128,21 +131,28 @@ export async function closeServers(
   timer.cancel();
 }
 
-/** Without a host, Node listens on all interfaces, including IPv6 if available. */
-function listen(server: Server, target: ListenTarget): Promise<void> {
+function listen(server: Server, options: NetListenOptions): Promise<void> {
   return new Promise((resolve, reject) => {
     server.once('error', reject);
-    server.listen(listenOptions(target), BACKLOG, () => {
+    server.listen(options, BACKLOG, () => {
       server.off('error', reject);
       resolve();
     });
   });
 }
 
-function listenOptions(target: ListenTarget): { fd: number } | { port: number; host?: string } {
+/**
+ * As in Go, `0.0.0.0`, `::` and an empty host all mean both address families. Node listens on both if it gets no host,
+ * and falls back to IPv4. `0.0.0.0` stays IPv4 only if another target is an IPv6 address with its port, which could
+ * not be bound otherwise.
+ */
+function listenOptions(target: ListenTarget, targets: readonly ListenTarget[]): NetListenOptions {
   if ('fd' in target) return { fd: target.fd };
   const { host, port } = target;
-  return host === '' ? { port } : { port, host };
+  const isIPv4Only =
+    host === '0.0.0.0' &&
+    targets.some((other) => 'host' in other && other.port === port && isIPv6(other.host));
+  return isUnspecified(host) && !isIPv4Only ? { port } : { port, host };
 }
 
 function formatAddress(address: ReturnType<Server['address']>): string {

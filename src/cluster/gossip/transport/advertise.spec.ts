@@ -48,9 +48,12 @@ describe('the advertised address', () => {
     expect(advertised('', cidrs)).toBe(`${host} 9094`);
   });
 
-  it('is not IPv6 when listening on IPv4 only', () => {
-    expect(() => advertised('0.0.0.0', ['fd00::1/64'])).toThrow(/no private IP/);
+  it('is IPv6 for 0.0.0.0 only if no IPv4 address is allowed', () => {
+    expect(advertised('0.0.0.0', ['fd00::1/64'])).toBe('fd00::1 9094');
     expect(advertised('0.0.0.0', ['fd00::1/64', '10.0.0.1/8'])).toBe('10.0.0.1 9094');
+    const cidrs = ['fd00::1/64', '8.8.8.8/24'];
+    expect(advertised('0.0.0.0', cidrs)).toBe('fd00::1 9094');
+    expect(advertised('0.0.0.0', cidrs, { allowPublic: true })).toBe('8.8.8.8 9094');
   });
 
   it('is public only if that is allowed and there is no private one', () => {

@@ -78,14 +78,16 @@ export function advertisedEndpoint(
   if (advertise !== undefined) return { ...advertise, host: canonicalAddress(advertise.host) };
   const { host, port } = bound;
   if (!isUnspecified(host)) return { host: canonicalAddress(host), port };
-  // An IPv4-only socket is unreachable at an IPv6 address.
-  const all = machine().filter(({ address }) => host !== '0.0.0.0' || isIP(address) === 4);
-  const found = all.filter(({ address }) => isPrivate(address)).sort(byKindAndSize)[0];
-  if (found !== undefined) return { host: canonicalAddress(found.address), port };
-  const publicAddress = all.filter(({ address }) => isPublic(address)).sort(byKindAndSize)[0];
-  if (publicAddress !== undefined && allowPublic)
-    return { host: canonicalAddress(publicAddress.address), port };
-  throw new CodedError('gossip-advertise', notFound(publicAddress));
+  const all = machine().toSorted(byKindAndSize);
+  const privates = all.filter(({ address }) => isPrivate(address));
+  const publics = all.filter(({ address }) => isPublic(address));
+  const allowed = allowPublic ? [...privates, ...publics] : privates;
+  // `0.0.0.0` prefers even a public IPv4 address: up to 0.8.0, peers with that listen address cannot use IPv6.
+  const preferred =
+    host === '0.0.0.0' ? allowed.find(({ address }) => isIP(address) === 4) : undefined;
+  const found = preferred ?? allowed[0];
+  if (found === undefined) throw new CodedError('gossip-advertise', notFound(publics[0]));
+  return { host: canonicalAddress(found.address), port };
 }
 
 function notFound(publicAddress: MachineAddress | undefined): string {

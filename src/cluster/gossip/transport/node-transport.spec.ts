@@ -85,17 +85,19 @@ describe('packets', () => {
     expect(a.observer.bytes).toEqual({ inbound: 1, outbound: 2 });
   });
 
-  it.each(['::', '', '0.0.0.0'])('keep their IPv4 address when listening on "%s"', async (host) => {
-    const everywhere = await member({ host, port: 0 });
-    const { port } = everywhere.transport.bound;
-    expect(port).toBeGreaterThan(0);
-    const one = await member();
-    one.transport.send({ host: '127.0.0.1', port }, Uint8Array.of(1));
-    await inbound(everywhere);
-    expect(everywhere.packets[0]?.from).toEqual(one.transport.bound);
-    everywhere.transport.send(one.transport.bound, Uint8Array.of(2));
-    await inbound(one);
-    expect(one.packets[0]?.from).toEqual({ host: '127.0.0.1', port });
+  describe.each(['::', '', '0.0.0.0'])('with the listen address "%s"', (wildcard) => {
+    it.each(['127.0.0.1', '::1'])('travel over %s, as do streams', async (host) => {
+      const everywhere = await member({ host: wildcard, port: 0 });
+      const address = { host, port: everywhere.transport.bound.port };
+      const one = await member({ host, port: 0 });
+      expect(await one.transport.request(address, ping, 10_000)).toEqual(ack);
+      one.transport.send(address, Uint8Array.of(1));
+      await inbound(everywhere);
+      expect(everywhere.packets[0]?.from).toEqual(one.transport.bound);
+      everywhere.transport.send(one.transport.bound, Uint8Array.of(2));
+      await inbound(one);
+      expect(one.packets[0]?.from).toEqual(address);
+    });
   });
 
   it('larger than an Ethernet frame arrive intact', async () => {

@@ -1,11 +1,10 @@
 import { type Endpoint, formatEndpoint } from '../../../base/endpoint.ts';
-import type { Socket as DatagramSocket } from 'node:dgram';
-import { connect, isIP, isIPv6, type Server } from 'node:net';
+import { connect, isIP, type Server } from 'node:net';
 import type { Clock } from '../../../base/clock.ts';
 import { CodedError, messageOf } from '../../../base/errors.ts';
 import { wireError } from '../wire/wire-error.ts';
 import type { StreamMessage } from '../wire/messages.ts';
-import { bindSockets, type BoundSockets } from './bind.ts';
+import { bindSockets, type BoundSockets, socketTypeOf } from './bind.ts';
 import { asIPv6, endpointOf } from './endpoints.ts';
 import type { TransportObserver } from './observer.ts';
 import { StreamAcceptor } from './stream-acceptor.ts';
@@ -14,7 +13,7 @@ import { transportError } from './transport-error.ts';
 import type { Transport, TransportHandler } from './transport.ts';
 
 export interface NodeTransportOptions {
-  /** Listen address for UDP and TCP. Port 0 picks a free port, and an empty host means all addresses. */
+  /** Listen address for UDP and TCP. Port 0 picks a free port, and a wildcard host means all addresses. */
   readonly listen: Endpoint;
   readonly label: string;
   /** Whether stream messages are compressed. */
@@ -38,12 +37,11 @@ export async function openNodeTransport(
 
 class NodeTransport implements Transport {
   readonly bound: Endpoint;
-  readonly #datagrams: DatagramSocket;
+  readonly #datagrams: BoundSockets['datagrams'];
   readonly #server: Server;
   readonly #observer: TransportObserver;
   readonly #acceptor: StreamAcceptor;
   readonly #requester: StreamRequester;
-  readonly #isIPv6: boolean;
   #handler: TransportHandler | undefined;
   #isClosed = false;
 
@@ -56,11 +54,12 @@ class NodeTransport implements Transport {
     this.#datagrams = datagrams;
     this.#server = server;
     this.#observer = observer;
-    this.#isIPv6 = isIPv6(bound.host);
     this.#acceptor = new StreamAcceptor(options, { clock, observer });
     this.#requester = new StreamRequester(options, clock);
-    datagrams.on('message', (bytes, { address, port }) => this.#packet(bytes, address, port));
-    datagrams.on('error', (error) => this.#onFailure('inbound', 'packet', '', socketError(error)));
+    for (const socket of datagrams.values()) {
+      socket.on('message', (bytes, { address, port }) => this.#packet(bytes, address, port));
+      socket.on('error', (error) => this.#onFailure('inbound', 'packet', '', socketError(error)));
+    }
     server.on('connection', (socket) => {
       this.#acceptor.accept(socket, endpointOf(socket.remoteAddress, socket.remotePort));
     });
@@ -76,10 +75,12 @@ class NodeTransport implements Transport {
     if (this.#isClosed) return;
     const failed = (error: unknown): void =>
       this.#onFailure('outbound', 'packet', formatEndpoint(to), socketError(error));
-    const host = this.#isIPv6 ? asIPv6(to.host) : to.host;
     try {
       checkAddress(to);
-      this.#datagrams.send(bytes, to.port, host, (error) => {
+      const type = this.#datagrams.has('udp4') ? socketTypeOf(to.host) : 'udp6';
+      const socket = this.#datagrams.get(type);
+      if (socket === undefined) throw new Error('not listening on an IPv6 address');
+      socket.send(bytes, to.port, type === 'udp6' ? asIPv6(to.host) : to.host, (error) => {
         if (error) failed(error);
         else this.#observer.packet('outbound', bytes.length);
       });
@@ -107,9 +108,10 @@ class NodeTransport implements Transport {
     this.#handler = undefined;
     this.#acceptor.close();
     this.#requester.close();
-    const server = new Promise<void>((resolve) => this.#server.close(() => resolve()));
-    const datagrams = new Promise<void>((resolve) => this.#datagrams.close(() => resolve()));
-    await Promise.all([server, datagrams]);
+    const sockets = [this.#server, ...this.#datagrams.values()];
+    await Promise.all(
+      sockets.map((socket) => new Promise<void>((resolve) => socket.close(() => resolve()))),
+    );
   }
 
   #packet(bytes: Uint8Array, address: string, port: number): void {
