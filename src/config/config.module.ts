@@ -27,6 +27,7 @@ import { TracingModule } from '../telemetry/tracing/tracing.module.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
 import { ActiveConfig } from './active-config.ts';
 import { ClusterReloadStatus } from './cluster-reload-status.ts';
+import { ConfigDrift } from './config-drift.ts';
 import { ConfigMetrics } from './config.metrics.ts';
 import { ConfigReloader, ReloadableFeatures } from './reloader.ts';
 
@@ -70,6 +71,7 @@ const RELOADABLE = [
     ActiveConfig,
     provide(ReloadableFeatures, RELOADABLE, (...all) => ({ all })),
     ClusterReloadStatus,
+    ConfigDrift,
     ConfigMetrics,
     ConfigReloader,
   ],
