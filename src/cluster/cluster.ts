@@ -88,6 +88,7 @@ export class Cluster {
   readonly #settling: Settling;
   readonly #pauses: PauseDetector;
   readonly #stalls: StallDetector;
+  #connector: PeerConnector | undefined;
   #isStarted = false;
   readonly #leaving = new AbortController();
   #closed = false;
@@ -178,7 +179,7 @@ export class Cluster {
     every('heartbeat', HEARTBEAT_INTERVAL_MS, () => this.#pauses.heartbeat());
     this.#stalls.check();
     every('stall check', STALL_CHECK_INTERVAL_MS, () => this.#stalls.check());
-    const connector = new PeerConnector({
+    this.#connector = new PeerConnector({
       ...this.#options,
       ...this.#deps,
       self: this.#options.endpoint,
@@ -187,7 +188,7 @@ export class Cluster {
       every,
       leaving: this.#leaving.signal,
     });
-    const joined = connector.start().then(() => {
+    const joined = this.#connector.start().then(() => {
       if (!this.#leaving.signal.aborted) this.#settling.start();
     });
     this.catchUp.start(joined.then(() => this.#membership.discovered));
@@ -257,7 +258,9 @@ export class Cluster {
   /** Runs a push/pull with every other member. */
   #pushPullWithAll(): Promise<unknown> {
     const others = this.#membership.members().filter(({ name }) => name !== this.#options.name);
-    return this.#membership.join(others.map(({ endpoint }) => endpoint));
+    return this.#membership.join(
+      others.map(({ name, endpoint }) => ({ ...endpoint, names: [name] })),
+    );
   }
 
   /** The latest notification log entries are what keeps another replica from sending duplicates. */
@@ -285,6 +288,7 @@ export class Cluster {
       }),
       message: (data, from) => this.#exchange.receiveUpdate(data, from),
       linkBatch: (data) => this.link.receive(data),
+      hasAlias: (name) => this.#connector?.hasAlias(name) ?? false,
       localState: () => this.slices.run(this.#exchange.fullState()),
       mergeState: (state) => this.slices.run(this.#merge(state)),
       sentBroadcasts: (count, bytes) => this.#deps.metrics.sent('update', count, bytes),

@@ -25,6 +25,13 @@ describe('FailedPeers', () => {
     expect([failed.list().length, failed.unreachableSinceMs]).toEqual([0, Infinity]);
   });
 
+  it('keeps the names of a member and its successor at one address', () => {
+    const failed = new FailedPeers();
+    failed.add({ ...member, name: 'successor' }, 100, false);
+    failed.add(member, 200, false);
+    expect(failed.list().map(({ names }) => names)).toEqual([['successor', 'b']]);
+  });
+
   it('counts an address that never responded as unreachable only while it is configured', () => {
     const failed = new FailedPeers();
     failed.addConfigured(endpoint, 100);

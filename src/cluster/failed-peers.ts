@@ -4,8 +4,11 @@ import { type ClusterMember } from './membership.ts';
 /** An address where a member is expected but missing. */
 export interface FailedPeer {
   readonly endpoint: Endpoint;
-  /** Last member at this address; undefined if there never was one. */
-  readonly name: string | undefined;
+  /**
+   * Members that were lost at this address; empty if there never was one. A member and its successor can be declared
+   * dead in either order, so both are kept.
+   */
+  readonly names: readonly string[];
   /** Monotonic time since which it is missing. */
   readonly sinceMs: number;
   /** Whether it is known to have stopped, so that it cannot be on the other side of a partition. */
@@ -37,25 +40,32 @@ export class FailedPeers {
   addConfigured(endpoint: Endpoint, nowMs: number): void {
     const address = formatEndpoint(endpoint);
     if (!this.#peers.has(address))
-      this.#peers.set(address, { endpoint, name: undefined, sinceMs: nowMs, hasLeft: false });
+      this.#peers.set(address, { endpoint, names: [], sinceMs: nowMs, hasLeft: false });
   }
 
   /** During a rollout, DNS may still list a member that left before this one started. */
   updateConfigured(endpoints: readonly Endpoint[]): void {
     const configured = new Set(endpoints.map(formatEndpoint));
     for (const [address, peer] of this.#peers)
-      if (peer.name === undefined)
+      if (peer.names.length === 0)
         this.#peers.set(address, { ...peer, hasLeft: !configured.has(address) });
   }
 
   add({ name, endpoint }: ClusterMember, nowMs: number, hasLeft: boolean): void {
-    this.#peers.set(formatEndpoint(endpoint), { endpoint, name, sinceMs: nowMs, hasLeft });
+    const address = formatEndpoint(endpoint);
+    const names = [...(this.#peers.get(address)?.names ?? []), name];
+    this.#peers.set(address, { endpoint, names, sinceMs: nowMs, hasLeft });
   }
 
   /** Also removes the previous address of a member that has returned at another one. */
   remove({ name, endpoint }: ClusterMember): void {
     this.#peers.delete(formatEndpoint(endpoint));
-    for (const [address, peer] of this.#peers) if (peer.name === name) this.#peers.delete(address);
+    for (const [address, peer] of this.#peers) {
+      if (!peer.names.includes(name)) continue;
+      const names = peer.names.filter((each) => each !== name);
+      if (names.length === 0) this.#peers.delete(address);
+      else this.#peers.set(address, { ...peer, names });
+    }
   }
 
   /** Removes and returns the peers that have been missing for `timeoutMs`. */

@@ -46,9 +46,12 @@ export function memberEvents(options: MemberEventsOptions): MemberEvents {
       metrics.member('update');
       onChange();
     },
-    pinged: ({ name }, roundTripMs) => {
+    pinged: (member, roundTripMs) => {
       // A late response must not recreate the series of a member that has left.
-      if (isMember(name)) metrics.pinged(name, roundTripMs / 1000);
+      if (!isMember(member.name)) return;
+      metrics.pinged(member.name, roundTripMs / 1000);
+      // A replica that restarts quickly under a new name joins before its predecessor is declared dead.
+      failed.remove(member);
     },
     aliveReceived: (name) => {
       // Packets can contain arbitrary names, which must not become label values.

@@ -7,13 +7,22 @@ export interface ClusterMember {
   readonly meta: Uint8Array;
 }
 
+/** An address to exchange the full state with. */
+export interface JoinTarget extends Endpoint {
+  /**
+   * Names of which the process at the address must acknowledge one before any state is sent, because another
+   * installation may have the address by now. Absent for a configured peer, which may have any name.
+   */
+  readonly names?: readonly string[];
+}
+
 /** Member list and message transport: `Memberlist` with gossip, `Replicas` with a shared database. */
 export interface Membership {
   /** Resolves once the other members are known. Absent if `join` finds them. */
   readonly discovered?: Promise<void>;
   start(scheduler: Scheduler): void;
   join(
-    endpoints: readonly Endpoint[],
+    targets: readonly JoinTarget[],
   ): Promise<{ readonly joined: number; readonly errors: readonly Error[] }>;
   /** Alive and suspect members, including this one. */
   members(): readonly ClusterMember[];
@@ -38,6 +47,8 @@ export interface ClusterDelegate {
   message(data: Uint8Array, from?: Endpoint): void;
   /** Handles a peer link batch and returns the receipt. */
   linkBatch(data: Uint8Array): Uint8Array;
+  /** Whether this replica acknowledges a stream ping for `name`, which is not its member name. */
+  hasAlias(name: string): boolean;
   localState(join: boolean): Promise<Uint8Array>;
   mergeState(state: Uint8Array, join: boolean): Promise<void>;
   joined(member: ClusterMember): void;

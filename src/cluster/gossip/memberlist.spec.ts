@@ -62,6 +62,9 @@ class RecordingDelegate implements MemberlistDelegate {
   pinged(): void {
     this.pings += 1;
   }
+  hasAlias(): boolean {
+    return false;
+  }
   linkBatch(data: Uint8Array): Uint8Array {
     return data;
   }

@@ -5,7 +5,9 @@ import type { Logger } from '../../base/logger.ts';
 import type { Random } from '../../base/random.ts';
 import { wasPaused } from '../pause-detector.ts';
 import { isBatch } from '../link/batch.ts';
+import type { JoinTarget } from '../membership.ts';
 import type { SwimEffect, SwimInput } from './swim/effects.ts';
+import { verifyIdentity } from './identity.ts';
 import type { Member } from './swim/member.ts';
 import {
   ALERTMANAGER_DEFAULTS,
@@ -18,6 +20,7 @@ import type { Transport } from './transport/transport.ts';
 import type { Ping, PushPull, StreamMessage } from './wire/messages.ts';
 import { MESSAGE_TYPE } from './wire/message-types.ts';
 import { decodePacket, encodePacket } from './wire/packet.ts';
+import { encodeRecipient, isForAnotherMember, RECIPIENT_BYTES } from './wire/recipient.ts';
 
 const MAX_CONCURRENT_JOINS = 8;
 const EMPTY = new Uint8Array();
@@ -31,6 +34,8 @@ export interface MemberlistDelegate {
   message(data: Uint8Array, from?: Endpoint): void;
   /** Handles a peer link batch and returns the receipt. */
   linkBatch(data: Uint8Array): Uint8Array;
+  /** Whether to acknowledge a stream ping for `name`, which is not this member's name. */
+  hasAlias(name: string): boolean;
   /** Application state for a push/pull; may be empty. */
   localState(join: boolean): Promise<Uint8Array>;
   /** Another member's application state; never empty. */
@@ -81,7 +86,8 @@ export class Memberlist {
     const bindPort = deps.transport.bound.port;
     this.#options = { ...ALERTMANAGER_DEFAULTS, ...options, bindPort };
     this.#deps = deps;
-    this.#swim = new Swim(this.#options, deps.random);
+    const packetSize = this.#options.packetSize - RECIPIENT_BYTES;
+    this.#swim = new Swim({ ...this.#options, packetSize }, deps.random);
   }
 
   /** Starts as a cluster of one, until `join` succeeds or another member joins. */
@@ -93,11 +99,11 @@ export class Memberlist {
     this.#step({ kind: 'start' });
   }
 
-  /** Exchanges the full state with each endpoint; never rejects. */
-  async join(endpoints: readonly Endpoint[]): Promise<JoinResult> {
+  /** Exchanges the full state with each target; never rejects. */
+  async join(targets: readonly JoinTarget[]): Promise<JoinResult> {
     const errors: Error[] = [];
     let joined = 0;
-    const pending = [...endpoints];
+    const pending = [...targets];
     const work = async (): Promise<void> => {
       for (let to = pending.shift(); to !== undefined; to = pending.shift()) {
         try {
@@ -220,6 +226,7 @@ export class Memberlist {
   #receive(bytes: Uint8Array, from: Endpoint): void {
     try {
       const messages = decodePacket(bytes, { label: this.#options.label });
+      if (isForAnotherMember(messages, this.#options.name)) return;
       this.#step({ kind: 'packet', messages, from });
       for (const message of messages)
         if (message.kind === 'alive') this.#aliveReceived(message.node);
@@ -232,7 +239,7 @@ export class Memberlist {
   async #handleRequest(message: StreamMessage): Promise<StreamMessage | undefined> {
     switch (message.kind) {
       case 'ping':
-        if (message.node !== '' && message.node !== this.#options.name) return undefined;
+        if (!this.#isNamed(message.node)) return undefined;
         return { kind: 'ack', seqNo: message.seqNo, payload: EMPTY };
       case 'push/pull': {
         const { clock, logger } = this.#deps;
@@ -249,6 +256,11 @@ export class Memberlist {
     }
   }
 
+  #isNamed(name: string): boolean {
+    if (name === '' || name === this.#options.name) return true;
+    return this.#callDelegate((delegate) => delegate.hasAlias(name)) === true;
+  }
+
   #handleUserMessage(data: Uint8Array): StreamMessage | undefined {
     if (!isBatch(data)) {
       this.#callDelegate((delegate) => delegate.message(data));
@@ -258,9 +270,11 @@ export class Memberlist {
     return receipt === undefined ? undefined : { kind: 'user', data: receipt };
   }
 
-  async #exchangeState(to: Endpoint, join: boolean): Promise<void> {
+  async #exchangeState({ names, ...to }: JoinTarget, join: boolean): Promise<void> {
     const { transport } = this.#deps;
     const { streamTimeoutMs } = this.#options;
+    if (names !== undefined)
+      await verifyIdentity(transport, { to, names, timeoutMs: streamTimeoutMs });
     const response = await transport.request(to, await this.#localState(join), streamTimeoutMs);
     if (response?.kind === 'error') throw new CodedError('gossip-remote', response.error);
     if (response?.kind !== 'push/pull')
@@ -286,7 +300,7 @@ export class Memberlist {
   #perform(effect: SwimEffect): void {
     switch (effect.kind) {
       case 'send':
-        this.#send(effect.to, effect.parts, effect.crc);
+        this.#send(effect);
         break;
       case 'stream ping':
         void this.#streamPing(effect.to, effect.ping, effect.timeoutMs);
@@ -324,7 +338,7 @@ export class Memberlist {
     }
   }
 
-  #send(to: Endpoint, parts: readonly Uint8Array[], crc: boolean): void {
+  #send({ to, recipient, parts, crc }: Extract<SwimEffect, { kind: 'send' }>): void {
     const { label, compress } = this.#options;
     const broadcasts = parts.filter(([type]) => type === MESSAGE_TYPE.user);
     if (broadcasts.length > 0) {
@@ -332,7 +346,8 @@ export class Memberlist {
       const bytes = broadcasts.reduce((sum, { length }) => sum + length - 1, 0);
       this.#callDelegate((delegate) => delegate.sentBroadcasts(broadcasts.length, bytes));
     }
-    for (const packet of encodePacket(parts, { label, compress, crc }))
+    const addressed = recipient === undefined ? parts : [encodeRecipient(recipient), ...parts];
+    for (const packet of encodePacket(addressed, { label, compress, crc }))
       this.#deps.transport.send(to, packet);
   }
 
@@ -355,7 +370,7 @@ export class Memberlist {
 
   async #pushPull({ name, endpoint }: Member): Promise<void> {
     try {
-      await this.#exchangeState(endpoint, false);
+      await this.#exchangeState({ ...endpoint, names: [name] }, false);
     } catch (error) {
       this.#deps.logger.warn('push/pull failed', {
         member: name,

@@ -6,6 +6,7 @@ import type { Logger } from '../../base/logger.ts';
 import type { ClusterMetrics } from '../cluster.metrics.ts';
 import type { FailedPeers } from '../failed-peers.ts';
 import { type Membership } from '../membership.ts';
+import { sameEndpoint } from './swim/validation.ts';
 import { type HostPort, type ResolvedPeers, resolvePeers } from './peer-addresses.ts';
 
 /** Interval between DNS lookups of the configured peers. */
@@ -41,8 +42,10 @@ export interface PeerConnectorOptions extends ReconnectOptions {
 export class PeerConnector {
   readonly #options: PeerConnectorOptions;
   readonly #self: string;
-  /** Addresses that failed in the last refresh, so that a persistent failure is only warned about once. */
+  /** Addresses that failed in the last refresh. A persistent failure is only warned about once. */
   #failing: ReadonlySet<string> = new Set();
+  /** Addresses of the configured peers at the last lookup, without this member's. */
+  #configured: readonly Endpoint[] = [];
 
   constructor(options: PeerConnectorOptions) {
     this.#options = options;
@@ -67,6 +70,11 @@ export class PeerConnector {
     this.#startTasks(unresolved.length > 0);
   }
 
+  /** Whether `name` stands for a peer that this replica is configured with. */
+  hasAlias(name: string): boolean {
+    return this.#configured.some((endpoint) => aliasOf(endpoint) === name);
+  }
+
   #startTasks(hasUnresolved: boolean): void {
     const { every, clock, resolveTimeoutMs, reconnectIntervalMs } = this.#options;
     every('reconnect', reconnectIntervalMs, () => this.#reconnect());
@@ -80,11 +88,23 @@ export class PeerConnector {
     });
   }
 
+  /**
+   * Joins any process at an address that is still configured. At other addresses, it joins only the member that was
+   * lost, or a replica that is configured with the same unreachable peer: that is a restarted member whose seed is down.
+   */
   async #reconnect(): Promise<void> {
     const { membership, failed, metrics, logger } = this.#options;
+    // DNS may have dropped the address since the last refresh.
+    if (failed.list().some(({ endpoint }) => this.#isConfigured(endpoint))) await this.#resolve();
+    const aliases = this.#configured
+      .filter((peer) => this.#failing.has(formatEndpoint(peer)))
+      .map(aliasOf);
     await Promise.all(
-      failed.list().map(async ({ endpoint }) => {
-        const { joined, errors } = await membership.join([endpoint]);
+      failed.list().map(async ({ endpoint, names }) => {
+        const target = this.#isConfigured(endpoint)
+          ? endpoint
+          : { ...endpoint, names: [...names, ...aliases] };
+        const { joined, errors } = await membership.join([target]);
         metrics.reconnected(joined > 0);
         const addr = formatEndpoint(endpoint);
         if (joined > 0) logger.debug('reconnect: success', { addr });
@@ -93,10 +113,17 @@ export class PeerConnector {
     );
   }
 
+  #isConfigured(endpoint: Endpoint): boolean {
+    return this.#configured.some((each) => sameEndpoint(each, endpoint));
+  }
+
   #removeExpired(): void {
     const { failed, clock, logger, reconnectTimeoutMs } = this.#options;
-    for (const { endpoint, name } of failed.removeExpired(reconnectTimeoutMs, clock.monotonic()))
-      logger.debug('failed peer has timed out', { peer: name, addr: formatEndpoint(endpoint) });
+    for (const { endpoint, names } of failed.removeExpired(reconnectTimeoutMs, clock.monotonic()))
+      logger.debug('failed peer has timed out', {
+        peer: names.join(','),
+        addr: formatEndpoint(endpoint),
+      });
   }
 
   async #refresh(): Promise<void> {
@@ -137,9 +164,15 @@ export class PeerConnector {
       resolveTimeoutMs,
       leaving,
     );
-    return {
-      endpoints: endpoints.filter((endpoint) => formatEndpoint(endpoint) !== this.#self),
-      unresolved,
-    };
+    this.#configured = endpoints.filter((endpoint) => formatEndpoint(endpoint) !== this.#self);
+    return { endpoints: this.#configured, unresolved };
   }
+}
+
+/**
+ * The name that every replica with this configured peer responds to. It has the resolved address, because the same
+ * DNS name means another installation in another Kubernetes namespace.
+ */
+function aliasOf(peer: Endpoint): string {
+  return `tocsin/peer/${formatEndpoint(peer)}`;
 }

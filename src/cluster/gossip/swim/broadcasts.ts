@@ -1,8 +1,9 @@
+import { MESSAGE_TYPE } from '../wire/message-types.ts';
 import { encodeMessage } from '../wire/write-message.ts';
 import type { Alive, Dead, PacketMessage, Suspect } from '../wire/messages.ts';
 import type { Endpoint } from '../../../base/endpoint.ts';
 import { BroadcastQueue, retransmitLimit } from './broadcast-queue.ts';
-import type { MemberTable } from './member-table.ts';
+import type { MemberRecord, MemberTable } from './member-table.ts';
 import type { SwimOptions } from './options.ts';
 
 /** Type byte and part count of a compound message. */
@@ -88,10 +89,14 @@ export class Broadcasts {
 
   /**
    * Membership updates only: a member considered dead may need to refute one, but user messages would be wasted on
-   * it.
+   * it. Alive messages are omitted unless it may be running, because they would introduce this cluster to another
+   * installation that has taken over the address.
    */
-  takeForDeadMember(): Uint8Array[] {
-    return this.#takeUpdates(this.packetCapacity);
+  takeForDeadMember({ mayBeRunning }: MemberRecord): Uint8Array[] {
+    const updates = this.#takeUpdates(this.packetCapacity);
+    return mayBeRunning === true
+      ? updates
+      : updates.filter(([type]) => type !== MESSAGE_TYPE.alive);
   }
 
   /** Encodes as many messages as fit, and counts them as transmitted. */

@@ -33,6 +33,8 @@ export type SwimEffect =
   | {
       readonly kind: 'send';
       readonly to: Endpoint;
+      /** Name of the member that is expected at `to`. Absent from pings, which contain it, and from replies. */
+      readonly recipient?: string;
       readonly parts: readonly Uint8Array[];
       readonly crc: boolean;
     }

@@ -109,6 +109,7 @@ describe('a gossip round', () => {
     const harness = gossiping(2);
     harness.receive({ kind: 'dead', incarnation: 1, node: 'm1', from: 'm9' });
     harness.receive({ kind: 'dead', incarnation: 1, node: 'm2', from: 'm2' });
+    harness.receive(aliveMember(1));
     harness.advance(29_000);
     harness.take();
     const transmitted = (kind: 'alive' | 'user'): string[] =>
@@ -124,6 +125,18 @@ describe('a gossip round', () => {
     harness.receive(aliveMember(3, { incarnation: 2 }));
     harness.advance(1000);
     expect(transmitted('alive')).toEqual(['10.0.0.3']);
+  });
+
+  it('sends no alive messages to a dead member until it is reported as alive', () => {
+    const harness = gossiping(1);
+    harness.receive({ kind: 'dead', incarnation: 1, node: 'm1', from: 'm9' }, aliveMember(2));
+    harness.advance(2000);
+    const sentToDead = (kind: 'alive' | 'dead'): boolean =>
+      harness.sent(kind).some(({ to }) => to === '10.0.0.1');
+    expect([sentToDead('dead'), sentToDead('alive')]).toEqual([true, false]);
+    harness.receive(aliveMember(1), aliveMember(3));
+    harness.advance(2000);
+    expect(sentToDead('alive')).toBe(true);
   });
 
   it('adds checksums for members that support them', () => {

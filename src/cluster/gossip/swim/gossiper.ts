@@ -63,12 +63,12 @@ export class Gossiper {
       const fillsPackets = broadcasts.fillsPackets;
       const parts =
         receiver.state === 'dead'
-          ? broadcasts.takeForDeadMember()
+          ? broadcasts.takeForDeadMember(receiver)
           : broadcasts.take(broadcasts.packetCapacity, receiver.endpoint);
       if (parts.length === 0) continue;
       isMoreLeft = fillsPackets;
       const crc = supportsVersion(receiver, CRC_VERSION);
-      effects.push({ kind: 'send', to: receiver.endpoint, parts, crc });
+      effects.push({ kind: 'send', to: receiver.endpoint, recipient: receiver.name, parts, crc });
     }
     return isMoreLeft;
   }

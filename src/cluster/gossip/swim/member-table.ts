@@ -4,6 +4,8 @@ import type { Member } from './member.ts';
 /** `changedAt`: time of the last state change, on the clock passed to `Swim.step`. */
 export interface MemberRecord extends Member {
   readonly changedAt: number;
+  /** Set on a dead member that has since been reported as alive, but has not refuted its death yet. */
+  readonly mayBeRunning?: boolean;
 }
 
 export function isGone(member: Member): boolean {

@@ -180,7 +180,11 @@ export class SwimMembership {
       this.#effects.push({ kind: 'conflict', known, other });
       return;
     }
-    if (alive.incarnation <= known.incarnation && !moved) return;
+    if (alive.incarnation <= known.incarnation && !moved) {
+      // After a partition, each side considers the other dead, and must gossip its refutation to it.
+      if (known.state === 'dead') this.#members.set({ ...known, mayBeRunning: true });
+      return;
+    }
     this.#suspicions.delete(alive.node);
     this.#broadcasts.addUpdate(alive.node, alive);
     const changedAt = known.state === 'alive' ? known.changedAt : now;

@@ -170,7 +170,13 @@ export class Prober {
         nack,
       };
       const parts = broadcasts.piggyback(message, helper.endpoint);
-      effects.push({ kind: 'send', to: helper.endpoint, parts, crc: false });
+      effects.push({
+        kind: 'send',
+        to: helper.endpoint,
+        recipient: helper.name,
+        parts,
+        crc: false,
+      });
     }
     const deadline = this.#indirectDeadline(probe, now);
     this.#probe = { ...probe, sentIndirectPings: true, expectedNacks, deadline };
