@@ -4,6 +4,7 @@ import type { Logger } from '../base/logger.ts';
 import { QueueLimit } from '../base/queue-limit.ts';
 import { RejectedDataError } from '../state/write-errors.ts';
 import { WriteMonitor, type WriteProblem } from '../state/write-monitor.ts';
+import { DeletionLog } from './deletion-log.ts';
 import type { HistoryEvent } from './history-event.ts';
 import type { HistoryMetrics } from './history.metrics.ts';
 import type { HistoryStore } from './history-store.ts';
@@ -58,6 +59,7 @@ export class EventQueue {
   readonly #monitor: WriteMonitor;
   readonly #limit: QueueLimit;
   readonly #shareLog: HeapShareLog;
+  readonly #deletionLog: DeletionLog;
   #urgent: Entry[] = [];
   #waiting: Entry[] = [];
   /** Index of the first unwritten entry of `#waiting`. */
@@ -80,6 +82,7 @@ export class EventQueue {
     this.#options = options;
     this.#limit = options.limit ?? new QueueLimit(options.clock, heapShareBytes('historyQueue'));
     this.#shareLog = new HeapShareLog('historyQueue', options.logger);
+    this.#deletionLog = new DeletionLog(options.metrics, options.clock, options.logger);
     this.#monitor = new WriteMonitor(MESSAGES, options.clock, options.logger);
     this.#delay = new WriteDelay(options.clock, () => {
       options.beforeWrite();
@@ -168,6 +171,7 @@ export class EventQueue {
     await this.flush();
     this.#delay.cancel();
     this.#timer?.cancel();
+    this.#deletionLog.stop();
     return this.#size === 0;
   }
 
@@ -226,7 +230,8 @@ export class EventQueue {
   async #append(batch: readonly Entry[]): Promise<boolean> {
     const { store, isIncomplete } = this.#options;
     try {
-      const { isNew } = await store.append(partsOf(batch));
+      const { isNew, deleted } = await store.append(partsOf(batch));
+      for (const deletion of deleted) this.#deletionLog.add(deletion);
       if (isNew || this.#hasLost) isIncomplete(this.#hasLost ? 'overflow' : 'new store');
       this.#hasLost = false;
       this.#hasWritten = true;

@@ -8,7 +8,7 @@ import type {
   MarkerEvent,
 } from './history-event.ts';
 
-/** Retention limits. The oldest rows are deleted first. */
+/** Retention limits. `README.md` has the order in which rows are deleted. */
 export interface HistoryLimits {
   /** `--history.retention`. */
   readonly retentionMs: number;
@@ -188,6 +188,21 @@ export interface Pruned {
   readonly cause: PruneCause | undefined;
 }
 
+/** Rows that a limit has deleted before the end of their retention. */
+export interface Deletion {
+  readonly kind: 'flush' | 'firing' | 'audit';
+  readonly limit: Exclude<PruneCause, 'retention'>;
+  readonly count: number;
+}
+
+/** The result of a write. */
+export interface Appended {
+  /** Whether the store lacks earlier events, so that firing alerts must be recorded again. */
+  readonly isNew: boolean;
+  /** The deletions since the last successful write, at most one for each kind and limit. */
+  readonly deleted: readonly Deletion[];
+}
+
 /** Current size of the history. */
 export interface HistorySize {
   readonly flushes: number;
@@ -205,10 +220,10 @@ export interface HistorySize {
 export abstract class HistoryStore {
   /**
    * Writes the events atomically and in order; calls must not overlap. Events come in parts so that passing them does
-   * not block the event loop. Resolves once they are durable. `isNew` means that the store lacks earlier events, so
-   * firing alerts must be recorded again. Rejects with `RejectedDataError` if an event can never be stored.
+   * not block the event loop. Resolves once they are durable. Rejects with `RejectedDataError` if an event can never be
+   * stored.
    */
-  abstract append(parts: Iterable<readonly HistoryEvent[]>): Promise<{ readonly isNew: boolean }>;
+  abstract append(parts: Iterable<readonly HistoryEvent[]>): Promise<Appended>;
   /** Newest first. */
   abstract flushes(query: FlushQuery): Promise<Page<RecordedFlush>>;
   /** Newest first within each group. */

@@ -27,14 +27,13 @@ export function historyLimitsOf(flags: Flags): HistoryLimits {
 export async function openHistoryStore(
   flags: Flags,
   database: DatabaseAddress | undefined,
-  { clock, logger, storage }: Dependencies,
+  { clock, logger: parentLogger, storage }: Dependencies,
 ): Promise<HistoryStore> {
   const limits = historyLimitsOf(flags);
-  if (database === undefined) {
-    const path = historyFile(flags.storagePath);
-    return new SqliteHistory({ path, limits }, logger.with({ component: 'history' }), storage);
-  }
+  const logger = parentLogger.with({ component: 'history' });
+  if (database === undefined)
+    return new SqliteHistory({ path: historyFile(flags.storagePath), limits }, logger, storage);
   // Most installations never load the PostgreSQL client.
   const { PostgresHistory } = await import('./postgres/postgres-history.ts');
-  return new PostgresHistory(database, { limits, clock, process: randomUUID() });
+  return new PostgresHistory(database, { limits, clock, logger, process: randomUUID() });
 }

@@ -1,12 +1,22 @@
 // What the stores have in common when they enforce their limits.
 import type { PruneCause } from '../contract/history.ts';
 import { type MarkerEvent, PRUNED_KEY } from './history-event.ts';
-import type { Marker, Pruned } from './history-store.ts';
+import type { Deletion, Marker, Pruned } from './history-store.ts';
 
 /** Rows deleted per table and write, in addition to the number of new events, so that pruning keeps up. */
 export const PRUNE_BATCH_ROWS = 200;
 /** Firing periods outlive the flushes that refer to them by this long. */
 export const FIRING_GRACE_MS = 3_600_000;
+/** A limit on the history's size deletes no audit entry while the audit log takes at most this part of it. */
+export const AUDIT_SHARE = 3 / 4;
+
+/** Merges the deletions of the same kind and limit. */
+export function sumDeletions(deletions: readonly Deletion[]): Deletion[] {
+  const groups = Map.groupBy(deletions, ({ kind, limit }) => `${kind} ${limit}`);
+  return [...groups.values()].map((group) =>
+    group.reduce((sum, { count }) => ({ ...sum, count: sum.count + count })),
+  );
+}
 
 /** `atMs` is the time of the newest deleted flush. */
 export function prunedMarker(atMs: number, cause: PruneCause): MarkerEvent {

@@ -89,7 +89,7 @@ withPostgres(() => {
     const limits = { retentionMs: 86_400_000, maxBytes: 2 ** 30, maxFlushes: 1000 };
     const registry = new Registry();
     const history = createHistory(
-      new PostgresHistory(address, { limits, clock, process: 'a' }),
+      new PostgresHistory(address, { limits, clock, logger: new MemoryLogger(), process: 'a' }),
       limits,
       clock,
       registry,

@@ -9,6 +9,7 @@ import {
   jest,
 } from '@jest/globals';
 import { NodeClock } from '../../src/base/node/node-clock.ts';
+import { MemoryLogger } from '../../src/base/testing/memory-logger.ts';
 import type { EndedEvent, HistoryEvent } from '../../src/history/history-event.ts';
 import type { HistoryLimits } from '../../src/history/history-store.ts';
 import { DatabaseTables } from '../../src/history/postgres/database-tables.ts';
@@ -51,6 +52,7 @@ withPostgres(() => {
     new PostgresHistory(parseDatabaseUrl(url), {
       limits,
       clock: new NodeClock(),
+      logger: new MemoryLogger(),
       process: `p${processes++}`,
     });
   const engine =

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { FILES, rowsByLabels, SimulatedWeek } from '../../src/app/testing/simulated-week.ts';
 import { configOf, createTestApp } from '../../src/app/testing/test-app.ts';
 import { NodeClock } from '../../src/base/node/node-clock.ts';
+import { MemoryLogger } from '../../src/base/testing/memory-logger.ts';
 import { WatchedClock } from '../../src/base/watched-clock.ts';
 import { ReviewService } from '../../src/explain/review/review.service.ts';
 import { History } from '../../src/history/history.ts';
@@ -26,7 +27,7 @@ withPostgres(() => {
     const address = parseDatabaseUrl(postgres.url('review'));
     const clock = new NodeClock();
     const open = (process: string): PostgresHistory =>
-      new PostgresHistory(address, { limits: LIMITS, clock, process });
+      new PostgresHistory(address, { limits: LIMITS, clock, logger: new MemoryLogger(), process });
     // A database cannot run on virtual time, so the writes of the replicas are replayed.
     const stores = new Map(['a', 'b', 'c'].map((replica) => [replica, open(replica)]));
     for (const { replica, events } of week.writes) await stores.get(replica)?.append([events]);

@@ -19,10 +19,10 @@ export function historyContract(name: string, open: Engine): void {
     afterEach(() => history.remove());
 
     it('reports only once that the store was empty', async () => {
-      expect(await history.store.append([[flushed('a', t)]])).toEqual({ isNew: true });
-      expect(await history.store.append([[flushed('b', t)]])).toEqual({ isNew: false });
+      expect(await history.store.append([[flushed('a', t)]])).toMatchObject({ isNew: true });
+      expect(await history.store.append([[flushed('b', t)]])).toMatchObject({ isNew: false });
       await history.reopen();
-      expect(await history.store.append([[flushed('c', t)]])).toEqual({ isNew: false });
+      expect(await history.store.append([[flushed('c', t)]])).toMatchObject({ isNew: false });
       expect(await history.groups()).toEqual(['c', 'b', 'a']);
     });
 

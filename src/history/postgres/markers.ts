@@ -3,6 +3,7 @@ import { clampTime } from '../firing-cursor.ts';
 import { ROUTE_KEY_PREFIX } from '../history-event.ts';
 import type { Marker, RouteQuery } from '../history-store.ts';
 import { INDEXED_PART, routeTest } from '../route-filter.ts';
+import { hasIndexSql } from './schema.ts';
 
 // These repeat the expressions of the indexes in `schema.ts`.
 export const IS_ROUTE = `starts_with(key, '${ROUTE_KEY_PREFIX}')`;
@@ -15,11 +16,14 @@ const SELECT = 'SELECT key, at, detail FROM tocsin.marker';
 const firstRoute = (condition: string): string =>
   `SELECT ${ROUTE_HASH} AS hash, ${ROUTE} AS route FROM tocsin.marker WHERE ${IS_ROUTE} ${condition} ORDER BY 1 LIMIT 1`;
 
-/** Seeks from one value to the next, where `DISTINCT` would read the whole index. */
+const HAS_INDEX = hasIndexSql(`'marker_route'`);
+
+/** Seeks from one value to the next, where `DISTINCT` would read the whole index. Without it, each seek would read the table. */
 const DISTINCT_ROUTES = `
 WITH RECURSIVE found AS ((${firstRoute('')})
   UNION ALL SELECT next.* FROM found, LATERAL (${firstRoute(`AND ${ROUTE_HASH} > found.hash`)}) next)
-SELECT * FROM found`;
+SELECT * FROM found WHERE ${HAS_INDEX}
+UNION ALL SELECT DISTINCT ${ROUTE_HASH}, ${ROUTE} FROM tocsin.marker WHERE ${IS_ROUTE} AND NOT ${HAS_INDEX}`;
 
 const OF_ROUTES = `${SELECT} WHERE ${IS_ROUTE} AND ${ROUTE_HASH} = ANY($1::bigint[]) AND at >= $2::bigint`;
 

@@ -1,4 +1,5 @@
 import type { Clock } from '../../base/clock.ts';
+import type { Logger } from '../../base/logger.ts';
 import { Connection, isDataError, type Run } from '../../state/postgres/connection.ts';
 import type { DatabaseAddress } from '../../state/postgres/database-url.ts';
 import { migrator } from '../../state/postgres/migrations.ts';
@@ -9,7 +10,9 @@ import { type HistoryEvent, PRUNED_KEY } from '../history-event.ts';
 import type {
   AlertFlush,
   AlertFlushQuery,
+  Appended,
   AuditQuery,
+  Deletion,
   FiringQuery,
   FlushQuery,
   HistoryLimits,
@@ -24,10 +27,11 @@ import type {
   RouteQuery,
   Page,
 } from '../history-store.ts';
-import { prunedOf } from '../pruning.ts';
+import { prunedOf, sumDeletions } from '../pruning.ts';
 import { findAlertFlushes } from './alert-flushes.ts';
 import { findFirings } from './firings.ts';
 import { findFlushes } from './flushes.ts';
+import { IndexBuilder } from './index-builder.ts';
 import { insertEvents, replaceNul } from './insert-events.ts';
 import { selectMarkers, selectRoutes } from './markers.ts';
 import { findNotifications } from './notifications.ts';
@@ -63,6 +67,7 @@ export interface PostgresHistoryOptions {
   /** Unique name of this process. */
   readonly process: string;
   readonly clock: Pick<Clock, 'monotonic'>;
+  readonly logger: Logger;
 }
 
 /**
@@ -75,30 +80,38 @@ export class PostgresHistory implements HistoryStore {
   readonly #clock: Pick<Clock, 'monotonic'>;
   readonly #writing: Connection;
   readonly #reading: Connection;
+  readonly #indexes: IndexBuilder;
   /** The database's write counter after this process last wrote. */
   #writes = 0;
 
-  constructor(address: DatabaseAddress, { limits, process, clock }: PostgresHistoryOptions) {
+  constructor(
+    address: DatabaseAddress,
+    { limits, process, clock, logger }: PostgresHistoryOptions,
+  ) {
     this.#limits = limits;
     this.#process = process;
     this.#clock = clock;
     const migrate = migrator('history_step', MIGRATIONS);
     this.#writing = new Connection(address, migrate);
     this.#reading = new Connection(address, migrate);
+    this.#indexes = new IndexBuilder(address, this.#writing, clock, logger);
   }
 
   /** `isNew` is also set if the database was restored to an earlier state. */
-  async append(parts: Iterable<readonly HistoryEvent[]>): Promise<{ readonly isNew: boolean }> {
-    const writes = await this.#write(parts).catch((error: unknown) => {
+  async append(parts: Iterable<readonly HistoryEvent[]>): Promise<Appended> {
+    const { writes, deleted } = await this.#write(parts).catch((error: unknown) => {
       throw isDataError(error) ? new RejectedDataError(error) : error;
     });
     const isNew = writes === 0 || writes < this.#writes;
     this.#writes = writes + 1;
-    return { isNew };
+    this.#indexes.startIfDue();
+    return { isNew, deleted: sumDeletions(deleted) };
   }
 
-  /** Returns the number of earlier writes. */
-  #write(parts: Iterable<readonly HistoryEvent[]>): Promise<number> {
+  /** `writes` is the number of earlier writes. */
+  #write(
+    parts: Iterable<readonly HistoryEvent[]>,
+  ): Promise<{ readonly writes: number; readonly deleted: readonly Deletion[] }> {
     return this.#writing.transaction(async (run) => {
       const [row] = await run(LOCK);
       const number = (name: string): number => Number(row?.[name]);
@@ -111,8 +124,8 @@ export class PostgresHistory implements HistoryStore {
         grown.bytes += bytes;
         count += events.length;
       }
-      await prune(run, this.#limits, usage, { count, grown });
-      return number('writes');
+      const deleted = await prune(run, this.#limits, usage, { count, grown });
+      return { writes: number('writes'), deleted };
     });
   }
 
@@ -159,6 +172,7 @@ export class PostgresHistory implements HistoryStore {
   }
 
   async close(): Promise<void> {
+    this.#indexes.close();
     await Promise.all([this.#writing.close(), this.#reading.close()]);
   }
 

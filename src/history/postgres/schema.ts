@@ -1,3 +1,21 @@
+/** Indexes that only make queries faster, by name. `IndexBuilder` adds them to an existing database. */
+export const OPTIONAL_INDEXES: Readonly<Record<string, string>> = {
+  firing_open: 'tocsin.firing(starts, id) WHERE ends IS NULL',
+  firing_span: 'tocsin.firing(ends) INCLUDE (starts, id) WHERE ends IS NOT NULL',
+  marker_route: `tocsin.marker(hashtextextended(split_part(detail, ',"key":', 2), 0), at) WHERE starts_with(key, 'route ')`,
+  marker_route_at: `tocsin.marker(at) WHERE starts_with(key, 'route ')`,
+  marker_other_at: `tocsin.marker(at) WHERE NOT starts_with(key, 'route ')`,
+};
+
+/** SQL that tests whether an index is usable. `name` is an expression. */
+export function hasIndexSql(name: string): string {
+  return `EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass('tocsin.' || ${name}) AND indisvalid)`;
+}
+
+const CREATE_INDEXES = Object.entries(OPTIONAL_INDEXES)
+  .map(([name, definition]) => `CREATE INDEX ${name} ON ${definition};`)
+  .join('');
+
 /**
  * Schema migrations. A released step never changes, and steps only add, because replicas of two releases share one
  * database.
@@ -31,12 +49,7 @@ COMMENT ON TABLE tocsin.audit IS 'who did what';
 CREATE TABLE tocsin.marker(key text PRIMARY KEY, at bigint NOT NULL, detail text NOT NULL);
 COMMENT ON TABLE tocsin.marker IS 'history: the routes that it covers and the periods that it lacks';
 `,
-  `
-CREATE INDEX firing_open ON tocsin.firing(starts, id) WHERE ends IS NULL;
-CREATE INDEX firing_span ON tocsin.firing(ends) INCLUDE (starts, id) WHERE ends IS NOT NULL;
-CREATE INDEX marker_route ON tocsin.marker(hashtextextended(split_part(detail, ',"key":', 2), 0), at)
-  WHERE starts_with(key, 'route ');
-CREATE INDEX marker_route_at ON tocsin.marker(at) WHERE starts_with(key, 'route ');
-CREATE INDEX marker_other_at ON tocsin.marker(at) WHERE NOT starts_with(key, 'route ');
-`,
+  // Indexes only the tables that this transaction has created. Release 0.8.0 builds the same indexes in this step, so the
+  // step must be recorded before any of them exists, or a rollback would fail on a duplicate.
+  `IF (SELECT at FROM tocsin.history_step WHERE number = 1) = now() THEN ${CREATE_INDEXES} END IF;`,
 ];

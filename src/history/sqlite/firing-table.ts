@@ -1,4 +1,5 @@
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
+import { HOUR_MS } from '../../base/duration.ts';
 import type { EndedEvent, FiringEvent } from '../history-event.ts';
 import type {
   FiringQuery,
@@ -16,6 +17,7 @@ import {
 } from '../firing-cursor.ts';
 import { NO_TEXTS, type Texts } from '../flush-filter.ts';
 import { labelFilter, labelSubstrings } from '../label-filter.ts';
+import type { HourUsage, Storm } from '../storms.ts';
 
 /** Rows scanned per statement, which takes a few milliseconds. */
 const SCAN_ROWS = 2000;
@@ -27,6 +29,13 @@ const STARTED_EARLIER = [
   'starts FROM firing WHERE ends IS NULL AND starts <= min(:starts, :split - 1)',
   '+starts FROM firing WHERE ends >= :since AND +starts <= min(:starts, :split - 1)',
 ];
+
+/** Estimates the size of an hour from one row, because a sum would read all of them. 100 bytes are for the indexes. */
+const HOURS = `
+SELECT fromMs, rows, rows * (100 + octet_length(labels) + octet_length(annotations) + octet_length(url)) AS bytes
+FROM (SELECT starts / ${HOUR_MS} * ${HOUR_MS} AS fromMs, count(*) AS rows, sum(id) / count(*) AS middle
+  FROM firing WHERE starts >= ? GROUP BY 1)
+JOIN firing ON id = (SELECT id FROM firing WHERE id >= middle ORDER BY id LIMIT 1)`;
 
 interface FiringRow {
   readonly id: number;
@@ -208,6 +217,23 @@ export class FiringTable {
   /** Deletes up to `maxRows` periods that ended before `beforeMs`, and returns their number. */
   prune(beforeMs: number, maxRows: number): number {
     return Number(this.#prune.run(beforeMs, maxRows).changes);
+  }
+
+  hoursSince(fromMs: number): readonly HourUsage[] {
+    return this.#db.prepare(HOURS).all(fromMs) as unknown as readonly HourUsage[];
+  }
+
+  idsOf({ fromMs, offset, rows }: Storm): readonly number[] {
+    return this.#db
+      .prepare(`SELECT id FROM firing WHERE starts >= ? AND starts < ? ${ORDER} LIMIT ? OFFSET ?`)
+      .all(fromMs, fromMs + HOUR_MS, rows, offset)
+      .map(({ id }) => Number(id));
+  }
+
+  /** Returns the number of deleted periods. */
+  delete(ids: readonly number[]): number {
+    const sql = 'DELETE FROM firing WHERE id IN (SELECT value FROM json_each(?))';
+    return Number(this.#db.prepare(sql).run(JSON.stringify(ids)).changes);
   }
 
   /** Deletes the `count` periods that were recorded last, and returns their number. */

@@ -1,4 +1,5 @@
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
+import { HOUR_MS } from '../../base/duration.ts';
 import type { FlushRow as StoredFlush } from '../copy-history.ts';
 import type { FlushEvent } from '../history-event.ts';
 import type {
@@ -23,6 +24,7 @@ import {
 } from '../flush-filter.ts';
 import { isForRecipients } from '../recipient-filter.ts';
 import { SentNotifications } from '../review/sent-notifications.ts';
+import type { HourUsage, Storm } from '../storms.ts';
 import type { FiringTable } from './firing-table.ts';
 
 /** Rows scanned per statement, which takes a few milliseconds. */
@@ -42,6 +44,20 @@ SELECT f.id, f.receiver, f.ended, hex(b.alerts), b.detail FROM flush f JOIN flus
 WHERE f.id < :before AND f.id >= :floor AND f.alike IS NULL AND f.ended >= :from AND f.at <= :to
 ORDER BY f.id DESC`;
 type AttemptedRow = [id: number, receiver: string, ended: number, alerts: string, detail: string];
+
+/** Estimates the size of an hour from one row, because a sum would read all bodies. 150 bytes are for the row and its index. */
+const HOURS = `
+SELECT fromMs, rows, rows * (150 + octet_length(detail) + octet_length(alerts)) AS bytes
+FROM (SELECT at / ${HOUR_MS} * ${HOUR_MS} AS fromMs, count(*) AS rows, (min(body) + max(body)) / 2 AS middle
+  FROM flush WHERE id >= ? AND at >= ? GROUP BY 1)
+JOIN flush_body ON id = (SELECT id FROM flush_body WHERE id >= middle ORDER BY id LIMIT 1)`;
+
+/** The oldest flushes that one call has deleted. */
+export interface PrunedFlushes {
+  readonly count: number;
+  /** The latest of their last repeats. */
+  readonly lastAtMs: number;
+}
 
 /** A row of `flush`, without its body. */
 type FlushRow = Omit<StoredFlush, 'outcomes' | keyof Body>;
@@ -187,23 +203,42 @@ export class FlushTable {
     return { rows: sent.series, next: before > lowest ? before : undefined };
   }
 
-  /** Deletes those of the oldest `maxRows` flushes that last repeated before `beforeMs`. Returns the latest such time. */
-  prune(beforeMs: number, maxRows: number): number | undefined {
+  /** Deletes those of the oldest `maxRows` flushes that last repeated before `beforeMs`. */
+  prune(beforeMs: number, maxRows: number): PrunedFlushes | undefined {
     const expired = this.#db
-      .prepare(
-        'SELECT * FROM (SELECT id, last, body FROM flush ORDER BY id LIMIT ?) WHERE last < ?',
-      )
+      .prepare('SELECT * FROM (SELECT id, last FROM flush ORDER BY id LIMIT ?) WHERE last < ?')
       .all(maxRows, beforeMs) as unknown as readonly FlushRow[];
     if (expired.length === 0) return undefined;
-    for (const [table, ids] of [
-      ['flush', expired.map(({ id }) => id)],
-      ['flush_body', expired.map(({ body }) => body)],
-    ] as const)
-      this.#db
-        .prepare(`DELETE FROM ${table} WHERE id IN (SELECT value FROM json_each(?))`)
-        .run(JSON.stringify(ids));
-    this.#count -= expired.length;
-    return expired.reduce((ms, { last }) => Math.max(ms, last), 0);
+    return {
+      count: this.delete(expired.map(({ id }) => id)),
+      lastAtMs: expired.reduce((ms, { last }) => Math.max(ms, last), 0),
+    };
+  }
+
+  hoursSince(fromMs: number): readonly HourUsage[] {
+    const hours = this.#db.prepare(HOURS).all(floorIdOf(fromMs), fromMs);
+    return hours as unknown as readonly HourUsage[];
+  }
+
+  idsOf({ fromMs, offset, rows }: Storm): readonly number[] {
+    return this.#db
+      .prepare(
+        'SELECT id FROM flush WHERE id >= ? AND at >= ? AND at < ? ORDER BY id DESC LIMIT ? OFFSET ?',
+      )
+      .all(floorIdOf(fromMs), fromMs, fromMs + HOUR_MS, rows, offset)
+      .map(({ id }) => Number(id));
+  }
+
+  /** Returns the number of deleted flushes. */
+  delete(ids: readonly number[]): number {
+    const isListed = 'id IN (SELECT value FROM json_each(?))';
+    const bodies = this.#db
+      .prepare(`DELETE FROM flush WHERE ${isListed} RETURNING body`)
+      .all(JSON.stringify(ids))
+      .map(({ body }) => body);
+    this.#db.prepare(`DELETE FROM flush_body WHERE ${isListed}`).run(JSON.stringify(bodies));
+    this.#count -= bodies.length;
+    return bodies.length;
   }
 
   /** The lowest ID that a flush since `fromMs` can have. */

@@ -1,23 +1,24 @@
 import { mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { did, EVERY_AUDIT } from '../testing/events.ts';
-import { HistoryFile } from './history-file.ts';
+import { HistoryFile, type Notice } from './history-file.ts';
 
 let directory: string;
 let path: string;
 let nowMs: number;
 let file: HistoryFile;
+let notices: Notice[];
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), 'tocsin-history-'));
   path = join(directory, 'history.db');
   nowMs = 0;
+  notices = [];
   const limits = { retentionMs: 1e9, maxBytes: 1e9, maxFlushes: 10 };
-  file = new HistoryFile(
-    { path, limits },
-    { now: () => nowMs, monotonic: () => 0 },
-    () => undefined,
+  file = new HistoryFile({ path, limits }, { now: () => nowMs, monotonic: () => nowMs }, (notice) =>
+    notices.push(notice),
   );
 });
 afterEach(() => {
@@ -41,6 +42,23 @@ it('keeps the first copy of a corrupt file and the latest two', () => {
   expect(copies.sort()).toEqual(
     [1, 4, 5].map((ms) => `history.db.damaged-1970-01-01T00:00:00.00${ms}Z`),
   );
+});
+
+it('writes and reads while an index cannot be built, and builds it later', () => {
+  append();
+  file.close();
+  using db = new DatabaseSync(path);
+  db.exec('DROP INDEX firing_span; CREATE TABLE firing_span(blocks_the_name)');
+  append();
+  append();
+  expect(file.audit(EVERY_AUDIT).rows).toHaveLength(3);
+  expect(notices).toMatchObject([{ kind: 'unindexed' }]);
+  db.exec('DROP TABLE firing_span');
+  nowMs += 600_000;
+  append();
+  expect(db.prepare("SELECT type FROM sqlite_schema WHERE name = 'firing_span'").get()).toEqual({
+    type: 'index',
+  });
 });
 
 it('continues in a new file if its own is moved away, and reports the gap', () => {

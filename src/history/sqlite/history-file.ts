@@ -15,27 +15,35 @@ import { RejectedDataError } from '../../state/write-errors.ts';
 import type { AuditQuery, FiringQuery, FlushQuery, HistoryLimits } from '../history-store.ts';
 import type {
   AlertFlushQuery,
+  Appended,
+  Deletion,
   HistorySize,
   NotificationQuery,
   RouteQuery,
 } from '../history-store.ts';
 import { type HistoryEvent, PRUNED_KEY } from '../history-event.ts';
-import { prunedOf } from '../pruning.ts';
+import { prunedOf, sumDeletions } from '../pruning.ts';
 import { AuditTable } from './audit-table.ts';
 import { FiringTable } from './firing-table.ts';
 import { FlushTable } from './flush-table.ts';
 import { MarkerTable } from './marker-table.ts';
-import { prune, shrink, type Tables } from './pruning.ts';
+import { Pruner, type Tables } from './pruning.ts';
 import { addIndexes, createSchema, VERSION } from './schema.ts';
-import { JOURNAL_BYTES, measureVolume, VolumeBudget, type VolumeUsage } from './volume.ts';
+import {
+  floorBytesOf,
+  JOURNAL_BYTES,
+  measureVolume,
+  VolumeBudget,
+  type VolumeUsage,
+} from './volume.ts';
 
 /** SQLite's path for a database without a file. */
 export const IN_MEMORY = ':memory:';
 /** How long one query may occupy the thread before it returns a partial page. */
 const SLICE_MS = 50;
 const CACHE_KIB = 8192;
-/** With less space for the history, writes pause: each would delete nearly everything. */
-const MIN_VOLUME_BYTES = 1024 * 1024;
+/** How long writes continue without the indexes after their build has failed. */
+const INDEX_RETRY_MS = 600_000;
 /** The journal of a transaction that shrinks the file is several times its step, and must fit in the free space. */
 const SHRINK_STEP = { minBytes: 16 * 1024, maxBytes: 1024 * 1024, ofFreeSpace: 1 / 16 };
 /** SQLITE_TOOBIG, SQLITE_CONSTRAINT and SQLITE_MISMATCH. */
@@ -51,27 +59,35 @@ export interface HistoryFileOptions {
   readonly measure?: (path: string) => VolumeUsage;
 }
 
+/** A problem that a call has worked around. */
+export interface Notice {
+  readonly kind: 'recreated' | 'unindexed';
+  readonly err: string;
+}
+
 /** Synchronous access to the history database. A corrupt file is moved aside and recreated. */
 export class HistoryFile {
   readonly #options: HistoryFileOptions;
   readonly #clock: Pick<Clock, 'now' | 'monotonic'>;
-  readonly #report: (problem: string) => void;
+  readonly #report: (notice: Notice) => void;
   readonly #budget = new VolumeBudget();
   /** The result of `#budget` at the last write. */
   #volumeBytes = Infinity;
   #open: Tables | undefined;
   #indexed: Tables | undefined;
+  #indexRetryAtMs = -Infinity;
+  /** Committed deletions that no successful `append` has returned yet. */
+  #deleted: readonly Deletion[] = [];
   /** The ID of the last opened file; see `fileIdOf`. */
   #fileId: string | undefined;
   #isNew = false;
   /** Events staged for `append`; undefined until `begin`. */
   #parts: (readonly HistoryEvent[])[] | undefined;
 
-  /** `report` receives the reason whenever the file is moved aside. */
   constructor(
     options: HistoryFileOptions,
     clock: Pick<Clock, 'now' | 'monotonic'>,
-    report: (problem: string) => void,
+    report: (notice: Notice) => void,
   ) {
     this.#options = options;
     this.#clock = clock;
@@ -90,28 +106,26 @@ export class HistoryFile {
   }
 
   /** See `HistoryStore.append`, and `VolumeBudget` for the argument. */
-  append(stateUsedBytes?: number): { readonly isNew: boolean } {
+  append(stateUsedBytes?: number): Appended {
     const events = this.#parts?.flat();
     this.#parts = undefined;
     if (events === undefined)
       throw new Error('history batch incomplete: the worker thread restarted');
     return this.#use((open) => {
+      // First, so that the budget starts from the size with indexes, and an upgrade deletes nothing for them.
+      this.#addIndexes(open);
       this.#fitVolume(open, stateUsedBytes);
-      // Not on opening, which must also work on a full or read-only disk.
-      if (this.#indexed !== open) addIndexes(open.db);
-      this.#indexed = open;
       open.db.exec(BEGIN_WRITE);
       try {
         for (const event of events) add(open, event);
       } catch (error) {
         throw isDataError(error) ? new RejectedDataError(error) : error;
       }
-      const limits = { ...this.#options.limits, volumeBytes: this.#volumeBytes };
-      prune(open, limits, { nowMs: this.#clock.now(), eventCount: events.length });
-      open.db.exec('COMMIT');
-      const isNew = this.#isNew;
+      this.#pruneAndCommit(open, (pruner) => pruner.prune(events.length));
+      const appended = { isNew: this.#isNew, deleted: this.#deleted };
       this.#isNew = false;
-      return { isNew };
+      this.#deleted = [];
+      return appended;
     });
   }
 
@@ -163,21 +177,44 @@ export class HistoryFile {
     this.#open = undefined;
   }
 
+  /** Not on opening, which must also work on a full or read-only disk. */
+  #addIndexes(open: Tables): void {
+    if (this.#indexed === open || this.#clock.monotonic() < this.#indexRetryAtMs) return;
+    try {
+      addIndexes(open.db);
+      this.#indexed = open;
+    } catch (error) {
+      if (isCorruption(error)) throw error;
+      if (open.db.isTransaction) open.db.exec('ROLLBACK');
+      this.#indexRetryAtMs = this.#clock.monotonic() + INDEX_RETRY_MS;
+      this.#report({ kind: 'unindexed', err: messageOf(error) });
+    }
+  }
+
   /** Releases the space that the state needs, in transactions of its own: the disk may be too full for the write. */
   #fitVolume(open: Tables, stateUsedBytes: number | undefined): void {
     const { path, measure = measureVolume } = this.#options;
     if (path === IN_MEMORY) return;
-    const usage = measure(path);
-    this.#volumeBytes = this.#budget.limit(usage, fileBytesOf(open.db), stateUsedBytes);
+    const budgetBytes = this.#budget.limit(measure(path), fileBytesOf(open.db), stateUsedBytes);
+    this.#volumeBytes =
+      budgetBytes < floorBytesOf(Infinity)
+        ? Math.max(budgetBytes, floorBytesOf(open.audit.bytes))
+        : budgetBytes;
     for (let canShrink = true; canShrink && fileBytesOf(open.db) > this.#volumeBytes;) {
       const { minBytes, maxBytes, ofFreeSpace } = SHRINK_STEP;
       const stepBytes = Math.min(maxBytes, minBytes + ofFreeSpace * measure(path).freeBytes);
       open.db.exec(BEGIN_WRITE);
-      canShrink = shrink(open, this.#volumeBytes, stepBytes);
-      open.db.exec('COMMIT');
+      canShrink = this.#pruneAndCommit(open, (pruner) => pruner.shrink(stepBytes));
     }
-    if (this.#volumeBytes < MIN_VOLUME_BYTES)
-      throw new Error('low disk space; history writes paused');
+  }
+
+  #pruneAndCommit<T>(open: Tables, work: (pruner: Pruner) => T): T {
+    const limits = { ...this.#options.limits, volumeBytes: this.#volumeBytes };
+    const pruner = new Pruner(open, limits, this.#clock.now());
+    const result = work(pruner);
+    open.db.exec('COMMIT');
+    this.#deleted = sumDeletions([...this.#deleted, ...pruner.deleted]);
+    return result;
   }
 
   #slice(): () => boolean {
@@ -250,7 +287,7 @@ export class HistoryFile {
     const aside = nextCopyName(path, how, this.#clock.now());
     for (const end of ['', ...AUXILIARY_SUFFIXES])
       if (existsSync(`${path}${end}`)) renameSync(`${path}${end}`, `${aside}${end}`);
-    this.#report(`${reason}; moved to ${aside}`);
+    this.#report({ kind: 'recreated', err: `${reason}; moved to ${aside}` });
   }
 }
 

@@ -1,12 +1,14 @@
 import type { DatabaseSync } from 'node:sqlite';
 import type { PruneCause } from '../../contract/history.ts';
 import { fileBytesOf, pragma, usedBytesOf } from '../../state/sqlite/pragma.ts';
-import type { HistoryLimits } from '../history-store.ts';
-import { FIRING_GRACE_MS, PRUNE_BATCH_ROWS, prunedMarker } from '../pruning.ts';
+import type { Deletion, HistoryLimits } from '../history-store.ts';
+import { AUDIT_SHARE, FIRING_GRACE_MS, PRUNE_BATCH_ROWS, prunedMarker } from '../pruning.ts';
+import { stormMarker, stormSearchStartMs, stormsOf } from '../storms.ts';
 import type { AuditTable } from './audit-table.ts';
 import type { FiringTable } from './firing-table.ts';
-import type { FlushTable } from './flush-table.ts';
+import type { FlushTable, PrunedFlushes } from './flush-table.ts';
 import type { MarkerTable } from './marker-table.ts';
+import { AUDIT_FLOOR_BYTES } from './volume.ts';
 
 /** Rows deleted per table before the size is checked again. The flush of a storm has up to 80 KB. */
 const STEP_ROWS = 20;
@@ -16,11 +18,11 @@ const MAX_FREE_BYTES = 16 * 1024 * 1024;
 const VACUUM_STEP_BYTES = 1024 * 1024;
 
 /** The times by which rows are deleted, oldest first. */
-const AGES = [
-  'SELECT last AS time FROM flush ORDER BY id',
-  'SELECT ends AS time FROM firing WHERE ends IS NOT NULL ORDER BY ends',
-  'SELECT at AS time FROM audit ORDER BY id',
-];
+const AGES = {
+  flush: 'SELECT last AS time FROM flush ORDER BY id',
+  firing: 'SELECT ends AS time FROM firing WHERE ends IS NOT NULL ORDER BY ends',
+  audit: 'SELECT at AS time FROM audit ORDER BY id',
+};
 
 export interface Tables {
   readonly db: DatabaseSync;
@@ -35,68 +37,137 @@ export interface PruneLimits extends HistoryLimits {
   readonly volumeBytes: number;
 }
 
-/** Deletes expired and excess rows in the transaction that has added `eventCount` events. */
-export function prune(
-  tables: Tables,
-  { retentionMs, maxBytes, maxFlushes, volumeBytes }: PruneLimits,
-  { nowMs, eventCount }: { readonly nowMs: number; readonly eventCount: number },
-): void {
-  const { db, firings, flushes, audit, markers } = tables;
-  const maxRows = eventCount + PRUNE_BATCH_ROWS;
-  const tooOldMs = nowMs - retentionMs;
-  markers.prune(tooOldMs);
-  notePruned(tables, flushes.prune(tooOldMs, maxRows), 'retention');
-  const excess = Math.min(maxRows, flushes.count - maxFlushes);
-  if (excess > 0) notePruned(tables, flushes.prune(Infinity, excess), 'flushes');
-  firings.prune(tooOldMs - FIRING_GRACE_MS, maxRows);
-  audit.prune(tooOldMs, maxRows);
+type SpaceLimit = 'size' | 'volume';
 
-  while (usedBytesOf(db) > volumeBytes && freeVolume(tables, STEP_ROWS));
-  for (let rows = 0; rows < maxRows && usedBytesOf(db) > maxBytes; rows += STEP_ROWS)
-    if (!deleteOldest(tables, STEP_ROWS, 'size')) break;
+/** Enforces the limits within one transaction. */
+export class Pruner {
+  readonly #tables: Tables;
+  readonly #limits: PruneLimits;
+  readonly #nowMs: number;
+  readonly #deleted: Deletion[] = [];
 
-  const wantedBytes = Math.min(maxBytes, usedBytesOf(db) + MAX_FREE_BYTES);
-  vacuum(db, Math.min(volumeBytes, Math.max(wantedBytes, fileBytesOf(db) - VACUUM_STEP_BYTES)));
+  constructor(tables: Tables, limits: PruneLimits, nowMs: number) {
+    this.#tables = tables;
+    this.#limits = limits;
+    this.#nowMs = nowMs;
+  }
+
+  /** The rows that were deleted before the end of their retention. */
+  get deleted(): readonly Deletion[] {
+    return this.#deleted;
+  }
+
+  /** Deletes expired and excess rows after `eventCount` events were added. */
+  prune(eventCount: number): void {
+    const { db, firings, flushes, audit, markers } = this.#tables;
+    const { retentionMs, maxBytes, maxFlushes, volumeBytes } = this.#limits;
+    const maxRows = eventCount + PRUNE_BATCH_ROWS;
+    const tooOldMs = this.#nowMs - retentionMs;
+    markers.prune(tooOldMs);
+    this.#notePruned(flushes.prune(tooOldMs, maxRows), 'retention');
+    const excess = Math.min(maxRows, flushes.count - maxFlushes);
+    if (excess > 0) this.#notePruned(flushes.prune(Infinity, excess), 'flushes');
+    firings.prune(tooOldMs - FIRING_GRACE_MS, maxRows);
+    audit.prune(tooOldMs, maxRows);
+
+    this.#free('volume', volumeBytes);
+    this.#free('size', maxBytes, maxRows / STEP_ROWS);
+
+    const wantedBytes = Math.min(maxBytes, usedBytesOf(db) + MAX_FREE_BYTES);
+    vacuum(db, Math.min(volumeBytes, Math.max(wantedBytes, fileBytesOf(db) - VACUUM_STEP_BYTES)));
+  }
+
+  /** Shrinks the file by `stepBytes`, but not below the volume's limit. Returns false if it cannot shrink. */
+  shrink(stepBytes: number): boolean {
+    const { db } = this.#tables;
+    const beforeBytes = fileBytesOf(db);
+    const targetBytes = Math.max(this.#limits.volumeBytes, beforeBytes - stepBytes);
+    this.#free('volume', targetBytes);
+    vacuum(db, targetBytes);
+    return fileBytesOf(db) < beforeBytes;
+  }
+
+  #free(limit: SpaceLimit, targetBytes: number, maxSteps = Infinity): void {
+    const steps = this.#deletionSteps(limit);
+    for (let step = 0; step < maxSteps && usedBytesOf(this.#tables.db) > targetBytes; step++)
+      if (steps.next().done === true) return;
+  }
+
+  /** Deletes a few rows per step: those of storms, then the oldest, and last those of firing alerts. */
+  *#deletionSteps(limit: SpaceLimit): Generator<undefined> {
+    const { maxBytes, volumeBytes } = this.#limits;
+    yield* this.#stormSteps(limit, limit === 'size' ? maxBytes : volumeBytes);
+    const auditBytes =
+      limit === 'size'
+        ? AUDIT_SHARE * maxBytes
+        : Math.max(AUDIT_FLOOR_BYTES, AUDIT_SHARE * volumeBytes);
+    while (this.#deleteOldest(limit, STEP_ROWS, auditBytes)) yield;
+    // On a full volume, keeping them would stop the writes that record their end.
+    while (limit === 'volume') {
+      const count = this.#tables.firings.deleteNewest(STEP_ROWS);
+      if (count === 0) return;
+      this.#count('firing', limit, count);
+      yield;
+    }
+  }
+
+  *#stormSteps(limit: SpaceLimit, limitBytes: number): Generator<undefined> {
+    const { firings, flushes, markers } = this.#tables;
+    const fromMs = stormSearchStartMs(this.#nowMs, flushes.oldestAtMs);
+    for (const [kind, table] of [
+      ['firing', firings],
+      ['flush', flushes],
+    ] as const)
+      for (const storm of stormsOf(table.hoursSince(fromMs), this.#nowMs - fromMs, limitBytes)) {
+        markers.put(stormMarker(storm, this.#nowMs));
+        const ids = table.idsOf(storm);
+        for (let from = 0; from < ids.length; from += STEP_ROWS) {
+          this.#count(kind, limit, table.delete(ids.slice(from, from + STEP_ROWS)));
+          yield;
+        }
+      }
+  }
+
+  /**
+   * Deletes up to `count` rows of each table, up to a common time. Skips an audit log of at most `auditBytes`. Returns
+   * false if only that and firing alerts are left.
+   */
+  #deleteOldest(limit: SpaceLimit, count: number, auditBytes: number): boolean {
+    const { db, firings, flushes, audit } = this.#tables;
+    const includesAudit = audit.bytes > auditBytes;
+    const ages = [AGES.flush, AGES.firing, ...(includesAudit ? [AGES.audit] : [])];
+    const untilMs = timeOfOldest(db, ages, count);
+    // A few large rows can exceed the limit.
+    if (untilMs === undefined)
+      return count > 1 && this.#deleteOldest(limit, Math.ceil(count / 10), auditBytes);
+    // Includes the rows at that time, of which there may be more than `count`.
+    const beforeMs = untilMs + 1;
+    this.#notePruned(flushes.prune(beforeMs, count), limit);
+    this.#count('firing', limit, firings.prune(beforeMs, count));
+    if (includesAudit) this.#count('audit', limit, audit.prune(beforeMs, count));
+    return true;
+  }
+
+  #notePruned(pruned: PrunedFlushes | undefined, cause: PruneCause): void {
+    if (pruned === undefined) return;
+    this.#tables.markers.put(prunedMarker(pruned.lastAtMs, cause));
+    this.#tables.markers.pruneRoutes(pruned.lastAtMs);
+    if (cause !== 'retention') this.#count('flush', cause, pruned.count);
+  }
+
+  #count(kind: Deletion['kind'], limit: Deletion['limit'], count: number): void {
+    if (count > 0) this.#deleted.push({ kind, limit, count });
+  }
 }
 
-/** Shrinks the file by `stepBytes`, but not below `volumeBytes`. Returns false if it cannot shrink. */
-export function shrink(tables: Tables, volumeBytes: number, stepBytes: number): boolean {
-  const { db } = tables;
-  const beforeBytes = fileBytesOf(db);
-  const targetBytes = Math.max(volumeBytes, beforeBytes - stepBytes);
-  while (usedBytesOf(db) > targetBytes && freeVolume(tables, STEP_ROWS));
-  vacuum(db, targetBytes);
-  return fileBytesOf(db) < beforeBytes;
-}
-
-/** Firing alerts are deleted last. Keeping them would stop the writes that record their end. */
-function freeVolume(tables: Tables, count: number): boolean {
-  return deleteOldest(tables, count, 'volume') || tables.firings.deleteNewest(count) > 0;
-}
-
-/** Deletes up to `count` rows of each table, up to a common time. Returns false if only firing alerts are left. */
-function deleteOldest(tables: Tables, count: number, cause: PruneCause): boolean {
-  const untilMs = timeOfOldest(tables.db, count);
-  // A few large rows can exceed the limit.
-  if (untilMs === undefined) return count > 1 && deleteOldest(tables, Math.ceil(count / 10), cause);
-  // Includes the rows at that time, of which there may be more than `count`.
-  const beforeMs = untilMs + 1;
-  notePruned(tables, tables.flushes.prune(beforeMs, count), cause);
-  tables.firings.prune(beforeMs, count);
-  tables.audit.prune(beforeMs, count);
-  return true;
-}
-
-/** The earliest time, across the tables, of row number `count`; undefined if no table has that many. */
-function timeOfOldest(db: DatabaseSync, count: number): number | undefined {
-  const times = AGES.flatMap((sql) => db.prepare(`${sql} LIMIT 1 OFFSET ?`).all(count - 1));
+/** The earliest time, across the `ages`, of row number `count`; undefined if none has that many. */
+function timeOfOldest(
+  db: DatabaseSync,
+  ages: readonly string[],
+  count: number,
+): number | undefined {
+  const times = ages.flatMap((sql) => db.prepare(`${sql} LIMIT 1 OFFSET ?`).all(count - 1));
   return times.length === 0 ? undefined : Math.min(...times.map(({ time }) => Number(time)));
-}
-
-function notePruned({ markers }: Tables, atMs: number | undefined, cause: PruneCause): void {
-  if (atMs === undefined) return;
-  markers.put(prunedMarker(atMs, cause));
-  markers.pruneRoutes(atMs);
 }
 
 /** Releases free pages until the file has `targetBytes`. */

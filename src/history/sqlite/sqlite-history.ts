@@ -16,7 +16,7 @@ import type {
   NotificationQuery,
   RouteQuery,
 } from '../history-store.ts';
-import type { HistoryFileOptions } from './history-file.ts';
+import type { HistoryFileOptions, Notice } from './history-file.ts';
 import type { Method, Reply, Request, ResultOf } from './requests.ts';
 
 const THREAD = moduleUrl({
@@ -32,7 +32,7 @@ export function historyFile(storagePath: string): string {
 
 /** Stores the history in a separate SQLite database, accessed from a worker thread. */
 export class SqliteHistory implements HistoryStore {
-  readonly #worker: WorkerClient<Request, Reply, string>;
+  readonly #worker: WorkerClient<Request, Reply, Notice>;
   readonly #state: Pick<DiskStorage, 'expectLocked' | 'usedBytes'> | undefined;
   #isClosed = false;
 
@@ -48,8 +48,10 @@ export class SqliteHistory implements HistoryStore {
       url: THREAD,
       workerData: options,
       maxYoungGenerationSizeMb: 4,
-      onNotice: (err) =>
-        logger.error('history database unusable; moved aside and recreated', { err }),
+      onNotice: ({ kind, err }) =>
+        kind === 'recreated'
+          ? logger.error('history database unusable; moved aside and recreated', { err })
+          : logger.warn('failed to build history indexes; queries are slower', { err }),
     });
   }
 

@@ -30,13 +30,15 @@ async function appliedCount(run: Run, table: MigrationTable): Promise<number> {
   return Number(last?.['number']);
 }
 
-/** Avoids `CREATE SCHEMA IF NOT EXISTS`, which needs the CREATE privilege even if the schema exists. */
+/** Avoids `IF NOT EXISTS`, which needs the CREATE privilege even if the object exists. */
 function bootstrapSql(table: MigrationTable): string {
   return `
 DO $$ BEGIN
   IF to_regnamespace('tocsin') IS NULL THEN CREATE SCHEMA tocsin; END IF;
-END $$;
-CREATE TABLE IF NOT EXISTS tocsin.${table}(number int PRIMARY KEY, at timestamptz NOT NULL DEFAULT now())`;
+  IF NOT EXISTS (SELECT FROM pg_tables WHERE schemaname = 'tocsin' AND tablename = '${table}') THEN
+    CREATE TABLE tocsin.${table}(number int PRIMARY KEY, at timestamptz NOT NULL DEFAULT now());
+  END IF;
+END $$`;
 }
 
 /** Each migration checks again under the lock, because another replica may have applied it meanwhile. */

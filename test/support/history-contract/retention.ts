@@ -1,26 +1,36 @@
 import { describe, expect, it } from '@jest/globals';
-import { DAY_MS } from '../../../src/base/duration.ts';
+import { DAY_MS, HOUR_MS } from '../../../src/base/duration.ts';
 import type { HistoryEvent } from '../../../src/history/history-event.ts';
+import { gapsOf } from '../../../src/history/markers.ts';
 import { did, ends, fires, flushed } from '../../../src/history/testing/events.ts';
 import { type StoreUnderTest, t } from './store-under-test.ts';
+
+/** Too long ago for its rows to count as a storm. */
+const old = t - DAY_MS;
+const KILOBYTE = JSON.stringify({ text: 'x'.repeat(1000) });
+
+function times<T>(length: number, make: (i: number) => T): T[] {
+  return Array.from({ length }, (_, i) => make(i));
+}
 
 export function retentionContract(history: StoreUnderTest): void {
   describe('retention', () => {
     it('deletes old entries, but no firing alert', async () => {
-      const old = t - 40 * DAY_MS;
+      const expired = t - 40 * DAY_MS;
       await history.append(
-        fires(1, old),
-        fires(2, old),
-        ends(2, old + 1),
-        flushed('old', old),
-        did('old', old),
+        fires(1, expired),
+        fires(2, expired),
+        ends(2, expired + 1),
+        flushed('old', expired),
+        did('old', expired),
       );
       await history.append(flushed('new', t), did('new', t));
       expect([await history.groups(), await history.actions(), await history.firings()]).toEqual([
         ['new'],
         ['new'],
-        [['A1', old - t, undefined]],
+        [['A1', expired - t, undefined]],
       ]);
+      expect(history.deleted).toEqual({});
     });
 
     it('keeps the latest time of a marker, until the retention period has passed', async () => {
@@ -46,6 +56,7 @@ export function retentionContract(history: StoreUnderTest): void {
       await history.append(...Array.from({ length: 10 }, (_, i) => flushed(`${i}`, t + i)));
       await history.append(did('x', t));
       expect(await history.groups()).toEqual(['9', '8', '7']);
+      expect(history.deleted).toEqual({ 'flush flushes': 7 });
       const { flushes, oldestAtMs, bytes } = await history.store.size();
       expect([flushes, oldestAtMs]).toEqual([3, t + 7]);
       expect(bytes).toBeGreaterThan(0);
@@ -58,7 +69,9 @@ export function retentionContract(history: StoreUnderTest): void {
       const maxBytes = 4 * 2 ** 20;
       await history.recreate({ maxBytes });
       const detail = JSON.stringify({ text: 'x'.repeat(2000) });
-      const many = Array.from({ length: 10_000 }, (_, i) => flushed(`${i}`, t + i, [], { detail }));
+      const many = Array.from({ length: 10_000 }, (_, i) =>
+        flushed(`${i}`, old + i, [], { detail }),
+      );
       await history.append(...many);
       const left = await history.groups({ limit: 500 });
       expect(left[0]).toBe('9999');
@@ -69,9 +82,9 @@ export function retentionContract(history: StoreUnderTest): void {
     });
 
     it.each([
-      ['alerts', (i: number) => [fires(i, t - 1), ends(i, t)]],
-      ['flushes', (i: number) => [flushed(`old ${i}`, t)]],
-      ['audit entries', () => [did('old', t)]],
+      ['alerts', (i: number) => [fires(i, old - 1), ends(i, old)]],
+      ['flushes', (i: number) => [flushed(`old ${i}`, old)]],
+      ['audit entries', () => [did('old', old)]],
     ])('keeps to the size limit after many %s with the same time', async (_, eventsOf) => {
       const maxBytes = 2 ** 20;
       await history.recreate({ maxBytes });
@@ -80,10 +93,74 @@ export function retentionContract(history: StoreUnderTest): void {
       for (let ms = 1; ms < 2500; ms += 100)
         await history.append(
           ...Array.from({ length: 100 }, (_, i) =>
-            flushed(`${ms + i}`, t + ms + i, [], { detail }),
+            flushed(`${ms + i}`, old + ms + i, [], { detail }),
           ),
         );
       expect((await history.store.size()).bytes).toBeLessThan(2 * maxBytes);
+    });
+
+    it('keeps an old audit log while the size limit deletes newer flushes and alerts', async () => {
+      await history.recreate({ maxBytes: 2 ** 20 });
+      await history.append(...times(300, (i) => did('old', old - DAY_MS + i)));
+      for (let atMs = old; atMs < old + 2000; atMs += 100)
+        await history.append(
+          ...times(100, (i) => [
+            fires(atMs + i, atMs + i),
+            ends(atMs + i, atMs + i),
+            flushed('g', atMs + i, [], { detail: KILOBYTE }),
+          ]).flat(),
+        );
+      expect(await history.actions()).toHaveLength(300);
+      expect(history.deleted).toEqual({
+        'flush size': 2000 - (await history.groups()).length,
+        'firing size': 2000 - (await history.firings()).length,
+      });
+    });
+
+    it('deletes the oldest audit entries above three quarters of the size limit', async () => {
+      await history.recreate({ maxBytes: 2 ** 20 });
+      await history.append(...times(2000, (i) => did(`${i}`, t + i, { detail: KILOBYTE })));
+      const left = await history.actions();
+      expect(left[0]).toBe('1999');
+      expect(left.length).toBeGreaterThan(600);
+      expect(history.deleted).toEqual({ 'audit size': 2000 - left.length });
+      expect((await history.store.size()).bytes).toBeLessThan(2 * 2 ** 20);
+    });
+
+    describe('in a storm', () => {
+      const stormMs = Math.floor((t + DAY_MS) / HOUR_MS - 1) * HOUR_MS;
+      const earlier = times(200, (i) => stormMs - 2 * DAY_MS + i * 600_000).flatMap((atMs, i) => [
+        fires(i, atMs),
+        ends(i, atMs + 1),
+        flushed('earlier', atMs),
+      ]);
+      const alert = (i: number): HistoryEvent => fires(1000 + i, stormMs + i, { text: KILOBYTE });
+
+      it.each([
+        ['firing alerts', 'firing', (i: number) => [alert(i)]],
+        ['short alerts', 'firing', (i: number) => [alert(i), ends(1000 + i, stormMs + i)]],
+        [
+          'groups',
+          'flush',
+          (i: number) => [flushed(`${i}`, stormMs + i, [], { detail: KILOBYTE })],
+        ],
+      ])('of %s deletes its own rows, and records the gap', async (_, kind, eventsOf) => {
+        await history.recreate({ maxBytes: 2 ** 21 });
+        await history.append(...earlier, ...times(4000, eventsOf).flat());
+        const before = { toMs: stormMs - 1 };
+        expect(await history.groups(before)).toHaveLength(200);
+        expect(await history.firings(before)).toHaveLength(200);
+        const during = { fromMs: stormMs };
+        const left = await (kind === 'flush' ? history.groups(during) : history.firings(during));
+        expect(history.deleted).toEqual({ [`${kind} size`]: 4000 - left.length });
+        expect([left[0], left.at(-1)].flat()).toEqual(
+          expect.arrayContaining(kind === 'flush' ? ['0', '3999'] : ['A1000', 'A4999']),
+        );
+        expect((await history.store.size()).bytes).toBeLessThan(1.1 * 2 ** 21);
+        expect(gapsOf(await history.store.markers(0))).toEqual([
+          { reason: 'pruned', fromMs: stormMs, toMs: stormMs + HOUR_MS },
+        ]);
+      });
     });
 
     it('reports the retention period as the cause of a deletion', async () => {

@@ -2,12 +2,14 @@ import { DAY_MS } from '../../../src/base/duration.ts';
 import type { HistoryEvent } from '../../../src/history/history-event.ts';
 import type {
   AuditQuery,
+  Deletion,
   FiringQuery,
   FlushQuery,
   HistoryLimits,
   HistoryStore,
   Page,
 } from '../../../src/history/history-store.ts';
+import { sumDeletions } from '../../../src/history/pruning.ts';
 import type { Engine, TestStore } from '../../../src/history/testing/engines.ts';
 import {
   EVERY_AUDIT,
@@ -38,6 +40,7 @@ export async function allPages<Row, Cursor>(
 export class StoreUnderTest {
   readonly #open: Engine;
   #opened: TestStore | undefined;
+  #deleted: Deletion[] = [];
 
   constructor(open: Engine) {
     this.#open = open;
@@ -47,12 +50,19 @@ export class StoreUnderTest {
     return this.#current.store;
   }
 
+  /** The reported deletions, by kind and limit. */
+  get deleted(): Readonly<Record<string, number>> {
+    const sums = sumDeletions(this.#deleted);
+    return Object.fromEntries(sums.map(({ kind, limit, count }) => [`${kind} ${limit}`, count]));
+  }
+
   get #current(): TestStore {
     if (this.#opened === undefined) throw new Error('the store has not been created');
     return this.#opened;
   }
 
   async create(limits: Partial<HistoryLimits> = {}): Promise<void> {
+    this.#deleted = [];
     this.#opened = await this.#open({ ...LIMITS, ...limits });
   }
 
@@ -72,7 +82,8 @@ export class StoreUnderTest {
   }
 
   async append(...events: readonly HistoryEvent[]): Promise<void> {
-    for (const part of parts(events)) await this.store.append([part]);
+    for (const part of parts(events))
+      this.#deleted.push(...(await this.store.append([part])).deleted);
   }
 
   async groups(query: Partial<FlushQuery> = {}): Promise<readonly string[]> {
