@@ -60,7 +60,7 @@ const hoursSql = (time: string, source: string): string => `
 SELECT (${time} / ${HOUR_MS} * ${HOUR_MS})::float8 AS "fromMs", count(*)::int AS rows, sum(size)::float8 AS bytes
 FROM ${source} GROUP BY 1`;
 
-/** The rows since $1 of the tables that a storm fills. $2 is `floorIdOf($1)`, which only flushes need. */
+/** The rows since $1 of the tables that a storm fills. $2 is `floorIdOf($1)`; firings use it only because every parameter needs a type. */
 const FIRINGS_SINCE = 'tocsin.firing WHERE starts >= $1::bigint AND $2::bigint >= 0';
 const FLUSHES_SINCE = 'tocsin.flush WHERE at >= $1::bigint AND id >= $2::bigint';
 const SUMS = 'SELECT count(*)::int AS count, coalesce(sum(size), 0)::float8 AS bytes FROM gone';

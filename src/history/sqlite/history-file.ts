@@ -196,6 +196,7 @@ export class HistoryFile {
     const { path, measure = measureVolume } = this.#options;
     if (path === IN_MEMORY) return;
     const budgetBytes = this.#budget.limit(measure(path), fileBytesOf(open.db), stateUsedBytes);
+    // Measuring the audit log reads all of it, so it is skipped where the floor cannot apply.
     this.#volumeBytes =
       budgetBytes < floorBytesOf(Infinity)
         ? Math.max(budgetBytes, floorBytesOf(open.audit.bytes))

@@ -49,8 +49,8 @@ export class VolumeBudget {
   #usualStateNeeds: number | undefined;
 
   /**
-   * The size that the history file may have, before `floorBytesOf`. `stateUsedBytes` excludes the free pages of the state, which need no
-   * journal and are reused before the file grows.
+   * The size that the history file may have, before `floorBytesOf`. `stateUsedBytes` excludes the free pages of the
+   * state, which need no journal and are reused before the file grows.
    */
   limit(usage: VolumeUsage, historyBytes: number, stateUsedBytes = usage.state): number {
     const { freeBytes, capacityBytes, state, stateJournal, historyJournal } = usage;
