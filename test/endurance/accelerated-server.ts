@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { httpRequest } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
@@ -18,36 +18,26 @@ export interface AcceleratedServerOptions {
 }
 
 export interface Configuration {
-  readonly main: { readonly route: object; readonly [key: string]: unknown };
+  readonly main: {
+    readonly route: { readonly routes?: readonly object[]; readonly [key: string]: unknown };
+    readonly [key: string]: unknown;
+  };
   readonly extensions: object;
 }
 
 /** A built server whose time can be advanced; see accelerated-clock.js. */
 export class AcceleratedServer {
   readonly url: string;
-  readonly program: ChildProgram;
-  readonly #directory: string;
+  readonly #options: AcceleratedServerOptions;
   readonly #clockUrl: string;
+  #program: ChildProgram;
   #skippedMs = 0;
 
   private constructor(options: AcceleratedServerOptions, port: number, clockPort: number) {
-    const { dist, directory, heapMib, flags } = options;
     this.url = `http://127.0.0.1:${port}`;
     this.#clockUrl = `http://127.0.0.1:${clockPort}`;
-    this.#directory = directory;
-    this.program = new ChildProgram({
-      name: 'tocsin',
-      command: process.execPath,
-      args: [
-        ...[`--max-old-space-size=${heapMib}`, '--expose-gc', `--import=${CLOCK}`],
-        join(dist, 'main.js'),
-        ...['--config.file=main.yml', '--config.extensions=extensions.yml'],
-        ...[`--web.listen-address=127.0.0.1:${port}`, `--web.external-url=${this.url}`],
-        ...flags,
-      ],
-      cwd: directory,
-      env: { TOCSIN_CLOCK_PORT: String(clockPort) },
-    });
+    this.#options = options;
+    this.#program = this.#launch();
   }
 
   static async start(
@@ -59,6 +49,16 @@ export class AcceleratedServer {
     const server = new AcceleratedServer(options, await freePort(), await freePort());
     await untilReady(server.program, `${server.url}/-/ready`, TIMEOUT_MS);
     return server;
+  }
+
+  get program(): ChildProgram {
+    return this.#program;
+  }
+
+  /** The process's resident memory without its mapped files, which a container can reclaim. Needs Linux. */
+  get residentBytes(): number {
+    const status = readFileSync(`/proc/${this.#program.pid}/status`, 'utf8');
+    return 1024 * Number(/^RssAnon:\s+(\d+) kB/m.exec(status)?.[1]);
   }
 
   /** How far the server's clock is ahead. */
@@ -80,8 +80,20 @@ export class AcceleratedServer {
     return Number((await this.#send(`${this.#clockUrl}/heap`)).text);
   }
 
+  /** Lets the cluster settle after a start. */
+  async settle(): Promise<void> {
+    for (let i = 0; i < 10; i++) await this.advance(5000);
+  }
+
+  /** The new process has the same addresses, files and time. */
+  async restart(): Promise<void> {
+    await this.#program.stop(TIMEOUT_MS);
+    this.#program = this.#launch();
+    await untilReady(this.#program, `${this.url}/-/ready`, TIMEOUT_MS);
+  }
+
   async reload(configuration: Configuration): Promise<void> {
-    writeConfiguration(this.#directory, configuration);
+    writeConfiguration(this.#options.directory, configuration);
     const { status, text } = await this.post('/-/reload', {});
     if (status !== 200) throw new Error(`reload failed: ${text}`);
   }
@@ -98,6 +110,26 @@ export class AcceleratedServer {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify(body),
+    });
+  }
+
+  #launch(): ChildProgram {
+    const { dist, directory, heapMib, flags } = this.#options;
+    return new ChildProgram({
+      name: 'tocsin',
+      command: process.execPath,
+      args: [
+        ...[`--max-old-space-size=${heapMib}`, '--expose-gc', `--import=${CLOCK}`],
+        join(dist, 'main.js'),
+        ...['--config.file=main.yml', '--config.extensions=extensions.yml'],
+        ...[`--web.listen-address=${new URL(this.url).host}`, `--web.external-url=${this.url}`],
+        ...flags,
+      ],
+      cwd: directory,
+      env: {
+        TOCSIN_CLOCK_PORT: new URL(this.#clockUrl).port,
+        TOCSIN_CLOCK_SKIPPED_MS: String(this.#skippedMs),
+      },
     });
   }
 

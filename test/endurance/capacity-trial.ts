@@ -1,9 +1,10 @@
 // Counts the alerts that fit into a server, in separate namespaces. run.ts starts it for an empty and for a full server.
 import { HOUR_MS } from '../../src/base/duration.ts';
 import type { AcceleratedServer, Configuration } from './accelerated-server.ts';
+import type { Pager } from './pager.ts';
 import type { Stores } from './stores.ts';
 import { runTrial } from './trial.ts';
-import { configuration, podAlert, runSilenceScript, Workload } from './workload.ts';
+import { configuration, runSilenceScript, stormAlerts, Workload } from './workload.ts';
 
 const [dist = '', state] = process.argv.slice(2);
 const BATCH = 500;
@@ -20,7 +21,8 @@ function withFailingRecorder(receiverUrl: string): Configuration {
 }
 
 const flags = ['--enable-feature=event-recorder'];
-const configure = state === 'full' ? withFailingRecorder : configuration;
+const configure = ({ url }: Pager): Configuration =>
+  state === 'full' ? withFailingRecorder(url) : configuration(url);
 await runTrial({ dist, flags, hasDatabase: false, configure }, async (server, stores) => {
   if (state === 'full') await fillShares(server, stores);
   console.log(`${state} server: heap ${((await server.liveHeapBytes()) / 2 ** 20).toFixed(1)} MiB`);
@@ -54,11 +56,8 @@ async function fillShares(server: AcceleratedServer, stores: Stores): Promise<vo
 
 /** Sends new alerts until they are still rejected when the queues have shrunk to their shares. */
 async function storm(server: AcceleratedServer): Promise<void> {
-  for (let serial = 0, rejections = 0; rejections < 4 && serial < MAX_ITEMS;) {
-    const alerts = Array.from({ length: BATCH }, () => {
-      const labels = { alertname: 'Storm', namespace: `storm-${serial % 100}` };
-      return { ...podAlert(labels, serial++, server.time()), endsAt: server.time(HOUR_MS) };
-    });
+  for (let serial = 0, rejections = 0; rejections < 4 && serial < MAX_ITEMS; serial += BATCH) {
+    const alerts = stormAlerts(server, serial, BATCH);
     if ((await server.post('/api/v2/alerts', alerts)).status === 200) continue;
     rejections++;
     await server.advance(90_000);

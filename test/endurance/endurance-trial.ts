@@ -3,16 +3,22 @@ import { DAY_MS, HOUR_MS } from '../../src/base/duration.ts';
 import type { AuditResponse } from '../../src/contract/audit.ts';
 import type { HistoryResponse } from '../../src/contract/history.ts';
 import type { AcceleratedServer } from './accelerated-server.ts';
+import { onCallConfiguration } from './on-call-configuration.ts';
 import type { Pager } from './pager.ts';
 import type { Plan, Result, Sample } from './plan.ts';
 import type { Stores } from './stores.ts';
 import { runTrial } from './trial.ts';
-import { configuration, runSilenceScript, Workload } from './workload.ts';
+import { runSilenceScript, Workload } from './workload.ts';
 
 const SCRIPT = { hours: 6, silencesPerHour: 3000 };
 /** The default `group_wait`, and a second. */
 const PAGE_WITHIN_MS = 31_000;
-const SAMPLES = 36;
+const SAMPLES = 30;
+const STORM_ALERTS = 16_000;
+/** Nobody acknowledges one probe alert in this many hours. */
+const ESCALATION_HOURS = 6;
+/** Within the default `--history.retention`. */
+const AUDITED_HOURS = 60 * 24;
 /** They vary with the open handles, and with the kinds of garbage collection so far. */
 const RUNTIME_SERIES = /^nodejs_/;
 
@@ -23,22 +29,29 @@ interface Status {
 const plan = JSON.parse(process.argv[2] ?? '') as Plan;
 const hours = 24 * plan.days;
 const outage = { from: Math.round(0.15 * hours), hours: Math.min(7 * 24, hours / 4) };
+/** In the first half, so that the growth at the end is that of one process. */
+const stormHour = Math.round(0.45 * hours);
 
-await runTrial({ ...plan, configure: configuration }, run);
+await runTrial({ ...plan, configure: onCallConfiguration }, run);
 
 async function run(server: AcceleratedServer, stores: Stores, pager: Pager): Promise<Result> {
   const workload = new Workload(server, plan.rate);
   const samples: Sample[] = [];
+  const audited: string[] = [];
+  let residentBytes = 0;
   for (let hour = 0; hour < hours; hour++) {
     try {
-      await causeFaults(server, stores, hour);
-      await runHour(server, stores, pager, workload, hour);
+      await causeFaults(server, stores, workload, hour);
+      residentBytes = Math.max(residentBytes, server.residentBytes);
+      if (hour === stormHour) await restart(server);
+      const silence = await runHour(server, stores, pager, workload, hour);
+      if (silence !== undefined && mustBeAudited(hour)) audited.push(silence);
     } catch (cause) {
       const log = server.program.output.slice(-2000);
       throw new Error(`failed on day ${(hour / 24).toFixed(1)}\n${log}`, { cause });
     }
     if ((hour + 1) % Math.floor(hours / SAMPLES) !== 0) continue;
-    const latest = await sample(server, stores, hour + 1);
+    const latest = { ...(await sample(server, stores, hour + 1)), residentBytes };
     console.log(describe(latest));
     samples.push(latest);
   }
@@ -50,42 +63,83 @@ async function run(server: AcceleratedServer, stores: Stores, pager: Pager): Pro
     samples,
     notificationsPerDay: pager.notifications / plan.days,
     hasLastDay: history.flushes.length > 0 && audit.entries.length > 0,
+    unaudited: new Set(audited).difference(await auditedSilences(server)).size,
     problems: JSON.stringify(status.storage.problems),
   };
 }
 
+/** The queue drops entries during the outage. */
+function mustBeAudited(hour: number): boolean {
+  const isInOutage = hour >= outage.from && hour < outage.from + outage.hours;
+  return !isInOutage && hour >= hours - AUDITED_HOURS;
+}
+
+async function auditedSilences(server: AcceleratedServer): Promise<ReadonlySet<string>> {
+  const targets = new Set<string>();
+  const path = `/api/ext/v1/audit?by=carol&limit=500&from=${server.time(-plan.days * DAY_MS - DAY_MS)}`;
+  for (let cursor = ''; ;) {
+    const { entries, next } = JSON.parse(await server.get(path + cursor)) as AuditResponse;
+    for (const { target } of entries) targets.add(target);
+    if (next === undefined) return targets;
+    cursor = `&before=${next}`;
+  }
+}
+
+async function restart(server: AcceleratedServer): Promise<void> {
+  await server.restart();
+  await server.settle();
+}
+
 /** The script runs during the outage, so that both fill the heap together. */
-async function causeFaults(server: AcceleratedServer, stores: Stores, hour: number): Promise<void> {
+async function causeFaults(
+  server: AcceleratedServer,
+  stores: Stores,
+  workload: Workload,
+  hour: number,
+): Promise<void> {
   const sinceOutage = hour - outage.from;
   if (sinceOutage === 0) await stores.setHistoryWritable(false);
   if (sinceOutage === outage.hours) await stores.setHistoryWritable(true);
   if (sinceOutage > 0 && sinceOutage <= SCRIPT.hours)
     await runSilenceScript(server, SCRIPT.silencesPerHour);
+  if (hour !== stormHour) return;
+  await workload.storm(STORM_ALERTS);
+  await stores.advance(server, PAGE_WITHIN_MS);
 }
 
+/** Returns the ID of the silence that a person has created, if any. */
 async function runHour(
   server: AcceleratedServer,
   stores: Stores,
   pager: Pager,
   workload: Workload,
   hour: number,
-): Promise<void> {
+): Promise<string | undefined> {
   const stepMs = plan.stepMinutes * 60_000;
-  if (hour % 24 === 10) await server.reload(configuration(pager.url, Math.ceil(hour / 24)));
+  if (hour % 24 === 10) await server.reload(onCallConfiguration(pager, Math.ceil(hour / 24)));
   await pager.fire(server);
   await stores.advance(server, PAGE_WITHIN_MS);
-  await pager.answer(server);
+  const acknowledges = hour % ESCALATION_HOURS !== 0;
+  await pager.answer(server, acknowledges);
   for (let elapsedMs = 0; elapsedMs < HOUR_MS; elapsedMs += stepMs) {
     await workload.churn(stepMs);
     await stores.advance(server, elapsedMs === 0 ? stepMs - PAGE_WITHIN_MS : stepMs);
   }
+  if (pager.hasEscalated === acknowledges)
+    throw new Error(acknowledges ? 'an acknowledged alert escalated' : 'an alert did not escalate');
   if (hour % 24 === 15) await workload.resolveMost();
-  if (hour % Math.round(1 / plan.rate) !== 0) return;
+  if (hour % Math.round(1 / plan.rate) !== 0) return undefined;
+  await workload.churnSource();
   await workload.silence();
   await workload.acknowledge();
+  return workload.silenceHosts();
 }
 
-async function sample(server: AcceleratedServer, stores: Stores, hour: number): Promise<Sample> {
+async function sample(
+  server: AcceleratedServer,
+  stores: Stores,
+  hour: number,
+): Promise<Omit<Sample, 'residentBytes'>> {
   const metrics = (await server.get('/metrics')).split('\n');
   return {
     day: hour / 24,
@@ -95,7 +149,9 @@ async function sample(server: AcceleratedServer, stores: Stores, hour: number): 
   };
 }
 
-function describe({ day, heapBytes, storedBytes, series }: Sample): string {
-  const [heap, stored] = [heapBytes, storedBytes].map((bytes) => (bytes / 2 ** 20).toFixed(1));
-  return `day ${day.toFixed(1)}: heap ${heap} MiB, stored ${stored} MiB, ${series} series`;
+function describe({ day, heapBytes, residentBytes, storedBytes, series }: Sample): string {
+  const [heap, resident, stored] = [heapBytes, residentBytes, storedBytes].map((bytes) =>
+    (bytes / 2 ** 20).toFixed(1),
+  );
+  return `day ${day.toFixed(1)}: heap ${heap} MiB, peak resident ${resident} MiB, stored ${stored} MiB, ${series} series`;
 }

@@ -13,6 +13,8 @@ export interface Sample {
   readonly day: number;
   /** After a full garbage collection. */
   readonly heapBytes: number;
+  /** The highest since the start, measured every hour. */
+  readonly residentBytes: number;
   readonly storedBytes: number;
   readonly series: number;
 }
@@ -22,13 +24,15 @@ export interface Result {
   readonly notificationsPerDay: number;
   /** Whether the history and the audit log reach back a day. */
   readonly hasLastDay: boolean;
+  /** The silences that the audit log lacks, of those within the retention that were created while it was writable. */
+  readonly unaudited: number;
   /** The storage problems that the status API reports at the end, as JSON. */
   readonly problems: string;
 }
 
 export const PLANS: Readonly<Record<string, Omit<Plan, 'hasDatabase' | 'dist'>>> = {
   // The retention is scaled too, or expired silences would outlast the run.
-  days: { days: 6, rate: 1, stepMinutes: 30, flags: ['--data.retention=24h'] },
+  days: { days: 4, rate: 1, stepMinutes: 30, flags: ['--data.retention=12h'] },
   month: { days: 30, rate: 1, stepMinutes: 30, flags: [] },
   year: { days: 365, rate: 0.1, stepMinutes: 60, flags: [] },
 };

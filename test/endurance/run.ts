@@ -1,12 +1,13 @@
-// Runs a built server for days or years on an accelerated clock, with a 50 MiB volume and a 128 MiB heap (Linux, as root).
+// Runs a built server for days or years on an accelerated clock, with a 50 MiB ext4 volume and a 128 MiB heap (Linux, as root).
 //
-//     npm test -- endurance                 # six days
+//     npm test -- endurance                 # four days
 //     npm test -- endurance --plan=month,year --store=volume,postgres
 //     npm test -- endurance --plan=capacity # the alerts that fit, with empty and with full heap shares
 //     npm test -- endurance --dist=PATH     # another build
 //
-// The history is unwritable for a quarter of the run, up to a week, while a script creates silences. Every hour, a new
-// alert must page and its link must acknowledge it. At the end, the server must be level and have the last day's history.
+// The history is unwritable for a quarter of the run, up to a week, while a script creates silences. A storm follows, during
+// which the server restarts. Every hour, a new alert must page; its link must acknowledge it, or else it must escalate to an
+// email. At the end, the server must be level, and have the last day's history and the audit log of the whole run.
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { runIsolated } from '../support/namespaces.ts';
@@ -16,6 +17,8 @@ const MIB = 1024 * 1024;
 const LIMIT_SECONDS = 3 * 3600;
 /** Allowed growth from the second-last to the last sixth of the run. */
 const GROWTH = { heapBytes: 1.5 * MIB, storedBytes: 3 * MIB, series: 0 };
+/** The memory limit of the container for which the heap is sized. */
+const MAX_RESIDENT_BYTES = 256 * MIB;
 
 const { values } = parseArgs({
   options: {
@@ -41,8 +44,9 @@ function report(title: string, failures: readonly string[]): void {
 }
 
 async function compareCapacity(): Promise<void> {
-  const empty = Number(await trial('capacity-trial.ts', dist, 'empty'));
-  const full = Number(await trial('capacity-trial.ts', dist, 'full'));
+  const capacity = async (state: string): Promise<number> =>
+    Number(await trial('capacity-trial.ts', dist, state));
+  const [empty, full] = await Promise.all([capacity('empty'), capacity('full')]);
   const title = `capacity, ${empty} alerts when empty and ${full} with full shares`;
   report(title, full >= empty / 2 ? [] : ['less than half']);
 }
@@ -58,7 +62,7 @@ async function endure(name: string, store: string): Promise<void> {
 }
 
 function failuresOf({ rate }: Plan, result: Result): string[] {
-  const { samples, notificationsPerDay, hasLastDay, problems } = result;
+  const { samples, notificationsPerDay, hasLastDay, unaudited, problems } = result;
   const sixth = Math.floor(samples.length / 6);
   const failures = Object.entries(GROWTH).flatMap(([key, allowed]) => {
     const peak = (part: readonly Sample[]): number =>
@@ -68,6 +72,10 @@ function failuresOf({ rate }: Plan, result: Result): string[] {
   });
   if (notificationsPerDay < 4500 * rate) failures.push('too few notifications');
   if (!hasLastDay) failures.push('the history lacks the last day');
+  if (unaudited > 0) failures.push(`the audit log lacks ${unaudited} silences`);
+  const residentBytes = Math.max(...samples.map((sample) => sample.residentBytes));
+  if (!(residentBytes <= MAX_RESIDENT_BYTES))
+    failures.push(`resident memory reached ${residentBytes} bytes`);
   if (problems !== '[]') failures.push(`storage problems: ${problems}`);
   return failures;
 }

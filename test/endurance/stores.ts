@@ -22,12 +22,17 @@ export interface Stores {
   close(): Promise<void>;
 }
 
-/** A small volume. Needs a separate mount namespace. */
+/** A small ext4 volume, formatted as Kubernetes does. Needs a separate mount namespace. */
 export function volumeStores(directory: string): Stores {
   assertIsolated();
-  const path = join(directory, 'volume');
+  // The image is in memory, so that the host's disk does not slow down each commit.
+  const memory = join(directory, 'memory');
+  const [image, path] = [join(memory, 'volume.img'), join(memory, 'volume')];
+  mkdirSync(memory);
+  execFileSync('mount', ['-t', 'tmpfs', 'tmpfs', memory]);
   mkdirSync(path);
-  execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${VOLUME_MIB}m`, 'tmpfs', path]);
+  execFileSync('mkfs.ext4', ['-q', '-m0', image, `${VOLUME_MIB}M`]);
+  execFileSync('mount', ['-o', 'loop', image, path]);
   return {
     flags: [`--storage.path=${path}`],
     usedBytes: () => {
@@ -42,7 +47,7 @@ export function volumeStores(directory: string): Stores {
       return Promise.resolve();
     },
     advance: (server, ms) => server.advance(ms),
-    close: () => Promise.resolve(void execFileSync('umount', ['--lazy', path])),
+    close: () => Promise.resolve(void execFileSync('umount', ['--lazy', memory])),
   };
 }
 

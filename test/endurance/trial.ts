@@ -13,7 +13,7 @@ interface TrialOptions {
   readonly dist: string;
   readonly flags: readonly string[];
   readonly hasDatabase: boolean;
-  readonly configure: (receiverUrl: string) => Configuration;
+  readonly configure: (pager: Pager) => Configuration;
 }
 
 /** The main function of a script for `runIsolated`. Starts a server with a small heap and volume, and reports what `run` returns. */
@@ -26,13 +26,13 @@ export function runTrial(
     const stores = hasDatabase ? await databaseStores(directory) : volumeStores(directory);
     const pager = await Pager.start();
     const options = { dist, directory, heapMib: HEAP_MIB, flags: [...stores.flags, ...flags] };
-    const server = await AcceleratedServer.start(options, configure(pager.url));
+    const server = await AcceleratedServer.start(options, configure(pager));
     try {
-      // Lets the cluster settle.
-      for (let i = 0; i < 10; i++) await server.advance(5000);
+      await server.settle();
       return await run(server, stores, pager);
     } finally {
       server.program.signal('SIGKILL');
+      await server.program.stop();
       await stores.close();
       rmSync(directory, { recursive: true });
     }

@@ -16,6 +16,10 @@ const ALERT_NAMES = [
 const GROUPED_BY_POD = 10;
 /** Routes that reloads have inserted. The oldest is removed, so that the configuration stays level. */
 const INSERTED_ROUTES = 3;
+const SILENCED_HOSTS = 20;
+const STORM_BATCH = 500;
+const SOURCE_ALERTS = 5;
+export const SOURCE = 'grafana';
 
 interface PodAlert {
   readonly labels: Readonly<Record<string, string>>;
@@ -49,6 +53,8 @@ export class Workload {
   readonly #firing: PodAlert[];
   #pods = 0;
   #owedReplacements = 0;
+  #hosts = 0;
+  #sourceAlerts: readonly object[] = [];
 
   constructor(server: AcceleratedServer, rate: number) {
     this.#server = server;
@@ -73,6 +79,34 @@ export class Workload {
   async silence(): Promise<void> {
     const { pod = '' } = this.#firing[this.#pods % this.#firing.length]?.labels ?? {};
     await this.#expectOk('/api/v2/silences', silenceOf(this.#server, pod, 'alice', 2 * HOUR_MS));
+  }
+
+  /** Silences new hosts for two hours, with the regular expression that Spicerack writes. Returns the silence's ID. */
+  async silenceHosts(): Promise<string> {
+    const hosts = Array.from({ length: SILENCED_HOSTS }, () => `worker${this.#hosts++}`);
+    const value = `^(${hosts.join('|')})(\\..+)?(:[0-9]+)?$`;
+    const response = await this.#expectOk('/api/v2/silences', {
+      ...silenceOf(this.#server, 'hosts', 'carol', 2 * HOUR_MS),
+      matchers: [{ name: 'pod', value, isRegex: true }],
+    });
+    return (JSON.parse(response) as { silenceID: string }).silenceID;
+  }
+
+  /** Resolves the source's alerts, and fires new ones. */
+  async churnSource(): Promise<void> {
+    const resolved = this.#sourceAlerts.map((alert) => ({ ...alert, status: 'resolved' }));
+    this.#sourceAlerts = Array.from({ length: SOURCE_ALERTS }, () => ({
+      status: 'firing',
+      labels: { alertname: 'HighLatency', instance: `web${this.#hosts++}` },
+    }));
+    const alerts = [...resolved, ...this.#sourceAlerts];
+    await this.#expectOk(`/api/ext/v1/sources/${SOURCE}`, { alerts });
+  }
+
+  /** Fires `count` alerts that time out after an hour. */
+  async storm(count: number): Promise<void> {
+    for (let serial = 0; serial < count; serial += STORM_BATCH)
+      await this.#expectOk('/api/v2/alerts', stormAlerts(this.#server, serial, STORM_BATCH));
   }
 
   /** Acknowledges the alerts of one team. */
@@ -106,9 +140,10 @@ export class Workload {
     return podAlert(labels, this.#pods++, this.#server.time());
   }
 
-  async #expectOk(path: string, body: object): Promise<void> {
+  async #expectOk(path: string, body: object): Promise<string> {
     const { status, text } = await this.#server.post(path, body);
     if (status >= 300) throw new Error(`POST ${path}: ${status} ${text}`);
+    return text;
   }
 }
 
@@ -134,6 +169,14 @@ export function podAlert(labels: PodAlert['labels'], serial: number, startsAt: s
       'http://prometheus.example.org/graph?g0.expr=max_over_time%28kube_pod_container_status_waiting_reason%7Breason%3D%22CrashLoopBackOff%22%7D%5B5m%5D%29+%3E%3D+1&g0.tab=1',
     startsAt,
   };
+}
+
+/** New alerts in 100 groups, which time out after an hour. */
+export function stormAlerts(server: AcceleratedServer, first: number, count: number): object[] {
+  return Array.from({ length: count }, (_, i) => {
+    const labels = { alertname: 'Storm', namespace: `storm-${(first + i) % 100}` };
+    return { ...podAlert(labels, first + i, server.time()), endsAt: server.time(HOUR_MS) };
+  });
 }
 
 /** The body of a request that silences one pod. */

@@ -5,6 +5,7 @@
 //
 // The wall clock and the monotonic clock jump together, so the server sees a stall and no clock step.
 // With TOCSIN_CLOCK_STOPPED_AT_MS, the clocks begin at that time and move only by jumps.
+// With TOCSIN_CLOCK_SKIPPED_MS, they begin that far ahead, so that a restarted server continues at its time.
 import { createServer } from 'node:http';
 import { Socket } from 'node:net';
 import { performance } from 'node:perf_hooks';
@@ -14,6 +15,7 @@ import { getEnvironmentData, isMainThread, setEnvironmentData, Worker } from 'no
 
 if (isMainThread) setEnvironmentData('skippedMs', new Float64Array(new SharedArrayBuffer(8)));
 const skippedMs = getEnvironmentData('skippedMs');
+if (isMainThread) skippedMs[0] = Number(process.env.TOCSIN_CLOCK_SKIPPED_MS ?? 0);
 
 const stoppedAtMs = Number(process.env.TOCSIN_CLOCK_STOPPED_AT_MS);
 const isStopped = !Number.isNaN(stoppedAtMs);
