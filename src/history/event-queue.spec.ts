@@ -7,7 +7,6 @@ import { RejectedDataError } from '../state/write-errors.ts';
 import { EventQueue } from './event-queue.ts';
 import type { HistoryEvent } from './history-event.ts';
 import { HistoryMetrics } from './history.metrics.ts';
-import type { Appended } from './history-store.ts';
 import { did, fires } from './testing/events.ts';
 
 describe('EventQueue', () => {
@@ -26,13 +25,13 @@ describe('EventQueue', () => {
     written = [];
     attempts = 0;
     failure = () => undefined;
-    const append = (parts: Iterable<readonly HistoryEvent[]>): Promise<Appended> => {
+    const append = (parts: Iterable<readonly HistoryEvent[]>): Promise<{ isNew: boolean }> => {
       attempts++;
       const batch = [...parts].flat();
       const error = failure(batch);
       if (error !== undefined) return Promise.reject(error);
       written.push(...batch);
-      return Promise.resolve({ isNew: false, deleted: [] });
+      return Promise.resolve({ isNew: false });
     };
     const metrics = new HistoryMetrics(registry);
     const isIncomplete = (): void => undefined;
@@ -92,7 +91,7 @@ describe('EventQueue', () => {
   });
 
   it('stops only once the write in progress has ended', async () => {
-    const write = Promise.withResolvers<Appended>();
+    const write = Promise.withResolvers<{ isNew: boolean }>();
     const store = { append: () => write.promise };
     const metrics = new HistoryMetrics(new Registry());
     queue = new EventQueue({
@@ -109,7 +108,7 @@ describe('EventQueue', () => {
     const stopping = queue.stop().then(() => (hasStopped = true));
     await clock.advance(1000);
     expect([queue.size, hasStopped]).toEqual([0, false]);
-    write.resolve({ isNew: false, deleted: [] });
+    write.resolve({ isNew: false });
     await stopping;
   });
 

@@ -230,7 +230,7 @@ export class EventQueue {
   async #append(batch: readonly Entry[]): Promise<boolean> {
     const { store, isIncomplete } = this.#options;
     try {
-      const { isNew, deleted } = await store.append(partsOf(batch));
+      const { isNew, deleted = [] } = await store.append(partsOf(batch));
       for (const deletion of deleted) this.#deletionLog.add(deletion);
       if (isNew || this.#hasLost) isIncomplete(this.#hasLost ? 'overflow' : 'new store');
       this.#hasLost = false;

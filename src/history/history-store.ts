@@ -200,7 +200,7 @@ export interface Appended {
   /** Whether the store lacks earlier events, so that firing alerts must be recorded again. */
   readonly isNew: boolean;
   /** The deletions since the last successful write, at most one for each kind and limit. */
-  readonly deleted: readonly Deletion[];
+  readonly deleted?: readonly Deletion[];
 }
 
 /** Current size of the history. */

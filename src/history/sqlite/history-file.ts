@@ -106,7 +106,7 @@ export class HistoryFile {
   }
 
   /** See `HistoryStore.append`, and `VolumeBudget` for the argument. */
-  append(stateUsedBytes?: number): Appended {
+  append(stateUsedBytes?: number): Required<Appended> {
     const events = this.#parts?.flat();
     this.#parts = undefined;
     if (events === undefined)

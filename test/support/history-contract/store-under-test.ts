@@ -83,7 +83,7 @@ export class StoreUnderTest {
 
   async append(...events: readonly HistoryEvent[]): Promise<void> {
     for (const part of parts(events))
-      this.#deleted.push(...(await this.store.append([part])).deleted);
+      this.#deleted.push(...((await this.store.append([part])).deleted ?? []));
   }
 
   async groups(query: Partial<FlushQuery> = {}): Promise<readonly string[]> {
