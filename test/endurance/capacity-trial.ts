@@ -36,6 +36,8 @@ await runTrial({ dist, flags, hasDatabase: false, configure }, async (server, st
 async function fillShares(server: AcceleratedServer, stores: Stores): Promise<void> {
   const workload = new Workload(server, 1);
   await workload.silence();
+  // Waits until the history has created its tables.
+  await server.get('/api/ext/v1/audit');
   await stores.setHistoryWritable(false);
   for (let elapsedMs = 0; elapsedMs < 6 * HOUR_MS; elapsedMs += STEP_MS) {
     await workload.churn(2 * STEP_MS);

@@ -37,7 +37,7 @@ await runTrial({ ...plan, configure: onCallConfiguration }, run);
 async function run(server: AcceleratedServer, stores: Stores, pager: Pager): Promise<Result> {
   const workload = new Workload(server, plan.rate);
   const samples: Sample[] = [];
-  const audited: string[] = [];
+  const silences: string[] = [];
   let residentBytes = 0;
   for (let hour = 0; hour < hours; hour++) {
     try {
@@ -45,7 +45,7 @@ async function run(server: AcceleratedServer, stores: Stores, pager: Pager): Pro
       residentBytes = Math.max(residentBytes, server.residentBytes);
       if (hour === stormHour) await restart(server);
       const silence = await runHour(server, stores, pager, workload, hour);
-      if (silence !== undefined && mustBeAudited(hour)) audited.push(silence);
+      if (silence !== undefined && mustBeAudited(hour)) silences.push(silence);
     } catch (cause) {
       const log = server.program.output.slice(-2000);
       throw new Error(`failed on day ${(hour / 24).toFixed(1)}\n${log}`, { cause });
@@ -58,12 +58,13 @@ async function run(server: AcceleratedServer, stores: Stores, pager: Pager): Pro
   const dayAgo = `from=${server.time(-DAY_MS - HOUR_MS)}&to=${server.time(-DAY_MS)}`;
   const history = JSON.parse(await server.get(`/api/ext/v1/history?${dayAgo}`)) as HistoryResponse;
   const audit = JSON.parse(await server.get(`/api/ext/v1/audit?${dayAgo}`)) as AuditResponse;
+  const audited = await auditedSilences(server);
   const status = JSON.parse(await server.get('/api/ext/v1/status')) as Status;
   return {
     samples,
     notificationsPerDay: pager.notifications / plan.days,
     hasLastDay: history.flushes.length > 0 && audit.entries.length > 0,
-    unaudited: new Set(audited).difference(await auditedSilences(server)).size,
+    unaudited: silences.filter((id) => !audited.has(id)).length,
     problems: JSON.stringify(status.storage.problems),
   };
 }
