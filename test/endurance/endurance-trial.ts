@@ -120,7 +120,8 @@ async function runHour(
   if (hour % 24 === 10) await server.reload(onCallConfiguration(pager, Math.ceil(hour / 24)));
   await pager.fire(server);
   await stores.advance(server, PAGE_WITHIN_MS);
-  const acknowledges = hour % ESCALATION_HOURS !== 0;
+  // Not at the start of a day, where `hasLastDay` looks for an audit entry.
+  const acknowledges = hour % ESCALATION_HOURS !== ESCALATION_HOURS / 2;
   await pager.answer(server, acknowledges);
   for (let elapsedMs = 0; elapsedMs < HOUR_MS; elapsedMs += stepMs) {
     await workload.churn(stepMs);
