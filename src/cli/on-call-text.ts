@@ -25,11 +25,11 @@ const PROBLEMS: Readonly<Record<NonNullable<OverrideView['problem']>, string>> =
 
 /** A summary line, then one line per override and check. */
 export function formatSchedule(schedule: ScheduleView): string {
-  const { name, until, next, overrides, checks = [] } = schedule;
+  const { name, until, next, pagesBackup, overrides, checks = [] } = schedule;
   const summary = [
     `${name}: ${formatMember(schedule)}`,
     ...(until === undefined ? [] : [` until ${localTime(until)}`]),
-    ...(next === undefined ? [] : [`, backup ${next}`]),
+    ...(pagesBackup && next !== undefined ? [`, backup ${next}`] : []),
   ].join('');
   const lines = [
     ...overrides.map(formatOverride),

@@ -153,7 +153,10 @@ export const scheduleViewSchema = model('ScheduleView', 'An on-call schedule.', 
   unknown: flag(UNKNOWN),
   until: optional(timestamp(), 'When `member` changes. Omitted if not within 35 days.'),
   successor: optional(string(), 'Who is on call from `until`. Omitted if a gap follows.'),
-  next: optional(string(), 'The backup. Omitted if there is none, or if no step can page them.'),
+  next: optional(
+    string(),
+    'The backup, even without `pagesBackup`. Omitted if there is none, or if they are unreachable.',
+  ),
   pagesBackup: flag('A step or receiver pages the backup.'),
   override: optional(string(), 'The ID of the override that puts `member` on call.'),
   checks: optional(
@@ -206,7 +209,7 @@ export const shiftViewSchema = model('ShiftView', 'A shift or a gap of a schedul
   unknown: flag(UNKNOWN),
   backups: optional(
     array(z.object({ startsAt: timestamp(), member: optional(string()) })),
-    'The backup at the start of the shift, and after each change. Omitted if the shift has none, or if no step pages the backup.',
+    'The backup at the start of the shift, and after each change. Omitted if the shift has none.',
   ),
   check: optional(shiftCheckViewSchema, 'Omitted until a check of the shift is due.'),
   continues: flag('The shift continues after `endsAt`, the end of the requested period.'),
@@ -218,6 +221,7 @@ export const shiftsResponseSchema = model('ShiftsResponse', 'The shifts of a sch
     shiftViewSchema,
     'Oldest first. The first and last are cut to the requested period.',
   ),
+  pagesBackup: optional(z.boolean(), 'Whether a step or receiver pages the `backups`.'),
   conflicts: conflicts('that involve the schedule during these shifts'),
 }));
 export type ShiftsResponse = Infer<typeof shiftsResponseSchema>;

@@ -150,7 +150,7 @@ describe('an on-call schedule on three replicas', () => {
     for (const position of replicas.keys()) {
       const { shifts } = await read<ShiftsResponse>(`${EXT}/schedules/db/shifts`, position);
       expect(shifts).toMatchObject([
-        { member: 'bob', override: 'swap' },
+        { member: 'bob', override: 'swap', backups: [{ member: 'alice' }] },
         { member: 'alice', continues: true },
       ]);
     }

@@ -40,13 +40,23 @@ async function run(args: string, response: object): Promise<CliResult & { reques
 describe('tocsin on-call', () => {
   it('lists the schedules with their overrides', async () => {
     const db = { ...EMPTY, name: 'db', member: 'bob', override: 'swap', next: 'alice', until: TO };
-    const { out } = await run('on-call', { schedules: [{ ...db, overrides: [OVERRIDE] }, EMPTY] });
+    const { out } = await run('on-call', {
+      schedules: [{ ...db, pagesBackup: true, overrides: [OVERRIDE] }, EMPTY],
+    });
     expect(out.split('\n')).toEqual([
       `db: bob (override) until ${localTime(TO)}, backup alice`,
       `  override swap: bob from ${localTime(FROM)} until ${localTime(TO)}, by ann: dentist`,
       'web: nobody on call',
       '',
     ]);
+  });
+
+  it('names no backup whom nothing pages', async () => {
+    const schedules = [{ ...EMPTY, member: 'bob', next: 'alice' }];
+    expect((await run('on-call', { schedules })).out).toBe('web: bob\n');
+    const backups = [{ startsAt: FROM, member: 'alice' }];
+    const shifts = [{ startsAt: FROM, endsAt: TO, member: 'bob', backups }];
+    expect((await run('on-call db', { shifts, pagesBackup: false })).out).toMatch(/ bob\n$/);
   });
 
   it('lists the shifts of one schedule', async () => {

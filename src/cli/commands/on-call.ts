@@ -10,6 +10,7 @@ import type {
   SwapRequest,
   SwapResponse,
 } from '../../contract/schedules.ts';
+import { withPagedBackups } from '../../contract/paged-backups.ts';
 import { DAY_MS, parsePromDuration } from '../../base/duration.ts';
 import { CodedError } from '../../base/errors.ts';
 import { toTimestamp } from '../../base/time-format.ts';
@@ -78,8 +79,9 @@ export const onCallShow = defineCommand({
     const response = await withClient(flags, context, (client) => client.request('GET', path));
     if (flags.format === 'json') context.io.out(jsonLine(response));
     else if (name !== undefined) {
-      const { shifts, conflicts } = expectObject<ShiftsResponse>(response, 'shifts');
-      context.io.out(shifts.map(formatShift).join('') + formatConflicts(conflicts));
+      const listed = expectObject<ShiftsResponse>(response, 'shifts');
+      const shifts = withPagedBackups(listed).map(formatShift).join('');
+      context.io.out(shifts + formatConflicts(listed.conflicts));
     } else {
       const {
         schedules,

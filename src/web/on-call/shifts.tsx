@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { ReactElement } from 'react';
+import { withPagedBackups } from '../../contract/paged-backups.ts';
 import type { ScheduleView, ShiftView } from '../../contract/schedules.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useShifts } from '../queries/schedules.ts';
@@ -25,7 +26,7 @@ export function Shifts({ schedule, isList, member }: ShiftsProps): ReactElement 
   const { data, error, refetch, isPlaceholderData } = useShifts(schedule.name, isLong);
   if (data === undefined)
     return error === null ? <Loading /> : <Failure error={error} onRetry={() => void refetch()} />;
-  const shifts = data.shifts.filter(
+  const shifts = withPagedBackups(data).filter(
     (shift) => member === undefined || member === (shift.member ?? shift.unreachable),
   );
   const { conflicts = [] } = data;

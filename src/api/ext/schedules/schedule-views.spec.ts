@@ -41,6 +41,8 @@ describe.each([...roster.schedules])('the schedule %s', (_, schedule) => {
     const period = { startsAtMs: START_MS, endsAtMs: START_MS + 10 * DAY_MS };
     const shifts = finish(shiftViews(roster, schedule, period, START_MS + limitDays * DAY_MS));
     const startsAt = '2027-01-11T00:00:00.000Z';
-    expect(shifts.slice(1)).toEqual([{ startsAt, ...end, unreachable: 'bob' }]);
+    expect(shifts.slice(1)).toEqual([
+      { startsAt, ...end, unreachable: 'bob', backups: [{ startsAt, member: 'alice' }] },
+    ]);
   });
 });

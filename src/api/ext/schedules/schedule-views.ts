@@ -46,7 +46,6 @@ export function* scheduleState(
     .map(([name, onCall]) => receiverView(name, onCall, current));
   const members = schedule.membersAt(atMs);
   const namedPeople = schedule.replaceableAt(atMs).filter((name) => !members.includes(name));
-  const pagesBackup = roster.pagesBackup(schedule);
   return {
     name: schedule.config.name,
     location: schedule.config.location,
@@ -55,8 +54,8 @@ export function* scheduleState(
     ...(current && memberFields(current)),
     ...(following && { until: toTimestamp(following.startsAtMs) }),
     ...(following?.member !== undefined && { successor: following.member }),
-    ...(pagesBackup && current?.next !== undefined && { next: current.next }),
-    ...(pagesBackup && { pagesBackup }),
+    ...(current?.next !== undefined && { next: current.next }),
+    ...(roster.pagesBackup(schedule) && { pagesBackup: true }),
     receivers,
     ...(schedule.config.hasCalendarFeeds && { hasFeeds: true }),
   };
@@ -98,19 +97,14 @@ export function* shiftViews(
     else break;
     yield;
   }
-  const pagesBackup = roster.pagesBackup(schedule);
-  return shifts.map((segments) => shiftView(segments, limitMs, pagesBackup));
+  return shifts.map((segments) => shiftView(segments, limitMs));
 }
 
 function shiftKey({ override, member, unreachable }: Coverage): unknown {
   return override ?? member ?? unreachable;
 }
 
-function shiftView(
-  segments: readonly [Coverage, ...Coverage[]],
-  limitMs: number,
-  pagesBackup: boolean,
-): ShiftView {
+function shiftView(segments: readonly [Coverage, ...Coverage[]], limitMs: number): ShiftView {
   const [first] = segments;
   const { endsAtMs } = segments.at(-1) ?? first;
   const replaces = first.override?.replaces;
@@ -124,7 +118,7 @@ function shiftView(
     ...periodView({ ...first, endsAtMs: Math.min(endsAtMs, limitMs) }),
     ...memberFields(first),
     ...(replaces !== undefined && { replaces }),
-    ...(pagesBackup && backups.some(({ member }) => member !== undefined) && { backups }),
+    ...(backups.some(({ member }) => member !== undefined) && { backups }),
     ...(endsAtMs > limitMs && { continues: true }),
   };
 }

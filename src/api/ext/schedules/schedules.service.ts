@@ -106,7 +106,7 @@ export class SchedulesService {
         (each) => this.overrides.of(each),
       ),
     );
-    return { shifts, ...conflictsField(conflicts) };
+    return { shifts, pagesBackup: roster.pagesBackup(schedule), ...conflictsField(conflicts) };
   }
 
   feeds(name: string): FeedsResponse['feeds'] {
