@@ -41,9 +41,8 @@ export class TestCallLimiter {
 
   /** `person` is set for a contact method. */
   notifierOf(integration: Integration, person: string | undefined): Notifier {
-    const { name, notifier, isCall, minInterval } = integration;
-    const isPhone =
-      isCall || minInterval !== undefined || (person !== undefined && PHONE_KINDS.has(name));
+    const { name, notifier, isCall } = integration;
+    const isPhone = isCall === true || (person !== undefined && PHONE_KINDS.has(name));
     if (!isPhone) return notifier;
     return withNotify(notifier, async (notification, signal) => {
       const rejection =
