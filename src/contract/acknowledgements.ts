@@ -25,7 +25,7 @@ export const acknowledgeRequest = z.object({
     z.optional(z.array(fingerprint).check(z.minLength(1), z.maxLength(MAX_ALERTS))),
     'Fingerprints, which may include muted alerts. Set either this or `group`.',
   ),
-  group: described(z.optional(text), 'A group ID. Covers its alerts that are not muted.'),
+  group: described(z.optional(text), 'A group ID. Skips its muted alerts, unless all are muted.'),
   startedBy: described(
     z.optional(z.iso.datetime({ offset: true })),
     'Skips alerts that have fired again since. Set it to the latest `startsAt` that the user saw.',
@@ -116,6 +116,9 @@ export const acknowledgementViewSchema = model(
     includesNew: optional(
       array(labels()),
       'The labels that a new alert of the incident must have to be included, one set per incident, name and severity. Omitted if no more alerts are included.',
+    ),
+    allMuted: flag(
+      'Only in the response to a request with `group`: it covers muted alerts, because the group has no others.',
     ),
     firing: integer('Number of firing alerts still covered.'),
     page: array(acknowledgedAlertSchema, 'At most 20 of the firing alerts.'),

@@ -13,3 +13,13 @@ interface Candidate {
 export function isCoveredByDefault({ muted }: Candidate): boolean {
   return muted.length === 0;
 }
+
+/** What a request through the API or CLI covers. If all of its alerts are muted, the user can only have meant those. */
+export function coveredByRequest<T extends Candidate>(
+  candidates: readonly T[],
+): { readonly covered: readonly T[]; readonly skipped: readonly T[]; readonly allMuted: boolean } {
+  const covered = candidates.filter(isCoveredByDefault);
+  if (covered.length === 0) return { covered: candidates, skipped: [], allMuted: true };
+  const skipped = candidates.filter((each) => !isCoveredByDefault(each));
+  return { covered, skipped, allMuted: false };
+}

@@ -175,6 +175,31 @@ it('acknowledges the current alerts of a group, optionally until they resolve', 
   expect([status, view.alerts, view.firing, view.until]).toEqual([201, 2, 2, undefined]);
 });
 
+it('covers muted alerts if a request matches no others, and reports that', async () => {
+  await postJson(`${server.url}/api/v2/silences`, {
+    matchers: [{ name: 'alertname', value: 'Muted', isRegex: false }],
+    startsAt: new Date().toISOString(),
+    endsAt: '2199-01-01T00:00:00Z',
+    createdBy: 'ada',
+    comment: 'maintenance',
+  });
+  await fire('Muted');
+  const [group] = ((await getJson(`${server.url}/api/ext/v1/alerts`)) as AlertsResponse).page;
+  const acknowledgeGroup = async (by: string): Promise<AcknowledgementView> => {
+    const url = `${server.url}/api/ext/v1/acknowledgements`;
+    return JSON.parse((await postJson(url, { by, group: group?.id })).text) as AcknowledgementView;
+  };
+  expect(await acknowledgeGroup('ada')).toMatchObject({ firing: 1, allMuted: true });
+  expect((await run('ack', 'Muted')).out).toMatch(
+    /^Acknowledged 1 alert .*\nAll matching alerts are muted/,
+  );
+
+  await fire('Loud');
+  const mixed = await acknowledgeGroup('bob');
+  expect(mixed.page.map(({ labels }) => labels['alertname'])).toEqual(['Loud']);
+  expect(mixed.allMuted).toBeUndefined();
+});
+
 it('alert lists show who acknowledged, and can filter for unacknowledged alerts', async () => {
   await fire('A', 'B', 'C');
   const list = async (query: string): Promise<AlertsResponse> =>

@@ -4,9 +4,8 @@ import type {
   UpdateAcknowledgementRequest,
 } from '../../contract/acknowledgements.ts';
 import { parsePromDuration } from '../../base/duration.ts';
-import { CodedError } from '../../base/errors.ts';
 import type { AlertView } from '../../contract/alert-view.ts';
-import { isCoveredByDefault } from '../../contract/answer-scope.ts';
+import { coveredByRequest } from '../../contract/answer-scope.ts';
 import { type ApiClient, CLIENT_FLAGS, expectObject, withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { currentUser } from '../current-user.ts';
@@ -16,12 +15,13 @@ import { formatInclusions, formatUntil } from './acknowledgement-text.ts';
 
 const PATH = '/api/ext/v1/acknowledgements';
 const MAX_LISTED_MUTED = 5;
+const ALL_MUTED = 'All matching alerts are muted. They stay acknowledged when their mute ends.\n';
 
 /** `tocsin ack`. */
 export const ack = defineCommand({
   summary: 'Acknowledge firing alerts, or take over, extend or withdraw an acknowledgement.',
   description:
-    'Acknowledging stops repeat notifications and escalation for the matching alerts that are not muted. New and resolved alerts still notify. The last line of the output is the acknowledgement ID.',
+    'Acknowledging stops repeat notifications and escalation for the matching alerts. Muted alerts are skipped, unless all are muted. New and resolved alerts still notify. The last line of the output is the acknowledgement ID.',
   args: [
     {
       syntax: '[matcher...]',
@@ -104,21 +104,17 @@ async function acknowledge(
   }: { readonly filters: readonly string[]; readonly includeMuted: boolean },
   details: Pick<AcknowledgeRequest, 'by' | 'comment' | 'forMs' | 'includeNew'>,
 ): Promise<string> {
-  const { covered = [], skipped = [] } = Object.groupBy(
-    await matchingAlerts(client, filters),
-    (alert) => (includeMuted || isCoveredByDefault(alert) ? 'covered' : 'skipped'),
-  );
-  if (covered.length === 0)
-    throw new CodedError(
-      'conflict',
-      'all matching alerts are muted; pass --include-muted to acknowledge them',
-    );
+  const matching = await matchingAlerts(client, filters);
+  const { covered, skipped, allMuted } = includeMuted
+    ? { covered: matching, skipped: [], allMuted: false }
+    : coveredByRequest(matching);
   const body = { alerts: covered.map(({ fingerprint }) => fingerprint), ...details };
   const created = expectObject<AcknowledgementView>(await client.request('POST', PATH, body), 'by');
   // Earlier releases ignore the field.
   const isIgnored = details.includeNew === true && created.included === undefined;
   const caveat = isIgnored ? 'New alerts are not included: the server does not support it.\n' : '';
-  return `${formatCreated(created)}${formatInclusions(created)}${caveat}${formatSkipped(skipped)}${created.id}\n`;
+  const muted = allMuted ? ALL_MUTED : formatSkipped(skipped);
+  return `${formatCreated(created)}${formatInclusions(created)}${caveat}${muted}${created.id}\n`;
 }
 
 function formatSkipped(muted: readonly AlertView[]): string {

@@ -67,7 +67,10 @@ class Run {
     this.#checkIncluded();
   }
 
-  /** Acknowledges the alerts with one name in another way. That must cover exactly the unmuted ones, unless the user selects all. */
+  /**
+   * Acknowledges the alerts with one name in another way. That must cover exactly the unmuted ones, unless the user selects
+   * all, or asks the API or CLI for a group that has no others.
+   */
   async answer(): Promise<void> {
     const chosen = this.#pick(this.#firing());
     const way = this.#pick(Object.entries(WAYS_TO_ANSWER));
@@ -75,16 +78,17 @@ class Run {
     const [name, acknowledge] = way;
     const { nowMs } = this.#team.cluster;
     const selectsMuted = this.#chance(0.25);
-    const open = this.#firing().filter(
-      (each) => isAlike(each, chosen) && !this.#answered.has(each),
-    );
-    const muted = open.filter(({ silencedUntilMs }) => silencedUntilMs > nowMs);
+    const alike = this.#firing().filter((each) => isAlike(each, chosen));
+    const silenced = alike.filter(({ silencedUntilMs }) => silencedUntilMs > nowMs);
+    const open = alike.filter((each) => !this.#answered.has(each));
+    const muted = open.filter((each) => silenced.includes(each));
+    const coversMuted = selectsMuted || (name !== 'link' && silenced.length === alike.length);
     // Answering takes seconds, and the model does not know on which side of them a silence ends.
-    if (muted.some(({ silencedUntilMs }) => silencedUntilMs < nowMs + TICK_MS)) return;
+    if (silenced.some(({ silencedUntilMs }) => silencedUntilMs < nowMs + TICK_MS)) return;
     await this.#during(() => acknowledge(this.#team, chosen.labels.alertname, selectsMuted));
     const acknowledged = this.#acknowledged();
     for (const each of open) {
-      const isExpected = selectsMuted || !muted.includes(each);
+      const isExpected = coversMuted || !muted.includes(each);
       if (isExpected) this.#answered.add(each);
       if (acknowledged.includes(each) !== isExpected)
         this.violations.push(
@@ -92,7 +96,7 @@ class Run {
         );
     }
     if (muted.length > 0)
-      this.seen.add(`${name} ${selectsMuted ? 'selects' : 'skips'} a muted alert`);
+      this.seen.add(`${name} ${coversMuted ? 'selects' : 'skips'} a muted alert`);
   }
 
   #changeAlerts(): void {

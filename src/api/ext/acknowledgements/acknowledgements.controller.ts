@@ -10,7 +10,7 @@ import {
 import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
 import { requiredLabels } from '../../../on-call/acknowledgements/inclusion.ts';
 import { IncidentAcknowledgements } from '../../../on-call/messages/inclusions/incident-acknowledgements.ts';
-import { isCoveredByDefault } from '../../../contract/answer-scope.ts';
+import { coveredByRequest } from '../../../contract/answer-scope.ts';
 import { candidateReader } from '../../../explain/answer-candidates.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
 import type { Caller } from '../../access/caller.ts';
@@ -39,6 +39,12 @@ import { AcknowledgementsService } from '../../../on-call/acknowledgements/ackno
 const listQuery = z.object({
   state: singleParam(z._default(z.enum(['active', 'ended']), 'active'), 'The state to list.'),
 });
+
+interface Selection {
+  readonly selected: readonly Alert[];
+  /** The request names a group in which every alert is muted. */
+  readonly allMuted: boolean;
+}
 
 @ExtController('acknowledgements')
 export class AcknowledgementsController {
@@ -80,7 +86,7 @@ export class AcknowledgementsController {
     bodyLimits: EXT_BODY,
     response: acknowledgementViewSchema,
     errors: {
-      409: 'None of the alerts is firing, all alerts of `group` are muted, all have fired again since `startedBy`, or `includeNew` is set and none is in an incident.',
+      409: 'None of the alerts is firing, all have fired again since `startedBy`, or `includeNew` is set and none is in an incident.',
     },
   })
   async create(
@@ -90,7 +96,7 @@ export class AcknowledgementsController {
     const by = caller.requiredAuthor(body.by);
     const { comment = '', via = 'api', forMs = this.config.current.acknowledgeForMs } = body;
     const startedByMs = body.startedBy === undefined ? Infinity : Date.parse(body.startedBy);
-    const selected = this.#selectAlerts(body, caller);
+    const { selected, allMuted } = this.#selectAlerts(body, caller);
     const alerts = selected.filter((each) => wasShown(each, startedByMs));
     if (alerts.length === 0 && selected.length > 0)
       throw ApiError.withCode(409, 'these alerts have fired again; reload and acknowledge them');
@@ -114,7 +120,7 @@ export class AcknowledgementsController {
       claimedUser: by,
       after: acknowledgementState(created),
     });
-    return this.#view(created);
+    return { ...this.#view(created), ...(allMuted && { allMuted }) };
   }
 
   @Post(':id/updates')
@@ -200,24 +206,22 @@ export class AcknowledgementsController {
     return acknowledgementView(current, this.service.coveredAlerts(), this.clock.now());
   }
 
-  #selectAlerts({ alerts, group }: AcknowledgeRequest, caller: Caller): readonly Alert[] {
+  #selectAlerts({ alerts, group }: AcknowledgeRequest, caller: Caller): Selection {
     if ((alerts === undefined) === (group === undefined))
       throw invalid('body', 'expected either "alerts" or "group"');
     if (group !== undefined) return this.#alertsOfGroup(group, caller);
     const named = this.service.findAlerts(alerts ?? []);
     caller.checkAlerts(named);
-    return named;
+    return { selected: named, allMuted: false };
   }
 
-  #alertsOfGroup(id: string, caller: Caller): readonly Alert[] {
+  #alertsOfGroup(id: string, caller: Caller): Selection {
     const groups = this.groups.current;
     const candidateOf = candidateReader(groups.routes, this.clock.now());
     const firing = caller
       .alertsInScope([...(groups.findById(id)?.group.alerts() ?? [])])
       .flatMap((alert) => candidateOf(alert) ?? []);
-    const covered = firing.filter(isCoveredByDefault).map(({ alert }) => alert);
-    if (covered.length === 0 && firing.length > 0)
-      throw ApiError.withCode(409, 'all alerts of this group are muted; name them in "alerts"');
-    return covered;
+    const { covered, allMuted } = coveredByRequest(firing);
+    return { selected: covered.map(({ alert }) => alert), allMuted };
   }
 }
