@@ -12,12 +12,14 @@ export const REJECT_SHARE = 0.65;
  * `REJECT_SHARE`, so that half as many alerts fit when all of them are full.
  */
 const HEAP_SHARES = {
-  /** With their regular expressions. Expired ones are deleted early, then new ones are rejected. */
+  /** Without compiled regular expressions, which `ProgramCache` limits. Expired ones are deleted early, then new ones are rejected. */
   silences: 0.11,
   /** Ended ones are deleted early, then new ones are rejected. */
   acknowledgements: 0.015,
   /** Entries of groups in which nothing fires. The oldest are deleted early. */
   notificationLog: 0.01,
+  /** Replicated records of resolved alerts and ended incidents. The oldest are deleted early. */
+  endedRecords: 0.01,
   /** Unwritten events. Repeated flushes are dropped first, then the oldest events. */
   historyQueue: 0.015,
   /** Unsent events of all outputs. The oldest are dropped. */

@@ -24,4 +24,8 @@ export class ProgramCache<Program> {
     this.#size += owner.size;
     return program;
   }
+
+  delete(owner: { readonly size: number }): void {
+    if (this.#programs.delete(owner)) this.#size -= owner.size;
+  }
 }

@@ -7,10 +7,10 @@ const MAX_SIZE = 100_000;
 const MAX_FOLDED_CODE_POINTS = 2_000_000;
 
 /** The most that one instruction of a compiled pattern takes of the heap. */
-export const INSTRUCTION_BYTES = 256;
+const INSTRUCTION_BYTES = 256;
 /**
  * Instructions that the compiled patterns of all matchers may keep in memory. This is not a heap share: a program lives
- * only as long as the configuration, request or silence that uses it, and silences count theirs.
+ * only as long as the configuration, request or silence that uses it, and is compiled again when needed.
  */
 export const PROGRAM_CAPACITY = Math.floor(HEAP_LIMIT_BYTES / 3 / INSTRUCTION_BYTES);
 

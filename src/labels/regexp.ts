@@ -95,6 +95,23 @@ export function programSize(test: TextTest): number {
   return test instanceof EngineTest ? test.size : 0;
 }
 
+/** Frees the pattern's program, if it has one. The next match compiles it again. */
+export function releaseProgram(pattern: string): void {
+  const test = compiledPatterns.get(pattern)?.deref();
+  if (test instanceof EngineTest) programs.delete(test);
+}
+
+/** Measured heap space of a pattern, and of each alternative with its entry in a `MatcherIndex`. */
+const PATTERN_BYTES = 500;
+const EXACT_BRANCH_BYTES = 190;
+const BRANCH_BYTES = 400;
+
+/** The estimated heap space of an indexed pattern, without its text and its program. */
+export function uncompiledBytes(pattern: string): number {
+  const branchBytes = parseBranches(pattern)?.every(isExact) ? EXACT_BRANCH_BYTES : BRANCH_BYTES;
+  return PATTERN_BYTES + pattern.split('|').length * branchBytes;
+}
+
 /** Throws like `compileRe2`, but only parses the pattern. */
 export function assertPattern(pattern: string): void {
   if (parseBranches(pattern) === undefined) parse(pattern, regexpCost(pattern).size);
@@ -133,11 +150,14 @@ interface Branch {
   readonly tail: Wildcard;
 }
 
+function isExact({ head, tail }: Branch): boolean {
+  return head === '' && tail === '';
+}
+
 /** The fast path for patterns made of simple branches; undefined for others. Exported for tests. */
 export function simpleTest(pattern: string): TextTest | undefined {
   const branches = parseBranches(pattern);
   if (branches === undefined) return undefined;
-  const isExact = ({ head, tail }: Branch): boolean => head === '' && tail === '';
   const exact = new Set(branches.filter(isExact).map(({ literal }) => literal));
   const others = branches.filter((branch) => !isExact(branch));
   return {

@@ -1,5 +1,6 @@
 import { CodedError } from '../../base/errors.ts';
 import { nsToMs, type SilenceRecord } from '../../state/records/records.ts';
+import { exceededPatternTotal } from './pattern-total.ts';
 import type { SilenceLimits } from './silence-limits.ts';
 import type { SilenceStore } from './silence-store.ts';
 import type { Silence } from './silence.ts';
@@ -50,20 +51,33 @@ export class SilenceAdmission {
     );
   }
 
-  /** Throws unless `silence` fits into the heap share. A change that adds nothing always fits, so a full store stays editable. */
+  /**
+   * Throws unless `silence` fits into the heap share, and its regular expressions into their total. A change that adds
+   * nothing always fits, so a full store stays editable.
+   */
   checkSpace(silence: Silence, replacedId = silence.id): void {
-    const { space } = this.#store;
-    const { createdBy, updatedAtNs } = silence.record;
-    const growth = (): number =>
-      space.bytesWith(silence, this.#store.get(replacedId)) - space.bytes;
-    this.#store.makeRoom(Math.max(0, growth()), createdBy, nsToMs(updatedAtNs));
-    const limit = space.limitFor(createdBy, this.#limits.shareBytes);
-    if (growth() <= 0 || space.bytes + growth() <= limit) return;
-    this.#metrics.limitedByHeap('rejected');
-    throw new CodedError(
-      'invalid',
-      `silences exceed their share of the heap: ${kib(space.bytes + growth())} KiB (limit for this author: ${kib(limit)} KiB); expire silences, shorten their comments and regular expressions, or raise the server's memory limit`,
+    const store = this.#store;
+    const { record } = silence;
+    const nowMs = nsToMs(record.updatedAtNs);
+    const exceeded = exceededPatternTotal(silence, store.values(), {
+      replacedIds: [silence.id, replacedId],
+      limit: this.#limits.maxPatternSize,
+      nowMs,
+    });
+    if (exceeded !== undefined) this.#reject(exceeded);
+    const growth = (): number => store.space.growthBy(record, store.get(replacedId)?.record);
+    store.makeRoom(Math.max(0, growth()), record.createdBy, nowMs);
+    const bytes = store.space.bytes + growth();
+    const limit = store.limitFor(record.createdBy);
+    if (growth() <= 0 || bytes <= limit) return;
+    this.#reject(
+      `silences exceed their share of the heap: ${kib(bytes)} KiB (limit for this author: ${kib(limit)} KiB); expire silences, shorten their comments and regular expressions, or raise the server's memory limit`,
     );
+  }
+
+  #reject(message: string): never {
+    this.#metrics.limitedByHeap('rejected');
+    throw new CodedError('invalid', message);
   }
 }
 

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Flags } from '../../base/flags/flags.ts';
 import { HEAP_LIMIT_BYTES, heapShareBytes } from '../../base/heap-shares.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
+import { PROGRAM_CAPACITY } from '../../labels/regexp-limits.ts';
 import type { SilenceRecord } from '../../state/records/records.ts';
 import { encodeMeshSilence } from '../../state/records/wire/mesh-silence.ts';
 import { MAX_MESSAGE_BYTES } from '../../state/records/wire/stream.ts';
@@ -18,6 +19,11 @@ export class SilenceLimits {
   readonly shareBytes = heapShareBytes('silences');
   /** The disk, peers and imports may exceed the share, as long as some space remains for alerts. */
   readonly maxLoadedBytes = HEAP_LIMIT_BYTES / 4;
+  /**
+   * Instructions of the regular expressions of all unexpired and named silences. Peers and imports may exceed it.
+   * The other half of the capacity is for the configuration and for queries.
+   */
+  readonly maxPatternSize = Math.floor(PROGRAM_CAPACITY / 2);
 
   constructor(flags: Flags, { cluster }: ClusterConnection) {
     this.maxSilences = flags.silencesMax;

@@ -1,70 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
-import { LabelSet } from '../../labels/label-set.ts';
 import { msToNs, type SilenceRecord } from '../../state/records/records.ts';
-import { PLAN_ANNOTATION, PLANNED_ANNOTATION } from './query.ts';
+import { PLANNED_ANNOTATION } from './query.ts';
 import { aRecord, aSilence, openSilences } from './testing/a-silence.ts';
+import type { SilenceInput } from './validate.ts';
 
 const NOW = 1500;
 const FULL =
   /silences exceed their share of the heap: \d+ KiB \(limit for this author: \d+ KiB\); expire silences/;
-
-const matching = (value: string): Pick<SilenceRecord, 'matcherSets'> => ({
-  matcherSets: [[{ operator: '=~', name: 'a', value }]],
-});
-/** Two of these fit. */
-const large = (letter: string) => matching(`${letter}{1000}`);
-const open = () => openSilences({ shareBytes: 640_000 }).silences;
-
-describe('the regular expressions of all silences', () => {
-  it('are limited, also for concurrent requests, until a silence expires', async () => {
-    const silences = open();
-    const accepted = ['a', 'b'].map((letter) => silences.set(aSilence(large(letter)), NOW));
-    await expect(silences.set(aSilence(large('c')), NOW)).rejects.toThrow(FULL);
-    const [id = ''] = await Promise.all(accepted);
-    await silences.expire(id, NOW);
-    await silences.set(aSilence(large('c')), NOW);
-    expect(silences.countByState(NOW).active).toBe(2);
-  });
-
-  it('do not include the silence that is replaced', async () => {
-    const silences = open();
-    await silences.set(aSilence(large('a')), NOW);
-    const id = await silences.set(aSilence(large('b')), NOW);
-    await silences.set(aSilence({ ...large('c'), id }), NOW);
-    expect(silences.countByState(NOW)).toMatchObject({ active: 2, expired: 1 });
-  });
-
-  it('include named silences', async () => {
-    const silences = open();
-    const define = (id: string): Promise<void> =>
-      silences.keepEnded(
-        aRecord({
-          ...large(id),
-          id,
-          endsAtNs: msToNs(1000),
-          annotations: { [PLAN_ANNOTATION]: '{}' },
-        }),
-      );
-    await define('a');
-    await define('b');
-    await expect(define('c')).rejects.toThrow(FULL);
-  });
-
-  it('may exceed the limit if they are stored or come from peers, and stay editable', async () => {
-    const silences = open();
-    silences.restore(
-      ['a', 'b', 'c'].map((id) => aRecord({ ...large(id), id })),
-      NOW,
-    );
-    silences.merge(aRecord({ ...large('d'), id: 'd' }), NOW);
-    for (const id of ['a', 'b', 'c', 'd'])
-      expect(silences.decide(LabelSet.of({ a: id.repeat(1000) }), NOW)).toMatchObject({
-        ids: [id],
-      });
-    await silences.set(aSilence({ ...large('a'), id: 'a', endsAtNs: msToNs(2500) }), NOW);
-    await expect(silences.set(aSilence(large('e')), NOW)).rejects.toThrow(FULL);
-  });
-});
 
 describe('the heap share of silences', () => {
   /** Nine of these fit, and nineteen can be loaded. */
@@ -86,6 +28,56 @@ describe('the heap share of silences', () => {
     expect(silences.size).toBe(100);
     await silences.set(aSilence({ createdBy: 'alice' }), NOW);
     expect(await registry.metrics()).toContain('heap_limited_total{action="rejected"} 100');
+  });
+
+  it('leaves room for a person after an import with many authors', async () => {
+    const { silences } = openSilences(limits);
+    for (let i = 0; i < 200; i++)
+      await silences.set(aSilence({ createdBy: `user-${i % 20}` }), NOW).catch(() => undefined);
+    expect(silences.size).toBeLessThan(200);
+    await silences.set(aSilence({ createdBy: 'alice' }), NOW);
+  });
+
+  it('counts the alternatives of a regular expression once, and not its program', async () => {
+    const hosts = (first: number): SilenceInput => {
+      const names = Array.from({ length: 50 }, (_, i) => `worker${first + i}`);
+      const value = `(${names.join('|')})(:[0-9]+)?`;
+      return aSilence({ matcherSets: [[{ operator: '=~', name: 'instance', value }]] });
+    };
+    const { silences } = openSilences(limits);
+    for (const first of [1000, 2000, 3000, 4000, 4000]) await silences.set(hosts(first), NOW);
+    await expect(silences.set(hosts(5000), NOW)).rejects.toThrow(FULL);
+  });
+
+  describe.each(['the disk', 'a peer'])('exceeded by silences from %s at startup', (origin) => {
+    function start(endsAtMs: number): ReturnType<typeof openSilences> {
+      const opened = openSilences(limits);
+      const records = Array.from({ length: 150 }, (_, i) =>
+        stored(`old-${i}`, endsAtMs, { comment: '' }),
+      );
+      for (const record of records) opened.journal.keep(record);
+      opened.silences.restore(origin === 'the disk' ? records : [], NOW);
+      for (const record of records) opened.silences.merge(record, NOW);
+      return opened;
+    }
+
+    it.each([
+      ['active', 2000],
+      ['expired', 1100],
+    ])('keeps all %s ones, and accepts new ones', async (_state, endsAtMs) => {
+      const { silences, journal, logger } = start(endsAtMs);
+      for (const createdBy of ['me', 'alice']) await silences.set(aSilence({ createdBy }), NOW);
+      expect([silences.size, journal.records.size, logger.lines]).toEqual([152, 152, []]);
+    });
+
+    it('does not grow with later silences of a peer, and logs and counts what it deletes', async () => {
+      const { silences, logger, registry } = start(1100);
+      const later = { comment: '', updatedAtNs: msToNs(NOW) };
+      for (let i = 0; i < 50; i++) silences.merge(stored(`new-${i}`, 2000, later), NOW);
+      expect(silences.size).toBeLessThan(160);
+      expect(await registry.metrics()).toContain(`{action="deleted"} ${200 - silences.size}`);
+      expect(logger.lines).toMatchObject([{ level: 'warn', fields: { share: 'silences' } }]);
+    });
   });
 
   it('counts Chinese text twice', async () => {
@@ -123,11 +115,11 @@ describe('the heap share of silences', () => {
     const records = [stored('ended', 1100), ...active(50), stored('ended too', 1100), own];
     for (const record of records) journal.keep(record);
     silences.restore(records, NOW);
-    expect([silences.size, journal.records.size]).toEqual([20, 51]);
+    expect([silences.size, journal.records.size]).toEqual([20, 53]);
     expect(silences.get('own', NOW)?.state).toBe('active');
     expect(logger.lines.at(-1)).toMatchObject({
       level: 'error',
-      fields: { skipped: 31, loaded: 20, mostly_created_by: 'me' },
+      fields: { skipped: 33, loaded: 20, mostly_created_by: 'me' },
     });
   });
 });

@@ -1,72 +1,65 @@
 import { textBytes } from '../../base/heap-shares.ts';
-import { INSTRUCTION_BYTES } from '../../labels/regexp-limits.ts';
-import { compileAnchored, programSize } from '../../labels/regexp.ts';
+import { uncompiledBytes } from '../../labels/regexp.ts';
 import type { SilenceRecord } from '../../state/records/records.ts';
-import type { Silence } from './silence.ts';
 
 /** Measured heap space of a silence and of each matcher or annotation, with their index entries and without their text. */
 const SILENCE_BYTES = 800;
 const PAIR_BYTES = 150;
-/** The end of a limit is reserved for authors who hold less than half, so that a script cannot lock out people. */
-const RESERVED_SHARE = 0.03;
+/** The part of a limit that authors with many silences cannot use. */
+export const RESERVED_SHARE = 0.03;
 
-/** The estimated heap space of a set of silences. */
+/** The estimated heap space of a set of silences. Compiled programs have a separate limit; see `pattern-total.ts`. */
 export class SilenceSpace {
-  #recordBytes = 0;
-  #programBytes = 0;
+  #bytes = 0;
   readonly #bytesByAuthor = new Map<string, number>();
-  /** Equal patterns share a program. */
+  /** Equal patterns share their parsed form and index entries. */
   readonly #usesByPattern = new Map<string, number>();
 
   get bytes(): number {
-    return this.#recordBytes + this.#programBytes;
+    return this.#bytes;
   }
 
-  /** Without the compiled regular expressions. */
-  get recordBytes(): number {
-    return this.#recordBytes;
+  add(record: SilenceRecord): void {
+    this.#count(record, 1);
   }
 
-  add(silence: Silence): void {
-    this.#count(silence, 1);
+  remove(record: SilenceRecord): void {
+    this.#count(record, -1);
   }
 
-  remove(silence: Silence): void {
-    this.#count(silence, -1);
-  }
-
-  /** The total size with `silence` instead of `replaced`. */
-  bytesWith(silence: Silence, replaced?: Silence): number {
-    this.add(silence);
+  /** The change in size if `record` were added, or stored instead of `replaced`. */
+  growthBy(record: SilenceRecord, replaced?: SilenceRecord): number {
+    const before = this.#bytes;
+    this.add(record);
     if (replaced !== undefined) this.remove(replaced);
-    const { bytes } = this;
+    const growth = this.#bytes - before;
     if (replaced !== undefined) this.add(replaced);
-    this.remove(silence);
-    return bytes;
+    this.remove(record);
+    return growth;
   }
 
-  /** The part of `limitBytes` up to which silences of this author are accepted. */
+  /**
+   * The part of `limitBytes` up to which silences of this author are accepted. Authors must leave as much free as they
+   * hold, up to the reserve, so that neither a script nor an import with many authors locks out a person.
+   */
   limitFor(author: string, limitBytes: number): number {
-    const isMainAuthor = (this.#bytesByAuthor.get(author) ?? 0) > this.#recordBytes / 2;
-    return isMainAuthor ? limitBytes * (1 - RESERVED_SHARE) : limitBytes;
+    return limitBytes - Math.min(limitBytes * RESERVED_SHARE, this.#bytesByAuthor.get(author) ?? 0);
   }
 
-  #count(silence: Silence, sign: 1 | -1): void {
-    const bytes = sign * recordBytesOf(silence.record);
-    this.#recordBytes += bytes;
-    addTo(this.#bytesByAuthor, silence.record.createdBy, bytes);
-    for (const { operator, value } of silence.matcherSets.flat()) {
-      // Compiles nothing: the silence keeps its pattern in the cache of `compileAnchored`.
-      const size = operator.endsWith('~') ? programSize(compileAnchored(value)) : 0;
-      if (size === 0) continue;
+  #count(record: SilenceRecord, sign: 1 | -1): void {
+    const bytes = sign * recordBytesOf(record);
+    this.#bytes += bytes;
+    addTo(this.#bytesByAuthor, record.createdBy, bytes);
+    for (const { operator, value } of record.matcherSets.flat()) {
+      if (!operator.endsWith('~')) continue;
       const uses = addTo(this.#usesByPattern, value, sign);
       const isFirstOrLast = uses === (sign === 1 ? 1 : 0);
-      if (isFirstOrLast) this.#programBytes += sign * size * INSTRUCTION_BYTES;
+      if (isFirstOrLast) this.#bytes += sign * uncompiledBytes(value);
     }
   }
 }
 
-export function recordBytesOf(record: SilenceRecord): number {
+function recordBytesOf(record: SilenceRecord): number {
   const matchers = record.matcherSets.flat().map(({ name, value }) => [name, value] as const);
   let bytes = SILENCE_BYTES + textBytes(record.createdBy) + textBytes(record.comment);
   for (const [name, value] of [...matchers, ...Object.entries(record.annotations)])

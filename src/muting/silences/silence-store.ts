@@ -10,10 +10,11 @@ import {
 } from '../../state/records/records.ts';
 import { compareRecords } from '../../state/records/replicated-map.ts';
 import { AlertSilencer } from './alert-silencer.ts';
+import { releaseExpiredPrograms } from './pattern-total.ts';
 import { belongsToPlan } from './query.ts';
 import { SILENCE_KIND } from './silence-kind.ts';
 import type { SilenceLimits } from './silence-limits.ts';
-import { recordBytesOf, SilenceSpace } from './silence-space.ts';
+import { RESERVED_SHARE, SilenceSpace } from './silence-space.ts';
 import { Silence } from './silence.ts';
 import type { CompileStage, SilencesMetrics } from './silences.metrics.ts';
 
@@ -40,6 +41,9 @@ export class SilenceStore {
   #deletedUntilMs = -Infinity;
   /** No silence can be deleted early before this time. */
   #earliestEndMs = Infinity;
+  #startedAtMs = -Infinity;
+  /** The most space in use after loading a silence from before startup, whether from the disk, a peer or the database. */
+  #inheritedBytes = 0;
 
   constructor(options: SilenceStoreOptions) {
     this.#options = options;
@@ -96,26 +100,50 @@ export class SilenceStore {
   /** Applies a record unless it is past retention, is outdated or does not fit, and saves it asynchronously. */
   merge(record: SilenceRecord, nowMs: number): boolean {
     if (record.expiresAtNs < msToNs(nowMs) || !this.#isNewer(record)) return false;
-    const verdict = this.#load(record, nowMs, 'index');
-    if (verdict === 'loaded') this.#options.journal.keep(record);
-    if (verdict === 'skipped')
-      this.#shareLog.warn(
-        'ignoring new silences of peers, which do not mute on this replica',
-        nowMs,
-      );
-    return verdict === 'loaded';
+    if (this.#needsRoom(record)) {
+      const bytes = this.space.growthBy(record);
+      if (nsToMs(record.updatedAtNs) < this.#startedAtMs) this.#inherit(bytes);
+      this.makeRoom(bytes, record.createdBy, nowMs);
+      if (nsToMs(record.endsAtNs) <= Math.min(this.#deletedUntilMs, nowMs)) return false;
+      if (!this.#canLoad(bytes, record.createdBy)) {
+        this.#options.metrics.limitedByHeap('skipped');
+        const consequence = 'ignoring new silences of peers, which do not mute on this replica';
+        this.#shareLog.warn(consequence, nowMs);
+        return false;
+      }
+    }
+    this.#put(this.compile(record), 'index');
+    this.#options.journal.keep(record);
+    return true;
   }
 
-  /** Loads the journal's records one at a time. Unexpired ones that do not fit stay in the journal. */
+  /** Loads the journal's records one at a time. Those that do not fit, expired ones first, stay in the journal. */
   restore(records: Iterable<SilenceRecord>, nowMs: number): void {
-    const { journal, logger } = this.#options;
+    const { journal, limits, metrics, logger } = this.#options;
+    this.#startedAtMs = nowMs;
     const skippedByAuthor = new Map<string, number>();
+    const skip = ({ createdBy }: SilenceRecord): void => {
+      metrics.limitedByHeap('skipped');
+      skippedByAuthor.set(createdBy, (skippedByAuthor.get(createdBy) ?? 0) + 1);
+    };
     for (const record of records) {
       if (!this.#isNewer(record)) continue;
-      const verdict = this.#load(record, nowMs, 'load_snapshot');
-      if (verdict === 'deleted') journal.remove([record.id]);
-      if (verdict !== 'skipped') continue;
-      skippedByAuthor.set(record.createdBy, (skippedByAuthor.get(record.createdBy) ?? 0) + 1);
+      if (record.expiresAtNs <= msToNs(nowMs)) {
+        journal.remove([record.id]);
+        continue;
+      }
+      if (this.#needsRoom(record)) {
+        const bytes = this.space.growthBy(record);
+        const limitBytes = this.space.limitFor(record.createdBy, limits.maxLoadedBytes) - bytes;
+        for (const each of this.#unloadExpired(limitBytes, nowMs)) skip(each.record);
+        const isTooOld = nsToMs(record.endsAtNs) <= this.#deletedUntilMs;
+        if (isTooOld || !this.#canLoad(bytes, record.createdBy)) {
+          skip(record);
+          continue;
+        }
+      }
+      this.#put(this.compile(record), 'load_snapshot');
+      this.#inherit(0);
     }
     const skipped = [...skippedByAuthor].sort(([, a], [, b]) => b - a);
     if (skipped.length === 0) return;
@@ -130,26 +158,31 @@ export class SilenceStore {
   /** Removes silences past retention and returns their number. */
   collect(nowMs: number): number {
     const nowNs = msToNs(nowMs);
-    const past = [...this.#silences.values()].filter(({ record }) => record.expiresAtNs <= nowNs);
-    for (const silence of past) this.#remove(silence);
+    const all = [...this.#silences.values()];
+    releaseExpiredPrograms(all, nowMs);
+    const past = all.filter(({ record }) => record.expiresAtNs <= nowNs);
+    for (const silence of past) this.#unload(silence);
+    this.#options.journal.remove(past.map(({ id }) => id));
     return past.length;
   }
 
-  /** If `neededBytes` do not fit into the heap share, deletes expired silences early, oldest first. */
+  /**
+   * The heap space up to which silences of this author are accepted. It is the share, or more if the server started with
+   * more: one reserve above the inherited silences for all authors, and a second for those who hold few.
+   */
+  limitFor(author: string): number {
+    const { shareBytes, maxLoadedBytes } = this.#options.limits;
+    const inherited = Math.min(this.#inheritedBytes / (1 - 2 * RESERVED_SHARE), maxLoadedBytes);
+    return this.space.limitFor(author, Math.max(shareBytes, inherited));
+  }
+
+  /** If `neededBytes` do not fit, deletes expired silences early. */
   makeRoom(neededBytes: number, author: string, nowMs: number): void {
-    const limitBytes = this.space.limitFor(author, this.#options.limits.shareBytes) - neededBytes;
-    if (this.space.bytes <= limitBytes || nowMs < this.#earliestEndMs) return;
-    const candidates = [...this.#silences.values()].filter(({ record }) => !belongsToPlan(record));
-    const expired = candidates.filter(({ endsAtMs }) => endsAtMs <= nowMs);
-    const isFull = (): boolean => this.space.bytes > limitBytes * TRIMMED_SHARE;
-    for (const silence of expired.sort((a, b) => a.endsAtMs - b.endsAtMs)) {
-      if (!isFull()) break;
-      this.#deleteEarly(silence, nowMs);
+    for (const { id } of this.#unloadExpired(this.limitFor(author) - neededBytes, nowMs)) {
+      this.#options.journal.remove([id]);
+      this.#options.metrics.limitedByHeap('deleted');
+      this.#shareLog.warn('deleting expired silences early', nowMs);
     }
-    if (isFull()) this.#deletedUntilMs = nowMs;
-    this.#earliestEndMs = candidates
-      .filter(({ id }) => this.#silences.has(id))
-      .reduce((ms, { endsAtMs }) => Math.min(ms, endsAtMs), Infinity);
   }
 
   #isNewer(record: SilenceRecord): boolean {
@@ -160,49 +193,58 @@ export class SilenceStore {
   }
 
   /** A change to a known silence is always loaded, because it may end the silence. */
-  #load(
-    record: SilenceRecord,
-    nowMs: number,
-    stage: CompileStage,
-  ): 'loaded' | 'deleted' | 'skipped' {
-    const { limits, metrics } = this.#options;
-    if (!this.#silences.has(record.id) && !belongsToPlan(record)) {
-      const bytes = recordBytesOf(record);
-      this.makeRoom(bytes, record.createdBy, nowMs);
-      if (nsToMs(record.endsAtNs) <= Math.min(this.#deletedUntilMs, nowMs)) return 'deleted';
-      const limitBytes = this.space.limitFor(record.createdBy, limits.maxLoadedBytes);
-      if (this.space.recordBytes + bytes > limitBytes) {
-        metrics.limitedByHeap('skipped');
-        return 'skipped';
-      }
-    }
-    this.#put(this.compile(record), stage);
-    return 'loaded';
+  #needsRoom(record: SilenceRecord): boolean {
+    return !this.#silences.has(record.id) && !belongsToPlan(record);
   }
 
-  #deleteEarly(silence: Silence, nowMs: number): void {
-    const { id, endsAtNs, updatedAtNs } = silence.record;
-    this.#remove(silence);
-    this.#deletedUntilMs = Math.max(this.#deletedUntilMs, silence.endsAtMs);
+  #canLoad(bytes: number, author: string): boolean {
+    const { maxLoadedBytes } = this.#options.limits;
+    return this.space.bytes + bytes <= this.space.limitFor(author, maxLoadedBytes);
+  }
+
+  #inherit(addedBytes: number): void {
+    this.#inheritedBytes = Math.max(this.#inheritedBytes, this.space.bytes + addedBytes);
+  }
+
+  /** Above `limitBytes`, removes expired silences from memory, oldest first, and returns them. */
+  #unloadExpired(limitBytes: number, nowMs: number): readonly Silence[] {
+    if (this.space.bytes <= limitBytes || nowMs < this.#earliestEndMs) return [];
+    const candidates = [...this.#silences.values()].filter(({ record }) => !belongsToPlan(record));
+    const expired = candidates.filter(({ endsAtMs }) => endsAtMs <= nowMs);
+    const isFull = (): boolean => this.space.bytes > limitBytes * TRIMMED_SHARE;
+    const unloaded: Silence[] = [];
+    for (const silence of expired.sort((a, b) => a.endsAtMs - b.endsAtMs)) {
+      if (!isFull()) break;
+      this.#unload(silence);
+      this.#keepOut(silence);
+      unloaded.push(silence);
+    }
+    if (isFull()) this.#deletedUntilMs = nowMs;
+    this.#earliestEndMs = candidates
+      .filter(({ id }) => this.#silences.has(id))
+      .reduce((ms, { endsAtMs }) => Math.min(ms, endsAtMs), Infinity);
+    return unloaded;
+  }
+
+  /** Stops peers from bringing back an expired silence, or its active version. */
+  #keepOut({ record: { id, endsAtNs, updatedAtNs }, endsAtMs }: Silence): void {
+    this.#deletedUntilMs = Math.max(this.#deletedUntilMs, endsAtMs);
     if (updatedAtNs >= endsAtNs) this.#deletedVersions.set(id, updatedAtNs);
     if (this.#deletedVersions.size > MAX_DELETED_VERSIONS)
       this.#deletedVersions.delete(this.#deletedVersions.keys().next().value ?? id);
-    this.#options.metrics.limitedByHeap('deleted');
-    this.#shareLog.warn('deleting expired silences early', nowMs);
   }
 
-  #remove(silence: Silence): void {
+  #unload(silence: Silence): void {
     this.#silences.delete(silence.id);
-    this.space.remove(silence);
+    this.space.remove(silence.record);
     this.#silencer.remove([silence.id]);
-    this.#options.journal.remove([silence.id]);
   }
 
   #put(silence: Silence, stage: CompileStage): void {
     const previous = this.#silences.get(silence.id);
     this.#silences.set(silence.id, silence);
-    this.space.add(silence);
-    if (previous !== undefined) this.space.remove(previous);
+    this.space.add(silence.record);
+    if (previous !== undefined) this.space.remove(previous.record);
     if (!belongsToPlan(silence.record))
       this.#earliestEndMs = Math.min(this.#earliestEndMs, silence.endsAtMs);
     this.#silencer.put(silence);

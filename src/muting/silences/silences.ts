@@ -201,7 +201,6 @@ export class Silences {
   /** Loads the journal's records and deletes those past retention. */
   restore(records: Iterable<SilenceRecord>, nowMs: number): void {
     this.#store.restore(records, nowMs);
-    this.collect(nowMs);
   }
 
   onClockStep(): void {

@@ -104,6 +104,7 @@ export function openSilences(
       maxGossipBytes: undefined,
       shareBytes: Infinity,
       maxLoadedBytes: Infinity,
+      maxPatternSize: Infinity,
       sizeOf: ({ comment }) => comment.length,
       ...limits,
     },

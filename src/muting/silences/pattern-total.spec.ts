@@ -1,0 +1,67 @@
+import { describe, expect, it } from '@jest/globals';
+import { LabelSet } from '../../labels/label-set.ts';
+import { msToNs, type SilenceRecord } from '../../state/records/records.ts';
+import { PLAN_ANNOTATION } from './query.ts';
+import { aRecord, aSilence, openSilences } from './testing/a-silence.ts';
+
+const NOW = 1500;
+const FULL = /regular expressions of all silences compile to \d+ instructions \(limit: 2500\)/;
+
+const matching = (value: string): Pick<SilenceRecord, 'matcherSets'> => ({
+  matcherSets: [[{ operator: '=~', name: 'a', value }]],
+});
+/** Two of these fit. */
+const large = (letter: string) => matching(`${letter}{1000}`);
+const open = () => openSilences({ maxPatternSize: 2500 }).silences;
+
+describe('the regular expressions of all silences', () => {
+  it('are limited, also for concurrent requests, until a silence expires', async () => {
+    const silences = open();
+    const accepted = ['a', 'b'].map((letter) => silences.set(aSilence(large(letter)), NOW));
+    await expect(silences.set(aSilence(large('c')), NOW)).rejects.toThrow(FULL);
+    const [id = ''] = await Promise.all(accepted);
+    await silences.expire(id, NOW);
+    await silences.set(aSilence(large('c')), NOW);
+    expect(silences.countByState(NOW).active).toBe(2);
+  });
+
+  it('do not include the silence that is replaced', async () => {
+    const silences = open();
+    await silences.set(aSilence(large('a')), NOW);
+    const id = await silences.set(aSilence(large('b')), NOW);
+    await silences.set(aSilence({ ...large('c'), id }), NOW);
+    expect(silences.countByState(NOW)).toMatchObject({ active: 2, expired: 1 });
+  });
+
+  it('include named silences', async () => {
+    const silences = open();
+    const define = (id: string): Promise<void> =>
+      silences.keepEnded(
+        aRecord({
+          ...large(id),
+          id,
+          endsAtNs: msToNs(1000),
+          annotations: { [PLAN_ANNOTATION]: '{}' },
+        }),
+      );
+    await define('a');
+    await define('b');
+    await expect(define('c')).rejects.toThrow(FULL);
+  });
+
+  it('may exceed the limit if they are stored or come from peers, and stay editable', async () => {
+    const silences = open();
+    silences.restore(
+      ['a', 'b', 'c'].map((id) => aRecord({ ...large(id), id })),
+      NOW,
+    );
+    silences.merge(aRecord({ ...large('d'), id: 'd' }), NOW);
+    for (const id of ['a', 'b', 'c', 'd'])
+      expect(silences.decide(LabelSet.of({ a: id.repeat(1000) }), NOW)).toMatchObject({
+        ids: [id],
+      });
+    await silences.set(aSilence({ ...large('a'), id: 'a', endsAtNs: msToNs(2500) }), NOW);
+    await silences.set(aSilence(matching('db-1|db-2|web-.*')), NOW);
+    await expect(silences.set(aSilence(large('e')), NOW)).rejects.toThrow(FULL);
+  });
+});
