@@ -4,6 +4,7 @@ import type { AlertStore } from '../../alerts/alert-store.ts';
 import type { Alert } from '../../alerts/alert.ts';
 import { AlertBuilder } from '../../alerts/testing/builders.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
+import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { stub } from '../../base/testing/stub.ts';
 import { testFlags } from '../../base/testing/test-flags.ts';
 import type { UuidGenerator } from '../../base/uuid-generator.ts';
@@ -50,6 +51,7 @@ class Replica {
       testFlags({ dataRetentionMs: 24 * HOUR }),
       new ClusterConnection(),
       stub<WatchedClock>({ onStep: () => undefined }),
+      new MemoryLogger(),
     );
     all.restore(this.#disk.values(), clock.now());
     return all;

@@ -2,6 +2,8 @@ import { Injectable, Optional } from '@nestjs/common';
 import { AlertStore } from '../../alerts/alert-store.ts';
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import { Flags } from '../../base/flags/flags.ts';
+import { HeapShareLog } from '../../base/heap-shares.ts';
+import { Logger } from '../../base/logger.ts';
 import { UuidGenerator } from '../../base/uuid-generator.ts';
 import { type ClockStep, WatchedClock } from '../../base/watched-clock.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
@@ -63,6 +65,7 @@ export class Acknowledgements {
   readonly #versionListeners: (() => void)[] = [];
   readonly #journal: RecordJournal<Acknowledgement>;
   readonly #capacity: Capacity;
+  readonly #shareLog: HeapShareLog;
 
   /** `limits` has no provider; only specs lower it. */
   constructor(
@@ -73,9 +76,11 @@ export class Acknowledgements {
     private readonly flags: Flags,
     private readonly connection: ClusterConnection,
     clock: WatchedClock,
+    logger: Logger,
     @Optional() limits: Weight = LIMITS,
   ) {
     this.#capacity = new Capacity(this, store, limits);
+    this.#shareLog = new HeapShareLog('acknowledgements', logger);
     const clocks = connection.cluster?.link.clocks;
     this.#localViews = new LocalViews(clocks);
     this.#journal = records.journal(ACKNOWLEDGEMENT_KIND);
@@ -158,7 +163,7 @@ export class Acknowledgements {
     const requested = { id, ...scope, by, via, comment, ...times, ...included };
     const existing = this.#findEquivalent(requested, alerts, nowMs);
     if (existing === undefined)
-      this.#delete(this.#capacity.admit({ record: requested, firing: alerts }, nowMs));
+      this.#deleteEarly(this.#capacity.admit({ record: requested, firing: alerts }, nowMs), nowMs);
     const saved = await (existing === undefined
       ? this.#change(requested, nowMs)
       : this.#extend(existing, requested, nowMs));
@@ -181,7 +186,7 @@ export class Acknowledgements {
     // A record keeps the clock of the replica that created it.
     const updated = applyUpdate(known, request, nowMs + known.atMs - before.atMs);
     if (updated === known) return { before, after: before };
-    this.#delete(this.#capacity.admitUpdate(updated, request.by, nowMs));
+    this.#deleteEarly(this.#capacity.admitUpdate(updated, request.by, nowMs), nowMs);
     const saved = await this.#change(updated, nowMs);
     if (updated.by !== known.by) for (const listener of this.#ownerListeners) listener(id);
     return { before, after: this.get(id) ?? saved };
@@ -291,6 +296,7 @@ export class Acknowledgements {
 
   /** Loads stored records at startup. */
   restore(acknowledgements: Iterable<Acknowledgement>, nowMs: number): void {
+    this.#capacity.start(nowMs);
     for (const each of acknowledgements) this.#set(each, nowMs);
   }
 
@@ -316,7 +322,7 @@ export class Acknowledgements {
       return each.atMs + this.flags.dataRetentionMs <= nowMs && !namedAlerts(each).some(isStored);
     });
     this.#delete(expired);
-    this.#delete(this.#capacity.excess(nowMs));
+    this.#deleteEarly(this.#capacity.excess(nowMs), nowMs);
   }
 
   /** The acknowledgement that differs from `requested` only in its times, and still covers all of its alerts. */
@@ -341,6 +347,13 @@ export class Acknowledgements {
   ): Promise<Acknowledgement> {
     if (expiryMs(existing) >= expiryMs(requested)) return existing;
     return this.#change(extendedRecord(existing, requested, nowMs), nowMs);
+  }
+
+  #deleteEarly(records: readonly Acknowledgement[], nowMs: number): void {
+    if (records.length === 0) return;
+    this.#delete(records);
+    this.metrics.deletedEarly(records.length);
+    this.#shareLog.warn('deleting ended and superseded acknowledgements early', nowMs);
   }
 
   #delete(records: readonly Acknowledgement[]): void {

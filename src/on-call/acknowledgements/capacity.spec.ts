@@ -3,6 +3,7 @@ import { Registry } from '@prometheus-io/client';
 import type { AlertStore } from '../../alerts/alert-store.ts';
 import type { Alert } from '../../alerts/alert.ts';
 import { AlertBuilder } from '../../alerts/testing/builders.ts';
+import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { stub } from '../../base/testing/stub.ts';
 import { testFlags } from '../../base/testing/test-flags.ts';
 import type { UuidGenerator } from '../../base/uuid-generator.ts';
@@ -28,8 +29,12 @@ const ANN = { by: 'ann', via: 'api', comment: '', forMs: 12 * HOUR, alerts: [A, 
 
 /** The alerts in the store. */
 let firing: readonly Alert[];
+/** Of the replica that was opened last. */
+let logger: MemoryLogger;
+let registry: Registry;
 
 function open(limits: Partial<Weight> = {}, storeSize = 0): Acknowledgements {
+  [logger, registry] = [new MemoryLogger(), new Registry()];
   let ids = 0;
   const journal = {
     save: () => Promise.resolve(true),
@@ -40,10 +45,11 @@ function open(limits: Partial<Weight> = {}, storeSize = 0): Acknowledgements {
     stubRecords(journal),
     stub<AlertStore>({ values: () => firing.values(), size: storeSize }),
     stub<UuidGenerator>({ next: () => `id-${++ids}` }),
-    new AcknowledgementsMetrics(new Registry()),
+    new AcknowledgementsMetrics(registry),
     testFlags({ dataRetentionMs: 120 * HOUR }),
     new ClusterConnection(),
     stub<WatchedClock>({ onStep: () => undefined }),
+    logger,
     { ...LIMITS, ...limits },
   );
 }
@@ -76,6 +82,36 @@ it('has room to acknowledge every stored alert once, whatever the heap share', a
   const storm = { ...ANN, alerts: PODS };
   await expect(open({ bytes: 2000 }).add(storm, NOW)).rejects.toThrow('heap limit');
   expect((await open({ bytes: 2000 }, PODS.length).add(storm, NOW))?.alerts).toHaveLength(100);
+});
+
+describe('more acknowledgements from before startup than the heap share holds', () => {
+  const bytes = 50_000;
+  const active = PODS.map((pod, i) => stored(`old-${i}`, [pod]));
+  const ended = active.map((each) => ({ ...each, untilMs: NOW - 1 }));
+
+  it.each([
+    ['active ones on disk', active, []],
+    ['ended ones on disk', ended, []],
+    ['ended ones of a peer', [], ended],
+  ])('are all kept, and leave room for a new one: %s', async (_title, onDisk, ofPeer) => {
+    all = open({ bytes });
+    all.restore(onDisk, NOW);
+    for (const each of ofPeer) all.merge(each, NOW);
+    all.collect(NOW, firing);
+    await all.add(ANN, NOW);
+    all.collect(NOW, firing);
+    expect([all.size, logger.lines]).toEqual([101, []]);
+  });
+
+  it('give way to many new ones, which is logged and counted', async () => {
+    all = open({ bytes });
+    all.restore(ended, NOW);
+    for (const pod of PODS.slice(0, 50)) await all.add({ ...ANN, alerts: [pod] }, NOW);
+    all.collect(NOW, firing);
+    expect(all.size).toBe(105);
+    expect(await registry.metrics()).toContain('tocsin_acknowledgements_deleted_early_total 45');
+    expect(logger.lines).toMatchObject([{ level: 'warn', fields: { share: 'acknowledgements' } }]);
+  });
 });
 
 describe('a repeated acknowledgement', () => {

@@ -60,6 +60,9 @@ export class Capacity {
   readonly #stored: StoredAcknowledgements;
   readonly #store: Pick<AlertStore, 'values' | 'size'>;
   readonly #fixedLimits: Weight;
+  #startedAtMs = -Infinity;
+  /** The most space that acknowledgements from before startup have taken. */
+  #inheritedBytes = 0;
 
   constructor(
     stored: StoredAcknowledgements,
@@ -71,14 +74,24 @@ export class Capacity {
     this.#fixedLimits = limits;
   }
 
-  /** One acknowledgement of each alert is part of the alert's cost, so that any storm can be acknowledged. */
+  /**
+   * A server that started with more than its share keeps that, and has a reserve above it. One acknowledgement of each
+   * alert is part of the alert's cost, so that any storm can be acknowledged.
+   */
   get #limits(): Weight {
     const limits = this.#fixedLimits;
-    return { ...limits, bytes: limits.bytes + this.#store.size * ALERT_BYTES };
+    const bytes = Math.max(limits.bytes, this.#inheritedBytes + limits.bytes * RESERVE);
+    return { ...limits, bytes: Math.floor(bytes) + this.#store.size * ALERT_BYTES };
+  }
+
+  /** Acknowledgements made before `nowMs` are inherited, whether they come from the disk, a peer or the database. */
+  start(nowMs: number): void {
+    this.#startedAtMs = nowMs;
   }
 
   /** Records from peers and included alerts may have exceeded the limits. */
   excess(nowMs: number): readonly Acknowledgement[] {
+    this.#measureInherited();
     const total = this.#sum(this.#stored.all);
     return this.#fits(total) ? [] : this.#toEvict(total, this.#dispensable(nowMs));
   }
@@ -103,6 +116,7 @@ export class Capacity {
 
   /** How many more alerts `target` can include. */
   inclusionRoom(target: Acknowledgement, nowMs: number): number {
+    this.#measureInherited();
     const wanted = MAX_INCLUDED_ALERTS - (this.#weightOf(target).alerts - target.alerts.length);
     const roomBeside = ({ alerts, bytes }: Weight): number =>
       Math.min(
@@ -122,6 +136,7 @@ export class Capacity {
     growing: readonly Dimension[],
     findDispensable: () => readonly Acknowledgement[],
   ): readonly Acknowledgement[] {
+    this.#measureInherited();
     const all = [...Array.from(this.#stored.all).filter(({ id }) => id !== record.id), record];
     const total = this.#sum(all);
     if (this.#fits(total)) return [];
@@ -139,6 +154,11 @@ export class Capacity {
       );
     }
     return this.#toEvict(total, candidates);
+  }
+
+  #measureInherited(): void {
+    const inherited = Array.from(this.#stored.all).filter(({ atMs }) => atMs < this.#startedAtMs);
+    this.#inheritedBytes = Math.max(this.#inheritedBytes, this.#sum(inherited).bytes);
   }
 
   #dispensable(nowMs: number, addition?: Addition): readonly Acknowledgement[] {
