@@ -18,6 +18,7 @@ import { SourceAlertIndex } from '../source-alert-index.ts';
 import { AlertReplicator } from './alert-replicator.ts';
 import { keyOf } from './alert-summary.ts';
 import { SharedAlerts } from './shared-alerts.ts';
+import { SourceAlertEnds } from './source-alert-ends.ts';
 import { SOURCE_ALERT_KIND, type SourceAlertRecord } from './source-alert-kind.ts';
 import { SourceAlertRecords } from './source-alert-records.ts';
 
@@ -59,8 +60,9 @@ export class AlertSharing {
     logger: Logger,
   ) {
     const { cluster } = connection;
+    const ends = new SourceAlertEnds();
     // Registered even if sharing is off, so that stored records are kept and expire.
-    const records = registry.collection(SOURCE_ALERT_KIND);
+    const records = registry.collection(SOURCE_ALERT_KIND, ends);
     if (cluster === undefined || !flags.clusterShareAlerts) return;
 
     const { clocks } = cluster.link;
@@ -88,6 +90,7 @@ export class AlertSharing {
     scheduler.every('alert sharing', TICK_INTERVAL_MS, () => {
       replicator.tick();
       sourceRecords.flush();
+      ends.notePeers(cluster.link.peers.length, clock.now());
       if (replicator.isInSyncWithInformedPeer && this.obstacles.length === 0)
         cluster.peers.markInformed();
     });

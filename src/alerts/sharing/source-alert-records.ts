@@ -11,7 +11,7 @@ import { VERSION_TOLERANCE_MS } from '../firing/message-version.ts';
 import type { SharedAlerts } from './shared-alerts.ts';
 import type { SourceAlertRecord } from './source-alert-kind.ts';
 
-/** How long an end is kept at least: the default `resolve_timeout` of a source. */
+/** How long an end is kept, if it fits the heap share: the default `resolve_timeout` of a source. */
 const END_RETENTION_MS = 7 * 24 * 3_600_000;
 
 export interface SourceAlertRecordsOptions {

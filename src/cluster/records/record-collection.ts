@@ -1,23 +1,37 @@
 import type { RecordKind } from '../../state/records/record-kind.ts';
-import { msToNs, type RecordJournal } from '../../state/records/records.ts';
+import { msToNs, nsToMs, type RecordJournal } from '../../state/records/records.ts';
 import { ReplicatedMap } from '../../state/records/replicated-map.ts';
+import type { EndedRecord, EndedRecords, EndedRule } from './ended-records.ts';
 import type { RecordSet } from './record-set.ts';
 
 type Journal<T> = Pick<RecordJournal<T>, 'save' | 'keep' | 'remove'>;
 
+interface EndedLimit<T> {
+  readonly rule: EndedRule<T>;
+  readonly share: EndedRecords;
+}
+
 /** A ready-made `RecordSet` for features without indexes of their own. Create it with `Records.collection`. */
 export class RecordCollection<T> implements RecordSet<T> {
   readonly #records: ReplicatedMap<T>;
-  readonly #key: (record: T) => string;
+  readonly #kind: RecordKind<T>;
   readonly #journal: Journal<T>;
   readonly #publish: (record: T) => void;
+  readonly #ended: EndedLimit<T> | undefined;
   readonly #mergeListeners: ((record: T) => void)[] = [];
 
-  constructor(kind: RecordKind<T>, journal: Journal<T>, publish: (record: T) => void) {
+  constructor(
+    kind: RecordKind<T>,
+    journal: Journal<T>,
+    publish: (record: T) => void,
+    ended?: EndedLimit<T>,
+  ) {
     this.#records = new ReplicatedMap(kind);
-    this.#key = (record) => kind.key(record);
+    this.#kind = kind;
     this.#journal = journal;
     this.#publish = publish;
+    this.#ended = ended;
+    ended?.share.add(kind.name, () => this.#endedRecords(ended.rule));
   }
 
   get size(): number {
@@ -40,7 +54,7 @@ export class RecordCollection<T> implements RecordSet<T> {
   /** Like `put`, and waits for `RecordJournal.save`. */
   async save(records: readonly T[], nowMs: number): Promise<void> {
     for (const record of records) this.put(record, nowMs);
-    await this.#journal.save(records.map((record) => this.get(this.#key(record)) ?? record));
+    await this.#journal.save(records.map((record) => this.get(this.#kind.key(record)) ?? record));
   }
 
   /** Calls `listener` with each new record from a peer or the database. */
@@ -50,17 +64,46 @@ export class RecordCollection<T> implements RecordSet<T> {
 
   restore(records: Iterable<T>, nowMs: number): void {
     for (const record of records) this.#records.set(record);
-    this.collect(nowMs);
+    // Does not trim the ended records: their features have not read them yet.
+    this.#removeExpired(nowMs);
   }
 
   merge(record: T, nowMs: number): boolean {
-    if (!this.#apply(record, nowMs)) return false;
+    if (this.#isDeletedEarly(record) || !this.#apply(record, nowMs)) return false;
     for (const listener of this.#mergeListeners) listener(record);
     return true;
   }
 
   collect(nowMs: number): void {
+    this.#removeExpired(nowMs);
+    this.#ended?.share.trim(nowMs);
+  }
+
+  #removeExpired(nowMs: number): void {
     this.#journal.remove(this.#records.collect(msToNs(nowMs)));
+  }
+
+  /** A change to a known record is always merged, because it may end it. */
+  #isDeletedEarly(record: T): boolean {
+    if (this.#ended === undefined || this.get(this.#kind.key(record)) !== undefined) return false;
+    const { rule, share } = this.#ended;
+    return nsToMs(this.#kind.versionNs(record)) <= share.deletedUntilMs && rule.isEnded(record);
+  }
+
+  *#endedRecords(rule: EndedRule<T>): Generator<EndedRecord> {
+    for (const record of this.#records.values()) {
+      if (!rule.isEnded(record)) continue;
+      yield {
+        kind: this.#kind.name,
+        versionMs: nsToMs(this.#kind.versionNs(record)),
+        bytes: rule.bytesOf(record),
+        delete: () => {
+          const key = this.#kind.key(record);
+          this.#records.delete(key);
+          this.#journal.remove([key]);
+        },
+      };
+    }
   }
 
   #apply(record: T, nowMs: number): boolean {

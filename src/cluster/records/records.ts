@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { messageOf } from '../../base/errors.ts';
 import { Flags } from '../../base/flags/flags.ts';
+import { heapShareBytes } from '../../base/heap-shares.ts';
 import { Logger } from '../../base/logger.ts';
 import { Scheduler } from '../../base/scheduler.ts';
 import { WatchedClock } from '../../base/watched-clock.ts';
@@ -14,6 +15,7 @@ import type { Cluster } from '../cluster.ts';
 import { ClusterConnection } from '../cluster-connection.ts';
 import type { PeerClocks } from '../link/peer-clocks.ts';
 import { RecordState } from '../record-state.ts';
+import { EndedRecords, type EndedRule } from './ended-records.ts';
 import { createJournal } from './journal.ts';
 import { LinkReplicator } from './link-replicator.ts';
 import { RecordCollection } from './record-collection.ts';
@@ -37,6 +39,7 @@ export class Records {
   readonly #replicators: LinkReplicator<object>[] = [];
   /** Stored records that this release cannot read, by `recordKey`. They are kept until they expire. */
   readonly #unknown = new Map<string, EncodedRecord>();
+  readonly #ended: EndedRecords;
 
   constructor(
     private readonly queue: ChangeQueue,
@@ -46,6 +49,7 @@ export class Records {
     private readonly clock: WatchedClock,
     private readonly logger: Logger,
   ) {
+    this.#ended = new EndedRecords(heapShareBytes('endedRecords'), logger);
     queue.remember(() => this.#allChanges());
     const synchronize = (): void => {
       for (const replicator of this.#replicators) replicator.syncWithAll();
@@ -57,6 +61,11 @@ export class Records {
 
   get registrations(): Iterable<Registration> {
     return this.#registrations.values();
+  }
+
+  /** The number of ended records that were deleted before they expired, by kind. */
+  get deletedEarly(): ReadonlyMap<string, number> {
+    return this.#ended.deletedByKind;
   }
 
   /** Converts the times in a peer's record. Undefined without a cluster. */
@@ -90,9 +99,14 @@ export class Records {
     return (record) => this.#publishers.get(kind.name)?.(record);
   }
 
-  /** Registers a kind with a ready-made set. */
-  collection<T extends object>(kind: RecordKind<T>): RecordCollection<T> {
-    const collection = new RecordCollection(kind, this.journal(kind), (record) => publish(record));
+  /** Registers a kind with a ready-made set. With `rule`, its ended records count towards their heap share. */
+  collection<T extends object>(kind: RecordKind<T>, rule?: EndedRule<T>): RecordCollection<T> {
+    const collection = new RecordCollection(
+      kind,
+      this.journal(kind),
+      (record) => publish(record),
+      rule && { rule, share: this.#ended },
+    );
     const publish: (record: T) => void = this.register(kind, collection);
     return collection;
   }

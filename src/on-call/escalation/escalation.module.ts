@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { AlertsModule } from '../../alerts/alerts.module.ts';
 import { AlertSharingModule } from '../../alerts/sharing/alert-sharing.module.ts';
 import { ClusterModule } from '../../cluster/cluster.module.ts';
 import { AcknowledgementsModule } from '../acknowledgements/acknowledgements.module.ts';
@@ -9,7 +10,7 @@ import { LegacyClocks } from './legacy/legacy-clocks.ts';
 
 /** Escalates incidents that are not acknowledged or not delivered in time. */
 @Module({
-  imports: [AcknowledgementsModule, AlertSharingModule, ClusterModule],
+  imports: [AcknowledgementsModule, AlertsModule, AlertSharingModule, ClusterModule],
   providers: [IncidentRecords, LegacyClocks, EscalatorBuilder, EscalationRequests],
   exports: [IncidentRecords, EscalatorBuilder, EscalationRequests],
 })

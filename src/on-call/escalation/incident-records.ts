@@ -1,9 +1,11 @@
 import { Injectable } from '@nestjs/common';
+import { AlertStore } from '../../alerts/alert-store.ts';
 import { Clock } from '../../base/clock.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { RecordCollection } from '../../cluster/records/record-collection.ts';
 import { Records } from '../../cluster/records/records.ts';
 import { type Incident, mapTimes } from './incident.ts';
+import { IncidentEnds } from './incident-ends.ts';
 import { INCIDENT_KIND, type IncidentRecord } from './incident-kind.ts';
 
 /** The stored and replicated incidents. Outlives reloads. */
@@ -16,10 +18,11 @@ export class IncidentRecords {
 
   constructor(
     records: Records,
+    store: AlertStore,
     private readonly connection: ClusterConnection,
     private readonly clock: Clock,
   ) {
-    this.#records = records.collection(INCIDENT_KIND);
+    this.#records = records.collection(INCIDENT_KIND, new IncidentEnds(store, clock));
     this.#records.onMerge(() => this.#revision++);
   }
 

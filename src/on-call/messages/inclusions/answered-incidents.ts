@@ -12,7 +12,7 @@ import { Acknowledgements } from '../../acknowledgements/acknowledgements.ts';
 import { AnswerLinks } from '../../acknowledgements/answer-links.ts';
 import { fitsInclusions } from '../../acknowledgements/capacity.ts';
 import { linkedGroup } from '../../acknowledgements/links.ts';
-import { ANSWERED_KIND, type AnsweredRecord } from './answered-kind.ts';
+import { ANSWERED_ENDS, ANSWERED_KIND, type AnsweredRecord } from './answered-kind.ts';
 import {
   canInclude,
   type Incident,
@@ -34,7 +34,7 @@ export class AnsweredIncidents {
     links: AnswerLinks,
     records: Records,
   ) {
-    this.#records = records.collection(ANSWERED_KIND);
+    this.#records = records.collection(ANSWERED_KIND, ANSWERED_ENDS);
     router.onFlush((flush) => this.#onFlush(flush));
     links.useInclusionOffer((call) => this.#isOffered(call));
   }

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { DAY_MS } from '../../../base/duration.ts';
 import { jsonCodec } from '../../../base/json-codec.ts';
+import type { EndedRule } from '../../../cluster/records/ended-records.ts';
 import {
   compareByEncoding,
   type RecordFormat,
@@ -34,4 +35,12 @@ export const ANSWERED_KIND: RecordKind<AnsweredRecord> = {
   ...FORMAT,
   compareContent: compareByEncoding(FORMAT),
   durability: 'disk',
+};
+
+/** With its entry in the map. */
+const RECORD_BYTES = 200;
+
+export const ANSWERED_ENDS: EndedRule<AnsweredRecord> = {
+  isEnded: ({ isAnswered }) => !isAnswered,
+  bytesOf: () => RECORD_BYTES,
 };

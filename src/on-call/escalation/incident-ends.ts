@@ -1,0 +1,47 @@
+import type { AlertStore } from '../../alerts/alert-store.ts';
+import type { Clock } from '../../base/clock.ts';
+import { textBytes } from '../../base/heap-shares.ts';
+import type { EndedRule } from '../../cluster/records/ended-records.ts';
+import type { IncidentRecord } from './incident-kind.ts';
+
+/** Measured heap space of a record, of each step with facts, and of each arrival. */
+const RECORD_BYTES = 800;
+const STEP_BYTES = 600;
+const ARRIVAL_BYTES = 70;
+/** The records of one pass share one reading of the store. */
+const READING_LIFETIME_MS = 1000;
+
+/** An incident has ended once none of its recorded alerts is stored. Steps may still be owed a stored resolution. */
+export class IncidentEnds implements EndedRule<IncidentRecord> {
+  readonly #store: Pick<AlertStore, 'values'>;
+  readonly #clock: Pick<Clock, 'monotonic'>;
+  #reading: { readonly fingerprints: ReadonlySet<string>; readonly atMs: number } | undefined;
+
+  constructor(store: Pick<AlertStore, 'values'>, clock: Pick<Clock, 'monotonic'>) {
+    this.#store = store;
+    this.#clock = clock;
+  }
+
+  isEnded({ incident }: IncidentRecord): boolean {
+    const stored = this.#storedFingerprints();
+    for (const { arrivals } of incident.values())
+      for (const fingerprint of arrivals.keys()) if (stored.has(fingerprint)) return false;
+    return true;
+  }
+
+  bytesOf({ groupKey, incident }: IncidentRecord): number {
+    let bytes = RECORD_BYTES + textBytes(groupKey);
+    for (const { arrivals } of incident.values())
+      bytes += STEP_BYTES + arrivals.size * ARRIVAL_BYTES;
+    return bytes;
+  }
+
+  #storedFingerprints(): ReadonlySet<string> {
+    const atMs = this.#clock.monotonic();
+    if (this.#reading === undefined || atMs - this.#reading.atMs >= READING_LIFETIME_MS) {
+      const all = Array.from(this.#store.values(), ({ labels }) => labels.fingerprint);
+      this.#reading = { fingerprints: new Set(all), atMs };
+    }
+    return this.#reading.fingerprints;
+  }
+}
