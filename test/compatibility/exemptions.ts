@@ -1,0 +1,17 @@
+/** A released test that today's build may fail. */
+interface Exemption {
+  /** Relative to test/acceptance. */
+  readonly spec: string;
+  /** The full title, including those of its `describe` blocks. */
+  readonly test: string;
+  /** What was added, or the wrong result that was corrected. Nothing else justifies an exemption. */
+  readonly reason: string;
+}
+
+export const EXEMPTIONS: readonly Exemption[] = [
+  {
+    spec: 'metrics-reference.spec.ts',
+    test: 'docs/reference/metrics.md lists the metrics that the server has, and no others',
+    reason: 'New metrics. `brokenMetrics` checks instead that the released ones remain.',
+  },
+];

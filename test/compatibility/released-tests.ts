@@ -1,0 +1,98 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { JEST_NODE_OPTIONS } from '../../scripts/test-command.ts';
+
+export const ROOT = join(import.meta.dirname, '../..');
+export const ACCEPTANCE = 'test/acceptance';
+/** These run their release's own source on virtual time, and never start `dist`. */
+const IN_PROCESS_SPECS = '/(as-released|night-on-call|resolved-notifications)\\.spec\\.ts$';
+
+export interface TestResult {
+  /** Relative to test/acceptance. */
+  readonly spec: string;
+  readonly test: string;
+  /** Set if the test failed. */
+  readonly failure?: string;
+}
+
+interface JestReport {
+  readonly testResults: readonly {
+    readonly name: string;
+    readonly status: string;
+    readonly message: string;
+    readonly assertionResults: readonly {
+      readonly fullName: string;
+      readonly status: string;
+      readonly failureMessages: readonly string[];
+    }[];
+  }[];
+}
+
+/**
+ * Writes the tree of a commit to `directory`, with links to `dist` and to today's dependencies. The specs need the whole
+ * tree: they use their release's CLI, examples and documentation as clients of the server.
+ */
+export function checkOut(commit: string, directory: string, dist: string): void {
+  if (spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: ROOT }).status !== 0)
+    throw new Error(`commit ${commit} is not in the Git history: run git fetch --unshallow`);
+  mkdirSync(directory);
+  const archive = join(directory, 'tree.tar');
+  git('archive', `--output=${archive}`, commit);
+  execFileSync('tar', ['-xf', archive, '-C', directory]);
+  symlinkSync(dist, join(directory, 'dist'));
+  symlinkSync(join(ROOT, 'node_modules'), join(directory, 'node_modules'));
+}
+
+/** Jest arguments that select the specs of `commit` which `successor` changed or deleted, or whose helpers it changed. */
+export function specsChangedBy(successor: string, commit: string): readonly string[] {
+  const options = ['--name-only', '--no-renames', '--diff-filter=a'];
+  const changed = git('diff', ...options, commit, successor, '--', ACCEPTANCE).match(/.+/g) ?? [];
+  if (changed.length === 0) return [];
+  // Jest follows imports, and cannot know which specs read a fixture.
+  const hasFixture = changed.some((path) => !path.endsWith('.ts'));
+  return hasFixture ? [ACCEPTANCE] : ['--findRelatedTests', ...changed];
+}
+
+/** Starts Jest directly, because the release's `npm test` would rebuild `dist` from the release's source. */
+export function runSpecs(directory: string, jestArgs: readonly string[]): readonly TestResult[] {
+  const report = join(directory, 'report.json');
+  rmSync(report, { force: true });
+  spawnSync(
+    process.execPath,
+    [
+      `--import=${pathToFileURL(join(directory, 'scripts/with-decorators.ts')).href}`,
+      ...JEST_NODE_OPTIONS,
+      'node_modules/jest/bin/jest.js',
+      '--json',
+      `--outputFile=${report}`,
+      '--reporters=summary',
+      '--selectProjects=integration',
+      `--testPathIgnorePatterns=${IN_PROCESS_SPECS}`,
+      '--passWithNoTests',
+      '--no-watchman',
+      ...jestArgs,
+    ],
+    { cwd: directory, stdio: 'inherit', env: { ...process.env, TZ: 'UTC' } },
+  );
+  return resultsOf(JSON.parse(readFileSync(report, 'utf8')) as JestReport, directory);
+}
+
+function resultsOf({ testResults }: JestReport, directory: string): readonly TestResult[] {
+  return testResults.flatMap(({ name, status, message, assertionResults }) => {
+    const spec = relative(join(directory, ACCEPTANCE), name);
+    const results = assertionResults.map((each): TestResult => ({
+      spec,
+      test: each.fullName,
+      ...(each.status === 'failed' && { failure: each.failureMessages.join('\n') }),
+    }));
+    const hasFailedOutsideTests =
+      status === 'failed' && results.every(({ failure }) => failure === undefined);
+    return hasFailedOutsideTests ? [...results, { spec, test: '', failure: message }] : results;
+  });
+}
+
+function git(...args: readonly string[]): string {
+  return execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' });
+}
