@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: ${{ fromJSON(inputs.groups || '["checks", "unit", "integration", "simulation", "endurance", "external", "web", "release"]') }}
+        group: ${{ fromJSON(inputs.groups || '["checks", "unit", "integration", "compatibility", "simulation", "endurance", "external", "web", "release"]') }}
     runs-on: ubuntu-26.04
     timeout-minutes: ${{ inputs.timeout-minutes || 30 }}
     container:
@@ -31,8 +31,8 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # The upgrade test builds the previous release from the history.
-          fetch-depth: ${{ matrix.group != 'upgrade' && 1 || 0 }}
+          # These groups take earlier releases from the history.
+          fetch-depth: ${{ matrix.group != 'upgrade' && matrix.group != 'compatibility' && 1 || 0 }}
       - uses: mamba-org/setup-micromamba@v3
         if: matrix.group == 'checks' || matrix.group == 'external'
         with:
