@@ -24,10 +24,10 @@ import type { RequestTemplates } from './request-renderer.ts';
 
 /** The length of one SMS, in characters. */
 const SMALLEST_MAX_LENGTH = 160;
-/** Keeps the other replicas from calling while the provider has yet to accept a call. */
+/** The minimum for calls with outcomes. Keeps the other replicas from calling while the provider has yet to accept a call. */
 const SHORTEST_CALL_INTERVAL_MS = 10_000;
 const LONGEST_MIN_INTERVAL_MS = 3_600_000;
-/** Without them, every resolution and every group of a storm would ring the phone. */
+/** The defaults of a call. Without them, every resolution and every group of a storm would ring the phone. */
 const CALL_DEFAULTS = { send_resolved: false, min_interval: 30_000, max_length: 300 };
 
 /** Markdown is escaped without backslashes, which some dialects, such as Zulip's, display. */
@@ -51,7 +51,7 @@ export interface HttpReceiverConfig {
   /** Whether the request is a call that contains the status URL. */
   readonly reportsOutcome: boolean;
   readonly message: MessageSettings;
-  /** 0 leaves the rate limit to the service's responses. */
+  /** The minimum time between two requests. 0 leaves the rate limit to the service's responses. */
   readonly minIntervalMs: number;
   readonly successPattern: string | undefined;
   /** Per attempt; 0 disables it. */
@@ -85,10 +85,7 @@ export const httpSchema = kindSchema({
     min_interval: 0,
     timeout: 0,
   },
-  defaultsFor: (given) => {
-    const { isCall, twilioResource } = classify(given);
-    return isCall || twilioResource === 'call' ? CALL_DEFAULTS : {};
-  },
+  defaultsFor: (given) => (classify(given).isCall ? CALL_DEFAULTS : {}),
   check: (given, report) => {
     const { url, method, query, form, json } = given;
     if (countGiven(given, ['url', 'url_file']) === 0)
@@ -134,13 +131,15 @@ export const httpSchema = kindSchema({
   },
 });
 
+/** A request is a call if it goes to Twilio's calls, or if it uses call data and is not a Twilio SMS. */
 function classify(
   request: Partial<RequestTemplates> & { readonly url?: Secret | undefined },
 ): Pick<HttpReceiverConfig, 'twilioResource' | 'usesCallData' | 'isCall'> {
   const twilioResource = twilioResourceOf(request.url?.reveal(), request.form);
   const usesCallData = usesField(request, ['Speech', 'AnswerURL', 'StatusURL', 'TwiML']);
-  // The manual of 0.6.0 derived SMS from the call recipe, including its `StatusCallback`.
-  return { twilioResource, usesCallData, isCall: usesCallData && twilioResource !== 'message' };
+  // An SMS can use call data: the manual of 0.6.0 derived it from the call recipe, including its `StatusCallback`.
+  const isCall = twilioResource === undefined ? usesCallData : twilioResource === 'call';
+  return { twilioResource, usesCallData, isCall };
 }
 
 function keyword<const W extends string>(key: string, words: readonly W[]): Schema<W> {
