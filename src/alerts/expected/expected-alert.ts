@@ -11,6 +11,8 @@ export interface Sender {
   receivedAtMs: number | undefined;
   /** Wall-clock milliseconds. Undefined unless the sender is missing. */
   missingSinceMs: number | undefined;
+  /** The end of its grace period after a stall of this process, in monotonic milliseconds. */
+  graceUntilMs?: number;
 }
 
 /** Tracks the senders of one `expected_alerts` item. */
@@ -61,10 +63,9 @@ export class ExpectedAlert {
   /** Copies the state of the same expectation from the previous configuration. */
   inherit(previous: ExpectedAlert): void {
     this.#sinceMs = previous.#sinceMs;
-    for (const { labels, lastSeenAtMs, receivedAtMs, missingSinceMs } of previous.senders) {
+    for (const { labels, ...state } of previous.senders) {
       const sender = this.learn(labels);
-      if (sender !== undefined)
-        Object.assign(sender, { lastSeenAtMs, receivedAtMs, missingSinceMs });
+      if (sender !== undefined) Object.assign(sender, state);
     }
   }
 
@@ -77,12 +78,27 @@ export class ExpectedAlert {
   }
 
   /**
-   * `nowMs` is monotonic. The grace period after startup does not apply to a sender that was already
-   * missing, before a restart or on a peer.
+   * Gives the senders a grace period after a stall, in which this process could not receive heartbeats. It is as long as
+   * the stall, and at most `for`. A sender that was due before the stall gets none, so repeated stalls cannot hide it.
+   * Times are monotonic.
+   */
+  onStall(fromMs: number, toMs: number): void {
+    const { forMs } = this.expectation;
+    const untilMs = toMs + Math.min(toMs - fromMs, forMs);
+    for (const sender of this.senders) {
+      const dueMs = Math.max(sender.lastSeenAtMs ?? -Infinity, this.#sinceMs) + forMs;
+      if (dueMs > fromMs) sender.graceUntilMs = Math.max(untilMs, sender.graceUntilMs ?? untilMs);
+    }
+  }
+
+  /**
+   * Whether the sender is overdue, and its grace periods after startup and after a stall have ended. They do not apply to a
+   * sender that was already missing, before a restart or on a peer. `nowMs` is monotonic.
    */
   isMissing(sender: Sender, nowMs: number): boolean {
-    const isStarting = nowMs - this.#sinceMs < this.expectation.forMs;
-    return this.isOverdue(sender, nowMs) && (!isStarting || sender.missingSinceMs !== undefined);
+    const { graceUntilMs = -Infinity, missingSinceMs } = sender;
+    const isInGrace = nowMs < Math.max(this.#sinceMs + this.expectation.forMs, graceUntilMs);
+    return this.isOverdue(sender, nowMs) && (!isInGrace || missingSinceMs !== undefined);
   }
 
   /** Whether this replica knows of no heartbeat within the `for` duration. */

@@ -122,6 +122,25 @@ describe('an expected alert', () => {
     expect(replica.missing).toEqual([]);
   });
 
+  it('waits for `for` after a longer pause of the process', async () => {
+    await replica.minutes(6, () => ['eu', 'us'].forEach((cluster) => replica.watchdog(cluster)));
+    await replica.clock.advance(10 * MINUTE);
+    replica.expected.check();
+    await replica.minutes(4, () => replica.watchdog('us'));
+    expect(replica.missing).toEqual([]);
+    await replica.minutes(1, () => replica.watchdog('us'));
+    expect(replica.missing).toEqual(['eu']);
+  });
+
+  it('is missing although the process keeps pausing', async () => {
+    await replica.minutes(6, () => replica.watchdog('eu'));
+    for (let pause = 0; pause < 6; pause++) {
+      await replica.clock.advance(MINUTE);
+      replica.expected.check();
+    }
+    expect(replica.missing).toEqual(['eu']);
+  });
+
   it('is missing while only its resolution is resent', async () => {
     await replica.minutes(1, () => replica.watchdog('eu'));
     await replica.minutes(6, () => ['eu', 'us'].forEach((each) => replica.watchdog(each, -1)));

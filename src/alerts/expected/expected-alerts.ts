@@ -23,7 +23,9 @@ export const MISSING_ALERT_NAME = 'ExpectedAlertMissing';
 /** Lifetime of that alert without a refresh. Long enough to survive a few missed checks. */
 const ALERT_LIFETIME_MS = 300_000;
 const CHECK_INTERVAL_MS = 15_000;
-/** A heartbeat carries its age, which a long wait in the queue would falsify. */
+/** A longer time between two checks means that the process was stalled, for example on a paused host. */
+const MAX_CHECK_GAP_MS = 2 * CHECK_INTERVAL_MS;
+/** How long a heartbeat may wait for a peer. It carries its age, which a long wait in the queue would falsify. */
 const HEARTBEAT_TTL_MS = 15_000;
 
 interface ExpectedAlertsConfig {
@@ -42,6 +44,8 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
   /** The sender limit is logged once per expectation and configuration load. */
   readonly #limitLogged = new WeakSet<ExpectedAlert>();
   readonly #records: SenderRecords;
+  /** The monotonic time of the last check, or of startup. */
+  #checkedAtMs: number;
 
   constructor(
     private readonly store: AlertStore,
@@ -53,6 +57,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
     private readonly clock: Clock,
     private readonly logger: Logger,
   ) {
+    this.#checkedAtMs = clock.monotonic();
     this.#records = new SenderRecords(records.collection(SENDER_KIND), clock);
     this.#records.onMerge((record) => this.#applyRecord(record));
     store.subscribe('expected alerts', (alerts, _replaced, origin) => {
@@ -97,7 +102,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
     for (const expected of this.#all) this.#restoreHeartbeats(expected);
   }
 
-  /** Call at shutdown. A partitioned replica may be the only one that knows of a heartbeat. */
+  /** Stores the latest heartbeats at shutdown. A partitioned replica may be the only one that knows of a heartbeat. */
   saveHeartbeats(): void {
     const nowMs = this.clock.monotonic();
     for (const { expectation, senders } of this.#all)
@@ -108,7 +113,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
       }
   }
 
-  /** Only firing alerts are heartbeats: Prometheus resends a resolved alert for 15 minutes. */
+  /** Records the heartbeats among `alerts`. Only firing alerts count: Prometheus resends a resolved alert for 15 minutes. */
   received(alerts: readonly Alert[]): void {
     const nowMs = this.clock.monotonic();
     for (const expected of this.#all)
@@ -171,10 +176,13 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
       }
   }
 
-  /** Fires and resolves the missing-heartbeat alerts. Call every few seconds. */
+  /** Fires and resolves the missing-heartbeat alerts. Call it every `CHECK_INTERVAL_MS`. */
   check(): void {
     const nowMs = this.clock.monotonic();
+    const previousMs = this.#checkedAtMs;
+    this.#checkedAtMs = nowMs;
     for (const expected of this.#all) {
+      if (nowMs - previousMs > MAX_CHECK_GAP_MS) expected.onStall(previousMs, nowMs);
       let missing = 0;
       let elsewhere = 0;
       for (const sender of expected.senders) {
@@ -241,7 +249,10 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
     else this.#remove(expected, labels);
   }
 
-  /** The time may be from a peer's clock, so it never counts against a missing sender or a known heartbeat. */
+  /**
+   * Loads the heartbeats that were stored at shutdown. Their time may be from a peer's clock, so it never counts against a
+   * missing sender or a known heartbeat.
+   */
   #restoreHeartbeats({ expectation, senders }: ExpectedAlert): void {
     for (const sender of senders) {
       const savedMs =
@@ -333,7 +344,7 @@ function missingHeartbeat({ name, forMs }: Expectation, sender: Sender): Heartbe
   return { expected: name, labels, agoMs: forMs, missingSinceMs };
 }
 
-/** Replicas may have different configurations for a while. */
+/** Whether the labels are exactly those of `group_by`. Replicas may have different configurations for a while. */
 function matchesGroupBy(labels: Labels, { groupBy }: Expectation): boolean {
   const names = Object.keys(labels);
   return names.length === groupBy.length && groupBy.every((name) => names.includes(name));
