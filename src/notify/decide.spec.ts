@@ -39,7 +39,6 @@ const TABLES: Record<string, readonly Row[]> = {
     ['no change for exactly the repeat interval', { log: sent('A', -REPEAT_S), flush: 'A' }, 'none'],
     ['no change for longer', { log: sent('A', -REPEAT_S - 0.001), flush: 'A' }, 'repeat interval elapsed'],
     ['a resolved group is not repeated', { log: sent('a', -2 * REPEAT_S), flush: 'a' }, 'none'],
-    ['a resent resolution that the log remembers', { log: [...sent('Ab'), ...sent('AC', -50)], flush: 'AbC', isEscalation: true }, 'some alerts resolved'],
   ],
   'after an unknown outcome': [
     ['a firing that may have been resolved', { log: [...sent('AB'), ['unknown', 'aB', -50]], flush: 'AB' }, 'new alerts added'],
@@ -88,6 +87,7 @@ const TABLES: Record<string, readonly Row[]> = {
   ],
   'with peers': [
     ['a resolution that a peer reported earlier', { ...cluster, log: [...sent('Ab'), ...sent('AC', -50)], flush: 'AbC' }, 'none'],
+    ['the same without running peers, if the log remembers it', { log: [...sent('Ab'), ...sent('AC', -50)], flush: 'AbC', isEscalation: true }, 'none'],
     ['a later firing of that alert', { ...cluster, log: [...sent('Ab'), ...sent('AC', -50)], flush: 'AbC', since: -20, behind: 120 }, 'some alerts resolved'],
     ['a peer closes the entry if it has the firing alerts', { ...cluster, log: sent('Ab'), flush: 'b' }, 'none'],
     ['an alert that a later entry omitted is resolved', { ...cluster, log: [...sent('AB'), ...sent('b', -50)], flush: 'a' }, 'all alerts resolved'],

@@ -22,6 +22,8 @@ export interface Decision extends AlertSelection, Verdict, Pick<Listing, 'isWith
   readonly all: readonly FlushedAlert[];
   /** The alerts that the receiver never learns of unless this notification or a later one succeeds. */
   readonly undelivered: readonly LabelSet[];
+  /** The hashes of the alerts that are sent as firing, and then logged as resolved. See `UnsentAlerts.endedAmong`. */
+  readonly ended: readonly bigint[];
 }
 
 export function decide(situation: Situation, rules: Rules): Decision {
@@ -58,9 +60,7 @@ class Decider {
     const { reason, isOnHold } = policy.review(isHeld ? 'held' : dueReason, listing, group.all);
 
     const isUndelivered = (each: Candidate): boolean =>
-      each.isFiring
-        ? each.delivery.listedAs !== 'firing' || this.#unsent.hasFiredAgain(each)
-        : this.#isOwed(each);
+      each.isFiring ? each.delivery.listedAs !== 'firing' : this.#isOwed(each);
     return {
       ...selection,
       reason,
@@ -69,6 +69,7 @@ class Decider {
       alerts: listed.map((c) => c.flushed),
       hashes: { firing: firing.map((c) => c.hash), resolved: resolved.map((c) => c.hash) },
       all: group.all,
+      ended: this.#unsent.endedAmong(firing).map((c) => c.hash),
       undelivered:
         sendResolved || carryOverMs > 0 ? listed.filter(isUndelivered).map(labelsOf) : [],
     };
@@ -109,23 +110,20 @@ class Decider {
     // Only a resolution that is sent can overtake the last notification.
     if (sendResolved ? !showsFiring : listedAs !== 'firing') return !policy.isCanceled(each);
     if (sendResolved && staleResolutionMs(each.flushed.alert) > firingAtMs) return true;
-    if (this.#unsent.hasFiredAgain(each)) return !policy.isOnHold(each);
     return policy.isNewAgain(each, this.#notifiedAtMs);
   }
 
   #isResolutionDue(each: Candidate, wasFiring: boolean): boolean {
-    const { sendResolved, hasPeers } = this.#rules;
     const { listedAs, mayShowFiring, resolvedAtMs } = each.delivery;
     if (mayShowFiring) return true;
-    if (!sendResolved) return false;
-    // Replicas flush at different times, so this one may still hold an alert that a peer reported a while ago.
-    const isReported =
-      listedAs === 'resolved' || (hasPeers && resolvedAtMs >= firingSinceOf(each.flushed.alert));
+    if (!this.#rules.sendResolved) return false;
+    // Prometheus resends resolutions, and this replica may still hold an alert that a peer reported a while ago.
+    const isReported = listedAs === 'resolved' || resolvedAtMs >= firingSinceOf(each.flushed.alert);
     // Alertmanager also reports an alert that fired and resolved between two flushes of a firing group.
     return (wasFiring && !isReported) || this.#isOwed(each);
   }
 
-  /** Acknowledgements suppress only repeats. They apply early, because a peer could repeat before the next flush. */
+  /** Decides whether a repeat is due. Acknowledgements suppress only repeats. They apply early, because a peer could repeat before the next flush. */
   #repeatReason(firing: readonly Candidate[]): DedupReason {
     const { flush, nowMs } = this.#situation;
     const { policy, repeatIntervalMs } = this.#rules;
@@ -167,7 +165,10 @@ class Decider {
     return !delivery.mayShowFiring && delivery.resolvedAtMs >= firingSinceOf(flushed.alert);
   }
 
-  /** If so, "all alerts resolved" is true only of the alerts that this replica has. Senders resend the others. */
+  /**
+   * Whether the entry lists a firing alert that this replica lacks. If so, "all alerts resolved" is true only of the alerts
+   * that it has. Senders resend the others.
+   */
   #lacksNotifiedAlert(): boolean {
     const { entry, all } = this.#situation;
     const { hash, hasSeenResolved } = this.#rules;
@@ -175,7 +176,10 @@ class Decider {
     return entry?.firing.some((each) => !known.has(each) && !hasSeenResolved(each)) === true;
   }
 
-  /** Includes an alert that has fired again after a peer reported its resolution. A retry counts as a new flush. */
+  /**
+   * The alerts whose status has changed since the flush began, including one that has fired again after a peer reported its
+   * resolution. A retry counts as a new flush.
+   */
   #changedSinceFlush(all: readonly FlushedAlert[]): ReadonlySet<LabelSet> {
     const { flush, hasPeerNotified, isDelayedByReceiver } = this.#situation;
     // The identity check only saves time.
@@ -204,7 +208,7 @@ class Decider {
   }
 }
 
-/** In the order of Alertmanager's conditions. */
+/** Selects the reason of a due notification, in the order of Alertmanager's conditions. */
 function notificationReason(
   firing: readonly Candidate[],
   resolved: readonly Candidate[],

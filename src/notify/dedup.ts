@@ -3,6 +3,7 @@ import type { LabelSet } from '../labels/label-set.ts';
 import { decide } from './decide.ts';
 import type { PipelineDependencies } from './dependencies.ts';
 import { type Flush, type Muters, shouldNotify } from './flush.ts';
+import { closeLegacyEntry } from './legacy-carry-over.ts';
 import type { LogReader } from './log-reader.ts';
 import { hasHash } from './log/hash-list.ts';
 import { confirmedEntry, loggedCallId } from './log/log-entry.ts';
@@ -58,6 +59,7 @@ export class DedupStage {
     const redialMs = callId === undefined ? undefined : calls?.repeatAfterMs(callId);
     const undelivered = flush.undelivered?.get(target.name);
     const { sendResolved, isCall = false } = target.integration;
+    const carryOverMs = carryOverMsOf(target.integration);
     const acknowledgedAtMs = Math.max(nowMs, clock.now());
     const policy = new OnCallPolicy(flush, {
       isCall,
@@ -73,7 +75,7 @@ export class DedupStage {
         undelivered: undelivered && { alerts: undelivered, atMs: flush.undeliveredAtMs ?? nowMs },
         alerts: group.alerts,
         all: group.all,
-        entry,
+        entry: entry && carryOverMs > 0 ? closeLegacyEntry(entry, group.all, hash) : entry,
         hasPeerNotified:
           before.has(target) && last?.delivery.sentNs !== before.get(target)?.delivery.sentNs,
         isDelayedByReceiver,
@@ -84,7 +86,7 @@ export class DedupStage {
         policy,
         muteAction: group.isSentBySibling ? 'ignore' : muteActionOf(target),
         repeatIntervalMs: Math.min(flush.route.repeatIntervalMs, redialMs ?? Infinity),
-        carryOverMs: carryOverMsOf(target.integration),
+        carryOverMs,
         hasPeers: peers?.hasPeers() === true,
         staleResolutionMs: (alert) => sharing?.staleResolutionMs(alert) ?? -Infinity,
         isInformed: peers?.isInformed() !== false,
@@ -112,7 +114,10 @@ export class DedupStage {
     };
   }
 
-  /** Only a changed status replaces the snapshot, so that other retries have the same body and idempotency key. */
+  /**
+   * The alerts for the next attempt. Only a changed status replaces the snapshot, so that other retries have the same body
+   * and idempotency key.
+   */
   currentAlerts({ flush, target, snapshot }: PendingNotification): readonly FlushedAlert[] {
     const current = flush.alertsNow?.() ?? snapshot;
     const entry = target.log.query(flush.groupKey);

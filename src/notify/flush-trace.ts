@@ -39,6 +39,8 @@ export interface LogEvidence {
   readonly call?: { readonly id: string; readonly outcome: CallOutcome } | undefined;
   /** Undefined if the notification did not contain the alert, or was a call that did not ring. */
   statusOf(labels: LabelSet): FlushedAlert['status'] | undefined;
+  /** When this or an earlier notification last listed a firing alert; -Infinity if none is known, or its call did not ring. */
+  pagedAtMs(): number;
   /** Whether `max_alerts` or a size limit has kept a firing alert out of every request. */
   isOmitted(labels: LabelSet): boolean;
 }

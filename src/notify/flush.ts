@@ -21,7 +21,7 @@ export interface FlushRoute {
 export interface Flush {
   /** When the group's timer fired, in wall-clock milliseconds. The pipeline's reference time. */
   readonly nowMs: number;
-  /** Counted from the end of the peer wait. */
+  /** The flush timeout, counted from the end of the peer wait. */
   readonly timeoutMs: number;
   /** The expected wait for earlier replicas. */
   readonly peerWaitMs?: number;
@@ -45,10 +45,12 @@ export interface Flush {
   readonly siblingRoutes?: () => readonly FlushRoute[];
   /** The report of the group's previous flush, unless an alert has joined or resolved since. */
   readonly previous?: FlushReport;
-  /** From the report of the group's previous flush. */
+  /** The alerts that the group's previous flush left undelivered. */
   readonly undelivered?: Undelivered;
   /** When the flush began that left them undelivered. */
   readonly undeliveredAtMs?: number;
+  /** The integrations at which the group's previous flushes failed. */
+  readonly failing?: readonly Pick<IntegrationOutcome, 'integration' | 'index'>[];
   /** Aborts when a more urgent flush of the group is waiting: no further attempt starts. */
   readonly superseded?: AbortSignal;
   /** Set for receivers with escalation or a schedule. */
@@ -68,7 +70,7 @@ export function flushSpanMs({
   return peerWaitMs + timeoutMs;
 }
 
-/** An escalation group shares its source's group key, but must not wait for the source's claim. */
+/** The key of the flush's leases. An escalation group shares its source's group key, but must not wait for the source's claim. */
 export function claimKeyOf({ claimKey, groupKey }: Flush): string {
   return claimKey ?? groupKey;
 }
@@ -147,7 +149,7 @@ export interface FlushReport {
    * Resolved alerts that the group must keep because an integration still awaits their resolution.
    */
   readonly awaitedResolved?: ReadonlySet<LabelSet>;
-  /** Absent when every integration is up to date. */
+  /** The alerts that the next flush must still report. Absent when every integration is up to date. */
   readonly undelivered?: Undelivered;
 }
 
@@ -175,9 +177,9 @@ export interface IntegrationPreview {
   readonly reason: DedupReason;
   /** See `Decision`. */
   readonly isWithheld: boolean;
-  /** Undefined if the notification log has no entry. */
+  /** The last confirmed notification. Undefined if the notification log has no entry. */
   readonly last: LastNotification | undefined;
-  /** Undefined unless the last attempt failed. */
+  /** The failure that is being retried. Undefined unless the last attempt failed. */
   readonly failing: OngoingFailure | undefined;
   /** Set while the notification waits for a pause that its destination has requested. */
   readonly pausedUntilMs: number | undefined;

@@ -4,7 +4,7 @@ import type { PipelineDependencies } from './dependencies.ts';
 import type { LogEvidence } from './flush-trace.ts';
 import type { Flush } from './flush.ts';
 import { inheritanceOf } from './inherit-entries.ts';
-import { deliveryOf, listedStatusOf } from './log/alert-delivery.ts';
+import { deliveryOf, lastFiringAtMs, listedStatusOf } from './log/alert-delivery.ts';
 import { type LogEntry, loggedCallId } from './log/log-entry.ts';
 import { mayShowPredicate } from './mute-action.ts';
 import type { Integration } from './notifier.ts';
@@ -46,7 +46,7 @@ export class LogReader {
     this.#deps = deps;
   }
 
-  /** Covers all members of an on-call receiver, unless `only` selects one. */
+  /** Reads a group's entries for a receiver. Covers all members of an on-call receiver, unless `only` selects one. */
   notifiedFiring(
     receiver: string,
     groupKey: string,
@@ -132,7 +132,9 @@ function evidenceOf(
 }
 
 function entryEvidence(integration: Integration, entry: LogEntry, deps: EvidenceDeps): LogEvidence {
-  const call = callOf(entry, deps);
+  const lastCall = callOf(entry, deps);
+  // Without `send_resolved`, an entry without firing alerts was not sent, so its call is an earlier one.
+  const call = integration.sendResolved || entry.firing.length > 0 ? lastCall : undefined;
   const statusOf: LogEvidence['statusOf'] = (labels) => {
     if (isUndeliveredCall(call?.outcome)) return undefined;
     const status = listedStatusOf(entry, deps.hash(labels));
@@ -145,5 +147,16 @@ function entryEvidence(integration: Integration, entry: LogEntry, deps: Evidence
   let omitted: ((hash: bigint) => boolean) | undefined;
   const isOmitted = (labels: LabelSet): boolean =>
     (omitted ??= omittedPredicate(entry))(deps.hash(labels));
-  return { integration, atMs, isUnconfirmed, ...inheritanceOf(entry), call, statusOf, isOmitted };
+  const pagedAtMs = (): number =>
+    isUndeliveredCall(lastCall?.outcome) ? -Infinity : lastFiringAtMs(entry);
+  return {
+    integration,
+    atMs,
+    isUnconfirmed,
+    ...inheritanceOf(entry),
+    call,
+    statusOf,
+    pagedAtMs,
+    isOmitted,
+  };
 }

@@ -35,6 +35,7 @@ import {
 import { recordQueued, recordUndelivered } from './record.ts';
 import { SeenResolutions } from './seen-resolutions.ts';
 import { afterSettling } from './settle.ts';
+import { isOutage } from './unsent-alerts.ts';
 import { waitForPeers } from './wait.ts';
 
 /** A flush that has waited this long takes a fresh snapshot before sending. */
@@ -160,7 +161,10 @@ export class NotificationPipeline {
     }
   }
 
-  /** With `min_interval`, the replica that makes the next request must have all waiting groups in its queue. */
+  /**
+   * Selects the sending order of a receiver's groups. With `min_interval`, they all have the same one, because the replica
+   * that makes the next request must have all waiting groups in its queue.
+   */
   orderingOf(receiver: string): Ordering {
     const targets = this.#targets.get(receiver) ?? [];
     return targets.some(({ integration }) => integration.minInterval) ? 'by name' : 'by group';
@@ -268,7 +272,7 @@ export class NotificationPipeline {
         const decision = new CurrentDecision(pending, this.#dedup, this.#deps.clock);
         const result = await notifyIntegration(decision, this.#deps);
         if (result.late !== undefined) this.#trackLate(result.late, run);
-        const unsent = result.isPostponed ? await this.#postpone(decision) : [];
+        const unsent = result.isPostponed ? await this.#postpone(decision, result.outcome) : [];
         if (unsent.length > 0) undelivered.set(pending.target.name, new Set(unsent));
         return result;
       }),
@@ -293,7 +297,13 @@ export class NotificationPipeline {
   }
 
   /** Leaves a notification to the next flush, and returns the alerts that no replica has notified meanwhile. */
-  async #postpone(decision: CurrentDecision): Promise<readonly LabelSet[]> {
+  async #postpone(
+    decision: CurrentDecision,
+    outcome: IntegrationOutcome,
+  ): Promise<readonly LabelSet[]> {
+    const { target, flush } = decision.pending;
+    // Without `send_resolved`, the next flush would send resolved alerts as firing, long after their end.
+    if (!target.integration.sendResolved && isOutage(outcome, flush)) return [];
     const remainder = decision.remainder();
     await recordUndelivered(remainder, { isRejected: false }, this.#deps);
     return remainder.undelivered;

@@ -4,7 +4,12 @@ import type { CurrentDecision } from './current-decision.ts';
 import { type IntegrationOutcome, isStillQueued, shouldNotify } from './flush.ts';
 import type { LateAttempt } from './late-responses.ts';
 import { traceLogEntry } from './log-reader.ts';
-import { isUnwantedResolution, notificationOf, type Subject } from './pending-notification.ts';
+import {
+  isUnwantedResolution,
+  notificationOf,
+  type PendingNotification,
+  type Subject,
+} from './pending-notification.ts';
 import { record, renew } from './record.ts';
 import { canceled, RetryLoop, type RetryOutcome } from './retry.ts';
 import { WaitBudget } from './wait-budget.ts';
@@ -48,7 +53,7 @@ export async function notifyIntegration(
   return isReported ? { ...own, outcome: earlier.outcome } : own;
 }
 
-/** Call it when the notification was sent or is no longer needed. */
+/** Forgets a notification's failures and idempotency keys. Call it when it was sent or is no longer needed. */
 export function clearFailure(subject: Subject, { failures, keys }: SendDependencies): void {
   failures.clear(subject);
   keys.clear(subject);
@@ -106,9 +111,23 @@ async function send(
   if (!shouldNotify(pending.reason)) return { kind: 'skipped' };
   pending.target.metrics.started();
   if (pending.run.isWaitCanceled) return canceled(pending);
-  if (!isUnwantedResolution(pending)) return new RetryLoop(deps, decision, budget, onLate).send();
-  await record(pending, {}, deps);
-  return { kind: 'unwanted' };
+  if (isUnwantedResolution(pending)) {
+    await record(pending, {}, deps);
+    return { kind: 'unwanted' };
+  }
+  const outcome = await new RetryLoop(deps, decision, budget, onLate).send();
+  if (mustCloseEntry(decision.pending)) await record(decision.pending, {}, deps);
+  return outcome;
+}
+
+/**
+ * Whether a flush of resolved alerts has nothing left to send, while the entry still lists firing ones. That happens if a
+ * carried-over alert is muted or sent by a peer during the wait. The group ends, so no later flush would close the entry.
+ */
+function mustCloseEntry(pending: PendingNotification): boolean {
+  const { reason, unmutedAtFlush } = pending;
+  if (!shouldNotify(reason) || !isUnwantedResolution(pending)) return false;
+  return unmutedAtFlush.every(({ status }) => status === 'resolved');
 }
 
 /**
@@ -128,7 +147,10 @@ function inFlight({ pending, startedMs }: LateAttempt, clock: Clock): Integratio
   };
 }
 
-/** A permanent rejection is final: an alert may be its cause, and would then block later notifications of the group. */
+/**
+ * Whether the notification is left to the next flush. A permanent rejection is final: an alert may be its cause, and would
+ * then block later notifications of the group.
+ */
 function isPostponed(outcome: IntegrationOutcome): boolean {
   if (outcome.kind === 'failed') return outcome.isPermanent !== true;
   return outcome.reason === 'held' || isStillQueued(outcome);

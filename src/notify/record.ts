@@ -1,11 +1,19 @@
 import type { PipelineDependencies } from './dependencies.ts';
 import { flushSpanMs, shouldNotify } from './flush.ts';
+import { withCarryOverNote } from './legacy-carry-over.ts';
 import type { RequestStart, Retention } from './log/delivery-state.ts';
 import { withCallId } from './log/log-entry.ts';
+import type { SentNotification } from './log/receiver-log.ts';
 import { withMutedFiring } from './mute-action.ts';
 import type { FlushedAlert, ReceiverData } from './notifier.ts';
 import { withOmitted } from './omitted-alerts.ts';
-import { expiryMsOf, muteActionOf, type PendingNotification } from './pending-notification.ts';
+import {
+  expiryMsOf,
+  isUnwantedResolution,
+  muteActionOf,
+  type PendingNotification,
+} from './pending-notification.ts';
+import { carryOverMsOf } from './unsent-alerts.ts';
 
 /** The record stage. A notification counts as sent only once its log entry is on disk. */
 export function record(
@@ -23,15 +31,17 @@ export function record(
   if (isClosing) metrics.resolvedAfterMute();
   const tracksMuted = !isClosing && muteActionOf(target) !== 'ignore';
   const data = withMutedFiring(
-    withCallId(receiverData, callId),
+    // An entry that is closed without a request keeps the last call's ID, whose outcome tells whether it paged.
+    isUnwantedResolution(pending) ? receiverData : withCallId(receiverData, callId),
     () => target.log.query(flush.groupKey),
     tracksMuted && alerts.length < all.length ? hashesWithout(all, alerts, hash) : [],
   );
   const expiryMs = expiryMsOf(flush);
+  const nowMs = clock.now();
   const sent = {
     ...hashes,
     receiverData: withOmitted(
-      data,
+      carryOverMsOf(target.integration) > 0 ? withCarryOverNote(data, nowMs) : data,
       pending.last,
       hashes.firing,
       omitted.map(({ alert }) => hash(alert.labels)),
@@ -40,16 +50,35 @@ export function record(
     start,
     retention: retentionOf(pending, peers),
   };
-  return target.log.record(flush.groupKey, sent, clock.now());
+  const saved = target.log.record(flush.groupKey, sent, nowMs);
+  if (pending.ended.length === 0) return saved;
+  // The journal saves in call order, so the second write covers the first.
+  return target.log.record(flush.groupKey, resolutionOf(pending.ended, sent), nowMs);
 }
 
+/**
+ * The entry that follows `sent` and lists its `ended` alerts as resolved, without a request. Its marks keep the notification,
+ * so that neither a peer nor the next process repeats it.
+ */
+function resolutionOf(ended: readonly bigint[], sent: SentNotification): SentNotification {
+  const endedHashes = new Set(ended);
+  return {
+    ...sent,
+    firing: sent.firing.filter((hash) => !endedHashes.has(hash)),
+    resolved: [...sent.resolved, ...ended],
+    start: undefined,
+    retention: 'everything',
+  };
+}
+
+/** Selects what the new entry remembers of earlier notifications. */
 function retentionOf(
-  { flush, target }: PendingNotification,
+  { flush }: PendingNotification,
   peers: PipelineDependencies['peers'],
 ): Retention {
-  // A step omits an alert that has fired again until it is due, and still owes its resolution.
-  if (flush.paging?.step?.cause !== undefined && target.integration.sendResolved)
-    return 'everything';
+  // A step counts as paged after its alerts resolve. It also omits an alert that has fired again until that is due, and
+  // still owes its resolution.
+  if (flush.paging?.step?.cause !== undefined) return 'everything';
   if (peers === undefined) return 'nothing';
   return peers.hasPeers() ? 'everything' : 'resolutions';
 }
@@ -63,7 +92,10 @@ function hashesWithout(
   return all.filter((each) => !sent.has(each)).map(({ alert }) => hash(alert.labels));
 }
 
-/** A crash during the wait for `min_interval` would lose an alert that has resolved meanwhile, unless a peer also waits. */
+/**
+ * Saves the undelivered alerts with their group before a wait for `min_interval`. A crash during the wait would otherwise
+ * lose those that have resolved meanwhile, unless a peer also waits.
+ */
 export function recordQueued(
   { target, flush, reason, undelivered }: PendingNotification,
   { peers }: PipelineDependencies,

@@ -1,13 +1,13 @@
 // What happens to an alert that resolves after a flush saw it firing, but before the integration was notified.
 import { firingSinceOf, resolvedSinceOf, TIME_TOLERANCE_MS } from '../alerts/alert.ts';
-import { firingOf, hadBegunBy } from '../alerts/firing/firing.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { Candidate, Rules, Situation } from './decision-input.ts';
+import type { Flush, IntegrationOutcome } from './flush.ts';
 import type { FlushedAlert, Integration } from './notifier.ts';
 
 /** How long after its end an undelivered alert is retried. Bounds what a dead receiver retains. */
 const MAX_UNDELIVERED_AGE_MS = 24 * 3_600_000;
-/** Covers a reboot, however short the interval. */
+/** The minimum of `carryOverMsOf`. Covers a reboot, however short the interval. */
 const MIN_CARRY_OVER_MS = 5 * 60_000;
 
 /**
@@ -32,8 +32,7 @@ export class UnsentAlerts {
     const { alert } = resolved.flushed;
     const { isUndelivered: hasFailedInLog, mayShowResolved, resolvedAtMs } = resolved.delivery;
     const endedAtMs = resolvedSinceOf(alert);
-    const isNotified = isPaged(resolved) && !this.hasFiredAgain(resolved);
-    if (isNotified || flush.nowMs - endedAtMs >= MAX_UNDELIVERED_AGE_MS) return 'none';
+    if (isPaged(resolved) || flush.nowMs - endedAtMs >= MAX_UNDELIVERED_AGE_MS) return 'none';
 
     // Without `send_resolved`, a resolution in the log was never sent, so only a page reports the alert.
     if (!this.#rules.sendResolved) {
@@ -64,18 +63,34 @@ export class UnsentAlerts {
   }
 
   /**
-   * A retry sends no resolved alert as firing, unless the receiver would then never learn of it. A peer's failure does not
-   * count, because this replica may be able to reach the receiver.
+   * Whether resolved alerts are never sent as firing. That applies to a retry, unless the receiver would then never learn of
+   * them. A peer's failure does not count, because this replica may be able to reach the receiver.
    */
   get staysResolved(): boolean {
     return this.#rules.sendResolved && this.#situation.isDelayedByReceiver;
   }
 
-  /** A carry-over can be a group's last flush, so the entry may list a firing that has ended. */
-  hasFiredAgain({ flushed }: Candidate): boolean {
-    const { entry } = this.#situation;
-    if (this.#rules.carryOverMs === 0 || entry === undefined) return false;
-    return !hadBegunBy(firingOf(flushed.alert), entry.notifiedAtMs ?? entry.timestampMs);
+  /**
+   * Selects the carried-over alerts that are logged as resolved once they are sent, so that their next firing notifies.
+   * The exception is an alert that resolved while all others were firing: without the wait, its resolution would not have
+   * changed the entry either.
+   */
+  endedAmong(firing: readonly Candidate[]): readonly Candidate[] {
+    if (!this.mayCarryOver) return [];
+    const carried = new Set(
+      this.#situation.unmutedAtFlush
+        .filter((each) => this.#isCarriedOver(each))
+        .map(({ alert }) => alert),
+    );
+    const { ended = [], ongoing = [] } = Object.groupBy(firing, ({ flushed }) =>
+      carried.has(flushed.alert) ? 'ended' : 'ongoing',
+    );
+    if (ongoing.length === 0) return ended;
+    const lastStartMs = ongoing.reduce(
+      (latest, { flushed }) => Math.max(latest, firingSinceOf(flushed.alert)),
+      -Infinity,
+    );
+    return ended.filter(({ flushed }) => resolvedSinceOf(flushed.alert) < lastStartMs);
   }
 
   get mayCarryOver(): boolean {
@@ -104,13 +119,25 @@ export class UnsentAlerts {
 }
 
 /**
- * A timeout, reload, restart or handover can end a flush that waits for `min_interval`, and without `send_resolved` the next
- * one would have nothing to report. Two intervals allow one retry, but no stale pages after an outage. A call is dropped
- * when its alerts resolve.
+ * For how long after its resolution an alert that waits for `min_interval` is carried over to later flushes, which send it as
+ * firing. A timeout, reload, restart or handover can end the waiting flush, and without `send_resolved` the next one would
+ * have nothing to report. Two intervals allow one retry. A call is dropped when its alerts resolve.
  */
 export function carryOverMsOf({ minInterval, sendResolved, isCall }: Integration): number {
   if (minInterval === undefined || sendResolved || isCall) return 0;
   return Math.max(2 * minInterval.everyMs, MIN_CARRY_OVER_MS);
+}
+
+/**
+ * Whether the flush failed in a receiver's outage, which ends the carry-over. A single failed request is not an outage,
+ * because `min_interval` may have delayed its retry beyond the flush.
+ */
+export function isOutage(outcome: IntegrationOutcome, { failing = [] }: Flush): boolean {
+  if (outcome.kind !== 'failed' || outcome.attempts === 0) return false;
+  const hasFailedBefore = failing.some(
+    ({ integration, index }) => integration === outcome.integration && index === outcome.index,
+  );
+  return hasFailedBefore || outcome.attempts > 1;
 }
 
 /** Whether a confirmed request has listed the alert's current firing. */

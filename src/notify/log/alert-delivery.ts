@@ -8,7 +8,7 @@ export interface AlertDelivery {
   readonly listedAs: 'firing' | 'resolved' | undefined;
   /** The receiver certainly has the alert as firing. */
   readonly showsFiring: boolean;
-  /** Also true after an attempt with an unknown outcome, overlapping requests, or a notification that omitted it. */
+  /** The receiver may have it as firing, also after an unknown outcome, overlapping requests, or a notification without it. */
   readonly mayShowFiring: boolean;
   /** The last request that may have reached the receiver listed it as resolved. */
   readonly mayShowResolved: boolean;
@@ -42,6 +42,13 @@ export function deliveryOf(entry: LogEntry | undefined, hash: bigint): AlertDeli
     firingAtMs: localTimeOf(entry, mark.firingFrom),
     resolvedAtMs: localTimeOf(entry, mark.resolvedFrom),
   };
+}
+
+/** When a confirmed request last listed any alert as firing, on the local wall clock; -Infinity if none is known. */
+export function lastFiringAtMs(entry: LogEntry): number {
+  if (entry.firing.length > 0) return entry.notifiedAtMs ?? entry.timestampMs;
+  const times = Array.from(entry.delivery.marks.values(), ({ firingFrom }) => firingFrom);
+  return localTimeOf(entry, Math.max(0, ...times));
 }
 
 export function listedStatusOf(

@@ -83,7 +83,7 @@ export function withNotes(entry: LogEntry): LogEntry {
   return { ...entry, receiverData: data };
 }
 
-/** For an entry whose times this replica sets. */
+/** Adds this replica's clock ID while clocks are skewed, and otherwise removes it. */
 export function withOwnClock(data: ReceiverData, clocks: LogClocks | undefined): ReceiverData {
   if (clocks?.isSkewed === true && clocks.ownId !== undefined)
     return new Map(data).set(CLOCK_ID, clocks.ownId);
@@ -94,7 +94,7 @@ export function withoutNotes(data: ReceiverData): ReceiverData {
   return data.size === 0 ? data : new Map([...data].filter(([name]) => !NOTE_KEYS.has(name)));
 }
 
-/** Also removes the ID of an earlier notification. */
+/** Sets the call ID, or removes that of an earlier notification. */
 export function withCallId(data: ReceiverData, callId: string | undefined): ReceiverData {
   if (callId !== undefined) return new Map(data).set(CALL_KEY, callId);
   return data.has(CALL_KEY) ? new Map([...data].filter(([name]) => name !== CALL_KEY)) : data;
@@ -105,7 +105,7 @@ export function loggedCallId(entry: LogEntry | undefined): string | undefined {
   return typeof id === 'string' ? id : undefined;
 }
 
-/** Undefined if the entry is a placeholder, which only carries notes because no notification has been confirmed. */
+/** Returns the entry unless it is a placeholder, which only carries notes because no notification has been confirmed. */
 export function confirmedEntry(entry: LogEntry | undefined): LogEntry | undefined {
   return entry !== undefined && entry.firing.length + entry.resolved.length > 0 ? entry : undefined;
 }

@@ -76,7 +76,9 @@ export class PipelineLab {
   readonly logger = new MemoryLogger();
   /** The acknowledged instances. */
   readonly acknowledged = new Set<string>();
-  /** A second pipeline needs its own. */
+  /** The outcomes of calls, for the pipelines that are built afterwards. */
+  calls: Partial<Calls> = {};
+  /** The metrics. A second pipeline needs its own registry. */
   registry = new Registry();
   readonly #builder: AlertBuilder;
 
@@ -110,7 +112,7 @@ export class PipelineLab {
     return new PipelineBuilder(
       stub<NotificationLog>(notificationLog),
       new Destinations(new ClusterConnection(), this.clock, new FixedRandom()),
-      stub<Calls>({}),
+      stub<Calls>(this.calls),
       new NotifyMetrics(this.registry, testFlags()),
       stub<ClusterConnection>({ peers }),
       stub<AlertSharing>({

@@ -36,6 +36,7 @@ export function flushOf(
     ...(previous && { previous }),
     ...(hasStaleAlerts && { hasStaleAlerts }),
     ...(last?.undelivered && { undelivered: last.undelivered, undeliveredAtMs: last.nowMs }),
+    ...(group.failures.length > 0 && { failing: group.failures }),
   };
 }
 
@@ -46,7 +47,7 @@ export function flushRouteOf(route: Route): FlushRoute {
   return source === undefined ? own : { ...own, source: flushRouteOf(source) };
 }
 
-/** Handlers must not reject. If one does, the flush counts as failed and is repeated. */
+/** Calls the flush handler, which must not reject. If it does, the flush counts as failed and is repeated. */
 export async function runFlush(
   handle: FlushHandler,
   flush: Flush,
