@@ -1,6 +1,7 @@
 // The recorded facts of an incident. Immutable; times are wall-clock milliseconds.
 import { type Firing, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
 import { hadBegunBy } from '../../alerts/firing/firing.ts';
+import { MINUTE_MS } from '../../base/duration.ts';
 import type { EscalationCause } from '../../notify/paging.ts';
 import { LINK_KINDS } from './chain.ts';
 
@@ -192,6 +193,11 @@ export function mapTimes(incident: Incident, convert: (ms: number) => number): I
     ),
     cause: cause && { ...cause, atMs: convert(cause.atMs) },
   }));
+}
+
+/** Whether the time is further ahead than a peer wait or drift explains, so the clock was behind when it was restored. */
+export function isInFuture(ms: number, nowMs: number): boolean {
+  return ms > nowMs + MINUTE_MS;
 }
 
 export function timerOf(sinceMs: number | undefined, stoppedAtMs: number): StepTimer {

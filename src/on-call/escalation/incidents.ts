@@ -5,6 +5,7 @@ import type { EscalationDeps } from './deps.ts';
 import {
   adoptAlerts,
   type Incident,
+  isInFuture,
   mapTimes,
   NO_INCIDENT,
   withoutEnded,
@@ -46,7 +47,7 @@ export class Incidents {
     return source && this.#bySource.get(source);
   }
 
-  /** Undefined for a route without escalation, and for a later step whose source group has ended. */
+  /** Finds or loads a group's incident. Undefined without escalation, and for a later step whose source group has ended. */
   of(group: AggregationGroup): LiveIncident | undefined {
     const source = this.#sourceOf(group);
     const chain = source && this.#deps.chains.find(source.route)?.chain;
@@ -80,7 +81,7 @@ export class Incidents {
     return incident;
   }
 
-  /** Also those of an incident that has ended, whose later steps may still send resolutions. */
+  /** The facts of a group's incident, also of one that has ended, whose later steps may still send resolutions. */
   factsOf(group: AggregationGroup): Incident {
     const facts = this.existing(group)?.facts;
     return (
@@ -143,16 +144,22 @@ export class Incidents {
     }
   }
 
-  /** A call that counted as delivered may have failed, or a line may have become free. */
+  /** Evaluates all incidents: a call that counted as delivered may have failed, or a line may have become free. */
   onCallChange(): void {
     for (const incident of this.all()) this.evaluateWithin(incident, 0);
   }
 
-  /** Delays keep their length when the wall clock is set. */
+  /**
+   * Shifts the incidents' times by a step of the wall clock, so that delays keep their length. A forward step leaves future
+   * times unchanged: they were restored while the clock was behind, and are correct now.
+   */
   onClockStep(stepMs: number): void {
+    const beforeMs = this.#deps.clock.now() - stepMs;
+    const shift = (ms: number): number =>
+      stepMs > 0 && isInFuture(ms, beforeMs) ? ms : ms + stepMs;
     for (const incident of this.all()) {
       const { facts, resumed } = incident;
-      incident.facts = mapTimes(facts, (ms) => ms + stepMs);
+      incident.facts = mapTimes(facts, shift);
       incident.recorded = NO_INCIDENT;
       incident.resumed = resumed && { ...resumed, atMs: resumed.atMs + stepMs };
       this.evaluateWithin(incident, 0);
@@ -164,7 +171,7 @@ export class Incidents {
     if (isSooner && !incident.isCatchingUp) this.#arm(incident, delayMs);
   }
 
-  /** Events stay queued until the replica knows what its peers have recorded. */
+  /** Advances the incident. Its events stay queued until the replica knows what its peers have recorded. */
   evaluate(incident: LiveIncident, trigger?: 'record'): void {
     if (this.#isStopped || !this.#deps.records.isCaughtUp || incident.isCatchingUp) return;
     incident.isCatchingUp = this.#deps.hasStalled();
@@ -205,8 +212,8 @@ export class Incidents {
   }
 
   /**
-   * A fallback must not skip the first step because of an alert that this replica has yet to flush. It may be a
-   * replacement, or only a peer has flushed it, and that peer can stop before its turn.
+   * Flushes the first step if its fallback timer runs for an alert that this replica has yet to flush, so that the fallback
+   * does not skip it. The alert may be a replacement, or only a peer has flushed it, and that peer can stop before its turn.
    */
   #flushUntried(incident: LiveIncident, pending: readonly PendingStep<FiringAlert>[]): void {
     const { chain, source } = incident;

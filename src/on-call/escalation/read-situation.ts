@@ -1,7 +1,6 @@
 // Collects the input of `advance` from the group, the muters, the acknowledgements, the schedules and the notification log.
 import { type Alert, isResolvedAt, resolvedSinceOf } from '../../alerts/alert.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
-import { isUndeliveredCall } from '../../contract/call-outcomes.ts';
 import { hasNotified } from '../../notify/flush-trace.ts';
 import type { Muters } from '../../notify/flush.ts';
 import type { NotifiedFiring } from '../../notify/log-reader.ts';
@@ -79,7 +78,7 @@ export function isAlertMuted(
   );
 }
 
-/** By its own time intervals, or by those of its route. */
+/** Whether the step is muted by its own time intervals, or by those of its route. */
 export function isStepMuted(
   { route }: Pick<Step, 'route'>,
   { timeIntervals }: Muters,
@@ -109,9 +108,7 @@ class LoggedStep implements StepState<FiringAlert> {
 
   get deliveredAtMs(): number {
     const { entries, integrations } = this.#delivered;
-    const timesMs = entries.map(({ atMs, call }) =>
-      isUndeliveredCall(call?.outcome) ? -Infinity : atMs,
-    );
+    const timesMs = entries.map((entry) => entry.pagedAtMs());
     return entries.length < integrations ? -Infinity : Math.min(...timesMs);
   }
 
@@ -149,7 +146,7 @@ class LoggedStep implements StepState<FiringAlert> {
   }
 }
 
-/** An alert reaches the first step with a flush of its group on any replica. */
+/** Finds when alerts reach the first step: with a flush of their group on any replica. */
 function firstArrivals(
   { step: { route }, groupKey, gapEndedAtMs }: LoggedStep,
   { flushedAtMs }: Partial<IncidentEvents>,

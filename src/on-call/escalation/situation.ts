@@ -12,7 +12,7 @@ export interface Situation<A extends RuleAlert = RuleAlert> {
   stateOf(step: Step): StepState<A>;
   /** The steps whose groups have begun a flush, with their peer waits. */
   readonly flushes: ReadonlyMap<Step, number>;
-  /** For an alert that has not reached the first step. Undefined if it has to wait for a flush. */
+  /** The arrival of an alert that has not reached the first step. Undefined if it has to wait for a flush. */
   firstArrival(alert: A): Arrival | undefined;
   /** The last restart or reload, if the incident began before it. */
   readonly resumed: { readonly atMs: number; readonly after: 'restart' | 'reload' } | undefined;
@@ -36,7 +36,7 @@ export interface StepState<A = never> {
   readonly handoverAtMs: number;
   /** Like `handoverAtMs`, if nobody was on call before. */
   readonly gapEndedAtMs: number;
-  /** The time by which all of its integrations were last notified. */
+  /** The time by which all of its integrations were last notified of a firing alert. A resolution alone is not a delivery. */
   readonly deliveredAtMs: number;
   /** Whether its last notification is a call that may still fail. */
   readonly awaitsCallOutcome: boolean;
