@@ -91,7 +91,8 @@ export class DedupStage {
         staleResolutionMs: (alert) => sharing?.staleResolutionMs(alert) ?? -Infinity,
         isInformed: peers?.isInformed() !== false,
         hash,
-        hasSeenResolved: (id) => last !== undefined && this.seenResolutions.hasSince(id, last),
+        hasSeenResolved: (id) =>
+          last !== undefined && this.seenResolutions.hasSince(id, last, carryOverMs),
       },
     );
     flush.onDecision?.(decision.all, shouldNotify(decision.reason));

@@ -14,7 +14,7 @@ export class SeenResolutions {
     this.#deps = deps;
   }
 
-  /** Call it for every flush. Nothing is kept once the replica is informed, which bounds the memory. */
+  /** Notes a flush's resolved alerts. Nothing is kept once the replica is informed, which bounds the memory. */
   add({ alerts, nowMs }: Flush): void {
     const { peers, hash } = this.#deps;
     if (peers?.isInformed() !== false) {
@@ -25,8 +25,12 @@ export class SeenResolutions {
       if (status === 'resolved') this.#flushedAtMs.set(hash(alert.labels), nowMs);
   }
 
-  /** Whether the alert was seen resolved after `last`. An earlier resolution may belong to an earlier firing. */
-  hasSince(hash: bigint, last: LastNotification): boolean {
-    return (this.#flushedAtMs.get(hash) ?? -Infinity) > (last.notifiedAtMs ?? last.timestampMs);
+  /**
+   * Whether the alert was seen resolved after `last`, or up to `carryOverMs` before it, because `last` may have carried it
+   * over. An earlier resolution may belong to an earlier firing.
+   */
+  hasSince(hash: bigint, last: LastNotification, carryOverMs: number): boolean {
+    const sinceMs = (last.notifiedAtMs ?? last.timestampMs) - carryOverMs;
+    return (this.#flushedAtMs.get(hash) ?? -Infinity) > sinceMs;
   }
 }
