@@ -51,9 +51,15 @@ export function getsDigests(integration: string): boolean {
   return integration.endsWith('/0');
 }
 
+/** The `min_interval` of an integration that sends messages, or 0. */
+export function minIntervalMs({ settings }: Configured, integration: string | undefined): number {
+  return integration === AUDIT_INTEGRATION ? (settings.minIntervalMs ?? 0) : 0;
+}
+
 export function sendsResolved(plan: Plan, integration: string): boolean {
   return (
     !isPhone(plan, integration) &&
+    minIntervalMs(plan, integration) === 0 &&
     !(integration === 'team/1' && plan.settings.omitsResolved === true)
   );
 }
@@ -112,7 +118,7 @@ export function configText(plan: Plan, isEdited: boolean): string {
       { name: 'team', webhook_configs: TEAM_INTEGRATIONS.map(webhook) },
       ...['ops', 'phone', 'lead', 'audit'].map((name) => ({
         name,
-        webhook_configs: [webhook(`${name}/0`)],
+        webhook_configs: minIntervalMs(plan, `${name}/0`) > 0 ? [] : [webhook(`${name}/0`)],
       })),
     ],
   });
@@ -134,15 +140,27 @@ export function extensionsText(plan: Plan, isRolledOut: boolean): string {
     const matchers = [`alertname="${name}"`, `cluster="${cluster}"`];
     return { name: `maintenance-${i}`, matchers, starts_at, ends_at };
   });
+  const escalation = escalationKeys(plan);
   return JSON.stringify({
     sources: [{ name: SOURCE_NAME, kind: 'alertmanager' }],
     expected_alerts: plan.heartbeatOutages.length > 0 ? [heartbeat] : [],
     silences,
-    ...escalationKeys(plan),
+    ...escalation,
+    receivers: [...escalation.receivers, ...smsReceivers(plan)],
   });
 }
 
-function escalationKeys({ settings }: Plan): object {
+function smsReceivers(plan: Plan): object[] {
+  const intervalMs = minIntervalMs(plan, AUDIT_INTEGRATION);
+  const sms = {
+    url: 'http://sms.example.org/',
+    send_resolved: false,
+    min_interval: `${intervalMs}ms`,
+  };
+  return intervalMs > 0 ? [{ name: 'audit', http_configs: [sms] }] : [];
+}
+
+function escalationKeys({ settings }: Plan): Record<string, unknown> & { receivers: object[] } {
   const { escalation, resolvesWhenMuted } = settings;
   const team = {
     name: 'team',

@@ -1,7 +1,8 @@
 // The two contracts of docs/internals/clustering.md. Every bound follows from them and from the configuration.
-import { getsDigests } from '../configuration.ts';
+import { getsDigests, minIntervalMs } from '../configuration.ts';
 import { type Interval, overlaps, overlapsAny, union } from '../intervals.ts';
 import type { Observations } from '../observations.ts';
+import type { Plan } from '../plan/plan.ts';
 import { LAG_MS } from '../world/faults.ts';
 import { allFaultPeriods, faultPeriods, SETTLE_MS } from './fault-periods.ts';
 
@@ -19,7 +20,7 @@ interface DeadlineOptions {
   readonly isContested?: boolean;
   /** The longest time until the flush, if that is less than `flushMs`. */
   readonly waitMs?: number;
-  /** Without it, the deadline is that of the slowest integration. */
+  /** The integration. Without it, the deadline is that of the slowest one without `min_interval`. */
   readonly integration?: string;
 }
 
@@ -36,6 +37,7 @@ export class Contract {
   readonly #lags: readonly Interval[];
   readonly #rateLimits: readonly Interval[];
   readonly #isAlone: boolean;
+  readonly #plan: Plan;
 
   constructor({ plan, downtimes }: Observations) {
     const { groupWaitMs, groupIntervalMs, peerTimeoutMs } = plan.settings;
@@ -46,6 +48,7 @@ export class Contract {
       offsets.reduce((sum, each) => sum + Math.max(0, sign * each), 0);
     this.skew = { aheadMs: sumOf(1), behindMs: sumOf(-1) };
     this.#isAlone = plan.replicas === 1;
+    this.#plan = plan;
     this.#lags = faultPeriods(plan, ({ kind }) => kind === 'lag');
     this.#rateLimits = faultPeriods(plan, ({ kind }) => kind === 'receiver is rate limited');
     const faults = allFaultPeriods(plan, downtimes);
@@ -85,9 +88,11 @@ export class Contract {
   /** When a change at `atMs` must have been delivered. A healthy cluster has no peer wait, unless its replicas disagree. */
   deadlineMs(atMs: number, options: DeadlineOptions = {}): number {
     const { isContested = false, waitMs = this.flushMs, integration } = options;
-    const healthyMs = atMs + waitMs + SLACK_MS;
+    const queuedMs = minIntervalMs(this.#plan, integration);
+    const healthyMs = atMs + waitMs + queuedMs + SLACK_MS;
     const isHealthy = !isContested && this.isHealthy([atMs, healthyMs]);
-    const faultyMs = this.peerSkewMs > 0 ? atMs + this.#twoFlushesMs : healthyMs + this.peerWaitMs;
+    const faultyMs =
+      this.peerSkewMs > 0 ? atMs + queuedMs + this.#twoFlushesMs : healthyMs + this.peerWaitMs;
     const during: Interval = [atMs, faultyMs];
     const mayAwaitDigest =
       (integration === undefined || getsDigests(integration)) &&
@@ -95,7 +100,7 @@ export class Contract {
     const heldMs = this.lagMs(during) + (mayAwaitDigest ? DIGEST_AFTER_MS : 0);
     const deadlineMs = isHealthy ? healthyMs : faultyMs + heldMs;
     const combined = this.combined.findLast((each) => overlaps(each, [atMs, deadlineMs]));
-    return Math.max(deadlineMs, combined?.[1] ?? 0);
+    return Math.max(deadlineMs, combined === undefined ? 0 : combined[1] + queuedMs);
   }
 
   /** Whether any fault or the first startup falls in the period. */

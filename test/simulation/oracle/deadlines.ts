@@ -1,5 +1,5 @@
 // When a change must have reached a receiver.
-import { routedIntegrations } from '../configuration.ts';
+import { minIntervalMs, routedIntegrations } from '../configuration.ts';
 import { containing, type Interval, within, without } from '../intervals.ts';
 import type { Delivery } from '../observations.ts';
 import { clockTime } from '../timeline.ts';
@@ -15,44 +15,61 @@ interface Subject {
   readonly status: 'firing' | 'resolved';
 }
 
+/** Which replicas may still have an alert in its group. */
+type Holders = 'none' | 'some' | 'all';
+
 /** The longest time from `atMs` until the alert's next flush: `group_wait` if it has just created its group. */
-export function flushWaitMs(evidence: Evidence, alert: AlertHistory, atMs: number): number {
+export function flushWaitMs(
+  evidence: Evidence,
+  alert: AlertHistory,
+  atMs: number,
+  integration?: string,
+): number {
   const { contract, conditions, plan } = evidence;
   const { groupWaitMs } = plan.settings;
   const postedMs = atMs - REPLICATION_MS;
-  const isNewGroup =
-    alert.firing.certainly.some(([fromMs]) => fromMs === atMs) &&
-    !groupMembers(evidence, alert).some((each) => mayBeInGroup(evidence, each, [postedMs, atMs]));
-  if (!isNewGroup) return contract.flushMs;
+  // A group outlasts its alerts while it waits for `min_interval`.
+  if (minIntervalMs(plan, integration) > 0) return contract.flushMs;
+  if (!alert.firing.certainly.some(([fromMs]) => fromMs === atMs)) return contract.flushMs;
+  const holders = groupMembers(evidence, alert).map((each) =>
+    mayBeInGroup(evidence, each, [postedMs, atMs]),
+  );
+  if (holders.includes('all')) return contract.flushMs;
   // A route edit during that wait creates another group. As in Alertmanager, it has its own `group_wait`.
   const edits = conditions.routeEdit ? [conditions.routeEdit] : [];
   const [, createdMs = atMs] = within(edits, [atMs, atMs + groupWaitMs])[0] ?? [];
-  return createdMs - atMs + groupWaitMs;
+  const newGroupMs = createdMs - atMs + groupWaitMs;
+  if (!holders.includes('some')) return newGroupMs;
+  // The replica that creates the group may be the last in the sending order.
+  return Math.min(newGroupMs + contract.peerWaitMs, contract.flushMs);
 }
 
 /**
- * As in Alertmanager, an alert stays in its group until every integration has its resolution. Each resend of that adds it
- * again, and one that arrives during a flush keeps it until the next flush.
+ * Finds the replicas that may hold the alert during the period. As in Alertmanager, an alert stays in its group until every
+ * integration has its resolution. Each resend of that adds it again, and one that arrives during a flush keeps it until the
+ * next flush.
  */
 function mayBeInGroup(
   evidence: Evidence,
   { id, firing }: AlertHistory,
   [fromMs, toMs]: Interval,
-): boolean {
+): Holders {
   const { contract, conditions, plan, posts } = evidence;
   const [, endedMs] = firing.possibly.findLast(([startMs]) => startMs < fromMs) ?? [];
-  if (endedMs === undefined) return false;
-  if (endedMs >= fromMs) return true;
+  if (endedMs === undefined) return 'none';
+  if (endedMs >= fromMs) return 'all';
   const resolutionsMs = posts
     .filter((each) => each.id === id && !each.firing && each.sentMs < toMs)
     .map(({ sentMs }) => sentMs);
   const lastMs = Math.max(endedMs, ...resolutionsMs);
   const flushedMs = (atMs: number): number =>
     Math.max(
-      ...routedIntegrations(plan, id).map(
-        (each) =>
-          missedDeadlineMs(evidence, each, [conditions.replicatedMs(atMs), Infinity]) ?? Infinity,
-      ),
+      ...routedIntegrations(plan, id)
+        .filter((each) => minIntervalMs(plan, each) === 0)
+        .map(
+          (each) =>
+            missedDeadlineMs(evidence, each, [conditions.replicatedMs(atMs), Infinity]) ?? Infinity,
+        ),
     );
   const all = deliveriesOf(evidence, 'team/0', id);
   // For a receiver, a firing begins after the previous resolution that was notified.
@@ -60,16 +77,20 @@ function mayBeInGroup(
     all.findLastIndex(({ atMs, resolved }) => atMs <= endedMs && resolved.includes(id)) + 1,
   );
   const report = deliveries.find(({ atMs, resolved }) => atMs > endedMs && resolved.includes(id));
+  const mayAwaitFlush = flushedMs(lastMs) > fromMs;
   if (
     report === undefined ||
-    // Each replica has its own timers, so one that has notified this firing keeps it until its own flush.
-    deliveries.some(({ atMs, replica }) => atMs < report.atMs && replica !== report.replica) ||
     !contract.isHealthy([endedMs, toMs + plan.settings.groupWaitMs + SLACK_MS])
   )
-    return flushedMs(lastMs) > fromMs;
+    return mayAwaitFlush ? 'all' : 'none';
   const flush: Interval = [report.atMs - contract.peerWaitMs - SLACK_MS, report.atMs + SLACK_MS];
   const isKept = resolutionsMs.some((atMs) => containing([flush], atMs));
-  return (isKept ? flushedMs(lastMs) : Math.max(report.atMs, lastMs) + SLACK_MS) > fromMs;
+  if (isKept ? mayAwaitFlush : Math.max(report.atMs, lastMs) + SLACK_MS > fromMs) return 'all';
+  // Each replica has its own timers, so another one that has notified this firing keeps it until its own flush.
+  const hasOtherSender = deliveries.some(
+    ({ atMs, replica }) => atMs < report.atMs && replica !== report.replica,
+  );
+  return hasOtherSender && mayAwaitFlush ? 'some' : 'none';
 }
 
 /** The deadline that a period misses, counted from when the receiver accepts requests. `waitMs` applies to its start. */
@@ -99,7 +120,7 @@ export function overdue(
       evidence,
       integration,
       period,
-      flushWaitMs(evidence, alert, period[0]),
+      flushWaitMs(evidence, alert, period[0], integration),
     );
     if (atMs === undefined) return [];
     const message = `${integration} was not notified of ${status} ${alert.id}, pending since ${clockTime(period[0])}`;

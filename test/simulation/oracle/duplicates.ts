@@ -1,10 +1,10 @@
 // Notifications that tell a receiver nothing new.
-import { escalationIntegrations, sendsResolved } from '../configuration.ts';
-import { containing, type Interval, overlapsAny } from '../intervals.ts';
+import { escalationIntegrations, minIntervalMs, sendsResolved } from '../configuration.ts';
+import { containing, covers, type Interval, overlapsAny } from '../intervals.ts';
 import type { Delivery, ReceiverRequest } from '../observations.ts';
 import { acknowledgedMs, isUnreplicated } from './acknowledgements.ts';
 import { SLACK_MS } from './contract.ts';
-import { deliveriesOf, describeDelivery, type Evidence } from './evidence.ts';
+import { deliveriesOf, describeDelivery, type Evidence, groupMembers } from './evidence.ts';
 import { REPLICATION_MS } from './fault-periods.ts';
 import type { Cause, Finding } from './finding.ts';
 
@@ -82,6 +82,7 @@ function hasNews(evidence: Evidence, earlier: readonly Delivery[], delivery: Del
     const last = earlier.findLast((each) => each.firing.includes(id) || each.resolved.includes(id));
     const isFiring = delivery.firing.includes(id);
     if (last?.firing.includes(id) !== isFiring) return true;
+    if (isStillListed(evidence, id, previous, delivery)) return false;
     if (isFiring && hasUnsentResolution(evidence, id, [last.atMs, delivery.atMs], delivery))
       return true;
     const alert = alerts.find((each) => each.id === id);
@@ -96,6 +97,30 @@ function hasNews(evidence: Evidence, earlier: readonly Delivery[], delivery: Del
       (mayRestart && overlapsAny([earliestRestartMs(evidence, last), delivery.atMs], restarts))
     );
   });
+}
+
+/**
+ * Whether `min_interval` would add a message by reporting the alert again: the last message listed it while it was firing,
+ * and an alert of that message has kept the group firing since.
+ */
+function isStillListed(
+  evidence: Evidence,
+  id: string,
+  previous: Delivery,
+  delivery: Delivery,
+): boolean {
+  const alert = evidence.alerts.find((each) => each.id === id);
+  if (alert === undefined || minIntervalMs(evidence.plan, delivery.integration) === 0) return false;
+  const fromMs = evidence.conditions.earliestFlushMs(previous);
+  if (!previous.firing.includes(id) || !covers(alert.firing.certainly, [fromMs, previous.atMs]))
+    return false;
+  const since: Interval = [fromMs, delivery.atMs];
+  return groupMembers(evidence, alert).some(
+    (each) =>
+      previous.firing.includes(each.id) &&
+      covers(each.firing.certainly, since) &&
+      !overlapsAny(since, each.muted.possibly),
+  );
 }
 
 /** After a restart, a later step gets resolutions before its turn. They list the firing alerts, but do not page. */
@@ -120,19 +145,16 @@ function hasUnsentResolution(
 }
 
 /**
- * Like Alertmanager, Tocsin reports a resent resolution again if the group's last notification omitted it, or had the last
- * firing alerts. Only running peers prevent that, and only if the alert ended before its resolution was notified, which a
- * second sender's did not.
+ * Whether a resent resolution may be reported again. Like Alertmanager, Tocsin does that if the group's last notification
+ * omitted it. Only a cluster prevents it, and only if the alert ended before its resolution was notified, which a second
+ * sender's did not.
  */
 function relistsResolution(
-  { plan, downtimes }: Evidence,
+  { plan }: Evidence,
   previous: Delivery,
-  { atMs, replica, firing, resolved }: Delivery,
+  { firing, resolved }: Delivery,
 ): boolean {
-  const stopped = downtimes.filter(
-    (each) => each.replica !== replica && each.fromMs < atMs && atMs < each.toMs,
-  );
-  const isAlone = stopped.length >= plan.replicas - 1;
+  const isAlone = plan.replicas === 1;
   if (previous.firing.length === 0) return false;
   if (isAlone && firing.length === 0) return true;
   return (
@@ -199,7 +221,11 @@ function repairs(
   const settledMs = Math.max(
     ...[previous, rival].map(({ atMs, closedMs = atMs }) => conditions.knownToAllMs(closedMs)),
   );
-  return delivery.atMs <= contract.deadlineMs(settledMs, { isContested: true });
+  return (
+    delivery.atMs <=
+    contract.deadlineMs(settledMs, { isContested: true }) +
+      minIntervalMs(evidence.plan, delivery.integration)
+  );
 }
 
 /**

@@ -1,5 +1,10 @@
 // Notifications before `group_wait` or `group_interval` has elapsed. Escalation steps have timers of their own.
-import { AUDIT_INTEGRATION, hasSteps, routedIntegrations } from '../configuration.ts';
+import {
+  AUDIT_INTEGRATION,
+  hasSteps,
+  minIntervalMs,
+  routedIntegrations,
+} from '../configuration.ts';
 import { type Interval, overlapsAny } from '../intervals.ts';
 import type { Delivery } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
@@ -60,7 +65,7 @@ function isBeforeGroupInterval(
   if (previous.replica !== replica || previous.firing.length === 0) return false;
   const isStep = hasSteps(plan) && integration !== AUDIT_INTEGRATION;
   if (isStep && firing.some((id) => !previous.firing.includes(id))) return false;
-  const flushMs = conditions.earliestFlushMs(previous);
+  const flushMs = conditions.earliestFlushMs(previous) - minIntervalMs(plan, integration);
   // A receiver with follow-ups also restarts for the alerts that they do not match.
   const hasFollowUps =
     plan.settings.escalation?.by === 'follow-ups' && integration !== AUDIT_INTEGRATION;

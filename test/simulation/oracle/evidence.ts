@@ -1,5 +1,5 @@
-import { AUDIT_INTEGRATION, sendsResolved } from '../configuration.ts';
-import { containing, type Interval, overlapsAny } from '../intervals.ts';
+import { AUDIT_INTEGRATION, minIntervalMs, sendsResolved } from '../configuration.ts';
+import { containing, type Interval, overlapsAny, union, without } from '../intervals.ts';
 import type { Delivery, Observations, ReceiverRequest } from '../observations.ts';
 import { INCIDENT_ALERT_NAME } from '../plan/incidents.ts';
 import { groupOf } from '../plan/plan.ts';
@@ -55,7 +55,11 @@ export function notifiedPeriods(
     ...(alert.escalates && integration !== AUDIT_INTEGRATION
       ? alert.acknowledged.restarts.map(([fromMs]) => fromMs)
       : []),
-    ...(sendsResolved(evidence.plan, integration) ? [] : unsentResolutionsMs(evidence, alert)),
+    ...(sendsResolved(evidence.plan, integration)
+      ? []
+      : minIntervalMs(evidence.plan, integration) > 0
+        ? closedGroupsMs(evidence, integration, alert)
+        : unsentResolutionsMs(evidence, alert)),
   ];
   return periodsOf(deliveriesOf(evidence, integration, alert.id), alert.id, endsMs);
 }
@@ -77,6 +81,32 @@ function unsentResolutionsMs(
     .filter(([fromMs, toMs]) => !overlapsAny([fromMs - contract.boundMs, toMs], unreliable))
     .filter(([, toMs]) => !containing(firing.possibly, toMs))
     .map(([, toMs]) => toMs);
+}
+
+/**
+ * When the alert's whole group has certainly been flushed as resolved and unmuted, at an integration with `min_interval`. Its
+ * flushes are independent of the team's, and its last message can come after the resolution.
+ */
+function closedGroupsMs(evidence: Evidence, integration: string, alert: AlertHistory): number[] {
+  const { contract, conditions, plan } = evidence;
+  const members = groupMembers(evidence, alert);
+  const sentMs = members.flatMap(({ id }) =>
+    deliveriesOf(evidence, integration, id).map(({ atMs }) => atMs),
+  );
+  const unreliable = [
+    ...conditions.receiverOutages(integration),
+    ...contract.combined,
+    ...members.flatMap(({ muted }) => muted.possibly),
+  ];
+  const quiet = without([0, plan.endMs], union(members.flatMap(({ firing }) => firing.possibly)));
+  return quiet.flatMap(([fromMs, toMs]) => {
+    const lastMs = Math.max(
+      conditions.replicatedMs(fromMs),
+      ...sentMs.filter((atMs) => atMs < toMs),
+    );
+    const closedMs = contract.deadlineMs(lastMs, { isContested: true });
+    return closedMs < toMs && !overlapsAny([fromMs, closedMs], unreliable) ? closedMs : [];
+  });
 }
 
 function periodsOf(

@@ -1,5 +1,5 @@
 // Notifications that contradict what the senders posted, or that should have been muted.
-import { isPhone, sendsResolved } from '../configuration.ts';
+import { isPhone, minIntervalMs, sendsResolved } from '../configuration.ts';
 import { containing, covers, type Interval, overlapsAny, without } from '../intervals.ts';
 import type { Delivery } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
@@ -47,8 +47,8 @@ function hasStaleAnnotation(
 ): boolean {
   const evaluatedMs = values?.[id];
   if (evaluatedMs === undefined || !contract.isHealthy(recently)) return false;
-  // A call keeps the content of its flush while it waits for the phone.
-  if (isPhone(plan, integration)) return false;
+  // A notification keeps the content of its flush while it waits for the phone or for `min_interval`.
+  if (isPhone(plan, integration) || minIntervalMs(plan, integration) > 0) return false;
   // As in Alertmanager, an alert that resolves during the peer wait is sent as its flush saw it.
   const snapshotMs = recently[0] - (covers(firing.certainly, recently) ? 0 : contract.peerWaitMs);
   // The posts of two senders can overtake each other.
@@ -82,7 +82,7 @@ function isOnlyNotice(
   const [acceptedMs] = without([toMs, Infinity], outages).findLast(
     ([startMs]) => startMs <= atMs,
   ) ?? [toMs];
-  return !isKnown && atMs <= contract.deadlineMs(acceptedMs);
+  return !isKnown && atMs <= contract.deadlineMs(acceptedMs) + minIntervalMs(plan, integration);
 }
 
 /** A partition excuses a replica only if the alert's latest post did not reach its side. */

@@ -70,7 +70,7 @@ function missingEpisodes(evidence: Evidence, alert: AlertHistory, integration: s
     ...conditions.periodsOf('receiver is rate limited'),
   ];
   return unmuted(alert).flatMap(([fromMs, toMs]): Finding[] => {
-    const waitMs = flushWaitMs(evidence, alert, fromMs);
+    const waitMs = flushWaitMs(evidence, alert, fromMs, integration);
     const flushedMs = fromMs + waitMs + REPLICATION_MS + contract.lagMs([fromMs, toMs]);
     const deadlineMs = missedDeadlineMs(evidence, integration, [fromMs, Infinity], waitMs);
     // `missingFiring` judges an alert that outlasts its deadline.

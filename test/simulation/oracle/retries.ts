@@ -1,5 +1,5 @@
 // A failed request is retried with Alertmanager's backoff: 0.5 seconds, growing by a factor of 1.5, with 50% jitter.
-import { isPhone } from '../configuration.ts';
+import { isPhone, minIntervalMs } from '../configuration.ts';
 import { covers, type Interval, overlapsAny } from '../intervals.ts';
 import type { ReceiverRequest } from '../observations.ts';
 import { MAX_BACKOFF_MS, SLACK_MS } from './contract.ts';
@@ -37,7 +37,7 @@ function missingRetries(evidence: Evidence, requests: readonly ReceiverRequest[]
         earlierFailures + 1 < SHARED_BACKOFF_FAILURES
           ? 750 * 1.5 ** earlierFailures
           : MAX_BACKOFF_MS;
-      const deadlineMs = closedMs + backoffMs + SLACK_MS;
+      const deadlineMs = closedMs + backoffMs + minIntervalMs(plan, failed.integration) + SLACK_MS;
       const next = requests.find((each) => each.atMs > atMs && each.groupKey === groupKey);
       const during: Interval = [atMs, deadlineMs];
       if (

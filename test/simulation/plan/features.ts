@@ -15,6 +15,7 @@ const WORKLOAD = {
   'reused-starts-at': 0.1,
   'changed-annotations': 0.4,
   continue: 0.2,
+  'min-interval': 0.6,
   'slow-receivers': 0.2,
   sources: 0.7,
   refiring: 0.4,
@@ -87,6 +88,7 @@ const COMBINED: readonly Feature[] = ['clock-steps', 'clock-skew', 'failing-gate
 const REQUIRES: Partial<Record<Feature, Feature>> = {
   'long-run': 'default-intervals',
   'long-outage': 'default-intervals',
+  'min-interval': 'continue',
   'ending-acknowledgements': 'acknowledgements',
   'escalation-steps': 'escalation',
   'call-outcomes': 'escalation-steps',

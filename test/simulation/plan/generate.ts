@@ -158,6 +158,7 @@ function makeSettings(random: SeededRandom, has: (feature: Feature) => boolean):
       muteInterval: [muteFromMs, muteFromMs + draw('mute for', [60, 180])],
     }),
     ...(has('slow-receivers') && { maxResponseMs: draw('response', [1, 3]) }),
+    ...(has('min-interval') && { minIntervalMs: draw('min interval', [40, 90]) }),
     continues: has('continue'),
     omitsResolved: has('no-resolved'),
     resolvesWhenMuted: has('mute-action'),

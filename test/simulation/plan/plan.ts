@@ -21,6 +21,8 @@ export interface Settings {
   readonly muteInterval?: Interval;
   /** Whether routes with `continue` also send the alerts to a second receiver, except those of the incident route. */
   readonly continues?: boolean;
+  /** Makes that second receiver an SMS gateway with this `min_interval`, and without `send_resolved`. */
+  readonly minIntervalMs?: number;
   /** The longest response time of a healthy receiver. */
   readonly maxResponseMs?: number;
   /** Whether Prometheus posts through the load balancer, instead of to every replica. */
