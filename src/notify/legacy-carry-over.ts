@@ -1,7 +1,7 @@
 // Reads the log entries of release 0.8.0, which logs a carried-over alert as firing even if no later flush closes the entry.
 // Such an entry would suppress the alert's next firing, so the entries of later releases have a note that tells them apart.
 import { firingSinceOf, TIME_TOLERANCE_MS } from '../alerts/alert.ts';
-import type { AlertHash } from '../labels/alert-hash.ts';
+import type { LabelSet } from '../labels/label-set.ts';
 import { nsToMs } from '../state/records/records.ts';
 import { hasHash } from './log/hash-list.ts';
 import type { LogEntry, ReceiverData } from './log/log-entry.ts';
@@ -22,7 +22,7 @@ export function withCarryOverNote(data: ReceiverData, nowMs: number): ReceiverDa
 export function closeLegacyEntry(
   entry: LogEntry,
   group: readonly FlushedAlert[],
-  hash: AlertHash,
+  hash: (labels: LabelSet) => bigint,
 ): LogEntry {
   const notedAtMs = Number(entry.receiverData.get(NOTE_KEY));
   if (notedAtMs >= nsToMs(entry.delivery.sentNs)) return entry;

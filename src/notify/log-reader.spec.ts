@@ -14,7 +14,7 @@ describe("after its alert has resolved, a step's call", () => {
     ['does not count if it did not ring', 'failed', false],
   ] as const)('%s', async (_title, outcome, isPage) => {
     const lab = new PipelineLab();
-    lab.calls = { outcomeOf: () => outcome, repeatAfterMs: () => undefined };
+    lab.calls = { outcomeOf: () => outcome, repeatAfterMs: () => Infinity };
     const phone = integration([{ kind: 'sent', callId: '1' }], {
       sendResolved: false,
       isCall: true,
