@@ -8,17 +8,18 @@ import { REPLICATION_MS } from './fault-periods.ts';
 import type { Cause, Finding, FindingKind } from './finding.ts';
 
 export function checkFalseNotifications(evidence: Evidence): Finding[] {
-  const { alerts, deliveries, conditions } = evidence;
+  const { alerts, deliveries, conditions, plan } = evidence;
   return deliveries.flatMap((delivery) => {
     const { atMs, firing, resolved } = delivery;
     const recently: Interval = [conditions.earliestFlushMs(delivery), atMs];
+    const sinceMs = atMs - minIntervalMs(plan, delivery.integration);
     return [...firing, ...resolved].flatMap((id): Finding[] => {
       const alert = alerts.find((each) => each.id === id);
       const kind =
         alert === undefined ? 'falsely firing' : contradiction(evidence, delivery, alert, recently);
       if (kind === undefined) return [];
       const cause = kind === 'muted' ? undefined : causeOf(evidence, delivery, id, recently);
-      return [{ kind, atMs, message: `${describeDelivery(delivery)} lists ${id}`, cause }];
+      return [{ kind, atMs, sinceMs, message: `${describeDelivery(delivery)} lists ${id}`, cause }];
     });
   });
 }

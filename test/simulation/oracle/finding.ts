@@ -36,7 +36,7 @@ export interface Finding {
   readonly kind: FindingKind;
   readonly atMs: number;
   readonly message: string;
-  /** The start of the timer or acknowledgement that it concerns. */
+  /** The start of the timer, acknowledgement or wait for `min_interval` that it concerns. */
   readonly sinceMs?: number;
   /** Undefined for a violation. */
   readonly cause?: Cause | undefined;
