@@ -60,6 +60,7 @@ export function situationOf(
     nowMs,
     alerts,
     resolvedAtMs,
+    wasEmpty: incident.isEmpty,
     stateOf,
     resumed,
     flushes: events?.flushes ?? NO_FLUSHES,

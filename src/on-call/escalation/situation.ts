@@ -9,6 +9,8 @@ export interface Situation<A extends RuleAlert = RuleAlert> {
   readonly alerts: readonly A[];
   /** When the last of the group's resolved alerts ended. Undefined if it has none. */
   readonly resolvedAtMs?: number | undefined;
+  /** Whether the previous evaluation found nothing firing. */
+  readonly wasEmpty?: boolean;
   stateOf(step: Step): StepState<A>;
   /** The steps whose groups have begun a flush, with their peer waits. */
   readonly flushes: ReadonlyMap<Step, number>;
