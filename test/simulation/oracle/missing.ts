@@ -1,5 +1,10 @@
 // Lost and late notifications of firing alerts. Several faults only postpone their deadlines.
-import { escalationIntegrations, routedIntegrations, sendsResolved } from '../configuration.ts';
+import {
+  escalationIntegrations,
+  minIntervalMs,
+  routedIntegrations,
+  sendsResolved,
+} from '../configuration.ts';
 import { containing, type Interval, overlapsAny, within, without } from '../intervals.ts';
 import { clockTime } from '../timeline.ts';
 import type { AlertHistory } from './alert-history.ts';
@@ -104,7 +109,8 @@ function missingContested(evidence: Evidence, alert: AlertHistory, integration: 
   return alert.contested
     .flatMap((period) => without(period, excluded))
     .flatMap(([fromMs, toMs]): Finding[] => {
-      const deadlineMs = contract.deadlineMs(fromMs, { isContested: true });
+      const deadlineMs =
+        contract.deadlineMs(fromMs, { isContested: true }) + minIntervalMs(plan, integration);
       if (deadlineMs > Math.min(toMs, plan.endMs) || overlapsAny([fromMs, deadlineMs], shown))
         return [];
       const message = `${integration} was not notified of firing ${alert.id}, contested since ${clockTime(fromMs)}`;
