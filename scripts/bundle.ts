@@ -185,5 +185,5 @@ const bundles = [server.metafile, commands.metafile, lazy.metafile];
 notePackages('dist/packages.json', bundles.flatMap(filesIn));
 copyFileSync('src/cli/launcher.sh', 'dist/tocsin');
 chmodSync('dist/tocsin', 0o755);
+copyFileSync('src/cli/save-code-cache.sh', 'dist/save-code-cache.sh');
 copyFileSync('deploy/docker/healthcheck.js', 'dist/healthcheck.js');
-copyFileSync('deploy/docker/save-code-cache.sh', 'dist/save-code-cache.sh');

@@ -1,6 +1,10 @@
 import { fileURLToPath } from 'node:url';
-import { disablePretenuring, enableStartupGc } from '../base/node/collector.ts';
-import { type CompiledFile, runCompiled } from '../base/node/compiled-file.ts';
+import {
+  disablePretenuring,
+  enableStartupGc,
+  withoutLowMemoryFlags,
+} from '../base/node/collector.ts';
+import { type CompiledFile, runCompiled, type WithFlags } from '../base/node/compiled-file.ts';
 import { processEnvironment } from '../base/node/runtime.ts';
 import type * as Server from './server.ts';
 
@@ -11,7 +15,7 @@ declare const TOCSIN_SERVER: string | undefined;
 export async function loadServer(): Promise<ReturnType<typeof Server.serverCommand>> {
   if (typeof TOCSIN_SERVER === 'undefined') return (await import('./server.ts')).serverCommand();
   enableStartupGc();
-  const { exports, saveCache } = runBundle(TOCSIN_SERVER);
+  const { exports, saveCache } = runBundle(TOCSIN_SERVER, withoutLowMemoryFlags);
   // The same variable disables Node.js's own cache.
   const isWanted = processEnvironment()['NODE_DISABLE_COMPILE_CACHE'] === undefined;
   return (exports as typeof Server).serverCommand(isWanted ? saveCache : undefined);
@@ -26,7 +30,7 @@ export async function loadServerBundle(): Promise<typeof Server> {
   return exports as typeof Server;
 }
 
-function runBundle(file: string): CompiledFile {
+function runBundle(file: string, withCacheFlags?: WithFlags): CompiledFile {
   const pathTo = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
-  return runCompiled(pathTo(file), pathTo('.compile-cache'));
+  return runCompiled(pathTo(file), pathTo('.compile-cache'), withCacheFlags);
 }

@@ -1,4 +1,6 @@
 import { execFileSync } from 'node:child_process';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from '@jest/globals';
 import { flagsForLoad, heapPolicy } from './collector.ts';
@@ -27,6 +29,31 @@ it('grows the young generation under load, up to a limit', () => {
   const mebibytes = Number(execFileSync(process.execPath, args, { encoding: 'utf8' }));
   expect(mebibytes).toBeGreaterThanOrEqual(4);
   expect(mebibytes).toBeLessThanOrEqual(8);
+});
+
+/** Runs the file `program.cjs` of the working directory as a server does, and prints whether its code was cached. */
+const CACHED_PROGRAM = `
+import { resolve } from 'node:path';
+import { enableStartupGc, heapPolicy, withoutLowMemoryFlags } from ${JSON.stringify(join(import.meta.dirname, 'collector.ts'))};
+import { runCompiled } from ${JSON.stringify(join(import.meta.dirname, 'compiled-file.ts'))};
+const policy = heapPolicy(Number(process.argv[1]), '');
+enableStartupGc(policy);
+const file = runCompiled(resolve('program.cjs'), 'cache', (action) => withoutLowMemoryFlags(action, policy));
+file.saveCache();
+console.log(file.isFromCache);
+`;
+
+it.each([
+  [1024, 256],
+  [256, 1024],
+])('loads the code cache of a %i MiB container in one of %i MiB', (...limitsMib) => {
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'tocsin-code-'));
+  writeFileSync(join(directory.path, 'program.cjs'), '(function () {})');
+  const outputs = limitsMib.map((limit) => {
+    const args = ['--input-type=module', '--eval', CACHED_PROGRAM, String(limit * MIB)];
+    return execFileSync(process.execPath, args, { cwd: directory.path, encoding: 'utf8' });
+  });
+  expect(outputs).toEqual(['false\n', 'true\n']);
 });
 
 it.each([

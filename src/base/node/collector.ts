@@ -16,6 +16,8 @@ const MIN_YOUNG_BYTES = MIB;
 const LOW_LIMIT_BYTES = 512 * MIB;
 /** The young generation's share of a low memory limit. */
 const YOUNG_SHARE = 1 / 128;
+/** V8's default for `--semi-space-growth-factor`. */
+const DEFAULT_GROWTH_FACTOR = 2;
 const CHECK_INTERVAL_MS = 500;
 /** How often V8's memory reducer checks whether it may run. The defaults are 30 seconds at first, and then 8. */
 const REDUCER_DELAY_MS = 1000;
@@ -49,16 +51,34 @@ function currentPolicy(): HeapPolicy {
  * Under a low memory limit, saves memory from the start, so that the stored alerts fit after a restart. Call
  * `enableSteadyStateGc` afterwards.
  */
-export function enableStartupGc({ maxYoungBytes, savesMemory } = currentPolicy()): void {
+export function enableStartupGc(policy = currentPolicy()): void {
   setFlagsFromString(`--gc-memory-reducer-start-delay-ms=${REDUCER_DELAY_MS}`);
   // Node.js 24 would print an error for this flag.
   if (Number.parseInt(process.versions.node, 10) >= 26)
     setFlagsFromString(`--memory-reducer-delay-ms=${REDUCER_DELAY_MS}`);
   // A second collection costs as much as the first, and returns little.
   setFlagsFromString('--memory-reducer-gc-count=1');
+  setLowMemoryFlags(policy, true);
+}
+
+/**
+ * Runs `action` with the flags of a server that has no memory limit. V8 rejects a code cache that was saved with other
+ * flags, so this lets one cache serve every limit. Use it only between `enableStartupGc` and `enableSteadyStateGc`.
+ */
+export function withoutLowMemoryFlags<T>(action: () => T, policy = currentPolicy()): T {
+  setLowMemoryFlags(policy, false);
+  try {
+    return action();
+  } finally {
+    setLowMemoryFlags(policy, true);
+  }
+}
+
+function setLowMemoryFlags({ maxYoungBytes, savesMemory }: HeapPolicy, isEnabled: boolean): void {
   if (!savesMemory) return;
-  setFlagsFromString('--optimize-for-size');
-  if (maxYoungBytes !== undefined) setFlagsFromString('--semi-space-growth-factor=1');
+  setFlagsFromString(isEnabled ? '--optimize-for-size' : '--no-optimize-for-size');
+  if (maxYoungBytes !== undefined)
+    setFlagsFromString(`--semi-space-growth-factor=${isEnabled ? 1 : DEFAULT_GROWTH_FACTOR}`);
 }
 
 export function enableSteadyStateGc({ maxYoungBytes, savesMemory } = currentPolicy()): void {

@@ -17,6 +17,9 @@ type ModuleFunction = (
   dirname: string,
 ) => void;
 
+/** Runs `action` with temporary V8 flags. */
+export type WithFlags = <T>(action: () => T) => T;
+
 export interface CompiledFile {
   readonly exports: object;
   /** Whether the code was loaded from the cache. */
@@ -32,21 +35,29 @@ export interface CompiledFile {
  * Runs a file that contains one CommonJS wrapper function, using the V8 code cache in `cacheDir` if
  * present. Node's own compile cache holds only the few functions compiled before a file runs; this
  * one holds everything compiled when `saveCache` is called. The file name must include a content
- * hash, because V8 validates only the source length.
+ * hash, because V8 validates only the source length. `withCacheFlags` wraps the loading and saving of
+ * the cache, which need the same V8 flags.
  */
-export function runCompiled(file: string, cacheDir: string): CompiledFile {
+export function runCompiled(
+  file: string,
+  cacheDir: string,
+  withCacheFlags: WithFlags = (action) => action(),
+): CompiledFile {
   // The build checks that the bundle is ASCII, which V8 stores in one byte per character.
   const source = readFileSync(file, 'latin1');
-  // Not `cachedDataVersionTag`, which depends on the CPU that built an image. V8 itself rejects a cache for other flags.
+  // The name omits `cachedDataVersionTag`, which depends on the CPU: an image runs on other machines than it was built
+  // on. The cache has only bytecode, and V8 checks its flags itself.
   const cachePath = join(cacheDir, `${basename(file)}.${process.version}-${process.arch}`);
   const cachedData = readCache(cachePath);
-  const script = new Script(source, { filename: file, ...(cachedData && { cachedData }) });
+  const script = withCacheFlags(
+    () => new Script(source, { filename: file, ...(cachedData && { cachedData }) }),
+  );
   const module = { exports: {} };
   const run = script.runInThisContext() as ModuleFunction;
   run(module.exports, createRequire(file), module, file, dirname(file));
   const isFromCache = cachedData !== undefined && script.cachedDataRejected === false;
   const saveCache = (): void => {
-    if (!isFromCache) writeCache(script, cachePath);
+    if (!isFromCache) withCacheFlags(() => writeCache(script, cachePath));
   };
   return { exports: module.exports, isFromCache, saveCache };
 }
