@@ -16,9 +16,6 @@ import type { Platform } from './platforms.ts';
 import { openToAll } from './program.ts';
 import type { Release } from './sbom.ts';
 
-/** Configuration files, whose local changes dpkg preserves. */
-const SETTINGS = ['/etc/default/tocsin', '/etc/tocsin/tocsin.yml'];
-
 /** dpkg requires a maintainer, also in a build that is not published. */
 const LOCAL_MAINTAINER = 'Local build <root@localhost>';
 
@@ -38,8 +35,10 @@ export function makeDebianPackage(
     cpSync(join(tarball, part), targetPath(`usr/lib/tocsin/${part}`), { recursive: true });
   cpSync(join(tarball, 'schema'), targetPath('usr/share/tocsin/schema'), { recursive: true });
   symlinkSync('../lib/tocsin/dist/tocsin', targetPath('usr/bin/tocsin'));
-  copyFileSync(join(tarball, 'tocsin.yml'), targetPath('etc/tocsin/tocsin.yml'));
-  copyFileSync('deploy/debian/defaults', targetPath('etc/default/tocsin'));
+  // postinst copies these two files to /etc. As conffiles, a new version of an edited one would stop an upgrade at a prompt.
+  copyFileSync(join(tarball, 'tocsin.yml'), targetPath('usr/share/tocsin/tocsin.yml'));
+  copyFileSync('deploy/debian/defaults', targetPath('usr/share/tocsin/defaults'));
+  mkdirSync(targetPath('etc/tocsin'));
   copyFileSync(
     join(tarball, 'tocsin.service'),
     targetPath('usr/lib/systemd/system/tocsin.service'),
@@ -62,7 +61,7 @@ function writeControl(
 ): void {
   const directory = join(root, 'DEBIAN');
   mkdirSync(directory);
-  const files = globSync(`${root}/{etc,usr}/**`, { withFileTypes: true }).filter((e) => e.isFile());
+  const files = globSync(`${root}/usr/**`, { withFileTypes: true }).filter((e) => e.isFile());
   const bytes = files.reduce((sum, { parentPath, name }) => {
     return sum + readFileSync(join(parentPath, name)).length;
   }, 0);
@@ -81,7 +80,6 @@ Description: notification router for alerts
  the same configuration file, flags, API and gossip between replicas.
 `;
   writeFileSync(join(directory, 'control'), control);
-  writeFileSync(join(directory, 'conffiles'), `${SETTINGS.join('\n')}\n`);
   for (const script of ['postinst', 'prerm', 'postrm']) {
     copyFileSync(join('deploy/debian', script), join(directory, script));
     chmodSync(join(directory, script), 0o755);

@@ -1,7 +1,7 @@
 import { execFile, execFileSync } from 'node:child_process';
-import { chmodSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { ownPlatform } from '../../scripts/release/platforms.ts';
@@ -19,6 +19,8 @@ const RELEASE = join(ROOT, 'release');
 /** Node accounts for 90% of it. */
 const MAX_TARBALL_BYTES = 50_000_000;
 
+const SETTINGS = ['/etc/default/tocsin', '/etc/tocsin/tocsin.yml'];
+
 const PUBLISHER = {
   TOCSIN_SOURCE_URL: 'https://git.example.org/team/tocsin',
   TOCSIN_MAINTAINER: 'Team <team@example.org>',
@@ -29,6 +31,7 @@ const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
 };
 const platform = ownPlatform();
 const tarball = `tocsin-${version}.${platform.name}`;
+const debianPackage = `tocsin_${version}_${platform.debian}.deb`;
 const scratch = mkdtempSync(join(tmpdir(), 'tocsin-release-'));
 
 /** Started immediately, because they take as long as the release build. Failures surface where they are awaited. */
@@ -74,8 +77,7 @@ describe('a release', () => {
     const read = (command: string, ...args: string[]): string =>
       execFileSync(command, args, { cwd: RELEASE, encoding: 'utf8' });
     const { TOCSIN_SOURCE_URL: url, TOCSIN_MAINTAINER: maintainer } = PUBLISHER;
-    const debian = `tocsin_${version}_${platform.debian}.deb`;
-    expect(read('dpkg-deb', '--field', debian, 'Maintainer', 'Homepage')).toBe(
+    expect(read('dpkg-deb', '--field', debianPackage, 'Maintainer', 'Homepage')).toBe(
       `Maintainer: ${maintainer}\nHomepage: ${url}\n`,
     );
     expect(read('tar', '-xOzf', `tocsin-${version}.tgz`, 'package/package.json')).toContain(url);
@@ -124,6 +126,10 @@ describe('the image', () => {
     expect(bundle.split('BEGIN CERTIFICATE').length).toBeGreaterThan(100);
   });
 
+  it('has a code cache that its user can read', () => {
+    expect(readableCodeCaches(container, '/opt/tocsin')).toHaveLength(1);
+  });
+
   it('notifies over TLS with a CA mounted in /etc/ssl/certs, and passes a wget health check', async () => {
     container.prepareHttps('company.pem');
     const directory = mkdtempSync(join(container.work, 'job-'));
@@ -169,13 +175,24 @@ describe.each([...debians])(
     });
 
     it('the Debian package passes the smoke test as a dedicated user, and uninstalls cleanly', async () => {
-      const file = debian.bring(join(RELEASE, `tocsin_${version}_${platform.debian}.deb`));
+      const file = debian.bring(join(RELEASE, debianPackage));
       const find = ['find', '/etc', '/usr', '/var/lib', '-name', '*tocsin*'];
       const before = debian.run(...find);
       debian.run('dpkg', '-i', file);
+      expect(readableCodeCaches(debian, '/usr/lib/tocsin')).toHaveLength(1);
+      expect(debian.run('cat', ...SETTINGS)).toMatch(/TOCSIN_FLAGS=.*receivers:/s);
       await doJobAs('tocsin', 'tocsin');
       debian.run('dpkg', '--purge', 'tocsin');
       expect(debian.run(...find)).toBe(before);
+    });
+
+    it('the Debian package replaces one with edited conffiles without a prompt, and keeps them', () => {
+      debian.run('dpkg', '-i', debian.bring(packageWithConffiles()));
+      for (const path of SETTINGS) writeFileSync(join(debian.root, path), '# Edited\n');
+      // A prompt would fail, because there is no input.
+      debian.run('dpkg', '-i', debian.bring(join(RELEASE, debianPackage)));
+      expect(debian.run('cat', ...SETTINGS)).toBe('# Edited\n# Edited\n');
+      debian.run('dpkg', '--purge', 'tocsin');
     });
 
     it('the npm package passes the smoke test with its bundled Node', async () => {
@@ -197,6 +214,28 @@ describe('a global npm installation from Git', () => {
     });
   }, 1_200_000);
 });
+
+function readableCodeCaches(system: BareDebian, installation: string): readonly string[] {
+  const find = ['find', `${installation}/dist/.compile-cache`, '-name', 'server-*', '-readable'];
+  const asNobody = ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups'];
+  return system.run(...asNobody, ...find).match(/.+/g) ?? [];
+}
+
+/** Builds a package that has only the conffiles of 0.8.0 and earlier, and returns its path. */
+function packageWithConffiles(): string {
+  const root = join(scratch, 'previous');
+  const files = {
+    'DEBIAN/control': 'Package: tocsin\nVersion: 0.1.0\nArchitecture: all\n',
+    'DEBIAN/conffiles': `${SETTINGS.join('\n')}\n`,
+    ...Object.fromEntries(SETTINGS.map((path) => [path, '# Previous default\n'])),
+  };
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), text);
+  }
+  execFileSync('dpkg-deb', ['--build', root], { stdio: 'pipe' });
+  return `${root}.deb`;
+}
 
 let npmPrefix: Promise<string> | undefined;
 
