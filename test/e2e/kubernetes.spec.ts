@@ -36,8 +36,6 @@ describeWithProgram('the manifests', 'kube-apiserver', findOnPath(['kube-apiserv
       writeFileSync(join(copy, file), readFileSync(join(copy, file), 'utf8').replace(from, to));
     writeFileSync(join(copy, OVERLAY, 'smtp-password'), 'password');
     replace(`${OVERLAY}/kustomization.yaml`, 'namespace: monitoring', `namespace: ${namespace}`);
-    // These resources need the operator's CRDs; deploy.spec.ts checks them.
-    replace(`${OVERLAY}/kustomization.yaml`, '  - ../../monitoring\n', '');
     replace(edit.file, edit.from, edit.to);
     await server.kubectl('create', 'namespace', namespace);
     // `enforce` would only reject pods, which nothing creates here.

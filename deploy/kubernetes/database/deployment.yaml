@@ -6,9 +6,6 @@ spec:
   replicas: 3
   # A ready replica sends nothing until the cluster has settled, so a rollout must not stop the next one yet.
   minReadySeconds: 10
-  strategy:
-    rollingUpdate:
-      maxUnavailable: 1
   selector:
     matchLabels:
       app.kubernetes.io/name: tocsin

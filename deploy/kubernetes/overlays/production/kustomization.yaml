@@ -4,7 +4,8 @@ kind: Kustomization
 namespace: monitoring
 resources:
   - ../../base
-  - ../../monitoring
+  # Uncomment this line if the cluster has the Prometheus Operator.
+  # - ../../monitoring
 images:
   - name: tocsin
     newName: registry.example.org/tocsin
