@@ -35,13 +35,8 @@ async function migrateDeployment({ trial, namespace, images }: Context): Promise
     await namespace.apply(deployment({ image, replicas: 1, delaySeconds }));
     await trial.rollout(`deployments/${NAME}`);
   };
-  const replaceWith = async (image: string): Promise<void> => {
-    await namespace.kubectl('scale', `deployment/${NAME}`, '--replicas=0');
-    await trial.rollout(`deployments/${NAME}`);
-    await apply(image, START_DELAY_SECONDS);
-  };
   await trial.install('start Alertmanager', () => apply(images.alertmanager));
-  await trial.step('migrate', () => replaceWith(images.tocsin));
+  await trial.step('migrate', () => apply(images.tocsin, START_DELAY_SECONDS));
   await trial.step('restart without the delay', () => apply(images.tocsin));
   await trial.step('roll back', async () => {
     const paths = ['--storage.path=/alertmanager', '--output=/alertmanager'];
@@ -54,7 +49,7 @@ async function migrateDeployment({ trial, namespace, images }: Context): Promise
       ...paths,
       '--force',
     );
-    await replaceWith(images.alertmanager);
+    await apply(images.alertmanager, START_DELAY_SECONDS);
   });
 }
 

@@ -8,10 +8,17 @@ export const NAME = 'alertmanager';
 export interface Settings {
   readonly image: string;
   readonly replicas: number;
-  /** Sets both `--dispatch.start-delay` and `minReadySeconds`. */
+  /** Sets `--dispatch.start-delay`, and a StatefulSet's `minReadySeconds`. */
   readonly delaySeconds?: number | undefined;
   readonly extraArgs?: readonly string[];
   readonly resources?: object | undefined;
+}
+
+/** The parts of the server's container that differ between the workloads. */
+interface Container {
+  readonly args: readonly string[];
+  readonly livenessProbe?: object;
+  readonly readinessProbe: object;
 }
 
 const LABELS = { [SERVER_LABEL]: NAME };
@@ -24,7 +31,7 @@ const PATH_ARGS = [
 
 /** A handwritten Deployment with a volume. With the default strategy, the old pod stops only when the new one is ready. */
 export function deployment(settings: Settings): readonly object[] {
-  const container = { args: [], readinessProbe: probe('/-/ready') };
+  const container = { args: ['--cluster.listen-address='], readinessProbe: probe('/-/ready') };
   const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: NAME } }];
   return [
     CONFIG_MAP,
@@ -44,7 +51,10 @@ export function chartStatefulSet(settings: Settings): readonly object[] {
     livenessProbe: probe('/'),
     readinessProbe: probe('/'),
   };
-  return statefulSet(workloadSpec(settings, container), { publishNotReadyAddresses: false });
+  return statefulSet(settings, container, {
+    podManagementPolicy: 'OrderedReady',
+    publishNotReadyAddresses: false,
+  });
 }
 
 /** The StatefulSet of Prometheus Operator 0.93, without the sidecar that reloads the configuration. */
@@ -67,26 +77,38 @@ export function operatorStatefulSet(
     livenessProbe: { ...probe('/-/healthy'), ...timing },
     readinessProbe: { ...probe('/-/ready'), ...timing, initialDelaySeconds: 3, periodSeconds: 5 },
   };
-  const spec = { ...workloadSpec(settings, container), podManagementPolicy: 'Parallel' };
-  return statefulSet(spec, { publishNotReadyAddresses: true });
+  return statefulSet(settings, container, {
+    podManagementPolicy: 'Parallel',
+    publishNotReadyAddresses: true,
+  });
 }
 
-function statefulSet(spec: object, serviceSpec: object): readonly object[] {
-  const volumeClaimTemplates = [{ metadata: { name: 'data' }, spec: CLAIM }];
+function statefulSet(
+  settings: Settings,
+  container: Container,
+  options: { readonly podManagementPolicy: string; readonly publishNotReadyAddresses: boolean },
+): readonly object[] {
+  const { podManagementPolicy, publishNotReadyAddresses } = options;
+  const ports = [{ port: 9093 }];
+  const spec = {
+    ...workloadSpec(settings, container),
+    serviceName: NAME,
+    podManagementPolicy,
+    minReadySeconds: settings.delaySeconds ?? 0,
+    volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: CLAIM }],
+  };
   return [
     CONFIG_MAP,
     object('v1', 'Service', {
-      spec: { clusterIP: 'None', selector: LABELS, ports: [{ port: 9093 }], ...serviceSpec },
+      spec: { clusterIP: 'None', selector: LABELS, ports, publishNotReadyAddresses },
     }),
-    object('apps/v1', 'StatefulSet', {
-      spec: { ...spec, serviceName: NAME, volumeClaimTemplates },
-    }),
+    object('apps/v1', 'StatefulSet', { spec }),
   ];
 }
 
 function workloadSpec(
   { image, replicas, delaySeconds, extraArgs = [], resources }: Settings,
-  container: { readonly args: readonly string[] },
+  container: Container,
   volumes: readonly object[] = [],
 ): object {
   const delayArgs = delaySeconds === undefined ? [] : [`--dispatch.start-delay=${delaySeconds}s`];
@@ -107,7 +129,6 @@ function workloadSpec(
   };
   return {
     replicas,
-    minReadySeconds: delaySeconds ?? 0,
     selector: { matchLabels: LABELS },
     template: {
       metadata: { labels: LABELS },
