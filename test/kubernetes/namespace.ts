@@ -15,7 +15,7 @@ const TIMEOUT_MS = 60_000;
 export const SERVER_LABEL = 'app.kubernetes.io/name';
 
 export interface Pod {
-  readonly metadata: { readonly name: string };
+  readonly metadata: { readonly name: string; readonly uid: string };
   readonly status: { readonly containerStatuses?: readonly { readonly restartCount: number }[] };
 }
 

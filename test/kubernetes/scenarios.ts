@@ -10,9 +10,14 @@ import {
   tocsinValues,
 } from './guides.ts';
 import type { Namespace } from './namespace.ts';
-import { START_DELAY_SECONDS } from './sender.ts';
 import { CONFIG, type Trial } from './trial.ts';
 import { chartStatefulSet, deployment, NAME, operatorStatefulSet } from './workloads.ts';
+
+/**
+ * Stands for the guides' 135 seconds. It covers a resend, and the time that a pod can need to find its peers: 30 seconds of
+ * DNS caching, plus 15 between lookups.
+ */
+const START_DELAY_SECONDS = 50;
 
 interface Context {
   readonly trial: Trial;
@@ -99,7 +104,8 @@ async function applyManifests({ trial, namespace, images }: Context): Promise<vo
   cpSync(join(ROOT, 'deploy/kubernetes'), copy, { recursive: true });
   const kustomization = parseDocument(readFileSync(join(overlay, 'kustomization.yaml'), 'utf8'));
   kustomization.set('namespace', namespace.name);
-  kustomization.set('images', [{ name: 'tocsin', newName: images.tocsin }]);
+  const [newName, newTag] = images.tocsin.split(/:(?=[^:/]+$)/);
+  kustomization.set('images', [{ name: 'tocsin', newName, newTag }]);
   writeFileSync(join(overlay, 'kustomization.yaml'), kustomization.toString());
   writeFileSync(join(overlay, 'tocsin.yml'), CONFIG);
   writeFileSync(join(overlay, 'smtp-password'), 'password');

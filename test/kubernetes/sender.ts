@@ -1,9 +1,7 @@
 import { MINUTE_MS } from '../../src/base/duration.ts';
-import type { Namespace } from './namespace.ts';
+import type { Namespace, Pod } from './namespace.ts';
 
 const RESEND_SECONDS = 8;
-/** The migration guide's `--dispatch.start-delay` for this sender. */
-export const START_DELAY_SECONDS = RESEND_SECONDS + 15;
 /** As with Prometheus' default intervals. */
 const VALIDITY_MS = 4 * MINUTE_MS;
 
@@ -11,13 +9,15 @@ export const INHIBITING = 'Inhibiting';
 
 /**
  * Stands in for Prometheus: resends every firing alert to every pod. The inhibiting alert is in a rule group of its own,
- * so a new pod gets it half an interval before or after the other alerts.
+ * and every pod gets it half an interval after the other alerts, which is the order that can cause a false page.
  */
 export class Sender {
   readonly #namespace: Namespace;
   /** Start times by alert name. */
   readonly #firing = new Map<string, Date>();
   readonly #timer = setInterval(() => void this.#sendNextGroup(), (RESEND_SECONDS * 1000) / 2);
+  /** The UIDs of the pods that have accepted the other alerts. */
+  readonly #reached = new Set<string>();
   #isInhibitingTurn = false;
 
   constructor(namespace: Namespace) {
@@ -34,14 +34,19 @@ export class Sender {
   }
 
   async #sendNextGroup(): Promise<void> {
-    this.#isInhibitingTurn = !this.#isInhibitingTurn;
+    const isInhibitingTurn = (this.#isInhibitingTurn = !this.#isInhibitingTurn);
     const endsAt = new Date(Date.now() + VALIDITY_MS);
     const alerts = [...this.#firing]
-      .filter(([alertname]) => (alertname === INHIBITING) === this.#isInhibitingTurn)
+      .filter(([alertname]) => (alertname === INHIBITING) === isInhibitingTurn)
       .map(([alertname, startsAt]) => ({ labels: { alertname }, startsAt, endsAt }));
+    const send = async (pod: Pod): Promise<void> => {
+      if (isInhibitingTurn && !this.#reached.has(pod.metadata.uid)) return;
+      await this.#namespace.callApi(pod, 'alerts', alerts);
+      this.#reached.add(pod.metadata.uid);
+    };
     // Failures are expected while pods start and stop. The next resend is the retry.
     const pods = await this.#namespace.servers().catch(() => []);
-    await Promise.allSettled(pods.map((pod) => this.#namespace.callApi(pod, 'alerts', alerts)));
+    await Promise.allSettled(pods.map(send));
   }
 
   [Symbol.dispose](): void {

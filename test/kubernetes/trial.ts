@@ -18,6 +18,10 @@ inhibit_rules: [{ source_matchers: [alertname=${INHIBITING}], target_matchers: [
 receivers: [{ name: webhook, webhook_configs: [{ url: '${WEBHOOK_URL}' }] }]
 `;
 
+interface Status {
+  readonly cluster: { readonly peers: readonly unknown[] };
+}
+
 interface Workload {
   readonly metadata: { readonly generation: number };
   readonly spec: { readonly replicas: number };
@@ -60,6 +64,7 @@ export class Trial {
   async install(title: string, action: () => Promise<void>): Promise<void> {
     this.#log(title);
     await action();
+    await this.#expectOneCluster();
     this.#sender.fire(INHIBITING);
     await this.#expectPages();
     await this.#expectOnEveryPod('alerts', [INHIBITING]);
@@ -72,6 +77,7 @@ export class Trial {
     await this.#fireSilencedAlert();
     this.#log(title);
     await action();
+    await this.#expectOneCluster();
     this.#fireNewAlert();
     await this.#expectPages();
     await this.#expectOnEveryPod('silences', this.#silenced);
@@ -109,6 +115,18 @@ export class Trial {
     this.#silenced.push(alertname);
     await this.#expectOnEveryPod('silences', this.#silenced);
     this.#sender.fire(alertname);
+  }
+
+  async #expectOneCluster(): Promise<void> {
+    await this.#untilSolved(CHECK_TIMEOUT_MS, async () => {
+      const pods = await this.#namespace.servers();
+      if (pods.length === 1) return undefined;
+      for (const pod of pods) {
+        const { cluster } = JSON.parse(await this.#namespace.callApi(pod, 'status')) as Status;
+        if (cluster.peers.length !== pods.length) return `missing peers on ${pod.metadata.name}`;
+      }
+      return undefined;
+    });
   }
 
   /** Expects that every server lists an alert, or a silence, for each of the alert names. */
