@@ -7,7 +7,8 @@ import { notifications, startWebhook, WEBHOOK_URL } from './webhook.ts';
 const INHIBITED = 'Inhibited';
 const SILENCED = 'Silenced';
 const NEW_ALERT_INTERVAL_MS = 10_000;
-const ROLLOUT_TIMEOUT_MS = 5 * MINUTE_MS;
+/** The StatefulSet controller can take twice `minReadySeconds` for each pod. */
+const ROLLOUT_TIMEOUT_MS = 10 * MINUTE_MS;
 /** Covers a resend, the settling of a cluster and the peer timeouts of three replicas. */
 const CHECK_TIMEOUT_MS = 2 * MINUTE_MS;
 const POLL_INTERVAL_MS = 2000;
