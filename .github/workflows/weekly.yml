@@ -15,6 +15,14 @@ jobs:
       groups: '["network", "load-balancer", "upgrade", "real-network", "soak", "endurance-month", "endurance-year", "synapse", "real-time"]'
       timeout-minutes: 150
 
+  # Not in the container of ci.yml, because it needs the runner's Docker, kind and kubectl.
+  kubernetes:
+    runs-on: ubuntu-26.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - run: .ci/run kubernetes
+
   # Each run takes 2,000 seeds that no earlier run has used.
   simulation:
     strategy:
