@@ -1,5 +1,5 @@
 // Two servers on one data directory, as in the rolling update of a Deployment.
-import { expect, it } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import { StorageStatus } from '../api/storage-status.ts';
 import { HOUR_MS } from '../base/duration.ts';
 import { Engine } from './testing/engine.ts';
@@ -7,6 +7,7 @@ import { Engine } from './testing/engine.ts';
 const main = `
 route: { receiver: chat, group_by: [alertname], group_wait: 30s, group_interval: 1m }
 receivers: [{ name: chat, webhook_configs: [{ url: http://chat }] }, { name: phone }]
+inhibit_rules: [{ source_matchers: [alertname=Source], target_matchers: [alertname=Target] }]
 `;
 const ESCALATION = `
 receivers:
@@ -73,6 +74,49 @@ it('does not page for an alert whose resolution only the old server received', a
   await killAt(old, '02:02:00');
   await next.until('09:00:00');
   expect(next.notified).toEqual(['02:00:30 chat A', '02:01:30 chat -A']);
+});
+
+describe('an alert that is resent before its inhibiting alert', () => {
+  async function resendTarget(): Promise<readonly [old: Engine, next: Engine]> {
+    const old = await start();
+    old.fire('Source Target');
+    const next = await overlapAt(old, '02:01:00');
+    next.resend('Target');
+    return [old, next];
+  }
+  const pagesOf = ({ notified }: Engine) => notified.filter((line) => line.includes('Target'));
+
+  it('stays inhibited, also after a reload and the takeover', async () => {
+    const [old, next] = await resendTarget();
+    await next.until('02:01:30');
+    await next.reload({});
+    await killAt(old, '02:04:30');
+    await next.until('02:20:00');
+    expect(pagesOf(next)).toEqual([]);
+  });
+
+  it('pages once the new server receives the resolution', async () => {
+    const [, next] = await resendTarget();
+    await next.until('02:03:30');
+    next.resolve('Source');
+    await next.until('02:04:30');
+    expect(pagesOf(next)).toEqual(['02:04:00 chat Target']);
+  });
+
+  it('pages after four minutes if the inhibiting alert is never resent', async () => {
+    const [, next] = await resendTarget();
+    await next.until('02:06:30');
+    expect(pagesOf(next)).toEqual(['02:05:00 chat Target']);
+  });
+
+  it('pages after the takeover if only the old server received the resolution', async () => {
+    const [old, next] = await resendTarget();
+    await old.until('02:01:35');
+    old.resolve('Source');
+    await killAt(old, '02:01:45');
+    await next.until('02:02:30');
+    expect(pagesOf(next)).toEqual(['02:02:00 chat Target']);
+  });
 });
 
 it.each(['02:03:00', '02:07:00'])('escalates once if the old server exits at %s', async (time) => {

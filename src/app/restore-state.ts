@@ -13,7 +13,12 @@ import { backdateFutureEntries } from '../notify/log/future-entries.ts';
 import { NotificationLog } from '../notify/log/notification-log.ts';
 import { INCIDENT_KIND } from '../on-call/escalation/incident-kind.ts';
 import { IncidentRecords } from '../on-call/escalation/incident-records.ts';
-import type { StoredRecords, StoredState } from '../state/change.ts';
+import {
+  onlyRecords,
+  readableRows,
+  type StoredRecords,
+  type StoredState,
+} from '../state/change.ts';
 import type { Opening } from '../state/state-store.ts';
 import { Storage } from '../state/storage.ts';
 import { runsUntilHistoryOutage } from './history-outage.ts';
@@ -28,7 +33,11 @@ export interface RestoredState extends Pick<StoredState, 'lives' | 'numbers'> {
 /** Fills the empty memory at startup. */
 export async function restoreState(app: Application): Promise<RestoredState> {
   const { opening } = app.get(Storage);
-  const stored = restoreRecords(app, opening.take());
+  let stored = restoreRecords(app, opening.take());
+  if (opening.isInUse === true) {
+    await app.get(Router).inhibitWith(stored, app.get(HeapLimit));
+    stored = onlyRecords(stored);
+  }
   importFiles(app, opening.how, stored);
   const routing = await app.get(Router).restore(stored, app.get(HeapLimit));
   const level = opening.how === 'salvaged' || opening.how === 'partial' ? 'warn' : 'info';
@@ -92,18 +101,10 @@ function recordsOf(app: Application, stored: StoredState): StoredRecords {
   const lastWriteMs = stored.lives.at(-1)?.aliveMs ?? nowMs;
   return {
     ...stored,
-    silences: readable(stored.silences),
+    // After a read error, the alerts fail too. The store then logs the error, and loads everything again.
+    silences: readableRows(stored.silences),
     notifications: backdateFutureEntries(stored.notifications, lastWriteMs, nowMs),
   };
-}
-
-/** After a read error, the alerts fail too. The store then logs the error, and loads everything again. */
-function* readable<T>(rows: Iterable<T>): Generator<T> {
-  try {
-    yield* rows;
-  } catch {
-    return;
-  }
 }
 
 function summaryOf({ lives, numbers }: StoredState, routing: RestoredRouting): RestoredState {

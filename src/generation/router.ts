@@ -77,11 +77,20 @@ export class Router implements Reloadable<RoutingConfig> {
     return this.#restored;
   }
 
+  /** Lets the alerts of a store that another process has locked inhibit, until `merge`. Call it before the first configuration. */
+  async inhibitWith(stored: StoredState, heapLimit: HeapLimit): Promise<void> {
+    const { journal, interner, store, clock } = this;
+    const target = { interner, store, heapLimit, nowMs: clock.now() };
+    const firing = await this.slices.run(journal.readFiring(target, stored));
+    this.inhibition.addForeignSources(firing, target.nowMs);
+  }
+
   /** Adds the alerts and groups of a store that is loaded after startup. It does not yield, so no update can interleave. */
   async merge(stored: StoredState, heapLimit: HeapLimit): Promise<RestoredRouting> {
     await Promise.allSettled([this.#takeover]);
     const { journal, interner, store, clock } = this;
     const merged = journal.merge({ interner, store, heapLimit, nowMs: clock.now() }, stored);
+    this.inhibition.dropForeignSources();
     if (merged.open.length > 0)
       finish(this.generation.dispatcher.restore(merged.groups, merged.open));
     return merged;
@@ -99,8 +108,12 @@ export class Router implements Reloadable<RoutingConfig> {
   collectAlerts(nowMs: number): void {
     const { dispatcher } = this.generation;
     this.store.collect(nowMs, (labels) => dispatcher.holds(labels));
+    this.inhibition.dropForeignSources(nowMs);
     this.interner.sweep(
-      (labels) => this.store.get(labels) !== undefined || dispatcher.holds(labels),
+      (labels) =>
+        this.store.get(labels) !== undefined ||
+        dispatcher.holds(labels) ||
+        this.inhibition.isForeignSource(labels),
     );
   }
 

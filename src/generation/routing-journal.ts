@@ -1,10 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import type { AlertStore } from '../alerts/alert-store.ts';
-import type { Alert } from '../alerts/alert.ts';
+import { type Alert, isResolvedAt } from '../alerts/alert.ts';
 import { AlertJournal } from '../alerts/durable/alert-journal.ts';
 import { AlertMerger } from '../alerts/durable/alert-merger.ts';
 import {
   heapLimitMarker,
+  readStoredAlerts,
   type RestoredAlerts,
   type RestoreTarget,
 } from '../alerts/durable/stored-alerts.ts';
@@ -39,7 +40,7 @@ export class RoutingJournal implements DispatchJournal {
   constructor(
     private readonly queue: ChangeQueue,
     private readonly clock: Clock,
-    logger: Logger,
+    private readonly logger: Logger,
   ) {
     this.#alerts = new AlertJournal({ clock, logger, isHeld: (labels) => this.#isHeld(labels) });
     this.#groups = new GroupJournal(logger);
@@ -59,6 +60,15 @@ export class RoutingJournal implements DispatchJournal {
     const lastAliveMs = Math.min(stored.lives.at(-1)?.aliveMs ?? 0, target.nowMs);
     const nowMs = Math.max(startedAtMs, lastAliveMs);
     return this.#withGroups(this.#merger.merge({ ...target, nowMs }, stored), stored);
+  }
+
+  /** Parses the stored alerts that are firing, without restoring them. */
+  *readFiring(target: RestoreTarget, stored: StoredState): Steps<readonly Alert[]> {
+    const firing: Alert[] = [];
+    yield* readStoredAlerts(target, stored, this.logger, (_row, alert) => {
+      if (alert !== undefined && !isResolvedAt(alert, target.nowMs)) firing.push(alert);
+    });
+    return firing;
   }
 
   #withGroups(alerts: RestoredAlerts, stored: StoredState): RestoredRouting {

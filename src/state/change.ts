@@ -123,3 +123,12 @@ export function onlyRecords(stored: StoredState): StoredState {
   const { silences, notifications, records, numbers } = stored;
   return { ...NOTHING_STORED, silences, notifications, records, numbers };
 }
+
+/** Ends at the first read error of a lazily read table. */
+export function* readableRows<T>(rows: Iterable<T>): Generator<T> {
+  try {
+    yield* rows;
+  } catch {
+    return;
+  }
+}

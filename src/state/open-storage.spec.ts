@@ -92,7 +92,7 @@ it('omits a state that was read without the lock, unless it has changed since', 
   expect(await alertCountsAfter(() => write(2))).toEqual([1, 2]);
 });
 
-it('reads only the records of a directory in use, and loads everything once it is free', async () => {
+it('reads a directory in use, and loads it once it is free', async () => {
   const owner = await opened();
   await owner.store.commit([
     [{ kind: 'alive', atMs: 1 }, anAlert(1), { kind: 'silence', record: aSilence('a') }],
@@ -101,12 +101,14 @@ it('reads only the records of a directory in use, and loads everything once it i
   const metrics = new StorageMetrics(registry);
   const { store, opening } = await openStorage({ directory, clock, logger, metrics });
   expect(opening.problem).toContain('another process uses the data directory');
-  expect(takeAll(opening)).toMatchObject({ silences: [aSilence('a')], alerts: [], lives: [] });
+  expect(opening.isInUse).toBe(true);
+  // The unread alerts do not block the owner's commit.
+  await owner.store.commit([[{ kind: 'silence', record: aSilence('b') }]]);
+  expect(takeAll(opening)).toMatchObject({ silences: [aSilence('a')], alerts: [{ id: 1 }] });
   await expect(store.commit([[]])).rejects.toThrow('is not loaded');
   await expect(store.load()).rejects.toThrow('another process');
   expect(await registry.metrics()).toContain('directory_unavailable{reason="in_use"} 1');
 
-  await owner.store.commit([[{ kind: 'silence', record: aSilence('b') }]]);
   await owner.store.close();
   expect(takeAll(await store.load())).toMatchObject({
     silences: [aSilence('a'), aSilence('b')],

@@ -1,6 +1,6 @@
 import type { Clock } from '../base/clock.ts';
 import type { Logger } from '../base/logger.ts';
-import { onlyRecords } from './change.ts';
+import { readableRows } from './change.ts';
 import { codeOf } from './directory-access.ts';
 import { importLmdb, withLmdb } from './import-lmdb.ts';
 import { connect } from './sqlite/connection.ts';
@@ -9,7 +9,7 @@ import {
   damageOf,
   type FoundState,
   NOTHING_FOUND,
-  readSnapshot,
+  readLiveStore,
   readStore,
 } from './sqlite/read-store.ts';
 import { isCorruption } from './sqlite/result-codes.ts';
@@ -75,11 +75,7 @@ export function readUnrecovered(
   }
 }
 
-/**
- * Reads the records of a directory that another process has locked. Its alerts and groups are omitted: that process
- * still notifies for them, and only it may learn that they have resolved.
- * @throws CodedError `storage-newer`
- */
+/** Reads as much as possible of a directory that another process has locked. @throws CodedError `storage-newer` */
 export function readInUse(
   storagePath: string,
   clock: Pick<Clock, 'monotonic'>,
@@ -87,12 +83,12 @@ export function readInUse(
 ): FoundState {
   let found: FoundState | undefined;
   try {
-    found = readSnapshot(stateFile(storagePath));
+    found = readLiveStore(stateFile(storagePath));
   } catch (error) {
     if (codeOf(error) === 'storage-newer') throw error;
   }
   const { stored, close } = found ?? readUnrecovered(storagePath, clock, logger);
-  return { how: 'partial', stored: onlyRecords(stored), close };
+  return { how: 'partial', stored: { ...stored, alerts: readableRows(stored.alerts) }, close };
 }
 
 function hasPendingJournal(path: string): boolean {

@@ -30,6 +30,8 @@ export interface Opening {
   readonly how: 'new' | 'clean' | 'unclean' | 'salvaged' | 'taken-over' | 'partial';
   /** Why the store is not loaded. The state is then only what could be read without the lock. */
   readonly problem?: string;
+  /** Set if another process has the lock. It still notifies for the stored alerts, and only it may learn that they have resolved. */
+  readonly isInUse?: boolean;
   /** Returns the state once, and releases the reference. Read its alerts before the next commit or load. */
   take(): StoredState;
 }

@@ -14,6 +14,9 @@ import { hasNanoseconds, hasTable } from './schema.ts';
 
 /** Alert rows per query. Few, because a page is read before the heap limit is checked, and rows can be large. */
 const PAGE = 20;
+const ALERT_PAGE = `SELECT id, labels, annotations, url, life, starts, ends, updated, detail, timeout,
+    resent OR EXISTS (SELECT 1 FROM alert_resent r WHERE r.id = alert.id), notified
+  FROM alert WHERE id > ? ORDER BY id LIMIT ${PAGE}`;
 
 /** Skips alerts and groups. Ends the caller's transaction before decoding, because it blocks a server's commits. @throws if any row is corrupt */
 export function loadRecords(db: DatabaseSync): StoredRecords & Pick<StoredState, 'numbers'> {
@@ -40,12 +43,15 @@ export function load(db: DatabaseSync): StoredState {
   const small = smallState((table, decode) => Array.from(rowsOf(db, table), decode));
   const alertCount = Number(db.prepare('SELECT count(*) AS count FROM alert').get()?.['count']);
   // Prepared now, so that a corrupt schema is found before the alerts are read.
-  const page = db.prepare(
-    `SELECT id, labels, annotations, url, life, starts, ends, updated, detail, timeout,
-       resent OR EXISTS (SELECT 1 FROM alert_resent r WHERE r.id = alert.id), notified
-     FROM alert WHERE id > ? ORDER BY id LIMIT ${PAGE}`,
-  );
+  const page = db.prepare(ALERT_PAGE);
   return { ...small, silences, alerts: allAlerts(page, failure), alertCount };
+}
+
+/** Reads a store that a server is writing, without its groups. Each page of alerts is read lazily, in its own transaction. */
+export function loadLive(db: DatabaseSync): StoredState {
+  const lives = Array.from(rowsOf(db, 'life'), processRunOf);
+  const alerts = allAlerts(db.prepare(ALERT_PAGE), {});
+  return { ...loadRecords(db), alerts, lives, groups: [], parts: [] };
 }
 
 export function lastRunOf(db: DatabaseSync): ProcessRun | undefined {

@@ -4,7 +4,7 @@ import { NOTHING_STORED, type ProcessRun, type StoredState } from '../change.ts'
 import type { Opening } from '../state-store.ts';
 import { connectToRead, openSnapshot } from './connection.ts';
 import { fileIdOf, readToEnd, sizeOf } from './database-files.ts';
-import { lastRunOf, load, loadRecords } from './load.ts';
+import { lastRunOf, load, loadLive } from './load.ts';
 import { isInvalidContent } from './result-codes.ts';
 import { VERSION, versionOf } from './schema.ts';
 
@@ -31,15 +31,12 @@ export function readStore(path: string): FoundState {
   if (fileId === undefined) return NOTHING_FOUND;
   // A store is renamed into place with its tables, so it is never empty.
   if (sizeOf(path) === 0) throw new CodedError('storage-damaged', 'the file is empty');
-  return { fileId, ...readWhole(path) };
+  return { fileId, ...readFrom(connectToRead(path), path, load) };
 }
 
-/** Reads the records of a store that a server is writing; undefined if it is missing. @throws like `readStore` */
-export function readSnapshot(path: string): FoundState | undefined {
-  if (fileIdOf(path) === undefined) return undefined;
-  using db = openSnapshot(path);
-  expectKnownVersion(db, path);
-  return { ...NOTHING_FOUND, stored: { ...NOTHING_STORED, ...loadRecords(db) } };
+/** Reads a store that a server is writing; undefined if it is missing. @throws like `readStore` */
+export function readLiveStore(path: string): FoundState | undefined {
+  return fileIdOf(path) === undefined ? undefined : readFrom(openSnapshot(path), path, loadLive);
 }
 
 /** What is corrupt; undefined if nothing is. @throws the error of the file system */
@@ -66,16 +63,19 @@ export function readLastRun(path: string): ProcessRun | undefined {
   }
 }
 
-function readWhole(path: string): FoundState {
-  const db = connectToRead(path);
+function readFrom(db: DatabaseSync, path: string, read: typeof load): FoundState {
   const close = (): void => {
     if (db.isOpen) db.close();
   };
   try {
     // Applies all the checks of the writer's connection.
     db.exec('PRAGMA writable_schema = RESET');
-    expectKnownVersion(db, path);
-    const stored = load(db);
+    if (versionOf(db) > VERSION)
+      throw new CodedError(
+        'storage-newer',
+        `the state store ${path} was written by a later release: upgrade, or use another --storage.path`,
+      );
+    const stored = read(db);
     return {
       how: stored.lives.at(-1)?.isClosed === true ? 'clean' : 'unclean',
       stored: { ...stored, alerts: closingAfter(stored.alerts, close) },
@@ -85,14 +85,6 @@ function readWhole(path: string): FoundState {
     close();
     throw error;
   }
-}
-
-function expectKnownVersion(db: DatabaseSync, path: string): void {
-  if (versionOf(db) > VERSION)
-    throw new CodedError(
-      'storage-newer',
-      `the state store ${path} was written by a later release: upgrade, or use another --storage.path`,
-    );
 }
 
 function* closingAfter<T>(rows: Iterable<T>, close: () => void): Generator<T> {

@@ -106,8 +106,8 @@ export class SqliteStore implements StateStore {
   readUnlocked(): Opening {
     const { directory, clock, logger } = this.#options;
     if (!directory.isReadable) return this.#openingOf({ ...NOTHING_FOUND, how: 'partial' });
-    const read = directory.isInUse ? readInUse : readUnrecovered;
-    return this.#openingOf(read(directory.path, clock, logger));
+    if (!directory.isInUse) return this.#openingOf(readUnrecovered(directory.path, clock, logger));
+    return { ...this.#openingOf(readInUse(directory.path, clock, logger)), isInUse: true };
   }
 
   async commit(pages: Iterable<readonly Change[]>): Promise<void> {

@@ -9,7 +9,6 @@ import {
   type FoundAlert,
   type GroupRow,
   NOTHING_STORED,
-  onlyRecords,
   type ProcessRun,
   type PartRow,
   type StoredState,
@@ -50,7 +49,8 @@ export class MemoryDisk {
   /** What a starting process finds. A slow or hung disk still serves reads from its cache. */
   open(): Opening {
     const { stored, faults } = this;
-    if (this.isInUse) return { how: 'partial', problem: 'in use', take: () => onlyRecords(stored) };
+    if (this.isInUse)
+      return { how: 'partial', problem: 'in use', isInUse: true, take: () => stored };
     const problem = faults.current?.kind;
     if (problem === 'unreadable') return { how: 'partial', problem, take: () => NOTHING_STORED };
     if (problem === 'unmounted') return { how: 'new', problem, take: () => NOTHING_STORED };
