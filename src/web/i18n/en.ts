@@ -68,6 +68,8 @@ export const en = {
   'health.more': '{n} more receivers are failing',
   'health.more_one': '1 more receiver is failing',
 
+  'version.changed': 'The server’s version has changed.',
+  'version.reload': 'Reload page',
   'reload.failed': 'Configuration reload failed',
   'reload.failedOn': 'Configuration reload failed on {n} replicas',
   'reload.failedOn_one': 'Configuration reload failed on 1 replica',
@@ -280,7 +282,7 @@ export const en = {
     'The link is truncated or invalid. Matchers may be missing, so check them before saving.',
   'draft.startOver': 'Start over',
   'draft.noDuration': 'Enter a duration such as 45m, 2h or 1d 12h',
-  'draft.invalidTime': 'Enter a 24-hour time, such as 22:00',
+  'draft.invalidTime': 'Enter a complete date and time',
   'draft.noMatchers': 'Add at least one matcher',
   'draft.matchesEmpty': 'At least one matcher must require a non-empty value',
   'draft.matchesAll': 'This silences every alert, including future ones',
@@ -300,9 +302,8 @@ export const en = {
   'when.left': '{time} left',
   'when.starts': 'Starts',
   'when.ends': 'Ends',
+  'when.date': 'date',
   'when.time': 'time',
-  'when.nextMonth': 'Next month',
-  'when.previousMonth': 'Previous month',
 
   'routes.try': 'Where would an alert with these labels go?',
   'routes.tryLabel': 'Labels',

@@ -66,6 +66,8 @@ export const zh: Texts = {
   'health.more': '另有 {n} 个接收者发送失败',
   'health.more_one': '另有 1 个接收者发送失败',
 
+  'version.changed': '服务器版本已变更。',
+  'version.reload': '刷新页面',
   'reload.failed': '配置重新加载失败',
   'reload.failedOn': '{n} 个副本的配置重新加载失败',
   'reload.failedOn_one': '1 个副本的配置重新加载失败',
@@ -275,7 +277,7 @@ export const zh: Texts = {
   'draft.invalidLink': '链接不完整或无效，可能缺少匹配器，请在保存前检查。',
   'draft.startOver': '重新填写',
   'draft.noDuration': '请输入时长，例如 45m、2h 或 1d 12h',
-  'draft.invalidTime': '请输入 24 小时制时间，例如 22:00',
+  'draft.invalidTime': '请输入完整的日期和时间',
   'draft.noMatchers': '至少需要一个匹配器',
   'draft.matchesEmpty': '至少一个匹配器须匹配非空值',
   'draft.matchesAll': '这会静默所有告警，包括将来的告警',
@@ -295,9 +297,8 @@ export const zh: Texts = {
   'when.left': '还剩 {time}',
   'when.starts': '开始',
   'when.ends': '结束',
+  'when.date': '日期',
   'when.time': '时间',
-  'when.nextMonth': '下个月',
-  'when.previousMonth': '上个月',
 
   'routes.try': '带有这些标签的告警会发往哪里？',
   'routes.tryLabel': '标签',
