@@ -33,6 +33,11 @@ describe('the matcher parser of the web UI', () => {
         ['a', '=', 'b'],
       ],
     ],
+    ['curly quotes', 'a=“b, c”', [['a', '=', 'b, c']]],
+    ['German quotes around a name and a pattern', '„a b“=~„c|d“', [['a b', '=~', 'c|d']]],
+    ['a curly quote that a straight one closes', 'a=”b"', [['a', '=', 'b']]],
+    ['curly quotes between straight ones as text', 'a="“b”"', [['a', '=', '“b”']]],
+    ['curly quotes inside an unquoted value as text', 'a=磁盘“满”', [['a', '=', '磁盘“满”']]],
     ['a flag of RE2', 'a=~"(?i)x"', [['a', '=~', '(?i)x']]],
   ] as const)('reads %s', (_, text, expected) => {
     const parsed = parseMatchers(text);
@@ -46,6 +51,8 @@ describe('the matcher parser of the web UI', () => {
     ['no value', 'a=', 'value', 2],
     ['no name', '="b"', 'name', 0],
     ['an open quote', 'a="b', 'quote', 2],
+    ['an open curly quote', 'a=“b', 'quote', 2],
+    ['curly single quotes', 'a=‘b’', 'value', 2],
     ['no comma', 'a="b" c="d"', 'separator', 6],
     ['an open brace', '{a="b"', 'brace', 6],
     ['something after the brace', '{a="b"}c', 'brace', 7],

@@ -15,8 +15,10 @@ export type ParsedMatchers =
 export type MatcherProblem =
   'name' | 'operator' | 'value' | 'quote' | 'separator' | 'brace' | 'regexp';
 
-const PLAIN_NAME = /^[^\s{}!=~,\\"'`]+/;
-const PLAIN_VALUE = /^[^\s{}!=~,\\"'`]+/;
+/** An unquoted name or value. Curly single quotes cannot open one, as straight ones cannot. */
+const PLAIN_WORD = /^(?![‘’‚])[^\s{}!=~,\\"'`]+/;
+/** The double quotes that chat apps, word processors and input methods substitute for `"`. */
+const CURLY_QUOTES = /[“”„＂]/g;
 const OPERATOR = /^(=~|!=|!~|=)/;
 
 class MatcherSyntaxError extends Error {
@@ -50,6 +52,10 @@ function read(text: string, isRaw: boolean): ParsedMatchers {
       return { kind: 'wrong', problem: error.problem, at: error.at };
     throw error;
   }
+}
+
+export function straightenQuotes(text: string): string {
+  return text.replace(CURLY_QUOTES, '"');
 }
 
 /** Formats a matcher so that both of Alertmanager's grammars accept it. */
@@ -135,35 +141,37 @@ class Parser {
   }
 
   #matcher(): Matcher {
-    const name = this.#word(PLAIN_NAME, 'name');
+    const name = this.#word('name');
     this.#space();
     const operator = this.#match(OPERATOR);
     if (operator === undefined) throw new MatcherSyntaxError('operator', this.#at);
     this.#space();
     const from = this.#at;
-    const value = this.#word(PLAIN_VALUE, 'value');
+    const value = this.#word('value');
     if (operator.includes('~') && !isRegexp(value)) throw new MatcherSyntaxError('regexp', from);
     return { name, operator: operator as MatchOperator, value };
   }
 
-  #word(plain: RegExp, problem: MatcherProblem): string {
-    if (this.#text[this.#at] === '"') return this.#readQuoted();
-    const found = this.#match(plain);
+  #word(problem: MatcherProblem): string {
+    const first = this.#text[this.#at] ?? '';
+    if (straightenQuotes(first) === '"') return this.#readQuoted(first !== '"');
+    const found = this.#match(PLAIN_WORD);
     if (found === undefined) throw new MatcherSyntaxError(problem, this.#at);
     return found;
   }
 
-  #readQuoted(): string {
+  /** Any double quote closes a curly one. Between straight quotes, curly ones are text. */
+  #readQuoted(isCurly: boolean): string {
     const from = this.#at;
     let value = '';
     for (this.#at++; this.#at < this.#text.length; this.#at++) {
-      const character = this.#text[this.#at];
-      if (character === '"') {
+      const character = this.#text[this.#at] ?? '';
+      if ((isCurly ? straightenQuotes(character) : character) === '"') {
         this.#at++;
         return value;
       }
       if (character === '\\' && !this.#isRawEnd()) value += this.#readEscaped();
-      else value += character ?? '';
+      else value += character;
     }
     throw new MatcherSyntaxError('quote', from);
   }

@@ -5,5 +5,6 @@ it('splits input without matcher syntax into search terms', () => {
   expect(['crit', 'Transit Süd', '上海'].map(isPlainText)).toEqual([true, true, true]);
   expect(['', ' ', 'severity=', 'a!=b', '{a'].map(isPlainText)).toEqual(Array(5).fill(false));
   expect(wordsOf('payment  "Transit Süd" ip-10')).toEqual(['payment', 'Transit Süd', 'ip-10']);
+  expect(wordsOf('“Transit Süd” ip-10')).toEqual(['Transit Süd', 'ip-10']);
   expect(wordsOf('"half')).toEqual(['half']);
 });

@@ -1,5 +1,5 @@
 import type { LabelsResponse, LabelValuesResponse } from '../../contract/alerts.ts';
-import { formatMatcher, type MatchOperator } from '../base/matchers.ts';
+import { formatMatcher, type MatchOperator, straightenQuotes } from '../base/matchers.ts';
 import type { AlertSelection } from '../queries/alerts.ts';
 import { useLabels, useLabelValues } from '../queries/alerts.ts';
 import { useDebounced } from './use-debounced.ts';
@@ -105,7 +105,7 @@ function includesIgnoreCase(text: string, part: string): boolean {
 }
 
 function read(text: string): Typed | undefined {
-  const found = TYPED.exec(text);
+  const found = TYPED.exec(straightenQuotes(text));
   if (found === null) return undefined;
   const [, name = '', operator = '', value = ''] = found;
   return { name: name.trim(), operator, value };
