@@ -128,7 +128,7 @@ const VIEWS: Readonly<Record<string, View>> = {
   'a new silence': {
     hash: () => '#/silences/new?filter=%7Bcluster%3D%22eu%22%7D',
     press: ['text=Set start and end'],
-    ready: '.calendar',
+    ready: '.time-fields',
   },
   'a silence with mistakes': {
     hash: () => '#/silences/new',

@@ -86,17 +86,13 @@ describe('an on-call user', () => {
     await hand.press(page.getByRole('combobox'));
     await page.keyboard.type('cluster=us-east-1, severity!=critical');
     await hand.press(page.getByRole('button', { name: 'Set start and end' }));
-    const starts = page.getByRole('group', { name: 'Starts' });
-    const [day, month] = new Date(Date.now() + DAY_MS)
-      .toLocaleDateString('en-GB', { timeZone: 'Europe/Berlin', day: 'numeric', month: 'long' })
-      .split(' ');
-    const tomorrow = starts.getByRole('button', { name: new RegExp(`^${day} ${month}`) });
-    const nextMonth = starts.getByRole('button', { name: 'Next month' });
-    await nextMonth.waitFor();
-    if ((await tomorrow.count()) === 0) await nextMonth.click();
-    await hand.press(tomorrow);
+    const tomorrow = new Date(Date.now() + DAY_MS).toLocaleDateString('sv', {
+      timeZone: 'Europe/Berlin',
+    });
+    await hand.press(page.getByLabel('Starts: date'));
+    await page.getByLabel('Starts: date').fill(tomorrow);
     await hand.press(page.getByLabel('Starts: time'));
-    await page.keyboard.type('2200');
+    await page.getByLabel('Starts: time').fill('22:00');
     await hand.press(page.getByLabel('Comment'));
     await page.keyboard.type('Kernel updates');
     await page.getByLabel('Created by').fill('linus');

@@ -160,9 +160,8 @@ describe('the time range of a silence', () => {
     const page = await open('#/silences/new?filter=team%3Dnone&comment=later');
     await page.getByLabel('Created by').fill('grace');
     await page.getByRole('button', { name: 'Set start and end' }).click();
-    const starts = page.getByRole('group', { name: 'Starts' });
-    await starts.getByRole('button', { name: 'Next month' }).click();
-    await starts.getByRole('button', { name: /^15 / }).click();
+    const nextMonth = new Date(new Date().setUTCDate(45)).toISOString().slice(0, 7);
+    await page.getByLabel('Starts: date').fill(`${nextMonth}-15`);
     // The end time moves with the start time.
     expect(await summary(page)).toMatch(/\(2h\)$/);
     await save(page);
@@ -170,6 +169,19 @@ describe('the time range of a silence', () => {
     const text = await page.locator('.facts').first().innerText();
     expect(text).toMatch(/Starts\s+15 \w+, [\d:]+ \(in \d+d/);
     expect(text).toMatch(/Ends\s+1[56] \w+, [\d:]+ \(in \d+d/);
+    await page.close();
+  });
+
+  it('keeps its end while a half-typed start is later', async () => {
+    const page = await open('#/silences/new?filter=team%3Dnone&comment=typed');
+    await page.getByRole('button', { name: 'Set start and end' }).click();
+    await page.getByLabel('Starts: date').fill('2099-03-25');
+    await page.getByLabel('Ends: date').fill('2099-04-10');
+    // Month, then day: the field has April 25 in between.
+    await page.getByLabel('Starts: date').pressSequentially('0402');
+    expect(await page.getByLabel('Starts: date').inputValue()).toBe('2099-04-02');
+    expect(await page.getByLabel('Ends: date').inputValue()).toBe('2099-04-10');
+    await page.getByRole('button', { name: 'Cancel' }).click();
     await page.close();
   });
 

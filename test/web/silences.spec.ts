@@ -105,31 +105,29 @@ describe('a new silence', () => {
     await page.close();
   });
 
-  it('uses the start and end from the calendar, in local time', async () => {
+  it('uses the start and end from the date and time fields, in local time', async () => {
     const page = await open('#/silences/new?filter=%7Bcluster%3D%22moon%22%7D&comment=calendar');
     await page.getByRole('button', { name: 'Set start and end' }).click();
-    const ends = page.getByRole('group', { name: 'Ends' });
-    await ends.getByRole('button', { name: 'Next month' }).click();
-    await ends.getByRole('button', { name: /^15 / }).click();
-    await ends.getByLabel('Ends: time').fill('08:30');
+    await page.getByLabel('Ends: date').fill('2099-07-15');
+    await page.getByLabel('Ends: time').fill('08:30');
     await page.getByLabel('Created by').fill('grace');
     await page.locator('button[type=submit]').click();
     await page.getByText('Silence created').waitFor();
     const local = new Date((await stored('calendar'))?.endsAt ?? '').toLocaleString('en-GB', {
       timeZone: 'Europe/Berlin',
     });
-    expect(local).toMatch(/^15\/\d\d\/\d{4}, 08:30:00$/);
+    expect(local).toBe('15/07/2099, 08:30:00');
     await page.close();
   });
 
-  it('keeps an unreadable start, and ends at the first such time after the start', async () => {
+  it('rejects an incomplete start, and ends at the first such time after the start', async () => {
     const page = await open('#/silences/new?filter=%7Bcluster%3D%22moon%22%7D&comment=evening');
     await page.getByRole('button', { name: 'Set start and end' }).click();
-    await page.getByLabel('Starts: time').fill('10pm');
+    await page.getByLabel('Starts: time').press('Backspace');
     await page.getByLabel('Created by').fill('grace');
     await page.locator('button[type=submit]').click();
-    await page.getByText('Enter a 24-hour time').waitFor();
-    expect(await page.getByLabel('Starts: time').inputValue()).toBe('10pm');
+    await page.getByText('Enter a complete date and time').waitFor();
+    expect(await page.getByLabel('Starts: time').inputValue()).toBe('');
     await page.getByLabel('Starts: time').fill('22:00');
     await page.getByLabel('Ends: time').fill('23:30');
     await page.getByText(/\(1h 30m/).waitFor();

@@ -9,9 +9,8 @@ import {
   matchersOfDraft,
   problemsOf,
   timesOf,
-  withEndTime,
+  withField,
   withStart,
-  withStartTime,
 } from './draft.ts';
 
 const HOUR = 3_600_000;
@@ -114,15 +113,18 @@ describe('the form of a silence', () => {
 
 describe('the time fields', () => {
   const NOON = NOW + 12 * HOUR;
-  /** `s22:00` types a start, and `e23:30` an end. Returns hours since midnight. */
+  /** `s22:00` enters a start time, `e2026-01-03` an end date, and `s` clears the start time. */
+  function entered(draft: Draft, input: string): Partial<Draft> {
+    const side = input.startsWith('s') ? 'start' : 'end';
+    const part = input.includes('-') ? 'day' : 'time';
+    return withField(draft, { side, part, value: input.slice(1) }, NOON, 'utc');
+  }
+  const draftAfter = (inputs: string, draft: Draft): Draft =>
+    inputs.split(' ').reduce((each, input) => ({ ...each, ...entered(each, input) }), draft);
+
+  /** Returns hours since midnight. */
   function typed(inputs: string, changes: Partial<Draft>): readonly number[] {
-    const draft = inputs.split(' ').reduce(
-      (each, input) => ({
-        ...each,
-        ...(input.startsWith('s') ? withStartTime : withEndTime)(each, input.slice(1), NOON, 'utc'),
-      }),
-      { ...link(''), ...changes },
-    );
+    const draft = draftAfter(inputs, { ...link(''), ...changes });
     const { startMs, endMs } = timesOf(draft, NOON);
     return [startMs, endMs].map((ms) => (ms - NOW) / HOUR);
   }
@@ -134,18 +136,32 @@ describe('the time fields', () => {
     ['s22:00 e02:00 e23:00', {}, [22, 23]],
     ['s02:00 s23:00', {}, [23, 25]],
     ['s12:00', {}, [12, 14]],
-    ['s22:00 e23:30', { startMs: NOON + 48 * HOUR, isStartDayPicked: true }, [70, 71.5]],
-    ['s22:00 e23:30', { endMs: NOW + 25 * HOUR, endChoice: 'day' }, [22, 47.5]],
+    ['s2026-01-03 s22:00 e23:30', {}, [70, 71.5]],
+    ['e2026-01-02 s22:00 e23:30', {}, [22, 47.5]],
     ['e13:00', { durationMs: 72 * HOUR }, [12, 85]],
   ])('read %s with %j', (inputs, changes, hours) => {
     expect(typed(inputs, changes)).toEqual(hours);
   });
 
-  it('block the form until their text can be read', () => {
-    const draft = { ...link('filter=a=b&comment=why'), invalidStart: '10pm' };
-    expect(problemsOf(draft, NOON, false)).toEqual(['invalidTime']);
-    const corrected = { ...draft, ...withStartTime(draft, '22:00', NOON, 'utc') };
-    expect(problemsOf(corrected, NOON, false)).toEqual([]);
+  it.each([
+    ['s', ['invalidTime']],
+    ['s s22:00', []],
+    ['s0026-01-03', ['invalidTime']],
+    ['e e2026-01-03', ['invalidTime']],
+    ['e e0202-01-03 e2026-01-03 e10:00', []],
+  ])('block the form while one is incomplete: %s', (inputs, problems) => {
+    const draft = draftAfter(inputs, link('filter=a=b&comment=why'));
+    expect(problemsOf(draft, NOON, false)).toEqual(problems);
+  });
+
+  it('restore an end that the previous keystroke postponed', () => {
+    const before = draftAfter('e2026-01-10', link(''));
+    const after = {
+      ...before,
+      ...entered(before, 's2026-01-30'),
+      ...entered(before, 's2026-01-03'),
+    };
+    expect(after.endMs).toBe(before.endMs);
   });
 });
 

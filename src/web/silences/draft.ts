@@ -9,7 +9,7 @@ import {
 } from '../base/matchers.ts';
 import type { Preferences } from '../base/preferences.ts';
 import { parseDuration } from '../base/time.ts';
-import { fromParts, partsOf } from '../base/zoned.ts';
+import { fromParts, partsOf, type ZonedParts } from '../base/zoned.ts';
 import type { Editable } from '../ui/form/edit.ts';
 
 /**
@@ -31,9 +31,9 @@ export interface Draft extends Editable {
   readonly isStartDayPicked?: boolean | undefined;
   /** How `endMs` was set. With `time`, it is the first such time after the start. */
   readonly endChoice?: 'day' | 'time' | undefined;
-  /** The text of a time field while it cannot be read. */
-  readonly invalidStart?: string | undefined;
-  readonly invalidEnd?: string | undefined;
+  /** The date and time fields that are empty or half typed; undefined if there are none. */
+  readonly incompleteStart?: readonly TimePart[] | undefined;
+  readonly incompleteEnd?: readonly TimePart[] | undefined;
   readonly createdBy: string;
   readonly comment: string;
   /** Preserved as other clients set them. */
@@ -50,6 +50,16 @@ export type DraftProblem =
   | 'invalidTime'
   | 'endsBeforeStart'
   | 'endsInPast';
+
+export type Side = 'start' | 'end';
+export type TimePart = keyof ZonedParts;
+
+/** The value of a native date or time field, which is empty while a segment is. */
+interface FieldValue {
+  readonly side: Side;
+  readonly part: TimePart;
+  readonly value: string;
+}
 
 type Zone = Preferences['zone'];
 
@@ -162,22 +172,53 @@ export function withStart(
   return { startMs, endMs: startMs + Math.max(MINUTE_MS, before.endMs - before.startMs) };
 }
 
-/** A new silence starts at the next such time, so that `02:00` in the evening does not start it now. */
-export function withStartTime(
+/** A date field reports a year that is being typed as 0002, 0020 and 0202. */
+const COMPLETE = { day: /^[2-9]\d{3}-\d\d-\d\d$/, time: /^\d\d:\d\d$/ };
+
+const SETTERS = {
+  start: { day: withStartDay, time: withStartTime },
+  end: { day: withEndDay, time: withEndTime },
+};
+
+/** Applies a date or time field. Returns all times, so that the result replaces that of the previous keystroke. */
+export function withField(
   draft: Draft,
-  time: string,
+  { side, part, value }: FieldValue,
   nowMs: number,
   zone: Zone,
 ): Partial<Draft> {
+  const key = side === 'start' ? 'incompleteStart' : 'incompleteEnd';
+  const others = (draft[key] ?? []).filter((each) => each !== part);
+  const times = { startMs: draft.startMs, endMs: draft.endMs };
+  if (!COMPLETE[part].test(value)) return { ...times, [key]: [...others, part] };
+  return {
+    ...times,
+    ...SETTERS[side][part](draft, value, nowMs, zone),
+    [key]: others.length === 0 ? undefined : others,
+  };
+}
+
+function withStartDay(draft: Draft, day: string, nowMs: number, zone: Zone): Partial<Draft> {
+  const startMs = fromParts(day, partsOf(draft.startMs ?? nowMs, zone).time, zone);
+  return { ...withStart(draft, startMs, nowMs, zone), isStartDayPicked: true };
+}
+
+function withEndDay(draft: Draft, day: string, nowMs: number, zone: Zone): Partial<Draft> {
+  const { time } = partsOf(timesOf(draft, nowMs).endMs, zone);
+  return { endMs: fromParts(day, time, zone), endChoice: 'day', durationText: '' };
+}
+
+/** A new silence starts at the next such time, so that `02:00` in the evening does not start it now. */
+function withStartTime(draft: Draft, time: string, nowMs: number, zone: Zone): Partial<Draft> {
   const keepsDay = draft.id !== undefined || draft.isStartDayPicked === true;
   const startMs = keepsDay
     ? fromParts(partsOf(draft.startMs ?? nowMs, zone).day, time, zone)
     : nextOccurrence(time, nowMs - MINUTE_MS, zone);
-  return { ...withStart(draft, startMs, nowMs, zone), invalidStart: undefined };
+  return withStart(draft, startMs, nowMs, zone);
 }
 
 /** A duration of a day or more counts as a picked day. */
-export function withEndTime(draft: Draft, time: string, nowMs: number, zone: Zone): Partial<Draft> {
+function withEndTime(draft: Draft, time: string, nowMs: number, zone: Zone): Partial<Draft> {
   const { startMs, endMs } = timesOf(draft, nowMs);
   const fromMs = Math.max(startMs, nowMs);
   const chosen = draft.endMs === undefined ? undefined : draft.endChoice;
@@ -189,7 +230,6 @@ export function withEndTime(draft: Draft, time: string, nowMs: number, zone: Zon
         : nextOccurrence(time, fromMs, zone),
     endChoice,
     durationText: '',
-    invalidEnd: undefined,
   };
 }
 
@@ -216,7 +256,8 @@ export function problemsOf(
   else if (matchers.every(isBroad) && !confirmedAll) problems.push('matchesAll');
   if (draft.comment.trim() === '') problems.push('noComment');
   if (isDurationInvalid(draft)) problems.push('noDuration');
-  else if ((draft.invalidStart ?? draft.invalidEnd) !== undefined) problems.push('invalidTime');
+  else if ((draft.incompleteStart ?? draft.incompleteEnd) !== undefined)
+    problems.push('invalidTime');
   else if (endMs <= startMs) problems.push('endsBeforeStart');
   else if (endMs <= nowMs) problems.push('endsInPast');
   return problems;

@@ -1,14 +1,12 @@
-import { Suspense, lazy, useState } from 'react';
+import { useState } from 'react';
 import type { ReactElement } from 'react';
 import { useNow } from '../base/now.ts';
 import { usePreferences } from '../base/preferences.ts';
 import { formatDuration, formatTimestamp, parseDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
-import { Loading } from '../ui/states.tsx';
 import { isDurationInvalid, PRESETS_MS, timesOf, type Draft } from './draft.ts';
-
-const Calendar = lazy(async () => ({ default: (await import('./calendar.tsx')).Calendar }));
+import { TimeFields } from './time-fields.tsx';
 
 interface WhenProps {
   readonly draft: Draft;
@@ -18,11 +16,11 @@ interface WhenProps {
   readonly onChange: (changes: Partial<Draft>) => void;
 }
 
-/** The duration fields: presets, a custom duration and a calendar. */
+/** The duration fields: presets, a custom duration and the start and end. */
 export function When({ draft, problem, tried, onChange }: WhenProps): ReactElement {
   const t = useT();
   const language = useLanguage();
-  const [calendar, setCalendar] = useState(false);
+  const [showsTimes, setShowsTimes] = useState(false);
   const [typing, setTyping] = useState(false);
   const isInvalid = isDurationInvalid(draft);
   return (
@@ -40,7 +38,7 @@ export function When({ draft, problem, tried, onChange }: WhenProps): ReactEleme
                 durationMs: ms,
                 durationText: '',
                 endMs: undefined,
-                invalidEnd: undefined,
+                incompleteEnd: undefined,
               })
             }
           >
@@ -51,8 +49,8 @@ export function When({ draft, problem, tried, onChange }: WhenProps): ReactEleme
         <button
           type="button"
           className="preset"
-          aria-expanded={calendar}
-          onClick={() => setCalendar(!calendar)}
+          aria-expanded={showsTimes}
+          onClick={() => setShowsTimes(!showsTimes)}
         >
           <Icon name="clock" size={14} />
           {t('when.calendar')}
@@ -69,11 +67,7 @@ export function When({ draft, problem, tried, onChange }: WhenProps): ReactEleme
           {problem}
         </span>
       )}
-      {calendar && (
-        <Suspense fallback={<Loading />}>
-          <Calendar draft={draft} onChange={onChange} />
-        </Suspense>
-      )}
+      {showsTimes && <TimeFields draft={draft} onChange={onChange} />}
     </fieldset>
   );
 }
@@ -98,7 +92,7 @@ function CustomDuration({
       onChange={(event) => {
         const { value } = event.currentTarget;
         const durationMs = parseDuration(value) ?? draft.durationMs;
-        onChange({ durationText: value, durationMs, endMs: undefined, invalidEnd: undefined });
+        onChange({ durationText: value, durationMs, endMs: undefined, incompleteEnd: undefined });
       }}
     />
   );
