@@ -55,6 +55,28 @@ export async function sendDelete(path: string): Promise<void> {
   await request(path, { method: 'DELETE', headers: authorHeader() }, WRITE_TIMEOUT_MS);
 }
 
+/** Whether the server responds with 404. @throws ApiError for any other failure. */
+export async function isMissing(path: string, query: Query, signal: AbortSignal): Promise<boolean> {
+  try {
+    await request(withQuery(path, query), { method: 'HEAD' }, READ_TIMEOUT_MS, signal);
+    return false;
+  } catch (error) {
+    if (error instanceof ApiError && error.status === 404) return true;
+    throw error;
+  }
+}
+
+/**
+ * Resolves a path against the web UI's URL, without its `user:password@`. `fetch` rejects such URLs
+ * with an error that quotes them, and the browser sends the credentials by itself.
+ */
+export function absoluteUrl(path: string): string {
+  const url = new URL(path, document.baseURI);
+  url.username = '';
+  url.password = '';
+  return url.href;
+}
+
 function jsonRequest(method: string, body: unknown): RequestOptions {
   const headers = { 'content-type': 'application/json', ...authorHeader() };
   return { method, headers, body: JSON.stringify(body) };
@@ -63,7 +85,9 @@ function jsonRequest(method: string, body: unknown): RequestOptions {
 /** Names the user in the audit log of a server without authentication. */
 function authorHeader(): Readonly<Record<string, string>> {
   const name = currentPreferences().creator.trim();
-  return name === '' ? {} : { 'x-tocsin-author': encodeURIComponent(name.toWellFormed()) };
+  // `encodeURIComponent` throws on a lone surrogate.
+  const wellFormed = name.replace(/\p{Surrogate}/gu, '\uFFFD');
+  return name === '' ? {} : { 'x-tocsin-author': encodeURIComponent(wellFormed) };
 }
 
 /** Encodes parameters in the given order. Spaces become `%20`, so that `+` is never ambiguous. */
@@ -95,8 +119,7 @@ async function request(
   const cancel = (): void => controller.abort(signal?.reason);
   signal?.addEventListener('abort', cancel);
   try {
-    const url = new URL(path, document.baseURI);
-    const response = await fetch(url, {
+    const response = await fetch(absoluteUrl(path), {
       credentials: 'same-origin',
       ...init,
       // Otherwise, oauth2-proxy starts a sign-in for each poll, which invalidates one in another tab.

@@ -31,11 +31,11 @@ const LOAD = {
     default: (await import('../settings/settings-page.tsx')).SettingsPage,
   }),
 };
-/** Reports a failed chunk load as a network error. */
+/** Reports a failed chunk load as a network error. The browser's message quotes the URL, which may have a password. */
 function fetched<T>(load: () => Promise<T>): () => Promise<T> {
   return () =>
-    load().catch((error: unknown) => {
-      throw new ApiError(0, error instanceof Error ? error.message : String(error));
+    load().catch(() => {
+      throw new ApiError(0, 'could not load this page: the server is unreachable or was upgraded');
     });
 }
 

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { ReactElement } from 'react';
+import { absoluteUrl } from '../base/http.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Icon } from './icons.tsx';
 
@@ -10,7 +11,7 @@ export function CopyLink({ href }: { readonly href: string }): ReactElement {
   const t = useT();
   const [copied, setCopied] = useState(false);
   const copy = async (): Promise<void> => {
-    await write(new URL(href, window.location.href).href);
+    await write(absoluteUrl(href));
     setCopied(true);
     window.setTimeout(() => setCopied(false), CONFIRMATION_MS);
   };
