@@ -7,7 +7,11 @@ export default defineConfig({
   build: {
     outDir: '../../dist/web',
     emptyOutDir: true,
-    target: 'es2022',
+    // The minimum versions, as stated in index.html and docs/getting-started/web-ui.md. Vite lowers
+    // syntax for them, but adds no polyfills: see src/web/README.md.
+    target: ['safari16.4', 'ios16.4', 'firefox115', 'chrome117'],
+    // One stylesheet, because Vite does not retry a page's own stylesheet after a failed request.
+    cssCodeSplit: false,
     modulePreload: { polyfill: false },
     // No file is inlined as a data: address, which the page's Content-Security-Policy does not allow.
     assetsInlineLimit: 0,

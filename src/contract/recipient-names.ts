@@ -1,4 +1,5 @@
 // How the CLI and the web UI name recipients. Free of zod, so that the web UI can import it.
+import { groupBy } from './group-by.ts';
 import type { Recipient } from './recipients.ts';
 import type { ReceiverDelivery, TimelineEvent } from './timeline.ts';
 
@@ -15,7 +16,7 @@ export function recipientName({ receiver, via = receiver, person, method }: Reci
 
 /** Names each recipient once, with all of a person's methods: `alice (email, call)`. */
 export function recipientNames(recipients: readonly Recipient[]): readonly string[] {
-  const byName = Map.groupBy(recipients, (each) => each.person ?? recipientName(each));
+  const byName = groupBy(recipients, (each) => each.person ?? recipientName(each));
   return Array.from(byName, ([name, all]) => {
     const methods = all
       .filter(({ person }) => person !== undefined)

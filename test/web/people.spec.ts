@@ -80,7 +80,7 @@ it('shows the shifts of the signed-in person with one click', async () => {
 
 it('fits the tabs beside the account button at desktop widths', async () => {
   const { page } = await browser.open(world.at('#/alerts'));
-  for (const selector of ['.account-name', '.nav-menu'])
+  for (const selector of ['.account-name', '.nav > button'])
     await page.locator(selector).waitFor({ state: 'attached' });
   await page.getByText('DiskFull').first().waitFor();
   for (const width of [1024, 1100, 1340, 1701]) {

@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react';
+import { groupBy } from '../../contract/group-by.ts';
 import type { AcknowledgedAlert, AcknowledgementView } from '../../contract/acknowledgements.ts';
 import { alertHref, alertsHref, STATES, DEFAULT_VIEW } from '../alerts/alerts-url.ts';
 import { locationOf } from '../alerts/location.ts';
@@ -88,7 +89,7 @@ function Until({
 function byName(
   alerts: readonly AcknowledgedAlert[],
 ): readonly (readonly [name: string, alerts: readonly AcknowledgedAlert[]])[] {
-  return [...Map.groupBy(alerts, ({ labels }) => labels['alertname'] ?? '')];
+  return [...groupBy(alerts, ({ labels }) => labels['alertname'] ?? '')];
 }
 
 function hrefOf(name: string, [first, ...others]: readonly AcknowledgedAlert[]): string {

@@ -16,6 +16,13 @@ const FIRST_PAGE_ONLY: VisiblePages = { pages: [0], groupPages: [] };
 
 const keyOf = ({ key }: Item): string => key;
 
+function classOf(item: Item): string {
+  const names = [`line-${item.kind.replace(' ', '-')}`];
+  if (item.last) names.push('line-last');
+  if (item.kind === 'alert' && item.endsGroup) names.push('line-group-end');
+  return names.join(' ');
+}
+
 /** The rows of up to 20,000 alerts, and the actions on the selected ones. */
 export function AlertList({
   listing,
@@ -53,7 +60,7 @@ export function AlertList({
           revision={`${opened.size} ${loadedPages}`}
           isMonitored
           estimateHeight={(item) => estimatedHeight(item, narrow)}
-          classOf={({ kind, last }) => `line-${kind.replace(' ', '-')}${last ? ' line-last' : ''}`}
+          classOf={classOf}
           isHeading={({ kind }) => kind === 'section' || kind === 'columns'}
           onRange={onRange}
         >

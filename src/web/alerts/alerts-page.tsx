@@ -52,7 +52,7 @@ export function AlertsPage({ route }: { readonly route: HashRoute }): ReactEleme
     <ListContext value={context}>
       <div className="alerts-page">
         <h1 className="sr-only">{t('nav.alerts')}</h1>
-        <div className="alerts-top">
+        <div className="alerts-top alerts-top-split">
           <ViewTabs view={view} />
           <MatcherInput
             label={t('alerts.filter')}

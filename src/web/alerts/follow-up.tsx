@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react';
+import { groupBy } from '../../contract/group-by.ts';
 import type { FollowUpView, GroupStatus } from '../../contract/groups.ts';
 import { recipientKey, recipientName } from '../../contract/recipient-names.ts';
 import { visibleText } from '../base/safe-link.ts';
@@ -15,7 +16,7 @@ export function FollowUps({
   const sorted = of
     .flatMap(({ followUps = [] }) => followUps)
     .sort((a, b) => Date.parse(a.dueAt) - Date.parse(b.dueAt));
-  const byRecipient = Map.groupBy(sorted, recipientKey);
+  const byRecipient = groupBy(sorted, recipientKey);
   return (
     <>{Array.from(byRecipient, ([key, [first]]) => first && <FollowUp key={key} of={first} />)}</>
   );

@@ -34,7 +34,7 @@ export function GroupHead({
     <span className="alert-head">
       <button
         type="button"
-        className="alert-main"
+        className={alerts > 1 ? 'alert-main has-count' : 'alert-main'}
         data-main
         aria-expanded={isOpen}
         aria-label={visibleText(nameOfGroup(group, common, qualifier)) || title}

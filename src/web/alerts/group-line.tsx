@@ -38,9 +38,14 @@ export function GroupLine({
   const { counts, severity } = group;
   const [first] = group.alerts;
   const name = visibleText(nameOfGroup(group, common, group.notified?.receiver));
+  const openClass = counts.total > 1 ? 'alert-open has-table' : 'alert-open';
+  const isSelected = selection?.rows.has(group.id) === true;
   return (
-    <div className={`alert alert-${severity} ${stateClass(group)}${isOpen ? ' alert-open' : ''}`}>
-      <div className="alert-line" {...useClick(() => actions.toggle(key))}>
+    <div className={`alert alert-${severity} ${stateClass(group)} ${isOpen ? openClass : ''}`}>
+      <div
+        className={isSelected ? 'alert-line alert-selected' : 'alert-line'}
+        {...useClick(() => actions.toggle(key))}
+      >
         {selection && isPermitted && (
           <SelectBox selection={selection} row={chosen(group)} name={name} />
         )}

@@ -18,6 +18,7 @@ export type Item = { readonly key: string; readonly last: boolean } & (
       readonly group: AlertGroup;
       readonly alert: AlertView;
       readonly page: GroupPage;
+      readonly endsGroup: boolean;
     }
   /** Placeholder for an alert or group that has not been fetched. */
   | { readonly kind: 'pending alert'; readonly page: GroupPage }
@@ -88,11 +89,12 @@ function addGroup(items: Item[], group: AlertGroup, contents: ListContents, last
   for (let index = 0; index < counts.total; index++) {
     const page = { id, page: Math.floor(index / ALERTS_PER_PAGE) };
     const alert = contents.groupPageOf(page)?.page[index % ALERTS_PER_PAGE] ?? group.alerts[index];
-    const isLast = last && index === counts.total - 1;
+    const endsGroup = index === counts.total - 1;
+    const row = { page, last: last && endsGroup };
     items.push(
       alert === undefined
-        ? { kind: 'pending alert', key: `${id} pending ${index}`, page, last: isLast }
-        : { kind: 'alert', key: `${id} ${alert.fingerprint}`, group, alert, page, last: isLast },
+        ? { kind: 'pending alert', key: `${id} pending ${index}`, ...row }
+        : { kind: 'alert', key: `${id} ${alert.fingerprint}`, group, alert, endsGroup, ...row },
     );
   }
 }

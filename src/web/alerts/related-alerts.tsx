@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react';
+import { groupBy } from '../../contract/group-by.ts';
 import type { AlertDetail, AlertGroup } from '../../contract/alerts.ts';
 import type { PastAlert } from '../../contract/history.ts';
 import { type Severity, severityOf } from '../../contract/severity.ts';
@@ -46,7 +47,7 @@ export function RelatedAlerts({ alert }: { readonly alert: AlertDetail }): React
   ]
     .filter((one) => one.name !== labels['alertname'] && one.startMs >= startMs - AROUND_MS)
     .sort((a, b) => Math.abs(a.startMs - startMs) - Math.abs(b.startMs - startMs));
-  const named = Map.groupBy(others, ({ name }) => name);
+  const named = groupBy(others, ({ name }) => name);
   const nearest = [...named.values()].flatMap(([first]) => first ?? []).slice(0, MAX_SHOWN);
   if (nearest.length === 0) return null;
   return (

@@ -1,6 +1,7 @@
 import type { InfiniteData, UseInfiniteQueryResult } from '@tanstack/react-query';
 import { useRef } from 'react';
 import type { ReactElement, ReactNode, RefObject } from 'react';
+import { groupBy } from '../../contract/group-by.ts';
 import type { HistoryResponse } from '../../contract/history.ts';
 import { useHash } from '../base/hash-route.ts';
 import { usePreferences } from '../base/preferences.ts';
@@ -50,7 +51,7 @@ export function HistoryList({
   });
   if (data === undefined)
     return error === null ? <Loading /> : <Failure error={error} onRetry={() => void refetch()} />;
-  const days = Map.groupBy(stable.shown, ({ row }) => partsOf(Date.parse(row.at), zone).day);
+  const days = groupBy(stable.shown, ({ row }) => partsOf(Date.parse(row.at), zone).day);
   return (
     <div className="notifications" ref={listRef}>
       <UnavailablePeers

@@ -33,6 +33,8 @@ export function ShiftCalendar({
   const nowMs = Date.parse(shifts[0]?.startsAt ?? '');
   const weeks = weeksFrom(nowMs, weekCount, usePreferences());
   const backups = backupDuties(shifts);
+  const isTall = (week: Week): boolean =>
+    [backups, conflicts].every((all) => all.some((each) => placeInWeek(week, each) !== undefined));
   const format = (date: string, options: Intl.DateTimeFormatOptions): string =>
     new Date(date).toLocaleDateString(locale, { ...options, timeZone: 'UTC' });
   return (
@@ -43,7 +45,7 @@ export function ShiftCalendar({
         ))}
       </div>
       {weeks.map((week, row) => (
-        <div key={row} className="shift-week">
+        <div key={row} className={isTall(week) ? 'shift-week shift-week-tall' : 'shift-week'}>
           {week.map(({ date, startMs, endMs }, column) => (
             <div key={date} className="shift-day" data-past={endMs <= nowMs} aria-hidden>
               <span data-today={startMs <= nowMs && nowMs < endMs}>

@@ -47,18 +47,21 @@ export function RouteTree({
         </button>
       )}
       <div className="tree-scroll" tabIndex={0} role="region" aria-label={t('routes.tree')}>
-        <ul className={isFolded ? 'tree tree-folded' : 'tree'}>
-          <RouteNode route={root} steps={steps} />
+        <ul className="tree">
+          <RouteNode route={root} steps={steps} isFolded={isFolded} />
         </ul>
       </div>
     </>
   );
 }
 
+function isMatching(route: RouteView, steps: NodeProps['steps']): boolean {
+  return (steps?.get(route.id)?.result ?? 'refused') !== 'refused';
+}
+
 /** How many routes do not match. */
 function countOthers(route: RouteView, steps: ReadonlyMap<string, RouteStep>): number {
-  const result = steps.get(route.id)?.result ?? 'refused';
-  const own = result === 'refused' ? 1 : 0;
+  const own = isMatching(route, steps) ? 0 : 1;
   return route.routes.reduce((sum, child) => sum + countOthers(child, steps), own);
 }
 
@@ -66,9 +69,12 @@ interface NodeProps {
   readonly route: RouteView;
   /** Undefined if no label set is being tested. */
   readonly steps: ReadonlyMap<string, RouteStep> | undefined;
+  /** Omits the child routes that do not match. */
+  readonly isFolded: boolean;
 }
 
-function RouteNode({ route, steps }: NodeProps): ReactElement {
+function RouteNode({ route, steps, isFolded }: NodeProps): ReactElement {
+  const children = route.routes.filter((child) => !isFolded || isMatching(child, steps));
   const step = steps?.get(route.id);
   const styleClass =
     steps === undefined ? '' : ` node-${step?.result.replace(' ', '-') ?? 'unseen'}`;
@@ -78,10 +84,10 @@ function RouteNode({ route, steps }: NodeProps): ReactElement {
         <NodeHead route={route} step={step} tried={steps !== undefined} />
         <NodeTimings route={route} />
       </div>
-      {route.routes.length > 0 && (
+      {children.length > 0 && (
         <ul>
-          {route.routes.map((child) => (
-            <RouteNode key={child.id} route={child} steps={steps} />
+          {children.map((child) => (
+            <RouteNode key={child.id} route={child} steps={steps} isFolded={isFolded} />
           ))}
         </ul>
       )}

@@ -1,6 +1,7 @@
 import { useComputedColorScheme } from '@mantine/core';
 import type { ReactElement } from 'react';
 import { AccountMenu } from '../access/account.tsx';
+import { usePermissions } from '../access/use-permissions.ts';
 import { useSavedViews } from '../alerts/saved-views.ts';
 import type { HashRoute } from '../base/hash-route.ts';
 import { changePreferences, usePreferences } from '../base/preferences.ts';
@@ -18,6 +19,7 @@ export function Header({
 }): ReactElement {
   const t = useT();
   const { start } = useSavedViews();
+  const hasAccount = usePermissions().me?.grants !== undefined;
   const home = start?.href ?? '#/alerts';
   return (
     <header className="header">
@@ -33,7 +35,7 @@ export function Header({
         <span>Tocsin</span>
       </a>
       <Navigation route={route} home={home} />
-      <div className="header-tools">
+      <div className={hasAccount ? 'header-tools has-account' : 'header-tools'}>
         <ConnectionDot />
         <ZoneSwitch />
         <LanguageSwitch />

@@ -1,11 +1,11 @@
 import { useMediaQuery } from '@mantine/hooks';
-import { useId } from 'react';
 import type { ReactElement } from 'react';
 import type { HashRoute } from '../base/hash-route.ts';
 import { pageDefaults } from '../base/page-defaults.ts';
 import { useCount, useT, type TextKey } from '../i18n/i18n.tsx';
 import { useCriticalAlerts } from '../queries/alerts.ts';
 import { Icon, type IconName } from '../ui/icons.tsx';
+import { Popup } from '../ui/popup.tsx';
 import './navigation.css';
 
 type Entry = readonly [page: string, text: TextKey, icon: IconName];
@@ -33,19 +33,18 @@ export function Navigation({
   readonly home: string;
 }): ReactElement {
   const t = useT();
-  const menuId = useId();
   const [segment = 'alerts'] = route.segments;
   const current = segment === 'planned' ? 'silences' : segment;
   const isWide = useMediaQuery('(min-width: 1100px)', false, { getInitialValueInEffect: false });
   const tabCount = TAB_COUNTS[isWide ? 'wide' : 'narrow'];
   const more = PAGES.slice(tabCount);
-  const link = ([page, text, icon]: Entry): ReactElement => (
+  const link = ([page, text, icon]: Entry, onClick?: () => void): ReactElement => (
     <a
       key={page}
       href={page === 'alerts' ? home : `#/${page}`}
       className="nav-link"
       aria-current={page === current ? 'page' : undefined}
-      onClick={() => document.getElementById(menuId)?.togglePopover(false)}
+      onClick={onClick}
     >
       <Icon name={icon} size={18} />
       <span>{t(text)}</span>
@@ -54,24 +53,20 @@ export function Navigation({
   );
   return (
     <nav className="nav" aria-label={t('nav.pages')}>
-      {PAGES.slice(0, tabCount).map(link)}
-      <button
-        type="button"
+      {PAGES.slice(0, tabCount).map((entry) => link(entry))}
+      <Popup
+        title={t('nav.more')}
         className="nav-link"
-        popoverTarget={menuId}
-        aria-current={more.some(([page]) => page === current) || undefined}
-        onClick={({ currentTarget }) =>
-          document
-            .getElementById(menuId)
-            ?.style.setProperty('--left', `${currentTarget.getBoundingClientRect().left}px`)
+        isCurrent={more.some(([page]) => page === current)}
+        tool={
+          <>
+            <Icon name="list" size={18} />
+            <span>{t('nav.more')}</span>
+          </>
         }
       >
-        <Icon name="list" size={18} />
-        <span>{t('nav.more')}</span>
-      </button>
-      <div id={menuId} className="nav-menu" popover="auto">
-        {more.map(link)}
-      </div>
+        {(close) => <div className="nav-menu">{more.map((entry) => link(entry, close))}</div>}
+      </Popup>
     </nav>
   );
 }

@@ -2,12 +2,13 @@ import {
   createContext,
   useContext,
   useEffect,
+  useEffectEvent,
   useId,
   useLayoutEffect,
   useRef,
   useSyncExternalStore,
 } from 'react';
-import type { ReactElement, ReactNode } from 'react';
+import type { AriaAttributes, ReactElement, ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { Store } from '../base/store.ts';
 import { useT } from '../i18n/i18n.tsx';
@@ -56,9 +57,6 @@ export function Dialog({ opened, ...rest }: DialogProps): ReactElement | null {
   return opened ? createPortal(<OpenDialog {...rest} />, document.body) : null;
 }
 
-/**
- * Uses the native dialog: Mantine's moves the focus with a timer, which misses fast key presses.
- */
 function OpenDialog({
   title,
   isWide = false,
@@ -67,26 +65,11 @@ function OpenDialog({
 }: Omit<DialogProps, 'opened'>): ReactElement {
   const t = useT();
   const titleId = useId();
-  const element = useRef<HTMLDialogElement>(null);
-  useLayoutEffect(() => {
-    const dialog = element.current;
-    dialog?.showModal();
-    dialog?.querySelector<HTMLElement>('[data-autofocus]')?.focus({ preventScroll: true });
-    // `close` restores the focus; unmounting alone does not.
-    return () => dialog?.close();
-  }, []);
   return (
-    <dialog
-      ref={element}
+    <Modal
       className={isWide ? 'dialog dialog-wide' : 'dialog'}
       aria-labelledby={titleId}
-      onCancel={onClose}
-      // Not `onClick`: a text selection may end on the backdrop.
-      onMouseDown={(event) => {
-        if (event.target !== event.currentTarget) return;
-        event.preventDefault();
-        onClose();
-      }}
+      onClose={onClose}
     >
       <div className="dialog-box">
         <div className="dialog-head">
@@ -97,6 +80,46 @@ function OpenDialog({
         </div>
         {children}
       </div>
-    </dialog>
+    </Modal>
+  );
+}
+
+interface ModalProps extends AriaAttributes {
+  readonly className: string;
+  /** Called once the element has its size. */
+  readonly onOpen?: (dialog: HTMLDialogElement) => void;
+  readonly onClose: () => void;
+  /** Must fill the element, because a click on the element itself counts as a backdrop click. */
+  readonly children: ReactNode;
+}
+
+/**
+ * A native modal dialog that is open while mounted. Mantine's moves the focus with a timer, which
+ * misses fast key presses.
+ */
+export function Modal({ onOpen, onClose, ...props }: ModalProps): ReactElement {
+  const element = useRef<HTMLDialogElement>(null);
+  const opened = useEffectEvent((dialog: HTMLDialogElement) => onOpen?.(dialog));
+  useLayoutEffect(() => {
+    const dialog = element.current;
+    if (dialog === null) return undefined;
+    dialog.showModal();
+    opened(dialog);
+    dialog.querySelector<HTMLElement>('[data-autofocus]')?.focus({ preventScroll: true });
+    // `close` restores the focus; unmounting alone does not.
+    return () => dialog.close();
+  }, []);
+  return (
+    <dialog
+      ref={element}
+      onCancel={onClose}
+      // Not `onClick`: a text selection may end on the backdrop.
+      onMouseDown={(event) => {
+        if (event.target !== event.currentTarget) return;
+        event.preventDefault();
+        onClose();
+      }}
+      {...props}
+    />
   );
 }

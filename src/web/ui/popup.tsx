@@ -1,60 +1,68 @@
-import { useId, useLayoutEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import type { ReactElement, ReactNode } from 'react';
+import { Modal } from './dialog.tsx';
 
 /** Distance from the trigger and from the window edge, in pixels. */
 const GAP = 8;
 
-/** A toolbar button with a popover, which closes on Escape or an outside click. */
+/** A button that opens a popup, which closes on Escape or an outside click. */
 export function Popup({
   title,
   name,
+  className = 'tool',
+  isCurrent = false,
   tool,
   children,
 }: {
   readonly title: string;
   /** The accessible name of the button, if its content is not enough. */
   readonly name?: string;
+  /** The class of the button. */
+  readonly className?: string;
+  /** Marks the button as the current item of a navigation. */
+  readonly isCurrent?: boolean;
   /** The content of the button. */
   readonly tool: ReactNode;
-  /** The content of the popover. */
+  /** The content of the popup. */
   readonly children: (close: () => void) => ReactNode;
 }): ReactElement {
-  const id = useId();
-  const toolRef = useRef<HTMLButtonElement>(null);
-  const boxRef = useRef<HTMLDivElement>(null);
-  const [opened, setOpened] = useState(false);
-  useLayoutEffect(() => {
-    const [button, box] = [toolRef.current, boxRef.current];
-    if (!opened || button === null || box === null) return;
-    const { left, bottom } = button.getBoundingClientRect();
-    const most = document.documentElement.clientWidth - box.offsetWidth - GAP;
-    box.style.left = `${Math.max(GAP, Math.min(left, most))}px`;
-    box.style.top = `${bottom + GAP}px`;
-    (box.querySelector<HTMLElement>('[data-autofocus]') ?? box.querySelector('input'))?.focus();
-  }, [opened]);
+  // Undefined while the popup is closed.
+  const [trigger, setTrigger] = useState<HTMLElement>();
+  const close = (): void => setTrigger(undefined);
   return (
     <>
       <button
-        ref={toolRef}
         type="button"
-        className="tool"
+        className={className}
         aria-label={name}
-        aria-expanded={opened}
-        popoverTarget={id}
+        aria-haspopup="dialog"
+        aria-expanded={trigger !== undefined}
+        aria-current={isCurrent || undefined}
+        onClick={({ currentTarget }) => setTrigger(currentTarget)}
       >
         {tool}
       </button>
-      <div
-        ref={boxRef}
-        id={id}
-        className="popup"
-        popover="auto"
-        role={opened ? 'dialog' : undefined}
-        aria-label={opened ? title : undefined}
-        onToggle={({ newState }) => setOpened(newState === 'open')}
-      >
-        {opened && children(() => document.getElementById(id)?.hidePopover())}
-      </div>
+      {trigger !== undefined && (
+        <Modal
+          className="popup"
+          aria-label={title}
+          onOpen={(popup) => place(popup, trigger)}
+          onClose={close}
+        >
+          <div className="popup-box">{children(close)}</div>
+        </Modal>
+      )}
     </>
   );
+}
+
+/** Puts the popup below its trigger, or above one in the lower half of the window. */
+function place(popup: HTMLElement, trigger: HTMLElement): void {
+  const { clientWidth, clientHeight } = document.documentElement;
+  const { left, top, bottom } = trigger.getBoundingClientRect();
+  const isBelow = top < clientHeight / 2;
+  const offset = (isBelow ? bottom : clientHeight - top) + GAP;
+  popup.style[isBelow ? 'top' : 'bottom'] = `${offset}px`;
+  popup.style.maxHeight = `${clientHeight - offset - GAP}px`;
+  popup.style.left = `${Math.max(GAP, Math.min(left, clientWidth - popup.offsetWidth - GAP))}px`;
 }

@@ -90,6 +90,12 @@ interface SelectionBarProps<Row> {
   readonly children: ReactNode;
 }
 
+/** Moves the toasts above the selection bar while it is mounted. */
+function raiseToasts(): () => void {
+  document.body.classList.add('has-selection-bar');
+  return () => document.body.classList.remove('has-selection-bar');
+}
+
 /** Hidden while nothing is selected. */
 export function SelectionBar<Row>(props: SelectionBarProps<Row>): ReactElement | null {
   const { selection, summary, total, limit, loadAll, children } = props;
@@ -98,7 +104,7 @@ export function SelectionBar<Row>(props: SelectionBarProps<Row>): ReactElement |
   useShortcuts({ x: () => rowControl('[data-select]')?.click(), X: selectAll });
   if (selection.rows.size === 0) return null;
   return (
-    <div className="selection-bar" role="group" aria-label={t('selection.title')}>
+    <div ref={raiseToasts} className="selection-bar" role="group" aria-label={t('selection.title')}>
       <strong role="status">{summary}</strong>
       {children}
       <button type="button" className="button" onClick={selectAll}>
