@@ -27,13 +27,18 @@ const LocaleContext = createContext<Locale>({ language: 'en', t: translator('en'
  */
 export function LanguageProvider({ children }: { readonly children: ReactNode }): ReactElement {
   const wanted = useWantedLanguage();
-  const [chinese, setChinese] = useState<Texts>();
+  const [chinese, setChinese] = useState<Texts | 'missing'>();
   useEffect(() => {
-    if (wanted === 'zh') void import('./zh.ts').then(({ zh }) => setChinese(zh));
+    if (wanted !== 'zh') return;
+    // Stays in English if the file is missing, as it is after an upgrade.
+    import('./zh.ts').then(
+      ({ zh }) => setChinese(zh),
+      () => setChinese('missing'),
+    );
   }, [wanted]);
   const locale = useMemo<Locale>(
     () =>
-      wanted === 'zh' && chinese !== undefined
+      wanted === 'zh' && typeof chinese === 'object'
         ? { language: 'zh', t: translator('zh', chinese) }
         : { language: 'en', t: translator('en', en) },
     [wanted, chinese],

@@ -90,6 +90,11 @@ export function useUnsavedChanges(): ChangesResponse['unsaved'] {
   return data?.unsaved;
 }
 
+/** Identifies the server process that responded last. It differs after a restart, and between replicas. */
+export function useServerProcess(): string | undefined {
+  return useQuery<ChangesResponse>({ queryKey: ['changes'], enabled: false }).data?.process;
+}
+
 /** Refetches queries that failed with a network error once the server responds again. */
 function useRetryOnReconnect(lastResponseAtMs: number): void {
   const client = useQueryClient();

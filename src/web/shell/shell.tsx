@@ -18,6 +18,7 @@ import { useShortcuts } from './shortcuts.ts';
 import { StorageBanner } from './storage-banner.tsx';
 import { useTabStatus } from './tab-status.ts';
 import { ToastContainer } from './toasts.tsx';
+import { VersionBanner } from './version-banner.tsx';
 
 /** The application frame around the current page. */
 export function Shell(): ReactElement {
@@ -47,6 +48,7 @@ export function Shell(): ReactElement {
     <div className="shell">
       <Header route={route} onHelp={() => setHelp(true)} />
       <ConnectionBanner />
+      <VersionBanner />
       <FailingReceivers />
       <StorageBanner />
       {/* The status page shows the errors themselves. */}
@@ -68,7 +70,7 @@ export function Shell(): ReactElement {
 /** Redirects an empty route to the start view. */
 function useStartView({ segments, params }: HashRoute): void {
   const { start } = useSavedViews();
-  const isBare = segments.length === 0 && params.size === 0;
+  const isBare = segments.length === 0 && params.toString() === '';
   const href = start?.href;
   useLayoutEffect(() => {
     if (isBare && href !== undefined) goTo(href, 'replace');
