@@ -90,7 +90,10 @@ await reportResult(async (): Promise<Outcome> => {
   const extensions = join(directory, 'extensions.yml');
   writeFileSync(join(directory, 'link.key'), 'k'.repeat(32));
   writeFileSync(extensions, 'acknowledge: { link_key_file: link.key }');
-  const world = await World.start({ flags: [`--config.extensions=${extensions}`] });
+  const world = await World.start({
+    flags: [`--config.extensions=${extensions}`],
+    readyMs: TIMEOUT_MS,
+  });
   const endsAt = new Date(Date.now() + 3_600_000).toISOString();
   await world.post(
     ['BackupLate', 'DiskFull', 'HostDown'].map((alertname) => ({

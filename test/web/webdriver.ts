@@ -9,6 +9,8 @@ export type Engine = 'firefox' | 'webkit';
 
 /** Generous, because a browser starts slowly on a busy machine. */
 const TIMEOUT_MS = 60_000;
+/** How long a command waits for the page that it opens. Later commands wait for their elements. */
+const PAGE_LOAD_MS = 15_000;
 /** The key of an element reference in the W3C WebDriver protocol. */
 const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
 /** Errors that go away once the page has finished rendering. */
@@ -61,6 +63,11 @@ async function send(method: string, url: string, body?: object): Promise<unknown
   throw new Error(`${error}: ${message}`);
 }
 
+/** WebKitWebDriver can keep waiting for a page that has loaded. */
+function ignoreLoadTimeout(error: unknown): void {
+  if (!(error instanceof Error && error.message.startsWith('timeout:'))) throw error;
+}
+
 /**
  * A W3C WebDriver session with Debian's Firefox or WebKit, which Playwright cannot drive. It works only inside
  * `runIsolated`, so that the browser reaches nothing but loopback, and its processes end with the namespace.
@@ -94,7 +101,9 @@ export class WebDriverSession {
     });
     const url = `http://127.0.0.1:${port}`;
     await untilReady(driver, `${url}/status`, TIMEOUT_MS);
-    const capabilities = { alwaysMatch: capabilitiesOf(engine) };
+    const capabilities = {
+      alwaysMatch: { ...capabilitiesOf(engine), timeouts: { pageLoad: PAGE_LOAD_MS } },
+    };
     const created = await send('POST', `${url}/session`, { capabilities }).catch(
       (cause: unknown) => {
         throw new Error(`${engine} did not start\n${driver.output}`, { cause });
@@ -109,7 +118,7 @@ export class WebDriverSession {
   }
 
   async open(url: string): Promise<void> {
-    await this.command('POST', 'url', { url });
+    await this.command('POST', 'url', { url }).catch(ignoreLoadTimeout);
   }
 
   /** Evaluates a JavaScript expression in the page. */
@@ -118,7 +127,9 @@ export class WebDriverSession {
   }
 
   async click(selector: string): Promise<void> {
-    await this.#withElement(selector, (path) => this.command('POST', `${path}/click`, {}));
+    await this.#withElement(selector, (path) =>
+      this.command('POST', `${path}/click`, {}).catch(ignoreLoadTimeout),
+    );
   }
 
   /** Presses keys in the focused element, as a user does. */

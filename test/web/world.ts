@@ -20,6 +20,7 @@ export interface WorldOptions {
   /** The route prefix set by the flags. */
   readonly prefix?: string;
   readonly port?: number;
+  readonly readyMs?: number;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { readHashQuery } from './hash-query.ts';
-import { type Query, queryString } from './http.ts';
+import { absoluteUrl, type Query, queryString } from './http.ts';
 
 /** A parsed location hash, such as `#/alerts?receiver=team`. */
 export interface HashRoute {
@@ -33,8 +33,16 @@ export function hrefOf(path: string, query: Query = {}): string {
  */
 export function goTo(href: string, how: 'push' | 'replace' = 'push', state: unknown = null): void {
   if (href === window.location.hash) return;
-  if (how === 'push') window.history.pushState(state, '', href);
-  else window.history.replaceState(window.history.state, '', href);
+  const navigate = (url: string): void => {
+    if (how === 'push') window.history.pushState(state, '', url);
+    else window.history.replaceState(window.history.state, '', url);
+  };
+  try {
+    navigate(href);
+  } catch {
+    // If the page's URL has a password, Firefox 115 accepts only a URL without it, and Firefox 153 only one with it.
+    navigate(absoluteUrl(href));
+  }
   window.dispatchEvent(new HashChangeEvent('hashchange'));
 }
 
