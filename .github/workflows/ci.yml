@@ -34,7 +34,7 @@ jobs:
           # These groups take earlier releases from the history.
           fetch-depth: ${{ matrix.group != 'upgrade' && matrix.group != 'compatibility' && 1 || 0 }}
       - uses: mamba-org/setup-micromamba@v3
-        if: matrix.group == 'checks' || matrix.group == 'external'
+        if: matrix.group == 'checks' || matrix.group == 'external' || matrix.group == 'web'
         with:
           init-shell: none
       # The build reads the revision from Git, and the checkout belongs to another user.
