@@ -6,6 +6,7 @@ import { ConfigError, formatPath, unknownKeyMessage } from './problem.ts';
 import type { ConfigProblem, ConfigWarning, Path, RedactedText } from './problem.ts';
 import { redactProblem, redactSyntaxProblem } from './redact-problem.ts';
 import { scalarsOf } from './scalars.ts';
+import { missingDashHint, overindentedKey } from './yaml-hints.ts';
 import { Lines, nodeAt } from '../base/yaml/source.ts';
 import type { Position, YamlDocument, YamlProblem } from '../base/yaml/source.ts';
 
@@ -81,18 +82,21 @@ export class ProblemLocator {
         : { message: this.#valueMessage(issue), suggestion: undefined };
     const location = this.#locate(path, KEY_ISSUE_CODES.has(code));
     const redacted = redactProblem({ code, message, path }, this.document.tree);
+    const hint = missingDashHint(issue);
     return this.#complete(
-      { code, message, ...location, ...(suggestion === undefined ? {} : { suggestion }) },
-      { message: redacted.message, path: formatPath(redacted.path) },
+      {
+        code,
+        message: message + hint,
+        ...location,
+        ...(suggestion === undefined ? {} : { suggestion }),
+      },
+      { message: redacted.message + hint, path: formatPath(redacted.path) },
     );
   }
 
   #syntaxProblem(problem: YamlProblem): ConfigProblem {
-    const { code, excerpt, offset } = problem;
-    const position = this.#positionAt(offset);
-    const hasUnquotedReference =
-      code === 'yaml_syntax' && REFERENCE_IN_FLOW.test(this.#lineIndex.textOf(position.line));
-    const hint = hasUnquotedReference ? ' (inside { } or [ ], put ${NAME} in quotes)' : '';
+    const { code, excerpt } = problem;
+    const { position, hint } = this.#causeOf(problem);
     const redacted = redactSyntaxProblem(problem) + hint;
     const isExpanded = this.expandsEnv && !this.document.text.includes(excerpt ?? '');
     const message = isExpanded ? redacted : problem.message + hint;
@@ -100,6 +104,19 @@ export class ProblemLocator {
       { code, message, file: this.file, ...position, path: '' },
       { message: redacted, path: '' },
     );
+  }
+
+  /** The position and the remedy of a common mistake; otherwise the parser's position. */
+  #causeOf({ code, message, offset }: YamlProblem): { position: Position; hint: string } {
+    const position = this.#positionAt(offset);
+    if (code !== 'yaml_syntax') return { position, hint: '' };
+    if (REFERENCE_IN_FLOW.test(this.#lineIndex.textOf(position.line)))
+      return { position, hint: ' (inside { } or [ ], put ${NAME} in quotes)' };
+    const isNested = message.includes('mapping values are not allowed');
+    const key = isNested ? overindentedKey(this.#lineIndex, position) : undefined;
+    if (key === undefined) return { position, hint: '' };
+    const hint = ` (this key is indented more than the one on line ${position.line}, which has a value)`;
+    return { position: key, hint };
   }
 
   warning({ code, message, path }: UnlocatedWarning): ConfigWarning {
