@@ -62,7 +62,7 @@ export const absenceRequest = z.strictObject({
   person: name,
   coveredBy: described(
     z.nullish(z.array(name).check(z.maxLength(200))),
-    'In each schedule, the first of these members replaces the person. Without one, the next available member does.',
+    'In each schedule, the first of these members replaces the person. Without one, the next available member does or, if that causes a conflict, the first colleague who avoids it.',
   ),
   ...periodFields,
   ...authorFields,

@@ -203,7 +203,7 @@ export const onCallAbsence = defineCommand({
     'covered-by': {
       valueName: 'name',
       description:
-        'The replacement in the schedules where they are a member. Defaults to the next available member.',
+        'The replacement in the schedules where they are a member. Defaults to the next available member who causes no conflict.',
       repeatable: true,
     },
     ...PERIOD_FLAGS,

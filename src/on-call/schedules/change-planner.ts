@@ -116,11 +116,21 @@ export class ChangePlanner {
     );
     if (other !== undefined)
       throw invalid(`invalid id: an override of schedule ${JSON.stringify(other.schedule)} has it`);
-    const edits = schedules.map((schedule) => {
-      const member = coveredBy.find((each) => schedule.membersAt(nowMs).includes(each)) ?? person;
+    const editOf = (schedule: Schedule, member: string): OverrideEdit => {
       const override = { ...draft, member, replaces: person, isAbsence: true } as const;
       return putEdit(schedule, override, this.#stored(schedule.config.name), this.#snapshot);
-    });
+    };
+    const coverOf = (schedule: Schedule): string | undefined =>
+      coveredBy.find((each) => schedule.membersAt(nowMs).includes(each));
+    let edits: readonly OverrideEdit[] = schedules.map((each) =>
+      editOf(each, coverOf(each) ?? person),
+    );
+    for (const [i, schedule] of schedules.entries()) {
+      if (coverOf(schedule) !== undefined) continue;
+      const colleagues = schedule.colleaguesOf(person, this.#period(draft));
+      const alternatives = colleagues.map((member) => editOf(schedule, member));
+      edits = yield* this.#withLeastConflict(edits, i, alternatives);
+    }
     const plan = yield* this.#plan(edits);
     if (edits.every(({ before }) => before === undefined) && !plan.hasEffect)
       throw invalid(`absence has no effect: ${name} has no shift or backup duty in this period`);
@@ -151,18 +161,49 @@ export class ChangePlanner {
     return yield* this.#plan(found.map((each) => deleteEdit(each, this.#snapshot.nowMs)));
   }
 
+  /**
+   * Replaces `edits[index]` with the first alternative that leaves the least time in conflict, if any leaves less. The next
+   * available member is often on call in the team's secondary schedule.
+   */
+  *#withLeastConflict(
+    edits: readonly OverrideEdit[],
+    index: number,
+    alternatives: readonly OverrideEdit[],
+  ): Steps<readonly OverrideEdit[]> {
+    let best = { edits, conflictMs: totalMs(yield* this.#conflicts(edits)) };
+    for (const edit of alternatives) {
+      if (best.conflictMs === 0) break;
+      const { after } = edit;
+      if (this.#absencesDuring(after, this.#stored(after.schedule)).length > 0) continue;
+      const proposed = edits.with(index, edit);
+      const conflictMs = totalMs(yield* this.#conflicts(proposed));
+      if (conflictMs < best.conflictMs) best = { edits: proposed, conflictMs };
+    }
+    return best.edits;
+  }
+
+  *#conflicts(edits: readonly OverrideEdit[]): Steps<Conflicts> {
+    const escalations = this.#roster.escalations.filter((each) =>
+      edits.some(({ after }) => involves(each, after.schedule)),
+    );
+    const proposedOf = (name: string): readonly Override[] =>
+      withEdits(
+        this.#stored(name),
+        edits.filter(({ after }) => after.schedule === name),
+      );
+    return yield* findConflicts(escalations, this.#affectedPeriod(edits), proposedOf);
+  }
+
   *#plan(edits: readonly OverrideEdit[]): Steps<ChangePlan> {
     const effects = new Map<string, DutyChanges>();
     const absences = new Set<Override>();
     const bySchedule = Map.groupBy(edits, ({ after }) => after.schedule);
-    const proposedOf = (name: string): readonly Override[] =>
-      withEdits(this.#stored(name), bySchedule.get(name) ?? []);
     let hasEffect = false;
     for (const [name, own] of bySchedule) {
       const schedule = this.#roster.schedules.get(name);
       if (schedule === undefined) continue;
       const period = this.#affectedPeriod(own);
-      const proposed = proposedOf(name);
+      const proposed = withEdits(this.#stored(name), own);
       const { changes, isTruncated } = yield* dutyChanges(
         this.#roster.coverage(schedule, period, this.#stored(name)),
         this.#roster.coverage(schedule, period, proposed),
@@ -175,10 +216,7 @@ export class ChangePlanner {
       for (const { after } of own)
         for (const absence of this.#absencesDuring(after, proposed)) absences.add(absence);
     }
-    const escalations = this.#roster.escalations.filter((each) =>
-      [...bySchedule.keys()].some((name) => involves(each, name)),
-    );
-    const conflicts = yield* findConflicts(escalations, this.#affectedPeriod(edits), proposedOf);
+    const conflicts = yield* this.#conflicts(edits);
     return { edits, effects, hasEffect, absences: [...absences], ...conflicts };
   }
 
@@ -290,6 +328,10 @@ export class ChangePlanner {
   #period({ startsAtMs = -Infinity, endsAtMs }: Omit<SwappedShift, 'member'>): Period {
     return { startsAtMs: Math.max(startsAtMs, this.#snapshot.nowMs), endsAtMs };
   }
+}
+
+function totalMs({ conflicts }: Conflicts): number {
+  return conflicts.reduce((sum, { startsAtMs, endsAtMs }) => sum + endsAtMs - startsAtMs, 0);
 }
 
 function describeAbsence({ id, member, replaces, endsAtMs }: Override): string {

@@ -51,9 +51,9 @@ function setUp(steps: readonly object[], secondary = 'bob carol alice') {
   };
   return {
     warnings: () => scheduleConflictWarnings(loaded, zones, START_MS).map(({ message }) => message),
-    absence: (person: string, from: number, to: number) =>
+    absence: (person: string, from: number, to: number, coveredBy: string[] = []) =>
       apply((each) =>
-        each.absence({ id: person, person, coveredBy: [], ...days(from, to), ...author }),
+        each.absence({ id: person, person, coveredBy, ...days(from, to), ...author }),
       ),
     override: (schedule: string, member: string, from: number, to: number) =>
       apply((each) =>
@@ -73,11 +73,20 @@ function setUp(steps: readonly object[], secondary = 'bob carol alice') {
 }
 
 describe('a schedule change', () => {
+  it('covers an absence with a member who is not the secondary, also when it is repeated', async () => {
+    const { absence } = setUp([SECONDARY]);
+    const { edits, conflicts } = await absence('alice', 0, 7);
+    expect(conflicts).toEqual([]);
+    expect(edits.map(({ after }) => after.member)).toEqual(['carol', 'alice']);
+    const repeated = await absence('alice', 0, 7);
+    expect(repeated.edits.every(({ before, after }) => before === after)).toBe(true);
+  });
+
   it('reports an absence that makes the secondary the primary, until the suggested member covers', async () => {
     const { absence, override, cancelCover } = setUp([SECONDARY]);
     const cover = { schedule: 'secondary', members: ['carol'] };
     const expected = [{ teams: ['ops'], person: 'bob', isOnlyPerson: true, cover, ...days(1, 7) }];
-    expect((await absence('alice', 1, 9)).conflicts).toMatchObject(expected);
+    expect((await absence('alice', 1, 7, ['bob'])).conflicts).toMatchObject(expected);
     expect((await override('secondary', 'carol', 1, 7)).conflicts).toEqual([]);
     expect((await cancelCover()).conflicts).toMatchObject(expected);
   });
@@ -90,7 +99,7 @@ describe('a schedule change', () => {
 
   it('reports one person in two schedules, even if a later step pages another', async () => {
     const { absence } = setUp([SECONDARY, { to: 'dave' }]);
-    expect((await absence('alice', 1, 2)).conflicts).toMatchObject([
+    expect((await absence('alice', 1, 2, ['bob'])).conflicts).toMatchObject([
       { person: 'bob', isOnlyPerson: false },
     ]);
   });

@@ -78,6 +78,14 @@ export class Schedule {
     return [...new Set([...this.membersAt(atMs), ...this.namedPeople])];
   }
 
+  /** The other members of the person's rotations that last for the whole period, in the order of their turns after the person's. */
+  colleaguesOf(person: string, period: Period): readonly string[] {
+    const names = this.config.rotations
+      .filter((each) => each.members.includes(person) && covers(periodOf(each, this.zone), period))
+      .flatMap(({ members }) => [...members.slice(members.indexOf(person)), ...members]);
+    return [...new Set(names)].filter((name) => name !== person);
+  }
+
   /** Covers the period without overlap. Lazy, because a rotation with time intervals yields up to one per minute. */
   *segments(period: Period, allOverrides: readonly Override[]): Generator<Segment> {
     // Overrides that start after the period can still select its backup.
