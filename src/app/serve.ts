@@ -1,6 +1,7 @@
 import type { RequestListener } from 'node:http';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { AccessControl } from '../access/access-control.ts';
+import { AlertStore } from '../alerts/alert-store.ts';
 import { Audit } from '../api/audit/audit.ts';
 import { closeServers, type Listener, listenOn, systemdSockets } from '../api/http/listeners.ts';
 import { originForm, pathWithin } from '../api/http/request-path.ts';
@@ -29,9 +30,15 @@ import { createHttpApp } from './http-app.ts';
 import { startApplication, stopApplication } from './lifecycle.ts';
 import { openClusterConnection, withReplicaRequests } from './open-database.ts';
 import type { Options } from './options.ts';
-import { logDefaultCors, logLowMemoryLimit, logOptionNotices } from './options/notices.ts';
+import {
+  logDefaultCors,
+  logLowMemoryLimit,
+  logOptionNotices,
+  logReady,
+} from './options/notices.ts';
 import { serverAdapters } from './server-adapters.ts';
 import { StartupGate } from './startup-gate.ts';
+import { localUrl } from './urls.ts';
 import { openWebConfig, webAccess } from './web-access.ts';
 
 /** How long open requests may take to finish at shutdown. */
@@ -99,6 +106,7 @@ export async function serve(
     const access = app.get(AccessControl);
     logDefaultCors(options, access.policy !== undefined || access.hasPasswords, logger);
     gate.open();
+    logReady(webUrl(options, servers, isSecure), app.get(AlertStore).size > 0, logger);
     // Saves the code cache, which must happen before V8's flags change.
     started?.();
     enableSteadyStateGc();
@@ -123,6 +131,17 @@ export async function serve(
     allowExit();
     output.flush();
   }
+}
+
+/** `--web.external-url` without its credentials, or else the first listener's URL. Undefined for a Unix socket. */
+function webUrl(
+  { given, externalUrl, routePrefix }: Options,
+  [first]: readonly Listener[],
+  isSecure: boolean,
+): string | undefined {
+  if (given.has('webExternalUrl')) return externalUrl.href.replace(/(?<=\/\/)[^/]*@/, '');
+  const address = first?.address() ?? '';
+  return typeof address === 'string' ? undefined : localUrl(address, { isSecure, routePrefix });
 }
 
 function requestListener(app: NestFastifyApplication, auth: WebAuth): RequestListener {

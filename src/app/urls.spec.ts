@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { parseListenAddress, resolveExternalUrl, resolveRoutePrefix } from './urls.ts';
+import { localUrl, parseListenAddress, resolveExternalUrl, resolveRoutePrefix } from './urls.ts';
 
 describe('a listen address', () => {
   it.each<[text: string, host: string, port: number]>([
@@ -81,4 +81,12 @@ describe('the external URL', () => {
   ])('gives the route prefix %j way as %s', (text, prefix) => {
     expect(resolveRoutePrefix(text, resolve('http://a/ext/'))).toBe(prefix);
   });
+});
+
+it.each([
+  ['::', false, '/', 'http://localhost:9093/'],
+  ['0.0.0.0', true, '/am', 'https://localhost:9093/am'],
+  ['::1', false, '/', 'http://[::1]:9093/'],
+])('the local URL of a listener on %s can be opened', (address, isSecure, routePrefix, url) => {
+  expect(localUrl({ address, port: 9093 }, { isSecure, routePrefix })).toBe(url);
 });

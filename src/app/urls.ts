@@ -1,4 +1,5 @@
-import { splitHostPort } from '../base/endpoint.ts';
+import type { AddressInfo } from 'node:net';
+import { formatEndpoint, splitHostPort } from '../base/endpoint.ts';
 import { CodedError } from '../base/errors.ts';
 import type { ListenAddress } from '../api/http/listeners.ts';
 
@@ -107,4 +108,13 @@ function badUrl(message: string): CodedError {
 export function resolveRoutePrefix(text: string, externalUrl: ExternalUrl): string {
   const path = (text === '' ? externalUrl.path : text).toWellFormed();
   return `/${escapedPath(path.replace(/^\/+|\/+$/g, ''))}`;
+}
+
+/** The URL of the web UI for a browser on the same host. */
+export function localUrl(
+  { address, port }: Pick<AddressInfo, 'address' | 'port'>,
+  { isSecure, routePrefix }: { readonly isSecure: boolean; readonly routePrefix: string },
+): string {
+  const host = address === '::' || address === '0.0.0.0' ? 'localhost' : address;
+  return `${isSecure ? 'https' : 'http'}://${formatEndpoint({ host, port })}${routePrefix}`;
 }

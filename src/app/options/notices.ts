@@ -37,6 +37,15 @@ export function logDefaultCors(options: Options, needsCredentials: boolean, logg
   );
 }
 
+/** Logs where to open the web UI and, if the server has no alerts, what to do next. */
+export function logReady(url: string | undefined, hasAlerts: boolean, logger: Logger): void {
+  logger.info('Server is ready; open the web UI', { url });
+  if (hasAlerts) return;
+  logger.info('No alerts yet; send one with curl or from Prometheus, as in the quickstart', {
+    guide: 'docs/getting-started/quickstart.md',
+  });
+}
+
 /** Warns if the container is likely to thrash, or to be killed for exceeding its memory limit. */
 export function logLowMemoryLimit(limitBytes: number | undefined, logger: Logger): void {
   if (limitBytes === undefined || limitBytes >= MIN_MEMORY_LIMIT_MIB * MIB) return;
