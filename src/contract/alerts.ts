@@ -65,7 +65,9 @@ export const unansweredPageSchema = model(
   'UnansweredPage',
   'Unmuted alerts whose escalation steps or rules wait for an acknowledgement.',
   () => ({
-    since: timestamp('When the first of them started firing, or its last acknowledgement ended.'),
+    since: timestamp(
+      'When the first of them started firing, or its last acknowledgement ended. If it was muted at first, when paging began.',
+    ),
     alerts: integer(),
     paged: array(
       z.object(recipientFields()),

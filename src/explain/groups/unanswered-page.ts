@@ -1,4 +1,4 @@
-import { type Alert, displayedStartOf } from '../../alerts/alert.ts';
+import { type Alert, displayedStartOf, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
 import { toTimestamp } from '../../base/time-format.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { AlertGroup } from '../../contract/alerts.ts';
@@ -36,22 +36,30 @@ export function* unansweredPage(
   for (const [{ group }, alerts] of members) {
     const ofChain = waiting.get(group.route.source ?? group.route);
     if (ofChain === undefined) continue;
+    const pagedSinceMs = groups.escalation.unansweredSinceMs(group);
     const own: Alert[] = [];
     yield* forEachInSteps(alerts, ({ alert }) => {
       if (!ofChain.has(alert)) return;
       own.push(alert);
       if (counted.size === counted.add(alert).size) return;
       const endsMs = acknowledgements.endedOf(alert, nowMs).map(endMsOf);
-      sinceMs = Math.min(sinceMs, Math.max(displayedStartOf(alert), ...endsMs));
+      const startMs = Math.max(displayedStartOf(alert), ...endsMs);
+      if (!wasMuted(startMs, pagedSinceMs, group.route)) sinceMs = Math.min(sinceMs, startMs);
     });
     if (own.length === 0) continue;
     paging.set(group, own);
     // The alerts that started the incident may have been replaced.
-    sinceMs = Math.min(sinceMs, groups.escalation.unansweredSinceMs(group));
+    sinceMs = Math.min(sinceMs, pagedSinceMs);
   }
   if (counted.size === 0) return {};
   const paged = yield* pagedRecipients(paging, source);
   return { unanswered: { since: toTimestamp(sinceMs), alerts: counted.size, paged } };
+}
+
+/** Whether paging began later than the group's timers explain, as after a silence. Nobody could respond until then. */
+function wasMuted(startMs: number, pagedSinceMs: number, { options }: Route): boolean {
+  const longestWaitMs = Math.max(options.groupWaitMs, options.groupIntervalMs) + TIME_TOLERANCE_MS;
+  return pagedSinceMs < Infinity && pagedSinceMs - startMs > longestWaitMs;
 }
 
 /** By the first route of each escalation chain, the alerts for which it expects an acknowledgement. A fallback alone expects none. */

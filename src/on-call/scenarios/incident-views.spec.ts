@@ -212,3 +212,10 @@ it('adds no history entry for the flushes of an acknowledged step that would rep
   const before = await entriesAt('02:15');
   expect(await entriesAt('02:45')).toBe(before);
 });
+
+it('does not count a silence before the first page as unacknowledged time', async () => {
+  const engine = await runUntil('02:00');
+  await engine.silence('alertname', 'DiskFull', 5 * MINUTE_MS);
+  await engine.until('02:06');
+  expect(await unansweredIn(engine.app)).toBe('1 since 02:05: alice (email)');
+});
