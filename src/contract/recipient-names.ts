@@ -1,7 +1,7 @@
 // How the CLI and the web UI name recipients. Free of zod, so that the web UI can import it.
 import { groupBy } from './group-by.ts';
 import type { Recipient } from './recipients.ts';
-import type { ReceiverDelivery, TimelineEvent } from './timeline.ts';
+import type { ReceiverDelivery, Timeline, TimelineEvent } from './timeline.ts';
 
 interface NamedIntegration extends Pick<Recipient, 'person' | 'method'> {
   readonly integration: string;
@@ -25,9 +25,11 @@ export function recipientNames(recipients: readonly Recipient[]): readonly strin
   });
 }
 
-/** Names each member once, with their teams: `alice (ops, db)`. */
-export function onCallNames(members: readonly Recipient[]): readonly string[] {
-  return recipientNames(members.map((each) => ({ ...each, method: each.receiver })));
+/** Names each member once, with their teams, or with the schedule of their step if it has its own: `alice (ops, db)`. */
+export function onCallNames(members: NonNullable<Timeline['onCall']>): readonly string[] {
+  return recipientNames(
+    members.map((each) => ({ ...each, method: each.schedule ?? each.receiver })),
+  );
 }
 
 /** `alice (call)`, or `webhook[0]` for a receiver's own integration. */

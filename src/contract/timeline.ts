@@ -234,7 +234,12 @@ export const timelineSchema = model(
       'The `handover` events of on-call receivers, oldest first. Omitted if there are none.',
     ),
     onCall: optional(
-      array(z.object(recipientFields())),
+      array(
+        z.object({
+          ...recipientFields(),
+          schedule: optional(string(), "Set if a step has another schedule than its team's."),
+        }),
+      ),
       'Whom each on-call receiver or step had selected when it flushed the alert. Omitted if there are none.',
     ),
     gaps: array(timelineGapSchema),

@@ -11,6 +11,8 @@ export interface StepSummary {
   readonly method?: string | undefined;
   /** Set for a step that always reaches one person. With a schedule, an override can replace them. */
   readonly person?: string | undefined;
+  /** Set for a step that has another schedule than its team. */
+  readonly schedule?: string | undefined;
   /** Set for a step to another receiver. */
   readonly via?: string | undefined;
 }
@@ -46,12 +48,16 @@ export class RecipientReader {
     const { id, team, target } = step;
     const [first] = this.#generation.integrations.get(receiver) ?? [];
     const isFixed = first?.stepId !== undefined && first.member === undefined;
+    const [schedule, teamSchedule] = [receiver, team].map(
+      (name) => this.#generation.onCall.roster.receivers.get(name)?.schedule.config.name,
+    );
     return {
       id,
       team,
       isFirst: receiver === team,
       ...('method' in target && { method: target.method }),
       ...(target.kind === 'person' && isFixed && { person: target.person }),
+      ...(schedule !== undefined && schedule !== teamSchedule && { schedule }),
       ...(target.kind === 'receiver' && { via: target.receiver }),
     };
   }

@@ -1,6 +1,5 @@
 import { recipientKey } from '../../contract/recipient-names.ts';
-import type { Recipient } from '../../contract/recipients.ts';
-import type { ReceiverDelivery, TimelineEvent } from '../../contract/timeline.ts';
+import type { ReceiverDelivery, Timeline, TimelineEvent } from '../../contract/timeline.ts';
 import type { AlertFact, FlushedFact } from '../../history/timeline/alert-fact.ts';
 import { parseIntegrationName } from '../../notify/notifier.ts';
 import type { StepSummary } from '../../generation/recipient-reader.ts';
@@ -29,14 +28,15 @@ export class RecipientNamer {
   }
 
   /** The members that the flushes recorded, each once per receiver or step. */
-  onCall(flushes: readonly FlushedFact[]): readonly Recipient[] {
+  onCall(flushes: readonly FlushedFact[]): NonNullable<Timeline['onCall']> {
     const all = [...Map.groupBy(flushes, ({ receiver }) => receiver).values()]
       .flatMap(onCallFlushes)
-      .flatMap(({ receiver, onCall }) =>
-        onCall?.member === undefined
-          ? []
-          : recipientView(receiver, this.#steps.get(receiver), onCall.member),
-      );
+      .flatMap(({ receiver, onCall }) => {
+        if (onCall?.member === undefined) return [];
+        const step = this.#steps.get(receiver);
+        const schedule = step?.schedule !== undefined && { schedule: step.schedule };
+        return { ...recipientView(receiver, step, onCall.member), ...schedule };
+      });
     return [...new Map(all.map((each) => [`${recipientKey(each)} ${each.person}`, each])).values()];
   }
 

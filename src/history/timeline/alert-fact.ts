@@ -48,6 +48,7 @@ const flushedFact = z.object({
       isFirst: z.boolean(),
       method: z.optional(z.string()),
       person: z.optional(z.string()),
+      schedule: z.optional(z.string()),
       via: z.optional(z.string()),
     }),
   ),

@@ -48,6 +48,7 @@ contact_methods:
   - { name: call, ${HOOK} }
 schedules:
   - { name: ops, rotations: [{ start: '2026-03-01T09:00', every: 1d, members: [alice, bob] }], location: UTC }
+  - { name: secondary, rotations: [{ start: '2026-03-01T09:00', every: 1d, members: [bob, alice] }], location: UTC }
   - { name: legacy, rotations: [{ start: '2026-03-01T09:00', members: [dave] }], location: UTC }
 receivers:
   - { name: ops, escalation: { schedule: ops, steps: [${steps}] } }
@@ -225,6 +226,12 @@ describe('the timeline of a past firing', () => {
     ]);
     expect(personTimeline(found, 'bob').receivers).toEqual([]);
     expect(onCallNames(found.onCall ?? [])).toEqual(['alice (ops)']);
+  });
+
+  it('names the schedule of a step that has its own', async () => {
+    const steps = '{ by: email }, { after: 1m, by: call, schedule: secondary }';
+    const found = await timelineOf(await runUntil('02:03', '02:00', steps));
+    expect(onCallNames(found.onCall ?? [])).toEqual(['alice (ops)', 'bob (secondary)']);
   });
 
   it('gives each person their own verdict after a handover', async () => {
