@@ -1,7 +1,9 @@
 import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import type { NotificationWarning } from '../contract/history.ts';
+import type { LabelSet } from '../labels/label-set.ts';
 import type { AttemptClaim } from './attempt-claim.ts';
+import type { AttemptsInProgress } from './attempts-in-progress.ts';
 import type { CurrentDecision } from './current-decision.ts';
 import type { Attempt, AttemptResult, PipelineDependencies } from './dependencies.ts';
 import type { FailureTracker } from './failure-tracker.ts';
@@ -84,9 +86,10 @@ export class AttemptSender {
     const identity = this.#deps.keys.identify(pending, notification.alerts);
     const addWarning = (warning: NotificationWarning): void =>
       void this.#warnings.set(formatWarnings([warning]), warning);
+    const acknowledged = this.#acknowledgedIn(notification);
     const mayResolveGroup = hashes.firing.length === 0;
     return {
-      notification: { ...notification, idempotencyKey: identity.key, addWarning },
+      notification: { ...notification, acknowledged, idempotencyKey: identity.key, addWarning },
       description: { ...identity, ...hashes, mayResolveGroup, expiryMs: expiryMsOf(flush) },
     };
   }
@@ -139,6 +142,15 @@ export class AttemptSender {
     if (this.#hasLoggedPause || untilMs - this.#deps.clock.now() <= MIN_LOGGED_PAUSE_MS) return;
     this.#hasLoggedPause = true;
     this.#logger.warn('Notify delayed', { reason: pauseMessage(untilMs) });
+  }
+
+  #acknowledgedIn({ alerts }: Notification): ReadonlySet<LabelSet> {
+    const { acknowledged, clock } = this.#deps;
+    const nowMs = clock.now();
+    const found = alerts.filter(
+      ({ alert, status }) => status === 'firing' && acknowledged?.(alert, nowMs),
+    );
+    return new Set(found.map(({ alert }) => alert.labels));
   }
 
   /** Reports the attempt as late if the flush ends first. Returns a function to call when the attempt has ended. */

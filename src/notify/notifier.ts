@@ -1,6 +1,7 @@
 // The interface between the pipeline and the integrations in `receivers/`.
 import type { Alert } from '../alerts/alert.ts';
 import type { NotificationWarning } from '../contract/history.ts';
+import type { LabelSet } from '../labels/label-set.ts';
 import type { Pairs } from '../labels/pairs.ts';
 
 /** Why a notification is sent. Templates and webhook payloads expose these values. */
@@ -49,6 +50,8 @@ export interface Notification {
   readonly reason: NotificationReason;
   /** Sorted by job, instance, labels. Never empty. */
   readonly alerts: readonly FlushedAlert[];
+  /** The firing alerts that are acknowledged at the time of the attempt. Generated texts mark them and list them later. */
+  readonly acknowledged?: ReadonlySet<LabelSet>;
   /** Flush time, in wall-clock milliseconds. */
   readonly nowMs: number;
   /**

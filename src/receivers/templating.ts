@@ -37,7 +37,7 @@ export type Fits = (text: string) => boolean;
 /**
  * Renders the texts of one notification. Strings without template actions are returned unchanged.
  *
- * An oversized message is rendered again with as many alerts as fit, most severe first, and a last line with the number
+ * An oversized message is rendered again with as many alerts as fit, most urgent first, and a last line with the number
  * omitted and a link. If a single alert is too large, its longest label and annotation values are truncated. If that is
  * not enough, the message falls back to plain text.
  */
@@ -58,7 +58,7 @@ export interface Texts {
   preview(template: string, markup?: Markup): string;
   /** Links and other secondary fields, always rendered with all alerts. `plain` replaces a failed template, and any in a digest. */
   detail(template: string, plain?: string): string;
-  /** Colors, priorities, sounds and the sender's appearance. A digest uses its most severe group; `plain` replaces a failed template. */
+  /** Colors, priorities, sounds and the sender's appearance. A digest uses its most urgent group; `plain` replaces a failed template. */
   attribute(template: string, plain?: string): string;
   /** A secondary field that may contain mentions. A digest keeps only those. */
   mentionText(template: string, markup: Markup): string;

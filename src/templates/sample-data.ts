@@ -1,8 +1,9 @@
+import type { NotifiedAlert } from '../alerts/urgency.ts';
 import { ZERO_TIME_MS } from '../alerts/alert.ts';
 import { MINUTE_MS } from '../base/duration.ts';
 import { LabelSet } from '../labels/label-set.ts';
 import { Pairs } from '../labels/pairs.ts';
-import type { TemplateInput, TemplateInputAlert } from './values/notification-data.ts';
+import type { TemplateInput } from './values/notification-data.ts';
 
 const GROUP = { alertname: 'InstanceDown', cluster: 'sample' };
 
@@ -24,7 +25,7 @@ export function sampleNotifications(
 ): readonly TemplateInput[] {
   const notification = (
     reason: string,
-    statuses: readonly TemplateInputAlert['status'][],
+    statuses: readonly NotifiedAlert['status'][],
   ): TemplateInput => ({
     receiver,
     groupLabels: Pairs.of(GROUP),
@@ -39,10 +40,10 @@ export function sampleNotifications(
 }
 
 function sampleAlert(
-  status: TemplateInputAlert['status'],
+  status: NotifiedAlert['status'],
   number: number,
   nowMs: number,
-): TemplateInputAlert {
+): NotifiedAlert {
   const instance = `host-${number}.example.com:9100`;
   return {
     status,

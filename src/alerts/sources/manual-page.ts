@@ -2,6 +2,7 @@ import { neutralizeBidi } from '../../base/bidi.ts';
 import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
 import { type Alert, isResolvedAt } from '../alert.ts';
 import { storedIdentity } from '../source-identity.ts';
+import { mostUrgent, type NotifiedAlerts } from '../urgency.ts';
 import { identityOf } from './identity.ts';
 import type { SourceConfig } from './schema.ts';
 import type { StringMap } from './source-alert.ts';
@@ -53,22 +54,12 @@ export function isManualPage(alert: Pick<Alert, 'annotations'>): boolean {
   return storedIdentity(alert).startsWith(NAME);
 }
 
-interface NotifiedAlert {
-  readonly alert: Pick<Alert, 'annotations' | 'startsAtMs'>;
-  readonly status: string;
-}
-
-/**
- * The message of a notification's newest alert, on one line, if that is a manual page; otherwise empty. Firing alerts take
- * precedence. An older page, which never resolves by itself, must not title the alerts that join its group.
- */
-export function leadingPageMessage(alerts: readonly NotifiedAlert[]): string {
-  const firing = alerts.filter(({ status }) => status === 'firing');
-  let newest: NotifiedAlert['alert'] | undefined;
-  for (const { alert } of firing.length > 0 ? firing : alerts)
-    if (newest === undefined || alert.startsAtMs > newest.startsAtMs) newest = alert;
-  if (newest === undefined || !isManualPage(newest)) return '';
-  return neutralizeBidi(newest.annotations.get('summary'))
+/** The message of a notification's most urgent alert, on one line, if that is a manual page; otherwise empty. */
+export function leadingPageMessage(group: NotifiedAlerts): string {
+  if (group.alerts.length === 0) return '';
+  const { alert } = mostUrgent(group);
+  if (!isManualPage(alert)) return '';
+  return neutralizeBidi(alert.annotations.get('summary'))
     .replace(/[\s\p{Cc}]+/gu, ' ')
     .trim();
 }

@@ -92,6 +92,7 @@ function digestOf(
     routeLabels: commonLabels(digest.map(({ routeLabels }) => routeLabels)),
     reason: reasons.size === 1 ? reason : 'unknown',
     alerts: alertsOf(digest),
+    acknowledged: new Set(digest.flatMap(({ acknowledged = [] }) => [...acknowledged])),
     nowMs: digest.reduce((last, { nowMs }) => Math.max(last, nowMs), 0),
     addWarning: (warning) => digest.forEach(({ addWarning }) => addWarning?.(warning)),
     digest,

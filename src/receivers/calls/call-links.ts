@@ -21,5 +21,4 @@ export interface CallLinks {
   urlOf(call: OutgoingCall): string | undefined;
   /** Whether the call is about an incident that pages again after an acknowledgement. */
   shouldOfferInclusion(call: OutgoingCall): boolean;
-  isAcknowledged(alert: Alert): boolean;
 }

@@ -11,7 +11,6 @@ const URL = 'https://alerts.example/ack/0';
 function callOf(changes: Partial<Notification>, maxLength = 300, acceptsKeyPress = true): CallData {
   const links = {
     urlOf: () => URL,
-    isAcknowledged: () => false,
     shouldOfferInclusion: () => false,
   };
   return callDataOf(
@@ -147,7 +146,6 @@ it.each([
 ])('with max_length %d, offering key 2 is %s', (maxLength, isOffered) => {
   const links: CallLinks = {
     urlOf: ({ offersInclusion }) => `${URL}/${offersInclusion}`,
-    isAcknowledged: () => false,
     shouldOfferInclusion: () => true,
   };
   const { Speech, AnswerURL } = callDataOf(

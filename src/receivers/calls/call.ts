@@ -1,10 +1,10 @@
-import { type Alert, firingSinceOf } from '../../alerts/alert.ts';
+import type { Alert } from '../../alerts/alert.ts';
 import { severityOf } from '../../alerts/severity.ts';
-import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
+import { leadingAlerts, mostUrgent, stateOf } from '../../alerts/urgency.ts';
+import type { Notification } from '../../notify/notifier.ts';
 import { type Announcement, isAnnouncement } from '../announcement.ts';
 import { isShiftNotice } from '../shift-notice.ts';
 import { unansweredPeople } from '../texts/unanswered-people.ts';
-import { rankOf } from '../texts/worst-first.ts';
 import type { CallKind, CallLinks } from './call-links.ts';
 import { PHRASES, type Phrases, promptOf, type SpokenLanguage } from './phrases.ts';
 import { type Script, shortName, speechOf, spokenAuthor } from './speech.ts';
@@ -42,11 +42,10 @@ interface CallContent extends Script {
 export function callDataOf(
   notification: Notification,
   { maxLength, acceptsKeyPress }: CallOptions,
-  deps: CallDeps,
+  { language, links }: CallDeps,
 ): CallData {
-  const { language, links } = deps;
   const { nowMs, digest = [notification] } = notification;
-  const { kind, alerts = [], ...script } = contentOf(notification, deps);
+  const { kind, alerts = [], ...script } = contentOf(notification, language);
   const groupKeys = kind === 'test' ? [] : digest.map(({ groupKey }) => groupKey);
   const call = { recipient: shortName(recipientOf(notification)), groupKeys, alerts, nowMs };
   const phrases = PHRASES[language];
@@ -65,7 +64,7 @@ export function callDataOf(
   };
 }
 
-function contentOf(notification: Notification, { language, links }: CallDeps): CallContent {
+function contentOf(notification: Notification, language: SpokenLanguage): CallContent {
   const phrases = PHRASES[language];
   if (isShiftNotice(notification)) {
     const { title, isCheck } = notification.notice;
@@ -76,24 +75,23 @@ function contentOf(notification: Notification, { language, links }: CallDeps): C
   }
   if (isAnnouncement(notification)) return handoverOf(notification, phrases);
   if (notification.kind === 'test') return { heading: phrases.test, kind: 'test' };
-  const firing = notification.alerts.filter(({ status }) => status === 'firing');
-  if (firing.length === 0)
-    return { heading: phrases.resolution(spokenTitle(worstOf(notification.alerts), phrases)) };
+  const lead = mostUrgent(notification);
+  const { alert } = lead;
+  const state = stateOf(lead, notification);
+  if (state === 'resolved') return { heading: phrases.resolution(spokenTitle(alert, phrases)) };
   // A notification also lists the group's acknowledged alerts, which are not the reason for the call.
-  const open = firing.filter(({ alert }) => !links.isAcknowledged(alert));
-  const announced = open.length > 0 ? open : firing;
-  const worst = worstOf(announced);
+  const announced = leadingAlerts(notification);
   const requester = notification.requestedBy;
   return {
-    heading: phrases.firing(severityOf(worst.labels), spokenTitle(worst, phrases)),
-    detail: spokenSummary(worst, phrases),
+    heading: phrases.firing(severityOf(alert.labels), spokenTitle(alert, phrases)),
+    detail: spokenSummary(alert, phrases),
     facts: [
       announced.length > 1 ? phrases.moreFiring(announced.length - 1) : '',
       requester === undefined ? '' : phrases.escalatedBy(shortName(requester)),
-      ...(open.length > 0 ? otherPages(notification, worst, phrases) : []),
+      ...(state === 'unacknowledged' ? otherPages(notification, alert, phrases) : []),
     ],
     kind: 'page',
-    alerts: announced.map(({ alert }) => alert),
+    alerts: announced.map((each) => each.alert),
   };
 }
 
@@ -101,20 +99,17 @@ function contentOf(notification: Notification, { language, links }: CallDeps): C
 function handoverOf(announcement: Announcement, phrases: Phrases): Script {
   const { event, acknowledgements, receiver } = announcement;
   const alerts = acknowledgements.flatMap((each) => each.alerts);
-  const worst = worstOf(alerts);
-  const owner = acknowledgements.find((each) => each.alerts.some(({ alert }) => alert === worst));
+  const lead = mostUrgent({ alerts });
+  const owner = acknowledgements.find((each) => each.alerts.includes(lead));
   const schedule = event.kind === 'handover' ? event.schedule : receiver;
   return {
-    heading: phrases.handover(schedule, spokenTitle(worst, phrases), spokenAuthor(owner?.by ?? '')),
+    heading: phrases.handover(
+      schedule,
+      spokenTitle(lead.alert, phrases),
+      spokenAuthor(owner?.by ?? ''),
+    ),
     facts: alerts.length > 1 ? [phrases.moreFiring(alerts.length - 1)] : [],
   };
-}
-
-/** Among equally severe alerts the newest, which no earlier call has described. */
-function worstOf(alerts: readonly FlushedAlert[]): Alert {
-  const compare = (a: FlushedAlert, b: FlushedAlert): number =>
-    rankOf(a) - rankOf(b) || firingSinceOf(b.alert) - firingSinceOf(a.alert);
-  return alerts.reduce((worst, each) => (compare(each, worst) < 0 ? each : worst)).alert;
 }
 
 /** People who share a phone can be in one digest, which then names none of them. */

@@ -31,7 +31,6 @@ export function receiverDeps(
       language: 'en',
       links: {
         urlOf: () => undefined,
-        isAcknowledged: () => false,
         shouldOfferInclusion: () => false,
       },
     },

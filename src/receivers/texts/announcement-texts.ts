@@ -1,3 +1,4 @@
+import { byUrgency } from '../../alerts/urgency.ts';
 import { formatPromDuration, MINUTE_MS } from '../../base/duration.ts';
 import { headlineOf } from '../../labels/alert-subject.ts';
 import { Pairs } from '../../labels/pairs.ts';
@@ -135,7 +136,9 @@ function summaryOf(event: AnnouncedEvent, acknowledgement: AnnouncedAcknowledgem
 
 function alertNames(alerts: AnnouncedAcknowledgement['alerts']): string {
   const names = [
-    ...new Set(alerts.map(({ alert }) => alert.labels.get('alertname') || 'unnamed alert')),
+    ...new Set(
+      byUrgency({ alerts }).map(({ alert }) => alert.labels.get('alertname') || 'unnamed alert'),
+    ),
   ];
   const listed = names.length > MAX_ALERT_NAMES ? [...names.slice(0, MAX_ALERT_NAMES), '…'] : names;
   return truncateRunes(listed.join(', '), NAME_LENGTH);

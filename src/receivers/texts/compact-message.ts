@@ -17,7 +17,8 @@ export interface CompactOptions {
 
 /**
  * Renders a group in at most 12 lines. To fit a size limit, it shortens and then drops the silence link, then alerts
- * down to one, then the runbook link and the people on call, then the last alert.
+ * down to one, then the runbook link and the people on call, then the count of the others. The last alert is
+ * reduced to its headline before it is dropped.
  */
 export function compactMessage(group: GroupSummary, options: CompactOptions): string {
   const { alerts } = group;
@@ -28,6 +29,8 @@ export function compactMessage(group: GroupSummary, options: CompactOptions): st
     { ...group, silenceUrls: group.silenceUrls.slice(1) },
     ...alerts.map((_, i) => ({ ...withoutSilence, alerts: alerts.slice(0, alerts.length - i) })),
     { ...withoutRunbook, alerts: alerts.slice(0, 1) },
+    { ...withoutRunbook, alerts: alerts.slice(0, 1), total: 1 },
+    { ...withoutRunbook, alerts: [], total: 0, summary: group.headline },
     { ...withoutRunbook, alerts: [] },
     { ...withoutRunbook, alerts: [], total: 0 },
     { ...withoutRunbook, alerts: [], total: 0, summary: '' },
@@ -39,14 +42,20 @@ export function compactMessage(group: GroupSummary, options: CompactOptions): st
   return longestPrefix(literal(group.title, options.markup), options.fits);
 }
 
-/** The text of a push notification: the title, and the headline of the most severe alert. */
+/** The text of a push notification: the title, and the headline of the most urgent alert. */
 export function compactPreview({ title, headline }: GroupSummary): string {
   return joinWords([title, truncateRunes(headline, SUMMARY_LENGTH)], ': ');
 }
 
 function render(group: GroupSummary, { markup, withTitle }: CompactOptions): string {
   const omitted = group.total - group.alerts.length;
-  const more = { text: `… and ${omitted} more`, url: omitted > 0 ? group.alertsUrl : undefined };
+  const acknowledged =
+    group.acknowledged - group.alerts.filter((each) => each.isAcknowledged).length;
+  const note = acknowledged > 0 ? ` (${acknowledged} acknowledged)` : '';
+  const more = {
+    text: `… and ${omitted} more${note}`,
+    url: omitted > 0 ? group.alertsUrl : undefined,
+  };
   const links = [
     { text: 'Runbook', url: group.runbookUrl },
     { text: 'Acknowledge', url: group.ackUrl },
@@ -67,11 +76,12 @@ function render(group: GroupSummary, { markup, withTitle }: CompactOptions): str
 }
 
 /** `• critical: DiskFull node=db-1, device=sda: the summary` */
-function alertLine({ state, name, labels, summary }: AlertSummary): string {
+function alertLine({ state, isAcknowledged, name, labels, summary }: AlertSummary): string {
   const short = (text: string): string => truncateRunes(text, LABEL_LENGTH);
   const pairs = labels.map(([label, value]) => `${short(label)}=${short(value)}`).join(', ');
   const identity = joinWords([short(name), pairs], ' ');
-  const line = joinWords([short(state), identity, truncateRunes(summary, SUMMARY_LENGTH)], ': ');
+  const marks = joinWords([isAcknowledged ? 'acknowledged' : '', short(state)], ', ');
+  const line = joinWords([marks, identity, truncateRunes(summary, SUMMARY_LENGTH)], ': ');
   return line === '' ? '' : `• ${line}`;
 }
 

@@ -1,7 +1,8 @@
+import { groupsByUrgency } from '../../alerts/urgency.ts';
 import type { Notification } from '../../notify/notifier.ts';
 import { type Fits, type Layout, type Texts, unlessTemplateFails } from '../templating.ts';
 import { alertsLink } from './alerts-link.ts';
-import { digestTitle, digestTone, groupLine, worstGroupsFirst } from './digest-message.ts';
+import { digestTitle, digestTone, groupLine } from './digest-message.ts';
 import { formatMessage } from './generated-message.ts';
 import { escalationOf, escalationReasonOf } from './escalation-text.ts';
 import { ackUrlOf } from './group-summary.ts';
@@ -12,12 +13,12 @@ import { hasActions, type TemplateTexts } from './template-texts.ts';
 /** Per field. Source: DingTalk's custom robot documentation; it also keeps mentions from filling a message. */
 const MAX_MENTIONS = 50;
 
-/** The mentions of each group, most severe first. A mention appears only with its first group. */
+/** The mentions of each group, most urgent first. A mention appears only with its first group. */
 type GroupMentions = readonly (readonly string[])[];
 
 /**
  * The texts of a digest. The title and message are generated; from the operator's templates it keeps the attributes of
- * the most severe group and the mentions of all groups.
+ * the most urgent group and the mentions of all groups.
  */
 export class DigestTexts implements Texts {
   readonly isPlain = true;
@@ -26,8 +27,8 @@ export class DigestTexts implements Texts {
   readonly #templatesOf: (group: Notification) => TemplateTexts;
   /** Building a group's template data is the main cost of collecting mentions from several fields. */
   readonly #templates = new Map<Notification, TemplateTexts>();
-  readonly #worst: TemplateTexts;
-  /** The groups that the message may list, most severe first. The rest wait for the next digest. */
+  readonly #first: TemplateTexts;
+  /** The groups that the message may list, most urgent first. The rest wait for the next digest. */
   #groups: readonly Notification[];
 
   constructor(
@@ -38,8 +39,8 @@ export class DigestTexts implements Texts {
     this.#digest = digest;
     this.#externalUrl = externalUrl;
     this.#templatesOf = templatesOf;
-    this.#groups = worstGroupsFirst(digest.digest ?? []);
-    this.#worst = templatesOf(this.#groups[0] ?? digest);
+    this.#groups = groupsByUrgency(digest.digest ?? []);
+    this.#first = templatesOf(this.#groups[0] ?? digest);
   }
 
   isGenerated(template: string): boolean {
@@ -48,7 +49,7 @@ export class DigestTexts implements Texts {
 
   /** All groups share one destination, so any of them determines it. */
   required(template: string): string {
-    return this.#worst.required(template);
+    return this.#first.required(template);
   }
 
   detail(template: string, plain = ''): string {
@@ -56,7 +57,7 @@ export class DigestTexts implements Texts {
   }
 
   attribute(template: string, plain = ''): string {
-    return unlessTemplateFails(() => this.#worst.attribute(template)) ?? plain;
+    return unlessTemplateFails(() => this.#first.attribute(template)) ?? plain;
   }
 
   title(template: string, markup = PLAIN_TEXT): string {
@@ -64,8 +65,8 @@ export class DigestTexts implements Texts {
   }
 
   preview(template: string, markup = PLAIN_TEXT): string {
-    const [worst = this.#digest] = this.#groups;
-    const line = groupLine(worst, { withSummary: true, withEscalation: false });
+    const [first = this.#digest] = this.#groups;
+    const line = groupLine(first, { withSummary: true, withEscalation: false });
     return this.detail(template, literal(`${digestTitle(this.#digest)} ${line}`, markup));
   }
 
@@ -76,7 +77,7 @@ export class DigestTexts implements Texts {
   }
 
   mentionList(templates: readonly string[]): readonly string[] {
-    if (!templates.some(hasActions)) return this.#worst.mentionList(templates);
+    if (!templates.some(hasActions)) return this.#first.mentionList(templates);
     return distinct(this.#collectMentions((texts) => texts.mentionsThatRender(templates)));
   }
 
@@ -139,8 +140,8 @@ export class DigestTexts implements Texts {
   }
 
   #mentionsIn(template: string, markup: Markup, isHtml: boolean): GroupMentions {
-    if (markup.mentions === undefined || this.#worst.isDefault(template)) return [];
-    if (!hasActions(template)) return [this.#worst.mentionsIn(template, markup, isHtml)];
+    if (markup.mentions === undefined || this.#first.isDefault(template)) return [];
+    if (!hasActions(template)) return [this.#first.mentionsIn(template, markup, isHtml)];
     return this.#collectMentions((texts) => texts.mentionsIn(template, markup, isHtml));
   }
 

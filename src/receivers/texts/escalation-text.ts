@@ -1,3 +1,4 @@
+import { leadingAlerts } from '../../alerts/urgency.ts';
 import type { Notification } from '../../notify/notifier.ts';
 import { unansweredPeople } from './unanswered-people.ts';
 
@@ -13,7 +14,7 @@ export function escalationReasonOf({ routeLabels }: Notification): string {
 /** `No answer from alice. Could not reach bob`. Empty unless the notification is an escalation that follows a person. */
 export function unansweredTextOf(notification: Notification): string {
   if (escalationReasonOf(notification) === '') return '';
-  const firing = notification.alerts.filter(({ status }) => status === 'firing');
+  const firing = leadingAlerts(notification).filter(({ status }) => status === 'firing');
   const alerts = firing.slice(0, MAX_ALERTS).map(({ alert }) => alert);
   const { unanswered, unreachable } = unansweredPeople(notification, alerts);
   return joinSentences(

@@ -1,5 +1,6 @@
 import { runbookLink, silenceLinks } from '../../alerts/message-links.ts';
 import { leadingPageMessage } from '../../alerts/sources/manual-page.ts';
+import { byUrgency, stateOf } from '../../alerts/urgency.ts';
 import {
   displayedLabels,
   genericSummaryOf,
@@ -15,7 +16,6 @@ import { unlessEmpty } from '../payload/unless-empty.ts';
 import { ACK_URL } from './ack-url.ts';
 import { groupLink } from './alerts-link.ts';
 import { escalationOf } from './escalation-text.ts';
-import { rankOf } from './worst-first.ts';
 
 /** Further alerts are only counted, which keeps a message within 12 lines. */
 const MAX_ALERTS = 5;
@@ -34,11 +34,13 @@ export interface GroupSummary {
   readonly onCall: readonly string[];
   /** Empty unless all alerts share it. */
   readonly summary: string;
-  /** The object and summary of the most severe alert. */
+  /** The object and summary of the most urgent alert, marked if it is acknowledged. */
   readonly headline: string;
-  /** The most severe alerts. */
+  /** The most urgent alerts. */
   readonly alerts: readonly AlertSummary[];
   readonly total: number;
+  /** How many of the `total` are acknowledged. */
+  readonly acknowledged: number;
   readonly alertsUrl: string;
   readonly runbookUrl: string | undefined;
   readonly ackUrl: string | undefined;
@@ -50,6 +52,7 @@ export interface GroupSummary {
 export interface AlertSummary {
   /** `resolved`, or the severity. */
   readonly state: string;
+  readonly isAcknowledged: boolean;
   readonly name: string;
   /** Includes the object even if all alerts share it, unless the title shows it. */
   readonly labels: readonly (readonly [name: string, value: string])[];
@@ -58,38 +61,47 @@ export interface AlertSummary {
 
 export function summarizeGroup(notification: Notification, externalUrl: string): GroupSummary {
   const { groupLabels, person, responders } = notification;
-  const alerts = notification.alerts.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const alerts = byUrgency(notification);
+  const isAcknowledged = (each: FlushedAlert): boolean =>
+    stateOf(each, notification) === 'acknowledged';
   const commonLabels = commonLabelsOf(alerts);
   const summary = commonSummaryOf(alerts);
   const shown = alerts.slice(0, MAX_ALERTS);
   const lines = labelLines(shown, groupLabels, commonLabels);
   const firing = alerts.filter(({ status }) => status === 'firing');
-  const worst = firing[0]?.alert;
+  const lead = firing[0]?.alert;
   const firingLabels = firing.map(({ alert }) => alert.labels);
-  const describe = ({ alert, status }: FlushedAlert, index: number): AlertSummary => {
+  const describe = (each: FlushedAlert, index: number): AlertSummary => {
+    const { alert, status } = each;
     const { labels } = alert;
     const own = (name: string): string => (commonLabels.has(name) ? '' : labels.get(name));
     const isException = status === 'resolved' && firing.length > 0;
     return {
       state: isException ? 'resolved' : own('severity') || own('priority'),
+      isAcknowledged: isAcknowledged(each),
       name: own('alertname'),
       labels: (lines[index] ?? []).map((name) => [name, labels.get(name)]),
       summary: summary === '' ? subjectOf(alert).summary : '',
     };
   };
+  const headline = (each: FlushedAlert): string =>
+    [isAcknowledged(each) ? 'acknowledged' : '', headlineOf(each.alert, groupLabels)]
+      .filter((part) => part !== '')
+      .join(': ');
   return {
     title: groupTitle(notification),
     escalation: escalationOf(notification),
-    onCall: worst === undefined || person !== undefined ? [] : (responders?.onCall(worst) ?? []),
+    onCall: lead === undefined || person !== undefined ? [] : (responders?.onCall(lead) ?? []),
     summary,
-    headline: alerts[0] === undefined ? '' : headlineOf(alerts[0].alert, groupLabels),
+    headline: alerts[0] === undefined ? '' : headline(alerts[0]),
     alerts: shown.map(describe),
     total: alerts.length,
+    acknowledged: alerts.filter(isAcknowledged).length,
     alertsUrl: groupLink(externalUrl, notification),
-    runbookUrl: worst && runbookLink(worst.annotations),
+    runbookUrl: lead && runbookLink(lead.annotations),
     ackUrl: ackUrlOf(notification),
     silenceUrls:
-      worst === undefined ? [] : silenceLinks(externalUrl, firingLabels, worst.labels.fingerprint),
+      lead === undefined ? [] : silenceLinks(externalUrl, firingLabels, lead.labels.fingerprint),
   };
 }
 
@@ -104,7 +116,7 @@ export function groupTitle(notification: Notification): string {
   const suffix =
     severity === '' || notification.groupLabels.has('severity') ? '' : ` (${severity})`;
   return truncateRunes(
-    `[${counts.join(', ')}] ${leadingPageMessage(alerts) || groupName(notification)}${suffix}`,
+    `[${counts.join(', ')}] ${leadingPageMessage(notification) || groupName(notification)}${suffix}`,
     TITLE_LENGTH,
   ).trim();
 }

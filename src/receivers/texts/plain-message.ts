@@ -1,13 +1,13 @@
+import { byUrgency, mostUrgent, type NotifiedAlerts, stateOf } from '../../alerts/urgency.ts';
 import { genericSummaryOf, subjectOf } from '../../labels/alert-subject.ts';
 import type { Pairs } from '../../labels/pairs.ts';
-import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
+import type { Notification } from '../../notify/notifier.ts';
 import type { Fits } from '../templating.ts';
 import { escalationOf } from './escalation-text.ts';
 import { ackUrlOf } from './group-summary.ts';
 import { formatLinks, joinLines, literal, type Markup } from './markup.ts';
 import { longestPrefix, mostThatFit } from './most-that-fit.ts';
 import { type TruncateValue, withValuesThatFit } from './truncate-values.ts';
-import { rankOf } from './worst-first.ts';
 
 /** Further alerts are only counted, to stay within size limits. */
 const MAX_ALERTS = 20;
@@ -54,7 +54,8 @@ function plainLines(
   maxAlerts: number,
   truncate: TruncateValue = (value) => value,
 ): readonly string[] {
-  const { alerts, groupLabels } = notification;
+  const { groupLabels, acknowledged } = notification;
+  const alerts = byUrgency(notification);
   const firing = alerts.filter(({ status }) => status === 'firing');
   const resolved = alerts.filter(({ status }) => status === 'resolved');
   const about = formatPairs(groupLabels, truncate);
@@ -64,15 +65,15 @@ function plainLines(
     escalationOf(notification),
     // Near the start, because services truncate long messages.
     `Sent as plain text because its template ${truncateProblem(problem)}`,
-    ...list('Firing', firing, maxAlerts, truncate),
-    ...list('Resolved', resolved, maxAlerts, truncate),
+    ...list('Firing', { alerts: firing, acknowledged }, maxAlerts, truncate),
+    ...list('Resolved', { alerts: resolved }, maxAlerts, truncate),
   ];
 }
 
-/** The last resort, ordered so that any prefix identifies the most severe alert as well as possible. */
-function minimalMessage({ alerts }: Notification): string {
-  const { alert, status } = alerts.reduce((a, b) => (rankOf(b) < rankOf(a) ? b : a));
-  const count = alerts.filter((each) => each.status === 'firing').length;
+/** The last resort, ordered so that any prefix identifies the most urgent alert as well as possible. */
+function minimalMessage(notification: Notification): string {
+  const { alert, status } = mostUrgent(notification);
+  const count = notification.alerts.filter((each) => each.status === 'firing').length;
   const head = status === 'firing' ? `[FIRING:${count}]` : '[RESOLVED]';
   const { labels } = alert;
   const parts = [labels.get('alertname'), subjectOf(alert).summary, formatPairs(labels)];
@@ -87,13 +88,16 @@ function formatPairs(pairs: Pairs, truncate: TruncateValue = (value) => value): 
 
 function list(
   title: string,
-  alerts: readonly FlushedAlert[],
+  group: NotifiedAlerts,
   maxAlerts: number,
   truncate: TruncateValue,
 ): string[] {
+  const { alerts } = group;
   if (alerts.length === 0) return [];
-  const shown = alerts.slice(0, maxAlerts).map(({ alert: { labels, annotations } }) => {
-    const pairs = formatPairs(labels, truncate);
+  const shown = alerts.slice(0, maxAlerts).map((each) => {
+    const { labels, annotations } = each.alert;
+    const mark = stateOf(each, group) === 'acknowledged' ? 'acknowledged: ' : '';
+    const pairs = mark + formatPairs(labels, truncate);
     const summary = truncate(genericSummaryOf(annotations), 'summary');
     return summary === '' ? `- ${pairs}` : `- ${pairs}: ${summary}`;
   });

@@ -1,3 +1,4 @@
+import { byUrgency } from '../../alerts/urgency.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import type { Notification } from '../../notify/notifier.ts';
 import type { Value } from '../../templates/engine/values.ts';
@@ -15,7 +16,6 @@ import { EMAIL_HTML, formatLinks, type Markup, PLAIN_TEXT } from './markup.ts';
 import { mostThatFit } from './most-that-fit.ts';
 import { plainMessageThatFits } from './plain-message.ts';
 import { type TruncateValue, valuesUpTo, withValuesThatFit } from './truncate-values.ts';
-import { worstFirst } from './worst-first.ts';
 
 const TOO_LARGE = "exceeds the service's size limit";
 /** If not even this fits, the title or other details have used up the request body. */
@@ -178,14 +178,15 @@ export class TemplateTexts implements Texts {
     }
   }
 
-  /** Omits alerts first, then truncates the values of the most severe alert, then falls back to plain text. */
+  /** Omits alerts first, then truncates the values of the most urgent alert, then falls back to plain text. */
   #fitting(template: string, engine: Engine, markup: Markup, fits: Fits | undefined): string {
     const whole = this.#whole(template, engine);
     if (fits === undefined || fits(whole)) return whole;
     if (!fits(MIN_MESSAGE)) this.#areDetailsTooLarge = true;
     const { library } = this.#context;
     const mentions = this.mentionsIn(template, markup, engine === HTML);
-    const order = worstFirst(this.#notification.alerts);
+    const positionOf = new Map(this.#notification.alerts.map((each, i) => [each, i]));
+    const order = byUrgency(this.#notification).flatMap((each) => positionOf.get(each) ?? []);
     const render = (count: number, truncate?: TruncateValue): string => {
       const positions = order.slice(0, count).sort((a, b) => a - b);
       const run = (counts: 'all' | 'listed'): string => {
@@ -202,10 +203,10 @@ export class TemplateTexts implements Texts {
     if (found !== undefined) return found.value;
 
     this.#isTruncated = true;
-    const renderWorst = (truncate: TruncateValue): string => render(1, truncate);
+    const renderFirst = (truncate: TruncateValue): string => render(1, truncate);
     // A template that parses or slices a value can fail once the value is truncated.
     return (
-      unlessTemplateFails(() => withValuesThatFit(whole.length, renderWorst, fits)) ??
+      unlessTemplateFails(() => withValuesThatFit(whole.length, renderFirst, fits)) ??
       plainMessageThatFits(this.#notification, { problem: TOO_LARGE, markup, mentions }, fits)
     );
   }

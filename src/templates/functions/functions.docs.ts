@@ -38,4 +38,5 @@ export const FUNCTION_DOCS: Readonly<Record<string, string>> = {
   tocsinSilenceLink: INTERNAL,
   tocsinSilenceFilter: INTERNAL,
   tocsinFacts: INTERNAL,
+  tocsinRows: INTERNAL,
 };

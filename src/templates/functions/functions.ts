@@ -33,7 +33,12 @@ export interface FunctionDeps {
 
 /** Alertmanager's template functions, plus helpers for the HTML email. */
 export function alertmanagerFunctions(deps: FunctionDeps): FuncMap {
-  return { ...textFunctions(), ...timeFunctions(deps), ...listFunctions(), ...emailFunctions() };
+  return {
+    ...textFunctions(),
+    ...timeFunctions(deps),
+    ...listFunctions(),
+    ...emailFunctions(deps.times),
+  };
 }
 
 export function routeLabelsFunction(render: (name: string) => string): FuncMap {

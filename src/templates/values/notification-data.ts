@@ -1,5 +1,6 @@
 import { ZERO_TIME_MS } from '../../alerts/alert.ts';
 import type { Alert } from '../../alerts/alert.ts';
+import type { NotifiedAlert, NotifiedAlerts } from '../../alerts/urgency.ts';
 import { quoteMeta } from '../../base/go-quote.ts';
 import type { TimeDetail } from '../../base/time-format.ts';
 import { commonPairs } from '../../labels/common-pairs.ts';
@@ -14,23 +15,17 @@ import { KV, labelEntries, labelMap, PairsMap } from './label-values.ts';
 import type { TimeValues } from './time-values.ts';
 
 /** The part of a notification that templates see. `Notification` in notify/ satisfies it. */
-export interface TemplateInput {
+export interface TemplateInput extends NotifiedAlerts {
   /** The receiver's name as it is configured. */
   readonly receiver: string;
   readonly groupLabels: Pairs;
   readonly routeLabels: Pairs;
   /** The notification reason; empty if not known yet. */
   readonly reason: string;
-  readonly alerts: readonly TemplateInputAlert[];
   /** The IANA time zone of the default email. */
   readonly timeZone?: string | undefined;
   /** Who did not answer before an escalation, as a sentence for the default templates. */
   readonly unanswered?: string;
-}
-
-export interface TemplateInputAlert {
-  readonly alert: Alert;
-  readonly status: 'firing' | 'resolved';
 }
 
 /** Template data as plain values, as in `--template.data` files and samples. */
@@ -68,6 +63,11 @@ export interface RouteLabelValues {
 /** The `.Labels` of each alert in a list such as `.Alerts.Firing`. */
 export function labelsOfAlerts(alerts: Value): readonly Value[] {
   return alertsOf(alerts).map((alert) => fieldsOf(alert)['Labels']);
+}
+
+/** The alerts in `.Alerts`, which may be only a part of the notification. */
+export function listedAlertsOf(data: Value): readonly GoStruct[] {
+  return alertsOf(fieldsOf(data)['Alerts']).filter((alert) => alert instanceof GoStruct);
 }
 
 /** The number of alerts in template data or a pointer to it; 0 for other values. */
@@ -217,7 +217,7 @@ export class DataBuilder {
     return new GoStruct(this.#data, { ...fields, routeLabelsRendered });
   }
 
-  #ofAlert(input: TemplateInputAlert): GoStruct {
+  #ofAlert(input: NotifiedAlert): GoStruct {
     return new GoStruct(this.#alert, new AlertFields(input, this.#times));
   }
 
@@ -245,7 +245,7 @@ class AlertFields {
   #startsAt: Value;
   #endsAt: Value;
 
-  constructor({ alert, status }: TemplateInputAlert, times: TimeValues) {
+  constructor({ alert, status }: NotifiedAlert, times: TimeValues) {
     this.Status = status;
     this.#alert = alert;
     this.#times = times;

@@ -28,11 +28,11 @@ const ROWS = `
 </td></tr>
 {{- end }}
 {{- $shared := dict "labels" .CommonLabels.Names "annotations" .CommonAnnotations.Names "url" .ExternalURL "zone" (tocsinFacts .).timeZone }}
-{{- range $i, $alert := .Alerts.Firing }}{{ if ge $i 500 }}{{ break }}{{ end }}
-{{- template "__tocsin_email_alert" (dict "alert" . "shared" $shared) }}
+{{- range $i, $row := tocsinRows . "firing" }}{{ if ge $i 500 }}{{ break }}{{ end }}
+{{- template "__tocsin_email_alert" (dict "row" . "shared" $shared) }}
 {{- end }}
-{{- range $i, $alert := .Alerts.Resolved }}{{ if ge $i 500 }}{{ break }}{{ end }}
-{{- template "__tocsin_email_alert" (dict "alert" . "shared" $shared) }}
+{{- range $i, $row := tocsinRows . "resolved" }}{{ if ge $i 500 }}{{ break }}{{ end }}
+{{- template "__tocsin_email_alert" (dict "row" . "shared" $shared) }}
 {{- end }}
 {{- if or (gt (len .Alerts.Firing) 500) (gt (len .Alerts.Resolved) 500) }}
 <tr><td class="rule">Message truncated: no more than 500 firing and 500 resolved alerts are listed here.</td></tr>
@@ -78,6 +78,7 @@ ${emailHeadline('{{ printf "%.150s" . | tocsinText }}{{ if ne (printf "%.150s" .
 {{- end }}
 <div>
 {{- with .Alerts.Firing }}{{ len . }} firing{{ end -}}
+{{- with $facts.acknowledged }} ({{ . }} acknowledged){{ end -}}
 {{- if and .Alerts.Firing .Alerts.Resolved }}, {{ end -}}
 {{- with .Alerts.Resolved }}{{ len . }} resolved{{ end -}}
 {{- with .CommonLabels.severity }} &#183; {{ printf "%.50s" . | tocsinText }}{{ end -}}
@@ -100,11 +101,11 @@ ${emailHeadline('{{ printf "%.150s" . | tocsinText }}{{ if ne (printf "%.150s" .
 {{- with .RouteLabels.ack_url }}
 ${emailButton('Acknowledge', '{{ . }}')}
 {{- end }}
-{{- range .Alerts.Firing }}
+{{- range tocsinRows . "firing" }}
 {{- with tocsinRunbookLink $.CommonAnnotations }}
 <a href="{{ . }}" style="display: inline-block; padding: 12px 6px;">Runbook</a>
 {{- end }}
-{{- with tocsinSilenceLink $.ExternalURL $.Alerts.Firing .Fingerprint }}
+{{- with tocsinSilenceLink $.ExternalURL $.Alerts.Firing .alert.Fingerprint }}
 <a href="{{ . }}" style="display: inline-block; padding: 12px 6px;">Silence</a>
 {{- end }}
 {{- break }}{{ end }}
@@ -112,11 +113,12 @@ ${emailButton('Acknowledge', '{{ . }}')}
 {{- end }}
 
 {{ define "__tocsin_email_alert" }}
-{{- $labels := .alert.Labels.Remove .shared.labels }}
-{{- $annotations := .alert.Annotations.Remove .shared.annotations }}
-{{- $location := tocsinLocationNames .alert.Labels $labels 2 }}
+{{- $alert := .row.alert }}
+{{- $labels := $alert.Labels.Remove .shared.labels }}
+{{- $annotations := $alert.Annotations.Remove .shared.annotations }}
+{{- $location := tocsinLocationNames $alert.Labels $labels 2 }}
 <tr><td class="rule">
-<strong>{{ title .alert.Status }}{{ with $labels.severity }} &#183; {{ tocsinText . }}{{ end }}{{ with $labels.alertname }} &#183; {{ tocsinText . }}{{ end }}</strong>
+<strong>{{ if .row.acknowledged }}Acknowledged{{ else }}{{ title $alert.Status }}{{ end }}{{ with $labels.severity }} &#183; {{ tocsinText . }}{{ end }}{{ with $labels.alertname }} &#183; {{ tocsinText . }}{{ end }}</strong>
 {{- range $location }}
 <div>{{ tocsinText . }}=<strong>{{ index $labels . | tocsinText }}</strong></div>
 {{- end }}
@@ -130,12 +132,12 @@ ${emailButton('Acknowledge', '{{ . }}')}
 <div class="small">{{ range $i, $pair := . }}{{ if $i }}, {{ end }}{{ tocsinText .Name }}={{ tocsinText .Value }}{{ end }}</div>
 {{- end }}
 <div class="small">
-{{- if eq .alert.Status "firing" -}}
-Since {{ (tz .shared.zone .alert.StartsAt).Format "${TIME}" }} &#183; <a href="{{ .shared.url }}/#/silences/new?filter={{ tocsinSilenceFilter .alert.Labels }}">Silence alert</a>
+{{- if eq $alert.Status "firing" -}}
+Since {{ (tz .shared.zone .row.start).Format "${TIME}" }} &#183; <a href="{{ .shared.url }}/#/silences/new?filter={{ tocsinSilenceFilter $alert.Labels }}">Silence alert</a>
 {{- else -}}
-From {{ (tz .shared.zone .alert.StartsAt).Format "${TIME}" }} to {{ (tz .shared.zone .alert.EndsAt).Format "${TIME}" }}
+From {{ (tz .shared.zone .row.start).Format "${TIME}" }} to {{ (tz .shared.zone .row.end).Format "${TIME}" }}
 {{- end }}
-{{- with .alert.GeneratorURL }} &#183; <a href="{{ . }}">Source</a>{{ end -}}
+{{- with $alert.GeneratorURL }} &#183; <a href="{{ . }}">Source</a>{{ end -}}
 </div>
 </td></tr>
 {{- end }}

@@ -9,7 +9,7 @@ import { truncateRunes } from '../../payload/truncate.ts';
 import type { Texts } from '../../templating.ts';
 import { ackUrlOf } from '../../texts/group-summary.ts';
 import type { Markup } from '../../texts/markup.ts';
-import { worstSeverity } from '../../texts/worst-first.ts';
+import { worstSeverity } from '../../texts/worst-severity.ts';
 import { threadOf } from './thread.ts';
 
 const TITLE = '{{ template "http.default.title" . }}';

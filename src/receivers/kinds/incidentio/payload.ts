@@ -1,10 +1,10 @@
+import { byUrgency } from '../../../alerts/urgency.ts';
 import { goJson } from '../../../base/go-json.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import type { FlushedAlert, Notification } from '../../../notify/notifier.ts';
 import { withinBytes } from '../../payload/fits.ts';
 import { mostThatFit } from '../../texts/most-that-fit.ts';
 import { type TruncateValue, withValuesThatFit } from '../../texts/truncate-values.ts';
-import { worstFirst } from '../../texts/worst-first.ts';
 import { WebhookPayload } from '../webhook/payload.ts';
 
 /** In bytes. Source: incident.io's alert source documentation. */
@@ -38,12 +38,12 @@ export class IncidentioPayload {
     return { body: Buffer.concat(parts), listed };
   }
 
-  /** An oversized payload lists as many alerts as fit, most severe first, and always at least one. */
+  /** An oversized payload lists as many alerts as fit, most urgent first, and always at least one. */
   #within(limit: number, notification: Notification): Serialized {
     const body = this.#payload.serialize(notification);
     if (body.length <= limit) return { body, listed: this.#payload.limited(notification).alerts };
     const { alerts } = notification;
-    const sorted = { ...notification, alerts: worstFirst(alerts).flatMap((i) => alerts[i] ?? []) };
+    const sorted = { ...notification, alerts: byUrgency(notification) };
     const shorter = (shown: number): Buffer => this.#payload.serialize(sorted, shown);
     const fits = ({ length }: Buffer): boolean => length <= limit;
     const fitting = mostThatFit(alerts.length, shorter, fits);

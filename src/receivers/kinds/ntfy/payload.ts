@@ -7,7 +7,7 @@ import type { Texts } from '../../templating.ts';
 import { alertsLink } from '../../texts/alerts-link.ts';
 import { ackUrlOf, summarizeGroup } from '../../texts/group-summary.ts';
 import { type Link, PLAIN_TEXT } from '../../texts/markup.ts';
-import { worstSeverity } from '../../texts/worst-first.ts';
+import { worstSeverity } from '../../texts/worst-severity.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
 import { escapeText, escapeUrl } from './encoded-words.ts';
 import { parsePriority } from './priority.ts';

@@ -5,7 +5,7 @@ import { plainTitle } from '../../payload/plain-title.ts';
 import { type ReadYaml, renderData } from '../../payload/rendered-data.ts';
 import { statusOf } from '../../payload/status.ts';
 import type { Texts } from '../../templating.ts';
-import { worstSeverity } from '../../texts/worst-first.ts';
+import { worstSeverity } from '../../texts/worst-severity.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
 import type { PagerdutyConfig } from './schema.ts';
 
