@@ -5,7 +5,8 @@ import { AccessControl } from '../access/access-control.ts';
 import { ExpectedAlerts } from '../alerts/expected/expected-alerts.ts';
 import { AlertSharing } from '../alerts/sharing/alert-sharing.ts';
 import { settlesWithin } from '../base/clock.ts';
-import { Logger } from '../base/logger.ts';
+import { formatPromDuration } from '../base/duration.ts';
+import { type LogFields, Logger } from '../base/logger.ts';
 import { Scheduler } from '../base/scheduler.ts';
 import { WatchedClock } from '../base/watched-clock.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
@@ -32,6 +33,10 @@ const LEAVE_TIMEOUT_MS = 10_000;
 /** The final writes get until this deadline after a stop signal, but only the timeout if a store is failing. */
 const WRITE_DEADLINE_MS = 29_000;
 const FAILING_STORE_TIMEOUT_MS = 10_000;
+/** A shutdown step that takes longer is logged. */
+const SLOW_STEP_MS = 1000;
+/** Limits the length of that log line. */
+const MAX_LOGGED_INTEGRATIONS = 10;
 
 export type Application = Pick<INestApplicationContext, 'get'>;
 
@@ -67,6 +72,12 @@ export async function stopApplication(
   const leftOf = (limitMs: number): number =>
     Math.max(0, signaledAtMs + limitMs - clock.monotonic());
   const connection = app.get(ClusterConnection);
+  const router = app.get(Router);
+  const waitFor = <T>(what: string, step: Promise<T>, fields?: () => LogFields): Promise<T> => {
+    const log = (): void => app.get(Logger).info(`Shutdown is waiting for ${what}`, fields?.());
+    const timer = clock.after(SLOW_STEP_MS, log);
+    return step.finally(() => timer.cancel());
+  };
 
   app.get(Scheduler).stop();
   app.get(ConfigReloader).stop();
@@ -77,18 +88,25 @@ export async function stopApplication(
   };
   // With a database, peers reach this replica through the listeners. It must start no send once they
   // are closing, because it would miss the peers' leases.
-  await Promise.all([app.get(Router).stop(leftOf(SEND_DEADLINE_MS)), closeListeners()]);
+  await Promise.all([
+    waitFor('notifications in progress', router.stop(leftOf(SEND_DEADLINE_MS)), () => ({
+      integrations: router.busyIntegrations.slice(0, MAX_LOGGED_INTEGRATIONS).join(', '),
+      timeout: formatPromDuration(Math.round(leftOf(SEND_DEADLINE_MS) / 1000) * 1000),
+    })),
+    waitFor('HTTP requests and the handover of alerts', closeListeners()),
+  ]);
   app.get(ExpectedAlerts).saveHeartbeats();
+  const leaveTimeoutMs = Math.min(LEAVE_TIMEOUT_MS, leftOf(LEAVE_DEADLINE_MS));
   // Only now is the last notification recorded, which the peers must receive.
   await Promise.all([
-    connection.cluster?.leave(Math.min(LEAVE_TIMEOUT_MS, leftOf(LEAVE_DEADLINE_MS))),
-    app.get(EventRecording).stop(),
-    app.get(Tracing).stop(),
+    connection.cluster && waitFor('peers', connection.cluster.leave(leaveTimeoutMs)),
+    waitFor('the event recorder', app.get(EventRecording).stop()),
+    waitFor('the export of traces', app.get(Tracing).stop()),
     app.get(AccessControl).stop(),
   ]);
   const [shutdown] = await Promise.all([
-    closeStores(app, leftOf(WRITE_DEADLINE_MS)),
-    connection.close(),
+    waitFor('storage', closeStores(app, leftOf(WRITE_DEADLINE_MS))),
+    waitFor('cluster connections to close', connection.close()),
   ]);
   return shutdown;
 }

@@ -16,6 +16,12 @@ export function isUndeliveredCall(outcome: CallOutcome | undefined): outcome is 
   return outcome === 'failed' || outcome === 'busy';
 }
 
+/** How long a call without an outcome holds its line, before it is reported. Twilio rings for up to 60 seconds, and the text is read three times. */
+export const MAX_CALL_MS = 120_000;
+
+export const UNREPORTED_CALL_HINT =
+  'the provider probably cannot reach the /ack/ path of --web.external-url, so a key press cannot acknowledge';
+
 export const CALL_ERRORS = {
   failed: 'the provider could not connect the call',
   busy: 'the line was busy',

@@ -58,6 +58,10 @@ export const integrationStatusSchema = model(
       timestamp(),
       'The notification waits for a pause that its destination has requested.',
     ),
+    attemptStartedAt: optional(
+      timestamp(),
+      'Set while an attempt of this replica has been waiting for a response for at least 3 seconds.',
+    ),
     nextRepeatAt: optional(
       timestamp(),
       'The earliest flush that repeats the notification. Omitted if acknowledgements suppress all repeats.',

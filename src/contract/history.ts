@@ -82,6 +82,7 @@ export const integrationOutcomeSchema = model(
       '`skipped`: nothing was due or, if `reason` calls for a notification, it still waits for `min_interval`, or for the response to an email or Telegram message. `settled elsewhere`: another replica notified. `unwanted`: all alerts resolved and `send_resolved` is off.',
     ),
     acknowledged: flag('A repeat was suppressed because all firing alerts are acknowledged.'),
+    inProgress: flag('If `skipped`, the flush ended while an attempt was waiting for a response.'),
     attempts: optional(integer()),
     unknownAttempts: optional(integer(), 'Attempts that the service may have accepted.'),
     sentAt: optional(timestamp()),

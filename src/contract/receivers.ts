@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { CALL_OUTCOMES } from './call-outcomes.ts';
 import { unavailablePeersSchema } from './common.ts';
 import { array, type Infer, integer, model, oneOf, optional, string, timestamp } from './schema.ts';
 import { personFields } from './recipients.ts';
@@ -20,6 +21,14 @@ export const integrationHealthViewSchema = model(
     pausedUntil: optional(
       timestamp(),
       'Notifications wait for a pause that the destination has requested.',
+    ),
+    attemptStartedAt: optional(
+      timestamp(),
+      'Set while an attempt has been waiting for a response for at least 3 seconds.',
+    ),
+    unreportedCallAt: optional(
+      timestamp(),
+      'Set if the provider has not reported the outcome of a call within 2 minutes, usually because it cannot reach `--web.external-url`. Cleared by the next outcome.',
     ),
     undelivered: integer(
       'Firing alerts that failures or a pause have kept from being delivered, also before `failingSince` is set.',
@@ -53,9 +62,18 @@ export const receiverTestResponseSchema = model(
         latencyMs: integer(),
         message: string('The error or a warning, without secrets.'),
         response: string('The start of the response of the service, redacted. May be empty.'),
+        callId: optional(string(), 'Set for a call whose outcome the provider will report.'),
       }),
       'In configuration order.',
     ),
   }),
 );
 export type ReceiverTestResponse = Infer<typeof receiverTestResponseSchema>;
+
+export const callStatusSchema = model('CallStatus', 'The state of a phone call.', () => ({
+  outcome: oneOf(
+    CALL_OUTCOMES,
+    '`queued` until the provider reports another, and for an unknown ID.',
+  ),
+}));
+export type CallStatus = Infer<typeof callStatusSchema>;

@@ -136,6 +136,10 @@ export const integrationDeliverySchema = model(
     ),
     skipCause: skipCause(),
     error: optional(string(), 'Set if the last attempt failed, even after an earlier success.'),
+    attemptStartedAt: optional(
+      timestamp(),
+      'Set while an attempt of this replica that lists the alert has been waiting for a response for at least 3 seconds.',
+    ),
     call: optional(
       oneOf(CALL_OUTCOMES),
       'The outcome of the last call, if it has a status callback.',
@@ -161,7 +165,10 @@ export const recipientDeliverySchema = model(
       timelineMuteSchema,
       'What mutes the alert now or, if it has resolved without a notification, muted it last.',
     ),
-    dueAt: optional(timestamp(), 'If `pending`, the next flush. Omitted during a flush.'),
+    dueAt: optional(
+      timestamp(),
+      'If `pending`, the next flush. Omitted during a flush or an attempt.',
+    ),
     pausedUntil: optional(
       timestamp(),
       'The notification waits for a pause that the destination has requested.',

@@ -8,6 +8,7 @@ import { MAX_SHOWN } from '../history/flush-event.ts';
 import { parseLegacyWarnings } from '../history/legacy-warnings.ts';
 import type { RecordedOutcome } from '../history/restart-cause.ts';
 import { subjectOf } from '../labels/alert-subject.ts';
+import type { AttemptInProgress } from '../notify/attempts-in-progress.ts';
 import { parseIntegrationName } from '../notify/notifier.ts';
 import type { StepSummary } from '../generation/recipient-reader.ts';
 import { reasonView } from './acknowledgement-views.ts';
@@ -48,6 +49,12 @@ export function subjectFields(
   };
 }
 
+export function attemptField(attempt: AttemptInProgress | undefined): {
+  readonly attemptStartedAt?: string;
+} {
+  return attempt === undefined ? {} : { attemptStartedAt: toTimestamp(attempt.startedAtMs) };
+}
+
 export function outcomeView(
   outcome: RecordedOutcome,
   step?: StepSummary,
@@ -64,6 +71,7 @@ export function outcomeView(
   };
   switch (outcome.kind) {
     case 'skipped':
+      return { ...base, ...(outcome.isInProgress && { inProgress: true }) };
     case 'unwanted':
       return base;
     case 'settled elsewhere':

@@ -18,6 +18,8 @@ const summarySchema = z.object({
   lastSuccessAtMs: z.optional(z.number()),
   lastError: z.optional(z.string()),
   pausedUntilMs: z.optional(z.number()),
+  attemptStartedAtMs: z.optional(z.number()),
+  unreportedCallAtMs: z.optional(z.number()),
   undelivered: z.int(),
   undeliveredCritical: z.int(),
 });
@@ -101,6 +103,8 @@ function combine(a: HealthSummary, b: HealthSummary): HealthSummary {
     lastSuccessAtMs: (isLater ? b : a).lastSuccessAtMs,
     lastError: worse.lastError ?? better.lastError,
     pausedUntilMs: worse.pausedUntilMs ?? better.pausedUntilMs,
+    attemptStartedAtMs: worse.attemptStartedAtMs ?? better.attemptStartedAtMs,
+    unreportedCallAtMs: worse.unreportedCallAtMs ?? better.unreportedCallAtMs,
     undelivered: Math.max(a.undelivered, b.undelivered),
     undeliveredCritical: Math.max(a.undeliveredCritical, b.undeliveredCritical),
   };

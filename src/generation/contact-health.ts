@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Clock } from '../base/clock.ts';
 import type { RecordCollection } from '../cluster/records/record-collection.ts';
 import { Records } from '../cluster/records/records.ts';
-import { CALL_ERRORS, isUndeliveredCall } from '../contract/call-outcomes.ts';
+import { CALL_ERRORS, isUndeliveredCall, MAX_CALL_MS } from '../contract/call-outcomes.ts';
 import { Calls } from '../notify/calls/calls.ts';
 import type { SendFailure, SendResult } from '../notify/notifier.ts';
 import { isOverdue, isRateLimited, isRetryable } from '../notify/retry-rules.ts';
@@ -13,6 +13,11 @@ import {
   type ContactHealthRecord,
 } from './contact-health-kind.ts';
 
+interface Call {
+  readonly callId: string;
+  readonly atMs: number;
+}
+
 /**
  * Remembers a contact method's failure until its next success in any step, team, notice or test, on any replica. The
  * failure of a group ends when somebody else acknowledges it, but the person would miss the next page too.
@@ -20,6 +25,8 @@ import {
 @Injectable()
 export class ContactHealth {
   readonly #records: RecordCollection<ContactHealthRecord>;
+  /** By contact, the unreported call that this replica has followed with another, whose outcome is not overdue yet. */
+  readonly #earlierCalls = new Map<string, Call & { readonly followedBy: string }>();
 
   constructor(
     records: Records,
@@ -33,9 +40,19 @@ export class ContactHealth {
   record(contact: string, result: SendResult): void {
     const known = this.#failureOf(contact);
     if (result.kind === 'failed') this.#recordFailure(contact, result, known);
-    else if (result.callId !== undefined)
-      this.#put({ contact, callId: result.callId, ...(known && { failure: known }) });
-    else if (known !== undefined) this.#put({ contact });
+    else if (result.callId !== undefined) this.#recordCall(contact, result.callId, known);
+    else if (known !== undefined || this.#records.get(contact)?.callId !== undefined)
+      this.#put({ contact });
+  }
+
+  /** A call whose outcome is overdue, unless that of the last call has arrived. It is no failure: the phone may have rung. */
+  unreportedCall(contact: string): Call | undefined {
+    const { callId, atMs = 0 } = this.#records.get(contact) ?? {};
+    if (callId === undefined || this.calls.outcomeOf(callId) !== 'queued') return undefined;
+    if (this.clock.now() - atMs >= MAX_CALL_MS) return { callId, atMs };
+    const earlier = this.#earlierCalls.get(contact);
+    if (earlier?.followedBy !== callId) return undefined;
+    return this.calls.outcomeOf(earlier.callId) === 'queued' ? earlier : undefined;
   }
 
   /** Omits a recent failure that a retry may still fix. */
@@ -43,6 +60,13 @@ export class ContactHealth {
     const failure = this.#failureOf(contact);
     if (failure === undefined || failure.isPermanent) return failure;
     return this.clock.now() - failure.sinceMs >= REPORT_AFTER_MS ? failure : undefined;
+  }
+
+  #recordCall(contact: string, callId: string, failure: ContactFailure | undefined): void {
+    const earlier = this.unreportedCall(contact);
+    if (earlier === undefined) this.#earlierCalls.delete(contact);
+    else this.#earlierCalls.set(contact, { ...earlier, followedBy: callId });
+    this.#put({ contact, callId, ...(failure && { failure }) });
   }
 
   #recordFailure(contact: string, result: SendFailure, known: ContactFailure | undefined): void {

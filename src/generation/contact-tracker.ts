@@ -1,7 +1,13 @@
 import { Injectable } from '@nestjs/common';
+import { UNREPORTED_CALL_HINT } from '../contract/call-outcomes.ts';
 import { Calls } from '../notify/calls/calls.ts';
 import { type Integration, type Notifier, withNotify } from '../notify/notifier.ts';
 import { ContactHealth } from './contact-health.ts';
+
+const UNREPORTED_CALL = {
+  code: 'other',
+  detail: `the outcome of an earlier call never arrived: ${UNREPORTED_CALL_HINT}`,
+} as const;
 
 /** Records the requests to contact methods and phones. It wraps their notifiers, because notices and tests bypass the pipeline. */
 @Injectable()
@@ -22,7 +28,9 @@ export class ContactTracker {
       // Last, because the health depends on the line's previous call.
       if (phoneLine !== undefined && result.kind === 'sent' && result.callId !== undefined)
         this.calls.recordCall(phoneLine, result.callId);
-      return result;
+      if (notification.kind !== 'test' || result.kind !== 'sent') return result;
+      if (this.health.unreportedCall(contact) === undefined) return result;
+      return { ...result, warnings: [...(result.warnings ?? []), UNREPORTED_CALL] };
     });
   }
 }

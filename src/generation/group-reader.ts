@@ -7,6 +7,7 @@ import type { FlushPreview } from '../notify/flush.ts';
 import type { FlushStep } from '../notify/paging.ts';
 import { hasNotified, type LogEvidence } from '../notify/flush-trace.ts';
 import { groupId } from '../notify/group-id.ts';
+import type { AttemptInProgress } from '../notify/attempts-in-progress.ts';
 import type { Integration } from '../notify/notifier.ts';
 import type {
   EscalationView,
@@ -78,6 +79,11 @@ export class GroupReader {
   /** The delivery problems of the group's due notifications, per integration. */
   problems(liveGroup: LiveGroup, nowMs: number): readonly DeliveryProblem[] {
     return deliveryProblems(liveGroup, nowMs, this.#generation);
+  }
+
+  /** See `AttemptsInProgress.slowest`. */
+  slowAttempt(integration: Integration, groupKey: string): AttemptInProgress | undefined {
+    return this.#generation.pipeline.attempts.slowest(integration, groupKey);
   }
 
   /** Whether the member on call is not notified, because the group was acknowledged in an earlier shift. */

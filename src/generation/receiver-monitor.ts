@@ -26,7 +26,13 @@ export class ReceiverMonitor {
   /** The health of each integration that a route uses, in the order of the configuration. */
   *receiverHealth(): Steps<readonly IntegrationHealth[]> {
     const all = yield* this.#health.at(this.clock.now(), this.router.generation);
-    return all.map((each) => this.#withContactFailure(each));
+    return all.map((each) => this.#withContactFailure(this.#withUnreportedCall(each)));
+  }
+
+  #withUnreportedCall(health: IntegrationHealth): IntegrationHealth {
+    const { contact } = health.integration;
+    const call = contact === undefined ? undefined : this.contacts.unreportedCall(contact);
+    return call === undefined ? health : { ...health, unreportedCallAtMs: call.atMs };
   }
 
   #withContactFailure(health: IntegrationHealth): IntegrationHealth {

@@ -65,6 +65,11 @@ export class Router implements Reloadable<RoutingConfig> {
     return this.builder.flushesInProgress;
   }
 
+  /** The names of the integrations with an attempt in progress, including those of previous generations. */
+  get busyIntegrations(): readonly string[] {
+    return this.generation.pipeline.attempts.integrations;
+  }
+
   onFlush(listener: FlushListener): void {
     this.#flushListeners.push(listener);
   }

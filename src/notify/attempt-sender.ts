@@ -27,6 +27,7 @@ const MIN_LOGGED_PAUSE_MS = 5000;
 export type Sent = Extract<SendOutcome, { kind: 'sent' }>;
 
 export interface SendDependencies extends PipelineDependencies {
+  readonly attempts: AttemptsInProgress;
   readonly failures: FailureTracker;
   readonly keys: IdempotencyKeys;
   readonly lateResponses: LateResponses;
@@ -116,9 +117,11 @@ export class AttemptSender {
     // After a crash, an unrecorded resolution would suppress the next firing, and leave it acknowledged.
     if (notification.alerts.some(({ status }) => status === 'resolved'))
       await Promise.all([note?.saved, sharing?.announceNow()]);
+    const endAttempt = this.#deps.attempts.begin(pending, notification.alerts);
     const { result, groups, late } = await attempt.send(notification, (each) =>
       this.#request(each),
     );
+    endAttempt();
     stopWatching?.();
     if (result !== undefined)
       this.#trace?.attempted(target.integration, notification.alerts, result, clock.now());

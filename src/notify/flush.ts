@@ -98,8 +98,8 @@ export type IntegrationOutcome = {
 } & SendOutcome;
 
 export type SendOutcome =
-  /** No notification is due, or `isStillQueued`. */
-  | { readonly kind: 'skipped' }
+  /** No notification is due, or `isStillQueued`. `isInProgress`: the flush ended during a late attempt. */
+  | { readonly kind: 'skipped'; readonly isInProgress?: true }
   /** Another replica sent it while this one was waiting or retrying. */
   | { readonly kind: 'settled elsewhere'; readonly attempts: number }
   | {

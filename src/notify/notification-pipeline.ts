@@ -3,6 +3,7 @@ import type { ClockStep } from '../base/watched-clock.ts';
 import type { Ordering } from '../cluster/sending-order.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { SendDependencies } from './attempt-sender.ts';
+import { AttemptsInProgress } from './attempts-in-progress.ts';
 import { CurrentDecision } from './current-decision.ts';
 import { DedupStage } from './dedup.ts';
 import type { Peers, PipelineDependencies } from './dependencies.ts';
@@ -46,6 +47,7 @@ const isEmpty = ({ alerts }: Evaluation): boolean => alerts.length === 0;
 /** The state that passes from one pipeline to the next at a reload. */
 export interface PipelineState {
   readonly seenResolutions: SeenResolutions;
+  readonly attempts: AttemptsInProgress;
   readonly keys: IdempotencyKeys;
   readonly failures: FailureTracker;
   readonly lateResponses: LateResponses;
@@ -54,6 +56,7 @@ export interface PipelineState {
 export function createPipelineState(deps: PipelineDependencies): PipelineState {
   return {
     seenResolutions: new SeenResolutions(deps),
+    attempts: new AttemptsInProgress(deps.clock),
     keys: new IdempotencyKeys(deps.random),
     failures: new FailureTracker(deps.clock),
     lateResponses: new LateResponses(deps.clock),
@@ -66,6 +69,8 @@ export function createPipelineState(deps: PipelineDependencies): PipelineState {
  */
 export class NotificationPipeline {
   readonly log: LogReader;
+  /** Includes the attempts of previous pipelines. */
+  readonly attempts: Omit<AttemptsInProgress, 'begin'>;
   readonly #targets: ReadonlyMap<string, readonly Target[]>;
   readonly #muters: Muters;
   readonly #deps: SendDependencies;
@@ -83,6 +88,7 @@ export class NotificationPipeline {
     deps: PipelineDependencies,
     { seenResolutions, ...state } = createPipelineState(deps),
   ) {
+    this.attempts = state.attempts;
     this.#muters = muters;
     this.#deps = { ...deps, ...state };
     this.log = new LogReader((receiver) => this.#targets.get(receiver) ?? [], deps);

@@ -138,7 +138,7 @@ function inFlight({ pending, startedMs }: LateAttempt, clock: Clock): Integratio
   const { target, reason } = pending;
   const subject = { integration: target.integration.name, index: target.integration.index, reason };
   if (clock.monotonic() - startedMs < UNRESPONSIVE_AFTER_MS)
-    return { outcome: { ...subject, kind: 'skipped' }, isPostponed: true };
+    return { outcome: { ...subject, kind: 'skipped', isInProgress: true }, isPostponed: true };
   const message = `${target.name}: notify attempt still in progress: no response for over a minute`;
   const failure = 'contextDeadlineExceeded';
   return {

@@ -41,6 +41,8 @@ export interface IntegrationTest {
   readonly message: string;
   /** The start of the service's response, redacted; empty if unknown. */
   readonly response: string;
+  /** Set for a call whose outcome the provider will report. */
+  readonly callId?: string;
 }
 
 /** The test results, in configuration order. */
@@ -159,7 +161,9 @@ export class ReceiverTester {
             result.response?.() ?? '',
           ]
         : [result.message, ''];
-    const outcome = { kind, index, status: result.kind, latencyMs, message, response };
+    const { callId } = result.kind === 'sent' ? result : {};
+    const call = callId !== undefined && { callId };
+    const outcome = { kind, index, status: result.kind, latencyMs, message, response, ...call };
     const fields = { receiver, integration: `${kind}[${index}]`, status: result.kind };
     this.#logger.info('Sent a test notification', { ...fields, err: message });
     return method === undefined ? outcome : { method, ...outcome };

@@ -134,6 +134,7 @@ it('documents the responses of every operation', async () => {
     body: { matchers: [{ name: 'team', operator: '=', value: 'db' }], seen: { state: ['active'] } },
   });
   await call('POST /receivers/{name}/test', 200, { target: '/receivers/hook/test' });
+  await call('GET /receivers/calls/{id}', 200, { target: '/receivers/calls/0' });
   for (const method of ['POST', 'PUT'])
     await call(`${method} /sources/{name}`, 200, {
       target: '/sources/grafana',

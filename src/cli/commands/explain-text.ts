@@ -140,6 +140,7 @@ function formatIntegration({
   lastTold,
   failing,
   pausedUntil,
+  attemptStartedAt,
   next,
   nextRepeatAt,
   acknowledged,
@@ -154,12 +155,16 @@ function formatIntegration({
       ? ''
       : `; failing since ${localRfc3339(failing.since)}, ${failing.attempts} attempts: ${printable(withoutErrorPage(failing.message))}`;
   const missing = undelivered === 0 ? '' : `; ${pluralize(undelivered, 'alert')} not delivered`;
+  const attempt =
+    attemptStartedAt === undefined
+      ? ''
+      : `; attempt in progress since ${localRfc3339(attemptStartedAt)}`;
   const cause = acknowledged === true ? ' (all firing alerts are acknowledged)' : '';
   const when =
     pausedUntil === undefined ? 'next flush' : `paused until ${localRfc3339(pausedUntil)}, then`;
   const nextFlush = next === undefined ? '' : `; ${when}: ${NEXT_FLUSH[next] ?? next}${cause}`;
   const repeat = nextRepeatAt === undefined ? '' : `; next repeat at ${localRfc3339(nextRepeatAt)}`;
-  return `${printable(integrationName(integration))}: ${last}${missing}${failure}${nextFlush}${repeat}`;
+  return `${printable(integrationName(integration))}: ${last}${missing}${failure}${attempt}${nextFlush}${repeat}`;
 }
 
 function formatEscalation({ unless, dueAt, alerts, ...recipient }: FollowUpView): string {
@@ -200,6 +205,7 @@ export function formatOutcome(
     acknowledged,
     restartedBy,
     unknownAttempts,
+    inProgress,
     ...integration
   }: IntegrationOutcome,
   escalation?: EscalationCause,
@@ -207,8 +213,8 @@ export function formatOutcome(
   const restart = restartedBy && `paging restarted after ${restartedBy}`;
   const cause =
     acknowledged === true ? 'acknowledged' : (restart ?? formatReason(reason, escalation));
-  const result =
-    outcome === 'failed' && unknownAttempts !== undefined ? 'outcome unknown' : OUTCOMES[outcome];
+  const isUnknown = outcome === 'failed' && unknownAttempts !== undefined;
+  const result = isUnknown ? 'outcome unknown' : inProgress ? 'in progress' : OUTCOMES[outcome];
   const detail = cause === 'none' ? '' : ` (${cause === 'held' ? HELD : cause})`;
   return `${integrationName(integration)} ${result}${detail}${message === undefined ? '' : `: ${withoutErrorPage(message)}`}`;
 }

@@ -58,6 +58,22 @@ describe('tocsin receivers test', () => {
     });
   });
 
+  it.each([
+    [[], 0, 1, ''],
+    [['--wait=2m'], 1, 2, 'call  http[0]  the line was busy\n'],
+  ])(
+    'outside a terminal, awaits a call only on request: %j',
+    async (flags, code, requests, line) => {
+      const call = { ...SENT, method: 'call', kind: 'http', callId: 'abc' };
+      const result = await run(['test', 'ann', ...flags], 200, {
+        integrations: [call],
+        outcome: 'busy',
+      });
+      expect(result).toMatchObject({ code, out: `call  http[0]  sent  12 ms\n${line}` });
+      expect(result.requests).toHaveLength(requests);
+    },
+  );
+
   it('reports a receiver without integrations', async () => {
     const { code, out } = await run(['test', 'x'], 200, { integrations: [] });
     expect([code, out]).toEqual([0, expect.stringContaining('nothing was sent')]);

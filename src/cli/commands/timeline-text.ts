@@ -1,7 +1,9 @@
 import { withoutErrorPage } from '../../contract/error-page.ts';
 import { type CallOutcome, isUndeliveredCall } from '../../contract/call-outcomes.ts';
 import type { EscalationCause } from '../../contract/history.ts';
+import type { Recipient } from '../../contract/recipients.ts';
 import type {
+  IntegrationDelivery,
   ReceiverDelivery,
   Timeline,
   TimelineEvent,
@@ -61,6 +63,11 @@ export function formatDelivery(delivery: ReceiverDelivery): string {
     ...(error === undefined || state === 'failed'
       ? []
       : [`last error: ${withoutErrorPage(error)}`]),
+    ...delivery.integrations.flatMap(({ attemptStartedAt, ...each }) =>
+      attemptStartedAt === undefined
+        ? []
+        : `${integrationName(each)} attempt in progress since ${localRfc3339(attemptStartedAt)}`,
+    ),
     ...(groupError === undefined
       ? []
       : [`the group's last notification failed: ${withoutErrorPage(groupError)}`]),
@@ -105,18 +112,41 @@ function formatState(delivery: ReceiverDelivery): string {
 }
 
 /** One line per event, followed by the periods that may lack events. */
-export function formatTimeline({ events, skipped = [], handovers = [], gaps }: Timeline): string {
-  const all = [...handovers, ...events, ...skipped].sort(
-    (a, b) => Date.parse(a.at) - Date.parse(b.at),
-  );
+export function formatTimeline(timeline: Timeline): string {
+  const { events, skipped = [], handovers = [], receivers, gaps } = timeline;
+  const all = [
+    ...[...handovers, ...events, ...skipped].map((each) => ({
+      at: each.at,
+      text: formatEvent(each),
+    })),
+    ...receivers.flatMap(attemptsInProgress),
+  ].sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
   const lines = [
-    ...all.map((event) => `${localRfc3339(event.at)}  ${printable(formatEvent(event))}`),
+    ...all.map(({ at, text }) => `${localRfc3339(at)}  ${printable(text)}`),
     ...gaps.map(({ reason, from, to }) => {
       const period = from === undefined ? 'before' : `between ${localRfc3339(from)} and`;
       return `Events ${period} ${localRfc3339(to)} may be missing: ${GAPS[reason]}.`;
     }),
   ];
   return `Timeline:\n${lines.map((line) => `  ${line}\n`).join('')}`;
+}
+
+function attemptsInProgress({
+  integrations,
+  ...recipient
+}: ReceiverDelivery): readonly { at: string; text: string }[] {
+  return integrations.flatMap(({ attemptStartedAt: at, ...each }) => {
+    const name = qualifiedName({ ...recipient, ...each });
+    return at === undefined ? [] : { at, text: `${name} in progress: no response yet` };
+  });
+}
+
+/** `team/webhook[0]`, or `team: alice (call)`. */
+function qualifiedName(
+  named: Recipient & Pick<IntegrationDelivery, 'integration' | 'index'>,
+): string {
+  const { via, receiver, person } = named;
+  return `${via ?? receiver}${person === undefined ? '/' : ': '}${integrationName(named)}`;
 }
 
 function formatEvent(event: TimelineEvent): string {
@@ -185,8 +215,8 @@ function formatAttempts(event: TimelineEvent): string {
     kind === 'omitted'
       ? 'exceeds max_alerts or a size limit'
       : ((error && withoutErrorPage(error)) ?? warning);
-  const name = integrationName({ ...event, integration, index });
-  return `${event.via ?? receiver}${event.person === undefined ? '/' : ': '}${name} ${outcome}${what}${run}${detail === undefined ? '' : `: ${detail}`}`;
+  const name = qualifiedName({ ...event, receiver, integration, index });
+  return `${name} ${outcome}${what}${run}${detail === undefined ? '' : `: ${detail}`}`;
 }
 
 /** `from chat: not acknowledged for 10m`. */

@@ -17,7 +17,7 @@ import type { StepSummary } from '../../generation/recipient-reader.ts';
 import type { GroupStatus, IntegrationStatus } from '../../contract/groups.ts';
 import { countByAcknowledgement, reasonView } from '../acknowledgement-views.ts';
 import { countStates, type ListedAlert, type MutedRoutes, mutesOf } from '../alert-states.ts';
-import { outcomeView } from '../views.ts';
+import { attemptField, outcomeView } from '../views.ts';
 import { personView, recipientAt } from '../recipient-views.ts';
 import { escalationFields } from './escalation-views.ts';
 
@@ -74,6 +74,7 @@ export function* groupStatus(
       ...(unconfirmed.some(({ integration }) => integration === each.integration) && {
         unconfirmed: true,
       }),
+      ...attemptField(groups.slowAttempt(each.integration, key)),
       ...undeliveredField(problems.find(({ integration }) => integration === each.integration)),
     })),
     ...(acknowledged.length === 0 ? {} : { acknowledged }),

@@ -9,8 +9,10 @@ import {
   type IntegrationDelivery,
   type ReceiverDelivery,
 } from '../../contract/timeline.ts';
+import type { AttemptInProgress } from '../../notify/attempts-in-progress.ts';
 import { parseIntegrationName } from '../../notify/notifier.ts';
 import { problemCause, type DeliveryProblem } from '../../routing/dispatch/delivery-problems.ts';
+import { attemptField } from '../views.ts';
 import { type Attempt, type IntegrationId, integrationKey, kindOf } from './attempts.ts';
 import type { InheritedEntry } from './inherited-entries.ts';
 
@@ -30,6 +32,8 @@ export interface RoutedReceiver {
   readonly nextFlushAtMs: number | undefined;
   /** The group's delivery problems that affect this alert. */
   readonly problems?: readonly DeliveryProblem[];
+  /** The slow attempt of an integration, if it lists this alert. */
+  readonly slowAttempt?: (id: IntegrationId) => AttemptInProgress | undefined;
   /** Predicts whether that flush notifies an integration. Its cost grows with the size of the group. */
   readonly willNotify: (id: IntegrationId) => boolean;
 }
@@ -124,7 +128,9 @@ function recipientDelivery(
   const dueMs = Math.min(
     ...routed.map((each) => (each.muted ? Infinity : (each.nextFlushAtMs ?? Infinity))),
   );
-  const isWaiting = state === 'pending' && dueMs < Infinity && !flushes.some(isSending);
+  const isInProgress =
+    flushes.some(isSending) || integrations.some((each) => each.attemptStartedAt);
+  const isWaiting = state === 'pending' && dueMs < Infinity && !isInProgress;
   const isUnsent = state === 'not sent' || state === 'partly sent';
   const skipCause = isUnsent ? integrations.find((each) => each.skipCause)?.skipCause : undefined;
   const canceledBy = state === 'not sent' ? cancellationOf(evidence) : undefined;
@@ -189,12 +195,14 @@ function integrationDelivery(id: IntegrationId, evidence: Evidence): Integration
   const { error } =
     attempts.findLast((each) => each.error !== undefined && each.lastAtMs > lastSentMs) ?? {};
   const call = attempts.findLast(({ status }) => status === 'firing')?.call;
+  const [slow] = evidence.routed.flatMap(({ slowAttempt }) => slowAttempt?.(id) ?? []);
   const delivery = (state: State, first?: { readonly atMs: number }): IntegrationDelivery => ({
     integration: id.integration,
     index: id.index,
     state,
     ...(first !== undefined && { notifiedAt: toTimestamp(first.atMs) }),
     ...(error !== undefined && { error }),
+    ...attemptField(slow),
     ...(call !== undefined && { call }),
   });
   const listed = sent.filter((each) => kindOf(each) === 'sent');

@@ -284,6 +284,13 @@ export class TimelineService {
         problems: (live === undefined ? [] : groups.problems(live, nowMs)).filter(
           ({ undelivered }) => undelivered.some((each) => each.labels === labels),
         ),
+        slowAttempt: (id) => {
+          const own = configured.find(
+            ({ name, index }) => name === id.integration && index === id.index,
+          );
+          const attempt = own && live && groups.slowAttempt(own, live.group.key);
+          return attempt?.alerts.some((each) => each.alert.labels === labels) ? attempt : undefined;
+        },
         willNotify: (id) =>
           live !== undefined &&
           groups

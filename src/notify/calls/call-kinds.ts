@@ -1,6 +1,6 @@
 // A call has separate records for its start and its outcome, because different replicas write them, in any order.
 import * as z from 'zod/mini';
-import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
+import { HOUR_MS } from '../../base/duration.ts';
 import { jsonCodec } from '../../base/json-codec.ts';
 import { CALL_OUTCOMES } from '../../contract/call-outcomes.ts';
 import {
@@ -9,9 +9,6 @@ import {
   type RecordKind,
 } from '../../state/records/record-kind.ts';
 import { msToNs } from '../../state/records/records.ts';
-
-/** How long a call without a status callback holds its line. Twilio rings for up to 60 seconds, and the text is read three times. */
-export const MAX_CALL_MS = 2 * MINUTE_MS;
 
 const lineSchema = z.object({
   /** See `Integration.phoneLine`. */

@@ -4,12 +4,11 @@ import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
 import { Flags } from '../../base/flags/flags.ts';
 import type { RecordCollection } from '../../cluster/records/record-collection.ts';
 import { Records } from '../../cluster/records/records.ts';
-import { type CallOutcome, isUndeliveredCall } from '../../contract/call-outcomes.ts';
+import { type CallOutcome, isUndeliveredCall, MAX_CALL_MS } from '../../contract/call-outcomes.ts';
 import { answerIdOfCall } from './call-id.ts';
 import {
   CALL_REPORT_KIND,
   type CallReport,
-  MAX_CALL_MS,
   PHONE_LINE_KIND,
   type PhoneLine,
 } from './call-kinds.ts';

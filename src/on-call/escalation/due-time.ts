@@ -1,5 +1,5 @@
 // When a running timer is due: `after` from its start, unless one of these rules postpones it.
-import { MAX_CALL_MS } from '../../notify/calls/call-kinds.ts';
+import { MAX_CALL_MS } from '../../contract/call-outcomes.ts';
 import type { EscalationRule } from '../../notify/escalation-rule.ts';
 import { earliest, type RunningArrival } from './incident.ts';
 import type { Situation, StepState } from './situation.ts';

@@ -186,6 +186,31 @@ describe('a call that rings', () => {
   });
 });
 
+describe('a call whose outcome does not arrive', () => {
+  async function isReported(team: ExampleTeam): Promise<boolean> {
+    const health = team.replica(-1).parts.app.get(ClusterReceiverHealth);
+    const { integrations } = await team.settle(health.read());
+    return integrations.some(({ unreportedCallAtMs }) => unreportedCallAtMs !== undefined);
+  }
+
+  it('is reported after two minutes, until the outcome of a later call arrives', async () => {
+    const team = await paging('hang up');
+    team.twilio.losesCallbacks = true;
+    await team.cluster.advance(MINUTE_MS);
+    expect(await isReported(team)).toBe(false);
+    await team.cluster.advance(MINUTE_MS);
+    expect([await isReported(team), await failingContacts(team)]).toEqual([true, []]);
+
+    team.twilio.losesCallbacks = false;
+    expect(await testCall(team)).toMatch(
+      /an earlier call never arrived.*--web.external-url.*"callId"/,
+    );
+    expect(await isReported(team)).toBe(true);
+    await team.cluster.advance(MINUTE_MS);
+    expect(await isReported(team)).toBe(false);
+  });
+});
+
 describe('a call that is canceled', () => {
   const alertOf = (team: ExampleTeam, name: string): readonly Alert[] =>
     team.replica(0).firing.filter(({ labels }) => labels.get('alertname') === name);

@@ -15,6 +15,10 @@ export interface IntegrationHealth {
   readonly lastError: string | undefined;
   /** Set while a notification waits for a pause that its destination has requested. */
   readonly pausedUntilMs: number | undefined;
+  /** When the oldest attempt in progress began, if it has taken unusually long. */
+  readonly attemptStartedAtMs?: number | undefined;
+  /** When a call was placed whose outcome is overdue. Set by `ReceiverMonitor`. */
+  readonly unreportedCallAtMs?: number | undefined;
   /** The firing alerts that were due but not delivered, from the first failed attempt. */
   readonly undelivered: ReadonlySet<LabelSet>;
 }
@@ -23,7 +27,7 @@ export interface IntegrationHealth {
 export interface HealthSource extends ProblemSource {
   readonly dispatcher: Pick<Dispatcher, 'liveGroups' | 'flushNow'>;
   readonly integrations: ReadonlyMap<string, readonly Integration[]>;
-  readonly pipeline: Pick<NotificationPipeline, 'log' | 'pausedUntilMs'>;
+  readonly pipeline: Pick<NotificationPipeline, 'log' | 'pausedUntilMs' | 'attempts'>;
 }
 
 /** The outcomes of an integration's completed flushes. */
@@ -75,6 +79,7 @@ export class ReceiverHealth {
         lastSuccessAtMs: state.lastSuccessAtMs,
         lastError: lastErrorOf(problems, state),
         pausedUntilMs: source.pipeline.pausedUntilMs(integration),
+        attemptStartedAtMs: source.pipeline.attempts.slowest(integration)?.startedAtMs,
         undelivered: new Set(
           problems.flatMap(({ undelivered }) => undelivered.map(({ labels }) => labels)),
         ),

@@ -22,6 +22,7 @@ export function healthViews(
 
 function healthView(health: HealthSummary, step: StepSummary | undefined): IntegrationHealthView {
   const { failingSinceMs, lastSuccessAtMs, lastError, pausedUntilMs } = health;
+  const { attemptStartedAtMs, unreportedCallAtMs } = health;
   return {
     receiver: step?.via ?? step?.team ?? health.receiver,
     integration: health.name,
@@ -31,6 +32,8 @@ function healthView(health: HealthSummary, step: StepSummary | undefined): Integ
     ...(lastSuccessAtMs === undefined ? {} : { lastSuccessAt: toTimestamp(lastSuccessAtMs) }),
     ...(lastError === undefined ? {} : { lastError: errorView(lastError, step) }),
     ...(pausedUntilMs === undefined ? {} : { pausedUntil: toTimestamp(pausedUntilMs) }),
+    ...(attemptStartedAtMs !== undefined && { attemptStartedAt: toTimestamp(attemptStartedAtMs) }),
+    ...(unreportedCallAtMs !== undefined && { unreportedCallAt: toTimestamp(unreportedCallAtMs) }),
     undelivered: health.undelivered,
     undeliveredCritical: health.undeliveredCritical,
   };

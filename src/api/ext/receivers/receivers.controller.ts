@@ -1,6 +1,7 @@
 import { Get, Header, HttpCode, Param, Post, Query } from '@nestjs/common';
 import * as z from 'zod/mini';
 import { CodedError, messageOf } from '../../../base/errors.ts';
+import { Calls } from '../../../notify/calls/calls.ts';
 import { ReceiverTester } from '../../../receivers/receiver-test.ts';
 import { ClusterReceiverHealth } from '../../../generation/cluster-receiver-health.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
@@ -9,6 +10,8 @@ import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import { Audit } from '../../audit/audit.ts';
 import type { AuditedState } from '../../../contract/audit.ts';
 import {
+  type CallStatus,
+  callStatusSchema,
   type ReceiversHealthResponse,
   receiversHealthResponseSchema,
   receiverTestResponseSchema,
@@ -36,6 +39,7 @@ export class ReceiversController {
     private readonly tester: ReceiverTester,
     private readonly receiverHealth: ClusterReceiverHealth,
     private readonly groups: ActiveGroups,
+    private readonly calls: Calls,
     private readonly audit: Audit,
   ) {}
 
@@ -55,6 +59,17 @@ export class ReceiversController {
       ),
       ...unavailablePeersField(unavailablePeers),
     };
+  }
+
+  @Get('calls/:id')
+  @Endpoint({
+    summary: 'Get the outcome of a test call',
+    role: 'viewer',
+    description: '`id` is the `callId` of a test notification.',
+    response: callStatusSchema,
+  })
+  call(@Param('id') id: string): CallStatus {
+    return { outcome: this.calls.outcomeOf(id) };
   }
 
   @Post(':name/test')
