@@ -65,7 +65,9 @@ function Outcomes({ of }: { readonly of: FlushView }): ReactElement {
       {of.integrations.map((one) => (
         <div key={`${one.integration}/${one.index}`}>
           <span className="integration-name">{visibleText(integrationName(one))}</span>{' '}
-          <span className={one.kind === 'failed' ? 'bad' : ''}>{t(`outcome.${one.kind}`)}</span>{' '}
+          <span className={one.kind === 'failed' ? 'bad' : ''}>
+            {t(one.inProgress ? 'outcome.inProgress' : `outcome.${one.kind}`)}
+          </span>{' '}
           <span className="soft">
             {reasonText(one, of.escalation)}
             {one.attempts !== undefined &&

@@ -55,6 +55,10 @@ export const en = {
     'Results before {at} may be incomplete: replica {names} has left with its history.',
   'health.failing': '{name} has been failing for {time}',
   'health.pausedUntil': 'Paused by the service until',
+  'health.attemptSince': 'Attempt in progress, no response since',
+  'health.unreportedCall': 'No outcome received for the call at',
+  'health.unreportedCause':
+    'The provider probably cannot reach the /ack/ path of --web.external-url, so a key press cannot acknowledge.',
   'health.paused': 'Paused by the service',
   'health.noResponse': 'Waiting for a response or a rate limit',
   'health.undelivered': '{n} alerts not delivered',
@@ -363,6 +367,7 @@ export const en = {
 
   'outcome.skipped': 'no change',
   'outcome.settled elsewhere': 'sent by peer',
+  'outcome.inProgress': 'in progress',
   'outcome.sent': 'sent',
   'outcome.unwanted': 'not sent (send_resolved is off)',
   'outcome.failed': 'failed',
@@ -406,6 +411,9 @@ export const en = {
   'receiverTest.title': 'Test receiver {name}',
   'receiverTest.text': 'Sends a real notification through this integration. It may page someone.',
   'receiverTest.send': 'Send test notification',
+  'receiverTest.awaitingOutcome': 'Waiting for the outcome of the call …',
+  'receiverTest.answered': 'answered',
+  'receiverTest.noOutcome': 'No outcome within 2 minutes.',
   'receiverTest.sending': 'Sending …',
   'expected.title': 'Expected alerts',
   'expected.name': 'Expected',

@@ -53,6 +53,10 @@ export const zh: Texts = {
   'cluster.departedPeers_one': '{at} 之前的结果可能不完整：副本 {names} 已带着历史记录离开集群。',
   'health.failing': '{name} 已持续发送失败 {time}',
   'health.pausedUntil': '服务方要求暂停发送，直至',
+  'health.attemptSince': '正在发送，尚无响应，开始于',
+  'health.unreportedCall': '未收到呼叫结果，呼叫时间',
+  'health.unreportedCause':
+    '服务商可能无法访问 --web.external-url 的 /ack/ 路径，因此按键无法确认告警。',
   'health.paused': '服务要求暂停发送',
   'health.noResponse': '正在等待响应或限流',
   'health.undelivered': '{n} 条告警未送达',
@@ -357,6 +361,7 @@ export const zh: Texts = {
 
   'outcome.skipped': '没有变化',
   'outcome.settled elsewhere': '已由其他副本通知',
+  'outcome.inProgress': '发送中',
   'outcome.sent': '已发送',
   'outcome.unwanted': '未发送（send_resolved 已关闭）',
   'outcome.failed': '失败',
@@ -399,6 +404,9 @@ export const zh: Texts = {
   'receiverTest.title': '测试接收者 {name}',
   'receiverTest.text': '将通过此集成发送一条真实通知，可能会呼叫值班人员。',
   'receiverTest.send': '发送测试通知',
+  'receiverTest.awaitingOutcome': '正在等待呼叫结果…',
+  'receiverTest.answered': '已接听',
+  'receiverTest.noOutcome': '2 分钟内未收到呼叫结果。',
   'receiverTest.sending': '正在发送…',
   'expected.title': '应持续收到的告警',
   'expected.name': '名称',

@@ -14,7 +14,9 @@ export function Results({ of }: { readonly of: FlushView }): ReactElement {
   const t = useT();
   const { muted, integrations, firing, resolved } = of;
   const all = firing + resolved;
-  const relevant = integrations.filter(({ kind }) => kind !== 'skipped' && kind !== 'unwanted');
+  const relevant = integrations.filter(
+    ({ kind, inProgress }) => inProgress ?? (kind !== 'skipped' && kind !== 'unwanted'),
+  );
   const ofKind = (isFailed: boolean): readonly IntegrationOutcome[] =>
     relevant.filter(({ kind }) => (kind === 'failed') === isFailed);
   return (
@@ -68,6 +70,13 @@ function Outcome({
   const { integration, kind, attempts = 1, unknownAttempts, message, warning } = of;
   const label = of.person === undefined ? integration : visibleText(integrationName(of));
   const name = named || of.person !== undefined ? `${label}: ` : '';
+  if (of.inProgress)
+    return (
+      <Line styleClass="who-quiet" icon="clock">
+        {name}
+        {t('outcome.inProgress')}
+      </Line>
+    );
   if (kind === 'failed')
     return (
       <Line styleClass="who-bad" icon="close">

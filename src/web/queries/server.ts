@@ -7,6 +7,7 @@ import {
 import type { ExplainResponse, ExplainRequest } from '../../contract/explain.ts';
 import type { ExpectedAlertsResponse } from '../../contract/expected-alerts.ts';
 import type {
+  CallStatus,
   IntegrationHealthView,
   ReceiversHealthResponse,
   ReceiverTestResponse,
@@ -45,6 +46,15 @@ export function useReceiverTest(
   return useMutation({
     mutationFn: () =>
       postJson<ReceiverTestResponse>(`${EXT}/receivers/${name}/test?${query.toString()}`, {}),
+  });
+}
+
+/** Polls for the outcome of a test call until the provider has reported it. */
+export function useCallStatus(id: string): UseQueryResult<CallStatus> {
+  return useQuery({
+    queryKey: ['call', id],
+    queryFn: ({ signal }) => getJson<CallStatus>(`${EXT}/receivers/calls/${id}`, {}, signal),
+    refetchInterval: ({ state }) => ((state.data?.outcome ?? 'queued') === 'queued' ? 2000 : false),
   });
 }
 

@@ -8,6 +8,7 @@ import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { useReceiversHealth } from '../queries/server.ts';
 import { FailingReason, undeliveredText } from '../shell/failing-receivers.tsx';
+import { AttemptInProgress } from '../ui/attempt-in-progress.tsx';
 import { ListFrame } from '../ui/list/stable-list.tsx';
 import { useStableRows } from '../ui/list/use-stable-rows.ts';
 import { PausedUntil } from '../ui/paused-until.tsx';
@@ -33,7 +34,10 @@ export function ReceiversTable(): ReactElement | null {
   const stable = useStableRows({
     rows: integrations
       .filter((one) => person === undefined || one.person === person)
-      .toSorted((a, b) => Number(hasProblem(b)) - Number(hasProblem(a))),
+      .toSorted(
+        (a, b) =>
+          Number(hasProblem(b)) - Number(hasProblem(a)) || Number(isStuck(b)) - Number(isStuck(a)),
+      ),
     keyOf: (one) => `${one.receiver}/${one.method ?? ''}/${one.integration}/${one.index}`,
     name: person ?? '',
   });
@@ -84,6 +88,15 @@ export function ReceiversTable(): ReactElement | null {
                 <td>
                   <LastError of={one} />
                   {one.pausedUntil !== undefined && <PausedUntil at={one.pausedUntil} />}
+                  {one.attemptStartedAt !== undefined && (
+                    <AttemptInProgress since={one.attemptStartedAt} />
+                  )}
+                  {one.unreportedCallAt !== undefined && (
+                    <span className="block bad">
+                      {t('health.unreportedCall')} <Time at={one.unreportedCallAt} />
+                      <span className="block">{t('health.unreportedCause')}</span>
+                    </span>
+                  )}
                 </td>
                 {mayTest && <td>{isTestable(one) && <TestReceiverButton of={one} />}</td>}
               </tr>
@@ -97,6 +110,10 @@ export function ReceiversTable(): ReactElement | null {
 
 function hasProblem({ failingSince, undelivered }: IntegrationHealthView): boolean {
   return failingSince !== undefined || undelivered > 0;
+}
+
+function isStuck({ attemptStartedAt, unreportedCallAt }: IntegrationHealthView): boolean {
+  return (attemptStartedAt ?? unreportedCallAt) !== undefined;
 }
 
 function LastError({ of }: { readonly of: IntegrationHealthView }): ReactElement {

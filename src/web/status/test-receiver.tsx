@@ -1,10 +1,12 @@
 import { useState } from 'react';
 import type { ReactElement } from 'react';
+import { isUndeliveredCall, MAX_CALL_MS } from '../../contract/call-outcomes.ts';
 import type { IntegrationHealthView, ReceiverTestResponse } from '../../contract/receivers.ts';
 import { integrationName } from '../../contract/recipient-names.ts';
+import { useNow } from '../base/now.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { useReceiverTest } from '../queries/server.ts';
+import { useCallStatus, useReceiverTest } from '../queries/server.ts';
 import { Dialog } from '../ui/dialog.tsx';
 import { failureReason } from '../ui/failure-reason.ts';
 
@@ -58,7 +60,7 @@ function Result({
   readonly of: ReceiverTestResponse['integrations'][number];
 }): ReactElement {
   const t = useT();
-  const { kind, index, status, message } = of;
+  const { kind, index, status, message, callId } = of;
   return (
     <p className={status === 'failed' ? 'bad' : undefined}>
       <span className="mono">
@@ -66,6 +68,27 @@ function Result({
       </span>{' '}
       <strong>{t(`outcome.${status}`)}</strong>
       {message !== '' && `: ${visibleText(failureReason(message))}`}
+      {callId !== undefined && <CallResult key={callId} id={callId} />}
     </p>
+  );
+}
+
+function CallResult({ id }: { readonly id: string }): ReactElement {
+  const t = useT();
+  const nowMs = useNow();
+  const [placedAtMs] = useState(nowMs);
+  const { outcome = 'queued' } = useCallStatus(id).data ?? {};
+  if (outcome !== 'queued')
+    return (
+      <span className={isUndeliveredCall(outcome) ? 'block bad' : 'block'}>
+        {t(outcome === 'answered' ? 'receiverTest.answered' : `call.${outcome}`)}
+      </span>
+    );
+  if (nowMs - placedAtMs < MAX_CALL_MS)
+    return <span className="block soft">{t('receiverTest.awaitingOutcome')}</span>;
+  return (
+    <span className="block bad">
+      {t('receiverTest.noOutcome')} {t('health.unreportedCause')}
+    </span>
   );
 }

@@ -4,6 +4,7 @@ import type { ReceiverDelivery } from '../../contract/timeline.ts';
 import { deliveryName, integrationName } from '../../contract/recipient-names.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
+import { AttemptInProgress } from '../ui/attempt-in-progress.tsx';
 import { failureReason } from '../ui/failure-reason.ts';
 import { Icon, type IconName } from '../ui/icons.tsx';
 import { PausedUntil } from '../ui/paused-until.tsx';
@@ -52,6 +53,7 @@ function Sentence({ of, isFiring }: DeliveryProps): ReactElement {
   const t = useT();
   const { state, error, groupError, pausedUntil, muted, skipCause, integrations, call } = of;
   const [tone, icon] = deliveryStyle(of);
+  const [attemptStartedAt] = integrations.flatMap((each) => each.attemptStartedAt ?? []).sort();
   return (
     <span className="delivery">
       <span className={`tone-${tone}`}>
@@ -88,6 +90,9 @@ function Sentence({ of, isFiring }: DeliveryProps): ReactElement {
           <span className="delivery-note bad">
             {t('delivery.groupError')} {visibleText(failureReason(groupError))}
           </span>
+        )}
+        {attemptStartedAt !== undefined && (
+          <AttemptInProgress since={attemptStartedAt} className="delivery-note" />
         )}
         {pausedUntil !== undefined && <PausedUntil at={pausedUntil} className="delivery-note" />}
         {muted !== undefined && state !== 'muted' && isFiring && (
