@@ -201,6 +201,7 @@ describe('a call whose outcome does not arrive', () => {
     await team.cluster.advance(MINUTE_MS);
     expect([await isReported(team), await failingContacts(team)]).toEqual([true, []]);
 
+    await team.cluster.advance(MINUTE_MS);
     team.twilio.losesCallbacks = false;
     expect(await testCall(team)).toMatch(
       /an earlier call never arrived.*--web.external-url.*"callId"/,
