@@ -27,6 +27,8 @@ export interface HttpRequest {
   readonly needsFullBody?: boolean;
   /** Replaces `RESPONSE_BODY_LIMIT`. */
   readonly maxResponseBytes?: number | undefined;
+  /** Receives the body of a 200 response as it arrives, without a size limit. `body` is then empty. Must not throw. */
+  readonly onData?: ((chunk: Buffer) => void) | undefined;
 }
 
 /** The final response after redirects. */

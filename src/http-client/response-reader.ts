@@ -1,7 +1,12 @@
 import { request as startHttp1 } from 'node:http';
 import type { ClientHttp2Stream } from 'node:http2';
 import type { Readable } from 'node:stream';
-import { HttpError, RESPONSE_BODY_LIMIT, type HttpResponse } from './http-sender.ts';
+import {
+  HttpError,
+  RESPONSE_BODY_LIMIT,
+  type HttpRequest,
+  type HttpResponse,
+} from './http-sender.ts';
 import type { FlatHeaders } from './header-values.ts';
 import type { KeepAliveAgent } from './keep-alive-agent.ts';
 
@@ -15,7 +20,7 @@ export const MAX_HEAD_BYTES = 256 * 1024;
 /** Bytes searched for the status line when the parser rejects the headers. */
 const STATUS_SEARCH_BYTES = 1024;
 
-export interface WireRequest {
+export interface WireRequest extends Pick<HttpRequest, 'onData'> {
   readonly method: string;
   readonly path: string;
   /** The `Host` header, or `:authority` in HTTP/2. */
@@ -71,7 +76,9 @@ export class ResponseReader {
         agent.onResponse(incoming);
         incoming.socket.off('data', capturePrefix);
         const { statusCode: status = 0, headers: received } = incoming;
-        this.#read(incoming, request, (read) => resolve({ status, headers: received, ...read }));
+        this.#read(incoming, status, request, (read) =>
+          resolve({ status, headers: received, ...read }),
+        );
       });
       outgoing.on('error', (error: NodeJS.ErrnoException) => {
         // The part of the response that arrived is still read.
@@ -94,7 +101,9 @@ export class ResponseReader {
       stream.once('response', (received) => {
         stream.off('error', fail).off('close', fail);
         const status = received[':status'] ?? 0;
-        this.#read(stream, request, (read) => resolve({ status, headers: received, ...read }));
+        this.#read(stream, status, request, (read) =>
+          resolve({ status, headers: received, ...read }),
+        );
       });
     });
   }
@@ -102,7 +111,8 @@ export class ResponseReader {
   /** Calls `done` with the complete body, or with the part that arrived. */
   #read(
     body: Readable,
-    { maxResponseBytes }: WireRequest,
+    status: number,
+    { maxResponseBytes, onData }: WireRequest,
     done: (read: Pick<HttpResponse, 'body' | 'isPartial'>) => void,
   ): void {
     const usualLimit = this.#activeReads++ < MAX_LARGE_READS ? RESPONSE_BODY_LIMIT : SHORT_LIMIT;
@@ -110,6 +120,10 @@ export class ResponseReader {
     const chunks: Buffer[] = [];
     let received = 0;
     body.on('data', (chunk: Buffer) => {
+      if (onData !== undefined && status === 200) {
+        onData(chunk);
+        return;
+      }
       if (received < limit) chunks.push(chunk.subarray(0, limit - received));
       received += chunk.length;
       if (received > Math.max(limit, DRAIN_LIMIT)) body.destroy();

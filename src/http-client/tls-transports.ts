@@ -4,6 +4,7 @@ import type { FileTexts } from './file-texts.ts';
 import { encodeHeaderValue } from './header-values.ts';
 import { canonicalHeader } from './headers-schema.ts';
 import type { IdleConnections } from './idle-connections.ts';
+import type { RouteOptions } from './route.ts';
 import type { HttpConfig } from './schema.ts';
 import { readTls, tlsOptions, type TlsTexts, usesTlsFiles } from './tls-material.ts';
 import { Transport } from './transport.ts';
@@ -57,22 +58,25 @@ export class TlsTransports {
   }
 
   #createTransport(texts: TlsTexts): Transport {
-    const { tls, enableHttp2: allowHttp2, proxy } = this.#config;
-    const { clock, resolver, secureContexts, idleConnections, userAgent } = this.#deps;
-    const configured = Object.entries(proxy.proxyConnectHeader).flatMap(([name, values]) =>
-      values.flatMap((value) => [canonicalHeader(name), encodeHeaderValue(value.reveal())]),
-    );
-    const hasAgent = Object.keys(proxy.proxyConnectHeader).some(
-      (name) => canonicalHeader(name) === 'User-Agent',
-    );
-    const connectHeaders = hasAgent ? configured : ['User-Agent', userAgent, ...configured];
     return new Transport({
-      tls: tlsOptions(tls, texts, secureContexts),
-      allowHttp2,
-      connectHeaders,
-      clock,
-      resolver,
-      idleConnections,
+      ...routeOptionsOf(this.#config, texts, this.#deps),
+      allowHttp2: this.#config.enableHttp2,
+      idleConnections: this.#deps.idleConnections,
     });
   }
+}
+
+export function routeOptionsOf(
+  { tls, proxy }: HttpConfig,
+  texts: TlsTexts,
+  { clock, resolver, secureContexts, userAgent }: TransportDeps,
+): RouteOptions {
+  const configured = Object.entries(proxy.proxyConnectHeader).flatMap(([name, values]) =>
+    values.flatMap((value) => [canonicalHeader(name), encodeHeaderValue(value.reveal())]),
+  );
+  const hasAgent = Object.keys(proxy.proxyConnectHeader).some(
+    (name) => canonicalHeader(name) === 'User-Agent',
+  );
+  const connectHeaders = hasAgent ? configured : ['User-Agent', userAgent, ...configured];
+  return { tls: tlsOptions(tls, texts, secureContexts), connectHeaders, clock, resolver };
 }

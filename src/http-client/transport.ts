@@ -3,6 +3,7 @@ import { abandonedLookup } from '../base/dns/resolver.ts';
 import type { FlatHeaders } from './header-values.ts';
 import {
   contentOf,
+  type HttpRequest,
   type HttpResponse,
   type RequestBody,
   type RequestContent,
@@ -19,7 +20,7 @@ import type { Target } from './targets.ts';
 const IDLE_CLOSE_RACE_MS = 1000;
 
 /** A request with its route and headers resolved. */
-export interface PreparedRequest {
+export interface PreparedRequest extends Pick<HttpRequest, 'onData'> {
   readonly method: string;
   readonly target: Target;
   readonly headers: FlatHeaders;
@@ -101,6 +102,7 @@ class Connections {
     body,
     signal,
     maxResponseBytes,
+    onData,
   }: PreparedRequest): Promise<HttpResponse> {
     const request = (): WireRequest => {
       const content = contentOf(body);
@@ -112,6 +114,7 @@ class Connections {
         body: content.bytes,
         signal,
         maxResponseBytes,
+        onData,
       };
     };
     try {

@@ -1,5 +1,10 @@
 import type { SendResult } from '../../notify/notifier.ts';
-import type { HttpResponse, HttpSender, RequestBody } from '../../http-client/http-sender.ts';
+import type {
+  HttpRequest,
+  HttpResponse,
+  HttpSender,
+  RequestBody,
+} from '../../http-client/http-sender.ts';
 import { pauseOf } from './pause.ts';
 import { parsedObject, valueAt } from './reply.ts';
 import { redactText } from '../../http-client/redact-text.ts';
@@ -10,7 +15,7 @@ const SENT: SendResult = { kind: 'sent' };
 const RATE_LIMITED = { retry: true, reason: 'rateLimited' } as const;
 export const JSON_HEADERS = { 'content-type': 'application/json' };
 
-export interface Attempt {
+export interface Attempt extends Pick<HttpRequest, 'onData'> {
   readonly url: string;
   readonly body: RequestBody;
   readonly signal: AbortSignal;
@@ -46,8 +51,16 @@ export interface Attempt {
 export async function attempt(sender: HttpSender, request: Attempt): Promise<SendResult> {
   const { url, body, signal, method = 'POST', headers = JSON_HEADERS, retryCodes } = request;
   try {
-    const { needsFullBody = false } = request;
-    const outgoing = { method, url, headers, body, signal, needsFullBody };
+    const { needsFullBody = false, onData } = request;
+    const outgoing = {
+      method,
+      url,
+      headers,
+      body,
+      signal,
+      needsFullBody,
+      ...(onData && { onData }),
+    };
     const response = await sender.send(outgoing);
     // Redact before truncating, or part of a secret could remain.
     const safe = (): HttpResponse => ({
