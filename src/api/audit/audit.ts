@@ -27,6 +27,8 @@ export interface AuditedOperation extends Pick<
   readonly claimedUser?: string;
 }
 
+export type AuditedCaller = Pick<Caller, 'identity' | 'address' | 'authorHeader'>;
+
 type Reloader = Pick<ConfigReloader, 'hashes' | 'hasAccessControl' | 'reload'>;
 
 const ACTIONS: Readonly<Record<SilenceChange, AuditAction>> = {
@@ -46,7 +48,10 @@ export class Audit {
   ) {}
 
   /** Resolves once the entry is stored or storing it has failed. */
-  record(caller: Caller, { claimedUser = '', ...operation }: AuditedOperation): Promise<void> {
+  record(
+    caller: AuditedCaller,
+    { claimedUser = '', ...operation }: AuditedOperation,
+  ): Promise<void> {
     const { identity, address } = caller;
     return this.#write(identity?.name ?? (claimedUser || caller.authorHeader), operation, {
       ...(identity === undefined ? { unverified: true } : {}),

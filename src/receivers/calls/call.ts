@@ -113,7 +113,7 @@ function handoverOf(announcement: Announcement, phrases: Phrases): Script {
 }
 
 /** People who share a phone can be in one digest, which then names none of them. */
-function recipientOf(notification: Notification): string {
+export function recipientOf(notification: Notification): string {
   const { digest = [notification], receiver } = notification;
   const [person = receiver, ...others] = new Set(digest.flatMap((each) => each.person ?? []));
   return others.length === 0 ? person : receiver;
