@@ -45,5 +45,6 @@ import { LinkResults } from './link-results.ts';
     CallStatuses,
     CheckConfirmations,
   ],
+  exports: [CallAcknowledger],
 })
 export class AckPageModule {}

@@ -7,13 +7,14 @@ import {
   isAnswerToken,
 } from '../../on-call/acknowledgements/answer-links.ts';
 import { PHRASES, type Phrases, promptOf } from '../../receivers/calls/phrases.ts';
+import { CALL_AUTHOR_SUFFIX, spokenAuthor } from '../../receivers/calls/speech.ts';
 import { twimlOf } from '../../receivers/calls/twiml.ts';
 import { ShiftNotices } from '../../on-call/messages/notices/shift-notices.ts';
 import type { Caller } from '../access/caller.ts';
 import type { QueryValues } from '../http/query-string.ts';
 import { type Answer, ANSWER_STATUS } from './answer.ts';
 import { AnswersMetrics } from './answers.metrics.ts';
-import { CallAcknowledger } from './call-acknowledger.ts';
+import { CallAcknowledger, type KeyPressResult } from './call-acknowledger.ts';
 import { CallStatuses } from './call-statuses.ts';
 import { CheckConfirmations } from './check-confirmations.ts';
 import { awaitReplication } from './replication-wait.ts';
@@ -85,8 +86,16 @@ export class AnswersService {
     const includeNew = key === '2' && call.offersInclusion;
     if (key !== '1' && !includeNew) return askAgain(call, press.query, phrases);
     switch (call.kind) {
-      case 'page':
-        return this.acknowledger.acknowledge({ ...call, includeNew }, caller, phrases);
+      case 'page': {
+        // Release 0.4 rejects a record with a channel that it does not know.
+        const author = { by: call.recipient + CALL_AUTHOR_SUFFIX, via: 'link' } as const;
+        const pressed = { ...call, ...author, includeNew };
+        return spokenResult(
+          await this.acknowledger.acknowledge(pressed, caller),
+          includeNew,
+          phrases,
+        );
+      }
       case 'check':
         return this.#confirm(call, caller, phrases);
       case 'test':
@@ -100,6 +109,22 @@ export class AnswersService {
     if (check === undefined) return { outcome: 'unavailable', text: phrases.failure.check };
     await this.checks.confirm(check, 'call', caller);
     return { outcome: 'confirmed', text: phrases.confirmed };
+  }
+}
+
+function spokenResult(result: KeyPressResult, includeNew: boolean, phrases: Phrases): Answer {
+  if (!('others' in result)) return result;
+  const { outcome, others } = result;
+  const rest = others > 0 ? ` ${phrases.others(others)}` : '';
+  switch (outcome) {
+    case 'acknowledged': {
+      const scope = includeNew ? ` ${phrases.includesNew}` : '';
+      return { outcome, text: phrases.acknowledged(result.alerts.length) + scope + rest };
+    }
+    case 'already_acknowledged':
+      return { outcome, text: phrases.alreadyAcknowledged(spokenAuthor(result.owner)) + rest };
+    case 'resolved':
+      return { outcome, text: phrases.resolved + rest };
   }
 }
 

@@ -5,24 +5,28 @@ import { messageOf } from '../../base/errors.ts';
 import { Logger } from '../../base/logger.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
+import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledgement.ts';
 import { AcknowledgementsService } from '../../on-call/acknowledgements/acknowledgements.service.ts';
 import { type AnsweredCall, AnswerLinks } from '../../on-call/acknowledgements/answer-links.ts';
 import { linkedGroup } from '../../on-call/acknowledgements/links.ts';
 import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
-import type { Phrases } from '../../receivers/calls/phrases.ts';
-import { CALL_AUTHOR_SUFFIX, spokenAuthor } from '../../receivers/calls/speech.ts';
 import { ActiveGroups } from '../../generation/active-groups.ts';
-import type { Caller } from '../access/caller.ts';
-import { acknowledgementState, Audit } from '../audit/audit.ts';
-import type { Answer } from './answer.ts';
+import { acknowledgementState, Audit, type AuditedCaller } from '../audit/audit.ts';
 import { linkedAlerts } from './linked-alerts.ts';
 
-interface PressedCall extends AnsweredCall {
+interface PressedCall extends AnsweredCall, Pick<Acknowledgement, 'by' | 'via'> {
   /** Key 2. */
   readonly includeNew: boolean;
 }
 
-/** Acknowledges the firings that a call announced. */
+/** `others` counts the firing alerts of the same groups that remain unacknowledged. */
+export type KeyPressResult =
+  | { readonly outcome: 'acknowledged'; readonly alerts: readonly Alert[]; readonly others: number }
+  | { readonly outcome: 'already_acknowledged'; readonly owner: string; readonly others: number }
+  | { readonly outcome: 'resolved'; readonly others: number }
+  | { readonly outcome: 'unavailable' | 'stale' | 'failed' };
+
+/** Acknowledges the firings that a call, or a message with a button, announced. */
 @Injectable()
 export class CallAcknowledger {
   constructor(
@@ -38,7 +42,7 @@ export class CallAcknowledger {
   ) {}
 
   /** Resolves after the write. */
-  async acknowledge(call: PressedCall, caller: Caller, phrases: Phrases): Promise<Answer> {
+  async acknowledge(call: PressedCall, caller: AuditedCaller): Promise<KeyPressResult> {
     // An alert that this replica lacks, or knows only as resolved before the call, may be firing on a peer.
     const known = this.service
       .findAlerts(call.fingerprints)
@@ -50,22 +54,18 @@ export class CallAcknowledger {
     const others = unknown + open.length - current.length;
     if (current.length === 0 && others > 0)
       return { outcome: unknown > 0 ? 'unavailable' : 'stale' };
-    const counts = await Promise.all(
+    const results = await Promise.all(
       this.#byGroup(call, current).map((alerts) => this.#save(call, alerts, caller)),
     );
-    const saved = counts.reduce((sum, count) => sum + count, 0);
-    if (saved === 0 && current.length > 0) return { outcome: 'failed' };
+    const saved = results.flat();
+    if (saved.length === 0 && current.length > 0) return { outcome: 'failed' };
 
-    const remaining = others + current.length - saved + (await this.#countNewer(call, known));
-    const rest = remaining > 0 ? ` ${phrases.others(remaining)}` : '';
-    if (saved > 0) {
-      const scope = call.includeNew ? ` ${phrases.includesNew}` : '';
-      return { outcome: 'acknowledged', text: phrases.acknowledged(saved) + scope + rest };
-    }
+    const remaining =
+      others + current.length - saved.length + (await this.#countNewer(call, known));
+    if (saved.length > 0) return { outcome: 'acknowledged', alerts: saved, others: remaining };
     const owner = acknowledged[0]?.[0].by;
-    if (owner === undefined) return { outcome: 'resolved', text: phrases.resolved + rest };
-    const text = phrases.alreadyAcknowledged(spokenAuthor(owner)) + rest;
-    return { outcome: 'already_acknowledged', text };
+    if (owner === undefined) return { outcome: 'resolved', others: remaining };
+    return { outcome: 'already_acknowledged', owner, others: remaining };
   }
 
   /** Each incident of a combined call gets its own acknowledgement, so that it can be escalated or withdrawn alone. */
@@ -79,15 +79,18 @@ export class CallAcknowledger {
     return [...Map.groupBy(alerts, groupOf).values()];
   }
 
-  /** Resolves to the number of alerts that it has acknowledged. */
-  async #save(call: PressedCall, alerts: readonly Alert[], caller: Caller): Promise<number> {
-    const by = call.recipient + CALL_AUTHOR_SUFFIX;
+  /** Resolves to the alerts that it has acknowledged. */
+  async #save(
+    call: PressedCall,
+    alerts: readonly Alert[],
+    caller: AuditedCaller,
+  ): Promise<readonly Alert[]> {
+    const { by, via } = call;
     const forMs = this.config.current.acknowledgeForMs;
     const inclusionsOf = call.includeNew
       ? this.incidents.planner({ groups: call.groups, seenAtMs: call.asOfMs })
       : undefined;
-    // Release 0.4 rejects a record with a channel that it does not know.
-    const request = { alerts, by, via: 'link', comment: '', forMs, inclusionsOf } as const;
+    const request = { alerts, by, via, comment: '', forMs, inclusionsOf };
     try {
       const saved = await this.service.acknowledge(request);
       await this.audit.record(caller, {
@@ -96,11 +99,14 @@ export class CallAcknowledger {
         claimedUser: by,
         after: acknowledgementState(saved),
       });
-      return alerts.length;
+      return alerts;
     } catch (error) {
       const fields = { component: 'acknowledgements', err: messageOf(error) };
-      this.logger.error('failed to acknowledge by key press; escalation continues', fields);
-      return 0;
+      this.logger.error(
+        'failed to acknowledge by key or button press; escalation continues',
+        fields,
+      );
+      return [];
     }
   }
 
