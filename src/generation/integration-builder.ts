@@ -6,6 +6,7 @@ import { TimeSlices } from '../base/time-slices.ts';
 import { HttpClients } from '../http-client/http-clients.ts';
 import { AnswerLinks } from '../on-call/acknowledgements/answer-links.ts';
 import { AckLinks } from '../on-call/acknowledgements/links.ts';
+import type { AcknowledgeConfig } from '../on-call/acknowledgements/schema.ts';
 import { withDigestAckLink } from '../on-call/acknowledgements/with-ack-link.ts';
 import { type Integration, type Notifier, withNotify } from '../notify/notifier.ts';
 import { NotifyMetrics } from '../notify/notify.metrics.ts';
@@ -37,7 +38,11 @@ export interface ReceiversConfig {
     readonly receivers: readonly ReceiverConfig[];
     readonly tracing: unknown;
     readonly extensions?:
-      { readonly page?: { readonly language: SpokenLanguage | undefined } | undefined } | undefined;
+      | {
+          readonly page?: { readonly language: SpokenLanguage | undefined } | undefined;
+          readonly acknowledge?: Pick<AcknowledgeConfig, 'buttons'>;
+        }
+      | undefined;
   };
   readonly library: TemplateLibrary;
   /** Where a template's text stands in the configuration, for error messages. */
@@ -92,6 +97,10 @@ export class IntegrationBuilder {
         ...this.#shared,
         templating: new NotificationTexts({ ...this.#texts, library, locateTemplate }),
         calls: { language: config.extensions?.page?.language ?? 'en', links: this.answerLinks },
+        buttons: {
+          services: config.extensions?.acknowledge?.buttons ?? {},
+          tokens: this.answerLinks,
+        },
         createHttpSender: (httpConfig) => {
           const sender = this.#shared.createHttpSender(httpConfig);
           return isTraced ? tracedSender(this.tracing, sender) : sender;

@@ -1,6 +1,7 @@
 import type { Clock } from '../base/clock.ts';
 import type { Random } from '../base/random.ts';
 import type { TimeSlices } from '../base/time-slices.ts';
+import type { ButtonDeps } from './buttons/deps.ts';
 import type { CallDeps } from './calls/call.ts';
 import type { Deliveries } from './kinds/email/deliveries.ts';
 import type { SmtpConfig, SmtpSender } from './kinds/email/smtp-sender.ts';
@@ -29,6 +30,8 @@ export interface ReceiverDeps {
   readonly externalUrl: string;
   readonly templating: Templating;
   readonly calls: CallDeps;
+  /** A definition's `build` gets it only for an integration that has buttons. */
+  readonly buttons?: ButtonDeps | undefined;
   readonly readYaml: ReadYaml;
   /** Supplies cloud credentials. */
   readonly environment: Readonly<Record<string, string | undefined>>;

@@ -33,10 +33,11 @@ function extendReceiver(main: ReceiverConfig, added: ReceiverConfig | undefined)
     ...item,
     index: countOf(item.kind) + item.index,
   }));
-  const { digest, compact, muteAction, followUps, onCall, escalation } = added;
+  const { digest, compact, buttons, muteAction, followUps, onCall, escalation } = added;
   const own = {
     ...(digest !== undefined && { digest }),
     ...(compact !== undefined && { compact }),
+    ...(buttons !== undefined && { buttons }),
     ...(muteAction && { muteAction }),
     ...(followUps && { followUps }),
     ...(onCall && { onCall }),

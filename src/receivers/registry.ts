@@ -1,5 +1,6 @@
 import { CodedError, messageOf } from '../base/errors.ts';
 import { type Integration, nameOf, type Notifier } from '../notify/notifier.ts';
+import { hasButtonListener } from './buttons/has-listener.ts';
 import type { ReceiverDefinition } from './definition.ts';
 import type { ReceiverDeps } from './deps.ts';
 import { RECEIVERS } from './kinds.ts';
@@ -23,7 +24,9 @@ export function buildIntegrations(
     built.set(
       name,
       integrations.map((each) => {
-        const integration = integrationOf(name, each, withProfile(deps, each, compact), adapter);
+        const hasButton = receiver.buttons && hasButtonListener(each, deps.buttons?.services ?? {});
+        const own = { ...deps, buttons: hasButton ? deps.buttons : undefined };
+        const integration = integrationOf(name, each, withProfile(own, each, compact), adapter);
         const isPhone = each.kind === 'http' && each.config.reportsOutcome;
         return {
           ...integration,

@@ -107,6 +107,10 @@ const deliveryKeys: KeysDocs = {
     text: 'Send [compact messages](../guides/compact-messages.md) instead of the default templates.',
     defaultText: 'the top-level `compact`',
   },
+  buttons: {
+    text: 'Add an [Acknowledge button](../guides/buttons.md) to notifications in ntfy, Slack and Telegram.',
+    default: false,
+  },
 };
 
 export const contactMethodDocs: SectionDocs = {

@@ -61,6 +61,8 @@ export interface ReceiverConfig {
   readonly digest?: boolean;
   /** Whether compact texts replace the default templates. Extensions file only. */
   readonly compact?: boolean;
+  /** Whether notifications get an Acknowledge button. Extensions file only. */
+  readonly buttons?: boolean;
   /** How to treat alerts that are muted after being notified. Extensions file only. */
   readonly muteAction?: MuteAction;
   /** Escalation and fallback receivers. Extensions file only. */
@@ -98,6 +100,7 @@ export interface GivenReceiver {
   readonly labels: Readonly<Record<string, string>>;
   readonly digest?: boolean;
   readonly compact?: boolean;
+  readonly buttons?: boolean;
   readonly muteAction?: MuteAction;
   readonly followUps?: readonly EscalationRule[];
   readonly onCall?: OnCallConfig;
@@ -138,7 +141,12 @@ export function receiverSchema({
   );
   const shape: Shape = {
     ...lists,
-    ...(extensions && { digest: bool(), compact: bool(), mute_action: muteAction() }),
+    ...(extensions && {
+      digest: bool(),
+      compact: bool(),
+      buttons: bool(),
+      mute_action: muteAction(),
+    }),
     ...(extensions && !isContactMethod && { on_call: onCallSchema() }),
     ...(matchers && {
       follow_ups: list(followUpSchema(matchers)),
@@ -172,7 +180,7 @@ export function receiverSchema({
 }
 
 function extensionsOf(given: ExtensionSettings, report: Report): Partial<GivenReceiver> {
-  const { digest, compact, mute_action: action, on_call: onCall, escalation } = given;
+  const { digest, compact, buttons, mute_action: action, on_call: onCall, escalation } = given;
   const followUps = given.follow_ups?.filter((each) => each !== undefined);
   if (escalation !== undefined && (onCall ?? followUps) !== undefined)
     report('escalation cannot be combined with on_call or follow_ups: write them as steps', {
@@ -181,6 +189,7 @@ function extensionsOf(given: ExtensionSettings, report: Report): Partial<GivenRe
   return {
     ...(digest !== undefined && { digest }),
     ...(compact !== undefined && { compact }),
+    ...(buttons !== undefined && { buttons }),
     ...(action && { muteAction: action }),
     ...(followUps && { followUps }),
     ...(onCall && { onCall }),
@@ -192,6 +201,7 @@ function extensionsOf(given: ExtensionSettings, report: Report): Partial<GivenRe
 interface ExtensionSettings {
   readonly digest?: boolean;
   readonly compact?: boolean;
+  readonly buttons?: boolean;
   readonly mute_action?: MuteAction;
   readonly follow_ups?: readonly (EscalationRule | undefined)[];
   readonly on_call?: OnCallConfig;

@@ -2,7 +2,9 @@ import { Injectable } from '@nestjs/common';
 import { type Alert, firingSinceOf } from '../../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
 import { Clock } from '../../base/clock.ts';
-import { HOUR_MS } from '../../base/duration.ts';
+import { DAY_MS, HOUR_MS } from '../../base/duration.ts';
+import type { ButtonService } from '../../contract/buttons.ts';
+import type { ButtonTokens } from '../../receivers/buttons/deps.ts';
 import type { CallKind, CallLinks, OutgoingCall } from '../../receivers/calls/call-links.ts';
 import { endMsOf } from './acknowledgement.ts';
 import { Acknowledgements } from './acknowledgements.ts';
@@ -11,7 +13,8 @@ import { DIGEST_ID_LENGTH, DigestGroups } from './digest-groups.ts';
 import { AckLinks, linkedGroup } from './links.ts';
 
 /** Counted from the flush, which can precede the call by a `min_interval` of up to an hour. */
-const TTL_MS = 2 * HOUR_MS;
+const CALL_TTL_MS = 2 * HOUR_MS;
+const BUTTON_TTL_MS = DAY_MS;
 
 /** A token holds, in hexadecimal: `asOfMs`, the groups, the alerts, the recipient in UTF-8, and the signature. */
 const TIME_END = 12;
@@ -47,11 +50,11 @@ export function isAnswerToken(token: string): boolean {
 }
 
 /**
- * The signed URLs that receive the key press of a call. A URL names its alerts, because the notification log lacks a call
- * whose response was lost, and is overwritten by the next call.
+ * The signed URLs that receive the key press of a call, and the tokens of buttons. Each names its alerts, because the
+ * notification log lacks a call whose response was lost, and is overwritten by the next call.
  */
 @Injectable()
-export class AnswerLinks implements CallLinks {
+export class AnswerLinks implements CallLinks, ButtonTokens {
   #shouldOfferInclusion: CallLinks['shouldOfferInclusion'] = () => false;
 
   constructor(
@@ -76,42 +79,34 @@ export class AnswerLinks implements CallLinks {
   }
 
   /** Undefined without a key, and for more alerts than can be acknowledged. */
-  urlOf({
-    recipient,
-    groupKeys,
-    alerts,
-    nowMs,
-    offersInclusion,
-  }: OutgoingCall): string | undefined {
-    if (alerts.length > MAX_ACKNOWLEDGED_ALERTS) return undefined;
-    // A flush that has waited includes later changes.
-    const asOfMs = alerts.reduce(
-      (latestMs, alert) => Math.max(latestMs, firingSinceOf(alert), this.#reopenedAtMs(alert)),
-      nowMs,
-    );
-    const parts = [
-      Math.ceil(asOfMs).toString(16).padStart(TIME_END, '0'),
-      this.#writeList(groupKeys.map(linkedGroup)),
-      this.#writeList(alerts.map(({ labels }) => labels.fingerprint)),
-      Buffer.from(recipient).toString('hex'),
-      offersInclusion === true ? INCLUSION_MARK : '',
-    ];
-    return this.links.sign('answer', parts.join(''));
+  urlOf(call: OutgoingCall): string | undefined {
+    const payload = this.#encode(call, CALL_TTL_MS);
+    return payload && this.links.sign('answer', payload);
+  }
+
+  /** In base64url, because Telegram allows 64 bytes. Undefined like `urlOf`. */
+  buttonTokenOf(service: ButtonService, call: OutgoingCall): string | undefined {
+    const payload = this.#encode(call, BUTTON_TTL_MS);
+    const token = payload && this.links.tokenOf(service, payload);
+    return token && Buffer.from(token, 'hex').toString('base64url');
   }
 
   read(token: string): ReadAnswer {
     const payload = this.links.verify('answer', token);
-    if (payload === undefined) return 'invalid';
-    const asOfMs = Number.parseInt(payload.slice(0, TIME_END), 16);
-    if (this.clock.now() - asOfMs > TTL_MS) return 'expired';
-    const groups = this.#readList(payload.slice(TIME_END, GROUPS_END));
-    const fingerprints = this.#readList(payload.slice(GROUPS_END, ALERTS_END));
-    if (groups === undefined || fingerprints === undefined) return 'unavailable';
-    const recipient = Buffer.from(payload.slice(ALERTS_END), 'hex').toString();
-    const kind = fingerprints.length > 0 ? 'page' : groups.length > 0 ? 'check' : 'test';
-    const url = this.links.baseUrl + token;
-    const offersInclusion = (payload.length - ALERTS_END) % 2 === 1;
-    return { kind, url, recipient, groups: new Set(groups), fingerprints, asOfMs, offersInclusion };
+    return payload === undefined ? 'invalid' : this.#decode(payload, token, CALL_TTL_MS);
+  }
+
+  /** Undefined if the token is invalid. The recipient is known even if it has expired. */
+  readButton(
+    service: ButtonService,
+    token: string,
+  ): { readonly recipient: string; readonly call: ReadAnswer } | undefined {
+    const bytes = Buffer.from(token, 'base64url');
+    // Decoding skips invalid characters, which would give one token many spellings.
+    if (bytes.toString('base64url') !== token) return undefined;
+    const payload = this.links.verify(service, bytes.toString('hex'));
+    if (payload === undefined) return undefined;
+    return { recipient: recipientIn(payload), call: this.#decode(payload, token, BUTTON_TTL_MS) };
   }
 
   /** False once an alert of the call has fired again, or an acknowledgement of it has ended. Either starts a new page. */
@@ -119,14 +114,45 @@ export class AnswerLinks implements CallLinks {
     return hadBegunBy(firingOf(alert), asOfMs) && this.#reopenedAtMs(alert) <= asOfMs;
   }
 
+  #encode(call: OutgoingCall, ttlMs: number): string | undefined {
+    const { recipient, groupKeys, alerts, nowMs, offersInclusion } = call;
+    if (alerts.length > MAX_ACKNOWLEDGED_ALERTS) return undefined;
+    // A flush that has waited includes later changes.
+    const asOfMs = alerts.reduce(
+      (latestMs, alert) => Math.max(latestMs, firingSinceOf(alert), this.#reopenedAtMs(alert)),
+      nowMs,
+    );
+    const fingerprints = alerts.map(({ labels }) => labels.fingerprint);
+    return [
+      Math.ceil(asOfMs).toString(16).padStart(TIME_END, '0'),
+      this.#writeList(groupKeys.map(linkedGroup), ttlMs),
+      this.#writeList(fingerprints, ttlMs),
+      Buffer.from(recipient).toString('hex'),
+      offersInclusion === true ? INCLUSION_MARK : '',
+    ].join('');
+  }
+
+  #decode(payload: string, token: string, ttlMs: number): ReadAnswer {
+    const asOfMs = Number.parseInt(payload.slice(0, TIME_END), 16);
+    if (this.clock.now() - asOfMs > ttlMs) return 'expired';
+    const groups = this.#readList(payload.slice(TIME_END, GROUPS_END));
+    const fingerprints = this.#readList(payload.slice(GROUPS_END, ALERTS_END));
+    if (groups === undefined || fingerprints === undefined) return 'unavailable';
+    const recipient = recipientIn(payload);
+    const kind = fingerprints.length > 0 ? 'page' : groups.length > 0 ? 'check' : 'test';
+    const url = this.links.baseUrl + token;
+    const offersInclusion = (payload.length - ALERTS_END) % 2 === 1;
+    return { kind, url, recipient, groups: new Set(groups), fingerprints, asOfMs, offersInclusion };
+  }
+
   #reopenedAtMs(alert: Alert): number {
     return Math.max(...this.acknowledgements.endedOf(alert, this.clock.now()).map(endMsOf));
   }
 
-  #writeList(ids: readonly string[]): string {
+  #writeList(ids: readonly string[], ttlMs: number): string {
     if (ids.length <= 1) return ids.join('').padStart(DIGEST_ID_LENGTH, '0');
     const nowMs = this.clock.now();
-    return this.lists.add(ids, nowMs, nowMs + TTL_MS);
+    return this.lists.add(ids, nowMs, nowMs + ttlMs);
   }
 
   #readList(field: string): readonly string[] | undefined {
@@ -135,4 +161,8 @@ export class AnswerLinks implements CallLinks {
       ? [field.slice(INLINE_PREFIX.length)]
       : this.lists.get(field);
   }
+}
+
+function recipientIn(payload: string): string {
+  return Buffer.from(payload.slice(ALERTS_END), 'hex').toString();
 }

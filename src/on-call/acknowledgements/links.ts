@@ -3,6 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { Flags } from '../../base/flags/flags.ts';
 import type { Commit, Reloadable } from '../../base/reloadable.ts';
 import type { Secret } from '../../base/secret.ts';
+import type { ButtonService } from '../../contract/buttons.ts';
 import { DIGEST_ID_LENGTH, DigestGroups } from './digest-groups.ts';
 
 /** A link can be used repeatedly until it expires, because email scanners open it too. */
@@ -21,7 +22,7 @@ const SIGNATURE = 32;
 const TOKEN_LENGTHS = [GROUP, DIGEST_ID_LENGTH].map((id) => TIME + id + SIGNATURE);
 
 /** Part of the signature, so that a token of one type is never valid as another. */
-type TokenType = 'ack' | 'answer';
+type TokenType = 'ack' | 'answer' | ButtonService;
 
 /** The result of verifying a token. `groups` come from `linkedGroup`. */
 export type ReadLink =
@@ -95,8 +96,14 @@ export class AckLinks implements Reloadable<LinksConfig> {
 
   /** The URL for a hexadecimal payload. Undefined without a key. */
   sign(type: TokenType, payload: string): string | undefined {
+    const token = this.tokenOf(type, payload);
+    return token && this.baseUrl + token;
+  }
+
+  /** A hexadecimal payload with its signature. Undefined without a key. */
+  tokenOf(type: TokenType, payload: string): string | undefined {
     const [key] = this.#keys;
-    return key && this.baseUrl + payload + signature(type, payload, key);
+    return key && payload + signature(type, payload, key);
   }
 
   /** The payload of a token that one of the keys has signed. */

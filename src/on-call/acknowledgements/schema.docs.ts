@@ -1,4 +1,5 @@
 import type { KeysDocs, SectionDocs } from '../../base/schema/key-docs.ts';
+import { buttonServiceKeys } from '../../receivers/buttons/schema.docs.ts';
 import { DEFAULT_ACKNOWLEDGE } from './schema.ts';
 
 const acknowledgeDocs: SectionDocs = {
@@ -11,12 +12,13 @@ const acknowledgeDocs: SectionDocs = {
       'Enables [acknowledgement links](../guides/acknowledgements.md#acknowledge-from-a-notification). The first line is the signing key: at least 32 characters, and the same on all replicas. An optional second line is a previous key that is still accepted.',
     announce_to:
       'Receivers whose chat and email integrations are [told who acknowledged](../guides/acknowledgements.md#announce-acknowledgements) the alerts that they were notified of.',
+    ...buttonServiceKeys,
   },
 };
 
 export const extensionKeys: KeysDocs = {
   acknowledge: {
-    text: '[Acknowledgement](../guides/acknowledgements.md) duration, links and announcements.',
+    text: '[Acknowledgement](../guides/acknowledgements.md) duration, links, buttons and announcements.',
     section: acknowledgeDocs,
   },
 };

@@ -2,7 +2,12 @@ import { HOUR_MS } from '../../base/duration.ts';
 import { promDuration } from '../../base/schema/formats.ts';
 import { list, nonEmptyText, object, optional, text, transform } from '../../base/schema/schema.ts';
 import type { Schema } from '../../base/schema/schema.ts';
-import type { ExtensionSection } from '../../config/extension-section.ts';
+import type { ExtensionSection, MainNames } from '../../config/extension-section.ts';
+import { BUTTON_SERVICES } from '../../contract/buttons.ts';
+import { buttonServicesShape, resolveButtonServices } from '../../receivers/buttons/schema.ts';
+import type { GivenButtonServices } from '../../receivers/buttons/schema.ts';
+import type { ButtonServices } from '../../receivers/buttons/services.ts';
+import type { Inheritance } from '../../receivers/schema.ts';
 
 /** The `acknowledge` section of the extensions file. */
 export interface AcknowledgeConfig {
@@ -12,15 +17,25 @@ export interface AcknowledgeConfig {
   readonly linkKeyFile: string | undefined;
   /** The names of the receivers that are told who acknowledged. */
   readonly announceTo: readonly string[];
+  readonly buttons: ButtonServices;
 }
 
 export const DEFAULT_ACKNOWLEDGE: AcknowledgeConfig = {
   forMs: 12 * HOUR_MS,
   linkKeyFile: undefined,
   announceTo: [],
+  buttons: {},
 };
 
-export const acknowledgeSection: ExtensionSection<AcknowledgeConfig, AcknowledgeConfig> = {
+interface GivenAcknowledge extends Omit<AcknowledgeConfig, 'buttons'> {
+  readonly buttons: GivenButtonServices | undefined;
+}
+
+export const acknowledgeSection: ExtensionSection<
+  GivenAcknowledge,
+  AcknowledgeConfig,
+  MainNames & { readonly global: Omit<Inheritance, 'join'> }
+> = {
   key: 'acknowledge',
   schema: acknowledgeSchema,
   check: ({ announceTo }, { main, report }) => {
@@ -31,23 +46,35 @@ export const acknowledgeSection: ExtensionSection<AcknowledgeConfig, Acknowledge
           path: ['announce_to', i],
         });
   },
-  resolve: ({ linkKeyFile, ...rest } = DEFAULT_ACKNOWLEDGE, { join }) => ({
-    ...rest,
-    linkKeyFile: linkKeyFile && join(linkKeyFile),
-  }),
+  resolve: (given, { main, join, report }) => {
+    if (given === undefined) return DEFAULT_ACKNOWLEDGE;
+    const { linkKeyFile, buttons, ...rest } = given;
+    return {
+      ...rest,
+      linkKeyFile: linkKeyFile && join(linkKeyFile),
+      buttons: buttons ? resolveButtonServices(buttons, { ...main.global, join }, report) : {},
+    };
+  },
 };
 
-function acknowledgeSchema(): Schema<AcknowledgeConfig> {
+function acknowledgeSchema(): Schema<GivenAcknowledge> {
   return transform(
     object({
       for: optional(promDuration()),
       link_key_file: nonEmptyText(),
       announce_to: list(text()),
+      ...buttonServicesShape(),
     }),
-    (given) => ({
-      forMs: given?.for ?? DEFAULT_ACKNOWLEDGE.forMs,
-      linkKeyFile: given?.link_key_file,
-      announceTo: given?.announce_to ?? [],
-    }),
+    (given, report) => {
+      const service = BUTTON_SERVICES.find((each) => given?.[each] !== undefined);
+      if (service !== undefined && given?.link_key_file === undefined)
+        report('buttons need acknowledge.link_key_file, which signs them', { path: [service] });
+      return {
+        forMs: given?.for ?? DEFAULT_ACKNOWLEDGE.forMs,
+        linkKeyFile: given?.link_key_file,
+        announceTo: given?.announce_to ?? [],
+        buttons: given,
+      };
+    },
   );
 }

@@ -1,6 +1,10 @@
 import type { HttpResponse } from '../../../http-client/http-sender.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
 import { attempt } from '../../http/attempt.ts';
+import { buttonRecipient } from '../../buttons/listener.ts';
+import { withButton } from '../../buttons/with-button.ts';
+import { recipientOf } from '../../calls/call.ts';
+import { shortName } from '../../calls/speech.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
 import { readSecret } from '../../http/read-secret.ts';
@@ -18,11 +22,17 @@ export function createNtfySend(config: NtfyConfig, deps: ReceiverDeps): SendFunc
   const { readText, templating, externalUrl } = deps;
   const configuredUrl = config.url?.reveal() ?? '';
   const reporter = new CorrectionReporter();
-  return async (sender, notification, signal) => {
+  const answerUrl = deps.buttons?.services.ntfy?.answerUrl ?? '';
+  return withButton('ntfy', deps.buttons, async (sender, notification, signal, buttonToken) => {
     const template = await readSecret('topic', config.topic.value, config.topic.file, readText);
     const { url, topic, corrections, body } = templating.render(notification, (texts) => {
       const address = addressOf(configuredUrl, template, texts.required(template).trim());
-      const target = { topic: address.topic, externalUrl };
+      const button = buttonToken && {
+        answerUrl,
+        token: () =>
+          buttonToken(buttonRecipient(address.topic, shortName(recipientOf(notification)))),
+      };
+      const target = { topic: address.topic, externalUrl, button };
       return { ...address, body: ntfyPayload(config, notification, texts, target) };
     });
     const result = await attempt(sender, {
@@ -34,7 +44,7 @@ export function createNtfySend(config: NtfyConfig, deps: ReceiverDeps): SendFunc
       interpret: (response) => interpretResponse(response, url, topic),
     });
     return reporter.report(result, corrections);
-  };
+  });
 }
 
 /** Only the response shows whether the path of `url` is a proxy's prefix or another topic, which then got the message. */

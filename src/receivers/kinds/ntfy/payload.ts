@@ -1,5 +1,6 @@
 import type { Severity } from '../../../alerts/severity.ts';
 import type { Notification } from '../../../notify/notifier.ts';
+import { BUTTON_LABEL } from '../../buttons/with-button.ts';
 import { withinBody, withinBytes } from '../../payload/fits.ts';
 import { statusOf } from '../../payload/status.ts';
 import { isShiftNotice } from '../../shift-notice.ts';
@@ -23,6 +24,8 @@ const MAX_BODY_BYTES = 8191;
 const MAX_TITLE_LENGTH = 200;
 const TAGS_FIT = withinBytes(500);
 const URL_FITS = withinBytes(1000);
+/** Reserved for a button's token and URL, which are added after the message is rendered. */
+const BUTTON_BYTES = 1000;
 
 /** The apps display these tags as emoji. Priorities below 3 make no sound. */
 const APPEARANCE: Readonly<Record<Severity | 'resolved', { priority: number; tag: string }>> = {
@@ -37,6 +40,8 @@ export interface NtfyTarget {
   /** Already rendered. */
   readonly topic: string;
   readonly externalUrl: string;
+  /** See `ButtonToken`. */
+  readonly button?: { readonly answerUrl: string; token(): string | undefined } | undefined;
 }
 
 /** The body for ntfy's JSON API. Unlike its header-based API, that one carries UTF-8 through any proxy. */
@@ -44,7 +49,7 @@ export function ntfyPayload(
   config: NtfyConfig,
   notification: Notification,
   texts: Texts,
-  { topic, externalUrl }: NtfyTarget,
+  { topic, externalUrl, button }: NtfyTarget,
 ): string {
   const isResolved = statusOf(notification) === 'resolved';
   const { priority, tag } =
@@ -61,13 +66,22 @@ export function ntfyPayload(
       .filter(({ url }) => isUsableUrl(url)),
   };
   // ntfy replaces an empty message with "triggered", even for resolved alerts.
-  const serialize = (text: string): string =>
-    JSON.stringify({ ...fields, message: text.trim() || '(no details)' });
-  const bodyFits = withinBody(MAX_BODY_BYTES, serialize);
+  const serialize = (text: string, actions: readonly object[] = fields.actions): string =>
+    JSON.stringify({ ...fields, actions, message: text.trim() || '(no details)' });
+  const bodyFits = withinBody(MAX_BODY_BYTES - (button ? BUTTON_BYTES : 0), serialize);
   const layout = { markup: PLAIN_TEXT, title: config.title, hasLinkButtons: true } as const;
-  return serialize(
-    texts.message(config.message, (text) => MESSAGE_FITS(text) && bodyFits(text), layout),
+  const message = texts.message(
+    config.message,
+    (text) => MESSAGE_FITS(text) && bodyFits(text),
+    layout,
   );
+  const token = button?.token();
+  if (button === undefined || token === undefined) return serialize(message);
+  // The button replaces the link, because a message has at most three actions. The apps send it as a POST without credentials.
+  return serialize(message, [
+    { action: 'http', label: BUTTON_LABEL, url: escapeUrl(button.answerUrl), body: token },
+    ...fields.actions.filter(({ label }) => label !== BUTTON_LABEL),
+  ]);
 }
 
 /** ntfy allows three buttons. A digest has no single runbook or silence. */
@@ -79,7 +93,7 @@ function linksOf(
     const { link } = notification.notice;
     return { alertsUrl: link.url, buttons: [link] };
   }
-  const acknowledge = { text: 'Acknowledge', url: ackUrlOf(notification) };
+  const acknowledge = { text: BUTTON_LABEL, url: ackUrlOf(notification) };
   if (notification.digest !== undefined)
     return { alertsUrl: alertsLink(externalUrl, notification.receiver), buttons: [acknowledge] };
   const { alertsUrl, runbookUrl, silenceUrls } = summarizeGroup(notification, externalUrl);

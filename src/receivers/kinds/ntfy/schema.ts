@@ -72,7 +72,11 @@ function checkTopic(topic: string, url: string, report: Report): void {
   if (withoutTopic(url, topic) !== undefined) report(TOPIC_IN_URL, { path: ['url'] });
 }
 
-function withToken(http: HttpConfig, { value, file }: SecretSource, report: Report): HttpConfig {
+export function withToken(
+  http: HttpConfig,
+  { value, file }: SecretSource,
+  report: Report,
+): HttpConfig {
   if (value === undefined && file === undefined) return http;
   if ((http.authorization ?? http.basicAuth ?? http.oauth2) !== undefined)
     report(

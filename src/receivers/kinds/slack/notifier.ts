@@ -8,6 +8,7 @@ import type {
 import { isRetryable } from '../../../notify/retry-rules.ts';
 import { isAnnouncement } from '../../announcement.ts';
 import { attempt, unrecognizedResponse } from '../../http/attempt.ts';
+import { withButton } from '../../buttons/with-button.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import type { HttpResponse, HttpSender } from '../../../http-client/http-sender.ts';
@@ -68,8 +69,10 @@ type Sent = Extract<SendResult, { kind: 'sent' }>;
 export function createSlackSend(config: SlackConfig, deps: ReceiverDeps): SendFunction {
   const { clock, readText, templating } = deps;
   const { apiUrl, apiUrlFile, timeoutMs } = config;
-  return async (sender, notification, signal) => {
-    const body = templating.render(notification, (texts) => slackPayload(config.message, texts));
+  return withButton('slack', deps.buttons, async (sender, notification, signal, button) => {
+    const body = templating.render(notification, (texts) =>
+      slackPayload(config.message, texts, button),
+    );
     const url = await readSecret('api_url', apiUrl, apiUrlFile, readText);
     return withIntegrationTimeout(clock, { kind: 'slack', timeoutMs }, signal, async (limited) => {
       const request = {
@@ -88,7 +91,7 @@ export function createSlackSend(config: SlackConfig, deps: ReceiverDeps): SendFu
       const result = first === undefined ? undefined : await followUp(request, first, config);
       return recordFirings(result ?? (await postFirstMessage(request, config)), notification);
     });
-  };
+  });
 }
 
 /** Whether the notification will update its group's first message. */

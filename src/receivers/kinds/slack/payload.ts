@@ -1,4 +1,5 @@
 import { type GoJson, goJson } from '../../../base/go-json.ts';
+import { BUTTON_LABEL, type ButtonToken } from '../../buttons/with-button.ts';
 import { type Texts, unlessItFails } from '../../templating.ts';
 import { withinBytes, withinCharacters } from '../../payload/fits.ts';
 import { longestPrefix } from '../../texts/most-that-fit.ts';
@@ -6,6 +7,8 @@ import { truncateRunes } from '../../payload/truncate.ts';
 import { attributesOf, detailsOf, unlessEmpty, unlessNone } from '../../payload/unless-empty.ts';
 import { SLACK_MARKUP } from './markup.ts';
 import type { SlackAction, SlackMessage } from './schema.ts';
+
+export const BUTTON_ACTION_ID = 'tocsin_acknowledge';
 
 const TITLE_LIMIT = 1024;
 /** Slack truncates messages at 40,000 characters; the rest is reserved for the other fields. */
@@ -33,13 +36,15 @@ export interface SlackBody {
   serialize(target?: Target): string;
 }
 
-/** A message with one attachment, in Slack's legacy format. */
-export function slackPayload(message: SlackMessage, texts: Texts): SlackBody {
+/** A message with one attachment in Slack's legacy format, and a second one if it has a button. */
+export function slackPayload(message: SlackMessage, texts: Texts, button?: ButtonToken): SlackBody {
   const attribute = attributesOf(texts);
   // Without a channel, the webhook's default applies.
   const channel = unlessItFails(texts, () => texts.required(message.channel ?? '')) ?? '';
   const text = texts.mentionText(message.message_text ?? '', SLACK_MARKUP);
   const attachments = [attachmentOf(message, texts)];
+  const token = button?.();
+  if (token !== undefined) attachments.push(buttonAttachment(token));
   const options = {
     username: attribute(message.username),
     icon_emoji: attribute(message.icon_emoji),
@@ -54,6 +59,16 @@ export function slackPayload(message: SlackMessage, texts: Texts): SlackBody {
     return `${goJson({ channel: to, [timestampKey]: target?.timestamp, ...options, ...content })}\n`;
   };
   return { channel, serialize };
+}
+
+/**
+ * Socket Mode does not support legacy actions, so the button is a block. Top-level blocks would hide `message_text`, and
+ * blocks in the first attachment would replace its fields.
+ */
+function buttonAttachment(token: string): GoJson {
+  const text = { type: 'plain_text', text: BUTTON_LABEL };
+  const button = { type: 'button', action_id: BUTTON_ACTION_ID, text, value: token };
+  return { fallback: BUTTON_LABEL, blocks: [{ type: 'actions', elements: [button] }] };
 }
 
 function attachmentOf(message: SlackMessage, texts: Texts): GoJson {

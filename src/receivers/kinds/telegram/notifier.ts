@@ -3,6 +3,7 @@ import { CodedError, messageOf } from '../../../base/errors.ts';
 import { withTimeout } from '../../../base/timeout.ts';
 import type { ReceiverData, SendResult } from '../../../notify/notifier.ts';
 import { attempt, unrecognizedResponse } from '../../http/attempt.ts';
+import { withButton } from '../../buttons/with-button.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import type { ReadText } from '../../../http-client/file-texts.ts';
@@ -36,8 +37,9 @@ export function createTelegramSend(config: TelegramConfig, deps: ReceiverDeps): 
   // Cached: a rate-limited chat allows one request at a time, so a notification that had to rediscover the ID would
   // never succeed.
   const moved = new Map<string, string>();
-  return async (sender, notification, signal) => {
+  return withButton('telegram', deps.buttons, async (sender, notification, signal, button) => {
     let message = templating.render(notification, (texts) => telegramText(config, texts));
+    const buttonToken = button?.();
     let token: string;
     let chatId: string;
     try {
@@ -53,7 +55,7 @@ export function createTelegramSend(config: TelegramConfig, deps: ReceiverDeps): 
     const warnings: NotificationWarning[] = [];
     for (let left = MAX_REQUESTS; ; left--) {
       const seen: FixableError = {};
-      const body = telegramPayload(config, chatId, message);
+      const body = telegramPayload(config, chatId, message, buttonToken);
       const result = await withRequestTimeout(signal, (limited) =>
         attempt(sender, {
           url,
@@ -82,7 +84,7 @@ export function createTelegramSend(config: TelegramConfig, deps: ReceiverDeps): 
         message = withoutMarkup(message);
       } else return { ...result, retry: true };
     }
-  };
+  });
 }
 
 /** The causes of a rejection that an immediate retry can fix. */

@@ -1,4 +1,5 @@
 import { goJson } from '../../../base/go-json.ts';
+import { BUTTON_LABEL } from '../../buttons/with-button.ts';
 import { withinCharacters } from '../../payload/fits.ts';
 import type { Texts } from '../../templating.ts';
 import { telegramMarkup } from './markup.ts';
@@ -18,6 +19,7 @@ export function telegramPayload(
   config: TelegramConfig,
   chatId: string,
   { text, parseMode }: TelegramText,
+  buttonToken?: string,
 ): string {
   const { messageThreadId, disableNotifications } = config;
   const parameters = new Map([
@@ -28,6 +30,10 @@ export function telegramPayload(
   if (disableNotifications) parameters.set('disable_notification', 'true');
   if (parseMode !== '') parameters.set('parse_mode', parseMode);
   if (messageThreadId !== 0) parameters.set('message_thread_id', String(messageThreadId));
+  if (buttonToken !== undefined) {
+    const button = { text: BUTTON_LABEL, callback_data: buttonToken };
+    parameters.set('reply_markup', goJson({ inline_keyboard: [[button]] }));
+  }
   return `${goJson(parameters)}\n`;
 }
 

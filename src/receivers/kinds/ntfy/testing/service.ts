@@ -10,7 +10,7 @@ import {
 import type { ServiceSetup } from '../../../testing/service-setup.ts';
 
 /** An ntfy server with default settings. `test/e2e/ntfy.spec.ts` uses a real one. */
-function ntfy(nowMs: () => number): Service {
+export function ntfy(nowMs: () => number): Service {
   const bucket = new TokenBucket(60, 5000, nowMs);
   return posting(({ body }, show) => {
     if (bucket.take() > 0) return json(429, { code: 42901, error: 'too many requests' });
@@ -20,7 +20,7 @@ function ntfy(nowMs: () => number): Service {
     const message = textOf(request, 'message');
     if (Buffer.byteLength(message) >= 4096)
       return json(400, { code: 40014, error: 'attachments not allowed' });
-    const actions = request?.['actions'] as readonly { readonly url: string }[];
+    const actions = (request?.['actions'] ?? []) as readonly { readonly url: string }[];
     const lines = [textOf(request, 'title'), message, actions.map(({ url }) => url).join(' ')];
     show({ destination: textOf(request, 'topic'), text: lines.join('\n') });
     return json(200, { event: 'message' });

@@ -24,7 +24,7 @@ const MOVED: ReadonlyMap<string, number> = new Map([['-42', -1000042]]);
  * HTML, Markdown and MarkdownV2, `parameters` with `retry_after` and `migrate_to_chat_id`) and its FAQ (one message a second
  * in a chat, 20 a minute in a group).
  */
-function telegram(nowMs: () => number): Service {
+export function telegram(nowMs: () => number): Service {
   const shown: Shown[] = [];
   const bucket = new TokenBucket(20, 3000, nowMs);
   const errorResponse = (code: number, description: string, parameters?: object): ServiceResponse =>
