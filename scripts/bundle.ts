@@ -164,12 +164,13 @@ const commands = await build({
   metafile: true,
   plugins: [decorators, requireHttp],
 });
-// Separate bundles, loaded only if the configuration uses tracing, Kafka, OIDC or AWS credentials.
+// Separate bundles, loaded only if the configuration uses tracing, Kafka, OIDC, AWS credentials or Slack buttons.
 const lazy = await build({
   ...COMMON,
   entryPoints: {
     'chunks/aws-sdk': 'src/receivers/kinds/sns/aws-sdk.ts',
     'chunks/oidc-sdk': 'src/access/oidc/oidc-sdk.ts',
+    'chunks/slack-sdk': 'src/receivers/kinds/slack/socket-mode.ts',
     'chunks/tracing-sdk': 'src/telemetry/tracing/sdk.ts',
     'chunks/kafka-thread': 'src/history/event-recorder/kafka-thread.ts',
   },

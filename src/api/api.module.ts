@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { AccessApiModule } from './access/access.module.ts';
 import { AckPageModule } from './ack/ack.module.ts';
+import { ButtonsModule } from './buttons/buttons.module.ts';
 import { AcknowledgementsApiModule } from './ext/acknowledgements/acknowledgements.module.ts';
 import { AlertsApiModule } from './ext/alerts/alerts.module.ts';
 import { AuditApiModule } from './ext/audit/audit.module.ts';
@@ -50,6 +51,7 @@ import { V2Module } from './v2/v2.module.ts';
     StatusApiModule,
     TimelineApiModule,
     AckPageModule,
+    ButtonsModule,
     OperationsModule,
     RelayApiModule,
   ],

@@ -3,6 +3,7 @@ import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { AccessControl } from '../access/access-control.ts';
 import { AlertStore } from '../alerts/alert-store.ts';
 import { Audit } from '../api/audit/audit.ts';
+import { ButtonConnections } from '../api/buttons/button-connections.ts';
 import { closeServers, type Listener, listenOn, systemdSockets } from '../api/http/listeners.ts';
 import { originForm, pathWithin } from '../api/http/request-path.ts';
 import { RouteTable } from '../api/http/route-table.ts';
@@ -116,7 +117,10 @@ export async function serve(
     const signal = await new Promise<string>((resolve) => signals.onStop(resolve, clock));
     logger.info('Received signal, exiting gracefully', { signal });
     allowExit = stayAlive();
-    const close = (): Promise<void> => closeServers(servers, clock, CLOSE_TIMEOUT_MS);
+    const close = async (): Promise<void> => {
+      const buttons = app.get(ButtonConnections);
+      await Promise.all([closeServers(servers, clock, CLOSE_TIMEOUT_MS), buttons.stop()]);
+    };
     const shutdown = await stopApplication(app, close);
     if (shutdown === 'blocked') await exitNow(1);
     await app.close();

@@ -1,0 +1,135 @@
+import { Injectable } from '@nestjs/common';
+import * as z from 'zod/mini';
+import { Clock } from '../../base/clock.ts';
+import { Logger } from '../../base/logger.ts';
+import { Scheduler } from '../../base/scheduler.ts';
+import { toTimestamp } from '../../base/time-format.ts';
+import { ClusterConnection } from '../../cluster/cluster-connection.ts';
+import { PeerQuery } from '../../cluster/link/peer-query.ts';
+import { ActiveConfig } from '../../config/active-config.ts';
+import {
+  BUTTON_SERVICES,
+  buttonConnectionSchema,
+  type ButtonConnectionView,
+  type ButtonService,
+} from '../../contract/buttons.ts';
+import { HttpClients } from '../../http-client/http-clients.ts';
+import type { ButtonListener } from '../../receivers/buttons/listener.ts';
+import type { ButtonServices } from '../../receivers/buttons/services.ts';
+import { NtfyListener } from '../../receivers/kinds/ntfy/listener.ts';
+import { SlackListener } from '../../receivers/kinds/slack/listener.ts';
+import { TelegramListener } from '../../receivers/kinds/telegram/listener.ts';
+import { ButtonConnection, type ConnectionDeps } from './button-connection.ts';
+import { ButtonsMetrics } from './buttons.metrics.ts';
+import { PressHandler } from './press-handler.ts';
+
+const CHECK_INTERVAL_MS = 1000;
+/** Selects the order of the Tocsins, without any Alertmanager in the cluster. */
+const ORDER_KEY = 'tocsin-buttons';
+
+/** Decides to which services this replica listens: the first replicas by name do, once they have caught up. */
+@Injectable()
+export class ButtonConnections {
+  readonly #connections = new Map<ButtonService, ButtonConnection>();
+  readonly #deps: ConnectionDeps;
+  readonly #query: PeerQuery<null, readonly ButtonConnectionView[]> | undefined;
+  #services: ButtonServices | undefined;
+  #isStopped = false;
+
+  constructor(
+    private readonly config: ActiveConfig,
+    private readonly cluster: ClusterConnection,
+    handler: PressHandler,
+    http: HttpClients,
+    metrics: ButtonsMetrics,
+    scheduler: Scheduler,
+    clock: Clock,
+    logger: Logger,
+  ) {
+    this.#deps = { http, handler, metrics, logger };
+    const link = cluster.cluster?.link;
+    this.#query =
+      link &&
+      new PeerQuery<null, readonly ButtonConnectionView[]>({
+        link,
+        name: 'button-status',
+        querySchema: z.null(),
+        resultSchema: z.array(buttonConnectionSchema),
+        run: () => Promise.resolve(this.#localStatus()),
+        clock,
+        logger,
+      });
+    scheduler.every('buttons', CHECK_INTERVAL_MS, () => this.#update(), { isOptional: () => true });
+    // A listener gives way immediately, so that it has stopped before a new first replica has caught up.
+    cluster.cluster?.order.onChange(() => {
+      if (this.#connections.size > 0) this.#update();
+    });
+  }
+
+  /** The connections of all replicas, with at least one item for each configured service. */
+  async status(): Promise<readonly ButtonConnectionView[]> {
+    const services = this.config.current.extensions?.acknowledge.buttons ?? {};
+    const configured = BUTTON_SERVICES.filter((service) => services[service] !== undefined);
+    if (configured.length === 0) return [];
+    const all =
+      (await this.#query?.run(null))?.results.flatMap(({ replica, result }) =>
+        result.map((each) => ({ ...each, replica })),
+      ) ?? this.#localStatus();
+    return configured.flatMap((service) => {
+      const own = all.filter((each) => each.service === service);
+      return own.length > 0 ? own : [{ service, connected: false }];
+    });
+  }
+
+  /** Call it before leaving the cluster, so that the peers receive the last acknowledgements. */
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await Promise.all(Array.from(this.#connections.values(), (connection) => connection.stop()));
+  }
+
+  #update(): void {
+    const services = this.config.current.extensions?.acknowledge.buttons;
+    // Every reload reconnects, so that a corrected token file takes effect immediately.
+    const isReloaded = services !== this.#services;
+    this.#services = services;
+    for (const service of this.#isStopped ? [] : BUTTON_SERVICES) {
+      const listener = listenerOf(service, services ?? {});
+      const shouldListen = listener !== undefined && this.#position() < listener.replicas;
+      if (!isReloaded && shouldListen === this.#connections.has(service)) continue;
+      void this.#connections.get(service)?.stop();
+      this.#connections.delete(service);
+      this.#deps.metrics.setConnected(service, listener && false);
+      if (shouldListen)
+        this.#connections.set(service, new ButtonConnection(service, listener, this.#deps));
+    }
+  }
+
+  #position(): number {
+    if (!this.cluster.isCaughtUp) return Infinity;
+    return this.cluster.cluster?.order.positionFor(ORDER_KEY, 'by name') ?? 0;
+  }
+
+  #localStatus(): readonly ButtonConnectionView[] {
+    return Array.from(this.#connections, ([service, { isConnected, lastError }]) => ({
+      service,
+      connected: isConnected,
+      ...(lastError && {
+        lastError: { at: toTimestamp(lastError.atMs), message: lastError.message },
+      }),
+    }));
+  }
+}
+
+function listenerOf(
+  service: ButtonService,
+  { ntfy, slack, telegram }: ButtonServices,
+): ButtonListener | undefined {
+  switch (service) {
+    case 'ntfy':
+      return ntfy && new NtfyListener(ntfy);
+    case 'slack':
+      return slack && new SlackListener(slack);
+    case 'telegram':
+      return telegram && new TelegramListener(telegram);
+  }
+}

@@ -1,0 +1,98 @@
+import { Injectable } from '@nestjs/common';
+import { Clock, nextTurn } from '../../base/clock.ts';
+import { Logger } from '../../base/logger.ts';
+import { withTimeout } from '../../base/timeout.ts';
+import { ActiveConfig } from '../../config/active-config.ts';
+import type { ButtonService } from '../../contract/buttons.ts';
+import { AnswerLinks } from '../../on-call/acknowledgements/answer-links.ts';
+import { parseButtonRecipient, type Press } from '../../receivers/buttons/listener.ts';
+import { shortName } from '../../receivers/calls/speech.ts';
+import { CallAcknowledger } from '../ack/call-acknowledger.ts';
+import { awaitReplication } from '../ack/replication-wait.ts';
+import { ButtonsMetrics } from './buttons.metrics.ts';
+import { type PressResult, replyText } from './replies.ts';
+
+const REPLY_TIMEOUT_MS = 10_000;
+/** An identical press is dropped while the first one is handled, and for this long afterwards. */
+const REPEAT_WINDOW_MS = 1000;
+/** Presses with a valid signature that are being handled. Further ones are dropped. */
+const MAX_PRESSES = 1000;
+
+/** The service identifies the user, but Tocsin has not signed them in. */
+const UNAUTHENTICATED = { identity: undefined, address: undefined, authorHeader: '' };
+
+/** Handles the press of a button as the key press of a call, and tells the person the result. */
+@Injectable()
+export class PressHandler {
+  readonly #recent = new Set<string>();
+  #lastTurn: Promise<void> = Promise.resolve();
+
+  constructor(
+    private readonly links: AnswerLinks,
+    private readonly acknowledger: CallAcknowledger,
+    private readonly config: ActiveConfig,
+    private readonly metrics: ButtonsMetrics,
+    private readonly clock: Clock,
+    private readonly logger: Logger,
+  ) {}
+
+  /** Resolves after the write and the reply. Never rejects. `signal` aborts only the reply. */
+  async handle(service: ButtonService, press: Press, signal: AbortSignal): Promise<void> {
+    try {
+      const button = this.links.readButton(service, press.token);
+      const recipient = parseButtonRecipient(button?.recipient ?? '');
+      const name = shortName(press.user?.name ?? recipient.name);
+      const result: PressResult | undefined =
+        button === undefined ? { outcome: 'invalid' } : await this.#admit(service, press, name);
+      const isAcknowledged = result?.outcome === 'acknowledged';
+      if (press.isReplay === true && !isAcknowledged) return;
+      this.metrics.pressed(service, result?.outcome ?? 'dropped');
+      if (result === undefined) return;
+
+      const { extensions, acknowledgeForMs: forMs } = this.config.current;
+      const text = replyText(result, { language: extensions?.page?.language ?? 'en', name, forMs });
+      const timedOut = `no response within ${REPLY_TIMEOUT_MS / 1000} s`;
+      const sent = await withTimeout(this.clock, REPLY_TIMEOUT_MS, timedOut, signal, (limited) =>
+        press.reply({ text, isAcknowledged, address: recipient.address }, limited),
+      );
+      if (sent?.kind === 'failed')
+        this.logger.warn('failed to reply to a button press', { service, err: sent.message });
+    } catch (error) {
+      this.logger.error('failed to handle a button press', { service, err: error });
+    }
+  }
+
+  /** Limits the cost of a flood of valid tokens. Resolves to undefined if the press is dropped. */
+  async #admit(
+    service: ButtonService,
+    press: Press,
+    name: string,
+  ): Promise<PressResult | undefined> {
+    const key = `${press.token} ${press.user?.id ?? ''} ${String(press.isReplay)}`;
+    if (this.#recent.has(key) || this.#recent.size >= MAX_PRESSES) return undefined;
+    this.#recent.add(key);
+    try {
+      // Each press scans the alerts, so only one starts per turn of the event loop.
+      await (this.#lastTurn = this.#lastTurn.then(() => nextTurn(this.clock)));
+      return await awaitReplication(
+        this.clock,
+        () => this.#acknowledge(service, press, name),
+        ({ outcome }) => outcome !== 'unavailable',
+      );
+    } finally {
+      this.clock.after(REPEAT_WINDOW_MS, () => this.#recent.delete(key));
+    }
+  }
+
+  async #acknowledge(service: ButtonService, press: Press, name: string): Promise<PressResult> {
+    const call = this.links.readButton(service, press.token)?.call ?? 'invalid';
+    if (typeof call === 'string') return { outcome: call };
+    if (call.kind !== 'page') return { outcome: 'test' };
+    const account = press.user === undefined ? service : `${service}:${shortName(press.user.id)}`;
+    const author = { by: `${name} (${account})`, via: 'chat' } as const;
+    return this.acknowledger.acknowledge(
+      { ...call, ...author, includeNew: false },
+      UNAUTHENTICATED,
+    );
+  }
+}

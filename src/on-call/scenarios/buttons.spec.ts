@@ -1,0 +1,157 @@
+import { describe, expect, it } from '@jest/globals';
+import { PressHandler } from '../../api/buttons/press-handler.ts';
+import { type ClusterReplica, TestCluster } from '../../app/testing/test-cluster.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
+import { Secret } from '../../base/secret.ts';
+import { stub } from '../../base/testing/stub.ts';
+import type { HttpSender } from '../../http-client/http-sender.ts';
+import type { Notifier } from '../../notify/notifier.ts';
+import type { Press } from '../../receivers/buttons/listener.ts';
+import { withButton } from '../../receivers/buttons/with-button.ts';
+import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
+import { AnswerLinks } from '../acknowledgements/answer-links.ts';
+import { AckLinks } from '../acknowledgements/links.ts';
+
+const MAIN = `
+route: { receiver: ops, group_by: [alertname], group_wait: 1s, group_interval: 1m }
+receivers: [{ name: ops, webhook_configs: [{ url: http://ops }] }]
+inhibit_rules: [{ source_matchers: [instance=switch], target_matchers: [instance=behind-switch] }]`;
+
+/** Two replicas whose notifications have a Telegram button. Presses reach the second one. */
+async function startLab(extensions = 'acknowledge: { link_key_file: link.key }') {
+  const cluster = new TestCluster('gossip', { main: MAIN, extensions });
+  const replicas: ClusterReplica[] = [];
+  const tokens: string[] = [];
+  for (const [i, name] of ['a', 'b'].entries()) {
+    const notify: Notifier['notify'] = (notification, signal) => {
+      const deps = { services: {}, tokens: appOf(i).get(AnswerLinks) };
+      return withButton('telegram', deps, async (_sender, _notification, _signal, button) => {
+        tokens.push(...[button?.() ?? []].flat());
+        return { kind: 'sent' };
+      })(stub<HttpSender>({}), notification, signal);
+    };
+    replicas.push(await cluster.start(name, { notifier: { notify } }));
+  }
+  const appOf = (i: number) => (replicas[i] as ClusterReplica).parts.app;
+  const useKeys = (...keys: readonly string[]): void => {
+    for (const { parts } of replicas)
+      parts.app.get(AckLinks).replace(keys.map((key) => new Secret(key)));
+  };
+  useKeys('first');
+  await cluster.advance(MINUTE_MS);
+  const acknowledgements = appOf(1).get(Acknowledgements);
+
+  return {
+    cluster,
+    tokens,
+    useKeys,
+    acknowledgements,
+    /** Posts DiskFull alerts for these instances, and waits for the flush. A lifetime of 0 resolves them. */
+    async post(instances: readonly string[], lifetimeMs = 2 * DAY_MS): Promise<void> {
+      const { nowMs } = cluster;
+      for (const replica of replicas)
+        for (const instance of instances) {
+          const labels = { alertname: 'DiskFull', instance };
+          replica.post({
+            labels,
+            annotations: {},
+            startsAtMs: nowMs,
+            endsAtMs: nowMs + lifetimeMs,
+          });
+        }
+      await cluster.advance(MINUTE_MS + 5000);
+    },
+    /** Makes simultaneous presses of the first message's button, and resolves to the replies. */
+    async press(...presses: readonly Partial<Press>[]): Promise<readonly string[]> {
+      const replies: string[] = [];
+      const handler = appOf(1).get(PressHandler);
+      const base: Press = {
+        token: tokens[0] ?? '',
+        user: { name: 'alice', id: '42' },
+        reply: async ({ text }) => void replies.push(text),
+      };
+      for (const each of presses.length > 0 ? presses : [{}])
+        void handler.handle('telegram', { ...base, ...each }, new AbortController().signal);
+      await cluster.advance(5000);
+      return replies;
+    },
+    /** The instances that are acknowledged on the first replica. */
+    acknowledged: (): readonly string[] =>
+      (replicas[0]?.firing ?? [])
+        .filter((alert) => appOf(0).get(Acknowledgements).of(alert, cluster.nowMs))
+        .map(({ labels }) => labels.get('instance')),
+  };
+}
+
+describe('a button', () => {
+  it('covers neither a newer alert of its group nor a muted one', async () => {
+    const lab = await startLab();
+    await lab.post(['db-1', 'switch', 'behind-switch']);
+    await lab.post(['db-2']);
+    expect(await lab.press()).toEqual([
+      'alice acknowledged 2 alerts (DiskFull) for 12h. 1 other alert is not acknowledged.',
+    ]);
+    expect(lab.acknowledged()).toEqual(['db-1', 'switch']);
+    expect(lab.tokens[0]?.length).toBeLessThanOrEqual(64);
+  });
+
+  it('does not acknowledge a later firing', async () => {
+    const lab = await startLab();
+    await lab.post(['db-1']);
+    await lab.post(['db-1'], 0);
+    lab.cluster.skip(20 * HOUR_MS);
+    await lab.post(['db-1']);
+    expect(await lab.press()).toEqual([expect.stringContaining('the alerts fired again')]);
+    expect(lab.acknowledged()).toEqual([]);
+  });
+
+  it.each([
+    [23, 'acknowledged 2 alerts'],
+    [25, 'has expired'],
+  ])('after %i hours replies "%s"', async (hours, reply) => {
+    const lab = await startLab();
+    await lab.post(['db-1', 'db-2']);
+    lab.cluster.skip(hours * HOUR_MS);
+    await lab.cluster.advance(20 * MINUTE_MS);
+    expect(await lab.press()).toEqual([expect.stringContaining(reply)]);
+  });
+
+  it('changes nothing if it is replayed after a withdrawal, and replies only to a new press', async () => {
+    const lab = await startLab();
+    await lab.post(['db-1']);
+    expect(await lab.press({ isReplay: true })).toHaveLength(1);
+    for (const { id } of [...lab.acknowledgements.all])
+      void lab.acknowledgements.withdraw(id, lab.cluster.nowMs);
+    expect(await lab.press({ isReplay: true })).toEqual([]);
+    expect(await lab.press()).toEqual([expect.stringContaining('their acknowledgement ended')]);
+    expect(lab.acknowledged()).toEqual([]);
+  });
+
+  it('counts once in a flood, and once if two people press together', async () => {
+    const lab = await startLab();
+    await lab.post(['db-1']);
+    const flood = Array.from({ length: 5000 }, () => ({}));
+    expect((await lab.press(...flood, { user: { name: 'bob', id: '7' } })).toSorted()).toEqual([
+      'Already acknowledged by alice (telegram:42).',
+      'alice acknowledged 1 alert (DiskFull) for 12h.',
+    ]);
+    expect(lab.acknowledgements.size).toBe(1);
+  });
+
+  it('works until its key is removed', async () => {
+    const lab = await startLab();
+    await lab.post(['db-1']);
+    lab.useKeys('second');
+    expect(await lab.press()).toEqual([expect.stringContaining('is invalid')]);
+    lab.useKeys('second', 'first');
+    expect(await lab.press()).toEqual([expect.stringContaining('acknowledged 1 alert')]);
+  });
+
+  it('replies in the language of the page', async () => {
+    const lab = await startLab('{ acknowledge: { for: 0s }, page: { language: zh } }');
+    await lab.post(['db-1']);
+    expect(await lab.press({ user: { name: '小明', id: '8' } })).toEqual([
+      '小明 已确认 1 条告警（DiskFull），直到告警恢复。',
+    ]);
+  });
+});

@@ -1,0 +1,139 @@
+import { StringDecoder } from 'node:string_decoder';
+import type { Clock, Timer } from '../../../base/clock.ts';
+import { HOUR_MS } from '../../../base/duration.ts';
+import type { HttpConfig } from '../../../http-client/schema.ts';
+import type { SendResult } from '../../../notify/notifier.ts';
+import { CLOSED } from '../../buttons/listener.ts';
+import type { ButtonListener, ListenerSession, PressReply } from '../../buttons/listener.ts';
+import type { NtfyButtons } from '../../buttons/services.ts';
+import { attempt } from '../../http/attempt.ts';
+import { parsedObject, textAt } from '../../http/reply.ts';
+import { finalFailure } from '../../http/retry.ts';
+
+/** How far back a new listener reads the server's cache, for the presses that its predecessor missed. */
+const CATCH_UP = '15m';
+/** ntfy sends a keepalive event every 45 seconds by default. */
+const SILENCE_LIMIT_MS = 100_000;
+/** In characters. A longer event cannot be a press, and is skipped. */
+const MAX_LINE_LENGTH = 4096;
+/** Per topic, apart from confirmations. Replies count against the same rate limit as pages. */
+const MAX_REPLIES_PER_HOUR = 10;
+
+/** Subscribes to the answer topic, to which a button's `http` action publishes its token. */
+export class NtfyListener implements ButtonListener {
+  readonly http: HttpConfig;
+  /** Every subscriber gets every message. */
+  readonly replicas = 1;
+  readonly #config: NtfyButtons;
+  /** The ID of the last message, once there is one. */
+  #since = CATCH_UP;
+  /** When this listener first connected, in the server's Unix seconds. */
+  #firstOpenedAt: number | undefined;
+  #replies = { hour: 0, byTopic: new Map<string, number>() };
+
+  constructor(config: NtfyButtons) {
+    this.http = config.http;
+    this.#config = config;
+  }
+
+  async listen(session: ListenerSession): Promise<SendResult> {
+    const { sender, signal, deps } = session;
+    const url = new URL(this.#config.url.reveal());
+    url.pathname = `${url.pathname.replace(/\/+$/, '')}/${this.#config.topic}/json`;
+    url.searchParams.set('since', this.#since);
+    const stream = { isOpen: false };
+    const watchdog = new Watchdog(deps.clock);
+    const readLines = lineReader((line) => {
+      if (this.#onEvent(line, session) === 'open') stream.isOpen = true;
+    });
+    const result = await attempt(sender, {
+      method: 'GET',
+      url: url.href,
+      headers: {},
+      body: '',
+      signal: AbortSignal.any([signal, watchdog.signal]),
+      onData: (chunk) => {
+        watchdog.reset();
+        readLines(chunk);
+      },
+    });
+    watchdog.stop();
+    if (watchdog.signal.aborted)
+      return finalFailure(`no keepalive event within ${SILENCE_LIMIT_MS / 1000} s`);
+    if (result.kind === 'failed') return result;
+    return stream.isOpen
+      ? CLOSED
+      : finalFailure('invalid response: expected a JSON stream of ntfy');
+  }
+
+  /** Returns the type of the event. */
+  #onEvent(line: string, session: ListenerSession): string {
+    const event = parsedObject(line) ?? {};
+    const [type, time] = [textAt(event, 'event'), Number(event['time'])];
+    if (type === 'open') {
+      this.#firstOpenedAt ??= time;
+      session.onConnected();
+    } else if (type === 'message') {
+      this.#since = textAt(event, 'id');
+      void session.onPress({
+        token: textAt(event, 'message'),
+        isReplay: time < (this.#firstOpenedAt ?? Infinity),
+        reply: (reply, signal) => this.#reply(reply, session, signal),
+      });
+    }
+    return type;
+  }
+
+  async #reply(
+    { text, isAcknowledged, address: topic }: PressReply,
+    { sender, deps }: ListenerSession,
+    signal: AbortSignal,
+  ): Promise<SendResult | undefined> {
+    if (topic === '' || !(isAcknowledged || this.#mayReply(topic, deps.clock))) return undefined;
+    // Priority 2 makes no sound. Any other result may need the person's attention.
+    const priority = isAcknowledged ? 2 : 3;
+    const body = JSON.stringify({ topic, message: text, priority });
+    return attempt(sender, { url: this.#config.url.reveal(), body, signal, secrets: [topic] });
+  }
+
+  #mayReply(topic: string, clock: Clock): boolean {
+    const hour = Math.floor(clock.monotonic() / HOUR_MS);
+    if (hour !== this.#replies.hour) this.#replies = { hour, byTopic: new Map() };
+    const count = (this.#replies.byTopic.get(topic) ?? 0) + 1;
+    this.#replies.byTopic.set(topic, count);
+    return count <= MAX_REPLIES_PER_HOUR;
+  }
+}
+
+/** Aborts its signal unless it is reset within `SILENCE_LIMIT_MS`. */
+class Watchdog {
+  readonly #clock: Clock;
+  readonly #silent = new AbortController();
+  readonly signal = this.#silent.signal;
+  #timer: Timer | undefined;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+    this.reset();
+  }
+
+  reset(): void {
+    this.stop();
+    this.#timer = this.#clock.after(SILENCE_LIMIT_MS, () => this.#silent.abort());
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+  }
+}
+
+/** Splits a stream into lines, and skips those beyond the limit without buffering them. */
+function lineReader(onLine: (line: string) => void): (chunk: Buffer) => void {
+  const decoder = new StringDecoder();
+  let rest = '';
+  return (chunk) => {
+    const lines = (rest + decoder.write(chunk)).split('\n');
+    rest = lines.pop()?.slice(0, MAX_LINE_LENGTH + 1) ?? '';
+    for (const line of lines) if (line.length <= MAX_LINE_LENGTH) onLine(line);
+  };
+}

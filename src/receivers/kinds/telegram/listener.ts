@@ -1,0 +1,123 @@
+import { sleep } from '../../../base/clock.ts';
+import { withTimeout } from '../../../base/timeout.ts';
+import type { HttpConfig } from '../../../http-client/schema.ts';
+import type { SendResult } from '../../../notify/notifier.ts';
+import { CLOSED } from '../../buttons/listener.ts';
+import type { ButtonListener, ListenerSession, Press } from '../../buttons/listener.ts';
+import type { ChatButtons } from '../../buttons/services.ts';
+import { attempt } from '../../http/attempt.ts';
+import { readSecret } from '../../http/read-secret.ts';
+import { objectAt, objectsAt, parsedObject, type Reply, textAt } from '../../http/reply.ts';
+import { finalFailure } from '../../http/retry.ts';
+import { truncateRunes } from '../../payload/truncate.ts';
+
+/** Below the idle timeout of most proxies. */
+const POLL_SECONDS = 25;
+const REQUEST_TIMEOUT_MS = 40_000;
+/** Keeps a gateway that ignores `timeout` from causing a busy loop. */
+const EMPTY_POLL_PAUSE_MS = 250;
+/** Each update repeats its message, and a response is limited to 1 MiB. */
+const MAX_UPDATES = 20;
+/** In characters. Source: `answerCallbackQuery` in Telegram's Bot API documentation. */
+const ANSWER_LIMIT = 200;
+
+/** Calls a method of the Bot API. `onResponse` gets the body of a success. */
+type CallMethod = (
+  method: string,
+  parameters: object,
+  signal: AbortSignal,
+  onResponse?: (response: Reply) => void,
+) => Promise<SendResult>;
+
+/** Receives callback queries by long polling. Telegram keeps an unconfirmed one for 150 seconds. */
+export class TelegramListener implements ButtonListener {
+  readonly http: HttpConfig;
+  /** A second poller would end the first one's request with a 409. */
+  readonly replicas = 1;
+  readonly #config: ChatButtons;
+  /** Confirms the last batch. Undefined after an empty one, because Telegram may restart the IDs after a quiet week. */
+  #offset: number | undefined;
+
+  constructor(config: ChatButtons) {
+    this.http = config.http;
+    this.#config = config;
+  }
+
+  async listen(session: ListenerSession): Promise<SendResult> {
+    const { deps, signal, onConnected, onPress } = session;
+    const call = await this.#connect(session);
+    // The first request returns immediately, which shows that the connection works.
+    for (let timeout = 0; !signal.aborted; timeout = POLL_SECONDS) {
+      let updates: readonly Reply[] = [];
+      const query = {
+        offset: this.#offset,
+        limit: MAX_UPDATES,
+        timeout,
+        allowed_updates: ['callback_query'],
+      };
+      const result = await call('getUpdates', query, signal, (response) => {
+        updates = objectsAt(response, 'result');
+      });
+      if (result.kind === 'failed') return result;
+      onConnected();
+      const queries = updates.flatMap((update) => objectAt(update, 'callback_query') ?? []);
+      // The offset advances only after the write, so a successor repeats a press instead of losing it.
+      await Promise.all(queries.map((each) => onPress(pressOf(each, call))));
+      const last = updates.at(-1);
+      this.#offset = last && Number(last['update_id']) + 1;
+      if (last === undefined) await sleep(deps.clock, EMPTY_POLL_PAUSE_MS, signal);
+    }
+    return CLOSED;
+  }
+
+  /** @throws CodedError if the token file is unreadable */
+  async #connect({ sender, deps }: ListenerSession): Promise<CallMethod> {
+    const { apiUrl, token: source } = this.#config;
+    const token = await readSecret('bot_token', source.value, source.file, deps.readText);
+    const timedOut = `no response within ${REQUEST_TIMEOUT_MS / 1000} s`;
+    return (method, parameters, signal, onResponse) =>
+      withTimeout(deps.clock, REQUEST_TIMEOUT_MS, timedOut, signal, (limited) =>
+        attempt(sender, {
+          url: `${apiUrl}/bot${token}/${method}`,
+          body: JSON.stringify(parameters),
+          signal: limited,
+          secrets: [token],
+          needsFullBody: true,
+          describe: ({ body }) => textAt(parsedObject(body) ?? {}, 'description') || body,
+          interpret: ({ body }) => {
+            const response = parsedObject(body);
+            if (response?.['ok'] !== true) return finalFailure(`unrecognized response: ${body}`);
+            onResponse?.(response);
+            return { kind: 'sent' };
+          },
+        }),
+      );
+  }
+}
+
+function pressOf(query: Reply, call: CallMethod): Press {
+  const from = objectAt(query, 'from') ?? {};
+  const message = objectAt(query, 'message') ?? {};
+  const name = textAt(from, 'username') || textAt(from, 'first_name');
+  return {
+    token: textAt(query, 'data'),
+    user: { name, id: String(from['id']) },
+    reply: async ({ text, isAcknowledged }, signal) => {
+      const answer = {
+        callback_query_id: query['id'],
+        text: truncateRunes(text, ANSWER_LIMIT),
+        show_alert: true,
+      };
+      const result = await call('answerCallbackQuery', answer, signal);
+      if (result.kind === 'sent' || !isAcknowledged) return result;
+      // A query that has waited for a failover is too old to answer, so the confirmation goes to the chat.
+      const confirmation = {
+        chat_id: objectAt(message, 'chat')?.['id'],
+        text,
+        disable_notification: true,
+        reply_parameters: { message_id: message['message_id'], allow_sending_without_reply: true },
+      };
+      return call('sendMessage', confirmation, signal);
+    },
+  };
+}
