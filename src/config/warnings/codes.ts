@@ -1,5 +1,6 @@
 /** The codes that `check-config --ignore` accepts. docs/reference/warnings.md describes each. */
 export const WARNING_CODES: readonly string[] = [
+  'buttons_unusable',
   'certificate_unusable',
   'document_ignored',
   'escalation_repeat_delayed',

@@ -9,6 +9,7 @@ import type { Config } from '../config.ts';
 import type { Locators, ProblemLocator } from '../problem-locator.ts';
 import type { ConfigWarning, Path } from '../problem.ts';
 import { scalarsOf } from '../scalars.ts';
+import { buttonTokenWarnings } from './buttons.ts';
 import { routesByReceiver, routesOf } from './routes.ts';
 
 /** A hung file system must not block startup or a reload. */
@@ -25,19 +26,24 @@ interface Reference {
   readonly personal: Fields;
 }
 
-/** Reads the files that are otherwise first read when a notification or a source needs them. One warning per file. */
+/**
+ * Reads the files that are otherwise first read when a notification or a source needs them. One warning per file. Also checks
+ * the types of the buttons' tokens.
+ */
 export async function unreadableFileWarnings(
   { config, locators }: { readonly config: Config; readonly locators: Locators },
   { readText, clock }: { readonly readText: ReadText; readonly clock: Clock },
 ): Promise<readonly ConfigWarning[]> {
   const warnings: ConfigWarning[] = [];
+  const texts = new Map<string, string>();
   const never = new AbortController().signal;
   // One at a time, because each hung read occupies a thread of Node's pool.
   for (const [file, { locator, path, personal }] of referencesOf(config, locators)) {
     try {
-      await withTimeout(clock, READ_TIMEOUT_MS, TIMEOUT_MESSAGE, never, (signal) =>
+      const text = await withTimeout(clock, READ_TIMEOUT_MS, TIMEOUT_MESSAGE, never, (signal) =>
         orAborted(readText(file), signal),
       );
+      texts.set(file, text);
     } catch (error) {
       const reason = messageOf(error).replace(/, (?:open '.*'|read)$/s, '');
       const problem = redactFields(`cannot read ${file}: ${reason}`, personal);
@@ -46,7 +52,8 @@ export async function unreadableFileWarnings(
       if (reason === TIMEOUT_MESSAGE) break;
     }
   }
-  return warnings;
+  const tokens = buttonTokenWarnings(config.extensions?.acknowledge.buttons ?? {}, texts);
+  return [...warnings, ...tokens.flatMap((each) => locators.extensions?.warning(each) ?? [])];
 }
 
 /**
@@ -60,7 +67,14 @@ function referencesOf(config: Config, locators: Locators): ReadonlyMap<string, R
   const inEffect = new Set<string>();
   const integrations = receivers.flatMap((receiver) => receiver.integrations);
   collectFiles(
-    [integrations, extensions?.sources, extensions?.relay, tracing, eventRecorder],
+    [
+      integrations,
+      extensions?.sources,
+      extensions?.relay,
+      extensions?.acknowledge.buttons,
+      tracing,
+      eventRecorder,
+    ],
     inEffect,
   );
   const contacts = receivers.flatMap(({ contact }) => contact ?? []);

@@ -4,6 +4,7 @@ import type { Config } from '../config.ts';
 import type { Locators, ProblemLocator, UnlocatedWarning } from '../problem-locator.ts';
 import { type ConfigWarning, formatPath } from '../problem.ts';
 import { scalarsOf } from '../scalars.ts';
+import { buttonWarnings } from './buttons.ts';
 import { escalationWarnings } from './escalation.ts';
 import { groupLabelWarnings, type RoutesBySection } from './group-labels.ts';
 import { inhibitRuleWarnings } from './inhibit-rules.ts';
@@ -71,6 +72,7 @@ export function* warningsOf(
     ...serviceShutdownWarnings(inExtensionsFile),
     ...minIntervalWarnings(inExtensionsFile, config.receivers),
     ...droppedAlertWarnings(inExtensionsFile),
+    ...buttonWarnings(inExtensionsFile, config),
     ...escalationWarnings(receivers.extensions, config, routes),
     ...(yield* scalarWarnings(extensions, mode, bySection)),
   ];
