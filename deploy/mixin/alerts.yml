@@ -207,6 +207,19 @@ groups:
           summary: A notification template is failing.
           description: '{{ $labels.instance }} is sending plain-text fallbacks, or nothing if the template selects the recipient. The log names the template and its location.'
 
+      - alert: TocsinButtonsDisconnected
+        # Two programs that poll one Telegram bot keep reconnecting, so frequent failures count too.
+        expr: |
+          max by (job, service) (tocsin_button_connected) == 0
+            or sum by (job, service) (increase(tocsin_button_connection_failures_total[15m])) > 10
+              and sum by (job, service) (increase(tocsin_button_connection_failures_total[3m])) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Acknowledge buttons are not working.
+          description: 'Tocsin has no stable connection to {{ $labels.service }}, so button presses may not stop an escalation. The Status page shows the last error.'
+
       - alert: TocsinAlertsRefused
         expr: |
           (

@@ -376,3 +376,25 @@ tests:
       - expr: ALERTS
         eval_time: 31m
         exp_samples: []
+
+  - name: buttons alert without any connection or with an unstable one, but not for a standby replica or a short outage
+    interval: 1m
+    input_series:
+      - series: tocsin_button_connected{job="tocsin", instance="a", service="ntfy"}
+        values: 1x15 0 0 0 1x15
+      - series: tocsin_button_connection_failures_total{job="tocsin", instance="a", service="ntfy"}
+        values: 0x15 6 9 12 12x15
+      - series: tocsin_button_connected{job="tocsin", instance="b", service="ntfy"}
+        values: 0x30
+      - series: tocsin_button_connected{job="tocsin", instance="a", service="slack"}
+        values: 0x30
+      - series: tocsin_button_connected{job="tocsin", instance="a", service="telegram"}
+        values: 1x30
+      - series: tocsin_button_connection_failures_total{job="tocsin", instance="a", service="telegram"}
+        values: 0+1x30
+    promql_expr_test:
+      - expr: count by (service) (ALERTS{alertname="TocsinButtonsDisconnected", alertstate="firing"})
+        eval_time: 25m
+        exp_samples:
+          - { labels: '{service="slack"}', value: 1 }
+          - { labels: '{service="telegram"}', value: 1 }

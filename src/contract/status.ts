@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { buttonConnectionSchema } from './buttons.ts';
 import { formattedMatcherSchema, unavailablePeersSchema } from './common.ts';
 import { historyKeptSchema } from './history.ts';
 import { REPORTED_ROLES } from './roles.ts';
@@ -69,6 +70,7 @@ export const statusResponseSchema = model('StatusResponse', 'The status of the s
     problems: array(storageProblemSchema, 'Empty if the storage is healthy.'),
     unsaved: optional(unsavedChangesSchema),
   }),
+  buttons: optional(array(buttonConnectionSchema), 'Omitted unless buttons are configured.'),
   alerts: integer(),
   groups: integer(),
   silences: z.record(z.enum(SILENCE_STATES), integer()),

@@ -8,6 +8,7 @@ import { Fact } from '../ui/fact.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
 import { Age, Time } from '../ui/time.tsx';
+import { ButtonConnections } from './button-connections.tsx';
 import { ExpectedAlerts } from './expected-alerts.tsx';
 import { HistoryReach } from './history-reach.tsx';
 import { LoadBalancing } from './load-balancing.tsx';
@@ -32,6 +33,7 @@ export function StatusPage(): ReactElement {
         <Cluster status={data} />
       </div>
       <ReceiversTable />
+      {data.buttons !== undefined && <ButtonConnections of={data.buttons} />}
       <ExpectedAlerts />
       <section className="card">
         <h2>{t('status.config')}</h2>

@@ -10,6 +10,7 @@ import { Silences } from '../../../muting/silences/silences.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
 import type { DatabaseStatus } from '../../../state/shared/shared-state.ts';
 import { type StatusResponse, statusResponseSchema } from '../../../contract/status.ts';
+import { ButtonConnections } from '../../buttons/button-connections.ts';
 import { Endpoint } from '../../http/endpoint.ts';
 import { ServerInfo } from '../../server-info.ts';
 import { StorageStatus } from '../../storage-status.ts';
@@ -28,6 +29,7 @@ export class StatusController {
     private readonly cluster: ClusterConnection,
     private readonly sharing: AlertSharing,
     private readonly storage: StorageStatus,
+    private readonly buttons: ButtonConnections,
     private readonly server: ServerInfo,
     private readonly clock: Clock,
   ) {}
@@ -39,6 +41,7 @@ export class StatusController {
     response: statusResponseSchema,
   })
   async get(): Promise<StatusResponse> {
+    const buttons = await this.buttons.status();
     const nowMs = this.clock.now();
     const { build, nodeVersion, startedAtMs } = this.server;
     const { configText, loadedAtMs } = this.config.current;
@@ -71,6 +74,7 @@ export class StatusController {
       }),
       ...(database !== undefined && { database: databaseView(database) }),
       storage: { problems, ...(unsaved && { unsaved }) },
+      ...(buttons.length > 0 && { buttons }),
       alerts: this.alerts.firing().length,
       groups: [...this.groups.current.all()].length,
       silences: this.silences.countByState(nowMs),

@@ -6,6 +6,7 @@ import { HistoryModule } from '../../../history/history.module.ts';
 import { AcknowledgementsModule } from '../../../on-call/acknowledgements/acknowledgements.module.ts';
 import { SilencesModule } from '../../../muting/silences/silences.module.ts';
 import { RoutingModule } from '../../../generation/routing.module.ts';
+import { ButtonsModule } from '../../buttons/buttons.module.ts';
 import { ServerInfoModule } from '../../server-info.module.ts';
 import { StorageStatusModule } from '../../storage-status.module.ts';
 import { AlertsApiModule } from '../alerts/alerts.module.ts';
@@ -19,6 +20,7 @@ import { StatusController } from './status.controller.ts';
     AcknowledgementsModule,
     AlertsApiModule,
     AlertSharingModule,
+    ButtonsModule,
     ConfigModule,
     ExplainModule,
     HistoryModule,
