@@ -1,6 +1,7 @@
 import { accessTexts } from './en-access.ts';
 import { actionTexts } from './en-actions.ts';
 import { alertTexts } from './en-alerts.ts';
+import { buttonTexts } from './en-buttons.ts';
 import { onCallTexts } from './en-on-call.ts';
 import { reviewTexts } from './en-review.ts';
 import { warningTexts } from './en-warnings.ts';
@@ -156,6 +157,7 @@ export const en = {
 
   ...alertTexts,
   ...warningTexts,
+  ...buttonTexts,
   ...accessTexts,
   ...reviewTexts,
   ...onCallTexts,

@@ -2,6 +2,7 @@ import type { Texts } from './en.ts';
 import { accessTexts } from './zh-access.ts';
 import { actionTexts } from './zh-actions.ts';
 import { alertTexts } from './zh-alerts.ts';
+import { buttonTexts } from './zh-buttons.ts';
 import { onCallTexts } from './zh-on-call.ts';
 import { reviewTexts } from './zh-review.ts';
 import { warningTexts } from './zh-warnings.ts';
@@ -154,6 +155,7 @@ export const zh: Texts = {
 
   ...alertTexts,
   ...warningTexts,
+  ...buttonTexts,
   ...accessTexts,
   ...reviewTexts,
   ...onCallTexts,
