@@ -3,10 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { httpRequest, postJson } from '../support/http.ts';
-import { freePort } from '../support/ports.ts';
+import { NTFY, NTFY_TOKEN as TOKEN, PASSWORD_HASH, startNtfy } from '../support/ntfy.ts';
 import { describeWithProgram } from '../support/prerequisites.ts';
-import { ChildProgram, untilReady } from '../support/process.ts';
-import { findOnPath, type Server, startServer, tocsinProgram } from '../support/servers.ts';
+import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 import { eventually } from '../support/eventually.ts';
 
 interface Message {
@@ -18,45 +17,28 @@ interface Message {
   readonly actions?: readonly { readonly label: string; readonly url: string }[];
 }
 
-/** The bcrypt hash of `secret`. */
-const HASH = '$2a$10$PezhK7oaV2rzuWY.cUyRgu9vUnVvBZoKy75f9XuyJwCnqAE.wntOK';
-const TOKEN = `tk_${'0'.repeat(29)}`;
 const TIMEOUT_MS = 60_000;
-const command = findOnPath(['ntfy']);
 
 jest.setTimeout(2 * TIMEOUT_MS);
 
-describeWithProgram('a real ntfy server', 'ntfy', command, () => {
+describeWithProgram('a real ntfy server', 'ntfy', NTFY, () => {
   const cleanup = new AsyncDisposableStack();
   let directory: string;
   let protectedUrl: string;
   let limitedUrl: string;
   let tocsin: Server;
 
-  /** Its own configuration file keeps ntfy from reading the system's, which may forward messages elsewhere. */
-  async function startNtfy(name: string, settings: object): Promise<string> {
-    const address = `127.0.0.1:${await freePort()}`;
-    const file = join(directory, `${name}.yml`);
-    await writeFile(file, JSON.stringify({ 'listen-http': address, ...settings }));
-    const program = new ChildProgram({ name, command: command ?? '', args: ['serve', '-c', file] });
-    cleanup.defer(async () => {
-      await program.stop();
-    });
-    await untilReady(program, `http://${address}/v1/health`);
-    return `http://${address}`;
-  }
-
   beforeAll(async () => {
     directory = await mkdtemp(join(tmpdir(), 'tocsin-ntfy-'));
     cleanup.defer(() => rm(directory, { recursive: true, force: true }));
-    protectedUrl = await startNtfy('protected', {
+    protectedUrl = await startNtfy(directory, cleanup, {
       'auth-file': join(directory, 'users.db'),
       'auth-default-access': 'read-only',
-      'auth-users': [`tocsin:${HASH}:admin`],
+      'auth-users': [`tocsin:${PASSWORD_HASH}:admin`],
       'auth-tokens': [`tocsin:${TOKEN}`],
       'visitor-request-limit-exempt-hosts': '127.0.0.1',
     });
-    limitedUrl = await startNtfy('limited', {
+    limitedUrl = await startNtfy(directory, cleanup, {
       'visitor-request-limit-burst': 3,
       'behind-proxy': true,
     });
