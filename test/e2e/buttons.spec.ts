@@ -48,6 +48,9 @@ async function startTrial(cleanup: AsyncDisposableStack, flags: readonly string[
   const url = await startNtfy(directory, cleanup, {
     'auth-file': join(directory, 'users.db'),
     'cache-file': join(directory, 'cache.db'),
+    // Otherwise ntfy rejects a request that coincides with a write to its databases.
+    'auth-startup-queries': 'pragma journal_mode = WAL',
+    'cache-startup-queries': 'pragma journal_mode = WAL',
     'auth-default-access': 'deny-all',
     'auth-users': [`tocsin:${PASSWORD_HASH}:user`, `alice:${PASSWORD_HASH}:user`],
     'auth-tokens': [`tocsin:${NTFY_TOKEN}`, `alice:${ALICE_TOKEN}`],

@@ -19,17 +19,25 @@ const groupOf = (...instances: readonly string[]): Notification =>
     ),
   });
 
-/** Sends a notification whose text has room for two groups. Returns the token of each request. */
-async function send(notification: Notification, first: SendResult = { kind: 'sent' }) {
+/** Makes attempts whose text has room for two groups. Requests with a button get `withToken`. Returns each one's token. */
+async function send(
+  notification: Notification,
+  withToken: SendResult = { kind: 'sent' },
+  attempts = 1,
+) {
   const sent: (string | undefined)[] = [];
-  const result = await withButton(
+  const attempt = withButton(
     'slack',
     { services: {}, tokens },
     async (_sender, { digest, named }, _signal, button) => {
       if (digest) named?.(digest.slice(0, 2));
-      return sent.push(button?.()) === 1 ? first : { kind: 'sent' };
+      sent.push(button?.());
+      return button ? withToken : { kind: 'sent' };
     },
-  )(new ScriptedSender(), notification, new AbortController().signal);
+  );
+  let result: SendResult | undefined;
+  for (let i = 0; i < attempts; i++)
+    result = await attempt(new ScriptedSender(), notification, new AbortController().signal);
   return { sent, result };
 }
 
@@ -62,16 +70,18 @@ describe('withButton', () => {
     },
   );
 
-  it.each(['clientError', 'serverError'] as const)(
-    'sends without it after a %s',
-    async (reason) => {
-      const { sent, result } = await send(groupOf('a'), failure({ reason }));
-      expect(sent).toEqual(['token-a', undefined]);
-      const detail =
-        'sent without the Acknowledge button, after a rejection: invalid value <redacted>';
-      expect(result).toEqual({ kind: 'sent', warnings: [{ code: 'other', detail }] });
-    },
-  );
+  it('sends without it after a rejection, with a warning that has no token', async () => {
+    const { sent, result } = await send(groupOf('a'), failure({}));
+    expect(sent).toEqual(['token-a', undefined]);
+    const detail =
+      'sent without the Acknowledge button, after a rejection: invalid value <redacted>';
+    expect(result).toEqual({ kind: 'sent', warnings: [{ code: 'other', detail }] });
+  });
+
+  it('sends without it after the second server error in a row', async () => {
+    const { sent } = await send(groupOf('a'), failure({ reason: 'serverError' }), 2);
+    expect(sent).toEqual(['token-a', 'token-a', undefined]);
+  });
 
   it.each<Partial<SendFailure>>([
     { reason: 'rateLimited' },
@@ -79,6 +89,6 @@ describe('withButton', () => {
     { reason: 'serverError', isOutcomeUnknown: true },
     { reason: 'serverError', pauseMs: 1000 },
   ])('leaves %j to the pipeline', async (changes) => {
-    expect((await send(groupOf('a'), failure(changes))).sent).toEqual(['token-a']);
+    expect((await send(groupOf('a'), failure(changes), 2)).sent).toEqual(['token-a', 'token-a']);
   });
 });

@@ -1,7 +1,7 @@
 import type { ButtonService } from '../../contract/buttons.ts';
 import { redactText } from '../../http-client/redact-text.ts';
 import { REDACTED } from '../../http-client/redact-url.ts';
-import type { Notification, SendFailure, SendResult } from '../../notify/notifier.ts';
+import type { FailureReason, Notification, SendResult } from '../../notify/notifier.ts';
 import type { OutgoingCall } from '../calls/call-links.ts';
 import type { SendFunction } from '../http/http-notifier.ts';
 import type { ButtonDeps, ButtonTokens } from './deps.ts';
@@ -25,6 +25,7 @@ export function withButton(
   send: SendWithButton,
 ): SendFunction {
   if (deps === undefined) return send;
+  let serverErrors = 0;
   return async (sender, notification, signal) => {
     let shown: readonly Notification[] = [];
     const named = (groups: readonly Notification[]): void => {
@@ -39,7 +40,11 @@ export function withButton(
       return token;
     };
     const result = redact(await send(sender, { ...notification, named }, signal, button), issued);
-    if (issued.length === 0 || result.kind === 'sent' || !isRejection(result)) return result;
+    if (issued.length === 0) return result;
+    // One server error is usually transient, but a compatible service may always fail on a field that it does not know.
+    serverErrors = hasFailedWith(result, 'serverError') ? serverErrors + 1 : 0;
+    const isRejected = hasFailedWith(result, 'clientError') || serverErrors > 1;
+    if (result.kind === 'sent' || !isRejected) return result;
     const plain = await send(sender, notification, signal);
     if (plain.kind === 'failed') return plain;
     const detail = `sent without the ${BUTTON_LABEL} button, after a rejection: ${result.message}`;
@@ -65,10 +70,10 @@ function scopeOf(
   return alerts.length === 0 ? undefined : { groupKeys, alerts, nowMs };
 }
 
-/** Includes server errors, because a compatible service may crash on a field that it does not know. */
-function isRejection({ reason, isOutcomeUnknown, pauseMs }: SendFailure): boolean {
-  const isError = reason === 'clientError' || reason === 'serverError';
-  return isError && isOutcomeUnknown !== true && pauseMs === undefined;
+/** Whether the request was certainly not delivered, and the service asked for no pause. */
+function hasFailedWith(result: SendResult, reason: FailureReason): boolean {
+  if (result.kind === 'sent' || result.reason !== reason) return false;
+  return result.isOutcomeUnknown !== true && result.pauseMs === undefined;
 }
 
 /** Services echo the message in their responses, which viewers can read. A token acknowledges without a login. */
