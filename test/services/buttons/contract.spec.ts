@@ -51,6 +51,7 @@ describe.each(['directly', 'through a proxy'])('buttons, connected %s', (route) 
     await writeFile(join(directory, 'extensions.yml'), JSON.stringify(extensions));
     tocsin = await startServer({
       program: tocsinProgram(),
+      readyMs: TIMEOUT_MS,
       config: JSON.stringify({
         route: {
           receiver: 'ntfy',
