@@ -60,7 +60,9 @@ export class TelegramListener implements ButtonListener {
       });
       if (result.kind === 'failed') return result;
       onConnected();
-      const queries = updates.flatMap((update) => objectAt(update, 'callback_query') ?? []);
+      const queries = updates
+        .map((update) => objectAt(update, 'callback_query'))
+        .filter((each) => each !== undefined);
       // The offset advances only after the write, so a successor repeats a press instead of losing it.
       await Promise.all(queries.map((each) => onPress(pressOf(each, call))));
       const last = updates.at(-1);
