@@ -39,6 +39,7 @@ describe('the configuration of buttons', () => {
 
   it.each([
     ['', '', 'no effect without acknowledge.telegram'],
+    ['telegram: { bot_token_file: bot, api_url: http://local }', '', 'use the same api_url'],
     ['telegram: { bot_token: "2:b" }', '', 'telegram_configs[0] gets no button'],
     ['ntfy: { url: http://other, topic: answers }', NTFY, 'ntfy_configs[0] gets no button'],
     [

@@ -12,7 +12,7 @@ const code = 'buttons_unusable';
 const MISMATCHES: Readonly<Partial<Record<ButtonService, string>>> = {
   ntfy: 'its url differs from acknowledge.ntfy.url; use the same address',
   telegram:
-    'its bot differs from that of acknowledge.telegram; use the same bot_token, or the same bot_token_file',
+    'its bot differs from that of acknowledge.telegram; use the same api_url, and the same bot_token or bot_token_file',
 };
 
 const TOKEN_FORMATS: Readonly<Record<ButtonService, { pattern: RegExp; name: string }>> = {

@@ -1,5 +1,4 @@
 import { resolve } from 'node:path';
-import type { Secret } from '../../base/secret.ts';
 import type { IntegrationConfig } from '../schema.ts';
 import { serverAddress } from './schema.ts';
 import type { ButtonServices } from './services.ts';
@@ -11,10 +10,13 @@ export function hasButtonListener(
 ): boolean {
   if (kind === 'ntfy' && ntfy) {
     // Replies go to the integration's topic on the listener's server.
-    const address = addressOf(config.url);
-    return address === addressOf(ntfy.url) || `${address}/${ntfy.topic}` === ntfy.answerUrl;
+    const address = addressOf(config.url?.reveal());
+    return (
+      address === addressOf(ntfy.url.reveal()) || `${address}/${ntfy.topic}` === ntfy.answerUrl
+    );
   }
   if (kind === 'telegram' && telegram) {
+    if (addressOf(config.apiUrl) !== addressOf(telegram.apiUrl)) return false;
     // Only the bot that sent a message gets its presses. Comparing the files' contents would add a read to every page.
     const { value, file } = telegram.token;
     return file === undefined
@@ -25,7 +27,7 @@ export function hasButtonListener(
   return kind === 'slack' && slack !== undefined;
 }
 
-function addressOf(url: Secret | undefined): string {
-  const parsed = URL.parse(url?.reveal() ?? '');
+function addressOf(url = ''): string {
+  const parsed = URL.parse(url);
   return parsed === null ? '' : serverAddress(parsed);
 }

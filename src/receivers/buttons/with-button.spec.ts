@@ -78,10 +78,13 @@ describe('withButton', () => {
     expect(result).toEqual({ kind: 'sent', warnings: [{ code: 'other', detail }] });
   });
 
-  it('sends without it after the second server error in a row', async () => {
-    const { sent } = await send(groupOf('a'), failure({ reason: 'serverError' }), 2);
-    expect(sent).toEqual(['token-a', 'token-a', undefined]);
-  });
+  it.each(['serverError', 'clientError'] as const)(
+    'sends without it after the second temporary %s in a row',
+    async (reason) => {
+      const { sent } = await send(groupOf('a'), failure({ reason, retry: true }), 2);
+      expect(sent).toEqual(['token-a', 'token-a', undefined]);
+    },
+  );
 
   it.each<Partial<SendFailure>>([
     { reason: 'rateLimited' },

@@ -1,7 +1,7 @@
 import type { ButtonService } from '../../contract/buttons.ts';
 import { redactText } from '../../http-client/redact-text.ts';
 import { REDACTED } from '../../http-client/redact-url.ts';
-import type { FailureReason, Notification, SendResult } from '../../notify/notifier.ts';
+import type { Notification, SendResult } from '../../notify/notifier.ts';
 import type { OutgoingCall } from '../calls/call-links.ts';
 import type { SendFunction } from '../http/http-notifier.ts';
 import type { ButtonDeps, ButtonTokens } from './deps.ts';
@@ -25,7 +25,7 @@ export function withButton(
   send: SendWithButton,
 ): SendFunction {
   if (deps === undefined) return send;
-  let serverErrors = 0;
+  let temporaryErrors = 0;
   return async (sender, notification, signal) => {
     let shown: readonly Notification[] = [];
     const named = (groups: readonly Notification[]): void => {
@@ -41,9 +41,10 @@ export function withButton(
     };
     const result = redact(await send(sender, { ...notification, named }, signal, button), issued);
     if (issued.length === 0) return result;
-    // One server error is usually transient, but a compatible service may always fail on a field that it does not know.
-    serverErrors = hasFailedWith(result, 'serverError') ? serverErrors + 1 : 0;
-    const isRejected = hasFailedWith(result, 'clientError') || serverErrors > 1;
+    // One temporary error is usually transient, but a compatible service may always fail on a field that it does not know.
+    const failure = possibleRejection(result);
+    temporaryErrors = failure === 'temporary' ? temporaryErrors + 1 : 0;
+    const isRejected = failure === 'permanent' || temporaryErrors > 1;
     if (result.kind === 'sent' || !isRejected) return result;
     const plain = await send(sender, notification, signal);
     if (plain.kind === 'failed') return plain;
@@ -70,10 +71,13 @@ function scopeOf(
   return alerts.length === 0 ? undefined : { groupKeys, alerts, nowMs };
 }
 
-/** Whether the request was certainly not delivered, and the service asked for no pause. */
-function hasFailedWith(result: SendResult, reason: FailureReason): boolean {
-  if (result.kind === 'sent' || result.reason !== reason) return false;
-  return result.isOutcomeUnknown !== true && result.pauseMs === undefined;
+/** Classifies a failure that the button may have caused. Undefined if the request may have been delivered, or a pause was requested. */
+function possibleRejection(result: SendResult): 'permanent' | 'temporary' | undefined {
+  if (result.kind === 'sent' || result.isOutcomeUnknown === true || result.pauseMs !== undefined)
+    return undefined;
+  // Slack reports its internal errors with status 200, which Alertmanager's metrics count as client errors.
+  if (result.reason === 'clientError') return result.retry ? 'temporary' : 'permanent';
+  return result.reason === 'serverError' ? 'temporary' : undefined;
 }
 
 /** Services echo the message in their responses, which viewers can read. A token acknowledges without a login. */

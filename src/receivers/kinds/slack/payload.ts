@@ -42,9 +42,10 @@ export function slackPayload(message: SlackMessage, texts: Texts, button?: Butto
   // Without a channel, the webhook's default applies.
   const channel = unlessItFails(texts, () => texts.required(message.channel ?? '')) ?? '';
   const text = texts.mentionText(message.message_text ?? '', SLACK_MARKUP);
-  const attachments = [attachmentOf(message, texts)];
+  const attachment = attachmentOf(message, texts);
+  const attachments: GoJson[] = [attachment];
   const token = button?.();
-  if (token !== undefined) attachments.push(buttonAttachment(token));
+  if (token !== undefined) attachments.push(buttonAttachment(token, attachment.fallback));
   const options = {
     username: attribute(message.username),
     icon_emoji: attribute(message.icon_emoji),
@@ -61,17 +62,19 @@ export function slackPayload(message: SlackMessage, texts: Texts, button?: Butto
   return { channel, serialize };
 }
 
+type Attachment = Readonly<Record<string, GoJson | undefined>> & { readonly fallback: string };
+
 /**
  * Socket Mode does not support legacy actions, so the button is a block. Top-level blocks would hide `message_text`, and
- * blocks in the first attachment would replace its fields.
+ * blocks in the first attachment would replace its fields. Slack may take a push notification's text from either `fallback`.
  */
-function buttonAttachment(token: string): GoJson {
+function buttonAttachment(token: string, fallback: string): GoJson {
   const text = { type: 'plain_text', text: BUTTON_LABEL };
   const button = { type: 'button', action_id: BUTTON_ACTION_ID, text, value: token };
-  return { fallback: BUTTON_LABEL, blocks: [{ type: 'actions', elements: [button] }] };
+  return { fallback, blocks: [{ type: 'actions', elements: [button] }] };
 }
 
-function attachmentOf(message: SlackMessage, texts: Texts): GoJson {
+function attachmentOf(message: SlackMessage, texts: Texts): Attachment {
   const detail = detailsOf(texts);
   const { title = '', text = '', mrkdwn_in: markdownIn = [] } = message;
   const mentionText = (template = ''): string => texts.mentionText(template, SLACK_MARKUP);
