@@ -65,7 +65,7 @@ const PLAIN_TYPESCRIPT = [
   '^src/(cli|templates|routing/tree|receivers/kinds|muting/time-intervals|contract)/',
   '^src/base/(?!(provide|uuid-generator)\\.ts$)',
   '^src/labels/(?!(labels\\.module|interner)\\.ts$)',
-  '^src/cluster/(?!(cluster\\.module|records/records)\\.ts$)',
+  '^src/cluster/(?!(cluster\\.module|records/records(\\.metrics)?)\\.ts$)',
   '^src/.*schema\\.ts$',
 ];
 

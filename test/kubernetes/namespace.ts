@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { Agent } from 'node:http';
+import { Agent, type AgentOptions } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
@@ -27,7 +27,8 @@ export class Namespace {
   readonly #flags: readonly string[];
   readonly #cleanup = new AsyncDisposableStack();
   readonly #socketPath = join(this.directory, 'proxy');
-  readonly #agent = new Agent({ keepAlive: true, socketPath: this.#socketPath });
+  /** An agent passes the options of a request on to each connection. */
+  readonly #agent = new Agent({ keepAlive: true, socketPath: this.#socketPath } as AgentOptions);
 
   private constructor(kubeconfig: string, name: string) {
     this.name = name;
