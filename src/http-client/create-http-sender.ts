@@ -5,13 +5,13 @@ import type { SecureContexts } from '../base/node/tls/secure-contexts.ts';
 import { type Credentials, staticCredentials } from './credentials.ts';
 import { FileTexts, type ReadText } from './file-texts.ts';
 import { ExtraHeaders } from './header-values.ts';
-import type { HttpSender } from './http-sender.ts';
+import type { HttpRequest, HttpResponse, HttpSender } from './http-sender.ts';
 import type { IdleConnections } from './idle-connections.ts';
 import { OAuth2Credentials } from './oauth2-credentials.ts';
 import { type Environment, proxyRules } from './proxy-rules.ts';
 import { DEFAULT_HTTP_CONFIG, type HttpConfig, type OAuth2 } from './schema.ts';
 import { Targets } from './targets.ts';
-import { readTlsNow } from './tls-material.ts';
+import { readTlsNow, tlsOptions } from './tls-material.ts';
 import { TlsTransports } from './tls-transports.ts';
 import { NodeHttpSender } from './node-http-sender.ts';
 
@@ -35,21 +35,44 @@ export interface HttpSenderDeps {
  * @throws HttpError if a certificate is invalid; the message names files but never their content
  */
 export function createHttpSender(config: HttpConfig, deps: HttpSenderDeps): HttpSender {
-  const files = new FileTexts(deps.readText);
   const texts = readTlsNow(config.tls, deps.readTextNow);
-  return new NodeHttpSender({
-    targets: new Targets(proxyRules(config.proxy, deps.environment)),
-    transports: new TlsTransports(config, texts, files, deps),
-    credentials: credentials(config, files, deps),
-    extraHeaders: new ExtraHeaders(config.httpHeaders, files),
-    userAgent: deps.userAgent,
-    followRedirects: config.followRedirects,
+  const proxyFor = proxyRules(config.proxy, deps.environment);
+  // Validates the certificates.
+  tlsOptions(config.tls, texts, deps.secureContexts);
+  const tokens = config.oauth2 && tokensOf(config.oauth2, deps);
+  return new LazySender(() => {
+    const files = new FileTexts(deps.readText);
+    return new NodeHttpSender({
+      targets: new Targets(proxyFor),
+      transports: new TlsTransports(config, texts, files, deps),
+      credentials: tokens ?? staticCredentials(config, files),
+      extraHeaders: new ExtraHeaders(config.httpHeaders, files),
+      userAgent: deps.userAgent,
+      followRedirects: config.followRedirects,
+    });
   });
 }
 
-function credentials(config: HttpConfig, files: FileTexts, deps: HttpSenderDeps): Credentials {
-  const { oauth2 } = config;
-  return oauth2 === undefined ? staticCredentials(config, files) : tokensOf(oauth2, deps);
+/** Creates its sender on first use. A sender takes 2 kB, and most integrations of a large configuration never send. */
+class LazySender implements HttpSender {
+  readonly #create: () => HttpSender;
+  #sender: HttpSender | undefined;
+
+  constructor(create: () => HttpSender) {
+    this.#create = create;
+  }
+
+  send(request: HttpRequest): Promise<HttpResponse> {
+    return (this.#sender ??= this.#create()).send(request);
+  }
+
+  redact(text: string): string {
+    return (this.#sender ??= this.#create()).redact(text);
+  }
+
+  async close(): Promise<void> {
+    await this.#sender?.close();
+  }
 }
 
 /**

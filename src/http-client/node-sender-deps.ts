@@ -2,20 +2,22 @@ import { ALERTMANAGER_VERSION, BUILD_INFO } from '../base/build-info.ts';
 import type { Clock } from '../base/clock.ts';
 import { nodeResolver } from '../base/node/node-resolver.ts';
 import { descriptorLimit, processEnvironment } from '../base/node/runtime.ts';
-import { readTextFile, readTextFileSync } from '../base/node/text-file.ts';
+import { readTextFile } from '../base/node/text-file.ts';
 import type { Random } from '../base/random.ts';
 import { SecureContexts } from '../base/node/tls/secure-contexts.ts';
+import { CertificateFiles } from './certificate-files.ts';
 import type { HttpSenderDeps } from './create-http-sender.ts';
 import { IdleConnections } from './idle-connections.ts';
 
 /** The real network, files and environment, for the server and the CLI. */
 export function nodeSenderDeps(clock: Clock, random: Random): HttpSenderDeps {
+  const certificates = new CertificateFiles();
   return {
     clock,
     random,
     environment: processEnvironment(),
     readText: readTextFile,
-    readTextNow: readTextFileSync,
+    readTextNow: (path) => certificates.read(path),
     userAgent: `Alertmanager/${ALERTMANAGER_VERSION} (Tocsin/${BUILD_INFO.version})`,
     resolver: nodeResolver(clock),
     secureContexts: new SecureContexts(),

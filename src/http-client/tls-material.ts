@@ -4,7 +4,6 @@ import { compact } from '../base/compact.ts';
 import { messageOf } from '../base/errors.ts';
 import type { ClientContext, SecureContexts } from '../base/node/tls/secure-contexts.ts';
 import { type ServerIdentity, serverIdentity } from '../base/node/tls/server-name.ts';
-import { anchorsIn } from '../base/node/tls/trust-anchors.ts';
 import type { FileTexts } from './file-texts.ts';
 import { requestError } from './http-error.ts';
 import type { HttpError } from './http-sender.ts';
@@ -105,7 +104,7 @@ export function tlsOptions(
     // Allows servers that predate RFC 5746. Renegotiation is never requested.
     secureOptions: constants.SSL_OP_LEGACY_SERVER_CONNECT,
   });
-  if (texts.ca !== undefined && anchorsIn(texts.ca).length === 0)
+  if (texts.ca !== undefined && contexts.anchors(texts.ca).length === 0)
     throw requestError(
       'http_tls',
       `unable to use specified CA cert ${describeSource(config.caFile)}`,

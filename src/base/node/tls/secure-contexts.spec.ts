@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { describe, expect, it } from '@jest/globals';
 import { fixture } from '../../../receivers/testing/certificates.ts';
-import { ClientContext } from './secure-contexts.ts';
+import { ClientContext, SecureContexts } from './secure-contexts.ts';
 import { type Anchor, anchorsIn, trustIn } from './trust-anchors.ts';
 
 const [ROOT, ISSUING] = anchorsIn(fixture('ca') + fixture('issuing-ca')) as [Anchor, Anchor];
@@ -29,4 +29,16 @@ describe('an intermediate CA that is a trust anchor', () => {
     const problems = [FROM_MS - 1, FROM_MS, TO_MS, TO_MS + 1].map((ms) => checkChain(peer, ms));
     expect(problems).toEqual([invalid, undefined, undefined, invalid]);
   });
+});
+
+it('parses a CA bundle once, however many other CAs and settings are in use', () => {
+  const contexts = new SecureContexts();
+  const ca = fixture('ca');
+  const anchors = contexts.anchors(ca);
+  for (let i = 0; i < 100; i++) {
+    contexts.anchors(`CA ${i}`);
+    contexts.get({ ca, sessionTimeout: i });
+  }
+  expect(anchors).toHaveLength(1);
+  expect(contexts.anchors(ca)).toBe(anchors);
 });

@@ -47,11 +47,19 @@ export class ClientContext {
   }
 }
 
+/** A parsed CA bundle, and the contexts that trust it by their other options. */
+interface Bundle {
+  readonly anchors: readonly Anchor[];
+  readonly contexts: Map<string, ClientContext>;
+}
+
 /** The TLS contexts of clients. Equal settings share one, because each holds its own copy of the CA certificates. */
 export class SecureContexts {
   readonly #readSystem: () => string;
-  readonly #cached = new Map<string, ClientContext>();
-  #system: readonly Anchor[] | undefined;
+  /** By PEM text. */
+  readonly #bundles = new Map<string, Bundle>();
+  #system: Bundle | undefined;
+  #contextCount = 0;
 
   constructor(readSystem: () => string = systemCertificates) {
     this.#readSystem = readSystem;
@@ -59,22 +67,44 @@ export class SecureContexts {
 
   /** The system's CA certificates, which are read on first use. */
   get system(): Trust {
-    return trustIn(this.#systemAnchors());
+    return trustIn(this.#bundle(undefined).anchors);
+  }
+
+  /** Cached, because parsing a bundle of public CAs takes about 30 ms. */
+  anchors(ca: string): readonly Anchor[] {
+    return this.#bundle(ca).anchors;
   }
 
   get(options: ContextOptions): ClientContext {
-    const key = JSON.stringify(options);
-    let context = this.#cached.get(key);
+    const { anchors, contexts } = this.#bundle(options.ca);
+    const key = JSON.stringify({ ...options, ca: undefined });
+    let context = contexts.get(key);
     if (context === undefined) {
-      const anchors = options.ca === undefined ? this.#systemAnchors() : anchorsIn(options.ca);
       context = new ClientContext(options, anchors);
-      if (this.#cached.size >= MAX_CACHED) this.#cached.clear();
-      this.#cached.set(key, context);
+      if (this.#contextCount >= MAX_CACHED) this.#clearContexts();
+      this.#contextCount++;
+      contexts.set(key, context);
     }
     return context;
   }
 
-  #systemAnchors(): readonly Anchor[] {
-    return (this.#system ??= anchorsIn(this.#readSystem()));
+  #bundle(ca: string | undefined): Bundle {
+    if (ca === undefined) return (this.#system ??= parseBundle(this.#readSystem()));
+    const bundle = this.#bundles.get(ca) ?? parseBundle(ca);
+    // Evicts the least recently used, so that a shared bundle outlasts the CAs of single receivers.
+    this.#bundles.delete(ca);
+    const [oldest] = this.#bundles.keys();
+    if (oldest !== undefined && this.#bundles.size >= MAX_CACHED) this.#bundles.delete(oldest);
+    this.#bundles.set(ca, bundle);
+    return bundle;
   }
+
+  #clearContexts(): void {
+    for (const bundle of [this.#system, ...this.#bundles.values()]) bundle?.contexts.clear();
+    this.#contextCount = 0;
+  }
+}
+
+function parseBundle(pem: string): Bundle {
+  return { anchors: anchorsIn(pem), contexts: new Map() };
 }
