@@ -66,9 +66,10 @@ const CIVIL_PARTS: Intl.DateTimeFormatOptions = {
   timeZoneName: 'longOffset',
 };
 
-/** Offsets change only on UTC quarter hours, so lookups are cached per quarter hour. */
+/** Offsets change only on UTC quarter hours, and at most once a day. */
 const QUARTER_SECONDS = 900;
-const MAX_CACHED_QUARTERS = 512;
+const QUARTERS_PER_DAY = 96;
+const MAX_CACHED_QUARTERS = 1024;
 
 class DatabaseZone implements Location {
   readonly name: string;
@@ -84,6 +85,15 @@ class DatabaseZone implements Location {
 
   at(unixSeconds: number): ZoneAt {
     const quarter = Math.floor(unixSeconds / QUARTER_SECONDS);
+    const midnight = Math.floor(quarter / QUARTERS_PER_DAY) * QUARTERS_PER_DAY;
+    const zone = this.#atQuarter(midnight);
+    // Lookups are slow, so a day without a transition needs only those of its two ends.
+    return zone.offsetSeconds === this.#atQuarter(midnight + QUARTERS_PER_DAY).offsetSeconds
+      ? zone
+      : this.#atQuarter(quarter);
+  }
+
+  #atQuarter(quarter: number): ZoneAt {
     const cached = this.#cache.get(quarter);
     if (cached !== undefined) return cached;
     const zone = this.#lookup(quarter * QUARTER_SECONDS * 1000);

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { readFileSync } from 'node:fs';
 import { UTC } from '../../base/zones/location.ts';
 import { databaseZone, Zones } from '../../base/zones/zones.ts';
-import { isInside } from './is-inside.ts';
+import { boundaryAfter, isInside } from './is-inside.ts';
 import { parseDaysOfMonth, parseMinute, parseMonths, parseWeekdays, parseYears } from './ranges.ts';
 import type { TimeInterval } from './schema.ts';
 import { WallClock } from './wall-clock.ts';
@@ -152,4 +152,38 @@ it('wraps a weekday range around the end of the week', () => {
     isInside(interval, Date.UTC(2026, 0, day, 12), new WallClock(zones)),
   );
   expect(inside).toEqual([4, 5, 9, 10]);
+});
+
+describe('boundaryAfter', () => {
+  it.each([
+    ['Europe/Berlin', '2026-03-28'],
+    ['Europe/Berlin', '2026-10-24'],
+    ['Australia/Lord_Howe', '2026-04-03'],
+    ['America/Santiago', '2026-09-05'],
+  ])('skips no change in %s when the clocks change after %s', (location, from) => {
+    const clock = new WallClock(zones);
+    const interval: TimeInterval = {
+      times: [
+        { startMinute: 127, endMinute: 151 },
+        { startMinute: 100, endMinute: 110 },
+        { startMinute: 1400, endMinute: 1440 },
+      ],
+      weekdays: [{ begin: 0, end: 0 }],
+      daysOfMonth: undefined,
+      months: undefined,
+      years: undefined,
+      location,
+    };
+    const boundaries = [Date.parse(from)];
+    const changes: number[] = [];
+    for (let minute = 1; minute <= 3 * 1440; minute++) {
+      const ms = Date.parse(from) + minute * MS_PER_MINUTE;
+      const last = boundaries.at(-1) ?? ms;
+      if (last < ms) boundaries.push(boundaryAfter(interval, last, clock));
+      if (isInside(interval, ms - 1, clock) !== isInside(interval, ms, clock)) changes.push(ms);
+    }
+    expect(changes.length).toBeGreaterThan(0);
+    expect(boundaries).toEqual(expect.arrayContaining(changes));
+    expect(boundaries.length).toBeLessThan(120);
+  });
 });

@@ -1,6 +1,10 @@
+import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
 import type { InclusiveRange } from './ranges.ts';
 import type { TimeInterval } from './schema.ts';
 import type { WallClock } from './wall-clock.ts';
+
+/** Zone offsets change only at multiples of this. */
+const QUARTER_HOUR_MS = 15 * MINUTE_MS;
 
 /** Whether the interval contains `nowMs`, in the local time of its zone. */
 export function isInside(interval: TimeInterval, nowMs: number, clock: WallClock): boolean {
@@ -20,6 +24,21 @@ export function isInside(interval: TimeInterval, nowMs: number, clock: WallClock
     someOf(weekdays, (range) => isWeekdayWithin(wall.weekday, range)) &&
     someOf(years, (range) => isWithin(wall.year, range))
   );
+}
+
+/** The earliest time after `nowMs` at which `isInside` can change: the next edge of a time range, or local midnight. */
+export function boundaryAfter(interval: TimeInterval, nowMs: number, clock: WallClock): number {
+  const { times = [], location = 'UTC' } = interval;
+  const { minuteOfDay } = clock.read(location, nowMs);
+  let minute = DAY_MS / MINUTE_MS;
+  for (const { startMinute, endMinute } of times) {
+    if (startMinute > minuteOfDay) minute = Math.min(minute, startMinute);
+    else if (endMinute > minuteOfDay) minute = Math.min(minute, endMinute);
+  }
+  const boundaryMs = (Math.floor(nowMs / MINUTE_MS) + minute - minuteOfDay) * MINUTE_MS;
+  if (clock.hasSameOffset(location, nowMs, boundaryMs)) return boundaryMs;
+  // The clocks change first, which can skip or repeat an edge.
+  return Math.min(boundaryMs, (Math.floor(nowMs / QUARTER_HOUR_MS) + 1) * QUARTER_HOUR_MS);
 }
 
 /** An omitted field matches any time. */

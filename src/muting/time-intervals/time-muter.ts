@@ -3,6 +3,7 @@ import { MINUTE_MS } from '../../base/duration.ts';
 import type { Zones } from '../../base/zones/zones.ts';
 import { isInside } from './is-inside.ts';
 import type { TimeInterval } from './schema.ts';
+import { Spans } from './spans.ts';
 import { WallClock } from './wall-clock.ts';
 
 function greatestDivisor(a: number, b: number): number {
@@ -20,6 +21,7 @@ interface RouteIntervals {
 export class TimeMuter {
   readonly #intervals: ReadonlyMap<string, readonly TimeInterval[]>;
   readonly #clock: WallClock;
+  readonly #spans = new Map<string, Spans>();
 
   /** `intervals` is keyed by name and covers every name that a route uses. */
   constructor(intervals: ReadonlyMap<string, readonly TimeInterval[]>, zones: Zones) {
@@ -62,6 +64,15 @@ export class TimeMuter {
       isInside: (ms) => names.some((name) => this.holds(name, ms)),
       stepMs: minutes * MINUTE_MS,
     };
+  }
+
+  /** The spans of the union of the named intervals. Equal lists of names share one cache. */
+  spans(names: readonly string[]): Spans {
+    const key = JSON.stringify(names);
+    const intervals = names.flatMap((name) => this.#intervals.get(name) ?? []);
+    const spans = this.#spans.get(key) ?? new Spans(intervals, this.#clock);
+    this.#spans.set(key, spans);
+    return spans;
   }
 
   /** Whether the named interval contains `nowMs`. False for an unknown name. */

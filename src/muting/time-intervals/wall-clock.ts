@@ -1,4 +1,5 @@
 import { civilDate, dayNumber } from '../../base/calendar.ts';
+import { localTimeOf } from '../../base/zones/local-time.ts';
 import type { Location } from '../../base/zones/location.ts';
 import type { Zones } from '../../base/zones/zones.ts';
 
@@ -38,6 +39,12 @@ export class WallClock {
       this.#clocks.set(zone, clock);
     }
     return clock.read(nowMs);
+  }
+
+  /** Whether the zone has the same UTC offset at both times. */
+  hasSameOffset(zone: string, aMs: number, bMs: number): boolean {
+    const location = this.#zones.load(zone);
+    return localTimeOf(aMs, location) - aMs === localTimeOf(bMs, location) - bMs;
   }
 }
 

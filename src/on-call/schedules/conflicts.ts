@@ -7,6 +7,7 @@ import type { Schedule, Segment } from './schedule.ts';
 
 /** Per escalation. Enough for 92 days with two shifts a day. */
 const MAX_CONFLICTS = 200;
+const SEGMENTS_PER_STEP = 16;
 
 interface Finding {
   readonly teams: readonly string[];
@@ -47,10 +48,12 @@ export function* findConflicts(
   for (const escalation of escalations) {
     const own: Conflict[] = [];
     const schedules = new Set(escalation.duties.map(({ schedule }) => schedule));
-    for (const [part, segments] of alignedSegments(schedules, period, overridesOf)) {
-      for (const finding of findingsOf(escalation, segments, part)) add(own, finding, part);
+    let count = 0;
+    for (const { part, segments } of alignedSegments(schedules, period, overridesOf)) {
+      if (mayConflict(escalation, segments))
+        for (const finding of findingsOf(escalation, segments, part)) add(own, finding, part);
       if (own.length > MAX_CONFLICTS) break;
-      yield;
+      if (count++ % SEGMENTS_PER_STEP === 0) yield;
     }
     isTruncated ||= own.length > MAX_CONFLICTS;
     conflicts.push(...own.slice(0, MAX_CONFLICTS));
@@ -77,23 +80,45 @@ function* alignedSegments(
   schedules: ReadonlySet<Schedule>,
   period: Period,
   overridesOf: (schedule: string) => readonly Override[],
-): Generator<readonly [Period, Segments]> {
-  const iterators = Array.from(
-    schedules,
-    (each) => [each, each.segments(period, overridesOf(each.config.name))] as const,
-  );
+): Generator<{ readonly part: Period; readonly segments: Segments }> {
+  const cursors = Array.from(schedules, (schedule) => ({
+    schedule,
+    iterator: schedule.segments(period, overridesOf(schedule.config.name)),
+    endsAtMs: -Infinity,
+  }));
   const segments = new Map<Schedule, Segment>();
   for (let startsAtMs = period.startsAtMs; startsAtMs < period.endsAtMs;) {
-    for (const [schedule, iterator] of iterators) {
-      if ((segments.get(schedule)?.endsAtMs ?? -Infinity) > startsAtMs) continue;
-      const next = iterator.next();
-      if (next.done === true) return;
-      segments.set(schedule, next.value);
+    let endsAtMs = Infinity;
+    for (const cursor of cursors) {
+      if (cursor.endsAtMs <= startsAtMs) {
+        const next = cursor.iterator.next();
+        if (next.done === true) return;
+        segments.set(cursor.schedule, next.value);
+        cursor.endsAtMs = next.value.endsAtMs;
+      }
+      endsAtMs = Math.min(endsAtMs, cursor.endsAtMs);
     }
-    const endsAtMs = Math.min(...Array.from(segments.values(), (each) => each.endsAtMs));
-    yield [{ startsAtMs, endsAtMs }, segments];
+    yield { part: { startsAtMs, endsAtMs }, segments };
     startsAtMs = endsAtMs;
   }
+}
+
+function memberOf({ schedule, receivers }: Duty, segments: Segments): string | undefined {
+  const segment = segments.get(schedule);
+  for (const receiver of receivers) {
+    const member = segment && notifiedMember(receiver, segment);
+    if (member !== undefined) return member;
+  }
+  return undefined;
+}
+
+/** A cheap test for the usual case, in which two or more duties all have different members. */
+function mayConflict({ duties }: EscalationDuties, segments: Segments): boolean {
+  const members = duties.map((duty) => memberOf(duty, segments));
+  return (
+    members.length < 2 ||
+    members.some((member, index) => member === undefined || members.indexOf(member) < index)
+  );
 }
 
 function* findingsOf(
@@ -101,13 +126,7 @@ function* findingsOf(
   segments: Segments,
   period: Period,
 ): Generator<Finding> {
-  const filled = duties.map((duty): FilledDuty => {
-    const segment = segments.get(duty.schedule);
-    const [member] = duty.receivers.flatMap(
-      (each) => (segment && notifiedMember(each, segment)) ?? [],
-    );
-    return { ...duty, member };
-  });
+  const filled = duties.map((duty): FilledDuty => ({ ...duty, member: memberOf(duty, segments) }));
   const paged = new Set([...filled.flatMap(({ member }) => member ?? []), ...fixedPeople]);
   const isOnlyPerson = paged.size === 1;
   for (const person of paged) {

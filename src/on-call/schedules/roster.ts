@@ -1,6 +1,7 @@
 import { DAY_MS } from '../../base/duration.ts';
 import type { Zones } from '../../base/zones/zones.ts';
 import type { TimeInterval } from '../../muting/time-intervals/schema.ts';
+import { TimeMuter } from '../../muting/time-intervals/time-muter.ts';
 import type { OnCallConfig } from '../../receivers/on-call-schema.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
 import { type EscalationDuties, escalationDuties } from './escalation-duties.ts';
@@ -62,10 +63,11 @@ export class Roster {
     const named = receivers.flatMap(({ onCall }) => (onCall?.person === undefined ? [] : onCall));
     const namedIn = ({ name }: ScheduleConfig): readonly string[] =>
       named.filter(({ schedule }) => schedule === name).flatMap(({ person }) => person ?? []);
+    const intervals = new TimeMuter(timeIntervals, zones);
     this.schedules = new Map(
       extensions?.schedules.map((each) => [
         each.name,
-        new Schedule(each, timeIntervals, zones, namedIn(each)),
+        new Schedule(each, timeIntervals, zones, namedIn(each), intervals),
       ]),
     );
     const reachable = new Set(

@@ -1,5 +1,6 @@
 import { localTimeOf, timestampOf } from '../../base/zones/local-time.ts';
 import type { Location } from '../../base/zones/location.ts';
+import type { Spans } from '../../muting/time-intervals/spans.ts';
 import type { TimeMuter } from '../../muting/time-intervals/time-muter.ts';
 import type { RotationConfig } from './schema.ts';
 
@@ -20,7 +21,7 @@ export class Rotation {
   readonly #config: RotationConfig;
   readonly #zone: Location;
   readonly #period: Period;
-  readonly #intervals: ReturnType<TimeMuter['recurrence']> | undefined;
+  readonly #spans: Spans | undefined;
   /** The last turn that was looked up. Time zone lookups are slow. */
   #turn: Turn | undefined;
 
@@ -29,12 +30,12 @@ export class Rotation {
     this.#config = config;
     this.#zone = zone;
     this.#period = periodOf(config, zone);
-    this.#intervals = names.length === 0 ? undefined : timeIntervals.recurrence(names);
+    this.#spans = names.length === 0 ? undefined : timeIntervals.spans(names);
   }
 
   /** Undefined if the rotation is inactive. Consecutive calls within a turn return the same object. */
   activeTurn(atMs: number): Turn | undefined {
-    const isActive = contains(this.#period, atMs) && this.#intervals?.isInside(atMs) !== false;
+    const isActive = contains(this.#period, atMs) && this.#spans?.at(atMs).isInside !== false;
     return isActive ? this.#turnAt(atMs) : undefined;
   }
 
@@ -46,11 +47,10 @@ export class Rotation {
   /** The earliest time after `atMs` at which `activeTurn` can change. */
   boundaryAfter(atMs: number): number {
     if (!contains(this.#period, atMs)) return edgeAfter(this.#period, atMs);
-    const stepMs = this.#intervals?.stepMs;
     return Math.min(
       this.#period.endsAtMs,
       this.#turnAt(atMs).endsAtMs,
-      stepMs === undefined ? Infinity : (Math.floor(atMs / stepMs) + 1) * stepMs,
+      this.#spans?.at(atMs).endsAtMs ?? Infinity,
     );
   }
 

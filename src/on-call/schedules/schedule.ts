@@ -4,15 +4,7 @@ import type { Zones } from '../../base/zones/zones.ts';
 import type { TimeInterval } from '../../muting/time-intervals/schema.ts';
 import { TimeMuter } from '../../muting/time-intervals/time-muter.ts';
 import { isNewer, type Override } from './override-kind.ts';
-import {
-  contains,
-  covers,
-  edgeAfter,
-  type Period,
-  periodOf,
-  Rotation,
-  type Turn,
-} from './rotation.ts';
+import { contains, covers, edgeAfter, type Period, periodOf, Rotation } from './rotation.ts';
 import { membersOf, type ScheduleConfig } from './schema.ts';
 import { swapIds } from './swaps.ts';
 
@@ -48,14 +40,15 @@ export class Schedule {
   /** In order of precedence. */
   readonly #rotations: readonly Rotation[];
 
+  /** Schedules that share `intervals` share its caches. */
   constructor(
     config: ScheduleConfig,
     timeIntervals: ReadonlyMap<string, readonly TimeInterval[]>,
     zones: Zones,
     namedPeople: readonly string[] = [],
+    intervals = new TimeMuter(timeIntervals, zones),
   ) {
     const zone = zones.load(config.location);
-    const intervals = new TimeMuter(timeIntervals, zones);
     this.config = config;
     this.zone = zone;
     this.intervals = intervals;
@@ -93,24 +86,28 @@ export class Schedule {
       .filter(({ endsAtMs }) => endsAtMs > period.startsAtMs)
       .sort((a, b) => b.createdAtMs - a.createdAtMs || compareBytewise(a.id, b.id));
     const swaps = swapIds(allOverrides);
-    let assignment: Assignment | undefined;
-    let previousTurns: readonly (Turn | undefined)[] = [];
+    /** By the active turns. Rotations with time intervals return to the same ones every day. */
+    const assignments = new Map<string, Assignment>();
     let overrideEdgeMs = -Infinity;
     for (let atMs = period.startsAtMs; atMs < period.endsAtMs;) {
       const startsAtMs = atMs;
-      const turns = this.#rotations.map((each) => each.activeTurn(startsAtMs));
-      const hasTurnChanged = turns.some((turn, i) => turn !== previousTurns[i]);
-      if (assignment === undefined || hasTurnChanged || startsAtMs >= overrideEdgeMs) {
-        assignment = this.#assign(startsAtMs, overrides, swaps);
-        previousTurns = turns;
+      if (startsAtMs >= overrideEdgeMs) {
+        assignments.clear();
         overrideEdgeMs = Math.min(
           ...overrides.map((each) => edgeAfter(each, startsAtMs)),
           ...[...this.#membershipEnds.values()].filter((ms) => ms > startsAtMs),
         );
       }
-      const boundaries = this.#rotations.map((each) => each.boundaryAfter(startsAtMs));
-      atMs = Math.min(period.endsAtMs, overrideEdgeMs, ...boundaries);
-      yield { startsAtMs, endsAtMs: atMs, ...assignment };
+      let turns = '';
+      atMs = Math.min(period.endsAtMs, overrideEdgeMs);
+      for (const rotation of this.#rotations) {
+        turns += `${rotation.activeTurn(startsAtMs)?.count ?? ''},`;
+        atMs = Math.min(atMs, rotation.boundaryAfter(startsAtMs));
+      }
+      const assignment = assignments.get(turns) ?? this.#assign(startsAtMs, overrides, swaps);
+      assignments.set(turns, assignment);
+      const { member, override, next, replacements } = assignment;
+      yield { startsAtMs, endsAtMs: atMs, member, override, next, replacements };
     }
   }
 

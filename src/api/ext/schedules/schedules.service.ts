@@ -4,7 +4,12 @@ import { Clock } from '../../../base/clock.ts';
 import { DAY_MS, HOUR_MS } from '../../../base/duration.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import { ShiftNotices } from '../../../on-call/messages/notices/shift-notices.ts';
-import { type Conflict, findConflicts, involves } from '../../../on-call/schedules/conflicts.ts';
+import {
+  type Conflict,
+  type Conflicts,
+  findConflicts,
+  involves,
+} from '../../../on-call/schedules/conflicts.ts';
 import { Overrides } from '../../../on-call/schedules/overrides.ts';
 import type { Roster } from '../../../on-call/schedules/roster.ts';
 import type { Schedule } from '../../../on-call/schedules/schedule.ts';
@@ -38,8 +43,8 @@ const CONFLICT_HORIZON_MS = 90 * DAY_MS;
 /** Reports who is on call. */
 @Injectable()
 export class SchedulesService {
-  /** Every open web UI polls the list, and a search reads three months of all schedules. */
-  readonly #conflicts = new WeakMap<Roster, { key: string; found: readonly Conflict[] }>();
+  /** Every open web UI polls the list, and a search reads three months of all schedules. Concurrent requests share one. */
+  readonly #conflicts = new WeakMap<Roster, { key: string; found: Promise<Conflicts> }>();
 
   constructor(
     private readonly roster: ActiveRoster,
@@ -119,13 +124,13 @@ export class SchedulesService {
     let cached = this.#conflicts.get(roster);
     if (cached?.key !== key) {
       const period = { startsAtMs, endsAtMs: startsAtMs + HOUR_MS + CONFLICT_HORIZON_MS };
-      const { conflicts } = await this.slices.run(
+      const found = this.slices.run(
         findConflicts(roster.escalations, period, (name) => this.overrides.of(name)),
       );
-      cached = { key, found: conflicts };
+      cached = { key, found };
       this.#conflicts.set(roster, cached);
     }
-    return cached.found
+    return (await cached.found).conflicts
       .filter(({ endsAtMs }) => endsAtMs > atMs)
       .map((each) => ({ ...each, startsAtMs: Math.max(each.startsAtMs, atMs) }));
   }
