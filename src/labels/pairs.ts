@@ -38,6 +38,7 @@ export class Pairs {
   /** For tests and cold paths; hot paths share shapes through a `ShapeCache`. */
   static of(record: Readonly<Record<string, string>>): Pairs {
     const names = Object.keys(record).sort(compareBytewise);
+    if (names.length === 0) return Pairs.empty;
     return new Pairs(
       new Shape(names),
       names.map((name) => record[name] ?? ''),

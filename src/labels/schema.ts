@@ -15,7 +15,8 @@ export type LabelTexts = Readonly<Record<string, string>>;
  */
 export function matcherList(parser: MatcherParser): Schema<readonly Matcher[] | undefined> {
   const line = transform(text(), (given) => parser.parseMatchers(given, 'config'));
-  return transform(mergedList(line), (given) => given?.flat().sort(compareMatchers));
+  // `toSorted` also drops the spare capacity of the array, which would be most of its size.
+  return transform(mergedList(line), (given) => given?.flat().toSorted(compareMatchers));
 }
 
 /**
@@ -62,7 +63,7 @@ export function allMatchers({ match = {}, matchRe = {}, matchers = [] }: GivenMa
     ...Object.entries(match).map(([name, value]) => createMatcher('=', name, value)),
     ...Object.entries(matchRe).map(([name, value]) => createMatcher('=~', name, `^(?:${value})$`)),
     ...matchers,
-  ].sort(compareMatchers);
+  ].toSorted(compareMatchers);
 }
 
 function checkClassicNames(given: object | undefined, report: Report): void {

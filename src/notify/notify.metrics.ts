@@ -54,6 +54,7 @@ export class NotifyMetrics {
   readonly #latency: Histogram<string>;
   /** Keyed by serialized metric labels. */
   readonly #waiting = new Map<string, { readonly labels: Labels; readonly all: Waits }>();
+  readonly #byType = new Map<string, IntegrationMetrics>();
   readonly #withReceiver: boolean;
 
   constructor(registry: Registry, { features }: Flags) {
@@ -145,9 +146,13 @@ export class NotifyMetrics {
   }
 
   of({ type: integration, receiver }: Pick<Integration, 'type' | 'receiver'>): IntegrationMetrics {
-    const labels: Labels = this.#withReceiver
-      ? { integration, receiver_name: receiver }
-      : { integration };
+    if (this.#withReceiver) return this.#metricsOf({ integration, receiver_name: receiver });
+    const shared = this.#byType.get(integration) ?? this.#metricsOf({ integration });
+    this.#byType.set(integration, shared);
+    return shared;
+  }
+
+  #metricsOf(labels: Labels): IntegrationMetrics {
     return {
       started: () => this.#notifications.inc(labels),
       waiting: (ageMs) => {

@@ -1,5 +1,5 @@
 import { CodedError, messageOf } from '../base/errors.ts';
-import { type Integration, nameOf, type Notifier } from '../notify/notifier.ts';
+import { type Integration, nameOf, type Notification, type Notifier } from '../notify/notifier.ts';
 import { hasButtonListener } from './buttons/has-listener.ts';
 import type { ReceiverDefinition } from './definition.ts';
 import type { ReceiverDeps } from './deps.ts';
@@ -8,6 +8,7 @@ import { destinationOf, minIntervalOf } from './kinds/http/destination.ts';
 import { NotifierAdapter } from './notifier-adapter.ts';
 import { redactingFields } from './redact-fields.ts';
 import { type IntegrationConfig, listKey, type ReceiverConfig } from './schema.ts';
+import type { Templating, TextProfile, Texts } from './templating.ts';
 
 /**
  * Builds each receiver's integrations in configuration order, without connecting.
@@ -57,16 +58,37 @@ function withProfile(
   compact: boolean,
 ): ReceiverDeps {
   if (config.kind === 'webhook') return deps;
-  const { templating } = deps;
   const isCompact = compact || RECEIVERS[config.kind].isAlwaysCompact === true;
-  const profile = { isCompact, configured: new Set(stringsIn(config.settings)) };
   return {
     ...deps,
-    templating: {
-      render: (notification, build) => templating.render(notification, build, profile),
-      renderOne: (notification, template) => templating.renderOne(notification, template),
-    },
+    templating: new ProfiledTemplating(deps.templating, config.settings, isCompact),
   };
+}
+
+/** Collects the configured texts on first use, because most integrations of a large configuration never send. */
+class ProfiledTemplating implements Templating {
+  readonly #templating: Templating;
+  readonly #settings: unknown;
+  readonly #isCompact: boolean;
+  #profile: TextProfile | undefined;
+
+  constructor(templating: Templating, settings: unknown, isCompact: boolean) {
+    this.#templating = templating;
+    this.#settings = settings;
+    this.#isCompact = isCompact;
+  }
+
+  render<T>(notification: Notification, build: (texts: Texts) => T): T {
+    this.#profile ??= {
+      isCompact: this.#isCompact,
+      configured: new Set(stringsIn(this.#settings)),
+    };
+    return this.#templating.render(notification, build, this.#profile);
+  }
+
+  renderOne(...args: Parameters<Templating['renderOne']>): string {
+    return this.#templating.renderOne(...args);
+  }
 }
 
 function stringsIn(value: unknown): readonly string[] {

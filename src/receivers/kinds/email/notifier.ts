@@ -33,10 +33,10 @@ export class EmailNotifier implements Notifier {
   readonly #mail: MailDeps;
   readonly #sender: SmtpSender;
   readonly #deliveries: Deliveries;
-  /** A hash of the configuration; stable across reloads. */
-  readonly #id: string;
+  /** A hash of the configuration; stable across reloads. Like `#salt`, it is set on first use. */
+  #id: string | undefined;
   /** Makes the Message-IDs of test notifications unique to this notifier. */
-  readonly #salt: Uint8Array;
+  #salt: Uint8Array | undefined;
 
   constructor(config: EmailConfig, deps: ReceiverDeps) {
     this.#config = config;
@@ -44,8 +44,6 @@ export class EmailNotifier implements Notifier {
     this.#mail = deps.mail;
     this.#sender = deps.mail.createSender(config.smtp);
     this.#deliveries = deps.mail.deliveries;
-    this.#id = createHash('sha256').update(JSON.stringify(config)).digest('hex');
-    this.#salt = deps.mail.random.bytes(8);
     const { host, port, auth } = config.smtp;
     const { clientId, clientSecret } = auth?.oauth2 ?? {};
     const passwords = [auth?.password, auth?.passwordFile, auth?.secret, auth?.secretFile];
@@ -55,9 +53,10 @@ export class EmailNotifier implements Notifier {
   }
 
   async notify(notification: Notification, signal: AbortSignal): Promise<SendResult> {
-    const contents = (notification.digest ?? [notification]).map((each) =>
-      groupContent(this.#id, each),
-    );
+    const id = (this.#id ??= createHash('sha256')
+      .update(JSON.stringify(this.#config))
+      .digest('hex'));
+    const contents = (notification.digest ?? [notification]).map((each) => groupContent(id, each));
     const rejections: Rejection[] = [];
     let hasDelivered = false;
     try {
@@ -151,6 +150,7 @@ export class EmailNotifier implements Notifier {
     const domain = /@([\w.-]+)$/.exec(from)?.[1] ?? 'tocsin';
     if (idempotencyKey !== undefined)
       return `<${keyForBody(idempotencyKey, JSON.stringify(rendered))}@${domain}>`;
+    this.#salt ??= this.#mail.random.bytes(8);
     const hash = createHash('sha256').update(this.#salt).update(`${nowMs}`);
     for (const { groupKey, alerts } of contents) hash.update(`${alerts} ${groupKey}\n`);
     return `<${nowMs}000000.${hash.digest().readBigUInt64BE()}@${this.#mail.hostname}>`;
