@@ -94,6 +94,13 @@ const lazyNestLogger = [
   ),
 ];
 
+/** The YAML parser reads a debug variable for each token, and `process.env` is slow. */
+const quietYamlParser = patch(
+  /yaml\/dist\/parse\/parser\.js$/,
+  /node_process\.env\.LOG_TOKENS/,
+  'false',
+);
+
 const COMMON: BuildOptions = {
   outdir: 'dist',
   bundle: true,
@@ -120,7 +127,7 @@ function bundleServer(): Promise<{ readonly metafile: Metafile }> {
     footer: { js: '})' },
     define: { TOCSIN_BUILD: JSON.stringify(sourceInfo()), 'import.meta.url': 'fileUrlHere' },
     metafile: true,
-    plugins: [decorators, ...lazyNestLogger, requireLazyBuiltins],
+    plugins: [decorators, ...lazyNestLogger, quietYamlParser, requireLazyBuiltins],
   });
 }
 
@@ -162,7 +169,7 @@ const commands = await build({
   banner: { js: REQUIRE },
   define: { TOCSIN_SERVER: JSON.stringify(`chunks/${basename(serverFile)}`) },
   metafile: true,
-  plugins: [decorators, requireHttp],
+  plugins: [decorators, quietYamlParser, requireHttp],
 });
 // Separate bundles, loaded only if the configuration uses tracing, Kafka, OIDC, AWS credentials or Slack buttons.
 const lazy = await build({
