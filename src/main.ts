@@ -41,6 +41,7 @@ const io = {
   out: (text: string): void => void process.stdout.write(text),
   err: (text: string): void => void process.stderr.write(text),
   isClosed: (): boolean => !process.stdout.writable,
+  drained: (): Promise<void> => new Promise((resolve) => process.stdout.write('', () => resolve())),
   isTerminal: (): boolean => process.stderr.isTTY,
 };
 process.exitCode = await runCli(process.argv.slice(2), {

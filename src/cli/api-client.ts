@@ -6,6 +6,7 @@ import { SECRET_TOKEN } from '../base/secret.ts';
 import { withoutErrorPage } from '../contract/error-page.ts';
 import { type CommandContext, type Flags, type FlagValues, UsageError } from './command.ts';
 import type { CliIo } from './io.ts';
+import { parseJsonList } from './json-list.ts';
 import { printable } from './text.ts';
 import { unsavedWarning } from './unsaved-warning.ts';
 
@@ -61,6 +62,14 @@ export interface ApiClient {
   request(method: string, path: string, body?: unknown): Promise<unknown>;
 }
 
+interface ListClient extends ApiClient {
+  /**
+   * Gets a JSON array in batches, so that a long list is never in memory as a whole.
+   * @throws CodedError like `request`, or if an item lacks `field`
+   */
+  list<T>(path: string, field: keyof T & string): AsyncGenerator<readonly T[]>;
+}
+
 /** @throws ResponseError if the response lacks `field`, as another service's JSON does */
 export function expectObject<T>(response: unknown, field: keyof T & string): T {
   if (typeof response === 'object' && response !== null && Object.hasOwn(response, field))
@@ -68,17 +77,11 @@ export function expectObject<T>(response: unknown, field: keyof T & string): T {
   throw responseError(200);
 }
 
-/** @throws ResponseError unless the response is a list whose items have `field` */
-export function expectList<T>(response: unknown, field: keyof T & string): readonly T[] {
-  if (!Array.isArray(response)) throw responseError(200);
-  return response.map((item) => expectObject<T>(item, field));
-}
-
 /** Calls `use` with a client for the server that the flags specify, then closes its connections. */
 export async function withClient<T>(
   flags: FlagValues<typeof CLIENT_FLAGS>,
   context: CommandContext,
-  use: (client: ApiClient) => Promise<T>,
+  use: (client: ListClient) => Promise<T>,
   server = TOCSIN,
 ): Promise<T> {
   const url = parseServerUrl(flags['alertmanager.url'], server);
@@ -140,35 +143,52 @@ function createClient(
   authorization: string | undefined,
   send: typeof fetch,
   server: ServerKind,
-): ApiClient {
+): ListClient {
+  const failure = (error: unknown): CodedError => {
+    // The server's URL is no secret, so the message names it instead.
+    const cause = messageOf(error).replace(/^\w+ "<redacted>": /, '');
+    const message = `request to ${url.origin} failed: ${cause}; check ${server.urlFlag}`;
+    return new CodedError('unreachable', message);
+  };
+  const fail = (error: unknown): never => {
+    throw failure(error);
+  };
+  const start = (method: string, path: string, body?: unknown): Promise<Response> => {
+    // Not resolved against `url`: a path prefix that starts with two slashes would replace the host.
+    const target = new URL(`${url.origin}${url.pathname.replace(/\/+$/, '')}${path}`);
+    target.search = [url.search, target.search].flatMap((query) => query.slice(1) || []).join('&');
+    return send(target, {
+      method,
+      headers: {
+        ...(body !== undefined && { 'content-type': 'application/json' }),
+        ...(authorization !== undefined && { authorization }),
+      },
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+      ...(body !== undefined && { body: JSON.stringify(body) }),
+    }).catch(fail);
+  };
+  const read = async (response: Response): Promise<unknown> =>
+    parseResponse(response, await response.text().catch(fail), url, server);
   return {
-    request: async (method, path, body) => {
-      // Not resolved against `url`: a path prefix that starts with two slashes would replace the host.
-      const target = new URL(`${url.origin}${url.pathname.replace(/\/+$/, '')}${path}`);
-      target.search = [url.search, target.search]
-        .flatMap((query) => query.slice(1) || [])
-        .join('&');
-      const response = await send(target, {
-        method,
-        headers: {
-          ...(body !== undefined && { 'content-type': 'application/json' }),
-          ...(authorization !== undefined && { authorization }),
-        },
-        signal: AbortSignal.timeout(TIMEOUT_MS),
-        ...(body !== undefined && { body: JSON.stringify(body) }),
-      }).catch((error: unknown) => {
-        // The server's URL is no secret, so the message names it instead.
-        const cause = messageOf(error).replace(/^\w+ "<redacted>": /, '');
-        const message = `request to ${target.origin} failed: ${cause}; check ${server.urlFlag}`;
-        throw new CodedError('unreachable', message);
-      });
-      return readResponse(response, url, server);
+    request: async (method, path, body) => read(await start(method, path, body)),
+    async *list<T>(path: string, field: keyof T & string) {
+      const response = await start('GET', path);
+      if (!response.ok || response.body === null) {
+        await read(response);
+        throw responseError(response.status);
+      }
+      try {
+        for await (const items of parseJsonList(response.body))
+          yield items.map((item) => expectObject<T>(item, field));
+      } catch (error) {
+        if (error instanceof SyntaxError) throw responseError(response.status);
+        throw error instanceof ResponseError ? error : failure(error);
+      }
     },
   };
 }
 
-async function readResponse(response: Response, url: URL, server: ServerKind): Promise<unknown> {
-  const text = await response.text();
+function parseResponse(response: Response, text: string, url: URL, server: ServerKind): unknown {
   const json = tryParseJson(text);
   if (response.ok && (json !== undefined || text === '')) return json;
   const message =

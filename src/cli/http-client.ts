@@ -4,7 +4,7 @@ import { readTextFile } from '../base/node/text-file.ts';
 import { createHttpSender } from '../http-client/create-http-sender.ts';
 import { nodeSenderDeps } from '../http-client/node-sender-deps.ts';
 import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../http-client/schema.ts';
-import { senderFetch } from '../http-client/sender-fetch.ts';
+import { streamingFetch } from '../http-client/sender-fetch.ts';
 import type { CliIo } from './io.ts';
 
 /** A list of alerts or silences can be far longer than a response to a notification. */
@@ -20,7 +20,7 @@ export interface HttpClient {
 export async function openHttpClient(file: string | undefined, io: CliIo): Promise<HttpClient> {
   const config = file === undefined ? DEFAULT_HTTP_CONFIG : await readConfig(file, io);
   const sender = createHttpSender(config, nodeSenderDeps(new NodeClock(), new NodeRandom()));
-  return { fetch: senderFetch(sender, MAX_RESPONSE_BYTES), close: () => sender.close() };
+  return { fetch: streamingFetch(sender, MAX_RESPONSE_BYTES), close: () => sender.close() };
 }
 
 async function readConfig(file: string, io: CliIo): Promise<HttpConfig> {

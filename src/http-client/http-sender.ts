@@ -27,9 +27,11 @@ export interface HttpRequest {
   readonly needsFullBody?: boolean;
   /** Replaces `RESPONSE_BODY_LIMIT`. */
   readonly maxResponseBytes?: number | undefined;
-  /** Receives the body of a 200 response as it arrives, without a size limit. `body` is then empty. Must not throw. */
-  readonly onData?: ((chunk: Buffer) => void) | undefined;
+  readonly streamBody?: BodyStreamer | undefined;
 }
+
+/** Called for a 200 response. The returned function receives the body, by default without a size limit, and must not throw. */
+export type BodyStreamer = (headers: HttpResponse['headers']) => (chunk: Buffer) => void;
 
 /** The final response after redirects. */
 export interface HttpResponse {

@@ -136,8 +136,8 @@ export class NodeHttpSender implements HttpSender {
     if (target.headers.length > 0) headers = [...headers, ...target.headers];
     if (authorization !== undefined) headers = [...headers, 'Authorization', authorization];
     const { method, body } = hop;
-    const { signal, maxResponseBytes, onData } = request;
-    return transport.run({ method, target, headers, body, signal, maxResponseBytes, onData });
+    const { signal, maxResponseBytes, streamBody } = request;
+    return transport.run({ method, target, headers, body, signal, maxResponseBytes, streamBody });
   }
 
   #headers(own: Readonly<Record<string, string>>): FlatHeaders | Promise<FlatHeaders> {

@@ -2,9 +2,9 @@ import { request as startHttp1 } from 'node:http';
 import type { ClientHttp2Stream } from 'node:http2';
 import type { Readable } from 'node:stream';
 import {
+  type BodyStreamer,
   HttpError,
   RESPONSE_BODY_LIMIT,
-  type HttpRequest,
   type HttpResponse,
 } from './http-sender.ts';
 import type { FlatHeaders } from './header-values.ts';
@@ -20,7 +20,7 @@ export const MAX_HEAD_BYTES = 256 * 1024;
 /** Bytes searched for the status line when the parser rejects the headers. */
 const STATUS_SEARCH_BYTES = 1024;
 
-export interface WireRequest extends Pick<HttpRequest, 'onData'> {
+export interface WireRequest {
   readonly method: string;
   readonly path: string;
   /** The `Host` header, or `:authority` in HTTP/2. */
@@ -29,6 +29,7 @@ export interface WireRequest extends Pick<HttpRequest, 'onData'> {
   readonly body: Buffer;
   readonly signal: AbortSignal;
   readonly maxResponseBytes: number | undefined;
+  readonly streamBody: BodyStreamer | undefined;
 }
 
 /** A reused HTTP/1.1 connection closed before the first byte of the response. */
@@ -76,9 +77,7 @@ export class ResponseReader {
         agent.onResponse(incoming);
         incoming.socket.off('data', capturePrefix);
         const { statusCode: status = 0, headers: received } = incoming;
-        this.#read(incoming, status, request, (read) =>
-          resolve({ status, headers: received, ...read }),
-        );
+        this.#read(incoming, request, { status, headers: received }, resolve);
       });
       outgoing.on('error', (error: NodeJS.ErrnoException) => {
         // The part of the response that arrived is still read.
@@ -101,9 +100,7 @@ export class ResponseReader {
       stream.once('response', (received) => {
         stream.off('error', fail).off('close', fail);
         const status = received[':status'] ?? 0;
-        this.#read(stream, status, request, (read) =>
-          resolve({ status, headers: received, ...read }),
-        );
+        this.#read(stream, request, { status, headers: received }, resolve);
       });
     });
   }
@@ -111,20 +108,18 @@ export class ResponseReader {
   /** Calls `done` with the complete body, or with the part that arrived. */
   #read(
     body: Readable,
-    status: number,
-    { maxResponseBytes, onData }: WireRequest,
-    done: (read: Pick<HttpResponse, 'body' | 'isPartial'>) => void,
+    { maxResponseBytes, streamBody }: WireRequest,
+    { status, headers }: Pick<HttpResponse, 'status' | 'headers'>,
+    done: (response: HttpResponse) => void,
   ): void {
     const usualLimit = this.#activeReads++ < MAX_LARGE_READS ? RESPONSE_BODY_LIMIT : SHORT_LIMIT;
-    const limit = maxResponseBytes ?? usualLimit;
+    const stream = status === 200 ? streamBody?.(headers) : undefined;
+    const limit = maxResponseBytes ?? (stream === undefined ? usualLimit : Infinity);
     const chunks: Buffer[] = [];
     let received = 0;
     body.on('data', (chunk: Buffer) => {
-      if (onData !== undefined && status === 200) {
-        onData(chunk);
-        return;
-      }
-      if (received < limit) chunks.push(chunk.subarray(0, limit - received));
+      if (stream !== undefined) stream(chunk);
+      else if (received < limit) chunks.push(chunk.subarray(0, limit - received));
       received += chunk.length;
       if (received > Math.max(limit, DRAIN_LIMIT)) body.destroy();
     });
@@ -132,7 +127,7 @@ export class ResponseReader {
     body.on('close', () => {
       this.#activeReads--;
       const isPartial = !body.readableEnded || received > limit;
-      done({ body: Buffer.concat(chunks).toString('utf8'), isPartial });
+      done({ status, headers, body: Buffer.concat(chunks).toString('utf8'), isPartial });
     });
   }
 }

@@ -2,8 +2,8 @@ import type { Duplex } from 'node:stream';
 import { abandonedLookup } from '../base/dns/resolver.ts';
 import type { FlatHeaders } from './header-values.ts';
 import {
+  type BodyStreamer,
   contentOf,
-  type HttpRequest,
   type HttpResponse,
   type RequestBody,
   type RequestContent,
@@ -20,13 +20,14 @@ import type { Target } from './targets.ts';
 const IDLE_CLOSE_RACE_MS = 1000;
 
 /** A request with its route and headers resolved. */
-export interface PreparedRequest extends Pick<HttpRequest, 'onData'> {
+export interface PreparedRequest {
   readonly method: string;
   readonly target: Target;
   readonly headers: FlatHeaders;
   readonly body: RequestBody;
   readonly signal: AbortSignal;
   readonly maxResponseBytes: number | undefined;
+  readonly streamBody: BodyStreamer | undefined;
 }
 
 export interface TransportOptions extends RouteOptions {
@@ -102,7 +103,7 @@ class Connections {
     body,
     signal,
     maxResponseBytes,
-    onData,
+    streamBody,
   }: PreparedRequest): Promise<HttpResponse> {
     const request = (): WireRequest => {
       const content = contentOf(body);
@@ -114,7 +115,7 @@ class Connections {
         body: content.bytes,
         signal,
         maxResponseBytes,
-        onData,
+        streamBody,
       };
     };
     try {

@@ -46,7 +46,7 @@ async function connect(status?: number) {
   const stream = (...events: readonly object[]): void => {
     const bytes = Buffer.from(events.map((event) => `${JSON.stringify(event)}\n`).join(''));
     for (let at = 0; at < bytes.length; at += 7)
-      requests.at(-1)?.onData?.(bytes.subarray(at, at + 7));
+      requests.at(-1)?.streamBody?.({})(bytes.subarray(at, at + 7));
   };
   return { clock, requests, presses, connection, stream };
 }

@@ -2,10 +2,11 @@ import type { Labels } from '../../contract/common.ts';
 import { compareBytewise } from '../../base/compare.ts';
 import { AMTOOL_FLAGS } from '../amtool/flags.ts';
 import { filterParams, MATCHER_ARGS } from '../amtool/matchers.ts';
-import { type Columns, formatDate, formatTable } from '../amtool/table.ts';
-import { expectList, withClient } from '../api-client.ts';
+import { type Columns, formatDate, Table } from '../amtool/table.ts';
+import { withClient } from '../api-client.ts';
 import { defineCommand } from '../command.ts';
-import { jsonLine } from '../text.ts';
+import { CompressedText } from '../compressed-text.ts';
+import { printAll } from '../io.ts';
 
 /** The fields of an API v2 alert that the tables show. */
 interface Alert {
@@ -43,20 +44,49 @@ export const alertQuery = defineCommand({
     for (const [name, value] of Object.entries({ active, silenced, inhibited, unprocessed }))
       query.set(name, String(value));
     if (receiver !== '') query.set('receiver', receiver);
-    const alerts = expectList<Alert>(
-      await withClient(flags, context, (client) =>
-        client.request('GET', `/api/v2/alerts?${query.toString()}`),
-      ),
-      'labels',
-    );
-    if (flags.output === 'json') context.io.out(jsonLine(alerts));
-    else {
-      const sorted = alerts.toSorted((a, b) => Date.parse(a.startsAt) - Date.parse(b.startsAt));
-      context.io.out(formatTable(columnsOf(flags.output, flags['date.format']), sorted));
-    }
+    const output = await withClient(flags, context, (client) => {
+      const alerts = client.list<Alert>(`/api/v2/alerts?${query.toString()}`, 'labels');
+      return flags.output === 'json'
+        ? jsonOf(alerts)
+        : tableOf(alerts, columnsOf(flags.output, flags['date.format']));
+    });
+    await printAll(output, context.io);
     return 0;
   },
 });
+
+// The command often runs in the server's container, so it keeps only the text that it prints.
+
+async function jsonOf(batches: AsyncIterable<readonly Alert[]>): Promise<Iterable<string>> {
+  const text = new CompressedText();
+  text.append('[');
+  let separator = '';
+  for await (const alerts of batches) {
+    if (alerts.length === 0) continue;
+    text.append(separator + JSON.stringify(alerts).slice(1, -1));
+    separator = ',';
+  }
+  text.append(']\n');
+  return text.parts();
+}
+
+/** Sorted by start time. */
+async function tableOf(
+  batches: AsyncIterable<readonly Alert[]>,
+  columns: Columns<Alert>,
+): Promise<Iterable<string>> {
+  const table = new Table(columns);
+  const rows: { readonly startsAtMs: number; readonly cells: string }[] = [];
+  for await (const alerts of batches)
+    for (const alert of alerts)
+      rows.push({ startsAtMs: Date.parse(alert.startsAt), cells: table.add(alert).join('\t') });
+  rows.sort((a, b) => a.startsAtMs - b.startsAtMs);
+  function* lines(): Generator<string> {
+    yield table.line(table.titles);
+    for (const { cells } of rows) yield table.line(cells.split('\t'));
+  }
+  return lines();
+}
 
 function columnsOf(output: 'simple' | 'extended', layout: string): Columns<Alert> {
   if (output === 'simple')

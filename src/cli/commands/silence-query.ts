@@ -2,7 +2,7 @@ import { parseGoDuration, parsePromDuration } from '../../base/duration.ts';
 import { AMTOOL_FLAGS } from '../amtool/flags.ts';
 import { filterParams, MATCHER_ARGS } from '../amtool/matchers.ts';
 import { formatSilences, QUIET_FLAG, type Silence } from '../amtool/silence.ts';
-import { expectList, withClient } from '../api-client.ts';
+import { withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 
 /** `tocsin silence query`. */
@@ -27,19 +27,16 @@ export const silenceQuery = defineCommand({
     const { expired, 'created-by': author = '', id = '' } = flags;
     const withinMs = parseWithin(flags.within ?? '0');
     const query = new URLSearchParams(filterParams(args)).toString();
-    const all = expectList<Silence>(
-      await withClient(flags, context, (client) =>
-        client.request('GET', `/api/v2/silences?${query}`),
-      ),
-      'matchers',
-    );
-    const silences = all.filter(
-      (silence) =>
-        (silence.status.state === 'expired') === expired &&
-        (withinMs <= 0 || Math.abs(Date.parse(silence.endsAt) - Date.now()) <= withinMs) &&
-        (author === '' || silence.createdBy === author) &&
-        (id === '' || silence.id === id),
-    );
+    const isSelected = (silence: Silence): boolean =>
+      (silence.status.state === 'expired') === expired &&
+      (withinMs <= 0 || Math.abs(Date.parse(silence.endsAt) - Date.now()) <= withinMs) &&
+      (author === '' || silence.createdBy === author) &&
+      (id === '' || silence.id === id);
+    const silences: Silence[] = [];
+    await withClient(flags, context, async (client) => {
+      for await (const batch of client.list<Silence>(`/api/v2/silences?${query}`, 'matchers'))
+        silences.push(...batch.filter(isSelected));
+    });
     context.io.out(formatSilences(silences, flags));
     return 0;
   },

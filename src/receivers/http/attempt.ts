@@ -15,7 +15,7 @@ const SENT: SendResult = { kind: 'sent' };
 const RATE_LIMITED = { retry: true, reason: 'rateLimited' } as const;
 export const JSON_HEADERS = { 'content-type': 'application/json' };
 
-export interface Attempt extends Pick<HttpRequest, 'onData'> {
+export interface Attempt extends Pick<HttpRequest, 'streamBody'> {
   readonly url: string;
   readonly body: RequestBody;
   readonly signal: AbortSignal;
@@ -51,7 +51,7 @@ export interface Attempt extends Pick<HttpRequest, 'onData'> {
 export async function attempt(sender: HttpSender, request: Attempt): Promise<SendResult> {
   const { url, body, signal, method = 'POST', headers = JSON_HEADERS, retryCodes } = request;
   try {
-    const { needsFullBody = false, onData } = request;
+    const { needsFullBody = false, streamBody } = request;
     const outgoing = {
       method,
       url,
@@ -59,7 +59,7 @@ export async function attempt(sender: HttpSender, request: Attempt): Promise<Sen
       body,
       signal,
       needsFullBody,
-      ...(onData && { onData }),
+      ...(streamBody && { streamBody }),
     };
     const response = await sender.send(outgoing);
     // Redact before truncating, or part of a secret could remain.

@@ -52,7 +52,7 @@ export class NtfyListener implements ButtonListener {
       headers: {},
       body: '',
       signal: AbortSignal.any([signal, watchdog.signal]),
-      onData: (chunk) => {
+      streamBody: () => (chunk) => {
         watchdog.reset();
         readLines(chunk);
       },
