@@ -1,4 +1,5 @@
 import { AGED_STAGES } from './aged-stages.ts';
+import { CONFIG_STAGES } from './config-stages.ts';
 import { CPU_LIMIT_STAGES } from './cpu-limit-stages.ts';
 import { inhibition, silenceCreation, silences } from './muting-stages.ts';
 import { routing } from './routes-stage.ts';
@@ -23,5 +24,6 @@ export const STAGES: readonly Stage[] = [
   quiet,
   ...CPU_LIMIT_STAGES,
   ...AGED_STAGES,
+  ...CONFIG_STAGES,
   startUp,
 ];

@@ -28,6 +28,8 @@ export interface Timing {
   readonly integration?: readonly string[];
   /** Lines of further sections. */
   readonly sections?: readonly string[];
+  /** Replaces the whole configuration file. */
+  readonly configText?: string;
   /** Further flags. */
   readonly flags?: readonly string[];
   /** The gossip address. Defaults to no cluster. */
@@ -72,7 +74,10 @@ export class BenchServer {
     const folder = mkdtempSync(join(tmpdir(), 'tocsin-bench-'));
     timing.prepareStorage?.(join(folder, 'data'));
     const port = await freePort();
-    writeFileSync(join(folder, 'alertmanager.yml'), configuration(sinkPort, timing));
+    writeFileSync(
+      join(folder, 'alertmanager.yml'),
+      timing.configText ?? configuration(sinkPort, timing),
+    );
     const started = performance.now();
     // taskset execs the program, so the PID is the server's.
     const child = spawn(
@@ -102,6 +107,10 @@ export class BenchServer {
     child.stderr.on('data', keep);
     await ready(port, child, () => output);
     return new BenchServer(port, child, performance.now() - started, folder, () => output);
+  }
+
+  get configFile(): string {
+    return join(this.#folder, 'alertmanager.yml');
   }
 
   cpuSeconds(): number {

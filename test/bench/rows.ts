@@ -1,4 +1,5 @@
 import { AGED_ROWS } from './aged-stages.ts';
+import { CONFIG_ROWS } from './config-stages.ts';
 import { CPU_LIMIT_ROWS } from './cpu-limit-stages.ts';
 import { ROUTES_ROWS } from './routes-stage.ts';
 import { SERVICE_ROWS } from './service-stages.ts';
@@ -122,6 +123,7 @@ export const ROWS: readonly Row[] = [
   ...STEADY_ROWS,
   ...CPU_LIMIT_ROWS,
   ...AGED_ROWS,
+  ...CONFIG_ROWS,
   {
     id: 'startUp',
     stage: 'startup',

@@ -15,6 +15,8 @@ import { CONNECTIONS, MIB, settled, type Stage } from './stages.ts';
 import { pour } from './wire.ts';
 
 const STORM_SECONDS = 4;
+/** Longer, so that the 99th percentile has enough samples. */
+const LIGHT_STORM_SECONDS = 15;
 const WARM_UP_STORMS = 5;
 const ALERTS_PER_REQUEST = 10;
 const LIMIT_MS = 60_000;
@@ -27,6 +29,8 @@ interface Scenario {
   readonly groupsPerSecond: number;
   /** Whether other storms come first, so that the code is compiled and the connections are open. */
   readonly isWarm?: boolean;
+  /** Whether the rate leaves the core mostly idle. The other rates can saturate it, and then measure its queue. */
+  readonly isLight?: boolean;
 }
 
 const WEBHOOKS = (['http2', 'http1'] as const).flatMap((protocol) =>
@@ -39,12 +43,17 @@ const SCENARIOS: readonly Scenario[] = [
   ...WEBHOOKS.map((each) => ({ ...each, replicas: 3, groupsPerSecond: 100 })),
   { protocol: 'http2', latencyMs: 100, replicas: 3, groupsPerSecond: 100, isWarm: true },
   { protocol: 'smtp', latencyMs: 100, replicas: 1, groupsPerSecond: 100 },
+  { protocol: 'smtp', latencyMs: 100, replicas: 1, groupsPerSecond: 100, isWarm: true },
+  { protocol: 'http2', latencyMs: 100, replicas: 1, groupsPerSecond: 50, isLight: true },
+  { protocol: 'http2', latencyMs: 100, replicas: 3, groupsPerSecond: 20, isLight: true },
+  { protocol: 'smtp', latencyMs: 100, replicas: 1, groupsPerSecond: 20, isLight: true },
 ];
 
 const MEASURES = {
   median: { title: 'median delay', unit: 'ms' },
   p99: { title: '99th percentile delay', unit: 'ms' },
   cpu: { title: 'CPU per notification', unit: 'ms' },
+  load: { title: 'CPU demand, as a share of one core', unit: '%' },
   rss: { title: 'peak RSS', unit: 'MiB' },
   connections: { title: 'connections', unit: '' },
   duplicates: { title: 'duplicates', unit: '' },
@@ -52,7 +61,7 @@ const MEASURES = {
 
 export const SERVICE_ROWS: readonly Row[] = SCENARIOS.flatMap((scenario) => {
   const { protocol, latencyMs, replicas, groupsPerSecond, isWarm = false } = scenario;
-  const servers = replicas === 1 ? '' : `, ${replicas} ${isWarm ? 'warm ' : ''}replicas`;
+  const servers = `${replicas === 1 ? '' : `, ${replicas} replicas`}${isWarm ? ', warm' : ''}`;
   return Object.entries(MEASURES).map(([measure, { title, unit }]) => ({
     id: `${idOf(scenario)}.${measure}`,
     stage: idOf(scenario),
@@ -88,9 +97,15 @@ export const SERVICE_STAGES: readonly Stage[] = SCENARIOS.map((scenario) => ({
   },
 }));
 
-function idOf({ protocol, latencyMs, replicas, isWarm = false }: Scenario): string {
+function idOf({
+  protocol,
+  latencyMs,
+  replicas,
+  isWarm = false,
+  isLight = false,
+}: Scenario): string {
   const servers = replicas === 1 ? 'single' : 'cluster';
-  return `service.${isWarm ? 'warm' : servers}.${protocol}.${latencyMs}`;
+  return `service.${isLight ? 'light.' : ''}${isWarm ? 'warm' : servers}.${protocol}.${latencyMs}`;
 }
 
 function integrationOf({ protocol }: Scenario, port: number): string[] {
@@ -103,12 +118,13 @@ function integrationOf({ protocol }: Scenario, port: number): string[] {
 }
 
 async function measure(
-  { protocol, groupsPerSecond, isWarm = false }: Scenario,
+  { protocol, groupsPerSecond, isWarm = false, isLight = false }: Scenario,
   servers: readonly BenchServer[],
   sink: HttpsSink | MailSink,
 ): Promise<Record<keyof typeof MEASURES, number>> {
   const cpuMs = (): number => servers.reduce((sum, each) => sum + each.cpuSeconds() * 1000, 0);
-  const groups = groupsPerSecond * STORM_SECONDS;
+  const seconds = isLight ? LIGHT_STORM_SECONDS : STORM_SECONDS;
+  const groups = groupsPerSecond * seconds;
   const intervalMs = (ALERTS_PER_REQUEST / groupsPerSecond) * 1000;
   /** Returns when the first request was due. */
   const storm = async (alerts: readonly BenchAlert[]): Promise<number> => {
@@ -151,6 +167,7 @@ async function measure(
     median: median(delaysMs),
     p99: quantile(delaysMs, 0.99),
     cpu: (cpuMs() - cpuBeforeMs) / groups,
+    load: (cpuMs() - cpuBeforeMs) / seconds / 10,
     rss: Math.max(...servers.map(({ pid }) => residentBytes(pid, 'VmHWM'))) / MIB,
     connections: sink.connections,
     duplicates: sink.arrivals.length - first.size,
