@@ -51,6 +51,7 @@ function fileConfigSource(options: Options, { clock }: Opened, slices: TimeSlice
   const mode = matcherModeOf(options.features);
   const retentionMs = options.dataRetentionMs;
   return {
-    load: () => loadConfigFiles(files, mode, { retentionMs, nowMs: clock.now() }, templates),
+    load: (budget) =>
+      loadConfigFiles(files, mode, { retentionMs, nowMs: clock.now(), budget }, templates),
   };
 }

@@ -11,6 +11,7 @@ import type { Env } from './expand-env.ts';
 import { loadConfigInSteps, type LoadOptions } from './load.ts';
 import type { Locators } from './problem-locator.ts';
 import type { ConfigWarning } from './problem.ts';
+import type { ReloadBudget } from './reload-budget.ts';
 import { templateWarnings } from './warnings/templates.ts';
 import { unreadableFileWarnings } from './warnings/unreadable-files.ts';
 import type { TemplateFiles } from '../templates/glob.ts';
@@ -43,8 +44,8 @@ export interface LoadedConfig extends SecretFiles {
 
 /** Where the configuration comes from: files on a server, text in tests. */
 export abstract class ConfigSource {
-  /** @throws CodedError if it is invalid */
-  abstract load(): Promise<LoadedConfig>;
+  /** @throws CodedError if it is invalid, or exceeds `budget` */
+  abstract load(budget?: ReloadBudget): Promise<LoadedConfig>;
 }
 
 /** Adds what is derived from the configuration and its templates. @throws CodedError */
@@ -87,20 +88,25 @@ export interface ReadOptions extends Pick<
 > {
   /** Reads the main file and the extensions file. */
   readonly readFile: ReadFile;
+  readonly budget?: ReloadBudget | undefined;
 }
 
 /** Loads the configuration as the server does. `check-config` runs the same two steps. @throws CodedError */
 export async function loadConfigFiles(
   files: ConfigFiles,
   mode: MatcherMode,
-  times: Pick<LoadOptions, 'retentionMs' | 'nowMs'>,
+  limits: Pick<ReadOptions, 'retentionMs' | 'nowMs' | 'budget'>,
   templates: TemplateOptions,
 ): Promise<LoadedConfig> {
-  const options = { mode, ...times, skipUndefinedReferences: true, readFile };
+  const options = { mode, ...limits, skipUndefinedReferences: true, readFile };
   const loaded = await loadWithoutSecrets(files, options, templates);
   const { config, warnings, texts, library, sources, locateTemplate } = loaded;
-  const { clock } = templates;
-  const unreadable = await unreadableFileWarnings(loaded, { readText: readTextFile, clock });
+  const { clock, slices } = templates;
+  const unreadable = await unreadableFileWarnings(loaded, {
+    readText: readTextFile,
+    clock,
+    slices,
+  });
   // Omits the locators, which would keep the parsed YAML in memory.
   return {
     config,
@@ -117,14 +123,15 @@ export async function loadConfigFiles(
 /** Reads and validates the two files and the templates. @throws CodedError */
 export async function loadWithoutSecrets(
   { main: file, extensions: extensionsFile, env }: ConfigFiles,
-  { readFile: read, ...options }: ReadOptions,
+  { readFile: read, budget, ...options }: ReadOptions,
   templates: TemplateOptions,
 ): Promise<ConfigWithoutSecrets> {
   const text = await read(file);
   const extensions =
     extensionsFile === '' ? undefined : { file: extensionsFile, text: await read(extensionsFile) };
+  const steps = loadConfigInSteps({ ...options, text, file, extensions, env });
   const loaded = await templates.slices.run(
-    loadConfigInSteps({ ...options, text, file, extensions, env }),
+    budget?.run([text, extensions?.text ?? ''], steps) ?? steps,
   );
   const { config, notes, locators } = loaded;
   const sources = await readTemplateFiles(config.templates, templates.files);
@@ -135,7 +142,7 @@ export async function loadWithoutSecrets(
       ...reference,
       message: `skipping undefined reference: ${reference.message}`,
     })),
-    ...templateWarnings(loaded, library, templates.clock.now()),
+    ...(await templates.slices.run(templateWarnings(loaded, library, templates.clock.now()))),
   ];
   return completeConfig({
     config,

@@ -1,8 +1,7 @@
 import { dirname, isAbsolute, join as joinPath } from 'node:path';
-import { finish, type Steps } from '../base/time-slices.ts';
-import { readTree } from '../base/schema/schema.ts';
-import type { Issue, Report } from '../base/schema/schema.ts';
-import { isNull, isTreeMap } from '../base/schema/scalar.ts';
+import { finish, forEachInSteps, type Steps } from '../base/time-slices.ts';
+import { type Issue, type Report, reportUnder } from '../base/schema/schema.ts';
+import { isNull } from '../base/schema/scalar.ts';
 import { createMatcherParser } from '../labels/matcher-parser.ts';
 import type { MatcherMode } from '../labels/matcher-parser.ts';
 import { joinHttpPaths } from '../http-client/http-config-schema.ts';
@@ -15,13 +14,12 @@ import { withExtensionKeys } from './extension-keys.ts';
 import { type Env, EnvExpander } from './expand-env.ts';
 import { extendConfig } from './extend-config.ts';
 import type { FileText } from './extend-config.ts';
-import { readRoutesAhead } from '../routing/tree/read-ahead.ts';
 import { DEFAULT_GLOBAL } from './global.ts';
 import type { GlobalConfig } from './global.ts';
 import { marshalConfig } from './marshal/marshal.ts';
 import { ConfigError } from './problem.ts';
 import { type Locators, ProblemLocator } from './problem-locator.ts';
-import { fileSchema } from './schema.ts';
+import { readMainFile } from './schema.ts';
 import type { GivenFile } from './schema.ts';
 import { type Findings, warningsOf } from './warnings/warnings.ts';
 import { readYamlInSteps } from '../base/yaml/document.ts';
@@ -81,11 +79,7 @@ function* loadMain(
   locator.checkDocument();
   const parser = createMatcherParser(mode);
   const isEmpty = document.tree === undefined || isNull(document.tree);
-  const root = isTreeMap(document.tree) ? document.tree['route'] : undefined;
-  const readAhead = yield* readRoutesAhead(root, parser);
-  const result = readTree(fileSchema(parser), document.tree);
-  // Kept alive until here: the cache of compiled regular expressions holds only weak references.
-  readAhead.length = 0;
+  const result = yield* readMainFile(document.tree, parser);
   yield;
   const given = 'value' in result ? result.value : undefined;
   const issues: Issue[] = [...result.issues];
@@ -93,7 +87,7 @@ function* loadMain(
     issues.push({ code, message, path, known });
   if (isEmpty) report('no route provided in config');
   else if (given !== undefined) checkFile(given, report);
-  const config = given && resolve(given, dirname(file), report);
+  const config = given && (yield* resolve(given, dirname(file), report));
   if (config === undefined || issues.length > 0) {
     const problems = withExtensionKeys(issues, document.tree, mode).map((issue) =>
       locator.problem(issue),
@@ -101,17 +95,16 @@ function* loadMain(
     throw new ConfigError(problems.sort((a, b) => a.line - b.line || a.column - b.column));
   }
   yield;
-  const complete = { ...config, marshalled: marshalConfig(config, document.tree) };
-  yield;
+  const complete = { ...config, marshalled: yield* marshalConfig(config, document.tree) };
   return { config: complete, locator };
 }
 
 /** Applies inheritance and resolves paths. Returns undefined if there is no route. */
-function resolve(
+function* resolve(
   given: GivenFile,
   directory: string,
   report: Report,
-): Omit<Config, 'marshalled'> | undefined {
+): Steps<Omit<Config, 'marshalled'> | undefined> {
   if (given.route === undefined) return undefined;
   const join = (path: string): string =>
     path === '' || isAbsolute(path) ? path : joinPath(directory, path);
@@ -122,7 +115,7 @@ function resolve(
   return {
     global: completeGlobal,
     route: given.route,
-    receivers: resolveReceivers(given, completeGlobal, join, report),
+    receivers: yield* resolveReceivers(given, completeGlobal, join, report),
     extensions: undefined,
     inhibitRules: given.inhibit_rules ?? [],
     timeIntervals: new Map(
@@ -135,15 +128,16 @@ function resolve(
   };
 }
 
-function resolveReceivers(
+function* resolveReceivers(
   given: GivenFile,
   { defaults, http }: GlobalConfig,
   join: (path: string) => string,
   report: Report,
-): readonly ReceiverConfig[] {
-  return (given.receivers ?? []).map((receiver, index) =>
-    resolveReceiver(receiver, { defaults, http, join }, (message, details) =>
-      report(message, { ...details, path: ['receivers', index, ...(details?.path ?? [])] }),
-    ),
-  );
+): Steps<readonly ReceiverConfig[]> {
+  const receivers: ReceiverConfig[] = [];
+  yield* forEachInSteps(given.receivers ?? [], (receiver, index) => {
+    const reportHere = reportUnder(['receivers', index], report);
+    receivers.push(resolveReceiver(receiver, { defaults, http, join }, reportHere));
+  });
+  return receivers;
 }

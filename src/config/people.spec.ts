@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { finish } from '../base/time-slices.ts';
 import { type LoadedConfig, loadConfig, type LoadOptions } from './load.ts';
 import { inlineTemplates } from './template-texts.ts';
 
@@ -146,7 +147,7 @@ describe('people and steps', () => {
     const { config } = load({
       method: "slack_configs: [{ api_url: http://example.org, text: '{{ .Oops }}' }]",
     });
-    expect(inlineTemplates(config).map(({ location }) => location)).toEqual([
+    expect(finish(inlineTemplates(config)).map(({ location }) => location)).toEqual([
       'extensions.yml: contact_methods[0].slack_configs[0].text',
     ]);
   });

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Clock } from '../base/clock.ts';
 import { messageOf } from '../base/errors.ts';
 import { Flags } from '../base/flags/flags.ts';
+import { Heap } from '../base/heap.ts';
 import { Logger } from '../base/logger.ts';
 import type { Commit, Reloadable } from '../base/reloadable.ts';
 import { ActiveReceivers } from '../generation/active-receivers.ts';
@@ -9,6 +10,7 @@ import { type ConfigHashes, hashesOf } from './config-hashes.ts';
 import { ConfigSource, type LoadedConfig } from './config-source.ts';
 import { ConfigMetrics } from './config.metrics.ts';
 import { logWarning, redactConfigError } from './problem.ts';
+import { ReloadBudget } from './reload-budget.ts';
 
 /** An attempt to load the configuration; `error` is set if it was rejected. */
 export interface LoadAttempt {
@@ -39,6 +41,7 @@ export class ConfigReloader {
     private readonly receivers: ActiveReceivers,
     private readonly metrics: ConfigMetrics,
     flags: Flags,
+    private readonly heap: Heap,
     private readonly clock: Clock,
     logger: Logger,
   ) {
@@ -83,7 +86,8 @@ export class ConfigReloader {
   async #reload(): Promise<void> {
     this.#logger.info('Loading configuration file');
     try {
-      const loaded = await this.source.load();
+      const budget = this.isLoaded ? new ReloadBudget(this.heap, this.clock) : undefined;
+      const loaded = await this.source.load(budget);
       const commits: Commit[] = [];
       for (const feature of this.features.all) commits.push(await feature.prepare(loaded));
       for (const warning of loaded.warnings) logWarning(this.#logger, warning);

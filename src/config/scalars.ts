@@ -8,15 +8,20 @@ export interface ScalarAt {
 
 /** The scalar values under `root`, in document order. An aliased value appears once per use. */
 export function* scalarsOf(root: Tree | undefined, path: Path = []): Generator<ScalarAt> {
-  if (root === undefined) return;
-  if (root instanceof Scalar) {
-    yield { scalar: root, path };
-    return;
+  // Not recursive, because each level of generators would pass on every scalar.
+  const pending = root === undefined ? [] : [{ tree: root, path }];
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
+    const { tree, path: at } = next;
+    if (tree instanceof Scalar) {
+      yield { scalar: tree, path: at };
+      continue;
+    }
+    // A merge key appends only to lists of matchers. Other overridden lists have no effect.
+    const node = String(at.at(-1)).endsWith('matchers')
+      ? (withMergedItems(tree) as typeof tree)
+      : tree;
+    const children = isTreeMap(node) ? Object.entries(node) : [...node.entries()];
+    for (const [key, child] of children.reverse())
+      pending.push({ tree: child, path: [...at, key] });
   }
-  // A merge key appends only to lists of matchers. Other overridden lists have no effect.
-  const node = String(path.at(-1)).endsWith('matchers')
-    ? (withMergedItems(root) as typeof root)
-    : root;
-  const children = isTreeMap(node) ? Object.entries(node) : node.entries();
-  for (const [key, child] of children) yield* scalarsOf(child, [...path, key]);
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { finish } from '../base/time-slices.ts';
 import { loadConfig } from './load.ts';
 import { inlineTemplates, templateLocator } from './template-texts.ts';
 
@@ -41,7 +42,7 @@ describe('the path of a template in the configuration', () => {
 });
 
 it('is not collected for secrets when templates are checked at load time', () => {
-  expect(inlineTemplates(config).map((each) => each.text)).toEqual([
+  expect(finish(inlineTemplates(config)).map((each) => each.text)).toEqual([
     '{{ .One }}',
     '{{ .Two }}',
     '{{ .One }}',

@@ -1,4 +1,5 @@
 import { Secret } from '../base/secret.ts';
+import { forEachInSteps, type Steps } from '../base/time-slices.ts';
 import type { ReceiverKind } from '../receivers/kinds.ts';
 import {
   type IntegrationConfig,
@@ -26,12 +27,14 @@ interface Extractor {
 }
 
 /** The configuration's inline templates with their paths. Excludes secrets and defaults. */
-export function inlineTemplates(config: Config): readonly InlineTemplate[] {
+export function* inlineTemplates(config: Config): Steps<readonly InlineTemplate[]> {
   const extractor: Extractor = {
     settings: (each) => (each.kind === 'webhook' ? each.config : each.settings),
     reveal: () => undefined,
   };
-  return textsOf(config, extractor).map(({ text }) => text);
+  const templates: InlineTemplate[] = [];
+  yield* forEachInSteps(receiversOf(config), (each) => templates.push(...textsOf(each, extractor)));
+  return templates;
 }
 
 /** Returns a function that finds a template's path from its receiver and text. Includes secrets and defaults. */
@@ -40,27 +43,26 @@ export function templateLocator(config: Config): (receiver: string, text: string
     settings: (each) => (each.kind === 'webhook' ? each.config : each.complete),
     reveal: (secret) => secret.reveal(),
   };
-  const locations = new Map<string, Map<string, string[]>>();
-  for (const { receiver, text } of textsOf(config, extractor)) {
-    const known = locations.get(receiver) ?? new Map<string, string[]>();
-    locations.set(receiver, known);
-    known.set(text.text, [...(known.get(text.text) ?? []), text.location]);
-  }
+  // Searches on demand, because only a failed template needs it.
+  let byName: ReadonlyMap<string, readonly ReceiverAt[]> | undefined;
   return (receiver, text) => {
-    const [location = '', ...more] = locations.get(receiver)?.get(text) ?? [];
+    byName ??= Map.groupBy(receiversOf(config), (each) => each.receiver.name);
+    const [location = '', ...more] = (byName.get(receiver) ?? [])
+      .flatMap((each) => textsOf(each, extractor))
+      .flatMap((each) => (each.text === text ? each.location : []));
     return more.length === 0 ? location : `${location} and ${more.length} more`;
   };
 }
 
-interface ReceiverTemplate {
-  readonly receiver: string;
-  readonly text: InlineTemplate;
+/** A receiver with the integrations that one file defines. */
+interface ReceiverAt {
+  readonly receiver: ReceiverConfig;
+  readonly path: Path;
+  /** Undefined for the main file. */
+  readonly extensionsFile: string | undefined;
 }
 
-function textsOf(
-  { receivers, extensions }: Config,
-  extractor: Extractor,
-): readonly ReceiverTemplate[] {
+function receiversOf({ receivers, extensions }: Config): readonly ReceiverAt[] {
   const added = new Map(extensions?.receivers.map((each) => [each.name, each.integrations.length]));
   // Integrations from the extensions file come last, and are reported with their path in that file.
   const own = receivers.filter(isDeclared).map(({ integrations, ...receiver }) => ({
@@ -76,40 +78,40 @@ function textsOf(
         integrations: [],
       },
   );
+  const at = (section: string, list: readonly ReceiverConfig[], extensionsFile?: string) =>
+    list.map((receiver, index) => ({ receiver, path: [section, index], extensionsFile }));
   return [
-    ...textsOfReceivers(own, undefined, extractor),
-    ...(extensions === undefined
-      ? []
-      : [
-          ...textsOfReceivers(extensions.receivers, extensions.file, extractor),
-          ...textsOfReceivers(methods, extensions.file, extractor, 'contact_methods'),
-        ]),
+    ...at('receivers', own),
+    ...at('receivers', extensions?.receivers ?? [], extensions?.file),
+    ...at('contact_methods', methods, extensions?.file),
   ];
 }
 
-function textsOfReceivers(
-  receivers: readonly ReceiverConfig[],
-  extensionsFile: string | undefined,
+function textsOf(
+  { receiver, path: receiverPath, extensionsFile }: ReceiverAt,
   extractor: Extractor,
-  section = 'receivers',
-): ReceiverTemplate[] {
+): InlineTemplate[] {
   const file = extensionsFile === undefined ? 'main' : 'extensions';
   const prefix = extensionsFile === undefined ? '' : `${extensionsFile}: `;
-  return receivers.flatMap((receiver, i) =>
-    receiver.integrations.flatMap((integration) => {
-      const { kind, index, sendResolved } = integration;
-      const path = [section, i, listKey(kind), index];
-      return Object.entries(extractor.settings(integration))
+  return receiver.integrations.flatMap((integration) => {
+    const { kind, index, sendResolved } = integration;
+    const path = [...receiverPath, listKey(kind), index];
+    return (
+      Object.entries(extractor.settings(integration))
         .filter(([key]) => NO_TEMPLATES[kind]?.includes(key) !== true)
+        // The HTTP settings of a webhook, which can be inherited, hold no templates.
+        .filter(([key]) => kind !== 'webhook' || key !== 'http')
         .flatMap(([key, value]) =>
           templatesIn(value, [...path, key], isHtml(integration, key), extractor),
         )
         .map((found) => ({
-          receiver: receiver.name,
-          text: { ...found, file, sendResolved, location: prefix + formatPath(found.path) },
-        }));
-    }),
-  );
+          ...found,
+          file,
+          sendResolved,
+          location: prefix + formatPath(found.path),
+        }))
+    );
+  });
 }
 
 /** Keys whose values are not notification templates. */

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Alert } from '../alerts/alert.ts';
 import { Clock } from '../base/clock.ts';
+import { finish, type Steps } from '../base/time-slices.ts';
 import { Pairs } from '../labels/pairs.ts';
 import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
 import { takenOverBy } from '../on-call/acknowledgements/owner.ts';
@@ -66,23 +67,26 @@ export class GenerationBuilder {
   }
 
   /** Touches nothing that is running. @throws CodedError */
-  build(loaded: RoutingConfig, onFlush: FlushListener): Generation {
+  *build(loaded: RoutingConfig, onFlush: FlushListener): Steps<Generation> {
     const { acknowledgements, tracker, clock } = this;
     const { config, library } = loaded;
     const directory = new Directory(config);
     const tree = new RouteTree(config.route, directory.steps);
+    yield;
     const chains = new Chains(tree, followUpsOf(config.receivers));
     const used = new Set(chains.routes.map((route) => route.options.receiver));
     const roster = new Roster(config, library.zones, this.overrides);
     const build = (names: ReadonlySet<string>): Generation['integrations'] =>
-      this.integrations.build(loaded, names);
-    const own = build(used);
+      finish(this.integrations.build(loaded, names));
+    const own = yield* this.integrations.build(loaded, used);
     const integrations = withMemberIntegrations(own, roster, directory, build);
+    yield;
     const { muters, inhibitor } = this.muters.build(loaded);
     const acknowledged = (alert: Alert, nowMs: number): boolean =>
       acknowledgements.of(alert, nowMs) !== undefined;
     const responders = respondersOf(() => generation, clock);
     const pipeline = this.pipelines.build(integrations, muters, acknowledged, responders);
+    yield;
     const onCall = new OnCallStage({
       roster,
       directory,

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Registry } from '@prometheus-io/client';
 import { Flags } from '../base/flags/flags.ts';
 import { Logger } from '../base/logger.ts';
-import { TimeSlices } from '../base/time-slices.ts';
+import { forEachInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
 import { HttpClients } from '../http-client/http-clients.ts';
 import { AnswerLinks } from '../on-call/acknowledgements/answer-links.ts';
 import { AckLinks } from '../on-call/acknowledgements/links.ts';
@@ -85,36 +85,35 @@ export class IntegrationBuilder {
    * The integrations of the named receivers, by receiver name. Opens no connection.
    * @throws CodedError if one cannot be built
    */
-  build(
+  *build(
     { config, library, locateTemplate }: ReceiversConfig,
     names: ReadonlySet<string>,
-  ): ReadonlyMap<string, readonly Integration[]> {
+  ): Steps<ReadonlyMap<string, readonly Integration[]>> {
     this.#checkExternalUrl(config.receivers);
     const isTraced = config.tracing !== undefined;
-    const built = buildIntegrations(
-      config.receivers.filter(({ name }) => names.has(name)),
-      {
-        ...this.#shared,
-        templating: new NotificationTexts({ ...this.#texts, library, locateTemplate }),
-        calls: { language: config.extensions?.page?.language ?? 'en', links: this.answerLinks },
-        buttons: {
-          services: config.extensions?.acknowledge?.buttons ?? {},
-          tokens: this.answerLinks,
-        },
-        createHttpSender: (httpConfig) => {
-          const sender = this.#shared.createHttpSender(httpConfig);
-          return isTraced ? tracedSender(this.tracing, sender) : sender;
-        },
+    const deps: ReceiverDeps = {
+      ...this.#shared,
+      templating: new NotificationTexts({ ...this.#texts, library, locateTemplate }),
+      calls: { language: config.extensions?.page?.language ?? 'en', links: this.answerLinks },
+      buttons: {
+        services: config.extensions?.acknowledge?.buttons ?? {},
+        tokens: this.answerLinks,
       },
-      this.adapter,
-    );
-    const people = new Map(config.receivers.map(({ name, contact }) => [name, contact?.person]));
-    const adapted = new Map(
-      Array.from(built, ([name, integrations]) => [
+      createHttpSender: (httpConfig) => {
+        const sender = this.#shared.createHttpSender(httpConfig);
+        return isTraced ? tracedSender(this.tracing, sender) : sender;
+      },
+    };
+    const adapted = new Map<string, readonly Integration[]>();
+    const receivers = config.receivers.filter(({ name }) => names.has(name));
+    yield* forEachInSteps(receivers, (receiver) => {
+      const { name, contact } = receiver;
+      const built = buildIntegrations([receiver], deps, this.adapter).get(name) ?? [];
+      adapted.set(
         name,
-        integrations.map((each) => this.#adapt(each, people.get(name))),
-      ]),
-    );
+        built.map((each) => this.#adapt(each, contact?.person)),
+      );
+    });
     return throttleLargeGroups(
       isTraced ? tracedIntegrations(this.tracing, adapted) : adapted,
       this.#shared.clock,

@@ -102,11 +102,16 @@ export class Router implements Reloadable<RoutingConfig> {
   }
 
   async prepare(loaded: RoutingConfig): Promise<Commit> {
-    const next = this.builder.build(loaded, (...flushed) => {
+    const next = await this.slices.run(this.#build(loaded));
+    return () => this.#activate(next);
+  }
+
+  *#build(loaded: RoutingConfig): Steps<Generation> {
+    const next = yield* this.builder.build(loaded, (...flushed) => {
       for (const listener of this.#flushListeners) listener(...flushed);
     });
-    await this.slices.run(warmCaches(next, this.store.values()));
-    return () => this.#activate(next);
+    yield* warmCaches(next, this.store.values());
+    return next;
   }
 
   /** Drops resolved alerts from the store. Those that are not notified yet stay, so that a starting peer can fetch them. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { finish } from '../base/time-slices.ts';
 import { messageOf } from '../base/errors.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { UTC } from '../base/zones/location.ts';
@@ -186,7 +187,7 @@ describe('the check at load time', () => {
     files: Files = {},
     isHtml: boolean = false,
   ): readonly unknown[] =>
-    library(files).check([{ location: 'here', text: template, isHtml }], samples);
+    finish(library(files).check([{ location: 'here', text: template, isHtml }], samples));
 
   it('reports nothing for valid templates', () => {
     expect(check('{{ template "slack.default.title" . }}')).toEqual([]);

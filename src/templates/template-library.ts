@@ -1,5 +1,6 @@
 import type { Clock } from '../base/clock.ts';
 import { CodedError, messageOf } from '../base/errors.ts';
+import type { Steps } from '../base/time-slices.ts';
 import type { Location } from '../base/zones/location.ts';
 import { Zones } from '../base/zones/zones.ts';
 import { goQuote } from '../base/go-quote.ts';
@@ -200,15 +201,21 @@ export class TemplateLibrary {
    * template files for calls to undefined templates. Returns at most one warning per location.
    * These are not errors, because a template can fail on samples and still work for real alerts.
    */
-  check(
+  *check(
     texts: readonly TextToCheck[],
     samples: readonly TemplateInput[],
-  ): readonly TemplateWarning[] {
+  ): Steps<readonly TemplateWarning[]> {
     const data = samples.map((sample) => this.data(sample));
-    const failures = texts.flatMap(({ location, text, isHtml }) => {
-      const message = this.#checkText(text, isHtml, data);
-      return message === undefined ? [] : [{ location, message }];
-    });
+    // Generated configurations repeat a few templates thousands of times.
+    const messages = new Map<string, string | undefined>();
+    const failures: TemplateWarning[] = [];
+    for (const { location, text, isHtml } of texts) {
+      const key = `${isHtml} ${text}`;
+      if (!messages.has(key)) messages.set(key, this.#checkText(text, isHtml, data));
+      const message = messages.get(key);
+      if (message !== undefined) failures.push({ location, message });
+      yield;
+    }
     return [...this.#checkFiles(), ...failures];
   }
 

@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { finish } from '../../base/time-slices.ts';
 import { messageOf } from '../../base/errors.ts';
 import { NodeTemplateFiles } from '../../base/node/template-files.ts';
 import { readTextFile } from '../../base/node/text-file.ts';
@@ -85,7 +86,7 @@ export async function loadReplayConfig(
   const { library } = configOf(new VirtualClock(recording.toMs));
   const warnings = [
     ...loaded.warnings,
-    ...templateWarnings(loaded, library, recording.toMs),
+    ...finish(templateWarnings(loaded, library, recording.toMs)),
     ...scheduleGapWarnings(loaded, library.zones, recording.toMs),
     ...scheduleConflictWarnings(loaded, library.zones, recording.toMs),
     ...rotationWarnings(loaded, library.zones, recording.toMs),

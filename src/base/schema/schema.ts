@@ -44,7 +44,7 @@ export interface Issue {
   readonly known: readonly string[];
 }
 
-type ParseResult<T> =
+export type ParseResult<T> =
   { readonly value: T; readonly issues: readonly [] } | { readonly issues: readonly Issue[] };
 
 /** Parses a tree and collects all issues, not only the first. */
@@ -83,7 +83,11 @@ export function recursive<T>(schema: () => Schema<T>): Schema<T> {
 
 /** Delegates to another schema from within `fromNode`. */
 export function readWith<T>(schema: Schema<T>, node: unknown, report: Report): T {
-  const result = readTree(schema, node);
+  return unwrap(readTree(schema, node), report);
+}
+
+/** Returns the value, or reports the issues. */
+export function unwrap<T>(result: ParseResult<T>, report: Report): T {
   if ('value' in result) return result.value;
   for (const { message, ...details } of result.issues) report(message, details);
   return z.NEVER;

@@ -1,12 +1,15 @@
-import { Composer, isMap, isScalar, Lexer, Parser } from 'yaml';
-import type { CST, Document } from 'yaml';
+import { isMap, isScalar } from 'yaml';
+import type { Document } from 'yaml';
 import { finish, type Steps } from '../time-slices.ts';
 import { indentQuoted } from './indent-quoted.ts';
 import { firstControlCharacter, SourceMap, syntaxMessage } from './source.ts';
 import type { IgnoredDocuments, YamlDocument } from './source.ts';
+import { compose, TokenStream } from './token-stream.ts';
 import { type Substitute, TreeReader } from './tree-reader.ts';
 
-/** In characters; ten times the largest known configuration. */
+const LEXEMES_PER_STEP = 1000;
+
+/** In characters; six times the largest known configuration. */
 export const MAX_DOCUMENT_LENGTH = 8 * 1024 * 1024;
 
 /**
@@ -18,7 +21,11 @@ export function readYaml(input: string, substitute?: Substitute): YamlDocument {
 }
 
 /** Like `readYaml`, but yields regularly so that it does not block the event loop. */
-export function* readYamlInSteps(input: string, substitute?: Substitute): Steps<YamlDocument> {
+export function* readYamlInSteps(
+  input: string,
+  substitute?: Substitute,
+  lexemesPerStep = LEXEMES_PER_STEP,
+): Steps<YamlDocument> {
   // A lone carriage return also ends a line. The replacement preserves offsets.
   const text = input.replace(/\r(?!\n)/g, '\n');
   if (text.length > MAX_DOCUMENT_LENGTH) {
@@ -33,7 +40,7 @@ export function* readYamlInSteps(input: string, substitute?: Substitute): Steps<
     return invalidDocument(text, 'yaml: found incompatible YAML document', directive.index);
   }
   try {
-    return yield* readDocument(text, substitute);
+    return yield* readDocument(text, substitute, lexemesPerStep);
   } catch (error) {
     // The parser is recursive, so deep nesting overflows the stack.
     if (error instanceof RangeError) return invalidDocument(text, 'yaml: nested too deeply', 0);
@@ -41,8 +48,13 @@ export function* readYamlInSteps(input: string, substitute?: Substitute): Steps<
   }
 }
 
-function* readDocument(text: string, substitute: Substitute | undefined): Steps<YamlDocument> {
-  const documents = yield* documentsOf(text);
+function* readDocument(
+  text: string,
+  substitute: Substitute | undefined,
+  lexemesPerStep: number,
+): Steps<YamlDocument> {
+  const reader = new TreeReader(text, substitute);
+  const documents = compose(yield* new TokenStream(reader).read(text, lexemesPerStep));
   const document = documents.next().value;
   yield;
   if (document === undefined)
@@ -50,10 +62,10 @@ function* readDocument(text: string, substitute: Substitute | undefined): Steps<
   const [error] = document.errors;
   if (error === undefined) {
     const ignored = yield* summarizeIgnored(documents);
-    return { ...new TreeReader(text, substitute).read(document), ...(ignored && { ignored }) };
+    return { ...reader.read(document), ...(ignored && { ignored }) };
   }
   const indented = indentQuoted(text);
-  if (indented !== undefined) return yield* readDocument(indented, substitute);
+  if (indented !== undefined) return yield* readDocument(indented, substitute, lexemesPerStep);
   return invalidDocument(text, `yaml: ${syntaxMessage(error)}`, error.pos[0]);
 }
 
@@ -71,18 +83,6 @@ function invalidDocument(
   };
 }
 
-function* documentsOf(text: string): Steps<Generator<Document.Parsed, void>> {
-  const composer = new Composer({
-    schema: 'failsafe',
-    resolveKnownTags: false,
-    uniqueKeys: false,
-    merge: false,
-    prettyErrors: false,
-    logLevel: 'silent',
-  });
-  return composer.compose(yield* tokensOf(text));
-}
-
 /** Their syntax errors are ignored too, as in Alertmanager. */
 function* summarizeIgnored(
   documents: Iterable<Document.Parsed>,
@@ -97,18 +97,4 @@ function* summarizeIgnored(
       if (isScalar(key)) keys.set(String(key.value), key.range[0]);
   }
   return offset === undefined ? undefined : { offset, keys };
-}
-
-const LEXEMES_PER_STEP = 1000;
-
-function* tokensOf(text: string): Steps<readonly CST.Token[]> {
-  const parser = new Parser();
-  const tokens: CST.Token[] = [];
-  let lexemes = 0;
-  for (const lexeme of new Lexer().lex(text)) {
-    tokens.push(...parser.next(lexeme));
-    if (++lexemes % LEXEMES_PER_STEP === 0) yield;
-  }
-  tokens.push(...parser.end());
-  return tokens;
 }

@@ -1,6 +1,6 @@
 import { MERGED_ITEMS, isTreeMap, LAST_MAP, DUPLICATE_KEYS } from '../schema/scalar.ts';
 import type { Tree, TreeList, TreeMap } from '../schema/scalar.ts';
-import type { SourceMap } from './source.ts';
+import { emptyRecord, type SourceMap } from './source.ts';
 
 /**
  * Combines two values of one key, at least one of which came from a merge key (`<<`). Go decodes the later value into
@@ -13,8 +13,8 @@ export function mergeValues(earlier: Tree, later: Tree, sources: SourceMap): Tre
     return withOffsetOf(Object.assign([...later], { [MERGED_ITEMS]: before }), later, sources);
   }
   if (!isTreeMap(earlier) || !isTreeMap(later)) return later;
-  const merged = Object.assign(Object.create(null) as Record<string, Tree>, earlier);
-  const offsets = new Map<string, number>();
+  const merged = Object.assign(emptyRecord<Tree>(), earlier);
+  const offsets = emptyRecord<number>();
   const duplicates = new Set([
     ...(earlier[DUPLICATE_KEYS] ?? []),
     ...(later[DUPLICATE_KEYS] ?? []),
@@ -26,7 +26,7 @@ export function mergeValues(earlier: Tree, later: Tree, sources: SourceMap): Tre
   }
   for (const key of Object.keys(merged)) {
     const offset = sources.keyOffset(later, key) ?? sources.keyOffset(earlier, key);
-    if (offset !== undefined) offsets.set(key, offset);
+    if (offset !== undefined) offsets[key] = offset;
   }
   const map: TreeMap = Object.assign(merged, {
     [DUPLICATE_KEYS]: duplicates,

@@ -3,9 +3,10 @@ import { fc } from '../testing/properties.ts';
 import { plainValue } from '../schema/scalar.ts';
 import { jsonValue } from '../../config/marshal/json-value.ts';
 import { readYaml } from './document.ts';
+import { finish } from '../time-slices.ts';
 import { printYaml } from './print.ts';
 
-const printed = (value: unknown): string => printYaml(jsonValue(value));
+const printed = (value: unknown): string => finish(printYaml(jsonValue(value)));
 
 describe('printing', () => {
   it('indents maps but not lists, and keeps the key order', () => {

@@ -1,11 +1,15 @@
+import type { Steps } from '../time-slices.ts';
 import { hasBreak, isPrintable, styleOf } from './scalar-style.ts';
 
 /** A node to print. `text` is quoted as needed, `verbatim` is written unchanged, and map entries keep their order. */
 export type Printable =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'verbatim'; readonly text: string }
-  | { readonly kind: 'list'; readonly items: readonly Printable[]; readonly flow?: boolean }
+  | { readonly kind: 'list'; readonly items: readonly Item[]; readonly flow?: boolean }
   | { readonly kind: 'map'; readonly entries: readonly Entry[]; readonly flow?: boolean };
+
+/** A function is called when its item is printed, so that a long list is never in memory as a whole. */
+type Item = Printable | (() => Printable);
 
 export type Entry = readonly [key: string, value: Printable];
 
@@ -14,18 +18,35 @@ const WIDTH = 80;
 const INDENT = 2;
 /** Longer keys use the explicit `? key` form. */
 const MAX_SIMPLE_KEY = 128;
+/** A single space between two other characters. */
+const FOLDABLE_SPACE = /(?<=[^ ]) (?=[^ ])/;
+const PARTS_PER_STEP = 2000;
 
 /** Prints a document byte for byte as Go's yaml.v2 (its port of libyaml's emitter) does. */
-export function printYaml(root: Printable): string {
+export function* printYaml(root: Printable): Steps<string> {
   const printer = new Printer();
-  printer.node(root, 'root');
+  if (isBlock(root)) yield* printer.block(root, 'root');
+  else printer.inline(root, 'root');
   return printer.finish();
+}
+
+type Collection = Extract<Printable, { readonly kind: 'list' | 'map' }>;
+
+function isBlock(node: Printable): node is Collection & { readonly flow?: false } {
+  if (node.kind !== 'list' && node.kind !== 'map') return false;
+  return node.flow !== true && (node.kind === 'list' ? node.items : node.entries).length > 0;
+}
+
+function nodeOf(item: Item): Printable {
+  return typeof item === 'function' ? item() : item;
 }
 
 type Context = 'root' | 'key' | 'value' | 'item';
 
 class Printer {
-  #out = '';
+  /** The output is joined in chunks, because a string that is built with `+=` retains 32 bytes per part. */
+  readonly #chunks: string[] = [];
+  readonly #parts: string[] = [];
   #column = 0;
   #indent = -1;
   #flowLevel = 0;
@@ -37,10 +58,17 @@ class Printer {
   finish(): string {
     this.#indent = 0;
     this.#writeIndent();
-    return this.#out;
+    return [...this.#chunks, ...this.#parts].join('');
   }
 
-  node(node: Printable, context: Context): void {
+  block(node: Collection, context: Context): Steps<void> {
+    return node.kind === 'list'
+      ? this.#blockList(node.items, context)
+      : this.#blockMap(node.entries);
+  }
+
+  /** Prints a scalar, or a collection in the flow style. */
+  inline(node: Printable, context: Context): void {
     switch (node.kind) {
       case 'text': {
         // Continuation lines are indented one more level.
@@ -54,27 +82,22 @@ class Printer {
         this.#plain(node.text, context !== 'key');
         break;
       case 'list':
-        if (this.#isFlow(node, node.items.length)) this.#flowList(node.items);
-        else this.#blockList(node.items, context);
+        this.#flowList(node.items);
         break;
       case 'map':
-        if (this.#isFlow(node, node.entries.length)) this.#flowMap(node.entries);
-        else this.#blockMap(node.entries);
+        this.#flowMap(node.entries);
         break;
     }
   }
 
-  #isFlow({ flow }: { readonly flow?: boolean }, size: number): boolean {
-    return this.#flowLevel > 0 || flow === true || size === 0;
-  }
-
-  #blockMap(entries: readonly Entry[]): void {
+  *#blockMap(entries: readonly Entry[]): Steps<void> {
     const outer = this.#indent;
     this.#indent = outer < 0 ? 0 : outer + INDENT;
     for (const [key, value] of entries) {
       this.#writeIndent();
       this.#keyAndColon(key);
-      this.node(value, 'value');
+      if (isBlock(value)) yield* this.block(value, 'value');
+      else this.inline(value, 'value');
     }
     this.#indent = outer;
   }
@@ -82,36 +105,41 @@ class Printer {
   #keyAndColon(key: string): void {
     const node = { kind: 'text', text: key } as const;
     if (key.length <= MAX_SIMPLE_KEY && !hasBreak(key)) {
-      this.node(node, 'key');
+      this.inline(node, 'key');
       this.#indicator(':', { needsSpace: false });
       return;
     }
     this.#indicator('?', { needsSpace: true, keepsIndention: true });
-    this.node(node, 'value');
+    this.inline(node, 'value');
     if (this.#flowLevel === 0) this.#writeIndent();
     this.#indicator(':', { needsSpace: true, keepsIndention: this.#flowLevel === 0 });
   }
 
-  #blockList(items: readonly Printable[], context: Context): void {
+  *#blockList(items: readonly Item[], context: Context): Steps<void> {
     const outer = this.#indent;
     // A list under a key is not indented further than the key.
     if (context !== 'value' || this.#indention) this.#indent = outer < 0 ? 0 : outer + INDENT;
     for (const item of items) {
       this.#writeIndent();
       this.#indicator('-', { needsSpace: true, keepsIndention: true });
-      this.node(item, 'item');
+      const node = nodeOf(item);
+      if (isBlock(node)) yield* this.block(node, 'item');
+      else this.inline(node, 'item');
+      if (this.#parts.length < PARTS_PER_STEP) continue;
+      this.#chunks.push(this.#parts.splice(0).join(''));
+      yield;
     }
     this.#indent = outer;
   }
 
-  #flowList(items: readonly Printable[]): void {
-    this.#inFlow('[', ']', items, (item) => this.node(item, 'item'));
+  #flowList(items: readonly Item[]): void {
+    this.#inFlow('[', ']', items, (item) => this.inline(nodeOf(item), 'item'));
   }
 
   #flowMap(entries: readonly Entry[]): void {
     this.#inFlow('{', '}', entries, ([key, value]) => {
       this.#keyAndColon(key);
-      this.node(value, 'value');
+      this.inline(value, 'value');
     });
   }
 
@@ -167,14 +195,11 @@ class Printer {
       this.#put(text);
       return;
     }
-    const characters = Array.from(text);
-    for (const [index, character] of characters.entries()) {
-      const isLoneSpace =
-        character === ' ' && characters[index - 1] !== ' ' && characters[index + 1] !== ' ';
-      const isInside = index > 0 && index < characters.length - 1;
-      if (isLoneSpace && isInside && this.#column > WIDTH) this.#writeIndent();
-      else this.#put(character);
-      if (character !== ' ') this.#indention = false;
+    for (const [index, word] of text.split(FOLDABLE_SPACE).entries()) {
+      if (index > 0 && this.#column > WIDTH) this.#writeIndent();
+      else if (index > 0) this.#put(' ');
+      this.#put(word);
+      this.#indention = false;
     }
   }
 
@@ -242,12 +267,12 @@ class Printer {
   }
 
   #put(text: string): void {
-    this.#out += text;
+    this.#parts.push(text);
     this.#column += /[\ud800-\udfff]/.test(text) ? Array.from(text).length : text.length;
   }
 
   #break(character = '\n'): void {
-    this.#out += character;
+    this.#parts.push(character);
     this.#column = 0;
     this.#indention = true;
     this.#whitespace = true;

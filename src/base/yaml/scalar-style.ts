@@ -21,6 +21,8 @@ const HAS_BREAK = new RegExp(`[${BREAKS}]`);
 const BREAK_SPACE = new RegExp(`[${BREAKS}] `);
 const SPACE_BREAK = new RegExp(` [${BREAKS}]`);
 const OUTER_SPACE = new RegExp(`^[ ${BREAKS}]|[ ${BREAKS}]$`);
+/** Matches most keys and names, which need no analysis. */
+const WORD = /^[a-z][\w./@-]*$/i;
 
 export function hasBreak(text: string): boolean {
   return HAS_BREAK.test(text);
@@ -33,6 +35,7 @@ export function isPrintable(text: string): boolean {
 
 /** The style that Go's yaml.v2 chooses so that the value parses back as a string. */
 export function styleOf(text: string, context: ScalarContext): ScalarStyle {
+  if (WORD.test(text)) return resolvePlain(text).tag === '!!str' ? 'plain' : 'double';
   const isMultiline = hasBreak(text);
   if (context.isKey && isMultiline) return 'double';
   const allowed = analyze(text);

@@ -72,10 +72,17 @@ export interface IgnoredDocuments {
   readonly keys: ReadonlyMap<string, number>;
 }
 
+type KeyOffsets = Readonly<Record<string, number>>;
+
+/** An object without a prototype. `Object.create(null)` and `Map` are hash tables, which take three times the memory. */
+export function emptyRecord<T>(): Record<string, T> {
+  return Object.setPrototypeOf({}, null) as Record<string, T>;
+}
+
 /** Maps tree nodes and map keys to their offsets in the text. */
 export class SourceMap {
   readonly #offsets = new Map<object, number>();
-  readonly #keys = new Map<object, ReadonlyMap<string, number>>();
+  readonly #keys = new Map<object, KeyOffsets>();
   readonly #substituted = new Map<object, string>();
 
   markSubstituted(tree: Tree, written: string): void {
@@ -95,12 +102,12 @@ export class SourceMap {
     return this.#offsets.get(tree);
   }
 
-  setKeyOffsets(map: TreeMap, offsets: ReadonlyMap<string, number>): void {
+  setKeyOffsets(map: TreeMap, offsets: KeyOffsets): void {
     this.#keys.set(map, offsets);
   }
 
   keyOffset(map: TreeMap, key: string): number | undefined {
-    return this.#keys.get(map)?.get(key);
+    return this.#keys.get(map)?.[key];
   }
 
   /** The offset of the value at `path` (of its key, if `atKey`), or else of its closest existing ancestor. */

@@ -6,7 +6,7 @@ import type { Tree, TreeMap } from '../schema/scalar.ts';
 import { excessiveAliasing, MAX_ALIASED_LENGTH, MAX_NODES } from './alias-limit.ts';
 import { mergeValues } from './merge.ts';
 import { quotedScalar, resolvePlain, taggedScalar } from './resolve-scalar.ts';
-import { SourceMap } from './source.ts';
+import { emptyRecord, SourceMap } from './source.ts';
 import type { YamlDocument, YamlProblem } from './source.ts';
 
 const TOO_MUCH_TEXT = `yaml: aliases expand to more than ${MAX_ALIASED_LENGTH} characters: use fewer aliases, or move long texts to a template file`;
@@ -14,6 +14,12 @@ const TOO_MUCH_TEXT = `yaml: aliases expand to more than ${MAX_ALIASED_LENGTH} c
 /** An anchor is `unfinished` while its own node is being read, which detects self-references. */
 type Anchor =
   { readonly tree: Tree; readonly nodeCount: number; readonly textLength: number } | 'unfinished';
+
+interface Folded {
+  readonly items: readonly Tree[];
+  readonly nodeCount: number;
+  readonly textLength: number;
+}
 
 /** Rewrites the text of a scalar before it is typed. Not applied to keys. @throws CodedError */
 export type Substitute = (text: string) => string;
@@ -23,6 +29,8 @@ export class TreeReader {
   readonly sources = new SourceMap();
   readonly #problems: YamlProblem[] = [];
   readonly #anchors = new Map<string, Anchor>();
+  /** List items that were read ahead, by the offset of their placeholder. */
+  readonly #folded = new Map<number, Folded>();
   /** Counts an aliased node once per alias, to detect alias bombs. */
   #nodeCount = 0;
   #aliasedNodeCount = 0;
@@ -51,6 +59,19 @@ export class TreeReader {
     }
   }
 
+  /**
+   * Reads items that have no anchors or aliases, for a placeholder at `offset`. Returns false if they have a problem, which
+   * `read` then reports in document order.
+   */
+  readAhead(list: YAMLSeq, offset: number): boolean {
+    const items = this.#list(list);
+    const isValid = this.#problems.length === 0;
+    if (isValid)
+      this.#folded.set(offset, { items, nodeCount: this.#nodeCount, textLength: this.#textLength });
+    this.#problems.length = this.#nodeCount = this.#textLength = 0;
+    return isValid;
+  }
+
   #result(tree: Tree | undefined, problems: readonly YamlProblem[]): YamlDocument {
     return { text: this.#text, tree, sources: this.sources, problems };
   }
@@ -63,7 +84,8 @@ export class TreeReader {
     const anchor = node.anchor;
     if (anchor !== undefined) this.#anchors.set(anchor, 'unfinished');
     const tree = this.#content(node, isKey);
-    this.sources.setOffset(tree, offsetOf(node));
+    // A key becomes part of the tree only through an alias.
+    if (!isKey || anchor !== undefined) this.sources.setOffset(tree, offsetOf(node));
     if (anchor !== undefined)
       this.#anchors.set(anchor, {
         tree,
@@ -142,8 +164,21 @@ export class TreeReader {
     this.#problem('yaml_syntax', 'yaml: found unknown escape character', start + at);
   }
 
-  #list(node: YAMLSeq): Tree {
-    return node.items.map((item) => this.#node(item as Node | null));
+  #list(node: YAMLSeq): readonly Tree[] {
+    const items: Tree[] = [];
+    for (const item of node.items as (Node | null)[])
+      items.push(...(this.#unfold(item) ?? [this.#node(item)]));
+    // A copy has no spare capacity, which would be most of the size of a short list.
+    return items.slice();
+  }
+
+  /** The items that a placeholder stands for. Undefined for any other node. */
+  #unfold(node: Node | null): readonly Tree[] | undefined {
+    const folded = isScalar(node) && node.value === '~' && this.#folded.get(offsetOf(node));
+    if (!folded) return undefined;
+    this.#nodeCount += folded.nodeCount;
+    this.#textLength += folded.textLength;
+    return folded.items;
   }
 
   #map(node: YAMLMap): TreeMap {
@@ -196,12 +231,9 @@ export class TreeReader {
 
 /** Builds a map. As in Go, the later entry wins, whether it is explicit or merged. */
 class MapBuilder {
-  readonly entries = Object.create(null) as Record<string, Tree> & {
-    [DUPLICATE_KEYS]?: Set<string>;
-  };
-  readonly offsets = new Map<string, number>();
+  readonly entries: Record<string, Tree> & { [DUPLICATE_KEYS]?: Set<string> } = emptyRecord();
+  readonly offsets = emptyRecord<number>();
   readonly #ownKeys = new Set<string>();
-  readonly #duplicates = new Set<string>();
   readonly #sources: SourceMap;
 
   constructor(sources: SourceMap) {
@@ -225,12 +257,11 @@ class MapBuilder {
     const earlier = this.entries[key];
     if (earlier !== undefined) this.#markDuplicate(key);
     this.entries[key] = earlier === undefined ? value : mergeValues(earlier, value, this.#sources);
-    this.offsets.set(key, offset);
+    this.offsets[key] = offset;
   }
 
   #markDuplicate(key: string): void {
-    this.#duplicates.add(key);
-    this.entries[DUPLICATE_KEYS] = this.#duplicates;
+    (this.entries[DUPLICATE_KEYS] ??= new Set()).add(key);
   }
 }
 

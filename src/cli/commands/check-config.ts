@@ -1,8 +1,9 @@
 import { messageOf } from '../../base/errors.ts';
 import { machineZone } from '../../base/node/machine-zone.ts';
 import { NodeClock } from '../../base/node/node-clock.ts';
+import { CertificateFiles } from '../../http-client/certificate-files.ts';
 import { NodeTemplateFiles } from '../../base/node/template-files.ts';
-import { readStandardInput, readTextFile, readTextFileSync } from '../../base/node/text-file.ts';
+import { readStandardInput, readTextFile } from '../../base/node/text-file.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import { nearest } from '../../base/nearest.ts';
 import {
@@ -101,10 +102,11 @@ async function check(files: ConfigFiles, options: CheckOptions, io: CliIo): Prom
 
 async function load(files: ConfigFiles, options: CheckOptions): Promise<ConfigWithoutSecrets> {
   const clock = new NodeClock();
+  const slices = new TimeSlices(clock);
   const read = { ...options.read, nowMs: clock.now() };
   const loaded = await loadWithoutSecrets(files, read, {
     clock,
-    slices: new TimeSlices(clock),
+    slices,
     files: new NodeTemplateFiles(),
     localZone: machineZone,
     externalUrl: 'http://localhost',
@@ -120,8 +122,13 @@ async function load(files: ConfigFiles, options: CheckOptions): Promise<ConfigWi
     const hint = 'to check without key and token files, use --skip-secret-files';
     throw new Error(`${messageOf(error)}\n${hint}`, { cause: error });
   }
-  const certificates = certificateWarnings(loaded, readTextFileSync);
-  const unreadable = await unreadableFileWarnings(loaded, { readText: readTextFile, clock });
+  const certificateFiles = new CertificateFiles();
+  const certificates = certificateWarnings(loaded, (path) => certificateFiles.read(path));
+  const unreadable = await unreadableFileWarnings(loaded, {
+    readText: readTextFile,
+    clock,
+    slices,
+  });
   return { ...loaded, warnings: [...warnings, ...certificates, ...unreadable] };
 }
 

@@ -57,6 +57,15 @@ export function list<T>(
   return { kind: 'list', items: items.map(print) };
 }
 
+/** Like `list`, but calls `print` only when an item is printed. */
+export function lazyList<T>(
+  items: readonly T[],
+  print: (item: T, index: number) => Printable,
+): Printable | undefined {
+  if (items.length === 0) return undefined;
+  return { kind: 'list', items: items.map((item, index) => () => print(item, index)) };
+}
+
 export function texts(items: readonly string[] | undefined): Printable | undefined {
   return list(items, text);
 }

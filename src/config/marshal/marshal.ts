@@ -1,8 +1,9 @@
 import { isTreeMap } from '../../base/schema/scalar.ts';
 import type { Tree } from '../../base/schema/scalar.ts';
+import type { Steps } from '../../base/time-slices.ts';
 import type { Config } from '../config.ts';
 import { printYaml } from '../../base/yaml/print.ts';
-import { list, map, texts } from './build.ts';
+import { lazyList, map, texts } from './build.ts';
 import { global } from './global.ts';
 import { IntervalPrinter } from './intervals.ts';
 import { eventRecorder, tracing } from './observability.ts';
@@ -13,7 +14,10 @@ import { inhibitRule, route } from './routing.ts';
  * Prints the configuration for `/api/v2/status` as Alertmanager does: with defaults and inherited values, and with
  * secrets redacted. The result loads again. `tree` supplies the literal form of free-form values.
  */
-export function marshalConfig(config: Omit<Config, 'marshalled'>, tree: Tree | undefined): string {
+export function marshalConfig(
+  config: Omit<Config, 'marshalled'>,
+  tree: Tree | undefined,
+): Steps<string> {
   const receivers = isTreeMap(tree) ? tree['receivers'] : undefined;
   const intervals = new IntervalPrinter();
   const keysOf = keysOfKinds();
@@ -21,10 +25,10 @@ export function marshalConfig(config: Omit<Config, 'marshalled'>, tree: Tree | u
     map([
       ['global', global(config.global)],
       ['route', route(config.route)],
-      ['inhibit_rules', list(config.inhibitRules, inhibitRule)],
+      ['inhibit_rules', lazyList(config.inhibitRules, inhibitRule)],
       [
         'receivers',
-        list([...config.receivers.entries()], ([index, item]) =>
+        lazyList(config.receivers, (item, index) =>
           receiver(
             item,
             Array.isArray(receivers) ? (receivers as Tree[])[index] : undefined,

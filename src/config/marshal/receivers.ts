@@ -56,10 +56,11 @@ export function receiver(
   tree: Tree | undefined,
   keysOf: KeysOfKind,
 ): Printable {
+  const kinds = new Set(config.integrations.map(({ kind }) => kind));
   return map([
     ['name', text(config.name)],
     ['labels', sorted(config.labels, text)],
-    ...PRINT_ORDER.map((kind) => {
+    ...PRINT_ORDER.filter((kind) => kinds.has(kind)).map((kind) => {
       const items = config.integrations.filter((integration) => integration.kind === kind);
       const given = child(tree, listKey(kind));
       const printed = list(items, (item) => integration(item, child(given, item.index), keysOf));

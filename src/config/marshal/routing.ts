@@ -3,7 +3,7 @@ import type { GivenInhibitRule } from '../../muting/inhibition/schema.ts';
 import type { GivenMatchers } from '../../labels/schema.ts';
 import type { GivenRoute } from '../../routing/tree/schema.ts';
 import type { Printable } from '../../base/yaml/print.ts';
-import { nonEmptyText, list, map, sorted, text, texts, verbatim } from './build.ts';
+import { nonEmptyText, lazyList, list, map, sorted, text, texts, verbatim } from './build.ts';
 import type { OptionalEntry } from './build.ts';
 
 export function route(config: GivenRoute): Printable {
@@ -14,7 +14,7 @@ export function route(config: GivenRoute): Printable {
     ['mute_time_intervals', texts(config.muteTimeIntervals)],
     ['active_time_intervals', texts(config.activeTimeIntervals)],
     ['continue', verbatim(config.continue)],
-    ['routes', list(config.routes, route)],
+    ['routes', lazyList(config.routes, route)],
     ['group_wait', duration(config.groupWaitMs)],
     ['group_interval', duration(config.groupIntervalMs)],
     ['repeat_interval', duration(config.repeatIntervalMs)],

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
+import { TimeSlices } from '../../base/time-slices.ts';
 import { loadConfig } from '../load.ts';
 import { unreadableFileWarnings } from './unreadable-files.ts';
 
@@ -22,7 +23,12 @@ receivers: [{ name: team, buttons: true, ${receiver} }]`;
   const loaded = loadConfig({ text: MAIN, file: 'main.yml', mode: 'fallback', extensions });
   const readText = async (file: string): Promise<string> =>
     FILES[file] ?? Promise.reject(new Error('ENOENT'));
-  const files = await unreadableFileWarnings(loaded, { readText, clock: new ManualClock() });
+  const clock = new ManualClock();
+  const files = await unreadableFileWarnings(loaded, {
+    readText,
+    clock,
+    slices: new TimeSlices(clock),
+  });
   return [...loaded.warnings, ...files].map(({ message }) => message);
 }
 

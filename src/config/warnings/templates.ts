@@ -1,3 +1,4 @@
+import type { Steps } from '../../base/time-slices.ts';
 import { sampleNotifications, withoutResolved } from '../../templates/sample-data.ts';
 import type { TemplateLibrary, TemplateWarning } from '../../templates/template-library.ts';
 import type { Config } from '../config.ts';
@@ -6,15 +7,15 @@ import type { ConfigWarning } from '../problem.ts';
 import { type InlineTemplate, inlineTemplates } from '../template-texts.ts';
 
 /** Executes the receivers' templates on sample alerts and returns one warning per failure. */
-export function templateWarnings(
+export function* templateWarnings(
   { config, locators }: { readonly config: Config; readonly locators: Locators },
   library: TemplateLibrary,
   nowMs: number,
-): readonly ConfigWarning[] {
+): Steps<readonly ConfigWarning[]> {
   const code = 'template_may_fail';
-  const templates = inlineTemplates(config);
+  const templates = yield* inlineTemplates(config);
   const byLocation = new Map(templates.map((template) => [template.location, template]));
-  return checkTemplates(templates, library, nowMs).map((failure) => {
+  return (yield* checkTemplates(templates, library, nowMs)).map((failure) => {
     const message = `a template may fail: ${failure.message}; test it with tocsin template render`;
     const inline = byLocation.get(failure.location);
     if (inline !== undefined)
@@ -26,17 +27,17 @@ export function templateWarnings(
 }
 
 /** Tries each template only on notifications that its integration can get. */
-function checkTemplates(
+function* checkTemplates(
   templates: readonly InlineTemplate[],
   library: TemplateLibrary,
   nowMs: number,
-): readonly TemplateWarning[] {
+): Steps<readonly TemplateWarning[]> {
   const samples = sampleNotifications('sample', nowMs);
   const withResolved = templates.filter(({ sendResolved }) => sendResolved);
   const firingOnly = templates.filter(({ sendResolved }) => !sendResolved);
   const failures = [
-    ...library.check(withResolved, samples),
-    ...library.check(firingOnly, withoutResolved(samples)),
+    ...(yield* library.check(withResolved, samples)),
+    ...(yield* library.check(firingOnly, withoutResolved(samples))),
   ];
   // Both checks report the template files.
   return [...new Map(failures.map((failure) => [failure.location, failure])).values()];

@@ -1,5 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
+import { TimeSlices } from '../../base/time-slices.ts';
 import { loadConfig } from '../load.ts';
 import { READ_TIMEOUT_MS, unreadableFileWarnings } from './unreadable-files.ts';
 
@@ -14,7 +15,7 @@ function warningsOf(
 ) {
   const extensions = { text: extensionsText, file: '/etc/ext/extensions.yml' };
   const loaded = loadConfig({ text, file: '/etc/main.yml', mode: 'fallback', extensions });
-  return unreadableFileWarnings(loaded, { readText, clock });
+  return unreadableFileWarnings(loaded, { readText, clock, slices: new TimeSlices(clock) });
 }
 
 async function reportedFiles(main: string, extensions?: string): Promise<readonly string[]> {

@@ -1,6 +1,7 @@
 import { dirname, join } from 'node:path';
 import type { Clock } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
+import { forEachInSteps, type Steps, type TimeSlices } from '../../base/time-slices.ts';
 import { orAborted, withTimeout } from '../../base/timeout.ts';
 import type { ReadText } from '../../http-client/file-texts.ts';
 import { substituteText } from '../../on-call/people/substitute.ts';
@@ -32,13 +33,19 @@ interface Reference {
  */
 export async function unreadableFileWarnings(
   { config, locators }: { readonly config: Config; readonly locators: Locators },
-  { readText, clock }: { readonly readText: ReadText; readonly clock: Clock },
+  {
+    readText,
+    clock,
+    slices,
+  }: { readonly readText: ReadText; readonly clock: Clock; readonly slices: TimeSlices },
 ): Promise<readonly ConfigWarning[]> {
   const warnings: ConfigWarning[] = [];
   const texts = new Map<string, string>();
   const never = new AbortController().signal;
   // One at a time, because each hung read occupies a thread of Node's pool.
-  for (const [file, { locator, path, personal }] of referencesOf(config, locators)) {
+  for (const [file, { locator, path, personal }] of await slices.run(
+    referencesOf(config, locators),
+  )) {
     try {
       const text = await withTimeout(clock, READ_TIMEOUT_MS, TIMEOUT_MESSAGE, never, (signal) =>
         orAborted(readText(file), signal),
@@ -60,29 +67,32 @@ export async function unreadableFileWarnings(
  * The YAML has the locations, but also overridden defaults and users' own keys that end in `_file`. The resolved
  * configuration has the paths in effect, of which only some are relative to the YAML file. A file must be in both.
  */
-function referencesOf(config: Config, locators: Locators): ReadonlyMap<string, Reference> {
+function* referencesOf(config: Config, locators: Locators): Steps<ReadonlyMap<string, Reference>> {
   const used = routesByReceiver(config, routesOf(config));
+  yield;
   const receivers = config.receivers.filter(({ name }) => used.has(name));
   const { extensions, tracing, eventRecorder } = config;
   const inEffect = new Set<string>();
   const integrations = receivers.flatMap((receiver) => receiver.integrations);
-  collectFiles(
+  const visited = new Set<object>();
+  yield* forEachInSteps(
     [
-      integrations,
+      ...integrations,
       extensions?.sources,
       extensions?.relay,
       extensions?.acknowledge.buttons,
       tracing,
       eventRecorder,
     ],
-    inEffect,
+    (each) => collectFiles(each, inEffect, visited),
   );
   const contacts = receivers.flatMap(({ contact }) => contact ?? []);
 
   const references = new Map<string, Reference>();
+  if (inEffect.size === 0) return references;
   for (const locator of [locators.main, locators.extensions ?? []].flat())
-    for (const { scalar, path } of scalarsOf(locator.document.tree)) {
-      if (!String(path.at(-1)).endsWith('_file') && path.at(-2) !== 'files') continue;
+    yield* forEachInSteps(scalarsOf(locator.document.tree), ({ scalar, path }) => {
+      if (!String(path.at(-1)).endsWith('_file') && path.at(-2) !== 'files') return;
       const add = (text: string, personal: Fields): void => {
         for (const file of [text, join(dirname(locator.file), text)])
           if (inEffect.has(file) && !references.has(file))
@@ -92,14 +102,17 @@ function referencesOf(config: Config, locators: Locators): ReadonlyMap<string, R
       if (scalar.text.includes('${person.'))
         for (const { person, fields = new Map<string, string>() } of contacts)
           add(substituteText(scalar.text, new Map([...fields, ['name', person]])), fields);
-    }
+    });
   return references;
 }
 
 /** Relies on the naming rule for paths: `file`, `files` or `…File`. A new receiver type therefore needs no code here. */
-function collectFiles(value: unknown, files: Set<string>, name = ''): void {
+function collectFiles(value: unknown, files: Set<string>, visited: Set<object>, name = ''): void {
   if (typeof value === 'string' && /^files?$|File$/.test(name)) files.add(value);
-  if (Array.isArray(value)) for (const item of value) collectFiles(item, files, name);
-  else if (typeof value === 'object' && value !== null)
-    for (const [key, child] of Object.entries(value)) collectFiles(child, files, key);
+  if (Array.isArray(value)) for (const item of value) collectFiles(item, files, visited, name);
+  else if (typeof value === 'object' && value !== null && !visited.has(value)) {
+    // Thousands of integrations can share their inherited settings.
+    visited.add(value);
+    for (const [key, child] of Object.entries(value)) collectFiles(child, files, visited, key);
+  }
 }

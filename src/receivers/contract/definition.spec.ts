@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
+import { finish } from '../../base/time-slices.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { UTC } from '../../base/zones/location.ts';
 import { TemplateLibrary } from '../../templates/template-library.ts';
@@ -44,7 +45,7 @@ describe.each(RECEIVER_KINDS.filter((kind) => kind !== 'webhook'))(
         text,
         isHtml: false,
       }));
-      expect(library.check(texts, samples)).toEqual([]);
+      expect(finish(library.check(texts, samples))).toEqual([]);
     });
   },
 );

@@ -1,4 +1,6 @@
 import { promDuration } from '../../base/schema/formats.ts';
+import { ReadAhead } from '../../base/schema/read-ahead.ts';
+import { isTreeMap, type Tree } from '../../base/schema/scalar.ts';
 import {
   bool,
   nonEmptyText,
@@ -45,15 +47,30 @@ export interface GivenRoute extends RouteConfig {
 
 /** `group_by` entry that stands for all labels. */
 const ALL_LABELS = '...';
+/** Shared by thousands of routes. */
+const NO_NAMES: readonly string[] = [];
+const NO_LABELS: RouteConfig['labels'] = {};
 
 /** Parses a route and its children. Rules specific to the root route are checked elsewhere. */
-export function routeSchema(parser: MatcherParser): Schema<GivenRoute | undefined> {
-  const child = recursive(() => route);
-  const route: Schema<GivenRoute | undefined> = transform(
-    object(routeShape(parser, child)),
-    (given, report) => given && toRoute(given, parser, report),
+export function routeReader(parser: MatcherParser): ReadAhead<GivenRoute | undefined> {
+  const child = recursive(() => routes.schema);
+  const routes: ReadAhead<GivenRoute | undefined> = new ReadAhead(
+    transform(
+      object(routeShape(parser, child)),
+      (given, report) => given && toRoute(given, parser, report),
+    ),
   );
-  return route;
+  return routes;
+}
+
+/** The YAML nodes of a routing tree, each after its children. */
+export function routeNodes(root: Tree | undefined): readonly Tree[] {
+  const nodes = new Set(root === undefined ? [] : [root]);
+  for (const node of nodes) {
+    const children = isTreeMap(node) ? node['routes'] : undefined;
+    if (Array.isArray(children)) for (const child of children as Tree[]) nodes.add(child);
+  }
+  return [...nodes].reverse();
 }
 
 function routeShape(parser: MatcherParser, child: Schema<GivenRoute | undefined>) {
@@ -100,10 +117,10 @@ function toRoute(given: GivenFields, parser: MatcherParser, report: Report): Giv
     groupWaitMs: given.group_wait,
     groupIntervalMs: given.group_interval,
     repeatIntervalMs: given.repeat_interval,
-    labels: given.labels ?? {},
+    labels: given.labels ?? NO_LABELS,
     matchers: allMatchers(matchers),
-    muteTimeIntervals: given.mute_time_intervals ?? [],
-    activeTimeIntervals: given.active_time_intervals ?? [],
+    muteTimeIntervals: given.mute_time_intervals ?? NO_NAMES,
+    activeTimeIntervals: given.active_time_intervals ?? NO_NAMES,
     continue: given.continue ?? false,
     routes: routes.filter((route) => route !== undefined),
     given: { ...matchers, groupBy: given.group_by },

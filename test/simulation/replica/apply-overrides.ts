@@ -171,12 +171,13 @@ function changeIntegrations(
   change: (integration: Integration) => Partial<Integration>,
 ): void {
   intercept(app.get(IntegrationBuilder), ['build'], ({ build }) => ({
-    build: (...args) =>
-      new Map(
-        Array.from(build(...args), ([name, integrations]) => [
+    *build(...args) {
+      return new Map(
+        Array.from(yield* build(...args), ([name, integrations]) => [
           name,
           integrations.map((each) => ({ ...each, ...change(each) })),
         ]),
-      ),
+      );
+    },
   }));
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { finish } from '../../../base/time-slices.ts';
 import { loadConfig, type LoadedConfig } from '../../../config/load.ts';
 import { ConfigError } from '../../../config/problem.ts';
 import { inlineTemplates } from '../../../config/template-texts.ts';
@@ -55,7 +56,7 @@ describe('an http entry', () => {
 
   it('has only its message checked as a notification template', () => {
     const { config } = load(receiver({ message: '{{ .Status }}', json: { a: '{{ .Text }}' } }));
-    expect(inlineTemplates(config).map(({ text }) => text)).toEqual(['{{ .Status }}']);
+    expect(finish(inlineTemplates(config)).map(({ text }) => text)).toEqual(['{{ .Status }}']);
   });
 
   it('may fall back to another http entry without a warning', () => {
