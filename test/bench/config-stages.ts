@@ -14,7 +14,7 @@ import { operatorConfig } from './operator-config.ts';
 import { childrenCpuSeconds, resetPeakResidentBytes, residentBytes } from './proc.ts';
 import type { Row } from './rows.ts';
 import { MIB, QUIET, settled, type Stage, type StageContext, withServer } from './stages.ts';
-import { pour } from './wire.ts';
+import { Connection, getRequest, pour } from './wire.ts';
 
 const STORED_ALERTS = 5000;
 const ALERT_INTERVAL_MS = 100;
@@ -140,13 +140,15 @@ async function measureReload(server: BenchServer, teams: number): Promise<Measur
     for (; !isDone; await wait(intervalMs)) await step();
   };
   let [stallSeconds, rejected, next] = [0, 0, STORED_ALERTS];
+  // A new connection would wait for several turns of the event loop.
+  const probe = await Connection.open(server.port);
   resetPeakResidentBytes(server.pid);
   const cpuBefore = server.cpuSeconds();
   const [response] = await Promise.all([
     post('/-/reload').finally(() => (isDone = true)),
     repeat(PROBE_INTERVAL_MS, async () => {
       const before = server.cpuSeconds();
-      await server.get('/-/healthy');
+      await probe.exchange(getRequest('/-/healthy'));
       stallSeconds = Math.max(stallSeconds, server.cpuSeconds() - before);
     }),
     repeat(ALERT_INTERVAL_MS, async () => {
@@ -154,7 +156,7 @@ async function measureReload(server: BenchServer, teams: number): Promise<Measur
       await answer.arrayBuffer();
       if (!answer.ok) rejected++;
     }),
-  ]);
+  ]).finally(() => probe.close());
   if (!response.ok) throw new Error(`reload failed: ${await response.text()}`);
   return {
     reloadCpu: (server.cpuSeconds() - cpuBefore) * 1000,
