@@ -29,10 +29,11 @@ export function streamingFetch(sender: HttpSender, maxResponseBytes: number): Fe
           controller?.close();
           resolve(responseOf(response.body || null, response));
         })
-        .catch((error: Error) => {
+        .catch((error: unknown) => {
           controller?.error(error);
-          reject(error);
-        });
+          throw error;
+        })
+        .catch(reject);
     });
 }
 

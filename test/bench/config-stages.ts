@@ -137,7 +137,10 @@ async function measureReload(server: BenchServer, teams: number): Promise<Measur
     });
   let isDone = false;
   const repeat = async (intervalMs: number, step: () => Promise<void>): Promise<void> => {
-    for (; !isDone; await wait(intervalMs)) await step();
+    while (!isDone) {
+      await step();
+      await wait(intervalMs);
+    }
   };
   let [stallSeconds, rejected, next] = [0, 0, STORED_ALERTS];
   // A new connection would wait for several turns of the event loop.

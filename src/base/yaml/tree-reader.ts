@@ -234,6 +234,7 @@ class MapBuilder {
   readonly entries: Record<string, Tree> & { [DUPLICATE_KEYS]?: Set<string> } = emptyRecord();
   readonly offsets = emptyRecord<number>();
   readonly #ownKeys = new Set<string>();
+  readonly #duplicates = new Set<string>();
   readonly #sources: SourceMap;
 
   constructor(sources: SourceMap) {
@@ -261,7 +262,8 @@ class MapBuilder {
   }
 
   #markDuplicate(key: string): void {
-    (this.entries[DUPLICATE_KEYS] ??= new Set()).add(key);
+    this.#duplicates.add(key);
+    this.entries[DUPLICATE_KEYS] = this.#duplicates;
   }
 }
 
