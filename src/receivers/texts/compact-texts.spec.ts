@@ -92,7 +92,7 @@ describe('a compact message', () => {
 
   it('drops the acknowledgement link last', () => {
     const lines = render(many(30), { fits: (text) => text.length <= 60 });
-    expect(lines).toEqual(['[FIRING:30] Down', 'it is down', `Acknowledge: ${ACK_URL}`]);
+    expect(lines).toEqual(['[FIRING:30] Down', 'n0: it is down', `Acknowledge: ${ACK_URL}`]);
   });
 
   it('does not replace a field that is set, even to its default', () => {
