@@ -114,10 +114,13 @@ export async function stopApplication(
 /** @throws if closing a store fails */
 async function closeStores(app: Application, timeoutMs: number): Promise<Shutdown> {
   const [clock, queue, history] = [app.get(WatchedClock), app.get(ChangeQueue), app.get(History)];
-  // Closing the store releases the lock, which the history needs too.
-  const closing = Promise.all([queue.stop(), history.stop()]).finally(() =>
-    app.get(Storage).store.close(),
-  );
+  // The history needs the store's lock, which the final write of an unloaded store takes, and closing the store releases.
+  const isLocked = queue.isLoaded;
+  const state = queue.stop();
+  const closing = Promise.all([
+    state,
+    isLocked ? history.stop() : state.then(() => history.stop()),
+  ]).finally(() => app.get(Storage).store.close());
   const firstMs = Math.min(FAILING_STORE_TIMEOUT_MS, timeoutMs);
   const isClosed =
     (await settlesWithin(clock, firstMs, closing)) ||

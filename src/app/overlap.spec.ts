@@ -66,6 +66,20 @@ it('takes over a waiting group within a second of the exit', async () => {
   expect(next.notified).toEqual(['02:00:30 chat A']);
 });
 
+it('keeps the timer of a waiting group if the takeover happens during shutdown', async () => {
+  const old = await start();
+  old.fire('A');
+  await old.until('02:00:40');
+  old.fire('A', { instance: 'second' });
+  const next = await overlapAt(old, '02:00:45');
+  await next.settle(next.router.stop(0));
+  await killAt(old, '02:00:50');
+  await next.until('02:00:55');
+  const last = await next.crash();
+  await last.until('02:10:00');
+  expect(last.notified).toEqual(['02:00:30 chat A', '02:01:30 chat A A']);
+});
+
 it('does not page for an alert whose resolution only the old server received', async () => {
   const old = await start();
   old.fire('A');

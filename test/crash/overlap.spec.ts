@@ -52,23 +52,28 @@ async function problemsOf({ url }: Server): Promise<string[]> {
   return status.storage.problems.map(({ error }) => error);
 }
 
-it('takes over from Tocsin with the silences and audit entries of both', async () => {
-  const old = await start(tocsinProgram());
-  await silence(old, 'before');
-  const next = await start(tocsinProgram());
-  expect(await commentsOf(next)).toEqual(['before']);
-  expect((await problemsOf(next))[0]).toContain('another process uses the data directory');
-  await silence(old, 'on old');
-  await silence(next, 'on next');
-  await old.stop();
-  await eventually(async () => (await problemsOf(next)).length === 0, 'the takeover', 30_000);
-  await next.stop();
+it.each(['later', 'at once'])(
+  'takes over from Tocsin with the silences and audit entries of both, if it stops %s',
+  async (when) => {
+    const old = await start(tocsinProgram());
+    await silence(old, 'before');
+    const next = await start(tocsinProgram());
+    expect(await commentsOf(next)).toEqual(['before']);
+    expect((await problemsOf(next))[0]).toContain('another process uses the data directory');
+    await silence(old, 'on old');
+    await silence(next, 'on next');
+    await old.stop();
+    if (when === 'later')
+      await eventually(async () => (await problemsOf(next)).length === 0, 'the takeover', 30_000);
+    await next.stop();
 
-  const last = await start(tocsinProgram());
-  expect(await commentsOf(last)).toEqual(['before', 'on next', 'on old']);
-  const audit = JSON.stringify(await getJson(`${last.url}/api/ext/v1/audit`));
-  expect(['before', 'on next', 'on old'].filter((text) => !audit.includes(text))).toEqual([]);
-}, 120_000);
+    const last = await start(tocsinProgram());
+    expect(await commentsOf(last)).toEqual(['before', 'on next', 'on old']);
+    const audit = JSON.stringify(await getJson(`${last.url}/api/ext/v1/audit`));
+    expect(['before', 'on next', 'on old'].filter((text) => !audit.includes(text))).toEqual([]);
+  },
+  120_000,
+);
 
 it('imports the silences that Alertmanager saves when it exits', async () => {
   const old = await start(alertmanagerProgram());

@@ -61,7 +61,10 @@ export class Dispatcher {
 
   /** Routes new and updated alerts into their groups. */
   accept(alerts: readonly Alert[]): void {
-    if (this.#stopped) return;
+    if (!this.#stopped) this.#routeAll(alerts);
+  }
+
+  #routeAll(alerts: readonly Alert[]): void {
     const { clock, metrics } = this.#options;
     const startMs = clock.monotonic();
     const nowMs = clock.now();
@@ -239,7 +242,10 @@ export class Dispatcher {
       this.#restored = new RestoredAlerts(alerts, saved.lastAliveMs, nowMs, saved.crashedByMs);
     const { promise, resolve } = Promise.withResolvers<undefined>();
     this.#flusher.pause(promise);
-    yield* restoreGroups(this.#context, saved, alerts, nowMs);
+    // A store that is loaded during shutdown is rewritten from memory, so a stopped dispatcher restores its groups too.
+    const accept = (stored: readonly Alert[]): void => this.#routeAll(stored);
+    yield* restoreGroups({ ...this.#context, accept }, saved, alerts, nowMs);
+    if (this.#stopped) this.stop();
     metrics.setGroups(this.#registry.index.size);
     // In a later turn of the event loop, so that the rest of the startup precedes the first flush.
     clock.after(0, () => resolve(undefined));
