@@ -24,15 +24,18 @@ let builder: AlertBuilder;
 let groupBy: string;
 /** One line per notification: elapsed seconds, the configuration's `by`, and the number of alerts. */
 let sent: string[];
+/** Whether a reload is building the next generation. */
+let isBuilding: () => boolean;
 beforeEach(async () => {
   clock = new ManualClock();
   groupBy = 'alertname';
   sent = [];
+  isBuilding = () => false;
   let loadedGroupBy = groupBy;
   app = await createTestApp({
     clock: new WatchedClock(clock),
-    // After each step of a reload, other work runs for 10 ms.
-    slices: new TimeSlices(new BusyClock(clock, () => 10)),
+    // After each step, other work runs for 10 ms. Building takes no time, so that the swap does not depend on its steps.
+    slices: new TimeSlices(new BusyClock(clock, () => (isBuilding() ? 0 : 10))),
     config: {
       load: async () => {
         loadedGroupBy = groupBy;
@@ -76,8 +79,9 @@ function fire(alertname: string, count: number, startsAtMs = clock.now()): void 
 async function reloadHalfway(): Promise<() => Promise<void>> {
   const router = app.get(Router);
   const { generation } = router;
+  isBuilding = () => router.generation === generation;
   const reload = reloader.reload();
-  while (router.generation === generation) await clock.advance(10);
+  while (isBuilding()) await clock.advance(10);
   return () => reload;
 }
 
@@ -96,7 +100,7 @@ describe('a reload interleaved with other work', () => {
   });
 
   it('does not notify before the inhibitor knows all source alerts', async () => {
-    await clock.advance(9.9 * SECOND);
+    await clock.advance(10 * SECOND - 20);
     await reloadHalfway();
     fire('Source', 1);
     await clock.advance(20 * SECOND);
@@ -104,7 +108,7 @@ describe('a reload interleaved with other work', () => {
   });
 
   it('completes before shutdown, after which nothing is sent', async () => {
-    await clock.advance(9.9 * SECOND);
+    await clock.advance(10 * SECOND - 20);
     groupBy = 'job';
     const reload = await reloadHalfway();
     const stop = stopApplication(app);
@@ -116,6 +120,18 @@ describe('a reload interleaved with other work', () => {
     // Only the watcher of the wall clock is left.
     expect(clock.pendingCount).toBe(1);
   });
+
+  it.each(['alertname', 'job'])(
+    'sends a large group once after a reload to group_by %s',
+    async (label) => {
+      // Filling the caches takes over a second, for the reload and then for the flush, so the swap happens during the flush's turn.
+      fire('Target', 2000);
+      await clock.advance(9.5 * SECOND);
+      groupBy = label;
+      await Promise.all([reloader.reload(), clock.advance(60 * SECOND)]);
+      expect(sent).toEqual([`by ${label}: 2000 Target`]);
+    },
+  );
 
   it('is followed by a reload that was requested meanwhile', async () => {
     groupBy = 'job';
@@ -151,11 +167,5 @@ describe('the flush of a large group', () => {
     fire('Source', 1);
     await clock.advance(20 * SECOND);
     expect(sent).toEqual(['by alertname: 1 Source']);
-  });
-
-  it.each(['alertname', 'job'])('is sent once after a reload to group_by %s', async (label) => {
-    groupBy = label;
-    await Promise.all([reloader.reload(), clock.advance(20 * SECOND)]);
-    expect(sent).toEqual([`by ${label}: 200 Target`]);
   });
 });
