@@ -13,7 +13,8 @@ for check in "$@"; do
   case $check in
     node) node scripts/check-node.js ;;
     format) prettier --check --cache --log-level warn . ;;
-    lint) eslint --max-warnings 0 --cache --cache-location "$cache/eslint/" . ;;
+    # The typed rules need about 4 GiB, which is Node's default limit.
+    lint) NODE_OPTIONS=--max-old-space-size=6144 eslint --max-warnings 0 --cache --cache-location "$cache/eslint/" . ;;
     types)
       for project in . src/web test/web; do
         tsc -p "$project" --incremental --tsBuildInfoFile "$cache/tsc/$project/tsconfig.tsbuildinfo"
