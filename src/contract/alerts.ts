@@ -66,7 +66,7 @@ export const unansweredPageSchema = model(
   'Unmuted alerts whose escalation steps or rules wait for an acknowledgement.',
   () => ({
     since: timestamp(
-      'When the first of them started firing, or its last acknowledgement ended. If it was muted at first, when paging began.',
+      'When the first of them started firing, or its last acknowledgement ended. If paging began much later, as after a silence, when it began.',
     ),
     alerts: integer(),
     paged: array(

@@ -68,7 +68,12 @@ afterAll(async () => {
 it('highlights an unanswered page in the list until it is acknowledged', async () => {
   const { page, pageErrors } = await browser.open(world.at('#/alerts'));
   const row = page.locator('.alert-unanswered', { hasText: 'VolumeErrors' });
-  for (const text of ['Unacknowledged for 2d', 'Paged: erin (sms, call)', 'Next: 张伟 (call) in'])
+  // The alert has fired for two days, but paging has just begun.
+  for (const text of [
+    /Unacknowledged for \d+[sm]/,
+    'Paged: erin (sms, call)',
+    'Next: 张伟 (call) in',
+  ])
     await row.getByText(text).waitFor();
   await page.locator('.alert:not(.alert-unanswered)', { hasText: 'VolumeGrowing' }).waitFor();
   await row.locator('.button-primary', { hasText: 'Acknowledge' }).click();

@@ -44,7 +44,7 @@ export function* unansweredPage(
       if (counted.size === counted.add(alert).size) return;
       const endsMs = acknowledgements.endedOf(alert, nowMs).map(endMsOf);
       const startMs = Math.max(displayedStartOf(alert), ...endsMs);
-      if (!wasMuted(startMs, pagedSinceMs, group.route)) sinceMs = Math.min(sinceMs, startMs);
+      if (!wasPagedLate(startMs, pagedSinceMs, group.route)) sinceMs = Math.min(sinceMs, startMs);
     });
     if (own.length === 0) continue;
     paging.set(group, own);
@@ -57,7 +57,7 @@ export function* unansweredPage(
 }
 
 /** Whether paging began later than the group's timers explain, as after a silence. Nobody could respond until then. */
-function wasMuted(startMs: number, pagedSinceMs: number, { options }: Route): boolean {
+function wasPagedLate(startMs: number, pagedSinceMs: number, { options }: Route): boolean {
   const longestWaitMs = Math.max(options.groupWaitMs, options.groupIntervalMs) + TIME_TOLERANCE_MS;
   return pagedSinceMs < Infinity && pagedSinceMs - startMs > longestWaitMs;
 }
