@@ -82,16 +82,21 @@ async function openDatabase(url: string): Promise<RecordStore> {
 
 /** @throws CodedError if the directory is not writable, or a server is running on it */
 async function openDirectory(directory: string, unread: OnUnreadable): Promise<RecordStore> {
+  // Held back until the store has opened: a failure to open is an error, not a skipped record.
+  const early: string[] = [];
+  let report: OnUnreadable = (what) => void early.push(what);
   const { opening, store } = await openStorage({
     directory,
     clock: new NodeClock(),
-    logger: errorLogger(unread),
+    logger: errorLogger((what) => report(what)),
     metrics: new StorageMetrics(new Registry()),
   });
   if (opening.problem !== undefined) {
     await store.close();
     throw new CodedError('storage-write', opening.problem);
   }
+  report = unread;
+  for (const what of early) unread(what);
   return {
     read: () => Promise.resolve(recordsOf(directory, opening.take(), unread)),
     write: async (records) => {
