@@ -7,7 +7,7 @@ import { clusterTlsSchema } from '../../src/app/cluster-tls.ts';
 import { extensionsSchema } from '../../src/config/extend-config.ts';
 import { mainFileDocs } from '../../src/config/schema.docs.ts';
 import { fileSchema } from '../../src/config/schema.ts';
-import { createMatcherParser } from '../../src/labels/matcher-parser.ts';
+import { createMatcherParser } from '../../src/labels/matchers/matcher-parser.ts';
 import { ConfigModel, type Section } from './config-model.ts';
 import { extensionsFileDocs } from './extension-docs.ts';
 

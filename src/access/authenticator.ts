@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { headerText } from '../base/header-text.ts';
+import { headerText } from '../base/encoding/header-text.ts';
 import { type Identity, namedIdentity } from './identity.ts';
 import { networkFilter } from './networks.ts';
 import type { ProxyConfig } from './schema.ts';

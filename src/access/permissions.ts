@@ -1,6 +1,6 @@
 import { type Role, ROLES } from '../contract/roles.ts';
-import { implies, impliesAll } from '../labels/implication.ts';
-import { type Matcher, matchesAll } from '../labels/matcher.ts';
+import { implies, impliesAll } from '../labels/matchers/implication.ts';
+import { type Matcher, matchesAll } from '../labels/matchers/matcher.ts';
 import type { Pairs } from '../labels/pairs.ts';
 import type { Grant } from './schema.ts';
 

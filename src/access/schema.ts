@@ -13,10 +13,10 @@ import {
 } from '../base/schema/schema.ts';
 import type { Report, Schema } from '../base/schema/schema.ts';
 import type { ExtensionSection } from '../config/extension-section.ts';
-import { httpConfig, joinHttpPaths } from '../http-client/http-config-schema.ts';
-import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../http-client/schema.ts';
-import type { MatcherParser } from '../labels/matcher-parser.ts';
-import type { Matcher } from '../labels/matcher.ts';
+import { httpConfig, joinHttpPaths } from '../http-client/config/http-config-schema.ts';
+import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../http-client/config/schema.ts';
+import type { MatcherParser } from '../labels/matchers/matcher-parser.ts';
+import type { Matcher } from '../labels/matchers/matcher.ts';
 import { matcherList } from '../labels/schema.ts';
 import { isLoopback, type Network, parseNetwork } from './networks.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { createMatcher } from '../labels/matcher.ts';
+import { createMatcher } from '../labels/matchers/matcher.ts';
 import { violatedRule } from './silence-rules.ts';
 
 const DAY_MS = 86_400_000;

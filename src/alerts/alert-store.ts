@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { Flags } from '../base/flags/flags.ts';
 import { Logger } from '../base/logger.ts';
-import type { ClockStep } from '../base/watched-clock.ts';
+import type { ClockStep } from '../base/time/watched-clock.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import { type Alert, alertName, type Firing, isResolvedAt, versionOf } from './alert.ts';
 import { AlertsMetrics } from './alerts.metrics.ts';

@@ -1,4 +1,4 @@
-import type { TimeDetail } from '../base/time-format.ts';
+import type { TimeDetail } from '../base/time/time-format.ts';
 import type { Pairs } from '../labels/pairs.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 

@@ -1,4 +1,4 @@
-import type { ClockStep } from '../base/watched-clock.ts';
+import type { ClockStep } from '../base/time/watched-clock.ts';
 import { type Alert, ZERO_TIME_MS } from './alert.ts';
 
 /**

@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../base/clock.ts';
-import { REJECT_SHARE } from '../base/heap-shares.ts';
-import { HeapThreshold } from '../base/heap-threshold.ts';
-import { Heap } from '../base/heap.ts';
+import { REJECT_SHARE } from '../base/memory/heap-shares.ts';
+import { HeapThreshold } from '../base/memory/heap-threshold.ts';
+import { Heap } from '../base/memory/heap.ts';
 import { Logger } from '../base/logger.ts';
 import { AlertsMetrics, type RejectionOrigin } from './alerts.metrics.ts';
 

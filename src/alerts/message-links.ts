@@ -1,5 +1,5 @@
 import { commonPairs } from '../labels/common-pairs.ts';
-import { formatMatcher } from '../labels/matcher.ts';
+import { formatMatcher } from '../labels/matchers/matcher.ts';
 import type { Pairs } from '../labels/pairs.ts';
 
 const RUNBOOK_ANNOTATIONS = ['runbook_url', 'runbook', 'playbook_url', 'playbook'];

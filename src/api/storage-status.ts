@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Gauge, Registry } from '@prometheus-io/client';
 import { Logger } from '../base/logger.ts';
 import { Scheduler } from '../base/scheduler.ts';
-import { toTimestamp } from '../base/time-format.ts';
+import { toTimestamp } from '../base/time/time-format.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import {
   REPLICATION_HEADER,

@@ -14,9 +14,9 @@ import type { ClusterTls } from '../cluster/gossip/transport/tls/cluster-tls.ts'
 import { ProblemLocator } from '../config/problem-locator.ts';
 import { ConfigError, type ConfigWarning } from '../config/problem.ts';
 import { readYaml } from '../base/yaml/document.ts';
-import type { TlsConfig } from '../http-client/schema.ts';
-import { readTlsNow, tlsOptions } from '../http-client/tls-material.ts';
-import { joinTlsPaths, tlsConfig } from '../http-client/tls-schema.ts';
+import type { TlsConfig } from '../http-client/config/schema.ts';
+import { readTlsNow, tlsOptions } from '../http-client/transport/tls-material.ts';
+import { joinTlsPaths, tlsConfig } from '../http-client/config/tls-schema.ts';
 
 /** The file of `--cluster.tls-config`, with a synchronous reader for the files that it names. */
 export interface ClusterTlsSource {

@@ -16,7 +16,7 @@ import { parseQueryString } from '../api/http/query-string.ts';
 import { BodyLimitGuard, deferBodyParsing } from '../api/http/request-bodies.ts';
 import { originForm } from '../api/http/request-path.ts';
 import { RouteTable } from '../api/http/route-table.ts';
-import { Page } from '../api/page/page.ts';
+import { Page } from '../api/web-ui/page.ts';
 import { StorageStatus } from '../api/storage-status.ts';
 import { AuthenticatedUsers } from '../api/web-auth/authenticated-users.ts';
 import { readPageFiles } from '../base/node/page-files.ts';

@@ -8,7 +8,7 @@ import { settlesWithin } from '../base/clock.ts';
 import { formatPromDuration } from '../base/duration.ts';
 import { type LogFields, Logger } from '../base/logger.ts';
 import { Scheduler } from '../base/scheduler.ts';
-import { WatchedClock } from '../base/watched-clock.ts';
+import { WatchedClock } from '../base/time/watched-clock.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { Records } from '../cluster/records/records.ts';
 import { ConfigReloader } from '../config/reloader.ts';

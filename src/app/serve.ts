@@ -17,7 +17,7 @@ import { memoryLimitBytes, processEnvironment, processId } from '../base/node/ru
 import type { Signals } from '../base/node/signals.ts';
 import { openStandardOutput } from '../base/node/standard-output.ts';
 import { stayAlive } from '../base/node/stay-alive.ts';
-import { WatchedClock } from '../base/watched-clock.ts';
+import { WatchedClock } from '../base/time/watched-clock.ts';
 import { redactedMessage } from '../config/problem.ts';
 import type { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { ConfigReloader } from '../config/reloader.ts';

@@ -7,7 +7,7 @@ import { TimeSlices } from '../base/time-slices.ts';
 import { type ConfigSource, loadConfigFiles } from '../config/config-source.ts';
 import { openHistoryStore } from '../history/open-history-store.ts';
 import { createAlertHash } from '../labels/alert-hash.ts';
-import { matcherModeOf } from '../labels/matcher-parser.ts';
+import { matcherModeOf } from '../labels/matchers/matcher-parser.ts';
 import { NotifierAdapter } from '../receivers/notifier-adapter.ts';
 import type { DiskStorage } from '../state/open-storage.ts';
 import type { Adapters } from './adapters.module.ts';

@@ -1,4 +1,4 @@
-import { neutralizeBidi } from '../base/bidi.ts';
+import { neutralizeBidi } from '../base/encoding/bidi.ts';
 
 /** Prefixes that start a spreadsheet formula, including their full-width forms. */
 const FORMULA = /^[=+\-@＝＋－＠]/;

@@ -3,7 +3,7 @@ import { NodeRandom } from '../base/node/node-random.ts';
 import { readTextFile } from '../base/node/text-file.ts';
 import { createHttpSender } from '../http-client/create-http-sender.ts';
 import { nodeSenderDeps } from '../http-client/node-sender-deps.ts';
-import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../http-client/schema.ts';
+import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../http-client/config/schema.ts';
 import { streamingFetch } from '../http-client/sender-fetch.ts';
 import type { CliIo } from './io.ts';
 

@@ -1,6 +1,6 @@
 import { messageOf } from '../base/errors.ts';
-import { createMatcherParser } from '../labels/matcher-parser.ts';
-import { formatMatcher, type Matcher } from '../labels/matcher.ts';
+import { createMatcherParser } from '../labels/matchers/matcher-parser.ts';
+import { formatMatcher, type Matcher } from '../labels/matchers/matcher.ts';
 import { UsageError } from './command.ts';
 
 /** Writes a matcher as one argument. */

@@ -1,5 +1,5 @@
-import { toTimestamp } from '../base/time-format.ts';
-import { parseTimestamp } from '../base/timestamp.ts';
+import { toTimestamp } from '../base/time/time-format.ts';
+import { parseTimestamp } from '../base/time/timestamp.ts';
 import { localTimeOf } from '../base/zones/local-time.ts';
 import type { Location } from '../base/zones/location.ts';
 import type {

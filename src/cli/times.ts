@@ -1,5 +1,5 @@
 import { parsePromDuration } from '../base/duration.ts';
-import { parseTimestamp } from '../base/timestamp.ts';
+import { parseTimestamp } from '../base/time/timestamp.ts';
 import { UsageError } from './command.ts';
 
 const CLOCK_TIME = /^([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d))?$/;

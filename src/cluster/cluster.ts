@@ -6,7 +6,7 @@ import { ClockScheduler, type Scheduler } from '../base/scheduler.ts';
 import { type Steps, TimeSlices } from '../base/time-slices.ts';
 import { Broadcaster, PRUNE_INTERVAL_MS } from './broadcaster.ts';
 import { CatchUp } from './catch-up.ts';
-import { Leases } from './claims/leases.ts';
+import { Leases } from './leases/leases.ts';
 import { HEARTBEAT_INTERVAL_MS, PauseDetector } from './pause-detector.ts';
 import { PeerWait } from './peer-wait.ts';
 import type { ClusterMetrics } from './cluster.metrics.ts';

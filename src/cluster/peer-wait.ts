@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '../base/clock.ts';
-import type { Lease } from './claims/lease.ts';
-import type { Leases } from './claims/leases.ts';
+import type { Lease } from './leases/lease.ts';
+import type { Leases } from './leases/leases.ts';
 import type { PauseDetector } from './pause-detector.ts';
 import type { Ordering, SendingOrder } from './sending-order.ts';
 import type { Settling } from './settling.ts';

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { type Clock, wallTimeOf } from '../base/clock.ts';
 import { HOUR_MS } from '../base/duration.ts';
-import { jsonCodec } from '../base/json-codec.ts';
+import { jsonCodec } from '../base/encoding/json-codec.ts';
 import type { Channel } from './link/channel.ts';
 import type { PeerLink } from './link/peer-link.ts';
 import type { SendingOrder } from './sending-order.ts';

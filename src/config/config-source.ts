@@ -19,7 +19,7 @@ import { readTemplateFiles } from '../templates/template-files.ts';
 import { type LibraryOptions, TemplateLibrary } from '../templates/template-library.ts';
 import type { Secret } from '../base/secret.ts';
 import type { TimeSlices } from '../base/time-slices.ts';
-import type { MatcherMode } from '../labels/matcher-parser.ts';
+import type { MatcherMode } from '../labels/matchers/matcher-parser.ts';
 
 /** The contents of the key and token files. */
 interface SecretFiles {

@@ -1,5 +1,5 @@
 import { list, type Report, type Schema, transform } from '../base/schema/schema.ts';
-import type { MatcherParser } from '../labels/matcher-parser.ts';
+import type { MatcherParser } from '../labels/matchers/matcher-parser.ts';
 
 /** What the main file defines for a section to refer to. */
 export interface MainNames {

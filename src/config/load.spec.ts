@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { inspect } from 'node:util';
-import type { MatcherMode } from '../labels/matcher-parser.ts';
+import type { MatcherMode } from '../labels/matchers/matcher-parser.ts';
 import type { Config } from './config.ts';
 import { loadConfig, loadConfigInSteps } from './load.ts';
 import { ConfigError } from './problem.ts';

@@ -1,8 +1,8 @@
 import { nearest } from '../base/nearest.ts';
 import { list, object, oneOf, optional, text, transform } from '../base/schema/schema.ts';
 import type { Report, Schema } from '../base/schema/schema.ts';
-import type { MatcherParser } from '../labels/matcher-parser.ts';
-import type { Matcher } from '../labels/matcher.ts';
+import type { MatcherParser } from '../labels/matchers/matcher-parser.ts';
+import type { Matcher } from '../labels/matchers/matcher.ts';
 import { matcherList } from '../labels/schema.ts';
 import type { ExtensionSection, MainNames, SectionContext } from './extension-section.ts';
 

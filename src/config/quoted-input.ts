@@ -1,4 +1,4 @@
-import { goQuote } from '../base/go-quote.ts';
+import { goQuote } from '../base/encoding/go-quote.ts';
 
 /** Messages quote input in double quotes, as JSON and Go do, or once in backticks without any escaping. */
 const QUOTED = /"(?:[^"\\]|\\.)*"|`.*`/gs;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Heap } from '../base/heap.ts';
+import type { Heap } from '../base/memory/heap.ts';
 import { finish, type Steps } from '../base/time-slices.ts';
 import { ReloadBudget } from './reload-budget.ts';
 

@@ -1,8 +1,8 @@
 import type { Clock } from '../base/clock.ts';
 import { CodedError } from '../base/errors.ts';
-import { REJECT_SHARE } from '../base/heap-shares.ts';
-import { HeapThreshold, THRESHOLD_MARGIN } from '../base/heap-threshold.ts';
-import type { Heap } from '../base/heap.ts';
+import { REJECT_SHARE } from '../base/memory/heap-shares.ts';
+import { HeapThreshold, THRESHOLD_MARGIN } from '../base/memory/heap-threshold.ts';
+import type { Heap } from '../base/memory/heap.ts';
 import type { Steps } from '../base/time-slices.ts';
 
 const MIB = 1024 * 1024;

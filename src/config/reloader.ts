@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Clock } from '../base/clock.ts';
 import { messageOf } from '../base/errors.ts';
 import { Flags } from '../base/flags/flags.ts';
-import { Heap } from '../base/heap.ts';
+import { Heap } from '../base/memory/heap.ts';
 import { Logger } from '../base/logger.ts';
 import type { Commit, Reloadable } from '../base/reloadable.ts';
 import { ActiveReceivers } from '../generation/active-receivers.ts';

@@ -4,7 +4,7 @@ import { lazy, list, object, readTree, text } from '../base/schema/schema.ts';
 import type { Fields, ParseResult, Schema } from '../base/schema/schema.ts';
 import type { Steps } from '../base/time-slices.ts';
 import { inhibitRuleSchema } from '../muting/inhibition/schema.ts';
-import type { MatcherParser } from '../labels/matcher-parser.ts';
+import type { MatcherParser } from '../labels/matchers/matcher-parser.ts';
 import { receiverSchema } from '../receivers/schema.ts';
 import { routeNodes, routeReader } from '../routing/tree/schema.ts';
 import { namedTimeInterval } from '../muting/time-intervals/schema.ts';

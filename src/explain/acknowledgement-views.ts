@@ -2,7 +2,7 @@ import type { Acknowledgement, Update } from '../on-call/acknowledgements/acknow
 import { isIncluded } from '../on-call/acknowledgements/coverage.ts';
 import { lastTakeover, latestComment } from '../on-call/acknowledgements/updates.ts';
 import type { Alert } from '../alerts/alert.ts';
-import { toTimestamp } from '../base/time-format.ts';
+import { toTimestamp } from '../base/time/time-format.ts';
 import type { DedupReason } from '../notify/flush.ts';
 import type { AcknowledgementUpdate } from '../contract/acknowledgements.ts';
 import type { Acknowledged, AcknowledgedBy } from '../contract/common.ts';

@@ -8,7 +8,7 @@ import { Clock } from '../base/clock.ts';
 import { CodedError } from '../base/errors.ts';
 import { forEachInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
 import type { LabelSet } from '../labels/label-set.ts';
-import { type Matcher, matchesAll } from '../labels/matcher.ts';
+import { type Matcher, matchesAll } from '../labels/matchers/matcher.ts';
 import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
 import { canInclude } from '../on-call/messages/inclusions/plan-inclusions.ts';
 import { ActiveRoutes } from '../generation/active-routes.ts';

@@ -6,7 +6,7 @@ import { explain } from './explain.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { fc } from '../base/testing/properties.ts';
 import { resultOf } from '../base/testing/run-steps.ts';
-import { WatchedClock } from '../base/watched-clock.ts';
+import { WatchedClock } from '../base/time/watched-clock.ts';
 import { LabelInterner } from '../labels/interner.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import { Silences } from '../muting/silences/silences.ts';

@@ -1,5 +1,5 @@
 import { type Alert, displayedStartOf, isResolvedAt, ZERO_TIME_MS } from '../alerts/alert.ts';
-import { toTimestamp } from '../base/time-format.ts';
+import { toTimestamp } from '../base/time/time-format.ts';
 import type { Steps } from '../base/time-slices.ts';
 import { AggregationGroup } from '../routing/dispatch/aggregation-group.ts';
 import type { LabelSet } from '../labels/label-set.ts';

@@ -5,7 +5,7 @@ import { Records } from '../cluster/records/records.ts';
 import { CALL_ERRORS, isUndeliveredCall, MAX_CALL_MS } from '../contract/call-outcomes.ts';
 import { Calls } from '../notify/calls/calls.ts';
 import type { SendFailure, SendResult } from '../notify/notifier.ts';
-import { isOverdue, isRateLimited, isRetryable } from '../notify/retry-rules.ts';
+import { isOverdue, isRateLimited, isRetryable } from '../notify/attempts/retry-rules.ts';
 import { REPORT_AFTER_MS } from '../routing/dispatch/delivery-problems.ts';
 import {
   CONTACT_HEALTH_KIND,

@@ -10,7 +10,7 @@ import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import type { PeerPosition } from '../cluster/peer-wait.ts';
 import { AlertHasher } from '../labels/alert-hash.ts';
 import type { Muters } from '../notify/flush.ts';
-import { applyMuters } from '../notify/mute.ts';
+import { applyMuters } from '../notify/stages/mute.ts';
 import type { NotificationPipeline } from '../notify/notification-pipeline.ts';
 import type { GroupExtension } from '../routing/dispatch/group-extension.ts';
 import type { TemplateLibrary } from '../templates/template-library.ts';

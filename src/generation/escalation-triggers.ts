@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { WatchedClock } from '../base/watched-clock.ts';
+import { WatchedClock } from '../base/time/watched-clock.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
 import { EscalationRequests } from '../on-call/escalation/escalation-requests.ts';

@@ -1,5 +1,5 @@
 import { type Clock, sleep } from '../base/clock.ts';
-import type { ClockStep } from '../base/watched-clock.ts';
+import type { ClockStep } from '../base/time/watched-clock.ts';
 import type { Pairs } from '../labels/pairs.ts';
 import type { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
 import type { Inhibitor } from '../muting/inhibition/inhibitor.ts';

@@ -7,7 +7,7 @@ import type { FlushPreview } from '../notify/flush.ts';
 import type { FlushStep } from '../notify/paging.ts';
 import { hasNotified, type LogEvidence } from '../notify/flush-trace.ts';
 import { groupId } from '../notify/group-id.ts';
-import type { AttemptInProgress } from '../notify/attempts-in-progress.ts';
+import type { AttemptInProgress } from '../notify/attempts/attempts-in-progress.ts';
 import type { Integration } from '../notify/notifier.ts';
 import type {
   EscalationView,

@@ -7,7 +7,7 @@ import { messageOf } from '../base/errors.ts';
 import { Logger } from '../base/logger.ts';
 import type { Commit, Reloadable } from '../base/reloadable.ts';
 import { finish, forEachInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
-import type { ClockStep } from '../base/watched-clock.ts';
+import type { ClockStep } from '../base/time/watched-clock.ts';
 import { LabelInterner } from '../labels/interner.ts';
 import { Inhibition } from '../muting/inhibition/inhibition.ts';
 import type { Flush } from '../notify/flush.ts';

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { Flags } from '../base/flags/flags.ts';
 import { Scheduler } from '../base/scheduler.ts';
-import { WatchedClock } from '../base/watched-clock.ts';
+import { WatchedClock } from '../base/time/watched-clock.ts';
 import { Router } from './router.ts';
 
 /** Collects alerts and groups periodically, and keeps group timers in step with the clock. */

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
-import { QueueLimit } from '../base/queue-limit.ts';
+import { QueueLimit } from '../base/memory/queue-limit.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
 import { RejectedDataError } from '../state/write-errors.ts';

@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '../base/clock.ts';
-import { HeapShareLog, heapShareBytes } from '../base/heap-shares.ts';
+import { HeapShareLog, heapShareBytes } from '../base/memory/heap-shares.ts';
 import type { Logger } from '../base/logger.ts';
-import { QueueLimit } from '../base/queue-limit.ts';
+import { QueueLimit } from '../base/memory/queue-limit.ts';
 import { RejectedDataError } from '../state/write-errors.ts';
 import { WriteMonitor, type WriteProblem } from '../state/write-monitor.ts';
 import { DeletionLog } from './deletion-log.ts';

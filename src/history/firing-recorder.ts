@@ -2,7 +2,7 @@ import { type Alert, displayedEndOf, isResolvedAt } from '../alerts/alert.ts';
 import type { AlertStore } from '../alerts/alert-store.ts';
 import type { Clock } from '../base/clock.ts';
 import { messageOf } from '../base/errors.ts';
-import { textBytes } from '../base/heap-shares.ts';
+import { textBytes } from '../base/memory/heap-shares.ts';
 import type { Logger } from '../base/logger.ts';
 import { parseTexts } from '../labels/pairs-json.ts';
 import type { FlushedAlert } from '../notify/notifier.ts';

@@ -1,5 +1,5 @@
 import type { PruneCause } from '../contract/history.ts';
-import type { MatchOperator } from '../labels/matcher.ts';
+import type { MatchOperator } from '../labels/matchers/matcher.ts';
 import type {
   AuditEvent,
   FlushEvent,

@@ -1,5 +1,5 @@
 import { parseTexts } from '../labels/pairs-json.ts';
-import { createMatcher } from '../labels/matcher.ts';
+import { createMatcher } from '../labels/matchers/matcher.ts';
 import type { LabelCondition } from './history-store.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { AlertBuilder } from '../alerts/testing/builders.ts';
 import { stub } from '../base/testing/stub.ts';
-import { createMatcher, type Matcher, matchersToString } from '../labels/matcher.ts';
+import { createMatcher, type Matcher, matchersToString } from '../labels/matchers/matcher.ts';
 import type { Route } from '../routing/tree/route.ts';
 import { routeMarker } from './markers.ts';
 import { INDEXED_PART, routeFilterOf, routeTest } from './route-filter.ts';

@@ -1,7 +1,7 @@
 // A route's ID includes its position, so each reload can rename all routes. Its key has the matchers of its path, and
 // stays. A timeline uses the key to skip the routes that cannot have had the alert, whatever their IDs.
 import type { LabelSet } from '../labels/label-set.ts';
-import { formatMatcher } from '../labels/matcher.ts';
+import { formatMatcher } from '../labels/matchers/matcher.ts';
 import type { Route } from '../routing/tree/route.ts';
 import type { RouteFilter } from './history-store.ts';
 

@@ -2,17 +2,17 @@ import type { Clock } from '../base/clock.ts';
 import type { Resolver } from '../base/dns/resolver.ts';
 import type { Random } from '../base/random.ts';
 import type { SecureContexts } from '../base/node/tls/secure-contexts.ts';
-import { type Credentials, staticCredentials } from './credentials.ts';
+import { type Credentials, staticCredentials } from './auth/credentials.ts';
 import { FileTexts, type ReadText } from './file-texts.ts';
 import { ExtraHeaders } from './header-values.ts';
 import type { HttpRequest, HttpResponse, HttpSender } from './http-sender.ts';
-import type { IdleConnections } from './idle-connections.ts';
-import { OAuth2Credentials } from './oauth2-credentials.ts';
-import { type Environment, proxyRules } from './proxy-rules.ts';
-import { DEFAULT_HTTP_CONFIG, type HttpConfig, type OAuth2 } from './schema.ts';
+import type { IdleConnections } from './transport/idle-connections.ts';
+import { OAuth2Credentials } from './auth/oauth2-credentials.ts';
+import { type Environment, proxyRules } from './transport/proxy-rules.ts';
+import { DEFAULT_HTTP_CONFIG, type HttpConfig, type OAuth2 } from './config/schema.ts';
 import { Targets } from './targets.ts';
-import { readTlsNow, tlsOptions } from './tls-material.ts';
-import { TlsTransports } from './tls-transports.ts';
+import { readTlsNow, tlsOptions } from './transport/tls-material.ts';
+import { TlsTransports } from './transport/tls-transports.ts';
 import { NodeHttpSender } from './node-http-sender.ts';
 
 export interface HttpSenderDeps {

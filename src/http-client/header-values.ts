@@ -1,6 +1,6 @@
-import type { HttpHeader } from './schema.ts';
+import type { HttpHeader } from './config/schema.ts';
 import type { FileTexts } from './file-texts.ts';
-import { canonicalHeader } from './headers-schema.ts';
+import { canonicalHeader } from './config/headers-schema.ts';
 
 /** Alternating names and values, as in Node's `rawHeaders`. */
 export type FlatHeaders = readonly string[];

@@ -4,7 +4,7 @@ import { Random } from '../base/random.ts';
 import { createHttpSender, type HttpSenderDeps } from './create-http-sender.ts';
 import type { HttpSender } from './http-sender.ts';
 import { nodeSenderDeps } from './node-sender-deps.ts';
-import type { HttpConfig } from './schema.ts';
+import type { HttpConfig } from './config/schema.ts';
 
 /** Creates the clients for all outgoing HTTP. */
 @Injectable()

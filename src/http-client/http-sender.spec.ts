@@ -13,7 +13,7 @@ import {
 } from '../receivers/testing/test-server.ts';
 import { Opened, turns } from '../receivers/testing/using.ts';
 import { HttpError, RESPONSE_BODY_LIMIT, type HttpSender } from './http-sender.ts';
-import { IdleConnections } from './idle-connections.ts';
+import { IdleConnections } from './transport/idle-connections.ts';
 
 const opened = new Opened();
 afterEach(() => opened.closeAll());

@@ -1,6 +1,6 @@
 import { SECRET_TOKEN } from '../base/secret.ts';
-import type { Credentials } from './credentials.ts';
-import { canonicalHeader } from './headers-schema.ts';
+import type { Credentials } from './auth/credentials.ts';
+import { canonicalHeader } from './config/headers-schema.ts';
 import { type ExtraHeaders, type FlatHeaders, encodeHeaderValue } from './header-values.ts';
 import { httpError, requestError } from './http-error.ts';
 import type { HttpRequest, HttpResponse, HttpSender } from './http-sender.ts';
@@ -8,8 +8,8 @@ import { isKeyError, withoutKey } from './idempotency-key.ts';
 import { redactText } from './redact-text.ts';
 import { hasSameContent, headersFor, type Hop, nextHop } from './redirects.ts';
 import type { Targets } from './targets.ts';
-import type { TlsTransports } from './tls-transports.ts';
-import type { Transport } from './transport.ts';
+import type { TlsTransports } from './transport/tls-transports.ts';
+import type { Transport } from './transport/transport.ts';
 
 /** Maximum requests in a redirect chain. Same as in Go. */
 const MAX_REQUESTS = 10;

@@ -7,7 +7,7 @@ import type { Random } from '../base/random.ts';
 import { SecureContexts } from '../base/node/tls/secure-contexts.ts';
 import { CertificateFiles } from './certificate-files.ts';
 import type { HttpSenderDeps } from './create-http-sender.ts';
-import { IdleConnections } from './idle-connections.ts';
+import { IdleConnections } from './transport/idle-connections.ts';
 
 /** The real network, files and environment, for the server and the CLI. */
 export function nodeSenderDeps(clock: Clock, random: Random): HttpSenderDeps {

@@ -1,7 +1,7 @@
 import { requestError } from './http-error.ts';
 import type { FlatHeaders } from './header-values.ts';
-import type { ProxyFor } from './proxy-rules.ts';
-import { proxyAuthorization, type Route, routeTo, userAuthorization } from './route.ts';
+import type { ProxyFor } from './transport/proxy-rules.ts';
+import { proxyAuthorization, type Route, routeTo, userAuthorization } from './transport/route.ts';
 import { percentEncoded } from './url-parts.ts';
 
 /** Cache size. Templated URLs can take any number of values. */

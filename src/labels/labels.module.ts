@@ -3,7 +3,7 @@ import { Flags } from '../base/flags/flags.ts';
 import { Logger } from '../base/logger.ts';
 import { provide } from '../base/provide.ts';
 import { LabelInterner } from './interner.ts';
-import { createMatcherParser, MatcherParser, matcherModeOf } from './matcher-parser.ts';
+import { createMatcherParser, MatcherParser, matcherModeOf } from './matchers/matcher-parser.ts';
 
 /** Alertmanager's log messages. */
 const WARNINGS = {

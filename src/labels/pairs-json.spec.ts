@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { JsonBytes } from '../base/json-bytes.ts';
+import { JsonBytes } from '../base/encoding/json-bytes.ts';
 import { Pairs } from './pairs.ts';
 import { parseTexts, writeJsonMap } from './pairs-json.ts';
 

@@ -1,4 +1,4 @@
-import type { JsonBytes } from '../base/json-bytes.ts';
+import type { JsonBytes } from '../base/encoding/json-bytes.ts';
 import type { Pairs } from './pairs.ts';
 
 /** Writes a JSON object, names in bytewise order, as Go prints a `map[string]string`. */

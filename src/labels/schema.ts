@@ -1,10 +1,10 @@
 import { mergedList, map, optional, text, transform } from '../base/schema/schema.ts';
 import type { Report, Schema } from '../base/schema/schema.ts';
-import { goQuote } from '../base/go-quote.ts';
+import { goQuote } from '../base/encoding/go-quote.ts';
 import { isClassicLabelName } from './label-name.ts';
-import type { MatcherParser } from './matcher-parser.ts';
-import { compareMatchers, createMatcher } from './matcher.ts';
-import type { Matcher } from './matcher.ts';
+import type { MatcherParser } from './matchers/matcher-parser.ts';
+import { compareMatchers, createMatcher } from './matchers/matcher.ts';
+import type { Matcher } from './matchers/matcher.ts';
 
 /** Values by label name, as in `match` and `match_re`. */
 export type LabelTexts = Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-import type { Matcher } from '../labels/matcher.ts';
+import type { Matcher } from '../labels/matchers/matcher.ts';
 
 /**
  * The condition that prevents an escalation: the alert was `acknowledged`, or it was `delivered` to every

@@ -6,7 +6,7 @@ import type { Flush } from './flush.ts';
 import { inheritanceOf } from './inherit-entries.ts';
 import { deliveryOf, lastFiringAtMs, listedStatusOf } from './log/alert-delivery.ts';
 import { type LogEntry, loggedCallId } from './log/log-entry.ts';
-import { mayShowPredicate } from './mute-action.ts';
+import { mayShowPredicate } from './decision/mute-action.ts';
 import type { Integration } from './notifier.ts';
 import { omittedPredicate } from './omitted-alerts.ts';
 import type { FlushShift } from './paging.ts';

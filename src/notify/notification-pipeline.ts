@@ -1,13 +1,13 @@
 import type { Alert } from '../alerts/alert.ts';
-import type { ClockStep } from '../base/watched-clock.ts';
+import type { ClockStep } from '../base/time/watched-clock.ts';
 import type { Ordering } from '../cluster/sending-order.ts';
 import type { LabelSet } from '../labels/label-set.ts';
-import type { SendDependencies } from './attempt-sender.ts';
-import { AttemptsInProgress } from './attempts-in-progress.ts';
-import { CurrentDecision } from './current-decision.ts';
-import { DedupStage } from './dedup.ts';
+import type { SendDependencies } from './attempts/attempt-sender.ts';
+import { AttemptsInProgress } from './attempts/attempts-in-progress.ts';
+import { CurrentDecision } from './decision/current-decision.ts';
+import { DedupStage } from './stages/dedup.ts';
 import type { Peers, PipelineDependencies } from './dependencies.ts';
-import { FailureTracker } from './failure-tracker.ts';
+import { FailureTracker } from './attempts/failure-tracker.ts';
 import { FlushRun } from './flush-run.ts';
 import {
   type Flush,
@@ -16,11 +16,11 @@ import {
   type IntegrationOutcome,
   type Muters,
 } from './flush.ts';
-import { IdempotencyKeys } from './idempotency-keys.ts';
+import { IdempotencyKeys } from './attempts/idempotency-keys.ts';
 import { type EntrySource, inheritEntry } from './inherit-entries.ts';
-import { LateResponses } from './late-responses.ts';
+import { LateResponses } from './attempts/late-responses.ts';
 import { LogReader } from './log-reader.ts';
-import { applyMuters, countMuted, type MuteResult } from './mute.ts';
+import { applyMuters, countMuted, type MuteResult } from './stages/mute.ts';
 import { type Integration, nameOf } from './notifier.ts';
 import { clearFailure, notifyIntegration } from './notify-integration.ts';
 import {
@@ -33,11 +33,11 @@ import {
   type Target,
   targetOf,
 } from './pending-notification.ts';
-import { recordQueued, recordUndelivered } from './record.ts';
-import { SeenResolutions } from './seen-resolutions.ts';
-import { afterSettling } from './settle.ts';
-import { isOutage } from './unsent-alerts.ts';
-import { waitForPeers } from './wait.ts';
+import { recordQueued, recordUndelivered } from './stages/record.ts';
+import { SeenResolutions } from './decision/seen-resolutions.ts';
+import { afterSettling } from './stages/settle.ts';
+import { isOutage } from './decision/unsent-alerts.ts';
+import { waitForPeers } from './stages/wait.ts';
 
 /** A flush that has waited this long takes a fresh snapshot before sending. */
 const STALE_MS = 100;

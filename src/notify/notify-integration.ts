@@ -1,8 +1,8 @@
 import type { Clock } from '../base/clock.ts';
-import type { LateRequest, SendDependencies } from './attempt-sender.ts';
-import type { CurrentDecision } from './current-decision.ts';
+import type { LateRequest, SendDependencies } from './attempts/attempt-sender.ts';
+import type { CurrentDecision } from './decision/current-decision.ts';
 import { type IntegrationOutcome, isStillQueued, shouldNotify } from './flush.ts';
-import type { LateAttempt } from './late-responses.ts';
+import type { LateAttempt } from './attempts/late-responses.ts';
 import { traceLogEntry } from './log-reader.ts';
 import {
   isUnwantedResolution,
@@ -10,9 +10,9 @@ import {
   type PendingNotification,
   type Subject,
 } from './pending-notification.ts';
-import { record, renew } from './record.ts';
-import { canceled, RetryLoop, type RetryOutcome } from './retry.ts';
-import { WaitBudget } from './wait-budget.ts';
+import { record, renew } from './stages/record.ts';
+import { canceled, RetryLoop, type RetryOutcome } from './stages/retry.ts';
+import { WaitBudget } from './attempts/wait-budget.ts';
 
 /** A late attempt without a response for this long fails the flushes that wait for it, so that a hung server is reported. */
 const UNRESPONSIVE_AFTER_MS = 60_000;

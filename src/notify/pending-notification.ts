@@ -6,7 +6,7 @@ import {
   type Notification,
   type ReceiverData,
 } from './notifier.ts';
-import type { Decision } from './decide.ts';
+import type { Decision } from './decision/decide.ts';
 import { type Flush, shouldNotify } from './flush.ts';
 import type { FlushRun } from './flush-run.ts';
 import type { IntegrationMetrics } from './notify.metrics.ts';

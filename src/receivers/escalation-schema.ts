@@ -1,6 +1,6 @@
 import { list, nonEmptyText, object, reportUnder, transform } from '../base/schema/schema.ts';
 import type { Fields, Report, Schema } from '../base/schema/schema.ts';
-import type { MatcherParser } from '../labels/matcher-parser.ts';
+import type { MatcherParser } from '../labels/matchers/matcher-parser.ts';
 import type { EscalationRule } from '../notify/escalation-rule.ts';
 import { followUpShape, ruleOptionsOf } from './follow-up-schema.ts';
 

@@ -9,8 +9,8 @@ import {
   transform,
 } from '../base/schema/schema.ts';
 import type { Fields, Report, Schema } from '../base/schema/schema.ts';
-import type { MatcherParser } from '../labels/matcher-parser.ts';
-import type { Matcher } from '../labels/matcher.ts';
+import type { MatcherParser } from '../labels/matchers/matcher-parser.ts';
+import type { Matcher } from '../labels/matchers/matcher.ts';
 import { matcherList } from '../labels/schema.ts';
 import { ESCALATION_CONDITIONS, type EscalationRule } from '../notify/escalation-rule.ts';
 

@@ -12,15 +12,15 @@ import {
   transform,
 } from '../base/schema/schema.ts';
 import type { Report, Schema, Shape } from '../base/schema/schema.ts';
-import type { MatcherParser } from '../labels/matcher-parser.ts';
+import type { MatcherParser } from '../labels/matchers/matcher-parser.ts';
 import { MUTE_ACTIONS, type MuteAction } from '../notify/notifier.ts';
 import type { EscalationRule } from '../notify/escalation-rule.ts';
 import type { ReceiverDefaults } from './defaults-schema.ts';
 import { escalationSchema, type ExpandedStep, type StepConfig } from './escalation-schema.ts';
 import { followUpSchema } from './follow-up-schema.ts';
 import { type OnCallConfig, onCallSchema } from './on-call-schema.ts';
-import { httpConfig, joinHttpPaths } from '../http-client/http-config-schema.ts';
-import type { HttpConfig } from '../http-client/schema.ts';
+import { httpConfig, joinHttpPaths } from '../http-client/config/http-config-schema.ts';
+import type { HttpConfig } from '../http-client/config/schema.ts';
 import type { GivenSettings, KindSchema } from './kind-schema.ts';
 import { INTEGRATION_KINDS, RECEIVER_KINDS, RECEIVERS } from './kinds.ts';
 import type { ConfigOf, ReceiverKind, SendingKind } from './kinds.ts';

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { Clock, nextTurn, type Timer } from '../base/clock.ts';
 import { CodedError, messageOf } from '../base/errors.ts';
-import { heapShareBytes } from '../base/heap-shares.ts';
+import { heapShareBytes } from '../base/memory/heap-shares.ts';
 import { Logger } from '../base/logger.ts';
 import { Scheduler } from '../base/scheduler.ts';
 import type { Change, ProcessRun } from './change.ts';

@@ -7,7 +7,7 @@ import { setImmediate } from 'node:timers/promises';
 import { Registry } from '@prometheus-io/client';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
-import { VirtualClock } from '../base/virtual-clock.ts';
+import { VirtualClock } from '../base/time/virtual-clock.ts';
 import { stateFile } from './state-files.ts';
 import { DISK_TIMEOUT_MS, openStorage } from './open-storage.ts';
 import { StorageMetrics } from './storage.metrics.ts';

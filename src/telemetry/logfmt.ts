@@ -1,4 +1,4 @@
-import { goQuote } from '../base/go-quote.ts';
+import { goQuote } from '../base/encoding/go-quote.ts';
 
 /** Characters that Go quotes: space, `=`, `"`, and anything but letters, marks, numbers, punctuation and symbols. */
 const NEEDS_QUOTES = /[="]|[^\p{L}\p{M}\p{N}\p{P}\p{S}]/u;

@@ -3,7 +3,7 @@ import { CodedError, messageOf } from '../base/errors.ts';
 import type { Steps } from '../base/time-slices.ts';
 import type { Location } from '../base/zones/location.ts';
 import { Zones } from '../base/zones/zones.ts';
-import { goQuote } from '../base/go-quote.ts';
+import { goQuote } from '../base/encoding/go-quote.ts';
 import { Pairs } from '../labels/pairs.ts';
 import type { Limits } from './engine/limits.ts';
 import { TemplateSet } from './engine/template-set.ts';

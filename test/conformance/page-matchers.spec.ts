@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { anyCharacter, fc } from '../../src/base/testing/properties.ts';
-import { createMatcherParser } from '../../src/labels/matcher-parser.ts';
+import { createMatcherParser } from '../../src/labels/matchers/matcher-parser.ts';
 import { formatMatcher, type Matcher, parseMatchers } from '../../src/web/base/matchers.ts';
 
 // The page has a reader of its own: it says where a text is wrong, in the user's language, and loads no RE2.

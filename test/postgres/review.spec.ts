@@ -3,7 +3,7 @@ import { FILES, rowsByLabels, SimulatedWeek } from '../../src/app/testing/simula
 import { configOf, createTestApp } from '../../src/app/testing/test-app.ts';
 import { NodeClock } from '../../src/base/node/node-clock.ts';
 import { MemoryLogger } from '../../src/base/testing/memory-logger.ts';
-import { WatchedClock } from '../../src/base/watched-clock.ts';
+import { WatchedClock } from '../../src/base/time/watched-clock.ts';
 import { ReviewService } from '../../src/explain/review/review.service.ts';
 import { History } from '../../src/history/history.ts';
 import { PostgresHistory } from '../../src/history/postgres/postgres-history.ts';

@@ -1,4 +1,4 @@
-import type { HttpConfig } from '../../src/http-client/schema.ts';
+import type { HttpConfig } from '../../src/http-client/config/schema.ts';
 import {
   contentOf,
   type HttpRequest,

@@ -1,6 +1,6 @@
 import type { Clock } from '../../base/clock.ts';
 import type { Logger } from '../../base/logger.ts';
-import type { TimeDetail } from '../../base/time-format.ts';
+import type { TimeDetail } from '../../base/time/time-format.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { Change } from '../../state/change.ts';

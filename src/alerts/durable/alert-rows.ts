@@ -1,4 +1,4 @@
-import type { TimeDetail } from '../../base/time-format.ts';
+import type { TimeDetail } from '../../base/time/time-format.ts';
 import { parseTexts } from '../../labels/pairs-json.ts';
 import type { LabelInterner } from '../../labels/interner.ts';
 import type { AlertRow, AlertTimes, FoundAlert, ProcessRun } from '../../state/change.ts';

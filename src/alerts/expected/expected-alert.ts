@@ -1,4 +1,4 @@
-import { matchesAll } from '../../labels/matcher.ts';
+import { matchesAll } from '../../labels/matchers/matcher.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import { type Expectation, type Labels, MAX_SENDERS } from './schema.ts';
 

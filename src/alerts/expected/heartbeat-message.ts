@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { jsonCodec } from '../../base/json-codec.ts';
+import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import type { Labels } from './schema.ts';
 
 /** Tells peers when a sender was last alive. An age instead of a timestamp makes it independent of clock skew. */

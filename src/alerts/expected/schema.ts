@@ -2,8 +2,8 @@ import { promDuration } from '../../base/schema/formats.ts';
 import { list, map, object, optional, text, transform } from '../../base/schema/schema.ts';
 import type { Schema } from '../../base/schema/schema.ts';
 import { checkUniqueNames, itemList, type ListSection } from '../../config/extension-section.ts';
-import type { MatcherParser } from '../../labels/matcher-parser.ts';
-import type { Matcher } from '../../labels/matcher.ts';
+import type { MatcherParser } from '../../labels/matchers/matcher-parser.ts';
+import type { Matcher } from '../../labels/matchers/matcher.ts';
 import { matcherList } from '../../labels/schema.ts';
 
 export type Labels = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 // The JSON messages of the `alerts` channel. Later releases may add fields to objects and elements to tuples.
 import * as z from 'zod/mini';
-import { jsonCodec } from '../../base/json-codec.ts';
+import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import type { AlertStatus } from '../firing/sender-times.ts';
 import type { AlertSummary } from './alert-summary.ts';
 

@@ -1,5 +1,5 @@
 import { MINUTE_MS } from '../../base/duration.ts';
-import { textBytes } from '../../base/heap-shares.ts';
+import { textBytes } from '../../base/memory/heap-shares.ts';
 import type { EndedRule } from '../../cluster/records/ended-records.ts';
 import type { SourceAlertRecord } from './source-alert-kind.ts';
 

@@ -1,5 +1,5 @@
 import type { Clock } from '../../base/clock.ts';
-import { heapShareBytes, TRIMMED_SHARE } from '../../base/heap-shares.ts';
+import { heapShareBytes, TRIMMED_SHARE } from '../../base/memory/heap-shares.ts';
 import { updatedFiring } from '../firing/firing.ts';
 import type { AlertSummary } from './alert-summary.ts';
 

@@ -1,4 +1,4 @@
-import type { ParsedTime } from '../../base/time-format.ts';
+import type { ParsedTime } from '../../base/time/time-format.ts';
 import type { SenderTimes } from '../alert.ts';
 import { NO_SENDER_TIMES } from '../firing/sender-times.ts';
 import type { IncomingAlert } from './source.ts';

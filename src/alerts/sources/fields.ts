@@ -1,5 +1,5 @@
 import type { CodedError } from '../../base/errors.ts';
-import type { ParsedTime } from '../../base/time-format.ts';
+import type { ParsedTime } from '../../base/time/time-format.ts';
 import { invalidBody, invalidValue, type StringMap } from './source-alert.ts';
 import { parseTimestamp } from './timestamp.ts';
 

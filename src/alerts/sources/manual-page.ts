@@ -1,4 +1,4 @@
-import { neutralizeBidi } from '../../base/bidi.ts';
+import { neutralizeBidi } from '../../base/encoding/bidi.ts';
 import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
 import { type Alert, isResolvedAt } from '../alert.ts';
 import { storedIdentity } from '../source-identity.ts';

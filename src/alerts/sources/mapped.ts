@@ -1,5 +1,5 @@
 import { messageOf } from '../../base/errors.ts';
-import type { ParsedTime } from '../../base/time-format.ts';
+import type { ParsedTime } from '../../base/time/time-format.ts';
 import type { Steps } from '../../base/time-slices.ts';
 import { checkCount, withoutEmpty } from './fields.ts';
 import type { Mapping } from './mapping-schema.ts';

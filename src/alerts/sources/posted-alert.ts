@@ -1,4 +1,4 @@
-import { formatRfc3339Nano } from '../../base/time-format.ts';
+import { formatRfc3339Nano } from '../../base/time/time-format.ts';
 import { alertTimes } from './alert-times.ts';
 import type { IncomingAlert } from './source.ts';
 

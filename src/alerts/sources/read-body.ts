@@ -1,6 +1,6 @@
 import { Buffer, isUtf8 } from 'node:buffer';
 import { messageOf } from '../../base/errors.ts';
-import { exceededJsonLimit, type JsonLimits } from '../../base/json-limits.ts';
+import { exceededJsonLimit, type JsonLimits } from '../../base/encoding/json-limits.ts';
 import { invalidBody, invalidValue } from './source-alert.ts';
 
 const MIB = 1024 * 1024;

@@ -1,5 +1,5 @@
 import { CodedError } from '../../base/errors.ts';
-import type { ParsedTime } from '../../base/time-format.ts';
+import type { ParsedTime } from '../../base/time/time-format.ts';
 
 /** Labels or annotations. */
 export type StringMap = Readonly<Record<string, string>>;

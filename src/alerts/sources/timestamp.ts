@@ -1,4 +1,4 @@
-import { type ParsedTime, parseAlertTime } from '../../base/time-format.ts';
+import { type ParsedTime, parseAlertTime } from '../../base/time/time-format.ts';
 import { invalidValue } from './source-alert.ts';
 
 /** Also bounds the backtracking of the patterns below. */

@@ -1,5 +1,5 @@
 import { Registry } from '@prometheus-io/client';
-import { UNLIMITED_HEAP } from '../../base/heap.ts';
+import { UNLIMITED_HEAP } from '../../base/memory/heap.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { testFlags } from '../../base/testing/test-flags.ts';

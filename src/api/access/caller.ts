@@ -4,7 +4,7 @@ import type { Permissions } from '../../access/permissions.ts';
 import { type SilenceDraft, type SilenceRules, violatedRule } from '../../access/silence-rules.ts';
 import type { Alert } from '../../alerts/alert.ts';
 import { messageOf } from '../../base/errors.ts';
-import { createMatcher, type Matcher } from '../../labels/matcher.ts';
+import { createMatcher, type Matcher } from '../../labels/matchers/matcher.ts';
 import type { MatcherRecord } from '../../state/records/records.ts';
 import { authorOf } from '../audit/author-header.ts';
 import type { ApiError } from '../http/api-error.ts';

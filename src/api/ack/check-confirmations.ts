@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../../base/clock.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import { AckLinks } from '../../on-call/acknowledgements/links.ts';
 import type { Confirmation } from '../../on-call/messages/notices/notice-kind.ts';
 import { type ShiftCheck, ShiftNotices } from '../../on-call/messages/notices/shift-notices.ts';

@@ -1,4 +1,4 @@
-import { neutralizeBidi } from '../../base/bidi.ts';
+import { neutralizeBidi } from '../../base/encoding/bidi.ts';
 
 /** HTML that is already escaped. */
 export class Markup {

@@ -4,7 +4,7 @@ import { Clock } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import { Flags } from '../../base/flags/flags.ts';
 import { Logger } from '../../base/logger.ts';
-import { formatRfc3339Millis } from '../../base/time-format.ts';
+import { formatRfc3339Millis } from '../../base/time/time-format.ts';
 import type { ConfigReloader } from '../../config/reloader.ts';
 import { History } from '../../history/history.ts';
 import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledgement.ts';

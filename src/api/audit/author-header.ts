@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { headerText } from '../../base/header-text.ts';
+import { headerText } from '../../base/encoding/header-text.ts';
 
 /** In characters. */
 const MAX_LENGTH = 100;

@@ -6,7 +6,7 @@ import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { SeededRandom } from '../../base/testing/seeded-random.ts';
 import type { HttpRequest, HttpSender } from '../../http-client/http-sender.ts';
-import { DEFAULT_HTTP_CONFIG } from '../../http-client/schema.ts';
+import { DEFAULT_HTTP_CONFIG } from '../../http-client/config/schema.ts';
 import type { Press } from '../../receivers/buttons/listener.ts';
 import { NtfyListener } from '../../receivers/kinds/ntfy/listener.ts';
 import { senderDeps } from '../../receivers/testing/senders.ts';

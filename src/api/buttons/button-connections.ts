@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { Clock } from '../../base/clock.ts';
 import { Logger } from '../../base/logger.ts';
 import { Scheduler } from '../../base/scheduler.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import { PeerQuery } from '../../cluster/link/peer-query.ts';
 import { ActiveConfig } from '../../config/active-config.ts';

@@ -1,4 +1,4 @@
-import { neutralizeBidi } from '../../base/bidi.ts';
+import { neutralizeBidi } from '../../base/encoding/bidi.ts';
 import { formatPromDuration } from '../../base/duration.ts';
 import { PHRASES, type SpokenLanguage } from '../../receivers/calls/phrases.ts';
 import { truncateRunes } from '../../receivers/payload/truncate.ts';

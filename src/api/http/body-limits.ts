@@ -1,4 +1,4 @@
-import { exceededJsonLimit, type JsonLimits } from '../../base/json-limits.ts';
+import { exceededJsonLimit, type JsonLimits } from '../../base/encoding/json-limits.ts';
 
 /** Limits on a request body. For a form, `maxItems` counts fields and `maxStringLength` applies to one encoded field. */
 export interface BodyLimits extends JsonLimits {

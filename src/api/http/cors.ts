@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Flags } from '../../base/flags/flags.ts';
-import { compileAnchored } from '../../labels/regexp.ts';
+import { compileAnchored } from '../../labels/regexp/regexp.ts';
 import { V2_PREFIX } from './routes.ts';
 
 /** The defaults of Alertmanager's CORS library. */

@@ -14,7 +14,7 @@ import { GetLimit } from './get-limit.ts';
 import type { HttpMetrics } from './http.metrics.ts';
 import { pathWithin } from './request-path.ts';
 import type { Resource, RouteTable } from './route-table.ts';
-import type { Page } from '../page/page.ts';
+import type { Page } from '../web-ui/page.ts';
 import type { StorageStatus } from '../storage-status.ts';
 
 const READ_METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD', 'OPTIONS']);

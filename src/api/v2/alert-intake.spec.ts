@@ -8,7 +8,7 @@ import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { resultOf } from '../../base/testing/run-steps.ts';
 import { testFlags } from '../../base/testing/test-flags.ts';
 import { LabelInterner } from '../../labels/interner.ts';
-import { createMatcherParser } from '../../labels/matcher-parser.ts';
+import { createMatcherParser } from '../../labels/matchers/matcher-parser.ts';
 import { AlertIntake } from './alert-intake.ts';
 import type { ApiError } from '../http/api-error.ts';
 

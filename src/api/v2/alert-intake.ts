@@ -7,7 +7,7 @@ import { Clock } from '../../base/clock.ts';
 import { Logger } from '../../base/logger.ts';
 import type { Steps } from '../../base/time-slices.ts';
 import { LabelInterner } from '../../labels/interner.ts';
-import { MatcherParser } from '../../labels/matcher-parser.ts';
+import { MatcherParser } from '../../labels/matchers/matcher-parser.ts';
 import { decodeAlerts, type DecodeOptions } from './decode-alerts.ts';
 import { ApiError } from '../http/api-error.ts';
 

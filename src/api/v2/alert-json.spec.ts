@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { anyCharacter, fc } from '../../base/testing/properties.ts';
 import type { Alert } from '../../alerts/alert.ts';
 import { Pairs } from '../../labels/pairs.ts';
-import { goJson, goJsonString } from '../../base/go-json.ts';
+import { goJson, goJsonString } from '../../base/encoding/go-json.ts';
 import { LabelSet } from '../../labels/label-set.ts';
 import { AlertJson } from './alert-json.ts';
 

@@ -1,6 +1,6 @@
 import type { Alert } from '../../alerts/alert.ts';
-import { TimeFormatter } from '../../base/time-format.ts';
-import { JsonBytes } from '../../base/json-bytes.ts';
+import { TimeFormatter } from '../../base/time/time-format.ts';
+import { JsonBytes } from '../../base/encoding/json-bytes.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import { writeJsonMap } from '../../labels/pairs-json.ts';
 import type { AlertStatus } from './alert-status.ts';

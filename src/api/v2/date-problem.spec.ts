@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { anyCharacter, fc } from '../../base/testing/properties.ts';
-import { parseAlertTime } from '../../base/time-format.ts';
+import { parseAlertTime } from '../../base/time/time-format.ts';
 import { dateProblem } from './date-problem.ts';
 
 // Error messages recorded from Alertmanager 0.34.

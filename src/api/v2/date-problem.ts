@@ -1,4 +1,4 @@
-import { goTimeQuote as quote } from '../../base/go-quote.ts';
+import { goTimeQuote as quote } from '../../base/encoding/go-quote.ts';
 
 const LAYOUT = '2006-01-02';
 /** Far above any timestamp. Quoting takes up to 12 characters for each one, so longer text is not echoed. */

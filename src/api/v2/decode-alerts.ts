@@ -1,6 +1,6 @@
 import { isRequestUri } from '../../base/schema/go-url.ts';
 import { type Alert, ZERO_TIME_MS } from '../../alerts/alert.ts';
-import { type ParsedTime, parseAlertTime } from '../../base/time-format.ts';
+import { type ParsedTime, parseAlertTime } from '../../base/time/time-format.ts';
 import { messageOf } from '../../base/errors.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { LabelInterner } from '../../labels/interner.ts';

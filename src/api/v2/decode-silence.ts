@@ -1,4 +1,4 @@
-import { parseAlertTime } from '../../base/time-format.ts';
+import { parseAlertTime } from '../../base/time/time-format.ts';
 import { messageOf } from '../../base/errors.ts';
 import { type MatcherRecord, msToNs } from '../../state/records/records.ts';
 import type { SilenceInput } from '../../muting/silences/validate.ts';

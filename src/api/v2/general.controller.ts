@@ -1,11 +1,11 @@
 import { Controller, Get, Header, Query } from '@nestjs/common';
 import { ALERTMANAGER_VERSION } from '../../base/build-info.ts';
-import { type GoJson, goJson } from '../../base/go-json.ts';
-import { TimeFormatter } from '../../base/time-format.ts';
+import { type GoJson, goJson } from '../../base/encoding/go-json.ts';
+import { TimeFormatter } from '../../base/time/time-format.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { ClusterStatus } from '../../cluster/cluster.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
-import { MatcherParser } from '../../labels/matcher-parser.ts';
+import { MatcherParser } from '../../labels/matchers/matcher-parser.ts';
 import { ActiveReceivers } from '../../generation/active-receivers.ts';
 import { Endpoint } from '../http/endpoint.ts';
 import type { QueryValues } from '../http/query-string.ts';

@@ -3,7 +3,7 @@ import type { AlertStore } from '../../alerts/alert-store.ts';
 import { sortedInSteps } from '../../base/sort-in-steps.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import { compareFingerprints } from '../../labels/label-set.ts';
-import { type Matcher, matchesAll } from '../../labels/matcher.ts';
+import { type Matcher, matchesAll } from '../../labels/matchers/matcher.ts';
 import type { GroupReader } from '../../generation/group-reader.ts';
 import type { ResponseChunks } from '../http/stream-response.ts';
 import { AlertJson } from './alert-json.ts';

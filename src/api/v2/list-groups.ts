@@ -7,7 +7,7 @@ import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.
 import { flushRouteOf } from '../../routing/dispatch/flush-of.ts';
 import type { Route } from '../../routing/tree/route.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
-import { matchesAll } from '../../labels/matcher.ts';
+import { matchesAll } from '../../labels/matchers/matcher.ts';
 import { comparePairs, type Pairs } from '../../labels/pairs.ts';
 import type { ResponseChunks } from '../http/stream-response.ts';
 import { AlertJson } from './alert-json.ts';

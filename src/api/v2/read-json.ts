@@ -1,5 +1,5 @@
 import { messageOf } from '../../base/errors.ts';
-import { endOfJsonString } from '../../base/json-limits.ts';
+import { endOfJsonString } from '../../base/encoding/json-limits.ts';
 
 /**
  * Parses the first JSON value of a body that is within its limits (`http/body-limits.ts`). Like Go's decoder, it

@@ -1,5 +1,5 @@
 import type { PipeTransform } from '@nestjs/common';
-import { goQuote } from '../../base/go-quote.ts';
+import { goQuote } from '../../base/encoding/go-quote.ts';
 import { ApiError } from '../http/api-error.ts';
 import { isUuid } from './uuid.ts';
 

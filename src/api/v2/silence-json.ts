@@ -1,5 +1,5 @@
-import { formatRfc3339Millis } from '../../base/time-format.ts';
-import { type GoJson, goJson } from '../../base/go-json.ts';
+import { formatRfc3339Millis } from '../../base/time/time-format.ts';
+import { type GoJson, goJson } from '../../base/encoding/go-json.ts';
 import { type MatcherRecord, nsToMs } from '../../state/records/records.ts';
 import type { SilenceView } from '../../muting/silences/query.ts';
 import { CHUNK_BYTES, type ResponseChunks } from '../http/stream-response.ts';

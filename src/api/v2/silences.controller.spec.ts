@@ -7,7 +7,7 @@ import { stub } from '../../base/testing/stub.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import type { AuditEvent } from '../../history/history-event.ts';
 import type { History } from '../../history/history.ts';
-import { createMatcherParser } from '../../labels/matcher-parser.ts';
+import { createMatcherParser } from '../../labels/matchers/matcher-parser.ts';
 import type { PlannedSilenceReconciler } from '../../muting/planned-silences/reconciler.ts';
 import { openSilences, type SilencesOptions } from '../../muting/silences/testing/a-silence.ts';
 import { Caller, type CallerOptions } from '../access/caller.ts';

@@ -9,7 +9,7 @@ import type { FileText } from '../../config/extend-config.ts';
 import { loadConfig, type LoadOptions } from '../../config/load.ts';
 import { ProblemLocator } from '../../config/problem-locator.ts';
 import { ConfigError, formatWarning } from '../../config/problem.ts';
-import { createMatcherParser, matcherModeOf } from '../../labels/matcher-parser.ts';
+import { createMatcherParser, matcherModeOf } from '../../labels/matchers/matcher-parser.ts';
 import { isDeclared } from '../../receivers/schema.ts';
 import { type ConfigFactory, offlineConfig } from '../virtual/offline-config.ts';
 import { checkTests } from './checks.ts';

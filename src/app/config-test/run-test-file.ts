@@ -1,6 +1,6 @@
 import { ExplainService } from '../../explain/explain.service.ts';
 import type { Issue } from '../../base/schema/schema.ts';
-import { VirtualClock } from '../../base/virtual-clock.ts';
+import { VirtualClock } from '../../base/time/virtual-clock.ts';
 import type {
   RoutingFailure,
   TestExplanation,

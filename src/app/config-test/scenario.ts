@@ -4,7 +4,7 @@ import type { Clock } from '../../base/clock.ts';
 import { formatPromDuration } from '../../base/duration.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { Issue } from '../../base/schema/schema.ts';
-import { VirtualClock } from '../../base/virtual-clock.ts';
+import { VirtualClock } from '../../base/time/virtual-clock.ts';
 import type { LoadedConfig } from '../../config/config-source.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
 import { ShiftNotices } from '../../on-call/messages/notices/shift-notices.ts';

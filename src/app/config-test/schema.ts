@@ -11,10 +11,10 @@ import {
   transform,
 } from '../../base/schema/schema.ts';
 import type { Fields, Report, Schema } from '../../base/schema/schema.ts';
-import { parseTimestamp } from '../../base/timestamp.ts';
+import { parseTimestamp } from '../../base/time/timestamp.ts';
 import type { TestNotification } from '../../cli/config-test.ts';
-import type { MatcherParser } from '../../labels/matcher-parser.ts';
-import type { Matcher } from '../../labels/matcher.ts';
+import type { MatcherParser } from '../../labels/matchers/matcher-parser.ts';
+import type { Matcher } from '../../labels/matchers/matcher.ts';
 import { matcherList } from '../../labels/schema.ts';
 import { MAX_ALERTS, MAX_EVENTS, MAX_LABELS, MAX_NOTIFICATIONS, MAX_UNTIL_MS } from './limits.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
-import { WatchedClock } from '../../base/watched-clock.ts';
+import { WatchedClock } from '../../base/time/watched-clock.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import { NotifierAdapter } from '../../receivers/notifier-adapter.ts';

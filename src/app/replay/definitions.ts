@@ -1,6 +1,6 @@
 import type { Finding } from '../../cli/replay/replayer.ts';
-import { matchersKey } from '../../labels/equivalence.ts';
-import { matchesAll } from '../../labels/matcher.ts';
+import { matchersKey } from '../../labels/matchers/equivalence.ts';
+import { matchesAll } from '../../labels/matchers/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { membersOf } from '../../on-call/schedules/schema.ts';
 import { isDeclared } from '../../receivers/schema.ts';

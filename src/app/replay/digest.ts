@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { Secret } from '../../base/secret.ts';
-import { matchersKey } from '../../labels/equivalence.ts';
-import type { Matcher } from '../../labels/matcher.ts';
+import { matchersKey } from '../../labels/matchers/equivalence.ts';
+import type { Matcher } from '../../labels/matchers/matcher.ts';
 
 /** Replaces a text with a form that includes the templates that it calls. */
 export type TemplateResolver = (text: string) => string;

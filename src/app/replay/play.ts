@@ -1,6 +1,6 @@
 import { HOUR_MS } from '../../base/duration.ts';
 import { nextEventLoopTurn } from '../../base/node/event-loop.ts';
-import { VirtualClock } from '../../base/virtual-clock.ts';
+import { VirtualClock } from '../../base/time/virtual-clock.ts';
 import type { Firing } from '../../cli/replay/recording.ts';
 import type { ReplayRequest } from '../../cli/replay/replayer.ts';
 import type { NotifierAdapter } from '../../receivers/notifier-adapter.ts';

@@ -4,7 +4,7 @@ import type { Firing } from '../../cli/replay/recording.ts';
 import type { Reason } from '../../cli/replay/replayer.ts';
 import { roundedDuration } from '../../cli/replay/rounded-duration.ts';
 import { recipientName } from '../../contract/recipient-names.ts';
-import { matchesAll } from '../../labels/matcher.ts';
+import { matchesAll } from '../../labels/matchers/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { formatLabels } from '../../routing/tree/route.ts';
 import { type Delivery, isSameReceiver, type Mute, type Outcome, type Target } from './playback.ts';

@@ -1,5 +1,5 @@
 import { formatPromDuration } from '../../base/duration.ts';
-import { areContradictory, matchersKey } from '../../labels/equivalence.ts';
+import { areContradictory, matchersKey } from '../../labels/matchers/equivalence.ts';
 import { timeIntervalsOf } from './definitions.ts';
 import { digestOf } from './digest.ts';
 import { mergesGroups } from './phases.ts';

@@ -1,6 +1,6 @@
 import type { Clock } from '../../base/clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
-import type { WatchedClock } from '../../base/watched-clock.ts';
+import type { WatchedClock } from '../../base/time/watched-clock.ts';
 import { UTC } from '../../base/zones/location.ts';
 import { completeConfig, type LoadedConfig } from '../../config/config-source.ts';
 import { loadConfig } from '../../config/load.ts';

@@ -6,9 +6,9 @@ import { SourceIntake, type SourceRequest } from '../../alerts/sources/source-in
 import { decode, sourceNamed } from '../../alerts/sources/testing/sources.ts';
 import { AlertBuilder, type AlertOverrides } from '../../alerts/testing/builders.ts';
 import type { Clock } from '../../base/clock.ts';
-import type { Heap } from '../../base/heap.ts';
+import type { Heap } from '../../base/memory/heap.ts';
 import { Scheduler } from '../../base/scheduler.ts';
-import { WatchedClock } from '../../base/watched-clock.ts';
+import { WatchedClock } from '../../base/time/watched-clock.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { TestNetwork, type TRANSPORTS } from '../../cluster/link/testing/test-network.ts';

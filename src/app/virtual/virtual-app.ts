@@ -3,7 +3,7 @@ import 'reflect-metadata';
 import { randomBytes } from 'node:crypto';
 import { NestFactory } from '@nestjs/core';
 import { Registry } from '@prometheus-io/client';
-import { UNLIMITED_HEAP } from '../../base/heap.ts';
+import { UNLIMITED_HEAP } from '../../base/memory/heap.ts';
 import type { Logger } from '../../base/logger.ts';
 import { ClockScheduler } from '../../base/scheduler.ts';
 import { TimeSlices } from '../../base/time-slices.ts';

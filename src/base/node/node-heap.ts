@@ -1,7 +1,7 @@
 import { totalmem } from 'node:os';
 import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import type { Heap } from '../heap.ts';
+import type { Heap } from '../memory/heap.ts';
 import { memoryLimitBytes, nodeOptions } from './runtime.ts';
 
 const MIB = 1024 * 1024;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
-import { decodeText } from '../decode-text.ts';
+import { decodeText } from '../encoding/decode-text.ts';
 
 /** Reads and decodes a text file. Both I/O and encoding errors name the path. */
 export async function readTextFile(path: string): Promise<string> {

@@ -1,4 +1,4 @@
-import type { Heap } from '../heap.ts';
+import type { Heap } from '../memory/heap.ts';
 
 /** A heap whose usage a test sets, as shares of the limit. */
 export class FakeHeap implements Heap {

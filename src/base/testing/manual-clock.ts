@@ -1,5 +1,5 @@
 import { nextEventLoopTurn } from '../node/event-loop.ts';
-import { VirtualClock } from '../virtual-clock.ts';
+import { VirtualClock } from '../time/virtual-clock.ts';
 
 /** A `VirtualClock` whose wall clock can jump, and that lets real I/O run between timers. */
 export class ManualClock extends VirtualClock {

@@ -1,5 +1,5 @@
 import type { Clock } from '../clock.ts';
-import type { WatchedClock } from '../watched-clock.ts';
+import type { WatchedClock } from '../time/watched-clock.ts';
 import { stub } from './stub.ts';
 
 /** Stands in for a `WatchedClock`, but passes jumps through instead of reporting them. */

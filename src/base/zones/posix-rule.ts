@@ -1,4 +1,4 @@
-import { civilDate, dayNumber } from '../calendar.ts';
+import { civilDate, dayNumber } from '../time/calendar.ts';
 import type { ZoneAt } from './location.ts';
 
 const DAY_SECONDS = 86_400;

@@ -1,4 +1,4 @@
-import { parseTimestamp } from '../../base/timestamp.ts';
+import { parseTimestamp } from '../../base/time/timestamp.ts';
 import { CLIENT_FLAGS } from '../api-client.ts';
 import { type Flags, UsageError } from '../command.ts';
 

@@ -1,7 +1,7 @@
 import type { Labels } from '../../contract/common.ts';
 import { messageOf } from '../../base/errors.ts';
-import { createMatcherParser } from '../../labels/matcher-parser.ts';
-import { formatMatcher, type Matcher } from '../../labels/matcher.ts';
+import { createMatcherParser } from '../../labels/matchers/matcher-parser.ts';
+import { formatMatcher, type Matcher } from '../../labels/matchers/matcher.ts';
 import { expandMatcherArgs } from '../matcher-args.ts';
 import { UsageError } from '../command.ts';
 

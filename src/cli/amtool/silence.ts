@@ -1,5 +1,5 @@
 import { parsePromDuration } from '../../base/duration.ts';
-import { formatMatcher } from '../../labels/matcher.ts';
+import { formatMatcher } from '../../labels/matchers/matcher.ts';
 import { type ApiClient, expectObject } from '../api-client.ts';
 import { type Flag, type FlagValues, UsageError } from '../command.ts';
 import { jsonLine } from '../text.ts';

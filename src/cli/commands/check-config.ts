@@ -21,7 +21,7 @@ import { scheduleConflictWarnings } from '../../config/warnings/schedule-conflic
 import { scheduleGapWarnings } from '../../config/warnings/schedule-gaps.ts';
 import { WARNING_CODES } from '../../config/warnings/codes.ts';
 import { unreadableFileWarnings } from '../../config/warnings/unreadable-files.ts';
-import { matcherModeOf } from '../../labels/matcher-parser.ts';
+import { matcherModeOf } from '../../labels/matchers/matcher-parser.ts';
 import { isDeclared } from '../../receivers/schema.ts';
 import { type Command, defineCommand, UsageError } from '../command.ts';
 import { envToExpand, EXPAND_ENV_FLAG, EXTENSIONS_FLAG } from '../common-flags.ts';

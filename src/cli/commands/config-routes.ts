@@ -3,7 +3,7 @@ import type { RoutesResponse, RouteView } from '../../contract/routes.ts';
 import { readTextFile } from '../../base/node/text-file.ts';
 import { loadConfig } from '../../config/load.ts';
 import { LabelSet } from '../../labels/label-set.ts';
-import { formatMatcher } from '../../labels/matcher.ts';
+import { formatMatcher } from '../../labels/matchers/matcher.ts';
 import { type Route, RouteTree } from '../../routing/tree/route.ts';
 import { traceRoutes } from '../../routing/tree/trace.ts';
 import { AMTOOL_FLAGS } from '../amtool/flags.ts';

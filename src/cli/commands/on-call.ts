@@ -13,7 +13,7 @@ import type {
 import { withPagedBackups } from '../../contract/paged-backups.ts';
 import { DAY_MS, parsePromDuration } from '../../base/duration.ts';
 import { CodedError } from '../../base/errors.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import { localTimeOf, timestampOf } from '../../base/zones/local-time.ts';
 import type { Location } from '../../base/zones/location.ts';
 import { databaseZone } from '../../base/zones/zones.ts';

@@ -1,5 +1,5 @@
 import { messageOf } from '../../base/errors.ts';
-import { compileRe2 } from '../../labels/regexp.ts';
+import { compileRe2 } from '../../labels/regexp/regexp.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import type { TestResult } from '../config-test.ts';
 import { FEATURES_FLAG, parseFeaturesFlag } from '../features-flag.ts';

@@ -1,9 +1,9 @@
 // `--allow` accepts the differences of recorded firings, and `--accept` what no firing shows.
 import { scryptSync } from 'node:crypto';
-import { quoteMeta } from '../../base/go-quote.ts';
+import { quoteMeta } from '../../base/encoding/go-quote.ts';
 import { messageOf } from '../../base/errors.ts';
-import { createMatcherParser } from '../../labels/matcher-parser.ts';
-import { formatMatcher, type Matcher, matchesAll } from '../../labels/matcher.ts';
+import { createMatcherParser } from '../../labels/matchers/matcher-parser.ts';
+import { formatMatcher, type Matcher, matchesAll } from '../../labels/matchers/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { UsageError } from '../command.ts';
 import { printable } from '../text.ts';

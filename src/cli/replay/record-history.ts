@@ -1,4 +1,4 @@
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import type { PastAlert, PastAlertsResponse } from '../../contract/history.ts';
 import type { ReviewResponse } from '../../contract/review.ts';
 import type { TimelineGap } from '../../contract/timeline.ts';

@@ -1,6 +1,6 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { messageOf } from '../../base/errors.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import type { Labels } from '../../contract/common.ts';
 import type { ApiClient } from '../api-client.ts';
 import { UsageError } from '../command.ts';

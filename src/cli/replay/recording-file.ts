@@ -2,11 +2,11 @@
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import * as z from 'zod/mini';
-import { decodeText } from '../../base/decode-text.ts';
+import { decodeText } from '../../base/encoding/decode-text.ts';
 import { DAY_MS } from '../../base/duration.ts';
 import { messageOf } from '../../base/errors.ts';
-import { toTimestamp } from '../../base/time-format.ts';
-import { parseTimestamp } from '../../base/timestamp.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
+import { parseTimestamp } from '../../base/time/timestamp.ts';
 import { jsonLine } from '../text.ts';
 import { MAX_FIRINGS, MAX_PERIOD_DAYS, MAX_RECORDING_MIB, tooLargeError } from './limits.ts';
 import { type Firing, normalizeFirings, type Recording } from './recording.ts';

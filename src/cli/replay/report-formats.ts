@@ -1,4 +1,4 @@
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import { formatTable } from '../amtool/table.ts';
 import { jsonLine, printable } from '../text.ts';
 import { optionalTimestamp } from './recording-file.ts';

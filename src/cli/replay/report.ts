@@ -1,5 +1,5 @@
 // The content of a report. `report-formats.ts` renders it.
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import { truncateRunes } from '../../receivers/payload/truncate.ts';
 import { labelPairs, pluralize } from '../text.ts';
 import { localTime } from '../times.ts';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { CodedError } from '../../base/errors.ts';
-import { jsonCodec } from '../../base/json-codec.ts';
+import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import { readStream, writeStream } from '../../state/records/wire/stream.ts';
 
 /** Request and response body of the HTTP endpoint between replicas. The field names are part of the wire format. */

@@ -1,5 +1,5 @@
 import { type Clock, sleep } from '../../base/clock.ts';
-import type { Lease } from '../claims/lease.ts';
+import type { Lease } from '../leases/lease.ts';
 import type { PeerPosition } from '../peer-wait.ts';
 import type { Ordering } from '../sending-order.ts';
 

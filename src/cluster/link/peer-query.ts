@@ -1,7 +1,7 @@
 import type { ZodMiniType } from 'zod/mini';
 import type { Clock } from '../../base/clock.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
-import { jsonCodec } from '../../base/json-codec.ts';
+import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { Channel } from './channel.ts';
 import type { PeerLink } from './peer-link.ts';

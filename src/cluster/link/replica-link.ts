@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '../../base/clock.ts';
-import { heapShareBytes } from '../../base/heap-shares.ts';
-import { QueueLimit } from '../../base/queue-limit.ts';
+import { heapShareBytes } from '../../base/memory/heap-shares.ts';
+import { QueueLimit } from '../../base/memory/queue-limit.ts';
 
 /** A batch holds at most this many bytes, or a single larger message. */
 const MAX_BATCH_BYTES = 512 * 1024;

@@ -1,5 +1,5 @@
 import { HOUR_MS } from '../../base/duration.ts';
-import { HeapShareLog } from '../../base/heap-shares.ts';
+import { HeapShareLog } from '../../base/memory/heap-shares.ts';
 import type { Logger } from '../../base/logger.ts';
 
 /** Replicas that are reachable have received a record long before this age. */

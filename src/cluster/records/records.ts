@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { messageOf } from '../../base/errors.ts';
 import { Flags } from '../../base/flags/flags.ts';
-import { heapShareBytes } from '../../base/heap-shares.ts';
+import { heapShareBytes } from '../../base/memory/heap-shares.ts';
 import { Logger } from '../../base/logger.ts';
 import { Scheduler } from '../../base/scheduler.ts';
-import { WatchedClock } from '../../base/watched-clock.ts';
+import { WatchedClock } from '../../base/time/watched-clock.ts';
 import type { Change, StoredRecords } from '../../state/change.ts';
 import { ChangeQueue } from '../../state/change-queue.ts';
 import { type EncodedRecord, recordKey } from '../../state/records/encoded-record.ts';

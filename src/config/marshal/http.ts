@@ -9,7 +9,7 @@ import type {
   OAuth2,
   ProxyConfig,
   TlsConfig,
-} from '../../http-client/schema.ts';
+} from '../../http-client/config/schema.ts';
 import type { Printable } from '../../base/yaml/print.ts';
 import {
   nonEmptyText,

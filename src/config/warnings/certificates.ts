@@ -1,7 +1,7 @@
 import { messageOf } from '../../base/errors.ts';
 import { SecureContexts } from '../../base/node/tls/secure-contexts.ts';
-import type { TlsConfig } from '../../http-client/schema.ts';
-import { readTlsNow, tlsOptions } from '../../http-client/tls-material.ts';
+import type { TlsConfig } from '../../http-client/config/schema.ts';
+import { readTlsNow, tlsOptions } from '../../http-client/transport/tls-material.ts';
 import type { IntegrationConfig } from '../../receivers/schema.ts';
 import type { Config } from '../config.ts';
 import type { Locators } from '../problem-locator.ts';

@@ -4,8 +4,8 @@ import {
   type MatcherParser,
   type MatcherMode,
   type MatcherWarning,
-} from '../../labels/matcher-parser.ts';
-import { formatMatcher, type Matcher } from '../../labels/matcher.ts';
+} from '../../labels/matchers/matcher-parser.ts';
+import { formatMatcher, type Matcher } from '../../labels/matchers/matcher.ts';
 import type { UnlocatedWarning } from '../problem-locator.ts';
 import type { ScalarAt } from '../scalars.ts';
 

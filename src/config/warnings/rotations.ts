@@ -1,6 +1,6 @@
 // Rotations that are valid, but probably page someone other than intended.
 import { DAY_MS } from '../../base/duration.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import type { Zones } from '../../base/zones/zones.ts';
 import { covers, type Period, periodOf } from '../../on-call/schedules/rotation.ts';
 import { Schedule } from '../../on-call/schedules/schedule.ts';

@@ -1,5 +1,5 @@
 import { DAY_MS } from '../../base/duration.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import { finish } from '../../base/time-slices.ts';
 import type { Zones } from '../../base/zones/zones.ts';
 import { findConflicts } from '../../on-call/schedules/conflicts.ts';

@@ -2,7 +2,7 @@ import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { finish } from '../../base/time-slices.ts';
 import { LabelSet } from '../../labels/label-set.ts';
-import { createMatcher, type Matcher } from '../../labels/matcher.ts';
+import { createMatcher, type Matcher } from '../../labels/matchers/matcher.ts';
 import { allMatchers } from '../../labels/schema.ts';
 import { type Route, RouteTree } from '../../routing/tree/route.ts';
 import type { GivenRoute } from '../../routing/tree/schema.ts';

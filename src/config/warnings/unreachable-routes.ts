@@ -1,7 +1,7 @@
 import type { Steps } from '../../base/time-slices.ts';
-import { isContradiction, normalizeMatchers } from '../../labels/equivalence.ts';
-import { impliesAll, pinnedValues } from '../../labels/implication.ts';
-import { equalMatchers, type Matcher } from '../../labels/matcher.ts';
+import { isContradiction, normalizeMatchers } from '../../labels/matchers/equivalence.ts';
+import { impliesAll, pinnedValues } from '../../labels/matchers/implication.ts';
+import { equalMatchers, type Matcher } from '../../labels/matchers/matcher.ts';
 import type { GivenRoute } from '../../routing/tree/schema.ts';
 import type { Path } from '../problem.ts';
 

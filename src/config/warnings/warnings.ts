@@ -1,5 +1,5 @@
 import type { Steps } from '../../base/time-slices.ts';
-import type { MatcherMode } from '../../labels/matcher-parser.ts';
+import type { MatcherMode } from '../../labels/matchers/matcher-parser.ts';
 import type { Config } from '../config.ts';
 import type { Locators, ProblemLocator, UnlocatedWarning } from '../problem-locator.ts';
 import { type ConfigWarning, formatPath } from '../problem.ts';

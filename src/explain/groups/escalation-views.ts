@@ -1,4 +1,4 @@
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import type { Steps } from '../../base/time-slices.ts';
 import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';
 import type { UpcomingEscalation } from '../../on-call/escalation/escalation-view.ts';

@@ -1,5 +1,5 @@
 import { type Alert, displayedStartOf } from '../../alerts/alert.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import { hasNotified } from '../../notify/flush-trace.ts';
 import { shouldNotify } from '../../notify/flush.ts';

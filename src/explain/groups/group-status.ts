@@ -1,5 +1,5 @@
 import { isShown } from '../../alerts/alert.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { DeliveryProblem } from '../../routing/dispatch/delivery-problems.ts';
 import type { LiveGroup } from '../../routing/dispatch/live-group.ts';

@@ -1,9 +1,9 @@
 import { type Alert, displayedStartOf, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { AlertGroup } from '../../contract/alerts.ts';
 import type { Recipient } from '../../contract/recipients.ts';
-import { matchesAll } from '../../labels/matcher.ts';
+import { matchesAll } from '../../labels/matchers/matcher.ts';
 import { hasNotified } from '../../notify/flush-trace.ts';
 import { endMsOf } from '../../on-call/acknowledgements/acknowledgement.ts';
 import type { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { Clock, sleep } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import { Logger } from '../../base/logger.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import { type Steps, TimeSlices } from '../../base/time-slices.ts';
 import type { FlushDetail } from '../../history/flush-event.ts';
 import { type ClusterFlush, ClusterHistory } from '../../history/cluster/cluster-history.ts';

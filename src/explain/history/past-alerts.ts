@@ -2,13 +2,13 @@ import { Injectable } from '@nestjs/common';
 import { AlertStore } from '../../alerts/alert-store.ts';
 import { type Alert, displayedStartOf, isResolvedAt } from '../../alerts/alert.ts';
 import { Clock } from '../../base/clock.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import { ClusterHistory, type ClusterPage } from '../../history/cluster/cluster-history.ts';
 import type { FiringQuery, RecordedFiring } from '../../history/history-store.ts';
 import { LabelInterner } from '../../labels/interner.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { parseTexts } from '../../labels/pairs-json.ts';
-import type { Matcher } from '../../labels/matcher.ts';
+import type { Matcher } from '../../labels/matchers/matcher.ts';
 import type { PastAlert } from '../../contract/history.ts';
 import { orUnavailable } from './or-unavailable.ts';
 

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { ReviewSort } from '../../contract/review-options.ts';
 import type { ReviewResponse } from '../../contract/review.ts';
 import type { TimelineGap } from '../../contract/timeline.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import { databaseZone } from '../../base/zones/zones.ts';
 import { ClusterHistory, type ClusterPage } from '../../history/cluster/cluster-history.ts';

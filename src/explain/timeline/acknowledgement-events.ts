@@ -1,4 +1,4 @@
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import type { Span } from '../../history/history-store.ts';
 import { type Acknowledgement, expiryMs } from '../../on-call/acknowledgements/acknowledgement.ts';
 import { includedSinceMs } from '../../on-call/acknowledgements/inclusion.ts';

@@ -1,5 +1,5 @@
 // Decides whether each receiver was notified of an alert. No client makes this decision.
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import type { HistoryGap } from '../../history/markers.ts';
 import type { AttemptedFact, FlushedFact } from '../../history/timeline/alert-fact.ts';
 import { CALL_OUTCOMES } from '../../contract/call-outcomes.ts';
@@ -9,7 +9,7 @@ import {
   type IntegrationDelivery,
   type ReceiverDelivery,
 } from '../../contract/timeline.ts';
-import type { AttemptInProgress } from '../../notify/attempts-in-progress.ts';
+import type { AttemptInProgress } from '../../notify/attempts/attempts-in-progress.ts';
 import { parseIntegrationName } from '../../notify/notifier.ts';
 import { problemCause, type DeliveryProblem } from '../../routing/dispatch/delivery-problems.ts';
 import { attemptField } from '../views.ts';

@@ -1,4 +1,4 @@
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import type { FlushedFact } from '../../history/timeline/alert-fact.ts';
 import { NOTIFY_REASONS } from '../../contract/history.ts';
 import { EVENT_KINDS, type TimelineEvent } from '../../contract/timeline.ts';

@@ -3,7 +3,7 @@ import { displayedEndOf, displayedStartOf, isResolvedAt } from '../../alerts/ale
 import { AlertStore } from '../../alerts/alert-store.ts';
 import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
 import { Clock } from '../../base/clock.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import type { Span } from '../../history/history-store.ts';
 import type { HistoryGap } from '../../history/markers.ts';
 import type { AlertFact } from '../../history/timeline/alert-fact.ts';

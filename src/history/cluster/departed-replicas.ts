@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import * as z from 'zod/mini';
 import { Clock } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
-import { jsonCodec } from '../../base/json-codec.ts';
+import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import { Logger } from '../../base/logger.ts';
 import { Scheduler } from '../../base/scheduler.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';

@@ -3,7 +3,7 @@ import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { InhibitRuleConfig } from '../../muting/inhibition/schema.ts';
 import type { AlertHash } from '../../labels/alert-hash.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
-import { formatMatcher, type MatchOperator } from '../../labels/matcher.ts';
+import { formatMatcher, type MatchOperator } from '../../labels/matchers/matcher.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import type { FlushedAlert, NotificationReason } from '../../notify/notifier.ts';
 import { groupKeyHash } from '../../receivers/payload/group-key-hash.ts';

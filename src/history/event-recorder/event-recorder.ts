@@ -1,8 +1,8 @@
 import { type Clock, nextTurn, sleep } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
-import { heapShareBytes } from '../../base/heap-shares.ts';
+import { heapShareBytes } from '../../base/memory/heap-shares.ts';
 import type { Logger } from '../../base/logger.ts';
-import { QueueLimit } from '../../base/queue-limit.ts';
+import { QueueLimit } from '../../base/memory/queue-limit.ts';
 import type { Steps, TimeSlices } from '../../base/time-slices.ts';
 import type { EventData, RecordedEvent } from './event.ts';
 import { eventJson, type EventOrigin } from './event-json.ts';

@@ -9,7 +9,7 @@ import { readTextFileSync } from '../../base/node/text-file.ts';
 import { serveRequests } from '../../base/node/worker-server.ts';
 import { Secret } from '../../base/secret.ts';
 import { SecureContexts } from '../../base/node/tls/secure-contexts.ts';
-import { readTlsNow, tlsOptions } from '../../http-client/tls-material.ts';
+import { readTlsNow, tlsOptions } from '../../http-client/transport/tls-material.ts';
 import { eventBinary } from './event-binary.ts';
 import type { KafkaRequest, KafkaThreadData } from './kafka-messages.ts';
 import { KafkaProducer } from './kafka-producer.ts';

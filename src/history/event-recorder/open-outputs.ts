@@ -12,8 +12,8 @@ import { KafkaWorker } from './kafka-worker.ts';
 import type { EventKafka, EventRecorderConfig } from './schema.ts';
 import { WebhookOutput } from './webhook-output.ts';
 import { createHttpSender, type HttpSenderDeps } from '../../http-client/create-http-sender.ts';
-import { DEFAULT_HTTP_CONFIG } from '../../http-client/schema.ts';
-import { readTlsNow } from '../../http-client/tls-material.ts';
+import { DEFAULT_HTTP_CONFIG } from '../../http-client/config/schema.ts';
+import { readTlsNow } from '../../http-client/transport/tls-material.ts';
 
 export const KAFKA_DEFAULTS = { clientId: 'alertmanager', acks: 'leader', compression: 'none' };
 

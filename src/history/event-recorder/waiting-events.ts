@@ -1,6 +1,6 @@
 import type { Clock } from '../../base/clock.ts';
-import { heapShareBytes, textBytes } from '../../base/heap-shares.ts';
-import { QueueLimit } from '../../base/queue-limit.ts';
+import { heapShareBytes, textBytes } from '../../base/memory/heap-shares.ts';
+import { QueueLimit } from '../../base/memory/queue-limit.ts';
 
 export interface WaitingEventsOptions {
   readonly clock: Clock;

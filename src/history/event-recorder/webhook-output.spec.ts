@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from '@jest/globals';
-import { heapShareBytes } from '../../base/heap-shares.ts';
+import { heapShareBytes } from '../../base/memory/heap-shares.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { Secret } from '../../base/secret.ts';
 import { type Scripted, ScriptedSender } from '../../receivers/testing/scripted-sender.ts';

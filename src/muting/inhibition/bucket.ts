@@ -1,5 +1,5 @@
 import type { LabelSet } from '../../labels/label-set.ts';
-import { matchesAll } from '../../labels/matcher.ts';
+import { matchesAll } from '../../labels/matchers/matcher.ts';
 import { ActiveSources } from './active-sources.ts';
 import type { InhibitRuleConfig } from './schema.ts';
 

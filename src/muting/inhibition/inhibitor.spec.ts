@@ -10,7 +10,7 @@ import {
   matchesAll,
   type Matcher,
   type MatchOperator,
-} from '../../labels/matcher.ts';
+} from '../../labels/matchers/matcher.ts';
 import { Inhibitor } from './inhibitor.ts';
 import type { InhibitRuleConfig } from './schema.ts';
 

@@ -2,7 +2,7 @@ import { type Alert, ZERO_TIME_MS } from '../../alerts/alert.ts';
 import type { MuteDecision } from '../../alerts/muting.ts';
 import { isManualPage } from '../../alerts/sources/manual-page.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
-import { MatcherIndex } from '../../labels/matcher-index.ts';
+import { MatcherIndex } from '../../labels/matchers/matcher-index.ts';
 import { ActiveSources } from './active-sources.ts';
 import type { Bucket } from './bucket.ts';
 import type { InhibitRuleConfig } from './schema.ts';

@@ -1,8 +1,8 @@
 import { nonEmptyText, list, object, text, transform } from '../../base/schema/schema.ts';
 import type { Schema } from '../../base/schema/schema.ts';
-import { goQuote } from '../../base/go-quote.ts';
-import type { MatcherParser } from '../../labels/matcher-parser.ts';
-import type { Matcher } from '../../labels/matcher.ts';
+import { goQuote } from '../../base/encoding/go-quote.ts';
+import type { MatcherParser } from '../../labels/matchers/matcher-parser.ts';
+import type { Matcher } from '../../labels/matchers/matcher.ts';
 import { allMatchers, labelRegexps, labelValues, matcherList } from '../../labels/schema.ts';
 import type { GivenMatchers } from '../../labels/schema.ts';
 

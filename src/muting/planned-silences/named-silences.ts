@@ -1,6 +1,6 @@
 import { DAY_MS } from '../../base/duration.ts';
 import { CodedError } from '../../base/errors.ts';
-import { createMatcher } from '../../labels/matcher.ts';
+import { createMatcher } from '../../labels/matchers/matcher.ts';
 import { msToNs, nsToMs, type SilenceRecord } from '../../state/records/records.ts';
 import { PLAN_ANNOTATION } from '../silences/query.ts';
 import type { Silences } from '../silences/silences.ts';

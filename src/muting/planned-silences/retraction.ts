@@ -1,4 +1,4 @@
-import { parseAlertTime } from '../../base/time-format.ts';
+import { parseAlertTime } from '../../base/time/time-format.ts';
 import { msToNs, NS_PER_MS, nsToMs, type SilenceRecord } from '../../state/records/records.ts';
 import type { Occurrence } from './occurrences.ts';
 

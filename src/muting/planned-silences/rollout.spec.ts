@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { resultOf } from '../../base/testing/run-steps.ts';
 import { testFlags } from '../../base/testing/test-flags.ts';
-import { createMatcher } from '../../labels/matcher.ts';
+import { createMatcher } from '../../labels/matchers/matcher.ts';
 import { msToNs, type SilenceRecord } from '../../state/records/records.ts';
 import type { Silences } from '../silences/silences.ts';
 import { aRecord, aSilence, equal, openSilences } from '../silences/testing/a-silence.ts';

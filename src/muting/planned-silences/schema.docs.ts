@@ -4,7 +4,7 @@ import {
   type KeysDocs,
   type SectionDocs,
 } from '../../base/schema/key-docs.ts';
-import { createMatcherParser } from '../../labels/matcher-parser.ts';
+import { createMatcherParser } from '../../labels/matchers/matcher-parser.ts';
 import { plannedSilenceSchema } from './schema.ts';
 
 const defaults = parseExample(plannedSilenceSchema(createMatcherParser('fallback')), {

@@ -1,9 +1,9 @@
 import { list, object, text, transform } from '../../base/schema/schema.ts';
 import type { Fields, Report, Schema } from '../../base/schema/schema.ts';
-import { parseTimestamp } from '../../base/timestamp.ts';
+import { parseTimestamp } from '../../base/time/timestamp.ts';
 import { checkUniqueNames, itemList, type ListSection } from '../../config/extension-section.ts';
-import type { MatcherParser } from '../../labels/matcher-parser.ts';
-import type { Matcher } from '../../labels/matcher.ts';
+import type { MatcherParser } from '../../labels/matchers/matcher-parser.ts';
+import type { Matcher } from '../../labels/matchers/matcher.ts';
 import { matcherList } from '../../labels/schema.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { fc } from '../../base/testing/properties.ts';
-import { createMatcher } from '../../labels/matcher.ts';
+import { createMatcher } from '../../labels/matchers/matcher.ts';
 import { LabelSet } from '../../labels/label-set.ts';
 import { msToNs, type MatcherRecord, type SilenceRecord } from '../../state/records/records.ts';
 import { Silence } from './silence.ts';

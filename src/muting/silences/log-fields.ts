@@ -1,4 +1,4 @@
-import { formatRfc3339Nano } from '../../base/time-format.ts';
+import { formatRfc3339Nano } from '../../base/time/time-format.ts';
 import type { LogFields } from '../../base/logger.ts';
 import { nsToMs, type SilenceRecord } from '../../state/records/records.ts';
 

@@ -1,4 +1,4 @@
-import { compileAnchored, programSize, releaseProgram } from '../../labels/regexp.ts';
+import { compileAnchored, programSize, releaseProgram } from '../../labels/regexp/regexp.ts';
 import { PLAN_ANNOTATION } from './query.ts';
 import type { Silence } from './silence.ts';
 

@@ -1,4 +1,4 @@
-import { MatcherIndex } from '../../labels/matcher-index.ts';
+import { MatcherIndex } from '../../labels/matchers/matcher-index.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import type { Silence } from './silence.ts';
 

@@ -1,5 +1,5 @@
 import type { MuteDecision } from '../../alerts/muting.ts';
-import { HeapShareLog, TRIMMED_SHARE } from '../../base/heap-shares.ts';
+import { HeapShareLog, TRIMMED_SHARE } from '../../base/memory/heap-shares.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import {

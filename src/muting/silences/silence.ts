@@ -1,5 +1,5 @@
 import { messageOf } from '../../base/errors.ts';
-import { createMatcher, matchesAll, type Matcher } from '../../labels/matcher.ts';
+import { createMatcher, matchesAll, type Matcher } from '../../labels/matchers/matcher.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import {
   NS_PER_MS,

@@ -1,4 +1,4 @@
-import { civilDate, dayNumber } from '../../base/calendar.ts';
+import { civilDate, dayNumber } from '../../base/time/calendar.ts';
 import { localTimeOf } from '../../base/zones/local-time.ts';
 import type { Location } from '../../base/zones/location.ts';
 import type { Zones } from '../../base/zones/zones.ts';

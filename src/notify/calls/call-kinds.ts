@@ -1,7 +1,7 @@
 // A call has separate records for its start and its outcome, because different replicas write them, in any order.
 import * as z from 'zod/mini';
 import { HOUR_MS } from '../../base/duration.ts';
-import { jsonCodec } from '../../base/json-codec.ts';
+import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import { CALL_OUTCOMES } from '../../contract/call-outcomes.ts';
 import {
   compareByEncoding,

@@ -4,7 +4,7 @@ import type { Random } from '../../base/random.ts';
 import type { SharedInterval } from '../../cluster/shared-intervals.ts';
 import type { RateLimit, SendFailure, SendResult } from '../notifier.ts';
 import type { FlushRun } from '../flush-run.ts';
-import { isRateLimited, isRetryable, RETRY_BACKOFF } from '../retry-rules.ts';
+import { isRateLimited, isRetryable, RETRY_BACKOFF } from '../attempts/retry-rules.ts';
 import { AdaptiveRateLimiter } from './adaptive-rate-limiter.ts';
 import { Digest } from './digest.ts';
 import { RETRY_SCHEDULES, RetryThrottle } from './retry-throttle.ts';

@@ -2,7 +2,7 @@ import type { LabelSet } from '../../labels/label-set.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import type { FlushedAlert, Notification, SendResult } from '../notifier.ts';
 import type { AttemptResult } from '../dependencies.ts';
-import { combinedKey } from '../idempotency.ts';
+import { combinedKey } from '../attempts/idempotency.ts';
 
 /** Sends a notification within the flush of one digest member. */
 export type Send = (notification: Notification) => Promise<SendResult>;

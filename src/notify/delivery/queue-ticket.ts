@@ -1,7 +1,7 @@
 import type { Integration, Notification, SendResult } from '../notifier.ts';
 import type { FlushRun } from '../flush-run.ts';
 import type { Attempt, AttemptResult, QueuedNotification } from '../dependencies.ts';
-import { isOverdue, isRateLimited, isRetryable } from '../retry-rules.ts';
+import { isOverdue, isRateLimited, isRetryable } from '../attempts/retry-rules.ts';
 import type { DestinationQueue } from './destination-queue.ts';
 import type { Digest, Send } from './digest.ts';
 import type { Permit, QueueEntry } from './wait-list.ts';

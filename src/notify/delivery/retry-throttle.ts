@@ -1,6 +1,6 @@
 import { Backoff } from '../../base/backoff.ts';
 import type { Random } from '../../base/random.ts';
-import { RETRY_BACKOFF } from '../retry-rules.ts';
+import { RETRY_BACKOFF } from '../attempts/retry-rules.ts';
 
 /** Number of backoff schedules that the failed groups of a destination share. */
 export const RETRY_SCHEDULES = 8;

@@ -3,7 +3,7 @@ import { ClockScheduler } from '../../base/scheduler.ts';
 import { steplessClock } from '../../base/testing/stepless-clock.ts';
 import { stub } from '../../base/testing/stub.ts';
 import { testFlags } from '../../base/testing/test-flags.ts';
-import type { Lease } from '../../cluster/claims/lease.ts';
+import type { Lease } from '../../cluster/leases/lease.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import {
   TestNetwork,

@@ -4,7 +4,7 @@ import * as z from 'zod/mini';
 import { Clock } from '../../base/clock.ts';
 import { messageOf } from '../../base/errors.ts';
 import { Logger } from '../../base/logger.ts';
-import type { LeaseLog } from '../../cluster/claims/lease.ts';
+import type { LeaseLog } from '../../cluster/leases/lease.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import {

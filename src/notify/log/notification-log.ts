@@ -1,7 +1,7 @@
 import { Injectable, Optional } from '@nestjs/common';
 import { Flags } from '../../base/flags/flags.ts';
-import { heapShareBytes, textBytes } from '../../base/heap-shares.ts';
-import { type ClockStep, WatchedClock } from '../../base/watched-clock.ts';
+import { heapShareBytes, textBytes } from '../../base/memory/heap-shares.ts';
+import { type ClockStep, WatchedClock } from '../../base/time/watched-clock.ts';
 import { Records } from '../../cluster/records/records.ts';
 import { type LogReceiverRecord, type LogRecord, msToNs } from '../../state/records/records.ts';
 import { isSettled } from './delivery-state.ts';

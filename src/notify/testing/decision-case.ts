@@ -3,14 +3,14 @@ import type { Alert } from '../../alerts/alert.ts';
 import { AlertBuilder } from '../../alerts/testing/builders.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
-import { decide, type Decision } from '../decide.ts';
-import type { Rules, Situation } from '../decision-input.ts';
+import { decide, type Decision } from '../decision/decide.ts';
+import type { Rules, Situation } from '../decision/decision-input.ts';
 import { deliveryOf } from '../log/alert-delivery.ts';
 import { requestStart } from '../log/delivery-state.ts';
 import type { LogEntry } from '../log/log-entry.ts';
 import type { FlushedAlert } from '../notifier.ts';
-import { OnCallPolicy } from '../on-call-policy.ts';
-import { UnsentAlerts } from '../unsent-alerts.ts';
+import { OnCallPolicy } from '../decision/on-call-policy.ts';
+import { UnsentAlerts } from '../decision/unsent-alerts.ts';
 import { memoryLog } from './memory-log.ts';
 
 const FLUSH_MS = 1_800_000_000_000;

@@ -8,7 +8,7 @@ import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { stub } from '../../base/testing/stub.ts';
 import { testFlags } from '../../base/testing/test-flags.ts';
 import type { UuidGenerator } from '../../base/uuid-generator.ts';
-import type { WatchedClock } from '../../base/watched-clock.ts';
+import type { WatchedClock } from '../../base/time/watched-clock.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import { stubRecords } from '../../cluster/testing/stub-records.ts';
 import type { Acknowledgement } from './acknowledgement.ts';

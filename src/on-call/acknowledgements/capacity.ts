@@ -1,6 +1,6 @@
 import type { AlertStore } from '../../alerts/alert-store.ts';
 import { CodedError } from '../../base/errors.ts';
-import { heapShareBytes } from '../../base/heap-shares.ts';
+import { heapShareBytes } from '../../base/memory/heap-shares.ts';
 import type { Acknowledgement } from './acknowledgement.ts';
 import { type Addition, dispensable, type StoredAcknowledgements } from './activity.ts';
 import type { Inclusion } from './inclusion.ts';

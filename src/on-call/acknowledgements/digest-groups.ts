@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto';
 import { Injectable, Optional } from '@nestjs/common';
 import * as z from 'zod/mini';
-import { heapShareBytes } from '../../base/heap-shares.ts';
-import { jsonCodec } from '../../base/json-codec.ts';
+import { heapShareBytes } from '../../base/memory/heap-shares.ts';
+import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import type { RecordCollection } from '../../cluster/records/record-collection.ts';
 import { Records } from '../../cluster/records/records.ts';
 import {

@@ -1,7 +1,7 @@
 import type { Alert } from '../../alerts/alert.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
-import { matchesAll } from '../../labels/matcher.ts';
+import { matchesAll } from '../../labels/matchers/matcher.ts';
 import type { EscalationRule, EscalationRules } from '../../notify/escalation-rule.ts';
 import { type EscalationCause, isEscalated } from '../../notify/paging.ts';
 import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.ts';

@@ -1,6 +1,6 @@
 import type { AlertStore } from '../../alerts/alert-store.ts';
 import type { Clock } from '../../base/clock.ts';
-import { textBytes } from '../../base/heap-shares.ts';
+import { textBytes } from '../../base/memory/heap-shares.ts';
 import type { EndedRule } from '../../cluster/records/ended-records.ts';
 import type { IncidentRecord } from './incident-kind.ts';
 

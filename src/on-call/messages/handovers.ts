@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Timer } from '../../base/clock.ts';
 import { Logger } from '../../base/logger.ts';
 import type { Commit, Reloadable } from '../../base/reloadable.ts';
-import { WatchedClock } from '../../base/watched-clock.ts';
+import { WatchedClock } from '../../base/time/watched-clock.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import { Router } from '../../generation/router.ts';
 import { overrideKey } from '../schedules/override-kind.ts';

@@ -2,7 +2,7 @@ import type { Clock } from '../../base/clock.ts';
 import { MINUTE_MS } from '../../base/duration.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { SendResult } from '../../notify/notifier.ts';
-import { isRetryable } from '../../notify/retry-rules.ts';
+import { isRetryable } from '../../notify/attempts/retry-rules.ts';
 
 /** How often an owner calls `deliver` while it has unsent messages. */
 export const OUTBOX_INTERVAL_MS = 5000;

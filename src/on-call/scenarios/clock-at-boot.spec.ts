@@ -2,7 +2,7 @@
 import { expect, it } from '@jest/globals';
 import { Engine } from '../../app/testing/engine.ts';
 import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
-import { WatchedClock } from '../../base/watched-clock.ts';
+import { WatchedClock } from '../../base/time/watched-clock.ts';
 
 const HOOK = "webhook_configs: [{ url: 'http://hook/' }]";
 const FILES = {

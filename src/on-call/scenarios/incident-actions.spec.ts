@@ -13,7 +13,7 @@ import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
 import { stub } from '../../base/testing/stub.ts';
 import type { EscalationPreview, PageRequest } from '../../contract/incident-actions.ts';
 import { recipientName } from '../../contract/recipient-names.ts';
-import { createMatcher } from '../../labels/matcher.ts';
+import { createMatcher } from '../../labels/matchers/matcher.ts';
 import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
 import { Silences } from '../../muting/silences/silences.ts';
 import type { Notifier } from '../../notify/notifier.ts';

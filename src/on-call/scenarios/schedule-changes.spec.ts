@@ -8,7 +8,7 @@ import { Engine } from '../../app/testing/engine.ts';
 import { DAY_MS, HOUR_MS } from '../../base/duration.ts';
 import { SeededRandom } from '../../base/testing/seeded-random.ts';
 import { stub } from '../../base/testing/stub.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import type { OverridePreview } from '../../contract/schedules.ts';
 import { ActiveRoster } from '../../generation/active-roster.ts';

@@ -1,4 +1,4 @@
-import { toTimestamp } from '../../base/time-format.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import type { Steps } from '../../base/time-slices.ts';
 import { type Conflicts, findConflicts, involves } from './conflicts.ts';
 import { type DutyChanges, dutyChanges, overlappingPairs } from './duty-changes.ts';

@@ -1,7 +1,7 @@
 import { DAY_MS, HOUR_MS } from '../../base/duration.ts';
 import { CodedError } from '../../base/errors.ts';
-import { heapShareBytes, textBytes } from '../../base/heap-shares.ts';
-import { toTimestamp } from '../../base/time-format.ts';
+import { heapShareBytes, textBytes } from '../../base/memory/heap-shares.ts';
+import { toTimestamp } from '../../base/time/time-format.ts';
 import { isPending, type Override } from './override-kind.ts';
 import type { Schedule } from './schedule.ts';
 

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { jsonCodec } from '../../base/json-codec.ts';
+import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import {
   compareByEncoding,
   type RecordFormat,

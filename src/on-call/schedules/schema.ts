@@ -1,4 +1,4 @@
-import { dayNumber } from '../../base/calendar.ts';
+import { dayNumber } from '../../base/time/calendar.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import { CodedError } from '../../base/errors.ts';
 import { promDuration } from '../../base/schema/formats.ts';
@@ -14,8 +14,8 @@ import {
 import type { Report, Schema } from '../../base/schema/schema.ts';
 import { zoneProblem } from '../../base/zones/zones.ts';
 import { checkUniqueNames, itemList, type ListSection } from '../../config/extension-section.ts';
-import type { MatcherParser } from '../../labels/matcher-parser.ts';
-import type { Matcher } from '../../labels/matcher.ts';
+import type { MatcherParser } from '../../labels/matchers/matcher-parser.ts';
+import type { Matcher } from '../../labels/matchers/matcher.ts';
 import { type LabelTexts, labelValues, matcherList } from '../../labels/schema.ts';
 import { type NoticeConfig, noticesSchema } from './notices-schema.ts';
 

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { Secret } from '../../base/secret.ts';
 import type { Destination, Notification } from '../../notify/notifier.ts';
 import type { ReadText } from '../../http-client/file-texts.ts';
-import type { HttpConfig } from '../../http-client/schema.ts';
+import type { HttpConfig } from '../../http-client/config/schema.ts';
 import type { Templating } from '../templating.ts';
 
 /** A destination before its templates are rendered. */

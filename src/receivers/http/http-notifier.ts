@@ -2,7 +2,7 @@ import { messageOf } from '../../base/errors.ts';
 import type { Destination, Notification, Notifier, SendResult } from '../../notify/notifier.ts';
 import type { ReceiverDeps } from '../deps.ts';
 import type { HttpSender } from '../../http-client/http-sender.ts';
-import type { HttpConfig } from '../../http-client/schema.ts';
+import type { HttpConfig } from '../../http-client/config/schema.ts';
 import { finalFailure } from './retry.ts';
 
 /**

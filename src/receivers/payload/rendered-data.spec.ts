@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { fc } from '../../base/testing/properties.ts';
-import { goJson } from '../../base/go-json.ts';
+import { goJson } from '../../base/encoding/go-json.ts';
 import { readYaml } from '../../base/yaml/document.ts';
 import { renderData } from './rendered-data.ts';
 

@@ -1,4 +1,4 @@
-import type { GoJson } from '../../base/go-json.ts';
+import type { GoJson } from '../../base/encoding/go-json.ts';
 import { isTreeMap, Scalar } from '../../base/schema/scalar.ts';
 import type { Tree } from '../../base/schema/scalar.ts';
 

@@ -7,7 +7,7 @@ import { Deliveries } from '../kinds/email/deliveries.ts';
 import { PooledSmtpSender } from '../kinds/email/pooled-smtp-sender.ts';
 import { createHttpSender, tokensOf } from '../../http-client/create-http-sender.ts';
 import type { HttpSenderDeps } from '../../http-client/create-http-sender.ts';
-import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../http-client/schema.ts';
+import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../http-client/config/schema.ts';
 import { RECEIVER_KINDS, RECEIVERS, type SendingKind } from '../kinds.ts';
 import type { Templating } from '../templating.ts';
 import { configOf } from './configs.ts';

@@ -5,8 +5,8 @@ import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { SecureContexts } from '../../base/node/tls/secure-contexts.ts';
 import { createHttpSender, type HttpSenderDeps } from '../../http-client/create-http-sender.ts';
 import type { HttpRequest, HttpSender } from '../../http-client/http-sender.ts';
-import { IdleConnections } from '../../http-client/idle-connections.ts';
-import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../http-client/schema.ts';
+import { IdleConnections } from '../../http-client/transport/idle-connections.ts';
+import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../../http-client/config/schema.ts';
 import { fixture } from './certificates.ts';
 
 /** Every host name is on loopback, and the system trusts only the intermediate CA of the test servers. */

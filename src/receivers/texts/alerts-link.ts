@@ -1,5 +1,5 @@
 import type { Pairs } from '../../labels/pairs.ts';
-import { goQuote, quoteMeta } from '../../base/go-quote.ts';
+import { goQuote, quoteMeta } from '../../base/encoding/go-quote.ts';
 import type { Notification } from '../../notify/notifier.ts';
 
 /** A longer link loses its group filter, so that it does not displace the alerts. */

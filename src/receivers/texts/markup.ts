@@ -1,4 +1,4 @@
-import { neutralizeBidi } from '../../base/bidi.ts';
+import { neutralizeBidi } from '../../base/encoding/bidi.ts';
 import { escapeHtml } from './escape-html.ts';
 
 /** A service's text syntax, for the messages that Tocsin generates. */

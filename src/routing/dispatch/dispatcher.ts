@@ -1,7 +1,7 @@
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import { isNewPage } from '../../alerts/sources/manual-page.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
-import type { ClockStep } from '../../base/watched-clock.ts';
+import type { ClockStep } from '../../base/time/watched-clock.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import type { Flush } from '../../notify/flush.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { fc } from '../../base/testing/properties.ts';
 import { LabelSet } from '../../labels/label-set.ts';
-import { matchesAll } from '../../labels/matcher.ts';
+import { matchesAll } from '../../labels/matchers/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { formatLabels, type Route, RouteTree } from './route.ts';
 import { aRoute, type RouteOverrides } from './testing/builders.ts';

@@ -1,9 +1,9 @@
 import { SECOND_MS } from '../../base/duration.ts';
-import { goQuote } from '../../base/go-quote.ts';
+import { goQuote } from '../../base/encoding/go-quote.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
-import { matchersToString } from '../../labels/matcher.ts';
-import { MatcherIndex, type SlotSet } from '../../labels/matcher-index.ts';
-import type { Matcher } from '../../labels/matcher.ts';
+import { matchersToString } from '../../labels/matchers/matcher.ts';
+import { MatcherIndex, type SlotSet } from '../../labels/matchers/matcher-index.ts';
+import type { Matcher } from '../../labels/matchers/matcher.ts';
 import { Pairs, Shape } from '../../labels/pairs.ts';
 import type { RouteConfig } from './schema.ts';
 

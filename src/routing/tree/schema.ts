@@ -13,9 +13,9 @@ import {
   transform,
 } from '../../base/schema/schema.ts';
 import type { Fields, Report, Schema } from '../../base/schema/schema.ts';
-import { goQuote } from '../../base/go-quote.ts';
-import type { MatcherParser } from '../../labels/matcher-parser.ts';
-import type { Matcher } from '../../labels/matcher.ts';
+import { goQuote } from '../../base/encoding/go-quote.ts';
+import type { MatcherParser } from '../../labels/matchers/matcher-parser.ts';
+import type { Matcher } from '../../labels/matchers/matcher.ts';
 import { allMatchers, labelRegexps, labelValues, matcherList } from '../../labels/schema.ts';
 import type { GivenMatchers } from '../../labels/schema.ts';
 

@@ -1,4 +1,4 @@
-import type { MatchOperator } from '../../labels/matcher.ts';
+import type { MatchOperator } from '../../labels/matchers/matcher.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import type { Route, RouteTree, RouteVisitor } from './route.ts';
 

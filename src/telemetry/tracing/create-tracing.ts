@@ -4,7 +4,7 @@ import { loadLazyModule } from '../../base/node/lazy-module.ts';
 import { nodeRuntime } from '../../base/node/runtime.ts';
 import { readTextFileSync } from '../../base/node/text-file.ts';
 import type { HttpSenderDeps } from '../../http-client/create-http-sender.ts';
-import type { HttpHeader } from '../../http-client/schema.ts';
+import type { HttpHeader } from '../../http-client/config/schema.ts';
 import { collectorOf } from './collector.ts';
 import type * as Sdk from './sdk.ts';
 import { type OpenTracing, Tracing } from './tracing.ts';

@@ -9,10 +9,10 @@ import {
   type NotifiedAlerts,
   stateOf,
 } from '../../alerts/urgency.ts';
-import { neutralizeBidi } from '../../base/bidi.ts';
+import { neutralizeBidi } from '../../base/encoding/bidi.ts';
 import { UTC } from '../../base/zones/location.ts';
 import { displayedLabels, subjectOf } from '../../labels/alert-subject.ts';
-import { createMatcher, matchersToString } from '../../labels/matcher.ts';
+import { createMatcher, matchersToString } from '../../labels/matchers/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { func, type FuncMap } from '../engine/funcs.ts';
 import { ANY, INT, mapOf, sliceOf, STRING } from '../engine/types.ts';

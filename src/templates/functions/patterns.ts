@@ -1,10 +1,10 @@
 import { messageOf } from '../../base/errors.ts';
-import { compileRe2 } from '../../labels/regexp.ts';
-import type { TextTest } from '../../labels/regexp.ts';
-import { regexpCost } from '../../labels/regexp-cost.ts';
-import { exceededPatternLimit } from '../../labels/regexp-limits.ts';
-import { compileReplacer } from '../../labels/regexp-replace.ts';
-import type { TextReplacer } from '../../labels/regexp-replace.ts';
+import { compileRe2 } from '../../labels/regexp/regexp.ts';
+import type { TextTest } from '../../labels/regexp/regexp.ts';
+import { regexpCost } from '../../labels/regexp/regexp-cost.ts';
+import { exceededPatternLimit } from '../../labels/regexp/regexp-limits.ts';
+import { compileReplacer } from '../../labels/regexp/regexp-replace.ts';
+import type { TextReplacer } from '../../labels/regexp/regexp-replace.ts';
 import { TemplateError } from '../engine/errors.ts';
 import { DEFAULT_LIMITS } from '../engine/limits.ts';
 import type { Charge } from '../engine/limits.ts';

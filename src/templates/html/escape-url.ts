@@ -1,5 +1,5 @@
 import { toBytes } from '../engine/text/bytes.ts';
-import { hex } from '../../base/go-quote.ts';
+import { hex } from '../../base/encoding/go-quote.ts';
 import { FAILSAFE, type Content } from './content.ts';
 
 /** Replaces a URL unless its scheme is http, https, mailto or absent. */

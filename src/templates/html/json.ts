@@ -1,12 +1,12 @@
 import { CodedError } from '../../base/errors.ts';
 import type { Field, GoType, Method, StructType } from '../engine/types.ts';
 import { methodOf } from '../engine/types.ts';
-import { goJsonString } from '../../base/go-json.ts';
+import { goJsonString } from '../../base/encoding/go-json.ts';
 import { TemplateError } from '../engine/errors.ts';
 import { DEFAULT_LIMITS } from '../engine/limits.ts';
 import { formatFloat } from '../engine/fmt/float.ts';
 import { fromBytes } from '../engine/text/bytes.ts';
-import { hex } from '../../base/go-quote.ts';
+import { hex } from '../../base/encoding/go-quote.ts';
 import {
   Complex,
   GoArray,

@@ -1,5 +1,5 @@
-import { civilDate, dayNumber } from '../../base/calendar.ts';
-import type { CivilDate } from '../../base/calendar.ts';
+import { civilDate, dayNumber } from '../../base/time/calendar.ts';
+import type { CivilDate } from '../../base/time/calendar.ts';
 import { clampInt64, SECOND_NS } from './go-duration.ts';
 import { UTC } from '../../base/zones/location.ts';
 import type { Location, ZoneAt } from '../../base/zones/location.ts';

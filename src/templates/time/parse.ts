@@ -1,6 +1,6 @@
-import { dayNumber } from '../../base/calendar.ts';
+import { dayNumber } from '../../base/time/calendar.ts';
 import { CodedError } from '../../base/errors.ts';
-import { goTimeQuote as quote } from '../../base/go-quote.ts';
+import { goTimeQuote as quote } from '../../base/encoding/go-quote.ts';
 import { GoTime } from './go-time.ts';
 import { readLayout } from './layout.ts';
 import type { Piece } from './layout.ts';

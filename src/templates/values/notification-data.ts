@@ -1,8 +1,8 @@
 import { ZERO_TIME_MS } from '../../alerts/alert.ts';
 import type { Alert } from '../../alerts/alert.ts';
 import type { NotifiedAlert, NotifiedAlerts } from '../../alerts/urgency.ts';
-import { quoteMeta } from '../../base/go-quote.ts';
-import type { TimeDetail } from '../../base/time-format.ts';
+import { quoteMeta } from '../../base/encoding/go-quote.ts';
+import type { TimeDetail } from '../../base/time/time-format.ts';
 import { commonPairs } from '../../labels/common-pairs.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import { BOOL, named, pointerTo, sliceOf, STRING, structOf } from '../engine/types.ts';

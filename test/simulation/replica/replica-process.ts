@@ -5,7 +5,7 @@ import { flagsOf } from '../../../src/app/virtual/virtual-app.ts';
 import type { Logger } from '../../../src/base/logger.ts';
 import { BusyClock } from '../../../src/base/testing/busy-clock.ts';
 import { TimeSlices } from '../../../src/base/time-slices.ts';
-import { WatchedClock } from '../../../src/base/watched-clock.ts';
+import { WatchedClock } from '../../../src/base/time/watched-clock.ts';
 import { ClusterConnection } from '../../../src/cluster/cluster-connection.ts';
 import { Records } from '../../../src/cluster/records/records.ts';
 import type { LoadedConfig } from '../../../src/config/config-source.ts';

@@ -1,5 +1,5 @@
 import { type Alert, displayedStartOf } from '../../../alerts/alert.ts';
-import { toTimestamp } from '../../../base/time-format.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
 import { updateView } from '../../../explain/acknowledgement-views.ts';
 import {
   type Acknowledgement,

@@ -3,7 +3,7 @@ import { AlertStore } from '../../../alerts/alert-store.ts';
 import { type Alert, firingSinceOf, isShown } from '../../../alerts/alert.ts';
 import { Clock } from '../../../base/clock.ts';
 import { firstInSteps } from '../../../base/sort-in-steps.ts';
-import { toTimestamp } from '../../../base/time-format.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
 import { forEachInSteps, type Steps, TimeSlices } from '../../../base/time-slices.ts';
 import { ConfigReloader } from '../../../config/reloader.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
@@ -13,7 +13,7 @@ import {
   MutedRoutes,
   mutesOf,
 } from '../../../explain/alert-states.ts';
-import { MatcherParser } from '../../../labels/matcher-parser.ts';
+import { MatcherParser } from '../../../labels/matchers/matcher-parser.ts';
 import { Acknowledgements } from '../../../on-call/acknowledgements/acknowledgements.ts';
 import { EscalationRequests } from '../../../on-call/escalation/escalation-requests.ts';
 import { IncidentRecords } from '../../../on-call/escalation/incident-records.ts';

@@ -1,6 +1,6 @@
 import { CodedError } from '../../../base/errors.ts';
-import type { MatcherParser } from '../../../labels/matcher-parser.ts';
-import type { Matcher } from '../../../labels/matcher.ts';
+import type { MatcherParser } from '../../../labels/matchers/matcher-parser.ts';
+import type { Matcher } from '../../../labels/matchers/matcher.ts';
 import { ApiError } from '../../http/api-error.ts';
 import { exceededFilterLimit } from '../../v2/matcher-limits.ts';
 

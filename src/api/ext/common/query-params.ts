@@ -1,6 +1,6 @@
 // Schemas of query parameters. Each is a pipe from the raw values of a parameter to its documented type.
 import * as z from 'zod/mini';
-import { parseTimestamp } from '../../../base/timestamp.ts';
+import { parseTimestamp } from '../../../base/time/timestamp.ts';
 import { described } from '../../../contract/schema.ts';
 
 const MAX_VALUES = 200;

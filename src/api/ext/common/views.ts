@@ -1,5 +1,5 @@
-import { toTimestamp } from '../../../base/time-format.ts';
-import type { Matcher } from '../../../labels/matcher.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
+import type { Matcher } from '../../../labels/matchers/matcher.ts';
 import { nsToMs } from '../../../state/records/records.ts';
 import type { SilenceView as StoredSilence } from '../../../muting/silences/query.ts';
 import type { MatcherView } from '../../../contract/common.ts';

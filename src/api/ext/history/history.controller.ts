@@ -2,7 +2,7 @@ import { Get, Query } from '@nestjs/common';
 import * as z from 'zod/mini';
 import type { FiringQuery } from '../../../history/history-store.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
-import { MatcherParser } from '../../../labels/matcher-parser.ts';
+import { MatcherParser } from '../../../labels/matchers/matcher-parser.ts';
 import {
   type HistoryResponse,
   historyResponseSchema,

@@ -2,10 +2,10 @@ import { Injectable } from '@nestjs/common';
 import { Clock } from '../../../base/clock.ts';
 import { treeOf } from '../../../base/schema/scalar.ts';
 import { readTree } from '../../../base/schema/schema.ts';
-import { toTimestamp } from '../../../base/time-format.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import { ActiveConfig } from '../../../config/active-config.ts';
-import { MatcherParser } from '../../../labels/matcher-parser.ts';
+import { MatcherParser } from '../../../labels/matchers/matcher-parser.ts';
 import { NamedSilencesService } from '../../../muting/planned-silences/named-silences.service.ts';
 import { PlannedSilenceReconciler } from '../../../muting/planned-silences/reconciler.ts';
 import {

@@ -1,4 +1,4 @@
-import { toTimestamp } from '../../../base/time-format.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
 import type { IntegrationHealthView } from '../../../contract/receivers.ts';
 import { errorView, personView } from '../../../explain/recipient-views.ts';
 import type { HealthSummary } from '../../../generation/cluster-receiver-health.ts';

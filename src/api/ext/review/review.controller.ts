@@ -6,7 +6,7 @@ import { ReviewService } from '../../../explain/review/review.service.ts';
 import type { Span } from '../../../history/history-store.ts';
 import { MAX_ROWS } from '../../../history/review/tally-builder.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
-import { MatcherParser } from '../../../labels/matcher-parser.ts';
+import { MatcherParser } from '../../../labels/matchers/matcher-parser.ts';
 import {
   DEFAULT_WORKING_HOURS,
   MAX_REVIEW_DAYS,

@@ -1,4 +1,4 @@
-import { toTimestamp } from '../../../base/time-format.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
 import type { ScheduleView, ShiftCheckView, ShiftView } from '../../../contract/schedules.ts';
 import type { ShiftCheck } from '../../../on-call/messages/notices/shift-notices.ts';
 import { contains, type Period } from '../../../on-call/schedules/rotation.ts';

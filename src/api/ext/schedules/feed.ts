@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { DAY_MS } from '../../../base/duration.ts';
-import { toTimestamp } from '../../../base/time-format.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
 import type { Steps } from '../../../base/time-slices.ts';
 import type { Roster } from '../../../on-call/schedules/roster.ts';
 import type { Schedule } from '../../../on-call/schedules/schedule.ts';

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { CodedError } from '../../../base/errors.ts';
 import { type Steps, TimeSlices } from '../../../base/time-slices.ts';
-import { parseTimestamp } from '../../../base/timestamp.ts';
+import { parseTimestamp } from '../../../base/time/timestamp.ts';
 import type { AuditedState } from '../../../contract/audit.ts';
 import type {
   AbsenceRequest,

@@ -1,5 +1,5 @@
 import { DAY_MS } from '../../../base/duration.ts';
-import { toTimestamp } from '../../../base/time-format.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
 import type { Steps } from '../../../base/time-slices.ts';
 import type { ChangePlan } from '../../../on-call/schedules/change-planner.ts';
 import type { Conflict } from '../../../on-call/schedules/conflicts.ts';

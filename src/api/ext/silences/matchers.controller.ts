@@ -1,7 +1,7 @@
 import { Get, Query } from '@nestjs/common';
 import * as z from 'zod/mini';
 import { CodedError } from '../../../base/errors.ts';
-import { MatcherParser } from '../../../labels/matcher-parser.ts';
+import { MatcherParser } from '../../../labels/matchers/matcher-parser.ts';
 import { type MatchersResponse, matchersResponseSchema } from '../../../contract/silences.ts';
 import { ApiError } from '../../http/api-error.ts';
 import { Endpoint } from '../../http/endpoint.ts';

@@ -1,5 +1,5 @@
 import type { LabelSet } from '../../../labels/label-set.ts';
-import { createMatcher, matchesAll, type Matcher } from '../../../labels/matcher.ts';
+import { createMatcher, matchesAll, type Matcher } from '../../../labels/matchers/matcher.ts';
 import { compareBytewise } from '../../../base/compare.ts';
 import { forEachInSteps, type Steps } from '../../../base/time-slices.ts';
 import type { Silences } from '../../../muting/silences/silences.ts';

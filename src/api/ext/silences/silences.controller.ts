@@ -1,7 +1,7 @@
 import { Body, Get, Headers, HttpCode, Param, Post, Query, Res } from '@nestjs/common';
 import * as z from 'zod/mini';
 import { TimeSlices } from '../../../base/time-slices.ts';
-import { MatcherParser } from '../../../labels/matcher-parser.ts';
+import { MatcherParser } from '../../../labels/matchers/matcher-parser.ts';
 import type { Caller } from '../../access/caller.ts';
 import { CurrentCaller } from '../../access/current-caller.decorator.ts';
 import {

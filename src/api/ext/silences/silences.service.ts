@@ -3,7 +3,7 @@ import { Clock } from '../../../base/clock.ts';
 import { CodedError, messageOf } from '../../../base/errors.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
-import { createMatcher } from '../../../labels/matcher.ts';
+import { createMatcher } from '../../../labels/matchers/matcher.ts';
 import { PlannedSilenceReconciler } from '../../../muting/planned-silences/reconciler.ts';
 import type { Upcoming } from '../../../muting/planned-silences/upcoming.ts';
 import { Silences } from '../../../muting/silences/silences.ts';

@@ -12,7 +12,7 @@ import { Clock } from '../../../base/clock.ts';
 import { CodedError, messageOf } from '../../../base/errors.ts';
 import { Logger } from '../../../base/logger.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
-import { MatcherParser } from '../../../labels/matcher-parser.ts';
+import { MatcherParser } from '../../../labels/matchers/matcher-parser.ts';
 import { type SourceResponse, sourceResponseSchema } from '../../../contract/sources.ts';
 import { ApiError } from '../../http/api-error.ts';
 import { hasDisconnected } from '../../http/disconnect.ts';

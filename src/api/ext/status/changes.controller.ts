@@ -1,6 +1,6 @@
 import { Get } from '@nestjs/common';
 import { Clock } from '../../../base/clock.ts';
-import { toTimestamp } from '../../../base/time-format.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
 import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
 import { ConfigReloader } from '../../../config/reloader.ts';
 import { History } from '../../../history/history.ts';

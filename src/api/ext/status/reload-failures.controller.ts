@@ -1,5 +1,5 @@
 import { Get } from '@nestjs/common';
-import { toTimestamp } from '../../../base/time-format.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
 import { ClusterReloadStatus } from '../../../config/cluster-reload-status.ts';
 import { unavailablePeersField } from '../../../explain/history/unavailable-peers.ts';
 import {

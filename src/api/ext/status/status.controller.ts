@@ -1,7 +1,7 @@
 import { Get } from '@nestjs/common';
 import { AlertSharing } from '../../../alerts/sharing/alert-sharing.ts';
 import { Clock } from '../../../base/clock.ts';
-import { toTimestamp } from '../../../base/time-format.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
 import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
 import { ActiveConfig } from '../../../config/active-config.ts';
 import { ConfigReloader } from '../../../config/reloader.ts';

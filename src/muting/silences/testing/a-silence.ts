@@ -6,7 +6,7 @@ import { stub } from '../../../base/testing/stub.ts';
 import { testFlags } from '../../../base/testing/test-flags.ts';
 import type { UuidGenerator } from '../../../base/uuid-generator.ts';
 import { stubRecords } from '../../../cluster/testing/stub-records.ts';
-import type { MatcherParser } from '../../../labels/matcher-parser.ts';
+import type { MatcherParser } from '../../../labels/matchers/matcher-parser.ts';
 import {
   msToNs,
   type MatcherRecord,

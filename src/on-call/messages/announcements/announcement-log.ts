@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import * as z from 'zod/mini';
 import { Clock } from '../../../base/clock.ts';
 import { DAY_MS } from '../../../base/duration.ts';
-import { jsonCodec } from '../../../base/json-codec.ts';
+import { jsonCodec } from '../../../base/encoding/json-codec.ts';
 import type { RecordCollection } from '../../../cluster/records/record-collection.ts';
 import { Records } from '../../../cluster/records/records.ts';
 import {

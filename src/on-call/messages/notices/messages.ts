@@ -1,4 +1,4 @@
-import { toTimestamp } from '../../../base/time-format.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
 import { LabelSet } from '../../../labels/label-set.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import type { NoticeContent, ShiftNotice } from '../../../receivers/shift-notice.ts';

@@ -2,7 +2,7 @@ import { attempt } from '../../http/attempt.ts';
 import { codedReplies } from '../../http/coded-reply.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { readSecret } from '../../http/read-secret.ts';
-import { isConfigured } from '../../../http-client/secret-source.ts';
+import { isConfigured } from '../../../http-client/config/secret-source.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
 import { extendUrl } from '../../../http-client/url-parts.ts';
 import { dingtalkMessage, dingtalkSignature } from './payload.ts';

@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto';
-import { goJson } from '../../../base/go-json.ts';
+import { goJson } from '../../../base/encoding/go-json.ts';
 import { withinBody } from '../../payload/fits.ts';
 import type { Texts } from '../../templating.ts';
 import { BASIC_MARKDOWN, PLAIN_TEXT } from '../../texts/markup.ts';

@@ -8,9 +8,9 @@ import {
   secret,
   text,
 } from '../../../base/schema/schema.ts';
-import type { SecretSource } from '../../../http-client/secret-source.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
-import { atMostOne, countGiven } from '../../../http-client/rules.ts';
+import type { SecretSource } from '../../../http-client/config/secret-source.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
+import { atMostOne, countGiven } from '../../../http-client/config/rules.ts';
 import { kindSchema } from '../../kind-schema.ts';
 
 /** One entry of `dingtalk_configs`. The title, message and lists are templates. Exactly one of token and URL is set. */

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { messageOf } from '../../../base/errors.ts';
-import { combinedKey, keyForBody } from '../../../notify/idempotency.ts';
+import { combinedKey, keyForBody } from '../../../notify/attempts/idempotency.ts';
 import type { Destination, Notification, Notifier, SendResult } from '../../../notify/notifier.ts';
 import type { MailDeps, ReceiverDeps } from '../../deps.ts';
 import { destinationsOf } from '../../http/destination.ts';

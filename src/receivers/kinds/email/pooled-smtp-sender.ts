@@ -1,14 +1,14 @@
 import { messageOf } from '../../../base/errors.ts';
 import type { SecureContexts } from '../../../base/node/tls/secure-contexts.ts';
-import type { Credentials } from '../../../http-client/credentials.ts';
+import type { Credentials } from '../../../http-client/auth/credentials.ts';
 import { FileTexts } from '../../../http-client/file-texts.ts';
-import type { OAuth2 } from '../../../http-client/schema.ts';
+import type { OAuth2 } from '../../../http-client/config/schema.ts';
 import {
   readTls,
   type TlsOptions,
   tlsOptions,
   type TlsTexts,
-} from '../../../http-client/tls-material.ts';
+} from '../../../http-client/transport/tls-material.ts';
 import type { Release } from './connection-semaphore.ts';
 import { fingerprint } from './fingerprint.ts';
 import { Logins } from './logins.ts';

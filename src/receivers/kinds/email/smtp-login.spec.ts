@@ -1,7 +1,11 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { Secret } from '../../../base/secret.ts';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
-import { DEFAULT_HTTP_CONFIG, type OAuth2, type TlsConfig } from '../../../http-client/schema.ts';
+import {
+  DEFAULT_HTTP_CONFIG,
+  type OAuth2,
+  type TlsConfig,
+} from '../../../http-client/config/schema.ts';
 import { fixture, fixturePath } from '../../testing/certificates.ts';
 import { type SmtpOptions, type SmtpServer, startSmtpServer } from '../../testing/smtp-server.ts';
 import { startServer } from '../../testing/test-server.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { stub } from '../../../base/testing/stub.ts';
-import { VirtualClock } from '../../../base/virtual-clock.ts';
+import { VirtualClock } from '../../../base/time/virtual-clock.ts';
 import { SmtpPool } from './smtp-pool.ts';
 import type { SmtpSession } from './smtp-session.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { ManualClock } from '../../../base/testing/manual-clock.ts';
 import { UTC } from '../../../base/zones/location.ts';
 import { LabelSet } from '../../../labels/label-set.ts';
-import { parseMatchersUtf8 } from '../../../labels/matcher-utf8.ts';
+import { parseMatchersUtf8 } from '../../../labels/matchers/matcher-utf8.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import { EXPORTER_TEXT, RULE_SET_ALERTS } from '../../../labels/testing/rule-set-alerts.ts';
 import { sampleNotifications } from '../../../templates/sample-data.ts';

@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto';
-import { type GoJson, goJson } from '../../../base/go-json.ts';
+import { type GoJson, goJson } from '../../../base/encoding/go-json.ts';
 import type { Notification } from '../../../notify/notifier.ts';
 import { withinBody } from '../../payload/fits.ts';
 import { statusOf } from '../../payload/status.ts';

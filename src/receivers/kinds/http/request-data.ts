@@ -1,5 +1,5 @@
 import type { Severity } from '../../../alerts/severity.ts';
-import { keyForBody } from '../../../notify/idempotency.ts';
+import { keyForBody } from '../../../notify/attempts/idempotency.ts';
 import type { Notification } from '../../../notify/notifier.ts';
 import type { CallData } from '../../calls/call.ts';
 import { INVALID_IN_XML } from '../../calls/twiml.ts';

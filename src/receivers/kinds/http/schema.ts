@@ -12,9 +12,9 @@ import {
   transform,
 } from '../../../base/schema/schema.ts';
 import type { Secret } from '../../../base/secret.ts';
-import { atMostOne, countGiven } from '../../../http-client/rules.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
-import { assertPattern } from '../../../labels/regexp.ts';
+import { atMostOne, countGiven } from '../../../http-client/config/rules.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
+import { assertPattern } from '../../../labels/regexp/regexp.ts';
 import { type TwilioResource, twilioResourceOf } from '../../calls/twilio.ts';
 import { kindSchema } from '../../kind-schema.ts';
 import { BASIC_MARKDOWN, PLAIN_TEXT, TAGGED_TEXT } from '../../texts/markup.ts';

@@ -1,5 +1,5 @@
 import { byUrgency } from '../../../alerts/urgency.ts';
-import { goJson } from '../../../base/go-json.ts';
+import { goJson } from '../../../base/encoding/go-json.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import type { FlushedAlert, Notification } from '../../../notify/notifier.ts';
 import { withinBytes } from '../../payload/fits.ts';

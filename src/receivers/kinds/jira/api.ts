@@ -1,5 +1,5 @@
 import { MINUTE_MS } from '../../../base/duration.ts';
-import { goJson } from '../../../base/go-json.ts';
+import { goJson } from '../../../base/encoding/go-json.ts';
 import type { JiraConfig } from './schema.ts';
 
 /** Appends `path` to the API URL. */

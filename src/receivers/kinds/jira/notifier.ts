@@ -6,7 +6,7 @@ import type { SendFunction } from '../../http/http-notifier.ts';
 import { objectAt, objectsAt, parsedObject, type Reply, textAt } from '../../http/reply.ts';
 import { finalFailure } from '../../http/retry.ts';
 import { statusOf } from '../../payload/status.ts';
-import { goJson } from '../../../base/go-json.ts';
+import { goJson } from '../../../base/encoding/go-json.ts';
 import { apiUrl, searchBody, searchUrl } from './api.ts';
 import { groupLabel, issueBody, jiraIssue } from './payload.ts';
 import type { JiraConfig } from './schema.ts';

@@ -1,4 +1,4 @@
-import { type GoJson, goJson, RawJson } from '../../../base/go-json.ts';
+import { type GoJson, goJson, RawJson } from '../../../base/encoding/go-json.ts';
 import { compareBytewise } from '../../../base/compare.ts';
 import type { Notification } from '../../../notify/notifier.ts';
 import { withinCharacters } from '../../payload/fits.ts';

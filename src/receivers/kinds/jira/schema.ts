@@ -15,7 +15,7 @@ import {
 } from '../../../base/schema/schema.ts';
 import type { Schema } from '../../../base/schema/schema.ts';
 import { withType } from '../../../base/schema/value-type.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import { hasAny, kindSchema } from '../../kind-schema.ts';
 import { sortedKeys } from '../../sorted-keys.ts';
 

@@ -1,4 +1,4 @@
-import { type GoJson, goJson } from '../../../base/go-json.ts';
+import { type GoJson, goJson } from '../../../base/encoding/go-json.ts';
 import { withinBody, withinCharacters } from '../../payload/fits.ts';
 import { type Fits, type Texts, unlessItFails } from '../../templating.ts';
 import { attributesOf, detailsOf, unlessEmpty, unlessNone } from '../../payload/unless-empty.ts';

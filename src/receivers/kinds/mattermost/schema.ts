@@ -9,8 +9,8 @@ import {
   text,
   transform,
 } from '../../../base/schema/schema.ts';
-import { atMostOne } from '../../../http-client/rules.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
+import { atMostOne } from '../../../http-client/config/rules.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import { type GivenSettings, hasAny, kindSchema } from '../../kind-schema.ts';
 import type { WebhookAddress } from '../../http/webhook-url.ts';
 

@@ -1,4 +1,4 @@
-import { goJson } from '../../../base/go-json.ts';
+import { goJson } from '../../../base/encoding/go-json.ts';
 import { withinBody } from '../../payload/fits.ts';
 import { statusOf } from '../../payload/status.ts';
 import type { PayloadOf } from '../../http/webhook-url.ts';

@@ -1,6 +1,6 @@
 import { secretUrl } from '../../../base/schema/formats.ts';
 import { nonEmptyText, text } from '../../../base/schema/schema.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import { kindSchema } from '../../kind-schema.ts';
 import { needsWebhookUrl, type WebhookAddress } from '../../http/webhook-url.ts';
 

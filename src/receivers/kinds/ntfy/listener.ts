@@ -1,7 +1,7 @@
 import { StringDecoder } from 'node:string_decoder';
 import type { Clock, Timer } from '../../../base/clock.ts';
 import { HOUR_MS } from '../../../base/duration.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
 import { CLOSED } from '../../buttons/listener.ts';
 import type { ButtonListener, ListenerSession, PressReply } from '../../buttons/listener.ts';

@@ -1,9 +1,9 @@
 import { secretUrl } from '../../../base/schema/formats.ts';
 import { list, nonEmptyText, type Report, secret, text } from '../../../base/schema/schema.ts';
 import type { Secret } from '../../../base/secret.ts';
-import { atMostOne, countGiven } from '../../../http-client/rules.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
-import type { SecretSource } from '../../../http-client/secret-source.ts';
+import { atMostOne, countGiven } from '../../../http-client/config/rules.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
+import type { SecretSource } from '../../../http-client/config/secret-source.ts';
 import { kindSchema } from '../../kind-schema.ts';
 import { parsePriority } from './priority.ts';
 import { INVALID_TOPIC, isValidTopic, TOPIC_IN_URL, withoutTopic } from './topic.ts';

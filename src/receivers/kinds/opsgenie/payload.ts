@@ -1,4 +1,4 @@
-import { type GoJson, goJson } from '../../../base/go-json.ts';
+import { type GoJson, goJson } from '../../../base/encoding/go-json.ts';
 import { commonPairs } from '../../../labels/common-pairs.ts';
 import type { Notification } from '../../../notify/notifier.ts';
 import { withinCharacters } from '../../payload/fits.ts';

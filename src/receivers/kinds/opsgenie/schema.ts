@@ -10,8 +10,8 @@ import {
   transform,
 } from '../../../base/schema/schema.ts';
 import type { Secret } from '../../../base/secret.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
-import { atMostOne } from '../../../http-client/rules.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
+import { atMostOne } from '../../../http-client/config/rules.ts';
 import { inheritSecret, kindSchema } from '../../kind-schema.ts';
 import { filledTexts, sortedKeys } from '../../sorted-keys.ts';
 import { withSlash } from '../../../http-client/url-parts.ts';

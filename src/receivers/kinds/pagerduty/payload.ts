@@ -1,4 +1,4 @@
-import { type GoJson, goJson } from '../../../base/go-json.ts';
+import { type GoJson, goJson } from '../../../base/encoding/go-json.ts';
 import type { Notification } from '../../../notify/notifier.ts';
 import { groupKeyHash } from '../../payload/group-key-hash.ts';
 import { plainTitle } from '../../payload/plain-title.ts';

@@ -9,8 +9,8 @@ import {
   text,
 } from '../../../base/schema/schema.ts';
 import type { Secret } from '../../../base/secret.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
-import { atMostOne } from '../../../http-client/rules.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
+import { atMostOne } from '../../../http-client/config/rules.ts';
 import { hasAny, kindSchema } from '../../kind-schema.ts';
 import { filledTexts, sortedKeys } from '../../sorted-keys.ts';
 

@@ -2,8 +2,8 @@ import { formatGoDuration, MINUTE_MS } from '../../../base/duration.ts';
 import { goDurationText } from '../../../base/schema/formats.ts';
 import { bool, nonEmptyText, secret, text } from '../../../base/schema/schema.ts';
 import type { Secret } from '../../../base/secret.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
-import { atMostOne } from '../../../http-client/rules.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
+import { atMostOne } from '../../../http-client/config/rules.ts';
 import { hasAny, kindSchema } from '../../kind-schema.ts';
 
 /** One entry of `pushover_configs`. All strings are templates. */

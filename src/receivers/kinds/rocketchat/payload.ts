@@ -1,4 +1,4 @@
-import { goJson } from '../../../base/go-json.ts';
+import { goJson } from '../../../base/encoding/go-json.ts';
 import type { Texts } from '../../templating.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
 import { attributesOf, detailsOf, unlessEmpty, unlessNone } from '../../payload/unless-empty.ts';

@@ -10,8 +10,8 @@ import {
   text,
 } from '../../../base/schema/schema.ts';
 import type { Secret } from '../../../base/secret.ts';
-import { atMostOne } from '../../../http-client/rules.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
+import { atMostOne } from '../../../http-client/config/rules.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import type { ReceiverDefaults } from '../../defaults-schema.ts';
 import { type GivenSettings, inheritSecret, kindSchema } from '../../kind-schema.ts';
 

@@ -1,6 +1,6 @@
 import { loadLazyModule } from '../../../base/node/lazy-module.ts';
-import { openSocket } from '../../../http-client/open-socket.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
+import { openSocket } from '../../../http-client/transport/open-socket.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
 import type { ButtonListener, ListenerSession, Press } from '../../buttons/listener.ts';
 import type { ChatButtons } from '../../buttons/services.ts';

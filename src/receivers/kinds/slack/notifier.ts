@@ -5,7 +5,7 @@ import type {
   SendFailure,
   SendResult,
 } from '../../../notify/notifier.ts';
-import { isRetryable } from '../../../notify/retry-rules.ts';
+import { isRetryable } from '../../../notify/attempts/retry-rules.ts';
 import { isAnnouncement } from '../../announcement.ts';
 import { attempt, unrecognizedResponse } from '../../http/attempt.ts';
 import { withButton } from '../../buttons/with-button.ts';

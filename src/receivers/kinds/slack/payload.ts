@@ -1,4 +1,4 @@
-import { type GoJson, goJson } from '../../../base/go-json.ts';
+import { type GoJson, goJson } from '../../../base/encoding/go-json.ts';
 import { BUTTON_LABEL, type ButtonToken } from '../../buttons/with-button.ts';
 import { type Texts, unlessItFails } from '../../templating.ts';
 import { withinBytes, withinCharacters } from '../../payload/fits.ts';

@@ -12,8 +12,8 @@ import {
   transform,
 } from '../../../base/schema/schema.ts';
 import { Secret } from '../../../base/secret.ts';
-import { atMostOne } from '../../../http-client/rules.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
+import { atMostOne } from '../../../http-client/config/rules.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import { type GivenSettings, hasAny, type Inherited, kindSchema } from '../../kind-schema.ts';
 
 const field = () =>

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { compareBytewise } from '../../../base/compare.ts';
-import { keyForBody } from '../../../notify/idempotency.ts';
+import { keyForBody } from '../../../notify/attempts/idempotency.ts';
 import type { Notification } from '../../../notify/notifier.ts';
 import { groupKeyHash } from '../../payload/group-key-hash.ts';
 import { oneLine } from '../../payload/one-line.ts';

@@ -9,7 +9,7 @@ import {
   transform,
 } from '../../../base/schema/schema.ts';
 import type { Secret } from '../../../base/secret.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import { hasAny, kindSchema } from '../../kind-schema.ts';
 import { sortedKeys } from '../../sorted-keys.ts';
 

@@ -1,6 +1,6 @@
 import { sleep } from '../../../base/clock.ts';
 import { withTimeout } from '../../../base/timeout.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
 import { CLOSED } from '../../buttons/listener.ts';
 import type { ButtonListener, ListenerSession, Press } from '../../buttons/listener.ts';

@@ -1,4 +1,4 @@
-import { goJson } from '../../../base/go-json.ts';
+import { goJson } from '../../../base/encoding/go-json.ts';
 import { BUTTON_LABEL } from '../../buttons/with-button.ts';
 import { withinCharacters } from '../../payload/fits.ts';
 import type { Texts } from '../../templating.ts';

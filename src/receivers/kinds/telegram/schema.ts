@@ -1,8 +1,8 @@
 import { goDuration, url } from '../../../base/schema/formats.ts';
 import { bool, nonEmptyText, integer, secret, text } from '../../../base/schema/schema.ts';
 import type { Secret } from '../../../base/secret.ts';
-import { atMostOne } from '../../../http-client/rules.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
+import { atMostOne } from '../../../http-client/config/rules.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import { type GivenSettings, hasAny, kindSchema } from '../../kind-schema.ts';
 import type { Report } from '../../../base/schema/schema.ts';
 

@@ -1,4 +1,4 @@
-import { goJson } from '../../../base/go-json.ts';
+import { goJson } from '../../../base/encoding/go-json.ts';
 import type { Notification } from '../../../notify/notifier.ts';
 import { withinCharacters } from '../../payload/fits.ts';
 import { groupKeyHash } from '../../payload/group-key-hash.ts';

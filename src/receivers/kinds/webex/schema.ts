@@ -1,6 +1,6 @@
 import { url } from '../../../base/schema/formats.ts';
 import { nonEmptyText, text } from '../../../base/schema/schema.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import { hasAny, kindSchema } from '../../kind-schema.ts';
 
 /** One entry of `webex_configs`. `http` holds the bot's token. */

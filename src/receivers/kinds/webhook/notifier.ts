@@ -1,6 +1,6 @@
 import { CodedError, messageOf } from '../../../base/errors.ts';
-import { goJson } from '../../../base/go-json.ts';
-import { keyForBody } from '../../../notify/idempotency.ts';
+import { goJson } from '../../../base/encoding/go-json.ts';
+import { keyForBody } from '../../../notify/attempts/idempotency.ts';
 import type {
   Destination,
   Notification,
@@ -12,7 +12,7 @@ import { attempt } from '../../http/attempt.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { accountOf, destinationsOf, templateFile } from '../../http/destination.ts';
 import { readSecret } from '../../http/read-secret.ts';
-import { canonicalHeader } from '../../../http-client/headers-schema.ts';
+import { canonicalHeader } from '../../../http-client/config/headers-schema.ts';
 import type { HttpSender, RequestContent } from '../../../http-client/http-sender.ts';
 import { renderData } from '../../payload/rendered-data.ts';
 import { finalFailure } from '../../http/retry.ts';

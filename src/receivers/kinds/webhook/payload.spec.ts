@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import type { Alert } from '../../../alerts/alert.ts';
 import { compareForNotification } from '../../../alerts/order.ts';
-import { parseAlertTime } from '../../../base/time-format.ts';
+import { parseAlertTime } from '../../../base/time/time-format.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import { LabelSet } from '../../../labels/label-set.ts';
 import type { FlushedAlert, NotificationReason } from '../../../notify/notifier.ts';

@@ -1,7 +1,7 @@
 import { ZERO_TIME_MS } from '../../../alerts/alert.ts';
-import { formatRfc3339Nano, TimeFormatter } from '../../../base/time-format.ts';
-import { quoteMeta } from '../../../base/go-quote.ts';
-import { JsonBytes } from '../../../base/json-bytes.ts';
+import { formatRfc3339Nano, TimeFormatter } from '../../../base/time/time-format.ts';
+import { quoteMeta } from '../../../base/encoding/go-quote.ts';
+import { JsonBytes } from '../../../base/encoding/json-bytes.ts';
 import { finish, forEachInSteps, type Steps } from '../../../base/time-slices.ts';
 import type { Pairs } from '../../../labels/pairs.ts';
 import { writeJsonMap } from '../../../labels/pairs-json.ts';

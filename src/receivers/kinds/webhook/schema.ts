@@ -10,8 +10,8 @@ import {
 } from '../../../base/schema/schema.ts';
 import type { Schema } from '../../../base/schema/schema.ts';
 import type { Secret } from '../../../base/secret.ts';
-import { httpConfig } from '../../../http-client/http-config-schema.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
+import { httpConfig } from '../../../http-client/config/http-config-schema.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
 
 /** One entry of `webhook_configs`. Exactly one of `url` and `urlFile` is present. */
 export interface WebhookConfig {

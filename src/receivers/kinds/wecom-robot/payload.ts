@@ -1,4 +1,4 @@
-import { goJson } from '../../../base/go-json.ts';
+import { goJson } from '../../../base/encoding/go-json.ts';
 import { withinBytes } from '../../payload/fits.ts';
 import type { Texts } from '../../templating.ts';
 import { WECOM_MARKUP } from '../wechat/markup.ts';

@@ -1,8 +1,8 @@
 import { secretUrl } from '../../../base/schema/formats.ts';
 import { nonEmptyText, list, oneOf, optional, secret, text } from '../../../base/schema/schema.ts';
-import type { SecretSource } from '../../../http-client/secret-source.ts';
-import type { HttpConfig } from '../../../http-client/schema.ts';
-import { atMostOne, countGiven } from '../../../http-client/rules.ts';
+import type { SecretSource } from '../../../http-client/config/secret-source.ts';
+import type { HttpConfig } from '../../../http-client/config/schema.ts';
+import { atMostOne, countGiven } from '../../../http-client/config/rules.ts';
 import { kindSchema } from '../../kind-schema.ts';
 
 /** One entry of `wecom_robot_configs`. The message and lists are templates. Exactly one of key and URL is set. */

@@ -1,5 +1,5 @@
-import { parseMatcherClassic } from '../../../labels/matcher-classic.ts';
-import { compareMatchers } from '../../../labels/matcher.ts';
+import { parseMatcherClassic } from '../../../labels/matchers/matcher-classic.ts';
+import { compareMatchers } from '../../../labels/matchers/matcher.ts';
 import type { RouteConfig } from '../schema.ts';
 
 /** `match` holds matchers as text. */

@@ -1,6 +1,6 @@
-import { isGoPrintable } from '../../../base/go-printable.ts';
+import { isGoPrintable } from '../../../base/encoding/go-printable.ts';
 import { toBytes } from '../text/bytes.ts';
-import { hex } from '../../../base/go-quote.ts';
+import { hex } from '../../../base/encoding/go-quote.ts';
 
 const HTML: Readonly<Record<string, string>> = {
   '\0': '\ufffd',

@@ -1,5 +1,5 @@
 import { TemplateError } from '../errors.ts';
-import { isGoPrintable } from '../../../base/go-printable.ts';
+import { isGoPrintable } from '../../../base/encoding/go-printable.ts';
 import { convertible } from '../limits.ts';
 import { runeCount, toBytes } from '../text/bytes.ts';
 import { canBackquote, goQuoted, goQuotedRune } from '../text/quote.ts';

@@ -1,5 +1,5 @@
-import { isGoPrintable } from '../../../base/go-printable.ts';
-import { goEscaped, hex, readEscape, unescapedBytes } from '../../../base/go-quote.ts';
+import { isGoPrintable } from '../../../base/encoding/go-printable.ts';
+import { goEscaped, hex, readEscape, unescapedBytes } from '../../../base/encoding/go-quote.ts';
 import { fromBytes, isEscapedByte, toBytes } from './bytes.ts';
 
 const PLAIN = /^[ !#-[\]-~]*$/;

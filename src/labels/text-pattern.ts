@@ -1,6 +1,0 @@
-import { quoteMeta } from '../base/go-quote.ts';
-
-/** A case-insensitive substring pattern. */
-export function textPattern(text: string): RegExp {
-  return new RegExp(quoteMeta(text), 'iu');
-}

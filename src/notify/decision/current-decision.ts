@@ -1,0 +1,70 @@
+import type { Clock } from '../../base/clock.ts';
+import type { DedupStage } from '../stages/dedup.ts';
+import { shouldNotify } from '../flush.ts';
+import { confirmedEntry, type LogEntry } from '../log/log-entry.ts';
+import {
+  isUnwantedResolution,
+  logEntryOf,
+  type PendingNotification,
+} from '../pending-notification.ts';
+
+/** A notification that is delayed for longer is sent with the current status of its alerts. */
+const MAX_SNAPSHOT_AGE_MS = 2000;
+
+/** Repeats the decision for one integration while its notification waits or is retried. */
+export class CurrentDecision {
+  readonly #dedup: DedupStage;
+  readonly #clock: Clock;
+  readonly #startMs: number;
+  readonly #initialEntry: LogEntry | undefined;
+  #pending: PendingNotification;
+  #isDelayedByReceiver = false;
+
+  constructor(pending: PendingNotification, dedup: DedupStage, clock: Clock) {
+    this.#pending = pending;
+    this.#dedup = dedup;
+    this.#clock = clock;
+    this.#startMs = clock.monotonic();
+    this.#initialEntry = logEntryOf(pending);
+  }
+
+  /** The result of the latest decision. */
+  get pending(): PendingNotification {
+    return this.#pending;
+  }
+
+  get hasEntryChanged(): boolean {
+    return logEntryOf(this.#pending) !== this.#initialEntry;
+  }
+
+  get isSentElsewhere(): boolean {
+    const [before, now] = [this.#initialEntry, logEntryOf(this.#pending)].map(confirmedEntry);
+    return before?.delivery.sentNs !== now?.delivery.sentNs;
+  }
+
+  /** Call it after a failure, a rate limit or a wait for a response. A wait for a peer's lease is part of the peer wait. */
+  delayedByReceiver(): void {
+    this.#isDelayedByReceiver = true;
+  }
+
+  /** Decides again with the current alerts, muting and log. Returns whether a request is due. */
+  refresh({ withNewAlerts = false } = {}): boolean {
+    const { flush, snapshot } = this.#pending;
+    // A changed entry may be about a change that the snapshot does not have yet.
+    const mayBeStale = this.hasEntryChanged || this.#isSnapshotOld;
+    const alerts =
+      (withNewAlerts ? flush.alertsNow?.() : undefined) ??
+      (mayBeStale ? this.#dedup.currentAlerts(this.#pending) : snapshot);
+    this.#pending = this.#dedup.reevaluate(this.#pending, alerts, this.#isDelayedByReceiver);
+    return shouldNotify(this.#pending.reason) && !isUnwantedResolution(this.#pending);
+  }
+
+  /** What a retry of the same alerts would send. A peer may have notified some of them meanwhile. */
+  remainder(): PendingNotification {
+    return this.#dedup.reevaluate(this.#pending, this.#pending.snapshot, true);
+  }
+
+  get #isSnapshotOld(): boolean {
+    return this.#clock.monotonic() - this.#startMs >= MAX_SNAPSHOT_AGE_MS;
+  }
+}

@@ -1,0 +1,223 @@
+// When an integration is notified, and of which alerts. `decide` is pure, and runs before each attempt. Without peers and
+// failures, it makes the decisions of Alertmanager's `DedupStage`.
+import { firingSinceOf } from '../../alerts/alert.ts';
+import { firingOf, isLaterFiring } from '../../alerts/firing/firing.ts';
+import type { LabelSet } from '../../labels/label-set.ts';
+import type { Candidate, Listing, Rules, Situation, Verdict } from './decision-input.ts';
+import { type DedupReason, flushSpanMs } from '../flush.ts';
+import { deliveryOf } from '../log/alert-delivery.ts';
+import { type AlertSelection, selectAlerts } from './mute-action.ts';
+import type { FlushedAlert, NotificationReason } from '../notifier.ts';
+import { isPaged, UnsentAlerts } from './unsent-alerts.ts';
+
+/** The hashes of a notification's alerts, by status. */
+export interface AlertHashes {
+  readonly firing: readonly bigint[];
+  readonly resolved: readonly bigint[];
+}
+
+export interface Decision extends AlertSelection, Verdict, Pick<Listing, 'isWithheld'> {
+  readonly hashes: AlertHashes;
+  /** All alerts of the group, including muted ones. */
+  readonly all: readonly FlushedAlert[];
+  /** The alerts that the receiver never learns of unless this notification or a later one succeeds. */
+  readonly undelivered: readonly LabelSet[];
+  /** The hashes of the alerts that are sent as firing, and then logged as resolved. See `UnsentAlerts.endedAmong`. */
+  readonly ended: readonly bigint[];
+}
+
+export function decide(situation: Situation, rules: Rules): Decision {
+  return new Decider(situation, rules).decide();
+}
+
+class Decider {
+  readonly #situation: Situation;
+  readonly #rules: Rules;
+  readonly #unsent: UnsentAlerts;
+
+  constructor(situation: Situation, rules: Rules) {
+    this.#situation = situation;
+    this.#rules = rules;
+    this.#unsent = new UnsentAlerts(situation, rules);
+  }
+
+  decide(): Decision {
+    const { entry, flush } = this.#situation;
+    const { carryOverMs, hash, isInformed, muteAction, policy, sendResolved } = this.#rules;
+    const group = this.#withUnsentFirings();
+    const selection = selectAlerts(group, muteAction, entry, { hash, nowMs: flush.nowMs });
+    const selected = selection.alerts.map((each) => this.#candidateOf(each));
+    const current = selected.filter((each) => !this.#isOutdated(each));
+    const listing = policy.select(current);
+    const { listed, isWithheld } = listing;
+    const firing = listed.filter(({ isFiring }) => isFiring);
+    const resolved = listed.filter(({ isFiring }) => !isFiring);
+
+    const dueReason = this.#reasonFor(firing, resolved, this.#changedSinceFlush(group.all));
+    const mayLackAlerts = !isInformed || current.length < selected.length;
+    const isHeld =
+      dueReason === 'all alerts resolved' && mayLackAlerts && this.#lacksNotifiedAlert();
+    const { reason, isOnHold } = policy.review(isHeld ? 'held' : dueReason, listing, group.all);
+
+    const isUndelivered = (each: Candidate): boolean =>
+      each.isFiring ? each.delivery.listedAs !== 'firing' : this.#isOwed(each);
+    return {
+      ...selection,
+      reason,
+      isWithheld,
+      isOnHold,
+      alerts: listed.map((c) => c.flushed),
+      hashes: { firing: firing.map((c) => c.hash), resolved: resolved.map((c) => c.hash) },
+      all: group.all,
+      ended: this.#unsent.endedAmong(firing).map((c) => c.hash),
+      undelivered:
+        sendResolved || carryOverMs > 0 ? listed.filter(isUndelivered).map(labelsOf) : [],
+    };
+  }
+
+  #reasonFor(
+    firing: readonly Candidate[],
+    resolved: readonly Candidate[],
+    changed: ReadonlySet<LabelSet>,
+  ): DedupReason {
+    const { sendResolved, hasPeers } = this.#rules;
+    const wasFiring = (this.#situation.entry?.firing.length ?? 0) > 0;
+    // A change after the flush starts no notification, as on one server. It is included in one that is due anyway.
+    const startsNotification = (each: Candidate): boolean =>
+      !changed.has(labelsOf(each)) || (!each.isFiring && this.#isOwed(each));
+    const newlyFiring = firing.filter((each) => this.#isFiringDue(each));
+    const newlyResolved = resolved.filter((each) => this.#isResolutionDue(each, wasFiring));
+
+    if (firing.length === 0) {
+      // The entry must stop listing firing alerts. A peer that has the ones that this replica lacks will do that.
+      const closesEntry = wasFiring && (!hasPeers || !sendResolved) && resolved.length > 0;
+      const isDue =
+        newlyResolved.some(startsNotification) ||
+        (closesEntry && resolved.every(startsNotification));
+      return isDue ? 'all alerts resolved' : 'none';
+    }
+    const wantedResolved = sendResolved ? newlyResolved : [];
+    const reason = notificationReason(newlyFiring, wantedResolved, wasFiring);
+    if (newlyFiring.some(startsNotification) || wantedResolved.some(startsNotification))
+      return reason;
+    const repeat = wasFiring ? this.#repeatReason(firing) : 'none';
+    return repeat === 'repeat interval elapsed' ? reason : repeat;
+  }
+
+  #isFiringDue(each: Candidate): boolean {
+    const { showsFiring, listedAs, firingAtMs } = each.delivery;
+    const { policy, sendResolved, staleResolutionMs } = this.#rules;
+    // Only a resolution that is sent can overtake the last notification.
+    if (sendResolved ? !showsFiring : listedAs !== 'firing') return !policy.isCanceled(each);
+    if (sendResolved && staleResolutionMs(each.flushed.alert) > firingAtMs) return true;
+    return policy.isNewAgain(each, this.#notifiedAtMs);
+  }
+
+  #isResolutionDue(each: Candidate, wasFiring: boolean): boolean {
+    const { listedAs, mayShowFiring, resolvedAtMs } = each.delivery;
+    if (mayShowFiring) return true;
+    if (!this.#rules.sendResolved) return false;
+    // Prometheus resends resolutions, and this replica may still hold an alert that a peer reported a while ago.
+    const isReported = listedAs === 'resolved' || resolvedAtMs >= firingSinceOf(each.flushed.alert);
+    // Alertmanager also reports an alert that fired and resolved between two flushes of a firing group.
+    return (wasFiring && !isReported) || this.#isOwed(each);
+  }
+
+  /** Decides whether a repeat is due. Acknowledgements suppress only repeats. They apply early, because a peer could repeat before the next flush. */
+  #repeatReason(firing: readonly Candidate[]): DedupReason {
+    const { flush, nowMs } = this.#situation;
+    const { policy, repeatIntervalMs } = this.#rules;
+    const notifiedAtMs = this.#notifiedAtMs;
+    const isEarly = firing.some((each) => policy.repeatsEarly(each, notifiedAtMs));
+    const dueMs = isEarly ? -Infinity : notifiedAtMs + repeatIntervalMs;
+    if (dueMs < nowMs + flushSpanMs(flush) && firing.every((each) => policy.isOnHold(each)))
+      return 'acknowledged';
+    return dueMs < nowMs ? 'repeat interval elapsed' : 'none';
+  }
+
+  #isOwed(resolved: Candidate): boolean {
+    return this.#unsent.outcomeOf(resolved) !== 'none';
+  }
+
+  /** The group, with the flushed version of each resolved alert that is still sent as firing. */
+  #withUnsentFirings(): Pick<Situation, 'alerts' | 'all'> {
+    const { alerts, all, unmutedAtFlush } = this.#situation;
+    // Callers recognize an unchanged group by the identity of `all`.
+    const isUnchanged = alerts === unmutedAtFlush && !this.#unsent.mayCarryOver;
+    if (isUnchanged || this.#unsent.staysResolved) return { alerts, all };
+    const restore = (each: FlushedAlert): FlushedAlert => {
+      if (each.status === 'firing' || this.#unsent.outcomeOf(this.#candidateOf(each)) !== 'firing')
+        return each;
+      return this.#unsent.firingAtFlush(each.alert.labels) ?? each;
+    };
+    return { alerts: alerts.map(restore), all: all.map(restore) };
+  }
+
+  /**
+   * Whether a peer has reported the firing as resolved since the flush began. This replica missed the resolution, and
+   * would send a false page. If the alert does fire, the next flush sends it.
+   */
+  #isOutdated(each: Candidate): boolean {
+    const { flushed, isFiring, delivery } = each;
+    const { hasPeerNotified } = this.#situation;
+    if (!isFiring || !hasPeerNotified || delivery.listedAs !== 'resolved') return false;
+    if (!this.#rules.sendResolved && !isPaged(each)) return false;
+    return !delivery.mayShowFiring && delivery.resolvedAtMs >= firingSinceOf(flushed.alert);
+  }
+
+  /**
+   * Whether the entry lists a firing alert that this replica lacks. If so, "all alerts resolved" is true only of the alerts
+   * that it has. Senders resend the others.
+   */
+  #lacksNotifiedAlert(): boolean {
+    const { entry, all } = this.#situation;
+    const { hash, hasSeenResolved } = this.#rules;
+    const known = new Set(all.map(({ alert }) => hash(alert.labels)));
+    return entry?.firing.some((each) => !known.has(each) && !hasSeenResolved(each)) === true;
+  }
+
+  /**
+   * The alerts whose status has changed since the flush began, including one that has fired again after a peer reported its
+   * resolution. A retry counts as a new flush.
+   */
+  #changedSinceFlush(all: readonly FlushedAlert[]): ReadonlySet<LabelSet> {
+    const { flush, hasPeerNotified, isDelayedByReceiver } = this.#situation;
+    // The identity check only saves time.
+    if (isDelayedByReceiver || all === flush.alerts) return new Set();
+    const flushed = new Map(flush.alerts.map((each) => [each.alert.labels, each]));
+    const isChanged = (each: FlushedAlert): boolean => {
+      const before = flushed.get(each.alert.labels);
+      if (before?.status !== each.status)
+        return this.#unsent.firingAtFlush(each.alert.labels) !== each;
+      if (each.status !== 'firing' || !hasPeerNotified) return false;
+      const hasFiredAgain = isLaterFiring(firingOf(each.alert), firingOf(before.alert));
+      return hasFiredAgain && this.#candidateOf(each).delivery.listedAs === 'resolved';
+    };
+    return new Set(all.filter(isChanged).map(({ alert }) => alert.labels));
+  }
+
+  get #notifiedAtMs(): number {
+    const { entry } = this.#situation;
+    return entry?.notifiedAtMs ?? entry?.timestampMs ?? Infinity;
+  }
+
+  #candidateOf(flushed: FlushedAlert): Candidate {
+    const hash = this.#rules.hash(flushed.alert.labels);
+    const delivery = deliveryOf(this.#situation.entry, hash);
+    return { flushed, hash, isFiring: flushed.status === 'firing', delivery };
+  }
+}
+
+/** Selects the reason of a due notification, in the order of Alertmanager's conditions. */
+function notificationReason(
+  firing: readonly Candidate[],
+  resolved: readonly Candidate[],
+  wasFiring: boolean,
+): NotificationReason {
+  if (firing.length > 0) return wasFiring ? 'new alerts added' : 'first notification';
+  return resolved.length > 0 ? 'some alerts resolved' : 'repeat interval elapsed';
+}
+
+function labelsOf({ flushed }: Candidate): LabelSet {
+  return flushed.alert.labels;
+}

@@ -1,0 +1,82 @@
+// The inputs of `decide`.
+import type { Alert } from '../../alerts/alert.ts';
+import type { LabelSet } from '../../labels/label-set.ts';
+import type { DedupReason, Flush } from '../flush.ts';
+import type { AlertDelivery } from '../log/alert-delivery.ts';
+import type { LogEntry } from '../log/log-entry.ts';
+import type { FlushedAlert, MuteAction } from '../notifier.ts';
+
+/** A group and one integration, at the time of an attempt. */
+export interface Situation {
+  readonly flush: Pick<Flush, 'nowMs' | 'timeoutMs' | 'peerWaitMs' | 'alerts'>;
+  readonly unmutedAtFlush: readonly FlushedAlert[];
+  /** The alerts that the previous flush failed to notify, and when that flush began. */
+  readonly undelivered:
+    { readonly alerts: ReadonlySet<LabelSet>; readonly atMs: number } | undefined;
+  /** The group's alerts now: the unmuted ones, and all. */
+  readonly alerts: readonly FlushedAlert[];
+  readonly all: readonly FlushedAlert[];
+  readonly entry: LogEntry | undefined;
+  /** Whether another replica has notified since the flush began. */
+  readonly hasPeerNotified: boolean;
+  /** By a failure, a rate limit or a late response. A first attempt that was queued therefore counts as a retry. */
+  readonly isDelayedByReceiver: boolean;
+  /** The time at which a repeat must be due. */
+  readonly nowMs: number;
+}
+
+export interface Rules {
+  readonly sendResolved: boolean;
+  readonly policy: RecipientPolicy;
+  readonly muteAction: MuteAction;
+  readonly repeatIntervalMs: number;
+  /** For how long after its end a later flush still sends an undelivered alert as firing. 0 with `sendResolved`. */
+  readonly carryOverMs: number;
+  readonly hasPeers: boolean;
+  /** When a firing alert had a resolution that an unreachable peer may have notified; -Infinity if it had none. */
+  readonly staleResolutionMs: (alert: Alert) => number;
+  /** False while a new replica may lack alerts that its peers have. */
+  readonly isInformed: boolean;
+  readonly hash: (labels: LabelSet) => bigint;
+  /** Whether this replica has seen the alert resolve since the last notification. */
+  readonly hasSeenResolved: (hash: bigint) => boolean;
+}
+
+/** An alert that a notification would list. */
+export interface Candidate {
+  readonly flushed: FlushedAlert;
+  readonly hash: bigint;
+  readonly isFiring: boolean;
+  readonly delivery: AlertDelivery;
+}
+
+/** The exceptions that depend on who is notified. `OnCallPolicy` implements them. */
+export interface RecipientPolicy {
+  /** Whether an alert that resolved before it was sent is dropped. Unless `isDelayedByReceiver`, it only waited for peers. */
+  dropsUnsent(resolved: Candidate, isDelayedByReceiver: boolean): boolean;
+  /** Omits the firing alerts that the recipient must not get. */
+  select(candidates: readonly Candidate[]): Listing;
+  /** Whether an alert that is new to the recipient starts no notification. */
+  isCanceled(firing: Candidate): boolean;
+  /** Whether an alert counts as new although the last notification listed it as firing. */
+  isNewAgain(firing: Candidate, notifiedAtMs: number): boolean;
+  /** Whether an alert is repeated without waiting for `repeat_interval`. */
+  repeatsEarly(firing: Candidate, notifiedAtMs: number): boolean;
+  /** Whether an alert needs no repeats. */
+  isOnHold(firing: Candidate): boolean;
+  /** May suppress the notification, but never starts one. `all` includes the muted alerts. */
+  review(reason: DedupReason, listing: Listing, all: readonly FlushedAlert[]): Verdict;
+}
+
+export interface Listing {
+  readonly listed: readonly Candidate[];
+  readonly omitted: readonly Candidate[];
+  /** Whether alerts are omitted because they were acknowledged after another recipient was notified. */
+  readonly isWithheld: boolean;
+}
+
+export interface Verdict {
+  readonly reason: DedupReason;
+  /** Whether the log entry must be renewed, because a notification is suppressed while its alerts keep firing. */
+  readonly isOnHold: boolean;
+}

@@ -1,0 +1,135 @@
+import {
+  type Alert,
+  firingSinceOf,
+  resolvedSinceOf,
+  TIME_TOLERANCE_MS,
+} from '../../alerts/alert.ts';
+import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
+import type { Candidate, Listing, RecipientPolicy, Verdict } from './decision-input.ts';
+import type { DedupReason, Flush } from '../flush.ts';
+import { deliveryOf } from '../log/alert-delivery.ts';
+import type { LogEntry } from '../log/log-entry.ts';
+import { mayShowPredicate } from './mute-action.ts';
+import type { FlushedAlert } from '../notifier.ts';
+import type { Paging } from '../paging.ts';
+
+interface Recipient {
+  readonly isCall: boolean;
+  /** The log lists the alerts of a call as sent even if the phone did not ring. */
+  readonly hasLastCallFailed: boolean;
+  readonly sendResolved: boolean;
+  /** The group's entries for the other members of an on-call receiver. */
+  readonly otherMembers: readonly LogEntry[];
+  readonly isAcknowledged: (alert: Alert) => boolean;
+}
+
+/** How acknowledgements, calls, escalation steps and handovers change a decision. Without them, it changes nothing. */
+export class OnCallPolicy implements RecipientPolicy {
+  readonly #paging: Partial<Paging>;
+  readonly #flushedAtMs: number;
+  readonly #recipient: Recipient;
+
+  constructor({ paging, nowMs }: Pick<Flush, 'paging' | 'nowMs'>, recipient: Recipient) {
+    this.#paging = paging ?? {};
+    this.#flushedAtMs = nowMs;
+    this.#recipient = recipient;
+  }
+
+  dropsUnsent({ flushed: { alert }, hash }: Candidate, isDelayedByReceiver: boolean): boolean {
+    const { isCall, sendResolved, otherMembers } = this.#recipient;
+    const cause = this.#paging.step?.cause;
+    const isUnanswered = cause?.unless === 'acknowledged';
+    // It would page a person who has nothing left to acknowledge.
+    if (isCall || (isUnanswered && !sendResolved)) return true;
+    if (isDelayedByReceiver) return false;
+    // Replicas receive a resolution at slightly different times, so the first one may never have reached this step.
+    const endedAtFlush = resolvedSinceOf(alert) < this.#flushedAtMs + TIME_TOLERANCE_MS;
+    if (isUnanswered && cause.afterMs > 0 && endedAtFlush) return true;
+    // The alert's acknowledgement, which would withhold a handover, may have ended with it.
+    return otherMembers.some((each) => deliveryOf(each, hash).firingAtMs >= firingSinceOf(alert));
+  }
+
+  /** An alert that the recipient may show as firing stays listed, so that it does not appear to have resolved. */
+  select(candidates: readonly Candidate[]): Listing {
+    const firing = candidates.filter(({ isFiring }) => isFiring);
+    const unsent = firing.filter(({ delivery }) => !delivery.mayShowFiring);
+    const isWithheld = this.#isHandoverAcknowledged(firing, unsent);
+    const omitted = isWithheld
+      ? unsent
+      : (this.#omittedFromCall(firing) ?? unsent.filter((each) => this.isCanceled(each)));
+    const excluded = new Set(omitted);
+    return { listed: candidates.filter((each) => !excluded.has(each)), omitted, isWithheld };
+  }
+
+  /** An acknowledgement cancels an escalation or a call, even one that is already being flushed. */
+  isCanceled(firing: Candidate): boolean {
+    if (firing.delivery.showsFiring) return false;
+    const isCancelable = this.#paging.step?.cause !== undefined || this.#recipient.isCall;
+    return isCancelable ? this.isOnHold(firing) : this.#awaitsTurn(firing);
+  }
+
+  /** A step pages for each firing. After a resolution that was muted or not sent, the entry still lists the previous one. */
+  isNewAgain(firing: Candidate, notifiedAtMs: number): boolean {
+    if (this.#paging.step === undefined) return false;
+    return !hadBegunBy(firingOf(firing.flushed.alert), notifiedAtMs) && !this.isOnHold(firing);
+  }
+
+  /** Paging restarts with each shift, and when an acknowledgement ends. */
+  repeatsEarly(firing: Candidate, notifiedAtMs: number): boolean {
+    const { shift, restartedAtMs } = this.#paging;
+    if (notifiedAtMs < (shift?.sinceMs ?? -Infinity)) return true;
+    const isRestarted = notifiedAtMs < (restartedAtMs?.(firing.flushed.alert) ?? -Infinity);
+    return isRestarted && !this.isOnHold(firing);
+  }
+
+  /** For a later escalation step, an acknowledgement lasts until the restarted escalation reaches that step. */
+  isOnHold(firing: Candidate): boolean {
+    return this.#recipient.isAcknowledged(firing.flushed.alert) || this.#awaitsTurn(firing);
+  }
+
+  review(reason: DedupReason, { listed, omitted }: Listing, all: readonly FlushedAlert[]): Verdict {
+    // It would either page a previous member off duty, or close an incident that is still open.
+    if (this.#paging.shift?.hasEnded && all.some(({ status }) => status === 'firing'))
+      return { reason: 'none', isOnHold: false };
+    const firing = listed.filter(({ isFiring }) => isFiring);
+    const isOnHold =
+      reason === 'none'
+        ? omitted.length > 0 || firing.some((each) => this.isCanceled(each))
+        : reason === 'acknowledged' || this.#isNeedlessCall(firing);
+    if (!isOnHold) return { reason, isOnHold };
+    // An alert that awaits its turn is not acknowledged, so reports must not say that it is.
+    const isAwaitingTurn = [...listed, ...omitted].some((each) => this.#awaitsTurn(each));
+    return { reason: isAwaitingTurn ? 'none' : 'acknowledged', isOnHold };
+  }
+
+  /** A call for other alerts lists one on hold only if the last call delivered it, or its resolution will be owed. */
+  #omittedFromCall(firing: readonly Candidate[]): readonly Candidate[] | undefined {
+    const { isCall, sendResolved, hasLastCallFailed } = this.#recipient;
+    if (!isCall || sendResolved) return undefined;
+    const onHold = firing.filter((each) => this.isOnHold(each));
+    if (onHold.length === firing.length) return undefined;
+    return onHold.filter(({ delivery }) => hasLastCallFailed || !delivery.showsFiring);
+  }
+
+  /** A call reads out the firing alerts, even if it is due for the resolution of others. */
+  #isNeedlessCall(firing: readonly Candidate[]): boolean {
+    // Only an escalation step can skip a resolution, and still be notified when that alert fires again.
+    if (!this.#recipient.isCall || this.#paging.step === undefined) return false;
+    return firing.length > 0 && firing.every((each) => this.isOnHold(each));
+  }
+
+  /** An alert that was acknowledged before any member was notified still notifies, as for any other receiver. */
+  #isHandoverAcknowledged(firing: readonly Candidate[], unsent: readonly Candidate[]): boolean {
+    if (unsent.length === 0) return false;
+    const { otherMembers, isAcknowledged } = this.#recipient;
+    const tests = otherMembers.map(mayShowPredicate);
+    return (
+      unsent.every(({ hash }) => tests.some((mayShow) => mayShow(hash))) &&
+      firing.every(({ flushed }) => isAcknowledged(flushed.alert))
+    );
+  }
+
+  #awaitsTurn({ flushed }: Candidate): boolean {
+    return this.#paging.step?.awaitsTurn(flushed.alert) === true;
+  }
+}

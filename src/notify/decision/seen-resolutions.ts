@@ -1,0 +1,36 @@
+import type { PipelineDependencies } from '../dependencies.ts';
+import type { Flush, LastNotification } from '../flush.ts';
+
+/**
+ * The alerts that a new replica has seen resolve. The log still lists one as firing if its resolution was muted or
+ * not wanted, and the replica must not mistake it for an alert that it has yet to receive.
+ */
+export class SeenResolutions {
+  readonly #deps: Pick<PipelineDependencies, 'hash' | 'peers'>;
+  /** By alert hash: the time of the last flush that contained the alert as resolved. */
+  readonly #flushedAtMs = new Map<bigint, number>();
+
+  constructor(deps: Pick<PipelineDependencies, 'hash' | 'peers'>) {
+    this.#deps = deps;
+  }
+
+  /** Notes a flush's resolved alerts. Nothing is kept once the replica is informed, which bounds the memory. */
+  add({ alerts, nowMs }: Flush): void {
+    const { peers, hash } = this.#deps;
+    if (peers?.isInformed() !== false) {
+      if (this.#flushedAtMs.size > 0) this.#flushedAtMs.clear();
+      return;
+    }
+    for (const { alert, status } of alerts)
+      if (status === 'resolved') this.#flushedAtMs.set(hash(alert.labels), nowMs);
+  }
+
+  /**
+   * Whether the alert was seen resolved after `last`, or up to `carryOverMs` before it, because `last` may have carried it
+   * over. An earlier resolution may belong to an earlier firing.
+   */
+  hasSince(hash: bigint, last: LastNotification, carryOverMs: number): boolean {
+    const sinceMs = (last.notifiedAtMs ?? last.timestampMs) - carryOverMs;
+    return (this.#flushedAtMs.get(hash) ?? -Infinity) > sinceMs;
+  }
+}

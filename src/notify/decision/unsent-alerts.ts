@@ -1,0 +1,148 @@
+// What happens to an alert that resolves after a flush saw it firing, but before the integration was notified.
+import { firingSinceOf, resolvedSinceOf, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
+import type { LabelSet } from '../../labels/label-set.ts';
+import type { Candidate, Rules, Situation } from './decision-input.ts';
+import type { Flush, IntegrationOutcome } from '../flush.ts';
+import type { FlushedAlert, Integration } from '../notifier.ts';
+
+/** How long after its end an undelivered alert is retried. Bounds what a dead receiver retains. */
+const MAX_UNDELIVERED_AGE_MS = 24 * 3_600_000;
+/** The minimum of `carryOverMsOf`. Covers a reboot, however short the interval. */
+const MIN_CARRY_OVER_MS = 5 * 60_000;
+
+/**
+ * - `firing`: it is sent as the flush saw it, and the next flush sends its resolution.
+ * - `resolved`: it is sent once, as resolved.
+ * - `none`: no notification is owed for its firing, so it is treated like any other resolved alert.
+ */
+type UnsentOutcome = 'firing' | 'resolved' | 'none';
+
+export class UnsentAlerts {
+  readonly #situation: Situation;
+  readonly #rules: Rules;
+  #firingAtFlush: ReadonlyMap<LabelSet, FlushedAlert> | undefined;
+
+  constructor(situation: Situation, rules: Rules) {
+    this.#situation = situation;
+    this.#rules = rules;
+  }
+
+  outcomeOf(resolved: Candidate): UnsentOutcome {
+    const { entry, flush, isDelayedByReceiver, undelivered } = this.#situation;
+    const { alert } = resolved.flushed;
+    const { isUndelivered: hasFailedInLog, mayShowResolved, resolvedAtMs } = resolved.delivery;
+    const endedAtMs = resolvedSinceOf(alert);
+    if (isPaged(resolved) || flush.nowMs - endedAtMs >= MAX_UNDELIVERED_AGE_MS) return 'none';
+
+    // Without `send_resolved`, a resolution in the log was never sent, so only a page reports the alert.
+    if (!this.#rules.sendResolved) {
+      const isOwed = this.firingAtFlush(alert.labels) !== undefined;
+      return isOwed && !this.#rules.policy.dropsUnsent(resolved, isDelayedByReceiver)
+        ? 'firing'
+        : 'none';
+    }
+    // A peer may have received the resolution slightly earlier.
+    if (resolvedAtMs >= Math.max(endedAtMs - TIME_TOLERANCE_MS, firingSinceOf(alert)))
+      return 'none';
+
+    // A resolution that was sent after a flush began settles what that flush owed.
+    const isFromThisFlush =
+      this.firingAtFlush(alert.labels) !== undefined && flush.nowMs >= resolvedAtMs;
+    const isFromFailedFlush =
+      hasFailedInLog ||
+      (undelivered?.alerts.has(alert.labels) === true && undelivered.atMs >= resolvedAtMs);
+    if (!isFromThisFlush && !isFromFailedFlush) return 'none';
+    if (this.#rules.policy.dropsUnsent(resolved, isDelayedByReceiver || isFromFailedFlush))
+      return 'none';
+
+    if (!isFromThisFlush || this.staysResolved) return 'resolved';
+    // A page must not follow the resolution that a peer may have sent.
+    if (entry?.unconfirmed !== undefined && mayShowResolved) return 'resolved';
+    // A peer that has notified since the end has reported the alert if it knew of it.
+    return (entry?.timestampMs ?? -Infinity) >= endedAtMs ? 'resolved' : 'firing';
+  }
+
+  /**
+   * Whether resolved alerts are never sent as firing. That applies to a retry, unless the receiver would then never learn of
+   * them. A peer's failure does not count, because this replica may be able to reach the receiver.
+   */
+  get staysResolved(): boolean {
+    return this.#rules.sendResolved && this.#situation.isDelayedByReceiver;
+  }
+
+  /**
+   * Selects the carried-over alerts that are logged as resolved once they are sent, so that their next firing notifies.
+   * The exception is an alert that resolved while all others were firing: without the wait, its resolution would not have
+   * changed the entry either.
+   */
+  endedAmong(firing: readonly Candidate[]): readonly Candidate[] {
+    if (!this.mayCarryOver) return [];
+    const carried = new Set(
+      this.#situation.unmutedAtFlush
+        .filter((each) => this.#isCarriedOver(each))
+        .map(({ alert }) => alert),
+    );
+    const { ended = [], ongoing = [] } = Object.groupBy(firing, ({ flushed }) =>
+      carried.has(flushed.alert) ? 'ended' : 'ongoing',
+    );
+    if (ongoing.length === 0) return ended;
+    const lastStartMs = ongoing.reduce(
+      (latest, { flushed }) => Math.max(latest, firingSinceOf(flushed.alert)),
+      -Infinity,
+    );
+    return ended.filter(({ flushed }) => resolvedSinceOf(flushed.alert) < lastStartMs);
+  }
+
+  get mayCarryOver(): boolean {
+    return this.#rules.carryOverMs > 0 && this.#situation.undelivered !== undefined;
+  }
+
+  /** The alert as the flush saw it, if it was unmuted, and firing or carried over from the previous flush. */
+  firingAtFlush(labels: LabelSet): FlushedAlert | undefined {
+    this.#firingAtFlush ??= new Map(
+      this.#situation.unmutedAtFlush
+        .map((each): FlushedAlert =>
+          this.#isCarriedOver(each) ? { ...each, status: 'firing' } : each,
+        )
+        .filter(({ status }) => status === 'firing')
+        .map((each) => [each.alert.labels, each]),
+    );
+    return this.#firingAtFlush.get(labels);
+  }
+
+  #isCarriedOver({ alert, status }: FlushedAlert): boolean {
+    const { flush, undelivered } = this.#situation;
+    if (!this.mayCarryOver || status === 'firing') return false;
+    const isRecent = flush.nowMs - resolvedSinceOf(alert) < this.#rules.carryOverMs;
+    return isRecent && undelivered?.alerts.has(alert.labels) === true;
+  }
+}
+
+/**
+ * For how long after its resolution an alert that waits for `min_interval` is carried over to later flushes, which send it as
+ * firing. A timeout, reload, restart or handover can end the waiting flush, and without `send_resolved` the next one would
+ * have nothing to report. Two intervals allow one retry. A call is dropped when its alerts resolve.
+ */
+export function carryOverMsOf({ minInterval, sendResolved, isCall }: Integration): number {
+  if (minInterval === undefined || sendResolved || isCall) return 0;
+  return Math.max(2 * minInterval.everyMs, MIN_CARRY_OVER_MS);
+}
+
+/**
+ * Whether the flush failed in a receiver's outage, which ends the carry-over. A single failed request is not an outage,
+ * because `min_interval` may have delayed its retry beyond the flush.
+ */
+export function isOutage(outcome: IntegrationOutcome, { failing = [] }: Flush): boolean {
+  if (outcome.kind !== 'failed' || outcome.attempts === 0) return false;
+  const hasFailedBefore = failing.some(
+    ({ integration, index }) => integration === outcome.integration && index === outcome.index,
+  );
+  return hasFailedBefore || outcome.attempts > 1;
+}
+
+/** Whether a confirmed request has listed the alert's current firing. */
+export function isPaged({ flushed, delivery }: Candidate): boolean {
+  // A peer may have sent it just before this replica received it.
+  const sinceMs = firingSinceOf(flushed.alert) - TIME_TOLERANCE_MS;
+  return delivery.listedAs === 'firing' || delivery.firingAtMs >= sinceMs;
+}

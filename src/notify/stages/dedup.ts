@@ -1,0 +1,159 @@
+import { isUndeliveredCall } from '../../contract/call-outcomes.ts';
+import type { LabelSet } from '../../labels/label-set.ts';
+import { decide } from '../decision/decide.ts';
+import type { PipelineDependencies } from '../dependencies.ts';
+import { type Flush, type Muters, shouldNotify } from '../flush.ts';
+import { closeLegacyEntry } from '../legacy-carry-over.ts';
+import type { LogReader } from '../log-reader.ts';
+import { hasHash } from '../log/hash-list.ts';
+import { confirmedEntry, loggedCallId } from '../log/log-entry.ts';
+import { awaitedResolvedOf } from '../decision/mute-action.ts';
+import { applyMuters, type MuteResult } from './mute.ts';
+import type { FlushedAlert, ReceiverData } from '../notifier.ts';
+import { OnCallPolicy } from '../decision/on-call-policy.ts';
+import {
+  type DueFlush,
+  type Evaluation,
+  muteActionOf,
+  type PendingNotification,
+  type Target,
+} from '../pending-notification.ts';
+import type { SeenResolutions } from '../decision/seen-resolutions.ts';
+import { carryOverMsOf } from '../decision/unsent-alerts.ts';
+
+const NO_DATA: ReceiverData = new Map();
+
+/** Gathers the inputs of `decide`: the group's alerts, muting, the notification log and the state of the cluster. */
+export class DedupStage {
+  readonly seenResolutions: SeenResolutions;
+  readonly #deps: PipelineDependencies;
+  readonly #muters: Muters;
+  readonly #log: LogReader;
+
+  constructor(
+    deps: PipelineDependencies,
+    muters: Muters,
+    log: LogReader,
+    seenResolutions: SeenResolutions,
+  ) {
+    this.seenResolutions = seenResolutions;
+    this.#deps = deps;
+    this.#muters = muters;
+    this.#log = log;
+  }
+
+  /** Decides for one integration. `nowMs` is the time at which a repeat must be due. */
+  evaluate(
+    { flush, unmutedAtFlush, before }: DueFlush,
+    target: Target,
+    group: MuteResult,
+    {
+      nowMs,
+      isDelayedByReceiver = false,
+    }: { readonly nowMs: number; readonly isDelayedByReceiver?: boolean },
+  ): Evaluation {
+    const { acknowledged, calls, clock, hash, peers, sharing } = this.#deps;
+    const entry = target.log.query(flush.groupKey);
+    const last = confirmedEntry(entry);
+    const callId = loggedCallId(entry);
+    const redialMs = callId === undefined ? undefined : calls?.repeatAfterMs(callId);
+    const undelivered = flush.undelivered?.get(target.name);
+    const { sendResolved, isCall = false } = target.integration;
+    const carryOverMs = carryOverMsOf(target.integration);
+    const acknowledgedAtMs = Math.max(nowMs, clock.now());
+    const policy = new OnCallPolicy(flush, {
+      isCall,
+      hasLastCallFailed: callId !== undefined && isUndeliveredCall(calls?.outcomeOf(callId)),
+      sendResolved,
+      otherMembers: this.#log.entriesOfOtherMembers(flush),
+      isAcknowledged: (alert) => acknowledged?.(alert, acknowledgedAtMs) === true,
+    });
+    const decision = decide(
+      {
+        flush,
+        unmutedAtFlush,
+        undelivered: undelivered && { alerts: undelivered, atMs: flush.undeliveredAtMs ?? nowMs },
+        alerts: group.alerts,
+        all: group.all,
+        entry: entry && carryOverMs > 0 ? closeLegacyEntry(entry, group.all, hash) : entry,
+        hasPeerNotified:
+          before.has(target) && last?.delivery.sentNs !== before.get(target)?.delivery.sentNs,
+        isDelayedByReceiver,
+        nowMs,
+      },
+      {
+        sendResolved,
+        policy,
+        muteAction: group.isSentBySibling ? 'ignore' : muteActionOf(target),
+        repeatIntervalMs: Math.min(flush.route.repeatIntervalMs, redialMs ?? Infinity),
+        carryOverMs,
+        hasPeers: peers?.hasPeers() === true,
+        staleResolutionMs: (alert) => sharing?.staleResolutionMs(alert) ?? -Infinity,
+        isInformed: peers?.isInformed() !== false,
+        hash,
+        hasSeenResolved: (id) =>
+          last !== undefined && this.seenResolutions.hasSince(id, last, carryOverMs),
+      },
+    );
+    flush.onDecision?.(decision.all, shouldNotify(decision.reason));
+    const isFirst = last === undefined || decision.reason === 'first notification';
+    const receiverData = isFirst ? NO_DATA : last.receiverData;
+    return { ...decision, target, snapshot: group.all, last, receiverData };
+  }
+
+  /** Decides again for `alerts`, with the current log and muting. */
+  reevaluate(
+    pending: PendingNotification,
+    alerts: readonly FlushedAlert[],
+    isDelayedByReceiver: boolean,
+  ): PendingNotification {
+    const { flush, target, run } = pending;
+    const group = this.mute(flush, alerts);
+    return {
+      ...pending,
+      ...this.evaluate(pending, target, group, { nowMs: run.nowMs, isDelayedByReceiver }),
+    };
+  }
+
+  /**
+   * The alerts for the next attempt. Only a changed status replaces the snapshot, so that other retries have the same body
+   * and idempotency key.
+   */
+  currentAlerts({ flush, target, snapshot }: PendingNotification): readonly FlushedAlert[] {
+    const current = flush.alertsNow?.() ?? snapshot;
+    const entry = target.log.query(flush.groupKey);
+    const statuses = new Map(snapshot.map(({ alert, status }) => [alert.labels, status]));
+    // A new alert counts only if a peer has notified it: without it, the group could be reported as resolved.
+    const isChanged = ({ alert: { labels }, status }: FlushedAlert): boolean =>
+      statuses.has(labels)
+        ? statuses.get(labels) !== status
+        : entry !== undefined && hasHash(entry.firing, this.#deps.hash(labels));
+    // An alert that fires again leaves an escalation group, so its resolution must not be retried.
+    const hasLeft =
+      flush.paging?.step?.cause !== undefined &&
+      current.filter(({ alert }) => statuses.has(alert.labels)).length < statuses.size;
+    return hasLeft || current.some(isChanged) ? current : snapshot;
+  }
+
+  /** Applies muting at the current time. */
+  mute(flush: Flush, alerts: readonly FlushedAlert[]): MuteResult {
+    return applyMuters({ ...flush, alerts, nowMs: this.#deps.clock.now() }, this.#muters);
+  }
+
+  /**
+   * Resolved alerts that the group must keep because an integration still awaits their resolution.
+   */
+  awaitedResolved(
+    targets: readonly Target[],
+    { groupKey }: Flush,
+    { all, isSentBySibling }: MuteResult,
+  ): ReadonlySet<LabelSet> {
+    if (isSentBySibling) return new Set();
+    const withMuteAction = targets.filter((target) => muteActionOf(target) !== 'ignore');
+    return new Set(
+      withMuteAction.flatMap(({ log }) =>
+        awaitedResolvedOf(all, log.query(groupKey), this.#deps.hash),
+      ),
+    );
+  }
+}

@@ -1,0 +1,146 @@
+import type { PipelineDependencies } from '../dependencies.ts';
+import { flushSpanMs, shouldNotify } from '../flush.ts';
+import { withCarryOverNote } from '../legacy-carry-over.ts';
+import type { RequestStart, Retention } from '../log/delivery-state.ts';
+import { withCallId } from '../log/log-entry.ts';
+import type { SentNotification } from '../log/receiver-log.ts';
+import { withMutedFiring } from '../decision/mute-action.ts';
+import type { FlushedAlert, ReceiverData } from '../notifier.ts';
+import { withOmitted } from '../omitted-alerts.ts';
+import {
+  expiryMsOf,
+  isUnwantedResolution,
+  muteActionOf,
+  type PendingNotification,
+} from '../pending-notification.ts';
+import { carryOverMsOf } from '../decision/unsent-alerts.ts';
+
+/** The record stage. A notification counts as sent only once its log entry is on disk. */
+export function record(
+  pending: PendingNotification,
+  request: {
+    readonly receiverData?: ReceiverData;
+    readonly callId?: string;
+    readonly omitted?: readonly FlushedAlert[];
+    readonly start?: RequestStart;
+  },
+  { clock, hash, metrics, peers }: PipelineDependencies,
+): Promise<void> {
+  const { target, flush, hashes, alerts, all, isClosing } = pending;
+  const { receiverData = pending.receiverData, callId, omitted = [], start } = request;
+  if (isClosing) metrics.resolvedAfterMute();
+  const tracksMuted = !isClosing && muteActionOf(target) !== 'ignore';
+  const data = withMutedFiring(
+    // An entry that is closed without a request keeps the last call's ID, whose outcome tells whether it paged.
+    isUnwantedResolution(pending) ? receiverData : withCallId(receiverData, callId),
+    () => target.log.query(flush.groupKey),
+    tracksMuted && alerts.length < all.length ? hashesWithout(all, alerts, hash) : [],
+  );
+  const expiryMs = expiryMsOf(flush);
+  const nowMs = clock.now();
+  const sent = {
+    ...hashes,
+    receiverData: withOmitted(
+      carryOverMsOf(target.integration) > 0 ? withCarryOverNote(data, nowMs) : data,
+      pending.last,
+      hashes.firing,
+      omitted.map(({ alert }) => hash(alert.labels)),
+    ),
+    expiryMs,
+    start,
+    retention: retentionOf(pending, peers),
+  };
+  const saved = target.log.record(flush.groupKey, sent, nowMs);
+  if (pending.ended.length === 0) return saved;
+  // The journal saves in call order, so the second write covers the first.
+  return target.log.record(flush.groupKey, resolutionOf(pending.ended, sent), nowMs);
+}
+
+/**
+ * The entry that follows `sent` and lists its `ended` alerts as resolved, without a request. Its marks keep the notification,
+ * so that neither a peer nor the next process repeats it.
+ */
+function resolutionOf(ended: readonly bigint[], sent: SentNotification): SentNotification {
+  const endedHashes = new Set(ended);
+  return {
+    ...sent,
+    firing: sent.firing.filter((hash) => !endedHashes.has(hash)),
+    resolved: [...sent.resolved, ...ended],
+    start: undefined,
+    retention: 'everything',
+  };
+}
+
+/** Selects what the new entry remembers of earlier notifications. */
+function retentionOf(
+  { flush }: PendingNotification,
+  peers: PipelineDependencies['peers'],
+): Retention {
+  // A step counts as paged after its alerts resolve. It also omits an alert that has fired again until that is due, and
+  // still owes its resolution.
+  if (flush.paging?.step?.cause !== undefined) return 'everything';
+  if (peers === undefined) return 'nothing';
+  return peers.hasPeers() ? 'everything' : 'resolutions';
+}
+
+function hashesWithout(
+  all: readonly FlushedAlert[],
+  alerts: readonly FlushedAlert[],
+  hash: PipelineDependencies['hash'],
+): readonly bigint[] {
+  const sent = new Set(alerts);
+  return all.filter((each) => !sent.has(each)).map(({ alert }) => hash(alert.labels));
+}
+
+/**
+ * Saves the undelivered alerts with their group before a wait for `min_interval`. A crash during the wait would otherwise
+ * lose those that have resolved meanwhile, unless a peer also waits.
+ */
+export function recordQueued(
+  { target, flush, reason, undelivered }: PendingNotification,
+  { peers }: PipelineDependencies,
+): void {
+  if (target.integration.minInterval === undefined || peers?.hasPeers() === true) return;
+  if (shouldNotify(reason) && undelivered.length > 0) flush.onQueued?.(target.name, undelivered);
+}
+
+/** Records for the peers which alerts a failure has left undelivered. A single server has them in its group. */
+export async function recordUndelivered(
+  { target, flush, run, undelivered }: PendingNotification,
+  { isRejected }: { readonly isRejected: boolean },
+  { clock, hash, peers }: PipelineDependencies,
+): Promise<void> {
+  // A peer can only use the marks to send a resolution.
+  if (undelivered.length === 0 || !target.integration.sendResolved) return;
+  if (!isRejected && peers?.hasPeers() !== true) return;
+  const alerts = {
+    hashes: undelivered.map(hash),
+    flushedAtMs: run.nowMs,
+    isRejected,
+    expiryMs: expiryMsOf(flush),
+  };
+  await target.log.markUndelivered(flush.groupKey, alerts, clock.now());
+}
+
+/**
+ * Refreshes the timestamp of a log entry whose firing alerts are all acknowledged. An Alertmanager
+ * peer knows nothing of acknowledgements and would repeat the notification after repeat_interval.
+ * Does nothing unless that could happen before the next flush.
+ */
+export async function renew(
+  { target, flush, last }: PendingNotification,
+  clock: PipelineDependencies['clock'],
+): Promise<void> {
+  const nowMs = clock.now();
+  if (last === undefined || last.firing.length === 0) {
+    // The resolution of a canceled escalation depends on the marks.
+    target.log.prolong(flush.groupKey, expiryMsOf(flush), nowMs);
+    return;
+  }
+  const { repeatIntervalMs } = flush.route;
+  const minTimestampMs = nowMs + flushSpanMs(flush) - repeatIntervalMs;
+  if (last.timestampMs >= minTimestampMs) return;
+  // No newer than necessary, so that a real notification by a partitioned peer still wins.
+  const renewedMs = Math.min(nowMs, Math.max(minTimestampMs, nowMs - repeatIntervalMs / 2));
+  await target.log.renew(flush.groupKey, expiryMsOf(flush), renewedMs);
+}

@@ -1,0 +1,189 @@
+import { Backoff } from '../../base/backoff.ts';
+import { AttemptClaim } from '../attempts/attempt-claim.ts';
+import {
+  AttemptSender,
+  type LateRequest,
+  type Message,
+  type SendDependencies,
+  type Sent,
+} from '../attempts/attempt-sender.ts';
+import type { CurrentDecision } from '../decision/current-decision.ts';
+import type { Attempt, QueuedNotification } from '../dependencies.ts';
+import type { IntegrationOutcome, SendOutcome } from '../flush.ts';
+import type { SendFailure } from '../notifier.ts';
+import type { PendingNotification } from '../pending-notification.ts';
+import {
+  isRateLimited,
+  isRetryable,
+  pauseMessage,
+  RETRY_BACKOFF,
+} from '../attempts/retry-rules.ts';
+import type { WaitBudget } from '../attempts/wait-budget.ts';
+
+/** `reason` is set if the notification stopped being due. */
+export type RetryOutcome = SendOutcome &
+  Partial<Pick<IntegrationOutcome, 'reason' | 'unknownAttempts'>>;
+
+type Cause = Pick<SendFailure, 'reason' | 'message'>;
+
+/** The retry stage for one notification. Each attempt waits for the destination's queue and the lease, then decides again. */
+export class RetryLoop {
+  readonly #deps: SendDependencies;
+  readonly #decision: CurrentDecision;
+  readonly #sender: AttemptSender;
+  readonly #firstMessage: Message;
+  readonly #ticket: QueuedNotification;
+  readonly #backoff: Backoff;
+  readonly #budget: WaitBudget;
+  #keepsPosition = false;
+
+  constructor(
+    deps: SendDependencies,
+    decision: CurrentDecision,
+    budget: WaitBudget,
+    onLate: (request: LateRequest) => void,
+  ) {
+    const { destinations, peers, random } = deps;
+    const { target, run } = decision.pending;
+    const claim = peers && new AttemptClaim(peers, decision.pending, budget);
+    this.#deps = deps;
+    this.#decision = decision;
+    this.#budget = budget;
+    this.#sender = new AttemptSender(deps, decision, claim, onLate);
+    this.#firstMessage = this.#sender.compose();
+    this.#ticket = destinations.enter(target.integration, this.#firstMessage.notification, run);
+    this.#backoff = new Backoff(RETRY_BACKOFF, random);
+  }
+
+  async send(): Promise<RetryOutcome> {
+    const { clock, failures } = this.#deps;
+    const { pending } = this.#decision;
+    const sinceMs = failures.sinceMs(pending) ?? clock.monotonic();
+    const stopTracking = pending.target.metrics.waiting(() => clock.monotonic() - sinceMs);
+    const stopWatching = failures.watch(pending, this.#ticket);
+    try {
+      const outcome = await this.#retry();
+      const { unknownAttempts } = this.#sender;
+      return unknownAttempts > 0 ? { ...outcome, unknownAttempts } : outcome;
+    } finally {
+      stopTracking();
+      stopWatching();
+      this.#ticket.leave(this.#keepsPosition);
+      this.#sender.claim?.end();
+    }
+  }
+
+  async #retry(): Promise<RetryOutcome> {
+    const { run } = this.#decision.pending;
+    let attempt = this.#ticket.begin();
+    let result: Sent | SendFailure | undefined;
+    if (attempt === undefined) this.#decision.delayedByReceiver();
+    else if (this.#sender.claim?.isUncontested() !== false) {
+      result = await this.#sender.send(attempt, this.#firstMessage);
+      attempt = undefined;
+    }
+    while (result?.kind !== 'sent') {
+      if (result !== undefined && !isRetryable(result)) return this.#rejected(result);
+      // A reload cancels retries, but not the first attempt after the peer wait and a peer's request.
+      const isImmediate = attempt !== undefined;
+      attempt ??= await this.#nextAttempt(result);
+      if (attempt === undefined) return this.#canceled();
+      if (result !== undefined) this.#budget.renew();
+      const signal = isImmediate ? run.wait : run.retries;
+      const { claim } = this.#sender;
+      const isOurTurn = claim === undefined || (await this.#acquire(claim, isImmediate, signal));
+      if (!this.#decision.refresh() || signal.aborted) {
+        attempt.cancel();
+        return signal.aborted ? this.#canceled() : this.#noLongerDue();
+      }
+      result = await (isOurTurn
+        ? this.#sender.send(attempt, this.#sender.compose())
+        : this.#yieldToPeer(attempt, signal));
+      // The next permit can be minutes away.
+      if (!isOurTurn && !this.#decision.refresh()) return this.#noLongerDue();
+      attempt = isImmediate && !isOurTurn ? await this.#resume() : undefined;
+    }
+    return result;
+  }
+
+  #nextAttempt(failure: SendFailure | undefined): Promise<Attempt | undefined> {
+    const { pausedUntilMs } = this.#ticket;
+    if (pausedUntilMs !== undefined) this.#sender.logPause(pausedUntilMs);
+    return this.#ticket.wait(this.#backoffMs(failure));
+  }
+
+  /** Resolves to false if a peer goes first, or if nothing is due any more. */
+  async #acquire(claim: AttemptClaim, isImmediate: boolean, signal: AbortSignal): Promise<boolean> {
+    if (isImmediate) return claim.acquire(signal);
+    await claim.catchUp();
+    return !signal.aborted && this.#decision.refresh() && claim.acquire(signal);
+  }
+
+  /** Returns the permit first, so that the wait does not hold up other groups of the destination. */
+  async #yieldToPeer(attempt: Attempt, signal: AbortSignal): Promise<undefined> {
+    attempt.cancel();
+    await this.#sender.claim?.waitForTurn(signal);
+  }
+
+  /** Continues a first attempt that has waited for a peer, unless the destination delays it. */
+  async #resume(): Promise<Attempt | undefined> {
+    await this.#sender.claim?.catchUp();
+    return this.#ticket.begin();
+  }
+
+  /** A rate-limited notification needs no backoff: its destination queue delays it. */
+  #backoffMs(failure: SendFailure | undefined): number {
+    return failure === undefined || isRateLimited(failure) ? 0 : this.#backoff.nextMs();
+  }
+
+  #noLongerDue(): RetryOutcome {
+    const { reason } = this.#decision.pending;
+    if (reason === 'acknowledged' || reason === 'held') return { kind: 'skipped', reason };
+    return this.#decision.isSentElsewhere
+      ? { kind: 'settled elsewhere', attempts: this.#sender.attempts }
+      : { kind: 'skipped', reason: 'none' };
+  }
+
+  #rejected({ reason: failure, message: cause }: SendFailure): SendOutcome {
+    const { attempts } = this.#sender;
+    const message = `${this.#decision.pending.target.name}: notify retry canceled due to unrecoverable error after ${attempts} attempts: ${cause}`;
+    return { kind: 'failed', attempts, failure, message, isPermanent: true };
+  }
+
+  #canceled(): RetryOutcome {
+    if (this.#decision.isSentElsewhere && !this.#decision.refresh()) return this.#noLongerDue();
+    this.#keepsPosition = true;
+    const { pending } = this.#decision;
+    const { attempts, lastFailure } = this.#sender;
+    if (attempts === 0 && pending.target.integration.minInterval) return { kind: 'skipped' };
+    return canceled(
+      pending,
+      attempts,
+      lastFailure ?? (attempts === 0 ? this.#queueCause : undefined),
+    );
+  }
+
+  /** Only its destination can keep a flush from making an attempt before it times out. */
+  get #queueCause(): Cause | undefined {
+    if (!this.#decision.pending.run.hasTimedOut) return undefined;
+    const { pausedUntilMs } = this.#ticket;
+    const message =
+      pausedUntilMs === undefined
+        ? "queued behind the destination's rate limit"
+        : pauseMessage(pausedUntilMs);
+    return { reason: 'rateLimited', message };
+  }
+}
+
+/** The outcome of a notification whose flush timed out or was canceled. */
+export function canceled(
+  { target, run }: PendingNotification,
+  attempts = 0,
+  last?: Cause,
+): SendOutcome {
+  const byDeadline = run.hasTimedOut;
+  const failure = last?.reason ?? (byDeadline ? 'contextDeadlineExceeded' : 'contextCanceled');
+  const cause = last?.message ?? (byDeadline ? 'context deadline exceeded' : 'context canceled');
+  const message = `${target.name}: notify retry canceled after ${attempts} attempts: ${cause}`;
+  return { kind: 'failed', attempts, failure, message };
+}
