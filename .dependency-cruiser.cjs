@@ -13,6 +13,7 @@ const layers = [
   // Schedules and people, which refer to each other.
   ['on-call'],
   ['on-call/acknowledgements'],
+  ['routing'],
   ['routing/dispatch'],
   ['routing/tree'],
   ['receivers/relay'],
@@ -65,7 +66,7 @@ const PLAIN_TYPESCRIPT = [
   '^src/(cli|templates|routing/tree|receivers/kinds|muting/time-intervals|contract)/',
   '^src/base/(?!(provide|uuid-generator)\\.ts$)',
   '^src/labels/(?!(labels\\.module|interner)\\.ts$)',
-  '^src/cluster/(?!(cluster\\.module|records/records(\\.metrics)?)\\.ts$)',
+  '^src/cluster/(?!(cluster\\.module|records/records(\\.metrics|\\.module)?)\\.ts$)',
   '^src/.*schema\\.ts$',
 ];
 

@@ -21,6 +21,7 @@ import { SourcesApiModule } from './ext/sources/sources.module.ts';
 import { StatusApiModule } from './ext/status/status.module.ts';
 import { TimelineApiModule } from './ext/timeline/timeline.module.ts';
 import { RouteTableModule } from './http/route-table.module.ts';
+import { IngestionModule } from './ingestion/ingestion.module.ts';
 import { OperationsModule } from './operations/operations.module.ts';
 import { RelayApiModule } from './relay/relay.module.ts';
 import { V1Module } from './v1/v1.module.ts';
@@ -31,6 +32,7 @@ import { V2Module } from './v2/v2.module.ts';
     RouteTableModule,
     AccessApiModule,
     V1Module,
+    IngestionModule,
     V2Module,
     AcknowledgementsApiModule,
     AlertsApiModule,

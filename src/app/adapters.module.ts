@@ -12,7 +12,7 @@ import { Random } from '../base/random.ts';
 import { Scheduler } from '../base/scheduler.ts';
 import { TimeSlices } from '../base/time-slices.ts';
 import { WatchedClock } from '../base/time/watched-clock.ts';
-import { ClusterConnection } from '../cluster/cluster-connection.ts';
+import type { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { ConfigSource } from '../config/config-source.ts';
 import { HistoryStore } from '../history/history-store.ts';
 import { AlertHasher } from '../labels/alert-hash.ts';
@@ -43,7 +43,7 @@ export interface Adapters {
   readonly notifiers: NotifierAdapter;
 }
 
-/** The only global module: offers the adapters to all others. */
+/** Provides the adapters globally. `ClusterModule` provides the cluster connection. */
 @Module({})
 export class AdaptersModule {
   static forRoot(adapters: Adapters): DynamicModule {
@@ -63,7 +63,6 @@ export class AdaptersModule {
       provideValue(BasicUsers, adapters.basicUsers ?? NO_BASIC_USERS),
       provideValue(Storage, adapters.storage),
       provideValue(HistoryStore, adapters.history),
-      provideValue(ClusterConnection, adapters.cluster),
       provideValue(NotifierAdapter, adapters.notifiers),
       scheduler === undefined
         ? provide(Scheduler, [SchedulerRegistry], (registry) => new NestScheduler(registry, logger))

@@ -5,6 +5,7 @@ import { AlertSharingModule } from '../alerts/sharing/alert-sharing.module.ts';
 import { SourcesModule } from '../alerts/sources/sources.module.ts';
 import { ApiModule } from '../api/api.module.ts';
 import { ClusterModule } from '../cluster/cluster.module.ts';
+import { RecordsModule } from '../cluster/records/records.module.ts';
 import { ConfigModule } from '../config/config.module.ts';
 import { ExplainModule } from '../explain/explain.module.ts';
 import { EventRecorderModule } from '../history/event-recorder/event-recorder.module.ts';
@@ -15,9 +16,10 @@ import { InhibitionModule } from '../muting/inhibition/inhibition.module.ts';
 import { PlannedSilencesModule } from '../muting/planned-silences/planned-silences.module.ts';
 import { SilencesModule } from '../muting/silences/silences.module.ts';
 import { NotifyModule } from '../notify/notify.module.ts';
-import { ReceiversModule } from '../generation/receivers.module.ts';
+import { ReceiversModule } from '../receivers/receivers.module.ts';
 import { RelayModule } from '../receivers/relay/relay.module.ts';
-import { RoutingModule } from '../generation/routing.module.ts';
+import { RoutingModule } from '../routing/routing.module.ts';
+import { GenerationModule } from '../generation/generation.module.ts';
 import { StateModule } from '../state/state.module.ts';
 import { TracingModule } from '../telemetry/tracing/tracing.module.ts';
 import { type Adapters, AdaptersModule } from './adapters.module.ts';
@@ -25,7 +27,7 @@ import { type Adapters, AdaptersModule } from './adapters.module.ts';
 @Module({
   imports: [
     StateModule,
-    ClusterModule,
+    RecordsModule,
     TracingModule,
     AlertsModule,
     AlertSharingModule,
@@ -39,6 +41,7 @@ import { type Adapters, AdaptersModule } from './adapters.module.ts';
     ReceiversModule,
     RelayModule,
     RoutingModule,
+    GenerationModule,
     InclusionsModule,
     HistoryModule,
     EventRecorderModule,
@@ -49,7 +52,11 @@ import { type Adapters, AdaptersModule } from './adapters.module.ts';
 export class AppModule {
   /** Without the API, construction takes half as long. That matters to `tocsin test`, which does it for each test. */
   static forRoot(adapters: Adapters, { hasApi = true } = {}): DynamicModule {
-    const imports = [...(hasApi ? [ApiModule] : []), AdaptersModule.forRoot(adapters)];
+    const imports = [
+      ...(hasApi ? [ApiModule] : []),
+      AdaptersModule.forRoot(adapters),
+      ClusterModule.forRoot(adapters.cluster),
+    ];
     return { module: AppModule, imports };
   }
 }

@@ -6,7 +6,7 @@ import { type LogFields, Logger } from '../base/logger.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { Records } from '../cluster/records/records.ts';
 import { Router } from '../generation/router.ts';
-import type { RestoredRouting } from '../generation/routing-journal.ts';
+import type { RestoredRouting } from '../routing/routing-journal.ts';
 import { History } from '../history/history.ts';
 import { Silences } from '../muting/silences/silences.ts';
 import { backdateFutureEntries } from '../notify/log/future-entries.ts';

@@ -22,7 +22,7 @@ import { NoticeDispatcher } from '../on-call/messages/notices/notice-dispatcher.
 import { NoticesModule } from '../on-call/messages/notices/notices.module.ts';
 import { Handovers } from '../on-call/messages/handovers.ts';
 import { Router } from '../generation/router.ts';
-import { RoutingModule } from '../generation/routing.module.ts';
+import { GenerationModule } from '../generation/generation.module.ts';
 import { TracingModule } from '../telemetry/tracing/tracing.module.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
 import { ActiveConfig } from './active-config.ts';
@@ -63,7 +63,7 @@ const RELOADABLE = [
     PlannedSilencesModule,
     RelayModule,
     OnCallModule,
-    RoutingModule,
+    GenerationModule,
     SourcesModule,
     TracingModule,
   ],

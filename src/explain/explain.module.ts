@@ -5,7 +5,7 @@ import { LabelsModule } from '../labels/labels.module.ts';
 import { CallsModule } from '../notify/calls/calls.module.ts';
 import { AcknowledgementsModule } from '../on-call/acknowledgements/acknowledgements.module.ts';
 import { SilencesModule } from '../muting/silences/silences.module.ts';
-import { RoutingModule } from '../generation/routing.module.ts';
+import { GenerationModule } from '../generation/generation.module.ts';
 import { AlertLookup } from './alert-lookup.ts';
 import { ExplainService } from './explain.service.ts';
 import { HistoryService } from './history/history.service.ts';
@@ -21,7 +21,7 @@ import { TimelineService } from './timeline/timeline.service.ts';
     CallsModule,
     HistoryModule,
     LabelsModule,
-    RoutingModule,
+    GenerationModule,
     SilencesModule,
   ],
   providers: [

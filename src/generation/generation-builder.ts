@@ -4,9 +4,10 @@ import { Clock } from '../base/clock.ts';
 import { finish, type Steps } from '../base/time-slices.ts';
 import { Pairs } from '../labels/pairs.ts';
 import { Acknowledgements } from '../on-call/acknowledgements/acknowledgements.ts';
+import { AnswerLinks } from '../on-call/acknowledgements/answer-links.ts';
 import { takenOverBy } from '../on-call/acknowledgements/owner.ts';
 import { AckLinks } from '../on-call/acknowledgements/links.ts';
-import { withAckLink } from '../on-call/acknowledgements/with-ack-link.ts';
+import { withAckLink, withDigestAckLink } from '../on-call/acknowledgements/with-ack-link.ts';
 import type { Flush, FlushReport } from '../notify/flush.ts';
 import { FlushTrace } from '../notify/flush-trace.ts';
 import { PipelineBuilder } from '../notify/pipeline-builder.ts';
@@ -14,11 +15,11 @@ import { tracedFlushes } from '../notify/traced.ts';
 import { Chains } from '../on-call/escalation/chain.ts';
 import { EscalatorBuilder } from '../on-call/escalation/escalator-builder.ts';
 import { followUpsOf } from '../receivers/check-follow-ups.ts';
-import { IntegrationBuilder, type ReceiversConfig } from './integration-builder.ts';
+import { IntegrationBuilder, type ReceiversConfig } from '../receivers/integration-builder.ts';
 import { IntegrationPool } from '../receivers/integration-pool.ts';
 import { isDeclared } from '../receivers/schema.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
-import { DispatcherBuilder } from './dispatcher-builder.ts';
+import { DispatcherBuilder } from '../routing/dispatcher-builder.ts';
 import type { Generation } from './generation.ts';
 import { MuterBuilder, type MutingConfig } from './muter-builder.ts';
 import { withMemberIntegrations } from '../on-call/schedules/member-integrations.ts';
@@ -54,6 +55,7 @@ export class GenerationBuilder {
     private readonly dispatchers: DispatcherBuilder,
     private readonly acknowledgements: Acknowledgements,
     private readonly links: AckLinks,
+    private readonly answerLinks: AnswerLinks,
     private readonly tracing: Tracing,
     private readonly escalators: EscalatorBuilder,
     private readonly overrides: Overrides,
@@ -77,8 +79,8 @@ export class GenerationBuilder {
     const used = new Set(chains.routes.map((route) => route.options.receiver));
     const roster = new Roster(config, library.zones, this.overrides);
     const build = (names: ReadonlySet<string>): Generation['integrations'] =>
-      finish(this.integrations.build(loaded, names));
-    const own = yield* this.integrations.build(loaded, used);
+      finish(this.#buildIntegrations(loaded, names));
+    const own = yield* this.#buildIntegrations(loaded, used);
     const integrations = withMemberIntegrations(own, roster, directory, build);
     yield;
     const { muters, inhibitor } = this.muters.build(loaded);
@@ -138,5 +140,15 @@ export class GenerationBuilder {
       integrationPool: new IntegrationPool(testTargets(config.receivers, own, build)),
     };
     return generation;
+  }
+
+  #buildIntegrations(
+    loaded: ReceiversConfig,
+    names: ReadonlySet<string>,
+  ): Steps<Generation['integrations']> {
+    return this.integrations.build(loaded, names, {
+      answers: this.answerLinks,
+      withDigestLink: (notification) => withDigestAckLink(notification, this.links),
+    });
   }
 }

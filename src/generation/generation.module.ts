@@ -1,39 +1,85 @@
 import { Module } from '@nestjs/common';
 import { AlertsModule } from '../alerts/alerts.module.ts';
-import { AlertSharingModule } from '../alerts/sharing/alert-sharing.module.ts';
-import { ClusterModule } from '../cluster/cluster.module.ts';
+import { RecordsModule } from '../cluster/records/records.module.ts';
+import { Clock } from '../base/clock.ts';
+import { Logger } from '../base/logger.ts';
+import { provide } from '../base/provide.ts';
+import { LabelsModule } from '../labels/labels.module.ts';
 import { AcknowledgementsModule } from '../on-call/acknowledgements/acknowledgements.module.ts';
 import { InhibitionModule } from '../muting/inhibition/inhibition.module.ts';
 import { SilencesModule } from '../muting/silences/silences.module.ts';
 import { NotifyModule } from '../notify/notify.module.ts';
 import { EscalationModule } from '../on-call/escalation/escalation.module.ts';
 import { SchedulesModule } from '../on-call/schedules/schedules.module.ts';
-import { ReceiversModule } from './receivers.module.ts';
-import { StateModule } from '../state/state.module.ts';
+import { ReceiverTester } from '../receivers/receiver-test.ts';
+import { ReceiversModule } from '../receivers/receivers.module.ts';
+import { RoutingModule } from '../routing/routing.module.ts';
 import { TracingModule } from '../telemetry/tracing/tracing.module.ts';
-import { DispatchMetrics } from '../routing/dispatch/dispatch.metrics.ts';
-import { DispatcherBuilder } from './dispatcher-builder.ts';
+import { ActiveGroups } from './active-groups.ts';
+import { ActiveReceivers } from './active-receivers.ts';
+import { ActiveRoster } from './active-roster.ts';
+import { ActiveRoutes } from './active-routes.ts';
+import { CallTriggers } from './call-triggers.ts';
+import { ClusterReceiverHealth } from './cluster-receiver-health.ts';
+import { EscalationTriggers } from './escalation-triggers.ts';
 import { GenerationBuilder } from './generation-builder.ts';
+import { HeapLimitCollector } from './heap-limit-collector.ts';
 import { MuterBuilder } from './muter-builder.ts';
-import { RoutingJournal } from './routing-journal.ts';
+import { ReceiverMonitor } from './receiver-monitor.ts';
+import { Router } from './router.ts';
+import { RoutingMaintenance } from './routing-maintenance.ts';
+import { RoutingMetrics } from './routing.metrics.ts';
 
-/** Turns a configuration into a routing tree, a dispatcher and a notification pipeline. */
+/** Composes routing, muting, receivers and on-call for each configuration, and swaps the result in. */
 @Module({
   imports: [
     AcknowledgementsModule,
-    AlertSharingModule,
     AlertsModule,
-    ClusterModule,
     EscalationModule,
     InhibitionModule,
+    LabelsModule,
     NotifyModule,
     ReceiversModule,
+    RecordsModule,
+    RoutingModule,
     SchedulesModule,
     SilencesModule,
-    StateModule,
     TracingModule,
   ],
-  providers: [DispatchMetrics, RoutingJournal, MuterBuilder, DispatcherBuilder, GenerationBuilder],
-  exports: [EscalationModule, SchedulesModule, DispatchMetrics, GenerationBuilder, RoutingJournal],
+  providers: [
+    Router,
+    GenerationBuilder,
+    MuterBuilder,
+    ActiveGroups,
+    ActiveReceivers,
+    ActiveRoster,
+    ActiveRoutes,
+    ReceiverMonitor,
+    ClusterReceiverHealth,
+    RoutingMaintenance,
+    EscalationTriggers,
+    CallTriggers,
+    HeapLimitCollector,
+    RoutingMetrics,
+    // A factory, because receivers are a layer below this one and cannot import `Router`.
+    provide(
+      ReceiverTester,
+      [Router, Clock, Logger],
+      (router, clock, logger) =>
+        new ReceiverTester({ clock, logger, source: () => router.generation.integrationPool }),
+    ),
+  ],
+  exports: [
+    Router,
+    ActiveGroups,
+    ActiveReceivers,
+    ActiveRoster,
+    ActiveRoutes,
+    ClusterReceiverHealth,
+    ReceiverMonitor,
+    ReceiverTester,
+    EscalationModule,
+    SchedulesModule,
+  ],
 })
 export class GenerationModule {}

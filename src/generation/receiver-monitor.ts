@@ -4,7 +4,7 @@ import { Clock } from '../base/clock.ts';
 import { type Steps, TimeSlices } from '../base/time-slices.ts';
 import { receiverHealthMetrics } from '../routing/dispatch/receiver-health.metrics.ts';
 import { type IntegrationHealth, ReceiverHealth } from '../routing/dispatch/receiver-health.ts';
-import { ContactHealth } from './contact-health.ts';
+import { ContactHealth } from '../receivers/contacts/contact-health.ts';
 import { Router } from './router.ts';
 
 /** Tracks which integrations are failing, across reloads. */

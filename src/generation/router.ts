@@ -16,7 +16,7 @@ import type { StoredState } from '../state/change.ts';
 import type { Dispatcher } from '../routing/dispatch/dispatcher.ts';
 import { type FlushListener, GenerationBuilder, type RoutingConfig } from './generation-builder.ts';
 import { applyClockStep, type Generation, retireGeneration, stopGeneration } from './generation.ts';
-import { type RestoredRouting, RoutingJournal } from './routing-journal.ts';
+import { type RestoredRouting, RoutingJournal } from '../routing/routing-journal.ts';
 
 /** Feeds the alert store into the active generation, and hands its groups to the next one on a reload. */
 @Injectable()

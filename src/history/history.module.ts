@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { AlertsModule } from '../alerts/alerts.module.ts';
 import { LabelsModule } from '../labels/labels.module.ts';
-import { RoutingModule } from '../generation/routing.module.ts';
+import { GenerationModule } from '../generation/generation.module.ts';
 import { ClusterHistory } from './cluster/cluster-history.ts';
 import { DepartedReplicas } from './cluster/departed-replicas.ts';
 import { HistoryRecorder } from './history-recorder.ts';
@@ -12,7 +12,7 @@ import { AlertFacts } from './timeline/alert-facts.ts';
 
 /** Records when alerts fire and resolve, the outcome of each flush, and the audit log. */
 @Module({
-  imports: [AlertsModule, LabelsModule, RoutingModule],
+  imports: [AlertsModule, LabelsModule, GenerationModule],
   providers: [
     HistoryMetrics,
     HistoryRecorder,

@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { ClusterModule } from '../../cluster/cluster.module.ts';
+import { RecordsModule } from '../../cluster/records/records.module.ts';
 import { LabelsModule } from '../../labels/labels.module.ts';
 import { AlertsModule } from '../alerts.module.ts';
 import { ExpectedAlerts } from './expected-alerts.ts';
@@ -7,7 +7,7 @@ import { ExpectedMetrics } from './expected.metrics.ts';
 
 /** Heartbeat monitoring: fires an alert when an expected one stops arriving. */
 @Module({
-  imports: [AlertsModule, ClusterModule, LabelsModule],
+  imports: [AlertsModule, RecordsModule, LabelsModule],
   providers: [ExpectedMetrics, ExpectedAlerts],
   exports: [ExpectedAlerts],
 })

@@ -1,12 +1,12 @@
 import { Module } from '@nestjs/common';
-import { ClusterModule } from '../../cluster/cluster.module.ts';
+import { RecordsModule } from '../../cluster/records/records.module.ts';
 import { LabelsModule } from '../../labels/labels.module.ts';
 import { AlertsModule } from '../alerts.module.ts';
 import { AlertSharing } from './alert-sharing.ts';
 
 /** An alert fires while any replica receives it, and resolves on all of them. */
 @Module({
-  imports: [AlertsModule, ClusterModule, LabelsModule],
+  imports: [AlertsModule, RecordsModule, LabelsModule],
   providers: [AlertSharing],
   exports: [AlertSharing],
 })

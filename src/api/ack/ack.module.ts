@@ -5,7 +5,7 @@ import { ExplainModule } from '../../explain/explain.module.ts';
 import { AcknowledgementsModule } from '../../on-call/acknowledgements/acknowledgements.module.ts';
 import { InclusionsModule } from '../../on-call/messages/inclusions/inclusions.module.ts';
 import { NoticesModule } from '../../on-call/messages/notices/notices.module.ts';
-import { RoutingModule } from '../../generation/routing.module.ts';
+import { GenerationModule } from '../../generation/generation.module.ts';
 import { AuditModule } from '../audit/audit.module.ts';
 import { IncidentActionsApiModule } from '../ext/incident-actions/incident-actions.module.ts';
 import { SourcesApiModule } from '../ext/sources/sources.module.ts';
@@ -30,7 +30,7 @@ import { LinkResults } from './link-results.ts';
     InclusionsModule,
     IncidentActionsApiModule,
     NoticesModule,
-    RoutingModule,
+    GenerationModule,
     SourcesApiModule,
     StorageStatusModule,
   ],

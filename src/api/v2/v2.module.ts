@@ -1,14 +1,12 @@
 import { Module } from '@nestjs/common';
 import { AlertsModule } from '../../alerts/alerts.module.ts';
-import { AlertSharingModule } from '../../alerts/sharing/alert-sharing.module.ts';
 import { ConfigModule } from '../../config/config.module.ts';
 import { LabelsModule } from '../../labels/labels.module.ts';
 import { PlannedSilencesModule } from '../../muting/planned-silences/planned-silences.module.ts';
 import { SilencesModule } from '../../muting/silences/silences.module.ts';
-import { RoutingModule } from '../../generation/routing.module.ts';
+import { GenerationModule } from '../../generation/generation.module.ts';
 import { AuditModule } from '../audit/audit.module.ts';
 import { ServerInfoModule } from '../server-info.module.ts';
-import { AlertIntake } from './alert-intake.ts';
 import { AlertsController } from './alerts.controller.ts';
 import { GeneralController } from './general.controller.ts';
 import { SilenceAuthorizer } from './silence-authorizer.ts';
@@ -16,17 +14,16 @@ import { SilencesController } from './silences.controller.ts';
 
 @Module({
   imports: [
-    AlertSharingModule,
     AlertsModule,
     AuditModule,
     ConfigModule,
     LabelsModule,
     PlannedSilencesModule,
-    RoutingModule,
+    GenerationModule,
     ServerInfoModule,
     SilencesModule,
   ],
   controllers: [AlertsController, GeneralController, SilencesController],
-  providers: [AlertIntake, SilenceAuthorizer],
+  providers: [SilenceAuthorizer],
 })
 export class V2Module {}

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
 import { AlertStore } from '../../alerts/alert-store.ts';
 import { zabbix } from '../../alerts/sources/testing/messages.ts';
-import { AlertIntake } from '../../api/v2/alert-intake.ts';
+import { AlertIntake } from '../../api/ingestion/alert-intake.ts';
 import { Logger } from '../../base/logger.ts';
 import { FakeHeap } from '../../base/testing/fake-heap.ts';
 import type { MemoryLogger } from '../../base/testing/memory-logger.ts';

@@ -16,7 +16,7 @@ import { SilencesModule } from '../../muting/silences/silences.module.ts';
 import { Silences } from '../../muting/silences/silences.ts';
 import { ActiveRoutes } from '../../generation/active-routes.ts';
 import { Router } from '../../generation/router.ts';
-import { RoutingModule } from '../../generation/routing.module.ts';
+import { GenerationModule } from '../../generation/generation.module.ts';
 import { HistoryRecorder } from '../history-recorder.ts';
 import { HistoryModule } from '../history.module.ts';
 import {
@@ -27,7 +27,7 @@ import {
 
 /** Alertmanager's event recorder (`--enable-feature=event-recorder`). */
 @Module({
-  imports: [AlertsModule, HistoryModule, HttpClientModule, RoutingModule, SilencesModule],
+  imports: [AlertsModule, HistoryModule, HttpClientModule, GenerationModule, SilencesModule],
   providers: [
     provide(
       EventRecording,

@@ -1,9 +1,9 @@
 import { Module } from '@nestjs/common';
-import { ClusterModule } from '../../cluster/cluster.module.ts';
+import { RecordsModule } from '../../cluster/records/records.module.ts';
 import { Calls } from './calls.ts';
 
 @Module({
-  imports: [ClusterModule],
+  imports: [RecordsModule],
   providers: [Calls],
   exports: [Calls],
 })

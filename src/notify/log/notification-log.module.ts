@@ -1,11 +1,11 @@
 import { Module } from '@nestjs/common';
-import { ClusterModule } from '../../cluster/cluster.module.ts';
+import { RecordsModule } from '../../cluster/records/records.module.ts';
 import { NotificationLeaseLog } from './lease-log.ts';
 import { NotificationLogMetrics } from './notification-log.metrics.ts';
 import { NotificationLog } from './notification-log.ts';
 
 @Module({
-  imports: [ClusterModule],
+  imports: [RecordsModule],
   providers: [NotificationLeaseLog, NotificationLogMetrics, NotificationLog],
   exports: [NotificationLog, NotificationLogMetrics],
 })

@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { AlertsModule } from '../../alerts/alerts.module.ts';
 import { UuidGenerator } from '../../base/uuid-generator.ts';
-import { ClusterModule } from '../../cluster/cluster.module.ts';
+import { RecordsModule } from '../../cluster/records/records.module.ts';
 import { AcknowledgementsMetrics } from './acknowledgements.metrics.ts';
 import { AcknowledgementsService } from './acknowledgements.service.ts';
 import { Acknowledgements } from './acknowledgements.ts';
@@ -10,7 +10,7 @@ import { DigestGroups } from './digest-groups.ts';
 import { AckLinks } from './links.ts';
 
 @Module({
-  imports: [AlertsModule, ClusterModule],
+  imports: [AlertsModule, RecordsModule],
   providers: [
     UuidGenerator,
     AcknowledgementsMetrics,

@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { AlertsModule } from '../../alerts/alerts.module.ts';
 import { AlertSharingModule } from '../../alerts/sharing/alert-sharing.module.ts';
-import { ClusterModule } from '../../cluster/cluster.module.ts';
+import { RecordsModule } from '../../cluster/records/records.module.ts';
 import { AcknowledgementsModule } from '../acknowledgements/acknowledgements.module.ts';
 import { EscalationRequests } from './escalation-requests.ts';
 import { EscalatorBuilder } from './escalator-builder.ts';
@@ -10,7 +10,7 @@ import { LegacyClocks } from './legacy/legacy-clocks.ts';
 
 /** Escalates incidents that are not acknowledged or not delivered in time. */
 @Module({
-  imports: [AcknowledgementsModule, AlertsModule, AlertSharingModule, ClusterModule],
+  imports: [AcknowledgementsModule, AlertsModule, AlertSharingModule, RecordsModule],
   providers: [IncidentRecords, LegacyClocks, EscalatorBuilder, EscalationRequests],
   exports: [IncidentRecords, EscalatorBuilder, EscalationRequests],
 })

@@ -1,6 +1,6 @@
 import { Module } from '@nestjs/common';
-import { ClusterModule } from '../../cluster/cluster.module.ts';
-import { RoutingModule } from '../../generation/routing.module.ts';
+import { RecordsModule } from '../../cluster/records/records.module.ts';
+import { GenerationModule } from '../../generation/generation.module.ts';
 import { AcknowledgementsModule } from '../acknowledgements/acknowledgements.module.ts';
 import { SchedulesModule } from '../schedules/schedules.module.ts';
 import { AcknowledgementEnds } from './acknowledgement-ends.ts';
@@ -9,7 +9,7 @@ import { OnCallMetrics } from './on-call.metrics.ts';
 
 /** Pages at once when a shift begins or an acknowledgement ends. */
 @Module({
-  imports: [AcknowledgementsModule, ClusterModule, RoutingModule, SchedulesModule],
+  imports: [AcknowledgementsModule, RecordsModule, GenerationModule, SchedulesModule],
   providers: [Handovers, AcknowledgementEnds, OnCallMetrics],
   exports: [Handovers, AcknowledgementEnds],
 })

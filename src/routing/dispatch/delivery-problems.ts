@@ -1,4 +1,5 @@
 import type { Alert } from '../../alerts/alert.ts';
+import { REPORT_AFTER_MS } from '../../notify/attempts/report-delay.ts';
 import { type Flush, type FlushPreview, shouldNotify } from '../../notify/flush.ts';
 import { hasNotified } from '../../notify/flush-trace.ts';
 import type { NotificationPipeline } from '../../notify/notification-pipeline.ts';
@@ -7,9 +8,8 @@ import type { Dispatcher } from './dispatcher.ts';
 import { failureOf } from './group-failures.ts';
 import type { LiveGroup } from './live-group.ts';
 
-/** A retryable failure is reported after this many flushes or this long, which hides transient errors. */
+/** A retryable failure is reported after this many flushes or `REPORT_AFTER_MS`, which hides transient errors. */
 const REPORT_AFTER_FLUSHES = 2;
-export const REPORT_AFTER_MS = 2 * 60_000;
 
 /** A due notification of a group that has failed, waits for a pause, or is overdue. */
 export interface DeliveryProblem {

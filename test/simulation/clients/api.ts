@@ -2,7 +2,7 @@
 import { AlertStore } from '../../../src/alerts/alert-store.ts';
 import { SourceIntake, type SourceRequest } from '../../../src/alerts/sources/source-intake.ts';
 import { Sources } from '../../../src/alerts/sources/sources.ts';
-import { AlertIntake } from '../../../src/api/v2/alert-intake.ts';
+import { AlertIntake } from '../../../src/api/ingestion/alert-intake.ts';
 import type { CallOutcome } from '../../../src/contract/call-outcomes.ts';
 import type { Timeline } from '../../../src/contract/timeline.ts';
 import { HistoryService } from '../../../src/explain/history/history.service.ts';

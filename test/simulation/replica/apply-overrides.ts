@@ -12,7 +12,7 @@ import { NotificationLeaseLog } from '../../../src/notify/log/lease-log.ts';
 import { NotificationLog } from '../../../src/notify/log/notification-log.ts';
 import type { IntegrationLogs } from '../../../src/notify/dependencies.ts';
 import type { FlushedAlert, Integration } from '../../../src/notify/notifier.ts';
-import { IntegrationBuilder } from '../../../src/generation/integration-builder.ts';
+import { IntegrationBuilder } from '../../../src/receivers/integration-builder.ts';
 import { type Overrides, NO_OVERRIDES } from '../mutations.ts';
 import { intercept } from './intercept.ts';
 

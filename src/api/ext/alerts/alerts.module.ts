@@ -5,7 +5,7 @@ import { ExplainModule } from '../../../explain/explain.module.ts';
 import { LabelsModule } from '../../../labels/labels.module.ts';
 import { AcknowledgementsModule } from '../../../on-call/acknowledgements/acknowledgements.module.ts';
 import { SilencesModule } from '../../../muting/silences/silences.module.ts';
-import { RoutingModule } from '../../../generation/routing.module.ts';
+import { GenerationModule } from '../../../generation/generation.module.ts';
 import { AlertChanges } from './alert-changes.ts';
 import { AlertsController } from './alerts.controller.ts';
 import { AlertsService } from './alerts.service.ts';
@@ -17,7 +17,7 @@ import { AlertsService } from './alerts.service.ts';
     ConfigModule,
     ExplainModule,
     LabelsModule,
-    RoutingModule,
+    GenerationModule,
     SilencesModule,
   ],
   controllers: [AlertsController],

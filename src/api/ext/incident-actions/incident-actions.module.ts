@@ -4,7 +4,7 @@ import { SourcesModule } from '../../../alerts/sources/sources.module.ts';
 import { ExplainModule } from '../../../explain/explain.module.ts';
 import { LabelsModule } from '../../../labels/labels.module.ts';
 import { AcknowledgementsModule } from '../../../on-call/acknowledgements/acknowledgements.module.ts';
-import { RoutingModule } from '../../../generation/routing.module.ts';
+import { GenerationModule } from '../../../generation/generation.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
 import { EscalationPlanner } from './escalation-planner.ts';
 import { EscalationsController } from './escalations.controller.ts';
@@ -19,7 +19,7 @@ import { PagesService } from './pages.service.ts';
     AuditModule,
     ExplainModule,
     LabelsModule,
-    RoutingModule,
+    GenerationModule,
     SourcesModule,
   ],
   controllers: [EscalationsController, PagesController],

@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { ConfigModule } from '../../../config/config.module.ts';
 import { NoticesModule } from '../../../on-call/messages/notices/notices.module.ts';
-import { RoutingModule } from '../../../generation/routing.module.ts';
+import { GenerationModule } from '../../../generation/generation.module.ts';
 import { AuditModule } from '../../audit/audit.module.ts';
 import { AbsencesController } from './absences.controller.ts';
 import { CalendarController } from './calendar.controller.ts';
@@ -11,7 +11,7 @@ import { SchedulesController } from './schedules.controller.ts';
 import { SchedulesService } from './schedules.service.ts';
 
 @Module({
-  imports: [AuditModule, ConfigModule, NoticesModule, RoutingModule],
+  imports: [AuditModule, ConfigModule, NoticesModule, GenerationModule],
   controllers: [AbsencesController, CalendarController, SchedulesController],
   providers: [FeedLinks, ScheduleChangesService, SchedulesService],
 })

@@ -5,7 +5,7 @@ import { ExplainModule } from '../../../explain/explain.module.ts';
 import { HistoryModule } from '../../../history/history.module.ts';
 import { AcknowledgementsModule } from '../../../on-call/acknowledgements/acknowledgements.module.ts';
 import { SilencesModule } from '../../../muting/silences/silences.module.ts';
-import { RoutingModule } from '../../../generation/routing.module.ts';
+import { GenerationModule } from '../../../generation/generation.module.ts';
 import { ButtonsModule } from '../../buttons/buttons.module.ts';
 import { ServerInfoModule } from '../../server-info.module.ts';
 import { StorageStatusModule } from '../../storage-status.module.ts';
@@ -24,7 +24,7 @@ import { StatusController } from './status.controller.ts';
     ConfigModule,
     ExplainModule,
     HistoryModule,
-    RoutingModule,
+    GenerationModule,
     ServerInfoModule,
     SilencesModule,
     StorageStatusModule,

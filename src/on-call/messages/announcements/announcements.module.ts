@@ -1,8 +1,8 @@
 import { Module } from '@nestjs/common';
-import { ClusterModule } from '../../../cluster/cluster.module.ts';
+import { RecordsModule } from '../../../cluster/records/records.module.ts';
 import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.module.ts';
 import { DeliveryModule } from '../../../notify/delivery/delivery.module.ts';
-import { RoutingModule } from '../../../generation/routing.module.ts';
+import { GenerationModule } from '../../../generation/generation.module.ts';
 import { OnCallModule } from '../on-call.module.ts';
 import { AnnouncementLog } from './announcement-log.ts';
 import { AnnouncementSender } from './announcement-sender.ts';
@@ -11,7 +11,7 @@ import { Announcer } from './announcer.ts';
 import { IdleSender } from './idle-sender.ts';
 
 @Module({
-  imports: [AcknowledgementsModule, ClusterModule, DeliveryModule, OnCallModule, RoutingModule],
+  imports: [AcknowledgementsModule, RecordsModule, DeliveryModule, OnCallModule, GenerationModule],
   providers: [AnnouncementsMetrics, AnnouncementLog, IdleSender, AnnouncementSender, Announcer],
   exports: [Announcer, IdleSender],
 })

@@ -1,10 +1,10 @@
 import { Module } from '@nestjs/common';
-import { ClusterModule } from '../../../cluster/cluster.module.ts';
+import { RecordsModule } from '../../../cluster/records/records.module.ts';
 import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.module.ts';
 import { CallsModule } from '../../../notify/calls/calls.module.ts';
 import { NotificationLogModule } from '../../../notify/log/notification-log.module.ts';
 import { AnnouncementsModule } from '../announcements/announcements.module.ts';
-import { RoutingModule } from '../../../generation/routing.module.ts';
+import { GenerationModule } from '../../../generation/generation.module.ts';
 import { OnCallModule } from '../on-call.module.ts';
 import { NoticeDispatcher } from './notice-dispatcher.ts';
 import { NoticeSender } from './notice-sender.ts';
@@ -16,10 +16,10 @@ import { ShiftNotices } from './shift-notices.ts';
     AcknowledgementsModule,
     AnnouncementsModule,
     CallsModule,
-    ClusterModule,
+    RecordsModule,
     NotificationLogModule,
     OnCallModule,
-    RoutingModule,
+    GenerationModule,
   ],
   providers: [ShiftNotices, NoticesMetrics, NoticeSender, NoticeDispatcher],
   exports: [ShiftNotices, NoticeDispatcher],

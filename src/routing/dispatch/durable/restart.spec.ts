@@ -16,7 +16,7 @@ import { NOTIFICATION_KIND } from '../../../notify/log/notification-kind.ts';
 import { putChange } from '../../../state/records/record-changes.ts';
 import { ChangeQueue } from '../../../state/change-queue.ts';
 import type { Storage } from '../../../state/storage.ts';
-import { RoutingJournal } from '../../../generation/routing-journal.ts';
+import { RoutingJournal } from '../../routing-journal.ts';
 import { FixedRandom } from '../../../base/testing/fixed-random.ts';
 import { noHeapLimit } from '../../../alerts/testing/heap-limit.ts';
 import { ClockScheduler } from '../../../base/scheduler.ts';

@@ -1,18 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import { Clock } from '../base/clock.ts';
-import { formatPromDuration, HOUR_MS } from '../base/duration.ts';
-import { Random } from '../base/random.ts';
-import type { RecordCollection } from '../cluster/records/record-collection.ts';
-import { Records } from '../cluster/records/records.ts';
-import { Destinations } from '../notify/delivery/destinations.ts';
-import { FlushRun } from '../notify/flush-run.ts';
+import { Clock } from '../../base/clock.ts';
+import { formatPromDuration, HOUR_MS } from '../../base/duration.ts';
+import { Random } from '../../base/random.ts';
+import type { RecordCollection } from '../../cluster/records/record-collection.ts';
+import { Records } from '../../cluster/records/records.ts';
+import { Destinations } from '../../notify/delivery/destinations.ts';
+import { FlushRun } from '../../notify/flush-run.ts';
 import {
   type Integration,
   type Notification,
   type Notifier,
   withNotify,
-} from '../notify/notifier.ts';
-import { finalFailure } from '../receivers/http/retry.ts';
+} from '../../notify/notifier.ts';
+import { finalFailure } from '../http/retry.ts';
 import { TEST_CALL_KIND, type TestCall } from './test-call-kind.ts';
 
 const MAX_TESTS_PER_HOUR = 10;

@@ -1,11 +1,11 @@
 import { expect, it } from '@jest/globals';
-import type { Clock } from '../base/clock.ts';
-import type { Random } from '../base/random.ts';
-import { stub } from '../base/testing/stub.ts';
-import type { RecordCollection } from '../cluster/records/record-collection.ts';
-import { recordsWith } from '../cluster/testing/stub-records.ts';
-import type { Destinations } from '../notify/delivery/destinations.ts';
-import type { Integration, Notifier } from '../notify/notifier.ts';
+import type { Clock } from '../../base/clock.ts';
+import type { Random } from '../../base/random.ts';
+import { stub } from '../../base/testing/stub.ts';
+import type { RecordCollection } from '../../cluster/records/record-collection.ts';
+import { recordsWith } from '../../cluster/testing/stub-records.ts';
+import type { Destinations } from '../../notify/delivery/destinations.ts';
+import type { Integration, Notifier } from '../../notify/notifier.ts';
 import type { TestCall } from './test-call-kind.ts';
 import { TestCallLimiter } from './test-call-limiter.ts';
 

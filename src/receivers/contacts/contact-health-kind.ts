@@ -1,12 +1,12 @@
 import * as z from 'zod/mini';
-import { DAY_MS } from '../base/duration.ts';
-import { jsonCodec } from '../base/encoding/json-codec.ts';
+import { DAY_MS } from '../../base/duration.ts';
+import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import {
   compareByEncoding,
   type RecordFormat,
   type RecordKind,
-} from '../state/records/record-kind.ts';
-import { msToNs } from '../state/records/records.ts';
+} from '../../state/records/record-kind.ts';
+import { msToNs } from '../../state/records/records.ts';
 
 const RETENTION_MS = 90 * DAY_MS;
 

@@ -12,14 +12,14 @@ import { AlertHasher } from '../labels/alert-hash.ts';
 import type { Muters } from '../notify/flush.ts';
 import { applyMuters } from '../notify/stages/mute.ts';
 import type { NotificationPipeline } from '../notify/notification-pipeline.ts';
-import type { GroupExtension } from '../routing/dispatch/group-extension.ts';
+import type { GroupExtension } from './dispatch/group-extension.ts';
 import type { TemplateLibrary } from '../templates/template-library.ts';
-import { DispatchMetrics } from '../routing/dispatch/dispatch.metrics.ts';
-import type { FlushHandler, ReconcileDeps } from '../routing/dispatch/dispatcher-options.ts';
-import { Dispatcher } from '../routing/dispatch/dispatcher.ts';
-import type { RenderRouteLabels } from '../routing/dispatch/route-labels.ts';
+import { DispatchMetrics } from './dispatch/dispatch.metrics.ts';
+import type { FlushHandler, ReconcileDeps } from './dispatch/dispatcher-options.ts';
+import { Dispatcher } from './dispatch/dispatcher.ts';
+import type { RenderRouteLabels } from './dispatch/route-labels.ts';
 import { RoutingJournal } from './routing-journal.ts';
-import type { RouteTree } from '../routing/tree/route.ts';
+import type { RouteTree } from './tree/route.ts';
 
 /** The parts of a generation that its dispatcher works with. */
 export interface DispatcherDeps {

@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { Clock } from '../base/clock.ts';
-import type { RecordCollection } from '../cluster/records/record-collection.ts';
-import { Records } from '../cluster/records/records.ts';
-import { CALL_ERRORS, isUndeliveredCall, MAX_CALL_MS } from '../contract/call-outcomes.ts';
-import { Calls } from '../notify/calls/calls.ts';
-import type { SendFailure, SendResult } from '../notify/notifier.ts';
-import { isOverdue, isRateLimited, isRetryable } from '../notify/attempts/retry-rules.ts';
-import { REPORT_AFTER_MS } from '../routing/dispatch/delivery-problems.ts';
+import { Clock } from '../../base/clock.ts';
+import type { RecordCollection } from '../../cluster/records/record-collection.ts';
+import { Records } from '../../cluster/records/records.ts';
+import { CALL_ERRORS, isUndeliveredCall, MAX_CALL_MS } from '../../contract/call-outcomes.ts';
+import { Calls } from '../../notify/calls/calls.ts';
+import type { SendFailure, SendResult } from '../../notify/notifier.ts';
+import { isOverdue, isRateLimited, isRetryable } from '../../notify/attempts/retry-rules.ts';
+import { REPORT_AFTER_MS } from '../../notify/attempts/report-delay.ts';
 import {
   CONTACT_HEALTH_KIND,
   type ContactFailure,

@@ -19,8 +19,8 @@ import {
   type DispatchJournal,
   GroupJournal,
   type JournaledGroup,
-} from '../routing/dispatch/durable/group-journal.ts';
-import type { SavedGroups } from '../routing/dispatch/durable/saved-group.ts';
+} from './dispatch/durable/group-journal.ts';
+import type { SavedGroups } from './dispatch/durable/saved-group.ts';
 
 /** The alerts and aggregation groups that the previous process left on disk. */
 export interface RestoredRouting extends RestoredAlerts {

@@ -5,10 +5,10 @@ import { messageOf } from '../../base/errors.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { LabelInterner } from '../../labels/interner.ts';
 import { LabelSet } from '../../labels/label-set.ts';
-import { kindOf, required, unreadable as unreadableBody } from './body-errors.ts';
-import { dateProblem } from './date-problem.ts';
+import { kindOf, required, unreadable as unreadableBody } from '../v2/body-errors.ts';
+import { dateProblem } from '../v2/date-problem.ts';
 import { ApiError } from '../http/api-error.ts';
-import { readJson } from './read-json.ts';
+import { readJson } from '../v2/read-json.ts';
 
 export interface DecodeOptions {
   readonly interner: LabelInterner;

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { UNREPORTED_CALL_HINT } from '../contract/call-outcomes.ts';
-import { Calls } from '../notify/calls/calls.ts';
-import { type Integration, type Notifier, withNotify } from '../notify/notifier.ts';
+import { UNREPORTED_CALL_HINT } from '../../contract/call-outcomes.ts';
+import { Calls } from '../../notify/calls/calls.ts';
+import { type Integration, type Notifier, withNotify } from '../../notify/notifier.ts';
 import { ContactHealth } from './contact-health.ts';
 
 const UNREPORTED_CALL = {

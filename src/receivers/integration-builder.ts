@@ -4,28 +4,32 @@ import { Flags } from '../base/flags/flags.ts';
 import { Logger } from '../base/logger.ts';
 import { forEachInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
 import { HttpClients } from '../http-client/http-clients.ts';
-import { AnswerLinks } from '../on-call/acknowledgements/answer-links.ts';
-import { AckLinks } from '../on-call/acknowledgements/links.ts';
-import type { AcknowledgeConfig } from '../on-call/acknowledgements/schema.ts';
-import { withDigestAckLink } from '../on-call/acknowledgements/with-ack-link.ts';
-import { type Integration, type Notifier, withNotify } from '../notify/notifier.ts';
+import {
+  type Integration,
+  type Notification,
+  type Notifier,
+  withNotify,
+} from '../notify/notifier.ts';
 import { NotifyMetrics } from '../notify/notify.metrics.ts';
 import { tracedIntegrations, tracedSender } from '../notify/traced.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
 import type { TemplateLibrary } from '../templates/template-library.ts';
-import type { SpokenLanguage } from '../receivers/calls/phrases.ts';
-import { hasPublicHostName } from '../receivers/calls/twilio.ts';
-import { createReceiverDeps } from '../receivers/create-receiver-deps.ts';
-import type { ReceiverDeps } from '../receivers/deps.ts';
-import { RECEIVER_KINDS } from '../receivers/kinds.ts';
-import { throttleLargeGroups } from '../receivers/large-notifications.ts';
-import { NotifierAdapter } from '../receivers/notifier-adapter.ts';
-import { renderingMetrics } from '../receivers/receivers.metrics.ts';
-import { buildIntegrations } from '../receivers/registry.ts';
-import type { IntegrationConfig, ReceiverConfig } from '../receivers/schema.ts';
-import { NotificationTexts } from '../receivers/texts/notification-texts.ts';
-import { ContactTracker } from './contact-tracker.ts';
-import { TestCallLimiter } from './test-call-limiter.ts';
+import type { ButtonTokens } from './buttons/deps.ts';
+import type { ButtonServices } from './buttons/services.ts';
+import type { CallLinks } from './calls/call-links.ts';
+import type { SpokenLanguage } from './calls/phrases.ts';
+import { hasPublicHostName } from './calls/twilio.ts';
+import { createReceiverDeps } from './create-receiver-deps.ts';
+import type { ReceiverDeps } from './deps.ts';
+import { RECEIVER_KINDS } from './kinds.ts';
+import { throttleLargeGroups } from './large-notifications.ts';
+import { NotifierAdapter } from './notifier-adapter.ts';
+import { renderingMetrics } from './receivers.metrics.ts';
+import { buildIntegrations } from './registry.ts';
+import type { IntegrationConfig, ReceiverConfig } from './schema.ts';
+import { NotificationTexts } from './texts/notification-texts.ts';
+import { ContactTracker } from './contacts/contact-tracker.ts';
+import { TestCallLimiter } from './contacts/test-call-limiter.ts';
 
 const NO_PUBLIC_URL =
   '--web.external-url has no public host name for Twilio to reach; calls ring, but their outcomes and key presses are unavailable';
@@ -40,13 +44,19 @@ export interface ReceiversConfig {
     readonly extensions?:
       | {
           readonly page?: { readonly language: SpokenLanguage | undefined } | undefined;
-          readonly acknowledge?: Pick<AcknowledgeConfig, 'buttons'>;
+          readonly acknowledge?: { readonly buttons: ButtonServices };
         }
       | undefined;
   };
   readonly library: TemplateLibrary;
   /** Where a template's text stands in the configuration, for error messages. */
   readonly locateTemplate: TextOptions['locateTemplate'];
+}
+
+/** Lets recipients acknowledge a message. On-call, a higher layer, signs the links and tokens. */
+export interface AcknowledgementDeps {
+  readonly answers: CallLinks & ButtonTokens;
+  readonly withDigestLink: (notification: Notification) => Notification;
 }
 
 /** Builds the integrations of each configuration on the connections and metrics that they all share. */
@@ -57,8 +67,6 @@ export class IntegrationBuilder {
   #hasWarned = false;
 
   constructor(
-    private readonly links: AckLinks,
-    private readonly answerLinks: AnswerLinks,
     private readonly tracker: ContactTracker,
     private readonly testCalls: TestCallLimiter,
     private readonly tracing: Tracing,
@@ -88,16 +96,17 @@ export class IntegrationBuilder {
   *build(
     { config, library, locateTemplate }: ReceiversConfig,
     names: ReadonlySet<string>,
+    { answers, withDigestLink }: AcknowledgementDeps,
   ): Steps<ReadonlyMap<string, readonly Integration[]>> {
     this.#checkExternalUrl(config.receivers);
     const isTraced = config.tracing !== undefined;
     const deps: ReceiverDeps = {
       ...this.#shared,
       templating: new NotificationTexts({ ...this.#texts, library, locateTemplate }),
-      calls: { language: config.extensions?.page?.language ?? 'en', links: this.answerLinks },
+      calls: { language: config.extensions?.page?.language ?? 'en', links: answers },
       buttons: {
         services: config.extensions?.acknowledge?.buttons ?? {},
-        tokens: this.answerLinks,
+        tokens: answers,
       },
       createHttpSender: (httpConfig) => {
         const sender = this.#shared.createHttpSender(httpConfig);
@@ -111,7 +120,10 @@ export class IntegrationBuilder {
       const built = buildIntegrations([receiver], deps, this.adapter).get(name) ?? [];
       adapted.set(
         name,
-        built.map((each) => this.#adapt(each, contact?.person)),
+        built.map((each) => ({
+          ...each,
+          notifier: linkingDigests(this.#monitoredNotifier(each, contact?.person), withDigestLink),
+        })),
       );
     });
     return throttleLargeGroups(
@@ -120,11 +132,13 @@ export class IntegrationBuilder {
     );
   }
 
-  /** The limiter is outside the tracker, because a rejected test is not a failure of the contact method. */
-  #adapt(integration: Integration, person: string | undefined): Integration {
+  /**
+   * Adds health tracking and the limit on test calls. The limiter is outside the tracker, because a rejected test is
+   * not a failure of the contact method.
+   */
+  #monitoredNotifier(integration: Integration, person: string | undefined): Notifier {
     const tracked = { ...integration, notifier: this.tracker.notifierOf(integration) };
-    const limited = this.testCalls.notifierOf(tracked, person);
-    return { ...integration, notifier: linkingDigests(limited, this.links) };
+    return this.testCalls.notifierOf(tracked, person);
   }
 
   /** Warns once, because the flag cannot change. */
@@ -141,8 +155,11 @@ function needsCallbacks({ kind, config }: IntegrationConfig): boolean {
   return config.acceptsKeyPress || config.reportsOutcome;
 }
 
-function linkingDigests(notifier: Notifier, links: AckLinks): Notifier {
+function linkingDigests(
+  notifier: Notifier,
+  withLink: AcknowledgementDeps['withDigestLink'],
+): Notifier {
   return withNotify(notifier, (notification, signal) =>
-    notifier.notify(withDigestAckLink(notification, links), signal),
+    notifier.notify(withLink(notification), signal),
   );
 }
