@@ -28,7 +28,7 @@ export class Router implements Reloadable<RoutingConfig> {
   /** Held from `restore` until the first generation takes it. */
   #restored: RestoredRouting | undefined;
   /** Pending while groups move to a new generation. */
-  #takeover: Promise<void> = Promise.resolve();
+  #replacement: Promise<void> = Promise.resolve();
 
   constructor(
     private readonly builder: GenerationBuilder,
@@ -92,7 +92,7 @@ export class Router implements Reloadable<RoutingConfig> {
 
   /** Adds the alerts and groups of a store that is loaded after startup. It does not yield, so no update can interleave. */
   async merge(stored: StoredState, heapLimit: HeapLimit): Promise<RestoredRouting> {
-    await Promise.allSettled([this.#takeover]);
+    await Promise.allSettled([this.#replacement]);
     const { journal, interner, store, clock } = this;
     const merged = journal.merge({ interner, store, heapLimit, nowMs: clock.now() }, stored);
     this.inhibition.dropForeignSources();
@@ -136,7 +136,7 @@ export class Router implements Reloadable<RoutingConfig> {
 
   /** Stops dispatching. Sends in flight, including those of previous generations, get `graceMs` to finish. */
   async stop(graceMs: number): Promise<void> {
-    await Promise.allSettled([this.#takeover]);
+    await Promise.allSettled([this.#replacement]);
     const all = [...this.#retiring, this.generation];
     await Promise.all(all.map((each) => stopGeneration(each, this.clock, graceMs)));
   }
@@ -151,7 +151,7 @@ export class Router implements Reloadable<RoutingConfig> {
     this.generation.dispatcher.stop();
   }
 
-  /** The next generation is active at once; resolves when it has taken over all alerts. */
+  /** The next generation is active at once; resolves when it has routed all alerts. */
   async #activate(next: Generation): Promise<void> {
     const previous = this.#generation;
     this.#generation = next;
@@ -160,8 +160,8 @@ export class Router implements Reloadable<RoutingConfig> {
       await this.slices.run(this.#begin(next));
       return;
     }
-    this.#takeover = this.#takeOver(next, previous);
-    await this.#takeover;
+    this.#replacement = this.#replace(next, previous);
+    await this.#replacement;
     this.#retire(previous);
   }
 
@@ -174,8 +174,8 @@ export class Router implements Reloadable<RoutingConfig> {
   }
 
   /** No group flushes until the inhibitor knows all source alerts and every alert is in its new groups. */
-  #takeOver({ inhibitor, dispatcher }: Generation, previous: Generation): Promise<void> {
-    const regrouping = dispatcher.takeOver(previous.dispatcher, this.store.values());
+  #replace({ inhibitor, dispatcher }: Generation, previous: Generation): Promise<void> {
+    const regrouping = dispatcher.replace(previous.dispatcher, this.store.values());
     return this.slices
       .run(this.inhibition.activate(inhibitor))
       .finally(() => this.slices.run(regrouping));
@@ -198,7 +198,7 @@ export class Router implements Reloadable<RoutingConfig> {
   }
 }
 
-/** Routes and inhibition rules cache their matches. Filling the caches first keeps the takeover short. */
+/** Routes and inhibition rules cache their matches. Filling the caches first keeps the replacement short. */
 function warmCaches({ dispatcher, inhibitor }: Generation, alerts: Iterable<Alert>): Steps<void> {
   return forEachInSteps(alerts, (alert) => {
     dispatcher.routes.match(alert.labels);

@@ -64,7 +64,7 @@ it.each(['later', 'at once'])(
     await silence(next, 'on next');
     await old.stop();
     if (when === 'later')
-      await eventually(async () => (await problemsOf(next)).length === 0, 'the takeover', 30_000);
+      await eventually(async () => (await problemsOf(next)).length === 0, 'the lock', 30_000);
     await next.stop();
 
     const last = await start(tocsinProgram());

@@ -57,7 +57,7 @@ it('leaves a waiting group to the old server', async () => {
   expect(next.notified).toEqual(['02:00:30 chat A']);
 });
 
-it('takes over a waiting group within a second of the exit', async () => {
+it('restores a waiting group within a second of the exit', async () => {
   const old = await start();
   old.fire('A');
   const next = await overlapAt(old, '02:00:10');
@@ -66,7 +66,7 @@ it('takes over a waiting group within a second of the exit', async () => {
   expect(next.notified).toEqual(['02:00:30 chat A']);
 });
 
-it('keeps the timer of a waiting group if the takeover happens during shutdown', async () => {
+it('keeps the timer of a waiting group if the lock is acquired during shutdown', async () => {
   const old = await start();
   old.fire('A');
   await old.until('02:00:40');
@@ -100,7 +100,7 @@ describe('an alert that is resent before its inhibiting alert', () => {
   }
   const pagesOf = ({ notified }: Engine) => notified.filter((line) => line.includes('Target'));
 
-  it('stays inhibited, also after a reload and the takeover', async () => {
+  it('stays inhibited, also after a reload and once the lock is acquired', async () => {
     const [old, next] = await resendTarget();
     await next.until('02:01:30');
     await next.reload({});
@@ -123,7 +123,7 @@ describe('an alert that is resent before its inhibiting alert', () => {
     expect(pagesOf(next)).toEqual(['02:05:00 chat Target']);
   });
 
-  it('pages after the takeover if only the old server received the resolution', async () => {
+  it('pages once the lock is acquired if only the old server received the resolution', async () => {
     const [old, next] = await resendTarget();
     await old.until('02:01:35');
     old.resolve('Source');

@@ -22,14 +22,14 @@ import { loggedResolutionMs, reconcileGroup } from './reconcile.ts';
 import { restoreGroups } from './restore.ts';
 import { RestoredAlerts } from './restored-alerts.ts';
 import { hasTemplates } from './route-labels.ts';
-import { moveGroups, rerouteAlerts } from './takeover.ts';
+import { moveGroups, rerouteAlerts } from './reload.ts';
 
 /** Routes alerts into aggregation groups, which flush on their timers. One per configuration. */
 export class Dispatcher {
   readonly #options: DispatcherOptions;
   readonly #registry: GroupRegistry;
   readonly #flusher: GroupFlusher;
-  /** The dispatcher being replaced. Set only during `takeOver`. */
+  /** The dispatcher being replaced. Set only during `replace`. */
   #previous: Dispatcher | undefined;
   #restored: RestoredAlerts | undefined;
   #stopped = false;
@@ -259,7 +259,7 @@ export class Dispatcher {
    * No group flushes before the last step, so a partly migrated group is never notified. Flushes
    * in progress finish with the previous receivers.
    */
-  takeOver(previous: Dispatcher, storedAlerts: Iterable<Alert>): Steps<void> {
+  replace(previous: Dispatcher, storedAlerts: Iterable<Alert>): Steps<void> {
     const { promise, resolve } = Promise.withResolvers<undefined>();
     previous.#stopped = true;
     previous.#flusher.stop();
@@ -268,10 +268,10 @@ export class Dispatcher {
     this.#previous = previous;
     this.#restored = previous.#restored;
     moveGroups(previous.#context, this.#context);
-    return this.#finishTakeover(previous, storedAlerts, () => resolve(undefined));
+    return this.#finishReload(previous, storedAlerts, () => resolve(undefined));
   }
 
-  *#finishTakeover(
+  *#finishReload(
     previous: Dispatcher,
     storedAlerts: Iterable<Alert>,
     resumeFlushes: () => void,

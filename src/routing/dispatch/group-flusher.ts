@@ -102,7 +102,7 @@ export class GroupFlusher {
   }
 
   /** Inherits the flushes that the previous configuration was still waiting for. */
-  takeOver(previous: GroupFlusher): void {
+  inherit(previous: GroupFlusher): void {
     for (const [claimKey, flush] of previous.#predecessors) this.#waitFor(claimKey, flush);
   }
 

@@ -12,7 +12,7 @@ import {
 import type { RunningGroup } from './group-flusher.ts';
 import type { GroupRegistry } from './group-registry.ts';
 import { groupingOf, routesByName } from './match-routes.ts';
-import { acceptUnrouted, resumeExtension } from './takeover.ts';
+import { acceptUnrouted, resumeExtension } from './reload.ts';
 
 /** Recreates the saved groups, routes `alerts` into them, and resumes their timers. */
 export function* restoreGroups(

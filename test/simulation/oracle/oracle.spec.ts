@@ -168,7 +168,7 @@ describe('the oracle', () => {
     },
   );
 
-  it('tolerates one takeover from an aborted request, but no resend', () => {
+  it('tolerates one failover from an aborted request, but no resend', () => {
     const aborted = { ...FIRING, replica: 0, respondedMs: undefined, closedMs: 120 * SECOND };
     const later = [116, 121].map((seconds) => delivery('team/0', seconds, 'firing'));
     expect(findings([...omit(FIRING), aborted, ...later])).toEqual([
@@ -278,7 +278,7 @@ describe('the oracle', () => {
     expect(retriedWith('b')).toContain('new idempotency key');
   });
 
-  it('tolerates a resend after a takeover from a rejected request only if the two differ', () => {
+  it('tolerates a resend after a failover from a rejected request only if the two differ', () => {
     const pending = { replica: 0, closedMs: 112 * SECOND };
     const judged = (status: 'firing' | 'resolved'): string[] => {
       const rejections = [{ ...delivery('team/0', 104, status), ...pending }];

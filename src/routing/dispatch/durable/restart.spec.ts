@@ -202,7 +202,7 @@ class Life {
 
   reload(route: RouteOverrides): void {
     const next = this.#dispatch(route);
-    finish(next.takeOver(this.#current, this.store.values()));
+    finish(next.replace(this.#current, this.store.values()));
     this.#current = next;
   }
 

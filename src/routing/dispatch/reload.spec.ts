@@ -32,7 +32,7 @@ const handOver = (
   outcomes?: Outcomes,
 ): TestDispatcher => {
   const next = createDispatcher(route, outcomes);
-  finish(next.dispatcher.takeOver(previous.dispatcher, stored));
+  finish(next.dispatcher.replace(previous.dispatcher, stored));
   return next;
 };
 
@@ -245,7 +245,7 @@ describe('events during a reload', () => {
       put(old('B', '1'), old('B', '3'));
       await clock.advance(55 * SECOND);
       const next = createDispatcher(NEXT);
-      const steps = next.dispatcher.takeOver(dispatcher, store.values());
+      const steps = next.dispatcher.replace(dispatcher, store.values());
       ({ dispatcher } = next);
       for (let i = 0; i < before; i++) if (steps.next().done === true) return [...seen.values()];
       await event({ next, put, old });

@@ -1,4 +1,4 @@
-// The two phases of a configuration reload. See `Dispatcher.takeOver`.
+// The two phases of a configuration reload. See `Dispatcher.replace`.
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import type { Clock } from '../../base/clock.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
@@ -15,7 +15,7 @@ export function moveGroups(
   previous: DispatchContext,
   { registry, flusher }: DispatchContext,
 ): void {
-  flusher.takeOver(previous.flusher);
+  flusher.inherit(previous.flusher);
   for (const [oldRoute, route] of matchRoutes(previous.registry.routes, registry.routes)) {
     const moved = registry.index.take(route.index, previous.registry.index, oldRoute.index);
     for (const running of moved) {
