@@ -58,7 +58,8 @@ withPostgres(() => {
   const engine =
     (urlOf: (url: string) => string): Engine =>
     (limits) => {
-      const url = urlOf(postgres.url(`h${databases++}`));
+      const name = `h${databases++}`;
+      const url = urlOf(postgres.url(name));
       let store = open(url, limits);
       return Promise.resolve({
         store,
@@ -67,7 +68,8 @@ withPostgres(() => {
           return (store = open(url, limits));
         },
         tables: () => new DatabaseTables(parseDatabaseUrl(url)),
-        remove: () => Promise.resolve(),
+        // Also ends the idle connections that PgBouncer keeps to each database, which would exceed max_connections.
+        remove: () => postgres.sqlLater(`DROP DATABASE ${name} WITH (FORCE)`, 'postgres'),
       });
     };
   const database = engine((url) => url);

@@ -257,6 +257,8 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
       const stored = (): number =>
         Number(postgres.sql(`SELECT count(*) FROM tocsin.record WHERE kind = 'notification'`));
       const before = stored();
+      await silence(first(), 'saved');
+      const expected = [...(await silencesAt(first())), 'unsaved', 'again'].sort();
       await postgres.kill();
       await fire('away');
       await sink.waitUntil(() => notifiedOf('away') > 0, 20 * SECOND);
@@ -283,7 +285,7 @@ receivers: [{ name: team, webhook_configs: [{ url: '${sink.url()}' }] }]
         WAIT_MS,
       );
       await eventually(
-        async () => (await silencesAt(last())).length === 5,
+        async () => (await silencesAt(last())).join() === expected.join(),
         'all silences',
         WAIT_MS,
       );
