@@ -54,13 +54,13 @@ export interface Attempt {
     notification: Notification,
     request: (notification: Notification) => Promise<SendResult>,
   ): Promise<AttemptResult>;
-  /** Returns the permission unused. */
+  /** Releases the permission without sending. */
   cancel(): void;
 }
 
 export interface AttemptResult {
   /**
-   * Undefined if the group is still unsent: a digest omitted it or failed, or the request was
+   * The result of the request. Undefined if the group is still unsent: a digest omitted it or failed, or the request was
    * overdue.
    */
   readonly result: SendResult | undefined;

@@ -84,7 +84,7 @@ export class FlushRun {
     return this.#hasTimedOut;
   }
 
-  /** Call it when the flush has ended. */
+  /** Stops the timeout timer. Call it when the flush has ended. */
   cancelTimeout(): void {
     this.#timer?.cancel();
   }
@@ -118,7 +118,7 @@ export class FlushRun {
     return this.#wait.signal;
   }
 
-  /** If true, the flush ends without sending. */
+  /** Whether the peer wait was aborted, in which case the flush ends without sending. */
   get isWaitCanceled(): boolean {
     return this.#wait.reason !== undefined;
   }
@@ -161,7 +161,7 @@ export class FlushRun {
     this.retire();
   }
 
-  /** Also aborts the attempts that have outlived the flush. */
+  /** Aborts the flush and its attempts, including those that have outlived it. */
   abort(reason: Error): void {
     this.#stop.end(reason);
     this.#all.end(reason);
@@ -169,7 +169,10 @@ export class FlushRun {
     this.retire(reason);
   }
 
-  /** Aborting a request that the receiver may have accepted would make the next flush send a duplicate. */
+  /**
+   * Times the flush out, unless a listener extends the deadline. The last attempt still gets `RESPONSE_MS` for its response.
+   * Aborting a request that the receiver may have accepted would make the next flush send a duplicate.
+   */
   #timeOut(clock: Clock): void {
     const deadlineMs = this.#deadlineMs;
     for (const listener of this.#timeoutListeners ?? []) listener();

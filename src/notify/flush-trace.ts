@@ -16,7 +16,7 @@ export interface TracedAttempts {
   /** The alerts that the accepted request did not list. */
   readonly omitted?: readonly FlushedAlert[] | undefined;
   readonly callId?: string;
-  /** 0 if the flush timed out in the queue of its destination. */
+  /** The number of attempts; 0 if the flush timed out in the queue of its destination. */
   readonly count: number;
   /** When the first and the last attempt ended, wall-clock milliseconds. */
   readonly firstAtMs: number;
@@ -37,7 +37,7 @@ export interface LogEvidence {
   readonly isCombined?: boolean;
   /** Set if the notification was a call whose outcome the provider reports. */
   readonly call?: { readonly id: string; readonly outcome: CallOutcome } | undefined;
-  /** Undefined if the notification did not contain the alert, or was a call that did not ring. */
+  /** The alert's status in the notification. Undefined if the notification did not list it, or was a call that did not ring. */
   statusOf(labels: LabelSet): FlushedAlert['status'] | undefined;
   /** When this or an earlier notification last listed a firing alert; -Infinity if none is known, or its call did not ring. */
   pagedAtMs(): number;

@@ -193,7 +193,10 @@ export interface Integration {
   readonly digest?: boolean;
   /** Set if the rate limit of its destination is a configured `min_interval`, which replicas share instead of dividing it. */
   readonly minInterval?: { readonly destinationKey: string; readonly everyMs: number } | undefined;
-  /** The flush's timeout ends only its retries. The notifier must limit an attempt itself. */
+  /**
+   * Whether an attempt continues after the flush times out, which then ends only its retries. The notifier must limit an
+   * attempt itself.
+   */
   readonly outlivesFlush?: boolean;
   /** Whether it rings a phone. */
   readonly isCall?: boolean;
@@ -211,7 +214,7 @@ export function personIntegrationName(person: string, type: string): string {
   return `${person}/${type}`;
 }
 
-/** For names without an `Integration`: those in the history, in peers' reports and in requests. */
+/** Splits a name into type and person. Use it where no `Integration` is available: for the history, peers' reports and requests. */
 export function parseIntegrationName(name: string): Pick<Integration, 'type' | 'person'> {
   const slash = name.lastIndexOf('/');
   return slash < 0 ? { type: name } : { type: name.slice(slash + 1), person: name.slice(0, slash) };

@@ -59,7 +59,10 @@ export function clearFailure(subject: Subject, { failures, keys }: SendDependenc
   keys.clear(subject);
 }
 
-/** Leaves an attempt that outlives the flush to `LateResponses`, so that it holds up no other integration. */
+/**
+ * Notifies the integration, and waits for the outcome until the flush times out. Leaves an attempt that outlives the flush
+ * to `LateResponses`, so that it holds up no other integration.
+ */
 async function notifyUntilTimeout(
   decision: CurrentDecision,
   budget: WaitBudget,

@@ -39,7 +39,10 @@ export interface EscalationCause {
   readonly requestedBy?: string;
 }
 
-/** A step that is sent together with the first, by `after: 0s`, is not presented as an escalation. */
+/**
+ * Whether the step was reached after a delay or on request. A step that is sent together with the first, by `after: 0s`, is
+ * not presented as an escalation.
+ */
 export function isEscalated({ afterMs, requestedBy }: EscalationCause): boolean {
   return afterMs > 0 || requestedBy !== undefined;
 }

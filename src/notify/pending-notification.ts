@@ -26,11 +26,11 @@ export interface Target {
 /** A group's notification log entries, by integration. */
 export type LastEntries = ReadonlyMap<Target, LogEntry | undefined>;
 
-/** A flush, and what was true when it was due. */
+/** A flush, with its unmuted alerts and log entries from the time when it became due. */
 export interface DueFlush {
   readonly flush: Flush;
   readonly unmutedAtFlush: readonly FlushedAlert[];
-  /** Empty without a cluster. */
+  /** The log entries when the flush began. Empty without a cluster. */
   readonly before: LastEntries;
 }
 
@@ -85,7 +85,7 @@ export function expiryMsOf({ route }: Flush): number {
   return 2 * route.repeatIntervalMs;
 }
 
-/** `mute_action` applies only to integrations with `send_resolved`. */
+/** The effective `mute_action`, which is `ignore` without `send_resolved`. */
 export function muteActionOf({ integration }: Target): MuteAction {
   return integration.sendResolved ? (integration.muteAction ?? 'ignore') : 'ignore';
 }

@@ -1,6 +1,6 @@
 import type { NotificationWarning } from '../contract/history.ts';
 
-/** `%s` stands for the detail. */
+/** The message of each warning code. `%s` stands for the detail. */
 const FORMATS: Readonly<Record<NotificationWarning['code'], string>> = {
   alerts_omitted: 'Message exceeds the size limit; alerts omitted (%s)',
   values_truncated: 'Message exceeds the size limit; long labels and annotations truncated',

@@ -65,7 +65,7 @@ export type Change =
   | { readonly kind: 'group-gone'; readonly id: number }
   /** A row without routes is deleted. */
   | { readonly kind: 'part'; readonly row: PartRow }
-  /** Deletes everything but the numbers and the runs. */
+  /** Deletes all state except named numeric values and the process run log. */
   | { readonly kind: 'cleared' }
   /** `value` must be a safe integer; any other fails the whole commit. */
   | { readonly kind: 'number'; readonly name: string; readonly value: number }

@@ -53,13 +53,16 @@ export function mergeFirings(a: Firing, b: Firing): Firing {
   return { sinceMs, afterMs, hasEnded, parts };
 }
 
-/** Returns `ours` unless the merge changes it by more than the tolerance, so that nothing is written or announced. */
+/**
+ * Merges a peer's record into ours. Returns `ours` if the change is within the tolerance, so that nothing is written or
+ * announced.
+ */
 export function updatedFiring(ours: Firing, theirs: Firing): Firing {
   const merged = mergeFirings(ours, theirs);
   return isSameFiring(merged, ours) ? ours : merged;
 }
 
-/** Replicas receive the same message at slightly different times. */
+/** Whether two records are equal within the time tolerance, because replicas receive a message at slightly different times. */
 export function isSameFiring(a: Firing, b: Firing): boolean {
   return (
     a.hasEnded === b.hasEnded &&

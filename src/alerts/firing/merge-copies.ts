@@ -55,10 +55,14 @@ function isCoveredBy(ours: Report, end: Report): boolean {
   );
 }
 
-/** If the firing has ended, the replica that received the alert had missed that, and the next one has begun. */
+/**
+ * Attaches the firing to the alert. If it has ended, starts the next one: the replica that received the alert had missed the
+ * end.
+ */
 function withFiring(alert: Alert, firing: Firing): Alert {
   if (!firing.hasEnded) return firing === alert.firing ? alert : { ...alert, firing };
-  // Without resends, the last post began it. An acknowledgement since the end must not cover it either.
+  // Without resends, the next firing starts at the last post, so that an acknowledgement made before that post does not
+  // cover it.
   const next = nextFiring(firing, isResentRegularly(alert) ? 0 : alert.updatedAtMs);
   const senderTimes = senderTimesOf(alert);
   const startsAtMs = Math.min(senderTimes.startsAtMs ?? next.sinceMs, alert.endsAtMs);

@@ -16,7 +16,7 @@ type Tombstone = Report & { readonly version: number; readonly firing: Firing };
 /** The local state of an alert when a message is received. */
 interface Receipt {
   readonly held: Alert | undefined;
-  /** Undefined while `held` is firing. */
+  /** The alert's last known end. Undefined while `held` is firing. */
   readonly tombstone: Tombstone | undefined;
   /** The receipt time on the version clock. */
   readonly received: number;
@@ -69,7 +69,10 @@ export function sourceWaitMs(stall: Stall | undefined, isAbandoned = false): num
   return stall !== undefined && (isAbandoned || stall.isResuming) ? stall.maxWaitMs : 0;
 }
 
-/** API v2 senders are not asked to retry, so they need both a closed connection and a start that would show a new firing. */
+/**
+ * How long a message may have waited through a stall; 0 without evidence. API v2 senders are not asked to retry, so their
+ * messages need both a closed connection and a start time that would show a new firing.
+ */
 function waitMsOf(incoming: Alert, replica: ReplicaConditions): number {
   const { isAbandoned = false } = incoming;
   if (storedIdentity(incoming) !== '') return sourceWaitMs(replica.stall, isAbandoned);

@@ -37,7 +37,10 @@ export function senderTimesOf(alert: Alert): SenderTimes {
   return alert.senderTimes ?? impliedTimes(alert);
 }
 
-/** The API fills in a missing start with the end or the current time, and marks a missing end with `timeout`. */
+/**
+ * Infers the sender's times from the alert's fields. The API fills in a missing start with the end or the current time, and
+ * marks a missing end with `timeout`.
+ */
 function impliedTimes(alert: Alert): SenderTimes {
   const { startsAtMs, endsAtMs, timeout } = alert;
   if (timeout || startsAtMs === endsAtMs) return NO_SENDER_TIMES;
@@ -96,7 +99,7 @@ function hasEndFromSender(held: Alert, { startsAtMs }: SenderTimes): boolean {
   return held.startsAtMs === startsAtMs && senderTimesOf(held).startsAtMs === startsAtMs;
 }
 
-/** False if either start is unknown. */
+/** Whether `given` starts later than `known`. False if either start is unknown. */
 export function hasLaterStart(given: SenderTimes, known: SenderTimes): boolean {
   return (given.startsAtMs ?? -Infinity) > (known.startsAtMs ?? Infinity);
 }

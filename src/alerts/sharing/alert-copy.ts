@@ -24,7 +24,7 @@ export interface CopyContext {
   readonly nowMs: number;
 }
 
-/** `summary` is already in local time; `body` is not. */
+/** Builds an alert from a peer's copy. `summary` is already in local time; `body` is not. */
 export function alertOfCopy(
   summary: AlertSummary,
   body: AlertBody,
@@ -65,7 +65,10 @@ export function endedAlert(held: Alert, end: AlertSummary): Alert {
   return withVersion(alert, end.version);
 }
 
-/** An alert counts as resolved by its sender exactly if it was updated at or after its end. */
+/**
+ * Clamps the update time to match the status: an alert counts as resolved by its sender exactly if it was updated at or
+ * after its end.
+ */
 function updatedAtOf({ status, endsAtMs }: AlertSummary, updatedAtMs: number): number {
   return status === 'resolved'
     ? Math.max(updatedAtMs, endsAtMs)

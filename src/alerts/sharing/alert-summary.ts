@@ -12,7 +12,7 @@ export interface AlertSummary extends Report {
   readonly firing: Firing;
   /** Whether `endsAtMs` is on the replica's clock. Otherwise it is on the sender's. */
   readonly isReplicaTime: boolean;
-  /** False once the alert has been garbage collected, so that it cannot be fetched. */
+  /** Whether the alert can be fetched. False once it has been garbage collected. */
   readonly isStored: boolean;
 }
 
@@ -34,7 +34,7 @@ export function summarize(alert: Alert, nowMs: number): AlertSummary {
   };
 }
 
-/** The later version wins. At equal versions a firing copy wins: in doubt, notify. */
+/** Whether `a` replaces `b`. The later version wins. At equal versions a firing copy wins: in doubt, notify. */
 export function supersedes(a: AlertSummary, b: AlertSummary): boolean {
   if (a.version !== b.version) return a.version > b.version;
   return a.status === 'firing' && b.status !== 'firing';

@@ -4,7 +4,7 @@ import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import type { AlertStatus } from '../firing/sender-times.ts';
 import type { AlertSummary } from './alert-summary.ts';
 
-/** Larger alerts are not shared. At three bytes per character, a message stays within the link's limit. */
+/** The maximum size of a shared alert. At three bytes per character, a message stays within the link's limit. */
 const MAX_COPY_CHARS = 512 * 1024;
 
 const time = z.custom<number>(isTime);
@@ -13,7 +13,7 @@ const timeDetail = z.object({
   nanos: z.int().check(z.gte(0), z.lt(1_000_000)),
   offsetMinutes: z.int().check(z.gte(-6000), z.lte(6000)),
 });
-/** `z.record` would drop a label named `__proto__`. */
+/** Validates labels or annotations. `z.record` would drop a label named `__proto__`. */
 const texts = z.custom<Readonly<Record<string, string>>>(
   (value: unknown) =>
     typeof value === 'object' &&
@@ -21,7 +21,7 @@ const texts = z.custom<Readonly<Record<string, string>>>(
     Object.values(value).every((each) => typeof each === 'string'),
 );
 
-/** Validated by hand, because an alert storm can send one for every alert. */
+/** The wire format of a summary. Validated by hand, because an alert storm can send one for every alert. */
 type SummaryTuple = readonly [
   key: number,
   version: number,
@@ -83,7 +83,7 @@ const payloadSchema = z.object({
   fetched: z.optional(z.int().check(z.gte(1))),
   /** Request: respond with the `summaries` whose key modulo `pages` is this. */
   page: z.optional(key),
-  /** Omitted in the request for page 0, whose response sets it. */
+  /** The number of pages. Omitted in the request for page 0, whose response sets it. */
   pages: z.optional(z.int().check(z.gte(1), z.lte(10_000))),
   /** Response to `page`: whether the sender has every alert that the cluster has. */
   isInformed: z.optional(z.boolean()),
@@ -189,7 +189,7 @@ function fromTuple(tuple: SummaryTuple): AlertSummary {
   return { key, version, status, firing, senderTimes, endsAtMs, isReplicaTime, isStored };
 }
 
-/** Omits defaults, so that the record of an earlier release keeps its checksum. */
+/** Encodes a summary. Omits defaults, so that the record of an earlier release keeps its checksum. */
 function toTuple(summary: AlertSummary): SummaryTuple {
   const { key, version, status, endsAtMs, isReplicaTime, isStored } = summary;
   const { sinceMs, afterMs, hasEnded } = summary.firing;

@@ -21,12 +21,12 @@ export class Renewals {
     this.#clock = clock;
   }
 
-  /** Call it for each firing alert that the store accepts. */
+  /** Schedules the alert's renewal. Call it for each firing alert that the store accepts. */
   schedule(alert: Alert): void {
     this.#nextMs = Math.min(this.#nextMs, renewalTimeMs(alert));
   }
 
-  /** The alert was copied from or to a peer, which shows that the sender does not post to every replica. */
+  /** Records that the alert was copied from or to a peer, which shows that the sender does not post to every replica. */
   markRelayed(alert: Alert): void {
     this.#relayed.add(alert);
   }

@@ -84,7 +84,10 @@ export class SharedAlerts {
     if (aheadMs > VERSION_TOLERANCE_MS) this.#versionOffsetMs += aheadMs;
   }
 
-  /** Call it once the store is restored. `announce` gets the key of each alert to announce to peers. */
+  /**
+   * Subscribes to the store's changes. Call it once the store is restored. `announce` gets the key of each alert to announce
+   * to peers.
+   */
   start(announce: (key: number) => void): void {
     const { store, clock } = this.#options;
     this.#announce = announce;
@@ -117,7 +120,10 @@ export class SharedAlerts {
     for (const key of this.#tombstones.keys()) if (!this.#labels.has(key)) yield key;
   }
 
-  /** Undefined if this replica has nothing to offer. */
+  /**
+   * The summary that peers get: that of the confirmed alert or its tombstone, whichever is newer. Undefined if there is
+   * neither.
+   */
   summary(key: number): AlertSummary | undefined {
     const alert = this.#confirmed(key);
     const tombstone = this.#tombstones.get(key);
@@ -260,8 +266,8 @@ export class SharedAlerts {
   }
 
   /**
-   * If a peer has applied an outdated message, gives this replica's copy a later version and announces it. Versions thus
-   * remain the only order among copies, also for earlier releases.
+   * Rejects a peer's copy that results from an outdated message, and returns whether it did. This replica's copy gets a
+   * later version and is announced. Versions thus remain the only order among copies, also for earlier releases.
    */
   #overrule(theirs: AlertSummary): boolean {
     const ours = this.summary(theirs.key);

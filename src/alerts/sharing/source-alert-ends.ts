@@ -13,7 +13,7 @@ const DETECTION_MS = 5 * MINUTE_MS;
  * left are kept: it would otherwise return with them, and page.
  */
 export class SourceAlertEnds implements EndedRule<SourceAlertRecord> {
-  /** Peers are counted, because a replica has a new name after a restart. */
+  /** The highest number of peers seen. Names are not tracked, because a replica has a new name after a restart. */
   #mostPeers = 0;
   #missingSinceMs: number | undefined;
 

@@ -38,7 +38,10 @@ export class SourceAlertRecords {
     this.#options = options;
   }
 
-  /** Call it once the store and the records are restored. */
+  /**
+   * Applies the stored ends and unsaved resends, and subscribes to replicated records. Call it once the store and the
+   * records are restored.
+   */
   start(): void {
     const { records } = this.#options;
     for (const record of records.values())
@@ -137,7 +140,10 @@ export class SourceAlertRecords {
     this.#endOtherLabelSets(endedIdentity ?? body?.annotations[ID_ANNOTATION] ?? '');
   }
 
-  /** A recovery may have other labels than its problem, and reach a replica that has not seen the problem. */
+  /**
+   * Resolves the alerts of an identity that are older than its latest end. A recovery may have other labels than its
+   * problem, and reach a replica that has not seen the problem.
+   */
   #endOtherLabelSets(identity: string): void {
     const { alerts, index, clock } = this.#options;
     const version = this.#endedIdentities.get(identity);
@@ -153,7 +159,10 @@ export class SourceAlertRecords {
   }
 }
 
-/** An unchanged resend is written only once the recorded end is less than half as far away as the real one. */
+/**
+ * Whether the record needs no write. An unchanged resend is written only once the recorded end is less than half as far away
+ * as the real one.
+ */
 function isUpToDate(
   known: SourceAlertRecord,
   { summary, body }: AlertCopy,

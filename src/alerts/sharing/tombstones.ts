@@ -5,14 +5,17 @@ import type { AlertSummary } from './alert-summary.ts';
 
 /** The minimum retention. Prometheus resends a resolved alert for 15 minutes. */
 const RETENTION_MS = 3_600_000;
-/** Measured, with its entry in the map. */
+/** Measured heap space of a tombstone, including its map entry. */
 const TOMBSTONE_BYTES = 190;
 /** Beyond this, the least recently updated tombstones are dropped. More would slow down the comparison with peers. */
 const MAX_TOMBSTONES = Math.min(100_000, heapShareBytes('tombstones') / TOMBSTONE_BYTES);
 
 const STATUSES = ['firing', 'resolved', 'expired'] as const;
 
-/** V8 stores an array of numbers unboxed, in less than half the space of a summary. NaN stands for undefined. */
+/**
+ * A packed summary with its expiry. V8 stores an array of numbers unboxed, in less than half the space of a summary. NaN
+ * stands for undefined.
+ */
 type Tombstone = readonly [
   /** Monotonic. */
   expiresAtMs: number,
@@ -44,7 +47,10 @@ export class Tombstones {
     return this.#tombstones.keys();
   }
 
-  /** `firingUntilMs` is the end time of the copy that was firing, which other replicas may still hold. */
+  /**
+   * Records the end of an alert. `firingUntilMs` is the end time of the copy that was firing, which other replicas may still
+   * hold.
+   */
   add(end: AlertSummary, firingUntilMs = 0): void {
     const known = this.get(end.key);
     const isNewer = known === undefined || end.version > known.version;

@@ -2,7 +2,7 @@ import type { Clock } from '../../base/clock.ts';
 import { type FlushedAlert, type Integration, nameOf } from '../notifier.ts';
 import type { Subject } from '../pending-notification.ts';
 
-/** Shorter attempts are ordinary, and would only make the views flicker. */
+/** An attempt is reported as slow after this long. Reporting shorter ones would make the views flicker. */
 const SLOW_AFTER_MS = 3000;
 
 /** An attempt that is waiting for the response of its service. */
@@ -28,7 +28,7 @@ export class AttemptsInProgress {
     return [...this.#attempts.keys()];
   }
 
-  /** Returns a function to call when the attempt has ended. */
+  /** Tracks an attempt. Returns a function to call when the attempt has ended. */
   begin({ target, flush: { groupKey } }: Subject, alerts: readonly FlushedAlert[]): () => void {
     const clock = this.#clock;
     const attempt = { alerts, startedAtMs: clock.now(), monotonicMs: clock.monotonic() };

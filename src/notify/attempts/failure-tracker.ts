@@ -31,7 +31,7 @@ export class FailureTracker {
     if (this.#failures.size > 0) this.#failures.delete(notificationKey(subject));
   }
 
-  /** Returns a function to call when the notification leaves its queue. */
+  /** Tracks a queued notification for `pausedUntilMs`. Returns a function to call when the notification leaves its queue. */
   watch({ target, flush }: Subject, queued: QueuedNotification): () => void {
     const byGroup = this.#queued.get(target.name) ?? new Map<string, QueuedNotification>();
     this.#queued.set(target.name, byGroup.set(flush.groupKey, queued));
@@ -50,7 +50,7 @@ export class FailureTracker {
     return latestMs;
   }
 
-  /** `isLive` receives a `notificationKey`. */
+  /** Keeps only the failures whose `notificationKey` passes `isLive`. */
   retain(isLive: (key: string) => boolean): void {
     for (const key of this.#failures.keys()) if (!isLive(key)) this.#failures.delete(key);
   }

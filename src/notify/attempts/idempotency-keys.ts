@@ -4,7 +4,10 @@ import type { AttemptIdentity } from '../log/unconfirmed.ts';
 import type { Notification, SendFailure } from '../notifier.ts';
 import { notificationKey, type Subject } from '../pending-notification.ts';
 
-/** A receiver can also replay a 502 or 504, or block a key whose first request hangs. */
+/**
+ * A key is replaced after this many unknown outcomes: a receiver can replay a 502 or 504, or block a key whose first request
+ * hangs.
+ */
 const MAX_REQUESTS_PER_KEY = 3;
 
 /** The key of a notification that has failed. */
@@ -41,7 +44,10 @@ export class IdempotencyKeys {
     return use?.key === key ? use.requests : undefined;
   }
 
-  /** Call it for a failure that may be replayed, after an unknown outcome has been noted in the log. */
+  /**
+   * Replaces the key, unless the outcome is unknown and the key is below `MAX_REQUESTS_PER_KEY`. Call it for a failure that
+   * may be replayed, after an unknown outcome has been noted in the log.
+   */
   recordFailure(
     subject: Subject,
     { key, content }: AttemptIdentity,
@@ -63,7 +69,7 @@ export class IdempotencyKeys {
     if (this.#uses.size > 0) this.#uses.delete(notificationKey(subject));
   }
 
-  /** `isLive` receives a `notificationKey`. */
+  /** Keeps only the idempotency keys whose `notificationKey` passes `isLive`. */
   retain(isLive: (key: string) => boolean): void {
     for (const key of this.#uses.keys()) if (!isLive(key)) this.#uses.delete(key);
   }

@@ -42,7 +42,7 @@ export function keyForBody(key: string, body: string | Uint8Array): string {
   return createHash('sha256').update(key).update(body).digest('hex').slice(0, DIGITS);
 }
 
-/** Random, so that no replica repeats the sequence of keys that the receiver has rejected from another. */
+/** Returns a new key. It is random, so that no replica repeats the sequence of keys that the receiver has rejected from another. */
 export function replacementKey(key: string, random: Random): string {
   return keyForBody(key, random.bytes(DIGITS / 2));
 }

@@ -8,7 +8,7 @@ import {
 } from '../pending-notification.ts';
 import type { WaitBudget } from './wait-budget.ts';
 
-/** A request that hangs must not hold back the group's next notification for longer, unless it is a `LateAttempt`. */
+/** The longest time that a hanging request delays the group's next notification. Applies to a `LateAttempt` only after a reload. */
 const MAX_WAIT_MS = 30_000;
 /** How long the result of a late attempt is kept for the group's next flush, which may be waiting for its peers. */
 const RESULT_TTL_MS = 300_000;
@@ -66,7 +66,10 @@ export class LateResponses {
     this.#add(attempt.pending, recorded, { untilMs: Infinity, attempt });
   }
 
-  /** Undefined if there is nothing to wait for, so that the caller can continue synchronously. */
+  /**
+   * Waits for the group's request in flight. Undefined if there is nothing to wait for, so that the caller can continue
+   * synchronously.
+   */
   wait(pending: PendingNotification, budget: WaitBudget): Promise<void> | undefined {
     const entry = this.#entryOf(pending);
     if (entry === undefined) return undefined;

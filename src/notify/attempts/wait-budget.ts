@@ -23,7 +23,7 @@ export class WaitBudget {
     return this.#leftMs <= 0;
   }
 
-  /** Call it after a failed attempt. A retry that waits until the flush times out is left to the next flush. */
+  /** Resets the budget after a failed attempt. A retry that waits until the flush times out is left to the next flush. */
   renew(): void {
     this.#isRetry = true;
     this.#leftMs = Math.max(RESPONSE_MS, this.#availableMs);

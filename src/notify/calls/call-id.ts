@@ -21,7 +21,7 @@ export function statusUrlOf(answerUrl: string, line: string): { url: string; cal
   return { url: `${answerUrl}?call=${suffix}`, callId: answerIdOf(token) + suffix };
 }
 
-/** From the token and the `call` parameter of a status URL. Undefined if the parameter is malformed. */
+/** Derives the call ID from the token and the `call` parameter of a status URL. Undefined if the parameter is malformed. */
 export function callIdOf(token: string, suffix: string): string | undefined {
   return SUFFIX.test(suffix) ? answerIdOf(token) + suffix : undefined;
 }

@@ -49,7 +49,7 @@ export type CallReport = Readonly<z.infer<typeof reportSchema>>;
 const REPORT_FORMAT: RecordFormat<CallReport> = {
   name: 'call-report',
   key: ({ id }) => id,
-  // Not a time, so that the order in which callbacks arrive has no effect.
+  // The version is the outcome's rank, so that the order in which callbacks arrive has no effect.
   versionNs: ({ outcome }) => BigInt(CALL_OUTCOMES.indexOf(outcome)),
   expiresAtNs: ({ expiresAtMs }) => msToNs(expiresAtMs),
   ...jsonCodec(reportSchema, { isCanonical: true }),

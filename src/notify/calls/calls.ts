@@ -17,13 +17,16 @@ import {
 const REPLY_MS = 15_000;
 /** The pause after a call that found the line busy. */
 const REDIAL_AFTER_MS = 15_000;
-/** Many phones report a declined call as busy, so further attempts wait for the group's regular flushes. */
+/**
+ * Limits the redials of a busy line, because many phones report a declined call as busy. Further attempts wait for regular
+ * flushes.
+ */
 const MAX_REDIALS = 3;
 /** The shortest pause before a regular flush repeats a call that did not ring, and between calls to a line that stays busy. */
 const RETRY_AFTER_MS = MINUTE_MS;
 /** Busy calls that are further apart do not count as consecutive. */
 const REDIAL_WINDOW_MS = 15 * MINUTE_MS;
-/** A contact method's health refers to its last call, which can be a whole rotation ago. */
+/** The minimum retention of call reports. A contact method's health refers to its last call, which can be a whole rotation ago. */
 const MIN_RETENTION_MS = 90 * DAY_MS;
 
 /** The replicated state of phone calls whose provider reports the outcome. Outlives reloads. */
@@ -63,7 +66,7 @@ export class Calls {
     this.#emit(callId);
   }
 
-  /** Returns whether the report was new. `id` is a call ID, or the answer ID of a key press. */
+  /** Records a call's outcome, and returns whether it was new. `id` is a call ID, or the answer ID of a key press. */
   report(id: string, outcome: CallOutcome): boolean {
     const known = this.#reports.get(id);
     if (known?.outcome === outcome) return false;
@@ -89,7 +92,7 @@ export class Calls {
     return line !== undefined && line.busyCalls < MAX_REDIALS;
   }
 
-  /** Replaces a longer `repeat_interval` after a call that did not ring. */
+  /** The delay before a call that did not ring is repeated; Infinity for other calls. Replaces a longer `repeat_interval`. */
   repeatAfterMs(callId: string): number {
     if (!isUndeliveredCall(this.outcomeOf(callId))) return Infinity;
     return this.needsRedial(callId) ? 0 : RETRY_AFTER_MS;
@@ -111,7 +114,7 @@ export class Calls {
     return Math.round(this.clock.now() + this.#endOf(last) - this.clock.monotonic());
   }
 
-  /** Monotonic. */
+  /** When the call ends or ended, on the monotonic clock. */
   #endOf(call: PhoneLine): number {
     const report = this.#reports.get(call.callId);
     const press = this.#reports.get(answerIdOfCall(call.callId));
@@ -122,7 +125,10 @@ export class Calls {
     );
   }
 
-  /** Converted once, and never to the future, so that neither clock skew nor a clock step can hold a line for longer. */
+  /**
+   * Converts a record's time to the monotonic clock. The result is cached and never in the future, so that neither clock
+   * skew nor a clock step can hold a line for longer.
+   */
   #monotonicOf(record: { readonly atMs: number }): number {
     const timeMs =
       this.#monotonicTimes.get(record) ??

@@ -42,7 +42,10 @@ export class CurrentDecision {
     return before?.delivery.sentNs !== now?.delivery.sentNs;
   }
 
-  /** Call it after a failure, a rate limit or a wait for a response. A wait for a peer's lease is part of the peer wait. */
+  /**
+   * Marks the notification as delayed by a failure, a rate limit or a wait for a response. A wait for a peer's lease does
+   * not count: it is part of the peer wait.
+   */
   delayedByReceiver(): void {
     this.#isDelayedByReceiver = true;
   }
@@ -59,7 +62,7 @@ export class CurrentDecision {
     return shouldNotify(this.#pending.reason) && !isUnwantedResolution(this.#pending);
   }
 
-  /** What a retry of the same alerts would send. A peer may have notified some of them meanwhile. */
+  /** The notification that a retry of the same alerts would send. A peer may have notified some of them meanwhile. */
   remainder(): PendingNotification {
     return this.#dedup.reevaluate(this.#pending, this.#pending.snapshot, true);
   }

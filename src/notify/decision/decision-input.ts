@@ -19,7 +19,10 @@ export interface Situation {
   readonly entry: LogEntry | undefined;
   /** Whether another replica has notified since the flush began. */
   readonly hasPeerNotified: boolean;
-  /** By a failure, a rate limit or a late response. A first attempt that was queued therefore counts as a retry. */
+  /**
+   * Whether a failure, a rate limit or a late response has delayed the attempt. A first attempt that was queued counts as a
+   * retry.
+   */
   readonly isDelayedByReceiver: boolean;
   /** The time at which a repeat must be due. */
   readonly nowMs: number;
@@ -35,7 +38,7 @@ export interface Rules {
   readonly hasPeers: boolean;
   /** When a firing alert had a resolution that an unreachable peer may have notified; -Infinity if it had none. */
   readonly staleResolutionMs: (alert: Alert) => number;
-  /** False while a new replica may lack alerts that its peers have. */
+  /** Whether this replica has its peers' alerts. False while a new replica may lack some. */
   readonly isInformed: boolean;
   readonly hash: (labels: LabelSet) => bigint;
   /** Whether this replica has seen the alert resolve since the last notification. */
@@ -64,7 +67,7 @@ export interface RecipientPolicy {
   repeatsEarly(firing: Candidate, notifiedAtMs: number): boolean;
   /** Whether an alert needs no repeats. */
   isOnHold(firing: Candidate): boolean;
-  /** May suppress the notification, but never starts one. `all` includes the muted alerts. */
+  /** Makes the final decision, which may suppress the notification but never starts one. `all` includes the muted alerts. */
   review(reason: DedupReason, listing: Listing, all: readonly FlushedAlert[]): Verdict;
 }
 

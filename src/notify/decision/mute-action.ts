@@ -23,7 +23,7 @@ export interface AlertSelection {
   readonly isWaiting: boolean;
 }
 
-/** `last` is the integration's notification log entry for the group. */
+/** Applies `mute_action` to a group's alerts. `last` is the integration's notification log entry for the group. */
 export function selectAlerts(
   { alerts, all }: Pick<MuteResult, 'alerts' | 'all'>,
   action: MuteAction,

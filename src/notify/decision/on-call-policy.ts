@@ -15,7 +15,7 @@ import type { Paging } from '../paging.ts';
 
 interface Recipient {
   readonly isCall: boolean;
-  /** The log lists the alerts of a call as sent even if the phone did not ring. */
+  /** Whether the last call did not ring. The log lists its alerts as sent anyway. */
   readonly hasLastCallFailed: boolean;
   readonly sendResolved: boolean;
   /** The group's entries for the other members of an on-call receiver. */
@@ -39,7 +39,7 @@ export class OnCallPolicy implements RecipientPolicy {
     const { isCall, sendResolved, otherMembers } = this.#recipient;
     const cause = this.#paging.step?.cause;
     const isUnanswered = cause?.unless === 'acknowledged';
-    // It would page a person who has nothing left to acknowledge.
+    // Drop the alert, because it would page a person who has nothing left to acknowledge.
     if (isCall || (isUnanswered && !sendResolved)) return true;
     if (isDelayedByReceiver) return false;
     // Replicas receive a resolution at slightly different times, so the first one may never have reached this step.
@@ -49,7 +49,10 @@ export class OnCallPolicy implements RecipientPolicy {
     return otherMembers.some((each) => deliveryOf(each, hash).firingAtMs >= firingSinceOf(alert));
   }
 
-  /** An alert that the recipient may show as firing stays listed, so that it does not appear to have resolved. */
+  /**
+   * Splits the candidates into listed and omitted alerts. An alert that the recipient may show as firing stays listed, so
+   * that it does not appear to have resolved.
+   */
   select(candidates: readonly Candidate[]): Listing {
     const firing = candidates.filter(({ isFiring }) => isFiring);
     const unsent = firing.filter(({ delivery }) => !delivery.mayShowFiring);
@@ -61,20 +64,26 @@ export class OnCallPolicy implements RecipientPolicy {
     return { listed: candidates.filter((each) => !excluded.has(each)), omitted, isWithheld };
   }
 
-  /** An acknowledgement cancels an escalation or a call, even one that is already being flushed. */
+  /**
+   * Whether an alert that is new to the recipient starts no notification. An acknowledgement cancels an escalation or a
+   * call, even one that is already being flushed.
+   */
   isCanceled(firing: Candidate): boolean {
     if (firing.delivery.showsFiring) return false;
     const isCancelable = this.#paging.step?.cause !== undefined || this.#recipient.isCall;
     return isCancelable ? this.isOnHold(firing) : this.#awaitsTurn(firing);
   }
 
-  /** A step pages for each firing. After a resolution that was muted or not sent, the entry still lists the previous one. */
+  /**
+   * Whether an escalation step must page for a firing that began after its last notification and is not on hold. After a
+   * resolution that was muted or not sent, the entry still lists the previous firing.
+   */
   isNewAgain(firing: Candidate, notifiedAtMs: number): boolean {
     if (this.#paging.step === undefined) return false;
     return !hadBegunBy(firingOf(firing.flushed.alert), notifiedAtMs) && !this.isOnHold(firing);
   }
 
-  /** Paging restarts with each shift, and when an acknowledgement ends. */
+  /** Whether paging has restarted since the last notification, because a shift began or an acknowledgement ended. */
   repeatsEarly(firing: Candidate, notifiedAtMs: number): boolean {
     const { shift, restartedAtMs } = this.#paging;
     if (notifiedAtMs < (shift?.sinceMs ?? -Infinity)) return true;
@@ -82,13 +91,17 @@ export class OnCallPolicy implements RecipientPolicy {
     return isRestarted && !this.isOnHold(firing);
   }
 
-  /** For a later escalation step, an acknowledgement lasts until the restarted escalation reaches that step. */
+  /**
+   * Whether the alert is acknowledged or awaits its turn. For a later escalation step, an acknowledgement lasts until the
+   * restarted escalation reaches that step.
+   */
   isOnHold(firing: Candidate): boolean {
     return this.#recipient.isAcknowledged(firing.flushed.alert) || this.#awaitsTurn(firing);
   }
 
   review(reason: DedupReason, { listed, omitted }: Listing, all: readonly FlushedAlert[]): Verdict {
-    // It would either page a previous member off duty, or close an incident that is still open.
+    // Skip a previous member while any alert fires: a notification would page them off duty, or close an incident that is
+    // still open.
     if (this.#paging.shift?.hasEnded && all.some(({ status }) => status === 'firing'))
       return { reason: 'none', isOnHold: false };
     const firing = listed.filter(({ isFiring }) => isFiring);
@@ -102,7 +115,10 @@ export class OnCallPolicy implements RecipientPolicy {
     return { reason: isAwaitingTurn ? 'none' : 'acknowledged', isOnHold };
   }
 
-  /** A call for other alerts lists one on hold only if the last call delivered it, or its resolution will be owed. */
+  /**
+   * Selects the alerts on hold that a call for other alerts omits: those that the last call did not deliver. Undefined if
+   * this is not such a call, or if their resolutions will be owed.
+   */
   #omittedFromCall(firing: readonly Candidate[]): readonly Candidate[] | undefined {
     const { isCall, sendResolved, hasLastCallFailed } = this.#recipient;
     if (!isCall || sendResolved) return undefined;
@@ -111,14 +127,20 @@ export class OnCallPolicy implements RecipientPolicy {
     return onHold.filter(({ delivery }) => hasLastCallFailed || !delivery.showsFiring);
   }
 
-  /** A call reads out the firing alerts, even if it is due for the resolution of others. */
+  /**
+   * Whether a step's call would list only firing alerts that are on hold. A call reads out the firing alerts, even if it is
+   * due for the resolution of others.
+   */
   #isNeedlessCall(firing: readonly Candidate[]): boolean {
     // Only an escalation step can skip a resolution, and still be notified when that alert fires again.
     if (!this.#recipient.isCall || this.#paging.step === undefined) return false;
     return firing.length > 0 && firing.every((each) => this.isOnHold(each));
   }
 
-  /** An alert that was acknowledged before any member was notified still notifies, as for any other receiver. */
+  /**
+   * Whether all firing alerts are acknowledged, and other members may have received all the unsent ones. An alert that was
+   * acknowledged before any member was notified still notifies, as for any other receiver.
+   */
   #isHandoverAcknowledged(firing: readonly Candidate[], unsent: readonly Candidate[]): boolean {
     if (unsent.length === 0) return false;
     const { otherMembers, isAcknowledged } = this.#recipient;

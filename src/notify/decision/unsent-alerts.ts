@@ -1,4 +1,4 @@
-// What happens to an alert that resolves after a flush saw it firing, but before the integration was notified.
+// Decides how to report an alert that resolves after a flush saw it firing, but before the integration was notified.
 import { firingSinceOf, resolvedSinceOf, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { Candidate, Rules, Situation } from './decision-input.ts';

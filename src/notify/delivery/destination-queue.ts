@@ -75,7 +75,10 @@ export class DestinationQueue {
     return this.#throttle === undefined && this.hasFullCapacity();
   }
 
-  /** Ignores the retry throttle, which only a successful request lifts. */
+  /**
+   * Whether the queue is empty and no rate limit is in effect. Ignores the retry throttle, which only a successful request
+   * lifts.
+   */
   hasFullCapacity(): boolean {
     const nowMs = this.#clock.monotonic();
     const isLimited =
@@ -84,7 +87,7 @@ export class DestinationQueue {
     return this.#waitList.isEmpty() && !isLimited && !isLineInUse;
   }
 
-  /** A call may have ended sooner than the timer assumes. */
+  /** Reschedules the queue of a phone, because a call may have ended sooner than the timer assumes. */
   onCallChange(): void {
     if (this.#lineFreeInMs !== undefined) this.#dispatch();
   }
@@ -103,7 +106,7 @@ export class DestinationQueue {
     return this.#waitList.acquire(group, isFiring, audience);
   }
 
-  /** With `retain`, the group's next flush resumes at the same position. */
+  /** Removes the entry from the queue. With `retain`, the group's next flush resumes at the same position. */
   leave(entry: QueueEntry, retain: boolean): void {
     this.#waitList.release(entry, retain);
   }
@@ -132,7 +135,7 @@ export class DestinationQueue {
     });
   }
 
-  /** Returns a permit with which nothing was sent. */
+  /** Releases an unused permit. */
   cancel({ digest, startedMs }: Permit): void {
     if (digest !== undefined) {
       digest.withdraw();
@@ -161,7 +164,10 @@ export class DestinationQueue {
     this.#waitList.renewDeadline(entry, isRateLimited);
   }
 
-  /** A permanent rejection counts too: it shows that the service is up. */
+  /**
+   * Records an accepted request and lifts the retry throttle. A permanent rejection counts too: it shows that the service is
+   * up.
+   */
   #onAccepted(startedMs: number, pauseMs = 0): void {
     this.#adaptiveLimiter.recordAccepted(startedMs);
     this.#pauseBackoff = new Backoff(RETRY_BACKOFF, this.#random);

@@ -46,7 +46,10 @@ export class Digest {
     else void this.#send(first, others);
   }
 
-  /** Uses the flush that started last, because its deadline is the latest. */
+  /**
+   * Sends the digest and passes the result to its members. Uses the flush that started last, because its deadline is the
+   * latest.
+   */
   async #send(first: Member, others: readonly Member[]): Promise<void> {
     const { notification, send } = others.reduce(
       (last, each) => (each.notification.nowMs > last.notification.nowMs ? each : last),
@@ -100,7 +103,7 @@ function digestOf(
   };
 }
 
-/** Firing alerts come first. */
+/** The distinct alerts of all groups, firing ones first. */
 function alertsOf(digest: readonly Notification[]): readonly FlushedAlert[] {
   const all = digest.flatMap(({ alerts }) => alerts);
   const found = new Map<LabelSet, FlushedAlert>();

@@ -12,7 +12,7 @@ export class OrderedList<T extends { readonly sequence: number }> {
     else this.#items.splice(this.#lowerBound(item.sequence), 0, item);
   }
 
-  /** Does nothing if the item is not in the list. */
+  /** Removes the item if it is in the list. */
   remove(item: T): void {
     const index = this.#lowerBound(item.sequence);
     if (this.#items[index] !== item) return;

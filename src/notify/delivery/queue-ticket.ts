@@ -113,7 +113,7 @@ export class QueueTicket implements QueuedNotification {
     return { result: undefined, groups };
   }
 
-  /** The digest may be sent by another flush with a later deadline. */
+  /** Waits for the digest's result until this flush aborts its attempts. Another flush with a later deadline may be sending it. */
   #untilDeadline(sending: Promise<AttemptResult>): Promise<AttemptResult> {
     const signal = this.#run.signalFor(this.#integration);
     return new Promise((resolve) => {

@@ -42,7 +42,10 @@ export class StaticRateLimiter {
     if (startedMs === this.#lastStartMs) this.#dueMs -= this.#share.everyMs;
   }
 
-  /** Groups are spread evenly over replicas. The connection limit is per client address, so it is not divided. */
+  /**
+   * This replica's share of the rate limit. Groups are spread evenly over replicas. The connection limit is per client
+   * address, so it is not divided.
+   */
   get #share(): Pick<RateLimit, 'burst' | 'everyMs'> {
     const { burst, everyMs } = this.#limit;
     const replicas = Math.max(1, this.#replicas());

@@ -125,7 +125,7 @@ export class WaitList {
     return [entry, ...peers].slice(0, MAX_DIGEST_GROUPS);
   }
 
-  /** Retained entries count too. */
+  /** Whether there are no active or retained entries. */
   isEmpty(): boolean {
     this.#expireRetained();
     return this.#activeCount + this.#retained.size === 0;
@@ -165,12 +165,15 @@ export class WaitList {
     Object.assign(entry, this.#backPosition(), { hasFailed: true });
   }
 
-  /** Call it after a failed attempt. A rate-limited entry waits for its own limit, until the group's next flush. */
+  /** Restarts the entry's deadline after a failed attempt. A rate-limited entry has none until the group's next flush. */
   renewDeadline(entry: QueueEntry, isRateLimited: boolean): void {
     entry.deadlineMs = isRateLimited ? Infinity : this.#clock.monotonic() + MAX_WAIT_MS;
   }
 
-  /** `onReady` is called when the backoff has elapsed, if there is one, and at the entry's deadline. */
+  /**
+   * Queues the entry for its next attempt. `onReady` is called when the backoff has elapsed, if there is one, and at the
+   * entry's deadline.
+   */
   startWaiting(
     entry: QueueEntry,
     start: (permit: Permit) => void,
@@ -202,7 +205,7 @@ export class WaitList {
     if (!this.#backingOff.delete(entry)) this.#laneOf(entry).remove(entry);
   }
 
-  /** Applies once per entry: otherwise every success would trigger a retry of all groups that always fail. */
+  /** Ends backoffs early, at most once per entry: otherwise every success would trigger a retry of all groups that always fail. */
   skipBackoffs(): void {
     for (const entry of this.#backingOff) {
       if (!entry.canSkipBackoff) continue;

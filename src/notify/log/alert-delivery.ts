@@ -2,7 +2,7 @@ import { markOf, mayShowFiring, showsFiring } from './delivery-state.ts';
 import { hasHash } from './hash-list.ts';
 import { localTimeOf, type LogEntry } from './log-entry.ts';
 
-/** What an integration knows about one alert of a group, according to the notification log. */
+/** The delivery state of one alert of a group at one integration, according to the notification log. */
 export interface AlertDelivery {
   /** The alert's status in the last confirmed notification. */
   readonly listedAs: 'firing' | 'resolved' | undefined;

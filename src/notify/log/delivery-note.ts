@@ -38,7 +38,7 @@ export function encodeDelivery(state: DeliveryState, timestampNs: bigint): strin
   ].join(',');
 }
 
-/** `sentNs` applies if the note does not have it. */
+/** Reads the delivery state from a record's receiver data. `sentNs` is the fallback for a missing or stale note. */
 export function decodeDelivery(record: LogRecord, sentNs: bigint): DeliveryState {
   if (record.receiverData.size === 0) return plainState(record, sentNs);
   const note = textOf(record, MARKS_KEY);

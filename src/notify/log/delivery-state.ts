@@ -1,5 +1,5 @@
-// What an integration knows about a group. A log entry lists only the last confirmed notification, and the later entry wins
-// a merge. Marks add what all other requests did to each alert, and survive every merge.
+// The delivery state of a group at one integration. A log entry lists only the last confirmed notification, and the later
+// entry wins a merge. Marks record the effect of all other requests on each alert, and survive every merge.
 import { nsToMs } from '../../state/records/records.ts';
 import { hasHash } from './hash-list.ts';
 import {
@@ -12,7 +12,10 @@ import {
   NO_MARK,
 } from './mark.ts';
 
-/** Adds 8 KB to an entry, or more if their times differ. A resolution that does not fit may be reported twice. */
+/**
+ * The maximum number of marks per entry. They add 8 KB, or more if their times differ. A resolution that does not fit may be
+ * reported twice.
+ */
 export const MAX_MARKS = 500;
 /** Covers the 15 minutes for which Prometheus resends a resolved alert, and a replica's restart. */
 const MARK_RETENTION_MS = 3_600_000;
@@ -27,7 +30,10 @@ export interface AlertLists {
   readonly resolved: BigUint64Array;
 }
 
-/** Log times are wall-clock milliseconds, except that a request starts after everything that its sender knew. */
+/**
+ * The start time and predecessors of a request. Log times are wall-clock milliseconds, except that a request starts after
+ * everything that its sender knew.
+ */
 export interface RequestStart {
   readonly from: number;
   /** The latest confirmed requests that the sender knew, newest first. A request's ID is its end. */
@@ -47,8 +53,8 @@ export interface DeliveryState extends AlertLists, RequestStart {
 }
 
 /**
- * What a new entry remembers of the notifications before it. A single server needs nothing unless a request failed, and
- * so notifies like Alertmanager. A replica without peers keeps the resolutions for those that return.
+ * Selects which marks of earlier notifications a new entry keeps. A single server needs none unless a request failed, and so
+ * notifies like Alertmanager. A replica without peers keeps the resolutions for those that return.
  */
 export type Retention = 'nothing' | 'resolutions' | 'everything';
 
@@ -104,7 +110,10 @@ export function withConfirmed(
   return marks.state((mark) => retention === 'resolutions' || isOpen(sent, mark));
 }
 
-/** `until` is when the sender stopped waiting, from `requestStart`. Returns `state` if the request cannot change it. */
+/**
+ * Adds the marks of a request with an unknown outcome. `until` is when the sender stopped waiting, from `requestStart`.
+ * Returns `state` if the request cannot change it.
+ */
 export function withUnknown(
   state: DeliveryState,
   { firing, resolved, mayResolveGroup }: UnknownRequest,
@@ -118,7 +127,7 @@ export function withUnknown(
   return marks.state();
 }
 
-/** Returns `state` if it already has these marks. */
+/** Merges marks into the state. Returns `state` if it already has these marks. */
 export function withMarks(
   state: DeliveryState,
   added: Iterable<readonly [hash: bigint, mark: Partial<Mark>]>,
@@ -128,7 +137,10 @@ export function withMarks(
   return marks.state();
 }
 
-/** The lists of `winner`, with what the other state reveals about the receiver. Returns `winner` if that is nothing. */
+/**
+ * Merges two states: keeps the lists of `winner`, and adds the requests of `loser` as marks. Returns `winner` if nothing is
+ * added.
+ */
 export function joinStates(winner: DeliveryState, loser: DeliveryState): DeliveryState {
   const marks = new MarkEditor(winner);
   marks.addMarksOf(loser);
@@ -244,7 +256,7 @@ class MarkEditor {
       this.#groupResolvedUntil = Math.max(this.#groupResolvedUntil, until);
   }
 
-  /** The base itself if nothing has changed. */
+  /** Builds the resulting state, without expired and excess marks. Returns the base itself if nothing has changed. */
   state(isKept: (mark: Mark) => boolean = () => true): DeliveryState {
     const base = this.#base;
     const oldest = endOf(base) - MARK_RETENTION_MS;
@@ -265,7 +277,10 @@ class MarkEditor {
     return hasHash(this.#base.resolved, hash) ? this.#resolved : NO_MARK;
   }
 
-  /** Keeps the open marks first, then the newest. A doubt that does not fit applies to the whole group. */
+  /**
+   * Truncates to `MAX_MARKS`, keeping open marks first, then the newest. If a dropped mark says that a firing alert may have
+   * been reported as resolved, that applies to the whole group.
+   */
   #truncated(marks: readonly (readonly [bigint, Mark])[]): (readonly [bigint, Mark])[] {
     const base = this.#base;
     const ranked = marks

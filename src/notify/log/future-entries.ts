@@ -1,6 +1,6 @@
 import { type LogRecord, msToNs } from '../../state/records/records.ts';
 
-/** Smaller differences are ordinary skew between replicas. */
+/** An entry is backdated only if it is further ahead than this. Smaller differences are ordinary skew between replicas. */
 const MAX_SKEW_MS = 60_000;
 
 /**

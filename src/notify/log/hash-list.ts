@@ -6,7 +6,7 @@ export function encodeHashes(hashes: readonly bigint[]): string {
   return hashes.map((hash) => hash.toString(16).padStart(HASH_DIGITS, '0')).join('');
 }
 
-/** Empty if the value is not a list of hashes: records may come from the network. */
+/** Parses a list of hashes. Returns an empty list for a malformed value, because records may come from the network. */
 export function decodeHashes(value: unknown): bigint[] {
   if (typeof value !== 'string' || !HASH_LIST.test(value)) return [];
   const hashes: bigint[] = [];

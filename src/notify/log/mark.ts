@@ -1,6 +1,6 @@
 /**
- * What requests have told an integration about one alert of a group. Each field is a time in the log's milliseconds, or
- * 0 for never. A request is an interval, because the receiver may have processed it at any time between its start and end.
+ * Records when one alert of a group was reported to an integration. Each field is a time in the log's milliseconds, or 0 for
+ * never. A request is an interval, because the receiver may have processed it at any time between its start and end.
  */
 export interface Mark {
   /** The start of the last confirmed request that listed the alert as firing. */
@@ -15,7 +15,7 @@ export interface Mark {
   readonly rejected: number;
 }
 
-/** In the order in which they are stored. */
+/** The fields of a mark, in storage order. */
 export const MARK_FIELDS = [
   'firingFrom',
   'firingUntil',

@@ -13,7 +13,10 @@ import { ReceiverLog, type ReceiverLogOptions } from './receiver-log.ts';
 /** Measured heap space of an entry without its group key, and of each of its marks. */
 const ENTRY_BYTES = 900;
 const MARK_BYTES = 200;
-/** Senders repeat a resolution for 15 minutes, and an entry's marks are from the hour before it. */
+/**
+ * The minimum age of an entry that is deleted early. Senders repeat a resolution for 15 minutes, and an entry's marks are
+ * from the hour before it.
+ */
 const MIN_AGE_MS = 3_600_000;
 
 /** Stores each integration's last notification per group, for deduplication. */
@@ -93,7 +96,7 @@ export class NotificationLog {
     return log;
   }
 
-  /** For gossip and export. Includes expired entries until they are garbage collected. */
+  /** Yields all entries, for gossip and export. Includes expired ones until they are garbage collected. */
   *entries(): IterableIterator<LogEntry> {
     for (const log of this.#receivers.values()) yield* log.entries();
   }

@@ -62,7 +62,7 @@ export interface SentNotification {
   readonly receiverData: ReceiverData;
   /** Lifetime of the entry, capped by the retention. 0 means the full retention. */
   readonly expiryMs: number;
-  /** Absent if no request was made. */
+  /** The start of the request. Absent if no request was made. */
   readonly start?: RequestStart | undefined;
   readonly retention?: Retention;
   /** Delivery marks of alerts that this notification does not list. */
@@ -104,7 +104,7 @@ export class ReceiverLog {
     return this.#entries.size;
   }
 
-  /** Includes expired entries until they are garbage collected. */
+  /** All entries, including expired ones that have not been garbage collected. */
   entries(): IterableIterator<LogEntry> {
     return this.#entries.values();
   }
@@ -287,7 +287,10 @@ export class ReceiverLog {
     this.#options.journal.remove([{ groupKey, receiver: this.#receiver }]);
   }
 
-  /** Undefined if the current entry is right whether or not the receiver accepts the attempt. */
+  /**
+   * Builds the entry that records an attempt with an unknown outcome. Undefined if the current entry is right whether or not
+   * the receiver accepts the attempt.
+   */
   #unconfirmedEntry(
     groupKey: string,
     attempt: UnconfirmedAttempt,
@@ -302,7 +305,10 @@ export class ReceiverLog {
     return amended(noted, delivery, nowMs + this.#lifetimeMs(expiryMs));
   }
 
-  /** A placeholder deduplicates like a missing entry. It is backdated, so that it replaces no live entry on a peer. */
+  /**
+   * Returns the group's entry, or an empty placeholder. A placeholder deduplicates like a missing entry. It is backdated, so
+   * that it replaces no live entry on a peer.
+   */
   #entryOrPlaceholder(groupKey: string, expiryMs: number, nowMs: number): LogEntry {
     const entry = this.#entries.get(groupKey);
     if (entry !== undefined) return entry;
@@ -325,7 +331,10 @@ export class ReceiverLog {
   }
 }
 
-/** The timestamp advances by one nanosecond only: the result replaces `entry` everywhere, but no later notification. */
+/**
+ * Copies the entry with a new delivery state. The timestamp advances by one nanosecond only: the result replaces `entry`
+ * everywhere, but no later notification.
+ */
 function amended(entry: LogEntry, delivery: DeliveryState, minExpiresAtMs: number): LogEntry {
   const expiry = expiryAt(Math.max(entry.expiresAtMs, minExpiresAtMs));
   return withNotes({ ...entry, ...expiry, timestampNs: entry.timestampNs + 1n, delivery });

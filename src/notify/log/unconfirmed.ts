@@ -29,7 +29,7 @@ export interface UnconfirmedAttempt extends AttemptIdentity, UnknownRequest {
 export interface WriteAhead {
   /** See `RecordJournal.save`. */
   readonly saved: Promise<boolean>;
-  /** Call it if the receiver certainly did not accept the attempt. */
+  /** Removes the note from the disk. Call it if the receiver certainly did not accept the attempt. */
   discard(): void;
 }
 

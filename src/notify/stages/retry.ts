@@ -20,7 +20,7 @@ import {
 } from '../attempts/retry-rules.ts';
 import type { WaitBudget } from '../attempts/wait-budget.ts';
 
-/** `reason` is set if the notification stopped being due. */
+/** The result of the retry stage. `reason` is set if the notification stopped being due. */
 export type RetryOutcome = SendOutcome &
   Partial<Pick<IntegrationOutcome, 'reason' | 'unknownAttempts'>>;
 
@@ -112,14 +112,17 @@ export class RetryLoop {
     return this.#ticket.wait(this.#backoffMs(failure));
   }
 
-  /** Resolves to false if a peer goes first, or if nothing is due any more. */
+  /** Acquires the lease for an attempt. Resolves to false if a peer goes first, or if nothing is due any more. */
   async #acquire(claim: AttemptClaim, isImmediate: boolean, signal: AbortSignal): Promise<boolean> {
     if (isImmediate) return claim.acquire(signal);
     await claim.catchUp();
     return !signal.aborted && this.#decision.refresh() && claim.acquire(signal);
   }
 
-  /** Returns the permit first, so that the wait does not hold up other groups of the destination. */
+  /**
+   * Waits for this replica's turn. Releases the permit first, so that the wait does not hold up other groups of the
+   * destination.
+   */
   async #yieldToPeer(attempt: Attempt, signal: AbortSignal): Promise<undefined> {
     attempt.cancel();
     await this.#sender.claim?.waitForTurn(signal);
@@ -131,7 +134,7 @@ export class RetryLoop {
     return this.#ticket.begin();
   }
 
-  /** A rate-limited notification needs no backoff: its destination queue delays it. */
+  /** The delay before the next attempt. A rate-limited notification needs no backoff: its destination queue delays it. */
   #backoffMs(failure: SendFailure | undefined): number {
     return failure === undefined || isRateLimited(failure) ? 0 : this.#backoff.nextMs();
   }
@@ -163,7 +166,7 @@ export class RetryLoop {
     );
   }
 
-  /** Only its destination can keep a flush from making an attempt before it times out. */
+  /** The failure cause of a flush that timed out without an attempt. Only the destination's rate limit or pause can cause that. */
   get #queueCause(): Cause | undefined {
     if (!this.#decision.pending.run.hasTimedOut) return undefined;
     const { pausedUntilMs } = this.#ticket;

@@ -3,8 +3,8 @@ import type { MuteResult } from './mute.ts';
 import type { DueFlush } from '../pending-notification.ts';
 
 /**
- * Moves a flush to the end of settling, when the group is `current`. A starting replica flushes the alerts from its disk,
- * and learns only while it catches up that some ended during the downtime. Those that ended later stay due.
+ * Updates a flush with `current`, the group's alerts after settling. A starting replica flushes the alerts from its disk,
+ * and learns only while it catches up that some ended during the downtime. Those that ended after the flush began stay due.
  */
 export function afterSettling(
   { flush, unmutedAtFlush, before }: DueFlush,

@@ -97,7 +97,7 @@ export class PipelineLab {
     return this.build(this.builder(peers, notificationLog), integrations, muters);
   }
 
-  /** Calling it again with the same builder is a reload. */
+  /** Builds a pipeline. Calling it again with the same builder is a reload. */
   build(
     builder: PipelineBuilder,
     integrations: readonly Integration[],

@@ -76,7 +76,7 @@ export class Chains {
     return this.#steps.size === 0;
   }
 
-  /** Undefined for a route without escalation. */
+  /** Returns the route's chain and step. Undefined for a route without escalation. */
   find(route: Route): { readonly chain: Chain; readonly step: Step } | undefined {
     return this.#steps.get(route);
   }

@@ -34,20 +34,26 @@ export function dueMsOf(timer: RunningTimer): number {
   );
 }
 
-/** "Call in progress": an alert that waits while the person is on another call from us is delivered by the next one. */
+/**
+ * "Call in progress": postpones a fallback while the person is on another call from us, because the next call delivers the
+ * alert.
+ */
 function afterCallInProgress({ rule, from }: RunningTimer, dueMs: number): number {
   if (rule.unless !== 'delivered') return dueMs;
   return Math.min(from.engagedUntilMs + GRACE_MS, dueMs + MAX_CALL_MS);
 }
 
-/** "Queued": a notification that waits for `min_interval` has not failed. If the wait is too long, the fallback is on time. */
+/**
+ * "Queued": postpones a fallback while the notification waits for `min_interval`, which is not a failure. If the wait is too
+ * long, the fallback is not postponed.
+ */
 function afterMinInterval({ rule, sinceMs, from }: RunningTimer, dueMs: number): number {
   if (rule.unless !== 'delivered') return dueMs;
   const queuedUntilMs = from.queuedUntilMs(sinceMs);
   return queuedUntilMs <= sinceMs + rule.afterMs + MAX_QUEUED_MS ? queuedUntilMs + GRACE_MS : dueMs;
 }
 
-/** "Handover": the new person gets the full time. */
+/** "Handover": restarts the delay, so that the new person gets the full time. */
 function afterHandover({ rule, from }: RunningTimer, dueMs: number): number {
   const restartedDueMs = from.handoverAtMs + rule.afterMs;
   if (rule.unless === 'delivered') return restartedDueMs;

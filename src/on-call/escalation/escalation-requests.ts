@@ -76,7 +76,7 @@ export class EscalationRequests {
     return undefined;
   }
 
-  /** Of the current firing, including those that have ended. */
+  /** The acknowledgements of the alert's current firing, including those that have ended. */
   acknowledgementsOf(alert: Alert): readonly Acknowledgement[] {
     return this.acknowledgements
       .naming(alert.labels.fingerprint)

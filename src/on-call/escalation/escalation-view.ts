@@ -173,7 +173,7 @@ function linksOf({ outgoing }: Step, { labels }: Pick<Alert, 'labels'>): readonl
   );
 }
 
-/** A step with `after: 0s` shares the cause of the previous one. */
+/** Returns why the step was reached. A step with `after: 0s` shares the cause of the previous one. */
 function causeOf(step: Step, facts: Incident): EscalationCause | undefined {
   const [first] = step.incoming;
   if (first === undefined) return undefined;

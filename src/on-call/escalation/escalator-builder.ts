@@ -35,7 +35,7 @@ export class EscalatorBuilder {
     for (const unless of ESCALATION_CONDITIONS) this.#escalations.inc({ unless }, 0);
   }
 
-  /** Undefined if no route escalates. */
+  /** Returns an escalator, or undefined if no route escalates. */
   build(config: EscalationConfig): Escalator | undefined {
     if (config.chains.isEmpty) return undefined;
     const { records, legacy, requests, acknowledgements, sharing, connection, clock } = this;

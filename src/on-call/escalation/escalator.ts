@@ -15,7 +15,10 @@ import { Incidents } from './incidents.ts';
 import { arrivalsAt, eventsOf, type LiveIncident } from './live-incident.ts';
 import { isAlertMuted, isStepMuted } from './read-situation.ts';
 
-/** The alert that replaces a resolved one often arrives in the next request. Also bounds the evaluations in a storm. */
+/**
+ * Delays the evaluation after a resolution. The alert that replaces a resolved one often arrives in the next request. Also
+ * bounds the evaluations in a storm.
+ */
 const RESOLUTION_DELAY_MS = 1000;
 
 /** Translates the dispatcher's events into those of incidents. One per configuration. */
@@ -133,7 +136,10 @@ export class Escalator implements GroupExtension {
     this.incidents.stop();
   }
 
-  /** A later step restarts at its turn. A notification before then, such as a resolution, has only listed the alert. */
+  /**
+   * When paging restarted after the alert's last acknowledgement ended, or -Infinity. A later step restarts at its turn. A
+   * notification before then, such as a resolution, has only listed the alert.
+   */
   #restartedAtMs(group: AggregationGroup, step: Step, alert: Alert): number {
     const endedAtMs = this.#deps.acknowledgements.restartedAtMs(alert, this.#deps.clock.now());
     if (endedAtMs === -Infinity || !group.route.isEscalation) return endedAtMs;
@@ -143,7 +149,10 @@ export class Escalator implements GroupExtension {
     return Math.max(endedAtMs, (arrival?.atMs ?? -Infinity) - TIME_TOLERANCE_MS);
   }
 
-  /** The flush of a later step only pauses and resumes timers. */
+  /**
+   * Whether the step or one of its alerts is muted, paused or held. Otherwise a later step's flush needs no evaluation,
+   * because it only pauses and resumes timers.
+   */
   #involvesMuting({ facts }: LiveIncident, step: Step, group: AggregationGroup): boolean {
     const { muters, clock } = this.#deps;
     const nowMs = clock.now();
@@ -156,7 +165,10 @@ export class Escalator implements GroupExtension {
     );
   }
 
-  /** A notification includes the alerts that have arrived during the peer wait or a retry. */
+  /**
+   * Schedules an evaluation if a notification lists alerts that have not reached the first step, because they joined during
+   * the peer wait or a retry.
+   */
   #noteJoined(source: AggregationGroup, first: Step, alerts: Flush['alerts']): void {
     const incident = this.incidents.existing(source);
     if (incident === undefined) return;

@@ -8,7 +8,7 @@ import type { IncidentRecord } from './incident-kind.ts';
 const RECORD_BYTES = 800;
 const STEP_BYTES = 600;
 const ARRIVAL_BYTES = 70;
-/** The records of one pass share one reading of the store. */
+/** How long the stored fingerprints are cached, so that one pass over the records reads the store once. */
 const READING_LIFETIME_MS = 1000;
 
 /** An incident has ended once none of its recorded alerts is stored. Steps may still be owed a stored resolution. */

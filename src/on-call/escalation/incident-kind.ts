@@ -16,9 +16,12 @@ import {
   timerOf,
 } from './incident.ts';
 
-/** An incident that lasts longer writes its record again. */
+/** The lifetime of a record. An incident that lasts longer writes its record again. */
 const RETENTION_MS = 5 * DAY_MS;
-/** Per step. Keeps a record well below 4 MiB. Further arrivals are known only to the replica that made them. */
+/**
+ * Limits the arrivals per step, which keeps a record well below 4 MiB. Further arrivals are known only to the replica that
+ * made them.
+ */
 const MAX_RECORDED_ALERTS = 20_000;
 
 export interface IncidentRecord {
@@ -26,7 +29,7 @@ export interface IncidentRecord {
   /** Close to `changedAtMs`, but greater than the previous version whatever the clocks say. */
   readonly version: number;
   readonly changedAtMs: number;
-  /** The writer's; see `PeerClocks`. */
+  /** Identifies the writer's clock; see `PeerClocks`. */
   readonly clockId: string | undefined;
   readonly groupKey: string;
   /** The chain at the time of writing, so that a renamed step is recognized. The encoding omits steps without facts. */
@@ -43,7 +46,7 @@ interface RecordedStep {
 
 /** Times are milliseconds before `changedAtMs`, and fingerprints are concatenated in Base64. */
 const time = z.nullable(z.int());
-/** The last field is unused, but 0.6.0 requires it. */
+/** A batch of alerts that share an arrival. The last field is unused, but 0.6.0 requires it. */
 const arrivalSchema = z.tuple([z.base64(), z.int(), z.int(), z.int(), time, time, z.int()]);
 const timerSchema = z.tuple([z.string(), time, time]);
 const causeSchema = z.tuple([
@@ -152,7 +155,10 @@ function decode(bytes: Uint8Array): IncidentRecord {
   return { ...head, groupKey, steps, chainLength, incident };
 }
 
-/** The encoding has no `kind`, because 0.6.0 reads it. It stores a held arrival as one that paused when it arrived. */
+/**
+ * The pause time to store. The encoding has no `kind`, because 0.6.0 reads it, so a held arrival is stored as paused on
+ * arrival.
+ */
 function storedPauseMs(arrival: Arrival): number | undefined {
   if (arrival.kind === 'running') return undefined;
   return arrival.kind === 'held' ? arrival.atMs : arrival.pausedAtMs;

@@ -31,7 +31,7 @@ export class IncidentRecords {
     return this.#revision;
   }
 
-  /** False while a starting replica may lack its peers' records. */
+  /** Whether this replica has its peers' records. False while a starting replica may lack some. */
   get isCaughtUp(): boolean {
     return this.connection.isCaughtUp;
   }

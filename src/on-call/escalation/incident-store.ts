@@ -186,7 +186,7 @@ export class IncidentStore {
     return incident;
   }
 
-  /** Without its notification log entries and requests, a step would page again under its new group key or ID. */
+  /** Copies a step's notification log entries and requests to its new group key or ID. Without them, the step would page again. */
   #carryOver(
     { source }: LiveIncident,
     step: Step,

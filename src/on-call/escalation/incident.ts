@@ -5,7 +5,7 @@ import { MINUTE_MS } from '../../base/duration.ts';
 import type { EscalationCause } from '../../notify/paging.ts';
 import { LINK_KINDS } from './chain.ts';
 
-/** By step ID. */
+/** The facts of each step, by step ID. */
 export type Incident = ReadonlyMap<string, StepFacts>;
 
 export interface StepFacts {
@@ -69,7 +69,10 @@ export const NO_FACTS: StepFacts = { arrivals: new Map(), timers: new Map() };
 /** The first step's timer that runs while the incident has an open alert. It makes no step due. */
 export const UNANSWERED_TIMER = '';
 
-/** "Start over": an arrival is void once the alert has fired again, or an acknowledgement or a schedule gap has ended. */
+/**
+ * Returns the alert's arrival at a step, unless it is void. "Start over": an arrival is void once the alert has fired again,
+ * or an acknowledgement or a schedule gap has ended.
+ */
 export function arrivalOf(
   facts: StepFacts | undefined,
   alert: IncidentAlert,
@@ -79,7 +82,7 @@ export function arrivalOf(
   return found && isCurrent(found, alert) && found.atMs >= gapEndedAtMs ? found : undefined;
 }
 
-/** Whether it is of the alert's current firing, and no acknowledgement has ended since. */
+/** Whether the arrival belongs to the alert's current firing, and no acknowledgement has ended since. */
 export function isCurrent(
   arrival: Arrival | undefined,
   { firing, restartedAtMs }: IncidentAlert,
@@ -91,7 +94,10 @@ export function isCurrent(
 /** Looks up the incident's firing alerts by fingerprint. */
 export type FindAlert = (fingerprint: string) => IncidentAlert | undefined;
 
-/** Each fact takes the maximum of a total order, so the result does not depend on the order of merging. */
+/**
+ * Merges the facts of two replicas. Each fact takes the maximum of a total order, so the result does not depend on the order
+ * of merging.
+ */
 export function mergeIncidents(ours: Incident, theirs: Incident, find: FindAlert): Incident {
   return mergeMaps(ours, theirs, (a, b) => ({
     arrivals: mergeMaps(a.arrivals, b.arrivals, (x, y, fingerprint) =>
@@ -102,7 +108,7 @@ export function mergeIncidents(ours: Incident, theirs: Incident, find: FindAlert
   }));
 }
 
-/** Whether peers need `ours`. Replicas act at slightly different times, which is not worth a write. */
+/** Whether `ours` has facts that `theirs` lacks. Replicas act at slightly different times, which is not worth a write. */
 export function isAhead(ours: Incident, theirs: Incident, find: FindAlert): boolean {
   for (const [id, { arrivals, timers }] of ours) {
     const other = theirs.get(id) ?? NO_FACTS;
@@ -139,7 +145,7 @@ export function withoutStaleTimers(incident: Incident, find: FindAlert): Inciden
   }));
 }
 
-/** Copies the current arrivals that `ours` lacks. With any of them come all timers; of two, the earlier one wins. */
+/** Copies the current arrivals that `ours` lacks. If there are any, it also merges all timers, and the earlier start wins. */
 export function adoptAlerts(ours: Incident, theirs: Incident, find: FindAlert): Incident {
   const result = new Map(ours);
   let hasAdopted = false;

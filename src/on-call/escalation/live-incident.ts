@@ -24,12 +24,12 @@ export interface LiveIncident {
   facts: Incident;
   /** The facts that the record has. */
   recorded: Incident;
-  /** What has happened since the last evaluation. */
+  /** The events since the last evaluation. */
   events: IncidentEvents | undefined;
   resumed: Situation['resumed'];
   /** Starts the next evaluation. */
   timer: Timer | undefined;
-  /** Monotonic. Infinity without a timer. */
+  /** When `timer` fires, on the monotonic clock. Infinity without a timer. */
   timerAtMs: number;
   /** Set while `timer` waits for the peers' messages after a stall. */
   isCatchingUp: boolean;
@@ -77,7 +77,10 @@ export function incidentAlertOf(
   };
 }
 
-/** Includes the resolved alerts whose firing has not ended, because it continues if they fire again. */
+/**
+ * Returns a lookup of the incident's firing alerts by fingerprint. Includes the resolved alerts whose firing has not ended,
+ * because it continues if they fire again.
+ */
 export function alertFinder({ source }: LiveIncident, deps: ArrivalDeps): FindAlert {
   let alerts: Map<string, Alert> | undefined;
   const nowMs = deps.clock.now();

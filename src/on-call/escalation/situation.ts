@@ -18,7 +18,7 @@ export interface Situation<A extends RuleAlert = RuleAlert> {
   firstArrival(alert: A): Arrival | undefined;
   /** The last restart or reload, if the incident began before it. */
   readonly resumed: { readonly atMs: number; readonly after: 'restart' | 'reload' } | undefined;
-  /** For a forecast: no step is reached. */
+  /** Computes the pending steps without escalating, for a forecast. */
   readonly isDryRun?: boolean;
 }
 

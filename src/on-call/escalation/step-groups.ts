@@ -85,7 +85,7 @@ export class StepGroups {
       (held ??= new Set(chain.slice(1).flatMap(keysOf))).has(fingerprint + stepId);
   }
 
-  /** Returns whether any of the selected alerts was missing. */
+  /** Adds the selected alerts to the step's group, and returns whether any was missing. */
   #add({ source }: LiveIncident, step: Step, isSelected: (alert: Alert) => boolean): boolean {
     const missing = [...source.alerts()].filter(
       (alert) => !this.#isInGroup(alert.labels, source.key, step) && isSelected(alert),
@@ -102,7 +102,10 @@ export class StepGroups {
       arrivalOf(alert) !== undefined && acknowledgements.of(alert, nowMs) === undefined;
   }
 
-  /** The group may belong to another route, with which the step shares its notification log entries. */
+  /**
+   * Whether a group already holds the alert for the step. The group may belong to another route, with which the step shares
+   * its notification log entries.
+   */
   #isInGroup(labels: LabelSet, key: string, step: Step): boolean {
     const { muters, clock } = this.#deps;
     const isMuted = (each: Pick<Step, 'route'>): boolean => isStepMuted(each, muters, clock.now());

@@ -101,7 +101,7 @@ export class AggregationGroup {
     return this.#hasFlushedFiring;
   }
 
-  /** The group has a firing alert again. */
+  /** Ends lingering. Call it when the group has a firing alert again. */
   revive(): void {
     this.#isLingering = false;
   }
@@ -160,7 +160,7 @@ export class AggregationGroup {
     (this.#overdue ??= new Map()).set(alert.labels, alert);
   }
 
-  /** The timer fired. */
+  /** Handles the timer: starts a flush, defers the tick during a flush, or destroys an empty group. */
   tick(nowMs: number): readonly GroupEffect[] {
     switch (this.#state) {
       case 'destroyed':
@@ -241,7 +241,7 @@ export class AggregationGroup {
     return alert;
   }
 
-  /** Removes all other alerts without a notification, for example because a reload moved them. */
+  /** Removes the alerts that fail `shouldKeep` without a notification, for example because a reload moved them. */
   retain(shouldKeep: (labels: LabelSet) => boolean): void {
     let position = 0;
     for (const labels of this.#alerts.keys()) {

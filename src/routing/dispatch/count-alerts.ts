@@ -16,7 +16,7 @@ interface Groups {
  */
 export function* countOnce(dispatcher: Groups, nowMs: number): Steps<AlertCounts> {
   const counts = { active: 0, suppressed: 0, unprocessed: 0 };
-  // Only for the few alerts in several groups: a map of 200,000 would slow down every scrape.
+  // Tracks only the few alerts that may be in several groups: a map of 200,000 would slow down every scrape.
   const states = new Map<LabelSet, AlertState>();
   const isShared = dispatcher.mayBeInSeveralGroups();
   const count = ({ labels }: Alert, state: AlertState): void => {

@@ -33,7 +33,10 @@ export interface ProblemSource {
   readonly pipeline: Pick<NotificationPipeline, 'log'>;
 }
 
-/** The only rule for "not delivered", so that receiver health, the alert list and explain agree. */
+/**
+ * Lists a group's due notifications that have failed, are paused or are overdue. Receiver health, the alert list and explain
+ * all use it, so that they agree on "not delivered".
+ */
 export function deliveryProblems(
   { group, flushingSinceMs }: LiveGroup,
   nowMs: number,

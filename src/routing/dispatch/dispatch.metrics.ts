@@ -72,7 +72,7 @@ export class DispatchMetrics {
     this.#groups.set(count);
   }
 
-  /** `seconds` is the total for the batch. */
+  /** Records the processing time of a batch of alerts. `seconds` is the total for the batch. */
   processed(alerts: number, seconds: number): void {
     this.#processing.observe(alerts, seconds);
   }

@@ -11,7 +11,10 @@ const CHECK_INTERVAL_MS = 100;
 /** Starts a flush and returns its completion, or undefined if there is nothing to flush. Must not throw. */
 export type BeginFlush = () => Promise<unknown> | undefined;
 
-/** Lasts until a check finds no flush waiting, so that flushes which hang do not count against later ones. */
+/**
+ * A period in which flushes are queued. It ends when a check finds none waiting, so that hanging flushes do not count
+ * against later ones.
+ */
 interface Burst {
   /** How many more flushes may start without a check of the heap. */
   permits: number;
@@ -36,7 +39,7 @@ export class FlushWindow {
     this.#batches = new BatchRunner(clock, BATCH_SIZE);
   }
 
-  /** Flushes start in call order. */
+  /** Queues a flush. Flushes start in call order. */
   run(begin: BeginFlush): void {
     this.#waiting.add(begin);
     if (this.#burst === undefined) this.#scheduleCheck();

@@ -32,7 +32,7 @@ export interface GroupExtension {
 
 /** The dispatcher operations that an extension may use. */
 export interface GroupOperations {
-  /** Undefined if the group does not exist or is destroyed. */
+  /** Returns the route's group with these group labels, unless it is missing or destroyed. */
   find(route: Route, labels: Pairs): LiveGroup | undefined;
   all(): Iterable<LiveGroup>;
   holding(labels: LabelSet): readonly LiveGroup[];

@@ -15,7 +15,7 @@ export interface FlushFailure {
 
 export const NO_FAILURES: readonly FlushFailure[] = [];
 
-/** A failure lasts until a flush has another outcome for its integration. */
+/** Updates a group's failures with the report of a flush. A failure lasts until a flush has another outcome for its integration. */
 export function failuresAfter(
   previous: readonly FlushFailure[],
   { nowMs, integrations, success }: FlushReport,

@@ -25,7 +25,7 @@ export class GroupIndex<T> {
     this.#size += values.size;
   }
 
-  /** Does nothing if the entry has been replaced by another value. */
+  /** Removes the entry, unless another value has replaced it. */
   delete(route: number, labels: Pairs, value: T): void {
     const values = this.#of(route);
     const key = labels.toText();

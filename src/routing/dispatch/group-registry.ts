@@ -96,7 +96,7 @@ export class GroupRegistry {
     this.index.delete(route.index, labels, running);
   }
 
-  /** Call when a group has dropped alerts. An alert's membership stays while any group holds it. */
+  /** Removes the memberships of the alerts that a group has dropped. A membership stays while any group holds the alert. */
   release({ routeName }: RunningGroup, dropped: readonly Alert[]): void {
     const { journal } = this.#options;
     const released: LabelSet[] = [];

@@ -88,7 +88,7 @@ export class ReceiverHealth {
   }
 }
 
-/** An error that a success has followed does not explain a current problem. */
+/** Selects the error to report. While there are problems, it ignores a past error that a success has followed. */
 function lastErrorOf(
   problems: readonly DeliveryProblem[],
   { lastError, hasSucceededSinceError }: IntegrationState,

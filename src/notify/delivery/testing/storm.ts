@@ -86,7 +86,7 @@ export class Storm {
     for (const group of names) this.#flush(receiver, group, 'firing');
   }
 
-  /** The same for a resolved alert that was previously notified as firing. */
+  /** Flushes a group with one resolved alert that was previously notified as firing. */
   end(receiver: string, group: string): void {
     const sent = {
       firing: [this.#hashOf(group)],

@@ -17,8 +17,8 @@ type LegacyClock = Omit<GroupClocks['clocks'][number], 'firingSinceMs' | 'revisi
 };
 
 /**
- * Releases up to 0.5.0 had one clock per alert and step, in the group's row and, in a cluster, in a record. They are
- * converted after an upgrade. 0.6.0 also writes them, next to its incident records.
+ * Converts legacy escalation clocks to incident facts after an upgrade. Releases up to 0.5.0 had one clock per alert and
+ * step, in the group's row and, in a cluster, in a record. 0.6.0 also writes them, next to its incident records.
  */
 @Injectable()
 export class LegacyClocks {
@@ -56,7 +56,10 @@ export class LegacyClocks {
     }
   }
 
-  /** A clock without a start is that of an acknowledged alert, which starts over when the acknowledgement ends. */
+  /**
+   * Converts a step's clocks to arrivals. A clock without a start is that of an acknowledged alert, which starts over when
+   * the acknowledgement ends.
+   */
   #factsOf({ outgoing }: Step, clocks: readonly LegacyClock[]): StepFacts {
     const nowMs = this.clock.now();
     const arrivals = new Map<string, Arrival>();

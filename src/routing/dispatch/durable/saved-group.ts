@@ -16,7 +16,7 @@ export interface SavedGroup {
   readonly nextFlushAtMs: number;
   /** Undefined before the first flush. */
   readonly report: SavedReport | undefined;
-  /** Only releases up to 0.6.0 store these; see `GroupExtension.restore`. */
+  /** Legacy escalation timers. Only releases up to 0.6.0 store these; see `GroupExtension.restore`. */
   readonly clocks?: readonly SavedClock[];
   /** Absent if there are none. */
   readonly failures?: readonly FlushFailure[];
