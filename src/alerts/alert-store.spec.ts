@@ -24,11 +24,11 @@ describe('merging two alerts with equal labels', () => {
     ['both timeouts: earliest start, latest end', [-2, 2, true], [-1, 3, true], [-2, 3]],
     ['a timeout yields to an explicit end', [-1, 3, true], [0, 2, false], [-1, 2]],
     ['an explicit end outlives an earlier timeout', [-1, 3, false], [0, 2, true], [-1, 3]],
-    ['of two explicit ends to come the later stands', [-1, 3, false], [0, 2, false], [-1, 3]],
+    ['keeps the later of two future endsAt values', [-1, 3, false], [0, 2, false], [-1, 3]],
     ['a later explicit end extends', [-1, 3, false], [-1, 4, false], [-1, 4]],
     ['a new firing over a resolved one', [-3, -1, false], [-2, 1, false], [-3, 1]],
     ['a resolve over a firing one', [-2, 3, false], [-2, 0, false], [-2, 0]],
-    ['of two that are over the later end stands', [-3, -1, false], [-4, -2, false], [-4, -1]],
+    ['keeps the later of two past endsAt values', [-3, -1, false], [-4, -2, false], [-4, -1]],
   ])('%s', (_name, older, newer, [start, end]) => {
     const make = ([startsAt, endsAt, timeout]: [number, number, boolean], updated: number): Alert =>
       builder.alert({

@@ -33,7 +33,7 @@ describe('the notifications page URL', () => {
 });
 
 it.each([
-  ['in the night, the one that goes on', '2026-03-02T03:10:00Z'],
+  ['and at 03:10 it is the current night', '2026-03-02T03:10:00Z'],
   ['in the morning', '2026-03-02T09:00:00Z'],
   ['in the evening', '2026-03-02T22:00:00Z'],
 ])('last night is from 20:00 to 08:00, %s', (_, now) => {
