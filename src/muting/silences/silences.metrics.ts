@@ -23,7 +23,6 @@ export class SilencesMetrics {
   readonly #queryDuration: Histogram<string>;
   readonly #gc: PlainSummary;
   readonly #maintenance: Counter<string>;
-  readonly #maintenanceErrors: Counter<string>;
   readonly #propagated: Counter<string>;
   readonly #heapLimited: Counter<string>;
   #queries = 0;
@@ -75,7 +74,7 @@ export class SilencesMetrics {
       'maintenance_total',
       'How many maintenances were executed for silences.',
     );
-    this.#maintenanceErrors = counter(
+    counter(
       'maintenance_errors_total',
       'How many maintenances were executed for silences that failed.',
     );
@@ -145,11 +144,6 @@ export class SilencesMetrics {
   maintained(seconds: number): void {
     this.#maintenance.inc();
     this.#gc.observe(1, seconds);
-  }
-
-  maintenanceFailed(): void {
-    this.#maintenance.inc();
-    this.#maintenanceErrors.inc();
   }
 
   /** Queries run for every alert, so they are counted in plain numbers and read at scrape time. */
