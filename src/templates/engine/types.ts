@@ -93,31 +93,20 @@ export type Call = { bivariant(...args: AnyValue[]): AnyValue }['bivariant'];
 
 const NO_METHODS: ReadonlyMap<string, Method> = new Map();
 
-function scalar(kind: ScalarKind): ScalarType {
+export function scalar(kind: ScalarKind): ScalarType {
   return { kind, text: kind, named: true, methods: NO_METHODS };
 }
 
 export const BOOL = scalar('bool');
 export const STRING = scalar('string');
 export const INT = scalar('int');
-export const INT8 = scalar('int8');
-export const INT16 = scalar('int16');
-export const INT32 = scalar('int32');
 export const INT64 = scalar('int64');
-export const UINT = scalar('uint');
 export const UINT8 = scalar('uint8');
-export const UINT16 = scalar('uint16');
-export const UINT32 = scalar('uint32');
 export const UINT64 = scalar('uint64');
-export const UINTPTR = scalar('uintptr');
-export const FLOAT32 = scalar('float32');
 export const FLOAT64 = scalar('float64');
-export const COMPLEX64 = scalar('complex64');
 export const COMPLEX128 = scalar('complex128');
 
 export const ANY: InterfaceType = interfaceOf('interface {}', []);
-export const ERROR = interfaceOf('error', ['Error']);
-export const STRINGER = interfaceOf('fmt.Stringer', ['String']);
 
 /**
  * The parameter type of built-ins, which receive nil and interface values unchanged. Other
@@ -131,7 +120,7 @@ export const REFLECT_VALUE: StructType = {
   methods: NO_METHODS,
 };
 
-function interfaceOf(text: string, requires: readonly string[]): InterfaceType {
+export function interfaceOf(text: string, requires: readonly string[]): InterfaceType {
   return { kind: 'interface', text, named: requires.length > 0, methods: NO_METHODS, requires };
 }
 
@@ -204,7 +193,7 @@ export function isAssignable(from: GoType, to: GoType): boolean {
   return !(from.named && to.named) && from.kind === to.kind && sameUnderlying(from, to);
 }
 
-export function implementsAll(type: GoType, wanted: InterfaceType): boolean {
+function implementsAll(type: GoType, wanted: InterfaceType): boolean {
   if (type.kind === 'interface') return wanted.requires.every((n) => type.requires.includes(n));
   return wanted.requires.every((name) => methodOf(type, name) !== undefined);
 }

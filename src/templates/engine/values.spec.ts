@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { INT16, INT32, INT8, UINT, UINT16, UINT32, UINTPTR } from './testing/extra-types.ts';
 import {
   ANY,
   arrayOf,
@@ -72,10 +73,8 @@ describe('types print as Go prints them', () => {
 });
 
 describe('numbers of every size', () => {
-  const signed = [types.INT, types.INT8, types.INT16, types.INT32, types.INT64];
-  const unsigned = [
-    ...[types.UINT, types.UINT8, types.UINT16, types.UINT32, types.UINT64, types.UINTPTR],
-  ];
+  const signed = [types.INT, INT8, INT16, INT32, types.INT64];
+  const unsigned = [...[UINT, types.UINT8, UINT16, UINT32, types.UINT64, UINTPTR]];
 
   it.each([...signed, ...unsigned])('$text compare, index and print alike', (type) => {
     const value = new Scalar(type, 2n);
@@ -85,11 +84,11 @@ describe('numbers of every size', () => {
   });
 
   it.each([
-    [types.INT8, '300', '44'],
-    [types.INT16, '0x8000', '-32768'],
+    [INT8, '300', '44'],
+    [INT16, '0x8000', '-32768'],
     [types.UINT8, '-1', undefined],
-    [types.UINT16, '65537', '1'],
-    [types.UINT32, '1e3', '1000'],
+    [UINT16, '65537', '1'],
+    [UINT32, '1e3', '1000'],
     [types.INT64, '1.5', undefined],
   ])('%#: literals become them, or not', (type, literal, expected) => {
     const set = new TemplateSet().addFuncs({ id: func([type], (n: Scalar) => n, type) });

@@ -3,7 +3,6 @@ import {
   ANY,
   BOOL,
   COMPLEX128,
-  ERROR,
   FLOAT64,
   INT,
   mapOf,
@@ -11,13 +10,13 @@ import {
   pointerTo,
   sliceOf,
   STRING,
-  STRINGER,
   structOf,
   UINT8,
 } from '../types.ts';
 import type { Call, GoType, Method, StructType } from '../types.ts';
 import { Boxed, typeOf, unboxed } from '../values.ts';
 import type { Complex, GoMap, GoPointer, GoSlice, GoStruct, Scalar, Value } from '../values.ts';
+import { ERROR, STRINGER } from './extra-types.ts';
 import { INNER, LIMIT, oops, textOf, WORLD_FIELDS } from './world-types.ts';
 
 function onPointer(params: readonly GoType[], result: GoType, call: Call): Method {

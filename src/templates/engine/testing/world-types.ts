@@ -4,29 +4,23 @@ import {
   arrayOf,
   BOOL,
   COMPLEX128,
-  COMPLEX64,
-  ERROR,
-  FLOAT32,
   FLOAT64,
   funcOf,
   INT,
-  INT32,
   INT64,
-  INT8,
   mapOf,
   named,
   pointerTo,
   sliceOf,
   STRING,
-  STRINGER,
   structOf,
-  UINT,
   UINT64,
   UINT8,
 } from '../types.ts';
 import type { Field, GoType, StructType } from '../types.ts';
 import { GoMap, GoStruct, Scalar, stringSlice } from '../values.ts';
 import type { GoPointer, Value, GoSlice } from '../values.ts';
+import { COMPLEX64, ERROR, FLOAT32, INT32, INT8, STRINGER, UINT } from './extra-types.ts';
 
 /** Output limit of the test functions. */
 export const LIMIT = 1_000_000;

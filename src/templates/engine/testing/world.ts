@@ -5,20 +5,13 @@ import {
   ANY,
   arrayOf,
   BOOL,
-  COMPLEX64,
-  ERROR,
-  FLOAT32,
   FLOAT64,
   INT,
-  INT32,
   INT64,
-  INT8,
   mapOf,
   pointerTo,
   sliceOf,
   STRING,
-  STRINGER,
-  UINT,
   UINT64,
   UINT8,
 } from '../types.ts';
@@ -39,6 +32,7 @@ import {
   zeroOf,
 } from '../values.ts';
 import type { Primitive, Value } from '../values.ts';
+import { COMPLEX64, ERROR, FLOAT32, INT32, INT8, STRINGER, UINT } from './extra-types.ts';
 import { WORLD } from './world-type.ts';
 import * as types from './world-types.ts';
 import { inner, LIMIT, oops, stamp } from './world-types.ts';

@@ -1,9 +1,8 @@
+import { FLOAT32, INT8 } from '../../engine/testing/extra-types.ts';
 import {
   ANY,
-  FLOAT32,
   INT,
   INT64,
-  INT8,
   mapOf,
   named,
   pointerTo,
