@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
+import { DAY_MS } from '../base/duration.ts';
 import { createMatcher } from '../labels/matchers/matcher.ts';
 import { violatedRule } from './silence-rules.ts';
 
-const DAY_MS = 86_400_000;
 const RULES = {
   maxDurationMs: undefined,
   commentPattern: { source: 'OPS-', test: (comment: string) => comment.includes('OPS-') },

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { HOUR_MS } from '../../src/base/duration.ts';
 import type { AuditResponse } from '../../src/contract/audit.ts';
 import type { SchedulesResponse, ShiftsResponse } from '../../src/contract/schedules.ts';
 import type { Timeline } from '../../src/contract/timeline.ts';
@@ -12,7 +13,6 @@ jest.setTimeout(120_000);
 
 const EXT = '/api/ext/v1';
 const OVERRIDE = `${EXT}/schedules/db/overrides/swap`;
-const HOUR_MS = 3_600_000;
 const inHours = (hours: number): string => new Date(Date.now() + hours * HOUR_MS).toISOString();
 
 const files = new AccessFiles(`

@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
+import { MINUTE_MS } from '../../src/base/duration.ts';
 import { json, posting } from '../../src/receivers/testing/service.ts';
 import { recipeAt } from '../support/recipes.ts';
 import { Lab } from './lab.ts';
 
-const MINUTE_MS = 60_000;
 const GROUPS = Array.from({ length: 500 }, (_, i) => `KubePodCrashLooping-payments-${1000 + i}`);
 
 /** Requests go to an in-memory service, so the port is unused. */

@@ -1,13 +1,13 @@
 // A second client changes each kind of object through the API, while its list or its form is open in the browser.
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { Locator, Page } from 'playwright-core';
+import { HOUR_MS } from '../../src/base/duration.ts';
 import { AccessFiles } from '../support/access.ts';
 import { eventually } from '../support/eventually.ts';
 import { httpRequest } from '../support/http.ts';
 import { TestBrowser } from './browser.ts';
 import { World } from './world.ts';
 
-const HOUR_MS = 3_600_000;
 const START_MS = Math.floor(Date.now() / HOUR_MS) * HOUR_MS;
 const CHANGED = 'Someone changed this while the form was open.';
 

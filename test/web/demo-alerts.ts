@@ -1,8 +1,7 @@
+import { MINUTE_MS } from '../../src/base/duration.ts';
 import type { WebhookSink } from '../support/webhook-sink.ts';
 import { kubeAlert, type KubeAlert } from './kube-world.ts';
 import type { PostedAlert } from './world.ts';
-
-const MINUTE_MS = 60_000;
 
 interface Kind extends Omit<KubeAlert, 'pod'> {
   /** How long ago the first of them started; each further one a minute earlier. */

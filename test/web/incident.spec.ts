@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import type { Locator } from 'playwright-core';
+import { DAY_MS } from '../../src/base/duration.ts';
 import type { AlertDetail } from '../../src/contract/alerts.ts';
 import type { FiringsResponse } from '../../src/contract/firings.ts';
 import { eventually } from '../support/eventually.ts';
@@ -11,8 +12,6 @@ import { WebhookSink } from '../support/webhook-sink.ts';
 import { TestBrowser } from './browser.ts';
 import { startIncidentWorld, volumeAlert } from './incident-world.ts';
 import type { World } from './world.ts';
-
-const DAY_MS = 86_400_000;
 
 jest.setTimeout(40_000);
 const browser = new TestBrowser();

@@ -1,11 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { DAY_MS } from '../../src/base/duration.ts';
 import { httpRequest, getJson } from '../support/http.ts';
 import { type Looks, TestBrowser } from './browser.ts';
 import { demoAlerts, demoConfig } from './demo-alerts.ts';
 import { Hand } from './hand.ts';
 import { World } from './world.ts';
-
-const DAY_MS = 86_400_000;
 
 interface StoredSilence {
   readonly startsAt: string;

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { DAY_MS } from '../../src/base/duration.ts';
 import type { ReviewResponse } from '../../src/contract/review.ts';
 import { eventually } from '../support/eventually.ts';
 import { getJson } from '../support/http.ts';
@@ -8,7 +9,6 @@ import { Hand } from './hand.ts';
 import { World } from './world.ts';
 
 jest.setTimeout(40_000);
-const DAY_MS = 86_400_000;
 const browser = new TestBrowser();
 let world: World;
 

@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
+import { DAY_MS } from '../../src/base/duration.ts';
 import type { WebhookSink } from '../support/webhook-sink.ts';
 import { TestBrowser } from './browser.ts';
 import { World } from './world.ts';
 
-const DAY_MS = 86_400_000;
 const inDays = (days: number): string =>
   new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 16);
 const EXTENSIONS = `

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { Page } from 'playwright-core';
+import { HOUR_MS } from '../../src/base/duration.ts';
 import { httpRequest, getJson } from '../support/http.ts';
 import { TestBrowser } from './browser.ts';
 import { KUBE_ALERTS, startKubeWorld } from './kube-world.ts';
@@ -14,7 +15,6 @@ interface StoredSilence {
   readonly matchers: readonly { readonly name: string; readonly value: string }[];
 }
 
-const HOUR_MS = 3_600_000;
 jest.setTimeout(60_000);
 const browser = new TestBrowser();
 let world: World;

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { Page } from 'playwright-core';
+import { HOUR_MS } from '../../src/base/duration.ts';
 import { getJson } from '../support/http.ts';
 import { TestBrowser } from './browser.ts';
 import { eventually } from '../support/eventually.ts';
@@ -23,7 +24,6 @@ const USER = { username: 'alice', password: 'secret' };
 /** The bcrypt hash of the user's password. */
 const HASH = '$2b$06$qPlNvhDv12A2PU6JGm8vnuczCTyQHl0cbeT2Vsz93Y73YOiDd6gaa';
 
-const HOUR_MS = 3_600_000;
 jest.setTimeout(30_000);
 const browser = new TestBrowser();
 let world: World;

@@ -1,4 +1,5 @@
 // A week of alerts on three replicas, and the review that the receivers' own records imply.
+import { HOUR_MS, MINUTE_MS } from '../../base/duration.ts';
 import type { ReviewResponse, ReviewRow } from '../../contract/review.ts';
 import { acknowledgementState } from '../../api/audit/audit.ts';
 import { parseWorkingHours } from '../../contract/review-options.ts';
@@ -11,8 +12,6 @@ import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgement
 import type { Notification, Notifier, SendResult } from '../../notify/notifier.ts';
 import { type ClusterReplica, TestCluster } from './test-cluster.ts';
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 60 * MINUTE_MS;
 /** Three incidents a day. The clocks skip the quiet hours, in which the replicas would only gossip. */
 const INCIDENTS = 21;
 const INCIDENT_MS = 5 * MINUTE_MS;

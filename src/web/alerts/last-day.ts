@@ -1,9 +1,8 @@
 import type { PastAlert } from '../../contract/history.ts';
 import type { Preferences } from '../base/preferences.ts';
+import { DAY_MS, HOUR_MS } from '../base/time.ts';
 import { partsOf } from '../base/zoned.ts';
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 /** Some time zone offsets are multiples of 15 minutes. */
 const STEP_MS = HOUR_MS / 4;
 

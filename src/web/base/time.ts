@@ -1,6 +1,10 @@
 import type { Language } from '../i18n/i18n.tsx';
 import type { Preferences } from './preferences.ts';
 
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 60 * MINUTE_MS;
+export const DAY_MS = 24 * HOUR_MS;
+
 const UNITS: Readonly<Record<Language, readonly [string, string, string, string]>> = {
   en: ['d', 'h', 'm', 's'],
   zh: ['天', '小时', '分', '秒'],
@@ -27,10 +31,10 @@ export function formatDuration(ms: number, language: Language, brief = false): s
 
 /** Accepted unit spellings, in English and Chinese. */
 const UNITS_MS: readonly (readonly [unit: RegExp, ms: number])[] = [
-  [/^(w|wks?|weeks?|周|星期)$/, 604_800_000],
-  [/^(d|days?|天|日)$/, 86_400_000],
-  [/^(h|hrs?|hours?|小时|时)$/, 3_600_000],
-  [/^(m|mins?|minutes?|分|分钟)$/, 60_000],
+  [/^(w|wks?|weeks?|周|星期)$/, 7 * DAY_MS],
+  [/^(d|days?|天|日)$/, DAY_MS],
+  [/^(h|hrs?|hours?|小时|时)$/, HOUR_MS],
+  [/^(m|mins?|minutes?|分|分钟)$/, MINUTE_MS],
   [/^(s|secs?|seconds?|秒|秒钟)$/, 1000],
 ];
 
@@ -46,7 +50,7 @@ export function parseDuration(text: string): number | undefined {
     if (unit === undefined) return undefined;
     ms += Number(amount) * unit[1];
   }
-  return ms > 0 && ms < 100 * 365 * 86_400_000 ? ms : undefined;
+  return ms > 0 && ms < 100 * 365 * DAY_MS ? ms : undefined;
 }
 
 type Zone = Preferences['zone'];
@@ -54,7 +58,7 @@ type Zone = Preferences['zone'];
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 /** Timestamps within this distance from now are shown without a date. */
-const NEAR_HOURS_MS = 16 * 3_600_000;
+const NEAR_HOURS_MS = 16 * HOUR_MS;
 
 /** `05:10`, with the date if the timestamp is not near the current time. */
 export function formatClock(
@@ -102,7 +106,7 @@ export function formatTimestamp(
 ): string {
   const date = new Date(at);
   if (Number.isNaN(date.getTime())) return String(at);
-  const nearby = Math.abs(date.getTime() - nowMs) < 300 * 86_400_000;
+  const nearby = Math.abs(date.getTime() - nowMs) < 300 * DAY_MS;
   const kind = full ? 'full' : nearby ? 'near' : 'far';
   return formatOf(kind, language, zone).format(date);
 }

@@ -1,6 +1,7 @@
 import { hrefOf } from '../base/hash-route.ts';
 import { formatMatcher, parseMatchers, type Matcher } from '../base/matchers.ts';
 import type { Preferences } from '../base/preferences.ts';
+import { DAY_MS } from '../base/time.ts';
 import { fromParts, partsOf, parseDateTime } from '../base/zoned.ts';
 
 /** In display order, most important first. */
@@ -108,7 +109,6 @@ export function toIsoString(ms: number | undefined): string | undefined {
 }
 
 const NIGHT = { from: '20:00', to: '08:00' };
-const DAY_MS = 86_400_000;
 
 /**
  * 20:00 yesterday to 08:00 today in the display time zone. Before 08:00, that is the current night.

@@ -1,8 +1,7 @@
 import type { ShiftView } from '../../contract/schedules.ts';
 import type { Preferences } from '../base/preferences.ts';
+import { DAY_MS } from '../base/time.ts';
 import { fromParts, partsOf } from '../base/zoned.ts';
-
-const DAY_MS = 86_400_000;
 
 export type Period = Pick<ShiftView, 'startsAt' | 'endsAt' | 'continues'>;
 

@@ -2,13 +2,12 @@ import type { ReactElement } from 'react';
 import { DEFAULT_WORKING_HOURS } from '../../contract/review-options.ts';
 import { useNow } from '../base/now.ts';
 import { usePreferences } from '../base/preferences.ts';
+import { DAY_MS } from '../base/time.ts';
 import { fromParts, partsOf } from '../base/zoned.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { DateTimeInput } from '../notifications/tools.tsx';
 import { RecipientSelects } from '../ui/recipient-selects.tsx';
 import { DEFAULT_COUNT_BY, type ReviewView } from './review-url.ts';
-
-const DAY_MS = 86_400_000;
 
 export interface ReviewProps {
   readonly view: ReviewView;

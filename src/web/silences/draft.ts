@@ -8,7 +8,7 @@ import {
   type Matcher,
 } from '../base/matchers.ts';
 import type { Preferences } from '../base/preferences.ts';
-import { parseDuration } from '../base/time.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, parseDuration } from '../base/time.ts';
 import { fromParts, partsOf, type ZonedParts } from '../base/zoned.ts';
 import type { Editable } from '../ui/form/edit.ts';
 
@@ -63,9 +63,6 @@ interface FieldValue {
 
 type Zone = Preferences['zone'];
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
 export const DEFAULT_DURATION_MS = 2 * HOUR_MS;
 export const PRESETS_MS = [0.5, 1, 2, 4, 8, 24, 72, 168].map((hours) => hours * HOUR_MS);
 

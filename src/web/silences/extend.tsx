@@ -2,6 +2,7 @@ import { useRef } from 'react';
 import type { ReactElement } from 'react';
 import { ActionButton } from '../access/action.tsx';
 import type { SilenceView } from '../../contract/silences.ts';
+import { HOUR_MS } from '../base/time.ts';
 import { expireSilences, fetchSilence, saveSilence } from '../queries/silences.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { showToast, UNDO_MS } from '../shell/toasts.tsx';
@@ -9,8 +10,6 @@ import { useAction } from '../ui/form/use-action.ts';
 import { Icon } from '../ui/icons.tsx';
 import { useClockText } from '../ui/time.tsx';
 import { nameOfSilence } from './silence-matchers.tsx';
-
-const HOUR_MS = 3_600_000;
 
 /** The ends before and after one or more consecutive clicks. */
 interface Extension {

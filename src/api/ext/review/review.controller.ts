@@ -1,6 +1,7 @@
 import { Get, Query } from '@nestjs/common';
 import * as z from 'zod/mini';
 import { Clock } from '../../../base/clock.ts';
+import { DAY_MS } from '../../../base/duration.ts';
 import { zoneProblem } from '../../../base/zones/zones.ts';
 import { ReviewService } from '../../../explain/review/review.service.ts';
 import type { Span } from '../../../history/history-store.ts';
@@ -21,7 +22,6 @@ import { countParam, listParam, singleParam, timestampParam } from '../common/qu
 import { HISTORY_UNAVAILABLE } from '../history/history-errors.ts';
 import { recipientQuery } from '../../../explain/history/recipient-query.ts';
 
-const DAY_MS = 86_400_000;
 const DEFAULT_DAYS = 7;
 const MAX_LABELS = 5;
 const MAX_NAME_LENGTH = 1024;
