@@ -5,6 +5,7 @@ import { Exim, eximProgram } from '../support/exim.ts';
 import { postJson } from '../support/http.ts';
 import { describeWithProgram } from '../support/prerequisites.ts';
 import { type Server, startServer, subjectProgram } from '../support/servers.ts';
+import { DELIVERABLE, sendAroundRejections } from './rejected-recipients.ts';
 
 jest.setTimeout(90_000);
 
@@ -85,6 +86,12 @@ describeWithProgram('email to a real Exim', 'exim4, as root', eximProgram(), () 
   it('arrives once for each group of a burst that exceeds the connection limit', async () => {
     await fire('starttls', ...Array.from({ length: 80 }, (_, i) => `Burst${i}`));
     expect(await delivered(exim, 'Burst', 80)).toHaveLength(80);
+  });
+
+  it('arrives once after an email with a rejected recipient', async () => {
+    const settings = `smarthost: "localhost:${exim.port}", tls_config: { ca_file: ${fixturePath('ca')} }`;
+    expect(await sendAroundRejections(settings, () => exim.mails())).toEqual(DELIVERABLE);
+    expect(await exim.log()).toContain('rejected RCPT <gone@example.org>');
   });
 
   it('is retried until the server has a trusted certificate', async () => {

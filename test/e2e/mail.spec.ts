@@ -7,6 +7,7 @@ import { startServer, subjectProgram } from '../support/servers.ts';
 import { type PostfixAuth, startPostfixAuth } from './postfix-auth.ts';
 import { Postfix, postfixMissing } from './postfix.ts';
 import { reportMissingProgram } from '../support/prerequisites.ts';
+import { DELIVERABLE, sendAroundRejections } from './rejected-recipients.ts';
 
 jest.setTimeout(90_000);
 
@@ -93,6 +94,11 @@ if (missing !== undefined) {
         text: 'b@example.org',
       });
       expect(await postfix.log()).toMatch(/gone@example\.org>: Recipient address rejected/);
+    });
+
+    it('arrives once after an email with a rejected recipient', async () => {
+      const settings = `smarthost: "localhost:${postfix.port}", tls_config: { ca_file: ${fixturePath('ca')} }, auth_username: ${USER}, auth_password: ${PASSWORD}`;
+      expect(await sendAroundRejections(settings, () => postfix.mails('a'))).toEqual(DELIVERABLE);
     });
   });
 }

@@ -51,7 +51,7 @@ export function eximProgram(): string | undefined {
 
 /**
  * A real Exim on 127.0.0.1 with its default limits. It delivers every email to one Maildir and never runs its queue,
- * so an email that it holds does not arrive.
+ * so an email that it holds does not arrive. It rejects the local part `gone`.
  */
 export class Exim {
   /** The port that offers STARTTLS. */
@@ -178,8 +178,13 @@ tls_on_connect_ports = ${tlsPort}
 tls_certificate = \${if bool{true}{${directory}/tls.pem}}
 keep_environment =
 deliver_drop_privilege = true
-acl_smtp_rcpt = accept
+acl_smtp_rcpt = recipients
 ${settings}
+
+begin acl
+recipients:
+  deny local_parts = gone
+  accept
 
 begin routers
 all:
