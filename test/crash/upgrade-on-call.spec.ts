@@ -12,13 +12,14 @@ import { clockAt, eventsOf, flagsOf, SCENARIOS, unpack } from './previous-releas
 import { untilFlushedTwice } from './previous-release/groups.ts';
 import { describeDelivery } from './previous-release/on-call-scenario.ts';
 import { listFields } from './previous-release/scenario.ts';
+import { requestTestCall } from './previous-release/test-call-scenario.ts';
 import { Victim } from './victim.ts';
 
 jest.setTimeout(300_000);
 const DELIVERY_LIMIT_MS = 120_000;
 
 // The tests continue one another.
-describe.each(['4c4b4514', '7eb5aa8f', '8d61faab'] as const)(
+describe.each(['4c4b4514', '7eb5aa8f', '8d61faab', 'd73956ee'] as const)(
   'after an upgrade from %s',
   (release) => {
     const scenario = SCENARIOS[release];
@@ -84,6 +85,13 @@ describe.each(['4c4b4514', '7eb5aa8f', '8d61faab'] as const)(
           'Ringing: answered',
           'Unanswered: unanswered',
         ]);
+      });
+
+    if (release === 'd73956ee')
+      it('a test call still counts against min_interval', async () => {
+        expect(await requestTestCall(victim.url)).toContain(
+          'the previous test is within min_interval',
+        );
       });
 
     it('the link of a shift check confirms the shift', async () => {

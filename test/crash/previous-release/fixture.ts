@@ -6,6 +6,7 @@ import { CALL_OUTCOMES_SCENARIO } from './call-outcomes-scenario.ts';
 import { FOLLOW_UPS_SCENARIO } from './follow-ups-scenario.ts';
 import { ON_CALL_SCENARIO } from './on-call-scenario.ts';
 import { LONG, type Scenario, type Snapshot, withoutMilliseconds } from './scenario.ts';
+import { TEST_CALL_SCENARIO } from './test-call-scenario.ts';
 
 export const SCENARIOS = {
   ac3e5e2: FOLLOW_UPS_SCENARIO,
@@ -13,11 +14,12 @@ export const SCENARIOS = {
   '4c4b4514': ON_CALL_SCENARIO,
   '7eb5aa8f': CALL_OUTCOMES_SCENARIO,
   '8d61faab': CALL_OUTCOMES_SCENARIO,
+  d73956ee: TEST_CALL_SCENARIO,
 } as const;
 export type Release = keyof typeof SCENARIOS;
 export const RELEASES = Object.keys(SCENARIOS) as readonly Release[];
 /** The commit with which mixed clusters and rollback are promised and tested. */
-export const PREVIOUS_RELEASE: Release = '8d61faab';
+export const PREVIOUS_RELEASE: Release = 'd73956ee';
 export type Backend = 'sqlite' | 'postgres';
 
 export const EXTERNAL_URL = 'https://alerts.example.org';
