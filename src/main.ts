@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import * as nodeModule from 'node:module';
 import { fileURLToPath } from 'node:url';
+import { formatError, unhandled } from './base/errors.ts';
 import { loadServer, loadServerBundle } from './app/load-server.ts';
 import { Signals } from './base/node/signals.ts';
 import { runCli } from './cli/main-command.ts';
@@ -18,6 +19,13 @@ if (Number.parseInt(node, 10) < MIN_NODE_VERSION) {
   );
   process.exit(1);
 }
+
+// Also receives unhandled rejections. Node's own report prints the error's properties, which may be secrets, and a whole
+// line of the minified bundle.
+process.on('uncaughtException', (error) => {
+  process.stderr.write(`tocsin: uncaught exception: ${formatError(unhandled(error))}\n`);
+  process.exit(1);
+});
 
 try {
   // Sets the process name for `ps`, `pgrep` and systemd, which would otherwise be `node-MainThread`.

@@ -1,5 +1,5 @@
 import type { LoggerService } from '@nestjs/common';
-import { CodedError } from '../base/errors.ts';
+import { CodedError, stackOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 
 /** Forwards Nest's own log to ours, with routine messages at debug level. */
@@ -29,10 +29,10 @@ export class NestLog implements LoggerService {
   /** A `CodedError` is also thrown to `serve`, which logs it; this avoids logging it twice. */
   error(message: unknown): void {
     if (message instanceof CodedError) this.debug(message);
-    else this.#logger.error(String(message));
+    else this.#logger.error(String(message), { stack: stackOf(message) });
   }
 
   fatal(message: unknown): void {
-    this.#logger.error(String(message));
+    this.#logger.error(String(message), { stack: stackOf(message) });
   }
 }

@@ -2,7 +2,7 @@ import { type Endpoint, formatEndpoint } from '../base/endpoint.ts';
 import type { Registry } from '@prometheus-io/client';
 import { isLoopback } from '../access/networks.ts';
 import type { Clock } from '../base/clock.ts';
-import { CodedError, messageOf } from '../base/errors.ts';
+import { CodedError } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { NodeRandom } from '../base/node/node-random.ts';
 import { nodeResolver } from '../base/node/node-resolver.ts';
@@ -50,7 +50,7 @@ export async function openCluster(
     await transport.close();
     if (options.cluster.peers.length > 0 || !isWithoutAddress(error)) throw notOpened(error);
     log.warn('no advertise address found; clustering disabled', {
-      err: messageOf(error),
+      err: error,
     });
     return undefined;
   }
@@ -106,7 +106,7 @@ function logging(logger: Logger): TransportObserver {
     packet: () => undefined,
     stream: () => undefined,
     failed: (direction, what, peer, error) =>
-      logger.debug('transport failed', { direction, what, peer, err: error.message }),
+      logger.debug('transport failed', { direction, what, peer, err: error }),
   };
 }
 

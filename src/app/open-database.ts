@@ -2,7 +2,6 @@ import type { RequestListener } from 'node:http';
 import type { Registry } from '@prometheus-io/client';
 import type { Clock } from '../base/clock.ts';
 import { type Endpoint, formatEndpoint } from '../base/endpoint.ts';
-import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { NodeRandom } from '../base/node/node-random.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
@@ -106,7 +105,7 @@ function endpointFor({ listen, database, ...options }: Options, logger: Logger):
     logger.warn(
       'no advertise address found; peers can reach this replica only through the database',
       {
-        err: messageOf(error),
+        err: error,
       },
     );
     return { host: '127.0.0.1', port };

@@ -1,5 +1,6 @@
 import type { RequestListener } from 'node:http';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
+import { stackOf } from '../base/errors.ts';
 import { AccessControl } from '../access/access-control.ts';
 import { AlertStore } from '../alerts/alert-store.ts';
 import { Audit } from '../api/audit/audit.ts';
@@ -128,7 +129,7 @@ export async function serve(
     logger.info('Stopped');
     return 0;
   } catch (error) {
-    logger.error('Tocsin could not start', { err: redactedMessage(error) });
+    logger.error('Tocsin could not start', { err: redactedMessage(error), stack: stackOf(error) });
     await Promise.all([closeServers(servers, clock, 0), cluster?.close()]);
     return 1;
   } finally {

@@ -1,5 +1,14 @@
-/** Fields of a log line. An Error is logged as its message, with a stack trace if it is a bug; a Secret as `<secret>`. */
+import { summarizeError } from './errors.ts';
+
+/** Fields of a log line. Pass a caught error itself as `err`. A Secret is logged as `<secret>`. */
 export type LogFields = Readonly<Record<string, unknown>>;
+
+/** Replaces an error in `err` with its message, and adds `stack` if the error is unexpected. */
+export function expandError(fields: LogFields): LogFields {
+  if (typeof fields['err'] !== 'object') return fields;
+  const { message, ...rest } = summarizeError(fields['err']);
+  return { ...fields, err: message, ...rest };
+}
 
 /** The levels of `--log.level`. */
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error';

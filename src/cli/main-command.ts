@@ -1,4 +1,4 @@
-import { messageOf } from '../base/errors.ts';
+import { formatError } from '../base/errors.ts';
 import type { CommandContext } from './command.ts';
 
 /**
@@ -19,7 +19,7 @@ export async function runCli(args: readonly string[], context: CommandContext): 
     const { runProgram } = await import('./program.ts');
     return await runProgram(args, context);
   } catch (error) {
-    context.io.err(`tocsin: error: ${messageOf(error)}\n`);
+    context.io.err(`tocsin: error: ${formatError(error)}\n`);
     return 1;
   }
 }

@@ -1,4 +1,4 @@
-import { messageOf } from '../base/errors.ts';
+import { formatError } from '../base/errors.ts';
 import { type Command, type CommandContext, type NamedCommand, UsageError } from './command.ts';
 import { COMMANDS, type CommandTable, loadCommands } from './command-table.ts';
 import { BUILT_IN_COMMANDS, commandHelp, mainHelp } from './help.ts';
@@ -27,7 +27,7 @@ export async function runProgram(
   try {
     return await dispatch(await loadCommands(Object.fromEntries(rows)), rest, context);
   } catch (error) {
-    const message = messageOf(error);
+    const message = formatError(error);
     const isUsage = error instanceof UsageError;
     io.err(`tocsin: error: ${message}${isUsage && !message.endsWith('?') ? TRY_HELP : ''}\n`);
     return isUsage ? 2 : 1;

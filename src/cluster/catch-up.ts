@@ -1,5 +1,4 @@
 import { type Clock, sleep } from '../base/clock.ts';
-import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import type { PeerLink } from './link/peer-link.ts';
 
@@ -83,7 +82,7 @@ export class CatchUp {
     await Promise.all(
       Array.from(this.#tasks, ([state, task]) =>
         task(peer).catch((error: unknown) => {
-          logger.info('could not catch up with peer', { peer, state, err: messageOf(error) });
+          logger.info('could not catch up with peer', { peer, state, err: error });
         }),
       ),
     );

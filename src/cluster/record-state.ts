@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { CodedError, messageOf } from '../base/errors.ts';
+import { CodedError } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { forEachInSteps, type Steps } from '../base/time-slices.ts';
 import { UNUSABLE_RECORD } from '../state/records/wire/protobuf.ts';
@@ -123,7 +123,7 @@ export class RecordState<T extends object> implements ReplicatedState {
         if (!(error instanceof CodedError && error.code === UNUSABLE_RECORD)) throw error;
         logger.warn('ignoring invalid record from peer', {
           key,
-          err: messageOf(error),
+          err: error,
         });
       }
     });

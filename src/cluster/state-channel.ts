@@ -1,6 +1,5 @@
 import type { Clock } from '../base/clock.ts';
 import type { Endpoint } from '../base/endpoint.ts';
-import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import type { ChannelMetrics } from './cluster.metrics.ts';
 import type { ClusterMember, Membership } from './membership.ts';
@@ -79,7 +78,7 @@ export class StateChannel {
       metrics.took((clock.monotonic() - begin) / 1000);
     } catch (error) {
       metrics.failed();
-      logger.debug('failed to send reliable', { key, peer: member.name, err: messageOf(error) });
+      logger.debug('failed to send reliable', { key, peer: member.name, err: error });
     }
   }
 }

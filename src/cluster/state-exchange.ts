@@ -1,5 +1,4 @@
 import type { Endpoint } from '../base/endpoint.ts';
-import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { finish, forEachInSteps, type Steps } from '../base/time-slices.ts';
 import type { ClusterMetrics } from './cluster.metrics.ts';
@@ -41,7 +40,7 @@ export class StateExchange {
     try {
       finish(this.#merge(decodePart(bytes), { isFullState: false, from }));
     } catch (error) {
-      this.#logger.warn('ignoring invalid broadcast from peer', { err: messageOf(error) });
+      this.#logger.warn('ignoring invalid broadcast from peer', { err: error });
     }
   }
 
@@ -53,7 +52,7 @@ export class StateExchange {
       parts = decodeFullState(bytes);
     } catch (error) {
       this.#logger.warn('ignoring invalid state from peer', {
-        err: messageOf(error),
+        err: error,
       });
     }
     for (const part of parts) {
@@ -62,7 +61,7 @@ export class StateExchange {
       } catch (error) {
         this.#logger.warn('ignoring invalid state part from peer', {
           key: part.key,
-          err: messageOf(error),
+          err: error,
         });
       }
     }

@@ -101,7 +101,7 @@ export class ConfigReloader {
       const error = redactConfigError(caught);
       this.metrics.reloadFailed();
       this.#recordAttempt(messageOf(error));
-      this.#logger.error('Loading configuration file failed', { err: messageOf(error) });
+      this.#logger.error('Loading configuration file failed', { err: error });
       throw error;
     }
   }

@@ -258,7 +258,7 @@ export class EventQueue {
     for (const { count } of batch) metrics.lost(count);
     if (clock.monotonic() - this.#dropLoggedAtMs < DROP_LOG_INTERVAL_MS) return true;
     this.#dropLoggedAtMs = clock.monotonic();
-    logger.error('history event cannot be stored; dropping it', { err: error.message });
+    logger.error('history event cannot be stored; dropping it', { err: error });
     return true;
   }
 

@@ -1,7 +1,6 @@
 import { type Alert, displayedEndOf, isResolvedAt } from '../alerts/alert.ts';
 import type { AlertStore } from '../alerts/alert-store.ts';
 import type { Clock } from '../base/clock.ts';
-import { messageOf } from '../base/errors.ts';
 import { textBytes } from '../base/memory/heap-shares.ts';
 import type { Logger } from '../base/logger.ts';
 import { parseTexts } from '../labels/pairs-json.ts';
@@ -103,7 +102,7 @@ export class FiringRecorder {
         before = next;
       } while (before !== undefined);
     } catch (error) {
-      logger.debug('failed to record missed alert resolutions', { err: messageOf(error) });
+      logger.debug('failed to record missed alert resolutions', { err: error });
     }
   }
 

@@ -1,5 +1,5 @@
 import { DnsError } from '../base/dns/resolver.ts';
-import { messageOf } from '../base/errors.ts';
+import { messageOf, stackOf, withStack } from '../base/errors.ts';
 import { ABORTED, HttpError } from './http-sender.ts';
 
 /**
@@ -11,7 +11,7 @@ export function httpError(method: string, error: unknown, signal: AbortSignal): 
   const code = signal.aborted ? ABORTED : codeOf(error);
   const message =
     signal.aborted && !(error instanceof DnsError) ? messageOf(signal.reason) : describe(error);
-  return new HttpError(code, `${operation} "<redacted>": ${message}`);
+  return new HttpError(code, `${operation} "<redacted>": ${message}`, withStack(stackOf(error)));
 }
 
 /** An error whose message needs no redaction. The sender adds the method and `<redacted>`. */

@@ -104,6 +104,8 @@ export type SendResult =
       readonly retry: boolean;
       readonly reason: FailureReason;
       readonly message: string;
+      /** The stack trace of an unexpected error. Only for the log. */
+      readonly stack?: string | undefined;
       /** Pauses the whole destination at the service's request. Implies a retry after the pause. */
       readonly pauseMs?: number;
       /** Minimum delay before this notification is retried. Other groups are not affected. */

@@ -1,6 +1,6 @@
 import type { NotificationWarning } from '../contract/history.ts';
 import { type Clock, sleep } from '../base/clock.ts';
-import { CodedError, messageOf } from '../base/errors.ts';
+import { CodedError, summarizeError } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { LabelSet } from '../labels/label-set.ts';
 import { Pairs } from '../labels/pairs.ts';
@@ -165,7 +165,8 @@ export class ReceiverTester {
     const call = callId !== undefined && { callId };
     const outcome = { kind, index, status: result.kind, latencyMs, message, response, ...call };
     const fields = { receiver, integration: `${kind}[${index}]`, status: result.kind };
-    this.#logger.info('Sent a test notification', { ...fields, err: message });
+    const stack = result.kind === 'failed' ? result.stack : undefined;
+    this.#logger.info('Sent a test notification', { ...fields, err: message, stack });
     return method === undefined ? outcome : { method, ...outcome };
   }
 }
@@ -179,7 +180,7 @@ function notFoundMessage(name: string, { method, integration }: TestSelection): 
 }
 
 function failure(error: unknown): SendResult {
-  return { kind: 'failed', retry: false, reason: 'other', message: messageOf(error) };
+  return { kind: 'failed', retry: false, reason: 'other', ...summarizeError(error) };
 }
 
 /** Awaits `sent`, but fails if it is still pending shortly after `signal` aborts. */

@@ -240,7 +240,7 @@ export class ChangeQueue {
     try {
       await this.#merge(await this.storage.store.load());
     } catch (error) {
-      throw notLoaded(messageOf(error), codeOf(error));
+      throw notLoaded(messageOf(error), codeOf(error), error);
     }
     this.#isMerging = false;
     // Row IDs in memory are unrelated to those in the store.
@@ -294,8 +294,8 @@ export class ChangeQueue {
   }
 }
 
-function notLoaded(reason = 'read error', code = 'storage-read'): CodedError {
-  return new CodedError(code, `stored state not loaded: ${reason}`);
+function notLoaded(reason = 'read error', code = 'storage-read', cause?: unknown): CodedError {
+  return new CodedError(code, `stored state not loaded: ${reason}`, { cause });
 }
 
 /**

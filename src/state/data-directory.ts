@@ -124,7 +124,9 @@ export class DataDirectory {
       return undefined;
     } catch (error) {
       if (codeOf(error) === 'ENOENT' || isSetupError(error)) return undefined;
-      return new CodedError('storage-read', `cannot read ${file}: ${messageOf(error)}`);
+      return new CodedError('storage-read', `cannot read ${file}: ${messageOf(error)}`, {
+        cause: error,
+      });
     }
   }
 

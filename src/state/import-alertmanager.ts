@@ -2,7 +2,6 @@ import { hash } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { messageOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 import { ALERTMANAGER_FILES, decodeAlertmanagerFile } from './alertmanager-files.ts';
 import type { ProcessRun, StoredState } from './change.ts';
@@ -48,7 +47,7 @@ export function importAlertmanagerFiles(
   const markers = new Map([[IMPORTED, 1]]);
   // Without a checksum, only a record that was written after Tocsin last ran is known to be new.
   const lastAliveMs = hasImported(numbers) || isSalvaged ? lives.at(-1)?.aliveMs : undefined;
-  const report = (err: string): void =>
+  const report = (err: unknown): void =>
     logger.error('failed to read an Alertmanager state file completely; leaving it in place', {
       err,
     });
@@ -61,7 +60,7 @@ export function importAlertmanagerFiles(
       bytes = readFileSync(path);
     } catch (error) {
       const isMissing = codeOf(error) === 'ENOENT';
-      if (!isMissing) report(messageOf(error));
+      if (!isMissing) report(error);
       if (known !== undefined || isMissing || lastAliveMs === undefined)
         markers.set(marker, known ?? NO_CHECKSUM);
       return [];

@@ -69,7 +69,7 @@ async function loadOrRead(
   } catch (error) {
     if (codeOf(error) === 'storage-newer') throw error;
     const problem = messageOf(error);
-    logger.error('failed to load the stored state; retrying in the background', { err: problem });
+    logger.error('failed to load the stored state; retrying in the background', { err: error });
     return { ...store.readUnlocked(), problem };
   }
 }

@@ -1,5 +1,5 @@
 import type { Clock, Timer } from '../base/clock.ts';
-import { messageOf } from '../base/errors.ts';
+import { messageOf, stackOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 
 /** The longest wait for a store. A key press waits for two, the state and the audit log, and must be answered in 5 s. */
@@ -90,7 +90,7 @@ export class WriteMonitor {
 
   /** Reports that the store accepts no writes. */
   failed(error: unknown): void {
-    this.#fail('failed', messageOf(error));
+    this.#fail('failed', messageOf(error), stackOf(error));
   }
 
   #afterTimeout(onOverdue?: () => void): Timer {
@@ -102,10 +102,13 @@ export class WriteMonitor {
     });
   }
 
-  #fail(kind: WriteProblem['kind'], reason: string): void {
+  #fail(kind: WriteProblem['kind'], reason: string, stack?: string): void {
     // Logged once, because a fault may last for days.
     if (this.#problem?.kind !== kind)
-      this.#logger[kind === 'failed' ? 'error' : 'warn'](this.#messages.failing, { err: reason });
+      this.#logger[kind === 'failed' ? 'error' : 'warn'](this.#messages.failing, {
+        err: reason,
+        stack,
+      });
     this.#problem = { kind, reason, sinceMs: this.#problem?.sinceMs ?? this.#clock.now() };
     this.#isFailing = true;
     this.#hasUnwritten ||= this.#next !== undefined;

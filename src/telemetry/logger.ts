@@ -1,6 +1,7 @@
 import type { Clock } from '../base/clock.ts';
-import type { LogFields, Logger, LogLevel } from '../base/logger.ts';
+import { expandError, type LogFields, type Logger, type LogLevel } from '../base/logger.ts';
 import { messageOf } from '../base/errors.ts';
+import { redactPasswords } from '../base/redact-passwords.ts';
 import { Secret } from '../base/secret.ts';
 import { logfmtText } from './logfmt.ts';
 
@@ -98,18 +99,11 @@ class LineLogger implements Logger {
 
   #fields(fields: LogFields): string {
     let text = '';
-    for (const [key, value] of Object.entries(fields)) {
+    for (const [key, value] of Object.entries(expandError(fields))) {
       if (value !== undefined) text += this.#form.field(key, value);
-      if (isProgrammingError(value)) text += this.#form.field('stack', value.stack);
     }
     return text;
   }
-}
-
-/** Node's own errors have these types too, but they have a `code` and a message that explains them. */
-function isProgrammingError(value: unknown): value is Error {
-  const isBuiltIn = [TypeError, RangeError, ReferenceError].some((type) => value instanceof type);
-  return isBuiltIn && !Object.hasOwn(value as Error, 'code');
 }
 
 function asText(value: unknown): string {
@@ -147,9 +141,4 @@ function objectAsJson(value: object): unknown {
   if (value instanceof Map) return objectAsJson(Object.fromEntries(value) as object);
   if (Array.isArray(value)) return value.map(asJson);
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, asJson(inner)]));
-}
-
-/** `https://user:password@host` becomes `https://user:xxxxx@host`, as Go redacts a URL. */
-function redactPasswords(text: string): string {
-  return text.includes('://') ? text.replace(/(:\/\/[^\s/?#:@]*):[^\s/?#]*@/g, '$1:xxxxx@') : text;
 }

@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/errors.ts';
+import { messageOf, stackOf } from '../../base/errors.ts';
 import type { LogFields } from '../../base/logger.ts';
 import { logValue } from '../log-value.ts';
 
@@ -36,6 +36,7 @@ export function errorFields(error: unknown, secrets: readonly string[]): LogFiel
       : undefined;
   return {
     err: redact([...new Set(messages)].join(': ')),
+    stack: stackOf(error),
     status: find('status'),
     provider_error: redact(find('error')),
     provider_description: redact(find('error_description')),

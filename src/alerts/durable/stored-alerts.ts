@@ -1,4 +1,3 @@
-import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { LabelInterner } from '../../labels/interner.ts';
@@ -68,7 +67,7 @@ export function* readStoredAlerts(
       count++;
       return alertOf(row, interner, { lives, nowMs });
     } catch (error) {
-      const fields = { id: row.id, err: messageOf(error) };
+      const fields = { id: row.id, err: error };
       logger.error('failed to read stored alert; skipping it', fields);
       return undefined;
     }

@@ -1,5 +1,5 @@
 import { type Clock, nextTurn, type Timer } from '../../base/clock.ts';
-import { CodedError, messageOf } from '../../base/errors.ts';
+import { CodedError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { Channel } from '../../cluster/link/channel.ts';
 import type { PeerLink } from '../../cluster/link/peer-link.ts';
@@ -182,7 +182,7 @@ export class AlertReplicator {
 
   #onFailure(peer: string, error: unknown): void {
     const { link, logger } = this.#options;
-    logger.debug('failed to fetch alerts from peer; will retry', { peer, err: messageOf(error) });
+    logger.debug('failed to fetch alerts from peer; will retry', { peer, err: error });
     // A peer without this channel rejects every request.
     if (error instanceof CodedError && error.code === 'link-remote') this.#disabledPeers.add(peer);
     else if (link.peers.includes(peer)) this.#outOfSync.add(peer);

@@ -3,7 +3,7 @@ import type { FastifyReply } from 'fastify';
 import type { Alert } from '../../alerts/alert.ts';
 import { isManualPage } from '../../alerts/sources/manual-page.ts';
 import { Clock } from '../../base/clock.ts';
-import { CodedError, messageOf } from '../../base/errors.ts';
+import { CodedError } from '../../base/errors.ts';
 import { Logger } from '../../base/logger.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
@@ -232,7 +232,7 @@ export class AckController {
     } catch (error) {
       if (error instanceof CodedError && error.code === LIMIT_EXCEEDED) return { error: 'limit' };
       if (error instanceof CodedError && error.code === 'conflict') return { error: 'noIncident' };
-      this.#logger.error('failed to save acknowledgement', { err: messageOf(error) });
+      this.#logger.error('failed to save acknowledgement', { err: error });
       return { error: 'saveFailed' };
     }
   }

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { type Alert, firingSinceOf, isResolvedAt } from '../../alerts/alert.ts';
 import { Clock } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
 import { Logger } from '../../base/logger.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
@@ -101,7 +100,7 @@ export class CallAcknowledger {
       });
       return alerts;
     } catch (error) {
-      const fields = { component: 'acknowledgements', err: messageOf(error) };
+      const fields = { component: 'acknowledgements', err: error };
       this.logger.error(
         'failed to acknowledge by key or button press; escalation continues',
         fields,

@@ -1,6 +1,5 @@
 import { Backoff } from '../../base/backoff.ts';
 import { settlesWithin, sleep } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { ButtonService } from '../../contract/buttons.ts';
 import type { HttpClients } from '../../http-client/http-clients.ts';
@@ -85,7 +84,7 @@ export class ButtonConnection {
         onPress: (press) => this.#onPress(press),
       });
     } catch (error) {
-      return finalFailure(messageOf(error));
+      return finalFailure(error);
     }
   }
 
@@ -103,12 +102,13 @@ export class ButtonConnection {
   }
 
   /** Returns the minimum pause before the next attempt. */
-  #onFailure({ message, reason, pauseMs = 0 }: SendFailure): number {
+  #onFailure({ message, stack, reason, pauseMs = 0 }: SendFailure): number {
     const { http, metrics, logger } = this.#deps;
     this.lastError = { atMs: http.deps.clock.now(), message };
     metrics.connectionFailed(this.#service);
     logger.warn('button connection failed; notifications and escalation continue', {
       err: message,
+      stack,
     });
     return reason === 'authError' ? AUTH_ERROR_PAUSE_MS : Math.min(pauseMs, MAX_PAUSE_MS);
   }

@@ -56,7 +56,11 @@ export class PressHandler {
         press.reply({ text, isAcknowledged, address: recipient.address }, limited),
       );
       if (sent?.kind === 'failed')
-        this.logger.warn('failed to reply to a button press', { service, err: sent.message });
+        this.logger.warn('failed to reply to a button press', {
+          service,
+          err: sent.message,
+          stack: sent.stack,
+        });
     } catch (error) {
       this.logger.error('failed to handle a button press', { service, err: error });
     }

@@ -1,6 +1,6 @@
 import { type ArgumentsHost, Catch, type ExceptionFilter, HttpException } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
-import { CodedError, messageOf } from '../../base/errors.ts';
+import { CodedError, messageOf, stackOf, unhandled } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { LIMIT_EXCEEDED } from '../../on-call/acknowledgements/capacity.ts';
 import { ApiError } from './api-error.ts';
@@ -38,11 +38,18 @@ export class ErrorFilter implements ExceptionFilter {
   toApiError(error: unknown): ApiError {
     if (error instanceof ApiError) return error;
     const coded = error instanceof CodedError ? STATUS_BY_CODE[error.code] : undefined;
-    if (coded !== undefined) return ApiError.withCode(coded, messageOf(error));
+    if (coded !== undefined) {
+      if (stackOf(error) !== undefined) this.#log(error);
+      return ApiError.withCode(coded, messageOf(error));
+    }
     const status = frameworkStatus(error);
     if (status < 500) return ApiError.withCode(status, messageOf(error));
-    this.#logger.error('unexpected error handling request', { component: 'api', err: error });
+    this.#log(error instanceof CodedError ? error : unhandled(error));
     return ApiError.plain(500, messageOf(error));
+  }
+
+  #log(error: unknown): void {
+    this.#logger.error('unexpected error handling request', { component: 'api', err: error });
   }
 }
 

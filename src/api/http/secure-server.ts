@@ -12,7 +12,6 @@ import {
   markUncertified,
 } from '../web-auth/client-certificate.ts';
 import type { TlsMaterial } from '../web-auth/tls-material.ts';
-import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { type ClientError, rejectRequest } from './client-errors.ts';
 
@@ -99,7 +98,7 @@ export function createSecureServer(
     socket.once('close', () => sockets.delete(socket));
   });
   server.on('tlsClientError', (error, { remoteAddress = '' }) => {
-    logger.debug('TLS handshake error', { remote: remoteAddress, err: messageOf(error) });
+    logger.debug('TLS handshake error', { remote: remoteAddress, err: error });
   });
   // Also emitted for a failed handshake, where no response is possible.
   server.on('clientError', (error: ClientError, socket: TLSSocket) => {

@@ -1,5 +1,5 @@
 import { Body, Controller, Headers, HttpCode, Post, Query } from '@nestjs/common';
-import { CodedError, messageOf } from '../../base/errors.ts';
+import { CodedError, messageOf, withStack } from '../../base/errors.ts';
 import { Logger } from '../../base/logger.ts';
 import { formatWarnings } from '../../notify/warnings.ts';
 import { readMessage } from '../../receivers/relay/message.ts';
@@ -46,13 +46,16 @@ export class RelayController {
       const message = readMessage(firstValues(query), body ?? '', contentType, user);
       const result = await this.relay.send(message, AbortSignal.timeout(TIMEOUT_MS));
       if (result.kind === 'failed')
-        throw ApiError.withCode(result.retry ? 503 : 400, result.message);
+        throw Object.assign(
+          ApiError.withCode(result.retry ? 503 : 400, result.message),
+          withStack(result.stack),
+        );
       return {
         status: 'sent',
         ...(result.warnings && { warning: formatWarnings(result.warnings) }),
       };
     } catch (error) {
-      this.#logger.warn('failed to relay message', { err: messageOf(error) });
+      this.#logger.warn('failed to relay message', { err: error });
       throw error instanceof CodedError && !(error instanceof ApiError)
         ? ApiError.withCode(400, messageOf(error))
         : error;

@@ -3,7 +3,6 @@ import type { AccessControl } from '../../access/access-control.ts';
 import type { Authentication } from '../../access/authenticator.ts';
 import { type Identity, namedIdentity } from '../../access/identity.ts';
 import type { Clock } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { type CorsPolicy, isCorsPath, isPreflight } from '../http/cors.ts';
 import { originForm, pathWithin } from '../http/request-path.ts';
@@ -214,7 +213,7 @@ export class WebAuth {
       .check(credentials, request.socket.remoteAddress ?? '')
       .then(onResult)
       .catch((error: unknown) => {
-        logger.error('failed to verify password', { err: messageOf(error) });
+        logger.error('failed to verify password', { err: error });
         this.#reject(exchange, INTERNAL_ERROR);
       });
   }

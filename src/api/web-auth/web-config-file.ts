@@ -1,3 +1,4 @@
+import { stackOf } from '../../base/errors.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Logger } from '../../base/logger.ts';
 import { logWarning, redactedMessage } from '../../config/problem.ts';
@@ -83,6 +84,7 @@ export class WebConfigFile {
       logger.error('Failed to reload web configuration; keeping the previous one', {
         file,
         err: redactedMessage(error),
+        stack: stackOf(error),
       });
     }
   }

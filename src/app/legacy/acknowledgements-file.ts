@@ -1,5 +1,4 @@
 import { crc32 } from 'node:zlib';
-import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { ReplacedFile } from '../../base/node/replaced-file.ts';
 import {
@@ -31,7 +30,7 @@ export function readAcknowledgementsFile(
       return read();
     } catch (error) {
       logger.error('failed to import acknowledgements; their alerts will notify again', {
-        err: messageOf(error),
+        err: error,
       });
       return undefined;
     }

@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from '@jest/globals';
+import { stackOf } from '../errors.ts';
 import { WorkerClient } from './worker-client.ts';
 
 const SOURCE = `
@@ -7,6 +8,8 @@ const SOURCE = `
   serveRequests({
     handle: (request) => {
       if (request === 'throw') throw new Error('invalid request');
+      if (request === 'bug') return request.missing.length;
+      if (request === 'crash') return new Promise(() => setImmediate(function crash() { throw new Error('crash'); }));
       if (request === 'exit') process.exit(1);
       if (request === 'hang') return new Promise(() => {});
       return request + ++count;
@@ -38,6 +41,12 @@ it('rejects pending calls when the thread exits, then starts a new thread', asyn
   const rejected = { reason: { message: 'test worker thread exited' } };
   expect(results).toMatchObject([rejected, rejected]);
   expect(await client.call('b')).toBe('b1');
+});
+
+it('passes on the stack trace of a bug or a crash, but not of an expected failure', async () => {
+  expect(await client.call('throw').catch(stackOf)).toBeUndefined();
+  expect(await client.call('bug').catch(stackOf)).toMatch(/^TypeError\n +at Object\.handle /);
+  expect(await client.call('crash').catch(stackOf)).toMatch(/^Error\n +at Immediate\.crash /);
 });
 
 it('matches responses to calls that complete out of order', async () => {

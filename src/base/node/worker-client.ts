@@ -1,4 +1,5 @@
 import { Worker } from 'node:worker_threads';
+import { unhandled, withStack } from '../errors.ts';
 import type { ClientMessage, ServerMessage } from './worker-server.ts';
 
 /** Options of a {@link WorkerClient}. */
@@ -75,7 +76,7 @@ export class WorkerClient<Request, Response, Notice = never> {
     worker.on('message', (message: ServerMessage<Response, Notice>) => {
       this.#onMessage(thread, message);
     });
-    worker.on('error', (error: Error) => this.#onExit(thread, error));
+    worker.on('error', (error: Error) => this.#onExit(thread, unhandled(error)));
     worker.on('exit', () => this.#onExit(thread, new Error(`${name} worker thread exited`)));
     worker.unref();
     return thread;
@@ -91,7 +92,7 @@ export class WorkerClient<Request, Response, Notice = never> {
     // A closing thread stays referenced, so that the process waits for its cleanup.
     if (thread.pending.size === 0 && this.#thread === thread) thread.worker.unref();
     if (message.kind === 'response') call?.resolve(message.response);
-    else call?.reject(new Error(message.reason));
+    else call?.reject(new Error(message.error.message, withStack(message.error.stack)));
   }
 
   #onExit(thread: Thread<Response>, error: Error): void {

@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads';
-import { messageOf } from '../errors.ts';
+import { type ErrorSummary, summarizeError } from '../errors.ts';
 
 /** Message from a `WorkerClient` to its thread. */
 export type ClientMessage<Request> =
@@ -9,7 +9,7 @@ export type ClientMessage<Request> =
 /** Message from a thread to its `WorkerClient`. */
 export type ServerMessage<Response, Notice> =
   | { readonly kind: 'response'; readonly id: number; readonly response: Response }
-  | { readonly kind: 'error'; readonly id: number; readonly reason: string }
+  | { readonly kind: 'error'; readonly id: number; readonly error: ErrorSummary }
   | { readonly kind: 'notice'; readonly notice: Notice };
 
 /** Implementation of a worker thread. */
@@ -25,7 +25,7 @@ export function serveRequests<Request, Response>(handler: RequestHandler<Request
     try {
       post({ kind: 'response', id, response: await handler.handle(request) });
     } catch (error) {
-      post({ kind: 'error', id, reason: messageOf(error) });
+      post({ kind: 'error', id, error: summarizeError(error) });
     }
   };
   parentPort?.on('message', (message: ClientMessage<Request>) => {

@@ -1,4 +1,4 @@
-import type { LogFields, Logger, LogLevel } from '../logger.ts';
+import { expandError, type LogFields, type Logger, type LogLevel } from '../logger.ts';
 
 export interface LoggedLine {
   readonly level: LogLevel;
@@ -34,6 +34,6 @@ export class MemoryLogger implements Logger {
   }
 
   #add(level: LogLevel, message: string, fields: LogFields = {}): void {
-    this.lines.push({ level, message, fields: { ...this.#bound, ...fields } });
+    this.lines.push({ level, message, fields: expandError({ ...this.#bound, ...fields }) });
   }
 }

@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/errors.ts';
+import { formatError, messageOf } from '../../base/errors.ts';
 import { machineZone } from '../../base/node/machine-zone.ts';
 import { NodeClock } from '../../base/node/node-clock.ts';
 import { CertificateFiles } from '../../http-client/certificate-files.ts';
@@ -87,7 +87,7 @@ async function check(files: ConfigFiles, options: CheckOptions, io: CliIo): Prom
   try {
     loaded = await load(files, options);
   } catch (error) {
-    io.out(`  FAILED:${error instanceof ConfigError ? '\n' : ' '}${messageOf(error)}\n\n`);
+    io.out(`  FAILED:${error instanceof ConfigError ? '\n' : ' '}${formatError(error)}\n\n`);
     return false;
   }
   io.out(`  SUCCESS\n${summary(loaded.config)}`);

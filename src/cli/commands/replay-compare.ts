@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/errors.ts';
+import { formatError, messageOf } from '../../base/errors.ts';
 import { databaseZone } from '../../base/zones/zones.ts';
 import { DEFAULT_WORKING_HOURS, parseWorkingHours } from '../../contract/review-options.ts';
 import { Calendar } from '../../history/review/calendar.ts';
@@ -93,7 +93,7 @@ export const replayCompare = defineCommand({
     } catch (error) {
       if (error instanceof UsageError) throw error;
       // Exit code 1 is reserved for the verdict.
-      io.err(`tocsin: error: ${messageOf(error).split('\n').map(printable).join('\n')}\n`);
+      io.err(`tocsin: error: ${formatError(error).split('\n').map(printable).join('\n')}\n`);
       return 2;
     }
     io.out(REPORT_FORMATS[flags.format](report));

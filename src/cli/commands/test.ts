@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/errors.ts';
+import { formatError, messageOf } from '../../base/errors.ts';
 import { compileRe2 } from '../../labels/regexp/regexp.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import type { TestResult } from '../config-test.ts';
@@ -48,7 +48,7 @@ export const testCommand = defineCommand({
         }
       } catch (error) {
         invalidFiles++;
-        report(formatProblems(messageOf(error)));
+        report(formatProblems(formatError(error)));
       }
     }
     const failed = results.filter(({ failures }) => failures.length > 0).length;

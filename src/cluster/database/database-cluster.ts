@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { ReplacedFile } from '../../base/node/replaced-file.ts';
 import { type Clock, settlesWithin } from '../../base/clock.ts';
-import { CodedError, messageOf } from '../../base/errors.ts';
+import { CodedError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { Random } from '../../base/random.ts';
 import type { Scheduler } from '../../base/scheduler.ts';
@@ -216,7 +216,7 @@ export class DatabaseCluster {
       this.#key = await database.key();
       this.#mustReloadKey = false;
     } catch (error) {
-      logger.debug('failed to read the cluster key; will retry', { err: messageOf(error) });
+      logger.debug('failed to read the cluster key; will retry', { err: error });
       throw error;
     }
   }
@@ -230,7 +230,7 @@ export class DatabaseCluster {
     if (text === this.#savedPeerCache) return;
     this.#savedPeerCache = text;
     file.write(text).catch((error: unknown) => {
-      logger.debug('failed to write the peer cache', { err: messageOf(error) });
+      logger.debug('failed to write the peer cache', { err: error });
     });
   }
 
@@ -245,7 +245,7 @@ export class DatabaseCluster {
       const rows = others.map((other) => ({ ...other, leaseMs: CACHED_PEER_LEASE_MS }));
       this.#replicas?.listed(rows, clock.monotonic());
     } catch (error) {
-      logger.warn('failed to read the peer cache', { err: messageOf(error) });
+      logger.warn('failed to read the peer cache', { err: error });
     }
   }
 

@@ -81,7 +81,7 @@ export function replicaHandler(
         try {
           response.end(await handle(body));
         } catch (error) {
-          logger.debug('rejected request from replica', { err: messageOf(error) });
+          logger.debug('rejected request from replica', { err: error });
           response.writeHead(403).end(`${messageOf(error)}\n`);
         }
       },

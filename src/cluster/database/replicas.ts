@@ -1,6 +1,6 @@
 import { type Endpoint, formatEndpoint } from '../../base/endpoint.ts';
 import type { Clock, Timer } from '../../base/clock.ts';
-import { CodedError, messageOf } from '../../base/errors.ts';
+import { CodedError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { Scheduler } from '../../base/scheduler.ts';
 import { MAX_MESSAGE_BYTES } from '../../state/records/wire/stream.ts';
@@ -355,7 +355,7 @@ export class Replicas implements Membership {
       if (response.waiting === 0) remote.syncedAtMs = startedAtMs;
       if (response.isLeaving) this.#handleLeave(response.name);
     } catch (error) {
-      logger.debug('heartbeat to replica failed', { address, err: messageOf(error) });
+      logger.debug('heartbeat to replica failed', { address, err: error });
       throw error;
     }
   }

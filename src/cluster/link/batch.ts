@@ -136,6 +136,7 @@ function decoding<T>(subject: string, decode: () => T): T {
     return decode();
   } catch (cause) {
     const message = `invalid peer link ${subject}: ${messageOf(cause)}`;
-    throw new CodedError('link-malformed', message, { cause });
+    // Omits the cause, because the `RangeError` of truncated input would be logged as a bug.
+    throw new CodedError('link-malformed', message);
   }
 }

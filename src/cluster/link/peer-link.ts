@@ -144,7 +144,7 @@ export class PeerLink {
     try {
       return encodeReceipt(this.#receive(bytes));
     } catch (error) {
-      this.#options.logger.warn('ignoring invalid batch from peer', { err: messageOf(error) });
+      this.#options.logger.warn('ignoring invalid batch from peer', { err: error });
       return encodeReceipt({ accepted: false, reason: messageOf(error) });
     }
   }
@@ -225,7 +225,7 @@ export class PeerLink {
       peer.isFailing = true;
       if (!peer.isClosed) this.#options.onDisruption();
       metrics.batchFailed();
-      logger.debug('failed to send batch to peer', { peer: peer.name, err: messageOf(error) });
+      logger.debug('failed to send batch to peer', { peer: peer.name, err: error });
       throw error;
     }
   }

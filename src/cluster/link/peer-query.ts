@@ -1,6 +1,6 @@
 import type { ZodMiniType } from 'zod/mini';
 import type { Clock } from '../../base/clock.ts';
-import { CodedError, messageOf } from '../../base/errors.ts';
+import { CodedError } from '../../base/errors.ts';
 import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { Channel } from './channel.ts';
@@ -80,7 +80,7 @@ export class PeerQuery<Query, Result> {
     } catch (error) {
       if (error instanceof CodedError && error.code === 'link-timeout')
         this.#skipUntilMs.set(peer, clock.monotonic() + SKIP_AFTER_TIMEOUT_MS);
-      const fields = { peer, query: name, err: messageOf(error) };
+      const fields = { peer, query: name, err: error };
       logger.debug('peer query failed; omitting the peer from the response', fields);
       return undefined;
     }

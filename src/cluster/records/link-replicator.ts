@@ -1,5 +1,4 @@
 import type { Clock } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { forEachInSteps, type Steps, type TimeSlices } from '../../base/time-slices.ts';
 import type { RecordFormat } from '../../state/records/record-kind.ts';
@@ -93,7 +92,7 @@ export class LinkReplicator<T extends object> {
 
   #syncInBackground(peer: string): void {
     this.sync(peer).catch((error: unknown) => {
-      const fields = { peer, err: messageOf(error) };
+      const fields = { peer, err: error };
       this.#options.logger.debug('failed to synchronize records; will retry', fields);
     });
   }
@@ -176,7 +175,7 @@ export class LinkReplicator<T extends object> {
     try {
       set.merge(kind.decode(body), clock.now());
     } catch (error) {
-      logger.warn('ignoring invalid record from peer', { peer, err: messageOf(error) });
+      logger.warn('ignoring invalid record from peer', { peer, err: error });
     }
   }
 

@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { messageOf } from '../../base/errors.ts';
 import { Flags } from '../../base/flags/flags.ts';
 import { heapShareBytes } from '../../base/memory/heap-shares.ts';
 import { Logger } from '../../base/logger.ts';
@@ -198,7 +197,7 @@ export class Records {
     try {
       return this.#registrations.get(kind)?.kind.decode(body);
     } catch (error) {
-      const fields = { kind, id, err: messageOf(error) };
+      const fields = { kind, id, err: error };
       this.logger.warn('ignoring invalid stored record', fields);
       return undefined;
     }

@@ -214,7 +214,7 @@ export class HistoryService {
       return await query();
     } catch (error) {
       this.logger.warn('failed to read history; omitting it from the response', {
-        err: messageOf(error),
+        err: error,
       });
       return fallback;
     }

@@ -1,7 +1,6 @@
 import type { AuditDetail } from '../../contract/audit.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Logger } from '../../base/logger.ts';
-import { messageOf } from '../../base/errors.ts';
 import type { ClusterHistory } from '../../history/cluster/cluster-history.ts';
 import type { Silences } from '../../muting/silences/silences.ts';
 import type { FlushMute, FlushView } from '../../contract/history.ts';
@@ -69,7 +68,7 @@ async function lookUp(
     const { before, after = before } = JSON.parse(rows[0]?.detail ?? '{}') as AuditDetail;
     return silenceText(after ?? {});
   } catch (error) {
-    logger.debug('failed to look up silence or inhibiting alert', { id, err: messageOf(error) });
+    logger.debug('failed to look up silence or inhibiting alert', { id, err: error });
     return '';
   }
 }

@@ -5,6 +5,8 @@ export async function orUnavailable<T>(query: Promise<T>): Promise<T> {
   try {
     return await query;
   } catch (error) {
-    throw new CodedError('unavailable', `failed to read history: ${messageOf(error)}`);
+    throw new CodedError('unavailable', `failed to read history: ${messageOf(error)}`, {
+      cause: error,
+    });
   }
 }

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import * as z from 'zod/mini';
 import { Clock } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
 import { jsonCodec } from '../../base/encoding/json-codec.ts';
 import { Logger } from '../../base/logger.ts';
 import { Scheduler } from '../../base/scheduler.ts';
@@ -103,7 +102,7 @@ export class DepartedReplicas {
   async #find(): Promise<readonly DepartedReplica[]> {
     const cluster = await this.#query?.run(null).catch((error: unknown) => {
       this.logger.debug('failed to read history; departed replicas are unknown', {
-        err: messageOf(error),
+        err: error,
       });
     });
     // A member that does not respond may have the disk of any earlier run.

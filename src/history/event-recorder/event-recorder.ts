@@ -1,5 +1,5 @@
 import { type Clock, nextTurn, sleep } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
+import { messageOf, stackOf } from '../../base/errors.ts';
 import { heapShareBytes } from '../../base/memory/heap-shares.ts';
 import type { Logger } from '../../base/logger.ts';
 import { QueueLimit } from '../../base/memory/queue-limit.ts';
@@ -84,8 +84,7 @@ export class EventRecorder {
         opened.push(open());
       } catch (error) {
         hasFailed = true;
-        const err = messageOf(error);
-        this.#deps.logger.error('Failed to create event recorder output', { err });
+        this.#deps.logger.error('Failed to create event recorder output', { err: error });
       }
     }
     const previous = this.#outputs ?? [];
@@ -133,7 +132,7 @@ export class EventRecorder {
         encoded.push({ kind, json: yield* eventJson(event, this.#deps.origin) });
       } catch (error) {
         this.#deps.metrics.serializeFailed(kind);
-        this.#deps.problems.note(kind, messageOf(error));
+        this.#deps.problems.note(kind, messageOf(error), stackOf(error));
       }
       yield;
     }
@@ -147,7 +146,7 @@ export class EventRecorder {
       await output.send(events);
     } catch (error) {
       for (const { kind } of events) metrics.failed(kind, name);
-      problems.note(name, messageOf(error));
+      problems.note(name, messageOf(error), stackOf(error));
       return;
     }
     for (const { kind, json } of events)

@@ -37,4 +37,5 @@ export type KafkaReply =
       readonly recovery: KafkaRecovery;
       readonly failure: KafkaFailure;
       readonly message: string;
+      readonly stack?: string | undefined;
     };

@@ -98,7 +98,7 @@ export class KafkaOutput implements EventOutput {
         await this.#deliver(events.slice(0, half));
         return this.#deliver(events.slice(half));
       }
-      problems.note(this.name, reply.message);
+      problems.note(this.name, reply.message, reply.stack);
       if (reply.recovery !== 'retry') break;
       await sleep(clock, backoff.nextMs(), signal);
     }

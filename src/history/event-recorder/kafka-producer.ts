@@ -11,7 +11,7 @@ import {
   ResponseError,
   TimeoutError,
 } from '@platformatic/kafka';
-import { messageOf } from '../../base/errors.ts';
+import { messageOf, stackOf } from '../../base/errors.ts';
 import type { KafkaFailure, KafkaRecovery, KafkaReply, KafkaThreadData } from './kafka-messages.ts';
 
 /** The defaults of franz-go, Alertmanager's client, in milliseconds. */
@@ -56,7 +56,13 @@ export class KafkaProducer {
         this.#restarts++;
         this.close();
       }
-      return { kind: 'failed', recovery, failure: failureOf(error), message: reasonOf(error) };
+      return {
+        kind: 'failed',
+        recovery,
+        failure: failureOf(error),
+        message: reasonOf(error),
+        stack: stackOf(error),
+      };
     }
   }
 

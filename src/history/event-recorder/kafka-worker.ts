@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/errors.ts';
+import { summarizeError } from '../../base/errors.ts';
 import { moduleUrl } from '../../base/node/module-url.ts';
 import { WorkerClient } from '../../base/node/worker-client.ts';
 import type { KafkaReply, KafkaRequest, KafkaThreadData } from './kafka-messages.ts';
@@ -22,7 +22,7 @@ export class KafkaWorker implements KafkaClient {
     try {
       return await this.#worker.call({ events });
     } catch (error) {
-      return { kind: 'failed', recovery: 'drop', failure: 'unknown', message: messageOf(error) };
+      return { kind: 'failed', recovery: 'drop', failure: 'unknown', ...summarizeError(error) };
     }
   }
 

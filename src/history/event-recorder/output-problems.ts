@@ -16,10 +16,10 @@ export class OutputProblems {
   }
 
   /** `problem` must not contain secrets. */
-  note(output: string, problem: string): void {
+  note(output: string, problem: string, stack?: string): void {
     const nowMs = this.#clock.monotonic();
     if (nowMs < (this.#quietUntilMs.get(output) ?? 0)) return;
     this.#quietUntilMs.set(output, nowMs + QUIET_MS);
-    this.#logger.error('Failed to write events', { output, err: problem });
+    this.#logger.error('Failed to write events', { output, err: problem, stack });
   }
 }

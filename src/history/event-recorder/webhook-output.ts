@@ -1,5 +1,5 @@
 import { type Clock, sleep, type Timer } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
+import { type ErrorSummary, summarizeError } from '../../base/errors.ts';
 import type { HttpSender } from '../../http-client/http-sender.ts';
 import type { EventRecorderMetrics } from './event-recorder.metrics.ts';
 import type { EncodedEvent, EventOutput } from './output.ts';
@@ -132,13 +132,13 @@ export class WebhookOutput implements EventOutput {
       }
       const problem = await this.#post(body);
       if (problem === undefined) return;
-      this.#deps.problems.note(this.name, problem);
+      this.#deps.problems.note(this.name, problem.message, problem.stack);
     }
     this.#drop(events.length, 'delivery to the webhook failed; dropping events');
   }
 
   /** Makes one attempt and returns its error, if any. */
-  async #post(body: string): Promise<string | undefined> {
+  async #post(body: string): Promise<ErrorSummary | undefined> {
     const { clock, sender } = this.#deps;
     const request = new AbortController();
     const abort = (): void => request.abort();
@@ -149,9 +149,11 @@ export class WebhookOutput implements EventOutput {
     try {
       const outgoing = { method: 'POST', url: this.#url, headers: JSON_HEADERS, body, signal };
       const { status } = await sender.send(outgoing);
-      return status >= 200 && status < 300 ? undefined : `unexpected status code ${status}`;
+      return status >= 200 && status < 300
+        ? undefined
+        : { message: `unexpected status code ${status}` };
     } catch (error) {
-      return messageOf(error);
+      return summarizeError(error);
     } finally {
       timer.cancel();
       this.#aborted.signal.removeEventListener('abort', abort);

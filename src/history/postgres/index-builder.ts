@@ -63,7 +63,7 @@ export class IndexBuilder {
     } catch (error) {
       const err = messageOf(error);
       if (!this.#isClosed && err !== this.#lastError)
-        this.#logger.warn('failed to build history indexes; queries are slower', { err });
+        this.#logger.warn('failed to build history indexes; queries are slower', { err: error });
       this.#lastError = err;
     }
     this.#disconnect();

@@ -150,7 +150,9 @@ export class FileTables implements HistoryTables {
         throw new Error('written by a newer release; use that release to copy it');
       return Promise.resolve(work(db));
     } catch (error) {
-      return Promise.reject(new CodedError('history', `${this.#path}: ${messageOf(error)}`));
+      return Promise.reject(
+        new CodedError('history', `${this.#path}: ${messageOf(error)}`, { cause: error }),
+      );
     }
   }
 }

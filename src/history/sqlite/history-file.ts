@@ -1,7 +1,7 @@
 import { existsSync, renameSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import type { Clock } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
+import { messageOf, stackOf } from '../../base/errors.ts';
 import { BEGIN_WRITE, connect } from '../../state/sqlite/connection.ts';
 import {
   AUXILIARY_SUFFIXES,
@@ -63,6 +63,7 @@ export interface HistoryFileOptions {
 export interface Notice {
   readonly kind: 'recreated' | 'unindexed';
   readonly err: string;
+  readonly stack?: string | undefined;
 }
 
 /** Synchronous access to the history database. A corrupt file is moved aside and recreated. */
@@ -187,7 +188,7 @@ export class HistoryFile {
       if (isCorruption(error)) throw error;
       if (open.db.isTransaction) open.db.exec('ROLLBACK');
       this.#indexRetryAtMs = this.#clock.monotonic() + INDEX_RETRY_MS;
-      this.#report({ kind: 'unindexed', err: messageOf(error) });
+      this.#report({ kind: 'unindexed', err: messageOf(error), stack: stackOf(error) });
     }
   }
 

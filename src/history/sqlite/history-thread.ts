@@ -1,5 +1,6 @@
 // Worker thread for history writes and queries.
 import { workerData } from 'node:worker_threads';
+import { stackOf } from '../../base/errors.ts';
 import { NodeClock } from '../../base/node/node-clock.ts';
 import { postNotice, serveRequests } from '../../base/node/worker-server.ts';
 import { RejectedDataError } from '../../state/write-errors.ts';
@@ -14,7 +15,8 @@ function handle({ method, argument }: Request): Reply {
     return { kind: 'done', result: call(argument) };
   } catch (error) {
     // Error classes do not survive the thread boundary.
-    if (error instanceof RejectedDataError) return { kind: 'rejected', reason: error.message };
+    if (error instanceof RejectedDataError)
+      return { kind: 'rejected', reason: error.message, stack: stackOf(error) };
     throw error;
   }
 }

@@ -23,7 +23,7 @@ export interface Request {
 /** Response of the worker thread. `rejected` means that an event can never be stored, so a retry is pointless. */
 export type Reply =
   | { readonly kind: 'done'; readonly result: unknown }
-  | { readonly kind: 'rejected'; readonly reason: string };
+  | { readonly kind: 'rejected'; readonly reason: string; readonly stack: string | undefined };
 
 /** Return type of a method. */
 export type ResultOf<M extends Method> = ReturnType<HistoryFile[M]>;

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { CodedError, messageOf } from '../../base/errors.ts';
+import { CodedError, messageOf, withStack } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { moduleUrl } from '../../base/node/module-url.ts';
 import { WorkerClient } from '../../base/node/worker-client.ts';
@@ -48,10 +48,10 @@ export class SqliteHistory implements HistoryStore {
       url: THREAD,
       workerData: options,
       maxYoungGenerationSizeMb: 4,
-      onNotice: ({ kind, err }) =>
+      onNotice: ({ kind, ...fields }) =>
         kind === 'recreated'
-          ? logger.error('history database unusable; moved aside and recreated', { err })
-          : logger.warn('failed to build history indexes; queries are slower', { err }),
+          ? logger.error('history database unusable; moved aside and recreated', fields)
+          : logger.warn('failed to build history indexes; queries are slower', fields),
     });
   }
 
@@ -109,9 +109,10 @@ export class SqliteHistory implements HistoryStore {
       throw error;
     }
     const reply = await this.#worker.call({ method, argument }).catch((error: unknown) => {
-      throw new CodedError('history', messageOf(error));
+      throw new CodedError('history', messageOf(error), { cause: error });
     });
-    if (reply.kind === 'rejected') throw new RejectedDataError(reply.reason);
+    if (reply.kind === 'rejected')
+      throw new RejectedDataError(new Error(reply.reason, withStack(reply.stack)));
     return reply.result as ResultOf<M>;
   }
 }

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import * as z from 'zod/mini';
 import { Clock } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
 import { Logger } from '../../base/logger.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import { PeerQuery } from '../../cluster/link/peer-query.ts';
@@ -117,7 +116,7 @@ export class AlertFacts {
       };
     } catch (error) {
       this.logger.warn('failed to read history; the timeline is incomplete', {
-        err: messageOf(error),
+        err: error,
       });
       return { facts: [], gaps: [{ reason: 'unavailable', toMs: this.clock.now() }] };
     }

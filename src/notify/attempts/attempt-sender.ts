@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/errors.ts';
+import { summarizeError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { NotificationWarning } from '../../contract/history.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
@@ -179,12 +179,17 @@ export class AttemptSender {
       result = await target.integration.notifier.notify(notification, this.#signal);
     } catch (error) {
       // Notifiers must not throw. If one does, the alert must still be delivered.
-      result = { kind: 'failed', retry: true, reason: 'other', message: messageOf(error) };
+      result = { kind: 'failed', retry: true, reason: 'other', ...summarizeError(error) };
     }
     if (isOverdue(result)) return result;
     target.metrics.attempted((clock.monotonic() - startMs) / 1000, result.kind === 'sent');
     if (result.kind === 'failed') {
       if (isRetryable(result) && !this.#signal.aborted) this.#logFailure(result);
+      else if (result.stack !== undefined)
+        this.#logger.error('unexpected error sending notification', {
+          err: result.message,
+          stack: result.stack,
+        });
     } else if (result.warnings !== undefined) {
       target.metrics.warned();
       this.#logger.warn('Notify success with a warning', {
@@ -250,9 +255,9 @@ export class AttemptSender {
   }
 
   #logFailure(failure: SendFailure): void {
-    const { message } = failure;
+    const { message, stack } = failure;
     if (this.lastFailure?.message !== message) {
-      const fields = { attempts: this.attempts, err: message };
+      const fields = { attempts: this.attempts, err: message, stack };
       this.#logger.warn('Notify attempt failed, will retry later', fields);
     }
     this.lastFailure = failure;

@@ -2,7 +2,6 @@ import { hash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import * as z from 'zod/mini';
 import { Clock } from '../../base/clock.ts';
-import { messageOf } from '../../base/errors.ts';
 import { Logger } from '../../base/logger.ts';
 import type { LeaseLog } from '../../cluster/leases/lease.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
@@ -117,7 +116,7 @@ export class NotificationLeaseLog implements LeaseLog {
         this.#gossipLatest(record);
       });
     } catch (error) {
-      this.#logger.warn('ignoring invalid log entry from peer', { err: messageOf(error) });
+      this.#logger.warn('ignoring invalid log entry from peer', { err: error });
     }
   }
 
@@ -130,7 +129,7 @@ export class NotificationLeaseLog implements LeaseLog {
       });
       void log.markUnconfirmed(groupKey, attempt, this.clock.now());
     } catch (error) {
-      this.#logger.warn('ignoring invalid lease from peer', { err: messageOf(error) });
+      this.#logger.warn('ignoring invalid lease from peer', { err: error });
     }
   }
 

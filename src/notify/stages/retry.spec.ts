@@ -165,6 +165,16 @@ describe('retrying', () => {
     expect(shown()).toEqual([undefined, undefined]);
   });
 
+  it('logs the stack trace of a bug in a notifier once, and keeps it out of the report', async () => {
+    const notify = async (): Promise<SendResult> => Promise.reject(new TypeError('bug'));
+    const pipeline = lab.pipeline([{ ...integration(), notifier: { notify } }]);
+    const report = await lab.handle(pipeline, lab.flush(lab.firing('1')), 60 * SECOND);
+    expect(lab.logger.lines.flatMap(({ fields }) => fields['stack'] ?? [])).toEqual([
+      expect.stringContaining('retry.spec.ts'),
+    ]);
+    expect(JSON.stringify(report.integrations)).not.toContain('retry.spec.ts');
+  });
+
   it('survives a notifier that throws', async () => {
     const notify = async (): Promise<SendResult> => Promise.reject(new Error('bug'));
     const report = await lab.handle(

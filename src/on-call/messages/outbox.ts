@@ -1,6 +1,6 @@
 import type { Clock } from '../../base/clock.ts';
 import { MINUTE_MS } from '../../base/duration.ts';
-import { messageOf } from '../../base/errors.ts';
+import { summarizeError } from '../../base/errors.ts';
 import type { SendResult } from '../../notify/notifier.ts';
 import { isRetryable } from '../../notify/attempts/retry-rules.ts';
 
@@ -107,5 +107,5 @@ export class Outbox {
 }
 
 function failureOf(error: unknown): SendResult {
-  return { kind: 'failed', retry: true, reason: 'other', message: messageOf(error) };
+  return { kind: 'failed', retry: true, reason: 'other', ...summarizeError(error) };
 }

@@ -1,4 +1,3 @@
-import { messageOf } from '../../base/errors.ts';
 import type { Destination, Notification, Notifier, SendResult } from '../../notify/notifier.ts';
 import type { ReceiverDeps } from '../deps.ts';
 import type { HttpSender } from '../../http-client/http-sender.ts';
@@ -37,7 +36,7 @@ export class HttpNotifier implements Notifier {
     try {
       return await this.#send(this.#sender, notification, signal);
     } catch (error) {
-      return finalFailure(messageOf(error));
+      return finalFailure(error);
     }
   }
 

@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/errors.ts';
+import { summarizeError } from '../../base/errors.ts';
 import type { FailureReason, SendResult } from '../../notify/notifier.ts';
 import { ABORTED, HttpError, OVERDUE } from '../../http-client/http-sender.ts';
 
@@ -60,7 +60,7 @@ export function reasonOfStatus(status: number): FailureReason {
 export function resultOfError(error: unknown, signal: AbortSignal): SendResult {
   const reason = signal.aborted ? reasonOfAbort(signal) : 'other';
   const isOverdue = error instanceof HttpError && error.code === OVERDUE;
-  const failed = { kind: 'failed', retry: true, reason, message: messageOf(error) } as const;
+  const failed = { kind: 'failed', retry: true, reason, ...summarizeError(error) } as const;
   if (isOverdue) return { ...failed, isOverdue };
   const isInterrupted =
     error instanceof HttpError && (error.code === ABORTED || INTERRUPTED.test(error.code));
@@ -75,7 +75,7 @@ function reasonOfAbort(signal: AbortSignal): FailureReason {
   return byDeadline ? 'contextDeadlineExceeded' : 'contextCanceled';
 }
 
-/** A failure that a retry cannot fix. */
-export function finalFailure(message: string): SendResult {
-  return { kind: 'failed', retry: false, reason: 'other', message };
+/** A failure that a retry cannot fix. `problem` is a message or a caught error. */
+export function finalFailure(problem: unknown): SendResult {
+  return { kind: 'failed', retry: false, reason: 'other', ...summarizeError(problem) };
 }

@@ -89,12 +89,11 @@ export class NotificationTexts implements Templating {
     addWarning?.({ code: 'template_failed', detail: error.message });
     const { logger, failures } = this.#options;
     failures.inc({ receiver, outcome });
-    const err = error.message;
     logger.error(FAILURE_MESSAGES[outcome], {
       component: 'templates',
       receiver,
       aggrGroup: groupKey,
-      err,
+      err: error,
     });
   }
 

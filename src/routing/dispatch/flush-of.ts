@@ -1,4 +1,3 @@
-import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import type { Flush, FlushReport, FlushRoute } from '../../notify/flush.ts';
@@ -56,7 +55,7 @@ export async function runFlush(
   try {
     return await handle(flush);
   } catch (error) {
-    const fields = { aggrGroup: flush.groupKey, err: messageOf(error) };
+    const fields = { aggrGroup: flush.groupKey, err: error };
     logger.error('unexpected error during flush', fields);
     return { nowMs: flush.nowMs, success: false, muted: [], integrations: [] };
   }

@@ -171,7 +171,7 @@ export class SharedState {
     try {
       if (this.#outage === undefined) await database.leave(replica.name);
     } catch (error) {
-      logger.debug('could not release the lease; it will expire', { err: messageOf(error) });
+      logger.debug('could not release the lease; it will expire', { err: error });
     }
     await database.close();
   }
@@ -205,7 +205,7 @@ export class SharedState {
       }
       this.#options.logger.warn('database rejected a record; skipping it', {
         record: changes.map(changeKey).join(),
-        err: error.message,
+        err: error,
       });
     }
   }
@@ -351,7 +351,7 @@ export class SharedState {
   #markUnreachable(error: unknown): void {
     const { logger } = this.#options;
     if (this.#outage === undefined)
-      logger.error('database unreachable; using in-memory state', { err: messageOf(error) });
+      logger.error('database unreachable; using in-memory state', { err: error });
     this.#outage = this.#failureOf(error);
     this.#monitor.failed(error);
   }

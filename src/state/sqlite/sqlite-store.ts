@@ -1,5 +1,5 @@
 import type { Clock } from '../../base/clock.ts';
-import { CodedError, messageOf } from '../../base/errors.ts';
+import { CodedError, messageOf, stackOf, withStack } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import { moduleUrl } from '../../base/node/module-url.ts';
 import { WorkerClient } from '../../base/node/worker-client.ts';
@@ -187,14 +187,11 @@ export class SqliteStore implements StateStore {
       for (const run of runs)
         this.#knownRuns.set(run.beganMs, Math.max(run.aliveMs, this.#knownUntilMs(run)));
     } catch (error) {
-      this.#unload(
-        'failed to read the stored alerts; retrying in the background',
-        messageOf(error),
-      );
+      this.#unload('failed to read the stored alerts; retrying in the background', error);
     }
   }
 
-  #unload(message: string, err: string): void {
+  #unload(message: string, err: unknown): void {
     this.#stamp = undefined;
     this.#wasLost = true;
     this.#options.logger.error(message, { file: this.#path, err });
@@ -225,10 +222,19 @@ export class SqliteStore implements StateStore {
     const reply = await this.#worker.call(request).catch(async (error: unknown) => {
       // The connection may be inside a transaction; the next commit starts a new thread.
       await this.#worker.terminate();
-      return { kind: 'failed', reason: messageOf(error), isLost: false } as const;
+      return {
+        kind: 'failed',
+        reason: messageOf(error),
+        stack: stackOf(error),
+        isLost: false,
+      } as const;
     });
     if (reply.kind !== 'failed') return reply;
     if (reply.isLost) this.#unload('state database lost; rewriting it from memory', reply.reason);
-    throw new CodedError(WRITE_FAILED, `cannot write to ${this.#path}: ${reply.reason}`);
+    throw new CodedError(
+      WRITE_FAILED,
+      `cannot write to ${this.#path}: ${reply.reason}`,
+      withStack(reply.stack),
+    );
   }
 }

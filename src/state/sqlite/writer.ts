@@ -1,7 +1,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '../../base/clock.ts';
-import { CodedError, messageOf } from '../../base/errors.ts';
+import { CodedError, messageOf, stackOf } from '../../base/errors.ts';
 import type { LogFields } from '../../base/logger.ts';
 import { NOTHING_STORED, type ProcessRun } from '../change.ts';
 import { codeOf } from '../directory-access.ts';
@@ -55,7 +55,12 @@ export type WriteReply =
       readonly stamp: Stamp;
     }
   | { readonly kind: 'recovered'; readonly how: Recovery | undefined }
-  | { readonly kind: 'failed'; readonly reason: string; readonly isLost: boolean };
+  | {
+      readonly kind: 'failed';
+      readonly reason: string;
+      readonly stack: string | undefined;
+      readonly isLost: boolean;
+    };
 
 export interface LogLine {
   readonly level: keyof RecoveryLogger;
@@ -102,7 +107,12 @@ export class SqliteWriter {
       const cause = freeBytes(this.#path) < LOW_SPACE_BYTES ? ': no space left on device' : '';
       const isLost = request.kind === 'page' && this.#isLost(error);
       if (isLost) this.#createdId = undefined;
-      return { kind: 'failed', reason: `${messageOf(error)}${cause}`, isLost };
+      return {
+        kind: 'failed',
+        reason: `${messageOf(error)}${cause}`,
+        stack: stackOf(error),
+        isLost,
+      };
     }
   }
 

@@ -1,5 +1,4 @@
 import type { Commit, Reloadable } from '../../base/reloadable.ts';
-import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { TracingConfig } from './schema.ts';
 import { NO_SPAN, type Span, type SpanOptions, type Tracer } from './tracer.ts';
@@ -59,7 +58,7 @@ export class Tracing implements Tracer, Reloadable<WithTracingConfig> {
       this.#current = config && (await this.#open(config));
       await previous?.close();
     } catch (error) {
-      this.#logger.error('Tracing failed', { err: messageOf(error) });
+      this.#logger.error('Tracing failed', { err: error });
     }
   }
 }

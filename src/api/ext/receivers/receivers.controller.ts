@@ -1,6 +1,6 @@
 import { Get, Header, HttpCode, Param, Post, Query } from '@nestjs/common';
 import * as z from 'zod/mini';
-import { CodedError, messageOf } from '../../../base/errors.ts';
+import { CodedError, messageOf, stackOf } from '../../../base/errors.ts';
 import { Calls } from '../../../notify/calls/calls.ts';
 import { ReceiverTester } from '../../../receivers/receiver-test.ts';
 import { ClusterReceiverHealth } from '../../../generation/cluster-receiver-health.ts';
@@ -105,6 +105,7 @@ export class ReceiversController {
       return Buffer.from(`${JSON.stringify(result)}\n`);
     } catch (error) {
       await record({ error: messageOf(error) });
+      if (stackOf(error) !== undefined) throw error;
       throw ApiError.withCode(statusOf(error), messageOf(error));
     }
   }

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../../../base/clock.ts';
-import { CodedError, messageOf } from '../../../base/errors.ts';
+import { CodedError, messageOf, stackOf } from '../../../base/errors.ts';
+import { Logger } from '../../../base/logger.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
 import { createMatcher } from '../../../labels/matchers/matcher.ts';
@@ -44,6 +45,7 @@ export class SilencesService {
     private readonly audit: Audit,
     private readonly clock: Clock,
     private readonly slices: TimeSlices,
+    private readonly logger: Logger,
   ) {}
 
   list(query: SilencesQuery): Promise<SilencesResponse> {
@@ -83,7 +85,7 @@ export class SilencesService {
     for (const id of ids) caller.checkStoredSilence(id, this.#matcherSetsOf(id, upcoming));
     const results = await Promise.all(
       ids.map((id) =>
-        resultOf(id, async () => {
+        this.#resultOf(id, async () => {
           await this.audit.recordSilenceChanges(caller, (listener) =>
             this.silences.expire(id, nowMs, listener),
           );
@@ -95,12 +97,26 @@ export class SilencesService {
       results.map(async (result) => {
         if (result.outcome !== 'not found') return result;
         const { id } = result;
-        const skipped = await resultOf(id, () => this.reconciler.skip(id, upcoming, nowMs));
+        const skipped = await this.#resultOf(id, () => this.reconciler.skip(id, upcoming, nowMs));
         if (skipped.outcome === 'expired')
           await this.audit.record(caller, { action: 'silence expired', target: id });
         return skipped;
       }),
     );
+  }
+
+  /** `expire` returns whether the silence exists. */
+  async #resultOf(id: string, expire: () => Promise<boolean>): Promise<ExpireResult> {
+    try {
+      return { id, outcome: (await expire()) ? 'expired' : 'not found' };
+    } catch (error) {
+      if (stackOf(error) !== undefined)
+        this.logger.error('Failed to expire silence', { component: 'api', err: error });
+      const isUnknown = error instanceof CodedError && error.code === 'not_found';
+      return isUnknown
+        ? { id, outcome: 'not found' }
+        : { id, outcome: 'failed', message: messageOf(error) };
+    }
   }
 
   /** Empty for an unknown ID. */
@@ -116,16 +132,4 @@ export class SilencesService {
 function toListParams(seen: SeenAlerts): AlertListParams {
   const query = Object.entries(seen).map(([name, value]) => [name, [value ?? []].flat()]);
   return validate(alertListQuery, Object.fromEntries(query), 'seen');
-}
-
-/** `expire` returns whether the silence exists. */
-async function resultOf(id: string, expire: () => Promise<boolean>): Promise<ExpireResult> {
-  try {
-    return { id, outcome: (await expire()) ? 'expired' : 'not found' };
-  } catch (error) {
-    const isUnknown = error instanceof CodedError && error.code === 'not_found';
-    return isUnknown
-      ? { id, outcome: 'not found' }
-      : { id, outcome: 'failed', message: messageOf(error) };
-  }
 }

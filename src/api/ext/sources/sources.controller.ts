@@ -94,7 +94,7 @@ export class SourcesController {
       return { alerts: decoded.alerts.length, remarks };
     } catch (error) {
       this.sources.metrics.rejected(name);
-      this.#logger.warn('request rejected', { source: name, err: messageOf(error) });
+      this.#logger.warn('request rejected', { source: name, err: error });
       if (!(error instanceof CodedError)) throw error;
       if (error.code === 'source.heap-limit')
         throw ApiError.withCode(503, error.message).withRetryAfter(HEAP_LIMIT_RETRY_SECONDS);

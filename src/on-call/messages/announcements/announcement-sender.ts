@@ -66,6 +66,7 @@ export class AnnouncementSender {
             integration: nameOf(audience.integration),
             event: event.kind,
             err: result.message,
+            stack: result.stack,
           });
         if (isFinal) onDone();
       },

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { messageOf } from '../../../base/errors.ts';
+import { messageOf, summarizeError } from '../../../base/errors.ts';
 import { combinedKey, keyForBody } from '../../../notify/attempts/idempotency.ts';
 import type { Destination, Notification, Notifier, SendResult } from '../../../notify/notifier.ts';
 import type { MailDeps, ReceiverDeps } from '../../deps.ts';
@@ -184,13 +184,19 @@ function resultOf(isSent: boolean, rejections: readonly Rejection[]): SendResult
 function resultOfFailure(error: unknown, signal: AbortSignal): SendResult {
   if (!(error instanceof SmtpError)) return resultOfError(error, signal);
   const { retry, replyCode, pauseMs, message } = error;
-  if (!retry) return finalFailure(message);
+  if (!retry) return finalFailure(error);
   if (pauseMs !== undefined)
     return { kind: 'failed', retry, reason: 'authError', message, pauseMs };
   const isRateLimited = replyCode !== undefined && replyCode < 500 && RATE_LIMIT_TEXT.test(message);
   if (isRateLimited) return { kind: 'failed', retry, reason: 'rateLimited', message };
   if (isInterrupted(error) && !signal.aborted)
-    return { kind: 'failed', retry, reason: 'other', message, isOutcomeUnknown: true };
+    return {
+      kind: 'failed',
+      retry,
+      reason: 'other',
+      ...summarizeError(error),
+      isOutcomeUnknown: true,
+    };
   return resultOfError(error, signal);
 }
 

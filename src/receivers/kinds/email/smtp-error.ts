@@ -1,5 +1,5 @@
 import type SMTPConnection from 'nodemailer/lib/smtp-connection';
-import { messageOf } from '../../../base/errors.ts';
+import { messageOf, stackOf, withStack } from '../../../base/errors.ts';
 import { redactText } from '../../../http-client/redact-text.ts';
 import { REDACTED, redactAckLinks } from '../../../http-client/redact-url.ts';
 import { type Rejection, SmtpError } from './smtp-sender.ts';
@@ -26,7 +26,12 @@ export function smtpError(
   const { responseCode: replyCode } = error as NodemailerError;
   const step = stepOf(error as NodemailerError) ?? fallbackStep;
   const isTooLarge = isSizeRejection(error as NodemailerError);
-  return new SmtpError(`${step}: ${text}`, { retry: true, replyCode, isTooLarge });
+  return new SmtpError(`${step}: ${text}`, {
+    retry: true,
+    replyCode,
+    isTooLarge,
+    ...withStack(stackOf(error)),
+  });
 }
 
 /** nodemailer also enforces the size that the server announces. Source: RFC 1870, and RFC 3463 for 5.2.3 and 5.3.4. */

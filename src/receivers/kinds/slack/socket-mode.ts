@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 import { type Logger, LogLevel, SocketModeClient } from '@slack/socket-mode';
 import { Agent } from 'undici';
 import type { Clock } from '../../../base/clock.ts';
-import { messageOf } from '../../../base/errors.ts';
+import { messageOf, stackOf } from '../../../base/errors.ts';
 import { orAborted, withTimeout } from '../../../base/timeout.ts';
 import { redactText } from '../../../http-client/redact-text.ts';
 import { REDACTED } from '../../../http-client/redact-url.ts';
@@ -120,6 +120,7 @@ function failureOf(error: unknown, appToken: string): SendResult {
     retry: true,
     reason: 'other',
     message: redactText(messageOf(original?.cause ?? error), [appToken], REDACTED),
+    stack: stackOf(error),
     ...(retryAfter !== undefined && { pauseMs: retryAfter * 1000 }),
   };
 }

@@ -7,7 +7,7 @@ import {
   fromTokenFile,
 } from '@aws-sdk/credential-providers';
 import { CredentialsProviderError, parseKnownFiles } from '@smithy/core/config';
-import { messageOf } from '../../../base/errors.ts';
+import { messageOf, stackOf, withStack } from '../../../base/errors.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import type { HttpSender } from '../../../http-client/http-sender.ts';
 import { credentialsError } from './credentials-error.ts';
@@ -55,7 +55,7 @@ export async function resolveIdentity(config: SigV4Config, deps: LookupDeps): Pr
     const { expiration, ...keys } = await providerFor(config, region, deps)();
     return { region, keys, expiresAtMs: expiration?.getTime() };
   } catch (error) {
-    throw translateError(error, deps.sender);
+    throw Object.assign(translateError(error, deps.sender), withStack(stackOf(error)));
   }
 }
 

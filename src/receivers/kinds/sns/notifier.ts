@@ -1,4 +1,3 @@
-import { messageOf } from '../../../base/errors.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
 import { attempt } from '../../http/attempt.ts';
 import type { ReceiverDeps } from '../../deps.ts';
@@ -28,9 +27,7 @@ export function createSnsSend(config: SnsConfig, deps: ReceiverDeps): SendFuncti
     try {
       identity = await identities.get(sender, signal);
     } catch (error) {
-      return isPermanentFailure(error)
-        ? finalFailure(messageOf(error))
-        : resultOfError(error, signal);
+      return isPermanentFailure(error) ? finalFailure(error) : resultOfError(error, signal);
     }
     const { keys, region } = identity;
     const url = apiUrl === '' ? snsEndpoint(region, environment) : apiUrl;

@@ -1,5 +1,5 @@
 import type { NotificationWarning } from '../../../contract/history.ts';
-import { CodedError, messageOf } from '../../../base/errors.ts';
+import { CodedError, summarizeError } from '../../../base/errors.ts';
 import { withTimeout } from '../../../base/timeout.ts';
 import type { ReceiverData, SendResult } from '../../../notify/notifier.ts';
 import { attempt, unrecognizedResponse } from '../../http/attempt.ts';
@@ -46,7 +46,7 @@ export function createTelegramSend(config: TelegramConfig, deps: ReceiverDeps): 
       token = await readSecret('bot_token', config.botToken, config.botTokenFile, readText);
       chatId = await chatOf(config, readText);
     } catch (error) {
-      return { kind: 'failed', retry: true, reason: 'other', message: messageOf(error) };
+      return { kind: 'failed', retry: true, reason: 'other', ...summarizeError(error) };
     }
     const { receiverData = new Map() } = notification;
     const configured = chatId;

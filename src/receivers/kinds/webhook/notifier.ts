@@ -70,7 +70,7 @@ export class WebhookNotifier implements Notifier {
       const template = given?.reveal() ?? (await this.#templateFromFile());
       url = this.#urlOf(template, notification);
     } catch (error) {
-      return finalFailure(messageOf(error));
+      return finalFailure(error);
     }
     if (url === '') return finalFailure('webhook URL is empty after templating');
     const { timeoutMs } = this.#config;

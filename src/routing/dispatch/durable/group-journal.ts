@@ -1,5 +1,4 @@
 import type { Alert } from '../../../alerts/alert.ts';
-import { messageOf } from '../../../base/errors.ts';
 import type { Logger } from '../../../base/logger.ts';
 import type { LabelSet } from '../../../labels/label-set.ts';
 import type { Change, StoredState } from '../../../state/change.ts';
@@ -63,7 +62,7 @@ export class GroupJournal implements DispatchJournal {
       try {
         return [groupOf(row)];
       } catch (error) {
-        const fields = { id: row.id, err: messageOf(error) };
+        const fields = { id: row.id, err: error };
         this.#logger.error('failed to read stored aggregation group; skipping it', fields);
         return [];
       }

@@ -46,8 +46,9 @@ class Execution {
     return this.#out;
   }
 
+  /** Omits the cause, because a `RangeError` would be logged as a bug. */
   overflow(error: RangeError): TemplateError {
-    return this.#frame.limitError(`out of space: ${error.message}`, error);
+    return this.#frame.limitError(`out of space: ${error.message}`);
   }
 
   /** Executes a template in a new variable scope. */
