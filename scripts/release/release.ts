@@ -15,6 +15,7 @@ import { gatherProgram, openToAll } from './program.ts';
 import { publisherOf } from './publisher.ts';
 import { billOfMaterials, type Release } from './sbom.ts';
 import { sourceInfo } from './source-info.ts';
+import { gatherSourceMaps } from './source-maps.ts';
 
 const INTO = 'release';
 /** Staging directory for the archives. */
@@ -36,6 +37,7 @@ const commands = await loadCommands();
 
 for (const platform of platforms) makePlatform(platform);
 makeNpmPackage();
+makeSourceMaps();
 writeFileSync(join(INTO, `tocsin-${version}.cdx.json`), bill);
 writeFileSync(join(INTO, 'Dockerfile'), dockerfileOf(version, revision));
 rmSync(WORK, { recursive: true });
@@ -66,6 +68,15 @@ function makeNpmPackage(): void {
   gatherNpmPackage(directory, platforms, release.sourceUrl);
   addLists(directory);
   packDirectory(directory, join(INTO, `tocsin-${version}.tgz`), date);
+}
+
+function makeSourceMaps(): void {
+  const name = `tocsin-${version}.source-maps`;
+  const directory = join(WORK, name);
+  gatherSourceMaps(directory);
+  // The maps contain the source code of the bundled libraries.
+  addLists(directory);
+  packDirectory(directory, join(INTO, `${name}.tar.gz`), date);
 }
 
 /** Writes the SBOM and the third-party licenses. */

@@ -63,6 +63,13 @@ describe('a release', () => {
     expect(length).toBeLessThan(MAX_TARBALL_BYTES);
   });
 
+  it('has its source maps in a separate archive', () => {
+    const list = (name: string): string =>
+      execFileSync('tar', ['-tzf', `${name}.tar.gz`], { cwd: RELEASE, encoding: 'utf8' });
+    expect(list(`tocsin-${version}.source-maps`)).toContain('/dist/main.js.map\n');
+    expect(list(tarball)).not.toContain('.map\n');
+  });
+
   it('lists Node and the packages in it, each with its licence', () => {
     const bill = readFileSync(join(RELEASE, `tocsin-${version}.cdx.json`), 'utf8');
     const { components } = JSON.parse(bill) as {
