@@ -7,11 +7,13 @@ import { startServer } from '../support/servers.ts';
 const ROOT = join(import.meta.dirname, '../..');
 /** Includes `nest build`, which `nest start` runs first. */
 const READY_MS = 300_000;
+/** Skips type checking, which can exceed `READY_MS` under load. `npm run check` covers it. */
+const TSCONFIG = 'test/release/tsconfig.no-check.json';
 
 it(
   '`nest start` builds and runs a server that stores silences and serves the web UI',
   async () => {
-    const args = ['-C', ROOT, 'node_modules/.bin/nest', 'start', '--'];
+    const args = ['-C', ROOT, 'node_modules/.bin/nest', 'start', '--path', TSCONFIG, '--'];
     const server = await startServer({
       program: { name: 'nest', command: 'env', args },
       config: simple(rootRoute(), 'http://127.0.0.1:1/'),
