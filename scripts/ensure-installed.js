@@ -32,9 +32,11 @@ if (!isInstalled()) {
   console.error('Installing the dependencies (npm ci), once ...');
   const npm = process.env.npm_execpath;
   const [command, ...before] = npm === undefined ? ['npm'] : [process.execPath, npm];
+  // --include=dev overrides NODE_ENV=production and --omit=dev, because the build needs those packages. The log level
+  // hides EBADENGINE warnings, which are about the Node that runs npm and not the pinned one.
   const { status } = spawnSync(
     command,
-    [...before, 'ci', '--no-audit', '--no-fund', '--loglevel=error'],
+    [...before, 'ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=error'],
     {
       cwd: root,
       stdio: ['ignore', 2, 2],
