@@ -6,11 +6,15 @@ import { JEST_NODE_OPTIONS, PRELOAD } from './scripts/test-command.ts';
 const [node, ...args] = process.argv;
 if (/\/jest(\.js)?$/.test(args[0]) && !process.execArgv.includes(PRELOAD)) {
   const options = [...process.execArgv, PRELOAD, ...JEST_NODE_OPTIONS];
-  process.execve(node, [node, ...options, ...args], { ...process.env, TZ: 'UTC' });
+  const env = { ...process.env, TZ: 'UTC', TOCSIN_JEST_RESTARTED: '1' };
+  process.execve(node, [node, ...options, ...args], env);
 }
+// Only a restarted Jest builds dist/: `npm test` already has, and the compatibility suite supplies its own.
+const isRestarted = process.env.TOCSIN_JEST_RESTARTED === '1';
 
-const project = ([displayName, { specs, exclude = [] }]) => ({
+const project = ([displayName, { specs, exclude = [], needsBuild }]) => ({
   displayName,
+  ...(needsBuild && isRestarted && { globalSetup: '<rootDir>/scripts/jest-global-setup.js' }),
   testMatch: [...specs.map((glob) => `<rootDir>/${glob}`), ...exclude.map((glob) => `!**/${glob}`)],
   roots: ['<rootDir>/src', '<rootDir>/scripts', '<rootDir>/test'],
   testEnvironment: '<rootDir>/test/support/jest-environment.ts',
