@@ -3,7 +3,6 @@ import { AlertStore } from '../alerts/alert-store.ts';
 import type { Alert } from '../alerts/alert.ts';
 import type { HeapLimit } from '../alerts/heap-limit.ts';
 import { Clock } from '../base/clock.ts';
-import { messageOf } from '../base/errors.ts';
 import { Logger } from '../base/logger.ts';
 import type { Commit, Reloadable } from '../base/reloadable.ts';
 import { finish, forEachInSteps, type Steps, TimeSlices } from '../base/time-slices.ts';
@@ -173,7 +172,10 @@ export class Router implements Reloadable<RoutingConfig> {
     this.journal.follow(this.store, (labels) => this.generation.dispatcher.holds(labels));
   }
 
-  /** No group flushes until the inhibitor knows all source alerts and every alert is in its new groups. */
+  /**
+   * Moves the groups and alerts to the next generation. No group flushes until the inhibitor knows all source alerts
+   * and every alert is in its new groups.
+   */
   #replace({ inhibitor, dispatcher }: Generation, previous: Generation): Promise<void> {
     const regrouping = dispatcher.replace(previous.dispatcher, this.store.values());
     return this.slices
@@ -185,9 +187,7 @@ export class Router implements Reloadable<RoutingConfig> {
     this.#retiring.add(previous);
     void retireGeneration(previous)
       .catch((error: unknown) => {
-        this.logger.warn('failed to close the previous configuration', {
-          err: messageOf(error),
-        });
+        this.logger.warn('failed to close the previous configuration', { err: error });
       })
       .finally(() => {
         this.#retiring.delete(previous);

@@ -77,7 +77,10 @@ export class DispatcherBuilder {
     });
   }
 
-  /** The flush still decides for itself, in one turn, so alerts and silences may change between these steps. */
+  /**
+   * Fills the muting and hash caches before a flush. The flush still decides for itself, in one turn, so alerts and
+   * silences may change between these steps.
+   */
   #warmCaches(alerts: readonly Alert[], muters: Muters): Steps<void> {
     const nowMs = this.clock.now();
     return forEachInSteps(alerts, ({ labels }) => {
@@ -97,7 +100,7 @@ export class DispatcherBuilder {
   }
 }
 
-/** A label whose template fails is omitted and logged. */
+/** Renders the route labels of a group. A label whose template fails is omitted and logged. */
 function routeLabelRenderer(library: TemplateLibrary, logger: Logger): RenderRouteLabels {
   return ({ route, labels, alerts }) => {
     const { receiver } = route.options;

@@ -170,7 +170,10 @@ export class AlertReplicator {
     return started;
   }
 
-  /** If a synchronization is in progress, the peer stays marked and `tick` starts another. */
+  /**
+   * Starts a synchronization with the peer. If a synchronization is in progress, the peer stays marked and `tick`
+   * starts another.
+   */
   #resync(peer: string): void {
     this.#outOfSync.add(peer);
     void this.sync(peer);
@@ -269,7 +272,7 @@ export class AlertReplicator {
     }
   }
 
-  /** Returns false if the heap limit rejected any copy. */
+  /** Merges a peer's alerts. Returns false if the heap limit rejected any copy. */
   #mergeCopies(peer: string, { copies = [] }: Message): boolean {
     const skewMs = this.#skewMs(peer);
     return copies.map((copy) => this.#options.alerts.merge(copy, skewMs)).every(Boolean);

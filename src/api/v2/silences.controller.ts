@@ -115,7 +115,7 @@ export class SilencesController {
     const apiError =
       error instanceof ApiError ? error : ApiError.plain(statusOf(error), messageOf(error));
     // Like Alertmanager, does not log malformed bodies.
-    if (apiError.bodyCode === undefined) this.#logger.error(logMessage, { err: apiError.message });
+    if (apiError.bodyCode === undefined) this.#logger.error(logMessage, { err: error });
     return apiError;
   }
 }

@@ -125,7 +125,10 @@ export class Dispatcher {
     return true;
   }
 
-  /** A stalled replica can read an alert and its resolution together, after its group's first flush was due. */
+  /**
+   * Keeps an overdue alert firing until the group's first flush, and returns whether it did. A stalled replica can read
+   * an alert and its resolution together, after its group's first flush was due.
+   */
   #keepIfOverdue(group: AggregationGroup, alert: Alert, nowMs: number): boolean {
     if (group.hasFlushedFiring || group.route.isEscalation || isResolvedAt(alert, nowMs))
       return false;

@@ -233,7 +233,10 @@ export class GroupFlusher {
     this.#resumeSchedule(running, report);
   }
 
-  /** A group that a reload has removed gets no more alerts, but its last flush may still wait or retry. */
+  /**
+   * Updates a removed group's alerts from the store. A group that a reload has removed gets no more alerts, but its
+   * last flush may still wait or retry.
+   */
   #updateRemoved(group: AggregationGroup): void {
     const { storedAlert, clock } = this.#options;
     for (const held of group.alerts()) {

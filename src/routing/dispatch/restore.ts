@@ -52,7 +52,10 @@ export function* restoreGroups(
   yield* resumeExtension(context, 'restart');
 }
 
-/** Skips groups that are running, or whose route was removed or changed. Of two with the same labels, the later wins. */
+/**
+ * Creates the saved groups. Skips groups that are running, or whose route was removed or changed. Of two with the
+ * same labels, the later wins.
+ */
 function* createSavedGroups(
   { registry, flusher }: DispatchContext,
   groups: readonly SavedGroup[],
