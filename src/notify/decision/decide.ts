@@ -43,7 +43,7 @@ class Decider {
 
   decide(): Decision {
     const { entry, flush } = this.#situation;
-    const { carryOverMs, hash, isInformed, muteAction, policy, sendResolved } = this.#rules;
+    const { hash, isInformed, muteAction, policy } = this.#rules;
     const group = this.#withUnsentFirings();
     const selection = selectAlerts(group, muteAction, entry, { hash, nowMs: flush.nowMs });
     const selected = selection.alerts.map((each) => this.#candidateOf(each));
@@ -59,8 +59,6 @@ class Decider {
       dueReason === 'all alerts resolved' && mayLackAlerts && this.#lacksNotifiedAlert();
     const { reason, isOnHold } = policy.review(isHeld ? 'held' : dueReason, listing, group.all);
 
-    const isUndelivered = (each: Candidate): boolean =>
-      each.isFiring ? each.delivery.listedAs !== 'firing' : this.#isOwed(each);
     return {
       ...selection,
       reason,
@@ -70,9 +68,23 @@ class Decider {
       hashes: { firing: firing.map((c) => c.hash), resolved: resolved.map((c) => c.hash) },
       all: group.all,
       ended: this.#unsent.endedAmong(firing).map((c) => c.hash),
-      undelivered:
-        sendResolved || carryOverMs > 0 ? listed.filter(isUndelivered).map(labelsOf) : [],
+      undelivered: this.#undeliveredAmong(listed).map(labelsOf),
     };
+  }
+
+  /**
+   * Selects the alerts that the next flush owes if this one does not send. A carry-over excludes those that the log listed
+   * as firing when the flush began: they were delivered, even if a peer has closed the entry since.
+   */
+  #undeliveredAmong(listed: readonly Candidate[]): readonly Candidate[] {
+    const { carryOverMs, sendResolved } = this.#rules;
+    if (!sendResolved && carryOverMs === 0) return [];
+    const unsent = listed.filter((each) =>
+      each.isFiring ? each.delivery.listedAs !== 'firing' : this.#isOwed(each),
+    );
+    if (sendResolved) return unsent;
+    const { entryAtFlush } = this.#situation;
+    return unsent.filter(({ hash }) => deliveryOf(entryAtFlush, hash).listedAs !== 'firing');
   }
 
   #reasonFor(

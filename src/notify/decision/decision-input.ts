@@ -17,6 +17,8 @@ export interface Situation {
   readonly alerts: readonly FlushedAlert[];
   readonly all: readonly FlushedAlert[];
   readonly entry: LogEntry | undefined;
+  /** The entry when the flush began. Undefined without a cluster. */
+  readonly entryAtFlush?: LogEntry | undefined;
   /** Whether another replica has notified since the flush began. */
   readonly hasPeerNotified: boolean;
   /**

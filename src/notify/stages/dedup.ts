@@ -6,7 +6,7 @@ import { type Flush, type Muters, shouldNotify } from '../flush.ts';
 import { closeLegacyEntry } from '../legacy-carry-over.ts';
 import type { LogReader } from '../log-reader.ts';
 import { hasHash } from '../log/hash-list.ts';
-import { confirmedEntry, loggedCallId } from '../log/log-entry.ts';
+import { confirmedEntry, type LogEntry, loggedCallId } from '../log/log-entry.ts';
 import { awaitedResolvedOf } from '../decision/mute-action.ts';
 import { applyMuters, type MuteResult } from './mute.ts';
 import type { FlushedAlert, ReceiverData } from '../notifier.ts';
@@ -68,6 +68,8 @@ export class DedupStage {
       otherMembers: this.#log.entriesOfOtherMembers(flush),
       isAcknowledged: (alert) => acknowledged?.(alert, acknowledgedAtMs) === true,
     });
+    const upgraded = (logged: LogEntry | undefined): LogEntry | undefined =>
+      logged && carryOverMs > 0 ? closeLegacyEntry(logged, group.all, hash) : logged;
     const decision = decide(
       {
         flush,
@@ -75,7 +77,8 @@ export class DedupStage {
         undelivered: undelivered && { alerts: undelivered, atMs: flush.undeliveredAtMs ?? nowMs },
         alerts: group.alerts,
         all: group.all,
-        entry: entry && carryOverMs > 0 ? closeLegacyEntry(entry, group.all, hash) : entry,
+        entry: upgraded(entry),
+        entryAtFlush: upgraded(before.get(target)),
         hasPeerNotified:
           before.has(target) && last?.delivery.sentNs !== before.get(target)?.delivery.sentNs,
         isDelayedByReceiver,
