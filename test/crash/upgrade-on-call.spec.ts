@@ -88,10 +88,8 @@ describe.each(['4c4b4514', '7eb5aa8f', '8d61faab', 'd73956ee'] as const)(
       });
 
     if (release === 'd73956ee')
-      it('a test call still counts against min_interval', async () => {
-        expect(await requestTestCall(victim.url)).toContain(
-          'the previous test is within min_interval',
-        );
+      it('test calls still count against the hourly limit', async () => {
+        expect(await requestTestCall(victim.url)).toContain('at most 10 tests per hour');
       });
 
     it('the link of a shift check confirms the shift', async () => {

@@ -22,7 +22,7 @@ import {
 } from './fixture.ts';
 import { fingerprintsOf } from './groups.ts';
 import { ALERT_NAMES, describeDelivery, RECORDING_START } from './on-call-scenario.ts';
-import { requestTestCall } from './test-call-scenario.ts';
+import { requestTestCall, TEST_CALLS_PER_HOUR } from './test-call-scenario.ts';
 
 /** Covers the delay of announcements, and the batched writes of the history and the escalation timers. */
 const SETTLE_MS = 20_000;
@@ -122,7 +122,7 @@ async function record(backend: Backend): Promise<Fixture> {
   const statusPath = await delivered(sink, '/phone/Ringing Ringing');
   const unanswered = await delivered(sink, '/phone/Unanswered Unanswered');
   await postForm(server.url + unanswered, { CallStatus: 'no-answer' });
-  await requestTestCall(server.url);
+  for (let i = 0; i < TEST_CALLS_PER_HOUR; i++) await requestTestCall(server.url);
   await wait(SETTLE_MS);
 
   const events = eventsOf((await httpRequest(server.url + paths.calendar)).text);

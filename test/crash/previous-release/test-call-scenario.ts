@@ -2,25 +2,21 @@ import { postJson } from '../../support/http.ts';
 import { CALL_OUTCOMES_SCENARIO } from './call-outcomes-scenario.ts';
 import type { Scenario } from './scenario.ts';
 
-/** The scenario of release d73956ee: that of call outcomes, and a phone that gets a test call. */
+export const TEST_CALLS_PER_HOUR = 10;
+
+/** The scenario of release d73956ee: that of call outcomes, in which Carol also reaches the limit on test calls. */
 export const TEST_CALL_SCENARIO: Scenario = {
   ...CALL_OUTCOMES_SCENARIO,
 
-  config: (sinkOrigin) => `${CALL_OUTCOMES_SCENARIO.config(sinkOrigin)}  - name: Tested\n`,
-
-  // Without the default min_interval, each alert gets its own call. Test calls are keyed by the URL, so the sink acts as
-  // a proxy, whose port may change.
+  // Without the default min_interval, each alert and each test gets its own call.
   extensions: (sinkOrigin) =>
-    `${CALL_OUTCOMES_SCENARIO.extensions(sinkOrigin).replace("/call'", "/call'\n        min_interval: 0s")}
-  - name: Tested
-    http_configs:
-      - url: http://phone.invalid/phone/Tested
-        http_config: { proxy_url: '${sinkOrigin}' }
-        min_interval: 30m
-        json: { speech: '{{ .Speech }}' }`,
+    CALL_OUTCOMES_SCENARIO.extensions(sinkOrigin).replace(
+      "/call'",
+      "/call'\n        min_interval: 0s",
+    ),
 };
 
-/** Requests a test call, and returns the response body. */
+/** Requests a test call to Carol, and returns the response body. */
 export async function requestTestCall(url: string): Promise<string> {
-  return (await postJson(`${url}/api/ext/v1/receivers/Tested/test`, {})).text;
+  return (await postJson(`${url}/api/ext/v1/receivers/carol/test?method=call`, {})).text;
 }
