@@ -5,7 +5,7 @@ import { Exim, eximProgram } from '../support/exim.ts';
 import { postJson } from '../support/http.ts';
 import { describeWithProgram } from '../support/prerequisites.ts';
 import { type Server, startServer, subjectProgram } from '../support/servers.ts';
-import { DELIVERABLE, sendAroundRejections } from './rejected-recipients.ts';
+import { expectDeliveryAroundRejections } from './rejected-recipients.ts';
 
 jest.setTimeout(90_000);
 
@@ -89,8 +89,7 @@ describeWithProgram('email to a real Exim', 'exim4, as root', eximProgram(), () 
   });
 
   it('arrives once after an email with a rejected recipient', async () => {
-    const settings = `smarthost: "localhost:${exim.port}", tls_config: { ca_file: ${fixturePath('ca')} }`;
-    expect(await sendAroundRejections(settings, () => exim.mails())).toEqual(DELIVERABLE);
+    await expectDeliveryAroundRejections(exim.port, {}, () => exim.mails());
     expect(await exim.log()).toContain('rejected RCPT <gone@example.org>');
   });
 

@@ -1,13 +1,15 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { type ParsedMail, simpleParser } from 'mailparser';
+import { Secret } from '../../src/base/secret.ts';
+import { aLogin } from '../../src/receivers/kinds/email/testing/senders.ts';
 import { fixturePath } from '../../src/receivers/testing/certificates.ts';
 import { postJson } from '../support/http.ts';
 import { startServer, subjectProgram } from '../support/servers.ts';
 import { type PostfixAuth, startPostfixAuth } from './postfix-auth.ts';
 import { Postfix, postfixMissing } from './postfix.ts';
 import { reportMissingProgram } from '../support/prerequisites.ts';
-import { DELIVERABLE, sendAroundRejections } from './rejected-recipients.ts';
+import { expectDeliveryAroundRejections } from './rejected-recipients.ts';
 
 jest.setTimeout(90_000);
 
@@ -97,8 +99,8 @@ if (missing !== undefined) {
     });
 
     it('arrives once after an email with a rejected recipient', async () => {
-      const settings = `smarthost: "localhost:${postfix.port}", tls_config: { ca_file: ${fixturePath('ca')} }, auth_username: ${USER}, auth_password: ${PASSWORD}`;
-      expect(await sendAroundRejections(settings, () => postfix.mails('a'))).toEqual(DELIVERABLE);
+      const login = aLogin({ username: USER, password: new Secret(PASSWORD) });
+      await expectDeliveryAroundRejections(postfix.port, { auth: login }, () => postfix.mails('a'));
     });
   });
 }

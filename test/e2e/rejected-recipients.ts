@@ -1,50 +1,49 @@
+import { connect, type Socket } from 'node:net';
+import { expect } from '@jest/globals';
+import type { SmtpConfig } from '../../src/receivers/kinds/email/smtp-sender.ts';
+import { aMail, aMailSender } from '../../src/receivers/kinds/email/testing/senders.ts';
 import { eventually } from '../support/eventually.ts';
-import { postJson } from '../support/http.ts';
-import { startServer, subjectProgram } from '../support/servers.ts';
 
 const LIMIT_MS = 30_000;
 const [VALID, UNKNOWN] = ['a@example.org', 'gone@example.org'];
-const RECIPIENTS = {
-  First: VALID,
-  Partial: `${UNKNOWN}, ${VALID}`,
-  AfterPartial: VALID,
-  Rejected: UNKNOWN,
-  AfterRejected: VALID,
-};
-
-export const DELIVERABLE = ['AfterPartial', 'AfterRejected', 'First', 'Partial'];
+const EMAILS = [
+  { name: 'First', to: [VALID], rejected: [], connection: 1 },
+  { name: 'Second', to: [VALID], rejected: [], connection: 1 },
+  { name: 'Partial', to: [UNKNOWN, VALID], rejected: [UNKNOWN], connection: 1 },
+  { name: 'AfterPartial', to: [VALID], rejected: [], connection: 2 },
+  { name: 'Rejected', to: [UNKNOWN], rejected: [UNKNOWN], connection: 2 },
+  { name: 'AfterRejected', to: [VALID], rejected: [], connection: 3 },
+];
 
 /**
- * Sends emails one after another, so that they share pooled connections, and returns the sorted names of those that
- * arrived. `settings` are further keys of the `email_configs` entry.
+ * Sends emails one after another, with one attempt each. Expects them to share a connection until a recipient is rejected,
+ * and to arrive once. The sender's clock never advances, so it reuses connections without RSET.
  */
-export async function sendAroundRejections(
-  settings: string,
+export async function expectDeliveryAroundRejections(
+  port: number,
+  config: Partial<SmtpConfig>,
   mailbox: () => Promise<readonly string[]>,
-): Promise<string[]> {
-  const config = `
-route: { receiver: team, group_by: [alertname], group_wait: 0s }
-receivers:
-  - name: team
-    email_configs: [{ from: am@example.org, to: '{{ .CommonAnnotations.to }}', ${settings} }]
-`;
-  const arrived = async (): Promise<string[]> =>
-    (await mailbox()).flatMap((mail) => /^Subject: .*Pooled(\w+)/m.exec(mail)?.[1] ?? []).sort();
-  const server = await startServer({ program: subjectProgram(), config });
+): Promise<void> {
+  let connection = 0;
+  const countingConnect = (host: string): Socket => {
+    connection++;
+    return connect({ host, port });
+  };
+  const sender = aMailSender(port, config, { connect: countingConnect });
   try {
-    for (const [name, to] of Object.entries(RECIPIENTS)) {
-      const alertname = `Pooled${name}`;
-      await postJson(`${server.url}/api/v2/alerts`, [
-        { labels: { alertname }, annotations: { to } },
-      ]);
-      const hasEnded = async (): Promise<boolean> =>
-        to === UNKNOWN
-          ? server.program.output.includes(alertname)
-          : (await arrived()).includes(name);
-      await eventually(hasEnded, `the attempt for ${name}`, LIMIT_MS);
+    for (const email of EMAILS) {
+      const { name, to } = email;
+      const mail = aMail({ to, message: Buffer.from(`Subject: Pooled${name}\r\n\r\nbody\r\n`) });
+      const { rejections } = await sender.send(mail, AbortSignal.timeout(LIMIT_MS));
+      const rejected = rejections.map(({ address }) => address);
+      expect({ name, to, rejected, connection }).toEqual(email);
     }
-    return await arrived();
   } finally {
-    await server.stop();
+    await sender.close();
   }
+  const expected = EMAILS.filter(({ to }) => to.includes(VALID)).map(({ name }) => name);
+  const arrived = async (): Promise<string[]> =>
+    (await mailbox()).flatMap((mail) => /^Subject: Pooled(\w+)/m.exec(mail)?.[1] ?? []);
+  await eventually(async () => (await arrived()).length >= expected.length, 'all emails', LIMIT_MS);
+  expect((await arrived()).sort()).toEqual(expected.sort());
 }
