@@ -71,8 +71,11 @@ export class MailSession extends Duplex {
     }
   }
 
+  /** Replies asynchronously, as a socket does, so that the client's streams can end between two emails. */
   #reply(text: string): void {
-    if (!this.destroyed) this.push(`${text}\r\n`);
+    process.nextTick(() => {
+      if (!this.destroyed) this.push(`${text}\r\n`);
+    });
   }
 
   async #message(stuffed: string): Promise<void> {
@@ -120,7 +123,7 @@ export class MailSession extends Duplex {
         this.#from = undefined;
         return '250 2.0.0 ok';
       case 'QUIT':
-        process.nextTick(() => this.destroy());
+        setImmediate(() => this.destroy());
         return '221 2.0.0 bye';
       default:
         return '502 5.5.2 unknown command';
