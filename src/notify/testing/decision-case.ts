@@ -21,7 +21,7 @@ export const REPEAT_S = 3600;
  * firings began long ago and ended just before the flush, or just after it if the flush saw them firing.
  */
 export interface Case extends Partial<
-  Pick<Rules, 'sendResolved' | 'hasPeers' | 'isInformed' | 'muteAction'>
+  Pick<Rules, 'sendResolved' | 'hasPeers' | 'isInformed' | 'muteAction' | 'carryOverMs'>
 > {
   /** Earlier requests of all replicas, in order. A `failed` one lists the alerts that it left undelivered. */
   readonly log?: readonly (readonly [
@@ -112,6 +112,11 @@ function entryOf({
   return log.query('g');
 }
 
+function entryAtFlushOf({ log = [], ...given }: Case): LogEntry | undefined {
+  if (given.hasPeers !== true) return undefined;
+  return entryOf({ ...given, log: log.filter(([, , second]) => second <= 0) });
+}
+
 function policyOf(given: Case): OnCallPolicy {
   const escalation = {
     from: 'chat',
@@ -179,6 +184,7 @@ export function decisionFor(given: Case): Outcome {
         : alerts.filter(({ alert }) => !isOneOf(given.muted)(alert)),
     all: alerts,
     entry: entryOf(given),
+    entryAtFlush: entryAtFlushOf(given),
     hasPeerNotified: given.log?.some(([, , second]) => second > 0) === true,
     isDelayedByReceiver: given.isRetry === true,
     nowMs: FLUSH_MS,
@@ -188,7 +194,7 @@ export function decisionFor(given: Case): Outcome {
     policy: policyOf(given),
     muteAction: given.muteAction ?? 'ignore',
     repeatIntervalMs: REPEAT_S * 1000,
-    carryOverMs: 0,
+    carryOverMs: given.carryOverMs ?? 0,
     hasPeers: given.hasPeers ?? false,
     staleResolutionMs: () => at(given.staleResolution ?? -Infinity),
     isInformed: given.isInformed ?? true,
