@@ -1,4 +1,4 @@
-import { CodedError } from '../../base/errors.ts';
+import { CodedError, type ErrorSummary, withStack } from '../../base/errors.ts';
 
 /**
  * An error response. Alertmanager has two formats: its handlers return a JSON string, and go-openapi returns
@@ -14,9 +14,9 @@ export class ApiError extends CodedError {
     status: number,
     bodyCode: number | undefined,
     message: string,
-    headers: ApiError['headers'] = {},
+    { headers = {}, ...options }: ErrorOptions & { headers?: ApiError['headers'] } = {},
   ) {
-    super('api', message);
+    super('api', message, options);
     this.status = status;
     this.bodyCode = bodyCode;
     this.headers = headers;
@@ -32,8 +32,14 @@ export class ApiError extends CodedError {
     return new ApiError(status, code, message);
   }
 
+  /** Like {@link withCode}, for a failed result. Its stack trace is logged, and never sent to the client. */
+  static fromSummary(status: number, { message, stack }: ErrorSummary): ApiError {
+    return new ApiError(status, status, message, withStack(stack));
+  }
+
   withRetryAfter(seconds: number): ApiError {
-    return new ApiError(this.status, this.bodyCode, this.message, { 'retry-after': `${seconds}` });
+    const headers = { 'retry-after': `${seconds}` };
+    return new ApiError(this.status, this.bodyCode, this.message, { headers });
   }
 
   get body(): string {

@@ -1,5 +1,5 @@
 import { Body, Controller, Headers, HttpCode, Post, Query } from '@nestjs/common';
-import { CodedError, messageOf, withStack } from '../../base/errors.ts';
+import { CodedError, messageOf } from '../../base/errors.ts';
 import { Logger } from '../../base/logger.ts';
 import { formatWarnings } from '../../notify/warnings.ts';
 import { readMessage } from '../../receivers/relay/message.ts';
@@ -45,11 +45,7 @@ export class RelayController {
       const user = readBasicAuth(authorization)?.user;
       const message = readMessage(firstValues(query), body ?? '', contentType, user);
       const result = await this.relay.send(message, AbortSignal.timeout(TIMEOUT_MS));
-      if (result.kind === 'failed')
-        throw Object.assign(
-          ApiError.withCode(result.retry ? 503 : 400, result.message),
-          withStack(result.stack),
-        );
+      if (result.kind === 'failed') throw ApiError.fromSummary(result.retry ? 503 : 400, result);
       return {
         status: 'sent',
         ...(result.warnings && { warning: formatWarnings(result.warnings) }),

@@ -55,7 +55,7 @@ export async function resolveIdentity(config: SigV4Config, deps: LookupDeps): Pr
     const { expiration, ...keys } = await providerFor(config, region, deps)();
     return { region, keys, expiresAtMs: expiration?.getTime() };
   } catch (error) {
-    throw Object.assign(translateError(error, deps.sender), withStack(stackOf(error)));
+    throw translateError(error, deps.sender);
   }
 }
 
@@ -112,7 +112,8 @@ function translateError(error: unknown, sender: HttpSender): Error {
   const { name, $metadata } = error as Error & { $metadata?: { httpStatusCode?: number } };
   const status = $metadata?.httpStatusCode;
   if (status === undefined) {
-    return credentialsError(`get AWS credentials: ${sender.redact(messageOf(error))}`, 'transient');
+    const reason = `get AWS credentials: ${sender.redact(messageOf(error))}`;
+    return credentialsError(reason, 'transient', withStack(stackOf(error)));
   }
   const isRejected = status >= 400 && status < 500 && status !== 429 && !TRANSIENT_CODES.test(name);
   // The response's message is omitted: it can quote the request, including the session token.
