@@ -24,9 +24,12 @@ interface Scenario {
   readonly teams: number;
   /** The container's memory limit. Without one, the peak shows what the server takes if it can. */
   readonly limitMib?: number;
+  /** Defaults to true. Alertmanager parses the bundle for each receiver, which hides its other costs. */
+  readonly hasCaBundle?: boolean;
 }
 
 const SCENARIOS: readonly Scenario[] = [
+  { teams: 500, hasCaBundle: false },
   { teams: 50 },
   { teams: 500 },
   { teams: 1000 },
@@ -52,14 +55,15 @@ type Measured<Prefix extends string> = Record<
 >;
 
 export const CONFIG_ROWS: readonly Row[] = SCENARIOS.flatMap((scenario) => {
-  const { teams, limitMib } = scenario;
+  const { teams, limitMib, hasCaBundle = true } = scenario;
+  const bundle = hasCaBundle ? ', CA bundle' : '';
   const limit = limitMib === undefined ? '' : ` in ${limitMib} MiB`;
   return Object.entries(MEASURES)
     .filter(([measure]) => limitMib === undefined || !measure.startsWith('check'))
     .map(([measure, { title, unit }]) => ({
       id: `${idOf(scenario)}.${measure}`,
       stage: idOf(scenario),
-      title: `${teams.toLocaleString('en')} teams${limit}: ${title}`,
+      title: `${teams.toLocaleString('en')} teams${limit}${bundle}: ${title}`,
       unit,
       digits: 0,
     }));
@@ -85,18 +89,20 @@ export const CONFIG_STAGES: readonly Stage[] = SCENARIOS.map((scenario) => ({
   },
 }));
 
-function idOf({ teams, limitMib }: Scenario): string {
+function idOf({ teams, limitMib, hasCaBundle = true }: Scenario): string {
+  if (!hasCaBundle) return `config.no-ca.${teams}`;
   return `config.${limitMib === undefined ? 'unlimited' : 'container'}.${teams}`;
 }
 
 function measure(
   context: StageContext,
-  { teams }: Scenario,
+  { teams, hasCaBundle = true }: Scenario,
   caFile: string,
   cgroup: Cgroup | undefined,
 ): Promise<Measured<'startup' | 'reload'> & Partial<Measured<'check'>>> {
   writeFileSync(caFile, rootCertificates.join('\n'));
-  const configOf = (count: number): string => operatorConfig(count, context.sink.port, caFile);
+  const configOf = (count: number): string =>
+    operatorConfig(count, context.sink.port, hasCaBundle ? caFile : undefined);
   const timing = { ...QUIET, configText: configOf(teams), wrapper: cgroup?.command ?? [] };
   return withServer(context, timing, async (server) => {
     const startup = {

@@ -1,13 +1,11 @@
 const KINDS = ['prod-critical', 'prod-warning', 'staging-critical', 'staging-warning'];
 
 /** What the Prometheus Operator generates from one AlertmanagerConfig per team: about 2.8 kB and four receivers each. */
-export function operatorConfig(teamCount: number, sinkPort: number, caFile: string): string {
+export function operatorConfig(teamCount: number, sinkPort: number, caFile?: string): string {
   const teams = Array.from({ length: teamCount }, (_, index) => `team-${index}`);
   const receivers = teams.flatMap((team) => KINDS.map((kind) => receiver(team, kind, sinkPort)));
   return `global:
-  http_config:
-    tls_config:
-      ca_file: ${caFile}
+  http_config: ${JSON.stringify({ tls_config: { ca_file: caFile } })}
   smtp_smarthost: 127.0.0.1:${sinkPort}
   smtp_from: alerts@example.org
 route:

@@ -133,6 +133,11 @@ export const ROWS: readonly Row[] = [
   },
 ];
 
+const SUMMARY_STORMS = ['single.http2', 'cluster.http2', 'single.smtp'].flatMap((storm) => [
+  `light.${storm}`,
+  storm,
+]);
+
 /** The first table of docs/internals/benchmarks.md. The default selection. */
 export const SUMMARY_ROWS: readonly string[] = [
   'newPerSecond',
@@ -142,15 +147,18 @@ export const SUMMARY_ROWS: readonly string[] = [
   'silencesPerSecond',
   'getUnsilenced',
   'getUninhibited',
-  'service.single.http2.100.median',
-  'service.single.http2.100.p99',
-  'service.single.http2.100.cpu',
-  'service.cluster.http2.100.median',
-  'service.cluster.http2.100.p99',
-  'service.cluster.http2.100.cpu',
+  ...SUMMARY_STORMS.flatMap((storm) =>
+    ['median', 'p99', 'cpu', 'load'].map((measure) => `service.${storm}.100.${measure}`),
+  ),
   'service.cluster.http2.100.duplicates',
-  'service.single.smtp.100.median',
-  'service.single.smtp.100.p99',
   'service.single.smtp.100.connections',
+  'service.warm.smtp.100.cpu',
+  'config.no-ca.500.startupTime',
+  'config.no-ca.500.reloadCpu',
+  'config.no-ca.500.reloadRss',
+  'config.no-ca.500.reloadStall',
+  'config.no-ca.500.checkCpu',
+  'config.unlimited.500.reloadCpu',
+  'config.unlimited.500.reloadRss',
   'startUp',
 ];

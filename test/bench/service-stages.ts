@@ -20,7 +20,7 @@ const LIGHT_STORM_SECONDS = 15;
 const WARM_UP_STORMS = 5;
 const ALERTS_PER_REQUEST = 10;
 const LIMIT_MS = 60_000;
-const PROTOCOLS = { http2: 'HTTP/2', http1: 'HTTP/1.1', smtp: 'SMTP with STARTTLS' };
+const PROTOCOLS = { http2: 'HTTP/2', http1: 'HTTP/1.1', smtp: 'SMTP' };
 
 interface Scenario {
   readonly protocol: keyof typeof PROTOCOLS;
@@ -38,34 +38,34 @@ const WEBHOOKS = (['http2', 'http1'] as const).flatMap((protocol) =>
 );
 
 const SCENARIOS: readonly Scenario[] = [
+  { protocol: 'http2', latencyMs: 100, replicas: 1, groupsPerSecond: 50, isLight: true },
+  { protocol: 'http2', latencyMs: 100, replicas: 3, groupsPerSecond: 20, isLight: true },
+  { protocol: 'smtp', latencyMs: 100, replicas: 1, groupsPerSecond: 20, isLight: true },
   ...WEBHOOKS.map((each) => ({ ...each, replicas: 1, groupsPerSecond: 400 })),
   // The replicas share one core.
   ...WEBHOOKS.map((each) => ({ ...each, replicas: 3, groupsPerSecond: 100 })),
   { protocol: 'http2', latencyMs: 100, replicas: 3, groupsPerSecond: 100, isWarm: true },
   { protocol: 'smtp', latencyMs: 100, replicas: 1, groupsPerSecond: 100 },
   { protocol: 'smtp', latencyMs: 100, replicas: 1, groupsPerSecond: 100, isWarm: true },
-  { protocol: 'http2', latencyMs: 100, replicas: 1, groupsPerSecond: 50, isLight: true },
-  { protocol: 'http2', latencyMs: 100, replicas: 3, groupsPerSecond: 20, isLight: true },
-  { protocol: 'smtp', latencyMs: 100, replicas: 1, groupsPerSecond: 20, isLight: true },
 ];
 
 const MEASURES = {
   median: { title: 'median delay', unit: 'ms' },
   p99: { title: '99th percentile delay', unit: 'ms' },
   cpu: { title: 'CPU per notification', unit: 'ms' },
-  load: { title: 'CPU demand, as a share of one core', unit: '%' },
+  load: { title: 'CPU demand', unit: '%' },
   rss: { title: 'peak RSS', unit: 'MiB' },
   connections: { title: 'connections', unit: '' },
   duplicates: { title: 'duplicates', unit: '' },
 };
 
 export const SERVICE_ROWS: readonly Row[] = SCENARIOS.flatMap((scenario) => {
-  const { protocol, latencyMs, replicas, groupsPerSecond, isWarm = false } = scenario;
-  const servers = `${replicas === 1 ? '' : `, ${replicas} replicas`}${isWarm ? ', warm' : ''}`;
+  const { protocol, latencyMs, replicas, groupsPerSecond } = scenario;
+  const servers = replicas === 1 ? '' : `, ${replicas} replicas`;
   return Object.entries(MEASURES).map(([measure, { title, unit }]) => ({
     id: `${idOf(scenario)}.${measure}`,
     stage: idOf(scenario),
-    title: `${groupsPerSecond} groups/s, ${PROTOCOLS[protocol]}, ${latencyMs} ms${servers}: ${title}`,
+    title: `${labelOf(scenario)}, ${groupsPerSecond} groups/s, ${PROTOCOLS[protocol]}, ${latencyMs} ms${servers}: ${title}`,
     unit,
     digits: measure === 'cpu' ? 1 : 0,
   }));
@@ -96,6 +96,11 @@ export const SERVICE_STAGES: readonly Stage[] = SCENARIOS.map((scenario) => ({
     }
   },
 }));
+
+function labelOf({ isWarm = false, isLight = false }: Scenario): string {
+  if (isWarm) return 'Warm';
+  return isLight ? 'Below saturation' : 'At saturation';
+}
 
 function idOf({
   protocol,
