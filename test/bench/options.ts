@@ -19,7 +19,7 @@ export interface BenchOptions {
 }
 
 export const USAGE = `npm run bench -- [options]
-  --all                  every row instead of the summary, which takes minutes
+  --all                  every row instead of the summary
   --only=NAME[,NAME]     only these servers (tocsin, alertmanager, baseline), stages (${[...new Set(ROWS.map((row) => row.stage))].join(', ')})
                          or rows (${ROWS.map((row) => row.id).join(', ')})
   --rounds=N             how often each is measured; the table shows medians (3)
