@@ -5,7 +5,14 @@ if [ "${1-}" = --inspect ]; then
   inspect=$1
   shift
 fi
-# Tocsin rejects a repeated flag, so any flag replaces all of these.
-[ $# -gt 0 ] || set -- --config.file=config/tocsin.yml --web.listen-address=127.0.0.1:9093 --cluster.listen-address= \
-  --no-web.cors-wildcard
+# Adds each default that the arguments do not set, because Tocsin rejects a repeated flag.
+for flag in config.file=config/tocsin.yml web.listen-address=127.0.0.1:9093 cluster.listen-address= no-web.cors-wildcard; do
+  name=${flag#no-}
+  case "$* " in
+    *-"${name%%=*}"[=\ ]*) ;;
+    *) set -- "$@" "--$flag" ;;
+  esac
+done
+# The default is next to the entry point, in src/.
+export NODE_COMPILE_CACHE=node_modules/.cache/node
 exec node ${inspect:+"$inspect"} --watch --enable-source-maps --import ./scripts/with-decorators.ts src/main.ts "$@"
