@@ -21,6 +21,7 @@ describe('npm test', () => {
   it.each([
     [[], ['unit', 'conformance', 'smoke']],
     [['--bail'], ['unit', 'conformance', 'smoke']],
+    [['--coverage', 'test/acceptance'], ['integration']],
     [['fuzz,crash'], ['fuzz', 'crash']],
     [['./scripts/test-command.spec.ts', '-t', 'web'], ['unit']],
     [
