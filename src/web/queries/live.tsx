@@ -1,4 +1,4 @@
-import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { queryOptions, useQuery, useQueryClient } from '@tanstack/react-query';
 import { createContext, useContext, useEffect, useMemo, useRef } from 'react';
 import type { ReactElement, ReactNode } from 'react';
 import type { ChangesResponse } from '../../contract/status.ts';
@@ -46,14 +46,18 @@ const AFFECTED_QUERIES = {
   config: ['me', 'routes', 'planned', 'status', 'alerts', 'alert', 'explain', 'labels'],
 } as const satisfies Partial<Record<keyof ChangesResponse, readonly string[]>>;
 
+const CHANGES_QUERY = queryOptions({
+  queryKey: ['changes'],
+  queryFn: ({ signal }) => getJson<ChangesResponse>(`${EXT}/changes`, {}, signal),
+  retry: false,
+});
+
 /** Polls for changes, invalidates the affected queries and provides the connection state. */
 export function LiveProvider({ children }: { readonly children: ReactNode }): ReactElement {
   const { refreshSeconds } = usePreferences();
   const paused = refreshSeconds === 0;
   const changes = useQuery({
-    queryKey: ['changes'],
-    queryFn: ({ signal }) => getJson<ChangesResponse>(`${EXT}/changes`, {}, signal),
-    retry: false,
+    ...CHANGES_QUERY,
     // Keeps the critical alert count in the tab title current in background tabs.
     refetchIntervalInBackground: true,
     refetchInterval: ({ state }) =>
@@ -86,13 +90,12 @@ export function useConnection(): Connection {
 
 /** Undefined while the storage is healthy. */
 export function useUnsavedChanges(): ChangesResponse['unsaved'] {
-  const { data } = useQuery<ChangesResponse>({ queryKey: ['changes'], enabled: false });
-  return data?.unsaved;
+  return useQuery({ ...CHANGES_QUERY, enabled: false }).data?.unsaved;
 }
 
 /** Identifies the server process that responded last. It differs after a restart, and between replicas. */
 export function useServerProcess(): string | undefined {
-  return useQuery<ChangesResponse>({ queryKey: ['changes'], enabled: false }).data?.process;
+  return useQuery({ ...CHANGES_QUERY, enabled: false }).data?.process;
 }
 
 /** Refetches queries that failed with a network error once the server responds again. */
