@@ -129,6 +129,10 @@ export function isStillQueued({ kind, reason }: IntegrationOutcome): boolean {
   return kind === 'skipped' && shouldNotify(reason);
 }
 
+export function awaitsMinInterval(outcome: IntegrationOutcome): boolean {
+  return isStillQueued(outcome) && !('isInProgress' in outcome);
+}
+
 /** Why one alert was muted or, if `labels` is undefined, the whole flush. */
 export interface MutedRecord {
   readonly labels: LabelSet | undefined;

@@ -29,10 +29,10 @@ class Lab {
     },
   };
 
-  constructor(interval: string, request = SMS) {
+  constructor(interval: string, { request = SMS, groupWait = '0s' } = {}) {
     this.#cluster = new TestCluster('gossip', {
       main: `
-route: { receiver: team, group_by: [site], group_wait: 0s, group_interval: 1m }
+route: { receiver: team, group_by: [site], group_wait: ${groupWait}, group_interval: 1m }
 receivers: [{ name: team }]`,
       extensions: `
 receivers: [{ name: team, http_configs: [{ ${request}, send_resolved: false, min_interval: ${interval} }] }]`,
@@ -140,6 +140,16 @@ describe.each([
     expect((await lab.play(events, 700)).requests).toEqual(expected);
   });
 
+  it.each([
+    ['its alert fires again', '200s', { 225: 'A' }, ['30s Z', '230s A']],
+    ['another alert joins', '200s', { 225: 'B' }, ['30s Z', '230s A', '430s B']],
+    ['its alert fires again as its flush ends', '185s', { 205: 'A' }, ['30s Z', '215s A']],
+  ])('a resolved group keeps its turn if %s', async (_title, interval, events, expected) => {
+    const lab = await new Lab(interval, { groupWait: '30s' }).start(names);
+    await lab.play({ 0: 'Z', 1: 'A', 50: 'a', ...events }, 700);
+    expect(lab.requests).toEqual(expected);
+  });
+
   it('sends the next firing of an alert that release 0.8.0 has carried over', async () => {
     const lab = await new Lab('200s').start(names);
     const upgrade = lab.writeLegacyEntries();
@@ -182,7 +192,7 @@ it('closes the entry if a carried-over alert is muted while it waits', async () 
 });
 
 it('drops a Twilio call with its own TwiML if the alert resolves during an outage', async () => {
-  const lab = await new Lab('30s', CALL).start();
+  const lab = await new Lab('30s', { request: CALL }).start();
   lab.isDown = true;
   await lab.play({ 0: 'A', 10: 'a' }, 20);
   lab.isDown = false;

@@ -4,7 +4,12 @@ import { type Timer, wallTimeOf } from '../../base/clock.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import type { FlushedAlert } from '../../notify/notifier.ts';
-import type { Flush, FlushReport, FlushRoute } from '../../notify/flush.ts';
+import {
+  awaitsMinInterval,
+  type Flush,
+  type FlushReport,
+  type FlushRoute,
+} from '../../notify/flush.ts';
 import { isRepeatedFlush } from '../../notify/repeated-flush.ts';
 import type { AggregationGroup, GroupEffect } from './aggregation-group.ts';
 import type { DispatcherOptions } from './dispatcher-options.ts';
@@ -74,9 +79,18 @@ export class GroupFlusher {
     return this.#options.extension;
   }
 
-  /** Schedules the next flush as for a new group, ending the retries of a lingering one. */
+  /**
+   * Schedules the next flush as for a new group, ending the retries of a lingering one. A flush that waits for
+   * `min_interval` continues until the next one begins: between two flushes, the group would miss its turn.
+   */
   restart(running: RunningGroup, delayMs: number): void {
-    running.group.revive();
+    const { group, nextFlushAtMs } = running;
+    const isQueued = group.isLingering && group.lastReport?.integrations.some(awaitsMinInterval);
+    group.revive();
+    if (isQueued === true) {
+      if (this.#options.clock.now() + delayMs < nextFlushAtMs) this.armNew(running, delayMs);
+      return;
+    }
     running.lingeringFlush?.abort();
     this.armNew(running, delayMs);
   }
@@ -174,6 +188,7 @@ export class GroupFlusher {
   #tick(running: RunningGroup, nowMs: number): void {
     if (this.#stopped || running.ended) return;
     this.#hooks.beforeSnapshot(running);
+    if (!running.group.isLingering) running.lingeringFlush?.abort();
     this.#perform(running, running.group.tick(nowMs));
     if (running.group.destroyed) this.#options.journal?.changed(running);
   }
