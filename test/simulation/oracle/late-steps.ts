@@ -68,11 +68,13 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
       .map(({ atMs }) => atMs)
       .filter((atMs) => containing([belongs.possibly], atMs) !== undefined),
   );
-  // An incident outlasts its alerts until the next flush, but has nothing to announce meanwhile.
+  // An incident outlasts its alerts until the next flush. Meanwhile, it may have no open alert that is new to the step.
   const closed = without(
     [0, Infinity],
     incident.members.flatMap(({ alert, belongs }) =>
-      within(certainlyOpen(alert), belongs.possibly),
+      within(certainlyOpen(alert), belongs.possibly).flatMap((period) =>
+        without(period, notifiedPeriods(evidence, integration, alert)),
+      ),
     ),
   );
   const outages = conditions.receiverOutages(integration);
