@@ -143,6 +143,7 @@ describe.each([
   it.each([
     ['its alert fires again', '200s', { 225: 'A' }, ['30s Z', '230s A']],
     ['another alert joins', '200s', { 225: 'B' }, ['30s Z', '230s A', '430s B']],
+    ['its alert fires again as its flush begins', '182s', { 211.5: 'A' }, ['30s Z', '212s A']],
     ['its alert fires again as its flush ends', '185s', { 205: 'A' }, ['30s Z', '215s A']],
   ])('a resolved group keeps its turn if %s', async (_title, interval, events, expected) => {
     const lab = await new Lab(interval, { groupWait: '30s' }).start(names);

@@ -52,9 +52,10 @@ export class CurrentDecision {
 
   /** Decides again with the current alerts, muting and log. Returns whether a request is due. */
   refresh({ withNewAlerts = false } = {}): boolean {
-    const { flush, snapshot } = this.#pending;
-    // A changed entry may be about a change that the snapshot does not have yet.
-    const mayBeStale = this.hasEntryChanged || this.#isSnapshotOld;
+    const { flush, snapshot, ended } = this.#pending;
+    // A changed entry may be about a change that the snapshot does not have yet. A carried-over alert is logged as
+    // resolved, which would cause a duplicate if it has fired again.
+    const mayBeStale = this.hasEntryChanged || ended.length > 0 || this.#isSnapshotOld;
     const alerts =
       (withNewAlerts ? flush.alertsNow?.() : undefined) ??
       (mayBeStale ? this.#dedup.currentAlerts(this.#pending) : snapshot);
