@@ -129,6 +129,7 @@ export function isStillQueued({ kind, reason }: IntegrationOutcome): boolean {
   return kind === 'skipped' && shouldNotify(reason);
 }
 
+/** Like `isStillQueued`, but false for a late attempt. */
 export function awaitsMinInterval(outcome: IntegrationOutcome): boolean {
   return isStillQueued(outcome) && !('isInProgress' in outcome);
 }

@@ -32,7 +32,7 @@ export class ApiError extends CodedError {
     return new ApiError(status, code, message);
   }
 
-  /** Like {@link withCode}, for a failed result. Its stack trace is logged, and never sent to the client. */
+  /** Like {@link withCode}, for a failed result. Keeps its stack trace for the caller to log; the response omits it. */
   static fromSummary(status: number, { message, stack }: ErrorSummary): ApiError {
     return new ApiError(status, status, message, withStack(stack));
   }

@@ -188,6 +188,7 @@ export class GroupFlusher {
   #tick(running: RunningGroup, nowMs: number): void {
     if (this.#stopped || running.ended) return;
     this.#hooks.beforeSnapshot(running);
+    // Ends the flush that `restart` has left waiting for `min_interval`.
     if (!running.group.isLingering) running.lingeringFlush?.abort();
     this.#perform(running, running.group.tick(nowMs));
     if (running.group.destroyed) this.#options.journal?.changed(running);
