@@ -13,6 +13,7 @@ import {
   zabbix,
 } from '../../src/alerts/sources/testing/messages.ts';
 import type { Timeline } from '../../src/contract/timeline.ts';
+import { clockAt } from '../support/clock-at.ts';
 import { httpRequest, getJson, postJson } from '../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../support/servers.ts';
 
@@ -33,12 +34,13 @@ beforeEach(async () => {
 
 afterEach(() => cleanup.disposeAsync());
 
-async function start(): Promise<Server> {
+async function start(nowMs?: number): Promise<Server> {
   const server = await startServer({
     program: tocsinProgram(),
     config: 'route: { receiver: r }\nreceivers: [{ name: r }]',
     flags: [`--config.extensions=${join(directory, 'tocsin.yml')}`],
     storage: join(directory, 'data'),
+    env: clockAt(nowMs),
   });
   cleanup.defer(() => server.stop());
   return server;
@@ -114,7 +116,8 @@ it('resolves the alerts that release ac3e5e2 stored, even if they were edited si
   const fixture = await readFile(new URL('./fixtures/sources-ac3e5e2.db.br', import.meta.url));
   await mkdir(join(directory, 'data/tocsin'), { recursive: true });
   await writeFile(join(directory, 'data/tocsin/state.db'), brotliDecompressSync(fixture));
-  const server = await start();
+  // The stored alerts end at 2027-01-01T18:32Z.
+  const server = await start(Date.parse('2026-12-26T00:00:00Z'));
   const stored = await firing(server);
   expect(stored).toHaveLength(8);
 

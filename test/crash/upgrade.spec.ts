@@ -5,10 +5,11 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { setTimeout as wait } from 'node:timers/promises';
 import { expect, it } from '@jest/globals';
+import { clockAt } from '../support/clock-at.ts';
 import { seeded } from '../support/seeded.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
 import { crashPlan } from './plan.ts';
-import { clockAt, flagsOf, RELEASES, SCENARIOS, unpack } from './previous-release/fixture.ts';
+import { flagsOf, RELEASES, SCENARIOS, unpack } from './previous-release/fixture.ts';
 import { Victim } from './victim.ts';
 
 const { seed } = crashPlan(process.env);

@@ -3,14 +3,9 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from '@jest/globals';
-import {
-  clockAt,
-  flagsOf,
-  RELEASES,
-  SCENARIOS,
-  unpack,
-} from '../crash/previous-release/fixture.ts';
+import { flagsOf, RELEASES, SCENARIOS, unpack } from '../crash/previous-release/fixture.ts';
 import { untilFlushedTwice } from '../crash/previous-release/groups.ts';
+import { clockAt } from '../support/clock-at.ts';
 import { postJson } from '../support/http.ts';
 import { Postgres } from '../support/postgres.ts';
 import { startServer, tocsinProgram } from '../support/servers.ts';

@@ -5,13 +5,13 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { brotliCompressSync } from 'node:zlib';
+import { clockAt } from '../../support/clock-at.ts';
 import { getJson, httpRequest, postForm, submitForm } from '../../support/http.ts';
 import { BIN, Postgres } from '../../support/postgres.ts';
 import { startServer } from '../../support/servers.ts';
 import { WebhookSink } from '../../support/webhook-sink.ts';
 import {
   type Backend,
-  clockAt,
   eventsOf,
   EXTERNAL_URL,
   type Fixture,
