@@ -15,9 +15,10 @@ import { nsToMs, type SilenceRecord } from '../../state/records/records.ts';
 import { type AuditAction, describeAction } from '../../contract/audit-actions.ts';
 import type { AuditDetail, AuditedState, AuditEntry } from '../../contract/audit.ts';
 import type { Caller } from '../access/caller.ts';
-import { loggedState } from './logged-state.ts';
 
 const MAX_FINGERPRINTS = 20;
+/** Characters of a before or after state in a log line. */
+const MAX_LOGGED_LENGTH = 2000;
 
 export interface AuditedOperation extends Pick<
   AuditEntry,
@@ -128,13 +129,13 @@ export class Audit {
     { action, target, before, after }: Omit<AuditedOperation, 'claimedUser'>,
     from: Pick<AuditEntry, 'unverified' | 'subject' | 'address'>,
   ): Promise<void> {
-    const { history, flags, clock, logger } = this;
+    const { history, clock, logger } = this;
     logger.info(describeAction(action, after?.error), {
       by,
       ...from,
       target,
-      before: before && loggedState(before, flags.logFormat),
-      after: after && loggedState(after, flags.logFormat),
+      before: forLog(before),
+      after: forLog(after),
     });
     const detail: AuditDetail = {
       ...from,
@@ -182,6 +183,13 @@ function silenceState(record: SilenceRecord): AuditedState {
     comment,
     annotations,
   };
+}
+
+function forLog(state: AuditedState | undefined): string | undefined {
+  const text = state && JSON.stringify(state);
+  return text !== undefined && text.length > MAX_LOGGED_LENGTH
+    ? `${text.slice(0, MAX_LOGGED_LENGTH)}…`
+    : text;
 }
 
 function configState({ hashes, hasAccessControl }: Reloader): AuditedState {
