@@ -15,12 +15,6 @@ export const EXEMPTIONS: readonly Exemption[] = [
     reason: 'New metrics. `brokenMetrics` checks instead that the released ones remain.',
   },
   {
-    spec: 'access.spec.ts',
-    test: 'every route of the OpenAPI document rejects a responder of another team, unless it only reads',
-    reason:
-      'New route: GET /api/ext/v1/receivers/calls/{id}. The test expects only the routes of its own source.',
-  },
-  {
     spec: 'sources-restart.spec.ts',
     test: 'resolves the alerts that release ac3e5e2 stored, even if they were edited since',
     reason: "Expired fixture: its alerts ended on 2027-01-01. Today's spec pins the clock.",

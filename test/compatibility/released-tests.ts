@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { JEST_NODE_OPTIONS } from '../../scripts/test-command.ts';
@@ -32,7 +32,7 @@ interface JestReport {
 
 /**
  * Writes the tree of a commit to `directory`, with links to `dist` and to today's dependencies. The specs need the whole
- * tree: they use their release's CLI, examples and documentation as clients of the server.
+ * tree: they use their release's examples and documentation. Only the helper that runs commands is replaced.
  */
 export function checkOut(commit: string, directory: string, dist: string): void {
   if (spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: ROOT }).status !== 0)
@@ -41,6 +41,10 @@ export function checkOut(commit: string, directory: string, dist: string): void 
   const archive = join(directory, 'tree.tar');
   git('archive', `--output=${archive}`, commit);
   execFileSync('tar', ['-xf', archive, '-C', directory]);
+  copyFileSync(
+    join(import.meta.dirname, 'built-cli.ts'),
+    join(directory, 'src/cli/testing/run-cli.ts'),
+  );
   symlinkSync(dist, join(directory, 'dist'));
   symlinkSync(join(ROOT, 'node_modules'), join(directory, 'node_modules'));
 }
