@@ -247,3 +247,12 @@ it('a takeover, an extension and a note appear in the list, the timeline and the
   await run('ack', `--withdraw=${id}`);
   expect((await run('ack', `--take-over=${id}`)).err).toContain('active acknowledgement not found');
 });
+
+it('the audit line has its state as JSON in the default log format', async () => {
+  await fire('A');
+  await run('ack', '--by=ann', 'A');
+  const field = (): string | undefined =>
+    /alerts acknowledged.* after=("(?:[^"\\]|\\.)*")/.exec(server.program.output)?.[1];
+  await eventually(() => Promise.resolve(field() !== undefined), 'the audit line');
+  expect(JSON.parse(JSON.parse(field() ?? '') as string)).toMatchObject({ by: 'ann' });
+});
