@@ -1,0 +1,49 @@
+// An SMS that waits for `min_interval` does not change when the receiver's chat is notified.
+import { describe, expect, it } from '@jest/globals';
+import { SmsLab } from '../testing/sms-lab.ts';
+
+describe.each([
+  ['one replica', ['a']],
+  ['two replicas', ['a', 'b']],
+])('with %s, the chat', (_deployment, names) => {
+  const start = (interval: string, sendResolved: boolean): Promise<SmsLab> =>
+    new SmsLab(interval, { groupWait: '10s', hasChat: true, sendResolved }).start(names);
+
+  it('gets a new alert after group_wait while a resolution waits', async () => {
+    const lab = await start('30s', true);
+    await lab.play({ 0: 'A', 20: 'a', 55: 'Z', 75: 'B' }, 200);
+    expect(lab.chat).toEqual(['10s A', '65s Z', '70s resolved', '85s B']);
+    expect(lab.requests).toEqual(['10s A', '65s Z', '95s AB']);
+  });
+
+  it('is not paged for an alert that is shorter than group_wait', async () => {
+    const lab = await start('200s', false);
+    await lab.play({ 0: 'Z', 1: 'A', 20: 'a', 128: 'B', 135: 'b' }, 300);
+    expect(lab.chat).toEqual(['10s Z', '11s A', '71s resolved']);
+  });
+
+  it('gets an early flush at once', async () => {
+    const lab = await start('50s', true);
+    await lab.play({ 0: 'Z', 1: 'A', 30: 'B' }, 35);
+    lab.flushEarly();
+    await lab.play({}, 200);
+    expect(lab.chat).toEqual(['10s Z', '11s A', '35s AB']);
+    expect(lab.requests).toEqual(['10s Z', '60s AB']);
+  });
+});
+
+it("a follower's overdue flush does not skip group_wait when the SMS is sent", async () => {
+  const lab = await new SmsLab('160s', { groupWait: '30s', hasChat: true }).start(['a', 'b']);
+  await lab.play({ 0: 'Z', 1: 'A', 40: 'a', 175: 'B', 200: 'b' }, 400);
+  expect(lab.chat).toEqual(['30s Z', '31s A', '91s resolved']);
+});
+
+it('a chat that has failed gets a new alert after group_wait, instead of its next retry', async () => {
+  const lab = await new SmsLab('200s', { groupWait: '1s', hasChat: true }).start();
+  lab.chatStatus = 503;
+  await lab.play({ 0: 'Z', 1: 'A', 20: 'a' }, 106);
+  await lab.play({ 106: 'B' }, 106.9);
+  lab.chatStatus = 200;
+  await lab.play({}, 200);
+  expect(lab.chat).toContain('107s B');
+});
