@@ -15,12 +15,15 @@ export interface FlushFailure {
 
 export const NO_FAILURES: readonly FlushFailure[] = [];
 
-/** Updates a group's failures with the report of a flush. A failure lasts until a flush has another outcome for its integration. */
+/**
+ * Updates a group's failures with the report of a flush. A failure lasts until a flush has another outcome for its
+ * integration, or succeeds without that integration, which a reload may have removed. A muted flush changes nothing.
+ */
 export function failuresAfter(
   previous: readonly FlushFailure[],
   { nowMs, integrations, success }: FlushReport,
 ): readonly FlushFailure[] {
-  if (success && previous.length === 0) return NO_FAILURES;
+  if (success && integrations.length > 0) return NO_FAILURES;
   let failures = previous;
   for (const outcome of integrations) {
     if (isStillQueued(outcome)) continue;

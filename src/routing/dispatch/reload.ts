@@ -46,9 +46,19 @@ export function* rerouteAlerts(
     rejoinDerived(registry, running);
     running.group.retain((labels) => registry.groupsOf(labels).includes(running));
     if (running.group.destroyed) options.journal?.changed(running);
+    else flushIfFailed(running);
     yield;
   }
   yield* resumeExtension(next, 'reload');
+}
+
+/**
+ * Flushes a group whose last notification failed, because the new configuration may have corrected its receiver. A flush
+ * in progress repeats itself if it fails.
+ */
+export function flushIfFailed(running: RunningGroup): void {
+  if (running.group.failures.length > 0 && running.flush === undefined)
+    running.flusher.armNew(running, 0);
 }
 
 /** A group of a derived route keeps the alerts that are still in its source group. */

@@ -12,7 +12,7 @@ import {
 import type { RunningGroup } from './group-flusher.ts';
 import type { GroupRegistry } from './group-registry.ts';
 import { groupingOf, routesByName } from './match-routes.ts';
-import { acceptUnrouted, resumeExtension } from './reload.ts';
+import { acceptUnrouted, flushIfFailed, resumeExtension } from './reload.ts';
 
 /** Recreates the saved groups, routes `alerts` into them, and resumes their timers. */
 export function* restoreGroups(
@@ -46,6 +46,7 @@ export function* restoreGroups(
     }
     group.resume(saved.report && restoredReport(saved.report, group.alerts()), saved.failures);
     flusher.armNew(running, remainingWaitMs(saved, group.route, nowMs, lastAliveMs));
+    flushIfFailed(running);
     const waitMs = scheduledWaitMs(saved, group.route, nowMs, crashedByMs);
     if (waitMs !== undefined) running.scheduledAtMs = startedAtMs + waitMs;
   });
@@ -67,7 +68,9 @@ function* createSavedGroups(
     if (route === undefined || groupingOf(route) !== saved.grouping) return;
     const duplicate = registry.index.get(route.index, saved.labels);
     if (duplicate !== undefined && !created.delete(duplicate)) return;
-    created.set(registry.create(route, saved.labels, flusher), saved);
+    const running = registry.create(route, saved.labels, flusher);
+    if (saved.report !== undefined) running.group.markFlushed();
+    created.set(running, saved);
   });
   return created;
 }
