@@ -11,10 +11,15 @@ import {
   mergeIncidents,
   NO_INCIDENT,
   UNANSWERED_TIMER,
-  withoutStaleTimers,
 } from './incident.ts';
 import type { IncidentRecord } from './incident-kind.ts';
-import { alertFinder, arrivalsAt, incidentKey, type LiveIncident } from './live-incident.ts';
+import {
+  alertFinder,
+  arrivalsAt,
+  incidentKey,
+  type LiveIncident,
+  restoredFacts,
+} from './live-incident.ts';
 
 /** An unchanged record is written again at this age, long before it expires. */
 const REFRESH_MS = DAY_MS;
@@ -43,7 +48,7 @@ export class IncidentStore {
   merge(incident: LiveIncident, record: IncidentRecord): void {
     const find = alertFinder(incident, this.#deps);
     incident.recorded = this.#factsFor(incident.chain, record);
-    const theirs = withoutStaleTimers(incident.recorded, find);
+    const theirs = restoredFacts(incident, incident.recorded, find);
     incident.facts = mergeIncidents(incident.facts, theirs, find);
   }
 

@@ -13,6 +13,7 @@ import {
   type FindAlert,
   type Incident,
   type IncidentAlert,
+  withoutStaleTimers,
 } from './incident.ts';
 import type { Situation } from './situation.ts';
 
@@ -21,6 +22,8 @@ export interface LiveIncident {
   readonly key: string;
   readonly chain: Chain;
   readonly source: AggregationGroup;
+  /** Whether its group has survived a reload or restart. */
+  readonly isContinued: boolean;
   facts: Incident;
   /** The facts that the record has. */
   recorded: Incident;
@@ -91,6 +94,14 @@ export function alertFinder({ source }: LiveIncident, deps: ArrivalDeps): FindAl
       return undefined;
     return incidentAlertOf(alert, deps, nowMs);
   };
+}
+
+/**
+ * Selects what an incident takes from facts that were kept under its key. The timers last as long as the group, but a new
+ * group can find those of an earlier incident.
+ */
+export function restoredFacts(incident: LiveIncident, kept: Incident, find: FindAlert): Incident {
+  return incident.isContinued ? kept : withoutStaleTimers(kept, find);
 }
 
 /** Returns a lookup of the step's current arrivals. */
