@@ -39,6 +39,13 @@ jobs:
       - uses: actions/checkout@v7
       - run: npm run simulate -- --seed $((100000 + 2000 * GITHUB_RUN_NUMBER + ${{ matrix.offset }})) --runs 500 ${{ matrix.flags }}
 
+  stories:
+    runs-on: ubuntu-26.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+      - run: npm run simulate -- --stories .
+
   node-update:
     runs-on: ubuntu-26.04
     timeout-minutes: 10

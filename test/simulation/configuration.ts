@@ -11,15 +11,28 @@ export const CALL_INTERVAL_MS = 10_000;
 
 /** Integration 0 is a chat, which gets digests; integration 1 is a webhook, which does not. */
 const TEAM_INTEGRATIONS = ['team/0', 'team/1'] as const;
-/** The receiver of the routes with `continue`. It has no escalation. */
-export const AUDIT_INTEGRATION = 'audit/0';
+/** The receiver of the routes with `continue` has no escalation. Its first integration can be an SMS gateway. */
+const AUDIT_INTEGRATION = 'audit/0';
+const SMS_SIBLING = 'audit/1';
+
+/** The SMS recipe of `http-receiver.md`. */
+export const SMS_RECIPE = { minIntervalMs: 30_000, smsSendsResolved: true } as const;
 
 type Configured = Pick<Plan, 'settings'>;
 
 /** The integrations that the routing tree selects for an alert, or without `id` for any. */
 export function routedIntegrations({ settings }: Configured, id = ''): readonly string[] {
   const isAudited = settings.continues === true && !id.startsWith(`${INCIDENT_ALERT_NAME}/`);
-  return isAudited ? [...TEAM_INTEGRATIONS, AUDIT_INTEGRATION] : TEAM_INTEGRATIONS;
+  if (!isAudited) return TEAM_INTEGRATIONS;
+  return [
+    ...TEAM_INTEGRATIONS,
+    AUDIT_INTEGRATION,
+    ...(settings.smsHasSibling ? [SMS_SIBLING] : []),
+  ];
+}
+
+export function isAudit(integration: string): boolean {
+  return integration.startsWith('audit/');
 }
 
 export function integrationsOf(plan: Configured): readonly string[] {
@@ -57,9 +70,9 @@ export function minIntervalMs({ settings }: Configured, integration: string | un
 }
 
 export function sendsResolved(plan: Plan, integration: string): boolean {
+  if (minIntervalMs(plan, integration) > 0) return plan.settings.smsSendsResolved === true;
   return (
     !isPhone(plan, integration) &&
-    minIntervalMs(plan, integration) === 0 &&
     !(integration === 'team/1' && plan.settings.omitsResolved === true)
   );
 }
@@ -154,10 +167,11 @@ function smsReceivers(plan: Plan): object[] {
   const intervalMs = minIntervalMs(plan, AUDIT_INTEGRATION);
   const sms = {
     url: 'http://sms.example.org/',
-    send_resolved: false,
+    send_resolved: sendsResolved(plan, AUDIT_INTEGRATION),
     min_interval: `${intervalMs}ms`,
   };
-  return intervalMs > 0 ? [{ name: 'audit', http_configs: [sms] }] : [];
+  const siblings = plan.settings.smsHasSibling ? [{ url: `http://${SMS_SIBLING}` }] : [];
+  return intervalMs > 0 ? [{ name: 'audit', http_configs: [sms, ...siblings] }] : [];
 }
 
 function escalationKeys({ settings }: Plan): Record<string, unknown> & { receivers: object[] } {

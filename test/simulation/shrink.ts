@@ -21,6 +21,7 @@ const SETTINGS = [
   'resolvesWhenMuted',
   'muteInterval',
   'continues',
+  'smsHasSibling',
   'maxResponseMs',
   'isBalanced',
   'gossipsAlone',

@@ -228,11 +228,15 @@ function missingHeartbeat(
         .filter(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs + HEARTBEAT_TIMEOUT_MS)
         .map(({ replica }) => replica),
     ).size < Math.min(2, plan.replicas);
+  // From `heartbeat-monitoring.md`: a pause of the host has the same grace period. In a cluster, a peer reports the sender.
+  const pauses = conditions
+    .periodsOf('freeze')
+    .map(([fromMs, toMs]): Interval => [fromMs, toMs + HEARTBEAT_TIMEOUT_MS + HEARTBEAT_LAG_MS]);
   const certainly = union(
-    overdue.map(([fromMs, toMs]) => [
-      isAnyReplicaWarm(fromMs) ? fromMs : (containing(startups, fromMs)?.[1] ?? fromMs),
-      toMs,
-    ]),
+    overdue.map(([fromMs, toMs]) => {
+      const graces = union([...pauses, ...(isAnyReplicaWarm(fromMs) ? [] : startups)]);
+      return [containing(graces, fromMs)?.[1] ?? fromMs, toMs];
+    }),
   );
   return {
     firing: { certainly, possibly },

@@ -19,17 +19,10 @@ interface Subject {
 type Holders = 'none' | 'some' | 'all';
 
 /** The longest time from `atMs` until the alert's next flush: `group_wait` if it has just created its group. */
-export function flushWaitMs(
-  evidence: Evidence,
-  alert: AlertHistory,
-  atMs: number,
-  integration?: string,
-): number {
+export function flushWaitMs(evidence: Evidence, alert: AlertHistory, atMs: number): number {
   const { contract, conditions, plan } = evidence;
   const { groupWaitMs } = plan.settings;
   const postedMs = atMs - REPLICATION_MS;
-  // A group outlasts its alerts while it waits for `min_interval`.
-  if (minIntervalMs(plan, integration) > 0) return contract.flushMs;
   if (!alert.firing.certainly.some(([fromMs]) => fromMs === atMs)) return contract.flushMs;
   const holders = groupMembers(evidence, alert).map((each) =>
     mayBeInGroup(evidence, each, [postedMs, atMs]),
@@ -120,7 +113,7 @@ export function overdue(
       evidence,
       integration,
       period,
-      flushWaitMs(evidence, alert, period[0], integration),
+      flushWaitMs(evidence, alert, period[0]),
     );
     if (atMs === undefined) return [];
     const message = `${integration} was not notified of ${status} ${alert.id}, pending since ${clockTime(period[0])}`;

@@ -1,10 +1,5 @@
 // Notifications before `group_wait` or `group_interval` has elapsed. Escalation steps have timers of their own.
-import {
-  AUDIT_INTEGRATION,
-  hasSteps,
-  minIntervalMs,
-  routedIntegrations,
-} from '../configuration.ts';
+import { isAudit, hasSteps, minIntervalMs, routedIntegrations } from '../configuration.ts';
 import { type Interval, overlapsAny } from '../intervals.ts';
 import type { Delivery } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
@@ -63,14 +58,13 @@ function isBeforeGroupInterval(
   { atMs, replica, integration, firing }: Delivery,
 ): boolean {
   if (previous.replica !== replica || previous.firing.length === 0) return false;
-  const isStep = hasSteps(plan) && integration !== AUDIT_INTEGRATION;
+  const isStep = hasSteps(plan) && !isAudit(integration);
   if (isStep && firing.some((id) => !previous.firing.includes(id))) return false;
   const flushMs = conditions.earliestFlushMs(previous) - minIntervalMs(plan, integration);
-  // A receiver with follow-ups also restarts for the alerts that they do not match.
-  const hasFollowUps =
-    plan.settings.escalation?.by === 'follow-ups' && integration !== AUDIT_INTEGRATION;
+  // The first step also restarts for the alerts that later steps do not match.
+  const hasEscalation = plan.settings.escalation !== undefined && !isAudit(integration);
   const restarts = members.flatMap(({ escalates, acknowledged }) =>
-    escalates || hasFollowUps ? acknowledged.ends : [],
+    escalates || hasEscalation ? acknowledged.ends : [],
   );
   return atMs < flushMs + plan.settings.groupIntervalMs && !overlapsAny([flushMs, atMs], restarts);
 }

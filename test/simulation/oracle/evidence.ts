@@ -1,4 +1,4 @@
-import { AUDIT_INTEGRATION, minIntervalMs, sendsResolved } from '../configuration.ts';
+import { isAudit, minIntervalMs, sendsResolved } from '../configuration.ts';
 import { containing, type Interval, overlapsAny, union, without } from '../intervals.ts';
 import type { Delivery, Observations, ReceiverRequest } from '../observations.ts';
 import { INCIDENT_ALERT_NAME } from '../plan/incidents.ts';
@@ -52,7 +52,7 @@ export function notifiedPeriods(
   alert: AlertHistory,
 ): Interval[] {
   const endsMs = [
-    ...(alert.escalates && integration !== AUDIT_INTEGRATION
+    ...(alert.escalates && !isAudit(integration)
       ? alert.acknowledged.restarts.map(([fromMs]) => fromMs)
       : []),
     ...(sendsResolved(evidence.plan, integration)

@@ -2,6 +2,8 @@
 import { isPhone, minIntervalMs, sendsResolved } from '../configuration.ts';
 import { containing, covers, type Interval, overlapsAny, without } from '../intervals.ts';
 import type { Delivery } from '../observations.ts';
+import type { Plan } from '../plan/plan.ts';
+import { MINUTE } from '../plan/time.ts';
 import type { AlertHistory } from './alert-history.ts';
 import { deliveriesOf, describeDelivery, type Evidence } from './evidence.ts';
 import { REPLICATION_MS } from './fault-periods.ts';
@@ -83,7 +85,15 @@ function isOnlyNotice(
   const [acceptedMs] = without([toMs, Infinity], outages).findLast(
     ([startMs]) => startMs <= atMs,
   ) ?? [toMs];
-  return !isKnown && atMs <= contract.deadlineMs(acceptedMs) + minIntervalMs(plan, integration);
+  const deadlineMs = contract.deadlineMs(acceptedMs) + minIntervalMs(plan, integration);
+  return !isKnown && atMs <= Math.max(deadlineMs, toMs + carryOverMs(plan, integration));
+}
+
+/** From `limits.md`: without `send_resolved`, an alert that waits for `min_interval` is sent for this long after its end. */
+function carryOverMs(plan: Plan, integration: string): number {
+  const intervalMs = minIntervalMs(plan, integration);
+  if (intervalMs === 0 || sendsResolved(plan, integration)) return 0;
+  return Math.max(2 * intervalMs, 5 * MINUTE);
 }
 
 /** A partition excuses a replica only if the alert's latest post did not reach its side. */

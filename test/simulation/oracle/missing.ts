@@ -58,7 +58,7 @@ function missingFiring(
 
 /**
  * An alert that was firing at a flush must be notified as firing, however soon it resolves after that. The contract's
- * exception: if the receiver was failing for every replica, the alert may be sent as resolved instead.
+ * exception: if the receiver was failing for every replica, or has `min_interval`, the alert may be sent as resolved instead.
  */
 function missingEpisodes(evidence: Evidence, alert: AlertHistory, integration: string): Finding[] {
   const { contract, conditions, plan } = evidence;
@@ -75,16 +75,17 @@ function missingEpisodes(evidence: Evidence, alert: AlertHistory, integration: s
     ...conditions.periodsOf('receiver is rate limited'),
   ];
   return unmuted(alert).flatMap(([fromMs, toMs]): Finding[] => {
-    const waitMs = flushWaitMs(evidence, alert, fromMs, integration);
+    const waitMs = flushWaitMs(evidence, alert, fromMs);
     const flushedMs = fromMs + waitMs + REPLICATION_MS + contract.lagMs([fromMs, toMs]);
     const deadlineMs = missedDeadlineMs(evidence, integration, [fromMs, Infinity], waitMs);
     // `missingFiring` judges an alert that outlasts its deadline.
     if (deadlineMs === undefined || toMs <= flushedMs || toMs > deadlineMs) return [];
     const pending: Interval = [fromMs, deadlineMs];
     const failures = within(failing, pending);
+    const mayBeResolved = failures.length > 0 || minIntervalMs(plan, integration) > 0;
     const isReported =
       overlapsAny(pending, shown) ||
-      (failures.length > 0 && deliveries.some(({ atMs }) => containing([pending], atMs)));
+      (mayBeResolved && deliveries.some(({ atMs }) => containing([pending], atMs)));
     // As in Alertmanager, the retries end with a permanent error or with their flush. The next flush has only the resolution.
     const isRejected = rejected.some(({ atMs }) => containing([pending], atMs));
     const mayHaveTimedOut = failures.some(

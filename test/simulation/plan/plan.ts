@@ -21,8 +21,12 @@ export interface Settings {
   readonly muteInterval?: Interval;
   /** Whether routes with `continue` also send the alerts to a second receiver, except those of the incident route. */
   readonly continues?: boolean;
-  /** Makes that second receiver an SMS gateway with this `min_interval`, and without `send_resolved`. */
+  /** Makes that second receiver an SMS gateway with this `min_interval`. */
   readonly minIntervalMs?: number;
+  /** Whether the SMS gateway has `send_resolved`, as in the manual's recipe. */
+  readonly smsSendsResolved?: boolean;
+  /** Whether the SMS gateway's receiver has a second integration, without a limit. */
+  readonly smsHasSibling?: boolean;
   /** The longest response time of a healthy receiver. */
   readonly maxResponseMs?: number;
   /** Whether Prometheus posts through the load balancer, instead of to every replica. */
