@@ -32,10 +32,11 @@ describe.each([
   });
 });
 
-it("a follower's overdue flush does not skip group_wait when the SMS is sent", async () => {
-  const lab = await new SmsLab('160s', { groupWait: '30s', hasChat: true }).start(['a', 'b']);
-  await lab.play({ 0: 'Z', 1: 'A', 40: 'a', 175: 'B', 200: 'b' }, 400);
-  expect(lab.chat).toEqual(['30s Z', '31s A', '91s resolved']);
+it("a follower's overdue flush does not skip group_wait when its wait ends", async () => {
+  const options = { groupWait: '30s', hasChat: true, sendResolved: true };
+  const lab = await new SmsLab('40s', options).start(['a', 'b']);
+  await lab.play({ 0: 'A', 40: 'a', 45: 'Z', 152: 'B', 178: 'b' }, 400);
+  expect(lab.chat).toEqual(['30s A', '75s Z', '90s resolved']);
 });
 
 it('a chat that has failed gets a new alert after group_wait, instead of its next retry', async () => {

@@ -25,7 +25,7 @@ export class SmsLab {
   status = 200;
   chatStatus = 200;
   readonly #cluster: TestCluster;
-  readonly #replicas: ClusterReplica[] = [];
+  readonly #replicas = new Map<string, ClusterReplica>();
   readonly #startsAtMs = new Map<string, number>();
   #originMs = 0;
   readonly #httpSender: HttpSender = {
@@ -58,7 +58,7 @@ receivers: [{ name: team, http_configs: [${hasChat ? `${sms}, { ${CHAT} }` : sms
 
   async start(names: readonly string[] = ['a']): Promise<this> {
     for (const name of names)
-      this.#replicas.push(await this.#cluster.start(name, { httpSender: this.#httpSender }));
+      this.#replicas.set(name, await this.#cluster.start(name, { httpSender: this.#httpSender }));
     await this.#cluster.advance(MINUTE_MS);
     this.#originMs = this.#cluster.nowMs;
     return this;
@@ -76,28 +76,28 @@ receivers: [{ name: team, http_configs: [${hasChat ? `${sms}, { ${CHAT} }` : sms
   }
 
   async reload(): Promise<void> {
-    for (const { parts } of this.#replicas)
+    for (const { parts } of this.#replicas.values())
       await Promise.all([parts.app.get(ConfigReloader).reload(), this.#cluster.advance(0)]);
   }
 
   /** Flushes every group now, as an escalation or the end of an acknowledgement does. */
   flushEarly(): void {
-    for (const { parts } of this.#replicas)
+    for (const { parts } of this.#replicas.values())
       parts.app.get(Router).generation.dispatcher.flushEarly(() => true);
   }
 
-  /** Kills replica `a`, and restarts it on its disk. */
+  /** Kills each replica in turn, and restarts it on its disk. */
   async crash(): Promise<void> {
-    const [first] = this.#replicas;
-    if (first === undefined) throw new Error('the lab has not started');
-    await Promise.all([first.kill(), this.#cluster.advance(1000)]);
-    const options = { httpSender: this.#httpSender, disk: first.parts.disk };
-    this.#replicas[0] = await this.#cluster.start('a', options);
+    for (const [name, replica] of this.#replicas) {
+      await Promise.all([replica.kill(), this.#cluster.advance(1000)]);
+      const options = { httpSender: this.#httpSender, disk: replica.parts.disk };
+      this.#replicas.set(name, await this.#cluster.start(name, options));
+    }
   }
 
   /** Makes the replicas write their entries like release 0.8.0: without the note, and without closing a carry-over. */
   writeLegacyEntries(): () => void {
-    const logs = this.#replicas.map(({ parts }) =>
+    const logs = Array.from(this.#replicas.values(), ({ parts }) =>
       parts.app.get(NotificationLog).of({ groupName: 'team', integration: 'http', index: 0 }),
     );
     for (const log of logs) {
@@ -112,7 +112,7 @@ receivers: [{ name: team, http_configs: [${hasChat ? `${sms}, { ${CHAT} }` : sms
 
   /** Mutes an alert until the returned function is called. */
   mute(alertname: string): () => void {
-    const muters = this.#replicas.map(({ parts }) => parts.app.get(Silences));
+    const muters = Array.from(this.#replicas.values(), ({ parts }) => parts.app.get(Silences));
     for (const each of muters) {
       const decide = each.decide.bind(each);
       each.decide = (labels, nowMs) =>
@@ -132,7 +132,7 @@ receivers: [{ name: team, http_configs: [${hasChat ? `${sms}, { ${CHAT} }` : sms
     if (isFiring) this.#startsAtMs.set(alertname, nowMs);
     const labels = { alertname, site: alertname === 'Z' ? 'other' : 'main' };
     const startsAtMs = this.#startsAtMs.get(alertname) ?? nowMs;
-    for (const replica of this.#replicas)
+    for (const replica of this.#replicas.values())
       replica.post({ labels, startsAtMs, endsAtMs: nowMs + (isFiring ? HOUR_MS : 0) });
   }
 }
