@@ -49,6 +49,8 @@ export class FlushRun {
   #lastAttemptMs = -Infinity;
   #hasTimedOut = false;
   #timer: Timer | undefined;
+  #intervalWaitTimer: Timer | undefined;
+  readonly #unlimited: Promise<unknown>[] = [];
 
   /** A `retired` flush starts with retries disabled. */
   constructor(nowMs: number, retired: boolean) {
@@ -70,6 +72,23 @@ export class FlushRun {
     this.#timer = clock.after(timeoutMs, () => this.#timeOut(clock));
   }
 
+  /** Registers the notification of an integration without `min_interval`. */
+  addUnlimited(notification: Promise<unknown>): void {
+    this.#unlimited.push(notification);
+  }
+
+  /**
+   * Ends the waits for `min_interval` after `delayMs`, or later when the other integrations have finished. Until then the next
+   * flush cannot begin, so a notification that left its queue would miss its turn.
+   */
+  endIntervalWaits(delayMs: number, clock: Clock): void {
+    this.allow(delayMs, clock);
+    this.#intervalWaitTimer?.cancel();
+    this.#intervalWaitTimer = clock.after(delayMs, () => {
+      void Promise.allSettled(this.#unlimited).then(() => this.retire(new FlushDeadline()));
+    });
+  }
+
   /** Calls `listener` when the flush is about to time out, which `allow` still prevents. Returns a function that unsubscribes. */
   beforeTimeout(listener: () => void): () => void {
     const listeners = (this.#timeoutListeners ??= new Set()).add(listener);
@@ -84,8 +103,9 @@ export class FlushRun {
     return this.#hasTimedOut;
   }
 
-  /** Stops the timeout timer. Call it when the flush has ended. */
+  /** Stops the timers. Call it when the flush has ended. */
   cancelTimeout(): void {
+    this.#intervalWaitTimer?.cancel();
     this.#timer?.cancel();
   }
 

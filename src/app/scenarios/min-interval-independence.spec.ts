@@ -48,3 +48,11 @@ it('a chat that has failed gets a new alert after group_wait, instead of its nex
   await lab.play({}, 200);
   expect(lab.chat).toContain('107s B');
 });
+
+it('an SMS keeps its turn if an early flush has to wait for a failing chat', async () => {
+  const lab = await new SmsLab('40s', { hasChat: true }).start();
+  lab.chatStatus = 503;
+  await lab.play({ 0: 'Z', 1: 'A', 10: 'B' }, 20);
+  lab.flushEarly();
+  expect((await lab.play({}, 200)).requests).toEqual(['0s Z', '40s AB']);
+});

@@ -126,16 +126,13 @@ export class DestinationQueue {
         this.#waitList.stopWaiting(entry);
         resolve(permit);
       };
-      const unsubscribe = run.onRetriesCanceled(() => this.cancelWait(entry));
+      const unsubscribe = run.onRetriesCanceled(() => {
+        settle(undefined);
+        if (this.#waitList.readyCount === 0) this.#timer?.cancel();
+      });
       this.#waitList.startWaiting(entry, settle, backoffMs, () => this.#dispatch());
       if (backoffMs <= 0) this.#dispatch();
     });
-  }
-
-  /** Ends the entry's wait without a permit. */
-  cancelWait(entry: QueueEntry): void {
-    entry.start?.(undefined);
-    if (this.#waitList.readyCount === 0) this.#timer?.cancel();
   }
 
   /** Releases an unused permit. */

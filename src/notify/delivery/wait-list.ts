@@ -50,8 +50,8 @@ export interface QueueEntry {
   audience: Audience | undefined;
   /** Whether it was omitted from a full digest, and so belongs in the next one. */
   wasOmitted: boolean;
-  /** Starts the next attempt or, without a permit, cancels it. Set only while the entry is waiting. */
-  start: ((permit: Permit | undefined) => void) | undefined;
+  /** Starts the next attempt; set only while the entry is waiting. */
+  start: ((permit: Permit) => void) | undefined;
   backoffTimer: Timer | undefined;
   deadlineTimer: Timer | undefined;
 }
@@ -176,7 +176,7 @@ export class WaitList {
    */
   startWaiting(
     entry: QueueEntry,
-    start: (permit: Permit | undefined) => void,
+    start: (permit: Permit) => void,
     backoffMs: number,
     onReady: () => void,
   ): void {
