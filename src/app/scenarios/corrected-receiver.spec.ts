@@ -48,3 +48,43 @@ describe.each([
     expect(pages).toEqual(['02:01:00 pager A', '02:06:00 pager A B']);
   });
 });
+
+describe('after the alert of a failed notification has resolved, a reload', () => {
+  const pages = ({ notified }: Engine): string[] =>
+    notified.filter((line) => line.includes('pager'));
+
+  it('does not end its group before the next flush', async () => {
+    const engine = await rejectPage();
+    engine.resolve('A');
+    await engine.reload({});
+    await engine.until('02:02:00');
+    const groups = [...engine.router.generation.dispatcher.groups()];
+    expect(groups.map(({ route }) => route.options.receiver)).toContain('pager');
+  });
+
+  it('sends a rejected resolution at once', async () => {
+    const engine = await rejectPage();
+    await engine.until('02:06:00');
+    engine.rejectNotifications('pager');
+    engine.resolve('A');
+    await engine.until('02:11:00');
+    engine.cut('pager', false);
+    await engine.reload({});
+    await engine.until('02:20:00');
+    expect(pages(engine)).toEqual(['02:05:30 pager A', '02:11:00 pager -A']);
+  });
+
+  it('keeps the group_wait of the next alert', async () => {
+    const engine = await rejectPage();
+    engine.cut('pager');
+    await engine.until('02:06:00');
+    engine.resolve('A');
+    await engine.until('02:11:00');
+    engine.fire('B');
+    await engine.until('02:11:10');
+    engine.cut('pager', false);
+    await engine.reload({});
+    await engine.until('02:20:00');
+    expect(pages(engine)).toEqual(['02:11:30 pager -A B']);
+  });
+});

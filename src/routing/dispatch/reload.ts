@@ -46,7 +46,7 @@ export function* rerouteAlerts(
     rejoinDerived(registry, running);
     running.group.retain((labels) => registry.groupsOf(labels).includes(running));
     if (running.group.destroyed) options.journal?.changed(running);
-    else flushIfFailed(running);
+    else flushIfFailed(running, options.clock.now());
     yield;
   }
   yield* resumeExtension(next, 'reload');
@@ -56,8 +56,8 @@ export function* rerouteAlerts(
  * Flushes a group whose last notification failed, because the new configuration may have corrected its receiver. A flush
  * in progress repeats itself if it fails.
  */
-export function flushIfFailed(running: RunningGroup): void {
-  if (running.group.failures.length > 0 && running.flush === undefined)
+export function flushIfFailed(running: RunningGroup, nowMs: number): void {
+  if (running.flush === undefined && running.group.hasFailureToRepeat(nowMs))
     running.flusher.armNew(running, 0);
 }
 

@@ -46,7 +46,7 @@ export function* restoreGroups(
     }
     group.resume(saved.report && restoredReport(saved.report, group.alerts()), saved.failures);
     flusher.armNew(running, remainingWaitMs(saved, group.route, nowMs, lastAliveMs));
-    flushIfFailed(running);
+    flushIfFailed(running, nowMs);
     const waitMs = scheduledWaitMs(saved, group.route, nowMs, crashedByMs);
     if (waitMs !== undefined) running.scheduledAtMs = startedAtMs + waitMs;
   });
