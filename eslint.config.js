@@ -100,7 +100,7 @@ export default tseslint.config(
   },
   {
     // The browser's own clock and requests; `base/http.ts` alone makes the latter.
-    files: ['src/web/**'],
+    files: ['src/web/**', 'scripts/*/page/**'],
     extends: [reactHooks.configs.flat['recommended-latest']],
     rules: {
       'no-restricted-globals': 'off',

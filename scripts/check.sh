@@ -16,7 +16,7 @@ for check in "$@"; do
     # The typed rules need about 4 GiB, which is Node's default limit.
     lint) NODE_OPTIONS=--max-old-space-size=6144 eslint --max-warnings 0 --cache --cache-location "$cache/eslint/" . ;;
     types)
-      for project in . src/web test/web; do
+      for project in . src/web test/web scripts/*/page; do
         tsc -p "$project" --incremental --tsBuildInfoFile "$cache/tsc/$project/tsconfig.tsbuildinfo"
       done
       ;;

@@ -23,6 +23,10 @@ export interface SmtpConversation {
 }
 
 export interface SmtpOptions {
+  /** Defaults to a free port. */
+  readonly port?: number;
+  /** Receives each accepted message. The server then records nothing, so that it can run indefinitely. */
+  readonly onMail?: (mail: ReceivedMail) => void;
   /** Defaults to `starttls`. `implicit` is TLS from the first byte. */
   readonly tls?: 'implicit' | 'starttls' | 'none';
   /** The AUTH mechanisms to announce. */
@@ -55,14 +59,14 @@ export async function startSmtpServer(options: SmtpOptions = {}): Promise<SmtpSe
   const onSocket = (socket: Socket): void => {
     const secure = socket instanceof TLSSocket;
     const conversation: SmtpConversation = { socket, lines: [], mails: [], secure };
-    conversations.push(conversation);
+    if (options.onMail === undefined) conversations.push(conversation);
     new ServerSession(options, conversation, mails).begin(socket);
   };
   const server =
     options.tls === 'implicit'
       ? createTlsServer(CERTIFICATE, onSocket).on('tlsClientError', () => undefined)
       : createServer(onSocket);
-  return { ...(await listen(server)), conversations, mails };
+  return { ...(await listen(server, options.port)), conversations, mails };
 }
 
 /** The server side of one connection. */
@@ -115,7 +119,7 @@ class ServerSession {
       else this.#data.push(line.startsWith('.') ? line.slice(1) : line);
       return;
     }
-    this.#conversation.lines.push(line);
+    if (this.#options.onMail === undefined) this.#conversation.lines.push(line);
     const next = this.#next;
     this.#next = undefined;
     const own = this.#override(line);
@@ -128,8 +132,10 @@ class ServerSession {
     const own = this.#override('mail');
     if (own === undefined || own.startsWith('250')) {
       const mail = { from: this.#from, to: this.#to, data: lines.join('\r\n') };
-      this.#mails.push(mail);
-      this.#conversation.mails.push(mail);
+      if (this.#options.onMail === undefined) {
+        this.#mails.push(mail);
+        this.#conversation.mails.push(mail);
+      } else this.#options.onMail(mail);
     }
     this.#reply(own ?? '250 ok');
   }

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import {
   createServer,
   type IncomingMessage,
@@ -108,7 +109,10 @@ function makeServer({ protocol, tls = {} }: ServerOptions, listener: RequestList
 }
 
 /** Listens on a free loopback port. `close` also ends open connections. */
-export async function listen(server: Server): Promise<Omit<TestServer, 'origin' | 'received'>> {
+export async function listen(
+  server: Server,
+  port = 0,
+): Promise<Omit<TestServer, 'origin' | 'received'>> {
   const sockets = new Set<Socket>();
   let opened = 0;
   server.on('connection', (socket: Socket) => {
@@ -117,7 +121,7 @@ export async function listen(server: Server): Promise<Omit<TestServer, 'origin' 
     socket.on('error', () => undefined);
     socket.on('close', () => sockets.delete(socket));
   });
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  await once(server.listen(port, '127.0.0.1'), 'listening');
   return {
     port: (server.address() as AddressInfo).port,
     connections: () => opened,
