@@ -34,3 +34,13 @@ tests:
       disk-2: { labels: { alertname: DiskFilling, cluster: eu, instance: db-2 } }
     expect:
       - { at: 30s, receiver: team, firing: [disk-1, disk-2] }
+
+  - name: a critical alert inhibits the warning of its own instance only
+    until: 30m
+    alerts:
+      full-1: { labels: { alertname: DiskFull, instance: db-1, severity: critical } }
+      filling-1: { labels: { alertname: DiskFull, instance: db-1, severity: warning } }
+      filling-2: { labels: { alertname: DiskFull, instance: db-2, severity: warning } }
+    expect:
+      - { at: 10s, receiver: on-call, firing: [full-1] }
+      - { at: 30s, receiver: team, firing: [filling-2] }

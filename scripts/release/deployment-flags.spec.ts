@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from '@jest/globals';
 
 it.each([
-  'package.json',
+  'scripts/start.sh',
   'scripts/demo/start-demo.ts',
   'deploy/compose/compose.yml',
   'deploy/compose/database.yml',

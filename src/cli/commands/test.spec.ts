@@ -101,9 +101,12 @@ describe('tocsin test', () => {
     );
   });
 
-  it('passes the example test file', async () => {
-    const { code, out } = await runTestCli(['test', 'config/tocsin.test.yml'], { runTestFile });
-    expect(out).toContain('3 passed, 0 failed');
+  it.each([
+    ['config/tocsin.test.yml', 4],
+    ['config/package/tocsin.test.yml', 3],
+  ])('passes the example test file %s', async (file, count) => {
+    const { code, out } = await runTestCli(['test', file], { runTestFile });
+    expect(out).toContain(`${count} passed, 0 failed`);
     expect(code).toBe(0);
   });
 
