@@ -3,16 +3,26 @@
 import { mkdirSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import type { Page } from 'playwright-core';
+import { WebhookSink } from '../test/support/webhook-sink.ts';
 import { type Looks, TestBrowser } from '../test/web/browser.ts';
-import type { World } from '../test/web/world.ts';
-import { seedDemo, startDemo } from './demo/start-demo.ts';
+import { createSilence, silenceOf } from './demo/api.ts';
+import { startIncident } from './demo/incident.ts';
+import { startDemo } from './demo/start-demo.ts';
 
 const { values, positionals: wanted } = parseArgs({
   allowPositionals: true,
   options: { to: { type: 'string', default: 'docs/images' }, all: { type: 'boolean' } },
 });
 const directory = values.to;
-const DOCUMENTED = ['alerts', 'alerts-dark', 'notifications', 'new-silence', 'routes', 'on-call'];
+const DOCUMENTED = [
+  'demo',
+  'alerts',
+  'alerts-dark',
+  'notifications',
+  'new-silence',
+  'routes',
+  'on-call',
+];
 const SIZE = { width: 1280, height: 800 };
 const PHONE = { width: 390, height: 800 };
 const VARIANTS: Readonly<Record<string, Looks>> = {
@@ -118,12 +128,12 @@ function pictures(silence: string): readonly Picture[] {
   ];
 }
 
-async function take(browser: TestBrowser, world: World, picture: Picture): Promise<void> {
+async function take(browser: TestBrowser, url: string, picture: Picture): Promise<void> {
   const { name, hash, ready, prepare } = picture;
   for (const [suffix, looks] of Object.entries(VARIANTS)) {
     if (values.all !== true && !DOCUMENTED.includes(name + suffix)) continue;
     const path = `${directory}/${name}${suffix}.png`;
-    const { page } = await browser.open(world.at(hash), looks);
+    const { page } = await browser.open(`${url}/${hash}`, looks);
     await page.setViewportSize(looks.phone === true ? PHONE : SIZE);
     await page.locator(ready).first().waitFor();
     await prepare?.(page);
@@ -135,27 +145,58 @@ async function take(browser: TestBrowser, world: World, picture: Picture): Promi
   }
 }
 
-mkdirSync(directory, { recursive: true });
-await using cleanup = new AsyncDisposableStack();
-const demo = await startDemo(cleanup);
-const { world, phones } = demo;
-// One receiver fails, so that the screenshots show the failure banner.
-world.sink.respond = ({ path }) => (path === '/data-pager' ? 410 : 200);
-const silence = await seedDemo(demo);
-await world.silence(
-  { cluster: 'staging' },
-  { hours: 30, comment: 'Load test until tomorrow', createdBy: 'ada' },
-);
-await world.silence(
-  { alertname: 'CertificateExpiresSoon', team: 'platform' },
-  { hours: 100, comment: 'Das neue Zertifikat ist bestellt', createdBy: 'linus' },
-);
-await world.sink.waitUntil(
-  (all) => all.filter(({ path }) => path === '/data-pager').length >= 3,
-  30_000,
-);
-await phones.waitFor('alice', 'call');
+/** The demo's page, after the tour has killed a replica. */
+async function takeDemo(browser: TestBrowser): Promise<void> {
+  await using cleanup = new AsyncDisposableStack();
+  const { inbox, tour } = await startDemo(cleanup);
+  for (const step of [0, 1, 2, 3]) await tour.run(step);
+  await take(browser, inbox.url, {
+    name: 'demo',
+    hash: '',
+    ready: '.replica-down',
+    prepare: (page) => page.frameLocator('iframe').getByText('View alerts').waitFor(),
+  });
+}
 
-const browser = cleanup.adopt(new TestBrowser(), (each) => each.close());
-for (const picture of pictures(silence))
-  if (wanted.length === 0 || wanted.includes(picture.name)) await take(browser, world, picture);
+async function takeWebUi(browser: TestBrowser): Promise<void> {
+  await using cleanup = new AsyncDisposableStack();
+  // One receiver fails, so that the screenshots show the failure banner.
+  const failing = cleanup.adopt(await WebhookSink.start(), (sink) => sink.close());
+  failing.respond = () => 410;
+  const demo = await startDemo(cleanup, {
+    editConfig: (text) => text.replace(/http:\S+\/data-pager/, failing.url()),
+  });
+  await startIncident(demo);
+  const replica = demo.cluster.firstRunning;
+  await createSilence(
+    replica,
+    silenceOf(
+      { cluster: 'staging' },
+      { hours: 30, comment: 'Load test until tomorrow', createdBy: 'ada' },
+    ),
+  );
+  const silence = await createSilence(
+    replica,
+    silenceOf(
+      { alertname: 'CertificateExpiresSoon', team: 'platform' },
+      { hours: 100, comment: 'Das neue Zertifikat ist bestellt', createdBy: 'linus' },
+    ),
+  );
+  await failing.waitUntil(
+    (all) => all.filter(({ payload }) => payload.externalURL === replica.url).length >= 3,
+    60_000,
+  );
+  await demo.phones.waitFor('alice', 'call');
+  for (const picture of pictures(silence))
+    if (wanted.length === 0 || wanted.includes(picture.name))
+      await take(browser, replica.url, picture);
+}
+
+mkdirSync(directory, { recursive: true });
+const browser = new TestBrowser();
+try {
+  if (wanted.length === 0 || wanted.includes('demo')) await takeDemo(browser);
+  if (wanted.length === 0 || wanted.some((name) => name !== 'demo')) await takeWebUi(browser);
+} finally {
+  await browser.close();
+}

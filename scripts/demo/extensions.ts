@@ -1,7 +1,9 @@
 import { DAY_MS, HOUR_MS } from '../../src/base/duration.ts';
-import type { Message } from './phones.ts';
+import type { PhoneRequest } from './phones.ts';
 
 const LOCATION = 'Europe/Berlin';
+/** Names the sender from its environment, because these requests do not contain its external URL. */
+const HTTP_CONFIG = { http_headers: { 'X-Replica': { values: ['${REPLICA}'] } } };
 
 /** The last full hour before `atMs`, as a local time of the schedules. */
 function localHour(atMs: number): string {
@@ -20,9 +22,14 @@ function teamKeys(team: string, confirmWithin: string): string {
 /** The rotations are relative to `nowMs`, so that alice and erin are always on call, and hand over within a day. */
 export function demoExtensions(phonesUrl: string, nowMs: number): string {
   const start = (daysAgo: number): string => localHour(nowMs + 22 * HOUR_MS - daysAgo * DAY_MS);
-  const send = (message: Message): string =>
+  const send = (message: PhoneRequest): string =>
     JSON.stringify([
-      { url: `${phonesUrl}/send`, json: message, send_resolved: message.by !== 'call' },
+      {
+        url: phonesUrl,
+        json: message,
+        http_config: HTTP_CONFIG,
+        send_resolved: message.by !== 'call',
+      },
     ]);
   const written = { text: '{{ .Summary }}', url: '{{ .AckURL }}' };
   const spoken = { text: '{{ .Speech }}', url: '{{ .AnswerURL }}' };
@@ -47,16 +54,20 @@ ${teamKeys('payments', '30m')}
       - { start: '${start(-16)}', every: 3d, members: [grace, alice, erin, frank] }
 ${teamKeys('network', '1s')}
 
+silences:
+  - { name: storage-patching, matchers: ['team="storage"'], time_intervals: [tuesday-night], comment: Weekly patching }
+
 receivers:
   - name: payments-pager
     escalation:
       schedule: payments
-      # The first call is soon enough to watch. The later steps stay pending, for "Escalate now".
+      # Run until someone acknowledges.
       steps: &steps
         - { by: push }
         - { after: 10s, by: call }
         - { after: 15m, by: call, to: backup }
         - { after: 15m, receiver: noc }
+
   - name: network-pager
     escalation: { schedule: network, steps: *steps }
   - { name: payments-chat, http_configs: ${send({ to: '#payments', by: 'chat', ...written })} }

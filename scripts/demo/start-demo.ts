@@ -1,85 +1,82 @@
 import { randomBytes } from 'node:crypto';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { DAY_MS, HOUR_MS } from '../../src/base/duration.ts';
-import { clientOf } from '../../test/support/access.ts';
-import { eventually } from '../../test/support/eventually.ts';
-import { freePort } from '../../test/support/ports.ts';
-import { demoAlerts, demoConfig } from '../../test/web/demo-alerts.ts';
-import { type PostedAlert, World } from '../../test/web/world.ts';
+import { messageOf } from '../../src/base/errors.ts';
+import { DEFAULT_PORTS, Inbox } from '../inbox/inbox.ts';
+import type { Message } from '../inbox/message.ts';
+import { AlertSender } from './alert-sender.ts';
+import { allocateMembers, DemoCluster } from './demo-cluster.ts';
 import { demoExtensions } from './extensions.ts';
-import { type Message, Phones } from './phones.ts';
+import { confirmShiftAsBob } from './incident.ts';
+import { Phones } from './phones.ts';
+import { addDemoRoutes } from './routes.ts';
+import type { Demo } from './services.ts';
+import type { PhoneMessage } from './state.ts';
+import { CONFIG_FILE, tourSteps } from './steps.ts';
+import { WELCOME } from './tour-alerts.ts';
+import { Tour } from './tour.ts';
 
-export interface Demo {
-  readonly world: World;
-  readonly phones: Phones;
-  readonly alerts: readonly PostedAlert[];
+interface DemoOptions {
+  readonly onMessage?: (message: Message) => void;
+  readonly onPhoneMessage?: (message: PhoneMessage) => void;
+  readonly editConfig?: (text: string) => string;
 }
 
-/** Starts Tocsin and the mock services on loopback. Disposing of `cleanup` stops them. */
+/** Starts the inbox and the replicas on free loopback ports. Disposing of `cleanup` stops them. */
 export async function startDemo(
   cleanup: AsyncDisposableStack,
-  onMessage: (message: Message) => void = () => undefined,
+  options: DemoOptions = {},
 ): Promise<Demo> {
-  const phones = new Phones(onMessage);
-  await phones.listen();
-  cleanup.defer(() => phones.close());
+  const members = await allocateMembers();
+  const demo = Promise.withResolvers<Demo>();
+  const inbox = await Inbox.start({
+    httpPort: 0,
+    smtpPort: 0,
+    nameSender: (externalUrl) => members.find(({ url }) => url === externalUrl)?.name,
+    onMessage(message) {
+      void demo.promise.then(({ tour }) => tour.record(message));
+      options.onMessage?.(message);
+    },
+    page: {
+      entryPoint: join(import.meta.dirname, 'page/main.tsx'),
+      addRoutes: (server) => addDemoRoutes(server, demo.promise),
+    },
+  });
+  cleanup.defer(() => inbox.close());
 
-  const directory = await mkdtemp(join(tmpdir(), 'tocsin-demo-'));
-  cleanup.defer(() => rm(directory, { recursive: true }));
-  const extensions = join(directory, 'extensions.yml');
-  await writeFile(extensions, demoExtensions(phones.url, Date.now()));
-  await writeFile(join(directory, 'link.key'), randomBytes(32).toString('hex'), { mode: 0o600 });
-
-  const port = await freePort();
+  const files = {
+    main: await readFile(join(import.meta.dirname, '../..', CONFIG_FILE), 'utf8'),
+    extensions: demoExtensions(`${inbox.url}/demo/phones`, Date.now()),
+  };
+  const config = (options.editConfig?.(files.main) ?? files.main)
+    .replaceAll(`127.0.0.1:${DEFAULT_PORTS.smtpPort}`, inbox.smtpAddress)
+    .replaceAll(`http://127.0.0.1:${DEFAULT_PORTS.httpPort}`, inbox.url);
   const flags = [
-    `--config.extensions=${extensions}`,
-    `--web.external-url=http://127.0.0.1:${port}`,
+    `--config.extensions=${await writeExtensions(cleanup, files.extensions)}`,
+    '--config.expand-env',
     '--no-web.cors-wildcard',
   ];
-  const world = await World.start({ config: demoConfig, flags, port });
-  cleanup.defer(() => world.stop());
-  return { world, phones, alerts: demoAlerts(Date.now()) };
+  const cluster = cleanup.use(new DemoCluster(members, config, flags));
+  const alerts = cleanup.use(new AlertSender(cluster));
+  const phones = new Phones(options.onPhoneMessage);
+  const services = { cluster, alerts, inbox, phones, files };
+  demo.resolve({ ...services, tour: new Tour(tourSteps(services)) });
+
+  await cluster.start();
+  await alerts.send([WELCOME]);
+  confirmShiftAsBob(services).catch((error: unknown) =>
+    console.error(`Failed to confirm bob's shift: ${messageOf(error)}`),
+  );
+  return demo.promise;
 }
 
-/** Fires the alerts, and acts for the colleagues who respond. Returns the ID of a silence. */
-export async function seedDemo({ world, phones, alerts }: Demo): Promise<string> {
-  const silence = await world.silence(
-    { alertname: 'TargetDown', team: 'platform' },
-    {
-      hours: 24,
-      comment: 'The scrape configuration is being moved, see https://tickets.example/OPS-311',
-      createdBy: 'grace',
-    },
-  );
-  await world.post(alerts);
-  await addOverride(world);
-  await phones.waitFor('erin', 'push');
-  await world.acknowledge('BGPSessionDown', {
-    by: 'erin',
-    comment: 'Called the transit provider, ticket 4711',
-  });
-  // A press fails until the server has recorded the call.
-  for (const check of await phones.waitFor('bob', 'call'))
-    await eventually(() => phones.press(check), 'bob confirms his shift');
-  return silence;
-}
-
-async function addOverride({ server }: World): Promise<void> {
-  const hourMs = Math.floor(Date.now() / HOUR_MS) * HOUR_MS;
-  const inDays = (days: number): string => new Date(hourMs + days * DAY_MS).toISOString();
-  const { status, text } = await clientOf(server.url, {})(
-    'PUT',
-    '/api/ext/v1/schedules/payments/overrides/conference',
-    {
-      member: 'alice',
-      replaces: 'carol',
-      startsAt: inDays(9),
-      endsAt: inDays(11),
-      createdBy: 'carol',
-      comment: 'At a conference',
-    },
-  );
-  if (status !== 200) throw new Error(`failed to create the override: ${status} ${text}`);
+/** Writes the extensions file and its link key to a temporary directory, and returns the file's path. */
+async function writeExtensions(cleanup: AsyncDisposableStack, text: string): Promise<string> {
+  const directory = await mkdtemp(join(tmpdir(), 'tocsin-demo-'));
+  cleanup.defer(() => rm(directory, { recursive: true }));
+  await writeFile(join(directory, 'link.key'), randomBytes(32).toString('hex'), { mode: 0o600 });
+  const path = join(directory, 'extensions.yml');
+  await writeFile(path, text);
+  return path;
 }

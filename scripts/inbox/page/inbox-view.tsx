@@ -11,9 +11,15 @@ interface Tab {
   readonly content: ReactNode;
 }
 
-export function InboxView({ extraTabs = [] }: { readonly extraTabs?: readonly Tab[] }): ReactNode {
+interface InboxProps {
+  /** Defaults to Emails, or to Webhooks while only those have arrived. */
+  readonly initialTab?: string;
+  readonly extraTabs?: readonly Tab[];
+}
+
+export function InboxView({ initialTab, extraTabs = [] }: InboxProps): ReactNode {
   const { data = [], isError } = usePolling<MessageSummary[]>('/messages');
-  const [selectedName, select] = useState<string>();
+  const [selectedName, select] = useState(initialTab);
   const tabOf = (name: string, kind: MessageSummary['kind']): Tab => {
     const messages = data.filter((message) => message.kind === kind).reverse();
     const content = <Messages key={kind} kind={kind} messages={messages} />;
