@@ -127,6 +127,16 @@ it('shows a confirmed and an overdue check, and confirms from the mock phone', a
   await onCall.getByText(/by frank.*via key press/).waitFor();
 });
 
+it('has a maintenance window for the web UI tour', async () => {
+  const [replica = ''] = await replicaUrls();
+  const { page: silences } = await browser.open(`${replica}/#/silences`);
+  await silences
+    .getByText(/^Planned/)
+    .first()
+    .click();
+  await silences.getByText('storage-patching').first().waitFor();
+});
+
 it('fits the width of a phone', async () => {
   await page.setViewportSize({ width: 390, height: 844 });
   for (const tab of ['Emails', 'Webhooks', 'Phones']) {
