@@ -1,6 +1,7 @@
 import type { Labels } from '../../contract/common.ts';
 import { compareBytewise } from '../../base/compare.ts';
 import { AMTOOL_FLAGS } from '../amtool/flags.ts';
+import { printListHint } from '../amtool/list-hint.ts';
 import { filterParams, MATCHER_ARGS } from '../amtool/matchers.ts';
 import { type Columns, formatDate, Table } from '../amtool/table.ts';
 import { withClient } from '../api-client.ts';
@@ -51,6 +52,7 @@ export const alertQuery = defineCommand({
         : tableOf(alerts, columnsOf(flags.output, flags['date.format']));
     });
     await printAll(output, context.io);
+    printListHint('alert', args, context.io);
     return 0;
   },
 });

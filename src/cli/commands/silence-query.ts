@@ -1,5 +1,6 @@
 import { parseGoDuration, parsePromDuration } from '../../base/duration.ts';
 import { AMTOOL_FLAGS } from '../amtool/flags.ts';
+import { printListHint } from '../amtool/list-hint.ts';
 import { filterParams, MATCHER_ARGS } from '../amtool/matchers.ts';
 import { formatSilences, QUIET_FLAG, type Silence } from '../amtool/silence.ts';
 import { withClient } from '../api-client.ts';
@@ -38,6 +39,7 @@ export const silenceQuery = defineCommand({
         silences.push(...batch.filter(isSelected));
     });
     context.io.out(formatSilences(silences, flags));
+    printListHint('silence', args, context.io);
     return 0;
   },
 });
