@@ -19,6 +19,7 @@ export const WARNING_CODES: readonly string[] = [
   'notice_skipped',
   'person_field_missing',
   'receiver_empty',
+  'receiver_null',
   'receiver_unused',
   'repeat_below_group_interval',
   'repeat_beyond_retention',

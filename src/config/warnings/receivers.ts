@@ -1,8 +1,10 @@
+import { Scalar } from '../../base/schema/scalar.ts';
+import { nodeAt } from '../../base/yaml/source.ts';
 import { isDeclared } from '../../receivers/schema.ts';
 import { NoticeRecipients } from '../../on-call/messages/notices/recipients.ts';
 import type { Config } from '../config.ts';
-import type { UnlocatedWarning } from '../problem-locator.ts';
-import type { RoutesByReceiver } from './routes.ts';
+import type { ProblemLocator, UnlocatedWarning } from '../problem-locator.ts';
+import type { RouteAt, RoutesByReceiver } from './routes.ts';
 
 /** Names that suggest that the receiver is meant to discard alerts. */
 const DISCARDING_NAME =
@@ -36,4 +38,20 @@ export function receiverNotes(config: Config, used: RoutesByReceiver): readonly 
     const message = `receiver ${quoted} has no integrations, so alerts routed to it are discarded; add an integration, or name it "null" if that is intended`;
     return [{ code: 'receiver_empty', message, path }];
   });
+}
+
+/** Warns about an unquoted `receiver: null`, which notifies the parent's receiver instead of discarding the alerts. */
+export function nullReceiverWarnings(
+  { route, path: routePath }: RouteAt,
+  { receivers }: Config,
+  { document }: ProblemLocator,
+): readonly UnlocatedWarning[] {
+  const path = [...routePath, 'receiver'];
+  const node = nodeAt(document.tree, path);
+  if (!(node instanceof Scalar) || node.value !== null || node.text.toLowerCase() !== 'null')
+    return [];
+  const inherited = route.options.receiver;
+  if (receivers.some((each) => each.name === inherited && discardsAlerts(each))) return [];
+  const message = `null without quotes means unset, so the route notifies its parent's receiver; to discard alerts, write "null" and define a receiver with that name, or else remove the key`;
+  return [{ code: 'receiver_null', message, path }];
 }

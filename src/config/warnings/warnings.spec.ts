@@ -55,6 +55,25 @@ describe('route_unreachable', () => {
   });
 });
 
+describe('receiver_null', () => {
+  const withRoute = (route: string): string =>
+    withRoutes(route).replace('receivers: [', 'receivers: [{ name: "null" }, ');
+
+  it('reports null without quotes', () => {
+    expect(findings(withRoute('{ match: { a: 1 }, receiver: null }'))).toEqual([
+      expect.stringMatching(/^a.yml:5 receiver_null: .* notifies its parent's receiver/),
+    ]);
+  });
+
+  it.each([
+    ['is quoted', '{ receiver: "null" }'],
+    ['is empty', 'receiver:'],
+    ['inherits one that discards alerts', '{ receiver: "null", routes: [receiver: null] }'],
+  ])('is quiet if the receiver %s', (_name, route) => {
+    expect(findings(withRoute(route))).toEqual([]);
+  });
+});
+
 describe('time_intervals_not_inherited', () => {
   const withChildren = (key: string, children: string): string =>
     withRoutes(`{ match: { a: 1 }, ${key}: [night], routes: [${children}] }`).replace(

@@ -12,7 +12,7 @@ import { integrationValueWarnings } from './integration-values.ts';
 import { intervalWarnings, timeIntervalNotes } from './intervals.ts';
 import { matcherWarnings } from './matchers.ts';
 import { droppedAlertWarnings, minIntervalWarnings } from './min-interval.ts';
-import { receiverNotes } from './receivers.ts';
+import { nullReceiverWarnings, receiverNotes } from './receivers.ts';
 import { routesByMethod, routesByReceiver, routesOf } from './routes.ts';
 import { secretWarnings } from './secrets.ts';
 import {
@@ -52,6 +52,7 @@ export function* warningsOf(
   const inMain = [
     ...unreachable.map((route) => unreachableWarning(route, main)),
     ...routes.flatMap((route) => intervalWarnings(route, retentionMs)),
+    ...routes.flatMap((route) => nullReceiverWarnings(route, config, main)),
     ...inhibitRuleWarnings(config),
     ...serviceShutdownWarnings(inMainFile),
     ...(yield* scalarWarnings(main, mode, { receivers: used })),
