@@ -23,8 +23,17 @@ export function overindentedKey(lines: Lines, { line, column }: Position): Posit
   return own.length > indent.length ? { line: next, column: own.length + 1 } : undefined;
 }
 
-/** The remedy for a mapping or a single value in place of a list; otherwise empty. */
-export function missingDashHint({ code, message }: Issue): string {
-  const isList = code === 'wrong_kind' && message.endsWith('into a list');
-  return isList ? ' (start each list item on its own line with "- ")' : '';
+/** By the end of the error message. */
+const WRONG_KIND_HINTS = [
+  ['into a list', 'start each list item on its own line with "- "'],
+  ['!!seq into string', 'expected one value, not a list; put text that starts with "[" in quotes'],
+  ['!!map into string', 'expected text; put it in quotes if it starts with "{" or contains ": "'],
+  ['!!seq into a mapping', 'expected "key: value" lines, without "- " before them'],
+] as const;
+
+/** The remedy for confusing a list, a mapping and a single value; otherwise empty. */
+export function wrongKindHint({ code, message }: Issue): string {
+  if (code !== 'wrong_kind') return '';
+  const [, hint] = WRONG_KIND_HINTS.find(([end]) => message.endsWith(end)) ?? [];
+  return hint === undefined ? '' : ` (${hint})`;
 }
