@@ -1,3 +1,4 @@
+import { explainOpenSslErrors } from './openssl-errors.ts';
 import { redactPasswords } from './redact-passwords.ts';
 
 /** An error with a machine-readable code. The message should name the location and the fix. */
@@ -21,7 +22,7 @@ const SYSTEM_CA_ADVICE =
  */
 export function messageOf(error: unknown): string {
   if (typeof error === 'object' && error !== null && 'message' in error)
-    return String(error.message).replace(SYSTEM_CA_ADVICE, '');
+    return explainOpenSslErrors(String(error.message).replace(SYSTEM_CA_ADVICE, ''));
   return String(error);
 }
 
