@@ -15,6 +15,8 @@ export function formatEndpoint({
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
+const LIST_HINT = ' (expected one address without commas; repeat a flag that accepts several)';
+
 /**
  * Go's `net.SplitHostPort`: `host:port` or `[host]:port`; either part may be empty. @throws the
  * error that `createError` builds from Go's message
@@ -24,7 +26,9 @@ export function splitHostPort(
   createError: (message: string) => Error,
 ): { readonly host: string; readonly port: string } {
   const invalid = (problem: string): Error =>
-    createError(`address ${address}: ${problem} in address`);
+    createError(
+      `address ${address}: ${problem} in address${address.includes(',') ? LIST_HINT : ''}`,
+    );
   const colon = address.lastIndexOf(':');
   if (colon < 0) throw invalid('missing port');
   let host = address.slice(0, colon);
