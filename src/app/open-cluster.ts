@@ -11,7 +11,8 @@ import { Cluster } from '../cluster/cluster.ts';
 import { ClusterMetrics } from '../cluster/cluster.metrics.ts';
 import { Memberlist, type MemberlistOptions } from '../cluster/gossip/memberlist.ts';
 import { OWN_META } from '../cluster/membership.ts';
-import { advertisedEndpoint } from '../cluster/gossip/transport/advertise.ts';
+import { chooseAdvertised } from '../cluster/gossip/transport/advertise.ts';
+import { nodeNetwork } from '../cluster/gossip/transport/node-network.ts';
 import { openNodeTransport } from '../cluster/gossip/transport/node-transport.ts';
 import type { ClusterTls } from '../cluster/gossip/transport/tls/cluster-tls.ts';
 import { tlsTransportMetrics } from '../cluster/gossip/transport/tls/tls-transport.metrics.ts';
@@ -45,7 +46,7 @@ export async function openCluster(
   const log = logger.with({ component: 'cluster' });
   const transport = await bound(options, options.cluster.listen, { clock, registry, logger: log });
   try {
-    return clusterOver(transport, options, { clock, logger: log, registry });
+    return await clusterOver(transport, options, { clock, logger: log, registry });
   } catch (error) {
     await transport.close();
     if (options.cluster.peers.length > 0 || !isWithoutAddress(error)) throw notOpened(error);
@@ -127,29 +128,36 @@ function both(first: TransportObserver, second: TransportObserver): TransportObs
   };
 }
 
-function clusterOver(
+async function clusterOver(
   transport: Transport,
   options: Options,
   { clock, logger, registry }: OpenClusterDeps,
-): Cluster {
+): Promise<Cluster> {
   const random = new NodeRandom();
   const name = options.clusterPeerName || makeUlid(clock, random);
-  const endpoint = advertisedEndpoint({
-    bound: transport.bound,
-    advertise: options.cluster?.advertise,
-    allowPublic: options.clusterAllowInsecurePublicAdvertise,
-  });
+  const peers = options.cluster?.peers ?? [];
+  const resolver = nodeResolver(clock);
+  const { endpoint, reason } = await chooseAdvertised(
+    {
+      bound: transport.bound,
+      advertise: options.cluster?.advertise,
+      allowPublic: options.clusterAllowInsecurePublicAdvertise,
+      targets: { kind: 'peer', hosts: peers },
+    },
+    nodeNetwork(resolver, clock),
+  );
   logger.info('Listening for gossip', {
     name,
     address: formatEndpoint(transport.bound),
     advertised: formatEndpoint(endpoint),
+    reason,
   });
   const memberlist = memberlistOptions(options, { name, endpoint });
   return new Cluster(
     {
       name,
       endpoint,
-      peers: options.cluster?.peers ?? [],
+      peers,
       peerTimeoutMs: options.clusterPeerTimeoutMs,
       gossipIntervalMs: options.clusterGossipIntervalMs,
       settleTimeoutMs: options.clusterSettleTimeoutMs,
@@ -161,7 +169,7 @@ function clusterOver(
       clock,
       logger,
       metrics: new ClusterMetrics(registry, name),
-      resolver: nodeResolver(clock),
+      resolver,
       membership: (delegate) =>
         new Memberlist(memberlist, { transport, clock, random, logger, delegate }),
     },

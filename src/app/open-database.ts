@@ -1,12 +1,14 @@
 import type { RequestListener } from 'node:http';
 import type { Registry } from '@prometheus-io/client';
 import type { Clock } from '../base/clock.ts';
-import { type Endpoint, formatEndpoint } from '../base/endpoint.ts';
+import { formatEndpoint } from '../base/endpoint.ts';
 import type { Logger } from '../base/logger.ts';
 import { NodeRandom } from '../base/node/node-random.ts';
+import { nodeResolver } from '../base/node/node-resolver.ts';
 import { ClusterConnection } from '../cluster/cluster-connection.ts';
 import { ClusterMetrics } from '../cluster/cluster.metrics.ts';
-import { advertisedEndpoint } from '../cluster/gossip/transport/advertise.ts';
+import { type Advertised, chooseAdvertised } from '../cluster/gossip/transport/advertise.ts';
+import { nodeNetwork } from '../cluster/gossip/transport/node-network.ts';
 import { makeUlid } from '../cluster/gossip/transport/ulid.ts';
 import { countedDatabase, registerDatabaseMetrics } from '../state/shared/counted-database.ts';
 import type { Storage } from '../state/storage.ts';
@@ -67,9 +69,9 @@ async function openDatabase(
   const id = makeUlid(clock, random);
   // The name is unique per process, because the previous process may still hold its lease.
   const name = options.clusterPeerName === '' ? id : `${options.clusterPeerName}-${id}`;
-  const endpoint = endpointFor(options, log);
+  const { endpoint, reason } = await advertisedFor(options, clock, log);
   const address = `${isSecure ? 'https' : 'http'}://${formatEndpoint(endpoint)}${replicasPath(options)}`;
-  log.info('Using a shared database', { name, address });
+  log.info('Using a shared database', { name, address, reason });
   const cluster = new DatabaseCluster(
     {
       name,
@@ -92,15 +94,27 @@ async function openDatabase(
   return cluster;
 }
 
-function endpointFor({ listen, database, ...options }: Options, logger: Logger): Endpoint {
+async function advertisedFor(
+  { listen, database, ...options }: Options,
+  clock: Clock,
+  logger: Logger,
+): Promise<Advertised> {
   const [{ host, port } = { host: '', port: 0 }] = listen;
   const isLocal = host === 'localhost';
+  // A leading slash is the directory of a Unix socket.
+  const hosts = (database?.address.hosts ?? [])
+    .map((each) => ({ host: each.hostaddr ?? each.host, port: each.port }))
+    .filter((each) => !each.host.startsWith('/'));
   try {
-    return advertisedEndpoint({
-      bound: { host: isLocal ? '127.0.0.1' : host, port },
-      advertise: database?.advertise,
-      allowPublic: options.clusterAllowInsecurePublicAdvertise,
-    });
+    return await chooseAdvertised(
+      {
+        bound: { host: isLocal ? '127.0.0.1' : host, port },
+        advertise: database?.advertise,
+        allowPublic: options.clusterAllowInsecurePublicAdvertise,
+        targets: { kind: 'database', hosts },
+      },
+      nodeNetwork(nodeResolver(clock), clock),
+    );
   } catch (error) {
     logger.warn(
       'no advertise address found; peers can reach this replica only through the database',
@@ -108,6 +122,6 @@ function endpointFor({ listen, database, ...options }: Options, logger: Logger):
         err: error,
       },
     );
-    return { host: '127.0.0.1', port };
+    return { endpoint: { host: '127.0.0.1', port }, reason: 'no allowed address' };
   }
 }

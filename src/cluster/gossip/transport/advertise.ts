@@ -1,13 +1,28 @@
 import { BlockList, isIP } from 'node:net';
-import { networkInterfaces } from 'node:os';
 import type { Endpoint } from '../../../base/endpoint.ts';
 import { CodedError } from '../../../base/errors.ts';
+import type { HostPort } from '../peer-addresses.ts';
 import { canonicalAddress } from '../wire/address.ts';
 
 export interface MachineAddress {
+  readonly interfaceName: string;
   readonly address: string;
   /** Network prefix length in bits. */
   readonly prefix: number;
+}
+
+/** The addresses and the routing table of this machine. */
+export interface MachineNetwork {
+  /** Excludes loopback. */
+  addresses(): readonly MachineAddress[];
+  /** Resolves the hosts, and omits those without an address or a route. Never rejects. */
+  routesTo(hosts: readonly HostPort[]): Promise<readonly NetworkRoute[]>;
+}
+
+export interface NetworkRoute {
+  readonly destination: string;
+  /** The local address from which packets to the destination are sent. */
+  readonly source: string;
 }
 
 /** A list of subnets, compiled on first use because most startups do not need it. */
@@ -58,36 +73,103 @@ const UNUSABLE = new Subnets([
   ['ff00::', 8],
 ]);
 
+/**
+ * Default names of the bridges that container and VM managers create for one host. The device type would not do: `br0`
+ * and `vmbr0` are bridges too, and usually carry the host's own address.
+ */
+const LOCAL_BRIDGE =
+  /^(docker|br-[\da-f]{12}$|podman|nerdctl|cni|virbr|lxcbr|lxdbr|incusbr|mpqemubr|vboxnet|vmnet)/;
+
 export interface AdvertiseOptions {
   /** Listen address. */
   readonly bound: Endpoint;
   /** `--cluster.advertise-address`, which takes precedence. */
   readonly advertise: Endpoint | undefined;
-  /** Whether a public address may be used if there is no private one. */
+  /** Whether a public address may be detected. */
   readonly allowPublic: boolean;
+  /** Hosts on the network that the replicas share. */
+  readonly targets: { readonly kind: 'peer' | 'database'; readonly hosts: readonly HostPort[] };
+}
+
+export interface Advertised {
+  readonly endpoint: Endpoint;
+  /** Why it was chosen, for the log. */
+  readonly reason: string;
 }
 
 /**
- * The address to advertise: the configured one, else the listen address, else the machine's first private address.
- * Throws a CodedError if there is none.
+ * Chooses the address to advertise: the configured one, else the listen address, else that of the route to a target,
+ * else the machine's preferred address. Rejects with a CodedError if there is none.
  */
-export function advertisedEndpoint(
-  { bound, advertise, allowPublic }: AdvertiseOptions,
-  machine: () => readonly MachineAddress[] = machineAddresses,
-): Endpoint {
-  if (advertise !== undefined) return { ...advertise, host: canonicalAddress(advertise.host) };
-  const { host, port } = bound;
-  if (!isUnspecified(host)) return { host: canonicalAddress(host), port };
-  const all = machine().toSorted(byKindAndSize);
-  const privates = all.filter(({ address }) => isPrivate(address));
-  const publics = all.filter(({ address }) => isPublic(address));
-  const allowed = allowPublic ? [...privates, ...publics] : privates;
+export async function chooseAdvertised(
+  options: AdvertiseOptions,
+  network: MachineNetwork,
+): Promise<Advertised> {
+  const { bound, advertise, targets } = options;
+  const chosen = (host: string, reason: string): Advertised => ({
+    endpoint: { host: canonicalAddress(host), port: (advertise ?? bound).port },
+    reason,
+  });
+  if (advertise !== undefined) return chosen(advertise.host, '--cluster.advertise-address');
+  if (!isUnspecified(bound.host)) return chosen(bound.host, 'listen address');
+  const all = network.addresses();
+  const candidates = rankCandidates(all, options);
+  const [first] = candidates;
+  if (first === undefined) {
+    const publicAddress = all.toSorted(byKindAndSize).find(({ address }) => isPublic(address));
+    throw new CodedError('gossip-advertise', notFound(publicAddress));
+  }
+  // Startup waits for DNS only if there is a choice.
+  if (candidates.length === 1)
+    return chosen(first.address, `only allowed address, on ${first.interfaceName}`);
+  const routes = await network.routesTo(targets.hosts);
+  // A database behind a local bridge is a container on this host, and says nothing about the other replicas.
+  const route = preferredRoute(
+    routes,
+    candidates.filter((each) => targets.kind === 'peer' || !isLocalBridge(each)),
+  );
+  return route === undefined
+    ? chosen(
+        first.address,
+        `no usable route to a ${targets.kind}; preferring ${first.interfaceName}`,
+      )
+    : chosen(route.source, `route to ${targets.kind} ${route.destination}`);
+}
+
+/** The addresses that may be advertised, best first. */
+function rankCandidates(
+  all: readonly MachineAddress[],
+  { bound, allowPublic }: AdvertiseOptions,
+): readonly MachineAddress[] {
   // `0.0.0.0` prefers even a public IPv4 address: up to 0.8.0, peers with that listen address cannot use IPv6.
-  const preferred =
-    host === '0.0.0.0' ? allowed.find(({ address }) => isIP(address) === 4) : undefined;
-  const found = preferred ?? allowed[0];
-  if (found === undefined) throw new CodedError('gossip-advertise', notFound(publics[0]));
-  return { host: canonicalAddress(found.address), port };
+  const prefersIpv4 = bound.host === '0.0.0.0';
+  return all
+    .filter(({ address }) => isPrivate(address) || (allowPublic && isPublic(address)))
+    .sort(
+      (a, b) =>
+        Number(isLocalBridge(a)) - Number(isLocalBridge(b)) ||
+        (prefersIpv4 ? isIP(a.address) - isIP(b.address) : 0) ||
+        Number(isPublic(a.address)) - Number(isPublic(b.address)) ||
+        byKindAndSize(a, b),
+    );
+}
+
+/**
+ * The route from the best candidate that has one. Routes to this machine come last, because its host name may resolve
+ * to all of its addresses.
+ */
+function preferredRoute(
+  routes: readonly NetworkRoute[],
+  candidates: readonly MachineAddress[],
+): NetworkRoute | undefined {
+  const usable = candidates.flatMap(({ address }) =>
+    routes.filter(({ source }) => source === address),
+  );
+  return usable.find(({ source, destination }) => source !== destination) ?? usable[0];
+}
+
+function isLocalBridge({ interfaceName }: MachineAddress): boolean {
+  return LOCAL_BRIDGE.test(interfaceName);
 }
 
 function notFound(publicAddress: MachineAddress | undefined): string {
@@ -124,12 +206,4 @@ function isPublic(address: string): boolean {
 
 function kindOf(address: string): 'ipv4' | 'ipv6' {
   return isIP(address) === 4 ? 'ipv4' : 'ipv6';
-}
-
-/** Addresses of this machine, except loopback. */
-function machineAddresses(): MachineAddress[] {
-  return Object.values(networkInterfaces())
-    .flatMap((addresses) => addresses ?? [])
-    .filter(({ internal }) => !internal)
-    .map(({ address, cidr }) => ({ address, prefix: Number(cidr?.split('/')[1] ?? 0) }));
 }
