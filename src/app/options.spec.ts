@@ -201,10 +201,6 @@ describe('the command line', () => {
       '--cluster.listen-address: address 9094: missing port in address',
     ],
     [
-      ['--cluster.listen-address=here:9094'],
-      "--cluster.listen-address: failed to parse bind addr 'here'",
-    ],
-    [
       ['--cluster.advertise-address=here:9094'],
       "--cluster.advertise-address: failed to parse advertise addr 'here'",
     ],
@@ -260,5 +256,20 @@ describe('the command line', () => {
       }),
       { numRuns: 2000 },
     );
+  });
+});
+
+describe('cluster addresses that Alertmanager accepts', () => {
+  it.each([
+    ['localhost', '127.0.0.1'],
+    ['am-0', ''],
+  ])('listens for the host name %s on "%s"', (name, host) => {
+    const { cluster } = optionsOf(`--cluster.listen-address=${name}:8001`);
+    expect(cluster?.listen).toEqual({ host, port: 8001 });
+  });
+
+  it('detects an advertise address that has no host', () => {
+    const { cluster } = optionsOf('--cluster.advertise-address=:8001');
+    expect(cluster).toHaveProperty('advertise', undefined);
   });
 });

@@ -9,6 +9,8 @@ import type { FlagKey, FlagValues } from '../../base/flags/flag-table.ts';
 export interface ClusterAddresses {
   /** An empty host means all interfaces. */
   readonly listen: HostPort;
+  /** The host name in the flag, which `listen` replaces. */
+  readonly listenHostName?: string;
   /** Undefined to detect it. */
   readonly advertise: Endpoint | undefined;
   readonly peers: readonly HostPort[];
@@ -48,19 +50,26 @@ export function resolveDatabase(
 export function resolveClusterAddresses(flags: ClusterFlags): ClusterAddresses | undefined {
   const { clusterListenAddress, clusterPeers } = flags;
   if (clusterListenAddress === '') return undefined;
-  const listen = read('clusterListenAddress', clusterListenAddress);
-  if (listen.host !== '' && isIP(listen.host) === 0)
-    throw bad('clusterListenAddress', `failed to parse bind addr '${listen.host}'`);
+  const { host, port } = read('clusterListenAddress', clusterListenAddress);
+  const isHostName = host !== '' && isIP(host) === 0;
   return {
-    listen,
+    listen: { host: isHostName ? listenHostFor(host) : host, port },
+    ...(isHostName && { listenHostName: host }),
     advertise: advertised(flags),
     peers: clusterPeers.map((peer) => read('clusterPeers', peer)),
   };
 }
 
+/** Alertmanager listens on all interfaces for any host name. A user who writes `localhost` expects a closed port. */
+function listenHostFor(name: string): string {
+  return name.toLowerCase() === 'localhost' ? '127.0.0.1' : '';
+}
+
 function advertised({ clusterAdvertiseAddress: text }: ClusterFlags): Endpoint | undefined {
   if (text === '') return undefined;
   const address = read('clusterAdvertiseAddress', text);
+  // Alertmanager then ignores the port too.
+  if (address.host === '') return undefined;
   if (isIP(address.host) === 0)
     throw bad('clusterAdvertiseAddress', `failed to parse advertise addr '${address.host}'`);
   return address;

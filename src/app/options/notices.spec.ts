@@ -30,6 +30,15 @@ describe('the notices at the start', () => {
     ).toEqual([['warn', line, '--auto-gomemlimit.ratio']]);
   });
 
+  it.each([
+    ['localhost', 'loopback only'],
+    ['am-0', 'all interfaces'],
+  ])('say that the cluster listen host %s means %s', (host, scope) => {
+    expect(noticesOf(`--cluster.listen-address=${host}:9094`)).toEqual([
+      ['warn', expect.stringContaining(scope), '--cluster.listen-address'],
+    ]);
+  });
+
   it('name the memory flags of Alertmanager 0.35', () => {
     const flags = ['--auto-gomemlimit', '--auto-gomemlimit.refresh-interval=1m'];
     expect(noticesOf(...flags)).toEqual([

@@ -19,6 +19,13 @@ export function logOptionNotices(options: Options, logger: Logger): void {
     logger.warn('Flag has no effect with --storage.url; peers are discovered in the database', {
       flag: `--${FLAGS.clusterPeers.name}`,
     });
+  if (options.cluster?.listenHostName !== undefined) {
+    const scope = options.cluster.listen.host === '' ? 'all interfaces' : 'loopback only';
+    logger.warn(`Flag has a host name instead of an IP address; listening on ${scope}`, {
+      flag: `--${FLAGS.clusterListenAddress.name}`,
+      host: options.cluster.listenHostName,
+    });
+  }
 }
 
 /** Silent if a flag makes the choice, or if a website would need credentials. */
