@@ -1,10 +1,13 @@
 import type { Endpoint } from '../base/endpoint.ts';
 import type { Scheduler } from '../base/scheduler.ts';
+import type { MemberState } from './gossip/wire/messages.ts';
 
 export interface ClusterMember {
   readonly name: string;
   readonly endpoint: Endpoint;
   readonly meta: Uint8Array;
+  /** Only with gossip. */
+  readonly state?: MemberState;
 }
 
 /** An address to exchange the full state with. */

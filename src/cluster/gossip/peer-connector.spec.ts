@@ -171,6 +171,18 @@ describe.each(STOPS)(
       expect(views(b2, c)).toEqual(['b2 c', 'b2 c']);
     });
 
+    it('is rejoined at the next reconnect if the seed crashed just before', async () => {
+      const [a, b, c] = [start('a', 1), start('b', 2, [ip(1)]), start('c', 3, [ip(1)])];
+      // No refresh fails between these events and the reconnect at 30 seconds.
+      await clock.advance(15.5 * SECOND);
+      await crash(a);
+      await clock.advance(5 * SECOND);
+      await stop(b);
+      const b2 = start('b2', 2, [ip(1)]);
+      await clock.advance(32 * SECOND - clock.monotonic());
+      expect(views(b2, c)).toEqual(['b2 c', 'b2 c']);
+    });
+
     it('leaves no failed peer if it joins immediately', async () => {
       const [a, b] = [start('a', 1), start('b', 2, [ip(1)])];
       await clock.advance(5 * SECOND);
@@ -181,6 +193,16 @@ describe.each(STOPS)(
     });
   },
 );
+
+it('rejoins a restarted member while the crashed seed is only suspected', async () => {
+  const [a, b, c] = [start('a', 1), start('b', 2, [ip(1)]), start('c', 3, [ip(1)])];
+  await clock.advance(16 * SECOND);
+  await crash(a);
+  await shutDown(b);
+  const b2 = start('b2', 2, [ip(1)]);
+  await clock.advance(10 * SECOND);
+  expect(views(b2, c)).toEqual(['b2 c', 'b2 c']);
+});
 
 describe('a partition', () => {
   it.each([

@@ -96,9 +96,7 @@ export class PeerConnector {
     const { membership, failed, metrics, logger } = this.#options;
     // DNS may have dropped the address since the last refresh.
     if (failed.list().some(({ endpoint }) => this.#isConfigured(endpoint))) await this.#resolve();
-    const aliases = this.#configured
-      .filter((peer) => this.#failing.has(formatEndpoint(peer)))
-      .map(aliasOf);
+    const aliases = this.#configured.filter((peer) => this.#isDown(peer)).map(aliasOf);
     await Promise.all(
       failed.list().map(async ({ endpoint, names }) => {
         const target = this.#isConfigured(endpoint)
@@ -110,6 +108,20 @@ export class PeerConnector {
         if (joined > 0) logger.debug('reconnect: success', { addr });
         else logger.debug('reconnect: failure', { addr, err: errors.map(messageOf).join('; ') });
       }),
+    );
+  }
+
+  /**
+   * Whether a configured peer has failed a probe or a refresh, or has left. Not being a member is not enough: a working
+   * address such as 127.0.1.1 is no member's, and other installations are configured with it too.
+   */
+  #isDown(peer: Endpoint): boolean {
+    const { membership, failed } = this.#options;
+    const suspects = membership.members().filter(({ state }) => state === 'suspect');
+    const lost = failed.list().filter(({ names }) => names.length > 0);
+    return (
+      this.#failing.has(formatEndpoint(peer)) ||
+      [...suspects, ...lost].some(({ endpoint }) => sameEndpoint(endpoint, peer))
     );
   }
 
