@@ -27,6 +27,7 @@ export class ConfigDrift {
   #snapshot = '';
   /** Monotonic; Infinity once this snapshot has been reported. */
   #warnAtMs = Infinity;
+  #differentPeers: readonly string[] = [];
 
   constructor(
     reloader: ConfigReloader,
@@ -51,6 +52,12 @@ export class ConfigDrift {
     scheduler.every('configuration drift', CHECK_INTERVAL_MS, () => this.#check(query, link.self));
   }
 
+  /** Whether the peer's configuration differed at the last check: `persistent` once that has been logged. */
+  differenceOf(peer: string): 'recent' | 'persistent' | undefined {
+    if (!this.#differentPeers.includes(peer)) return undefined;
+    return this.#warnAtMs === Infinity ? 'persistent' : 'recent';
+  }
+
   async #check(query: HashesQuery, self: string): Promise<void> {
     const { results } = await query.run(null);
     const hashes = new Map(
@@ -63,6 +70,7 @@ export class ConfigDrift {
     if (snapshot !== this.#snapshot) this.#warnAtMs = nowMs + WARN_AFTER_MS;
     this.#snapshot = snapshot;
     const peers = [...hashes.keys()].filter((peer) => hashes.get(peer) !== hashes.get(self));
+    this.#differentPeers = peers;
     if (peers.length === 0 || nowMs < this.#warnAtMs) return;
     this.#warnAtMs = Infinity;
     this.logger.warn(

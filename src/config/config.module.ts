@@ -75,6 +75,6 @@ const RELOADABLE = [
     ConfigMetrics,
     ConfigReloader,
   ],
-  exports: [ActiveConfig, ClusterReloadStatus, ConfigReloader],
+  exports: [ActiveConfig, ClusterReloadStatus, ConfigDrift, ConfigReloader],
 })
 export class ConfigModule {}
