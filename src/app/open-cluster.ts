@@ -1,6 +1,8 @@
+import { hostname } from 'node:os';
 import { type Endpoint, formatEndpoint } from '../base/endpoint.ts';
 import type { Registry } from '@prometheus-io/client';
 import { isLoopback } from '../access/networks.ts';
+import { BUILD_INFO } from '../base/build-info.ts';
 import type { Clock } from '../base/clock.ts';
 import { CodedError } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
@@ -10,6 +12,7 @@ import { NodeWebFiles } from '../base/node/web-files.ts';
 import { Cluster } from '../cluster/cluster.ts';
 import { ClusterMetrics } from '../cluster/cluster.metrics.ts';
 import { Memberlist, type MemberlistOptions } from '../cluster/gossip/memberlist.ts';
+import type { MemberInfo } from '../cluster/health/member-info.ts';
 import { OWN_META } from '../cluster/membership.ts';
 import { chooseAdvertised } from '../cluster/gossip/transport/advertise.ts';
 import { nodeNetwork } from '../cluster/gossip/transport/node-network.ts';
@@ -66,6 +69,10 @@ export function openGossipAddress({
   if (cluster === undefined || isLoopback(cluster.listen.host)) return undefined;
   const isVerified = file !== '' && verifiesClients({ file, text: new NodeWebFiles().read(file) });
   return isVerified ? undefined : clusterListenAddress;
+}
+
+export function ownMemberInfo({ clusterPeerName }: Options): MemberInfo {
+  return { hostname: hostname(), version: BUILD_INFO.version, peerName: clusterPeerName };
 }
 
 async function bound(
@@ -157,6 +164,7 @@ async function clusterOver(
     {
       name,
       endpoint,
+      info: ownMemberInfo(options),
       peers,
       peerTimeoutMs: options.clusterPeerTimeoutMs,
       gossipIntervalMs: options.clusterGossipIntervalMs,

@@ -13,7 +13,7 @@ import { makeUlid } from '../cluster/gossip/transport/ulid.ts';
 import { countedDatabase, registerDatabaseMetrics } from '../state/shared/counted-database.ts';
 import type { Storage } from '../state/storage.ts';
 import { DatabaseCluster } from '../cluster/database/database-cluster.ts';
-import { openCluster, openGossipAddress } from './open-cluster.ts';
+import { openCluster, openGossipAddress, ownMemberInfo } from './open-cluster.ts';
 import type { Options } from './options.ts';
 import { replicaHandler, REPLICAS_PATH, replicaPost } from '../cluster/database/replica-http.ts';
 
@@ -76,6 +76,7 @@ async function openDatabase(
     {
       name,
       address,
+      info: ownMemberInfo(options),
       peerTimeoutMs: options.clusterPeerTimeoutMs,
       settleTimeoutMs: options.clusterSettleTimeoutMs,
     },

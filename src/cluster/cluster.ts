@@ -12,6 +12,9 @@ import { PeerWait } from './peer-wait.ts';
 import type { ClusterMetrics } from './cluster.metrics.ts';
 import { DeferredGossip } from './deferred-gossip.ts';
 import { FailedPeers } from './failed-peers.ts';
+import { ConfiguredPeers } from './health/configured-peers.ts';
+import { MemberDirectory } from './health/member-directory.ts';
+import { exchangeMemberInfo, type MemberInfo } from './health/member-info.ts';
 import { PeerLink } from './link/peer-link.ts';
 import { memberEvents } from './member-events.ts';
 import type { ClusterDelegate, Membership } from './membership.ts';
@@ -45,6 +48,8 @@ export interface ClusterOptions extends ReconnectOptions {
   readonly name: string;
   /** Advertised address. */
   readonly endpoint: Endpoint;
+  /** Without it, members are known only by name. */
+  readonly info?: MemberInfo | undefined;
   readonly peers: readonly HostPort[];
   readonly peerTimeoutMs: number;
   readonly gossipIntervalMs: number;
@@ -76,6 +81,8 @@ export class Cluster {
   readonly leases: Leases;
   readonly deferredGossip: DeferredGossip;
   readonly catchUp: CatchUp;
+  readonly directory: MemberDirectory;
+  readonly configuredPeers: ConfiguredPeers;
   /** For work that grows with the replicated state. */
   readonly slices: TimeSlices;
   readonly #options: ClusterOptions;
@@ -100,6 +107,8 @@ export class Cluster {
     this.#deps = deps;
     this.slices = new TimeSlices(clock);
     this.#stalls = new StallDetector(clock);
+    this.directory = new MemberDirectory(clock);
+    this.configuredPeers = new ConfiguredPeers(options.peers, options.endpoint, clock);
     this.#exchange = new StateExchange(metrics, logger);
     this.#membership = deps.membership(this.#createDelegate());
     this.#broadcaster = new Broadcaster({
@@ -171,8 +180,14 @@ export class Cluster {
       if (!this.#leaving.signal.aborted)
         this.#tasks.push(scheduler.repeat(`cluster ${name}`, intervalMs, task));
     };
+    const { name: self, info } = this.#options;
+    if (info !== undefined)
+      exchangeMemberInfo(this.link, info, (peer, reported) =>
+        this.directory.setInfo(peer, reported),
+      );
     this.#isStarted = true;
     this.#membership.start(scheduler);
+    this.directory.setInfo(self, info);
     this.#membersChanged();
     every('prune', PRUNE_INTERVAL_MS, () => this.#broadcaster.prune());
     this.#pauses.heartbeat();
@@ -185,10 +200,12 @@ export class Cluster {
       self: this.#options.endpoint,
       membership: this.#membership,
       failed: this.#failed,
+      configuredPeers: this.configuredPeers,
       every,
       leaving: this.#leaving.signal,
     });
     const joined = this.#connector.start().then(() => {
+      this.configuredPeers.firstJoinEnded();
       if (!this.#leaving.signal.aborted) this.#settling.start();
     });
     this.catchUp.start(joined.then(() => this.#membership.discovered));
@@ -283,9 +300,11 @@ export class Cluster {
         ...this.#deps,
         self: this.#options.name,
         failed: this.#failed,
+        directory: this.directory,
         isMember: (name) => this.order.knows(name),
         onChange: () => this.#membersChanged(),
       }),
+      joinEnded: (target, error) => this.configuredPeers.joinEnded(target, error),
       message: (data, from) => this.#exchange.receiveUpdate(data, from),
       linkBatch: (data) => this.link.receive(data),
       hasAlias: (name) => this.#connector?.hasAlias(name) ?? false,
@@ -306,6 +325,7 @@ export class Cluster {
   #membersChanged(): void {
     const members = this.#membership.members();
     this.order.update(members);
+    this.configuredPeers.updateMembers(members);
     // A shared database can report members before all channels are registered.
     if (this.#isStarted) this.link.updateMembers(members);
   }

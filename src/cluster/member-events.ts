@@ -3,16 +3,18 @@ import { formatEndpoint } from '../base/endpoint.ts';
 import type { Logger } from '../base/logger.ts';
 import type { ClusterMetrics } from './cluster.metrics.ts';
 import type { FailedPeers } from './failed-peers.ts';
+import type { MemberDirectory } from './health/member-directory.ts';
 import type { ClusterDelegate, ClusterMember } from './membership.ts';
 
 type MemberEvents = Pick<
   ClusterDelegate,
-  'joined' | 'left' | 'updated' | 'pinged' | 'aliveReceived' | 'conflict'
+  'joined' | 'left' | 'updated' | 'pinged' | 'probed' | 'aliveReceived' | 'conflict'
 >;
 
 interface MemberEventsOptions {
   readonly self: string;
   readonly failed: FailedPeers;
+  readonly directory: MemberDirectory;
   readonly isMember: (name: string) => boolean;
   /** Called after the member list has changed. */
   readonly onChange: () => void;
@@ -21,9 +23,9 @@ interface MemberEventsOptions {
   readonly metrics: ClusterMetrics;
 }
 
-/** Logs and counts membership events, and tracks the failed peers. */
+/** Logs and counts membership events, and passes them to the failed peers and the directory. */
 export function memberEvents(options: MemberEventsOptions): MemberEvents {
-  const { self, failed, isMember, onChange, clock, logger, metrics } = options;
+  const { self, failed, directory, isMember, onChange, clock, logger, metrics } = options;
   const log = (event: string, { name, endpoint }: ClusterMember): void =>
     logger.debug(event, { peer: name, addr: formatEndpoint(endpoint) });
   return {
@@ -31,6 +33,7 @@ export function memberEvents(options: MemberEventsOptions): MemberEvents {
       log('peer joined', member);
       metrics.member('joined');
       failed.remove(member);
+      directory.joined(member);
       onChange();
     },
     left: (member, isAnnounced) => {
@@ -40,10 +43,12 @@ export function memberEvents(options: MemberEventsOptions): MemberEvents {
       metrics.member('left');
       metrics.forget(member.name);
       failed.add(member, clock.monotonic(), isAnnounced);
+      directory.left(member.name, isAnnounced);
     },
     updated: (member) => {
       log('peer updated', member);
       metrics.member('update');
+      directory.updated(member);
       onChange();
     },
     pinged: (member, roundTripMs) => {
@@ -53,6 +58,7 @@ export function memberEvents(options: MemberEventsOptions): MemberEvents {
       // A replica that restarts quickly under a new name joins before its predecessor is declared dead.
       failed.remove(member);
     },
+    probed: (name, error) => directory.probed(name, error),
     aliveReceived: (name) => {
       // Packets can contain arbitrary names, which must not become label values.
       if (isMember(name)) metrics.alive(name);

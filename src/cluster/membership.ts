@@ -58,6 +58,10 @@ export interface ClusterDelegate {
   left(member: ClusterMember, isAnnounced: boolean): void;
   updated(member: ClusterMember): void;
   pinged(member: ClusterMember, roundTripMs: number): void;
+  /** A probe or heartbeat has ended; without `error`, it has succeeded. */
+  probed(name: string, error?: unknown): void;
+  /** Likewise for one target of `Membership.join`. */
+  joinEnded(target: Endpoint, error?: unknown): void;
   aliveReceived(name: string): void;
   sentBroadcasts(count: number, bytes: number): void;
   conflict(known: ClusterMember, other: ClusterMember): void;

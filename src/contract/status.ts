@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { buttonConnectionSchema } from './buttons.ts';
+import { clusterHealthSchema } from './cluster-health.ts';
 import { formattedMatcherSchema, unavailablePeersSchema } from './common.ts';
 import { historyKeptSchema } from './history.ts';
 import { REPORTED_ROLES } from './roles.ts';
@@ -7,6 +8,7 @@ import {
   array,
   boolean,
   fieldsOf,
+  flag,
   type Infer,
   integer,
   model,
@@ -44,9 +46,13 @@ export const statusResponseSchema = model('StatusResponse', 'The status of the s
     name: optional(string()),
     peers: array(z.object({ name: string(), address: string() })),
   }),
+  clusterHealth: optional(clusterHealthSchema, 'Omitted if clustering is disabled.'),
   loadBalancing: optional(
     z.object({
       safe: boolean('Whether an alert sent to one replica reaches all current members.'),
+      unjoined: flag(
+        'This replica has never reached any of its configured peers, so `safe` is false.',
+      ),
       obstacles: array(
         z.object({
           reason: oneOf(

@@ -5,7 +5,7 @@ import { CodedError } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { Random } from '../../base/random.ts';
 import type { Scheduler } from '../../base/scheduler.ts';
-import { Cluster } from '../cluster.ts';
+import { Cluster, type ClusterOptions } from '../cluster.ts';
 import type { ClusterDelegate } from '../membership.ts';
 import type { ClusterMetrics } from '../cluster.metrics.ts';
 import { RefreshingPeers } from './refreshing-peers.ts';
@@ -37,7 +37,7 @@ export interface ReplicaPosition {
   onPeerFailed(listener: () => void): void;
 }
 
-export interface DatabaseClusterOptions extends OwnReplica {
+export interface DatabaseClusterOptions extends OwnReplica, Pick<ClusterOptions, 'info'> {
   readonly peerTimeoutMs: number;
   readonly settleTimeoutMs: number;
 }
@@ -107,6 +107,7 @@ export class DatabaseCluster {
       {
         name,
         endpoint: endpointOf(address),
+        info: options.info,
         peers: [],
         peerTimeoutMs,
         settleTimeoutMs,

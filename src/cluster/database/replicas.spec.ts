@@ -50,6 +50,7 @@ function open(process: string): void {
     joined: () => undefined,
     left: () => undefined,
     updated: () => undefined,
+    probed: () => undefined,
   } as unknown as ClusterDelegate;
   const post = async (address: string, message: Uint8Array): Promise<Uint8Array> => {
     const to = NAMES.find((each) => addressOf(each) === address) ?? '';

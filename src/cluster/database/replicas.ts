@@ -346,6 +346,7 @@ export class Replicas implements Membership {
         if (successor !== undefined) this.#markResponsive(successor);
         throw new Error(`address of ${member.name} now belongs to ${response.name}`);
       }
+      delegate.probed(member.name);
       this.#setProtocol(remote, response);
       for (const each of response.others) this.#register(each);
       if (response.all === 'has') {
@@ -356,6 +357,7 @@ export class Replicas implements Membership {
       if (response.isLeaving) this.#handleLeave(response.name);
     } catch (error) {
       logger.debug('heartbeat to replica failed', { address, err: error });
+      delegate.probed(member.name, error);
       throw error;
     }
   }

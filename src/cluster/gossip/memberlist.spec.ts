@@ -62,6 +62,9 @@ class RecordingDelegate implements MemberlistDelegate {
   pinged(): void {
     this.pings += 1;
   }
+  readonly probed = (): void => undefined;
+  readonly joinEnded = (): void => undefined;
+
   hasAlias(): boolean {
     return false;
   }

@@ -48,6 +48,10 @@ export interface MemberlistDelegate {
   updated(member: Member): void;
   /** A member acknowledged a direct ping within the probe timeout. */
   pinged(member: Member, roundTripMs: number): void;
+  /** A direct probe has ended. Without `error`, the member responded over UDP. */
+  probed(name: string, error?: unknown): void;
+  /** A join of one target has ended; without `error`, it has succeeded. */
+  joinEnded(target: Endpoint, error?: unknown): void;
   /** An alive message was received, even an outdated one. */
   aliveReceived(name: string): void;
   /** User messages were added to an outgoing packet. */
@@ -109,8 +113,10 @@ export class Memberlist {
         try {
           await this.#exchangeState(to, true);
           joined += 1;
+          this.#joinEnded(to);
         } catch (error) {
           errors.push(joinError(to, error));
+          this.#joinEnded(to, error);
         }
       }
     };
@@ -325,6 +331,13 @@ export class Memberlist {
         break;
       case 'pinged':
         this.#callDelegate((delegate) => delegate.pinged(effect.member, effect.roundTripMs));
+        this.#probed(effect.member.name);
+        break;
+      case 'stream only':
+        this.#probed(
+          effect.member.name,
+          new CodedError('gossip-udp', 'member is reachable over TCP but not UDP'),
+        );
         break;
       case 'conflict':
         this.#callDelegate((delegate) => delegate.conflict(effect.known, effect.other));
@@ -355,12 +368,21 @@ export class Memberlist {
     this.#callDelegate((delegate) => delegate.aliveReceived(name));
   }
 
+  #probed(name: string, error?: unknown): void {
+    this.#callDelegate((delegate) => delegate.probed(name, error));
+  }
+
+  #joinEnded(target: Endpoint, error?: unknown): void {
+    this.#callDelegate((delegate) => delegate.joinEnded(target, error));
+  }
+
   async #streamPing(to: Endpoint, ping: Ping, timeoutMs: number): Promise<void> {
     try {
       const response = await this.#deps.transport.request(to, ping, timeoutMs);
       if (response?.kind === 'ack' && response.seqNo === ping.seqNo)
         this.#step({ kind: 'stream ack', seqNo: ping.seqNo });
     } catch (error) {
+      this.#probed(ping.node, error);
       this.#deps.logger.debug('stream ping failed', {
         to: formatEndpoint(to),
         error,

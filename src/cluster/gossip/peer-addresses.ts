@@ -22,7 +22,14 @@ export function parseHostPort(text: string): HostPort {
   return { host, port: Number(port) };
 }
 
+export interface PeerLookup {
+  readonly peer: HostPort;
+  readonly hosts: readonly string[];
+  readonly error?: string;
+}
+
 export interface ResolvedPeers {
+  readonly lookups: readonly PeerLookup[];
   readonly endpoints: readonly Endpoint[];
   /** Peers whose lookup failed. */
   readonly unresolved: readonly { readonly peer: HostPort; readonly error: string }[];
@@ -36,9 +43,7 @@ export async function resolvePeers(
   timeoutMs: number,
   signal: AbortSignal,
 ): Promise<ResolvedPeers> {
-  const lookUp = (
-    peer: HostPort,
-  ): Promise<{ peer: HostPort; hosts: readonly string[]; error?: string }> =>
+  const lookUp = (peer: HostPort): Promise<PeerLookup> =>
     withTimeout(clock, timeoutMs, 'resolve timeout exceeded', signal, (limited) =>
       resolver.addresses(peer.host, limited),
     ).then(
@@ -47,9 +52,10 @@ export async function resolvePeers(
     );
   const endpoints = new Map<string, Endpoint>();
   const unresolved: { peer: HostPort; error: string }[] = [];
-  for (const { peer, hosts, error } of await Promise.all(peers.map(lookUp))) {
+  const lookups = await Promise.all(peers.map(lookUp));
+  for (const { peer, hosts, error } of lookups) {
     for (const host of hosts) endpoints.set(`${host} ${peer.port}`, { host, port: peer.port });
     if (error !== undefined) unresolved.push({ peer, error });
   }
-  return { endpoints: [...endpoints.values()], unresolved };
+  return { lookups, endpoints: [...endpoints.values()], unresolved };
 }

@@ -5,6 +5,7 @@ import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { ClusterMetrics } from '../cluster.metrics.ts';
 import type { FailedPeers } from '../failed-peers.ts';
+import type { ConfiguredPeers } from '../health/configured-peers.ts';
 import { type Membership } from '../membership.ts';
 import { sameEndpoint } from './swim/validation.ts';
 import { type HostPort, type ResolvedPeers, resolvePeers } from './peer-addresses.ts';
@@ -28,6 +29,7 @@ export interface PeerConnectorOptions extends ReconnectOptions {
   readonly self: Endpoint;
   readonly membership: Pick<Membership, 'join' | 'members'>;
   readonly failed: FailedPeers;
+  readonly configuredPeers: Pick<ConfiguredPeers, 'resolved'>;
   /** Runs a periodic task until the replica leaves the cluster. */
   readonly every: (name: string, intervalMs: number, task: () => Promise<void> | void) => void;
   /** Aborts when the replica leaves the cluster. */
@@ -169,7 +171,7 @@ export class PeerConnector {
 
   async #resolve(): Promise<ResolvedPeers> {
     const { peers, resolver, clock, resolveTimeoutMs, leaving } = this.#options;
-    const { endpoints, unresolved } = await resolvePeers(
+    const { lookups, endpoints, unresolved } = await resolvePeers(
       peers,
       resolver,
       clock,
@@ -177,7 +179,8 @@ export class PeerConnector {
       leaving,
     );
     this.#configured = endpoints.filter((endpoint) => formatEndpoint(endpoint) !== this.#self);
-    return { endpoints: this.#configured, unresolved };
+    this.#options.configuredPeers.resolved(lookups);
+    return { lookups, endpoints: this.#configured, unresolved };
   }
 }
 

@@ -58,6 +58,12 @@ export class PeerClocks {
     return skewOf(this.#measurements.get(peer)?.offsetMs ?? 0);
   }
 
+  /** Undefined unless the skew has lasted long enough to be logged. */
+  lastingSkewMs(peer: string): number | undefined {
+    const measured = this.#measurements.get(peer);
+    return measured?.isLogged === true ? measured.offsetMs : undefined;
+  }
+
   /** For the times in a record, which any replica or the database may have relayed. Undefined until it is measured. */
   skewOfClockMs(clockId: string | undefined): number | undefined {
     if (clockId === this.#ownId) return 0;

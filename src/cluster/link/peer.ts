@@ -1,5 +1,6 @@
 import type { Clock } from '../../base/clock.ts';
 import { CodedError } from '../../base/errors.ts';
+import type { Failure } from '../health/failure.ts';
 import type { ClusterMember } from '../membership.ts';
 import { type EncodedFrame, UNKNOWN_SESSION } from './batch.ts';
 import type { Priority } from './channel.ts';
@@ -28,8 +29,8 @@ export interface PeerDeps {
 export class Peer {
   member: ClusterMember;
   session = UNKNOWN_SESSION;
-  /** Whether the last attempt to send a batch failed. */
-  isFailing = false;
+  /** Set if the last attempt to send a batch failed. */
+  failure: Failure | undefined;
   readonly #deps: PeerDeps;
   readonly #queues: Readonly<Record<Priority, ReplicaLink<QueuedFrame>>>;
   /** Completion callbacks by the sequence number of the request. */

@@ -3,7 +3,9 @@ import { AlertSharing } from '../../../alerts/sharing/alert-sharing.ts';
 import { Clock } from '../../../base/clock.ts';
 import { toTimestamp } from '../../../base/time/time-format.ts';
 import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
+import { healthReport } from '../../../cluster/health/health-report.ts';
 import { ActiveConfig } from '../../../config/active-config.ts';
+import { ConfigDrift } from '../../../config/config-drift.ts';
 import { ConfigReloader } from '../../../config/reloader.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
 import { Silences } from '../../../muting/silences/silences.ts';
@@ -26,6 +28,7 @@ export class StatusController {
     private readonly groups: ActiveGroups,
     private readonly config: ActiveConfig,
     private readonly reloader: ConfigReloader,
+    private readonly drift: ConfigDrift,
     private readonly cluster: ClusterConnection,
     private readonly sharing: AlertSharing,
     private readonly storage: StorageStatus,
@@ -47,7 +50,6 @@ export class StatusController {
     const { configText, loadedAtMs } = this.config.current;
     const { lastLoad } = this.reloader;
     const { name, ...cluster } = this.cluster.status;
-    const { obstacles } = this.sharing;
     const database = this.cluster.database?.state.status;
     const { problems, unsaved } = this.storage;
     return {
@@ -69,9 +71,7 @@ export class StatusController {
         },
       },
       cluster: { ...cluster, ...(name === undefined ? {} : { name }) },
-      ...(cluster.status !== 'disabled' && {
-        loadBalancing: { safe: obstacles.length === 0, obstacles },
-      }),
+      ...this.#clusterFields(),
       ...(database !== undefined && { database: databaseView(database) }),
       storage: { problems, ...(unsaved && { unsaved }) },
       ...(buttons.length > 0 && { buttons }),
@@ -79,6 +79,25 @@ export class StatusController {
       groups: [...this.groups.current.all()].length,
       silences: this.silences.countByState(nowMs),
       history: await this.historyService.sizeIfAvailable(),
+    };
+  }
+
+  #clusterFields(): Pick<StatusResponse, 'clusterHealth' | 'loadBalancing'> {
+    const { cluster } = this.cluster;
+    if (cluster === undefined) return {};
+    const { obstacles } = this.sharing;
+    const { isUnjoined } = cluster.configuredPeers;
+    return {
+      clusterHealth: healthReport({
+        cluster,
+        differentConfigOf: (member) => this.drift.differenceOf(member),
+        clock: this.clock,
+      }),
+      loadBalancing: {
+        safe: obstacles.length === 0 && !isUnjoined,
+        obstacles,
+        ...(isUnjoined && { unjoined: true }),
+      },
     };
   }
 }

@@ -51,6 +51,8 @@ export type SwimEffect =
   | { readonly kind: 'deliver'; readonly data: Uint8Array; readonly from: Endpoint }
   | { readonly kind: 'joined' | 'left' | 'updated'; readonly member: Member }
   | { readonly kind: 'pinged'; readonly member: Member; readonly roundTripMs: number }
+  /** A probe was acknowledged over a stream, but not in a packet. */
+  | { readonly kind: 'stream only'; readonly member: Member }
   | { readonly kind: 'conflict'; readonly known: Member; readonly other: Member }
   /** The leave announcement is fully retransmitted. */
   | { readonly kind: 'leave sent' }

@@ -200,6 +200,7 @@ export class Prober {
         'member is reachable over TCP but not UDP; check the network configuration',
         { member: node },
       );
+      effects.push({ kind: 'stream only', member: probe.target });
       this.#succeed();
       return;
     }

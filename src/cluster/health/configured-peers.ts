@@ -1,0 +1,125 @@
+import { isIP } from 'node:net';
+import type { Clock } from '../../base/clock.ts';
+import { type Endpoint, formatEndpoint } from '../../base/endpoint.ts';
+import { CodedError } from '../../base/errors.ts';
+import type { HostPort, PeerLookup } from '../gossip/peer-addresses.ts';
+import type { ClusterMember } from '../membership.ts';
+import { type Failure, withAttempt } from './failure.ts';
+
+export interface UnreachablePeer {
+  readonly peer: HostPort;
+  /** The address that failed, or the peer's name if that does not resolve. */
+  readonly address: string;
+  /** The IP addresses and ports that it stands for: for a name, those of its last successful lookup. */
+  readonly endpoints: readonly Endpoint[];
+  readonly failure: Failure;
+}
+
+interface Resolution {
+  readonly peer: HostPort;
+  /** From the last successful lookup. */
+  readonly endpoints: readonly Endpoint[];
+  readonly failure?: Failure;
+}
+
+/** The results of resolving and joining `--cluster.peer`, for display. */
+export class ConfiguredPeers {
+  readonly #self: string;
+  readonly #clock: Clock;
+  /** By the flag's value. */
+  readonly #resolutions = new Map<string, Resolution>();
+  /** By resolved address. */
+  readonly #joinFailures = new Map<string, Failure>();
+  #memberAddresses: ReadonlySet<string> = new Set();
+  #hasReachedPeer = false;
+  #isFirstJoinPending: boolean;
+
+  constructor(peers: readonly HostPort[], self: Endpoint, clock: Clock) {
+    this.#self = formatEndpoint(self);
+    this.#clock = clock;
+    this.#isFirstJoinPending = peers.length > 0;
+  }
+
+  /** Whether no configured peer was ever reached. False for a replica that lists only itself. */
+  get isUnjoined(): boolean {
+    return !this.#hasReachedPeer && (this.#isFirstJoinPending || this.unreachable.length > 0);
+  }
+
+  get unreachable(): readonly UnreachablePeer[] {
+    return [...this.#resolutions.values()].flatMap(({ peer, endpoints, failure }) => {
+      if (failure === undefined) return this.#failedJoins(peer, endpoints);
+      // Members stay connected during a DNS outage.
+      const isConnected = endpoints.some((each) => this.#memberAddresses.has(formatEndpoint(each)));
+      return isConnected ? [] : [{ peer, address: formatEndpoint(peer), endpoints, failure }];
+    });
+  }
+
+  resolved(lookups: readonly PeerLookup[]): void {
+    for (const { peer, hosts, error } of lookups) {
+      const key = formatEndpoint(peer);
+      if (error === undefined) {
+        this.#resolutions.set(key, { peer, endpoints: hosts.map((host) => ({ ...peer, host })) });
+        continue;
+      }
+      const { endpoints = [], failure: previous } = this.#resolutions.get(key) ?? {};
+      const failure = withAttempt(
+        previous,
+        new CodedError('gossip-dns', error),
+        this.#clock.monotonic(),
+      );
+      this.#resolutions.set(key, { peer, endpoints, failure });
+    }
+    this.#reconcile();
+  }
+
+  /** Records the result of a join, which has succeeded if there is no `error`. */
+  joinEnded(endpoint: Endpoint, error?: unknown): void {
+    const address = formatEndpoint(endpoint);
+    if (error === undefined) {
+      this.#joinFailures.delete(address);
+      // A join that adds no member has reached this replica at another of its addresses.
+      this.#hasReachedPeer ||= this.#memberAddresses.size > 1 && this.#addresses().has(address);
+    } else {
+      const previous = this.#joinFailures.get(address);
+      this.#joinFailures.set(address, withAttempt(previous, error, this.#clock.monotonic()));
+    }
+    this.#reconcile();
+  }
+
+  firstJoinEnded(): void {
+    this.#isFirstJoinPending = false;
+  }
+
+  updateMembers(members: readonly ClusterMember[]): void {
+    this.#memberAddresses = new Set(members.map(({ endpoint }) => formatEndpoint(endpoint)));
+    this.#reconcile();
+  }
+
+  /** Omits an IP family that fails completely while the other works, such as `::1` of `localhost`. */
+  #failedJoins(peer: HostPort, endpoints: readonly Endpoint[]): readonly UnreachablePeer[] {
+    const working = endpoints.filter((each) => !this.#joinFailures.has(formatEndpoint(each)));
+    const families = new Set(working.map(({ host }) => isIP(host)));
+    return endpoints
+      .filter(({ host }) => families.size === 0 || families.has(isIP(host)))
+      .flatMap((endpoint) => {
+        const address = formatEndpoint(endpoint);
+        const failure = this.#joinFailures.get(address);
+        return failure === undefined ? [] : [{ peer, address, endpoints: [endpoint], failure }];
+      });
+  }
+
+  /** Counts the addresses of members as reached, and forgets those that are no longer configured. */
+  #reconcile(): void {
+    const configured = this.#addresses();
+    this.#hasReachedPeer ||= [...configured].some((each) => this.#memberAddresses.has(each));
+    for (const address of this.#joinFailures.keys())
+      if (!configured.has(address) || this.#memberAddresses.has(address))
+        this.#joinFailures.delete(address);
+  }
+
+  /** The resolved addresses, without this replica's. */
+  #addresses(): ReadonlySet<string> {
+    const endpoints = [...this.#resolutions.values()].flatMap((each) => each.endpoints);
+    return new Set(endpoints.map(formatEndpoint).filter((address) => address !== this.#self));
+  }
+}
