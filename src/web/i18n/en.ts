@@ -2,6 +2,7 @@ import { accessTexts } from './en-access.ts';
 import { actionTexts } from './en-actions.ts';
 import { alertTexts } from './en-alerts.ts';
 import { buttonTexts } from './en-buttons.ts';
+import { clusterTexts } from './en-cluster.ts';
 import { onCallTexts } from './en-on-call.ts';
 import { reviewTexts } from './en-review.ts';
 import { warningTexts } from './en-warnings.ts';
@@ -41,19 +42,6 @@ export const en = {
   'connection.never': 'Can’t reach the server. Retrying …',
   'connection.old': 'Connection lost. This is from {ago} ago. Retrying …',
 
-  'loadBalancing.safe': 'Load balancing is safe: all members share alerts.',
-  'loadBalancing.unsafe': 'Load balancing is not safe. Send every alert to every member.',
-  'loadBalancing.self': 'This replica',
-  'loadBalancing.disabled': '{member} runs with alert sharing turned off.',
-  'loadBalancing.catching-up': '{member} is still fetching alerts from its peers.',
-  'loadBalancing.unsupported-member':
-    '{member} is an Alertmanager or an earlier release, or has not responded yet.',
-
-  'cluster.unavailablePeers': 'Results may be incomplete: no response from {names}.',
-  'cluster.departedPeers':
-    'Results before {at} may be incomplete: {n} replicas have left with their history.',
-  'cluster.departedPeers_one':
-    'Results before {at} may be incomplete: replica {names} has left with its history.',
   'health.failing': '{name} has been failing for {time}',
   'health.pausedUntil': 'Paused by the service until',
   'health.attemptSince': 'Attempt in progress, no response since',
@@ -158,6 +146,7 @@ export const en = {
   ...alertTexts,
   ...warningTexts,
   ...buttonTexts,
+  ...clusterTexts,
   ...accessTexts,
   ...reviewTexts,
   ...onCallTexts,
@@ -424,13 +413,6 @@ export const en = {
   'expected.never': 'never',
   'expected.missing': 'missing for',
   'expected.elsewhere': 'only other replicas receive it',
-  'cluster.ready': 'ready',
-  'cluster.settling': 'joining',
-  'cluster.disabled': 'off',
-  'cluster.alone': 'Not clustered',
-  'cluster.name': 'Member',
-  'cluster.address': 'Address',
-  'cluster.self': 'this server',
 
   'settings.text': 'Saved in this browser',
   'settings.auto': 'System default',

@@ -3,6 +3,7 @@ import { accessTexts } from './zh-access.ts';
 import { actionTexts } from './zh-actions.ts';
 import { alertTexts } from './zh-alerts.ts';
 import { buttonTexts } from './zh-buttons.ts';
+import { clusterTexts } from './zh-cluster.ts';
 import { onCallTexts } from './zh-on-call.ts';
 import { reviewTexts } from './zh-review.ts';
 import { warningTexts } from './zh-warnings.ts';
@@ -42,16 +43,6 @@ export const zh: Texts = {
   'connection.never': '服务器没有响应，页面会继续尝试。',
   'connection.old': '服务器没有响应。当前显示的是 {ago}前的内容，页面会继续尝试。',
 
-  'loadBalancing.safe': '可以使用负载均衡：所有成员都共享告警。',
-  'loadBalancing.unsafe': '暂不能使用负载均衡，请将每条告警发送给所有成员。',
-  'loadBalancing.self': '本副本',
-  'loadBalancing.disabled': '{member} 已关闭告警共享。',
-  'loadBalancing.catching-up': '{member} 仍在从其他副本同步告警。',
-  'loadBalancing.unsupported-member': '{member} 是 Alertmanager 或较早的版本，或尚未响应。',
-
-  'cluster.unavailablePeers': '结果可能不完整：副本 {names} 未响应。',
-  'cluster.departedPeers': '{at} 之前的结果可能不完整：{n} 个副本已带着历史记录离开集群。',
-  'cluster.departedPeers_one': '{at} 之前的结果可能不完整：副本 {names} 已带着历史记录离开集群。',
   'health.failing': '{name} 已持续发送失败 {time}',
   'health.pausedUntil': '服务方要求暂停发送，直至',
   'health.attemptSince': '正在发送，尚无响应，开始于',
@@ -156,6 +147,7 @@ export const zh: Texts = {
   ...alertTexts,
   ...warningTexts,
   ...buttonTexts,
+  ...clusterTexts,
   ...accessTexts,
   ...reviewTexts,
   ...onCallTexts,
@@ -417,13 +409,6 @@ export const zh: Texts = {
   'expected.never': '从未',
   'expected.missing': '已缺失',
   'expected.elsewhere': '仅其他副本收到',
-  'cluster.ready': '就绪',
-  'cluster.settling': '正在同步',
-  'cluster.disabled': '未启用',
-  'cluster.alone': '未启用集群',
-  'cluster.name': '成员',
-  'cluster.address': '地址',
-  'cluster.self': '本机',
 
   'settings.text': '保存在此浏览器中。',
   'settings.auto': '跟随系统',

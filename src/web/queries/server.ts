@@ -80,9 +80,11 @@ export function useExpectedAlerts(): UseQueryResult<ExpectedAlertsResponse> {
   });
 }
 
+/** Polled, because membership changes do not show in `GET /changes`. */
 export function useStatus(): UseQueryResult<StatusResponse> {
   return useQuery({
     queryKey: ['status'],
+    refetchInterval: useRefreshInterval(),
     queryFn: ({ signal }) => getJson<StatusResponse>(`${EXT}/status`, {}, signal),
   });
 }

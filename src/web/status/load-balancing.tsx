@@ -1,25 +1,30 @@
 import type { ReactElement } from 'react';
 import type { StatusResponse } from '../../contract/status.ts';
-import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
+import { displayNameOf } from './display-name.ts';
 
 /** Whether an alert that is sent to one replica reaches all members, and if not, why. */
 export function LoadBalancing({
-  of,
+  status,
 }: {
-  readonly of: NonNullable<StatusResponse['loadBalancing']>;
-}): ReactElement {
+  readonly status: StatusResponse;
+}): ReactElement | null {
   const t = useT();
+  const { loadBalancing: of, cluster, clusterHealth } = status;
+  if (of === undefined || (cluster.peers.length < 2 && of.unjoined !== true)) return null;
+  // `safe` says nothing about peers that are missing or cannot be reached.
+  if (of.safe && clusterHealth?.state === 'degraded') return null;
   if (of.safe) return <p className="soft">{t('loadBalancing.safe')}</p>;
   return (
     <div className="warning-box" role="status">
       <Icon name="alert" />
       <div>
         <strong>{t('loadBalancing.unsafe')}</strong>
+        {of.unjoined && <div>{t('loadBalancing.unjoined')}</div>}
         {of.obstacles.map(({ reason, member = t('loadBalancing.self') }) => (
           <div key={`${reason} ${member}`}>
-            {t(`loadBalancing.${reason}`, { member: visibleText(member) })}
+            {t(`loadBalancing.${reason}`, { member: displayNameOf(member, status) })}
           </div>
         ))}
       </div>

@@ -9,9 +9,10 @@ import { Icon } from '../ui/icons.tsx';
 import { Failure, Loading } from '../ui/states.tsx';
 import { Age, Time } from '../ui/time.tsx';
 import { ButtonConnections } from './button-connections.tsx';
+import { ClusterCard } from './cluster-card.tsx';
 import { ExpectedAlerts } from './expected-alerts.tsx';
 import { HistoryReach } from './history-reach.tsx';
-import { LoadBalancing } from './load-balancing.tsx';
+import { displayNameOf } from './display-name.ts';
 import { ReceiversTable } from './receivers-table.tsx';
 import { StorageProblems } from './storage-problems.tsx';
 import './status.css';
@@ -25,12 +26,12 @@ export function StatusPage(): ReactElement {
   return (
     <div className="page">
       <h1>{t('nav.status')}</h1>
-      <ReloadFailures />
+      <ReloadFailures status={data} />
       <UnreadableFiles />
       <StorageProblems of={data.storage.problems} />
       <div className="status-cards">
         <Server of={data} />
-        <Cluster status={data} />
+        <ClusterCard status={data} />
       </div>
       <ReceiversTable />
       {data.buttons !== undefined && <ButtonConnections of={data.buttons} />}
@@ -46,7 +47,7 @@ export function StatusPage(): ReactElement {
   );
 }
 
-function ReloadFailures(): readonly ReactElement[] {
+function ReloadFailures({ status }: { readonly status: StatusResponse }): readonly ReactElement[] {
   const t = useT();
   const { failures = [] } = useReloadFailures().data ?? {};
   return failures.map(({ replica, at, error, loadedAt }) => (
@@ -54,7 +55,7 @@ function ReloadFailures(): readonly ReactElement[] {
       <Icon name="alert" />
       <div>
         <strong>
-          {replica !== undefined && `${visibleText(replica)}: `}
+          {replica !== undefined && `${displayNameOf(replica, status)}: `}
           {t('status.reloadFailed')} (<Age at={at} /> {t('ago')})
         </strong>
         <pre>{visibleText(error)}</pre>
@@ -112,60 +113,5 @@ function Server({ of }: { readonly of: StatusResponse }): ReactElement {
         </Fact>
       </dl>
     </section>
-  );
-}
-
-function Cluster({ status }: { readonly status: StatusResponse }): ReactElement {
-  const t = useT();
-  const { cluster: of, database, loadBalancing } = status;
-  return (
-    <section className="card">
-      <h2>
-        {t('status.cluster')}{' '}
-        <span className={`badge badge-${of.status}`}>{t(`cluster.${of.status}`)}</span>
-      </h2>
-      {database !== undefined && <Database of={database} />}
-      {loadBalancing !== undefined && of.peers.length > 1 && <LoadBalancing of={loadBalancing} />}
-      {of.peers.length === 0 && <p className="soft">{t('cluster.alone')}</p>}
-      {of.peers.length > 0 && (
-        <table className="table">
-          <thead>
-            <tr>
-              <th scope="col">{t('cluster.name')}</th>
-              <th scope="col">{t('cluster.address')}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {of.peers.map(({ name, address }) => (
-              <tr key={name}>
-                <td className="mono">
-                  {name} {name === of.name && <span className="badge">{t('cluster.self')}</span>}
-                </td>
-                <td className="mono">{address}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
-    </section>
-  );
-}
-
-/** The status of the shared database. */
-function Database({ of }: { readonly of: NonNullable<StatusResponse['database']> }): ReactElement {
-  const t = useT();
-  return (
-    <dl className="facts">
-      <Fact name={t('status.database')}>
-        {of.status === 'ready' ? (
-          t('status.databaseReady')
-        ) : (
-          <span className="bad">
-            {t('status.databaseAway')} (<Age at={of.since} brief />
-            ): {visibleText(of.error)}
-          </span>
-        )}
-      </Fact>
-    </dl>
   );
 }

@@ -1,0 +1,59 @@
+/** English messages about the cluster. */
+export const clusterTexts = {
+  'cluster.unavailablePeers': 'Results may be incomplete: no response from {names}.',
+  'cluster.departedPeers':
+    'Results before {at} may be incomplete: {n} replicas have left with their history.',
+  'cluster.departedPeers_one':
+    'Results before {at} may be incomplete: replica {names} has left with its history.',
+  'cluster.ready': 'ready',
+  'cluster.settling': 'joining',
+  'cluster.disabled': 'off',
+  'cluster.notClustered': 'Not clustered',
+  'cluster.name': 'Member',
+  'cluster.address': 'Address',
+  'cluster.self': 'this server',
+  'cluster.healthy': 'healthy',
+  'cluster.degraded': 'degraded',
+  'cluster.alone': 'no peers',
+  'cluster.host': 'Host: {name}',
+  'cluster.unknownVersion': 'unknown',
+  'cluster.since': 'Since',
+  'cluster.failed': 'Member {name} has failed',
+  'cluster.unreachable': 'Configured peer {name} is unreachable',
+  'cluster.awaited': 'Waiting for {name}, which is normal during a rollout.',
+  'cluster.failing': 'Connections to {name} are failing',
+  'cluster.noUdp': '{name} does not respond over UDP',
+  'cluster.clockAhead': 'The clock of {name} is {seconds} seconds ahead of this server’s',
+  'cluster.clockBehind': 'The clock of {name} is {seconds} seconds behind this server’s',
+  'cluster.recentConfig':
+    '{name} had a different configuration at the last check, which is normal during a rollout.',
+  'cluster.differentConfig': '{name} has a different configuration',
+
+  'loadBalancing.safe': 'Load balancing is safe: all members share alerts.',
+  'loadBalancing.unsafe': 'Load balancing is not safe. Send every alert to every member.',
+  'loadBalancing.self': 'This replica',
+  'loadBalancing.disabled': '{member} runs with alert sharing turned off.',
+  'loadBalancing.catching-up': '{member} is still fetching alerts from its peers.',
+  'loadBalancing.unsupported-member':
+    '{member} is an Alertmanager or an earlier release, or has not responded yet.',
+  'loadBalancing.unjoined': 'This replica has never reached any of its configured peers.',
+
+  'remedy.dns': 'Check that the replica is running, and that its name in --cluster.peer resolves.',
+  'remedy.refused':
+    'Start the replica. If it is running, check that it listens on this address and port (--cluster.listen-address).',
+  'remedy.no-response':
+    'Check that the replica is running, and that firewalls allow this port for TCP and UDP. If the address is wrong, correct --cluster.peer or the replica’s --cluster.advertise-address.',
+  'remedy.closed':
+    'Use the same --cluster.label and cluster TLS settings on all replicas, and check that this is the replica’s gossip address.',
+  'remedy.protocol':
+    'Another service responds on this port. Set --cluster.peer to the gossip port (9094 by default), not the web port.',
+  'remedy.tls': 'Check --cluster.tls-config and the certificates on both replicas.',
+  'remedy.udp':
+    'Allow UDP on the gossip port in both directions. Until then, silences can reach other members late.',
+  'remedy.other': 'Check that the replica is running, and read its log.',
+  'remedy.database':
+    'Check that the replica is running, and that this server can reach its web port. If the address is wrong, set its --cluster.advertise-address.',
+  'remedy.clock': 'Synchronize the clocks with NTP.',
+  'remedy.config':
+    'Load the same files on all replicas. If they must differ, set --no-cluster.share-alerts, or give each installation its own --cluster.label.',
+} as const;

@@ -1,0 +1,112 @@
+import type { ReactElement, ReactNode } from 'react';
+import type {
+  ClusterHealth,
+  ConnectionFailure,
+  MemberHealth,
+  MissingPeer,
+} from '../../contract/cluster-health.ts';
+import { visibleText } from '../base/safe-link.ts';
+import { useT } from '../i18n/i18n.tsx';
+import { Icon } from '../ui/icons.tsx';
+import { Age, Time } from '../ui/time.tsx';
+
+interface Props<Subject> {
+  readonly of: Subject;
+  /** Replicas that share a database connect over HTTP, so the remedies for gossip do not apply. */
+  readonly hasDatabase: boolean;
+}
+
+/** Missing peers and the problems of members, each with its likely remedy. */
+export function ClusterProblems({ of, hasDatabase }: Props<ClusterHealth>): ReactElement {
+  return (
+    <>
+      {of.missing.map((each) => (
+        <Missing
+          key={[each.peer, each.address, each.member?.name].join()}
+          of={each}
+          hasDatabase={hasDatabase}
+        />
+      ))}
+      {of.members.map((each) => (
+        <MemberProblems key={each.name} of={each} hasDatabase={hasDatabase} />
+      ))}
+    </>
+  );
+}
+
+function Missing({ of, hasDatabase }: Props<MissingPeer>): ReactElement {
+  const t = useT();
+  const { state, address, peer = address, member, failure } = of;
+  const label = member?.displayName ?? peer;
+  const name = visibleText(label === address ? address : `${label} (${address})`);
+  if (state === 'awaited') return <p className="soft">{t('cluster.awaited', { name })}</p>;
+  return (
+    <Problem title={t(`cluster.${state}`, { name })}>
+      <FailureDetails of={failure} hasDatabase={hasDatabase} />
+    </Problem>
+  );
+}
+
+function MemberProblems({ of, hasDatabase }: Props<MemberHealth>): ReactElement {
+  const t = useT();
+  const { failure, clockSkewMs, differentConfig } = of;
+  const name = visibleText(of.displayName);
+  return (
+    <>
+      {failure !== undefined && (
+        <Problem title={t(failure.cause === 'udp' ? 'cluster.noUdp' : 'cluster.failing', { name })}>
+          <FailureDetails of={failure} hasDatabase={hasDatabase} />
+        </Problem>
+      )}
+      {clockSkewMs !== undefined && (
+        <Problem
+          title={t(clockSkewMs > 0 ? 'cluster.clockAhead' : 'cluster.clockBehind', {
+            name,
+            seconds: Math.round(Math.abs(clockSkewMs) / 1000),
+          })}
+        >
+          <div>{t('remedy.clock')}</div>
+        </Problem>
+      )}
+      {differentConfig === 'recent' && (
+        <p className="soft">{t('cluster.recentConfig', { name })}</p>
+      )}
+      {differentConfig === 'persistent' && (
+        <Problem title={t('cluster.differentConfig', { name })}>
+          <div>{t('remedy.config')}</div>
+        </Problem>
+      )}
+    </>
+  );
+}
+
+function FailureDetails({ of, hasDatabase }: Props<ConnectionFailure>): ReactElement {
+  const t = useT();
+  return (
+    <>
+      <div>{t(hasDatabase ? 'remedy.database' : `remedy.${of.cause}`)}</div>
+      <div className="soft">
+        {t('cluster.since')} <Time at={of.since} /> (<Age at={of.since} /> {t('ago')})
+      </div>
+      {of.error !== undefined && <div className="soft mono">{visibleText(of.error)}</div>}
+    </>
+  );
+}
+
+function Problem({
+  title,
+  children,
+}: {
+  readonly title: string;
+  readonly children: ReactNode;
+}): ReactElement {
+  return (
+    <div className="warning-box warning-bad cluster-problem">
+      <Icon name="alert" />
+      <div>
+        <strong>{title}</strong>
+        {children}
+      </div>
+    </div>
+  );
+}
