@@ -28,6 +28,13 @@ export class ClusterConnection {
     return this.cluster?.order.size ?? 1;
   }
 
+  /** How notifications name this replica as their sender. Undefined on a server without peers. */
+  get senderName(): string | undefined {
+    const { cluster } = this;
+    if (cluster === undefined || (this.size === 1 && !cluster.hasPeers)) return undefined;
+    return cluster.directory.displayNameOf(cluster.link.self);
+  }
+
   /** False while a starting replica fetches its peers' state. */
   get isCaughtUp(): boolean {
     return this.cluster?.catchUp.isDone ?? true;

@@ -29,6 +29,8 @@ export interface LogEvidence {
   readonly integration: Integration;
   /** When the notification was sent, wall-clock milliseconds. */
   readonly atMs: number;
+  /** The display name of the replica that sent it, if the entry has one. */
+  readonly sender?: string | undefined;
   /** Whether a later attempt had an unknown outcome. */
   readonly isUnconfirmed: boolean;
   /** The previous step ID or receiver, if the alerts were notified in another group. */

@@ -6,6 +6,7 @@ import type { Flush } from './flush.ts';
 import { inheritanceOf } from './inherit-entries.ts';
 import { deliveryOf, lastFiringAtMs, listedStatusOf } from './log/alert-delivery.ts';
 import { type LogEntry, loggedCallId } from './log/log-entry.ts';
+import { senderOf } from './log/sender-note.ts';
 import { mayShowPredicate } from './decision/mute-action.ts';
 import type { Integration } from './notifier.ts';
 import { omittedPredicate } from './omitted-alerts.ts';
@@ -152,6 +153,7 @@ function entryEvidence(integration: Integration, entry: LogEntry, deps: Evidence
   return {
     integration,
     atMs,
+    sender: senderOf(entry),
     isUnconfirmed,
     ...inheritanceOf(entry),
     call,

@@ -72,6 +72,11 @@ export class Records {
     return this.connection.cluster?.link.clocks;
   }
 
+  /** See `ClusterConnection.senderName`. */
+  get senderName(): string | undefined {
+    return this.connection.senderName;
+  }
+
   /** Where the feature writes its records. */
   journal<T extends object, Id>(kind: RecordKind<T, Id>): RecordJournal<T, Id> {
     const journal =

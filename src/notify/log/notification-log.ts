@@ -43,6 +43,7 @@ export class NotificationLog {
       localJournal: records.localJournal(NOTIFICATION_KIND),
       clock,
       clocks: records.clocks,
+      senderName: () => records.senderName,
       metrics,
       recorded: (record) => {
         for (const listener of this.#listeners) listener(record);
