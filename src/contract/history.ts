@@ -83,6 +83,13 @@ export const integrationOutcomeSchema = model(
     ),
     acknowledged: flag('A repeat was suppressed because all firing alerts are acknowledged.'),
     inProgress: flag('If `skipped`, the flush ended while an attempt was waiting for a response.'),
+    alreadySent: flag(
+      'If `skipped` in a cluster, nothing was due because a replica had already notified the integration.',
+    ),
+    sentBy: optional(
+      string(),
+      'The `displayName` of the replica that sent the notification. Omitted without peers, and if the sender is an Alertmanager or a release up to 0.9.0.',
+    ),
     attempts: optional(integer()),
     unknownAttempts: optional(integer(), 'Attempts that the service may have accepted.'),
     sentAt: optional(timestamp()),
@@ -142,6 +149,10 @@ export const flushViewSchema = model('FlushView', 'One flush of an aggregation g
   integrations: array(integrationOutcomeSchema),
   escalation: optional(escalationCauseSchema, 'Set for a flush of an escalation group.'),
   replica: optional(string(), 'The replica that flushed. Only in a cluster.'),
+  replicaName: optional(
+    string(),
+    'Its `displayName`, if it had peers. Releases up to 0.9.0 did not record it.',
+  ),
 }));
 export type FlushView = Infer<typeof flushViewSchema>;
 

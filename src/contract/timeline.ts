@@ -63,6 +63,10 @@ export const timelineEventSchema = model(
     index: optional(integer()),
     status: optional(oneOf(['firing', 'resolved']), 'The status of the alert in the notification.'),
     count: optional(integer(), 'Number of notifications or attempts, if known.'),
+    sentBy: optional(
+      array(string()),
+      'The `displayName` of each replica that sent these notifications. Omitted without peers, or if a sender is unknown.',
+    ),
     reason: optional(oneOf(NOTIFY_REASONS), 'Why the group notified. Omitted if unknown or mixed.'),
     error: optional(string(), 'The last error, without secrets.'),
     warning: optional(string(), 'Non-fatal problem, such as a rejected recipient.'),

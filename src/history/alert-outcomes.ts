@@ -38,6 +38,7 @@ export interface RecordedAttempts extends NotifiedAlerts {
 /** A notification log entry that the flush read. It survives the history of the replica that wrote it. */
 export interface RecordedEvidence extends NotifiedAlerts {
   readonly atMs: number;
+  readonly sender?: string;
   readonly isUnconfirmed?: true;
 }
 
@@ -121,6 +122,7 @@ function recordedEvidence(evidence: LogEvidence, listed: readonly LabelSet[]): R
     integration: evidence.integration.name,
     index: evidence.integration.index,
     atMs: evidence.atMs,
+    ...(evidence.sender !== undefined && { sender: evidence.sender }),
     ...(evidence.call && { callId: evidence.call.id }),
     ...(evidence.isUnconfirmed && { isUnconfirmed: true }),
     ...byStatus(found),

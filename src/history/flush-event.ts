@@ -46,17 +46,24 @@ export interface FlushDetail {
   readonly step?: StepSummary;
   /** Set if several replicas share the store. */
   readonly replica?: string;
+  /** The display name of the replica that flushed. Set if it had peers. */
+  readonly replicaName?: string | undefined;
 }
 
 /** A flush with the names that were configured when it ran. */
 export interface NamedFlush extends Flush {
   readonly escalation?: EscalationCause;
   readonly step?: StepSummary | undefined;
+  readonly replicaName?: string | undefined;
 }
 
-export function namedFlush(flush: Flush, recipients: RecipientReader): NamedFlush {
+export function namedFlush(
+  flush: Flush,
+  recipients: RecipientReader,
+  replicaName: string | undefined,
+): NamedFlush {
   const escalation = flush.paging?.step?.cause;
-  const named = { ...flush, step: recipients.stepOf(flush.route.receiver) };
+  const named = { ...flush, step: recipients.stepOf(flush.route.receiver), replicaName };
   if (escalation === undefined || !isEscalated(escalation)) return named;
   return { ...named, escalation: { ...escalation, from: recipients.teamOf(escalation.from) } };
 }
@@ -102,7 +109,7 @@ export function flushEvent(
       : {}),
     firing: firing.length,
     alerts,
-    detail: JSON.stringify({ ...detail, replica }),
+    detail: JSON.stringify({ ...detail, replica, replicaName: flush.replicaName }),
   };
 }
 

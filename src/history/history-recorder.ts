@@ -16,13 +16,18 @@ export class HistoryRecorder {
     router: Router,
     alerts: AlertStore,
     interner: LabelInterner,
-    { database }: ClusterConnection,
+    connection: ClusterConnection,
     clock: Clock,
   ) {
-    history.follow(alerts, (labels) => alerts.get(interner.intern(labels)), database?.position);
+    history.follow(
+      alerts,
+      (labels) => alerts.get(interner.intern(labels)),
+      connection.database?.position,
+    );
     router.onFlush((flush, report, generation) => {
       history.recordRoute(generation.dispatcher.allRoutes, flush.route.id);
-      history.record(namedFlush(flush, new RecipientReader(generation)), report, clock.now());
+      const named = namedFlush(flush, new RecipientReader(generation), connection.senderName);
+      history.record(named, report, clock.now());
     });
   }
 }

@@ -35,6 +35,7 @@ import { recipientView } from '../recipient-views.ts';
 import { type MuterNamer, muterNamer, type MuterSources, withMuterNames } from './muter-names.ts';
 import { orUnavailable } from './or-unavailable.ts';
 import { ANY_FIRING, PastAlerts, pastAlertView } from './past-alerts.ts';
+import { senderFields } from './sender-fields.ts';
 import { unavailablePeersField } from './unavailable-peers.ts';
 
 /** How long the status endpoint waits for the size of the history. */
@@ -249,9 +250,13 @@ function flushView(flush: ClusterFlush): FlushView {
     success: detail.success,
     alerts: flush.alerts.map(flushAlertView),
     muted: detail.muted,
-    integrations: detail.integrations.map((each) => outcomeView(each, detail.step)),
+    integrations: detail.integrations.map((each) => ({
+      ...outcomeView(each, detail.step),
+      ...senderFields(each, detail),
+    })),
     ...(detail.escalation === undefined ? {} : { escalation: detail.escalation }),
     ...(replica === undefined ? {} : { replica }),
+    ...(detail.replicaName !== undefined && { replicaName: detail.replicaName }),
   };
 }
 

@@ -70,6 +70,8 @@ function runEvent(run: readonly Attempt[]): readonly TimelineEvent[] {
   const { error, warning, digest, call } = last;
   const count = run.reduce((sum, each) => sum + each.count, 0);
   const reason = NOTIFY_REASONS.find((one) => run.every((each) => each.reason === one));
+  const sentBy = [...new Set(run.flatMap(({ sender }) => sender ?? []))];
+  const areSendersKnown = run.every((each) => kindOf(each) === 'sent' && each.sender !== undefined);
   return [
     {
       kind: kindOf(first),
@@ -84,6 +86,7 @@ function runEvent(run: readonly Attempt[]): readonly TimelineEvent[] {
       ...(warning !== undefined && { warning }),
       ...(digest !== undefined && { digest }),
       ...(call !== undefined && { call }),
+      ...(areSendersKnown && { sentBy }),
     },
   ];
 }

@@ -11,6 +11,9 @@ const times = { atMs: z.number(), lastAtMs: z.number() };
 /** Set for a call whose outcome the provider reports. */
 const callId = z.optional(z.string());
 
+/** The display name of the replica that made the request. Absent without peers, and from older ones. */
+const sender = z.optional(z.string());
+
 /** The accepted request did not list the alert. Not an outcome, which older peers would reject. */
 const isOmitted = z.optional(z.boolean());
 
@@ -68,6 +71,7 @@ const attemptedFact = z.object({
   warning: z.optional(z.string()),
   digest: z.optional(z.int()),
   callId,
+  sender,
 });
 
 /** The notification log listed the alert, so some replica sent it at `atMs`. */
@@ -80,6 +84,7 @@ const loggedFact = z.object({
   /** The entry belongs to an escalation group. Absent from older peers. */
   isEscalation: z.optional(z.boolean()),
   callId,
+  sender,
 });
 
 /** The notification log noted an attempt with an unknown outcome, which may have contained the alert. */

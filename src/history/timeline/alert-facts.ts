@@ -49,12 +49,12 @@ export class AlertFacts {
     private readonly history: History,
     private readonly groups: ActiveGroups,
     interner: LabelInterner,
-    { cluster, database }: ClusterConnection,
+    private readonly connection: ClusterConnection,
     private readonly clock: Clock,
     private readonly logger: Logger,
   ) {
-    const link = cluster?.link;
-    this.#isStoreShared = database !== undefined;
+    const link = connection.cluster?.link;
+    this.#isStoreShared = connection.database !== undefined;
     this.#peers =
       link &&
       new PeerQuery<Query, ReplicaFacts>({
@@ -93,7 +93,7 @@ export class AlertFacts {
       .filter(({ groupLabels }) =>
         [...groupLabels.entries()].every(([name, value]) => labels.get(name) === value),
       )
-      .map((flush) => namedFlush(flush, this.groups.current.recipients))
+      .map((flush) => namedFlush(flush, this.groups.current.recipients, this.connection.senderName))
       .flatMap((flush) => runningFacts(flush, labels, this.clock.now()));
     if (!withStore) await this.history.writeQueued();
     const { facts = [], gaps = [] } = withStore ? await this.#storedFacts(labels, span) : {};
@@ -133,6 +133,7 @@ export class AlertFacts {
         const { name: integration, index } = evidence.integration;
         const times = { atMs: evidence.atMs, lastAtMs: this.clock.now() };
         const request = {
+          sender: evidence.sender,
           callId: evidence.call?.id,
           isOmitted: evidence.isOmitted(labels),
           isEscalation: route.isEscalation,

@@ -1,5 +1,4 @@
 import type { LabelSet } from '../../labels/label-set.ts';
-import type { IntegrationOutcome } from '../../notify/flush.ts';
 import { type AlertOutcomes, alertOutcomes, type NotifiedAlerts } from '../alert-outcomes.ts';
 import { allAlertsOf, type FlushDetail, type NamedFlush } from '../flush-event.ts';
 import type { AlertFlush } from '../history-store.ts';
@@ -30,7 +29,7 @@ export function recordedFacts(
     escalation: detail.escalation,
     onCall: detail.onCall,
   };
-  return factsOf(flushed, outcomes, position, detail.integrations);
+  return factsOf(flushed, outcomes, position, detail);
 }
 
 /** The facts so far of a flush in progress. An integration that retries keeps a flush open for minutes. */
@@ -53,14 +52,17 @@ export function runningFacts(
     escalation,
     onCall: paging?.shift && { member: paging.shift.member },
   };
-  return factsOf(flushed, alertOutcomes([labels], trace, []), 0, []);
+  return factsOf(flushed, alertOutcomes([labels], trace, []), 0, {
+    integrations: [],
+    replicaName: flush.replicaName,
+  });
 }
 
 function factsOf(
   flushed: FlushedFact,
   { attempts = [], logged = [], muted = [], renamedFrom }: AlertOutcomes,
   position: number,
-  outcomes: readonly IntegrationOutcome[],
+  { integrations: outcomes, replicaName }: Pick<FlushDetail, 'integrations' | 'replicaName'>,
 ): readonly AlertFact[] {
   const { receiver } = flushed;
   const mute = muted.find(({ alerts }) => alerts === undefined || hasPosition(alerts, position));
@@ -89,10 +91,11 @@ function factsOf(
       warning: sent?.warning,
       digest: sent?.digest,
       callId: each.callId,
+      sender: replicaName,
     });
   }
   for (const each of logged) {
-    const { integration, index, atMs, callId } = each;
+    const { integration, index, atMs, callId, sender } = each;
     const target = { receiver, integration, index, lastAtMs: flushed.lastAtMs };
     const status = statusIn(each, position);
     const flags = {
@@ -100,7 +103,7 @@ function factsOf(
       ...(flushed.escalation !== undefined && { isEscalation: true }),
     };
     if (status !== undefined)
-      facts.push({ kind: 'logged', ...target, atMs, status, callId, ...flags });
+      facts.push({ kind: 'logged', ...target, atMs, status, callId, sender, ...flags });
     if (each.isUnconfirmed !== true) continue;
     // The attempt may have carried the status that the entry lacks.
     const unconfirmed = { kind: 'unconfirmed', ...target, atMs: flushed.atMs } as const;

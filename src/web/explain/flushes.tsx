@@ -6,6 +6,7 @@ import { useT } from '../i18n/i18n.tsx';
 import { useReasonText } from '../timeline/escalation-text.ts';
 import { failureReason } from '../ui/failure-reason.ts';
 import { useFiringCounts } from '../ui/group-texts.ts';
+import { outcomeText } from '../ui/outcome-text.ts';
 import { Time } from '../ui/time.tsx';
 import { MuteIds } from './steps.tsx';
 
@@ -22,12 +23,14 @@ export function Flushes({
 }): ReactElement {
   const t = useT();
   const counts = useFiringCounts();
+  const withReplica = of.some(({ replicaName }) => replicaName !== undefined);
   return (
     <table className="table flushes">
       <caption>{title}</caption>
       <thead>
         <tr>
           <th scope="col">{t('flush.at')}</th>
+          {withReplica && <th scope="col">{t('flush.replica')}</th>}
           {withReceiver && <th scope="col">{t('routes.receiver')}</th>}
           <th scope="col">{t('flush.alerts')}</th>
           <th scope="col">{t('flush.outcome')}</th>
@@ -39,6 +42,7 @@ export function Flushes({
             <td>
               <Time at={flush.at} />
             </td>
+            {withReplica && <td>{visibleText(flush.replicaName ?? flush.replica ?? '')}</td>}
             {withReceiver && <td>{visibleText(flush.via ?? flush.receiver)}</td>}
             <td>{counts(flush)}</td>
             <td>
@@ -65,9 +69,7 @@ function Outcomes({ of }: { readonly of: FlushView }): ReactElement {
       {of.integrations.map((one) => (
         <div key={`${one.integration}/${one.index}`}>
           <span className="integration-name">{visibleText(integrationName(one))}</span>{' '}
-          <span className={one.kind === 'failed' ? 'bad' : ''}>
-            {t(one.inProgress ? 'outcome.inProgress' : `outcome.${one.kind}`)}
-          </span>{' '}
+          <span className={one.kind === 'failed' ? 'bad' : ''}>{outcomeText(one, t)}</span>{' '}
           <span className="soft">
             {reasonText(one, of.escalation)}
             {one.attempts !== undefined &&

@@ -353,6 +353,7 @@ export const en = {
   'explain.flushes': 'Recent notifications for this group',
 
   'flush.at': 'Time',
+  'flush.replica': 'Replica',
   'flush.alerts': 'Alerts',
   'flush.outcome': 'Result',
 
@@ -360,6 +361,9 @@ export const en = {
   'outcome.settled elsewhere': 'sent by peer',
   'outcome.inProgress': 'in progress',
   'outcome.sent': 'sent',
+  'outcome.sentBy': 'sent by {name}',
+  'outcome.alreadySent': 'already sent',
+  'outcome.alreadySentBy': 'already sent by {name}',
   'outcome.unwanted': 'not sent (send_resolved is off)',
   'outcome.failed': 'failed',
   'outcome.attempts': '{n} attempts',

@@ -350,6 +350,7 @@ export const zh: Texts = {
   'explain.flushes': '该分组最近的通知',
 
   'flush.at': '时间',
+  'flush.replica': '副本',
   'flush.alerts': '告警',
   'flush.outcome': '结果',
 
@@ -357,6 +358,9 @@ export const zh: Texts = {
   'outcome.settled elsewhere': '已由其他副本通知',
   'outcome.inProgress': '发送中',
   'outcome.sent': '已发送',
+  'outcome.sentBy': '由 {name} 发送',
+  'outcome.alreadySent': '此前已发送',
+  'outcome.alreadySentBy': '此前已由 {name} 发送',
   'outcome.unwanted': '未发送（send_resolved 已关闭）',
   'outcome.failed': '失败',
   'outcome.attempts': '尝试 {n} 次',

@@ -6,6 +6,7 @@ import { useT } from '../i18n/i18n.tsx';
 import { useReasonText } from '../timeline/escalation-text.ts';
 import { failureReason } from '../ui/failure-reason.ts';
 import { Icon, type IconName } from '../ui/icons.tsx';
+import { outcomeText } from '../ui/outcome-text.ts';
 import { warningText } from '../ui/warning-text.ts';
 import { MutedBy } from './muted-by.tsx';
 
@@ -94,7 +95,7 @@ function Outcome({
       {name}
       <span className="sr-only">{t(`outcome.${kind}`)}, </span>
       {reasonText(of, escalation)}
-      {kind !== 'sent' && ` (${t(`outcome.${kind}`)})`}
+      {(kind !== 'sent' || of.sentBy !== undefined) && ` (${outcomeText(of, t)})`}
       {warning !== undefined && <span className="bad"> {visibleText(warningText(of, t))}</span>}
     </Line>
   );

@@ -193,6 +193,7 @@ function Details({
     of.resumed === true
       ? t('timeline.resumed')
       : hasReason && reason !== undefined && reasonText({ reason }),
+    of.sentBy && t('outcome.sentBy', { name: visibleText(of.sentBy.join(', ')) }),
     count > 1 && t(wasAccepted ? 'timeline.notifications' : 'outcome.attempts', { n: count }),
     lastAt !== undefined && t('timeline.last', { at: clock(lastAt) }),
     digest !== undefined && t('timeline.digest', { n: digest }),
