@@ -178,6 +178,7 @@ function formatFlush({
   muted,
   integrations,
   escalation,
+  replicaName,
 }: FlushView): string {
   const repeated =
     repeats === undefined
@@ -187,7 +188,8 @@ function formatFlush({
     ...muted.map(formatFlushMute),
     ...integrations.map((each) => formatOutcome(each, escalation)),
   ];
-  return `    ${localRfc3339(at)}${repeated}: ${printable(outcomes.length === 0 ? 'nothing to send' : outcomes.join('; '))}`;
+  const replica = replicaName === undefined ? '' : ` on ${printable(replicaName)}`;
+  return `    ${localRfc3339(at)}${repeated}${replica}: ${printable(outcomes.length === 0 ? 'nothing to send' : outcomes.join('; '))}`;
 }
 
 /** `2 muted by silence ID (name)`. */
@@ -197,26 +199,21 @@ export function formatFlushMute({ by, ids, alerts, names = [] }: FlushMute): str
 }
 
 /** `webhook[0] failed (first notification): message`. */
-export function formatOutcome(
-  {
-    kind: outcome,
-    reason,
-    message,
-    acknowledged,
-    restartedBy,
-    unknownAttempts,
-    inProgress,
-    ...integration
-  }: IntegrationOutcome,
-  escalation?: EscalationCause,
-): string {
+export function formatOutcome(outcome: IntegrationOutcome, escalation?: EscalationCause): string {
+  const { reason, message, acknowledged, restartedBy } = outcome;
   const restart = restartedBy && `paging restarted after ${restartedBy}`;
   const cause =
     acknowledged === true ? 'acknowledged' : (restart ?? formatReason(reason, escalation));
-  const isUnknown = outcome === 'failed' && unknownAttempts !== undefined;
-  const result = isUnknown ? 'outcome unknown' : inProgress ? 'in progress' : OUTCOMES[outcome];
   const detail = cause === 'none' ? '' : ` (${cause === 'held' ? HELD : cause})`;
-  return `${integrationName(integration)} ${result}${detail}${message === undefined ? '' : `: ${withoutErrorPage(message)}`}`;
+  return `${integrationName(outcome)} ${formatResult(outcome)}${detail}${message === undefined ? '' : `: ${withoutErrorPage(message)}`}`;
+}
+
+function formatResult(outcome: IntegrationOutcome): string {
+  const { kind, unknownAttempts, inProgress, alreadySent, sentBy } = outcome;
+  if (kind === 'failed' && unknownAttempts !== undefined) return 'outcome unknown';
+  if (inProgress) return 'in progress';
+  if (sentBy === undefined) return alreadySent ? 'already sent' : OUTCOMES[kind];
+  return `${kind === 'sent' ? 'sent' : 'already sent'} by ${sentBy}`;
 }
 
 /** Alerts enter an escalation group only by escalating. */

@@ -205,7 +205,8 @@ function formatOutcome({ kind, resumed, call }: TimelineEvent): string {
 
 function formatAttempts(event: TimelineEvent): string {
   const { kind, receiver = '', integration = '', index = 0, status, count = 1, lastAt } = event;
-  const { error, warning } = event;
+  const { error, warning, sentBy } = event;
+  const senders = sentBy === undefined ? '' : `, from ${sentBy.join(' and ')}`;
   const outcome = formatOutcome(event);
   const what = status === 'resolved' ? ' (resolved)' : '';
   const noun = kind === 'sent' || kind === 'omitted' ? 'notification' : 'attempt';
@@ -216,7 +217,7 @@ function formatAttempts(event: TimelineEvent): string {
       ? 'exceeds max_alerts or a size limit'
       : ((error && withoutErrorPage(error)) ?? warning);
   const name = qualifiedName({ ...event, receiver, integration, index });
-  return `${name} ${outcome}${what}${run}${detail === undefined ? '' : `: ${detail}`}`;
+  return `${name} ${outcome}${what}${run}${senders}${detail === undefined ? '' : `: ${detail}`}`;
 }
 
 /** `from chat: not acknowledged for 10m`. */
