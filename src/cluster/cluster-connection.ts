@@ -28,10 +28,10 @@ export class ClusterConnection {
     return this.cluster?.order.size ?? 1;
   }
 
-  /** How notifications name this replica as their sender. Undefined on a server without peers. */
+  /** How notifications name this replica as their sender. Undefined on a server that has never had a peer. */
   get senderName(): string | undefined {
     const { cluster } = this;
-    if (cluster === undefined || (this.size === 1 && !cluster.hasPeers)) return undefined;
+    if (cluster === undefined || cluster.directory.isAlone) return undefined;
     return cluster.directory.displayNameOf(cluster.link.self);
   }
 

@@ -107,7 +107,7 @@ export class Cluster {
     this.#deps = deps;
     this.slices = new TimeSlices(clock);
     this.#stalls = new StallDetector(clock);
-    this.directory = new MemberDirectory(clock);
+    this.directory = new MemberDirectory(clock, () => !this.catchUp.isDone);
     this.configuredPeers = new ConfiguredPeers(options.peers, options.endpoint, clock);
     this.#exchange = new StateExchange(metrics, logger);
     this.#membership = deps.membership(this.#createDelegate());

@@ -1,3 +1,4 @@
+import { hostname } from 'node:os';
 import { afterAll, afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { WAIT_MS } from '../interop/replica.ts';
 import { eventually } from '../support/eventually.ts';
@@ -59,7 +60,32 @@ describe('the web UI of a cluster', () => {
     const { page, pageErrors } = await browser.open(world.at('#/status'));
 
     await page.getByText('Load balancing is safe').waitFor();
+    await page.getByRole('row', { name: 'replica-2' }).getByText(`Host: ${hostname()}`).waitFor();
     expect(pageErrors).toEqual([]);
+    await page.close();
+  });
+
+  it('names the unreachable peer of an unjoined replica, with the error and a remedy', async () => {
+    const [own, peer] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
+    const world = await World.start({
+      flags: [
+        `--cluster.listen-address=${own}`,
+        `--cluster.peer=${peer}`,
+        '--cluster.gossip-interval=20ms',
+      ],
+    });
+    worlds.push(world);
+
+    const { page } = await browser.open(world.at('#/status'));
+
+    await page.getByRole('heading', { name: 'Cluster degraded' }).waitFor({ timeout: WAIT_MS });
+    expect(await page.locator('.cluster-problem').innerText()).toMatch(
+      new RegExp(`${peer} is unreachable.*Start the replica.*ECONNREFUSED`, 's'),
+    );
+    expect(await getJson(`${world.server.url}/api/ext/v1/status`)).toMatchObject({
+      cluster: { status: 'ready' },
+      loadBalancing: { safe: false, unjoined: true, obstacles: [] },
+    });
     await page.close();
   });
 

@@ -4,6 +4,8 @@ import type { ConnectionFailure } from '../../contract/cluster-health.ts';
 export interface Failure {
   /** Monotonic time of the first attempt. */
   readonly sinceMs: number;
+  /** Monotonic time since which the attempts have had the same cause. */
+  readonly causeSinceMs: number;
   readonly attempts: number;
   /** The error of the last attempt. */
   readonly error: unknown;
@@ -22,7 +24,9 @@ const CAUSES: readonly (readonly [RegExp, ConnectionFailure['cause']])[] = [
 
 /** Extends `previous` by one attempt, or begins a failure. */
 export function withAttempt(previous: Failure | undefined, error: unknown, nowMs: number): Failure {
-  return { sinceMs: previous?.sinceMs ?? nowMs, attempts: (previous?.attempts ?? 0) + 1, error };
+  if (previous === undefined) return { sinceMs: nowMs, causeSinceMs: nowMs, attempts: 1, error };
+  const causeSinceMs = causeOf(error) === causeOf(previous.error) ? previous.causeSinceMs : nowMs;
+  return { ...previous, causeSinceMs, attempts: previous.attempts + 1, error };
 }
 
 /** Classifies an error by the first known code in its chain of causes. */

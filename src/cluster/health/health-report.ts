@@ -24,6 +24,10 @@ const MIN_LINK_FAILURE_MS = 10_000;
 const RESTART_GRACE_MS = 5 * MINUTE_MS;
 /** How long DNS may lag behind a rollout: the TTL of CoreDNS and two refreshes. */
 const DNS_GRACE_MS = MINUTE_MS;
+/** Causes that show a running process, such as a replica that has returned with another label. */
+const REJECTIONS: readonly ConnectionFailure['cause'][] = ['closed', 'protocol', 'tls'];
+/** A starting replica also closes connections, until it has loaded its state. */
+const REJECTION_GRACE_MS = 15_000;
 
 interface HealthSources {
   readonly cluster: Pick<Cluster, 'directory' | 'configuredPeers' | 'link'>;
@@ -117,6 +121,8 @@ function missingState(
 ): MissingPeer['state'] {
   if (last !== undefined && isUnreplacedFailure(last)) return 'failed';
   const nowMs = clock.monotonic();
+  const isRejected = REJECTIONS.includes(causeOf(failure.error));
+  if (isRejected && nowMs - failure.causeSinceMs >= REJECTION_GRACE_MS) return 'unreachable';
   if (last?.state === 'left')
     return nowMs - last.changedAtMs < RESTART_GRACE_MS ? 'awaited' : 'unreachable';
   const mayBeStale = isIP(peer.host) === 0 && nowMs - failure.sinceMs < DNS_GRACE_MS;
@@ -128,7 +134,7 @@ function isUnreplacedFailure({ state, successor }: KnownMember): boolean {
 }
 
 function failureView(
-  { sinceMs, error }: Omit<Failure, 'attempts'>,
+  { sinceMs, error }: Pick<Failure, 'sinceMs' | 'error'>,
   clock: Clock,
 ): ConnectionFailure {
   return {

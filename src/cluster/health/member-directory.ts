@@ -18,7 +18,7 @@ interface Entry {
   state: 'member' | 'left' | 'failed';
   changedAtMs: number;
   readonly firstJoinedAtMs: number;
-  /** When it last responded to a probe, or rejoined. */
+  /** When it last joined or responded to a probe. */
   lastContactMs: number;
   probeFailure?: Failure | undefined;
   /** The name of the member that has replaced it. */
@@ -30,11 +30,18 @@ export type KnownMember = Readonly<Entry>;
 /** The current and recently departed members, for display. Reconnects and notifications do not depend on it. */
 export class MemberDirectory {
   readonly #clock: Clock;
+  readonly #isStarting: () => boolean;
   /** By member name. */
   readonly #entries = new Map<string, Entry>();
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, isStarting: () => boolean) {
     this.#clock = clock;
+    this.#isStarting = isStarting;
+  }
+
+  /** Whether no other member is or was known. */
+  get isAlone(): boolean {
+    return this.#entries.size <= 1;
   }
 
   /** Includes this replica. */
@@ -91,7 +98,9 @@ export class MemberDirectory {
       unreplaced.find((each) => sameEndpoint(each.member.endpoint, member.endpoint)) ??
       unreplaced.find(({ state }) => state !== 'member');
     if (predecessor !== undefined) predecessor.successor = member.name;
-    this.#entries.set(member.name, { ...joined, firstJoinedAtMs: nowMs, lastContactMs: -Infinity });
+    // The members that a starting replica learns of can include its own crashed predecessor.
+    const lastContactMs = this.#isStarting() ? -Infinity : nowMs;
+    this.#entries.set(member.name, { ...joined, firstJoinedAtMs: nowMs, lastContactMs });
   }
 
   updated(member: ClusterMember): void {

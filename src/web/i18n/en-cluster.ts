@@ -42,7 +42,7 @@ export const clusterTexts = {
   'remedy.refused':
     'Start the replica. If it is running, check that it listens on this address and port (--cluster.listen-address).',
   'remedy.no-response':
-    'Check that the replica is running, and that firewalls allow this port for TCP and UDP. If the address is wrong, correct --cluster.peer or the replica’s --cluster.advertise-address.',
+    'Check that the replica is running, that this is its gossip port (9094 by default) and not its web port, and that firewalls allow TCP and UDP. If it advertises the wrong address, set its --cluster.advertise-address.',
   'remedy.closed':
     'Use the same --cluster.label and cluster TLS settings on all replicas, and check that this is the replica’s gossip address.',
   'remedy.protocol':

@@ -40,7 +40,7 @@ export const clusterTexts: Readonly<Record<keyof typeof english, string>> = {
   'remedy.refused':
     '请启动该副本。如果它已在运行，请确认它监听此地址和端口（--cluster.listen-address）。',
   'remedy.no-response':
-    '请确认该副本正在运行，且防火墙放行此端口的 TCP 和 UDP。如果地址有误，请修改 --cluster.peer 或该副本的 --cluster.advertise-address。',
+    '请确认该副本正在运行、此端口是其 gossip 端口（默认 9094）而非 Web 端口，且防火墙放行 TCP 和 UDP。如果它通告的地址有误，请设置其 --cluster.advertise-address。',
   'remedy.closed':
     '请在所有副本上使用相同的 --cluster.label 和集群 TLS 设置，并确认这是该副本的 gossip 地址。',
   'remedy.protocol':
