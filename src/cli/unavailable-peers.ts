@@ -17,7 +17,7 @@ export function warnOfMissingPeers(responses: readonly ClusterResponse[], io: Cl
   if (last === undefined) return;
   const cause =
     departed.length === 1
-      ? `${printable(last.name)} has left the cluster with its history`
+      ? `${printable(last.displayName ?? last.name)} has left the cluster with its history`
       : `${departed.length} replicas have left the cluster with their history`;
   io.err(`Warning: results before ${localTime(last.lastSeenAt)} may be incomplete; ${cause}.\n`);
 }

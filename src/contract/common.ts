@@ -105,7 +105,11 @@ export const unavailablePeersSchema = optional(
 export const departedPeerSchema = model(
   'DepartedPeer',
   'A replica that has left a gossip cluster with its part of the history.',
-  () => ({ name: string(), lastSeenAt: timestamp() }),
+  () => ({
+    name: string(),
+    displayName: optional(string(), 'As in `MemberIdentity`. Omitted if unknown.'),
+    lastSeenAt: timestamp(),
+  }),
 );
 export type DepartedPeer = Infer<typeof departedPeerSchema>;
 

@@ -80,6 +80,53 @@ receivers: [{ name: chat, ${HOOK} }, { name: pager, ${HOOK} }]`,
     await Promise.all([a, emptyDisk, renamed].map((each) => each.kill()));
   });
 
+  it('names the sender of a notification, also after it has died with its history', async () => {
+    const cluster = new TestCluster('gossip');
+    const start = async (name: string): Promise<ClusterReplica> => {
+      const replica = await cluster.start(name, { history: memoryHistory(cluster.network.clock) });
+      replica.parts.cluster.directory.setInfo(name, {
+        hostname: `host-${name}`,
+        version: '1.2.3',
+        peerName: '',
+      });
+      return replica;
+    };
+    const outcomes = async ({ parts }: ClusterReplica): Promise<unknown[]> => {
+      const { flushes } = await settle(cluster, parts.app.get(HistoryService).latest({}, 10));
+      return flushes.map(({ replicaName, integrations }) => ({ replicaName, ...integrations[0] }));
+    };
+    const [a, b] = [await start('a'), await start('b')];
+    await cluster.advance(15_000);
+    b.parts.cluster.directory.setInfo('a', { hostname: 'host-a', version: '1.2.3', peerName: '' });
+    const { nowMs } = cluster;
+    a.post({
+      labels: { alertname: 'A' },
+      startsAtMs: nowMs,
+      updatedAtMs: nowMs,
+      endsAtMs: nowMs + 3_600_000,
+    });
+    await cluster.advance(25_000);
+    const skipped = { replicaName: 'host-b', kind: 'skipped', alreadySent: true, sentBy: 'host-a' };
+    expect(await outcomes(a)).toMatchObject([
+      skipped,
+      { replicaName: 'host-a', kind: 'sent', sentBy: 'host-a' },
+    ]);
+
+    await a.kill();
+    await cluster.advance(20_000);
+    expect(await outcomes(b)).toMatchObject([skipped]);
+    const [timeline] = await settle(
+      cluster,
+      Promise.all(b.firing.map(({ labels }) => b.parts.app.get(TimelineService).timeline(labels))),
+    );
+    expect(timeline?.events).toMatchObject([
+      { kind: 'fired' },
+      { kind: 'sent', sentBy: ['host-a'] },
+    ]);
+    expect(timeline?.departedPeers).toMatchObject([{ name: 'a', displayName: 'host-a' }]);
+    await b.kill();
+  });
+
   it('does not date an escalation by the first flush of a replica that replaced its sender', async () => {
     const cluster = new TestCluster('gossip', files);
     const { clock } = cluster.network;

@@ -144,10 +144,13 @@ export class HistoryService {
   async departedPeers(
     fromMs: number,
   ): Promise<{ readonly departedPeers?: readonly DepartedPeer[] }> {
-    const departedPeers = (await this.departed.since(fromMs)).map(({ name, lastSeenMs }) => ({
-      name,
-      lastSeenAt: toTimestamp(lastSeenMs),
-    }));
+    const departedPeers = (await this.departed.since(fromMs)).map(
+      ({ name, displayName, lastSeenMs }) => ({
+        name,
+        ...(displayName !== undefined && { displayName }),
+        lastSeenAt: toTimestamp(lastSeenMs),
+      }),
+    );
     return departedPeers.length === 0 ? {} : { departedPeers };
   }
 

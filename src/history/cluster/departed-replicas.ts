@@ -11,6 +11,8 @@ import { History } from '../history.ts';
 /** A replica whose history no current member has. */
 export interface DepartedReplica {
   readonly name: string;
+  /** Known only while this process remembers the member. */
+  readonly displayName: string | undefined;
   readonly lastSeenMs: number;
 }
 
@@ -38,12 +40,12 @@ export class DepartedReplicas {
 
   constructor(
     private readonly history: History,
-    { cluster, database }: ClusterConnection,
+    private readonly connection: ClusterConnection,
     scheduler: Scheduler,
     private readonly clock: Clock,
     private readonly logger: Logger,
   ) {
-    const link = database === undefined ? cluster?.link : undefined;
+    const link = connection.database === undefined ? connection.cluster?.link : undefined;
     if (link === undefined) return;
     const self = { name: link.self, startedAtMs: clock.now() };
     const peers = new Map<string, Run>();
@@ -111,9 +113,11 @@ export class DepartedReplicas {
     const present = new Set(known.filter(({ isOwn }) => isOwn).map(({ run }) => idOf(run)));
     const missing = known.filter(({ run }) => !present.has(idOf(run)));
     const lastSeen = new Map(missing.map(({ run, atMs }) => [run.name, atMs]));
-    return Array.from(lastSeen, ([name, lastSeenMs]) => ({ name, lastSeenMs })).sort(
-      (a, b) => a.lastSeenMs - b.lastSeenMs,
-    );
+    return Array.from(lastSeen, ([name, lastSeenMs]) => ({
+      name,
+      displayName: this.connection.cluster?.directory.displayNameOf(name),
+      lastSeenMs,
+    })).sort((a, b) => a.lastSeenMs - b.lastSeenMs);
   }
 }
 

@@ -22,7 +22,7 @@ export function UnavailablePeers({
     last !== undefined &&
       t('cluster.departedPeers', {
         n: departed.length,
-        names: visibleText(last.name),
+        names: visibleText(last.displayName ?? last.name),
         at: clock(last.lastSeenAt),
       }),
   ].filter((text) => text !== false);
