@@ -11,10 +11,12 @@ import type { ConfigReloader } from './reloader.ts';
 
 let network: TestNetwork;
 let logger: MemoryLogger;
+let drifts: Map<string, ConfigDrift>;
 
 beforeEach(() => {
   network = new TestNetwork('gossip');
   logger = new MemoryLogger();
+  drifts = new Map();
 });
 
 /** Starts a replica, and returns its configuration hashes for the test to change. */
@@ -23,7 +25,7 @@ function start(name: string, clusterShareAlerts = true): { main: number; extensi
   const { cluster } = network.create(name);
   const hashes = { main: 1, extensions: 0 };
   const scheduler = new ClockScheduler(clock, logger);
-  new ConfigDrift(
+  const drift = new ConfigDrift(
     stub<ConfigReloader>({ hashes }),
     new ClusterConnection(cluster),
     scheduler,
@@ -31,6 +33,7 @@ function start(name: string, clusterShareAlerts = true): { main: number; extensi
     clock,
     logger.with({ replica: name }),
   );
+  drifts.set(name, drift);
   scheduler.start();
   cluster.start();
   return hashes;
@@ -62,6 +65,19 @@ describe('ConfigDrift', () => {
     }
     await advance(4);
     expect(warnings()).toEqual([]);
+  });
+
+  it('reports a difference as recent, then as persistent, until it is fixed', async () => {
+    start('a');
+    const hashes = start('b');
+    hashes.main = 2;
+    await advance(2);
+    expect(drifts.get('a')?.differenceOf('b')).toBe('recent');
+    await advance(11);
+    expect(drifts.get('a')?.differenceOf('b')).toBe('persistent');
+    hashes.main = 1;
+    await advance(2);
+    expect(drifts.get('a')?.differenceOf('b')).toBeUndefined();
   });
 
   it('ignores a replica that does not share alerts', async () => {
