@@ -1,10 +1,13 @@
 import type { Endpoint } from '../base/endpoint.ts';
 import type { Scheduler } from '../base/scheduler.ts';
+import type { MemberState } from './gossip/wire/messages.ts';
 
 export interface ClusterMember {
   readonly name: string;
   readonly endpoint: Endpoint;
   readonly meta: Uint8Array;
+  /** Only with gossip. */
+  readonly state?: MemberState;
 }
 
 /** An address to exchange the full state with. */
@@ -55,6 +58,10 @@ export interface ClusterDelegate {
   left(member: ClusterMember, isAnnounced: boolean): void;
   updated(member: ClusterMember): void;
   pinged(member: ClusterMember, roundTripMs: number): void;
+  /** A probe or heartbeat has ended; without `error`, it has succeeded. */
+  probed(name: string, error?: unknown): void;
+  /** Likewise for one target of `Membership.join`. */
+  joinEnded(target: Endpoint, error?: unknown): void;
   aliveReceived(name: string): void;
   sentBroadcasts(count: number, bytes: number): void;
   conflict(known: ClusterMember, other: ClusterMember): void;

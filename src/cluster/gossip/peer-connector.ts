@@ -5,6 +5,7 @@ import { messageOf } from '../../base/errors.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { ClusterMetrics } from '../cluster.metrics.ts';
 import type { FailedPeers } from '../failed-peers.ts';
+import type { ConfiguredPeers } from '../health/configured-peers.ts';
 import { type Membership } from '../membership.ts';
 import { sameEndpoint } from './swim/validation.ts';
 import { type HostPort, type ResolvedPeers, resolvePeers } from './peer-addresses.ts';
@@ -28,6 +29,7 @@ export interface PeerConnectorOptions extends ReconnectOptions {
   readonly self: Endpoint;
   readonly membership: Pick<Membership, 'join' | 'members'>;
   readonly failed: FailedPeers;
+  readonly configuredPeers: Pick<ConfiguredPeers, 'resolved'>;
   /** Runs a periodic task until the replica leaves the cluster. */
   readonly every: (name: string, intervalMs: number, task: () => Promise<void> | void) => void;
   /** Aborts when the replica leaves the cluster. */
@@ -96,9 +98,7 @@ export class PeerConnector {
     const { membership, failed, metrics, logger } = this.#options;
     // DNS may have dropped the address since the last refresh.
     if (failed.list().some(({ endpoint }) => this.#isConfigured(endpoint))) await this.#resolve();
-    const aliases = this.#configured
-      .filter((peer) => this.#failing.has(formatEndpoint(peer)))
-      .map(aliasOf);
+    const aliases = this.#configured.filter((peer) => this.#isDown(peer)).map(aliasOf);
     await Promise.all(
       failed.list().map(async ({ endpoint, names }) => {
         const target = this.#isConfigured(endpoint)
@@ -110,6 +110,20 @@ export class PeerConnector {
         if (joined > 0) logger.debug('reconnect: success', { addr });
         else logger.debug('reconnect: failure', { addr, err: errors.map(messageOf).join('; ') });
       }),
+    );
+  }
+
+  /**
+   * Whether a configured peer has failed a probe or a refresh, or has left. Not being a member is not enough: a working
+   * address such as 127.0.1.1 is no member's, and other installations are configured with it too.
+   */
+  #isDown(peer: Endpoint): boolean {
+    const { membership, failed } = this.#options;
+    const suspects = membership.members().filter(({ state }) => state === 'suspect');
+    const lost = failed.list().filter(({ names }) => names.length > 0);
+    return (
+      this.#failing.has(formatEndpoint(peer)) ||
+      [...suspects, ...lost].some(({ endpoint }) => sameEndpoint(endpoint, peer))
     );
   }
 
@@ -157,7 +171,7 @@ export class PeerConnector {
 
   async #resolve(): Promise<ResolvedPeers> {
     const { peers, resolver, clock, resolveTimeoutMs, leaving } = this.#options;
-    const { endpoints, unresolved } = await resolvePeers(
+    const { lookups, endpoints, unresolved } = await resolvePeers(
       peers,
       resolver,
       clock,
@@ -165,7 +179,8 @@ export class PeerConnector {
       leaving,
     );
     this.#configured = endpoints.filter((endpoint) => formatEndpoint(endpoint) !== this.#self);
-    return { endpoints: this.#configured, unresolved };
+    this.#options.configuredPeers.resolved(lookups);
+    return { lookups, endpoints: this.#configured, unresolved };
   }
 }
 

@@ -35,6 +35,7 @@ import { recipientView } from '../recipient-views.ts';
 import { type MuterNamer, muterNamer, type MuterSources, withMuterNames } from './muter-names.ts';
 import { orUnavailable } from './or-unavailable.ts';
 import { ANY_FIRING, PastAlerts, pastAlertView } from './past-alerts.ts';
+import { senderFields } from './sender-fields.ts';
 import { unavailablePeersField } from './unavailable-peers.ts';
 
 /** How long the status endpoint waits for the size of the history. */
@@ -143,10 +144,13 @@ export class HistoryService {
   async departedPeers(
     fromMs: number,
   ): Promise<{ readonly departedPeers?: readonly DepartedPeer[] }> {
-    const departedPeers = (await this.departed.since(fromMs)).map(({ name, lastSeenMs }) => ({
-      name,
-      lastSeenAt: toTimestamp(lastSeenMs),
-    }));
+    const departedPeers = (await this.departed.since(fromMs)).map(
+      ({ name, displayName, lastSeenMs }) => ({
+        name,
+        ...(displayName !== undefined && { displayName }),
+        lastSeenAt: toTimestamp(lastSeenMs),
+      }),
+    );
     return departedPeers.length === 0 ? {} : { departedPeers };
   }
 
@@ -249,9 +253,13 @@ function flushView(flush: ClusterFlush): FlushView {
     success: detail.success,
     alerts: flush.alerts.map(flushAlertView),
     muted: detail.muted,
-    integrations: detail.integrations.map((each) => outcomeView(each, detail.step)),
+    integrations: detail.integrations.map((each) => ({
+      ...outcomeView(each, detail.step),
+      ...senderFields(each, detail),
+    })),
     ...(detail.escalation === undefined ? {} : { escalation: detail.escalation }),
     ...(replica === undefined ? {} : { replica }),
+    ...(detail.replicaName !== undefined && { replicaName: detail.replicaName }),
   };
 }
 
