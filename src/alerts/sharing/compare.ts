@@ -1,0 +1,96 @@
+// Compares a peer's summary with the local state of an alert. `SharedAlerts` applies the result.
+import { type Alert, isResolvedAt, versionOf } from '../alert.ts';
+import { isSameFiring, updatedFiring } from '../firing/firing.ts';
+import { predates } from '../firing/sender-times.ts';
+import { type AlertSummary, isSameTime, supersedes } from './alert-summary.ts';
+
+/** The state of one alert on this replica at `nowMs`. */
+export interface LocalState {
+  readonly held: Alert | undefined;
+  /** See `SharedAlerts.summary`. */
+  readonly ours: AlertSummary | undefined;
+  /** Whether `held` was restored from disk or derived locally. */
+  readonly isUnconfirmed: boolean;
+  /** Whether the replica started recently, and may still be catching up. */
+  readonly isStarting: boolean;
+  readonly nowMs: number;
+}
+
+/** The actions that reconcile two copies. Empty if they agree. */
+export interface Comparison {
+  /** The peer's copy results from an outdated message. No other action applies. */
+  readonly shouldOverrule?: boolean;
+  readonly shouldAnnounce?: boolean;
+  readonly shouldMergeEnd?: boolean;
+  readonly shouldMergeFiring?: boolean;
+  readonly shouldFetch?: boolean;
+}
+
+/** `theirs` must be in local time. */
+export function compare(theirs: AlertSummary, local: LocalState): Comparison {
+  if (isOutdated(theirs, local)) return { shouldOverrule: true };
+  return theirs.status === 'firing' ? compareFiring(theirs, local) : compareEnd(theirs, local);
+}
+
+function compareEnd(end: AlertSummary, local: LocalState): Comparison {
+  const endsLocalCopy = isEndedBy(end, local);
+  // The body has the final annotations.
+  const shouldFetch = end.isStored && (endsLocalCopy || lacksResolvedAlert(end, local));
+  // The peer may crash once it has reported the end, before it can respond.
+  return { shouldFetch, shouldMergeEnd: !shouldFetch || (end.firing.hasEnded && endsLocalCopy) };
+}
+
+function compareFiring(theirs: AlertSummary, { ours }: LocalState): Comparison {
+  if (ours === undefined) return { shouldFetch: true };
+  const isFiring = ours.status === 'firing';
+  if (isFiring && isSameTime(theirs.endsAtMs, ours.endsAtMs)) return compareStarts(theirs, ours);
+  if (supersedes(theirs, ours)) return { shouldFetch: true };
+  const shouldAnnounce = supersedes(ours, theirs);
+  return isFiring ? { ...compareStarts(theirs, ours), shouldAnnounce } : { shouldAnnounce };
+}
+
+/** Compares when two firing copies began, by the sender's clock and by the replicas' clocks. */
+function compareStarts(theirs: AlertSummary, ours: AlertSummary): Comparison {
+  const { startsAtMs } = ours.senderTimes;
+  if (theirs.senderTimes.startsAtMs !== startsAtMs) return { shouldFetch: true };
+  if (isSameFiring(theirs.firing, ours.firing)) return {};
+  // In an alert storm, the replicas receive the same alert seconds apart. That needs no body.
+  const needsBody = startsAtMs === undefined || updatedFiring(ours.firing, theirs.firing).hasEnded;
+  return needsBody ? { shouldFetch: true } : { shouldMergeFiring: true };
+}
+
+/** Whether a peer's copy results from a message that the local copy has replaced. */
+export function isOutdated(theirs: AlertSummary, { ours }: LocalState): boolean {
+  return ours !== undefined && predates(theirs, ours);
+}
+
+/** Whether the alert fires here and `end` is more recent. */
+export function isEndedBy(end: AlertSummary, { held, isUnconfirmed, nowMs }: LocalState): boolean {
+  if (held === undefined || isResolvedAt(held, nowMs)) return false;
+  // A restored copy outlives the peers' copies of the same version, because the downtime is added to its end.
+  return isUnconfirmed ? end.version >= versionOf(held) : end.version > versionOf(held);
+}
+
+/** Whether to store the body of a peer's ended alert. Otherwise, only its summary is merged. */
+export function needsEndedAlert(end: AlertSummary, local: LocalState): boolean {
+  const { held, ours, nowMs } = local;
+  if (held !== undefined && !isResolvedAt(held, nowMs)) return isEndedBy(end, local);
+  // Sources' intake needs a resolved alert, even if it never fired here, to reject delayed messages.
+  const isNew = ours === undefined ? held === undefined : !supersedes(ours, end);
+  return isNew || lacksResolvedAlert(end, local);
+}
+
+/**
+ * Whether this replica lacks a resolved alert whose notification may still be due, and would be lost with the peer.
+ * A starting replica may have got the tombstone from a record, without ever having had the alert.
+ */
+function lacksResolvedAlert(
+  { status, version, endsAtMs }: AlertSummary,
+  { held, ours, isStarting }: LocalState,
+): boolean {
+  if (status !== 'resolved') return false;
+  if (ours === undefined) return held === undefined;
+  if (ours.status === 'firing' || version < ours.version) return false;
+  const isLaterEnd = endsAtMs > ours.endsAtMs && !isSameTime(endsAtMs, ours.endsAtMs);
+  return isLaterEnd || (isStarting && held === undefined);
+}
