@@ -66,6 +66,20 @@ export function endedAlert(held: Alert, end: AlertSummary): Alert {
 }
 
 /**
+ * Applies a resend of which only the summary is known. The result keeps the previous annotations, so its version is just
+ * below that of the peer's complete copy.
+ */
+export function provisionalAlert(held: Alert, resend: AlertSummary, receivedAtMs: number): Alert {
+  return {
+    ...held,
+    endsAtMs: resend.endsAtMs,
+    endsAtDetail: undefined,
+    updatedAtMs: Math.max(held.updatedAtMs, receivedAtMs),
+    version: resend.version - 1,
+  };
+}
+
+/**
  * Clamps the update time to match the status: an alert counts as resolved by its sender exactly if it was updated at or
  * after its end.
  */

@@ -1,5 +1,5 @@
 // Compares a peer's summary with the local state of an alert. `SharedAlerts` applies the result.
-import { type Alert, isResolvedAt, versionOf } from '../alert.ts';
+import { type Alert, isResolvedAt, MAX_RESENT_LIFETIME_MS, versionOf } from '../alert.ts';
 import { isSameFiring, updatedFiring } from '../firing/firing.ts';
 import { predates } from '../firing/sender-times.ts';
 import { type AlertSummary, isSameTime, supersedes } from './alert-summary.ts';
@@ -59,6 +59,19 @@ function compareStarts(theirs: AlertSummary, ours: AlertSummary): Comparison {
   return needsBody ? { shouldFetch: true } : { shouldMergeFiring: true };
 }
 
+/** Whether a peer's copy is a regular resend of the local one: the same firing, with a later end from the sender. */
+export function isResend(theirs: AlertSummary, { ours, nowMs }: LocalState): boolean {
+  if (theirs.status !== 'firing' || ours?.status !== 'firing') return false;
+  if (theirs.isReplicaTime || ours.isReplicaTime) return false;
+  return (
+    supersedes(theirs, ours) &&
+    endsLater(theirs, ours) &&
+    theirs.endsAtMs - nowMs <= MAX_RESENT_LIFETIME_MS &&
+    theirs.senderTimes.startsAtMs === ours.senderTimes.startsAtMs &&
+    isSameFiring(theirs.firing, ours.firing)
+  );
+}
+
 /** Whether a peer's copy results from a message that the local copy has replaced. */
 export function isOutdated(theirs: AlertSummary, { ours }: LocalState): boolean {
   return ours !== undefined && predates(theirs, ours);
@@ -84,13 +97,13 @@ export function needsEndedAlert(end: AlertSummary, local: LocalState): boolean {
  * Whether this replica lacks a resolved alert whose notification may still be due, and would be lost with the peer.
  * A starting replica may have got the tombstone from a record, without ever having had the alert.
  */
-function lacksResolvedAlert(
-  { status, version, endsAtMs }: AlertSummary,
-  { held, ours, isStarting }: LocalState,
-): boolean {
-  if (status !== 'resolved') return false;
+function lacksResolvedAlert(end: AlertSummary, { held, ours, isStarting }: LocalState): boolean {
+  if (end.status !== 'resolved') return false;
   if (ours === undefined) return held === undefined;
-  if (ours.status === 'firing' || version < ours.version) return false;
-  const isLaterEnd = endsAtMs > ours.endsAtMs && !isSameTime(endsAtMs, ours.endsAtMs);
-  return isLaterEnd || (isStarting && held === undefined);
+  if (ours.status === 'firing' || end.version < ours.version) return false;
+  return endsLater(end, ours) || (isStarting && held === undefined);
+}
+
+function endsLater(a: AlertSummary, b: AlertSummary): boolean {
+  return a.endsAtMs > b.endsAtMs && !isSameTime(a.endsAtMs, b.endsAtMs);
 }

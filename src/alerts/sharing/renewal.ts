@@ -7,12 +7,21 @@ import { isSameTime, keyOf } from './alert-summary.ts';
 
 const MIN_LEAD_MS = 2000;
 const MAX_LEAD_MS = 30_000;
+const MAX_SENDER_WAIT_MS = 30_000;
+
+/**
+ * How a replica got a resend that its sender has not posted to it.
+ * - `provisional`: from a peer's summary, without the body. The sender's request may still arrive.
+ * - `missed`: from a peer's copy. The request did not arrive, so the replica does not wait for the next one.
+ */
+type ResendState = 'provisional' | 'missed';
 
 export class Renewals {
   readonly #store: AlertStore;
   readonly #clock: Clock;
   readonly #relayed = new WeakSet<Alert>();
   readonly #requested = new WeakSet<Alert>();
+  readonly #resendStates = new WeakMap<Alert, ResendState>();
   /** A lower bound for the renewal times, so that most checks need no scan. */
   #nextMs = -Infinity;
 
@@ -26,9 +35,18 @@ export class Renewals {
     this.#nextMs = Math.min(this.#nextMs, renewalTimeMs(alert));
   }
 
-  /** Records that the alert was copied from or to a peer, which shows that the sender does not post to every replica. */
+  /** Records that the alert was copied from or to a peer, so the sender may not be posting to every replica. */
   markRelayed(alert: Alert): void {
     this.#relayed.add(alert);
+  }
+
+  /** Undefined again as soon as the sender posts the alert to this replica. */
+  resendState(alert: Alert | undefined): ResendState | undefined {
+    return alert && this.#resendStates.get(alert);
+  }
+
+  setResendState(alert: Alert, state: ResendState): void {
+    this.#resendStates.set(alert, state);
   }
 
   /** Whether the peers can do without an update from a sender until they ask for it. */
@@ -54,6 +72,14 @@ export class Renewals {
     }
     return due;
   }
+}
+
+/**
+ * How long a provisional copy that expires in `remainingMs` waits for its sender: half of Prometheus' resend interval. The
+ * fetch that follows must precede the next resend, which the peer would otherwise not announce.
+ */
+export function senderWaitMs(remainingMs: number): number {
+  return Math.min(MAX_SENDER_WAIT_MS, remainingMs / 8);
 }
 
 /** When to ask the peers for a later end. Prometheus resends long before: after a quarter of the lifetime. */
