@@ -73,17 +73,21 @@ it.each(['--max-semi-space-size=32', '--trace-gc --min_semi_space_size=16'])(
 );
 
 it.each([
-  ['when idle', 0.01, 30, false, '--memory-saver-mode --heap-growing-percent=100'],
-  ['during a collection', 0.3, 30, false, '--no-memory-saver-mode --heap-growing-percent=100'],
-  [
-    'under load with a large heap',
-    0.3,
-    130,
-    false,
-    '--no-memory-saver-mode --heap-growing-percent=0',
-  ],
-  ['in a storm', 0.9, 30, false, '--no-memory-saver-mode --heap-growing-percent=0'],
-  ['under a low memory limit', 0.01, 30, true, '--memory-saver-mode --heap-growing-percent=0'],
-])('sets the heap growth %s', (_, utilization, heapMib, savesMemory, flags) => {
-  expect(flagsForLoad(utilization, heapMib * MIB, savesMemory)).toBe(flags);
+  ['when idle', 0.01, 30, '--memory-saver-mode --heap-growing-percent=100'],
+  ['during a collection', 0.3, 30, '--no-memory-saver-mode --heap-growing-percent=100'],
+  ['under load with a large heap', 0.3, 130, '--no-memory-saver-mode --heap-growing-percent=0'],
+  ['in a storm', 0.9, 30, '--no-memory-saver-mode --heap-growing-percent=0'],
+])('sets the heap growth %s', (_, utilization, heapMib, flags) => {
+  expect(flagsForLoad(utilization, heapMib * MIB, undefined)).toBe(flags);
+});
+
+it.each([
+  [60, 256, '--no-optimize-for-size --heap-growing-percent=70'],
+  [80, 256, '--optimize-for-size --heap-growing-percent=0'],
+  [30, 128, '--optimize-for-size --heap-growing-percent=0'],
+])('sets the growth of a %i MiB heap in a %i MiB container', (heapMib, limitMib, flags) => {
+  const flagsAt = (utilization: number): string =>
+    flagsForLoad(utilization, heapMib * MIB, limitMib * MIB);
+  expect(flagsAt(0.01)).toBe(`--memory-saver-mode ${flags}`);
+  expect(flagsAt(0.9)).toBe(`--no-memory-saver-mode ${flags}`);
 });
