@@ -61,15 +61,22 @@ function compareStarts(theirs: AlertSummary, ours: AlertSummary): Comparison {
 
 /** Whether a peer's copy is a regular resend of the local one: the same firing, with a later end from the sender. */
 export function isResend(theirs: AlertSummary, { ours, nowMs }: LocalState): boolean {
-  if (theirs.status !== 'firing' || ours?.status !== 'firing') return false;
-  if (theirs.isReplicaTime || ours.isReplicaTime) return false;
+  if (ours === undefined || theirs.isReplicaTime || ours.isReplicaTime) return false;
   return (
+    areFiringSinceSameTime(theirs, ours) &&
     supersedes(theirs, ours) &&
     endsLater(theirs, ours) &&
-    theirs.endsAtMs - nowMs <= MAX_RESENT_LIFETIME_MS &&
-    theirs.senderTimes.startsAtMs === ours.senderTimes.startsAtMs &&
-    isSameFiring(theirs.firing, ours.firing)
+    theirs.endsAtMs - nowMs <= MAX_RESENT_LIFETIME_MS
   );
+}
+
+/**
+ * Whether fetching `pending` makes it unnecessary to fetch `theirs`. Replicas that receive the same message give it
+ * different versions.
+ */
+export function isCoveredBy(theirs: AlertSummary, pending: AlertSummary): boolean {
+  if (pending.version >= theirs.version) return true;
+  return areFiringSinceSameTime(theirs, pending) && isSameTime(theirs.endsAtMs, pending.endsAtMs);
 }
 
 /** Whether a peer's copy results from a message that the local copy has replaced. */
@@ -106,4 +113,13 @@ function lacksResolvedAlert(end: AlertSummary, { held, ours, isStarting }: Local
 
 function endsLater(a: AlertSummary, b: AlertSummary): boolean {
   return a.endsAtMs > b.endsAtMs && !isSameTime(a.endsAtMs, b.endsAtMs);
+}
+
+function areFiringSinceSameTime(a: AlertSummary, b: AlertSummary): boolean {
+  return (
+    a.status === 'firing' &&
+    b.status === 'firing' &&
+    a.senderTimes.startsAtMs === b.senderTimes.startsAtMs &&
+    isSameFiring(a.firing, b.firing)
+  );
 }

@@ -5,7 +5,7 @@ import type { AlertStatus } from '../firing/sender-times.ts';
 import type { AlertSummary } from './alert-summary.ts';
 
 /** The maximum size of a shared alert. At three bytes per character, a message stays within the link's limit. */
-const MAX_COPY_CHARS = 512 * 1024;
+export const MAX_COPY_CHARS = 512 * 1024;
 
 const time = z.custom<number>(isTime);
 const key = z.int().check(z.gte(0));
