@@ -7,6 +7,8 @@ export interface BenchOptions {
   readonly servers: readonly ServerName[];
   readonly stages: readonly string[];
   readonly rows: readonly string[];
+  /** Whether to print the selected rows instead of measuring them. */
+  readonly shouldList: boolean;
   readonly rounds: number;
   /** 'table' or 'json' for standard output, or also a file: x.json for the figures, x.md to put the table into. */
   readonly out: string;
@@ -18,16 +20,22 @@ export interface BenchOptions {
   readonly baseline: string | undefined;
 }
 
-export const USAGE = `npm run bench -- [options]
-  --all                  every row instead of the summary
-  --only=NAME[,NAME]     only these servers (tocsin, alertmanager, baseline), stages (${[...new Set(ROWS.map((row) => row.stage))].join(', ')})
-                         or rows (${ROWS.map((row) => row.id).join(', ')})
-  --rounds=N             how often each is measured; the table shows medians (3)
-  --out=json|FILE        figures as JSON to standard output or into FILE.json; the table into FILE.md, between its
-                         marks <!-- results --> and <!-- end of results -->
-  --node-args="ARGS"     options for Tocsin's Node, for example "--cpu-prof --cpu-prof-dir=profile"
-  --alertmanager=PATH    an Alertmanager to compare with instead of the installed one
-  --baseline=DIR         a built checkout of Tocsin to compare with as well`;
+export const USAGE = `Usage: npm run bench -- [options]
+
+  --only=NAME[,NAME]   Measure only these stages, rows or servers (tocsin,
+                       alertmanager, baseline). A prefix such as "container"
+                       selects all of its stages.
+  --all                Measure every row instead of the summary.
+  --list               Print the stage, name and title of each selected row,
+                       and exit. Add --all to list every row.
+  --rounds=N           Report the median of N rounds. Default: 3.
+  --out=json|FILE      Print JSON, write it to FILE.json, or replace the
+                       results table in FILE.md.
+  --alertmanager=PATH  Compare with this binary instead of the installed one.
+  --baseline=DIR       Also compare with this built checkout of Tocsin.
+  --node-args="ARGS"   Pass options to Tocsin's Node.js, such as --cpu-prof.
+
+docs/internals/benchmarks.md describes the stages.`;
 
 const SERVERS: readonly ServerName[] = ['tocsin', 'alertmanager', 'baseline'];
 
@@ -37,6 +45,7 @@ export function benchOptions(args: readonly string[]): BenchOptions {
     args: [...args],
     options: {
       all: { type: 'boolean', default: false },
+      list: { type: 'boolean', default: false },
       only: { type: 'string', multiple: true, default: [] },
       rounds: { type: 'string', default: '3' },
       out: { type: 'string', default: 'table' },
@@ -53,13 +62,15 @@ export function benchOptions(args: readonly string[]): BenchOptions {
   const available = SERVERS.filter((name) => name !== 'baseline' || values.baseline !== undefined);
   const parts = names.filter((name) => !SERVERS.some((server) => server === name));
   const unknown = parts.find((name) => !ROWS.some((row) => selects(name, row)));
-  if (unknown !== undefined) throw new Error(`--only=${unknown}: no such row, stage or server`);
+  if (unknown !== undefined)
+    throw new Error(`--only=${unknown}: no such row, stage or server; see --list --all`);
   const wanted = parts.length > 0 ? parts : SUMMARY_ROWS;
   const rows = ROWS.filter((row) => values.all || wanted.some((name) => selects(name, row)));
   return {
     servers: servers.length === 0 ? available : servers,
     stages: [...new Set(rows.map((row) => row.stage))],
     rows: rows.map((row) => row.id),
+    shouldList: values.list,
     rounds,
     out: values.out,
     nodeArgs: values['node-args'].split(' ').filter((arg) => arg !== ''),

@@ -36,6 +36,13 @@ export function reportTable(
   return [line(head), rule, ...body.map(line)].join('\n');
 }
 
+/** One tab-separated line for each selected row. */
+export function rowList({ rows }: Pick<BenchOptions, 'rows'>): string {
+  return ROWS.filter(({ id }) => rows.includes(id))
+    .map(({ stage, id, title }) => [stage, id, title].join('\t'))
+    .join('\n');
+}
+
 function middle(values: readonly number[] | undefined): number | undefined {
   return values === undefined || values.length === 0 ? undefined : median(values);
 }

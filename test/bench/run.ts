@@ -7,7 +7,7 @@ import { FastSink } from './fast-sink.ts';
 import { benchOptions, USAGE } from './options.ts';
 import type { BenchOptions, ServerName } from './options.ts';
 import { pinSelf } from './proc.ts';
-import { reportTable } from './report.ts';
+import { reportTable, rowList } from './report.ts';
 import type { Results } from './report.ts';
 import { STAGES } from './all-stages.ts';
 
@@ -105,6 +105,10 @@ async function main(): Promise<number> {
   } catch (error) {
     process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n${USAGE}\n`);
     return 2;
+  }
+  if (options.shouldList) {
+    process.stdout.write(`${rowList(options)}\n`);
+    return 0;
   }
   pinSelf(LOAD_CORE);
   const { results, invalid } = await measure(options);
