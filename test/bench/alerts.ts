@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../../src/base/duration.ts';
 import { postRequest } from './wire.ts';
 
 /** An alert as a client posts it. */
@@ -10,6 +11,8 @@ export interface BenchAlert {
 }
 
 export const BATCH = 64;
+/** Prometheus sets `endsAt` four resend intervals ahead. */
+export const PROMETHEUS_LIFETIME_MS = 4 * MINUTE_MS;
 const ALERTS_PATH = '/api/v2/alerts';
 
 /** The `n`-th alert: 8 labels and 3 annotations, all of a size seen in practice; its labels depend on `n` alone. */

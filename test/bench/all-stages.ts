@@ -1,5 +1,6 @@
 import { AGED_STAGES } from './aged-stages.ts';
 import { CONFIG_STAGES } from './config-stages.ts';
+import { containerIngest, containerJoin } from './container-stages.ts';
 import { CPU_LIMIT_STAGES } from './cpu-limit-stages.ts';
 import { inhibition, silenceCreation, silences } from './muting-stages.ts';
 import { routing } from './routes-stage.ts';
@@ -13,6 +14,8 @@ export const STAGES: readonly Stage[] = [
   ingest,
   routing,
   burst,
+  containerIngest,
+  containerJoin,
   memory,
   list,
   stall,

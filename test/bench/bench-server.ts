@@ -37,6 +37,8 @@ export interface Timing {
   readonly environment?: Readonly<Record<string, string>>;
   /** A command that execs the server's command line. */
   readonly wrapper?: readonly string[];
+  /** The interval of readiness probes. Defaults to 1, to measure the startup time precisely. */
+  readonly readyPollMs?: number;
   /** Writes to the data directory before the server starts. */
   readonly prepareStorage?: (path: string) => void;
 }
@@ -105,7 +107,7 @@ export class BenchServer {
       void (output = (output + chunk.toString()).slice(-20_000));
     child.stdout.on('data', keep);
     child.stderr.on('data', keep);
-    await ready(port, child, () => output);
+    await ready(port, child, () => output, timing.readyPollMs);
     return new BenchServer(port, child, performance.now() - started, folder, () => output);
   }
 
@@ -174,8 +176,12 @@ function configuration(sinkPort: number, timing: Timing): string {
   ].join('\n');
 }
 
-/** Polls about every millisecond, to measure startup time precisely. */
-async function ready(port: number, child: ChildProcess, output: () => string): Promise<void> {
+async function ready(
+  port: number,
+  child: ChildProcess,
+  output: () => string,
+  pollMs = 1,
+): Promise<void> {
   const deadline = performance.now() + START_TIMEOUT_MS;
   while (performance.now() < deadline) {
     if (child.exitCode !== null)
@@ -186,7 +192,7 @@ async function ready(port: number, child: ChildProcess, output: () => string): P
       connection.close();
       if (answer?.status === 200) return;
     }
-    await new Promise((resolve) => setTimeout(resolve, 1));
+    await new Promise((resolve) => setTimeout(resolve, pollMs));
   }
   child.kill('SIGKILL');
   throw new Error(`the server was not ready within ${START_TIMEOUT_MS} ms\n${output()}`);

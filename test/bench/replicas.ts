@@ -1,7 +1,7 @@
 import { eventually } from '../support/eventually.ts';
 import { freePort } from '../support/ports.ts';
 import type { BenchServer, Timing } from './bench-server.ts';
-import { type StageContext, withServer } from './stages.ts';
+import { type StageContext, withServers } from './stages.ts';
 
 /** A fifth of the default, which would only make each round longer. */
 export const PEER_TIMEOUT_MS = 3000;
@@ -12,26 +12,27 @@ export async function withReplicas<T>(
   timings: readonly Timing[],
   use: (servers: readonly BenchServer[]) => Promise<T>,
 ): Promise<T> {
-  const count = timings.length;
+  if (timings.length === 1) return withServers(context, timings, use);
+  return withServers(context, await clusterTimings(timings), async (servers) => {
+    await untilJoined(servers);
+    return use(servers);
+  });
+}
+
+/** Gives each server a gossip address, and all of them as its peers. */
+export async function clusterTimings(timings: readonly Timing[]): Promise<Timing[]> {
   const ports = await Promise.all(timings.map(() => freePort()));
   const addresses = ports.map((port) => `127.0.0.1:${port}`);
   const flags = [
     `--cluster.peer-timeout=${PEER_TIMEOUT_MS}ms`,
     ...addresses.map((address) => `--cluster.peer=${address}`),
   ];
-  const startRemaining = async (started: readonly BenchServer[]): Promise<T> => {
-    const timing = timings[started.length];
-    const cluster = count > 1 && { flags, clusterAddress: addresses[started.length] ?? '' };
-    if (timing !== undefined)
-      return withServer(context, { ...timing, ...cluster }, (server) =>
-        startRemaining([...started, server]),
-      );
-    if (count === 1) return use(started);
-    for (const server of started)
-      await eventually(() => hasJoined(server, count), 'a settled cluster', 60_000);
-    return use(started);
-  };
-  return startRemaining([]);
+  return timings.map((timing, i) => ({ ...timing, flags, clusterAddress: addresses[i] ?? '' }));
+}
+
+export async function untilJoined(servers: readonly BenchServer[]): Promise<void> {
+  for (const server of servers)
+    await eventually(() => hasJoined(server, servers.length), 'a settled cluster', 60_000);
 }
 
 async function hasJoined(server: BenchServer, count: number): Promise<boolean> {

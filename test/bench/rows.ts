@@ -1,5 +1,6 @@
 import { AGED_ROWS } from './aged-stages.ts';
 import { CONFIG_ROWS } from './config-stages.ts';
+import { CONTAINER_ROWS } from './container-stages.ts';
 import { CPU_LIMIT_ROWS } from './cpu-limit-stages.ts';
 import { ROUTES_ROWS } from './routes-stage.ts';
 import { SERVICE_ROWS } from './service-stages.ts';
@@ -46,6 +47,7 @@ export const ROWS: readonly Row[] = [
   },
   { id: 'loadBusy', stage: 'ingest', title: 'Load generator utilization', unit: '%', digits: 0 },
   ...ROUTES_ROWS,
+  ...CONTAINER_ROWS,
   { id: 'idleRss', stage: 'burst', title: 'RSS when idle', unit: 'MiB', digits: 0 },
   {
     id: 'burstRss',
@@ -138,11 +140,12 @@ const SUMMARY_STORMS = ['single.http2', 'cluster.http2', 'single.smtp'].flatMap(
   storm,
 ]);
 
-/** The first table of docs/internals/benchmarks.md. The default selection. */
+/** The rows and stages in the first table of docs/internals/benchmarks.md. The default selection. */
 export const SUMMARY_ROWS: readonly string[] = [
   'newPerSecond',
   'resentPerSecond',
   'routedPerSecond',
+  'container',
   'getAlerts',
   'silencesPerSecond',
   'getUnsilenced',
@@ -153,6 +156,7 @@ export const SUMMARY_ROWS: readonly string[] = [
   'service.cluster.http2.100.duplicates',
   'service.single.smtp.100.connections',
   'service.warm.smtp.100.cpu',
+  'steady',
   'config.no-ca.500.startupTime',
   'config.no-ca.500.reloadCpu',
   'config.no-ca.500.reloadRss',

@@ -1,7 +1,7 @@
 // What a server costs while its alerts do not change.
 import { setTimeout as wait } from 'node:timers/promises';
 import { MINUTE_MS } from '../../src/base/duration.ts';
-import { batches, type BenchAlert, benchAlert } from './alerts.ts';
+import { batches, type BenchAlert, benchAlert, PROMETHEUS_LIFETIME_MS } from './alerts.ts';
 import type { BenchServer, Timing } from './bench-server.ts';
 import { expectAlerts, expectEqual } from './checks.ts';
 import { writtenBytes } from './proc.ts';
@@ -11,8 +11,6 @@ import { MIB, settled, type Stage, type StageContext, withServer } from './stage
 import { pour } from './wire.ts';
 
 const ALERTS_PER_GROUP = 10;
-/** Prometheus sends this many resend intervals ahead as `endsAt`. */
-const VALID_MS = 4 * MINUTE_MS;
 const SENDERS = 2;
 const GROUPS_PER_REQUEST = 5;
 const SCRAPE_INTERVAL_MS = 15_000;
@@ -66,7 +64,7 @@ export const STEADY_ROWS: readonly Row[] = [
 export function groupAlerts(from: number, to: number, startMs: number): BenchAlert[] {
   return Array.from({ length: (to - from) * ALERTS_PER_GROUP }, (_, i) => {
     const n = from * ALERTS_PER_GROUP + i;
-    const alert = benchAlert(n, startMs, Date.now() + VALID_MS);
+    const alert = benchAlert(n, startMs, Date.now() + PROMETHEUS_LIFETIME_MS);
     const alertname = `Problem${Math.floor(n / ALERTS_PER_GROUP)}`;
     return { ...alert, labels: { ...alert.labels, alertname } };
   });
