@@ -29,6 +29,9 @@ describe('an open failure', () => {
     'resolution-reaches-only-a-clock-that-is-ahead.json': 'falsely firing',
     'resent-resolution-after-two-crashes.json': 'timeline denies a delivery',
     'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',
+    'reload-ends-a-waiting-group-early.json': 'early notification',
+    'follower-sends-a-carried-over-alert-late.json': 'falsely firing',
+    'step-gets-a-replacement-early-after-a-crash.json': 'early escalation',
   };
 
   // When one of these passes, move its plan to the regression tests.
