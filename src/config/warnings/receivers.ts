@@ -40,8 +40,8 @@ export function receiverNotes(config: Config, used: RoutesByReceiver): readonly 
   });
 }
 
-/** Warns about an unquoted `receiver: null`, which notifies the parent's receiver instead of discarding the alerts. */
-export function nullReceiverWarnings(
+/** Reports an unquoted `receiver: null`, which notifies the parent's receiver instead of discarding the alerts. */
+export function nullReceiverNotes(
   { route, path: routePath }: RouteAt,
   { receivers }: Config,
   { document }: ProblemLocator,

@@ -12,7 +12,7 @@ import { integrationValueWarnings } from './integration-values.ts';
 import { intervalWarnings, timeIntervalNotes } from './intervals.ts';
 import { matcherWarnings } from './matchers.ts';
 import { droppedAlertWarnings, minIntervalWarnings } from './min-interval.ts';
-import { nullReceiverWarnings, receiverNotes } from './receivers.ts';
+import { nullReceiverNotes, receiverNotes } from './receivers.ts';
 import { routesByMethod, routesByReceiver, routesOf } from './routes.ts';
 import { secretWarnings } from './secrets.ts';
 import {
@@ -52,7 +52,6 @@ export function* warningsOf(
   const inMain = [
     ...unreachable.map((route) => unreachableWarning(route, main)),
     ...routes.flatMap((route) => intervalWarnings(route, retentionMs)),
-    ...routes.flatMap((route) => nullReceiverWarnings(route, config, main)),
     ...inhibitRuleWarnings(config),
     ...serviceShutdownWarnings(inMainFile),
     ...(yield* scalarWarnings(main, mode, { receivers: used })),
@@ -61,6 +60,7 @@ export function* warningsOf(
   const notes = locate(
     [
       ...receiverNotes(config, used),
+      ...routes.flatMap((route) => nullReceiverNotes(route, config, main)),
       ...routes.flatMap((route) => timeIntervalNotes(route, config)),
       ...teamsConnectorNotes(inMainFile),
     ],
