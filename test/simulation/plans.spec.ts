@@ -29,6 +29,7 @@ describe('an open failure', () => {
     'resolution-reaches-only-a-clock-that-is-ahead.json': 'falsely firing',
     'resent-resolution-after-two-crashes.json': 'timeline denies a delivery',
     'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',
+    'hanging-request-uses-the-turn-of-an-sms.json': 'late',
     'reload-ends-a-waiting-group-early.json': 'early notification',
     'follower-sends-a-carried-over-alert-late.json': 'falsely firing',
     'step-gets-a-replacement-early-after-a-crash.json': 'early escalation',

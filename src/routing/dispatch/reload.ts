@@ -22,6 +22,8 @@ export function moveGroups(
       running.group.route = route;
       running.flusher = flusher;
       running.soleMembership = undefined;
+      // No flush begins during the reload, so a wait that timed out now could miss its turn. The reload's end cancels it.
+      running.intervalWait?.endAfter(route.options.groupIntervalMs);
     }
   }
 }
