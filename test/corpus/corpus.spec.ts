@@ -75,6 +75,7 @@ describeWithCorpus('configuration files of public repositories', () => {
       group_label_empty: 3,
       receiver_unused: 13,
       receiver_empty: 16,
+      receiver_null: 1,
       repeat_below_group_interval: 7,
       service_ends: 4,
     });
