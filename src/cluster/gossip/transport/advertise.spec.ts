@@ -134,6 +134,12 @@ describe('a host with a VPN, a local bridge and a public address', () => {
   });
 });
 
+it('advertises the overlay address in Docker Swarm with an external database', async () => {
+  const settings: Settings = { kind: 'database', routes: { '192.168.50.5': '172.18.0.3' } };
+  const { endpoint } = await choose('', ['10.0.0.11/24', '172.18.0.3/16 eth1'], settings);
+  expect(endpoint.host).toBe('10.0.0.11');
+});
+
 it('reads routes from the kernel, and omits loopback from the addresses', async () => {
   const network = nodeNetwork({ addresses: async () => ['127.0.0.1'] }, new ManualClock());
   // Port 0 cannot be connected to.

@@ -123,10 +123,9 @@ export async function chooseAdvertised(
   if (candidates.length === 1)
     return chosen(first.address, `only allowed address, on ${first.interfaceName}`);
   const routes = await network.routesTo(targets.hosts);
-  // A database behind a local bridge is a container on this host, and says nothing about the other replicas.
   const route = preferredRoute(
-    routes,
-    candidates.filter((each) => targets.kind === 'peer' || !isLocalBridge(each)),
+    routes.filter((each) => targets.kind === 'peer' || isOnSharedSubnet(each, candidates)),
+    candidates,
   );
   return route === undefined
     ? chosen(
@@ -166,6 +165,19 @@ function preferredRoute(
     routes.filter(({ source }) => source === address),
   );
   return usable.find(({ source, destination }) => source !== destination) ?? usable[0];
+}
+
+/**
+ * Whether the route to a database identifies the network of the replicas. Behind a local bridge, the database is a container
+ * on this host. Behind a gateway, it may be outside an overlay network, as in Docker Swarm.
+ */
+function isOnSharedSubnet(
+  { source, destination }: NetworkRoute,
+  candidates: readonly MachineAddress[],
+): boolean {
+  const local = candidates.find(({ address }) => address === source);
+  if (local === undefined || isLocalBridge(local)) return false;
+  return new Subnets([[source, local.prefix]]).has(destination);
 }
 
 function isLocalBridge({ interfaceName }: MachineAddress): boolean {
