@@ -30,6 +30,7 @@ describe('an open failure', () => {
     'resent-resolution-after-two-crashes.json': 'timeline denies a delivery',
     'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',
     'hanging-request-uses-the-turn-of-an-sms.json': 'late',
+    'group-in-its-peer-wait-misses-a-turn.json': 'lost',
     'reload-ends-a-waiting-group-early.json': 'early notification',
     'follower-sends-a-carried-over-alert-late.json': 'falsely firing',
     'step-gets-a-replacement-early-after-a-crash.json': 'early escalation',
