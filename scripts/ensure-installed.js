@@ -29,7 +29,7 @@ function fail(message) {
 }
 
 if (!isInstalled()) {
-  console.error('Installing the dependencies (npm ci), once ...');
+  console.error('Installing the dependencies (npm ci). This can take a few minutes ...');
   const npm = process.env.npm_execpath;
   const [command, ...before] = npm === undefined ? ['npm'] : [process.execPath, npm];
   // --include=dev overrides NODE_ENV=production and --omit=dev, because the build needs those packages. The log level
