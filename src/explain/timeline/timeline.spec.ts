@@ -472,8 +472,10 @@ describe('after a crash', () => {
     const { events } = await timelineOf(before, 'A');
     const engine = await before.crash(10_000);
     const timeline = await timelineOf(engine, 'A');
+    // The restart repeats the failed notification.
+    const repeated = { count: 3, lastAt: '2026-03-02T02:07:10.000Z' };
     expect([timeline.events, timeline.gaps.map(({ reason }) => reason)]).toEqual([
-      events,
+      events.map((each) => (each.kind === 'failed' ? { ...each, ...repeated } : each)),
       ['crash'],
     ]);
     expect(await rowStates(engine)).toEqual(['pager failed', 'chat sent']);
