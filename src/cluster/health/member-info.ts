@@ -10,7 +10,7 @@ const MAX_TEXT_LENGTH = 256;
 const text = z.string().check(z.maxLength(MAX_TEXT_LENGTH));
 const memberInfoSchema = z.object({ hostname: text, version: text, peerName: text });
 
-/** What a replica reports about itself. `peerName` is `--cluster.peer-name`, which is empty by default. */
+/** A replica's host name and version. `peerName` is `--cluster.peer-name`, which is empty by default. */
 export type MemberInfo = Readonly<z.infer<typeof memberInfoSchema>>;
 
 /** Serves `own`, and asks each peer that joins. `onInfo` gets undefined for a release that lacks the channel. */
