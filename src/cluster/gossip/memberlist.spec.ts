@@ -4,7 +4,8 @@ import { fc } from '../../base/testing/properties.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { SeededRandom } from '../../base/testing/seeded-random.ts';
-import { Memberlist, type MemberlistDelegate, type MemberlistOptions } from './memberlist.ts';
+import type { MemberlistDelegate } from './memberlist-delegate.ts';
+import { Memberlist, type MemberlistOptions } from './memberlist.ts';
 import type { Member } from './swim/member.ts';
 import {
   type LinkConditions,

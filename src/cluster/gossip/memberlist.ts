@@ -8,6 +8,7 @@ import { isBatch } from '../link/batch.ts';
 import type { JoinTarget } from '../membership.ts';
 import type { SwimEffect, SwimInput } from './swim/effects.ts';
 import { verifyIdentity } from './identity.ts';
+import { GuardedDelegate, type MemberlistDelegate } from './memberlist-delegate.ts';
 import type { Member } from './swim/member.ts';
 import {
   ALERTMANAGER_DEFAULTS,
@@ -28,38 +29,6 @@ const EMPTY = new Uint8Array();
 /** Identity, and overrides of `ALERTMANAGER_DEFAULTS`. */
 export interface MemberlistOptions extends SwimIdentity, Partial<SwimConfig> {}
 
-/** Callbacks to the application, like memberlist's delegates. Exceptions are logged and ignored. */
-export interface MemberlistDelegate {
-  /** A user message. `from` is set if it arrived in a packet, not on a stream. */
-  message(data: Uint8Array, from?: Endpoint): void;
-  /** Handles a peer link batch and returns the receipt. */
-  linkBatch(data: Uint8Array): Uint8Array;
-  /** Whether to acknowledge a stream ping for `name`, which is not this member's name. */
-  hasAlias(name: string): boolean;
-  /** Application state for a push/pull; may be empty. */
-  localState(join: boolean): Promise<Uint8Array>;
-  /** Another member's application state; never empty. */
-  mergeState(state: Uint8Array, join: boolean): Promise<void>;
-  /** A member joined or rejoined. Also called for this member at startup. */
-  joined(member: Member): void;
-  /** A member failed or left. Also called for this member when it leaves. */
-  left(member: Member, isAnnounced: boolean): void;
-  /** A member's metadata changed. */
-  updated(member: Member): void;
-  /** A member acknowledged a direct ping within the probe timeout. */
-  pinged(member: Member, roundTripMs: number): void;
-  /** A direct probe has ended. Without `error`, the member responded over UDP. */
-  probed(name: string, error?: unknown): void;
-  /** A join of one target has ended; without `error`, it has succeeded. */
-  joinEnded(target: Endpoint, error?: unknown): void;
-  /** An alive message was received, even an outdated one. */
-  aliveReceived(name: string): void;
-  /** User messages were added to an outgoing packet. */
-  sentBroadcasts(count: number, bytes: number): void;
-  /** An alive message with a known name but another address was rejected. */
-  conflict(known: Member, other: Member): void;
-}
-
 export interface MemberlistDeps {
   readonly transport: Transport;
   readonly clock: Clock;
@@ -79,6 +48,7 @@ export interface JoinResult {
 export class Memberlist {
   readonly #options: SwimOptions;
   readonly #deps: MemberlistDeps;
+  readonly #delegate: GuardedDelegate;
   readonly #swim: Swim;
   #timer: Timer | undefined;
   #timerDue = Infinity;
@@ -90,6 +60,7 @@ export class Memberlist {
     const bindPort = deps.transport.bound.port;
     this.#options = { ...ALERTMANAGER_DEFAULTS, ...options, bindPort };
     this.#deps = deps;
+    this.#delegate = new GuardedDelegate(deps.delegate, deps.logger);
     const packetSize = this.#options.packetSize - RECIPIENT_BYTES;
     this.#swim = new Swim({ ...this.#options, packetSize }, deps.random);
   }
@@ -264,15 +235,15 @@ export class Memberlist {
 
   #isNamed(name: string): boolean {
     if (name === '' || name === this.#options.name) return true;
-    return this.#callDelegate((delegate) => delegate.hasAlias(name)) === true;
+    return this.#delegate.call((delegate) => delegate.hasAlias(name)) === true;
   }
 
   #handleUserMessage(data: Uint8Array): StreamMessage | undefined {
     if (!isBatch(data)) {
-      this.#callDelegate((delegate) => delegate.message(data));
+      this.#delegate.call((delegate) => delegate.message(data));
       return undefined;
     }
-    const receipt = this.#callDelegate((delegate) => delegate.linkBatch(data));
+    const receipt = this.#delegate.call((delegate) => delegate.linkBatch(data));
     return receipt === undefined ? undefined : { kind: 'user', data: receipt };
   }
 
@@ -289,7 +260,8 @@ export class Memberlist {
   }
 
   async #localState(join: boolean): Promise<PushPull> {
-    const userState = (await this.#awaitDelegate((delegate) => delegate.localState(join))) ?? EMPTY;
+    const userState =
+      (await this.#delegate.callAsync((delegate) => delegate.localState(join))) ?? EMPTY;
     return { kind: 'push/pull', join, members: this.#swim.state(), userState };
   }
 
@@ -300,7 +272,7 @@ export class Memberlist {
     this.#step({ kind: 'state', members });
     for (const { name, state } of members) if (state === 'alive') this.#aliveReceived(name);
     if (userState.length > 0)
-      await this.#awaitDelegate((delegate) => delegate.mergeState(userState, join));
+      await this.#delegate.callAsync((delegate) => delegate.mergeState(userState, join));
   }
 
   #perform(effect: SwimEffect): void {
@@ -315,22 +287,22 @@ export class Memberlist {
         void this.#pushPull(effect.member);
         break;
       case 'deliver':
-        this.#callDelegate((delegate) => delegate.message(effect.data, effect.from));
+        this.#delegate.call((delegate) => delegate.message(effect.data, effect.from));
         break;
       case 'joined':
-        this.#callDelegate((delegate) => delegate.joined(effect.member));
+        this.#delegate.call((delegate) => delegate.joined(effect.member));
         break;
       case 'updated':
-        this.#callDelegate((delegate) => delegate.updated(effect.member));
+        this.#delegate.call((delegate) => delegate.updated(effect.member));
         break;
       case 'left':
-        this.#callDelegate((delegate) =>
+        this.#delegate.call((delegate) =>
           delegate.left(effect.member, effect.member.state === 'left'),
         );
         this.#finishLeaveIfAlone();
         break;
       case 'pinged':
-        this.#callDelegate((delegate) => delegate.pinged(effect.member, effect.roundTripMs));
+        this.#delegate.call((delegate) => delegate.pinged(effect.member, effect.roundTripMs));
         this.#probed(effect.member.name);
         break;
       case 'stream only':
@@ -340,7 +312,7 @@ export class Memberlist {
         );
         break;
       case 'conflict':
-        this.#callDelegate((delegate) => delegate.conflict(effect.known, effect.other));
+        this.#delegate.call((delegate) => delegate.conflict(effect.known, effect.other));
         break;
       case 'leave sent':
         this.#onLeaveSent?.();
@@ -357,7 +329,7 @@ export class Memberlist {
     if (broadcasts.length > 0) {
       // The type byte is not part of the payload.
       const bytes = broadcasts.reduce((sum, { length }) => sum + length - 1, 0);
-      this.#callDelegate((delegate) => delegate.sentBroadcasts(broadcasts.length, bytes));
+      this.#delegate.call((delegate) => delegate.sentBroadcasts(broadcasts.length, bytes));
     }
     const addressed = recipient === undefined ? parts : [encodeRecipient(recipient), ...parts];
     for (const packet of encodePacket(addressed, { label, compress, crc }))
@@ -365,15 +337,15 @@ export class Memberlist {
   }
 
   #aliveReceived(name: string): void {
-    this.#callDelegate((delegate) => delegate.aliveReceived(name));
+    this.#delegate.call((delegate) => delegate.aliveReceived(name));
   }
 
   #probed(name: string, error?: unknown): void {
-    this.#callDelegate((delegate) => delegate.probed(name, error));
+    this.#delegate.call((delegate) => delegate.probed(name, error));
   }
 
   #joinEnded(target: Endpoint, error?: unknown): void {
-    this.#callDelegate((delegate) => delegate.joinEnded(target, error));
+    this.#delegate.call((delegate) => delegate.joinEnded(target, error));
   }
 
   async #streamPing(to: Endpoint, ping: Ping, timeoutMs: number): Promise<void> {
@@ -400,31 +372,6 @@ export class Memberlist {
         error,
       });
     }
-  }
-
-  /** An exception in the delegate is a bug, but no reason to leave the cluster. */
-  #callDelegate<T>(run: (delegate: MemberlistDelegate) => T): T | undefined {
-    try {
-      return run(this.#deps.delegate);
-    } catch (error) {
-      this.#logDelegateError(error);
-      return undefined;
-    }
-  }
-
-  async #awaitDelegate<T>(
-    run: (delegate: MemberlistDelegate) => Promise<T>,
-  ): Promise<T | undefined> {
-    try {
-      return await run(this.#deps.delegate);
-    } catch (error) {
-      this.#logDelegateError(error);
-      return undefined;
-    }
-  }
-
-  #logDelegateError(error: unknown): void {
-    this.#deps.logger.error('unexpected error handling cluster event', { error });
   }
 }
 
