@@ -4,6 +4,18 @@ import { InteropCluster } from './cluster.ts';
 import type { Kind } from './replica.ts';
 
 const LIMIT_MS = 200_000;
+/**
+ * Alertmanager 0.25 gossips a log entry three times, to random members, and all three can go to the dead one. It sends
+ * one more for every two `--cluster.peer` flags above six, even repeated ones.
+ */
+const PEER_FLAG_REPEATS = 16;
+
+/** Starts a replica that joins the running ones, and whose log entries reach every survivor of a crash. */
+function join(cluster: InteropCluster, kind: Kind): Promise<Replica> {
+  const repeats = kind === 'alertmanager' ? PEER_FLAG_REPEATS : 1;
+  const peers = cluster.replicas.flatMap(({ gossip }) => Array<string>(repeats).fill(gossip));
+  return cluster.start(kind, { peers });
+}
 
 /** Kills the oldest replica, which is first in Alertmanager's order, while a notification is pending. */
 async function killFirst(cluster: InteropCluster): Promise<Replica> {
@@ -27,7 +39,7 @@ describe('a replica that is killed', () => {
         const [victim] = kinds;
         const storage = cluster.storage('first');
         await cluster.start(victim, { storage });
-        for (const kind of kinds.slice(1)) await cluster.start(kind);
+        for (const kind of kinds.slice(1)) await join(cluster, kind);
         await cluster.together();
         const before = await cluster.silenceFrom(0);
         await cluster.notifyOnce(['Before']);
