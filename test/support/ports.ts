@@ -3,19 +3,23 @@ import { createServer } from 'node:net';
 
 /** Below the ephemeral port range, where the system could assign the port to another socket before it is used. */
 const [LOWEST, HIGHEST] = [10_100, 32_000];
-const TRIES = 20;
+/** Each Jest worker has a separate part of the range, because it cannot see the ports that the others have assigned. */
+const PARTS = 8;
+const PART_SIZE = Math.floor((HIGHEST - LOWEST) / PARTS);
+const FIRST = LOWEST + (Number(process.env['JEST_WORKER_ID'] ?? 0) % PARTS) * PART_SIZE;
+const TRIES = 50;
 /** A port stays free until its server has started, so a concurrent test could get it too. */
 const assigned = new Set<number>();
 
 /** A TCP port on 127.0.0.1 that was just free. Only another process could take it in the meantime. */
 export async function freePort(): Promise<number> {
   for (let tries = 0; tries < TRIES; tries++) {
-    const port = randomInt(LOWEST, HIGHEST);
+    const port = FIRST + randomInt(PART_SIZE);
     if (assigned.has(port)) continue;
     assigned.add(port);
     if (await isFree(port)) return port;
   }
-  throw new Error(`no free port in ${TRIES} tries between ${LOWEST} and ${HIGHEST}`);
+  throw new Error(`no free port in ${TRIES} tries between ${FIRST} and ${FIRST + PART_SIZE}`);
 }
 
 function isFree(port: number): Promise<boolean> {
