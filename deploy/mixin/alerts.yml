@@ -208,11 +208,14 @@ groups:
           description: '{{ $labels.instance }} is sending plain-text fallbacks, or nothing if the template selects the recipient. The log names the template and its location.'
 
       - alert: TocsinButtonsDisconnected
-        # Two programs that poll one Telegram bot keep reconnecting, so frequent failures count too.
+        # Two programs that poll one Telegram bot keep reconnecting, so frequent failures count too. Those of a replica that
+        # stays disconnected do not, because another one takes over.
         expr: |
           max by (job, service) (tocsin_button_connected) == 0
             or sum by (job, service) (increase(tocsin_button_connection_failures_total[15m])) > 10
-              and sum by (job, service) (increase(tocsin_button_connection_failures_total[3m])) > 0
+              and sum by (job, service) (
+                increase(tocsin_button_connection_failures_total[3m]) and max_over_time(tocsin_button_connected[3m]) == 1
+              ) > 0
         for: 5m
         labels:
           severity: warning

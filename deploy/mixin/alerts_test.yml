@@ -398,3 +398,17 @@ tests:
         exp_samples:
           - { labels: '{service="slack"}', value: 1 }
           - { labels: '{service="telegram"}', value: 1 }
+
+  - name: buttons do not alert once another replica has replaced a listener that cannot connect
+    interval: 1m
+    input_series:
+      - series: tocsin_button_connected{job="tocsin", instance="a", service="ntfy"}
+        values: 1x10 0x30
+      - series: tocsin_button_connection_failures_total{job="tocsin", instance="a", service="ntfy"}
+        values: 0x10 6+2x30
+      - series: tocsin_button_connected{job="tocsin", instance="b", service="ntfy"}
+        values: 0x11 1x29
+    promql_expr_test:
+      - expr: max_over_time(ALERTS{alertstate="firing", alertname="TocsinButtonsDisconnected"}[40m])
+        eval_time: 40m
+        exp_samples: []

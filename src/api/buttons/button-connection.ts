@@ -4,7 +4,7 @@ import type { Logger } from '../../base/logger.ts';
 import type { ButtonService } from '../../contract/buttons.ts';
 import type { HttpClients } from '../../http-client/http-clients.ts';
 import type { HttpSender } from '../../http-client/http-sender.ts';
-import type { SendFailure, SendResult } from '../../notify/notifier.ts';
+import type { FailureReason, SendFailure, SendResult } from '../../notify/notifier.ts';
 import type { ButtonListener, Press } from '../../receivers/buttons/listener.ts';
 import { finalFailure } from '../../receivers/http/retry.ts';
 import type { ButtonsMetrics } from './buttons.metrics.ts';
@@ -15,10 +15,14 @@ const BACKOFF = { initialMs: 1000, factor: 2, jitter: 0.2, maxMs: 30_000 };
 const STABLE_MS = 60_000;
 /** ntfy allows an address one failed login a minute, and then rejects its pages too. */
 const AUTH_ERROR_PAUSE_MS = 90_000;
+/** Longer than a status interval, so that of two replicas that poll one Telegram bot, the substitute sees the other connected. */
+const CLIENT_ERROR_PAUSE_MS = 10_000;
 /** Limits the pause that a service can request. */
 const MAX_PAUSE_MS = 300_000;
 /** How long `stop` waits for the presses that are being handled. */
 const STOP_TIMEOUT_MS = 3000;
+
+const REJECTIONS: readonly FailureReason[] = ['authError', 'clientError', 'rateLimited'];
 
 export interface ConnectionDeps {
   readonly http: Pick<HttpClients, 'create' | 'deps'>;
@@ -30,6 +34,8 @@ export interface ConnectionDeps {
 /** Keeps one listener connected, from construction until `stop`. */
 export class ButtonConnection {
   isConnected = false;
+  /** Whether the service rejected the last attempt, as it would that of any other replica. */
+  isRejected = false;
   lastError: { readonly atMs: number; readonly message: string } | undefined;
   readonly #service: ButtonService;
   readonly #listener: ButtonListener;
@@ -97,6 +103,7 @@ export class ButtonConnection {
   #setConnected(isConnected: boolean): void {
     if (isConnected === this.isConnected || this.#stopping.signal.aborted) return;
     this.isConnected = isConnected;
+    this.isRejected = false;
     this.#deps.metrics.setConnected(this.#service, isConnected);
     if (isConnected) this.#deps.logger.debug('listening for button presses');
   }
@@ -105,11 +112,13 @@ export class ButtonConnection {
   #onFailure({ message, stack, reason, pauseMs = 0 }: SendFailure): number {
     const { http, metrics, logger } = this.#deps;
     this.lastError = { atMs: http.deps.clock.now(), message };
+    this.isRejected = REJECTIONS.includes(reason);
     metrics.connectionFailed(this.#service);
     logger.warn('button connection failed; notifications and escalation continue', {
       err: message,
       stack,
     });
-    return reason === 'authError' ? AUTH_ERROR_PAUSE_MS : Math.min(pauseMs, MAX_PAUSE_MS);
+    if (reason === 'authError') return AUTH_ERROR_PAUSE_MS;
+    return reason === 'clientError' ? CLIENT_ERROR_PAUSE_MS : Math.min(pauseMs, MAX_PAUSE_MS);
   }
 }

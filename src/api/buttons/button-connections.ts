@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import * as z from 'zod/mini';
 import { Clock } from '../../base/clock.ts';
+import { compareBytewise } from '../../base/compare.ts';
 import { Logger } from '../../base/logger.ts';
 import { Scheduler } from '../../base/scheduler.ts';
 import { toTimestamp } from '../../base/time/time-format.ts';
@@ -22,17 +23,30 @@ import { TelegramListener } from '../../receivers/kinds/telegram/listener.ts';
 import { ButtonConnection, type ConnectionDeps } from './button-connection.ts';
 import { ButtonsMetrics } from './buttons.metrics.ts';
 import { PressHandler } from './press-handler.ts';
+import { type ReplicaConnection, Standby } from './standby.ts';
 
 const CHECK_INTERVAL_MS = 1000;
+/** How often a replica that does not normally listen asks its peers for their connections. */
+const STATUS_INTERVAL_MS = 5000;
 /** Selects the order of the Tocsins, without any Alertmanager in the cluster. */
 const ORDER_KEY = 'tocsin-buttons';
 
-/** Decides to which services this replica listens: the first replicas by name do, once they have caught up. */
+/** A replica's answer to the `button-status` query. */
+const peerStatusSchema = z.array(
+  z.intersection(buttonConnectionSchema, z.object({ rejected: z.optional(z.boolean()) })),
+);
+type PeerStatus = readonly (ButtonConnectionView & Pick<ReplicaConnection, 'rejected'>)[];
+
+/**
+ * Decides to which services this replica listens: the first replicas by name do, once they have caught up. The others are
+ * on standby.
+ */
 @Injectable()
 export class ButtonConnections {
   readonly #connections = new Map<ButtonService, ButtonConnection>();
+  readonly #standbys = new Map<ButtonService, Standby>();
   readonly #deps: ConnectionDeps;
-  readonly #query: PeerQuery<null, readonly ButtonConnectionView[]> | undefined;
+  readonly #query: PeerQuery<null, PeerStatus> | undefined;
   #services: ButtonServices | undefined;
   #isStopped = false;
 
@@ -43,23 +57,26 @@ export class ButtonConnections {
     http: HttpClients,
     metrics: ButtonsMetrics,
     scheduler: Scheduler,
-    clock: Clock,
+    private readonly clock: Clock,
     logger: Logger,
   ) {
     this.#deps = { http, handler, metrics, logger };
     const link = cluster.cluster?.link;
     this.#query =
       link &&
-      new PeerQuery<null, readonly ButtonConnectionView[]>({
+      new PeerQuery<null, PeerStatus>({
         link,
         name: 'button-status',
         querySchema: z.null(),
-        resultSchema: z.array(buttonConnectionSchema),
+        resultSchema: peerStatusSchema,
         run: () => Promise.resolve(this.#localStatus()),
         clock,
         logger,
       });
     scheduler.every('buttons', CHECK_INTERVAL_MS, () => this.#update(), { isOptional: () => true });
+    scheduler.every('button failover', STATUS_INTERVAL_MS, () => this.#updateStandbys(), {
+      isOptional: () => true,
+    });
     // A listener gives way immediately, so that it has stopped before a new first replica has caught up.
     cluster.cluster?.order.onChange(() => {
       if (this.#connections.size > 0) this.#update();
@@ -71,10 +88,7 @@ export class ButtonConnections {
     const services = this.config.current.extensions?.acknowledge.buttons ?? {};
     const configured = BUTTON_SERVICES.filter((service) => services[service] !== undefined);
     if (configured.length === 0) return [];
-    const all =
-      (await this.#query?.run(null))?.results.flatMap(({ replica, result }) =>
-        result.map((each) => ({ ...each, replica })),
-      ) ?? this.#localStatus();
+    const all = (await this.#clusterStatus()).map(({ rejected: _rejected, ...view }) => view);
     return configured.flatMap((service) => {
       const own = all.filter((each) => each.service === service);
       return own.length > 0 ? own : [{ service, connected: false }];
@@ -94,7 +108,8 @@ export class ButtonConnections {
     this.#services = services;
     for (const service of this.#isStopped ? [] : BUTTON_SERVICES) {
       const listener = listenerOf(service, services ?? {});
-      const shouldListen = listener !== undefined && this.#position() < listener.replicas;
+      if (listener === undefined) this.#standbys.delete(service);
+      const shouldListen = listener !== undefined && this.#isListener(service, listener);
       if (!isReloaded && shouldListen === this.#connections.has(service)) continue;
       void this.#connections.get(service)?.stop();
       this.#connections.delete(service);
@@ -104,15 +119,57 @@ export class ButtonConnections {
     }
   }
 
+  /** Also keeps a `Standby` for as long as this replica is not among the first. */
+  #isListener(service: ButtonService, listener: ButtonListener): boolean {
+    const rank = this.#position() - listener.replicas + 1;
+    if (rank < 1 || rank === Infinity) {
+      this.#standbys.delete(service);
+      return rank < 1;
+    }
+    const standby = this.#standbys.get(service) ?? new Standby();
+    this.#standbys.set(service, standby);
+    standby.rank = rank;
+    return standby.isSubstitute;
+  }
+
+  async #updateStandbys(): Promise<void> {
+    if (this.#standbys.size === 0 || this.#isStopped) return;
+    const self = this.cluster.cluster?.link.self ?? '';
+    const all = (await this.#clusterStatus()).map(({ replica = self, ...each }) => ({
+      ...each,
+      order: compareBytewise(replica, self),
+    }));
+    for (const [service, standby] of this.#standbys) {
+      const wasSubstitute = standby.isSubstitute;
+      standby.update(
+        all.filter((each) => each.service === service),
+        this.clock.monotonic(),
+      );
+      if (standby.isSubstitute && !wasSubstitute)
+        this.#deps.logger.warn('no replica is connected for button presses; taking over', {
+          component: 'buttons',
+          service,
+        });
+    }
+    this.#update();
+  }
+
   #position(): number {
     if (!this.cluster.isCaughtUp) return Infinity;
     return this.cluster.cluster?.order.positionFor(ORDER_KEY, 'by name') ?? 0;
   }
 
-  #localStatus(): readonly ButtonConnectionView[] {
-    return Array.from(this.#connections, ([service, { isConnected, lastError }]) => ({
+  async #clusterStatus(): Promise<PeerStatus> {
+    if (this.#query === undefined) return this.#localStatus();
+    const { results } = await this.#query.run(null);
+    return results.flatMap(({ replica, result }) => result.map((each) => ({ ...each, replica })));
+  }
+
+  #localStatus(): PeerStatus {
+    return Array.from(this.#connections, ([service, { isConnected, isRejected, lastError }]) => ({
       service,
       connected: isConnected,
+      rejected: isRejected,
       ...(lastError && {
         lastError: { at: toTimestamp(lastError.atMs), message: lastError.message },
       }),

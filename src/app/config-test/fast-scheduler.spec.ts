@@ -32,6 +32,7 @@ it('finds the frequent tasks of a server without extensions optional', async () 
     'acknowledged incidents',
     'acknowledgement expiry',
     'announcements',
+    'button failover',
     'buttons',
     'expected alerts',
     'heap limit',

@@ -112,15 +112,24 @@ function problemLogger(onProblem: (message: string) => void): Logger {
   };
 }
 
+/** The fields of the errors of Slack's client. */
+interface SlackError {
+  /** The error of `fetch`, whose cause names the reason. */
+  readonly original?: Error;
+  /** In seconds. */
+  readonly retryAfter?: number;
+  /** The body of a response with `ok: false`, such as `invalid_auth`. */
+  readonly data?: object;
+}
+
 function failureOf(error: unknown, appToken: string): SendResult {
-  // `original` is the error of `fetch`, whose cause names the reason. `retryAfter` is in seconds.
-  const { original, retryAfter } = error as { original?: Error; retryAfter?: number };
+  const { original, retryAfter, data } = error as SlackError;
   return {
     kind: 'failed',
     retry: true,
-    reason: 'other',
+    reason: data === undefined ? 'other' : 'clientError',
     message: redactText(messageOf(original?.cause ?? error), [appToken], REDACTED),
     stack: stackOf(error),
-    ...(retryAfter !== undefined && { pauseMs: retryAfter * 1000 }),
+    ...(retryAfter !== undefined && { reason: 'rateLimited', pauseMs: retryAfter * 1000 }),
   };
 }
