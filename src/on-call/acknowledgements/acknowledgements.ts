@@ -43,6 +43,8 @@ export interface AcknowledgeRequest extends Pick<Acknowledgement, 'by' | 'via' |
   readonly alerts: readonly Alert[];
   /** 0: until the alerts are resolved. */
   readonly forMs: number;
+  /** Keeps the resolved alerts among `alerts`, whose firing continues if they return before the next flush. */
+  readonly includeResolved?: boolean;
   /** Set to include the alerts that join the incidents of the given firing alerts. */
   readonly inclusionsOf?: ((firing: readonly Alert[]) => readonly Inclusion[]) | undefined;
 }
@@ -151,8 +153,8 @@ export class Acknowledgements {
    * acknowledgement. Rejects with a CodedError `LIMIT_EXCEEDED`.
    */
   async add(request: AcknowledgeRequest, nowMs: number): Promise<Acknowledgement | undefined> {
-    const { by, via, comment, forMs, inclusionsOf } = request;
-    const alerts = request.alerts.filter((alert) => !isResolvedAt(alert, nowMs));
+    const { by, via, comment, forMs, inclusionsOf, includeResolved = false } = request;
+    const alerts = request.alerts.filter((alert) => includeResolved || !isResolvedAt(alert, nowMs));
     const scope = scopeOf(alerts, nowMs, this.connection.cluster?.stall?.maxWaitMs ?? 0);
     if (scope.alerts.length === 0) return undefined;
     const until = forMs === 0 ? {} : { untilMs: nowMs + forMs };

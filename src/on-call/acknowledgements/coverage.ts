@@ -11,21 +11,22 @@ import { type Acknowledgement, isInEffect } from './acknowledgement.ts';
 import { includedSinceMs } from './inclusion.ts';
 
 /**
- * The scope of an acknowledgement of the firing alerts among `alerts`. If the request has waited during a stall, for up to
- * `waitedMs`, they may have fired again on a peer.
+ * The scope of an acknowledgement of `alerts`. If the request has waited during a stall, for up to `waitedMs`, they may have
+ * fired again on a peer.
  */
 export function scopeOf(
   alerts: readonly Alert[],
   nowMs: number,
   waitedMs: number,
 ): Pick<Acknowledgement, 'alerts' | 'firedBeforeMs'> {
-  const firing = alerts.filter((alert) => !isResolvedAt(alert, nowMs));
+  // The next firing of a resolved alert can begin within the time tolerance of now, and must not be covered.
+  const seenFiringMs = alerts.some((alert) => isResolvedAt(alert, nowMs)) ? 0 : nowMs - waitedMs;
   return {
-    alerts: firing.map(({ labels }) => labels.fingerprint).sort(),
+    alerts: alerts.map(({ labels }) => labels.fingerprint).sort(),
     // The clock of the replica that received the alert may be ahead.
-    firedBeforeMs: firing.reduce(
+    firedBeforeMs: alerts.reduce(
       (latest, alert) => Math.max(latest, firingSinceOf(alert)),
-      nowMs - waitedMs,
+      seenFiringMs,
     ),
   };
 }
