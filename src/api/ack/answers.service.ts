@@ -115,11 +115,12 @@ export class AnswersService {
 function spokenResult(result: KeyPressResult, includeNew: boolean, phrases: Phrases): Answer {
   if (!('others' in result)) return result;
   const { outcome, others } = result;
-  const rest = others > 0 ? ` ${phrases.others(others)}` : '';
+  const rest = others.count > 0 ? ` ${phrases.others(others.count)}` : '';
   switch (outcome) {
     case 'acknowledged': {
       const scope = includeNew ? ` ${phrases.includesNew}` : '';
-      return { outcome, text: phrases.acknowledged(result.alerts.length) + scope + rest };
+      const flap = result.resolvedCount > 0 ? ` ${phrases.flap(result.resolvedCount)}` : '';
+      return { outcome, text: phrases.acknowledged(result.alerts.length) + flap + scope + rest };
     }
     case 'already_acknowledged':
       return { outcome, text: phrases.alreadyAcknowledged(spokenAuthor(result.owner)) + rest };

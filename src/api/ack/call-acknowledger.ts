@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { type Alert, firingSinceOf, isResolvedAt } from '../../alerts/alert.ts';
+import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
+import { firingOf } from '../../alerts/firing/firing.ts';
 import { Clock } from '../../base/clock.ts';
 import { Logger } from '../../base/logger.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
@@ -18,11 +19,27 @@ interface PressedCall extends AnsweredCall, Pick<Acknowledgement, 'by' | 'via'> 
   readonly includeNew: boolean;
 }
 
-/** `others` counts the firing alerts of the same groups that remain unacknowledged. */
+/** The firing alerts of the same groups that remain unacknowledged after a press. */
+export interface RemainingAlerts {
+  readonly alerts: readonly Alert[];
+  /** Includes the announced alerts that this replica lacks. */
+  readonly count: number;
+}
+
+interface Acknowledged {
+  readonly outcome: 'acknowledged';
+  readonly alerts: readonly Alert[];
+  /** How many of `alerts` are resolved, in what may be a flap. */
+  readonly resolvedCount: number;
+}
+
+type Handled =
+  | Acknowledged
+  | { readonly outcome: 'already_acknowledged'; readonly owner: string }
+  | { readonly outcome: 'resolved' };
+
 export type KeyPressResult =
-  | { readonly outcome: 'acknowledged'; readonly alerts: readonly Alert[]; readonly others: number }
-  | { readonly outcome: 'already_acknowledged'; readonly owner: string; readonly others: number }
-  | { readonly outcome: 'resolved'; readonly others: number }
+  | (Handled & { readonly others: RemainingAlerts })
   | { readonly outcome: 'unavailable' | 'stale' | 'failed' };
 
 /** Acknowledges the firings that a call, or a message with a button, announced. */
@@ -47,24 +64,26 @@ export class CallAcknowledger {
       .findAlerts(call.fingerprints)
       .filter((alert) => !isResolvedAt(alert, call.asOfMs) || alert.updatedAtMs >= call.asOfMs);
     const unknown = call.fingerprints.length - known.length;
-    const firing = known.filter((alert) => !isResolvedAt(alert, this.clock.now()));
-    const { open, acknowledged } = this.service.byAcknowledgement(firing);
+    const isFiring = (alert: Alert): boolean => !isResolvedAt(alert, this.clock.now());
+    // A firing lasts until a flush has seen its resolution. If the alert returns before then, it is not notified again.
+    const ongoing = known.filter((alert) => isFiring(alert) || !firingOf(alert).hasEnded);
+    const { open, acknowledged } = this.service.byAcknowledgement(ongoing);
     const current = open.filter((alert) => this.links.isCurrent(call, alert));
-    const others = unknown + open.length - current.length;
-    if (current.length === 0 && others > 0)
-      return { outcome: unknown > 0 ? 'unavailable' : 'stale' };
+    if (current.length === 0 && unknown > 0) return { outcome: 'unavailable' };
+    if (current.length === 0 && open.some(isFiring)) return { outcome: 'stale' };
     const results = await Promise.all(
       this.#byGroup(call, current).map((alerts) => this.#save(call, alerts, caller)),
     );
     const saved = results.flat();
     if (saved.length === 0 && current.length > 0) return { outcome: 'failed' };
 
-    const remaining =
-      others + current.length - saved.length + (await this.#countNewer(call, known));
-    if (saved.length > 0) return { outcome: 'acknowledged', alerts: saved, others: remaining };
+    const remaining = await this.#remainingAlerts(call, open.filter(isFiring));
+    const others = { alerts: remaining, count: remaining.length + unknown };
+    const resolvedCount = saved.filter((alert) => !isFiring(alert)).length;
+    if (saved.length > 0) return { outcome: 'acknowledged', alerts: saved, resolvedCount, others };
     const owner = acknowledged[0]?.[0].by;
-    if (owner === undefined) return { outcome: 'resolved', others: remaining };
-    return { outcome: 'already_acknowledged', owner, others: remaining };
+    if (owner === undefined) return { outcome: 'resolved', others };
+    return { outcome: 'already_acknowledged', owner, others };
   }
 
   /** Each incident of a combined call gets its own acknowledgement, so that it can be escalated or withdrawn alone. */
@@ -89,7 +108,7 @@ export class CallAcknowledger {
     const inclusionsOf = call.includeNew
       ? this.incidents.planner({ groups: call.groups, seenAtMs: call.asOfMs })
       : undefined;
-    const request = { alerts, by, via, comment: '', forMs, inclusionsOf };
+    const request = { alerts, by, via, comment: '', forMs, inclusionsOf, includeResolved: true };
     try {
       const saved = await this.service.acknowledge(request);
       await this.audit.record(caller, {
@@ -109,19 +128,16 @@ export class CallAcknowledger {
     }
   }
 
-  /** Includes alerts that began before the call, but had not escalated to it. */
-  async #countNewer(call: AnsweredCall, announced: readonly Alert[]): Promise<number> {
-    const sinceMs = announced.reduce((ms, each) => Math.min(ms, firingSinceOf(each)), call.asOfMs);
-    const fingerprints = new Set(call.fingerprints);
+  /** The unacknowledged alerts of the call's groups, most severe first. A route edit may have moved `announced` out of them. */
+  async #remainingAlerts(
+    call: AnsweredCall,
+    announced: readonly Alert[],
+  ): Promise<readonly Alert[]> {
     const { alerts, muted } = await this.slices.run(
       linkedAlerts(call.groups, this.groups.current, this.clock.now()),
     );
-    const newer = alerts.filter(
-      (alert) =>
-        firingSinceOf(alert) > sinceMs &&
-        !muted.has(alert.labels) &&
-        !fingerprints.has(alert.labels.fingerprint),
-    );
-    return this.service.byAcknowledgement(newer).open.length;
+    const byLabels = new Map([...alerts, ...announced].map((alert) => [alert.labels, alert]));
+    const unmuted = [...byLabels.values()].filter(({ labels }) => !muted.has(labels));
+    return this.service.byAcknowledgement(unmuted).open;
   }
 }

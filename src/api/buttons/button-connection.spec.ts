@@ -51,6 +51,7 @@ async function connect(status?: number) {
   return { clock, requests, presses, connection, stream };
 }
 
+const REPLY = { text: '', isAnnounced: false, needsAction: false, token: undefined };
 const OPEN = { event: 'open', time: 100 };
 const message = (id: string, time: number, text = id): object => ({
   event: 'message',
@@ -104,7 +105,7 @@ describe('a connection to ntfy', () => {
     const { stream, presses, requests } = await connect();
     stream(OPEN, message('token', 100));
     const reply = (address: string, isAcknowledged: boolean) =>
-      presses[0]?.reply({ text: '', address, isAcknowledged }, new AbortController().signal);
+      presses[0]?.reply({ ...REPLY, address, isAcknowledged }, new AbortController().signal);
     for (let i = 0; i < 100; i++) await reply('alice', false);
     expect(requests).toHaveLength(1 + 10);
     expect([await reply('alice', true), await reply('bob', false)]).toMatchObject([

@@ -4,13 +4,18 @@ import { Logger } from '../../base/logger.ts';
 import { withTimeout } from '../../base/timeout.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import type { ButtonService } from '../../contract/buttons.ts';
-import { AnswerLinks } from '../../on-call/acknowledgements/answer-links.ts';
-import { parseButtonRecipient, type Press } from '../../receivers/buttons/listener.ts';
+import { type AnsweredCall, AnswerLinks } from '../../on-call/acknowledgements/answer-links.ts';
+import { Announcer } from '../../on-call/messages/announcements/announcer.ts';
+import {
+  parseButtonRecipient,
+  type Press,
+  type PressReply,
+} from '../../receivers/buttons/listener.ts';
 import { shortName } from '../../receivers/calls/speech.ts';
 import { CallAcknowledger } from '../ack/call-acknowledger.ts';
 import { awaitReplication } from '../ack/replication-wait.ts';
 import { ButtonsMetrics } from './buttons.metrics.ts';
-import { type PressResult, replyText } from './replies.ts';
+import { needsAction, type PressResult, replyText } from './replies.ts';
 
 const REPLY_TIMEOUT_MS = 10_000;
 /** An identical press is dropped while the first one is handled, and for this long afterwards. */
@@ -21,7 +26,13 @@ const MAX_PRESSES = 1000;
 /** The service identifies the user, but Tocsin has not signed them in. */
 const UNAUTHENTICATED = { identity: undefined, address: undefined, authorHeader: '' };
 
-/** Handles the press of a button as the key press of a call, and tells the person the result. */
+interface HandledPress {
+  readonly result: PressResult;
+  /** Absent unless the token names alerts. */
+  readonly call?: AnsweredCall;
+}
+
+/** Handles the press of a button as the key press of a call, and replies with the result. */
 @Injectable()
 export class PressHandler {
   readonly #recent = new Set<string>();
@@ -30,6 +41,7 @@ export class PressHandler {
   constructor(
     private readonly links: AnswerLinks,
     private readonly acknowledger: CallAcknowledger,
+    private readonly announcer: Announcer,
     private readonly config: ActiveConfig,
     private readonly metrics: ButtonsMetrics,
     private readonly clock: Clock,
@@ -42,18 +54,19 @@ export class PressHandler {
       const button = this.links.readButton(service, press.token);
       const recipient = parseButtonRecipient(button?.recipient ?? '');
       const name = shortName(press.user?.name ?? recipient.name);
-      const result: PressResult | undefined =
-        button === undefined ? { outcome: 'invalid' } : await this.#admit(service, press, name);
-      const isAcknowledged = result?.outcome === 'acknowledged';
-      if (press.isReplay === true && !isAcknowledged) return;
-      this.metrics.pressed(service, result?.outcome ?? 'dropped');
-      if (result === undefined) return;
+      const handled: HandledPress | undefined =
+        button === undefined
+          ? { result: { outcome: 'invalid' } }
+          : await this.#admit(service, press, name);
+      const outcome = handled?.result.outcome ?? 'dropped';
+      if (press.isReplay === true && outcome !== 'acknowledged') return;
+      this.metrics.pressed(service, outcome);
+      if (handled === undefined) return;
 
-      const { extensions, acknowledgeForMs: forMs } = this.config.current;
-      const text = replyText(result, { language: extensions?.page?.language ?? 'en', name, forMs });
+      const reply = await this.#replyOf(service, handled, { name, address: recipient.address });
       const timedOut = `no response within ${REPLY_TIMEOUT_MS / 1000} s`;
       const sent = await withTimeout(this.clock, REPLY_TIMEOUT_MS, timedOut, signal, (limited) =>
-        press.reply({ text, isAcknowledged, address: recipient.address }, limited),
+        press.reply(reply, limited),
       );
       if (sent?.kind === 'failed')
         this.logger.warn('failed to reply to a button press', {
@@ -71,7 +84,7 @@ export class PressHandler {
     service: ButtonService,
     press: Press,
     name: string,
-  ): Promise<PressResult | undefined> {
+  ): Promise<HandledPress | undefined> {
     const key = `${press.token} ${press.user?.id ?? ''} ${String(press.isReplay)}`;
     if (this.#recent.has(key) || this.#recent.size >= MAX_PRESSES) return undefined;
     this.#recent.add(key);
@@ -81,22 +94,48 @@ export class PressHandler {
       return await awaitReplication(
         this.clock,
         () => this.#acknowledge(service, press, name),
-        ({ outcome }) => outcome !== 'unavailable',
+        ({ result }) => result.outcome !== 'unavailable',
       );
     } finally {
       this.clock.after(REPEAT_WINDOW_MS, () => this.#recent.delete(key));
     }
   }
 
-  async #acknowledge(service: ButtonService, press: Press, name: string): Promise<PressResult> {
+  async #acknowledge(service: ButtonService, press: Press, name: string): Promise<HandledPress> {
     const call = this.links.readButton(service, press.token)?.call ?? 'invalid';
-    if (typeof call === 'string') return { outcome: call };
-    if (call.kind !== 'page') return { outcome: 'test' };
+    if (typeof call === 'string') return { result: { outcome: call } };
+    if (call.kind !== 'page') return { result: { outcome: 'test' } };
     const account = press.user === undefined ? service : `${service}:${shortName(press.user.id)}`;
     const author = { by: `${name} (${account})`, via: 'chat' } as const;
-    return this.acknowledger.acknowledge(
-      { ...call, ...author, includeNew: false },
-      UNAUTHENTICATED,
-    );
+    const pressed = { ...call, ...author, includeNew: false };
+    return { result: await this.acknowledger.acknowledge(pressed, UNAUTHENTICATED), call };
+  }
+
+  async #replyOf(
+    service: ButtonService,
+    { result, call }: HandledPress,
+    { name, address }: { readonly name: string; readonly address: string },
+  ): Promise<PressReply> {
+    const { extensions, acknowledgeForMs: forMs } = this.config.current;
+    const isAcknowledged = result.outcome === 'acknowledged';
+    const remaining = 'others' in result ? result.others.alerts : [];
+    return {
+      text: replyText(result, { language: extensions?.page?.language ?? 'en', name, forMs }),
+      address,
+      needsAction: needsAction(result),
+      token:
+        call && remaining.length > 0
+          ? this.links.followUpTokenOf(service, call, remaining)
+          : undefined,
+      isAcknowledged,
+      isAnnounced:
+        isAcknowledged &&
+        call !== undefined &&
+        (await this.announcer.reaches({
+          type: service,
+          groups: call.groups,
+          alerts: result.alerts,
+        })),
+    };
   }
 }

@@ -1,11 +1,17 @@
+import { type Alert, alertName } from '../../alerts/alert.ts';
 import { neutralizeBidi } from '../../base/encoding/bidi.ts';
 import { formatPromDuration } from '../../base/duration.ts';
+import { subjectOf } from '../../labels/alert-subject.ts';
 import { PHRASES, type SpokenLanguage } from '../../receivers/calls/phrases.ts';
 import { truncateRunes } from '../../receivers/payload/truncate.ts';
-import type { KeyPressResult } from '../ack/call-acknowledger.ts';
+import type { KeyPressResult, RemainingAlerts } from '../ack/call-acknowledger.ts';
 
-/** In characters, so that a reply fits Telegram's limit of 200. */
+/** In characters, so that a confirmation fits Telegram's dialog of 200. */
 const NAME_LENGTH = 40;
+/** In characters. A namespace, a pod and a container are together longer than a name. */
+const OBJECT_LENGTH = 80;
+/** Further remaining alerts are only counted. Even in four-byte characters, a reply fits ntfy's limit of 4,095 bytes. */
+const MAX_NAMED_ALERTS = 5;
 
 export type PressResult = KeyPressResult | { readonly outcome: 'test' | 'invalid' | 'expired' };
 export type PressOutcome = PressResult['outcome'];
@@ -13,6 +19,7 @@ export type PressOutcome = PressResult['outcome'];
 const EN = {
   acknowledged: (by: string, count: number, names: string, duration: string | undefined): string =>
     `${by} acknowledged ${count} ${count === 1 ? 'alert' : 'alerts'}${names && ` (${names})`} ${duration === undefined ? 'until resolved' : `for ${duration}`}.`,
+  more: (count: number): string => `and ${count} more`,
   test: 'The test succeeded: Acknowledge buttons work.',
   invalid: 'Not acknowledged: this button is invalid. Use a newer notification or the web UI.',
   expired: 'Not acknowledged: this button has expired. Use a newer notification or the web UI.',
@@ -26,6 +33,7 @@ const EN = {
 const ZH: typeof EN = {
   acknowledged: (by, count, names, duration) =>
     `${by} 已确认 ${count} 条告警${names && `（${names}）`}，${duration === undefined ? '直到告警恢复' : `有效期 ${duration}`}。`,
+  more: (count) => `另有 ${count} 条`,
   test: '测试成功：确认按钮工作正常。',
   invalid: '未确认：此按钮无效。请使用较新的通知或 Web 界面。',
   expired: '未确认：此按钮已过期。请使用较新的通知或 Web 界面。',
@@ -44,25 +52,56 @@ interface ReplyOptions {
   readonly forMs: number;
 }
 
-/** The plain text that tells the person what a press did, or why it did nothing. */
-export function replyText(result: PressResult, { language, name, forMs }: ReplyOptions): string {
+/** The plain text that tells the person what a press did, or why it did nothing, with a line for each remaining alert. */
+export function replyText(result: PressResult, options: ReplyOptions): string {
+  const { language } = options;
+  if (!('others' in result)) return REPLIES[language][result.outcome];
+  return [outcomeText(result, options), ...remainingLines(result.others, language)].join('\n');
+}
+
+/** Whether alerts may remain unacknowledged after the press. */
+export function needsAction(result: PressResult): boolean {
+  return 'others' in result ? result.others.count > 0 : result.outcome !== 'test';
+}
+
+function outcomeText(
+  result: Extract<PressResult, { others: unknown }>,
+  { language, name, forMs }: ReplyOptions,
+): string {
   const [replies, phrases] = [REPLIES[language], PHRASES[language]];
-  if (!('others' in result)) return replies[result.outcome];
-  const others = result.others > 0 ? ` ${phrases.others(result.others)}` : '';
   switch (result.outcome) {
     case 'acknowledged': {
-      const names = new Set(result.alerts.map(({ labels }) => labels.get('alertname')));
-      const listed = short([...names].filter(Boolean).join(', '));
+      const { alerts, resolvedCount } = result;
+      const listed = short([...new Set(alerts.map(alertName))].filter(Boolean).join(', '));
       const duration = forMs === 0 ? undefined : formatPromDuration(forMs);
-      return replies.acknowledged(short(name), result.alerts.length, listed, duration) + others;
+      const flap = resolvedCount > 0 ? ` ${phrases.flap(resolvedCount)}` : '';
+      return replies.acknowledged(short(name), alerts.length, listed, duration) + flap;
     }
     case 'already_acknowledged':
-      return phrases.alreadyAcknowledged(short(result.owner)) + others;
+      return phrases.alreadyAcknowledged(short(result.owner));
     case 'resolved':
-      return phrases.resolved + others;
+      return phrases.resolved;
   }
 }
 
-function short(text: string): string {
-  return neutralizeBidi(truncateRunes(text, NAME_LENGTH).replace(/\s+/g, ' '));
+function remainingLines(
+  { alerts, count }: RemainingAlerts,
+  language: SpokenLanguage,
+): readonly string[] {
+  if (count === 0) return [];
+  const items = alerts.slice(0, MAX_NAMED_ALERTS).map((alert) => titleOf(alert, language));
+  if (items.length > 0 && count > items.length)
+    items.push(REPLIES[language].more(count - items.length));
+  return [PHRASES[language].others(count), ...items.map((item) => `• ${item}`)];
+}
+
+/** Such as `HostDown: db-2`. */
+function titleOf(alert: Alert, language: SpokenLanguage): string {
+  const name = short(alertName(alert)) || PHRASES[language].unnamed;
+  const object = short(subjectOf(alert).qualifiedObject, OBJECT_LENGTH);
+  return object === '' ? name : `${name}: ${object}`;
+}
+
+function short(text: string, length = NAME_LENGTH): string {
+  return neutralizeBidi(truncateRunes(text, length).replace(/\s+/g, ' '));
 }

@@ -41,6 +41,8 @@ export interface AnsweredCall {
   readonly offersInclusion: boolean;
 }
 
+type TokenContent = Omit<OutgoingCall, 'groupKeys'>;
+
 /** `unavailable`: the token is valid, but its stored lists have not been replicated yet. */
 type ReadAnswer = AnsweredCall | 'invalid' | 'expired' | 'unavailable';
 
@@ -80,15 +82,22 @@ export class AnswerLinks implements CallLinks, ButtonTokens {
 
   /** Undefined without a key, and for more alerts than can be acknowledged. */
   urlOf(call: OutgoingCall): string | undefined {
-    const payload = this.#encode(call, CALL_TTL_MS);
+    const payload = this.#encode(call, call.groupKeys.map(linkedGroup), CALL_TTL_MS);
     return payload && this.links.sign('answer', payload);
   }
 
   /** In base64url, because Telegram allows 64 bytes. Undefined like `urlOf`. */
   buttonTokenOf(service: ButtonService, call: OutgoingCall): string | undefined {
-    const payload = this.#encode(call, BUTTON_TTL_MS);
-    const token = payload && this.links.tokenOf(service, payload);
-    return token && Buffer.from(token, 'hex').toString('base64url');
+    return this.#buttonToken(service, call, call.groupKeys.map(linkedGroup));
+  }
+
+  /** The token of a button for `alerts`, which the press of `call` has left unacknowledged. Undefined like `urlOf`. */
+  followUpTokenOf(
+    service: ButtonService,
+    { recipient, groups }: AnsweredCall,
+    alerts: readonly Alert[],
+  ): string | undefined {
+    return this.#buttonToken(service, { recipient, alerts, nowMs: this.clock.now() }, [...groups]);
   }
 
   read(token: string): ReadAnswer {
@@ -114,8 +123,19 @@ export class AnswerLinks implements CallLinks, ButtonTokens {
     return hadBegunBy(firingOf(alert), asOfMs) && this.#reopenedAtMs(alert) <= asOfMs;
   }
 
-  #encode(call: OutgoingCall, ttlMs: number): string | undefined {
-    const { recipient, groupKeys, alerts, nowMs, offersInclusion } = call;
+  #buttonToken(
+    service: ButtonService,
+    call: TokenContent,
+    groups: readonly string[],
+  ): string | undefined {
+    const payload = this.#encode(call, groups, BUTTON_TTL_MS);
+    const token = payload && this.links.tokenOf(service, payload);
+    return token && Buffer.from(token, 'hex').toString('base64url');
+  }
+
+  /** `groups` come from `linkedGroup`. */
+  #encode(call: TokenContent, groups: readonly string[], ttlMs: number): string | undefined {
+    const { recipient, alerts, nowMs, offersInclusion } = call;
     if (alerts.length > MAX_ACKNOWLEDGED_ALERTS) return undefined;
     // A flush that has waited includes later changes.
     const asOfMs = alerts.reduce(
@@ -125,7 +145,7 @@ export class AnswerLinks implements CallLinks, ButtonTokens {
     const fingerprints = alerts.map(({ labels }) => labels.fingerprint);
     return [
       Math.ceil(asOfMs).toString(16).padStart(TIME_END, '0'),
-      this.#writeList(groupKeys.map(linkedGroup), ttlMs),
+      this.#writeList(groups, ttlMs),
       this.#writeList(fingerprints, ttlMs),
       Buffer.from(recipient).toString('hex'),
       offersInclusion === true ? INCLUSION_MARK : '',

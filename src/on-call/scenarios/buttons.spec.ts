@@ -6,22 +6,34 @@ import { Secret } from '../../base/secret.ts';
 import { stub } from '../../base/testing/stub.ts';
 import type { HttpSender } from '../../http-client/http-sender.ts';
 import type { Notifier } from '../../notify/notifier.ts';
-import type { Press } from '../../receivers/buttons/listener.ts';
+import type { Press, PressReply } from '../../receivers/buttons/listener.ts';
 import { withButton } from '../../receivers/buttons/with-button.ts';
 import { Acknowledgements } from '../acknowledgements/acknowledgements.ts';
 import { AnswerLinks } from '../acknowledgements/answer-links.ts';
 import { AckLinks } from '../acknowledgements/links.ts';
 
+const FIRING_MS = 2 * DAY_MS;
 const MAIN = `
 route: { receiver: ops, group_by: [alertname], group_wait: 1s, group_interval: 1m }
 receivers: [{ name: ops, webhook_configs: [{ url: http://ops }] }]
 inhibit_rules: [{ source_matchers: [instance=switch], target_matchers: [instance=behind-switch] }]`;
 
+const TWO_CHATS = `
+route:
+  receiver: ops
+  group_wait: 1s
+  routes: [{ receiver: ops, continue: true }, { receiver: db, continue: true }, { receiver: hook }]
+receivers:
+  - { name: ops, telegram_configs: [{ bot_token: '1:a', chat_id: 1 }] }
+  - { name: db, telegram_configs: [{ bot_token: '1:a', chat_id: 2 }] }
+  - { name: hook, webhook_configs: [{ url: http://hook }] }`;
+
 /** Two replicas whose notifications have a Telegram button. Presses reach the second one. */
-async function startLab(extensions = 'acknowledge: { link_key_file: link.key }') {
-  const cluster = new TestCluster('gossip', { main: MAIN, extensions });
+async function startLab(extensions = 'acknowledge: { link_key_file: link.key }', main = MAIN) {
+  const cluster = new TestCluster('gossip', { main, extensions });
   const replicas: ClusterReplica[] = [];
   const tokens: string[] = [];
+  const replies: PressReply[] = [];
   for (const [i, name] of ['a', 'b'].entries()) {
     const notify: Notifier['notify'] = (notification, signal) => {
       const deps = { services: {}, tokens: appOf(i).get(AnswerLinks) };
@@ -41,13 +53,36 @@ async function startLab(extensions = 'acknowledge: { link_key_file: link.key }')
   await cluster.advance(MINUTE_MS);
   const acknowledgements = appOf(1).get(Acknowledgements);
 
+  /** Makes simultaneous presses of the first message's button, and resolves to the texts of the replies. */
+  async function pressAndWait(
+    waitMs: number,
+    ...presses: readonly Partial<Press>[]
+  ): Promise<readonly string[]> {
+    const count = replies.length;
+    const handler = appOf(1).get(PressHandler);
+    const base: Press = {
+      token: tokens[0] ?? '',
+      user: { name: 'alice', id: '42' },
+      reply: async (reply) => void replies.push(reply),
+    };
+    for (const each of presses)
+      void handler.handle('telegram', { ...base, ...each }, new AbortController().signal);
+    await cluster.advance(waitMs);
+    return replies.slice(count).map(({ text }) => text);
+  }
+
   return {
     cluster,
     tokens,
+    replies,
     useKeys,
     acknowledgements,
-    /** Posts DiskFull alerts for these instances, and waits for the flush. A lifetime of 0 resolves them. */
-    async post(instances: readonly string[], lifetimeMs = 2 * DAY_MS): Promise<void> {
+    /** Posts DiskFull alerts for these instances, and by default waits for the flush. A lifetime of 0 resolves them. */
+    async post(
+      instances: readonly string[],
+      lifetimeMs = FIRING_MS,
+      waitMs = MINUTE_MS + 5000,
+    ): Promise<void> {
       const { nowMs } = cluster;
       for (const replica of replicas)
         for (const instance of instances) {
@@ -59,22 +94,11 @@ async function startLab(extensions = 'acknowledge: { link_key_file: link.key }')
             endsAtMs: nowMs + lifetimeMs,
           });
         }
-      await cluster.advance(MINUTE_MS + 5000);
+      await cluster.advance(waitMs);
     },
-    /** Makes simultaneous presses of the first message's button, and resolves to the replies. */
-    async press(...presses: readonly Partial<Press>[]): Promise<readonly string[]> {
-      const replies: string[] = [];
-      const handler = appOf(1).get(PressHandler);
-      const base: Press = {
-        token: tokens[0] ?? '',
-        user: { name: 'alice', id: '42' },
-        reply: async ({ text }) => void replies.push(text),
-      };
-      for (const each of presses.length > 0 ? presses : [{}])
-        void handler.handle('telegram', { ...base, ...each }, new AbortController().signal);
-      await cluster.advance(5000);
-      return replies;
-    },
+    pressAndWait,
+    press: (...presses: readonly Partial<Press>[]) =>
+      pressAndWait(5000, ...(presses.length > 0 ? presses : [{}])),
     /** The instances that are acknowledged on the first replica. */
     acknowledged: (): readonly string[] =>
       (replicas[0]?.firing ?? [])
@@ -89,10 +113,70 @@ describe('a button', () => {
     await lab.post(['db-1', 'switch', 'behind-switch']);
     await lab.post(['db-2']);
     expect(await lab.press()).toEqual([
-      'alice acknowledged 2 alerts (DiskFull) for 12h. 1 other alert is not acknowledged.',
+      'alice acknowledged 2 alerts (DiskFull) for 12h.\n1 other alert is not acknowledged.\n• DiskFull: db-2',
     ]);
     expect(lab.acknowledged()).toEqual(['db-1', 'switch']);
     expect(lab.tokens[0]?.length).toBeLessThanOrEqual(64);
+  });
+
+  it('is followed by a button for exactly the alerts that remain', async () => {
+    const lab = await startLab();
+    await lab.post(['db-1']);
+    await lab.post(['db-2', '数据库-3'], FIRING_MS, 1000);
+    await lab.press();
+    await lab.post(['db-4'], FIRING_MS, 1000);
+    await lab.press({ token: lab.replies[0]?.token ?? '' });
+    expect(lab.acknowledged()).toEqual(['db-1', 'db-2', '数据库-3']);
+    await lab.press({ token: lab.replies[1]?.token ?? '' });
+    expect(lab.replies).toMatchObject([
+      { needsAction: true, text: expect.stringContaining('• DiskFull: 数据库-3') },
+      { needsAction: true, text: expect.stringMatching(/not acknowledged.\n• DiskFull: db-4$/) },
+      { needsAction: false, token: undefined },
+    ]);
+    expect(lab.replies[0]?.token?.length).toBeLessThanOrEqual(64);
+  });
+
+  it('names five of the remaining alerts, and counts the others', async () => {
+    const lab = await startLab();
+    await lab.post(['db-1']);
+    await lab.post(Array.from({ length: 8 }, (_, i) => `web-${i}`));
+    const [text] = await lab.press();
+    expect(text).toMatch(
+      /8 other alerts are not acknowledged.(\n• DiskFull: web-\d){5}\n• and 3 more$/,
+    );
+    await lab.press({ token: lab.replies[0]?.token ?? '' });
+    expect(lab.acknowledged()).toHaveLength(9);
+  });
+
+  it('covers an alert that returns before the next flush', async () => {
+    const lab = await startLab();
+    await lab.post(['db-1']);
+    await lab.post(['db-1'], 0, 1000);
+    expect(await lab.press()).toEqual([expect.stringContaining('only a short flap')]);
+    await lab.post(['db-1']);
+    expect([lab.acknowledged(), lab.replies[0]?.needsAction]).toEqual([['db-1'], false]);
+  });
+
+  it('does not cover the next firing, even if that begins within a second of a press in a flap', async () => {
+    const lab = await startLab();
+    // The group flushes at 1 s and 61 s.
+    await lab.post(['db-1'], FIRING_MS, 30_000);
+    await lab.post(['db-1'], 0, 30_800);
+    await lab.pressAndWait(500, {});
+    await lab.post(['db-1']);
+    expect(lab.replies[0]?.text).toContain('only a short flap');
+    expect([lab.acknowledged(), lab.tokens.length]).toEqual([[], 2]);
+  });
+
+  it.each([
+    ['no receiver', '[]', false],
+    ['only one of two chats', '[ops]', false],
+    ['every chat', '[ops, db]', true],
+  ])('counts as announced or not if announce_to lists %s', async (_name, listed, isAnnounced) => {
+    const lab = await startLab(`acknowledge: { announce_to: ${listed} }`, TWO_CHATS);
+    await lab.post(['db-1']);
+    await lab.press();
+    expect(lab.replies).toMatchObject([{ isAcknowledged: true, isAnnounced }]);
   });
 
   it('does not acknowledge a later firing', async () => {

@@ -146,14 +146,26 @@ describe('the scope of a key press', () => {
     await lab.post(['Down/switch'], 0);
     await lab.cluster.advance(MINUTE_MS);
     expect(lab.answer(1).heard).toContain('behind-switch');
-    expect([await lab.pressOne(), lab.owners]).toEqual([ONE, BY_ALICE]);
+    expect(await lab.pressOne()).toBe(`${ONE} 1 other alert is not acknowledged.`);
+    expect(lab.owners).toEqual(BY_ALICE);
+  });
+
+  it('includes an alert that resolves only until the next flush', async () => {
+    const lab = await ringing(DISK);
+    await lab.post([DISK], 0);
+    expect(await lab.pressOne()).toBe(
+      `${ONE} 1 alert is resolved for now, and will stay acknowledged if this is only a short flap.`,
+    );
+    await lab.post([DISK]);
+    await lab.cluster.advance(5 * MINUTE_MS);
+    expect([recipientsOf(lab), lab.owners]).toEqual([['alice/call'], BY_ALICE]);
   });
 
   it('excludes a later firing of the same alert', async () => {
     const lab = await ringing(DISK);
     await lab.post([DISK], 0);
-    expect(await lab.pressOne()).toBe('The alerts have resolved.');
     await lab.cluster.advance(2 * MINUTE_MS);
+    expect(await lab.pressOne()).toBe('The alerts have resolved.');
     await lab.post([DISK]);
     expect([await lab.pressOne(), lab.owners]).toEqual([FAILURE, {}]);
     expect(await lab.pressOne(1)).toBe(ONE);

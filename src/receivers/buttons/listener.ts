@@ -11,7 +11,7 @@ export interface Press {
   readonly user?: { readonly name: string; readonly id: string };
   /** Set if an earlier listener may have handled it. It then gets a reply only if it acknowledges something. */
   readonly isReplay?: boolean;
-  /** Shows the result to the person, in one attempt. Resolves to undefined if nothing was sent. */
+  /** Shows the result, in one attempt. Resolves to undefined if nothing was sent. */
   reply(reply: PressReply, signal: AbortSignal): Promise<SendResult | undefined>;
 }
 
@@ -20,8 +20,19 @@ export interface PressReply {
   readonly text: string;
   /** Whether this press created an acknowledgement. */
   readonly isAcknowledged: boolean;
+  /** Whether `announce_to` tells the channel of that acknowledgement. */
+  readonly isAnnounced: boolean;
+  /** Whether alerts may remain unacknowledged. Any other reply makes no sound. */
+  readonly needsAction: boolean;
+  /** The token of a button for the remaining alerts that `text` names. */
+  readonly token: string | undefined;
   /** From `buttonRecipient`; empty if the token has none, or is invalid. */
   readonly address: string;
+}
+
+/** Whether a reply goes to the whole channel. A private reply can neither sound nor tell others who took the page. */
+export function isForChannel({ isAcknowledged, isAnnounced, token }: PressReply): boolean {
+  return token !== undefined || (isAcknowledged && !isAnnounced);
 }
 
 export interface ListenerSession {

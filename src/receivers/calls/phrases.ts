@@ -53,6 +53,8 @@ const EN = {
   wrongKey: 'Wrong key.',
   acknowledged: (count: number): string =>
     `Acknowledged ${count} ${count === 1 ? 'alert' : 'alerts'}.`,
+  flap: (count: number): string =>
+    `${count} ${alertsAre(count)} resolved for now, and will stay acknowledged if this is only a short flap.`,
   includesNew:
     'New alerts with the same name and severity are included until the incident or the acknowledgement ends.',
   alreadyAcknowledged: (by: string): string => `Already acknowledged by ${by}.`,
@@ -91,6 +93,7 @@ const ZH: Phrases = {
   noKey: '未收到按键，再见。',
   wrongKey: '按键有误。',
   acknowledged: (count) => `已确认 ${count} 条告警。`,
+  flap: (count) => `${count} 条告警暂时已恢复；如果只是短暂抖动，确认仍然有效。`,
   includesNew: '在此确认或本次事件结束前，名称和严重程度相同的新告警也包含在内。',
   alreadyAcknowledged: (by) => `已由 ${by} 确认。`,
   resolved: '告警已恢复。',

@@ -10,7 +10,7 @@ import { startProxy, type TestProxy } from '../../../src/receivers/testing/test-
 import { eventually } from '../../support/eventually.ts';
 import { getJson, httpRequest, postJson } from '../../support/http.ts';
 import { type Server, startServer, tocsinProgram } from '../../support/servers.ts';
-import type { ButtonMessage, ButtonMock } from './mock.ts';
+import type { ButtonMessage, ButtonMock, ChannelReply } from './mock.ts';
 import { startNtfy } from './ntfy.ts';
 import { type SlackMock, startSlack } from './slack.ts';
 import { startTelegram, type TelegramMock } from './telegram.ts';
@@ -106,6 +106,19 @@ describe.each(['directly', 'through a proxy'])('buttons, connected %s', (route) 
     return mock.replies[count];
   }
 
+  /** Presses once, and resolves to the channel's reply that contains `text`. */
+  async function pressForChannel(
+    mock: ButtonMock,
+    { token = '' }: ButtonMessage,
+    text: string,
+    thread?: string,
+  ): Promise<ChannelReply> {
+    const find = () => mock.channelReplies.find((each) => each.text.includes(text));
+    mock.press(token, thread);
+    await until(() => find() !== undefined, `a reply with "${text}"`);
+    return find() as ChannelReply;
+  }
+
   describe.each(BUTTON_SERVICES)('%s', (service) => {
     it('acknowledges once, tells the person, and names them in the audit log', async () => {
       const mock = mocks[service];
@@ -114,6 +127,22 @@ describe.each(['directly', 'through a proxy'])('buttons, connected %s', (route) 
       expect(await press(mock, token)).toBe(`${name} acknowledged 1 alert (磁盘将满) for 12h.`);
       expect(await press(mock, token)).toBe(`Already acknowledged by ${mock.author}.`);
       expect(await acknowledgementsBy(mock.author)).toMatchObject([{ after: { via: 'chat' } }]);
+    });
+
+    it('tells the channel, and sounds only with a button for the remaining alerts', async () => {
+      const labels = { alertname: `Two${service}`, to: service };
+      const first = await notify(service, labels.alertname);
+      await notify(service, labels.alertname, { labels: { ...labels, instance: 'db-2' } });
+      const reply = await pressForChannel(mocks[service], first, `• ${labels.alertname}: db-2`);
+      expect(reply.isLoud).toBe(true);
+      const count = mocks[service].channelReplies.length;
+      await press(mocks[service], reply.token);
+      await until(() => mocks[service].channelReplies.length > count, 'a confirmation');
+      expect(mocks[service].channelReplies[count]).toMatchObject({
+        text: expect.stringMatching(/acknowledged 1 alert \(Two\w+\) for 12h.$/),
+        token: undefined,
+        isLoud: false,
+      });
     });
 
     it('offers no button for resolved alerts, and explains an earlier one', async () => {
@@ -174,11 +203,29 @@ describe.each(['directly', 'through a proxy'])('buttons, connected %s', (route) 
     });
   });
 
+  it.each([
+    ['slack', 'Thread', '0.000100', '0.000100'],
+    ['slack', 'ThreadParent', '1.000100', undefined],
+    ['telegram', 'Topic', '7', 7],
+  ] as const)(
+    'replies where the message is, in a %s %s',
+    async (service, name, thread, expected) => {
+      const message = await notify(service, name);
+      const reply = await pressForChannel(mocks[service], message, `(${name})`, thread);
+      expect(reply.thread).toBe(expected);
+    },
+  );
+
   it('confirms in the Telegram chat if the query has become too old to answer', async () => {
-    const { token = '' } = await notify('telegram', 'Late');
-    mocks.telegram.press(token);
+    const confirmed = pressForChannel(mocks.telegram, await notify('telegram', 'Late'), '(Late)');
     mocks.telegram.expireQueries();
-    await until(() => mocks.telegram.replies.some((each) => each.includes('(Late)')), 'a reply');
+    expect((await confirmed).isLoud).toBe(false);
+  });
+
+  it("restores the Telegram bot's default updates, and skips its messages", async () => {
+    expect(mocks.telegram.writeToBot('/start')).toBe(true);
+    const { token } = await notify('telegram', 'AfterMessage');
+    expect(await press(mocks.telegram, token)).toContain('(AfterMessage)');
   });
 
   it('confirms every Slack envelope, survives invalid frames, and follows a refresh', async () => {

@@ -9,6 +9,14 @@ export interface ButtonMessage {
   readonly token: string | undefined;
 }
 
+/** A reply that the whole channel sees. */
+export interface ChannelReply extends ButtonMessage {
+  /** Whether it asks for a sound. */
+  readonly isLoud: boolean;
+  /** The Slack thread or Telegram topic. */
+  readonly thread?: unknown;
+}
+
 /** A service with buttons, as the contract test sees it. */
 export interface ButtonMock {
   /** The service's section of `acknowledge`, and an entry of its `*_configs`. */
@@ -21,9 +29,11 @@ export interface ButtonMock {
   readonly messages: readonly ButtonMessage[];
   /** The texts that the user who pressed was shown. */
   readonly replies: readonly string[];
+  readonly channelReplies: readonly ChannelReply[];
   /** Rejects every message that has a button. */
   rejectsButtons: boolean;
-  press(token: string): void;
+  /** `thread` is the Slack thread or Telegram topic of the message. */
+  press(token: string, thread?: string): void;
   /** Ends the listeners' connections, and rejects new ones while it is set. Messages are still accepted. */
   setListenersBlocked(isBlocked: boolean): void;
   close(): Promise<void>;

@@ -12,7 +12,8 @@ import {
   startServer,
   type TestServer,
 } from '../../../src/receivers/testing/test-server.ts';
-import { type ButtonMessage, type ButtonMock, fastClock, forward, send } from './mock.ts';
+import type { ButtonMessage, ButtonMock, ChannelReply } from './mock.ts';
+import { fastClock, forward, send } from './mock.ts';
 
 const TOKEN = `tk_${'0'.repeat(29)}`;
 
@@ -21,6 +22,7 @@ export async function startNtfy(): Promise<ButtonMock> {
   const service = ntfy(fastClock());
   const messages: ButtonMessage[] = [];
   const replies: string[] = [];
+  const channelReplies: ChannelReply[] = [];
   const cache: { readonly id: string }[] = [];
   const subscribers = new Set<ServerResponse>();
   let isBlocked = false;
@@ -44,8 +46,12 @@ export async function startNtfy(): Promise<ButtonMock> {
     const button = actions.find(({ url }) => url === `${server.origin}/answers`);
     if (actions.length > 3 || (button !== undefined && mock.rejectsButtons))
       return json(400, { code: 40018, error: 'invalid request: actions invalid' });
-    if (body?.['title'] === undefined) replies.push(textOf(body, 'message'));
-    else messages.push({ text: request.body, token: button && textOf(button, 'body') });
+    const token = button && textOf(button, 'body');
+    if (body?.['title'] === undefined) {
+      const text = textOf(body, 'message');
+      replies.push(text);
+      channelReplies.push({ text, token, isLoud: Number(body?.['priority'] ?? 3) >= 3 });
+    } else messages.push({ text: request.body, token });
     return forward(service, request);
   };
 
@@ -67,6 +73,7 @@ export async function startNtfy(): Promise<ButtonMock> {
     answersInvalidTokens: false,
     messages,
     replies,
+    channelReplies,
     rejectsButtons: false,
     press: (token) => {
       const event = eventOf('message', token);

@@ -4,6 +4,7 @@ import { slack } from '../../../src/receivers/kinds/slack/testing/service.ts';
 import { fixture } from '../../../src/receivers/testing/certificates.ts';
 import {
   json,
+  type JsonObject,
   jsonObject,
   objectsOf,
   plain,
@@ -11,7 +12,8 @@ import {
   textOf,
 } from '../../../src/receivers/testing/service.ts';
 import { listen, type Received, startServer } from '../../../src/receivers/testing/test-server.ts';
-import { type ButtonMessage, type ButtonMock, fastClock, forward, send } from './mock.ts';
+import type { ButtonMessage, ButtonMock, ChannelReply } from './mock.ts';
+import { fastClock, forward, send } from './mock.ts';
 
 const SOCKET_TOKEN = 'xapp-1-A1-1-abc';
 const MAX_CONNECTIONS = 10;
@@ -25,6 +27,12 @@ export interface SlackMock extends ButtonMock {
   broadcast(frame: string): void;
 }
 
+function buttonOf(body: string): JsonObject | undefined {
+  return objectsOf(jsonObject(body), 'attachments')
+    .flatMap((attachment) => objectsOf(attachment, 'blocks'))
+    .flatMap((block) => objectsOf(block, 'elements'))[0];
+}
+
 /**
  * Source: Slack's documentation of Socket Mode (`hello`, envelopes, ten connections, each payload to one of them), of the
  * `block_actions` payload, of the button element (a `value` of at most 2,000 characters) and of `response_url`.
@@ -33,6 +41,7 @@ export async function startSlack(): Promise<SlackMock> {
   const service = slack(fastClock());
   const messages: ButtonMessage[] = [];
   const replies: string[] = [];
+  const channelReplies: ChannelReply[] = [];
   const unconfirmed = new Set<string>();
   let actionId = '';
   let envelopes = 0;
@@ -58,15 +67,24 @@ export async function startSlack(): Promise<SlackMock> {
 
   const respondToAction = ({ body }: Received): ServiceResponse => {
     const reply = jsonObject(body);
-    if (reply?.['replace_original'] === false) replies.push(textOf(reply, 'text'));
+    const text = textOf(objectsOf(reply, 'attachments')[0] ?? reply, 'text');
+    if (reply?.['replace_original'] === false) replies.push(text);
     else messages.pop();
+    if (reply?.['response_type'] === 'in_channel') {
+      const button = buttonOf(body);
+      const [token, thread] = [button && textOf(button, 'value'), reply['thread_ts']];
+      channelReplies.push({
+        text,
+        token,
+        thread,
+        isLoud: textOf(reply, 'text').includes('<@U42>'),
+      });
+    }
     return json(200, { ok: true });
   };
 
   const postMessage = (request: Received): ServiceResponse => {
-    const [button] = objectsOf(jsonObject(request.body), 'attachments')
-      .flatMap((attachment) => objectsOf(attachment, 'blocks'))
-      .flatMap((block) => objectsOf(block, 'elements'));
+    const button = buttonOf(request.body);
     const token = button && textOf(button, 'value');
     if (token !== undefined && (mock.rejectsButtons || token.length > 2000))
       return plain(400, 'invalid_attachments');
@@ -89,16 +107,17 @@ export async function startSlack(): Promise<SlackMock> {
     answersInvalidTokens: true,
     messages,
     replies,
+    channelReplies,
     unconfirmed,
     rejectsButtons: false,
     connections: listening.connections,
-    press: (value) => {
+    press: (value, thread_ts) => {
       const envelope_id = `envelope-${++envelopes}`;
       const payload = {
         type: 'block_actions',
         user: { id: 'U42', username: 'alice', team_id: 'T1' },
         container: { type: 'message_attachment', message_ts: '1.000100', attachment_id: 2 },
-        message: { type: 'message', ts: '1.000100' },
+        message: { type: 'message', ts: '1.000100', thread_ts },
         response_url: `${server.origin}/actions/T1/${envelopes}/secret`,
         actions: [{ type: 'button', action_id: actionId, block_id: 'b', value }],
       };

@@ -9,7 +9,8 @@ import {
   textOf,
 } from '../../../src/receivers/testing/service.ts';
 import { type Received, startServer } from '../../../src/receivers/testing/test-server.ts';
-import { type ButtonMessage, type ButtonMock, fastClock, forward, send } from './mock.ts';
+import type { ButtonMessage, ButtonMock, ChannelReply } from './mock.ts';
+import { fastClock, forward, send } from './mock.ts';
 
 const TOKEN = '123:abc';
 const CHAT_ID = -1001;
@@ -23,6 +24,8 @@ const QUERY_TOO_OLD =
 export interface TelegramMock extends ButtonMock {
   /** Makes the unanswered queries too old to answer. */
   expireQueries(): void;
+  /** Delivers a chat message to the bot. Returns false if the bot's stored `allowed_updates` excludes it. */
+  writeToBot(text: string): boolean;
 }
 
 const failure = (code: number, description: string): ServiceResponse =>
@@ -36,11 +39,14 @@ export async function startTelegram(): Promise<TelegramMock> {
   const service = telegram(fastClock());
   const messages: ButtonMessage[] = [];
   const replies: string[] = [];
+  const channelReplies: ChannelReply[] = [];
   const unanswered = new Set<string>();
-  let updates: { readonly update_id: number; readonly callback_query: object }[] = [];
+  let updates: (JsonObject & { readonly update_id: number })[] = [];
   let poll: { readonly response: ServerResponse; readonly limit: number } | undefined;
   let lastId = 0;
   let hasWebhook = false;
+  /** As an earlier release has left it. An empty list is the default filter. */
+  let allowedUpdates: readonly string[] = ['callback_query'];
 
   const endPoll = (error?: string): void => {
     if (poll === undefined) return;
@@ -51,6 +57,7 @@ export async function startTelegram(): Promise<TelegramMock> {
 
   const getUpdates = (query: JsonObject, response: ServerResponse): void => {
     const { offset = 0, limit = 100, timeout = 0 } = query as Record<string, number | undefined>;
+    allowedUpdates = (query['allowed_updates'] as string[] | undefined) ?? allowedUpdates;
     endPoll(OTHER_POLLER);
     updates = updates.filter(({ update_id }) => update_id >= offset);
     const own = (poll = { response, limit });
@@ -75,7 +82,15 @@ export async function startTelegram(): Promise<TelegramMock> {
       return failure(400, 'Bad Request: BUTTON_DATA_INVALID');
     if (Number(message['chat_id']) !== CHAT_ID) return failure(400, 'Bad Request: chat not found');
     if (message['reply_parameters'] === undefined) messages.push({ text: request.body, token });
-    else replies.push(textOf(message, 'text'));
+    else {
+      const [text, thread] = [textOf(message, 'text'), message['message_thread_id']];
+      channelReplies.push({
+        text,
+        token,
+        thread,
+        isLoud: message['disable_notification'] !== true,
+      });
+    }
     return forward(service, request);
   };
 
@@ -98,14 +113,27 @@ export async function startTelegram(): Promise<TelegramMock> {
     answersInvalidTokens: true,
     messages,
     replies,
+    channelReplies,
     rejectsButtons: false,
-    press: (data) => {
+    press: (data, thread) => {
       const id = String(++lastId);
       const from = { id: 42, is_bot: false, first_name: 'Alice', username: 'alice' };
-      const message = { message_id: 1, date: 0, chat: { id: CHAT_ID, type: 'supergroup' } };
+      const topic = thread && { is_topic_message: true, message_thread_id: Number(thread) };
+      const message = {
+        message_id: 1,
+        date: 0,
+        chat: { id: CHAT_ID, type: 'supergroup' },
+        ...topic,
+      };
       unanswered.add(id);
       updates.push({ update_id: lastId, callback_query: { id, from, message, data } });
       endPoll();
+    },
+    writeToBot: (text) => {
+      if (allowedUpdates.length > 0 && !allowedUpdates.includes('message')) return false;
+      updates.push({ update_id: ++lastId, message: { message_id: 2, text } });
+      endPoll();
+      return true;
     },
     expireQueries: () => unanswered.clear(),
     setListenersBlocked: (isBlocked) => {

@@ -22,6 +22,7 @@ import { AnnouncementLog, type Topic } from './announcement-log.ts';
 import { AnnouncementSender, type Message } from './announcement-sender.ts';
 import { AnnouncementsMetrics } from './announcements.metrics.ts';
 import { type Audience, findAudiences, findNewMembers } from './audiences.ts';
+import { isAnnouncedToAll, type NotifiedChannels } from './audiences.ts';
 import { type EventsByKey, MAX_WAIT_MS, PendingEvents } from './pending-events.ts';
 
 /** Selects the sending order. One key for all events, so that one replica combines them. */
@@ -89,6 +90,14 @@ export class Announcer implements Reloadable<Loaded> {
     return () => {
       this.#receivers = new Set(config.extensions?.acknowledge.announceTo);
     };
+  }
+
+  /** Whether `announce_to` tells all of these channels of a new acknowledgement of their alerts. */
+  reaches(channels: NotifiedChannels): Promise<boolean> {
+    const { generation } = this.router;
+    return this.slices.run(
+      isAnnouncedToAll(generation, channels, this.#receivers, this.clock.now()),
+    );
   }
 
   /**

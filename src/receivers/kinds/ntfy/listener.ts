@@ -1,14 +1,15 @@
 import { StringDecoder } from 'node:string_decoder';
 import type { Clock, Timer } from '../../../base/clock.ts';
-import { HOUR_MS } from '../../../base/duration.ts';
 import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
 import { CLOSED } from '../../buttons/listener.ts';
 import type { ButtonListener, ListenerSession, PressReply } from '../../buttons/listener.ts';
+import { ReplyLimit } from '../../buttons/reply-limit.ts';
 import type { NtfyButtons } from '../../buttons/services.ts';
 import { attempt } from '../../http/attempt.ts';
 import { parsedObject, textAt } from '../../http/reply.ts';
 import { finalFailure } from '../../http/retry.ts';
+import { buttonAction } from './payload.ts';
 
 /** How far back a new listener reads the server's cache, for the presses that its predecessor missed. */
 const CATCH_UP = '15m';
@@ -16,8 +17,8 @@ const CATCH_UP = '15m';
 const SILENCE_LIMIT_MS = 100_000;
 /** In characters. A longer event cannot be a press, and is skipped. */
 const MAX_LINE_LENGTH = 4096;
-/** Per topic, apart from confirmations. Replies count against the same rate limit as pages. */
-const MAX_REPLIES_PER_HOUR = 10;
+/** The apps make no sound below priority 3, and show a pop-over from 4. */
+const PRIORITIES = { silent: 2, needsAction: 4 };
 
 /** Subscribes to the answer topic, to which a button's `http` action publishes its token. */
 export class NtfyListener implements ButtonListener {
@@ -29,7 +30,7 @@ export class NtfyListener implements ButtonListener {
   #since = CATCH_UP;
   /** When this listener first connected, in the server's Unix seconds. */
   #firstOpenedAt: number | undefined;
-  #replies = { hour: 0, byTopic: new Map<string, number>() };
+  readonly #replyLimit = new ReplyLimit();
 
   constructor(config: NtfyButtons) {
     this.http = config.http;
@@ -85,23 +86,20 @@ export class NtfyListener implements ButtonListener {
   }
 
   async #reply(
-    { text, isAcknowledged, address: topic }: PressReply,
+    reply: PressReply,
     { sender, deps }: ListenerSession,
     signal: AbortSignal,
   ): Promise<SendResult | undefined> {
-    if (topic === '' || !(isAcknowledged || this.#mayReply(topic, deps.clock))) return undefined;
-    // Priority 2 makes no sound. Any other result may need the person's attention.
-    const priority = isAcknowledged ? 2 : 3;
-    const body = JSON.stringify({ topic, message: text, priority });
-    return attempt(sender, { url: this.#config.url.reveal(), body, signal, secrets: [topic] });
-  }
-
-  #mayReply(topic: string, clock: Clock): boolean {
-    const hour = Math.floor(clock.monotonic() / HOUR_MS);
-    if (hour !== this.#replies.hour) this.#replies = { hour, byTopic: new Map() };
-    const count = (this.#replies.byTopic.get(topic) ?? 0) + 1;
-    this.#replies.byTopic.set(topic, count);
-    return count <= MAX_REPLIES_PER_HOUR;
+    const { text, needsAction, token, address: topic } = reply;
+    if (topic === '' || !this.#replyLimit.admit(topic, reply, deps.clock)) return undefined;
+    const body = JSON.stringify({
+      topic,
+      message: text,
+      priority: needsAction ? PRIORITIES.needsAction : PRIORITIES.silent,
+      actions: token && [buttonAction(this.#config.answerUrl, token)],
+    });
+    const secrets = [topic, token ?? []].flat();
+    return attempt(sender, { url: this.#config.url.reveal(), body, signal, secrets });
   }
 }
 

@@ -77,11 +77,16 @@ export function ntfyPayload(
   );
   const token = button?.token();
   if (button === undefined || token === undefined) return serialize(message);
-  // The button replaces the link, because a message has at most three actions. The apps send it as a POST without credentials.
+  // The button replaces the link, because a message has at most three actions.
   return serialize(message, [
-    { action: 'http', label: BUTTON_LABEL, url: escapeUrl(button.answerUrl), body: token },
+    buttonAction(button.answerUrl, token),
     ...fields.actions.filter(({ label }) => label !== BUTTON_LABEL),
   ]);
+}
+
+/** The apps send this action as a POST without credentials. */
+export function buttonAction(answerUrl: string, token: string): object {
+  return { action: 'http', label: BUTTON_LABEL, url: escapeUrl(answerUrl), body: token };
 }
 
 /** ntfy allows three buttons. A digest has no single runbook or silence. */

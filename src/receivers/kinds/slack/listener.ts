@@ -1,14 +1,16 @@
+import { type GoJson, goJson } from '../../../base/encoding/go-json.ts';
 import { loadLazyModule } from '../../../base/node/lazy-module.ts';
 import { openSocket } from '../../../http-client/transport/open-socket.ts';
 import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
-import type { ButtonListener, ListenerSession, Press } from '../../buttons/listener.ts';
+import { isForChannel, type Press, type PressReply } from '../../buttons/listener.ts';
+import type { ButtonListener, ListenerSession } from '../../buttons/listener.ts';
 import type { ChatButtons } from '../../buttons/services.ts';
 import { attempt } from '../../http/attempt.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import { objectAt, objectsAt, type Reply, textAt } from '../../http/reply.ts';
 import { SLACK_MARKUP } from './markup.ts';
-import { BUTTON_ACTION_ID } from './payload.ts';
+import { BUTTON_ACTION_ID, buttonAttachment } from './payload.ts';
 import type * as SocketMode from './socket-mode.ts';
 
 /** Receives `block_actions` payloads through Socket Mode. Slack does not store them while no replica is connected. */
@@ -50,20 +52,39 @@ export class SlackListener implements ButtonListener {
 
 function pressOf(payload: Reply, action: Reply, { sender }: ListenerSession): Press {
   const user = objectAt(payload, 'user') ?? {};
+  const id = textAt(user, 'id');
   return {
     token: textAt(action, 'value'),
-    user: { name: textAt(user, 'username') || textAt(user, 'name'), id: textAt(user, 'id') },
-    reply: ({ text }, signal) =>
+    user: { name: textAt(user, 'username') || textAt(user, 'name'), id },
+    reply: (reply, signal) =>
       attempt(sender, {
         url: textAt(payload, 'response_url'),
-        // Without `replace_original: false`, the reply would replace the notification.
-        body: JSON.stringify({
-          response_type: 'ephemeral',
+        body: goJson({
+          response_type: isForChannel(reply) ? 'in_channel' : 'ephemeral',
+          // By default, the reply would replace the notification.
           replace_original: false,
-          text: SLACK_MARKUP.escape(text),
-          mrkdwn: false,
+          thread_ts: threadOf(payload),
+          ...contentOf(reply, id),
         }),
         signal,
+        secrets: [reply.token ?? []].flat(),
       }),
   };
+}
+
+/** The thread in which the pressed message is a reply. The parent of a thread has a `thread_ts` too, but is in the channel. */
+function threadOf(payload: Reply): string | undefined {
+  const container = objectAt(payload, 'container') ?? {};
+  const thread =
+    textAt(container, 'thread_ts') || textAt(objectAt(payload, 'message') ?? {}, 'thread_ts');
+  return thread === '' || thread === textAt(container, 'message_ts') ? undefined : thread;
+}
+
+/** A reply with a button mentions the user who pressed, which is Slack's only way to ask for a sound. */
+function contentOf({ text, token }: PressReply, userId: string): Readonly<Record<string, GoJson>> {
+  const escaped = SLACK_MARKUP.escape(text);
+  if (token === undefined) return { text: escaped, mrkdwn: false };
+  // The text of an attachment is not formatted unless `mrkdwn_in` lists it.
+  const attachments = [{ text: escaped, fallback: escaped }, buttonAttachment(token, escaped)];
+  return { text: `<@${SLACK_MARKUP.escape(userId)}>`, attachments };
 }

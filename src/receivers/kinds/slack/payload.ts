@@ -68,7 +68,7 @@ type Attachment = Readonly<Record<string, GoJson | undefined>> & { readonly fall
  * Socket Mode does not support legacy actions, so the button is a block. Top-level blocks would hide `message_text`, and
  * blocks in the first attachment would replace its fields. Slack may take a push notification's text from either `fallback`.
  */
-function buttonAttachment(token: string, fallback: string): GoJson {
+export function buttonAttachment(token: string, fallback: string): GoJson {
   const text = { type: 'plain_text', text: BUTTON_LABEL };
   const button = { type: 'button', action_id: BUTTON_ACTION_ID, text, value: token };
   return { fallback, blocks: [{ type: 'actions', elements: [button] }] };

@@ -1,23 +1,26 @@
-import { sleep } from '../../../base/clock.ts';
+import { type Clock, sleep } from '../../../base/clock.ts';
 import { withTimeout } from '../../../base/timeout.ts';
 import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
-import { CLOSED } from '../../buttons/listener.ts';
+import { CLOSED, isForChannel, type PressReply } from '../../buttons/listener.ts';
 import type { ButtonListener, ListenerSession, Press } from '../../buttons/listener.ts';
+import { ReplyLimit } from '../../buttons/reply-limit.ts';
 import type { ChatButtons } from '../../buttons/services.ts';
 import { attempt } from '../../http/attempt.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import { objectAt, objectsAt, parsedObject, type Reply, textAt } from '../../http/reply.ts';
 import { finalFailure } from '../../http/retry.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
+import { breakMentions } from '../../texts/markup.ts';
+import { buttonMarkup } from './payload.ts';
 
 /** Below the idle timeout of most proxies. */
 const POLL_SECONDS = 25;
 const REQUEST_TIMEOUT_MS = 40_000;
 /** Keeps a gateway that ignores `timeout` from causing a busy loop. */
 const EMPTY_POLL_PAUSE_MS = 250;
-/** Each update repeats its message, and a response is limited to 1 MiB. */
-const MAX_UPDATES = 20;
+/** An update can contain a message and the one that it replies to, and a response is limited to 1 MiB. */
+const MAX_UPDATES = 10;
 /** In characters. Source: `answerCallbackQuery` in Telegram's Bot API documentation. */
 const ANSWER_LIMIT = 200;
 
@@ -37,6 +40,7 @@ export class TelegramListener implements ButtonListener {
   readonly #config: ChatButtons;
   /** Confirms the last batch. Undefined after an empty one, because Telegram may restart the IDs after a quiet week. */
   #offset: number | undefined;
+  readonly #replyLimit = new ReplyLimit();
 
   constructor(config: ChatButtons) {
     this.http = config.http;
@@ -53,7 +57,9 @@ export class TelegramListener implements ButtonListener {
         offset: this.#offset,
         limit: MAX_UPDATES,
         timeout,
-        allowed_updates: ['callback_query'],
+        // Telegram stores this filter for the bot. An empty list restores the default, which includes callback queries
+        // and the messages from which users look up chat IDs.
+        allowed_updates: [],
       };
       const result = await call('getUpdates', query, signal, (response) => {
         updates = objectsAt(response, 'result');
@@ -64,7 +70,7 @@ export class TelegramListener implements ButtonListener {
         .map((update) => objectAt(update, 'callback_query'))
         .filter((each) => each !== undefined);
       // The offset advances only after the write, so a successor repeats a press instead of losing it.
-      await Promise.all(queries.map((each) => onPress(pressOf(each, call))));
+      await Promise.all(queries.map((each) => onPress(this.#pressOf(each, call, deps.clock))));
       const last = updates.at(-1);
       this.#offset = last && Number(last['update_id']) + 1;
       if (last === undefined) await sleep(deps.clock, EMPTY_POLL_PAUSE_MS, signal);
@@ -95,31 +101,42 @@ export class TelegramListener implements ButtonListener {
         }),
       );
   }
+
+  #pressOf(query: Reply, call: CallMethod, clock: Clock): Press {
+    const from = objectAt(query, 'from') ?? {};
+    const name = textAt(from, 'username') || textAt(from, 'first_name');
+    return {
+      token: textAt(query, 'data'),
+      user: { name, id: String(from['id']) },
+      reply: async (reply, signal) => {
+        const answer = {
+          callback_query_id: query['id'],
+          text: truncateRunes(reply.text, ANSWER_LIMIT),
+          show_alert: true,
+        };
+        const result = await call('answerCallbackQuery', answer, signal);
+        const message = chatMessageOf(reply, objectAt(query, 'message') ?? {});
+        // A query that has waited for a failover is too old to answer, so the chat gets its confirmation in any case.
+        const isPosted = isForChannel(reply) || (reply.isAcknowledged && result.kind === 'failed');
+        return isPosted && this.#replyLimit.admit(String(message['chat_id']), reply, clock)
+          ? call('sendMessage', message, signal)
+          : result;
+      },
+    };
+  }
 }
 
-function pressOf(query: Reply, call: CallMethod): Press {
-  const from = objectAt(query, 'from') ?? {};
-  const message = objectAt(query, 'message') ?? {};
-  const name = textAt(from, 'username') || textAt(from, 'first_name');
+/** The parameters of `sendMessage` for a reply to the pressed message, in the same forum topic. */
+function chatMessageOf({ text, needsAction, token }: PressReply, pressed: Reply): Reply {
   return {
-    token: textAt(query, 'data'),
-    user: { name, id: String(from['id']) },
-    reply: async ({ text, isAcknowledged }, signal) => {
-      const answer = {
-        callback_query_id: query['id'],
-        text: truncateRunes(text, ANSWER_LIMIT),
-        show_alert: true,
-      };
-      const result = await call('answerCallbackQuery', answer, signal);
-      if (result.kind === 'sent' || !isAcknowledged) return result;
-      // A query that has waited for a failover is too old to answer, so the confirmation goes to the chat.
-      const confirmation = {
-        chat_id: objectAt(message, 'chat')?.['id'],
-        text,
-        disable_notification: true,
-        reply_parameters: { message_id: message['message_id'], allow_sending_without_reply: true },
-      };
-      return call('sendMessage', confirmation, signal);
-    },
+    chat_id: objectAt(pressed, 'chat')?.['id'],
+    ...(pressed['is_topic_message'] === true && {
+      message_thread_id: pressed['message_thread_id'],
+    }),
+    text: breakMentions(text),
+    disable_notification: !needsAction,
+    disable_web_page_preview: true,
+    reply_parameters: { message_id: pressed['message_id'], allow_sending_without_reply: true },
+    reply_markup: token && buttonMarkup(token),
   };
 }

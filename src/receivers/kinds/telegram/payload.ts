@@ -30,11 +30,13 @@ export function telegramPayload(
   if (disableNotifications) parameters.set('disable_notification', 'true');
   if (parseMode !== '') parameters.set('parse_mode', parseMode);
   if (messageThreadId !== 0) parameters.set('message_thread_id', String(messageThreadId));
-  if (buttonToken !== undefined) {
-    const button = { text: BUTTON_LABEL, callback_data: buttonToken };
-    parameters.set('reply_markup', goJson({ inline_keyboard: [[button]] }));
-  }
+  if (buttonToken !== undefined) parameters.set('reply_markup', buttonMarkup(buttonToken));
   return `${goJson(parameters)}\n`;
+}
+
+/** The `reply_markup` of a message with an Acknowledge button. */
+export function buttonMarkup(token: string): string {
+  return goJson({ inline_keyboard: [[{ text: BUTTON_LABEL, callback_data: token }]] });
 }
 
 export function telegramText(config: TelegramConfig, texts: Texts): TelegramText {
