@@ -88,7 +88,8 @@ export class ButtonConnections {
     const services = this.config.current.extensions?.acknowledge.buttons ?? {};
     const configured = BUTTON_SERVICES.filter((service) => services[service] !== undefined);
     if (configured.length === 0) return [];
-    const all = (await this.#clusterStatus()).map(({ rejected: _rejected, ...view }) => view);
+    // Parsing drops the fields that only peers need.
+    const all = (await this.#clusterStatus()).map((each) => buttonConnectionSchema.parse(each));
     return configured.flatMap((service) => {
       const own = all.filter((each) => each.service === service);
       return own.length > 0 ? own : [{ service, connected: false }];

@@ -23,8 +23,11 @@ async function startLab(transport: (typeof TRANSPORTS)[number]) {
     send: ({ signal, streamBody }) =>
       new Promise((resolve, reject) => {
         const path = paths.get(name) ?? 'open';
-        if (path === 'unreachable') return reject(new Error('connection refused'));
-        if (path !== 'open') return resolve({ status: path, headers: {}, body: '' });
+        if (path === 'unreachable') throw new Error('connection refused');
+        if (path !== 'open') {
+          resolve({ status: path, headers: {}, body: '' });
+          return;
+        }
         const write = streamBody?.({});
         const keepAlive = (event: string): void => {
           write?.(Buffer.from(`{"event":"${event}"}\n`));

@@ -17,8 +17,6 @@ const CATCH_UP = '15m';
 const SILENCE_LIMIT_MS = 100_000;
 /** In characters. A longer event cannot be a press, and is skipped. */
 const MAX_LINE_LENGTH = 4096;
-/** The apps make no sound below priority 3, and show a pop-over from 4. */
-const PRIORITIES = { silent: 2, needsAction: 4 };
 
 /** Subscribes to the answer topic, to which a button's `http` action publishes its token. */
 export class NtfyListener implements ButtonListener {
@@ -90,17 +88,23 @@ export class NtfyListener implements ButtonListener {
     { sender, deps }: ListenerSession,
     signal: AbortSignal,
   ): Promise<SendResult | undefined> {
-    const { text, needsAction, token, address: topic } = reply;
+    const { text, token, address: topic } = reply;
     if (topic === '' || !this.#replyLimit.admit(topic, reply, deps.clock)) return undefined;
     const body = JSON.stringify({
       topic,
       message: text,
-      priority: needsAction ? PRIORITIES.needsAction : PRIORITIES.silent,
+      priority: priorityOf(reply),
       actions: token && [buttonAction(this.#config.answerUrl, token)],
     });
     const secrets = [topic, token ?? []].flat();
     return attempt(sender, { url: this.#config.url.reveal(), body, signal, secrets });
   }
+}
+
+/** The apps make no sound below priority 3. From 4, they show a pop-over, which puts the button within reach. */
+function priorityOf({ needsAction, token }: PressReply): number {
+  if (token !== undefined) return 4;
+  return needsAction ? 3 : 2;
 }
 
 /** Aborts its signal unless it is reset within `SILENCE_LIMIT_MS`. */
