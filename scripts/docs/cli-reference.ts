@@ -72,7 +72,8 @@ Without a command, \`tocsin\` runs the server. In a checkout, run \`npm run buil
 
 Names and defaults match Alertmanager 0.34.
 
-- Enable a boolean with \`--flag\` and disable it with \`--no-flag\`.
+- Enable a boolean with \`--flag\` and disable it with \`--no-flag\`. Those marked "Tocsin only" also accept \`=true\`, \`=false\` and an
+  empty value, which means \`true\`.
 - Durations use Go syntax: \`1h30m\`, \`1.5s\`, \`200ms\`. Every value except \`0\` requires a unit.
 - Only repeatable flags may occur twice.
 - \`vsock://\` listen addresses are not supported.

@@ -185,7 +185,11 @@ describe('the command line', () => {
       ['--web.cors.origin=('],
       '--web.cors.origin: error parsing regexp: missing closing ): `^(?:()$`',
     ],
-    [['--log.silences=true'], 'unexpected true, try --help'],
+    [['--log.silences=true'], "flag '--log.silences' does not accept a value, try --help"],
+    [
+      ['--no-web.cors-wildcard=yes'],
+      `invalid value "yes" for flag '--no-web.cors-wildcard': expected true or false, try --help`,
+    ],
     [['--no-config.file'], "unknown long flag '--no-config.file', did you mean --config.file?"],
     [['--constructor'], "unknown long flag '--constructor', try --help"],
     [['--data.retention=1x'], '--data.retention: time: unknown unit "x" in duration "1x"'],
@@ -230,6 +234,18 @@ describe('the command line', () => {
     expect(() => parseServeArgs(args, () => 'box')).toThrow(
       expect.objectContaining({ code: 'usage', message }),
     );
+  });
+
+  it.each([
+    ['config.expand-env', 'configExpandEnv'],
+    ['templates.fallback', 'templatesFallback'],
+    ['web.cors-wildcard', 'webCorsWildcard'],
+    ['cluster.share-alerts', 'clusterShareAlerts'],
+  ] as const)('accepts a value for --%s, as Helm charts render it', (name, key) => {
+    const read = (flag: string): boolean[] =>
+      ['', 'true', 'false'].map((value) => optionsOf(`${flag}=${value}`)[key]);
+    expect(read(`--${name}`)).toEqual([true, true, false]);
+    expect(read(`--no-${name}`)).toEqual([false, false, true]);
   });
 
   it('rejects a vsock listen address', () => {

@@ -11,7 +11,7 @@ export interface CommandLine {
 }
 
 /**
- * Parses arguments like kingpin, with its error messages: `--flag=value`, `--flag value` (the value must
+ * Parses arguments like kingpin, mostly with its error messages: `--flag=value`, `--flag value` (the value must
  * not start with a hyphen), and `--flag` or `--no-flag` for booleans. Only repeatable flags may occur twice.
  * @throws CodedError `usage`
  */
@@ -40,13 +40,23 @@ function readFlag(arg: string, next: string | undefined, values: Map<FlagKey, st
     throw usage(`flag '${flag.name}' cannot be repeated`);
   }
   if (flag.kind === 'boolean') {
-    if (inline !== undefined) throw usage(`unexpected ${inline}`);
-    values.set(key, [negated ? 'false' : 'true']);
+    const isSet = inline === undefined || readSwitch(flag, typed, inline);
+    values.set(key, [String(isSet !== negated)]);
     return 0;
   }
   const value = inline ?? valueFrom(flag, next);
   values.set(key, [...(values.get(key) ?? []), value]);
   return inline === undefined ? 1 : 0;
+}
+
+/** Whether `--typed=value` means `--typed`, as an empty value does, or its opposite. */
+function readSwitch(flag: FlagSpec, typed: string, value: string): boolean {
+  if (flag.acceptsValue !== true) throw usage(`flag '--${typed}' does not accept a value`);
+  if (value === '' || value === 'true') return true;
+  if (value === 'false') return false;
+  throw usage(
+    `invalid value ${JSON.stringify(value)} for flag '--${typed}': expected true or false`,
+  );
 }
 
 function findFlag(typed: string): [FlagKey, FlagSpec, boolean] {

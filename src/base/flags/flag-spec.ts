@@ -7,6 +7,11 @@ interface FlagCommon {
   readonly isIgnored?: true;
   /** A later occurrence replaces an earlier one, because the files in `deploy/` set it before the user's flags. */
   readonly isOverridable?: true;
+  /**
+   * A boolean that also accepts `=true`, `=false` and an empty value, as Helm charts render it. Only for Tocsin's own
+   * flags: Alertmanager rejects such a value, and would fail to start after a rollback.
+   */
+  readonly acceptsValue?: true;
   readonly help: string;
   /** Validation rule. `positive-in-cluster` applies only if clustering is enabled. */
   readonly rule?: 'not-empty' | 'positive' | 'positive-in-cluster';
