@@ -109,6 +109,9 @@ ${commands.map(commandSection).join('\n\n')}
 
 ## Environment variables
 
+With \`TOCSIN_EXPORT_ON_SHUTDOWN=true\`, the server [writes Alertmanager's files](../operations/storage.md#import-and-export-alertmanager-state)
+at each clean shutdown.
+
 Node.js variables apply, such as \`NODE_OPTIONS=--max-old-space-size=2048\` (heap limit in MiB) and \`NODE_EXTRA_CA_CERTS\`.
 To speed up startup, Tocsin caches compiled code in \`dist/.compile-cache\` if that directory is writable.
 Set \`NODE_DISABLE_COMPILE_CACHE=1\` to disable the cache.

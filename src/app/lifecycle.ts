@@ -18,6 +18,7 @@ import { Router } from '../generation/router.ts';
 import { ChangeQueue } from '../state/change-queue.ts';
 import { Storage } from '../state/storage.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
+import { exportOnShutdown } from './export-on-shutdown.ts';
 import { trackHistoryOutage } from './history-outage.ts';
 import { watchAlertmanagerFiles } from './import-files.ts';
 import { mergeState, repairHistory, restoreState } from './restore-state.ts';
@@ -33,6 +34,8 @@ const LEAVE_TIMEOUT_MS = 10_000;
 /** The final writes get until this deadline after a stop signal, but only the timeout if a store is failing. */
 const WRITE_DEADLINE_MS = 29_000;
 const FAILING_STORE_TIMEOUT_MS = 10_000;
+/** The export ends this long before that deadline, so that the store can still close. */
+const EXPORT_MARGIN_MS = 1000;
 /** A shutdown step that takes longer is logged. */
 const SLOW_STEP_MS = 1000;
 /** Limits the length of that log line. */
@@ -59,8 +62,12 @@ export async function startApplication(app: Application): Promise<void> {
   app.get(Scheduler).start();
 }
 
-/** `unsaved`: the final write to a store failed. `blocked`: a store is still busy, which may block the exit. */
-export type Shutdown = 'saved' | 'unsaved' | 'blocked';
+/**
+ * - `unsaved`: the final write to a store failed.
+ * - `blocked`: a store is still busy, which may block the exit.
+ * - `export-blocked`: the stores are saved, but the export of Alertmanager's files is still busy.
+ */
+export type Shutdown = 'saved' | 'unsaved' | 'blocked' | 'export-blocked';
 
 /** `close` closes the HTTP listeners. */
 export async function stopApplication(
@@ -116,10 +123,15 @@ async function closeStores(app: Application, timeoutMs: number): Promise<Shutdow
   const [clock, queue, history] = [app.get(WatchedClock), app.get(ChangeQueue), app.get(History)];
   // The history needs the store's lock, which the final write of an unloaded store takes, and closing the store releases.
   const isLocked = queue.isLoaded;
+  const deadlineMs = clock.monotonic() + timeoutMs;
   const state = queue.stop();
+  const exported = state.then(() =>
+    exportOnShutdown(app, Math.max(0, deadlineMs - EXPORT_MARGIN_MS - clock.monotonic())),
+  );
   const closing = Promise.all([
     state,
     isLocked ? history.stop() : state.then(() => history.stop()),
+    exported,
   ]).finally(() => app.get(Storage).store.close());
   const firstMs = Math.min(FAILING_STORE_TIMEOUT_MS, timeoutMs);
   const isClosed =
@@ -130,13 +142,13 @@ async function closeStores(app: Application, timeoutMs: number): Promise<Shutdow
     app.get(Logger).error('storage did not respond at shutdown; recent changes may be lost');
     return 'blocked';
   }
-  const [isStateSaved, isHistorySaved] = await closing;
-  if (isStateSaved && isHistorySaved) return 'saved';
+  const [isStateSaved, isHistorySaved, isExportSettled] = await closing;
+  if (isStateSaved && isHistorySaved) return isExportSettled ? 'saved' : 'export-blocked';
   app.get(Logger).error('failed to save at shutdown; changes that no other replica has are lost', {
     store: isStateSaved ? 'history' : 'disk',
     err: (isStateSaved ? history : queue).problem?.reason,
   });
-  return 'unsaved';
+  return isExportSettled ? 'unsaved' : 'blocked';
 }
 
 function watchClock(app: Application): void {

@@ -18,6 +18,7 @@ describe('the command line', () => {
       configFile: 'alertmanager.yml',
       configExtensions: '',
       configExpandEnv: false,
+      exportOnShutdown: false,
       storagePath: 'data/',
       dataRetentionMs: 120 * HOUR_MS,
       dataMaintenanceIntervalMs: 900_000,
@@ -287,5 +288,24 @@ describe('cluster addresses that Alertmanager accepts', () => {
   it('detects an advertise address that has no host', () => {
     const { cluster } = optionsOf('--cluster.advertise-address=:8001');
     expect(cluster).toHaveProperty('advertise', undefined);
+  });
+});
+
+describe('TOCSIN_EXPORT_ON_SHUTDOWN', () => {
+  const parse = (value: string): unknown =>
+    parseServeArgs([], () => 'box', { TOCSIN_EXPORT_ON_SHUTDOWN: value });
+
+  it.each([
+    ['true', true],
+    ['false', false],
+    ['', false],
+  ])('accepts %j', (value, exportOnShutdown) => {
+    expect(parse(value)).toMatchObject({ options: { exportOnShutdown } });
+  });
+
+  it('is named in the error for any other value', () => {
+    expect(() => parse('yes')).toThrow(
+      'invalid TOCSIN_EXPORT_ON_SHUTDOWN "yes": expected true or false',
+    );
   });
 });

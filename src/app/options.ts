@@ -30,16 +30,22 @@ export interface Options extends Flags {
   readonly given: ReadonlySet<FlagKey>;
 }
 
+type Environment = Readonly<Record<string, string | undefined>>;
+
 export type ServeRequest =
   | { readonly kind: 'help' }
   | { readonly kind: 'version' }
   | { readonly kind: 'serve'; readonly options: Options };
 
 /**
- * Reads the arguments of `tocsin serve`. `hostname` is called only if no external URL is given.
+ * Reads the arguments and environment variables of `tocsin serve`. `hostname` is called only if no external URL is given.
  * @throws CodedError `usage`, `bad_listen_address` or `bad_external_url`; the message is one line for the user
  */
-export function parseServeArgs(args: readonly string[], hostname: () => string): ServeRequest {
+export function parseServeArgs(
+  args: readonly string[],
+  hostname: () => string,
+  environment: Environment = {},
+): ServeRequest {
   const line = readCommandLine(args);
   if (line.action !== 'run') return { kind: line.action };
   const {
@@ -59,11 +65,29 @@ export function parseServeArgs(args: readonly string[], hostname: () => string):
   const routePrefix = resolveRoutePrefix(webRoutePrefix, externalUrl);
   const database = resolveDatabase({ ...values, storageUrl });
   const cluster = database === undefined ? resolveClusterAddresses(values) : undefined;
+  const exportOnShutdown = readBooleanVariable(environment, 'TOCSIN_EXPORT_ON_SHUTDOWN');
   const given = new Set(line.values.keys());
   return {
     kind: 'serve',
-    options: { ...values, listen, externalUrl, routePrefix, features, database, cluster, given },
+    options: {
+      ...values,
+      listen,
+      externalUrl,
+      routePrefix,
+      features,
+      database,
+      cluster,
+      given,
+      exportOnShutdown,
+    },
   };
+}
+
+/** An empty variable counts as unset, and so as false. */
+function readBooleanVariable(environment: Environment, name: string): boolean {
+  const value = environment[name] ?? '';
+  if (['', 'true', 'false'].includes(value)) return value === 'true';
+  throw new CodedError('usage', `invalid ${name} ${JSON.stringify(value)}: expected true or false`);
 }
 
 function first(listen: readonly ListenAddress[]): ListenAddress {

@@ -60,7 +60,7 @@ describe.each(['25', '34'] as const)('the data directory of Alertmanager 0.%s', 
     ]);
     const to = mkdtempSync(join(directory, 'out-'));
     // The server is still running.
-    const counts = exportState({ from: directory, to, force: false, unread });
+    const counts = await exportState({ from: directory, to, force: false, unread });
     expect(counts).toEqual({
       silences: found.silences.length,
       log: found.log.length,
@@ -71,10 +71,10 @@ describe.each(['25', '34'] as const)('the data directory of Alertmanager 0.%s', 
     expect(new Set(after.silences)).toEqual(new Set(before.silences));
     expect(new Set(after.log)).toEqual(new Set(before.log));
     expect(readdirSync(to).sort()).toEqual(['nflog', 'silences']);
-    expect(() => exportState({ from: directory, to, force: false, unread })).toThrow(
+    await expect(exportState({ from: directory, to, force: false, unread })).rejects.toThrow(
       '--force overwrites it',
     );
-    exportState({ from: directory, to, force: true, unread });
+    await exportState({ from: directory, to, force: true, unread });
     await store.close();
   });
 });
@@ -120,7 +120,7 @@ describe('after the first import', () => {
     const { store } = await openTestState(directory);
     await store.commit([[{ kind: 'silence', record: before }]]);
     await store.close();
-    exportState({ from: directory, to: directory, force: false, unread });
+    await exportState({ from: directory, to: directory, force: false, unread });
     expect(importedIds()).toEqual([]);
     numbers.clear();
     expect(importedIds()).toEqual([before.id]);
@@ -148,8 +148,8 @@ describe('after the first import', () => {
   });
 });
 
-it('fails to export from a directory without a store', () => {
+it('fails to export from a directory without a store', async () => {
   const to = join(directory, 'out');
-  const attempt = () => exportState({ from: directory, to, force: false, unread });
-  expect(attempt).toThrow('state store not found');
+  const attempt = exportState({ from: directory, to, force: false, unread });
+  await expect(attempt).rejects.toThrow('state store not found');
 });

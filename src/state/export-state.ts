@@ -1,9 +1,12 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
 import { CodedError } from '../base/errors.ts';
-import { encodeMeshEntry } from './records/wire/mesh-entry.ts';
-import { encodeMeshSilence } from './records/wire/mesh-silence.ts';
 import { hadAccessControl } from './access-marker.ts';
-import { writeAlertmanagerFiles } from './alertmanager-files.ts';
+import {
+  ALERTMANAGER_FILES,
+  encodeAlertmanagerFiles,
+  writeAlertmanagerFiles,
+} from './alertmanager-files.ts';
 import type { StoredRecords, StoredState } from './change.ts';
 import { markExported } from './import-alertmanager.ts';
 import { readLegacyStore } from './lmdb/legacy-store.ts';
@@ -33,18 +36,19 @@ export interface Exported {
  * Writes the silences and the notification log as Alertmanager's files.
  * @throws CodedError if the store is missing or corrupt, or an output file exists
  */
-export function exportState({ from, to, force, unread }: ExportOptions): Exported {
+export async function exportState({ from, to, force, unread }: ExportOptions): Promise<Exported> {
   const stored = readRecords(from, unread);
-  const { silences, notifications } = stored;
-  const files = {
-    silences: Array.from(silences, encodeMeshSilence),
-    log: notifications.map(encodeMeshEntry),
-  };
-  writeAlertmanagerFiles(to, files, force);
-  if (realpathSync(to) === realpathSync(from)) markExported(to);
+  const paths = Object.values(ALERTMANAGER_FILES).map((name) => join(to, name));
+  const existing = paths.find((path) => existsSync(path));
+  if (existing !== undefined && !force)
+    throw new CodedError('export-exists', `${existing} exists; --force overwrites it`);
+  const silences = [...stored.silences];
+  const files = encodeAlertmanagerFiles(silences, stored.notifications);
+  await writeAlertmanagerFiles(to, files);
+  if (realpathSync(to) === realpathSync(from)) await markExported(to, files);
   return {
-    silences: files.silences.length,
-    log: notifications.length,
+    silences: silences.length,
+    log: stored.notifications.length,
     hasAccessControl: hadAccessControl(stored),
   };
 }

@@ -1,9 +1,13 @@
 import { hash } from 'node:crypto';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { readFile, stat } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
+import { readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Logger } from '../base/logger.ts';
-import { ALERTMANAGER_FILES, decodeAlertmanagerFile } from './alertmanager-files.ts';
+import {
+  ALERTMANAGER_FILES,
+  type AlertmanagerFiles,
+  decodeAlertmanagerFile,
+} from './alertmanager-files.ts';
 import type { ProcessRun, StoredState } from './change.ts';
 import { codeOf } from './directory-access.ts';
 import { NOTIFICATION_FORMAT, SILENCE_FORMAT } from './records/alertmanager-formats.ts';
@@ -114,13 +118,10 @@ export class AlertmanagerFileWatcher {
 }
 
 /** Notes that the files in `directory` were exported from its own store, which may have moved on by the next startup. */
-export function markExported(directory: string): void {
-  const checksums = Object.values(ALERTMANAGER_FILES).map((name) =>
-    checksumOf(readFileSync(join(directory, name))),
-  );
+export async function markExported(directory: string, files: AlertmanagerFiles): Promise<void> {
   // An earlier export may have run as another user.
-  rmSync(exportedFile(directory), { force: true });
-  writeFileSync(exportedFile(directory), checksums.join('\n'));
+  await rm(exportedFile(directory), { force: true });
+  await writeFile(exportedFile(directory), Object.values(files).map(checksumOf).join('\n'));
 }
 
 function isOwnExport(directory: string, checksum: number): boolean {

@@ -168,13 +168,13 @@ it('completes an interrupted second import', async () => {
   expect((await opened()).silences).toHaveLength(24);
 });
 
-it('exports a store that was never imported', () => {
+it('exports a store that was never imported', async () => {
   writeFileSync(legacyFile, fixture('killed.mdb'));
   const to = mkdtempSync(join(directory, 'out-'));
   const unread = (what: string): never => {
     throw new Error(what);
   };
-  const { silences, log } = exportState({ from: directory, to, force: false, unread });
+  const { silences, log } = await exportState({ from: directory, to, force: false, unread });
   expect(silences).toBe(12);
   expect(log).toBeGreaterThan(7);
   expect(existsSync(legacyFile)).toBe(true);

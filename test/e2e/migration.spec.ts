@@ -66,12 +66,14 @@ if (original === undefined) {
       program: ServerProgram,
       data: string,
       use: (url: string) => Promise<void>,
+      env: Readonly<Record<string, string>> = {},
     ): Promise<void> {
       const port = await freePort();
       const url = `http://127.0.0.1:${port}`;
       const child = new ChildProgram({
         name: program.name,
         command: program.command,
+        env,
         args: [
           ...program.args,
           `--config.file=${join(directory, 'config.yml')}`,
@@ -135,6 +137,23 @@ if (original === undefined) {
         expect(comments).toEqual(expect.arrayContaining(['made here', 'made there']));
         await expectNothingRepeated(url, 'third news');
       });
+    });
+
+    it('keeps the state in a rollback without a manual export, with TOCSIN_EXPORT_ON_SHUTDOWN', async () => {
+      const env = { TOCSIN_EXPORT_ON_SHUTDOWN: 'true' };
+      let shown: Shown | undefined;
+      const change = async (url: string): Promise<void> => {
+        await silence(url, 'muted at last', 'made at last');
+        await expectNothingRepeated(url, 'fourth news');
+        shown = await silencesOf(url);
+      };
+      const check = async (url: string): Promise<void> => {
+        expect(await silencesOf(url)).toEqual(shown);
+        await fire(url, 'fourth news');
+        await expectNothingRepeated(url, 'fifth news');
+      };
+      await serving(tocsinProgram(), 'ours', change, env);
+      await serving(original, 'ours', check, env);
     });
   });
 }

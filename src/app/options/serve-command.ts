@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import { BUILD_INFO } from '../../base/build-info.ts';
 import { CodedError } from '../../base/errors.ts';
 import { serverFlagsHelp } from '../../base/flags/flag-help.ts';
-import { nodeRuntime } from '../../base/node/runtime.ts';
+import { nodeRuntime, processEnvironment } from '../../base/node/runtime.ts';
 import { parseServeArgs } from '../options.ts';
 import type { Options, ServeRequest } from '../options.ts';
 import { versionText } from './version.ts';
@@ -47,7 +47,7 @@ export async function runServe(
 
 function parseOrReport(args: readonly string[], io: Output): ServeRequest | undefined {
   try {
-    return parseServeArgs(args, hostname);
+    return parseServeArgs(args, hostname, processEnvironment());
   } catch (error) {
     if (!(error instanceof CodedError)) throw error;
     io.err(`tocsin: error: ${error.message}\n`);

@@ -14,6 +14,8 @@ export interface Flags extends Omit<FlagValues, ParsedFlag> {
   /** `/` or `/x`. */
   readonly routePrefix: string;
   readonly features: ReadonlySet<Feature>;
+  /** `TOCSIN_EXPORT_ON_SHUTDOWN`. It is a variable because Alertmanager rejects unknown flags after a rollback. */
+  readonly exportOnShutdown: boolean;
 }
 
 export abstract class Flags {}

@@ -22,7 +22,7 @@ export const exportCommand = defineCommand({
     mkdirSync(to, { recursive: true });
     const unread = (record: string): void =>
       io.err(`tocsin: warning: skipped unreadable record: ${record}\n`);
-    const { silences, log, hasAccessControl } = exportState({ from, to, force, unread });
+    const { silences, log, hasAccessControl } = await exportState({ from, to, force, unread });
     io.out(`Wrote ${silences} silences and ${log} notification log entries to ${to}\n`);
     if (hasAccessControl) io.err(`tocsin: warning: ${ACCESS_WARNING}\n`);
     return 0;
