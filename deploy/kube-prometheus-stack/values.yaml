@@ -12,7 +12,7 @@ alertmanager:
     # The operator chooses flags by this Alertmanager version. Without it, the chart uses the tag, which the operator rejects.
     version: v0.34.0
     replicas: 3
-    # For the migration and for a rollback: new pods send nothing until Prometheus has resent its alerts. Remove it afterwards.
+    # For the migration and for a rollback: new pods send nothing until Prometheus has resent its alerts. Afterwards, set it to 30.
     minReadySeconds: 135
     # Adds --no-web.cors-wildcard before your additionalArgs, so that other websites cannot read alerts. The chart evaluates
     # this template before it renders that list. If you set additionalConfigString yourself, append your text here.

@@ -54,7 +54,7 @@ beforeEach(() => {
 afterEach(() => cleanup.disposeAsync());
 
 /**
- * The arguments that Prometheus Operator 0.93 generates after the migration, without `minReadySeconds`. Only the
+ * The arguments that Prometheus Operator 0.93 generates after the migration, except the start delay. Only the
  * directories and addresses differ.
  */
 function operatorArgs({ name, webPort, gossipPort }: Pod, pods: readonly Pod[]): string[] {

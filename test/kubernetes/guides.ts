@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { parse } from 'yaml';
 
 export const ROOT = join(import.meta.dirname, '../..');
+const MIGRATION_GUIDE = 'docs/getting-started/migration.md';
 const HELM_GUIDE = 'docs/getting-started/kube-prometheus-stack.md';
 
 /** The values under `alertmanager.alertmanagerSpec` of kube-prometheus-stack that affect the StatefulSet. */
@@ -15,28 +16,61 @@ export interface AlertmanagerSpec {
   readonly forceEnableClusterMode?: boolean;
   readonly additionalConfigString?: string;
   readonly resources?: object;
+  readonly containers?: readonly { readonly env: readonly object[] }[];
 }
 
-export function tocsinValues(): AlertmanagerSpec {
+/** The `minReadySeconds` that several replicas keep after the migration. */
+export function lastingMinReadySeconds(guide: 'manifests' | 'operator'): number {
+  const text =
+    guide === 'manifests'
+      ? section(MIGRATION_GUIDE, 'Kubernetes manifests')
+      : section(HELM_GUIDE, 'Migrate from Alertmanager');
+  return Number(/(?:keep|and set) `minReadySeconds: (\d+)`/.exec(text)?.[1] ?? 0);
+}
+
+/** The environment variables that "Kubernetes manifests" adds to the container. */
+export function manifestVariables(): readonly object[] {
+  const [yaml = '[]'] = codeBlocks(section(MIGRATION_GUIDE, 'Kubernetes manifests'), 'yaml');
+  return parse(yaml) as readonly object[];
+}
+
+function tocsinValues(): AlertmanagerSpec {
   return specOf(read('deploy/kube-prometheus-stack/values.yaml'));
 }
 
 /** The values that a single Alertmanager gets before the migration. */
 export function preparationValues(): AlertmanagerSpec {
-  const yaml = codeBlock(section(HELM_GUIDE, 'Migrate from Alertmanager'), 'yaml');
-  return yaml === '' ? {} : specOf(yaml);
+  return stepValues()[0] ?? {};
 }
 
-/** Tocsin's values without those that the rollback steps remove. */
+/** The values of all migration steps, followed by Tocsin's. */
+export function migrationValues(): AlertmanagerSpec {
+  return [...stepValues(), tocsinValues()].reduce((merged, values) => ({ ...merged, ...values }));
+}
+
+function stepValues(): readonly AlertmanagerSpec[] {
+  return codeBlocks(section(HELM_GUIDE, 'Migrate from Alertmanager'), 'yaml').map(specOf);
+}
+
+/** The migration's values without those that the rollback steps remove. */
 export function rollbackValues(): AlertmanagerSpec {
   const [removal = ''] = /Remove .*? from/s.exec(section(HELM_GUIDE, 'Rollback')) ?? [];
-  const entries = Object.entries(tocsinValues());
+  const entries = Object.entries(migrationValues());
   return Object.fromEntries(entries.filter(([key]) => !removal.includes(`\`${key}\``)));
 }
 
-/** The arguments of each kubectl command that backs up a pod. */
+/** The kubectl commands that export a pod's state before a rollback. */
+export function exportCommands(pod: string): readonly (readonly string[])[] {
+  return kubectlCommands(section(MIGRATION_GUIDE, 'Rollback in Kubernetes'), pod);
+}
+
 export function backupCommands(pod: string): readonly (readonly string[])[] {
-  const script = codeBlock(section('docs/operations/backup.md', 'Back up a container'), 'sh');
+  return kubectlCommands(section('docs/operations/backup.md', 'Back up a container'), pod);
+}
+
+/** The arguments of each kubectl command in the first shell block. */
+function kubectlCommands(markdown: string, pod: string): readonly (readonly string[])[] {
+  const [script = ''] = codeBlocks(markdown, 'sh');
   const lines = script.replaceAll('POD', pod).match(/(?<=^kubectl ).+/gm) ?? [];
   return lines.map((line) => line.split(' '));
 }
@@ -49,13 +83,14 @@ function specOf(yaml: string): AlertmanagerSpec {
 function section(path: string, heading: string): string {
   return (
     read(path)
-      .split(/^## /m)
+      .split(/^###? /m)
       .find((text) => text.startsWith(`${heading}\n`)) ?? ''
   );
 }
 
-function codeBlock(markdown: string, language: string): string {
-  return markdown.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
+function codeBlocks(markdown: string, language: string): readonly string[] {
+  const [, ...blocks] = markdown.split(`\`\`\`${language}\n`);
+  return blocks.map((block) => block.split('```')[0] ?? '');
 }
 
 function read(path: string): string {

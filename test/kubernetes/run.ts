@@ -2,7 +2,7 @@
 //
 //     npm test -- kubernetes --kubeconfig=FILE --tocsin-image=NAME --alertmanager-image=NAME [--scenario=operator]
 //
-// Needs kubectl, Kubernetes 1.34, Alertmanager 0.30 or later, and nine persistent volumes of 1 GiB. Each scenario runs
+// Needs kubectl, Kubernetes 1.34, Alertmanager 0.30 or later, and eight persistent volumes of 1 GiB. Each scenario runs
 // in a new namespace, which it deletes at the end. `Trial` lists what fails a scenario.
 import { parseArgs } from 'node:util';
 import { messageOf } from '../../src/base/errors.ts';

@@ -4,14 +4,23 @@ import { parseDocument } from 'yaml';
 import {
   type AlertmanagerSpec,
   backupCommands,
+  exportCommands,
+  lastingMinReadySeconds,
+  manifestVariables,
+  migrationValues,
   preparationValues,
   rollbackValues,
   ROOT,
-  tocsinValues,
 } from './guides.ts';
 import type { Namespace } from './namespace.ts';
 import { CONFIG, type Trial } from './trial.ts';
-import { chartStatefulSet, deployment, NAME, operatorStatefulSet } from './workloads.ts';
+import {
+  chartStatefulSet,
+  deployment,
+  NAME,
+  operatorStatefulSet,
+  type Settings,
+} from './workloads.ts';
 
 /**
  * Stands for the guides' 135 seconds. It covers a resend, and the time that a pod can need to find its peers: 30 seconds of
@@ -29,54 +38,75 @@ export type Scenario = (context: Context) => Promise<void>;
 
 export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   deployment: migrateDeployment,
+  single: migrateSingleReplica,
   chart: migrateChart,
   operator: migrateOperator,
   manifests: applyManifests,
 };
 
-/** Follows "Kubernetes manifests" in the migration guide. */
+/** Follows "Kubernetes manifests" in the migration guide. The pods overlap, so the rollback needs a manual export. */
 async function migrateDeployment({ trial, namespace, images }: Context): Promise<void> {
-  const apply = async (image: string, delaySeconds?: number): Promise<void> => {
-    await namespace.apply(deployment({ image, replicas: 1, delaySeconds }));
+  const apply = async (settings: Omit<Settings, 'replicas'>): Promise<void> => {
+    await namespace.apply(deployment({ ...settings, replicas: 1 }));
     await trial.rollout(`deployments/${NAME}`);
   };
-  await trial.install('start Alertmanager', () => apply(images.alertmanager));
-  await trial.step('migrate', () => apply(images.tocsin, START_DELAY_SECONDS));
-  await trial.step('restart without the delay', () => apply(images.tocsin));
+  const tocsin = { image: images.tocsin, env: manifestVariables() };
+  await trial.install('start Alertmanager', () => apply({ image: images.alertmanager }));
+  await trial.step('migrate', () => apply({ ...tocsin, delaySeconds: START_DELAY_SECONDS }));
+  await trial.step('restart without the delay', () => apply(tocsin));
   await trial.step('roll back', async () => {
-    const paths = ['--storage.path=/alertmanager', '--output=/alertmanager'];
-    await namespace.kubectl(
-      'exec',
-      `deployment/${NAME}`,
-      '--',
-      'tocsin',
-      'export',
-      ...paths,
-      '--force',
-    );
-    await apply(images.alertmanager, START_DELAY_SECONDS);
+    for (const args of exportCommands(`deployment/${NAME}`)) await namespace.kubectl(...args);
+    await apply({ image: images.alertmanager, delaySeconds: START_DELAY_SECONDS });
   });
 }
 
-/** Follows "Kubernetes manifests" in the migration guide. */
-async function migrateChart({ trial, namespace, images }: Context): Promise<void> {
-  const apply = async (image: string, delaySeconds?: number): Promise<void> => {
-    await namespace.apply(chartStatefulSet({ image, replicas: 2, delaySeconds }));
+/** Follows "Helm charts" with the chart's default, one replica with a volume. Only the export at shutdown keeps its silences. */
+async function migrateSingleReplica({ trial, namespace, images }: Context): Promise<void> {
+  const apply = async (settings: Omit<Settings, 'replicas'>): Promise<void> => {
+    await namespace.apply(chartStatefulSet({ ...settings, replicas: 1, isPersistent: true }));
     await trial.rollout(`statefulsets/${NAME}`);
   };
-  await trial.install('start Alertmanager', () => apply(images.alertmanager));
-  await trial.step('migrate', () => apply(images.tocsin, START_DELAY_SECONDS));
-  await trial.step('restart without the delay', () => apply(images.tocsin));
-  await trial.step('roll back', () => apply(images.alertmanager, START_DELAY_SECONDS));
+  const tocsin = {
+    image: images.tocsin,
+    env: manifestVariables(),
+    // As the chart renders a boolean in `extraArgs`.
+    extraArgs: ['--no-web.cors-wildcard=true'],
+  };
+  await trial.install('start Alertmanager', () => apply({ image: images.alertmanager }));
+  await trial.step('migrate', () => apply({ ...tocsin, delaySeconds: START_DELAY_SECONDS }));
+  await trial.step('restart without the delay', () => apply(tocsin));
+  await trial.step('roll back without a manual export', () =>
+    apply({ image: images.alertmanager, delaySeconds: START_DELAY_SECONDS }),
+  );
+}
+
+/** Follows "Helm charts" with two replicas. They have no volumes, so each pod depends on its peer for the state. */
+async function migrateChart({ trial, namespace, images }: Context): Promise<void> {
+  const apply = async (settings: Omit<Settings, 'replicas'>): Promise<void> => {
+    await namespace.apply(chartStatefulSet({ ...settings, replicas: 2, isPersistent: false }));
+    await trial.rollout(`statefulsets/${NAME}`);
+  };
+  const tocsin = { image: images.tocsin, env: manifestVariables() };
+  const delay = { delaySeconds: START_DELAY_SECONDS, minReadySeconds: START_DELAY_SECONDS };
+  await trial.install('start Alertmanager', () => apply({ image: images.alertmanager }));
+  await trial.step('migrate', () => apply({ ...tocsin, ...delay }));
+  await trial.step('restart without the delay', () =>
+    apply({ ...tocsin, minReadySeconds: lastingMinReadySeconds('manifests') }),
+  );
+  await trial.step('roll back', () => apply({ image: images.alertmanager, ...delay }));
 }
 
 /** Follows the kube-prometheus-stack guide, from the chart's default of one replica. */
 async function migrateOperator({ trial, namespace, images }: Context): Promise<void> {
   const apply = async (spec: AlertmanagerSpec): Promise<void> => {
+    // Shortens the guide's 135 seconds. The operator uses the same value for the delay.
+    const seconds = spec.minReadySeconds && Math.min(spec.minReadySeconds, START_DELAY_SECONDS);
     const objects = operatorStatefulSet({
       image: spec.image === undefined ? images.alertmanager : images.tocsin,
       replicas: spec.replicas ?? 1,
-      delaySeconds: spec.minReadySeconds === undefined ? undefined : START_DELAY_SECONDS,
+      delaySeconds: seconds,
+      minReadySeconds: seconds,
+      env: spec.containers?.[0]?.env,
       forceEnableClusterMode: spec.forceEnableClusterMode ?? false,
       // The names that the template adds to `additionalArgs`.
       extraArgs: (spec.additionalConfigString?.match(/(?<="name" ")[^"]+/g) ?? []).map(
@@ -87,12 +117,11 @@ async function migrateOperator({ trial, namespace, images }: Context): Promise<v
     await namespace.apply(objects);
     await trial.rollout(`statefulsets/${NAME}`);
   };
-  const migrated = { ...preparationValues(), ...tocsinValues() };
   await trial.install('start Alertmanager', () => apply({}));
   await trial.step('prepare the single replica', () => apply(preparationValues()));
-  await trial.step('migrate', () => apply(migrated));
-  await trial.step('restart without the delay', () =>
-    apply({ ...migrated, minReadySeconds: undefined }),
+  await trial.step('migrate', () => apply(migrationValues()));
+  await trial.step('shorten the delay', () =>
+    apply({ ...migrationValues(), minReadySeconds: lastingMinReadySeconds('operator') }),
   );
   await trial.step('roll back', () => apply(rollbackValues()));
 }

@@ -8,8 +8,11 @@ export const NAME = 'alertmanager';
 export interface Settings {
   readonly image: string;
   readonly replicas: number;
-  /** Sets `--dispatch.start-delay`, and a StatefulSet's `minReadySeconds`. */
+  /** Sets `--dispatch.start-delay`. */
   readonly delaySeconds?: number | undefined;
+  /** Applies only to a StatefulSet. */
+  readonly minReadySeconds?: number | undefined;
+  readonly env?: readonly object[] | undefined;
   readonly extraArgs?: readonly string[];
   readonly resources?: object | undefined;
 }
@@ -40,20 +43,24 @@ export function deployment(settings: Settings): readonly object[] {
   ];
 }
 
-/** The StatefulSet of the prometheus-community/alertmanager chart, with more than one replica. */
-export function chartStatefulSet(settings: Settings): readonly object[] {
+/** The StatefulSet of the prometheus-community/alertmanager chart. */
+export function chartStatefulSet(
+  settings: Settings & { readonly isPersistent: boolean },
+): readonly object[] {
+  const clusterArgs = [
+    '--cluster.advertise-address=[$(POD_IP)]:9094',
+    '--cluster.listen-address=0.0.0.0:9094',
+    ...peerArgs(settings.replicas),
+  ];
   const container = {
-    args: [
-      '--cluster.advertise-address=[$(POD_IP)]:9094',
-      '--cluster.listen-address=0.0.0.0:9094',
-      ...peerArgs(settings.replicas),
-    ],
+    args: settings.replicas > 1 ? clusterArgs : [],
     livenessProbe: probe('/'),
     readinessProbe: probe('/'),
   };
   return statefulSet(settings, container, {
     podManagementPolicy: 'OrderedReady',
     publishNotReadyAddresses: false,
+    isPersistent: settings.isPersistent,
   });
 }
 
@@ -80,22 +87,27 @@ export function operatorStatefulSet(
   return statefulSet(settings, container, {
     podManagementPolicy: 'Parallel',
     publishNotReadyAddresses: true,
+    isPersistent: true,
   });
 }
 
 function statefulSet(
   settings: Settings,
   container: Container,
-  options: { readonly podManagementPolicy: string; readonly publishNotReadyAddresses: boolean },
+  options: {
+    readonly podManagementPolicy: string;
+    readonly publishNotReadyAddresses: boolean;
+    readonly isPersistent: boolean;
+  },
 ): readonly object[] {
-  const { podManagementPolicy, publishNotReadyAddresses } = options;
+  const { podManagementPolicy, publishNotReadyAddresses, isPersistent } = options;
   const ports = [{ port: 9093 }];
   const spec = {
-    ...workloadSpec(settings, container),
+    ...workloadSpec(settings, container, isPersistent ? [] : [{ name: 'data', emptyDir: {} }]),
     serviceName: NAME,
     podManagementPolicy,
-    minReadySeconds: settings.delaySeconds ?? 0,
-    volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: CLAIM }],
+    minReadySeconds: settings.minReadySeconds ?? 0,
+    volumeClaimTemplates: isPersistent ? [{ metadata: { name: 'data' }, spec: CLAIM }] : [],
   };
   return [
     CONFIG_MAP,
@@ -107,9 +119,9 @@ function statefulSet(
 }
 
 function workloadSpec(
-  { image, replicas, delaySeconds, extraArgs = [], resources }: Settings,
+  { image, replicas, delaySeconds, extraArgs = [], env = [], resources }: Settings,
   container: Container,
-  volumes: readonly object[] = [],
+  volumes: readonly object[],
 ): object {
   const delayArgs = delaySeconds === undefined ? [] : [`--dispatch.start-delay=${delaySeconds}s`];
   const server = {
@@ -120,6 +132,7 @@ function workloadSpec(
     env: [
       { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
       { name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
+      ...env,
     ],
     resources: resources ?? { requests: { cpu: '100m' }, limits: { memory: '256Mi' } },
     volumeMounts: [
