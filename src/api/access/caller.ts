@@ -6,6 +6,7 @@ import type { Alert } from '../../alerts/alert.ts';
 import { messageOf } from '../../base/errors.ts';
 import { createMatcher, type Matcher } from '../../labels/matchers/matcher.ts';
 import type { MatcherRecord } from '../../state/records/records.ts';
+import { clientAddress } from '../http/client-address.ts';
 import { authorOf } from '../audit/author-header.ts';
 import type { ApiError } from '../http/api-error.ts';
 
@@ -46,7 +47,7 @@ export class Caller {
 
   /** The IP address of the client or of its proxy. */
   get address(): string | undefined {
-    return this.#request.socket.remoteAddress?.replace(/^::ffff:/, '');
+    return clientAddress(this.#request.socket);
   }
 
   /** The unverified name in `X-Tocsin-Author`; empty without that header. */

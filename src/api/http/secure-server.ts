@@ -13,6 +13,7 @@ import {
 } from '../web-auth/client-certificate.ts';
 import type { TlsMaterial } from '../web-auth/tls-material.ts';
 import type { Logger } from '../../base/logger.ts';
+import { clientAddress } from './client-address.ts';
 import { type ClientError, rejectRequest } from './client-errors.ts';
 
 /** Go's flow control window. Node's 64 KiB per round trip would throttle a distant Prometheus. */
@@ -97,8 +98,8 @@ export function createSecureServer(
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
   });
-  server.on('tlsClientError', (error, { remoteAddress = '' }) => {
-    logger.debug('TLS handshake error', { remote: remoteAddress, err: error });
+  server.on('tlsClientError', (error, socket) => {
+    logger.debug('TLS handshake error', { remote: clientAddress(socket) ?? '', err: error });
   });
   // Also emitted for a failed handshake, where no response is possible.
   server.on('clientError', (error: ClientError, socket: TLSSocket) => {

@@ -12,7 +12,7 @@ it('counts every rejection, but logs each route and subject once a minute', asyn
   const rejections = new Rejections(metrics, clock, logger);
   const reject = (path: string, subject?: string): void =>
     rejections.record({
-      request: { method: 'POST', socket: { remoteAddress: `10.0.0.${counted}` } },
+      request: { method: 'POST', socket: { remoteAddress: `::ffff:10.0.0.${counted}` } },
       reason: 'forbidden',
       path,
       endpoint: { role: 'sender' },

@@ -3,6 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import type { TLSSocket } from 'node:tls';
 import { Clock } from '../../base/clock.ts';
 import { type LogFields, Logger } from '../../base/logger.ts';
+import { clientAddress } from '../http/client-address.ts';
 import type { EndpointOptions } from '../http/endpoint.ts';
 import { NO_CERTIFICATE } from './client-certificate.ts';
 import { type RejectionReason, WebAuthMetrics } from './web-auth.metrics.ts';
@@ -48,7 +49,7 @@ export class Rejections {
       method: request.method,
       route: path,
       reason,
-      address: request.socket.remoteAddress,
+      address: clientAddress(request.socket),
       ...details(),
     });
   }
@@ -65,7 +66,7 @@ export class Rejections {
     // Undefined if the subject is empty, as in SPIFFE certificates.
     const subject: string | undefined = socket.getPeerX509Certificate()?.subject;
     this.#logger.warn('client certificate rejected', {
-      address: socket.remoteAddress,
+      address: clientAddress(socket),
       subject: subject?.replaceAll('\n', ', ').slice(0, MAX_LOGGED_SUBJECT_LENGTH),
       err: problem,
     });
