@@ -56,6 +56,9 @@ export class ResponseError extends CodedError {
   }
 }
 
+/** A 404 response without a body, with which API v2 reports an unknown ID. That for an unknown path has a body. */
+export class EmptyNotFoundError extends ResponseError {}
+
 /** Calls the JSON API of a running server. */
 export interface ApiClient {
   /** `path` is relative to the server URL. @throws CodedError with the server's error message */
@@ -191,6 +194,8 @@ function createClient(
 function parseResponse(response: Response, text: string, url: URL, server: ServerKind): unknown {
   const json = tryParseJson(text);
   if (response.ok && (json !== undefined || text === '')) return json;
+  if (response.status === 404 && text === '')
+    throw new EmptyNotFoundError(404, hintFor(404, server));
   const message =
     (json as Readonly<Record<string, unknown>> | undefined)?.[server.errorField] ?? json;
   if (typeof message === 'string')

@@ -1,6 +1,6 @@
 import { parsePromDuration } from '../../base/duration.ts';
 import { formatMatcher } from '../../labels/matchers/matcher.ts';
-import { type ApiClient, expectObject } from '../api-client.ts';
+import { type ApiClient, EmptyNotFoundError, expectObject, ResponseError } from '../api-client.ts';
 import { type Flag, type FlagValues, UsageError } from '../command.ts';
 import { jsonLine } from '../text.ts';
 import type { AMTOOL_FLAGS } from './flags.ts';
@@ -84,4 +84,19 @@ function matchersOf({ matchers }: Silence): string[] {
     const [positive, negative] = isRegex ? (['=~', '!~'] as const) : (['=', '!='] as const);
     return formatMatcher({ name, value, operator: isEqual ? positive : negative });
   });
+}
+
+/** Gets or expires a silence. @throws ResponseError that names the ID if the server has no such silence */
+export async function requestSilence(
+  client: ApiClient,
+  method: 'GET' | 'DELETE',
+  id: string,
+): Promise<unknown> {
+  try {
+    return await client.request(method, `/api/v2/silence/${encodeURIComponent(id)}`);
+  } catch (error) {
+    if (!(error instanceof EmptyNotFoundError)) throw error;
+    const remedy = 'list the IDs with "tocsin silence query"';
+    throw new ResponseError(404, `silence ${JSON.stringify(id)} not found; ${remedy}`);
+  }
 }

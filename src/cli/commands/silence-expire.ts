@@ -1,4 +1,5 @@
 import { AMTOOL_FLAGS } from '../amtool/flags.ts';
+import { requestSilence } from '../amtool/silence.ts';
 import { withClient } from '../api-client.ts';
 import { defineCommand } from '../command.ts';
 
@@ -10,8 +11,7 @@ export const silenceExpire = defineCommand({
   examples: ['tocsin silence expire $(tocsin silence query -q instance=db-1)'],
   run: (flags, ids, context) =>
     withClient(flags, context, async (client) => {
-      for (const id of ids)
-        await client.request('DELETE', `/api/v2/silence/${encodeURIComponent(id)}`);
+      for (const id of ids) await requestSilence(client, 'DELETE', id);
       return 0;
     }),
 });

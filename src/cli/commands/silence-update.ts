@@ -4,6 +4,7 @@ import {
   parseDurationFlag,
   postSilence,
   QUIET_FLAG,
+  requestSilence,
   type Silence,
 } from '../amtool/silence.ts';
 import { expectObject, withClient } from '../api-client.ts';
@@ -47,9 +48,8 @@ export const silenceUpdate = defineCommand({
     try {
       await withClient(flags, context, async (client) => {
         for (const id of ids) {
-          const path = `/api/v2/silence/${encodeURIComponent(id)}`;
           const silence = withChanges(
-            expectObject<Silence>(await client.request('GET', path), 'matchers'),
+            expectObject<Silence>(await requestSilence(client, 'GET', id), 'matchers'),
             changes,
           );
           updated.push({ ...silence, id: await postSilence(client, silence) });
