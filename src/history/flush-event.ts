@@ -16,6 +16,8 @@ import { type RecordedOutcome, withRestartCause } from './restart-cause.ts';
 export const MAX_SHOWN = 20;
 /** Limit on the mute decisions stored per flush. */
 const MAX_DECISIONS = 50;
+/** In hexadecimal digits. */
+const NAMES_HASH_LENGTH = 8;
 /** In descending order of severity. */
 const SEVERITIES = ['critical', 'warning', 'info', 'none'] as const;
 
@@ -48,6 +50,8 @@ export interface FlushDetail {
   readonly replica?: string;
   /** The display name of the replica that flushed. Set if it had peers. */
   readonly replicaName?: string | undefined;
+  /** Identifies the set of its alert names, by which a full history tells a storm from other incidents. Absent up to release 0.9.0. */
+  readonly namesHash?: string;
 }
 
 /** A flush with the names that were configured when it ran. */
@@ -109,7 +113,12 @@ export function flushEvent(
       : {}),
     firing: firing.length,
     alerts,
-    detail: JSON.stringify({ ...detail, replica, replicaName: flush.replicaName }),
+    detail: JSON.stringify({
+      ...detail,
+      replica,
+      replicaName: flush.replicaName,
+      namesHash: hashNames(listed),
+    }),
   };
 }
 
@@ -133,6 +142,12 @@ function mostSevereFirst(alerts: readonly FlushedAlert[]): readonly FlushedAlert
       if (ranks[i] === rank) first.push(i);
   const isFirst = new Set(first);
   return [...first.flatMap((i) => alerts[i] ?? []), ...alerts.filter((_, i) => !isFirst.has(i))];
+}
+
+function hashNames(alerts: readonly LabelSet[]): string {
+  const names = new Set<string>();
+  for (const labels of alerts) names.add(labels.get('alertname'));
+  return hash('sha1', [...names].sort().join('\n')).slice(0, NAMES_HASH_LENGTH);
 }
 
 function packFingerprints(alerts: readonly LabelSet[]): Uint8Array {

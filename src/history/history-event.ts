@@ -39,7 +39,7 @@ export interface FlushEvent {
   readonly firing: number;
   /** The fingerprints of its alerts, 8 bytes each. The first 20 are shown with it. */
   readonly alerts: Uint8Array;
-  /** `FlushDetail` as JSON; opaque to the store. */
+  /** `FlushDetail` as JSON. */
   readonly detail: string;
 }
 

@@ -5,7 +5,14 @@ import { clampTime } from '../firing-cursor.ts';
 import { PRUNED_KEY } from '../history-event.ts';
 import type { Deletion, HistoryLimits } from '../history-store.ts';
 import { AUDIT_SHARE, FIRING_GRACE_MS, PRUNE_BATCH_ROWS } from '../pruning.ts';
-import { type HourUsage, stormMarker, stormSearchStartMs, stormsOf } from '../storms.ts';
+import {
+  type HourUsage,
+  RANKED_ROWS,
+  stormMarker,
+  stormRowsSql,
+  stormSearchStartMs,
+  stormsOf,
+} from '../storms.ts';
 import type { Growth } from './insert-events.ts';
 import { IS_ROUTE, upsertMarkers } from './markers.ts';
 
@@ -65,26 +72,42 @@ const FIRINGS_SINCE = 'tocsin.firing WHERE starts >= $1::bigint AND $2::bigint >
 const FLUSHES_SINCE = 'tocsin.flush WHERE at >= $1::bigint AND id >= $2::bigint';
 const SUMS = 'SELECT count(*)::int AS count, coalesce(sum(size), 0)::float8 AS bytes FROM gone';
 
-/** `remove` deletes $4 rows of the hour that starts at $1, after its newest $3. */
+/** SQL for a string field of JSON text, up to its first quote. A cast to `json` would reject an escaped NUL. */
+const fieldSql = (json: string, name: string): string =>
+  `split_part(split_part(${json}, '"${name}":"', 2), '"', 1) COLLATE "C"`;
+
+const STORM_FIRINGS = stormRowsSql(`
+SELECT starts, id, ${fieldSql('labels', 'alertname')} AS name
+FROM (SELECT starts, id, labels FROM ${FIRINGS_SINCE} AND starts < $1 + ${HOUR_MS}
+  ORDER BY starts, id OFFSET $3 LIMIT ${RANKED_ROWS}) middle`);
+const STORM_FLUSHES = stormRowsSql(`
+SELECT id, (SELECT ${fieldSql('detail', 'namesHash')} FROM tocsin.flush_body b WHERE b.id = body) AS name
+FROM (SELECT id, body FROM ${FLUSHES_SINCE} AND at < $1 + ${HOUR_MS} ORDER BY id OFFSET $3 LIMIT ${RANKED_ROWS}) middle`);
+
+/** `remove` deletes $4 rows of the hour that starts at $1. $3: see `Storm.offset`. */
 const STORM_TABLES = [
   {
     kind: 'firing',
     hours: hoursSql('starts', FIRINGS_SINCE),
     remove: `
-WITH gone AS (DELETE FROM tocsin.firing WHERE (starts, id) IN (SELECT starts, id FROM ${FIRINGS_SINCE}
-  AND starts < $1 + ${HOUR_MS} ORDER BY starts DESC, id DESC OFFSET $3 LIMIT $4) RETURNING size)
+WITH storm AS MATERIALIZED (${STORM_FIRINGS} LIMIT $4),
+gone AS (DELETE FROM tocsin.firing WHERE (starts, id) IN (SELECT starts, id FROM storm) RETURNING size)
 ${SUMS}`,
   },
   {
     kind: 'flush',
     hours: hoursSql('at', FLUSHES_SINCE),
     remove: `
-WITH gone AS (DELETE FROM tocsin.flush WHERE id IN (SELECT id FROM ${FLUSHES_SINCE}
-  AND at < $1 + ${HOUR_MS} ORDER BY id DESC OFFSET $3 LIMIT $4) RETURNING size, body),
+WITH storm AS MATERIALIZED (${STORM_FLUSHES} LIMIT $4),
+gone AS (DELETE FROM tocsin.flush WHERE id IN (SELECT id FROM storm) RETURNING size, body),
 bodies AS (DELETE FROM tocsin.flush_body b USING gone WHERE b.id = gone.body)
 ${SUMS}`,
   },
 ] as const;
+
+interface HourSize extends HourUsage {
+  readonly bytes: number;
+}
 
 /** Size of the history before a write, and the database's current time. */
 export interface Usage extends Growth {
@@ -125,7 +148,7 @@ export async function prune(
   return [...storms.deleted, ...(deleted as unknown as readonly Deletion[])];
 }
 
-/** Deletes up to `maxRows` rows of each storm until `excessBytes` are freed. Returns what it has deleted. */
+/** Deletes up to `maxRows` storm rows of each table until `excessBytes` are freed. Returns what it has deleted. */
 async function deleteStorms(
   run: Run,
   options: Readonly<Record<'nowMs' | 'maxBytes' | 'maxRows' | 'excessBytes', number>>,
@@ -136,13 +159,16 @@ async function deleteStorms(
   const [first] = await run('SELECT at::float8 FROM tocsin.flush ORDER BY id LIMIT 1');
   const fromMs = stormSearchStartMs(nowMs, first && Number(first['at']));
   for (const { kind, hours, remove } of STORM_TABLES) {
-    const usage = (await run(hours, [fromMs, floorIdOf(fromMs)])) as unknown as HourUsage[];
-    for (const storm of stormsOf(usage, nowMs - fromMs, maxBytes)) {
+    const usage = (await run(hours, [fromMs, floorIdOf(fromMs)])) as unknown as readonly HourSize[];
+    let rowsLeft = maxRows;
+    for (const storm of stormsOf(usage, nowMs - fromMs, maxBytes, ({ bytes }) => bytes)) {
       if (freed.bytes >= excessBytes) return freed;
-      const range = [storm.offset, Math.min(storm.rows, maxRows)];
+      if (rowsLeft === 0) break;
+      const range = [storm.offset, Math.min(storm.rows, rowsLeft)];
       const [gone] = await run(remove, [storm.fromMs, floorIdOf(storm.fromMs), ...range]);
       await run(...upsertMarkers([stormMarker(storm, nowMs)]));
       const count = Number(gone?.['count']);
+      rowsLeft -= count;
       freed.bytes += Number(gone?.['bytes']);
       if (kind === 'flush') freed.flushes += count;
       freed.deleted.push({ kind, limit: 'size', count });

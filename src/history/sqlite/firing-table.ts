@@ -17,7 +17,7 @@ import {
 } from '../firing-cursor.ts';
 import { NO_TEXTS, type Texts } from '../flush-filter.ts';
 import { labelFilter, labelSubstrings } from '../label-filter.ts';
-import type { HourUsage, Storm } from '../storms.ts';
+import { type HourUsage, RANKED_ROWS, type Storm, stormRowsSql } from '../storms.ts';
 
 /** Rows scanned per statement, which takes a few milliseconds. */
 const SCAN_ROWS = 2000;
@@ -30,12 +30,14 @@ const STARTED_EARLIER = [
   '+starts FROM firing WHERE ends >= :since AND +starts <= min(:starts, :split - 1)',
 ];
 
-/** Estimates the size of an hour from one row, because a sum would read all of them. 100 bytes are for the indexes. */
 const HOURS = `
-SELECT fromMs, rows, rows * (100 + octet_length(labels) + octet_length(annotations) + octet_length(url)) AS bytes
-FROM (SELECT starts / ${HOUR_MS} * ${HOUR_MS} AS fromMs, count(*) AS rows, sum(id) / count(*) AS middle
-  FROM firing WHERE starts >= ? GROUP BY 1)
-JOIN firing ON id = (SELECT id FROM firing WHERE id >= middle ORDER BY id LIMIT 1)`;
+SELECT starts / ${HOUR_MS} * ${HOUR_MS} AS fromMs, count(*) AS rows FROM firing WHERE starts >= ? GROUP BY 1`;
+const OF_HOUR = `firing WHERE starts >= :from AND starts < :from + ${HOUR_MS}`;
+/** 100 bytes are for the indexes. */
+const HOUR_BYTES = `
+SELECT sum(100 + octet_length(labels) + octet_length(annotations) + octet_length(url)) AS bytes FROM ${OF_HOUR}`;
+const STORM_ROWS = stormRowsSql(`
+SELECT id, labels ->> 'alertname' AS name FROM ${OF_HOUR} ORDER BY starts, id LIMIT ${RANKED_ROWS} OFFSET :offset`);
 
 interface FiringRow {
   readonly id: number;
@@ -223,10 +225,14 @@ export class FiringTable {
     return this.#db.prepare(HOURS).all(fromMs) as unknown as readonly HourUsage[];
   }
 
+  bytesOf({ fromMs }: HourUsage): number {
+    return Number(this.#db.prepare(HOUR_BYTES).get({ from: fromMs })?.['bytes']);
+  }
+
   idsOf({ fromMs, offset, rows }: Storm): readonly number[] {
     return this.#db
-      .prepare(`SELECT id FROM firing WHERE starts >= ? AND starts < ? ${ORDER} LIMIT ? OFFSET ?`)
-      .all(fromMs, fromMs + HOUR_MS, rows, offset)
+      .prepare(`${STORM_ROWS} LIMIT :rows`)
+      .all({ from: fromMs, offset, rows })
       .map(({ id }) => Number(id));
   }
 

@@ -24,7 +24,7 @@ import {
 } from '../flush-filter.ts';
 import { isForRecipients } from '../recipient-filter.ts';
 import { SentNotifications } from '../review/sent-notifications.ts';
-import type { HourUsage, Storm } from '../storms.ts';
+import { type HourUsage, RANKED_ROWS, type Storm, stormRowsSql } from '../storms.ts';
 import type { FiringTable } from './firing-table.ts';
 
 /** Rows scanned per statement, which takes a few milliseconds. */
@@ -45,12 +45,14 @@ WHERE f.id < :before AND f.id >= :floor AND f.alike IS NULL AND f.ended >= :from
 ORDER BY f.id DESC`;
 type AttemptedRow = [id: number, receiver: string, ended: number, alerts: string, detail: string];
 
-/** Estimates the size of an hour from one row, because a sum would read all bodies. 150 bytes are for the row and its index. */
 const HOURS = `
-SELECT fromMs, rows, rows * (150 + octet_length(detail) + octet_length(alerts)) AS bytes
-FROM (SELECT at / ${HOUR_MS} * ${HOUR_MS} AS fromMs, count(*) AS rows, (min(body) + max(body)) / 2 AS middle
-  FROM flush WHERE id >= ? AND at >= ? GROUP BY 1)
-JOIN flush_body ON id = (SELECT id FROM flush_body WHERE id >= middle ORDER BY id LIMIT 1)`;
+SELECT at / ${HOUR_MS} * ${HOUR_MS} AS fromMs, count(*) AS rows FROM flush WHERE id >= ? AND at >= ? GROUP BY 1`;
+const OF_HOUR = `
+flush f JOIN flush_body b ON b.id = f.body WHERE f.id >= :floor AND f.at >= :from AND f.at < :from + ${HOUR_MS}`;
+/** 150 bytes are for the row and its index. */
+const HOUR_BYTES = `SELECT sum(150 + octet_length(detail) + octet_length(alerts)) AS bytes FROM ${OF_HOUR}`;
+const STORM_ROWS = stormRowsSql(`
+SELECT f.id, detail ->> 'namesHash' AS name FROM ${OF_HOUR} ORDER BY f.id LIMIT ${RANKED_ROWS} OFFSET :offset`);
 
 /** The oldest flushes that one call has deleted. */
 export interface PrunedFlushes {
@@ -220,12 +222,15 @@ export class FlushTable {
     return hours as unknown as readonly HourUsage[];
   }
 
+  bytesOf({ fromMs }: HourUsage): number {
+    const hour = { floor: floorIdOf(fromMs), from: fromMs };
+    return Number(this.#db.prepare(HOUR_BYTES).get(hour)?.['bytes']);
+  }
+
   idsOf({ fromMs, offset, rows }: Storm): readonly number[] {
     return this.#db
-      .prepare(
-        'SELECT id FROM flush WHERE id >= ? AND at >= ? AND at < ? ORDER BY id DESC LIMIT ? OFFSET ?',
-      )
-      .all(floorIdOf(fromMs), fromMs, fromMs + HOUR_MS, rows, offset)
+      .prepare(`${STORM_ROWS} LIMIT :rows`)
+      .all({ floor: floorIdOf(fromMs), from: fromMs, offset, rows })
       .map(({ id }) => Number(id));
   }
 

@@ -3,7 +3,7 @@ import type { PruneCause } from '../../contract/history.ts';
 import { fileBytesOf, pragma, usedBytesOf } from '../../state/sqlite/pragma.ts';
 import type { Deletion, HistoryLimits } from '../history-store.ts';
 import { AUDIT_SHARE, FIRING_GRACE_MS, PRUNE_BATCH_ROWS, prunedMarker } from '../pruning.ts';
-import { stormMarker, stormSearchStartMs, stormsOf } from '../storms.ts';
+import { type HourUsage, stormMarker, stormSearchStartMs, stormsOf } from '../storms.ts';
 import type { AuditTable } from './audit-table.ts';
 import type { FiringTable } from './firing-table.ts';
 import type { FlushTable, PrunedFlushes } from './flush-table.ts';
@@ -117,8 +117,10 @@ export class Pruner {
     for (const [kind, table] of [
       ['firing', firings],
       ['flush', flushes],
-    ] as const)
-      for (const storm of stormsOf(table.hoursSince(fromMs), this.#nowMs - fromMs, limitBytes)) {
+    ] as const) {
+      const hours = table.hoursSince(fromMs);
+      const bytesOf = (hour: HourUsage): number => table.bytesOf(hour);
+      for (const storm of stormsOf(hours, this.#nowMs - fromMs, limitBytes, bytesOf)) {
         markers.put(stormMarker(storm, this.#nowMs));
         const ids = table.idsOf(storm);
         for (let from = 0; from < ids.length; from += STEP_ROWS) {
@@ -126,6 +128,7 @@ export class Pruner {
           yield;
         }
       }
+    }
   }
 
   /**

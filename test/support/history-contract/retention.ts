@@ -161,6 +161,29 @@ export function retentionContract(history: StoreUnderTest): void {
           { reason: 'pruned', fromMs: stormMs, toMs: stormMs + HOUR_MS },
         ]);
       });
+
+      it('keeps the alerts and flushes of other names in the middle of it', async () => {
+        await history.recreate({ maxBytes: 2 ** 21 });
+        const incident = '数据库 "db" \0';
+        const events = times(4000, (i) => {
+          const isIncident = i >= 1990 && i < 2010;
+          const alertname = isIncident ? incident : `Pod${i % 2}`;
+          const namesHash = isIncident ? 'aaaaaaaa' : `0000000${i % 2}`;
+          const detail = JSON.stringify({ text: KILOBYTE, namesHash });
+          return [
+            fires(1000 + i, stormMs + i, { alertname, text: KILOBYTE }),
+            flushed(`${alertname.slice(0, 3)} ${i}`, stormMs + i, [1000 + i], { detail }),
+          ];
+        });
+        await history.append(...earlier, ...events.flat());
+        const conditions = [{ name: 'alertname', operator: '=', value: incident }] as const;
+        expect(await history.firings({ conditions })).toHaveLength(20);
+        expect(await history.groups({ conditions })).toHaveLength(20);
+        expect(await history.groups({ toMs: stormMs - 1 })).toHaveLength(200);
+        const left = await history.groups({ fromMs: stormMs });
+        expect(left.length).toBeLessThan(2000);
+        expect([left[0], left.at(-1)]).toEqual(['Pod 3999', 'Pod 0']);
+      });
     });
 
     it('reports the retention period as the cause of a deletion', async () => {
