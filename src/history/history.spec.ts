@@ -5,6 +5,7 @@ import { AlertBuilder } from '../alerts/testing/builders.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { Pairs } from '../labels/pairs.ts';
 import type { Flush, IntegrationOutcome } from '../notify/flush.ts';
+import type { FlushDetail } from './flush-event.ts';
 import type { History } from './history.ts';
 import { createHistory } from './testing/create-history.ts';
 import { openFile, type TestStore } from './testing/engines.ts';
@@ -75,6 +76,22 @@ it('records an alert once in a new store, however often it is flushed', async ()
     await history.firings(EVERY_FIRING);
   }
   expect(toText).toHaveBeenCalledTimes(1);
+});
+
+it('gives flushes with the same set of alert names the same hash', async () => {
+  const builder = new AlertBuilder(clock.now());
+  const report = { nowMs: clock.now(), success: true, muted: [], integrations: [] };
+  const groups = [['Pod', 'Pod'], ['Pod'], ['Pod', 'Database'], ['Database', 'Pod']];
+  for (const [group, names] of groups.entries()) {
+    const alerts = names.map((alertname, i) => ({
+      alert: builder.alert({ labels: { alertname, instance: `${group}.${i}` } }),
+      status: 'firing' as const,
+    }));
+    history.record({ ...flushOf(`${group}`), alerts }, report, clock.now());
+  }
+  const { rows } = await history.flushes(EVERY_FLUSH);
+  const hashes = rows.map(({ detail }) => (JSON.parse(detail) as FlushDetail).namesHash);
+  expect(hashes.map((hash) => hashes.indexOf(hash))).toEqual([0, 0, 2, 2]);
 });
 
 it('keeps the end of a restored alert that resolves during its first flush', async () => {
