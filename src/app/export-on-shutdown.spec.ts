@@ -39,7 +39,7 @@ function create({ isEnabled = true, isLoaded = true } = {}): Promise<Application
     config: { load: () => Promise.resolve(config) },
     notifiers: new NotifierAdapter(),
     flags: { ...flagsOf(), exportOnShutdown: isEnabled },
-    storage: { ...storageOf(disk, store), directory },
+    storage: Object.assign(storageOf(disk, store), { directory }),
     logger,
     hasApi: false,
   });
