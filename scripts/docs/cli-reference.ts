@@ -72,7 +72,8 @@ Without a command, \`tocsin\` runs the server. In a checkout, run \`npm run buil
 
 Names and defaults match Alertmanager 0.34.
 
-- Enable a boolean with \`--flag\` and disable it with \`--no-flag\`.
+- Enable a boolean with \`--flag\` and disable it with \`--no-flag\`. Those marked "Tocsin only" also accept \`=true\`, \`=false\` and an
+  empty value, which means \`true\`.
 - Durations use Go syntax: \`1h30m\`, \`1.5s\`, \`200ms\`. Every value except \`0\` requires a unit.
 - Only repeatable flags may occur twice.
 - \`vsock://\` listen addresses are not supported.
@@ -107,6 +108,9 @@ ${commands.map(commandSection).join('\n\n')}
 | 2 | Invalid flags or arguments for a command other than \`serve\`. |
 
 ## Environment variables
+
+With \`TOCSIN_EXPORT_ON_SHUTDOWN=true\`, the server [writes Alertmanager's files](../operations/storage.md#import-and-export-alertmanager-state)
+at each clean shutdown.
 
 Node.js variables apply, such as \`NODE_OPTIONS=--max-old-space-size=2048\` (heap limit in MiB) and \`NODE_EXTRA_CA_CERTS\`.
 To speed up startup, Tocsin caches compiled code in \`dist/.compile-cache\` if that directory is writable.

@@ -18,6 +18,7 @@ describe('the command line', () => {
       configFile: 'alertmanager.yml',
       configExtensions: '',
       configExpandEnv: false,
+      exportOnShutdown: false,
       storagePath: 'data/',
       dataRetentionMs: 120 * HOUR_MS,
       dataMaintenanceIntervalMs: 900_000,
@@ -185,7 +186,11 @@ describe('the command line', () => {
       ['--web.cors.origin=('],
       '--web.cors.origin: error parsing regexp: missing closing ): `^(?:()$`',
     ],
-    [['--log.silences=true'], 'unexpected true, try --help'],
+    [['--log.silences=true'], "flag '--log.silences' does not accept a value, try --help"],
+    [
+      ['--no-web.cors-wildcard=yes'],
+      `invalid value "yes" for flag '--no-web.cors-wildcard': expected true or false, try --help`,
+    ],
     [['--no-config.file'], "unknown long flag '--no-config.file', did you mean --config.file?"],
     [['--constructor'], "unknown long flag '--constructor', try --help"],
     [['--data.retention=1x'], '--data.retention: time: unknown unit "x" in duration "1x"'],
@@ -232,6 +237,18 @@ describe('the command line', () => {
     );
   });
 
+  it.each([
+    ['config.expand-env', 'configExpandEnv'],
+    ['templates.fallback', 'templatesFallback'],
+    ['web.cors-wildcard', 'webCorsWildcard'],
+    ['cluster.share-alerts', 'clusterShareAlerts'],
+  ] as const)('accepts a value for --%s, as Helm charts render it', (name, key) => {
+    const read = (flag: string): boolean[] =>
+      ['', 'true', 'false'].map((value) => optionsOf(`${flag}=${value}`)[key]);
+    expect(read(`--${name}`)).toEqual([true, true, false]);
+    expect(read(`--no-${name}`)).toEqual([false, false, true]);
+  });
+
   it('rejects a vsock listen address', () => {
     expect(() => optionsOf('--web.listen-address=vsock://:9093')).toThrow(
       /vsock is not supported; use a TCP address$/,
@@ -271,5 +288,24 @@ describe('cluster addresses that Alertmanager accepts', () => {
   it('detects an advertise address that has no host', () => {
     const { cluster } = optionsOf('--cluster.advertise-address=:8001');
     expect(cluster).toHaveProperty('advertise', undefined);
+  });
+});
+
+describe('TOCSIN_EXPORT_ON_SHUTDOWN', () => {
+  const parse = (value: string): unknown =>
+    parseServeArgs([], () => 'box', { TOCSIN_EXPORT_ON_SHUTDOWN: value });
+
+  it.each([
+    ['true', true],
+    ['false', false],
+    ['', false],
+  ])('accepts %j', (value, exportOnShutdown) => {
+    expect(parse(value)).toMatchObject({ options: { exportOnShutdown } });
+  });
+
+  it('is named in the error for any other value', () => {
+    expect(() => parse('yes')).toThrow(
+      'invalid TOCSIN_EXPORT_ON_SHUTDOWN "yes": expected true or false',
+    );
   });
 });
