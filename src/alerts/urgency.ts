@@ -1,5 +1,5 @@
 // The order of alerts in all of Tocsin's own texts: unacknowledged, then acknowledged, then resolved; within each, the most
-// severe first, then the newest. It decides the heading of a message, and which alerts survive truncation.
+// severe first, then the newest. It decides the headline of a group, and which alerts survive truncation.
 import type { LabelSet } from '../labels/label-set.ts';
 import { type Alert, displayedStartOf } from './alert.ts';
 import { SEVERITIES, severityOf } from './severity.ts';
@@ -16,34 +16,38 @@ export interface NotifiedAlerts {
   readonly acknowledged?: ReadonlySet<LabelSet> | undefined;
 }
 
-const STATES = ['unacknowledged', 'acknowledged', 'resolved'] as const;
+/** Most urgent first. Only the web UI lists muted alerts. */
+const STATES = ['unacknowledged', 'acknowledged', 'muted', 'resolved'] as const;
 type State = (typeof STATES)[number];
 
-interface Urgency {
+export interface Urgency {
   /** Combines the state and the severity. Lower is more urgent. */
   readonly rank: number;
   readonly startMs: number;
 }
 
-export function stateOf({ alert, status }: NotifiedAlert, { acknowledged }: NotifiedAlerts): State {
+export function stateOf(
+  { alert, status }: NotifiedAlert,
+  { acknowledged }: NotifiedAlerts,
+): Exclude<State, 'muted'> {
   if (status === 'resolved') return status;
   return acknowledged?.has(alert.labels) === true ? 'acknowledged' : 'unacknowledged';
 }
 
 /** Sorts the alerts, most urgent first. Ties keep the order of the notification, which is equal on all replicas. */
 export function byUrgency(group: NotifiedAlerts): readonly NotifiedAlert[] {
-  return sortBy(group.alerts, (each) => urgencyOf(each, group));
+  return sortBy(group.alerts, (each) => urgencyIn(group, each));
 }
 
 /** Sorts groups by their most urgent alert. */
 export function groupsByUrgency<T extends NotifiedAlerts>(groups: readonly T[]): readonly T[] {
-  return sortBy(groups, (group) => urgencyOf(mostUrgent(group), group));
+  return sortBy(groups, (group) => urgencyIn(group, mostUrgent(group)));
 }
 
 /** The first alert of `byUrgency`. @throws TypeError if there are no alerts */
 export function mostUrgent(group: NotifiedAlerts): NotifiedAlert {
-  const ranked = group.alerts.map((item) => ({ item, urgency: urgencyOf(item, group) }));
-  return ranked.reduce((a, b) => (compare(b.urgency, a.urgency) < 0 ? b : a)).item;
+  const ranked = group.alerts.map((item) => ({ item, urgency: urgencyIn(group, item) }));
+  return ranked.reduce((a, b) => (compareUrgency(b.urgency, a.urgency) < 0 ? b : a)).item;
 }
 
 /** The alerts that a message is about: the unacknowledged ones, or else the firing ones, or else all. In their given order. */
@@ -53,21 +57,26 @@ export function leadingAlerts(group: NotifiedAlerts): readonly NotifiedAlert[] {
 }
 
 /** Uses the sender's start, not the time of receipt: replicas must render equal texts, from which idempotency keys derive. */
-function urgencyOf(each: NotifiedAlert, group: NotifiedAlerts): Urgency {
-  const severity = SEVERITIES.indexOf(severityOf(each.alert.labels));
+export function urgencyOf(alert: Alert, state: State): Urgency {
+  const severity = SEVERITIES.indexOf(severityOf(alert.labels));
   return {
-    rank: STATES.indexOf(stateOf(each, group)) * SEVERITIES.length + severity,
-    startMs: displayedStartOf(each.alert),
+    rank: STATES.indexOf(state) * SEVERITIES.length + severity,
+    startMs: displayedStartOf(alert),
   };
+}
+
+/** Negative if `a` is more urgent. */
+export function compareUrgency(a: Urgency, b: Urgency): number {
+  return a.rank - b.rank || b.startMs - a.startMs;
+}
+
+function urgencyIn(group: NotifiedAlerts, each: NotifiedAlert): Urgency {
+  return urgencyOf(each.alert, stateOf(each, group));
 }
 
 function sortBy<T>(items: readonly T[], keyOf: (item: T) => Urgency): readonly T[] {
   return items
     .map((item) => ({ item, urgency: keyOf(item) }))
-    .sort((a, b) => compare(a.urgency, b.urgency))
+    .sort((a, b) => compareUrgency(a.urgency, b.urgency))
     .map(({ item }) => item);
-}
-
-function compare(a: Urgency, b: Urgency): number {
-  return a.rank - b.rank || b.startMs - a.startMs;
 }

@@ -92,10 +92,12 @@ export const notifiedGroupSchema = model(
 export type NotifiedGroup = Infer<typeof notifiedGroupSchema>;
 
 export const groupHeadlineSchema = model('GroupHeadline', 'What is broken in a group.', () => ({
-  summary: string('The summary that the alerts share, or else that of the first alert.'),
+  name: optional(string(), 'The name of the most urgent alert. Omitted by earlier releases.'),
+  severity: optional(string(), 'Its `severity` or `priority` label. Omitted by earlier releases.'),
+  summary: string('The summary that the alerts share, or else that of the most urgent alert.'),
   objects: array(
     string(),
-    'The objects of the first alerts, such as `shop/api-0`, unless `summary` names them.',
+    'The objects of the most urgent alerts, such as `shop/api-0`, unless `summary` names them.',
   ),
   omitted: integer('Number of alerts that neither `summary` nor `objects` describes.'),
 }));

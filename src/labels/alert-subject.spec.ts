@@ -1,5 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { type AlertSubject, displayedLabels, headlineOf, subjectOf } from './alert-subject.ts';
+import {
+  type AlertSubject,
+  displayedLabels,
+  summaryWithObject,
+  subjectOf,
+} from './alert-subject.ts';
 import { Pairs } from './pairs.ts';
 
 type Texts = Readonly<Record<string, string>>;
@@ -72,10 +77,14 @@ describe('the headline of an alert', () => {
     ],
     ['the object if there are no annotations', {}, 'db-1'],
   ])('is %s', (_, annotations, expected) => {
-    expect(headlineOf({ labels, annotations: Pairs.of(annotations) }, Pairs.empty)).toBe(expected);
+    expect(summaryWithObject({ labels, annotations: Pairs.of(annotations) }, Pairs.empty)).toBe(
+      expected,
+    );
   });
 
   it('does not repeat the group labels', () => {
-    expect(headlineOf({ labels, annotations: Pairs.of({ summary: 'Down' }) }, labels)).toBe('Down');
+    expect(summaryWithObject({ labels, annotations: Pairs.of({ summary: 'Down' }) }, labels)).toBe(
+      'Down',
+    );
   });
 });

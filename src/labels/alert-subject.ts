@@ -46,7 +46,8 @@ export const SCOPE_LABELS = ['cluster', 'namespace'];
 /** Displayed after the object, before any other labels. */
 const CONTEXT_LABELS = ['team', ...OBJECT_LABELS];
 
-const SUMMARY_ANNOTATIONS = ['summary', 'description', 'message'];
+/** The annotations that describe an alert in prose, in order of preference. */
+export const SUMMARY_ANNOTATIONS = ['summary', 'description', 'message'];
 /** In characters. Messages truncate a summary here, so a later mention of the object does not count. */
 const SEARCHED_LENGTH = 300;
 /** Many published rules end their description with the value and a dump of all labels. */
@@ -85,7 +86,7 @@ export function subjectOf({ labels, annotations }: Described): AlertSubject {
   const summary =
     SUMMARY_ANNOTATIONS.map((name) => withoutLabelDump(annotations.get(name))).find((text) =>
       values.some((value) => mentions(text, value)),
-    ) ?? genericSummaryOf(annotations);
+    ) ?? withoutLabelDump(genericSummaryOf(annotations));
   const [main = '', ...parts] = values;
   const object = parts.length > 0 ? `${main} (${parts.join(', ')})` : main;
   const ordered = [...among(own, SCOPE_LABELS), ...names, ...among(own, CONTEXT_LABELS), ...own];
@@ -106,7 +107,7 @@ export function genericSummaryOf(annotations: Pairs): string {
 }
 
 /** The summary, preceded by the object unless the summary or the `groupLabels` of the title name it. */
-export function headlineOf(alert: Described, groupLabels: Pairs): string {
+export function summaryWithObject(alert: Described, groupLabels: Pairs): string {
   const { qualifiedObject, objectLabels, summary, isObjectOmitted } = subjectOf(alert);
   if (!isObjectOmitted || objectLabels.every((name) => groupLabels.has(name))) return summary;
   return summary === '' ? qualifiedObject : `${qualifiedObject}: ${summary}`;
@@ -155,7 +156,7 @@ function among(names: readonly string[], wanted: readonly string[]): readonly st
   return candidates.filter((name) => names.includes(name));
 }
 
-function withoutLabelDump(text: string): string {
+export function withoutLabelDump(text: string): string {
   return text.split(LABEL_DUMP, 1)[0] ?? '';
 }
 

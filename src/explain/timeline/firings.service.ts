@@ -3,7 +3,7 @@ import type { FiringsResponse, FiringSummary } from '../../contract/firings.ts';
 import type { Timeline } from '../../contract/timeline.ts';
 import { ActiveGroups } from '../../generation/active-groups.ts';
 import type { FiringQuery } from '../../history/history-store.ts';
-import { headlineOf, subjectOf } from '../../labels/alert-subject.ts';
+import { summaryWithObject, subjectOf } from '../../labels/alert-subject.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { PastAlerts, pastAlertView } from '../history/past-alerts.ts';
 import { unavailablePeersField } from '../history/unavailable-peers.ts';
@@ -35,7 +35,7 @@ export class FiringsService {
       firings.set(`${row.fingerprint} ${timeline?.startsAt ?? row.startsMs}`, {
         ...pastAlertView(row),
         ...(timeline?.endsAt !== undefined && { endsAt: timeline.endsAt }),
-        summary: headlineOf(alert, Pairs.of({})),
+        summary: summaryWithObject(alert, Pairs.of({})),
         reporterLabels: subjectOf(alert).reporterLabels,
         ...outcomeOf(timeline),
       });

@@ -1,6 +1,6 @@
 import { byUrgency } from '../../alerts/urgency.ts';
 import { formatPromDuration, MINUTE_MS } from '../../base/duration.ts';
-import { headlineOf } from '../../labels/alert-subject.ts';
+import { summaryWithObject } from '../../labels/alert-subject.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import type { AnnouncedAcknowledgement, AnnouncedEvent, Announcement } from '../announcement.ts';
 import { truncateRunes } from '../payload/truncate.ts';
@@ -105,7 +105,9 @@ function linesOf(event: AnnouncedEvent, acknowledgement: AnnouncedAcknowledgemen
   const [only] = alerts.length === 1 ? alerts : [];
   return [
     summaryOf(event, acknowledgement),
-    only === undefined ? '' : truncateRunes(headlineOf(only.alert, Pairs.empty), TEXT_LENGTH),
+    only === undefined
+      ? ''
+      : truncateRunes(summaryWithObject(only.alert, Pairs.empty), TEXT_LENGTH),
     includesNew ? 'New alerts with the same name and severity do not escalate.' : '',
     paged.length === 0 ? '' : `Paged: ${truncateRunes(paged.join(', '), TEXT_LENGTH)}`,
     comment === '' || event.kind === 'ended'

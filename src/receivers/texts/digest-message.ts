@@ -1,6 +1,6 @@
 import { SEVERITIES, severityOf } from '../../alerts/severity.ts';
 import { mostUrgent, stateOf } from '../../alerts/urgency.ts';
-import { headlineOf } from '../../labels/alert-subject.ts';
+import { summaryWithObject } from '../../labels/alert-subject.ts';
 import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
 import { truncateRunes } from '../payload/truncate.ts';
 import type { EMAIL_COLORS } from './email-layout.ts';
@@ -49,7 +49,7 @@ export function groupLine(group: Notification, options: GroupLineOptions): strin
   const mark = state !== 'unacknowledged' ? state : severity === 'none' ? 'firing' : severity;
   const name = truncateRunes(groupName(group), NAME_LENGTH) || 'all alerts';
   const summary = options.withSummary
-    ? truncateRunes(headlineOf(lead.alert, group.groupLabels), SUMMARY_LENGTH)
+    ? truncateRunes(summaryWithObject(lead.alert, group.groupLabels), SUMMARY_LENGTH)
     : '';
   const escalation = options.withEscalation ? escalationReasonOf(group) : '';
   return [

@@ -1,12 +1,12 @@
+import { headlineOf } from '../../alerts/headline.ts';
 import { runbookLink, silenceLinks } from '../../alerts/message-links.ts';
 import { leadingPageMessage } from '../../alerts/sources/manual-page.ts';
 import { byUrgency, stateOf } from '../../alerts/urgency.ts';
 import {
   displayedLabels,
-  genericSummaryOf,
   HEADING_LABELS,
-  headlineOf,
   subjectOf,
+  summaryWithObject,
 } from '../../labels/alert-subject.ts';
 import { commonPairs } from '../../labels/common-pairs.ts';
 import type { Pairs } from '../../labels/pairs.ts';
@@ -64,8 +64,8 @@ export function summarizeGroup(notification: Notification, externalUrl: string):
   const alerts = byUrgency(notification);
   const isAcknowledged = (each: FlushedAlert): boolean =>
     stateOf(each, notification) === 'acknowledged';
-  const commonLabels = commonLabelsOf(alerts);
-  const summary = commonSummaryOf(alerts);
+  const commonLabels = commonPairs(alerts.map(({ alert }) => alert.labels));
+  const { summary, describesAll } = headlineOf(notification);
   const shown = alerts.slice(0, MAX_ALERTS);
   const lines = labelLines(shown, groupLabels, commonLabels);
   const firing = alerts.filter(({ status }) => status === 'firing');
@@ -81,18 +81,18 @@ export function summarizeGroup(notification: Notification, externalUrl: string):
       isAcknowledged: isAcknowledged(each),
       name: own('alertname'),
       labels: (lines[index] ?? []).map((name) => [name, labels.get(name)]),
-      summary: summary === '' ? subjectOf(alert).summary : '',
+      summary: describesAll ? '' : subjectOf(alert).summary,
     };
   };
   const headline = (each: FlushedAlert): string =>
-    [isAcknowledged(each) ? 'acknowledged' : '', headlineOf(each.alert, groupLabels)]
+    [isAcknowledged(each) ? 'acknowledged' : '', summaryWithObject(each.alert, groupLabels)]
       .filter((part) => part !== '')
       .join(': ');
   return {
     title: groupTitle(notification),
     escalation: escalationOf(notification),
     onCall: lead === undefined || person !== undefined ? [] : (responders?.onCall(lead) ?? []),
-    summary,
+    summary: describesAll ? summary : '',
     headline: alerts[0] === undefined ? '' : headline(alerts[0]),
     alerts: shown.map(describe),
     total: alerts.length,
@@ -105,46 +105,32 @@ export function summarizeGroup(notification: Notification, externalUrl: string):
   };
 }
 
-/** `[FIRING:3] DiskFull eu-1 (critical)` */
+/** `[FIRING:3] DiskFull eu-1 (critical)`, with the name and severity of the most urgent alert. */
 export function groupTitle(notification: Notification): string {
-  const { alerts } = notification;
+  const { alerts, groupLabels } = notification;
   const firing = alerts.filter(({ status }) => status === 'firing').length;
   const counts = Object.entries({ FIRING: firing, RESOLVED: alerts.length - firing })
     .filter(([, count]) => count > 0)
     .map(([status, count]) => `${status}:${count}`);
-  const severity = commonLabelsOf(alerts).get('severity');
-  const suffix =
-    severity === '' || notification.groupLabels.has('severity') ? '' : ` (${severity})`;
+  const { severity } = headlineOf(notification);
+  const isGroupLabel = ['severity', 'priority'].some((name) => groupLabels.get(name) === severity);
+  const suffix = severity === '' || isGroupLabel ? '' : ` (${severity})`;
   return truncateRunes(
     `[${counts.join(', ')}] ${leadingPageMessage(notification) || groupName(notification)}${suffix}`,
     TITLE_LENGTH,
   ).trim();
 }
 
-/** The alert name, if the alerts share one, and the values of the group labels. */
-export function groupName({ alerts, groupLabels }: Notification): string {
+/** The name of the most urgent alert, and the values of the other group labels. */
+export function groupName(notification: Notification): string {
+  const { groupLabels } = notification;
   const others = [...groupLabels.entries()].filter(([name]) => name !== 'alertname');
-  const name = groupLabels.get('alertname') || commonLabelsOf(alerts).get('alertname');
+  const name = groupLabels.get('alertname') || headlineOf(notification).name;
   return [name, ...others.map(([, value]) => value)].join(' ').trim();
 }
 
 export function ackUrlOf({ routeLabels }: Notification): string | undefined {
   return unlessEmpty(routeLabels.get(ACK_URL));
-}
-
-/** Several alerts share their generic summary, which keeps their lines short. Empty if it differs. */
-function commonSummaryOf(alerts: readonly FlushedAlert[]): string {
-  const [first] = alerts;
-  if (first === undefined) return '';
-  if (alerts.length === 1) return subjectOf(first.alert).summary;
-  const summary = genericSummaryOf(first.alert.annotations);
-  return alerts.every(({ alert }) => genericSummaryOf(alert.annotations) === summary)
-    ? summary
-    : '';
-}
-
-function commonLabelsOf(alerts: readonly FlushedAlert[]): Pairs {
-  return commonPairs(alerts.map(({ alert }) => alert.labels));
 }
 
 /** The label names in the line of each alert. */

@@ -45,7 +45,7 @@ import {
 } from './alert-list.ts';
 import { followUpSourceOf, groupEscalations } from '../../../explain/groups/escalation-views.ts';
 import { groupFacts } from './group-facts.ts';
-import { groupHeadline, MAX_OBJECTS } from './group-headline.ts';
+import { groupHeadline, headlineOrder, MAX_OBJECTS } from './group-headline.ts';
 import {
   groupReceivers,
   recipientOf,
@@ -234,9 +234,8 @@ export class AlertsService {
     routes: MutedRoutes,
     perGroup: number,
   ): Steps<KeyedView> {
-    const needed = Math.max(perGroup, MAX_OBJECTS);
-    const first = yield* firstInSteps(group.alerts, needed, displayOrder(cached.list));
-    const alerts = first.slice(0, perGroup);
+    const alerts = yield* firstInSteps(group.alerts, perGroup, displayOrder(cached.list));
+    const urgent = yield* firstInSteps(group.alerts, MAX_OBJECTS, headlineOrder);
     const total = group.alerts.length;
     const { shared, differing, summary, teams } = yield* groupFacts(cached, group);
     const severities = yield* countSeverities(group.alerts);
@@ -253,7 +252,7 @@ export class AlertsService {
       severity: group.rank.severity,
       ...(severities[group.rank.severity] === total ? {} : { severities }),
       ...(teams === undefined ? {} : { teams }),
-      headline: groupHeadline(first, { summary, differing }, total),
+      headline: groupHeadline(urgent, { summary, differing }, total),
       latestStartsAt: toTimestamp(group.rank.latestMs),
       ...(summary === undefined ? {} : { summary }),
       ...this.#silenceOf(alerts),

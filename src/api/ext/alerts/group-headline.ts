@@ -1,6 +1,10 @@
 import type { Alert } from '../../../alerts/alert.ts';
+import { headlineFrom } from '../../../alerts/headline.ts';
+import { compareForNotification } from '../../../alerts/order.ts';
+import { compareUrgency, type Urgency, urgencyOf } from '../../../alerts/urgency.ts';
 import { subjectOf } from '../../../labels/alert-subject.ts';
 import type { GroupHeadline } from '../../../contract/alerts.ts';
+import type { ListedAlert } from './alert-list.ts';
 import type { GroupFacts } from './group-facts.ts';
 
 /** Further alerts are only counted. */
@@ -9,26 +13,42 @@ export const MAX_OBJECTS = 3;
 const OBJECTS_LENGTH = 60;
 
 /**
- * Says what is broken in a group: the common summary with the first objects, or else the summary
- * and object of the first alert. `alerts` are the first of `total`, in display order.
+ * The headline of a group, with the objects that its summary does not name: the first few after a common
+ * summary, or else that of the most urgent alert. `alerts` are the first of `total`, in `headlineOrder`.
  */
 export function groupHeadline(
   alerts: readonly { readonly alert: Alert }[],
-  { summary, differing }: Pick<GroupFacts, 'summary' | 'differing'>,
+  { summary: commonSummary, differing }: Pick<GroupFacts, 'summary' | 'differing'>,
   total = alerts.length,
 ): GroupHeadline {
-  const subjects = alerts.slice(0, MAX_OBJECTS).map(({ alert }) => subjectOf(alert));
+  const lead = alerts[0]?.alert;
+  if (lead === undefined) return { summary: '', objects: [], omitted: 0 };
+  const { describesAll, ...headline } = headlineFrom(lead, { total, commonSummary });
   // A shared namespace is part of the group's location.
   const field = differing.some((name) => name.endsWith('namespace')) ? 'qualifiedObject' : 'object';
-  const [first] = subjects;
-  if (first !== undefined && (summary === undefined || total === 1)) {
-    const objects = first.isObjectOmitted ? [first[field]] : [];
-    return { summary: first.summary, objects, omitted: total - 1 };
+  if (!describesAll || total === 1) {
+    const subject = subjectOf(lead);
+    const objects = subject.isObjectOmitted ? [subject[field]] : [];
+    return { ...headline, objects, omitted: total - 1 };
   }
-  const listed = subjects
-    .map((subject) => subject[field])
+  const listed = alerts
+    .slice(0, MAX_OBJECTS)
+    .map(({ alert }) => subjectOf(alert)[field])
     .filter((_, i, all) => i === 0 || all.slice(0, i + 1).join('').length <= OBJECTS_LENGTH);
   const objects = [...new Set(listed)].filter((text) => text !== '');
   const omitted = objects.length === 0 ? 0 : total - listed.length;
-  return { summary: summary ?? '', objects, omitted };
+  return { ...headline, objects, omitted };
+}
+
+/** Orders the alerts of a group as its notifications do, whatever the order of the list. */
+export function headlineOrder(a: ListedAlert, b: ListedAlert): number {
+  return (
+    compareUrgency(listedUrgency(a), listedUrgency(b)) ||
+    compareForNotification(a.alert.labels, b.alert.labels)
+  );
+}
+
+function listedUrgency({ alert, muted, acknowledged }: ListedAlert): Urgency {
+  if (muted.length > 0) return urgencyOf(alert, 'muted');
+  return urgencyOf(alert, acknowledged === undefined ? 'unacknowledged' : 'acknowledged');
 }
