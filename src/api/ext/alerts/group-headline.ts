@@ -23,7 +23,8 @@ export function groupHeadline(
 ): GroupHeadline {
   const lead = alerts[0]?.alert;
   if (lead === undefined) return { summary: '', objects: [], omitted: 0 };
-  const { describesAll, ...headline } = headlineFrom(lead, { total, commonSummary });
+  const hasOneName = !differing.includes('alertname');
+  const { describesAll, ...headline } = headlineFrom(lead, { total, hasOneName, commonSummary });
   // A shared namespace is part of the group's location.
   const field = differing.some((name) => name.endsWith('namespace')) ? 'qualifiedObject' : 'object';
   if (!describesAll || total === 1) {
