@@ -5,6 +5,7 @@ export { peopleSection as people } from '../on-call/people/schema.ts';
 export { contactMethodsSection as contactMethods } from '../on-call/people/schema.ts';
 export { schedulesSection as schedules } from '../on-call/schedules/schema.ts';
 export { compactSection as compact } from '../receivers/extension-sections.ts';
+export { messagesSection as messages } from '../receivers/locale/schema.ts';
 export { acknowledgeSection as acknowledge } from '../on-call/acknowledgements/schema.ts';
 export { silencesSection as silences } from '../muting/planned-silences/schema.ts';
 export { expectedAlertsSection as expectedAlerts } from '../alerts/expected/schema.ts';

@@ -11,7 +11,10 @@ const viewDocs: SectionDocs = {
 
 const pageDocs: SectionDocs = {
   keys: {
-    language: { text: 'Language of the web UI.', defaultText: "the browser's" },
+    language: {
+      text: 'Language of the web UI, calls and shift notices.',
+      defaultText: "the browser's, or `en`",
+    },
     views: { text: 'Alert filters that all users see as tabs.', section: viewDocs },
     start_view: { text: 'Name of the view to open first.', defaultText: 'all alerts' },
   },

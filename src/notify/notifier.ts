@@ -3,6 +3,7 @@ import type { Alert } from '../alerts/alert.ts';
 import type { NotificationWarning } from '../contract/history.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { Pairs } from '../labels/pairs.ts';
+import type { Language } from '../templates/translations/translations.ts';
 
 /** Why a notification is sent. Templates and webhook payloads expose these values. */
 export type NotificationReason =
@@ -42,8 +43,10 @@ export interface Notification {
   /** The user whose "Escalate now" reached this step. */
   readonly requestedBy?: string | undefined;
   readonly responders?: Responders | undefined;
-  /** The IANA time zone of the receiver's schedule. */
+  /** The IANA time zone of the receiver's schedule, or else `messages.time_zone`. */
   readonly timeZone?: string | undefined;
+  /** `messages.language`. The groups within a digest do not have it. */
+  readonly language?: Language | undefined;
   readonly groupKey: string;
   readonly groupLabels: Pairs;
   readonly routeLabels: Pairs;

@@ -23,6 +23,8 @@ import { createReceiverDeps } from './create-receiver-deps.ts';
 import type { ReceiverDeps } from './deps.ts';
 import { RECEIVER_KINDS } from './kinds.ts';
 import { throttleLargeGroups } from './large-notifications.ts';
+import type { MessageLocale } from './locale/schema.ts';
+import { withLocale } from './locale/with-locale.ts';
 import { NotifierAdapter } from './notifier-adapter.ts';
 import { renderingMetrics } from './receivers.metrics.ts';
 import { buildIntegrations } from './registry.ts';
@@ -44,6 +46,7 @@ export interface ReceiversConfig {
     readonly extensions?:
       | {
           readonly page?: { readonly language: SpokenLanguage | undefined } | undefined;
+          readonly messages?: MessageLocale | undefined;
           readonly acknowledge?: { readonly buttons: ButtonServices };
         }
       | undefined;
@@ -120,10 +123,11 @@ export class IntegrationBuilder {
       const built = buildIntegrations([receiver], deps, this.adapter).get(name) ?? [];
       adapted.set(
         name,
-        built.map((each) => ({
-          ...each,
-          notifier: linkingDigests(this.#monitoredNotifier(each, contact?.person), withDigestLink),
-        })),
+        built.map((each) => {
+          const monitored = this.#monitoredNotifier(each, contact?.person);
+          const localized = withLocale(monitored, config.extensions?.messages);
+          return { ...each, notifier: linkingDigests(localized, withDigestLink) };
+        }),
       );
     });
     return throttleLargeGroups(

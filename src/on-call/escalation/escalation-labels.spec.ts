@@ -1,5 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { Pairs } from '../../labels/pairs.ts';
+import { ZH } from '../../templates/translations/zh.ts';
 import { withEscalationLabels } from './escalation-labels.ts';
 
 function labelFor(requestedBy: string): string {
@@ -22,4 +23,13 @@ it.each([
   ['bob\r\n# *Resolved*\u001b\u202e', 'requested by bob # ∗Resolved∗ \ufffd'],
 ])('neutralizes the syntax in the name %j', (name, expected) => {
   expect(labelFor(name).replaceAll('\u200b', '|')).toBe(expected);
+});
+
+it.each([
+  [{ unless: 'acknowledged' }, '15m 内未确认'],
+  [{ unless: 'delivered' }, '15m 内未送达'],
+  [{ unless: 'acknowledged', requestedBy: '王芳' }, '王芳 手动升级'],
+] as const)('writes a reason that has a Chinese translation for %j', (cause, text) => {
+  const labels = withEscalationLabels(Pairs.empty, { from: 'db', afterMs: 900_000, ...cause });
+  expect(ZH.escalation.from('db', labels.get('follow_up'))).toBe(`由 db 升级：${text}`);
 });

@@ -2,6 +2,8 @@ import { byUrgency } from '../../alerts/urgency.ts';
 import { formatPromDuration, MINUTE_MS } from '../../base/duration.ts';
 import { summaryWithObject } from '../../labels/alert-subject.ts';
 import { Pairs } from '../../labels/pairs.ts';
+import type { Translation } from '../../templates/translations/en.ts';
+import { translationOf } from '../../templates/translations/translations.ts';
 import type { AnnouncedAcknowledgement, AnnouncedEvent, Announcement } from '../announcement.ts';
 import { truncateRunes } from '../payload/truncate.ts';
 import type { Fits, Layout, Texts } from '../templating.ts';
@@ -25,16 +27,23 @@ export function announcementTexts(
   destination: Pick<Texts, 'required'>,
   externalUrl: string,
 ): Texts {
-  const { event, acknowledgements } = announcement;
-  const heading = headingOf(event, acknowledgements);
+  const { event, acknowledgements, language } = announcement;
+  const t = translationOf(announcement);
+  const heading = headingOf(event, acknowledgements, t);
   const message = ({ markup, title = '' }: Layout, fits: Fits = () => true): string => {
     const render = (shown: number): string => {
       const omitted = acknowledgements.length - shown;
-      const sections = acknowledgements.slice(0, shown).map((each) => linesOf(event, each));
-      if (omitted > 0) sections.push([`… and ${omitted} more`]);
+      const sections = acknowledgements.slice(0, shown).map((each) => linesOf(event, each, t));
+      if (omitted > 0) sections.push([t.more(omitted)]);
       const links = [linkOf(announcement, externalUrl)];
       return formatMessage(
-        { heading: title === '' ? heading : '', tone: TONES[event.kind], sections, links },
+        {
+          heading: title === '' ? heading : '',
+          tone: TONES[event.kind],
+          sections,
+          links,
+          language,
+        },
         markup,
         externalUrl,
       );
@@ -70,76 +79,93 @@ export function generatedTexts(
 
 function linkOf(announcement: Announcement, externalUrl: string): Link {
   const { kind } = announcement.event;
-  if (kind === 'ended') return { text: 'View alerts', url: `${externalUrl}/#/alerts` };
+  const { captions } = translationOf(announcement);
+  if (kind === 'ended') return { text: captions.viewAlerts, url: `${externalUrl}/#/alerts` };
   const url = ackUrlOf(announcement);
-  if (kind === 'handover' && url !== undefined) return { text: 'Take over', url };
-  return { text: 'View acknowledgements', url: `${externalUrl}/#/acknowledgements` };
+  if (kind === 'handover' && url !== undefined) return { text: captions.takeOver, url };
+  return { text: captions.viewAcknowledgements, url: `${externalUrl}/#/acknowledgements` };
 }
 
 function headingOf(
   event: AnnouncedEvent,
   acknowledgements: readonly AnnouncedAcknowledgement[],
+  t: Translation,
 ): string {
   const owners = truncateRunes(
     [...new Set(acknowledgements.map(({ by }) => by))].join(', '),
     NAME_LENGTH,
   );
-  const names = alertNames(acknowledgements.flatMap(({ alerts }) => alerts));
+  const names = alertNames(
+    acknowledgements.flatMap(({ alerts }) => alerts),
+    t,
+  );
   switch (event.kind) {
     case 'acknowledged':
-      return `[ACKNOWLEDGED] ${names} by ${owners}`;
+      return t.announcement.acknowledgedTitle(names, owners);
     case 'ended': {
       const [requester, ...others] = new Set(
         acknowledgements.map(({ escalatedBy }) => escalatedBy),
       );
-      if (requester === undefined || others.length > 0) return `[UNACKNOWLEDGED] ${names}`;
-      return `[ESCALATED] ${names} by ${truncateRunes(requester, NAME_LENGTH)}`;
+      if (requester === undefined || others.length > 0) return t.announcement.endedTitle(names);
+      return t.announcement.escalatedTitle(names, truncateRunes(requester, NAME_LENGTH));
     }
     case 'handover':
-      return `[HANDOVER] You are on call for ${truncateRunes(event.schedule, NAME_LENGTH)}. Open: ${names}, acknowledged by ${owners}`;
+      return t.announcement.handoverTitle(
+        truncateRunes(event.schedule, NAME_LENGTH),
+        names,
+        owners,
+      );
   }
 }
 
-function linesOf(event: AnnouncedEvent, acknowledgement: AnnouncedAcknowledgement): string[] {
+function linesOf(
+  event: AnnouncedEvent,
+  acknowledgement: AnnouncedAcknowledgement,
+  t: Translation,
+): string[] {
   const { comment, alerts, paged = [], includesNew = false } = acknowledgement;
   const [only] = alerts.length === 1 ? alerts : [];
   return [
-    summaryOf(event, acknowledgement),
+    summaryOf(event, acknowledgement, t),
     only === undefined
       ? ''
       : truncateRunes(summaryWithObject(only.alert, Pairs.empty), TEXT_LENGTH),
-    includesNew ? 'New alerts with the same name and severity do not escalate.' : '',
-    paged.length === 0 ? '' : `Paged: ${truncateRunes(paged.join(', '), TEXT_LENGTH)}`,
+    includesNew ? t.announcement.includesNew : '',
+    paged.length === 0 ? '' : t.announcement.paged(truncateRunes(paged.join(', '), TEXT_LENGTH)),
     comment === '' || event.kind === 'ended'
       ? ''
-      : `Comment: ${truncateRunes(comment, TEXT_LENGTH)}`,
+      : t.announcement.comment(truncateRunes(comment, TEXT_LENGTH)),
   ];
 }
 
-function summaryOf(event: AnnouncedEvent, acknowledgement: AnnouncedAcknowledgement): string {
+function summaryOf(
+  event: AnnouncedEvent,
+  acknowledgement: AnnouncedAcknowledgement,
+  t: Translation,
+): string {
   const { by, takenOverFrom, remainingMs, isWithdrawn, escalatedBy, alerts } = acknowledgement;
   const owner = truncateRunes(by, NAME_LENGTH);
-  const what =
-    alerts.length === 1 ? alertNames(alerts) : `${alerts.length} alerts (${alertNames(alerts)})`;
+  const names = alertNames(alerts, t);
+  const what = alerts.length === 1 ? names : t.announcement.alerts(alerts.length, names);
   if (escalatedBy !== undefined)
-    return `${truncateRunes(escalatedBy, NAME_LENGTH)} escalated ${what}, which ends the acknowledgement by ${owner}.`;
-  if (event.kind === 'ended')
-    return `Still firing: ${what}. The acknowledgement by ${owner} ${isWithdrawn ? 'was withdrawn' : 'expired'}.`;
-  const preposition = event.kind === 'handover' ? 'for another' : 'for';
+    return t.announcement.escalated(truncateRunes(escalatedBy, NAME_LENGTH), what, owner);
+  if (event.kind === 'ended') return t.announcement.ended(what, owner, isWithdrawn);
   const duration =
     remainingMs === Infinity
-      ? 'until resolved'
-      : `${preposition} ${formatPromDuration(Math.ceil(remainingMs / MINUTE_MS) * MINUTE_MS)}`;
-  if (event.kind === 'handover') return `${what}: acknowledged by ${owner} ${duration}`;
+      ? undefined
+      : formatPromDuration(Math.ceil(remainingMs / MINUTE_MS) * MINUTE_MS);
+  if (event.kind === 'handover') return t.announcement.handover(owner, what, duration);
   return takenOverFrom === undefined
-    ? `${owner} acknowledged ${what} ${duration}`
-    : `${owner} took over ${what} from ${truncateRunes(takenOverFrom, NAME_LENGTH)} ${duration}`;
+    ? t.announcement.acknowledged(owner, what, duration)
+    : t.announcement.tookOver(owner, what, truncateRunes(takenOverFrom, NAME_LENGTH), duration);
 }
 
-function alertNames(alerts: AnnouncedAcknowledgement['alerts']): string {
+function alertNames(alerts: AnnouncedAcknowledgement['alerts'], t: Translation): string {
   const names = [
     ...new Set(
-      byUrgency({ alerts }).map(({ alert }) => alert.labels.get('alertname') || 'unnamed alert'),
+      byUrgency({ alerts }).map(
+        ({ alert }) => alert.labels.get('alertname') || t.announcement.unnamed,
+      ),
     ),
   ];
   const listed = names.length > MAX_ALERT_NAMES ? [...names.slice(0, MAX_ALERT_NAMES), '…'] : names;

@@ -1,3 +1,4 @@
+import type { Translation } from '../../templates/translations/en.ts';
 import type { Fits } from '../templating.ts';
 import { truncateRunes } from '../payload/truncate.ts';
 import type { AlertSummary, GroupSummary } from './group-summary.ts';
@@ -48,26 +49,27 @@ export function compactPreview({ title, headline }: GroupSummary): string {
 }
 
 function render(group: GroupSummary, { markup, withTitle }: CompactOptions): string {
+  const t = group.translation;
   const omitted = group.total - group.alerts.length;
   const acknowledged =
     group.acknowledged - group.alerts.filter((each) => each.isAcknowledged).length;
-  const note = acknowledged > 0 ? ` (${acknowledged} acknowledged)` : '';
+  const note = acknowledged > 0 ? ` (${t.count(acknowledged, t.states.acknowledged)})` : '';
   const more = {
-    text: `… and ${omitted} more${note}`,
+    text: t.more(omitted) + note,
     url: omitted > 0 ? group.alertsUrl : undefined,
   };
   const links = [
-    { text: 'Runbook', url: group.runbookUrl },
-    { text: 'Acknowledge', url: group.ackUrl },
-    { text: 'Silence', url: group.silenceUrls[0] },
+    { text: t.captions.runbook, url: group.runbookUrl },
+    { text: t.captions.acknowledge, url: group.ackUrl },
+    { text: t.captions.silence, url: group.silenceUrls[0] },
   ];
   const title = literal(group.title, markup);
   const people = truncateRunes([...new Set(group.onCall)].join(', '), LABEL_LENGTH);
   const lines = [
     withTitle ? markup.bold(title) : '',
-    literal(joinWords([group.escalation, people && `On call: ${people}`], '. '), markup),
+    literal(joinWords([group.escalation, people && t.onCall(people)], t.sentenceSeparator), markup),
     literal(truncateRunes(group.summary, SUMMARY_LENGTH), markup),
-    ...group.alerts.map((alert) => literal(alertLine(alert), markup)),
+    ...group.alerts.map((alert) => literal(alertLine(alert, t), markup)),
     formatLinks([more], markup),
     formatLinks(links, markup),
   ];
@@ -76,11 +78,14 @@ function render(group: GroupSummary, { markup, withTitle }: CompactOptions): str
 }
 
 /** `• critical: DiskFull node=db-1, device=sda: the summary` */
-function alertLine({ state, isAcknowledged, name, labels, summary }: AlertSummary): string {
+function alertLine(
+  { state, isAcknowledged, name, labels, summary }: AlertSummary,
+  t: Translation,
+): string {
   const short = (text: string): string => truncateRunes(text, LABEL_LENGTH);
   const pairs = labels.map(([label, value]) => `${short(label)}=${short(value)}`).join(', ');
   const identity = joinWords([short(name), pairs], ' ');
-  const marks = joinWords([isAcknowledged ? 'acknowledged' : '', short(state)], ', ');
+  const marks = joinWords([isAcknowledged ? t.states.acknowledged : '', short(state)], ', ');
   const line = joinWords([marks, identity, truncateRunes(summary, SUMMARY_LENGTH)], ': ');
   return line === '' ? '' : `• ${line}`;
 }

@@ -50,13 +50,31 @@ describe('a compact message', () => {
     const filter = encodeURIComponent('{alertname="Down",cluster="eu",zone="a"}');
     const fingerprint = alerts[2]?.alert.labels.fingerprint ?? '';
     expect(render(aNotification({ alerts }))).toEqual([
-      '[FIRING:2, RESOLVED:1] Down',
+      '[FIRING:2, RESOLVED:1] Down (critical)',
       'it is down',
       '• critical: node=n3',
       '• warning: node=n2',
       '• resolved: node=n1',
       `Silence: http://tocsin.example/#/silences/new?filter=${filter}&scope=group&alert=${fingerprint}`,
     ]);
+  });
+
+  it.each([
+    ['a namespace', { namespace: 'shop' }, '[FIRING:2] DatabaseDown shop (critical)'],
+    ['nothing', {}, '[FIRING:2] DatabaseDown (critical)'],
+  ])('is titled after the most urgent alert of a group by %s', (_, groupLabels, title) => {
+    const alerts = [
+      alert({ alertname: 'SlowQuery', severity: 'warning' }),
+      alert({ alertname: 'DatabaseDown', severity: 'critical' }),
+    ];
+    expect(render(aNotification({ alerts, groupLabels: Pairs.of(groupLabels) }))[0]).toBe(title);
+  });
+
+  it.each(['severity', 'priority'])('shows the %s once in the title', (label) => {
+    const alerts = [alert({ [label]: 'P1' })];
+    const groupLabels = Pairs.of({ [label]: 'P1' });
+    expect(render(aNotification({ alerts }))[0]).toBe('[FIRING:1] Down (P1)');
+    expect(render(aNotification({ alerts, groupLabels }))[0]).toBe('[FIRING:1] Down P1');
   });
 
   it('links to a silence of the labels that the firing alerts share', () => {

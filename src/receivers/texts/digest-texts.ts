@@ -1,5 +1,6 @@
 import { groupsByUrgency } from '../../alerts/urgency.ts';
 import type { Notification } from '../../notify/notifier.ts';
+import { translationOf } from '../../templates/translations/translations.ts';
 import { type Fits, type Layout, type Texts, unlessTemplateFails } from '../templating.ts';
 import { alertsLink } from './alerts-link.ts';
 import { digestTitle, digestTone, groupLine } from './digest-message.ts';
@@ -66,7 +67,8 @@ export class DigestTexts implements Texts {
 
   preview(template: string, markup = PLAIN_TEXT): string {
     const [first = this.#digest] = this.#groups;
-    const line = groupLine(first, { withSummary: true, withEscalation: false });
+    const options = { withSummary: true, withEscalation: false };
+    const line = groupLine(first, options, translationOf(this.#digest));
     return this.detail(template, literal(`${digestTitle(this.#digest)} ${line}`, markup));
   }
 
@@ -99,24 +101,26 @@ export class DigestTexts implements Texts {
     const inTitle = this.isGenerated(title) ? this.#mentionsIn(title, markup, false) : [];
     const digest = this.#digest;
     const groups = this.#groups;
-    const escalation = escalationReasonOf(digest);
-    const isOneReason = groups.every((group) => escalationReasonOf(group) === escalation);
+    const t = translationOf(digest);
+    const escalation = escalationReasonOf(digest, t);
+    const isOneReason = groups.every((group) => escalationReasonOf(group, t) === escalation);
     const links = [
-      { text: 'Acknowledge', url: ackUrlOf(digest) },
-      { text: 'View alerts', url: alertsLink(this.#externalUrl, digest.receiver) },
+      { text: t.captions.acknowledge, url: ackUrlOf(digest) },
+      { text: t.captions.viewAlerts, url: alertsLink(this.#externalUrl, digest.receiver) },
     ];
     const reason = isOneReason ? escalationOf(digest) : '';
     const heading = this.isGenerated(title) ? '' : digestTitle(digest);
     const tone = digestTone(groups[0] ?? digest);
     const linesOf = (withSummary: boolean): readonly string[] =>
-      groups.map((group) => groupLine(group, { withSummary, withEscalation: !isOneReason }));
+      groups.map((group) => groupLine(group, { withSummary, withEscalation: !isOneReason }, t));
     const shortLines = linesOf(false);
     const render = (shown: number, lines = shortLines): string => {
       const omitted = (digest.digest?.length ?? 0) - shown;
-      const list = [...lines.slice(0, shown), omitted > 0 ? `… and ${omitted} more groups` : ''];
+      const list = [...lines.slice(0, shown), omitted > 0 ? t.digest.moreGroups(omitted) : ''];
       if (markup === EMAIL_HTML) {
         const sections = [reason, ...list].map((line) => [line]);
-        return formatMessage({ heading, tone, sections, links }, markup, this.#externalUrl);
+        const message = { heading, tone, sections, links, language: digest.language };
+        return formatMessage(message, markup, this.#externalUrl);
       }
       // Only the mentions of the listed groups, so that mentions cannot displace every group.
       const names = distinct([...inTitle.slice(0, shown), ...mentions.slice(0, shown)]).join(' ');

@@ -12,12 +12,14 @@ export const EMAIL_COLORS = {
 
 /** The parts of an email, as HTML or as template source. */
 interface EmailParts {
+  readonly language: string;
   readonly title: string;
   readonly color: string;
   readonly heading: string;
   readonly actions: string;
   /** Table rows; empty omits the card. */
   readonly rows: string;
+  readonly sentBy: string;
   readonly externalUrl: string;
 }
 
@@ -35,9 +37,9 @@ export function emailHeadline(text: string): string {
 }
 
 export function emailLayout(parts: EmailParts): string {
-  const { title, color, heading, actions, rows, externalUrl } = parts;
+  const { language, title, color, heading, actions, rows, sentBy, externalUrl } = parts;
   return `<!DOCTYPE html>
-<html lang="en">
+<html lang="${language}">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -57,6 +59,8 @@ a { color: #0b5cad; }
   .card { background-color: #22262e !important; border-color: #3a404b !important; }
   .text, .value { color: #e8eaee !important; }
   .small, .value .name { color: #a9b0bd !important; }
+  .resolved { color: #a9b0bd !important; background-color: #1c2722 !important; }
+  .resolved .state { color: #6fcf97 !important; }
   .rule { border-top-color: #3a404b !important; }
   a { color: #7db8ff !important; }
   a.button { color: #ffffff !important; }
@@ -72,7 +76,7 @@ a { color: #0b5cad; }
 <tr><td style="padding: 8px 0;">${actions}
 </td></tr>
 ${rows === '' ? '' : card(rows)}
-<tr><td class="small" align="center" style="padding: 8px;">Sent by <a href="${externalUrl}">Tocsin</a></td></tr>
+<tr><td class="small" align="center" style="padding: 8px;">${sentBy} <a href="${externalUrl}">Tocsin</a></td></tr>
 </table>
 </td></tr>
 </table>

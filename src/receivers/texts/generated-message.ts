@@ -1,3 +1,4 @@
+import { type Localized, translationOf } from '../../templates/translations/translations.ts';
 import {
   EMAIL_COLORS,
   emailButton,
@@ -17,7 +18,7 @@ import {
 } from './markup.ts';
 
 /** An announcement, a shift notice or a digest email, as plain text. */
-export interface GeneratedMessage {
+export interface GeneratedMessage extends Localized {
   /** Empty if the service displays a title above the message. */
   readonly heading: string;
   readonly tone: keyof typeof EMAIL_COLORS;
@@ -45,7 +46,7 @@ export function formatMessage(
 }
 
 function formatEmail(
-  { heading, tone, sections, links }: GeneratedMessage,
+  { heading, tone, sections, links, language = 'en' }: GeneratedMessage,
   externalUrl: string,
 ): string {
   const text = (line: string): string => literal(line, EMAIL_HTML);
@@ -63,11 +64,13 @@ function formatEmail(
     .flatMap((link) => (link.url === undefined ? [] : [{ ...link, url: link.url }]))
     .map((link, index) => (index === 0 ? emailButton : emailLink)(text(link.text), href(link.url)));
   return emailLayout({
+    language,
     title: text(heading),
     color: EMAIL_COLORS[tone],
     heading: emailHeadline(text(heading)),
     actions: actions.join('\n'),
     rows: rows.join(''),
+    sentBy: translationOf({ language }).captions.sentBy,
     externalUrl: href(externalUrl),
   });
 }

@@ -11,6 +11,8 @@ import {
 import { commonPairs } from '../../labels/common-pairs.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import type { FlushedAlert, Notification } from '../../notify/notifier.ts';
+import type { Translation } from '../../templates/translations/en.ts';
+import { translationOf } from '../../templates/translations/translations.ts';
 import { truncateRunes } from '../payload/truncate.ts';
 import { unlessEmpty } from '../payload/unless-empty.ts';
 import { ACK_URL } from './ack-url.ts';
@@ -27,6 +29,7 @@ const TITLE_LENGTH = 200;
 
 /** Content of a group's compact message. All strings are unescaped. */
 export interface GroupSummary {
+  readonly translation: Translation;
   readonly title: string;
   /** Empty unless the notification is an escalation. */
   readonly escalation: string;
@@ -50,7 +53,7 @@ export interface GroupSummary {
 
 /** Fields that distinguish an alert within its group. The others are empty strings. */
 export interface AlertSummary {
-  /** `resolved`, or the severity. */
+  /** The translation of `resolved`, or the severity. */
   readonly state: string;
   readonly isAcknowledged: boolean;
   readonly name: string;
@@ -61,6 +64,7 @@ export interface AlertSummary {
 
 export function summarizeGroup(notification: Notification, externalUrl: string): GroupSummary {
   const { groupLabels, person, responders } = notification;
+  const t = translationOf(notification);
   const alerts = byUrgency(notification);
   const isAcknowledged = (each: FlushedAlert): boolean =>
     stateOf(each, notification) === 'acknowledged';
@@ -77,7 +81,7 @@ export function summarizeGroup(notification: Notification, externalUrl: string):
     const own = (name: string): string => (commonLabels.has(name) ? '' : labels.get(name));
     const isException = status === 'resolved' && firing.length > 0;
     return {
-      state: isException ? 'resolved' : own('severity') || own('priority'),
+      state: isException ? t.states.resolved : own('severity') || own('priority'),
       isAcknowledged: isAcknowledged(each),
       name: own('alertname'),
       labels: (lines[index] ?? []).map((name) => [name, labels.get(name)]),
@@ -85,10 +89,11 @@ export function summarizeGroup(notification: Notification, externalUrl: string):
     };
   };
   const headline = (each: FlushedAlert): string =>
-    [isAcknowledged(each) ? 'acknowledged' : '', summaryWithObject(each.alert, groupLabels)]
+    [isAcknowledged(each) ? t.states.acknowledged : '', summaryWithObject(each.alert, groupLabels)]
       .filter((part) => part !== '')
       .join(': ');
   return {
+    translation: t,
     title: groupTitle(notification),
     escalation: escalationOf(notification),
     onCall: lead === undefined || person !== undefined ? [] : (responders?.onCall(lead) ?? []),
@@ -109,7 +114,8 @@ export function summarizeGroup(notification: Notification, externalUrl: string):
 export function groupTitle(notification: Notification): string {
   const { alerts, groupLabels } = notification;
   const firing = alerts.filter(({ status }) => status === 'firing').length;
-  const counts = Object.entries({ FIRING: firing, RESOLVED: alerts.length - firing })
+  const { tags } = translationOf(notification);
+  const counts = Object.entries({ [tags.firing]: firing, [tags.resolved]: alerts.length - firing })
     .filter(([, count]) => count > 0)
     .map(([status, count]) => `${status}:${count}`);
   const { severity } = headlineOf(notification);

@@ -1,4 +1,4 @@
-import type { NoticeContent } from '../shift-notice.ts';
+import type { ShiftNotice } from '../shift-notice.ts';
 import type { Fits, Layout, Texts } from '../templating.ts';
 import { generatedTexts } from './announcement-texts.ts';
 import { formatMessage } from './generated-message.ts';
@@ -7,14 +7,16 @@ import { hasActions } from './template-texts.ts';
 
 /** The texts of a shift notice. A short message keeps the link of a check, and otherwise the title. */
 export function noticeTexts(
-  { isCheck, title, lines, link }: NoticeContent,
+  { notice, language }: ShiftNotice,
   destination: Pick<Texts, 'required'>,
   externalUrl: string,
 ): Texts {
+  const { isCheck, title, lines, link } = notice;
   const message = ({ markup, title: above = '' }: Layout, fits: Fits = () => true): string => {
     const render = (heading: string, body: readonly string[], hasLink: boolean): string =>
       formatMessage(
         {
+          language,
           heading,
           tone: 'info',
           sections: body.map((line) => [line]),

@@ -49,7 +49,7 @@ export class NotificationTexts implements Templating {
     if (isAnnouncement(notification))
       return build(announcementTexts(notification, templates, externalUrl));
     if (isShiftNotice(notification))
-      return build(noticeTexts(notification.notice, templates, externalUrl));
+      return build(noticeTexts(notification, templates, externalUrl));
     let texts: Texts = templates;
     if (digest !== undefined) texts = new DigestTexts(notification, templatesOf, externalUrl);
     else if (profile?.isCompact) texts = compactTexts(notification, templates, externalUrl);

@@ -3,6 +3,8 @@ import { CodedError, messageOf } from '../../base/errors.ts';
 import type { Notification } from '../../notify/notifier.ts';
 import type { Value } from '../../templates/engine/values.ts';
 import type { TemplateLibrary } from '../../templates/template-library.ts';
+import { EN } from '../../templates/translations/en.ts';
+import { translationOf } from '../../templates/translations/translations.ts';
 import {
   type Fits,
   type Layout,
@@ -11,7 +13,7 @@ import {
   unlessTemplateFails,
 } from '../templating.ts';
 import { groupLink } from './alerts-link.ts';
-import { unansweredTextOf } from './escalation-text.ts';
+import { escalationOf, unansweredTextOf } from './escalation-text.ts';
 import { EMAIL_HTML, formatLinks, type Markup, PLAIN_TEXT } from './markup.ts';
 import { mostThatFit } from './most-that-fit.ts';
 import { plainMessageThatFits } from './plain-message.ts';
@@ -147,7 +149,8 @@ export class TemplateTexts implements Texts {
   get #all(): Value {
     return (this.#data ??= this.#context.library.data({
       ...this.#notification,
-      unanswered: unansweredTextOf(this.#notification),
+      unanswered: unansweredTextOf(this.#notification, EN),
+      escalation: escalationOf(this.#notification),
     }));
   }
 
@@ -216,7 +219,8 @@ export class TemplateTexts implements Texts {
     if (omitted === 0) return text;
     const url = groupLink(this.#context.externalUrl, this.#notification);
     const kept = new Set(markup.mentions && text.match(markup.mentions));
-    const link = formatLinks([{ text: `… and ${omitted} more`, url }], markup);
+    const more = translationOf(this.#notification).more(omitted);
+    const link = formatLinks([{ text: more, url }], markup);
     const footer = [link, ...mentions.filter((mention) => !kept.has(mention))].join(' ');
     return text.trimEnd() + markup.lineBreak + footer;
   }

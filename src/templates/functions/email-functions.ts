@@ -1,26 +1,22 @@
 import { displayedEndOf, displayedStartOf } from '../../alerts/alert.ts';
+import { headlineOf } from '../../alerts/headline.ts';
 import { runbookLink, silenceLinks } from '../../alerts/message-links.ts';
 import { SEVERITIES, severityOf } from '../../alerts/severity.ts';
 import { leadingPageMessage } from '../../alerts/sources/manual-page.ts';
-import {
-  byUrgency,
-  leadingAlerts,
-  mostUrgent,
-  type NotifiedAlerts,
-  stateOf,
-} from '../../alerts/urgency.ts';
+import { byUrgency, stateOf } from '../../alerts/urgency.ts';
 import { neutralizeBidi } from '../../base/encoding/bidi.ts';
 import { UTC } from '../../base/zones/location.ts';
-import { displayedLabels, subjectOf } from '../../labels/alert-subject.ts';
+import { displayedLabels, subjectOf, withoutLabelDump } from '../../labels/alert-subject.ts';
 import { createMatcher, matchersToString } from '../../labels/matchers/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { func, type FuncMap } from '../engine/funcs.ts';
 import { ANY, INT, mapOf, sliceOf, STRING } from '../engine/types.ts';
 import { GoMap, GoSlice, stringSlice, type Value } from '../engine/values.ts';
 import { GoTime } from '../time/go-time.ts';
+import { type Language, translationOf } from '../translations/translations.ts';
 import { KV, labelEntries, labelMap, PairsMap, sortedEntries } from '../values/label-values.ts';
 import { inputOf, labelsOfAlerts, listedAlertsOf } from '../values/notification-data.ts';
-import type { TimeValues } from '../values/time-values.ts';
+import { timeOf, type TimeValues } from '../values/time-values.ts';
 
 const ROW = mapOf(STRING, ANY);
 const ROWS = sliceOf(ROW);
@@ -29,12 +25,20 @@ const ROWS = sliceOf(ROW);
 export function emailFunctions(times: TimeValues): FuncMap {
   return {
     tocsinText: func([STRING], neutralizeBidi, STRING),
+    tocsinSplitLabelDump: func([STRING], splitLabelDump, sliceOf(STRING)),
     tocsinLocationNames: func([KV, KV, INT], locationNames, sliceOf(STRING)),
     tocsinSeverity: func([ANY], highestSeverity, STRING),
     tocsinRunbookLink: func([KV], (kv: Value) => runbookLink(pairsOf(kv)) ?? '', STRING),
     tocsinSilenceLink: func([STRING, ANY, STRING], groupSilenceLink, STRING),
     tocsinSilenceFilter: func([KV], silenceFilter, STRING),
     tocsinFacts: func([ANY], factsOf, KV),
+    tocsinCaptions: func([STRING], captionsOf, KV),
+    tocsinPeriod: func(
+      [STRING, STRING, times.type, times.type],
+      (language: Language, status: string, start: Value, end: Value) =>
+        periodOf(language, timeOf(start), status === 'firing' ? undefined : timeOf(end)),
+      STRING,
+    ),
     tocsinRows: func(
       [ANY, STRING],
       (data: Value, status: string) => rowsOf(times, data, status),
@@ -43,25 +47,53 @@ export function emailFunctions(times: TimeValues): FuncMap {
   };
 }
 
-/** What the default templates need beyond Alertmanager's template data. */
+/** What the default templates need beyond Alertmanager's template data. Data from a file has no headline. */
 function factsOf(data: Value): Value {
-  const { alerts = [], acknowledged, timeZone = 'UTC', unanswered = '' } = inputOf(data) ?? {};
-  const { size = 0 } = acknowledged ?? {};
-  return labelMap([
-    ['acknowledged', size === 0 ? '' : String(size)],
-    ['pageMessage', leadingPageMessage({ alerts, acknowledged }).toWellFormed()],
-    ['summary', leadingSummary({ alerts, acknowledged }).toWellFormed()],
-    ['timeZone', timeZone],
-    ['unanswered', unanswered.toWellFormed()],
-  ]);
+  const input = inputOf(data);
+  const { alerts = [], acknowledged } = input ?? {};
+  const group = { alerts, acknowledged };
+  const { name = '', severity = '', summary = '' } = alerts.length > 0 ? headlineOf(group) : {};
+  const facts = {
+    name,
+    severity,
+    summary,
+    pageMessage: leadingPageMessage(group),
+    counts: countsOf(data),
+    language: input?.language ?? 'en',
+    timeZone: input?.timeZone ?? 'UTC',
+    escalation: input?.escalation ?? '',
+    unanswered: input?.unanswered ?? '',
+  };
+  return labelMap(Object.entries(facts).map(([key, text]) => [key, text.toWellFormed()] as const));
 }
 
-/** The first `summary` annotation among the alerts that the message is about. */
-function leadingSummary(group: NotifiedAlerts): string {
-  const alerts = leadingAlerts(group).filter(
-    ({ alert }) => alert.annotations.get('summary') !== '',
-  );
-  return alerts.length === 0 ? '' : mostUrgent({ alerts }).alert.annotations.get('summary');
+/** `3 firing (1 acknowledged), 2 resolved`, including the alerts that a size limit omits. */
+function countsOf(data: Value): string {
+  const input = inputOf(data);
+  const t = translationOf(input ?? {});
+  const statuses =
+    input?.alerts.map(({ status }) => status) ??
+    listedAlertsOf(data).map(({ fields }) => fields['Status']);
+  const firing = statuses.filter((status) => status === 'firing').length;
+  const count = (alerts: number, state: string): string =>
+    alerts > 0 ? t.count(alerts, state) : '';
+  const acknowledged = count(input?.acknowledged?.size ?? 0, t.states.acknowledged);
+  return [
+    count(firing, t.states.firing) + (acknowledged && ` (${acknowledged})`),
+    count(statuses.length - firing, t.states.resolved),
+  ]
+    .filter((part) => part !== '')
+    .join(', ');
+}
+
+function captionsOf(language: Language): Value {
+  return labelMap(Object.entries(translationOf({ language }).captions));
+}
+
+/** When an alert fired. `end` is undefined while it fires. */
+function periodOf(language: Language, start: GoTime, end: GoTime | undefined): string {
+  const t = translationOf({ language });
+  return end === undefined ? t.since(t.time(start)) : t.period(t.time(start), t.time(end));
 }
 
 /**
@@ -97,6 +129,12 @@ function locationNames(labels: Value, candidates: GoMap, limit: bigint): Value {
   const subject = subjectOf({ labels: pairsOf(labels), annotations: Pairs.empty });
   const isCandidate = (name: string): boolean => candidates.entries?.has(name) === true;
   return stringSlice(displayedLabels(subject, isCandidate, Number(limit)));
+}
+
+/** The prose of an annotation, and its trailing `VALUE = … LABELS = …` dump, which may be empty. */
+function splitLabelDump(text: string): Value {
+  const prose = withoutLabelDump(text);
+  return stringSlice([prose, text.slice(prose.length).trim()]);
 }
 
 function highestSeverity(alerts: Value): string {

@@ -39,4 +39,7 @@ export const FUNCTION_DOCS: Readonly<Record<string, string>> = {
   tocsinSilenceFilter: INTERNAL,
   tocsinFacts: INTERNAL,
   tocsinRows: INTERNAL,
+  tocsinCaptions: INTERNAL,
+  tocsinPeriod: INTERNAL,
+  tocsinSplitLabelDump: INTERNAL,
 };

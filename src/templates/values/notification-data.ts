@@ -12,10 +12,11 @@ import type { Value } from '../engine/values.ts';
 import { GoTime } from '../time/go-time.ts';
 import { fixedZone, UTC } from '../../base/zones/location.ts';
 import { KV, labelEntries, labelMap, PairsMap } from './label-values.ts';
+import type { Localized } from '../translations/translations.ts';
 import type { TimeValues } from './time-values.ts';
 
 /** The part of a notification that templates see. `Notification` in notify/ satisfies it. */
-export interface TemplateInput extends NotifiedAlerts {
+export interface TemplateInput extends NotifiedAlerts, Localized {
   /** The receiver's name as it is configured. */
   readonly receiver: string;
   readonly groupLabels: Pairs;
@@ -24,8 +25,10 @@ export interface TemplateInput extends NotifiedAlerts {
   readonly reason: string;
   /** The IANA time zone of the default email. */
   readonly timeZone?: string | undefined;
-  /** Who did not answer before an escalation, as a sentence for the default templates. */
+  /** Who did not answer before an escalation, as an English sentence for Alertmanager's default templates. */
   readonly unanswered?: string;
+  /** The reason for an escalation and who did not answer, in `language`, for the default email. */
+  readonly escalation?: string;
 }
 
 /** Template data as plain values, as in `--template.data` files and samples. */

@@ -11,7 +11,9 @@ import { compactMessage, compactPreview } from '../../../receivers/texts/compact
 import { groupLine } from '../../../receivers/texts/digest-message.ts';
 import { summarizeGroup } from '../../../receivers/texts/group-summary.ts';
 import { PLAIN_TEXT } from '../../../receivers/texts/markup.ts';
-import { groupHeadline } from './group-headline.ts';
+import { EN } from '../../../templates/translations/en.ts';
+import type { ListedAlert } from './alert-list.ts';
+import { groupHeadline, headlineOrder } from './group-headline.ts';
 
 function flushed({ labels, annotations }: Omit<RuleSetAlert, 'object'>): FlushedAlert {
   const { alert, status } = aFlushedAlert('firing', labels);
@@ -30,7 +32,7 @@ function surfacesOf(
     row: [summary, ...objects].join(' '),
     compact: compactMessage(group, { markup: PLAIN_TEXT, withTitle: true, fits: () => true }),
     preview: compactPreview(group),
-    digest: groupLine(notification, { withSummary: true, withEscalation: false }),
+    digest: groupLine(notification, { withSummary: true, withEscalation: false }, EN),
   };
 }
 
@@ -59,7 +61,7 @@ describe('the headline of a group', () => {
   );
 
   it('lists three objects after a common summary', () => {
-    expect(groupHeadline(alerts, { summary: 'Down', differing: [] })).toEqual({
+    expect(groupHeadline(alerts, { summary: 'Down', differing: [] })).toMatchObject({
       summary: 'Down',
       objects: ['a', 'b', 'c'],
       omitted: 2,
@@ -71,18 +73,54 @@ describe('the headline of a group', () => {
     const pods = ['a', 'b'].map((namespace) =>
       flushed({ labels: { namespace, pod }, annotations: {} }),
     );
-    expect(groupHeadline(pods, { summary: '', differing: ['namespace'] })).toEqual({
+    expect(groupHeadline(pods, { summary: '', differing: ['namespace'] })).toMatchObject({
       summary: '',
       objects: [`a/${pod}`],
       omitted: 1,
     });
   });
 
+  it('does not list the objects of other alert names after the first name', () => {
+    const mixed = ['a', 'b'].map((node) =>
+      flushed({ labels: { alertname: `Rule-${node}`, node }, annotations: {} }),
+    );
+    expect(groupHeadline(mixed, { summary: '', differing: ['node', 'alertname'] })).toMatchObject({
+      name: 'Rule-a',
+      objects: ['a'],
+      omitted: 1,
+    });
+  });
+
   it('describes the first alert if the summaries differ', () => {
-    expect(groupHeadline(alerts, { summary: undefined, differing: [] })).toEqual({
+    expect(groupHeadline(alerts, { summary: undefined, differing: [] })).toMatchObject({
       summary: 'a is down',
       objects: [],
       omitted: 4,
+    });
+  });
+});
+
+describe('the most urgent alert of a listed group', () => {
+  const listed = (alertname: string, severity: string, state: object = {}): ListedAlert => ({
+    alert: flushed({ labels: { alertname, severity }, annotations: { summary: alertname } }).alert,
+    muted: [],
+    acknowledged: undefined,
+    ...state,
+  });
+  const silenced = listed('A', 'critical', { muted: [{ by: 'silence', ids: ['0f'] }] });
+  const acknowledged = listed('B', 'warning', { acknowledged: { by: 'ann' } });
+  const info = listed('C', 'info');
+
+  it.each([
+    ['the most severe', [info, listed('D', 'warning')], 'D', 'warning'],
+    ['an unacknowledged one', [silenced, acknowledged, info], 'C', 'info'],
+    ['not a muted one', [silenced, acknowledged], 'B', 'warning'],
+  ])('is %s', (_, alerts, name, severity) => {
+    const facts = { summary: undefined, differing: [] };
+    expect(groupHeadline(alerts.toSorted(headlineOrder), facts)).toMatchObject({
+      name,
+      severity,
+      summary: name,
     });
   });
 });

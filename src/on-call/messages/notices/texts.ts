@@ -1,5 +1,5 @@
-import { formatTime as formatLayout } from '../../../templates/time/format.ts';
 import { GoTime } from '../../../templates/time/go-time.ts';
+import { translationOf } from '../../../templates/translations/translations.ts';
 import type { OpenNotice } from './shift-notices.ts';
 
 export type Language = 'en' | 'zh';
@@ -15,7 +15,6 @@ interface ShiftFacts {
 }
 
 const EN = {
-  time: (time: GoTime): string => formatLayout(time, 'Monday 2 January 15:04 MST'),
   shift: ({ member, schedule, from, until }: ShiftFacts): string =>
     (from === undefined
       ? `${member} is now on call for ${schedule}`
@@ -41,7 +40,6 @@ const EN = {
 };
 
 const ZH: typeof EN = {
-  time: (time) => formatLayout(time, `1月2日周${'日一二三四五六'.charAt(time.weekday)} 15:04 MST`),
   shift: ({ member, schedule, from, until }) =>
     (from === undefined
       ? `${member} 现在负责 ${schedule} 值班`
@@ -69,7 +67,7 @@ export const NOTICE_TEXTS: Readonly<Record<Language, typeof EN>> = { en: EN, zh:
 
 /** In the schedule's time zone. Each time has its own abbreviation, because a shift can span a daylight saving change. */
 export function formatTime(atMs: number, { schedule }: OpenNotice, language: Language): string {
-  return NOTICE_TEXTS[language].time(GoTime.ofMillis(atMs, 0, schedule.zone));
+  return translationOf({ language }).time(GoTime.ofMillis(atMs, 0, schedule.zone));
 }
 
 export function shiftFacts(notice: OpenNotice, language: Language, nowMs: number): ShiftFacts {

@@ -86,7 +86,10 @@ describe('the heading of the HTML email', () => {
       summarized('firing', 'warning', 'Slow'),
       summarized('firing', 'critical', 'Down'),
     ];
-    expect(linesOf({ alerts }).slice(0, 2)).toEqual(['Down', '2 firing, 1 resolved &#183; Errors']);
+    expect(linesOf({ alerts }).slice(0, 2)).toEqual([
+      'Down',
+      '2 firing, 1 resolved &#183; critical &#183; Errors',
+    ]);
   });
 
   it('repeats a summary below only if it was truncated', () => {
@@ -95,6 +98,53 @@ describe('the heading of the HTML email', () => {
       const lines = linesOf({ alerts: [summarized('firing', 'critical', summary)] });
       expect(lines.filter((line) => line === summary)).toHaveLength(1);
     }
+  });
+
+  const annotated = (
+    labels: Readonly<Record<string, string>>,
+    annotations: Readonly<Record<string, string>>,
+  ): TemplateInput['alerts'][number] => {
+    const { alert, status } = aFlushedAlert('firing', { alertname: 'Errors', ...labels });
+    return { status, alert: { ...alert, annotations: Pairs.of(annotations) } };
+  };
+
+  it.each([
+    ['a message', { message: 'Too many' }, 'Too many'],
+    ['a description', { description: 'Too many' }, 'Too many'],
+    ['no label dump', { description: 'Too many\n  VALUE = 3\n  LABELS = map[]' }, 'Too many'],
+    ['the annotation that names the object', { summary: 'Bad', message: 'On a' }, 'On a'],
+    ['the name of an alert without annotations', {}, 'Errors'],
+  ])('leads with %s', (_, annotations, headline) => {
+    expect(linesOf({ alerts: [annotated({ pod: 'a' }, annotations)] })[0]).toBe(headline);
+  });
+
+  it('has the name and runbook of the most urgent alert', () => {
+    const alerts = ['warning', 'critical'].map((severity) =>
+      annotated({ alertname: `${severity}-rule`, severity }, { runbook: `http://x/${severity}` }),
+    );
+    expect(linesOf({ alerts }).slice(0, 2)).toEqual(['critical-rule', '2 firing &#183; critical']);
+    expect(hrefs(mail((sample) => ({ ...sample, alerts })))[0]).toBe('http://x/critical');
+  });
+
+  it('keeps descriptions and messages out of the small print', () => {
+    const alerts = ['a', 'b'].map((pod) =>
+      annotated({ pod }, { summary: 'Bad', description: `On ${pod}`, message: 'Call us' }),
+    );
+    const html = mail((sample) => ({ ...sample, alerts }));
+    for (const text of ['On a', 'On b', 'Call us'])
+      expect(html).toContain(`<div class="prose">${text}</div>`);
+  });
+
+  it('keeps a label dump in small print', () => {
+    const alerts = [annotated({}, { summary: 'Bad', description: 'Too many\n  VALUE = 3' })];
+    expect(mail((sample) => ({ ...sample, alerts }))).toContain(
+      '<div class="prose">Too many</div><div class="small prose">VALUE = 3</div>',
+    );
+  });
+
+  it('says that all alerts have resolved', () => {
+    const alerts = [summarized('resolved', 'critical', 'Down')];
+    expect(linesOf({ alerts })[0]).toBe('Resolved &#183; Down');
   });
 
   it('says who did not answer', () => {
@@ -189,6 +239,13 @@ describe('the HTML email', () => {
     expect(hrefs(html)).toContain('http://tocsin.example.com/x/#/alerts?receiver=team');
     expect(html).toContain('@media (prefers-color-scheme: dark)');
     expect(html.startsWith('<!DOCTYPE html>')).toBe(true);
+  });
+
+  it('sets resolved alerts apart by a mark and a background', () => {
+    const rows = mail().split('<tr>');
+    const resolved = rows.filter((row) => row.includes('background-color: #eef7f1'));
+    expect(resolved).toEqual([expect.stringContaining('&#10003; Resolved')]);
+    expect(rows.filter((row) => row.includes('>Firing'))).toHaveLength(2);
   });
 
   it('limits the number of alerts and reports the truncation', () => {
