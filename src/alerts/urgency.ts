@@ -52,7 +52,7 @@ export function mostUrgent(group: NotifiedAlerts): NotifiedAlert {
 
 /** The alerts that a message is about: the unacknowledged ones, or else the firing ones, or else all. In their given order. */
 export function leadingAlerts(group: NotifiedAlerts): readonly NotifiedAlert[] {
-  const byState = Map.groupBy(group.alerts, (each) => stateOf(each, group));
+  const byState = Map.groupBy(group.alerts, (each): State => stateOf(each, group));
   return STATES.map((state) => byState.get(state)).find((alerts) => alerts !== undefined) ?? [];
 }
 

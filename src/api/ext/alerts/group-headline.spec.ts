@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import type { ListedAlert } from '../../../explain/alert-states.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import {
   EXPORTER_TEXT,
@@ -12,7 +13,6 @@ import { groupLine } from '../../../receivers/texts/digest-message.ts';
 import { summarizeGroup } from '../../../receivers/texts/group-summary.ts';
 import { PLAIN_TEXT } from '../../../receivers/texts/markup.ts';
 import { EN } from '../../../templates/translations/en.ts';
-import type { ListedAlert } from './alert-list.ts';
 import { groupHeadline, headlineOrder } from './group-headline.ts';
 
 function flushed({ labels, annotations }: Omit<RuleSetAlert, 'object'>): FlushedAlert {

@@ -4,7 +4,7 @@ import { compareForNotification } from '../../../alerts/order.ts';
 import { compareUrgency, type Urgency, urgencyOf } from '../../../alerts/urgency.ts';
 import { subjectOf } from '../../../labels/alert-subject.ts';
 import type { GroupHeadline } from '../../../contract/alerts.ts';
-import type { ListedAlert } from './alert-list.ts';
+import type { ListedAlert } from '../../../explain/alert-states.ts';
 import type { GroupFacts } from './group-facts.ts';
 
 /** Further alerts are only counted. */
