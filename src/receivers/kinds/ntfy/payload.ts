@@ -1,5 +1,6 @@
 import type { Severity } from '../../../alerts/severity.ts';
 import type { Notification } from '../../../notify/notifier.ts';
+import { translationOf } from '../../../templates/translations/translations.ts';
 import { BUTTON_LABEL } from '../../buttons/with-button.ts';
 import { withinBody, withinBytes } from '../../payload/fits.ts';
 import { statusOf } from '../../payload/status.ts';
@@ -77,16 +78,17 @@ export function ntfyPayload(
   );
   const token = button?.token();
   if (button === undefined || token === undefined) return serialize(message);
+  const { acknowledge } = translationOf(notification).captions;
   // The button replaces the link, because a message has at most three actions.
   return serialize(message, [
-    buttonAction(button.answerUrl, token),
-    ...fields.actions.filter(({ label }) => label !== BUTTON_LABEL),
+    buttonAction(button.answerUrl, token, acknowledge),
+    ...fields.actions.filter(({ label }) => label !== acknowledge),
   ]);
 }
 
 /** The apps send this action as a POST without credentials. */
-export function buttonAction(answerUrl: string, token: string): object {
-  return { action: 'http', label: BUTTON_LABEL, url: escapeUrl(answerUrl), body: token };
+export function buttonAction(answerUrl: string, token: string, label = BUTTON_LABEL): object {
+  return { action: 'http', label, url: escapeUrl(answerUrl), body: token };
 }
 
 /** ntfy allows three buttons. A digest has no single runbook or silence. */
@@ -98,7 +100,8 @@ function linksOf(
     const { link } = notification.notice;
     return { alertsUrl: link.url, buttons: [link] };
   }
-  const acknowledge = { text: BUTTON_LABEL, url: ackUrlOf(notification) };
+  const { captions } = translationOf(notification);
+  const acknowledge = { text: captions.acknowledge, url: ackUrlOf(notification) };
   if (notification.digest !== undefined)
     return { alertsUrl: alertsLink(externalUrl, notification.receiver), buttons: [acknowledge] };
   const { alertsUrl, runbookUrl, silenceUrls } = summarizeGroup(notification, externalUrl);
@@ -106,8 +109,8 @@ function linksOf(
     alertsUrl,
     buttons: [
       acknowledge,
-      { text: 'Runbook', url: runbookUrl },
-      { text: 'Silence', url: silenceUrls[0] },
+      { text: captions.runbook, url: runbookUrl },
+      { text: captions.silence, url: silenceUrls[0] },
     ],
   };
 }
