@@ -11,8 +11,10 @@ import { History } from '../history/history.ts';
 import { Silences } from '../muting/silences/silences.ts';
 import { backdateFutureEntries } from '../notify/log/future-entries.ts';
 import { NotificationLog } from '../notify/log/notification-log.ts';
-import { INCIDENT_KIND } from '../on-call/escalation/incident-kind.ts';
+import { INCIDENT_KIND, type IncidentRecord } from '../on-call/escalation/incident-kind.ts';
 import { IncidentRecords } from '../on-call/escalation/incident-records.ts';
+import { AcknowledgementEnds } from '../on-call/messages/acknowledgement-ends.ts';
+import { Handovers } from '../on-call/messages/handovers.ts';
 import {
   onlyRecords,
   readableRows,
@@ -51,11 +53,12 @@ export async function restoreState(app: Application): Promise<RestoredState> {
 
 /** Merges a store that is loaded after startup, as a peer's state would be. */
 export async function mergeState(app: Application, opening: Opening): Promise<void> {
-  const stored = opening.take();
-  app.get(Records).merge(recordsOf(app, stored));
+  const { stored, incidents } = mergeRecords(app, opening.take());
   importFiles(app, opening.how, stored);
   const routing = await app.get(Router).merge(stored, app.get(HeapLimit));
-  mergeIncidents(app, stored);
+  mergeIncidents(app, incidents);
+  app.get(Handovers).catchUp();
+  app.get(AcknowledgementEnds).catchUp();
   const expected = app.get(ExpectedAlerts);
   expected.restoreSenders();
   // Before the first flush, because the heartbeat of a stored alert may be back.
@@ -78,21 +81,42 @@ export function repairHistory(app: Application, restored: RestoredState): void {
     void history.endMissed(previousRun.aliveMs);
 }
 
-/** An incident that began again since startup has superseded its stored record, whose timers began earlier. */
-function mergeIncidents(app: Application, { records }: StoredRecords): void {
+/**
+ * Merges the stored records into the incidents that were loaded since startup. Without all their alerts, those have dropped
+ * the stored timers, or have superseded them with later ones.
+ */
+function mergeIncidents(app: Application, records: readonly IncidentRecord[]): void {
   const incidents = app.get(Router).escalator?.incidents;
-  for (const stored of app.get(Records).decode(INCIDENT_KIND, records)) {
+  for (const stored of records) {
     const current = app.get(IncidentRecords).get(stored.key);
-    if (current === undefined || current.version <= stored.version) continue;
+    if (current === undefined) continue;
     incidents?.onRecord(stored);
+    if (current.version <= stored.version) continue;
     // An incident is written only if it is ahead of the last record that it has seen.
     incidents?.onRecord(app.get(IncidentRecords).get(stored.key) ?? current);
   }
 }
 
-/** Returns the remaining state, so that the decoded records do not take heap space from the alerts. */
 function restoreRecords(app: Application, stored: StoredState): StoredState {
   app.get(Records).restore(recordsOf(app, stored));
+  return withoutRecords(stored);
+}
+
+/** Also returns the incidents, which are merged again once their alerts are dispatched. */
+function mergeRecords(
+  app: Application,
+  stored: StoredState,
+): { readonly stored: StoredState; readonly incidents: readonly IncidentRecord[] } {
+  const records = app.get(Records);
+  records.merge(recordsOf(app, stored));
+  return {
+    stored: withoutRecords(stored),
+    incidents: records.decode(INCIDENT_KIND, stored.records),
+  };
+}
+
+/** Releases the rows of records that are in memory, so that they do not take heap space from the alerts. */
+function withoutRecords(stored: StoredState): StoredState {
   return { ...stored, silences: [], notifications: [], records: [] };
 }
 

@@ -44,7 +44,7 @@ export interface RestoredAlerts extends SkippedAlerts {
 
 /** Parses the rows, oldest first, and passes each to `visit`. The alert is undefined if it is stale or does not fit. */
 export function* readStoredAlerts(
-  { interner, heapLimit, nowMs }: RestoreTarget,
+  { interner, store, heapLimit, nowMs }: RestoreTarget,
   stored: StoredAlerts,
   logger: Logger,
   visit: (row: FoundAlert, alert: Alert | undefined) => void,
@@ -64,8 +64,10 @@ export function* readStoredAlerts(
       return undefined;
     }
     try {
-      count++;
-      return alertOf(row, interner, { lives, nowMs });
+      const alert = alertOf(row, interner, { lives, nowMs });
+      // An alert that was resent before a late load is already dispatched.
+      if (store.get(alert.labels) === undefined) count++;
+      return alert;
     } catch (error) {
       const fields = { id: row.id, err: error };
       logger.error('failed to read stored alert; skipping it', fields);

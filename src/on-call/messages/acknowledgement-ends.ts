@@ -36,6 +36,12 @@ export class AcknowledgementEnds implements Reloadable<unknown> {
     };
   }
 
+  /** Handles all earlier ends again, as at startup. Call it when stored groups are merged. */
+  catchUp(): void {
+    this.#endedIds = new Set();
+    this.#check();
+  }
+
   #checkAfter(delayMs: number): void {
     this.#timer?.cancel();
     if (this.#isStarted && delayMs < Infinity)

@@ -56,13 +56,16 @@ export class Handovers implements Reloadable<unknown> {
     };
   }
 
-  /** Catches up on the handovers that happened while the process was down. */
-  #start(): void {
-    const shifts = this.#currentShifts();
-    this.#isStarted = true;
-    this.tracker.resume(shifts);
-    for (const [receiver, { startsAtMs }] of shifts)
+  /** Catches up on the handovers that restored groups have missed. Call it again when stored groups are merged. */
+  catchUp(): void {
+    for (const [receiver, { startsAtMs }] of this.#currentShifts())
       if (startsAtMs > -Infinity) this.#handOver(receiver, startsAtMs);
+  }
+
+  #start(): void {
+    this.#isStarted = true;
+    this.tracker.resume(this.#currentShifts());
+    this.catchUp();
   }
 
   #handOver(receiver: string, flushedBeforeMs: number): void {
