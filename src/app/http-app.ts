@@ -16,11 +16,13 @@ import { parseQueryString } from '../api/http/query-string.ts';
 import { BodyLimitGuard, deferBodyParsing } from '../api/http/request-bodies.ts';
 import { originForm } from '../api/http/request-path.ts';
 import { RouteTable } from '../api/http/route-table.ts';
+import { TakeoverGuard } from '../api/http/takeover.guard.ts';
 import { Page } from '../api/web-ui/page.ts';
 import { StorageStatus } from '../api/storage-status.ts';
 import { AuthenticatedUsers } from '../api/web-auth/authenticated-users.ts';
 import { readPageFiles } from '../base/node/page-files.ts';
 import { ActiveConfig } from '../config/active-config.ts';
+import { ChangeQueue } from '../state/change-queue.ts';
 import type { Adapters } from './adapters.module.ts';
 import { AppModule } from './app.module.ts';
 import { NestLog } from './nest-log.ts';
@@ -86,8 +88,11 @@ export async function createHttpApp(adapters: Adapters): Promise<NestFastifyAppl
   // The router compares decoded paths.
   const routerPrefix = decodeURIComponent(routePrefix);
   deferBodyParsing(server);
-  // Runs after `AccessGuard`, which its module has already registered.
-  app.useGlobalGuards(new BodyLimitGuard(routerPrefix, clock, logger.with({ component: 'api' })));
+  // They run after `AccessGuard`, which its module has already registered.
+  app.useGlobalGuards(
+    new TakeoverGuard(app.get(ChangeQueue)),
+    new BodyLimitGuard(routerPrefix, clock, logger.with({ component: 'api' })),
+  );
   app.useGlobalFilters(new ErrorFilter(logger));
   if (routePrefix !== '/') app.setGlobalPrefix(routerPrefix);
   await app.init();

@@ -59,7 +59,7 @@ beforeEach(() => {
   store = new MemoryStore({ disk, clock, commitMs: () => commitMs });
   alerts = new Alerts();
   queue = new ChangeQueue(
-    stub<Storage>({ store }),
+    stub<Storage>({ store, opening: disk.open() }),
     new ClockScheduler(clock, logger),
     clock,
     logger,

@@ -73,7 +73,7 @@ export class DataDirectory {
    */
   async acquire(): Promise<void> {
     try {
-      if (this.isInUse) await this.#expectFree();
+      if (this.isInUse) await this.expectFree();
       await this.#readAndLock();
       this.#errorCode = undefined;
     } catch (error) {
@@ -89,8 +89,11 @@ export class DataDirectory {
     this.#lock = undefined;
   }
 
-  /** Tests only the lock, so that waiting for another process neither reads its files nor writes to its directory. */
-  async #expectFree(): Promise<void> {
+  /**
+   * Tests only the lock, so that waiting for another process neither reads its files nor writes to its directory.
+   * @throws like `acquire`
+   */
+  async expectFree(): Promise<void> {
     const directory = stateDirectory(this.path);
     await expectWritable([lockFile(directory)]);
     lockDirectory(directory, { hasFileLocks: this.#hasFileLocks }).release();

@@ -11,6 +11,8 @@ export interface StateStore {
    * revive what has been deleted since. Never resolves on a hung disk.
    */
   load(): Promise<Opening>;
+  /** Tests the lock without keeping it. @throws CodedError `IN_USE` */
+  expectFree(): Promise<void>;
   /**
    * Writes all pages in one transaction, and resolves once it is durable. Pages are requested one at a time, yielding to
    * the event loop in between. Only one commit or load may run at a time.

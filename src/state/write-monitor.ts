@@ -3,7 +3,7 @@ import { messageOf, stackOf } from '../base/errors.ts';
 import type { Logger } from '../base/logger.ts';
 
 /** The longest wait for a store. A key press waits for two, the state and the audit log, and must be answered in 5 s. */
-const STORAGE_TIMEOUT_MS = 2000;
+export const STORAGE_TIMEOUT_MS = 2000;
 
 /** Why a store lacks changes that are already in effect. */
 export interface WriteProblem {

@@ -75,6 +75,23 @@ it.each(['later', 'at once'])(
   120_000,
 );
 
+it('leaves a free directory to a restarting server, and takes it before handling a change', async () => {
+  const first = await start(tocsinProgram());
+  const stray = await start(tocsinProgram());
+  await first.stop();
+  const isReleased = async () => (await problemsOf(stray)).join().includes('has released');
+  await eventually(isReleased, 'the free lock', 30_000);
+  const restarted = await start(tocsinProgram());
+  expect(await problemsOf(restarted)).toEqual([]);
+  await silence(restarted, 'on restarted');
+  const [{ id }] = (await getJson(`${restarted.url}/api/v2/silences`)) as [{ id: string }];
+  await restarted.stop();
+
+  expect(await commentsOf(stray)).toEqual([]);
+  const expired = await fetch(`${stray.url}/api/v2/silence/${id}`, { method: 'DELETE' });
+  expect(expired.status).toBe(200);
+}, 120_000);
+
 it('imports the silences that Alertmanager saves when it exits', async () => {
   const old = await start(alertmanagerProgram());
   await silence(old, 'on old');

@@ -61,9 +61,32 @@ it('restores a waiting group within a second of the exit', async () => {
   const old = await start();
   old.fire('A');
   const next = await overlapAt(old, '02:00:10');
+  next.fire('B');
   await killAt(old, '02:00:29');
   await next.until('02:10:00');
-  expect(next.notified).toEqual(['02:00:30 chat A']);
+  expect(next.notified).toEqual(['02:00:30 chat A', '02:00:40 chat B']);
+});
+
+it('restores it 30 seconds after the exit if the new server has no traffic', async () => {
+  const old = await start();
+  old.fire('A');
+  const next = await overlapAt(old, '02:00:10');
+  await killAt(old, '02:00:29');
+  await next.until('02:10:00');
+  expect(next.notified).toEqual(['02:01:00 chat A']);
+});
+
+it('has the silences of the old server for an alert that arrives after the exit', async () => {
+  const old = await start();
+  old.fire('A');
+  const next = await overlapAt(old, '02:00:10');
+  await old.silence('alertname', 'A', HOUR_MS);
+  await killAt(old, '02:01:00');
+  await next.until('02:01:10');
+  await next.settle(next.claimDirectory());
+  next.resend('A');
+  await next.until('02:10:00');
+  expect(next.notified).toEqual([]);
 });
 
 it('keeps the timer of a waiting group if the lock is acquired during shutdown', async () => {
@@ -73,6 +96,7 @@ it('keeps the timer of a waiting group if the lock is acquired during shutdown',
   old.fire('A', { instance: 'second' });
   const next = await overlapAt(old, '02:00:45');
   await next.settle(next.router.stop(0));
+  await next.settle(next.claimDirectory());
   await killAt(old, '02:00:50');
   await next.until('02:00:55');
   const last = await next.crash();
@@ -88,6 +112,18 @@ it('does not page for an alert whose resolution only the old server received', a
   await killAt(old, '02:02:00');
   await next.until('09:00:00');
   expect(next.notified).toEqual(['02:00:30 chat A', '02:01:30 chat -A']);
+});
+
+it('pages at the takeover for an alert that fires again after the old server reported its resolution', async () => {
+  const old = await start();
+  old.fire('A');
+  const next = await overlapAt(old, '02:00:40');
+  old.resolve('A');
+  await old.until('02:02:00');
+  next.fire('A');
+  await killAt(old, '02:02:40');
+  await next.until('02:10:00');
+  expect(next.notified).toEqual(['02:00:30 chat A', '02:01:30 chat -A', '02:02:41 chat A']);
 });
 
 describe('an alert that is resent before its inhibiting alert', () => {
@@ -139,6 +175,7 @@ it.each(['02:03:00', '02:07:00'])('escalates once if the old server exits at %s'
   const next = await overlapAt(old, '02:01:00');
   await killAt(old, time);
   await next.clock.advance(2000);
+  await next.settle(next.claimDirectory());
   next.resend('A');
   await next.until('02:20:00');
   expect(next.notified).toEqual(['02:00:30 chat A', '02:05:30 phone A']);

@@ -14,6 +14,7 @@ import { equal } from '../../muting/silences/testing/a-silence.ts';
 import type { Notification, Notifier } from '../../notify/notifier.ts';
 import { NotificationLog } from '../../notify/log/notification-log.ts';
 import { Router } from '../../generation/router.ts';
+import { ChangeQueue } from '../../state/change-queue.ts';
 import { MemoryDisk, MemoryStore } from '../../state/testing/memory-store.ts';
 import type { Application } from '../lifecycle.ts';
 import { flagsOf } from '../virtual/virtual-app.ts';
@@ -196,7 +197,14 @@ export class Engine {
 
   #put(name: string, labels: Readonly<Record<string, string>>, endsAtMs: number): void {
     const startsAtMs = this.#startedAtMs.get(name) ?? this.clock.now();
+    void this.claimDirectory();
     this.#server.post({ labels: { ...labels, alertname: name }, startsAtMs, endsAtMs });
+  }
+
+  /** Does what the API does before it handles an alert or a change. Alerts do it too, without waiting for the takeover. */
+  claimDirectory(): Promise<unknown> {
+    const queue = this.app.get(ChangeQueue);
+    return queue.isWaitingForLock ? queue.claimDirectory() : Promise.resolve();
   }
 
   /** Returns a function that withdraws the acknowledgement. */
@@ -261,10 +269,15 @@ export class Engine {
     return this.#startNext(this.disk);
   }
 
-  kill(): void {
+  /** Stops the process, which keeps its lock. */
+  hang(): void {
     this.#isDead = true;
     this.#server.kill();
     this.#onDisk.crash();
+  }
+
+  kill(): void {
+    this.hang();
     this.disk.isInUse = false;
   }
 

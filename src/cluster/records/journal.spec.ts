@@ -27,7 +27,7 @@ beforeEach(() => {
 function open(durability: RecordKind<Note>['durability']): RecordJournal<Note> {
   const store = new MemoryStore({ disk, clock, commitMs: () => 0 });
   const queue = new ChangeQueue(
-    stub<Storage>({ store }),
+    stub<Storage>({ store, opening: {} }),
     new ClockScheduler(clock, new MemoryLogger()),
     clock,
     new MemoryLogger(),

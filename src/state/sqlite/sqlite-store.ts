@@ -102,6 +102,10 @@ export class SqliteStore implements StateStore {
     return this.#openingOf({ ...found, stored: { ...NOTHING_STORED, lives: isOwn ? [] : lives } });
   }
 
+  expectFree(): Promise<void> {
+    return this.#options.directory.expectFree();
+  }
+
   /** Whatever is readable of a store that cannot be loaded. @throws CodedError `storage-newer` */
   readUnlocked(): Opening {
     const { directory, clock, logger } = this.#options;

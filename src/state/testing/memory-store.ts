@@ -192,6 +192,12 @@ export abstract class MemoryDiskStore implements StateStore {
     });
   }
 
+  expectFree(): Promise<void> {
+    return this.#disk.isInUse
+      ? Promise.reject(new CodedError(IN_USE, 'in use'))
+      : Promise.resolve();
+  }
+
   abstract commit(pages: Iterable<readonly Change[]>): Promise<void>;
 
   close(): Promise<void> {

@@ -97,7 +97,7 @@ class Life {
     const stored = disk.stored;
     this.#onDisk = new MemoryStore({ disk, clock, commitMs: () => options.diskMs ?? 0 });
     const queue = new ChangeQueue(
-      stub<Storage>({ store: this.#onDisk }),
+      stub<Storage>({ store: this.#onDisk, opening: {} }),
       new ClockScheduler(clock, logger),
       clock,
       logger,
