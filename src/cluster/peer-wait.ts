@@ -6,7 +6,7 @@ import type { Ordering, SendingOrder } from './sending-order.ts';
 import type { Settling } from './settling.ts';
 
 /** Every firing alert is resent within this time: Prometheus resends each minute, with an end four minutes ahead. */
-const INFORMED_AFTER_MS = 300_000;
+export const INFORMED_AFTER_MS = 300_000;
 
 export interface PeerWaitOptions {
   readonly clock: Clock;

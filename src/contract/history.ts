@@ -71,7 +71,7 @@ export const integrationOutcomeSchema = model(
     ...personFields(),
     reason: oneOf(
       NOTIFY_REASONS,
-      '`repeat interval elapsed`: also when a handover or the end of an acknowledgement restarts paging. `none`: nothing to send. `held`: a replica that started in the last 5 minutes delays a resolved notification, because peers reported more firing alerts than it has received.',
+      '`repeat interval elapsed`: also when a handover or the end of an acknowledgement restarts paging. `none`: nothing to send. `held`: a resolved notification is delayed, because the server may lack firing alerts: it is a replica that started in the last 5 minutes, or it waits for the data directory.',
     ),
     restartedBy: optional(
       oneOf(RESTART_CAUSES),

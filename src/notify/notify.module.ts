@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { CompletenessModule } from '../alerts/completeness/completeness.module.ts';
 import { AlertSharingModule } from '../alerts/sharing/alert-sharing.module.ts';
 import { CallsModule } from './calls/calls.module.ts';
 import { DeliveryModule } from './delivery/delivery.module.ts';
@@ -7,7 +8,13 @@ import { NotifyMetrics } from './notify.metrics.ts';
 import { PipelineBuilder } from './pipeline-builder.ts';
 
 @Module({
-  imports: [AlertSharingModule, CallsModule, DeliveryModule, NotificationLogModule],
+  imports: [
+    AlertSharingModule,
+    CallsModule,
+    CompletenessModule,
+    DeliveryModule,
+    NotificationLogModule,
+  ],
   providers: [NotifyMetrics, PipelineBuilder],
   exports: [CallsModule, DeliveryModule, NotifyMetrics, PipelineBuilder],
 })

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { StateCompleteness } from '../alerts/completeness/state-completeness.ts';
 import { AlertSharing } from '../alerts/sharing/alert-sharing.ts';
 import { Clock } from '../base/clock.ts';
 import { Logger } from '../base/logger.ts';
@@ -30,6 +31,7 @@ export class PipelineBuilder {
     calls: Calls,
     metrics: NotifyMetrics,
     { peers }: ClusterConnection,
+    completeness: StateCompleteness,
     sharing: AlertSharing,
     { hash }: AlertHasher,
     clock: Clock,
@@ -42,6 +44,7 @@ export class PipelineBuilder {
       calls,
       metrics,
       peers,
+      completeness,
       sharing,
       hash,
       clock,

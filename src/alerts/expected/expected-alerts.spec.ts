@@ -8,6 +8,7 @@ import { recordsWith } from '../../cluster/testing/stub-records.ts';
 import { isResolvedAt } from '../alert.ts';
 import { AlertsMetrics } from '../alerts.metrics.ts';
 import { AlertStore } from '../alert-store.ts';
+import type { StateCompleteness } from '../completeness/state-completeness.ts';
 import { AlertBuilder } from '../testing/builders.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
@@ -58,6 +59,7 @@ class Replica {
       this.store,
       recordsWith(this.senders),
       new ClusterConnection(),
+      stub<StateCompleteness>({ defersToOwner: false }),
       held.interner,
       new ExpectedMetrics(registry),
       stub<Scheduler>({ every: () => undefined }),

@@ -10,6 +10,7 @@ import { Clock } from '../../base/clock.ts';
 import { formatPromDuration } from '../../base/duration.ts';
 import { Logger } from '../../base/logger.ts';
 import { LabelInterner } from '../../labels/interner.ts';
+import { StateCompleteness } from '../completeness/state-completeness.ts';
 import { ExpectedAlert, type Sender } from './expected-alert.ts';
 import { ExpectedMetrics } from './expected.metrics.ts';
 import { type Heartbeat, decodeHeartbeat, encodeHeartbeat } from './heartbeat-message.ts';
@@ -51,6 +52,7 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
     private readonly store: AlertStore,
     records: Records,
     { cluster }: ClusterConnection,
+    private readonly completeness: StateCompleteness,
     private readonly interner: LabelInterner,
     private readonly metrics: ExpectedMetrics,
     scheduler: Scheduler,
@@ -178,6 +180,8 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
 
   /** Fires and resolves the missing-heartbeat alerts. Call it every `CHECK_INTERVAL_MS`. */
   check(): void {
+    // The heartbeats may be going to the directory's owner. The next check counts this time as a stall.
+    if (this.completeness.defersToOwner) return;
     const nowMs = this.clock.monotonic();
     const previousMs = this.#checkedAtMs;
     this.#checkedAtMs = nowMs;

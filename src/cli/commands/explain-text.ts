@@ -40,7 +40,7 @@ const OUTCOMES: Readonly<Record<IntegrationOutcome['kind'], string>> = {
   unwanted: 'not sent: send_resolved is false',
 };
 
-const HELD = 'deferred because a peer reported more firing alerts';
+const HELD = 'deferred because another server may have more firing alerts';
 const NEXT_FLUSH: Readonly<Partial<Record<NotifyReason, string>>> = {
   none: 'nothing to send',
   held: HELD,

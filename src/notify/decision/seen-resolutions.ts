@@ -6,18 +6,18 @@ import type { Flush, LastNotification } from '../flush.ts';
  * not wanted, and the replica must not mistake it for an alert that it has yet to receive.
  */
 export class SeenResolutions {
-  readonly #deps: Pick<PipelineDependencies, 'hash' | 'peers'>;
+  readonly #deps: Pick<PipelineDependencies, 'completeness' | 'hash'>;
   /** By alert hash: the time of the last flush that contained the alert as resolved. */
   readonly #flushedAtMs = new Map<bigint, number>();
 
-  constructor(deps: Pick<PipelineDependencies, 'hash' | 'peers'>) {
+  constructor(deps: Pick<PipelineDependencies, 'completeness' | 'hash'>) {
     this.#deps = deps;
   }
 
   /** Notes a flush's resolved alerts. Nothing is kept once the replica is informed, which bounds the memory. */
   add({ alerts, nowMs }: Flush): void {
-    const { peers, hash } = this.#deps;
-    if (peers?.isInformed() !== false) {
+    const { completeness, hash } = this.#deps;
+    if (completeness?.isInformed ?? true) {
       if (this.#flushedAtMs.size > 0) this.#flushedAtMs.clear();
       return;
     }

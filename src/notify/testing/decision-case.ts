@@ -21,7 +21,10 @@ export const REPEAT_S = 3600;
  * firings began long ago and ended just before the flush, or just after it if the flush saw them firing.
  */
 export interface Case extends Partial<
-  Pick<Rules, 'sendResolved' | 'hasPeers' | 'isInformed' | 'muteAction' | 'carryOverMs'>
+  Pick<
+    Rules,
+    'sendResolved' | 'hasPeers' | 'isInformed' | 'defersToOwner' | 'muteAction' | 'carryOverMs'
+  >
 > {
   /** Earlier requests of all replicas, in order. A `failed` one lists the alerts that it left undelivered. */
   readonly log?: readonly (readonly [
@@ -198,6 +201,7 @@ export function decisionFor(given: Case): Outcome {
     hasPeers: given.hasPeers ?? false,
     staleResolutionMs: () => at(given.staleResolution ?? -Infinity),
     isInformed: given.isInformed ?? true,
+    defersToOwner: given.defersToOwner ?? false,
     hash: (labels) => hashOf(nameOf(labels)),
     hasSeenResolved: (hash) => lettersOf(given.seenResolved).map(hashOf).includes(hash),
   };

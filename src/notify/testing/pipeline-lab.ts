@@ -1,4 +1,6 @@
 import { Registry } from '@prometheus-io/client';
+import type { AlertStore } from '../../alerts/alert-store.ts';
+import { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
 import type { AlertSharing } from '../../alerts/sharing/alert-sharing.ts';
 import { AlertBuilder } from '../../alerts/testing/builders.ts';
 import { sleep } from '../../base/clock.ts';
@@ -10,6 +12,7 @@ import { stub } from '../../base/testing/stub.ts';
 import { testFlags } from '../../base/testing/test-flags.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
+import type { ChangeQueue } from '../../state/change-queue.ts';
 import type { Calls } from '../calls/calls.ts';
 import { Destinations } from '../delivery/destinations.ts';
 import { Pairs } from '../../labels/pairs.ts';
@@ -109,12 +112,15 @@ export class PipelineLab {
   }
 
   builder(peers?: Peers, notificationLog: IntegrationLogs = this.memory): PipelineBuilder {
+    const connection = stub<ClusterConnection>({ peers });
+    const queue = stub<ChangeQueue>({ isWaitingForLock: false });
     return new PipelineBuilder(
       stub<NotificationLog>(notificationLog),
       new Destinations(new ClusterConnection(), this.clock, new FixedRandom()),
       stub<Calls>(this.calls),
       new NotifyMetrics(this.registry, testFlags()),
-      stub<ClusterConnection>({ peers }),
+      connection,
+      new StateCompleteness(queue, connection, stub<AlertStore>({}), this.clock),
       stub<AlertSharing>({
         staleResolutionMs: () => -Infinity,
         announceNow: () => Promise.resolve(),

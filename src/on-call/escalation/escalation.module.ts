@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { AlertsModule } from '../../alerts/alerts.module.ts';
+import { CompletenessModule } from '../../alerts/completeness/completeness.module.ts';
 import { AlertSharingModule } from '../../alerts/sharing/alert-sharing.module.ts';
 import { RecordsModule } from '../../cluster/records/records.module.ts';
 import { AcknowledgementsModule } from '../acknowledgements/acknowledgements.module.ts';
@@ -10,7 +11,13 @@ import { LegacyClocks } from './legacy/legacy-clocks.ts';
 
 /** Escalates incidents that are not acknowledged or not delivered in time. */
 @Module({
-  imports: [AcknowledgementsModule, AlertsModule, AlertSharingModule, RecordsModule],
+  imports: [
+    AcknowledgementsModule,
+    AlertsModule,
+    AlertSharingModule,
+    CompletenessModule,
+    RecordsModule,
+  ],
   providers: [IncidentRecords, LegacyClocks, EscalatorBuilder, EscalationRequests],
   exports: [IncidentRecords, EscalatorBuilder, EscalationRequests],
 })

@@ -14,10 +14,15 @@ it('counts an incident as ended once none of its alerts is stored', () => {
     incident: new Map([['ops', { arrivals, timers: new Map() }]]),
   });
   let nowMs = 0;
-  const ends = new IncidentEnds({ values: () => alerts.values() }, { monotonic: () => nowMs });
+  const completeness = { defersToOwner: false };
+  const ends = new IncidentEnds({ values: () => alerts.values() }, completeness, {
+    monotonic: () => nowMs,
+  });
   alerts.shift();
   expect(ends.isEnded(record)).toBe(false);
   alerts.shift();
   nowMs += 1000;
   expect(ends.isEnded(record)).toBe(true);
+  completeness.defersToOwner = true;
+  expect(ends.isEnded(record)).toBe(false);
 });

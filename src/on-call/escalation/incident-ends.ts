@@ -1,4 +1,5 @@
 import type { AlertStore } from '../../alerts/alert-store.ts';
+import type { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
 import type { Clock } from '../../base/clock.ts';
 import { textBytes } from '../../base/memory/heap-shares.ts';
 import type { EndedRule } from '../../cluster/records/ended-records.ts';
@@ -14,15 +15,22 @@ const READING_LIFETIME_MS = 1000;
 /** An incident has ended once none of its recorded alerts is stored. Steps may still be owed a stored resolution. */
 export class IncidentEnds implements EndedRule<IncidentRecord> {
   readonly #store: Pick<AlertStore, 'values'>;
+  readonly #completeness: Pick<StateCompleteness, 'defersToOwner'>;
   readonly #clock: Pick<Clock, 'monotonic'>;
   #reading: { readonly fingerprints: ReadonlySet<string>; readonly atMs: number } | undefined;
 
-  constructor(store: Pick<AlertStore, 'values'>, clock: Pick<Clock, 'monotonic'>) {
+  constructor(
+    store: Pick<AlertStore, 'values'>,
+    completeness: Pick<StateCompleteness, 'defersToOwner'>,
+    clock: Pick<Clock, 'monotonic'>,
+  ) {
     this.#store = store;
+    this.#completeness = completeness;
     this.#clock = clock;
   }
 
   isEnded({ incident }: IncidentRecord): boolean {
+    if (this.#completeness.defersToOwner) return false;
     const stored = this.#storedFingerprints();
     for (const { arrivals } of incident.values())
       for (const fingerprint of arrivals.keys()) if (stored.has(fingerprint)) return false;

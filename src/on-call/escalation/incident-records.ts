@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { AlertStore } from '../../alerts/alert-store.ts';
+import { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
 import { Clock } from '../../base/clock.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
 import type { RecordCollection } from '../../cluster/records/record-collection.ts';
@@ -19,10 +20,11 @@ export class IncidentRecords {
   constructor(
     records: Records,
     store: AlertStore,
+    completeness: StateCompleteness,
     private readonly connection: ClusterConnection,
     private readonly clock: Clock,
   ) {
-    this.#records = records.collection(INCIDENT_KIND, new IncidentEnds(store, clock));
+    this.#records = records.collection(INCIDENT_KIND, new IncidentEnds(store, completeness, clock));
     this.#records.onMerge(() => this.#revision++);
   }
 

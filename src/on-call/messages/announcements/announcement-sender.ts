@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Alert } from '../../../alerts/alert.ts';
+import { StateCompleteness } from '../../../alerts/completeness/state-completeness.ts';
 import { Logger } from '../../../base/logger.ts';
 import {
   type Acknowledgement,
@@ -48,6 +49,7 @@ export class AnnouncementSender {
   constructor(
     private readonly sender: IdleSender,
     private readonly requests: EscalationRequests,
+    private readonly completeness: StateCompleteness,
     private readonly metrics: AnnouncementsMetrics,
     logger: Logger,
   ) {
@@ -77,6 +79,8 @@ export class AnnouncementSender {
     generation: Generation,
     { audience, event, onStart }: Message,
   ): Promise<SendResult> | undefined {
+    // The directory's owner may have sent it. It stays due, and the takeover brings the owner's log.
+    if (this.completeness.defersToOwner) return undefined;
     const { integration, notification, alerts } = audience;
     const acknowledgements = Array.from(alerts, ([each, covered]) => ({
       ...announced(each, covered, notification.nowMs, generation),

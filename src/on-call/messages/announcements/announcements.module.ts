@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { CompletenessModule } from '../../../alerts/completeness/completeness.module.ts';
 import { RecordsModule } from '../../../cluster/records/records.module.ts';
 import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.module.ts';
 import { DeliveryModule } from '../../../notify/delivery/delivery.module.ts';
@@ -11,7 +12,14 @@ import { Announcer } from './announcer.ts';
 import { IdleSender } from './idle-sender.ts';
 
 @Module({
-  imports: [AcknowledgementsModule, RecordsModule, DeliveryModule, OnCallModule, GenerationModule],
+  imports: [
+    AcknowledgementsModule,
+    CompletenessModule,
+    RecordsModule,
+    DeliveryModule,
+    OnCallModule,
+    GenerationModule,
+  ],
   providers: [AnnouncementsMetrics, AnnouncementLog, IdleSender, AnnouncementSender, Announcer],
   exports: [Announcer, IdleSender],
 })

@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { AlertStore } from '../../../alerts/alert-store.ts';
 import { type Alert, alertName, firingSinceOf, isResolvedAt } from '../../../alerts/alert.ts';
+import { StateCompleteness } from '../../../alerts/completeness/state-completeness.ts';
 import { Clock } from '../../../base/clock.ts';
 import { CodedError } from '../../../base/errors.ts';
 import { Scheduler } from '../../../base/scheduler.ts';
-import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
 import type { RouteReader } from '../../../generation/route-reader.ts';
 import { Router } from '../../../generation/router.ts';
@@ -59,7 +59,7 @@ export class IncidentAcknowledgements {
     private readonly interner: LabelInterner,
     private readonly router: Router,
     private readonly groups: ActiveGroups,
-    private readonly connection: ClusterConnection,
+    private readonly completeness: StateCompleteness,
     private readonly clock: Clock,
     scheduler: Scheduler,
   ) {
@@ -179,7 +179,7 @@ export class IncidentAcknowledgements {
    * the incident end without them. The flush may have taken minutes, so the end is dated back to its start.
    */
   #onFlush({ route, groupKey, alerts, nowMs }: Flush): void {
-    if (this.acknowledgements.size === 0) return;
+    if (this.acknowledgements.size === 0 || this.completeness.defersToOwner) return;
     this.#update();
     const { muters } = this.groups.current.routes;
     for (const watched of this.#watched.values()) {
@@ -206,7 +206,7 @@ export class IncidentAcknowledgements {
    */
   #sweep(): void {
     this.#update();
-    if (!this.connection.isReady || this.connection.peers?.isInformed() === false) return;
+    if (!this.completeness.hasRecords || !this.completeness.isInformed) return;
     for (const watched of this.#watched.values()) {
       const { incidents } = watched.routing;
       if (incidents.length > 0 && incidents.every((each) => this.#alertsOf(each).length > 0))

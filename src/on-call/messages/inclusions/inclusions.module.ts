@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { AlertsModule } from '../../../alerts/alerts.module.ts';
+import { CompletenessModule } from '../../../alerts/completeness/completeness.module.ts';
 import { RecordsModule } from '../../../cluster/records/records.module.ts';
 import { GenerationModule } from '../../../generation/generation.module.ts';
 import { LabelsModule } from '../../../labels/labels.module.ts';
@@ -9,7 +10,14 @@ import { IncidentAcknowledgements } from './incident-acknowledgements.ts';
 
 /** Acknowledgements that include the alerts which join their incident. */
 @Module({
-  imports: [AcknowledgementsModule, AlertsModule, RecordsModule, LabelsModule, GenerationModule],
+  imports: [
+    AcknowledgementsModule,
+    AlertsModule,
+    CompletenessModule,
+    RecordsModule,
+    LabelsModule,
+    GenerationModule,
+  ],
   providers: [IncidentAcknowledgements, AnsweredIncidents],
   exports: [IncidentAcknowledgements],
 })

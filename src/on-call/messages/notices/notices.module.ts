@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { CompletenessModule } from '../../../alerts/completeness/completeness.module.ts';
 import { RecordsModule } from '../../../cluster/records/records.module.ts';
 import { AcknowledgementsModule } from '../../acknowledgements/acknowledgements.module.ts';
 import { CallsModule } from '../../../notify/calls/calls.module.ts';
@@ -16,6 +17,7 @@ import { ShiftNotices } from './shift-notices.ts';
     AcknowledgementsModule,
     AnnouncementsModule,
     CallsModule,
+    CompletenessModule,
     RecordsModule,
     NotificationLogModule,
     OnCallModule,
