@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import * as z from 'zod/mini';
+import { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
 import { Clock } from '../../base/clock.ts';
 import { compareBytewise } from '../../base/compare.ts';
 import { Logger } from '../../base/logger.ts';
@@ -53,6 +54,7 @@ export class ButtonConnections {
   constructor(
     private readonly config: ActiveConfig,
     private readonly cluster: ClusterConnection,
+    private readonly completeness: StateCompleteness,
     handler: PressHandler,
     http: HttpClients,
     metrics: ButtonsMetrics,
@@ -156,7 +158,7 @@ export class ButtonConnections {
   }
 
   #position(): number {
-    if (!this.cluster.isCaughtUp) return Infinity;
+    if (!this.cluster.isCaughtUp || !this.completeness.mayHaveAlerts) return Infinity;
     return this.cluster.cluster?.order.positionFor(ORDER_KEY, 'by name') ?? 0;
   }
 

@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { CompletenessModule } from '../../alerts/completeness/completeness.module.ts';
 import { ConfigModule } from '../../config/config.module.ts';
 import { HttpClientModule } from '../../http-client/http-client.module.ts';
 import { AcknowledgementsModule } from '../../on-call/acknowledgements/acknowledgements.module.ts';
@@ -13,6 +14,7 @@ import { PressHandler } from './press-handler.ts';
     AcknowledgementsModule,
     AckPageModule,
     AnnouncementsModule,
+    CompletenessModule,
     ConfigModule,
     HttpClientModule,
   ],

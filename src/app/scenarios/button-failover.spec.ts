@@ -1,8 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { TestCluster } from '../testing/test-cluster.ts';
 import { MINUTE_MS } from '../../base/duration.ts';
+import { stub } from '../../base/testing/stub.ts';
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
 import type { HttpSender } from '../../http-client/http-sender.ts';
+import { MemoryDisk } from '../../state/testing/memory-store.ts';
 import { ButtonConnections } from '../../api/buttons/button-connections.ts';
 
 const FILES = {
@@ -99,4 +101,20 @@ describe('a listener that the service rejects', () => {
     lab.setPaths({ a: 401, b: 401, c: 401 });
     expect(await lab.listenersAfter(MINUTE_MS)).toBe('a down');
   });
+});
+
+it('a server that waits for the data directory listens only once it has received an alert', async () => {
+  const cluster = new TestCluster('gossip', FILES);
+  const disk = new MemoryDisk();
+  disk.isInUse = true;
+  let subscriptions = 0;
+  const httpSender = stub<HttpSender>({
+    send: () => new Promise(() => subscriptions++),
+  });
+  const waiting = await cluster.start('a', { disk, httpSender });
+  await cluster.advance(MINUTE_MS);
+  expect(subscriptions).toBe(0);
+  waiting.post({ labels: { alertname: 'DiskFull' } });
+  await cluster.advance(2000);
+  expect(subscriptions).toBe(1);
 });

@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { AlertsModule } from '../../alerts/alerts.module.ts';
+import { CompletenessModule } from '../../alerts/completeness/completeness.module.ts';
 import { UuidGenerator } from '../../base/uuid-generator.ts';
 import { RecordsModule } from '../../cluster/records/records.module.ts';
 import { AcknowledgementsMetrics } from './acknowledgements.metrics.ts';
@@ -10,7 +11,7 @@ import { DigestGroups } from './digest-groups.ts';
 import { AckLinks } from './links.ts';
 
 @Module({
-  imports: [AlertsModule, RecordsModule],
+  imports: [AlertsModule, CompletenessModule, RecordsModule],
   providers: [
     UuidGenerator,
     AcknowledgementsMetrics,

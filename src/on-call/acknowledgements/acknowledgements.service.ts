@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { AlertStore } from '../../alerts/alert-store.ts';
 import type { Alert } from '../../alerts/alert.ts';
 import { fingerprintFilter } from '../../alerts/fingerprint-filter.ts';
+import { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
 import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
 import { Clock } from '../../base/clock.ts';
 import { CodedError } from '../../base/errors.ts';
@@ -36,6 +37,7 @@ export class AcknowledgementsService {
   constructor(
     private readonly acknowledgements: Acknowledgements,
     private readonly store: AlertStore,
+    private readonly completeness: StateCompleteness,
     private readonly clock: Clock,
   ) {}
 
@@ -66,11 +68,16 @@ export class AcknowledgementsService {
     return this.acknowledgements.record(id)?.endedAtMs !== undefined;
   }
 
-  /** @throws CodedError `conflict`, `LIMIT_EXCEEDED` */
+  /** @throws CodedError `conflict`, `unavailable`, `LIMIT_EXCEEDED` */
   async acknowledge(request: AcknowledgeRequest): Promise<Acknowledgement> {
     const created = await this.acknowledgements.add(request, this.clock.now());
-    if (created === undefined) throw new CodedError('conflict', 'none of these alerts is firing');
-    return created;
+    if (created !== undefined) return created;
+    if (this.completeness.defersToOwner)
+      throw new CodedError(
+        'unavailable',
+        'this server is waiting for the data directory, and may lack these alerts; try again later',
+      );
+    throw new CodedError('conflict', 'none of these alerts is firing');
   }
 
   /** @throws CodedError `not_found`, `LIMIT_EXCEEDED` */

@@ -87,6 +87,7 @@ export class AcknowledgementsController {
     response: acknowledgementViewSchema,
     errors: {
       409: 'None of the alerts is firing, all have fired again since `startedBy`, or `includeNew` is set and none is in an incident.',
+      503: 'The server is waiting for the data directory, and has received none of the alerts.',
     },
   })
   async create(
