@@ -210,6 +210,25 @@ describe('the time range of a silence', () => {
     expect(await summary(page)).toMatch(/\(3h, (3h|2h 59m) left\)$/);
     await page.close();
   });
+
+  it('keeps its date when a saved end gets a later time, and reports the change', async () => {
+    const id = await world.silence({ team: 'none' }, { comment: 'overnight', hours: 19 });
+    const [before] = await stored('overnight');
+    const endMs = Date.parse(before?.endsAt ?? '');
+    const { page } = await browser.open(world.at(`#/silences/${id}/edit`), { timeZone: 'UTC' });
+    const timeAfter = (hours: number): string =>
+      new Date(endMs + hours * HOUR_MS).toISOString().slice(11, 16);
+    await page.getByRole('button', { name: 'Set start and end' }).click();
+    expect(await page.locator('.when-change').count()).toBe(0);
+    await page.getByLabel('Ends: time').fill(timeAfter(-2));
+    await page.getByText('The silence becomes 2h shorter.').waitFor();
+    await page.getByLabel('Ends: time').fill(timeAfter(5.5));
+    await page.getByText('The silence becomes 5h 30m longer.').waitFor();
+    await save(page);
+    const [after] = await stored('overnight');
+    expect((Date.parse(after?.endsAt ?? '') - endMs) / HOUR_MS).toBeCloseTo(5.5, 1);
+    await page.close();
+  });
 });
 
 describe('an abandoned form', () => {

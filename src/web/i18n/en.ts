@@ -295,6 +295,8 @@ export const en = {
   'when.to': 'to',
   'when.now': 'now',
   'when.left': '{time} left',
+  'when.longer': 'The silence becomes {time} longer.',
+  'when.shorter': 'The silence becomes {time} shorter.',
   'when.starts': 'Starts',
   'when.ends': 'Ends',
   'when.date': 'date',

@@ -293,6 +293,8 @@ export const zh: Texts = {
   'when.to': '到',
   'when.now': '现在',
   'when.left': '还剩 {time}',
+  'when.longer': '静默将延长 {time}。',
+  'when.shorter': '静默将缩短 {time}。',
   'when.starts': '开始',
   'when.ends': '结束',
   'when.date': '日期',

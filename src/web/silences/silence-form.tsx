@@ -52,7 +52,9 @@ export function SilenceForm(props: SilenceFormProps): ReactElement {
   const { formId, start, silence, user, from, onRestart } = props;
   const t = useT();
   const select = (found: SilenceView | null): Draft =>
-    found === null ? { ...start, id: undefined, hasEnded: true } : draftFromSilence(found, user);
+    found === null
+      ? { ...start, id: undefined, saved: undefined, hasEnded: true }
+      : draftFromSilence(found, user);
   const source = silence && { query: silence, select };
   const editor = useEdit({ opened: start, source, storageId: formId });
   const { values: draft, current, question, forget } = editor;

@@ -5,7 +5,7 @@ import { usePreferences } from '../base/preferences.ts';
 import { formatDuration, formatTimestamp, parseDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
-import { isDurationInvalid, PRESETS_MS, timesOf, type Draft } from './draft.ts';
+import { extensionMsOf, isDurationInvalid, PRESETS_MS, timesOf, type Draft } from './draft.ts';
 import { TimeFields } from './time-fields.tsx';
 
 interface WhenProps {
@@ -57,6 +57,7 @@ export function When({ draft, problem, tried, onChange }: WhenProps): ReactEleme
         </button>
       </div>
       {!isInvalid && <Summary draft={draft} />}
+      {!isInvalid && <LengthChange draft={draft} />}
       {isInvalid && (tried || !typing) && (
         <span className="field-error" role="alert">
           {t('draft.noDuration')}
@@ -122,6 +123,22 @@ function Summary({ draft }: { readonly draft: Draft }): ReactElement {
           )
         </span>
       )}
+    </p>
+  );
+}
+
+/** How much longer or shorter an edit makes a saved silence. Renders nothing for an invalid end. */
+function LengthChange({ draft }: { readonly draft: Draft }): ReactElement | null {
+  const t = useT();
+  const language = useLanguage();
+  const nowMs = useNow();
+  const { startMs, endMs } = timesOf(draft, nowMs);
+  const extensionMs = extensionMsOf(draft, nowMs);
+  if (extensionMs === 0 || endMs <= Math.max(startMs, nowMs)) return null;
+  const change = extensionMs > 0 ? 'longer' : 'shorter';
+  return (
+    <p className={`when-change when-${change}`}>
+      {t(`when.${change}`, { time: formatDuration(extensionMs, language) })}
     </p>
   );
 }
