@@ -48,12 +48,26 @@ describe('notifications', () => {
     expect(hand.presses).toBe(3);
     // The URL can be shared: it is independent of the time zone and the current date.
     expect(hand.page.url()).toMatch(/from=\d{4}-\d\d-\d\dT\d\d%3A00.*&to=.*&outcome=muted/);
-    const to = hand.page.getByLabel('to', { exact: true });
-    await to.fill('2026-01-01 8 PM');
-    await hand.page.getByText('Enter the time as 2026-03-01 10:00').waitFor();
-    await to.fill('2026-01-01 08:00');
+    await hand.page.getByLabel('to: date').fill('2026-01-01');
     await hand.page.getByText('No notifications found').waitFor();
     await hand.page.close();
+  });
+
+  it('are filtered by a range whose dates can be typed, given without a time, and cleared', async () => {
+    const { page } = await open('#/notifications?from=2026-03-01T10:00:00Z', { timeZone: 'UTC' });
+    const param = (name: string): string | null =>
+      new URLSearchParams(page.url().split('?')[1]).get(name);
+    // The date is incomplete after the first digit.
+    await page.getByLabel('From: date').pressSequentially('0215');
+    expect(param('from')).toBe('2026-02-15T10:00:00.000Z');
+    await page.getByLabel('to: date').fill('2026-02-20');
+    expect(param('to')).toBe('2026-02-20T23:59:00.000Z');
+    await page.getByLabel('to: time').fill('08:00');
+    expect(param('to')).toBe('2026-02-20T08:00:00.000Z');
+    await page.getByLabel('to: date').fill('');
+    await page.getByLabel('to: date').blur();
+    expect(param('to')).toBeNull();
+    await page.close();
   });
 
   it('collapse failures into one row, and link to the alerts and to the history of the group', async () => {

@@ -45,6 +45,12 @@ afterAll(async () => {
   rmSync(directory, { recursive: true });
 });
 
+async function fillEnd(page: Page, dateTime: string): Promise<void> {
+  const [day = '', time = ''] = dateTime.split('T');
+  await page.getByLabel('Ends: date').fill(day);
+  await page.getByLabel('Ends: time').fill(time);
+}
+
 function previewed(page: Page, text: string): Promise<void> {
   return page.locator('.change-preview li', { hasText: text }).waitFor();
 }
@@ -113,10 +119,10 @@ it('shows the shifts, and hands an incident over with an override', async () => 
 
   await page.getByRole('button', { name: 'Add override' }).click();
   await page.getByLabel('Created by').fill('ada');
-  await page.getByLabel('Ends').fill('2020-01-01T00:00');
+  await fillEnd(page, '2020-01-01T00:00');
   await page.getByText('The end must be in the future').waitFor();
   await page.getByRole('button', { name: 'Save override', disabled: true }).waitFor();
-  await page.getByLabel('Ends').fill(inDays(1));
+  await fillEnd(page, inDays(1));
   await previewed(page, 'On call bob instead of alice');
   await page.getByRole('button', { name: 'Save override' }).click();
   await current.filter({ hasText: 'bob Override' }).waitFor();
@@ -161,7 +167,7 @@ it('previews and saves a swap, a cover and an edit', async () => {
   });
   await override.getByRole('button', { name: 'Edit' }).click();
   await page.getByText('No shift or backup duty changes').waitFor();
-  await page.getByLabel('Ends').fill(inDays(15));
+  await fillEnd(page, inDays(15));
   await previewed(page, 'On call alice instead of bob');
   await page.getByRole('button', { name: 'Save override' }).click();
   await rows

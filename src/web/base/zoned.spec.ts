@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { fromParts, partsOf, parseDateTime } from './zoned.ts';
+import { fromParts, partsOf, parseParts } from './zoned.ts';
 
 describe('days and times of the calendar', () => {
   it.each(['local', 'utc'] as const)('round-trip in %s', (zone) => {
@@ -8,17 +8,18 @@ describe('days and times of the calendar', () => {
     expect(fromParts(day, time, zone)).toBe(ms);
   });
 
-  it('are parsed from typed input, rejecting other formats', () => {
-    expect(parseDateTime(' 2026-03-01 10:00', 'utc')).toBe(Date.UTC(2026, 2, 1, 10));
-    expect(parseDateTime('2026-03-01T10:00', 'utc')).toBe(Date.UTC(2026, 2, 1, 10));
-    for (const wrong of [
-      '',
-      '10:00',
-      '2026-02-30 10:00',
-      '2026-03-01 25:00',
-      '2026-03-01 10:00 PM',
-    ])
-      expect(parseDateTime(wrong, 'utc')).toBeUndefined();
+  it('are parsed from the values of inputs', () => {
+    expect(parseParts({ day: '2026-03-01', time: '10:00' }, 'utc')).toBe(Date.UTC(2026, 2, 1, 10));
+  });
+
+  it.each([
+    ['', '10:00'],
+    ['2026-03-01', ''],
+    ['0202-03-01', '10:00'],
+    ['2026-02-30', '10:00'],
+    ['2026-03-01', '25:00'],
+  ])('are rejected if incomplete or invalid: %j, %j', (day, time) => {
+    expect(parseParts({ day, time }, 'utc')).toBeUndefined();
   });
 
   it('use UTC when it is the display time zone', () => {

@@ -206,7 +206,6 @@ export const alertTexts = {
   'notifications.failed': 'Failed',
   'notifications.muted': 'Muted',
   'notifications.sent': 'Sent',
-  'notifications.wrongTime': 'Enter the time as 2026-03-01 10:00',
   'notifications.some': '{n} of {of}:',
   'notifications.times': '{n}× since',
   'notifications.started': 'started',

@@ -202,7 +202,6 @@ export const alertTexts: Readonly<Record<keyof typeof english, string>> = {
   'notifications.failed': '失败',
   'notifications.muted': '已屏蔽',
   'notifications.sent': '已发送',
-  'notifications.wrongTime': '请按 2026-03-01 10:00 的格式填写时间',
   'notifications.some': '{of} 条中的 {n} 条：',
   'notifications.times': '{n} 次，始于',
   'notifications.started': '开始于',

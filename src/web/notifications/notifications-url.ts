@@ -2,7 +2,7 @@ import { hrefOf } from '../base/hash-route.ts';
 import { formatMatcher, parseMatchers, type Matcher } from '../base/matchers.ts';
 import type { Preferences } from '../base/preferences.ts';
 import { DAY_MS } from '../base/time.ts';
-import { fromParts, partsOf, parseDateTime } from '../base/zoned.ts';
+import { fromParts, partsOf, parseParts } from '../base/zoned.ts';
 
 /** In display order, most important first. */
 export const OUTCOMES = ['failed', 'muted', 'sent'] as const;
@@ -68,7 +68,7 @@ export function readNotificationsView(params: URLSearchParams): NotificationsVie
     const given = params.get(name) ?? '';
     const ms = Date.parse(given);
     // Browsers turn April 31 into May 1.
-    const isValidDay = parseDateTime(`${given.slice(0, 10)} 00:00`, 'utc') !== undefined;
+    const isValidDay = parseParts({ day: given.slice(0, 10), time: '00:00' }, 'utc') !== undefined;
     return isValidDay && !Number.isNaN(ms) ? ms : undefined;
   };
   const outcomeParams = params.getAll('outcome');

@@ -1,8 +1,6 @@
-import { useId, useState } from 'react';
 import type { ReactElement } from 'react';
 import { useNow } from '../base/now.ts';
 import { usePreferences } from '../base/preferences.ts';
-import { partsOf, parseDateTime } from '../base/zoned.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { RecipientSelects } from '../ui/recipient-selects.tsx';
@@ -15,6 +13,7 @@ import {
   type NotificationsView,
   type Span,
 } from './notifications-url.ts';
+import { SpanInputs } from './span-inputs.tsx';
 
 interface ToolsProps {
   readonly view: NotificationsView;
@@ -59,8 +58,7 @@ export function Tools({ view, onChange }: ToolsProps): ReactElement {
       )}
       {(view.fromMs !== undefined || view.toMs !== undefined) && (
         <span className="span">
-          <DateTimeInput name="fromMs" view={view} onChange={onChange} />
-          <DateTimeInput name="toMs" view={view} onChange={onChange} />
+          <SpanInputs span={view} onChange={onChange} />
         </span>
       )}
     </div>
@@ -120,51 +118,5 @@ function TimePresets({ view, onChange }: ToolsProps): ReactElement {
         );
       })}
     </div>
-  );
-}
-
-/** A date and time input in the display time zone, in an unambiguous ISO-like format. */
-export function DateTimeInput({
-  name,
-  view,
-  onChange,
-}: {
-  readonly name: keyof Span;
-  readonly view: Span;
-  readonly onChange: (changes: Partial<Span>) => void;
-}): ReactElement {
-  const t = useT();
-  const { zone } = usePreferences();
-  const ms = view[name];
-  const [typed, setTyped] = useState<{ readonly forMs: typeof ms; readonly text: string }>();
-  const parts = ms === undefined ? undefined : partsOf(ms, zone);
-  const known = parts === undefined ? '' : `${parts.day} ${parts.time}`;
-  // Discard the typed text when the time changes elsewhere.
-  const text = typed !== undefined && typed.forMs === ms ? typed.text : known;
-  const isInvalid = text.trim() !== '' && parseDateTime(text, zone) === undefined;
-  const errorId = useId();
-  return (
-    <>
-      <label>
-        <span className="soft">{t(name === 'fromMs' ? 'when.from' : 'when.to')}</span>
-        <input
-          size={16}
-          placeholder="2026-03-01 10:00"
-          aria-invalid={isInvalid}
-          aria-describedby={isInvalid ? errorId : undefined}
-          value={text}
-          onChange={({ currentTarget: { value } }) => {
-            const read = parseDateTime(value, zone);
-            setTyped({ forMs: ms, text: value });
-            if (read !== undefined || value.trim() === '') onChange({ [name]: read });
-          }}
-        />
-      </label>
-      {isInvalid && (
-        <span id={errorId} className="bad">
-          {t('notifications.wrongTime')}
-        </span>
-      )}
-    </>
   );
 }

@@ -1,10 +1,9 @@
-import { useState } from 'react';
 import type { ReactElement } from 'react';
 import type { OverrideRequest } from '../../contract/schedules.ts';
 import { usePreferences } from '../base/preferences.ts';
-import { parseDateTime, partsOf, zoneName } from '../base/zoned.ts';
+import { isComplete, parseParts } from '../base/zoned.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { TextField } from '../ui/form/fields.tsx';
+import { DateTimeField, useTypedParts } from '../ui/form/date-time.tsx';
 
 /** A time is NaN while its field is invalid. */
 export interface DraftPeriod {
@@ -58,22 +57,17 @@ interface TimeProps {
 
 function TimeField({ label, atMs, onChange }: TimeProps): ReactElement {
   const { zone } = usePreferences();
-  // Shown while it is incomplete or still current, so that typing is not reformatted.
-  const [typed, setTyped] = useState('');
-  const parts = Number.isNaN(atMs) ? undefined : partsOf(atMs, zone);
+  const [parts, setTyped] = useTypedParts(atMs);
   return (
-    <TextField
-      label={`${label} (${zoneName(zone)})`}
-      type="datetime-local"
-      aria-invalid={parts === undefined}
-      value={
-        parts === undefined || parseDateTime(typed, zone) === atMs
-          ? typed
-          : `${parts.day}T${parts.time}`
-      }
-      onChange={(text) => {
-        setTyped(text);
-        onChange(parseDateTime(text, zone) ?? NaN);
+    <DateTimeField
+      label={label}
+      parts={parts}
+      isInvalid={(part) => !isComplete(part, parts[part])}
+      onChange={(part, value) => {
+        const typed = { ...parts, [part]: value };
+        const ms = parseParts(typed, zone) ?? NaN;
+        setTyped(typed, ms);
+        onChange(ms);
       }}
     />
   );

@@ -5,7 +5,7 @@ import { usePreferences } from '../base/preferences.ts';
 import { DAY_MS } from '../base/time.ts';
 import { fromParts, partsOf } from '../base/zoned.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { DateTimeInput } from '../notifications/tools.tsx';
+import { SpanInputs } from '../notifications/span-inputs.tsx';
 import { RecipientSelects } from '../ui/recipient-selects.tsx';
 import { DEFAULT_COUNT_BY, type ReviewView } from './review-url.ts';
 
@@ -21,8 +21,7 @@ export function ReviewTools({ view, onChange }: ReviewProps): ReactElement {
       <PeriodPresets view={view} onChange={onChange} />
       <RecipientSelects view={view} onChange={onChange} />
       <span className="span">
-        <DateTimeInput name="fromMs" view={view} onChange={onChange} />
-        <DateTimeInput name="toMs" view={view} onChange={onChange} />
+        <SpanInputs span={view} onChange={onChange} />
         <TextOption
           label={t('review.countBy')}
           value={view.countBy}

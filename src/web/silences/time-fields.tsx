@@ -2,9 +2,10 @@ import { useState } from 'react';
 import type { ReactElement, ReactNode } from 'react';
 import { useNow } from '../base/now.ts';
 import { usePreferences } from '../base/preferences.ts';
-import { partsOf, zoneName } from '../base/zoned.ts';
+import { partsOf, type TimePart } from '../base/zoned.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { type Draft, type Side, type TimePart, timesOf, withField, withStart } from './draft.ts';
+import { DateTimeField } from '../ui/form/date-time.tsx';
+import { type Draft, type Side, timesOf, withField, withStart } from './draft.ts';
 
 interface TimeFieldsProps {
   readonly draft: Draft;
@@ -40,62 +41,41 @@ export function TimeFields(props: TimeFieldsProps): ReactElement {
 }
 
 function SideFields({
+  draft,
+  side,
+  onChange,
   children,
-  ...props
 }: TimeFieldsProps & { readonly side: Side; readonly children?: ReactNode }): ReactElement {
   const t = useT();
   const { zone } = usePreferences();
-  const title = t(props.side === 'start' ? 'when.starts' : 'when.ends');
-  return (
-    <fieldset className="field">
-      <legend className="field-label">
-        {title} ({zoneName(zone)})
-      </legend>
-      <div className="time-inputs">
-        <PartField {...props} part="day" label={`${title}: ${t('when.date')}`} />
-        <PartField {...props} part="time" label={`${title}: ${t('when.time')}`} />
-        {children}
-      </div>
-    </fieldset>
-  );
-}
-
-/** Without a `max`, browsers accept years of six digits. */
-const INPUTS = { day: { type: 'date', max: '9999-12-31' }, time: { type: 'time' } } as const;
-
-function PartField({
-  draft,
-  side,
-  part,
-  label,
-  onChange,
-}: TimeFieldsProps & {
-  readonly side: Side;
-  readonly part: TimePart;
-  readonly label: string;
-}): ReactElement {
-  const { zone } = usePreferences();
   const nowMs = useNow();
   const times = timesOf(draft, nowMs);
-  const current = partsOf(side === 'start' ? times.startMs : times.endMs, zone)[part];
-  const incomplete = side === 'start' ? draft.incompleteStart : draft.incompleteEnd;
-  const isIncomplete = incomplete?.includes(part) === true;
-  // Set from the first keystroke until the field loses the focus. Each keystroke applies to the draft
+  const current = partsOf(side === 'start' ? times.startMs : times.endMs, zone);
+  const incomplete = (side === 'start' ? draft.incompleteStart : draft.incompleteEnd) ?? [];
+  // Set from the first keystroke until the input loses the focus. Each keystroke applies to the draft
   // `before` the first one, or a half-typed start could postpone the end for good.
-  const [edit, setEdit] = useState<{ readonly before: Draft; readonly value: string }>();
+  const [edit, setEdit] = useState<{
+    readonly before: Draft;
+    readonly part: TimePart;
+    readonly value: string;
+  }>();
+  const valueOf = (part: TimePart): string => {
+    if (edit?.part === part) return edit.value;
+    return incomplete.includes(part) ? '' : current[part];
+  };
   return (
-    <input
-      {...INPUTS[part]}
-      className="input"
-      aria-label={label}
-      aria-invalid={isIncomplete}
-      value={edit?.value ?? (isIncomplete ? '' : current)}
+    <DateTimeField
+      label={t(side === 'start' ? 'when.starts' : 'when.ends')}
+      parts={{ day: valueOf('day'), time: valueOf('time') }}
+      isInvalid={(part) => incomplete.includes(part)}
       onBlur={() => setEdit(undefined)}
-      onChange={({ currentTarget: { value } }) => {
-        const before = edit?.before ?? draft;
-        setEdit({ before, value });
+      onChange={(part, value) => {
+        const before = edit?.part === part ? edit.before : draft;
+        setEdit({ before, part, value });
         onChange(withField(before, { side, part, value }, nowMs, zone));
       }}
-    />
+    >
+      {children}
+    </DateTimeField>
   );
 }
