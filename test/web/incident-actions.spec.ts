@@ -111,6 +111,34 @@ it('escalates from the alert page, and asks again if the effect has changed', as
   await page.close();
 });
 
+it('offers Acknowledge, Escalate and shared links once for an expanded group, and escalates all of its alerts', async () => {
+  await world.post(
+    ['a', 'b'].map((pod) => ({
+      labels: { alertname: 'Crashing', pod },
+      annotations: { runbook: 'https://runbooks.example/', dashboard: `https://pods.example/${pod}` },
+    })),
+  );
+  await firstCall('Crashing');
+  const { page } = await browser.open(world.at('#/alerts?filter=alertname%3DCrashing'));
+  const list = page.locator('.alert-scroll');
+  await list.getByText('Unacknowledged for').waitFor();
+  await list.getByRole('button', { name: 'pod b' }).click();
+  await list.locator('.panel .unanswered').waitFor();
+  expect(await list.locator('.button-primary').allInnerTexts()).toEqual(['Acknowledge']);
+  expect(await list.getByRole('link', { name: 'Runbook' }).count()).toBe(1);
+  expect(await list.getByRole('link', { name: 'Dashboard' }).getAttribute('href')).toBe(
+    'https://pods.example/b',
+  );
+  await list.getByRole('button', { name: 'pod b' }).click();
+  await list.getByRole('button', { name: 'Escalate now' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Escalate this group?' });
+  await dialog.getByText('2 of 2 alerts').waitFor();
+  await dialog.getByLabel('Your name').fill('dan');
+  await dialog.getByRole('button', { name: 'Escalate now' }).click();
+  expect((await callTo('bob', 'Crashing')).alerts).toHaveLength(2);
+  await page.close();
+});
+
 it("escalates from the link's page, and then offers the following step", async () => {
   const { routeLabels } = await fire('Slow');
   const { pathname, search } = new URL(routeLabels.ack_url);

@@ -160,7 +160,7 @@ function Actions({
           isPrimary={!isUnanswered && alert.acknowledged === undefined}
         />
       )}
-      {!isOver && <EscalateButton alert={alert} />}
+      {!isOver && <EscalateButton alerts={[alert]} />}
       {!isOver && <ResolveButton alert={alert} />}
       <LinkButtons of={linksOf(alert)} />
       <a className="button button-small" href={explainHref(labels)}>

@@ -11,7 +11,7 @@ import { Loading } from '../ui/states.tsx';
 import { Annotations, Facts, LabelList } from './alert-facts.tsx';
 import { alertHref, explainHref, silenceAlertHref } from './alerts-url.ts';
 import { Deliveries } from './deliveries.tsx';
-import { linksOf } from './links.ts';
+import { type AlertLink, hasLink, linksOf } from './links.ts';
 import { ResolveButton } from './resolve-button.tsx';
 import { SilenceButtons, silenceIdOf } from './silence-buttons.tsx';
 import { SuppressedBy } from './suppressed-by.tsx';
@@ -19,23 +19,24 @@ import { UnansweredBanner } from './unanswered.tsx';
 
 interface AlertPanelProps {
   readonly alert: AlertView;
-  /** The alert's row, which decides the primary action until the details have loaded. */
   readonly group: AlertGroup;
+  /** The links that the group's header shows, which the panel omits. */
+  readonly groupLinks?: readonly AlertLink[];
   readonly onFilter: (name: string, value: string) => void;
 }
 
 /**
  * The expanded view of an alert: annotations, links, notification status, suppression and labels.
  */
-export function AlertPanel({ alert, group, onFilter }: AlertPanelProps): ReactElement {
+export function AlertPanel(props: AlertPanelProps): ReactElement {
+  const { alert, onFilter } = props;
   const t = useT();
   const { data, error } = useAlert(alert.fingerprint);
-  const isUnanswered = (data ?? group).unanswered !== undefined;
   const detail = data ?? undefined;
   return (
     <div className="panel">
       <div className="panel-column">
-        <Actions alert={alert} isUnanswered={isUnanswered} />
+        <Actions {...props} />
         <Annotations of={alert} />
         <Next detail={detail} gone={data === null} error={error} />
       </div>
@@ -48,27 +49,27 @@ export function AlertPanel({ alert, group, onFilter }: AlertPanelProps): ReactEl
   );
 }
 
-function Actions({
-  alert,
-  isUnanswered,
-}: {
-  readonly alert: AlertView;
-  readonly isUnanswered: boolean;
-}): ReactElement {
+/**
+ * An expanded group has one primary action: Acknowledge in its row while it is unanswered, and otherwise
+ * Silence, which is in the header of a group with several alerts.
+ */
+function Actions({ alert, group, groupLinks = [] }: AlertPanelProps): ReactElement {
   const t = useT();
+  const isAlone = group.counts.total === 1;
+  const isUnanswered = group.unanswered !== undefined;
   return (
     <div className="actions">
-      <AcknowledgeAlert alert={alert} isPrimary={isUnanswered} />
+      {!(isAlone && isUnanswered) && <AcknowledgeAlert alert={alert} isPrimary={false} />}
       <SilenceButtons
         on={{ alerts: [alert] }}
         href={silenceAlertHref(alert)}
         label={t('alerts.silence')}
         silenceId={silenceIdOf(alert)}
-        isPrimary={!isUnanswered && alert.acknowledged === undefined}
+        isPrimary={isAlone && !isUnanswered && alert.acknowledged === undefined}
       />
-      <EscalateButton alert={alert} />
+      <EscalateButton alerts={[alert]} />
       <ResolveButton alert={alert} />
-      <LinkButtons of={linksOf(alert)} />
+      <LinkButtons of={linksOf(alert).filter((link) => !hasLink(groupLinks, link))} />
       <a className="button button-small" href={explainHref(alert.labels)}>
         {t('alerts.explain')}
       </a>

@@ -22,7 +22,7 @@ export const ItemView = memo(function ItemView({
     case 'group':
       return <GroupLine item={item} actions={actions} />;
     case 'columns':
-      return <ColumnsLine group={item.group} />;
+      return <ColumnsLine item={item} />;
     case 'alert':
       return <AlertLine item={item} opened={opened} actions={actions} />;
     case 'pending alert':

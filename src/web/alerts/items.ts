@@ -12,11 +12,13 @@ export type Item = { readonly key: string; readonly last: boolean } & (
   | { readonly kind: 'section'; readonly section: ListSection }
   | { readonly kind: 'group'; readonly group: AlertGroup; readonly isOpen: boolean }
   /** The header of an expanded group: bulk actions and column names. */
-  | { readonly kind: 'columns'; readonly group: AlertGroup }
+  | { readonly kind: 'columns'; readonly group: AlertGroup; readonly firstPage: readonly AlertView[] }
   | {
       readonly kind: 'alert';
       readonly group: AlertGroup;
       readonly alert: AlertView;
+      /** The first page of the group's alerts; empty until it has loaded. */
+      readonly firstPage: readonly AlertView[];
       readonly page: GroupPage;
       readonly endsGroup: boolean;
     }
@@ -85,7 +87,8 @@ function addGroup(items: Item[], group: AlertGroup, contents: ListContents, last
   const isTable = isOpen && counts.total > 1;
   items.push({ kind: 'group', key: id, group, isOpen, last: last && !isTable });
   if (!isTable) return;
-  items.push({ kind: 'columns', key: `${id} columns`, group, last: false });
+  const firstPage = contents.groupPageOf({ id, page: 0 })?.page ?? [];
+  items.push({ kind: 'columns', key: `${id} columns`, group, firstPage, last: false });
   for (let index = 0; index < counts.total; index++) {
     const page = { id, page: Math.floor(index / ALERTS_PER_PAGE) };
     const alert = contents.groupPageOf(page)?.page[index % ALERTS_PER_PAGE] ?? group.alerts[index];
@@ -94,7 +97,7 @@ function addGroup(items: Item[], group: AlertGroup, contents: ListContents, last
     items.push(
       alert === undefined
         ? { kind: 'pending alert', key: `${id} pending ${index}`, ...row }
-        : { kind: 'alert', key: `${id} ${alert.fingerprint}`, group, alert, endsGroup, ...row },
+        : { kind: 'alert', key: `${id} ${alert.fingerprint}`, group, alert, firstPage, endsGroup, ...row },
     );
   }
 }

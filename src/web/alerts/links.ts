@@ -21,6 +21,17 @@ export function linksOf({ annotations, generatorURL }: AlertView): readonly Aler
   return query === undefined ? links : [...links, { name: undefined, href: query }];
 }
 
+/** The links that all of the alerts have. */
+export function sharedLinksOf([first, ...others]: readonly AlertView[]): readonly AlertLink[] {
+  if (first === undefined) return [];
+  const lists = others.map(linksOf);
+  return linksOf(first).filter((link) => lists.every((links) => hasLink(links, link)));
+}
+
+export function hasLink(links: readonly AlertLink[], { name, href }: AlertLink): boolean {
+  return links.some((link) => link.name === name && link.href === href);
+}
+
 /** Whether an annotation value is only a URL. */
 export function isLink(value: string): boolean {
   return safeLink(value) !== undefined && !/\s/.test(value.trim());

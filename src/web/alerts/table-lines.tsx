@@ -5,7 +5,7 @@ import type { AlertGroup } from '../../contract/alerts.ts';
 import { severityOf } from '../../contract/severity.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { smallButtonClass } from '../ui/button-class.ts';
+import { EscalateButton } from '../incident-actions/escalate-button.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { LinkButtons } from '../ui/link-buttons.tsx';
 import { Age } from '../ui/time.tsx';
@@ -13,7 +13,7 @@ import { chosen, useAcknowledgeGroups } from './acknowledge-group.tsx';
 import { AlertPanel } from './alert-panel.tsx';
 import { explainAlertHref, explainHref, silenceAlertHref, silenceGroupHref } from './alerts-url.ts';
 import type { Item, ItemActions } from './items.ts';
-import { linksOf } from './links.ts';
+import { sharedLinksOf } from './links.ts';
 import { problemsOf } from './notification-status.tsx';
 import { SilenceButtons } from './silence-buttons.tsx';
 import { MuteBadge } from './state-badge.tsx';
@@ -45,11 +45,10 @@ function widthsOf(group: AlertGroup): CSSProperties {
   return { '--columns': [...widths, hasBadges ? '200px' : '70px'].join(' ') } as CSSProperties;
 }
 
-/** Bulk actions for a group, and its column headers. */
-export function ColumnsLine({ group }: { readonly group: AlertGroup }): ReactElement {
+/** The actions and shared links of a group, and its column headers. */
+export function ColumnsLine({ item: { group, firstPage } }: { readonly item: Extract<Item, { kind: 'columns' }> }): ReactElement {
   const t = useT();
   const { view } = useContext(ListContext);
-  const [first] = group.alerts;
   const row = chosen(group);
   const openDialog = useAcknowledgeGroups();
   const isUnanswered = group.unanswered !== undefined;
@@ -58,10 +57,11 @@ export function ColumnsLine({ group }: { readonly group: AlertGroup }): ReactEle
       className={`alert-table alert-${group.severity}${group.counts.active === 0 ? ' alert-quiet' : ''}`}
     >
       <div className="actions">
-        {row.count > 0 && (
+        {/* The row of an unanswered group already has this button. */}
+        {row.count > 0 && !isUnanswered && (
           <ActionButton
             on={{ group }}
-            className={smallButtonClass(isUnanswered)}
+            className="button button-small"
             onClick={() => openDialog([row])}
           >
             <Icon name="user-check" size={14} />
@@ -75,7 +75,8 @@ export function ColumnsLine({ group }: { readonly group: AlertGroup }): ReactEle
           silenceId={group.counts.silenced === group.counts.total ? group.silence?.id : undefined}
           isPrimary={!isUnanswered}
         />
-        {first !== undefined && <LinkButtons of={linksOf(first)} />}
+        {firstPage.length > 0 && <EscalateButton alerts={firstPage} group={group} />}
+        <LinkButtons of={sharedLinksOf(firstPage)} />
       </div>
       <div className="cells cells-head" style={widthsOf(group)} aria-hidden="true">
         {columnsOf(group).map((name) => (
@@ -100,7 +101,7 @@ export function AlertLine({
   readonly actions: ItemActions;
 }): ReactElement {
   const t = useT();
-  const { group, alert, key } = item;
+  const { group, alert, firstPage, key } = item;
   const [main = '', ...others] = columnsOf(group);
   const { summary } = alert;
   const severity = severityOf(alert.labels);
@@ -153,7 +154,7 @@ export function AlertLine({
         )}
         <KeyTargets href={silenceAlertHref(alert)} explain={explainHref(alert.labels)} />
       </div>
-      {opened && <AlertPanel alert={alert} group={group} onFilter={actions.filter} />}
+      {opened && <AlertPanel alert={alert} group={group} groupLinks={sharedLinksOf(firstPage)} onFilter={actions.filter} />}
     </div>
   );
 }

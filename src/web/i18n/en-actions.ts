@@ -2,9 +2,11 @@ export const actionTexts = {
   'action.by': 'Your name',
   'escalate.button': 'Escalate now',
   'escalate.title': 'Escalate this alert?',
+  'escalate.groupTitle': 'Escalate this group?',
+  'escalate.count': '{n} of {of} alerts',
   'escalate.text': 'Notifies {who} now. Escalation continues from there.',
   'escalate.none':
-    'This alert has resolved, is muted or has no next step that notifies somebody else.',
+    'Nothing to escalate: resolved, muted, or no next step notifies somebody else.',
   'escalate.ends': 'Ends the acknowledgement by {who}.',
   'escalate.restarts': 'Paging also restarts with {who}.',
   'escalate.redirected': '{n} of them are escalated too, instead of paging you again.',

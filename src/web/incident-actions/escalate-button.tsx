@@ -1,7 +1,10 @@
 import type { ReactElement } from 'react';
 import type { AlertView } from '../../contract/alert-view.ts';
+import type { AlertGroup } from '../../contract/alerts.ts';
 import type { EscalationPreview } from '../../contract/incident-actions.ts';
 import { ActionButton } from '../access/action.tsx';
+import { usePermissions } from '../access/use-permissions.ts';
+import { titleOf } from '../alerts/location.ts';
 import { ApiError } from '../base/http.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
@@ -17,16 +20,30 @@ import { BatchLoading } from '../ui/form/use-batch.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { namesOf } from './names.ts';
 
-/** Renders nothing unless the alert has a next escalation step. */
-export function EscalateButton({ alert }: { readonly alert: AlertView }): ReactElement | null {
+interface EscalateProps {
+  /** At most `MAX_ESCALATED_ALERTS`. */
+  readonly alerts: readonly AlertView[];
+  /** Set if the button is for a whole row, which can have more alerts. */
+  readonly group?: AlertGroup | undefined;
+}
+
+const fingerprintsOf = (alerts: readonly AlertView[]): readonly string[] =>
+  alerts.map(({ fingerprint }) => fingerprint);
+
+/** Renders nothing unless one of the alerts has a next escalation step. */
+export function EscalateButton({ alerts, group }: EscalateProps): ReactElement | null {
   const t = useT();
-  const { data } = useEscalationPreview(alert, useAuthor());
+  const { denial } = usePermissions();
+  // The server rejects a list with any alert outside the user's scope. If all are, the button gives the reason.
+  const permitted = alerts.filter((alert) => denial({ alerts: [alert] }) === undefined);
+  const targets = permitted.length > 0 ? permitted : alerts;
+  const { data } = useEscalationPreview(fingerprintsOf(targets), useAuthor());
   if (data === undefined || data.recipients.length === 0) return null;
   return (
     <ActionButton
-      on={{ alerts: [alert] }}
+      on={{ alerts: targets }}
       className="button button-small"
-      onClick={() => showDialog(<EscalateDialog alert={alert} />)}
+      onClick={() => showDialog(<EscalateDialog alerts={targets} group={group} />)}
     >
       <Icon name="send" size={14} />
       {t('escalate.button')}
@@ -34,13 +51,13 @@ export function EscalateButton({ alert }: { readonly alert: AlertView }): ReactE
   );
 }
 
-function EscalateDialog({ alert }: { readonly alert: AlertView }): ReactElement {
+function EscalateDialog({ alerts, group }: EscalateProps): ReactElement {
   const t = useT();
   // The next step depends on the requester.
   const by = useAuthor();
-  const { data: preview, error, isFetching, refetch } = useConfirmedEscalation(alert, by);
+  const { data: preview, error, isFetching, refetch } = useConfirmedEscalation(fingerprintsOf(alerts), by);
   const who = namesOf(preview?.recipients ?? []);
-  const name = visibleText(alert.labels['alertname'] ?? t('alerts.noName'));
+  const name = visibleText((group ? titleOf(group) : alerts[0]?.labels['alertname']) || t('alerts.noName'));
   const submit = async (): Promise<string> => {
     try {
       await escalate({ alerts: [...(preview?.alerts ?? [])], preview: preview?.id ?? '', by });
@@ -54,12 +71,15 @@ function EscalateDialog({ alert }: { readonly alert: AlertView }): ReactElement 
   };
   return (
     <FormDialog
-      title={t('escalate.title')}
+      title={t(group ? 'escalate.groupTitle' : 'escalate.title')}
       submitLabel={t('escalate.button')}
       isDisabled={isFetching || who === ''}
       onSubmit={submit}
     >
-      <strong>{name}</strong>
+      <strong>{name}</strong>{' '}
+      {group && preview && who !== '' && (
+        <span className="soft">{t('escalate.count', { n: preview.alerts.length, of: group.counts.total })}</span>
+      )}
       {preview === undefined ? <BatchLoading error={error} /> : <Effect of={preview} />}
       <AuthorField label={t('action.by')} />
     </FormDialog>

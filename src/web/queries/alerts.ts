@@ -47,7 +47,7 @@ export interface AlertListing extends AlertSelection {
 /** Each group comes with its first alert. */
 export const GROUPS_PER_PAGE = 40;
 const ALERTS_WITH_GROUP = 1;
-/** Page size within an expanded group. */
+/** Page size within an expanded group. The group escalates its first page, so do not exceed `MAX_ESCALATED_ALERTS`. */
 export const ALERTS_PER_PAGE = 100;
 
 function selectionQuery(selection: AlertSelection): Query {

@@ -1,5 +1,4 @@
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
-import type { AlertView } from '../../contract/alert-view.ts';
 import type {
   EscalateRequest,
   EscalationPreview,
@@ -16,34 +15,34 @@ const pagesPath = (schedule: string): string =>
   `${EXT}/schedules/${encodeURIComponent(schedule)}/pages`;
 
 const fetchEscalationPreview = (
-  fingerprint: string,
+  alerts: readonly string[],
   by: string,
   signal?: AbortSignal,
 ): Promise<EscalationPreview> =>
-  postJson<EscalationPreview>(`${EXT}/escalations/preview`, { alerts: [fingerprint], by }, signal);
+  postJson<EscalationPreview>(`${EXT}/escalations/preview`, { alerts, by }, signal);
 
 /** Polled, because the next step changes with timers and handovers. */
 export function useEscalationPreview(
-  { fingerprint }: AlertView,
+  fingerprints: readonly string[],
   by: string,
 ): UseQueryResult<EscalationPreview> {
   return useQuery({
-    queryKey: ['escalation preview', fingerprint, by],
+    queryKey: ['escalation preview', fingerprints, by],
     refetchInterval: useRefreshInterval(),
-    queryFn: ({ signal }) => fetchEscalationPreview(fingerprint, by, signal),
+    queryFn: ({ signal }) => fetchEscalationPreview(fingerprints, by, signal),
   });
 }
 
 /** Loaded for each dialog and requester, and otherwise only on request, so that polling cannot change it. */
 export function useConfirmedEscalation(
-  { fingerprint }: AlertView,
+  fingerprints: readonly string[],
   by: string,
 ): UseQueryResult<EscalationPreview> {
   return useQuery({
-    queryKey: ['confirmed escalation', fingerprint, by],
+    queryKey: ['confirmed escalation', fingerprints, by],
     gcTime: 0,
     staleTime: 'static',
-    queryFn: ({ signal }) => fetchEscalationPreview(fingerprint, by, signal),
+    queryFn: ({ signal }) => fetchEscalationPreview(fingerprints, by, signal),
   });
 }
 
