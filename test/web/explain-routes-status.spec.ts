@@ -71,7 +71,9 @@ describe('the Explain page', () => {
     await page.getByText('3 firing alerts match. Which one?').waitFor();
     expect(await page.getByText(/not fir(e|ing)/).count()).toBe(0);
     await page.locator('.candidates').getByRole('link', { name: /web-2/ }).click();
-    await page.locator('.explain-head', { hasText: 'web-2' }).waitFor();
+    await page.getByRole('button', { name: 'Edit: instance="web-2"' }).waitFor();
+    await page.locator('.explain-head').waitFor();
+    expect(await page.locator('.explain-head').innerText()).toBe('firing');
     expect(await page.locator('.explained h3').innerText()).toBe('on-call');
     await page.close();
   });
@@ -79,6 +81,9 @@ describe('the Explain page', () => {
   it('resolves a partial label set to its only matching alert, unless an exact match is requested', async () => {
     const page = await open(`#/explain?labels=${encodeURIComponent('{alertname="DiskFull"}')}`);
     await page.locator('.verdict', { hasText: 'Silenced' }).waitFor();
+    const otherLabels = await page.locator('.explain-head').innerText();
+    expect(otherLabels).toContain('db-1');
+    expect(otherLabels).not.toContain('DiskFull');
     await page.getByRole('link', { name: 'Explain an alert with these labels only' }).click();
     await page.locator('.explained', { hasText: 'team' }).waitFor();
     expect(await page.locator('.verdict').innerText()).toMatch(/not firing/i);
@@ -118,8 +123,11 @@ describe('the routes page', () => {
     const nodes = await page.locator('.node').allInnerTexts();
     expect(nodes).toHaveLength(4);
     expect(nodes[1]).toMatch(/severity="critical"[\s\S]*on-call[\s\S]*2 groups · 4 alerts/);
-    expect(nodes[1]).toMatch(/wait 1s · interval 5s · repeat 1h/);
-    expect(nodes[3]).toMatch(/always/);
+    expect(await page.locator('.node-timings').allInnerTexts()).toEqual([
+      expect.stringMatching(/^by alertname, cluster\s+wait 1s · interval 5s · repeat 1h$/),
+      'repeat 2h',
+      expect.stringMatching(/^\s*always$/),
+    ]);
     await page.close();
   });
 

@@ -122,6 +122,7 @@ function configOf(sink: WebhookSink): string {
       routes:
         - matchers: ['service=~"db|cache"']
           receiver: database
+          repeat_interval: 2h
     - matchers: ['team="night"']
       receiver: team
       mute_time_intervals: [always]

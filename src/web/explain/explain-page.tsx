@@ -60,36 +60,36 @@ export function ExplainPage({ route }: { readonly route: HashRoute }): ReactElem
       ) : explained.data === undefined ? (
         explained.error === null && <Loading />
       ) : (
-        <ExplainResult response={explained.data} isExact={route.params.get('exact') === 'true'} />
+        <ExplainResult response={explained.data} entered={labels} isExact={route.params.get('exact') === 'true'} />
       )}
     </div>
   );
+}
+
+interface ExplainedProps {
+  readonly response: ExplainResponse;
+  /** The labels in the input, which the result does not repeat. */
+  readonly entered: ExplainResponse['labels'];
 }
 
 /**
  * Users often enter only some of an alert's labels. If no firing alert has exactly those, explains
  * the one alert that includes them, or offers a choice among several.
  */
-function ExplainResult({
-  response,
-  isExact,
-}: {
-  readonly response: ExplainResponse;
-  readonly isExact: boolean;
-}): ReactElement {
+function ExplainResult({ response, entered, isExact }: ExplainedProps & { readonly isExact: boolean }): ReactElement {
   const t = useT();
   const { candidates, past } = response;
   const [first] = candidates?.page ?? [];
   const only = !isExact && candidates?.alerts === 1 ? first : undefined;
   const candidate = useExplain(only && { fingerprint: only.fingerprint });
   if (isExact || (candidates === undefined && past === undefined))
-    return <Explained response={response} />;
+    return <Explained response={response} entered={entered} />;
   return (
     <>
       {only === undefined ? (
         <Candidates alerts={candidates?.page ?? past ?? []} total={candidates?.alerts} />
       ) : candidate.data?.fingerprint === only.fingerprint ? (
-        <Explained response={candidate.data} />
+        <Explained response={candidate.data} entered={entered} />
       ) : (
         <Loading />
       )}
@@ -100,10 +100,11 @@ function ExplainResult({
   );
 }
 
-function Explained({ response }: { readonly response: ExplainResponse }): ReactElement {
+function Explained({ response, entered }: ExplainedProps): ReactElement {
   const t = useT();
   const routes = useRoutes();
   const { timeline, unavailablePeers = [] } = response;
+  const otherLabels = Object.entries(response.labels).filter(([name, value]) => entered[name] !== value);
   return (
     <>
       <UnavailablePeers
@@ -121,7 +122,7 @@ function Explained({ response }: { readonly response: ExplainResponse }): ReactE
             {t(response.fires ? 'explain.fires' : 'explain.firesNot')}
           </span>
           <span className="chips">
-            {Object.entries(response.labels).map(([name, value]) => (
+            {otherLabels.map(([name, value]) => (
               <LabelChip key={name} name={name} value={value} />
             ))}
           </span>

@@ -245,7 +245,9 @@ export const alertTexts = {
   'group.paused': 'waiting …',
   'group.nextFlush': 'Next check in',
   'group.noIntegrations': 'No integrations: nobody is notified',
-  'group.timings': 'wait {wait} · interval {interval} · repeat {repeat}',
+  'timer.groupWaitMs': 'wait {time}',
+  'timer.groupIntervalMs': 'interval {time}',
+  'timer.repeatIntervalMs': 'repeat {time}',
 
   'integration.never': 'Not notified yet',
   'integration.notified': 'Last group notification:',

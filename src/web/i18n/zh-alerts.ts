@@ -241,7 +241,9 @@ export const alertTexts: Readonly<Record<keyof typeof english, string>> = {
   'group.paused': '等待中',
   'group.nextFlush': '距下次检查',
   'group.noIntegrations': '该接收者不通知任何人',
-  'group.timings': '等待 {wait} · 间隔 {interval} · 重复 {repeat}',
+  'timer.groupWaitMs': '等待 {time}',
+  'timer.groupIntervalMs': '间隔 {time}',
+  'timer.repeatIntervalMs': '重复 {time}',
 
   'integration.never': '尚未通知',
   'integration.notified': '分组上次通知：',

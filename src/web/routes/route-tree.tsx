@@ -67,13 +67,14 @@ function countOthers(route: RouteView, steps: ReadonlyMap<string, RouteStep>): n
 
 interface NodeProps {
   readonly route: RouteView;
+  readonly parent?: RouteView;
   /** Undefined if no label set is being tested. */
   readonly steps: ReadonlyMap<string, RouteStep> | undefined;
   /** Omits the child routes that do not match. */
   readonly isFolded: boolean;
 }
 
-function RouteNode({ route, steps, isFolded }: NodeProps): ReactElement {
+function RouteNode({ route, parent, steps, isFolded }: NodeProps): ReactElement {
   const children = route.routes.filter((child) => !isFolded || isMatching(child, steps));
   const step = steps?.get(route.id);
   const styleClass =
@@ -82,12 +83,12 @@ function RouteNode({ route, steps, isFolded }: NodeProps): ReactElement {
     <li className="tree-item">
       <div className={`node${styleClass}`}>
         <NodeHead route={route} step={step} tried={steps !== undefined} />
-        <NodeTimings route={route} />
+        <NodeSettings route={route} parent={parent} />
       </div>
       {children.length > 0 && (
         <ul>
           {children.map((child) => (
-            <RouteNode key={child.id} route={child} steps={steps} isFolded={isFolded} />
+            <RouteNode key={child.id} route={child} parent={route} steps={steps} isFolded={isFolded} />
           ))}
         </ul>
       )}
@@ -134,18 +135,32 @@ function NodeHead({
   );
 }
 
-function NodeTimings({ route }: { readonly route: RouteView }): ReactElement {
+const groupingOf = ({ groupByAll, groupBy }: RouteView): string =>
+  groupByAll ? '...' : groupBy.join(', ');
+
+/** The grouping and timers that differ from the parent's, and the time intervals, which are never inherited. */
+function NodeSettings({
+  route,
+  parent,
+}: {
+  readonly route: RouteView;
+  readonly parent: RouteView | undefined;
+}): ReactElement | null {
   const t = useT();
-  const timings = useTimings();
+  const timers = useTimings()(route, parent);
   const intervals = [...route.muteTimeIntervals, ...route.activeTimeIntervals];
-  const by = route.groupByAll ? '...' : route.groupBy.join(', ');
+  const by = groupingOf(route);
+  const setsGrouping = parent === undefined || by !== groupingOf(parent);
+  if (!setsGrouping && timers === '' && intervals.length === 0) return null;
   return (
     <div className="node-timings soft">
-      <span>
-        {t('routes.by')}{' '}
-        <span className="mono">{by === '' ? t('groupBy.none') : visibleText(by)}</span>
-      </span>
-      <span>{timings(route)}</span>
+      {setsGrouping && (
+        <span>
+          {t('routes.by')}{' '}
+          <span className="mono">{by === '' ? t('groupBy.none') : visibleText(by)}</span>
+        </span>
+      )}
+      {timers !== '' && <span>{timers}</span>}
       {intervals.length > 0 && (
         <span>
           <Icon name="clock" size={12} /> {visibleText(intervals.join(', '))}

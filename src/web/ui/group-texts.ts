@@ -18,20 +18,16 @@ export function useFiringCounts(): (counts: Counts) => string {
   };
 }
 
-interface Timings {
-  readonly groupWaitMs: number;
-  readonly groupIntervalMs: number;
-  readonly repeatIntervalMs: number;
-}
+const TIMERS = ['groupWaitMs', 'groupIntervalMs', 'repeatIntervalMs'] as const;
 
-/** Formats a route's group wait, group interval and repeat interval. */
-export function useTimings(): (timings: Timings) => string {
+type Timings = Readonly<Record<(typeof TIMERS)[number], number>>;
+
+/** Formats a route's group wait, group interval and repeat interval, except those equal to its parent's. */
+export function useTimings(): (timings: Timings, parent?: Timings) => string {
   const t = useT();
   const language = useLanguage();
-  return ({ groupWaitMs, groupIntervalMs, repeatIntervalMs }) =>
-    t('group.timings', {
-      wait: formatDuration(groupWaitMs, language),
-      interval: formatDuration(groupIntervalMs, language),
-      repeat: formatDuration(repeatIntervalMs, language),
-    });
+  return (timings, parent) =>
+    TIMERS.filter((timer) => timings[timer] !== parent?.[timer])
+      .map((timer) => t(`timer.${timer}`, { time: formatDuration(timings[timer], language) }))
+      .join(' · ');
 }
