@@ -300,7 +300,7 @@ describe('the web UI', () => {
     await page.keyboard.press('/');
     await page.keyboard.type('cluster=us');
     await page.keyboard.press('Enter');
-    await page.getByText('No active alerts. 1 is silenced, inhibited or muted.').waitFor();
+    await page.getByText('No active alerts. 1 is muted.').waitFor();
     await page.close();
   });
 

@@ -63,11 +63,11 @@ describe('the alerts page', () => {
   it('counts each state, and shows other states on request', async () => {
     const page = await open();
     await lines(page, 'InstanceDown').waitFor();
-    expect(await plain(states(page))).toBe('Active 4 Silenced 1 Inhibited 1 Muted 1');
+    expect(await plain(states(page))).toBe('Active 4 Silenced 1 Inhibited 1 Time-muted 1');
     for (const [state, text] of [
       ['Silenced', 'Silenced by ada until'],
       ['Inhibited', '1 inhibited'],
-      ['Muted', 'muted during always'],
+      ['Time-muted', 'muted during always'],
     ] as const) {
       await states(page).getByRole('button', { name: state }).click();
       await lines(page, text).waitFor();

@@ -154,7 +154,7 @@ describe('alerts muted by the time intervals of a receiver', () => {
     await line(page, 'SearchIndexStale').waitFor();
     const states = page.getByRole('group', { name: 'States' });
     expect((await states.innerText()).replace(/\s+/g, ' ')).toBe(
-      'Active 0 Silenced 0 Inhibited 0 Muted 2',
+      'Active 0 Silenced 0 Inhibited 0 Time-muted 2',
     );
     expect(await page.locator('.alert:not(.alert-quiet)').count()).toBe(0);
     await line(page, 'SearchIndexStale').getByText('muted during search-reindex').waitFor();

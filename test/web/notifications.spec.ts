@@ -53,6 +53,19 @@ describe('notifications', () => {
     await hand.page.close();
   });
 
+  it('do not include muted flushes, except in the history of a muted group', async () => {
+    const hand = await open('#/notifications?outcome=muted');
+    const muted = row(hand, 'SearchIndexStale').first();
+    await hand.press(muted.locator('[data-main]'));
+    await hand.press(muted.getByRole('link', { name: 'All notifications of this group' }));
+    await hand.page.getByRole('button', { name: 'One group only' }).waitFor();
+    await hand.page.getByRole('button', { name: 'Muted', pressed: true }).waitFor();
+    await hand.press(hand.page.getByRole('link', { name: 'Notifications', exact: true }));
+    await row(hand, 'HighErrorRate').first().waitFor();
+    await muted.waitFor({ state: 'detached' });
+    await hand.page.close();
+  });
+
   it('are filtered by a range whose dates can be typed, given without a time, and cleared', async () => {
     const { page } = await open('#/notifications?from=2026-03-01T10:00:00Z', { timeZone: 'UTC' });
     const param = (name: string): string | null =>

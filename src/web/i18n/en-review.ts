@@ -29,5 +29,5 @@ export const reviewTexts = {
   'review.unknownAcknowledgements':
     'The alerts of some acknowledgements are unknown, so they are not counted.',
   'review.legend':
-    'Notifications are delivered messages with a firing alert, including repeats and escalations. A message with alerts of several rows counts in each row, and once in the total.',
+    'Only delivered notifications with a firing alert are counted, including repeats and escalations. A notification with alerts of several rows counts in each row, and once in the total.',
 } as const;

@@ -48,8 +48,8 @@ export const timelineTexts = {
   'deliveryState.no integrations': 'No integrations',
   'deliveryState.silence': 'Silenced',
   'deliveryState.inhibition': 'Inhibited',
-  'deliveryState.mute_time_interval': 'Muted by schedule',
-  'deliveryState.active_time_interval': 'Muted by schedule',
+  'deliveryState.mute_time_interval': 'Time-muted',
+  'deliveryState.active_time_interval': 'Time-muted',
   'deliveryState.not firing': 'Not firing',
 
   'mutedBy.silence': 'silenced by',

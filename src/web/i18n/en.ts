@@ -336,7 +336,7 @@ export const en = {
   'explain.ask': 'Labels of the alert, firing or not',
   'explain.empty': 'Enter an alert’s labels',
   'explain.emptyText':
-    'See which routes match, who is notified and when, and what suppresses it. The ? next to an alert opens this page.',
+    'See which routes match, who is notified and when, and what mutes it. The ? next to an alert opens this page.',
   'explain.candidates': '{n} firing alerts match. Which one?',
   'explain.past': 'Select a resolved alert.',
   'explain.refused': '{n} other routes did not match',
@@ -352,7 +352,7 @@ export const en = {
   'explain.timings':
     'First notification after {wait}, updates at most every {interval}, repeats every {repeat}.',
   'explain.noGroup': 'No alerts in this group right now.',
-  'explain.flushes': 'Recent notifications for this group',
+  'explain.flushes': 'Recent history of this group',
 
   'flush.at': 'Time',
   'flush.replica': 'Replica',
@@ -383,8 +383,8 @@ export const en = {
   'status.failingFor': 'failing for',
   'status.history': 'History',
   'status.historySince': 'Since',
-  'status.historySize': '{n} notifications, {used} of {most} MiB',
-  'status.historySize_one': '1 notification, {used} of {most} MiB',
+  'status.historySize': '{n} entries, {used} of {most} MiB',
+  'status.historySize_one': '1 entry, {used} of {most} MiB',
   'status.historyLimit.retention': 'Entries are kept for {time}.',
   'status.historyLimit.size':
     'Older entries were deleted at the size limit. To keep more, raise --history.max-size.',

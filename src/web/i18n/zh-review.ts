@@ -24,8 +24,8 @@ export const reviewTexts = {
   'review.firing': '触发中，已持续',
   'review.resolvedAfter': '{duration}后恢复',
   'review.new': '服务器启动时历史记录为空',
-  'review.tooLarge': '告警或通知过多，统计不完整。请缩短时间范围或添加筛选条件。',
+  'review.tooLarge': '告警或记录过多，统计不完整。请缩短时间范围或添加筛选条件。',
   'review.unknownAcknowledgements': '部分确认所涉及的告警未知，未计入统计。',
   'review.legend':
-    '通知指已送达且包含触发中告警的消息，包括重复通知和升级通知。一条消息包含多行的告警时，每行各计一次，合计只计一次。',
+    '只统计已送达且包含触发中告警的通知，包括重复通知和升级通知。一条通知包含多行的告警时，每行各计一次，合计只计一次。',
 } as const;

@@ -349,7 +349,7 @@ export const zh: Texts = {
   'explain.oneGroup': '所有告警归为一组。',
   'explain.timings': '{wait}后首次通知，变化最多每 {interval}通知一次，{repeat}后重复。',
   'explain.noGroup': '该分组目前没有告警。',
-  'explain.flushes': '该分组最近的通知',
+  'explain.flushes': '该分组最近的历史记录',
 
   'flush.at': '时间',
   'flush.replica': '副本',
@@ -380,8 +380,8 @@ export const zh: Texts = {
   'status.failingFor': '已持续失败',
   'status.history': '历史',
   'status.historySince': '最早可查至',
-  'status.historySize': '{n} 次通知，已用 {used} MiB，上限 {most} MiB',
-  'status.historySize_one': '1 次通知，已用 {used} MiB，上限 {most} MiB',
+  'status.historySize': '{n} 条记录，已用 {used} MiB，上限 {most} MiB',
+  'status.historySize_one': '1 条记录，已用 {used} MiB，上限 {most} MiB',
   'status.historyLimit.retention': '记录保留 {time}。',
   'status.historyLimit.size':
     '已达到大小上限，更早的记录已删除。如需保留更多，请调高 --history.max-size。',

@@ -11,7 +11,7 @@ import { useT } from '../i18n/i18n.tsx';
 import { useFiringCounts } from '../ui/group-texts.ts';
 import { ClockTime, TimeOfDay, useClockText } from '../ui/time.tsx';
 import { type FoldedFlush, listedAt } from './fold.ts';
-import { notificationsHref } from './notifications-url.ts';
+import { notificationsHref, OUTCOMES } from './notifications-url.ts';
 import { Results } from './results.tsx';
 
 /** A notification with its time, group and results. Expands to list its alerts. */
@@ -103,7 +103,7 @@ function Details({ of }: { readonly of: FlushView }): ReactElement {
         {more > 0 && <li className="soft">{t('alerts.others', { n: more })}</li>}
       </ul>
       <div className="actions">
-        <a className="button button-small" href={notificationsHref({ group: groupId })}>
+        <a className="button button-small" href={notificationsHref({ group: groupId, outcomes: of.muted.length > 0 ? OUTCOMES : [] })}>
           {t('notifications.ofGroup')}
         </a>
         <a className="button button-small" href={alertsWithHref(groupLabels)}>

@@ -17,7 +17,7 @@ import { NotificationRow } from './notification-row.tsx';
 import {
   toIsoString,
   notificationsHref,
-  OUTCOMES,
+  NOTIFICATION_OUTCOMES,
   readNotificationsView,
   showsFirings,
   type NotificationsView,
@@ -65,7 +65,7 @@ function queryOf(view: NotificationsView): Query {
     receiver,
     person,
     group,
-    outcome: outcomes.length === 0 ? OUTCOMES : outcomes,
+    outcome: outcomes.length === 0 ? NOTIFICATION_OUTCOMES : outcomes,
     limit: PAGE,
     filter: matchers.map(formatMatcher),
     text: texts,

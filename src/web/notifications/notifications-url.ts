@@ -4,8 +4,10 @@ import type { Preferences } from '../base/preferences.ts';
 import { DAY_MS } from '../base/time.ts';
 import { fromParts, partsOf, parseParts } from '../base/zoned.ts';
 
-/** In display order, most important first. */
 export const OUTCOMES = ['failed', 'muted', 'sent'] as const;
+
+/** The outcomes of a notification. A muted flush sends none, so it is listed only on request. */
+export const NOTIFICATION_OUTCOMES = ['failed', 'sent'] as const;
 
 /** A time range; undefined bounds are open. */
 export interface Span {
@@ -23,7 +25,7 @@ export interface NotificationsView extends Span {
   readonly person?: string | undefined;
   /** A group ID. */
   readonly group: string | undefined;
-  /** Empty means all outcomes. */
+  /** Empty means `NOTIFICATION_OUTCOMES`. */
   readonly outcomes: readonly (typeof OUTCOMES)[number][];
   /** Requests one row per firing instead of one per notification. See `showsFirings`. */
   readonly rows?: 'firings' | undefined;

@@ -7,6 +7,7 @@ import { RecipientSelects } from '../ui/recipient-selects.tsx';
 import {
   FIRING_ROWS,
   lastNight,
+  NOTIFICATION_OUTCOMES,
   OUTCOMES,
   showsFirings,
   today,
@@ -27,23 +28,7 @@ export function Tools({ view, onChange }: ToolsProps): ReactElement {
     <div className="toolbar">
       <TimePresets view={view} onChange={onChange} />
       <RowToggles view={view} onChange={onChange} />
-      <div className="states" role="group" aria-label={t('flush.outcome')}>
-        {OUTCOMES.map((one) => {
-          const isOn = view.outcomes.includes(one);
-          const outcomes = OUTCOMES.filter((o) => (o === one ? !isOn : view.outcomes.includes(o)));
-          return (
-            <button
-              key={one}
-              type="button"
-              className="state-toggle"
-              aria-pressed={isOn}
-              onClick={() => onChange({ outcomes })}
-            >
-              {t(`notifications.${one}`)}
-            </button>
-          );
-        })}
-      </div>
+      <OutcomeToggles view={view} onChange={onChange} />
       <RecipientSelects view={view} onChange={onChange} />
       {view.group !== undefined && (
         <button
@@ -62,6 +47,38 @@ export function Tools({ view, onChange }: ToolsProps): ReactElement {
         </span>
       )}
     </div>
+  );
+}
+
+function OutcomeToggles({ view: { outcomes }, onChange }: ToolsProps): ReactElement {
+  const t = useT();
+  const toggle = (outcome: (typeof OUTCOMES)[number]): void =>
+    onChange({ outcomes: OUTCOMES.filter((each) => outcomes.includes(each) !== (each === outcome)) });
+  return (
+    <>
+      <div className="states" role="group" aria-label={t('flush.outcome')}>
+        {NOTIFICATION_OUTCOMES.map((outcome) => (
+          <button
+            key={outcome}
+            type="button"
+            className="state-toggle"
+            aria-pressed={outcomes.includes(outcome)}
+            onClick={() => toggle(outcome)}
+          >
+            {t(`notifications.${outcome}`)}
+          </button>
+        ))}
+      </div>
+      <button
+        type="button"
+        className="tool"
+        title={t('notifications.mutedText')}
+        aria-pressed={outcomes.includes('muted')}
+        onClick={() => toggle('muted')}
+      >
+        {t('notifications.muted')}
+      </button>
+    </>
   );
 }
 
