@@ -45,6 +45,12 @@ async function openFirst(page: Page): Promise<void> {
   await page.locator('.cells', { hasText: 'payment-gateway' }).first().waitFor();
 }
 
+async function openFirstAndItsAlert(page: Page): Promise<void> {
+  await openFirst(page);
+  await page.locator('.cell-main').first().click();
+  await page.locator('.panel .unanswered').waitFor();
+}
+
 async function openAlert(page: Page): Promise<void> {
   await page.getByRole('link', { name: /Details|详情/ }).click();
   await page.locator('.around li').first().waitFor();
@@ -61,6 +67,11 @@ function clicking(selectors: readonly string[], ready: string): (page: Page) => 
     for (const selector of selectors) await page.locator(selector).first().click();
     await page.locator(ready).first().waitFor();
   };
+}
+
+async function postponeEnd(page: Page): Promise<void> {
+  await page.locator('.when [aria-expanded]').click();
+  await page.locator('input[type=time]').last().fill('23:30');
 }
 
 async function selectOwnName(page: Page): Promise<void> {
@@ -94,6 +105,7 @@ function pictures(silence: string): readonly Picture[] {
   const disks = encodeURIComponent('{alertname="DiskWillFillIn4Hours", cluster="us-east-1"}');
   return [
     { name: 'alerts', hash: '#/alerts', ready: '.alert', prepare: openFirst },
+    { name: 'group-alert', hash: '#/alerts', ready: '.alert', prepare: openFirstAndItsAlert },
     {
       name: 'alert',
       hash: `#/alerts?filter=${one}`,
@@ -103,6 +115,13 @@ function pictures(silence: string): readonly Picture[] {
     { name: 'firings', hash: '#/notifications?rows=firings', ready: '.firing' },
     { name: 'notifications', hash: '#/notifications', ready: '.notification' },
     {
+      name: 'notifications-today',
+      hash: '#/notifications',
+      ready: '.notification',
+      prepare: clicking(['text=/^(Today|今天)$/'], '.span'),
+    },
+    { name: 'review', hash: '#/review', ready: 'table' },
+    {
       name: 'acknowledge',
       hash: '#/alerts',
       ready: '.alert',
@@ -111,6 +130,12 @@ function pictures(silence: string): readonly Picture[] {
     { name: 'acknowledgements', hash: '#/acknowledgements', ready: '.silence' },
     { name: 'silences', hash: '#/silences', ready: '.silence' },
     { name: 'silence', hash: `#/silences/${silence}`, ready: '.preview-list' },
+    {
+      name: 'edit-silence',
+      hash: `#/silences/${silence}/edit`,
+      ready: '.preview-list',
+      prepare: postponeEnd,
+    },
     {
       name: 'new-silence',
       hash: `#/silences/new?filter=${disks}&scope=group&comment=${encodeURIComponent('The volumes are being enlarged')}`,
