@@ -115,7 +115,10 @@ it('offers Acknowledge, Escalate and shared links once for an expanded group, an
   await world.post(
     ['a', 'b'].map((pod) => ({
       labels: { alertname: 'Crashing', pod },
-      annotations: { runbook: 'https://runbooks.example/', dashboard: `https://pods.example/${pod}` },
+      annotations: {
+        runbook: 'https://runbooks.example/',
+        dashboard: `https://pods.example/${pod}`,
+      },
     })),
   );
   await firstCall('Crashing');

@@ -12,7 +12,11 @@ export type Item = { readonly key: string; readonly last: boolean } & (
   | { readonly kind: 'section'; readonly section: ListSection }
   | { readonly kind: 'group'; readonly group: AlertGroup; readonly isOpen: boolean }
   /** The header of an expanded group: bulk actions and column names. */
-  | { readonly kind: 'columns'; readonly group: AlertGroup; readonly firstPage: readonly AlertView[] }
+  | {
+      readonly kind: 'columns';
+      readonly group: AlertGroup;
+      readonly firstPage: readonly AlertView[];
+    }
   | {
       readonly kind: 'alert';
       readonly group: AlertGroup;
@@ -97,7 +101,15 @@ function addGroup(items: Item[], group: AlertGroup, contents: ListContents, last
     items.push(
       alert === undefined
         ? { kind: 'pending alert', key: `${id} pending ${index}`, ...row }
-        : { kind: 'alert', key: `${id} ${alert.fingerprint}`, group, alert, firstPage, endsGroup, ...row },
+        : {
+            kind: 'alert',
+            key: `${id} ${alert.fingerprint}`,
+            group,
+            alert,
+            firstPage,
+            endsGroup,
+            ...row,
+          },
     );
   }
 }

@@ -46,7 +46,11 @@ function widthsOf(group: AlertGroup): CSSProperties {
 }
 
 /** The actions and shared links of a group, and its column headers. */
-export function ColumnsLine({ item: { group, firstPage } }: { readonly item: Extract<Item, { kind: 'columns' }> }): ReactElement {
+export function ColumnsLine({
+  item: { group, firstPage },
+}: {
+  readonly item: Extract<Item, { kind: 'columns' }>;
+}): ReactElement {
   const t = useT();
   const { view } = useContext(ListContext);
   const row = chosen(group);
@@ -154,7 +158,14 @@ export function AlertLine({
         )}
         <KeyTargets href={silenceAlertHref(alert)} explain={explainHref(alert.labels)} />
       </div>
-      {opened && <AlertPanel alert={alert} group={group} groupLinks={sharedLinksOf(firstPage)} onFilter={actions.filter} />}
+      {opened && (
+        <AlertPanel
+          alert={alert}
+          group={group}
+          groupLinks={sharedLinksOf(firstPage)}
+          onFilter={actions.filter}
+        />
+      )}
     </div>
   );
 }

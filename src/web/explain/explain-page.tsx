@@ -60,7 +60,11 @@ export function ExplainPage({ route }: { readonly route: HashRoute }): ReactElem
       ) : explained.data === undefined ? (
         explained.error === null && <Loading />
       ) : (
-        <ExplainResult response={explained.data} entered={labels} isExact={route.params.get('exact') === 'true'} />
+        <ExplainResult
+          response={explained.data}
+          entered={labels}
+          isExact={route.params.get('exact') === 'true'}
+        />
       )}
     </div>
   );
@@ -76,7 +80,11 @@ interface ExplainedProps {
  * Users often enter only some of an alert's labels. If no firing alert has exactly those, explains
  * the one alert that includes them, or offers a choice among several.
  */
-function ExplainResult({ response, entered, isExact }: ExplainedProps & { readonly isExact: boolean }): ReactElement {
+function ExplainResult({
+  response,
+  entered,
+  isExact,
+}: ExplainedProps & { readonly isExact: boolean }): ReactElement {
   const t = useT();
   const { candidates, past } = response;
   const [first] = candidates?.page ?? [];
@@ -104,7 +112,9 @@ function Explained({ response, entered }: ExplainedProps): ReactElement {
   const t = useT();
   const routes = useRoutes();
   const { timeline, unavailablePeers = [] } = response;
-  const otherLabels = Object.entries(response.labels).filter(([name, value]) => entered[name] !== value);
+  const otherLabels = Object.entries(response.labels).filter(
+    ([name, value]) => entered[name] !== value,
+  );
   return (
     <>
       <UnavailablePeers

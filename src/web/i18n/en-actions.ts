@@ -5,8 +5,7 @@ export const actionTexts = {
   'escalate.groupTitle': 'Escalate this group?',
   'escalate.count': '{n} of {of} alerts',
   'escalate.text': 'Notifies {who} now. Escalation continues from there.',
-  'escalate.none':
-    'Nothing to escalate: resolved, muted, or no next step notifies somebody else.',
+  'escalate.none': 'Nothing to escalate: resolved, muted, or no next step notifies somebody else.',
   'escalate.ends': 'Ends the acknowledgement by {who}.',
   'escalate.restarts': 'Paging also restarts with {who}.',
   'escalate.redirected': '{n} of them are escalated too, instead of paging you again.',

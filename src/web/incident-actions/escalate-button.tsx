@@ -55,9 +55,16 @@ function EscalateDialog({ alerts, group }: EscalateProps): ReactElement {
   const t = useT();
   // The next step depends on the requester.
   const by = useAuthor();
-  const { data: preview, error, isFetching, refetch } = useConfirmedEscalation(fingerprintsOf(alerts), by);
+  const {
+    data: preview,
+    error,
+    isFetching,
+    refetch,
+  } = useConfirmedEscalation(fingerprintsOf(alerts), by);
   const who = namesOf(preview?.recipients ?? []);
-  const name = visibleText((group ? titleOf(group) : alerts[0]?.labels['alertname']) || t('alerts.noName'));
+  const name = visibleText(
+    (group ? titleOf(group) : alerts[0]?.labels['alertname']) || t('alerts.noName'),
+  );
   const submit = async (): Promise<string> => {
     try {
       await escalate({ alerts: [...(preview?.alerts ?? [])], preview: preview?.id ?? '', by });
@@ -78,7 +85,9 @@ function EscalateDialog({ alerts, group }: EscalateProps): ReactElement {
     >
       <strong>{name}</strong>{' '}
       {group && preview && who !== '' && (
-        <span className="soft">{t('escalate.count', { n: preview.alerts.length, of: group.counts.total })}</span>
+        <span className="soft">
+          {t('escalate.count', { n: preview.alerts.length, of: group.counts.total })}
+        </span>
       )}
       {preview === undefined ? <BatchLoading error={error} /> : <Effect of={preview} />}
       <AuthorField label={t('action.by')} />

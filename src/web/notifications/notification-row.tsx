@@ -103,7 +103,13 @@ function Details({ of }: { readonly of: FlushView }): ReactElement {
         {more > 0 && <li className="soft">{t('alerts.others', { n: more })}</li>}
       </ul>
       <div className="actions">
-        <a className="button button-small" href={notificationsHref({ group: groupId, outcomes: of.muted.length > 0 ? OUTCOMES : [] })}>
+        <a
+          className="button button-small"
+          href={notificationsHref({
+            group: groupId,
+            outcomes: of.muted.length > 0 ? OUTCOMES : [],
+          })}
+        >
           {t('notifications.ofGroup')}
         </a>
         <a className="button button-small" href={alertsWithHref(groupLabels)}>

@@ -53,7 +53,9 @@ export function Tools({ view, onChange }: ToolsProps): ReactElement {
 function OutcomeToggles({ view: { outcomes }, onChange }: ToolsProps): ReactElement {
   const t = useT();
   const toggle = (outcome: (typeof OUTCOMES)[number]): void =>
-    onChange({ outcomes: OUTCOMES.filter((each) => outcomes.includes(each) !== (each === outcome)) });
+    onChange({
+      outcomes: OUTCOMES.filter((each) => outcomes.includes(each) !== (each === outcome)),
+    });
   return (
     <>
       <div className="states" role="group" aria-label={t('flush.outcome')}>

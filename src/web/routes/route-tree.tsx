@@ -88,7 +88,13 @@ function RouteNode({ route, parent, steps, isFolded }: NodeProps): ReactElement 
       {children.length > 0 && (
         <ul>
           {children.map((child) => (
-            <RouteNode key={child.id} route={child} parent={route} steps={steps} isFolded={isFolded} />
+            <RouteNode
+              key={child.id}
+              route={child}
+              parent={route}
+              steps={steps}
+              isFolded={isFolded}
+            />
           ))}
         </ul>
       )}
