@@ -60,10 +60,20 @@ export function ExplainPage({ route }: { readonly route: HashRoute }): ReactElem
       ) : explained.data === undefined ? (
         explained.error === null && <Loading />
       ) : (
-        <ExplainResult response={explained.data} isExact={route.params.get('exact') === 'true'} />
+        <ExplainResult
+          response={explained.data}
+          entered={labels}
+          isExact={route.params.get('exact') === 'true'}
+        />
       )}
     </div>
   );
+}
+
+interface ExplainedProps {
+  readonly response: ExplainResponse;
+  /** The labels in the input, which the result does not repeat. */
+  readonly entered: ExplainResponse['labels'];
 }
 
 /**
@@ -72,24 +82,22 @@ export function ExplainPage({ route }: { readonly route: HashRoute }): ReactElem
  */
 function ExplainResult({
   response,
+  entered,
   isExact,
-}: {
-  readonly response: ExplainResponse;
-  readonly isExact: boolean;
-}): ReactElement {
+}: ExplainedProps & { readonly isExact: boolean }): ReactElement {
   const t = useT();
   const { candidates, past } = response;
   const [first] = candidates?.page ?? [];
   const only = !isExact && candidates?.alerts === 1 ? first : undefined;
   const candidate = useExplain(only && { fingerprint: only.fingerprint });
   if (isExact || (candidates === undefined && past === undefined))
-    return <Explained response={response} />;
+    return <Explained response={response} entered={entered} />;
   return (
     <>
       {only === undefined ? (
         <Candidates alerts={candidates?.page ?? past ?? []} total={candidates?.alerts} />
       ) : candidate.data?.fingerprint === only.fingerprint ? (
-        <Explained response={candidate.data} />
+        <Explained response={candidate.data} entered={entered} />
       ) : (
         <Loading />
       )}
@@ -100,10 +108,13 @@ function ExplainResult({
   );
 }
 
-function Explained({ response }: { readonly response: ExplainResponse }): ReactElement {
+function Explained({ response, entered }: ExplainedProps): ReactElement {
   const t = useT();
   const routes = useRoutes();
   const { timeline, unavailablePeers = [] } = response;
+  const otherLabels = Object.entries(response.labels).filter(
+    ([name, value]) => entered[name] !== value,
+  );
   return (
     <>
       <UnavailablePeers
@@ -121,7 +132,7 @@ function Explained({ response }: { readonly response: ExplainResponse }): ReactE
             {t(response.fires ? 'explain.fires' : 'explain.firesNot')}
           </span>
           <span className="chips">
-            {Object.entries(response.labels).map(([name, value]) => (
+            {otherLabels.map(([name, value]) => (
               <LabelChip key={name} name={name} value={value} />
             ))}
           </span>

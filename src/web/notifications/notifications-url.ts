@@ -2,10 +2,12 @@ import { hrefOf } from '../base/hash-route.ts';
 import { formatMatcher, parseMatchers, type Matcher } from '../base/matchers.ts';
 import type { Preferences } from '../base/preferences.ts';
 import { DAY_MS } from '../base/time.ts';
-import { fromParts, partsOf, parseDateTime } from '../base/zoned.ts';
+import { fromParts, partsOf, parseParts } from '../base/zoned.ts';
 
-/** In display order, most important first. */
 export const OUTCOMES = ['failed', 'muted', 'sent'] as const;
+
+/** The outcomes of a notification. A muted flush sends none, so it is listed only on request. */
+export const NOTIFICATION_OUTCOMES = ['failed', 'sent'] as const;
 
 /** A time range; undefined bounds are open. */
 export interface Span {
@@ -23,7 +25,7 @@ export interface NotificationsView extends Span {
   readonly person?: string | undefined;
   /** A group ID. */
   readonly group: string | undefined;
-  /** Empty means all outcomes. */
+  /** Empty means `NOTIFICATION_OUTCOMES`. */
   readonly outcomes: readonly (typeof OUTCOMES)[number][];
   /** Requests one row per firing instead of one per notification. See `showsFirings`. */
   readonly rows?: 'firings' | undefined;
@@ -68,7 +70,7 @@ export function readNotificationsView(params: URLSearchParams): NotificationsVie
     const given = params.get(name) ?? '';
     const ms = Date.parse(given);
     // Browsers turn April 31 into May 1.
-    const isValidDay = parseDateTime(`${given.slice(0, 10)} 00:00`, 'utc') !== undefined;
+    const isValidDay = parseParts({ day: given.slice(0, 10), time: '00:00' }, 'utc') !== undefined;
     return isValidDay && !Number.isNaN(ms) ? ms : undefined;
   };
   const outcomeParams = params.getAll('outcome');

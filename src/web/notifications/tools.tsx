@@ -1,20 +1,20 @@
-import { useId, useState } from 'react';
 import type { ReactElement } from 'react';
 import { useNow } from '../base/now.ts';
 import { usePreferences } from '../base/preferences.ts';
-import { partsOf, parseDateTime } from '../base/zoned.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { Icon } from '../ui/icons.tsx';
 import { RecipientSelects } from '../ui/recipient-selects.tsx';
 import {
   FIRING_ROWS,
   lastNight,
+  NOTIFICATION_OUTCOMES,
   OUTCOMES,
   showsFirings,
   today,
   type NotificationsView,
   type Span,
 } from './notifications-url.ts';
+import { SpanInputs } from './span-inputs.tsx';
 
 interface ToolsProps {
   readonly view: NotificationsView;
@@ -28,23 +28,7 @@ export function Tools({ view, onChange }: ToolsProps): ReactElement {
     <div className="toolbar">
       <TimePresets view={view} onChange={onChange} />
       <RowToggles view={view} onChange={onChange} />
-      <div className="states" role="group" aria-label={t('flush.outcome')}>
-        {OUTCOMES.map((one) => {
-          const isOn = view.outcomes.includes(one);
-          const outcomes = OUTCOMES.filter((o) => (o === one ? !isOn : view.outcomes.includes(o)));
-          return (
-            <button
-              key={one}
-              type="button"
-              className="state-toggle"
-              aria-pressed={isOn}
-              onClick={() => onChange({ outcomes })}
-            >
-              {t(`notifications.${one}`)}
-            </button>
-          );
-        })}
-      </div>
+      <OutcomeToggles view={view} onChange={onChange} />
       <RecipientSelects view={view} onChange={onChange} />
       {view.group !== undefined && (
         <button
@@ -59,11 +43,44 @@ export function Tools({ view, onChange }: ToolsProps): ReactElement {
       )}
       {(view.fromMs !== undefined || view.toMs !== undefined) && (
         <span className="span">
-          <DateTimeInput name="fromMs" view={view} onChange={onChange} />
-          <DateTimeInput name="toMs" view={view} onChange={onChange} />
+          <SpanInputs span={view} onChange={onChange} />
         </span>
       )}
     </div>
+  );
+}
+
+function OutcomeToggles({ view: { outcomes }, onChange }: ToolsProps): ReactElement {
+  const t = useT();
+  const toggle = (outcome: (typeof OUTCOMES)[number]): void =>
+    onChange({
+      outcomes: OUTCOMES.filter((each) => outcomes.includes(each) !== (each === outcome)),
+    });
+  return (
+    <>
+      <div className="states" role="group" aria-label={t('flush.outcome')}>
+        {NOTIFICATION_OUTCOMES.map((outcome) => (
+          <button
+            key={outcome}
+            type="button"
+            className="state-toggle"
+            aria-pressed={outcomes.includes(outcome)}
+            onClick={() => toggle(outcome)}
+          >
+            {t(`notifications.${outcome}`)}
+          </button>
+        ))}
+      </div>
+      <button
+        type="button"
+        className="tool"
+        title={t('notifications.mutedText')}
+        aria-pressed={outcomes.includes('muted')}
+        onClick={() => toggle('muted')}
+      >
+        {t('notifications.muted')}
+      </button>
+    </>
   );
 }
 
@@ -120,51 +137,5 @@ function TimePresets({ view, onChange }: ToolsProps): ReactElement {
         );
       })}
     </div>
-  );
-}
-
-/** A date and time input in the display time zone, in an unambiguous ISO-like format. */
-export function DateTimeInput({
-  name,
-  view,
-  onChange,
-}: {
-  readonly name: keyof Span;
-  readonly view: Span;
-  readonly onChange: (changes: Partial<Span>) => void;
-}): ReactElement {
-  const t = useT();
-  const { zone } = usePreferences();
-  const ms = view[name];
-  const [typed, setTyped] = useState<{ readonly forMs: typeof ms; readonly text: string }>();
-  const parts = ms === undefined ? undefined : partsOf(ms, zone);
-  const known = parts === undefined ? '' : `${parts.day} ${parts.time}`;
-  // Discard the typed text when the time changes elsewhere.
-  const text = typed !== undefined && typed.forMs === ms ? typed.text : known;
-  const isInvalid = text.trim() !== '' && parseDateTime(text, zone) === undefined;
-  const errorId = useId();
-  return (
-    <>
-      <label>
-        <span className="soft">{t(name === 'fromMs' ? 'when.from' : 'when.to')}</span>
-        <input
-          size={16}
-          placeholder="2026-03-01 10:00"
-          aria-invalid={isInvalid}
-          aria-describedby={isInvalid ? errorId : undefined}
-          value={text}
-          onChange={({ currentTarget: { value } }) => {
-            const read = parseDateTime(value, zone);
-            setTyped({ forMs: ms, text: value });
-            if (read !== undefined || value.trim() === '') onChange({ [name]: read });
-          }}
-        />
-      </label>
-      {isInvalid && (
-        <span id={errorId} className="bad">
-          {t('notifications.wrongTime')}
-        </span>
-      )}
-    </>
   );
 }
