@@ -14,7 +14,7 @@ import { explainAlertHref, explainHref, silenceGroupHref } from './alerts-url.ts
 import { GroupHead } from './group-head.tsx';
 import { GroupMix } from './group-mix.tsx';
 import type { Item, ItemActions } from './items.ts';
-import { nameOfGroup } from './location.ts';
+import { nameOfGroup, titleOf } from './location.ts';
 import { SelectionContext } from './selected-groups.tsx';
 import { useClick } from './use-click.ts';
 import { ListContext } from './view-context.ts';
@@ -86,19 +86,22 @@ function stateClass({ counts, unanswered }: AlertGroup): string {
   return counts.active === 0 || counts.acknowledged === counts.total ? 'alert-quiet' : '';
 }
 
-/** What is broken: the summary and the affected objects. */
+/** What is broken: the summary and the affected objects. It starts with the most urgent alert's name, unless the title shows it. */
 function Summary({
-  of: { headline, summary, alerts, labels, shared },
+  of: { headline, summary, alerts, labels, shared, severities },
 }: {
   readonly of: AlertGroup;
 }): ReactElement {
   const t = useT();
   const { summary: text = summary ?? '', objects = [], omitted = 0 } = headline ?? {};
-  const isNamed = labels['alertname'] !== undefined || shared['alertname'] !== undefined;
-  const name = isNamed || summary !== undefined ? '' : `${alerts[0]?.labels['alertname'] ?? ''}: `;
+  const isNamed = titleOf({ labels, shared }) === (labels['alertname'] ?? shared['alertname']);
+  // Replicas of earlier releases describe the first alert, and omit the name.
+  const name = isNamed ? '' : (headline?.name ?? alerts[0]?.labels['alertname'] ?? '');
+  const severity = severities === undefined ? '' : (headline?.severity ?? '');
+  const lead = name + (name && severity && ` (${severity})`);
   return (
     <span className="alert-summary">
-      {visibleText(name + text)}{' '}
+      {visibleText(lead === '' ? text : `${lead}: ${text}`)}{' '}
       {objects.length > 0 && <bdi className="alert-objects">{visibleText(objects.join(', '))}</bdi>}{' '}
       {omitted > 0 && <span className="soft nowrap">{t('alerts.others', { n: omitted })}</span>}
     </span>
