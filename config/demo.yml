@@ -86,9 +86,14 @@ receivers:
       - url: http://127.0.0.1:9099/data-pager
 
   # These get their phones and chat channels from scripts/demo/extensions.ts, which generates schedules for today.
+  # A pager's webhook is notified only if nobody on call can be reached.
   - name: payments-pager
+    webhook_configs:
+      - url: http://127.0.0.1:9099/payments-pager
   - name: payments-chat
   - name: network-pager
+    webhook_configs:
+      - url: http://127.0.0.1:9099/network-pager
   - name: network-chat
 
 time_intervals:

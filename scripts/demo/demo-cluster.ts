@@ -1,3 +1,4 @@
+import { eventually } from '../../test/support/eventually.ts';
 import { freePort } from '../../test/support/ports.ts';
 import { Replica } from '../../test/support/replica.ts';
 import { tocsinProgram } from '../../test/support/servers.ts';
@@ -75,6 +76,13 @@ export class DemoCluster {
     const starts = stopped.map((member) => this.#startReplica(member));
     this.#starting = Promise.allSettled(starts);
     await Promise.all(starts);
+  }
+
+  /** Replicas that start together can miss each other until they reconnect, and would each notify meanwhile. */
+  untilJoined(): Promise<void> {
+    const haveJoined = async (): Promise<boolean> =>
+      (await this.states()).every(({ members }) => members === REPLICA_COUNT);
+    return eventually(haveJoined, 'the replicas to form a cluster', READY_TIMEOUT_MS);
   }
 
   async kill(member: Member): Promise<void> {

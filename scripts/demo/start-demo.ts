@@ -64,6 +64,7 @@ export async function startDemo(
   demo.resolve({ ...services, tour: new Tour(tourSteps(services)) });
 
   await cluster.start();
+  await cluster.untilJoined();
   await alerts.send([WELCOME]);
   confirmShiftAsBob(services).catch((error: unknown) =>
     console.error(`Failed to confirm bob's shift: ${messageOf(error)}`),

@@ -137,6 +137,13 @@ it('has a maintenance window for the web UI tour', async () => {
   await silences.getByText('storage-patching').first().waitFor();
 });
 
+it('has no configuration warnings', async () => {
+  const [replica = ''] = await replicaUrls();
+  const { page: routes } = await browser.open(`${replica}/#/routes`);
+  await routes.getByText('all alerts').first().waitFor();
+  expect(await routes.getByText(/configuration warning/).count()).toBe(0);
+});
+
 it('fits the width of a phone', async () => {
   await page.setViewportSize({ width: 390, height: 844 });
   for (const tab of ['Emails', 'Webhooks', 'Phones']) {
