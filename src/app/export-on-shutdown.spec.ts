@@ -31,6 +31,7 @@ function create({ isEnabled = true, isLoaded = true } = {}): Promise<Application
   const store = {
     isLoaded,
     load: () => Promise.resolve(disk.open()),
+    expectFree: () => Promise.resolve(),
     commit: () => Promise.resolve(),
     close: () => Promise.resolve(),
   };
