@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
 import { firingOf } from '../../alerts/firing/firing.ts';
 import { Clock } from '../../base/clock.ts';
+import { MINUTE_MS } from '../../base/duration.ts';
 import { Logger } from '../../base/logger.ts';
 import { TimeSlices } from '../../base/time-slices.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
@@ -13,6 +14,9 @@ import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/inci
 import { ActiveGroups } from '../../generation/active-groups.ts';
 import { acknowledgementState, Audit, type AuditedCaller } from '../audit/audit.ts';
 import { linkedAlerts } from './linked-alerts.ts';
+
+/** The default `group_interval`. With a longer one, a press on a resolved alert could cover a new outage. */
+const MAX_FLAP_MS = 5 * MINUTE_MS;
 
 interface PressedCall extends AnsweredCall, Pick<Acknowledgement, 'by' | 'via'> {
   /** Key 2. */
@@ -65,8 +69,7 @@ export class CallAcknowledger {
       .filter((alert) => !isResolvedAt(alert, call.asOfMs) || alert.updatedAtMs >= call.asOfMs);
     const unknown = call.fingerprints.length - known.length;
     const isFiring = (alert: Alert): boolean => !isResolvedAt(alert, this.clock.now());
-    // A firing lasts until a flush has seen its resolution. If the alert returns before then, it is not notified again.
-    const ongoing = known.filter((alert) => isFiring(alert) || !firingOf(alert).hasEnded);
+    const ongoing = known.filter((alert) => isFiring(alert) || this.#mayBeFlapping(alert));
     const { open, acknowledged } = this.service.byAcknowledgement(ongoing);
     const current = open.filter((alert) => this.links.isCurrent(call, alert));
     if (current.length === 0 && unknown > 0) return { outcome: 'unavailable' };
@@ -84,6 +87,15 @@ export class CallAcknowledger {
     const owner = acknowledged[0]?.[0].by;
     if (owner === undefined) return { outcome: 'resolved', others };
     return { outcome: 'already_acknowledged', owner, others };
+  }
+
+  /** A firing lasts until a flush has seen its resolution. If the alert returns before then, it is not notified again. */
+  #mayBeFlapping(alert: Alert): boolean {
+    const routes = this.groups.current.routes.tree.match(alert.labels);
+    return (
+      !firingOf(alert).hasEnded &&
+      routes.some(({ options }) => options.groupIntervalMs <= MAX_FLAP_MS)
+    );
   }
 
   /** Each incident of a combined call gets its own acknowledgement, so that it can be escalated or withdrawn alone. */

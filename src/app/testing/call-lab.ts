@@ -17,8 +17,8 @@ import { type ClusterReplica, TestCluster } from './test-cluster.ts';
 const REPLICAS = ['a', 'b', 'c'] as const;
 type ReplicaName = (typeof REPLICAS)[number];
 
-const MAIN = `
-route: { receiver: ops, group_by: [alertname], group_wait: 0s, group_interval: 1m }
+const mainOf = ({ groupInterval = '1m' }: CallLabOptions): string => `
+route: { receiver: ops, group_by: [alertname], group_wait: 0s, group_interval: ${groupInterval} }
 receivers: [{ name: ops, webhook_configs: [{ url: http://ops }] }]
 inhibit_rules: [{ source_matchers: [instance=switch], target_matchers: [instance=behind-switch] }]`;
 
@@ -43,6 +43,7 @@ receivers:
 const PROVIDER = stub<Caller>({ identity: undefined, address: undefined, author: (name) => name });
 
 interface CallLabOptions {
+  readonly groupInterval?: string;
   readonly language?: 'en' | 'zh';
   /** In YAML. */
   readonly notices?: string;
@@ -64,7 +65,10 @@ export class CallLab {
     transport: (typeof TRANSPORTS)[number],
     options: CallLabOptions = {},
   ): Promise<CallLab> {
-    const cluster = new TestCluster(transport, { main: MAIN, extensions: extensionsOf(options) });
+    const cluster = new TestCluster(transport, {
+      main: mainOf(options),
+      extensions: extensionsOf(options),
+    });
     cluster.skip(Date.parse('2036-01-07T23:50:00Z') - cluster.nowMs);
     const lab = new CallLab(cluster);
     for (const name of REPLICAS) {

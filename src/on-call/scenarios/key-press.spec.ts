@@ -161,6 +161,16 @@ describe('the scope of a key press', () => {
     expect([recipientsOf(lab), lab.owners]).toEqual([['alice/call'], BY_ALICE]);
   });
 
+  it('excludes a resolved alert if the next flush can be an hour away', async () => {
+    const lab = await CallLab.start(DEFAULT_TRANSPORT, { groupInterval: '1h' });
+    await lab.post([DISK]);
+    await lab.post([DISK], 0);
+    expect(await lab.pressOne()).toBe('The alerts have resolved.');
+    await lab.post([DISK]);
+    await lab.cluster.advance(5 * MINUTE_MS);
+    expect(recipientsOf(lab)).toEqual(['alice/call', 'bob/call']);
+  });
+
   it('excludes a later firing of the same alert', async () => {
     const lab = await ringing(DISK);
     await lab.post([DISK], 0);
