@@ -75,6 +75,11 @@ describe('the headline of an alert', () => {
       { summary: 'Down', description: 'Down\n  LABELS = map[node:db-1]' },
       'db-1: Down',
     ],
+    [
+      'the whole text of a generic description',
+      { description: 'Full\nVALUE: 97%\nDelete old files' },
+      'db-1: Full\nVALUE: 97%\nDelete old files',
+    ],
     ['the object if there are no annotations', {}, 'db-1'],
   ])('is %s', (_, annotations, expected) => {
     expect(summaryWithObject({ labels, annotations: Pairs.of(annotations) }, Pairs.empty)).toBe(

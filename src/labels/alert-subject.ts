@@ -86,7 +86,7 @@ export function subjectOf({ labels, annotations }: Described): AlertSubject {
   const summary =
     SUMMARY_ANNOTATIONS.map((name) => withoutLabelDump(annotations.get(name))).find((text) =>
       values.some((value) => mentions(text, value)),
-    ) ?? withoutLabelDump(genericSummaryOf(annotations));
+    ) ?? genericSummaryOf(annotations);
   const [main = '', ...parts] = values;
   const object = parts.length > 0 ? `${main} (${parts.join(', ')})` : main;
   const ordered = [...among(own, SCOPE_LABELS), ...names, ...among(own, CONTEXT_LABELS), ...own];

@@ -56,7 +56,7 @@ function factsOf(data: Value): Value {
   const facts = {
     name,
     severity,
-    summary,
+    summary: withoutLabelDump(summary),
     pageMessage: leadingPageMessage(group),
     counts: countsOf(data),
     language: input?.language ?? 'en',
