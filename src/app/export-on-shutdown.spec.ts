@@ -64,7 +64,7 @@ it('writes nothing unless it is enabled', async () => {
 it('writes nothing on a server that does not own the directory', async () => {
   await exportOnShutdown(await create({ isLoaded: false }), Infinity);
   expect(files()).toEqual(['tocsin']);
-  expect(errors()).toEqual(['this server does not own the data directory']);
+  expect(errors()).toEqual(['the data directory is locked by another server, or unwritable']);
 });
 
 it('logs a failed write, and leaves no temporary file', async () => {

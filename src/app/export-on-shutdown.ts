@@ -35,7 +35,7 @@ export async function exportOnShutdown(app: Application, timeoutMs: number): Pro
 async function writeFiles(app: Application, directory: string): Promise<void> {
   // Only a server that has loaded the store has the lock and the whole state.
   if (!app.get(ChangeQueue).isLoaded)
-    throw new Error('this server does not own the data directory');
+    throw new Error('the data directory is locked by another server, or unwritable');
   const files = encodeAlertmanagerFiles(
     app.get(Silences).records(),
     app.get(NotificationLog).entries(),
