@@ -14,7 +14,7 @@ import type { Flush } from '../../../notify/flush.ts';
 import { openInclusions } from '../../acknowledgements/acknowledgement.ts';
 import { Acknowledgements } from '../../acknowledgements/acknowledgements.ts';
 import { checkInclusions } from '../../acknowledgements/capacity.ts';
-import type { Inclusion } from '../../acknowledgements/inclusion.ts';
+import { includedFirings, type Inclusion } from '../../acknowledgements/inclusion.ts';
 import { isAlertMuted } from '../../escalation/read-situation.ts';
 import {
   canInclude,
@@ -179,7 +179,7 @@ export class IncidentAcknowledgements {
    * the incident end without them. The flush may have taken minutes, so the end is dated back to its start.
    */
   #onFlush({ route, groupKey, alerts, nowMs }: Flush): void {
-    if (this.acknowledgements.size === 0 || this.completeness.defersToOwner) return;
+    if (this.acknowledgements.size === 0) return;
     this.#update();
     const { muters } = this.groups.current.routes;
     for (const watched of this.#watched.values()) {
@@ -193,6 +193,7 @@ export class IncidentAcknowledgements {
         this.#covers(watched, alert) &&
         !isAlertMuted(alert.labels, muters, this.clock.now());
       if (alerts.some(({ alert, status }) => status === 'firing' && keepsOpen(alert))) continue;
+      if (this.completeness.defersToOwner && this.#lacksCoveredAlert(watched)) continue;
       // A starting replica may have received the firing alerts during the flush.
       const wasFiring = (alert: Alert): boolean =>
         !isResolvedAt(alert, this.clock.now()) && firingSinceOf(alert) < nowMs && keepsOpen(alert);
@@ -214,6 +215,15 @@ export class IncidentAcknowledgements {
       else if (watched.missingSinceMs === undefined) watched.missingSinceMs = this.clock.now();
       else this.#end(watched, watched.missingSinceMs);
     }
+  }
+
+  /** Whether the acknowledgement covers an alert that this server has not received, which may still be firing. */
+  #lacksCoveredAlert({ id }: Watched): boolean {
+    const acknowledgement = this.acknowledgements.get(id);
+    if (acknowledgement === undefined) return false;
+    const stored = new Set(Array.from(this.store.values(), ({ labels }) => labels.fingerprint));
+    const included = includedFirings(acknowledgement).map(([fingerprint]) => fingerprint);
+    return [...acknowledgement.alerts, ...included].some((each) => !stored.has(each));
   }
 
   #alertsOf({ route, labels }: Incident): readonly Alert[] {
