@@ -47,7 +47,7 @@ export function emailFunctions(times: TimeValues): FuncMap {
   };
 }
 
-/** What the default templates need beyond Alertmanager's template data. Data from a file has no headline. */
+/** The values that the default templates need beyond Alertmanager's template data. Data from a file has no headline. */
 function factsOf(data: Value): Value {
   const input = inputOf(data);
   const { alerts = [], acknowledged } = input ?? {};

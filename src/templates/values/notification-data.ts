@@ -25,7 +25,7 @@ export interface TemplateInput extends NotifiedAlerts, Localized {
   readonly reason: string;
   /** The IANA time zone of the default email. */
   readonly timeZone?: string | undefined;
-  /** Who did not answer before an escalation, as an English sentence for Alertmanager's default templates. */
+  /** The people who did not answer before an escalation, as an English sentence for Alertmanager's default templates. */
   readonly unanswered?: string;
   /** The reason for an escalation and who did not answer, in `language`, for the default email. */
   readonly escalation?: string;

@@ -86,7 +86,7 @@ function stateClass({ counts, unanswered }: AlertGroup): string {
   return counts.active === 0 || counts.acknowledged === counts.total ? 'alert-quiet' : '';
 }
 
-/** What is broken: the summary and the affected objects. It starts with the most urgent alert's name, unless the title shows it. */
+/** The summary and the affected objects. It starts with the most urgent alert's name, unless the title shows it. */
 function Summary({
   of: { headline, summary, alerts, labels, shared, severities },
 }: {
