@@ -89,8 +89,10 @@ describeWithProgram('email to a real Exim', 'exim4, as root', eximProgram(), () 
   });
 
   it('arrives once after an email with a rejected recipient', async () => {
-    await expectDeliveryAroundRejections(exim.port, {}, () => exim.mails());
-    expect(await exim.log()).toContain('rejected RCPT <gone@example.org>');
+    // After the burst, the server's pool can hold every connection that the shared Exim allows.
+    const unused = cleanup.adopt(await Exim.start(), (each) => each.stop());
+    await expectDeliveryAroundRejections(unused.port, {}, () => unused.mails());
+    expect(await unused.log()).toContain('rejected RCPT <gone@example.org>');
   });
 
   it('is retried until the server has a trusted certificate', async () => {
