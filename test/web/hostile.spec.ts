@@ -48,7 +48,7 @@ describe('untrusted text in alerts and silences', () => {
     ['the list', `#/alerts?${ALL}`, '.alert'],
     ['the list grouped by it', `#/alerts?${ALL}&customGrouping=true&group=alertname,url`, '.alert'],
     ['a filter in the address', `#/alerts?${ALL}&filter=${encodeURIComponent(labels)}`, '.alert'],
-    ['the notifications', '#/notifications', '.notification'],
+    ['the notifications', '#/notifications?outcome=muted', '.notification'],
     ['the silences', '#/silences', '.silence'],
     [
       'a new silence',
