@@ -2,6 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
+import { BUTTON_SCENARIO } from './button-scenario.ts';
 import { CALL_OUTCOMES_SCENARIO } from './call-outcomes-scenario.ts';
 import { FOLLOW_UPS_SCENARIO } from './follow-ups-scenario.ts';
 import { ON_CALL_SCENARIO } from './on-call-scenario.ts';
@@ -15,11 +16,12 @@ export const SCENARIOS = {
   '7eb5aa8f': CALL_OUTCOMES_SCENARIO,
   '8d61faab': CALL_OUTCOMES_SCENARIO,
   d73956ee: TEST_CALL_SCENARIO,
+  cea77c7a: BUTTON_SCENARIO,
 } as const;
 export type Release = keyof typeof SCENARIOS;
 export const RELEASES = Object.keys(SCENARIOS) as readonly Release[];
 /** The commit with which mixed clusters and rollback are promised and tested. */
-export const PREVIOUS_RELEASE: Release = 'd73956ee';
+export const PREVIOUS_RELEASE: Release = 'cea77c7a';
 export type Backend = 'sqlite' | 'postgres';
 
 export const EXTERNAL_URL = 'https://alerts.example.org';
@@ -37,6 +39,8 @@ export interface Fixture {
   readonly paths?: Readonly<Record<'link' | 'answer' | 'check' | 'calendar', string>>;
   /** The status URL of a call whose outcome has not been reported. */
   readonly statusPath?: string;
+  /** The token of an ntfy button that has not been pressed. */
+  readonly buttonToken?: string;
   /** The events that it served at `paths.calendar`. */
   readonly events?: readonly string[];
   /** The output of `tocsin replay record`. */

@@ -8,10 +8,10 @@ export const RECORDING_START = '2099-01-05T12:00:00Z';
 
 export const ALERT_NAMES = ['Acknowledged', 'Escalating', 'Requested', 'Linked', 'Answered'];
 
-/** Each alert is its own group. */
-export function alertNamed(alertname: string): object {
+/** Each alert name is a separate group. */
+export function alertNamed(alertname: string, labels: object = {}): object {
   return {
-    labels: { alertname, cluster: '华东-1' },
+    labels: { alertname, cluster: '华东-1', ...labels },
     startsAt: RECORDING_START,
     endsAt: '2100-01-01T00:00:00Z',
   };

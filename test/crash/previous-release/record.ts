@@ -5,11 +5,13 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { brotliCompressSync } from 'node:zlib';
+import { startNtfy } from '../../services/buttons/ntfy.ts';
 import { clockAt } from '../../support/clock-at.ts';
 import { getJson, httpRequest, postForm, submitForm } from '../../support/http.ts';
 import { BIN, Postgres } from '../../support/postgres.ts';
 import { startServer } from '../../support/servers.ts';
 import { WebhookSink } from '../../support/webhook-sink.ts';
+import { BUTTON_SCENARIO, buttonScenarioWith } from './button-scenario.ts';
 import {
   type Backend,
   eventsOf,
@@ -18,7 +20,6 @@ import {
   fixtureFile,
   flagsOf,
   PREVIOUS_RELEASE,
-  SCENARIOS,
 } from './fixture.ts';
 import { fingerprintsOf } from './groups.ts';
 import { ALERT_NAMES, describeDelivery, RECORDING_START } from './on-call-scenario.ts';
@@ -32,7 +33,6 @@ const [launcher] = process.argv.slice(2);
 if (launcher === undefined)
   throw new Error('usage: node test/crash/previous-release/record.ts PATH/TO/dist/tocsin');
 const command = resolve(launcher);
-const scenario = SCENARIOS[PREVIOUS_RELEASE];
 
 async function send(method: string, url: string, json: unknown): Promise<{ readonly id?: string }> {
   const headers = { 'Content-Type': 'application/json' };
@@ -71,7 +71,7 @@ async function play(url: string, sink: WebhookSink): Promise<NonNullable<Fixture
   });
   await submitForm(url + (await delivered(sink, '/dave/push OnCallShift')));
 
-  await send('POST', `${url}/api/v2/alerts`, scenario.alerts);
+  await send('POST', `${url}/api/v2/alerts`, BUTTON_SCENARIO.alerts);
   await send('POST', `${ext}/schedules/ops/pages`, { id: 'one', message: 'Checkout is down', by });
   for (const name of [...ALERT_NAMES, 'ManualPage']) await delivered(sink, `/dave/call ${name}`);
 
@@ -104,6 +104,8 @@ async function record(backend: Backend): Promise<Fixture> {
   await using cleanup = new AsyncDisposableStack();
   const sink = cleanup.adopt(await WebhookSink.start(), (each) => each.close());
   sink.onDelivery = (delivery) => console.log(`${backend}: ${describeDelivery(delivery)}`);
+  const ntfy = cleanup.adopt(await startNtfy(), (each) => each.close());
+  const scenario = buttonScenarioWith(ntfy);
   const root = mkdtempSync(join(tmpdir(), 'tocsin-fixture-'));
   cleanup.defer(() => rmSync(root, { recursive: true }));
   const flags = flagsOf(scenario, sink.url(''), root);
@@ -125,6 +127,8 @@ async function record(backend: Backend): Promise<Fixture> {
   for (let i = 0; i < TEST_CALLS_PER_HOUR; i++) await requestTestCall(server.url);
   await wait(SETTLE_MS);
 
+  const buttonToken = ntfy.messages.at(-1)?.token;
+  if (buttonToken === undefined) throw new Error('ntfy received no message with a button');
   const events = eventsOf((await httpRequest(server.url + paths.calendar)).text);
   const args = ['replay', 'record', `--alertmanager.url=${server.url}`, '--from=1h'];
   const recording = execFileSync(command, args, {
@@ -142,7 +146,7 @@ async function record(backend: Backend): Promise<Fixture> {
   const files = Object.fromEntries(
     names.map((name) => [name, readFileSync(join(directory, name), 'base64')]),
   );
-  return { snapshot, files, killedAtMs, paths, statusPath, events, recording };
+  return { snapshot, files, killedAtMs, paths, statusPath, buttonToken, events, recording };
 }
 
 /** Plain SQL, without psql's meta-commands. Leases are omitted, because they hold the host name. */
