@@ -70,6 +70,14 @@ describe('a connection to ntfy', () => {
     ]);
   });
 
+  it('marks the presses of an outage as replays, because a substitute may have replied', async () => {
+    const { clock, stream, presses } = await connect();
+    stream(OPEN);
+    await clock.advance(2 * MINUTE_MS);
+    stream({ ...OPEN, time: 220 }, message('missed', 150), message('new', 220));
+    expect(presses).toMatchObject([{ isReplay: true }, { isReplay: false }]);
+  });
+
   it('replaces a silent subscription, and resumes after the last message', async () => {
     const { clock, stream, requests, connection } = await connect();
     stream(OPEN, message('last', 100));

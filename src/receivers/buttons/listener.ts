@@ -9,7 +9,7 @@ export interface Press {
   readonly token: string;
   /** Absent if the service does not identify the user. The token then names the recipient. */
   readonly user?: { readonly name: string; readonly id: string };
-  /** Set if an earlier listener may have handled it. It then gets a reply only if it acknowledges something. */
+  /** Set if another listener may have handled it. It then gets a reply only if it acknowledges something. */
   readonly isReplay?: boolean;
   /** Shows the result, in one attempt. Resolves to undefined if nothing was sent. */
   reply(reply: PressReply, signal: AbortSignal): Promise<SendResult | undefined>;

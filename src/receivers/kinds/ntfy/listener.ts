@@ -26,8 +26,8 @@ export class NtfyListener implements ButtonListener {
   readonly #config: NtfyButtons;
   /** The ID of the last message, once there is one. */
   #since = CATCH_UP;
-  /** When this listener first connected, in the server's Unix seconds. */
-  #firstOpenedAt: number | undefined;
+  /** When the subscription opened, in the server's Unix seconds. Another replica may have handled earlier presses. */
+  #openedAt = Infinity;
   readonly #replyLimit = new ReplyLimit();
 
   constructor(config: NtfyButtons) {
@@ -70,13 +70,13 @@ export class NtfyListener implements ButtonListener {
     const event = parsedObject(line) ?? {};
     const [type, time] = [textAt(event, 'event'), Number(event['time'])];
     if (type === 'open') {
-      this.#firstOpenedAt ??= time;
+      this.#openedAt = time;
       session.onConnected();
     } else if (type === 'message') {
       this.#since = textAt(event, 'id');
       void session.onPress({
         token: textAt(event, 'message'),
-        isReplay: time < (this.#firstOpenedAt ?? Infinity),
+        isReplay: time < this.#openedAt,
         reply: (reply, signal) => this.#reply(reply, session, signal),
       });
     }
