@@ -122,6 +122,18 @@ describe('a connection to ntfy', () => {
     ]);
   });
 
+  it('sends a reply with a button after the limit is reached', async () => {
+    const { stream, presses } = await connect();
+    stream(OPEN, message('token', 100));
+    const reply = (token?: string) =>
+      presses[0]?.reply(
+        { ...REPLY, address: 'alice', isAcknowledged: false, token },
+        new AbortController().signal,
+      );
+    for (let i = 0; i < 10; i++) await reply();
+    expect([await reply(), await reply('remaining')]).toMatchObject([undefined, { kind: 'sent' }]);
+  });
+
   it('does not reconnect after it is stopped', async () => {
     const { clock, requests, connection } = await connect();
     await connection.stop();
