@@ -134,6 +134,22 @@ describe('a connection to ntfy', () => {
     expect([await reply(), await reply('remaining')]).toMatchObject([undefined, { kind: 'sent' }]);
   });
 
+  it('translates the button of a reply', async () => {
+    const { stream, presses, requests } = await connect();
+    stream(OPEN, message('token', 100));
+    await presses[0]?.reply(
+      {
+        ...REPLY,
+        address: 'alice',
+        isAcknowledged: true,
+        token: 'remaining',
+        buttonLanguage: 'zh',
+      },
+      new AbortController().signal,
+    );
+    expect(requests.at(-1)?.body).toContain('"label":"确认"');
+  });
+
   it('does not reconnect after it is stopped', async () => {
     const { clock, requests, connection } = await connect();
     await connection.stop();

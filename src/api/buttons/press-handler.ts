@@ -127,6 +127,7 @@ export class PressHandler {
         call && remaining.length > 0
           ? this.links.followUpTokenOf(service, call, remaining)
           : undefined,
+      buttonLanguage: extensions?.messages?.language,
       isAcknowledged,
       isAnnounced:
         isAcknowledged &&

@@ -3,6 +3,7 @@ import type { HttpSenderDeps } from '../../http-client/create-http-sender.ts';
 import type { HttpSender } from '../../http-client/http-sender.ts';
 import type { HttpConfig } from '../../http-client/config/schema.ts';
 import type { SendResult } from '../../notify/notifier.ts';
+import type { Language } from '../../templates/translations/translations.ts';
 
 /** One press of a button. All fields are untrusted. */
 export interface Press {
@@ -26,6 +27,8 @@ export interface PressReply {
   readonly needsAction: boolean;
   /** The token of a button for the remaining alerts that `text` names. */
   readonly token: string | undefined;
+  /** `messages.language`, so that the button matches that of the notification. Only ntfy translates buttons. */
+  readonly buttonLanguage?: Language | undefined;
   /** From `buttonRecipient`; empty if the token has none, or is invalid. */
   readonly address: string;
 }

@@ -2,6 +2,7 @@ import { StringDecoder } from 'node:string_decoder';
 import type { Clock, Timer } from '../../../base/clock.ts';
 import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
+import { translationOf } from '../../../templates/translations/translations.ts';
 import { CLOSED } from '../../buttons/listener.ts';
 import type { ButtonListener, ListenerSession, PressReply } from '../../buttons/listener.ts';
 import { ReplyLimit } from '../../buttons/reply-limit.ts';
@@ -90,11 +91,12 @@ export class NtfyListener implements ButtonListener {
   ): Promise<SendResult | undefined> {
     const { text, token, address: topic } = reply;
     if (topic === '' || !this.#replyLimit.admit(topic, reply, deps.clock)) return undefined;
+    const { acknowledge } = translationOf({ language: reply.buttonLanguage }).captions;
     const body = JSON.stringify({
       topic,
       message: text,
       priority: priorityOf(reply),
-      actions: token && [buttonAction(this.#config.answerUrl, token)],
+      actions: token && [buttonAction(this.#config.answerUrl, token, acknowledge)],
     });
     const secrets = [topic, token ?? []].flat();
     return attempt(sender, { url: this.#config.url.reveal(), body, signal, secrets });

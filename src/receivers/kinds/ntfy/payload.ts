@@ -1,7 +1,6 @@
 import type { Severity } from '../../../alerts/severity.ts';
 import type { Notification } from '../../../notify/notifier.ts';
 import { translationOf } from '../../../templates/translations/translations.ts';
-import { BUTTON_LABEL } from '../../buttons/with-button.ts';
 import { withinBody, withinBytes } from '../../payload/fits.ts';
 import { statusOf } from '../../payload/status.ts';
 import { isShiftNotice } from '../../shift-notice.ts';
@@ -87,7 +86,7 @@ export function ntfyPayload(
 }
 
 /** The apps send this action as a POST without credentials. */
-export function buttonAction(answerUrl: string, token: string, label = BUTTON_LABEL): object {
+export function buttonAction(answerUrl: string, token: string, label: string): object {
   return { action: 'http', label, url: escapeUrl(answerUrl), body: token };
 }
 
