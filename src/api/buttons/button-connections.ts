@@ -32,11 +32,11 @@ const STATUS_INTERVAL_MS = 5000;
 /** Selects the order of the Tocsins, without any Alertmanager in the cluster. */
 const ORDER_KEY = 'tocsin-buttons';
 
-/** A replica's answer to the `button-status` query. */
+/** A replica's answer to the `button-status` query. Release 0.9.0 omits `rejected`. */
 const peerStatusSchema = z.array(
   z.intersection(buttonConnectionSchema, z.object({ rejected: z.optional(z.boolean()) })),
 );
-type PeerStatus = readonly (ButtonConnectionView & Pick<ReplicaConnection, 'rejected'>)[];
+type PeerStatus = readonly (ButtonConnectionView & { readonly rejected?: boolean | undefined })[];
 
 /**
  * Decides to which services this replica listens: the first replicas by name do, once they have caught up. The others are
@@ -139,7 +139,8 @@ export class ButtonConnections {
     if (this.#standbys.size === 0 || this.#isStopped) return;
     const self = this.cluster.cluster?.link.self ?? '';
     const all = (await this.#clusterStatus()).map(({ replica = self, ...each }) => ({
-      ...each,
+      service: each.service,
+      kind: connectionKindOf(each),
       order: compareBytewise(replica, self),
     }));
     for (const [service, standby] of this.#standbys) {
@@ -192,4 +193,10 @@ function listenerOf(
     case 'telegram':
       return telegram && new TelegramListener(telegram);
   }
+}
+
+function connectionKindOf({ connected, rejected }: PeerStatus[number]): ReplicaConnection['kind'] {
+  if (connected) return 'connected';
+  if (rejected === undefined) return 'disconnected';
+  return rejected ? 'rejected' : 'unreachable';
 }

@@ -5,9 +5,8 @@ const FAILOVER_MS = 30_000;
 export interface ReplicaConnection {
   /** Negative if the replica precedes this one by name, and 0 for this one. */
   readonly order: number;
-  readonly connected: boolean;
-  /** See `ButtonConnection.isRejected`. Absent for release 0.9.0, whose listener is therefore not replaced. */
-  readonly rejected?: boolean | undefined;
+  /** `disconnected` has an unknown cause: release 0.9.0 does not report rejections, so its listener is not replaced. */
+  readonly kind: 'connected' | 'unreachable' | 'rejected' | 'disconnected';
 }
 
 /**
@@ -24,15 +23,13 @@ export class Standby {
   update(connections: readonly ReplicaConnection[], nowMs: number): void {
     const earlier = connections.filter(({ order }) => order < 0);
     if (this.isSubstitute) {
-      const isWorking = connections.some(({ order, connected }) => order === 0 && connected);
+      const isWorking = connections.some(({ order, kind }) => order === 0 && kind === 'connected');
       this.isSubstitute = !earlier.some(
-        ({ connected, rejected }) => connected || (rejected === true && !isWorking),
+        ({ kind }) => kind === 'connected' || (kind === 'rejected' && !isWorking),
       );
       return;
     }
-    const isOutage =
-      earlier.length > 0 &&
-      connections.every(({ connected, rejected }) => !connected && rejected === false);
+    const isOutage = earlier.length > 0 && connections.every(({ kind }) => kind === 'unreachable');
     const sinceMs = this.#outageSinceMs ?? nowMs;
     this.isSubstitute = isOutage && nowMs - sinceMs >= this.rank * FAILOVER_MS;
     this.#outageSinceMs = isOutage && !this.isSubstitute ? sinceMs : undefined;
