@@ -70,6 +70,20 @@ describe('a compact message', () => {
     expect(render(aNotification({ alerts, groupLabels: Pairs.of(groupLabels) }))[0]).toBe(title);
   });
 
+  it.each([
+    ['P1', 'P0'],
+    ['error', 'critical'],
+    ['low', 'urgent'],
+    ['警告', '严重'],
+  ])('is not titled %s while an alert with the severity %s fires', (lower, higher) => {
+    const titleWith = (status: 'firing' | 'resolved'): string | undefined => {
+      const alerts = [alert({ severity: lower }), alert({ severity: higher }, status)];
+      return render(aNotification({ alerts }))[0];
+    };
+    expect(titleWith('firing')).toBe('[FIRING:2] Down');
+    expect(titleWith('resolved')).toBe(`[FIRING:1, RESOLVED:1] Down (${lower})`);
+  });
+
   it.each(['severity', 'priority'])('shows the %s once in the title', (label) => {
     const alerts = [alert({ [label]: 'P1' })];
     const groupLabels = Pairs.of({ [label]: 'P1' });
