@@ -3,10 +3,15 @@ import { headlineOf } from '../../alerts/headline.ts';
 import { runbookLink, silenceLinks } from '../../alerts/message-links.ts';
 import { SEVERITIES, severityOf } from '../../alerts/severity.ts';
 import { leadingPageMessage } from '../../alerts/sources/manual-page.ts';
-import { byUrgency, stateOf } from '../../alerts/urgency.ts';
+import { byUrgency, mostUrgent, stateOf } from '../../alerts/urgency.ts';
 import { neutralizeBidi } from '../../base/encoding/bidi.ts';
 import { UTC } from '../../base/zones/location.ts';
-import { displayedLabels, subjectOf, withoutLabelDump } from '../../labels/alert-subject.ts';
+import {
+  displayedLabels,
+  genericSummaryOf,
+  subjectOf,
+  withoutLabelDump,
+} from '../../labels/alert-subject.ts';
 import { createMatcher, matchersToString } from '../../labels/matchers/matcher.ts';
 import { Pairs } from '../../labels/pairs.ts';
 import { func, type FuncMap } from '../engine/funcs.ts';
@@ -52,7 +57,9 @@ function factsOf(data: Value): Value {
   const input = inputOf(data);
   const { alerts = [], acknowledged } = input ?? {};
   const group = { alerts, acknowledged };
-  const { name = '', severity = '', summary = '' } = alerts.length > 0 ? headlineOf(group) : {};
+  const { name = '', severity = '' } = alerts.length > 0 ? headlineOf(group) : {};
+  // The email lists the object separately, so a description that names it does not displace the summary.
+  const summary = alerts.length > 0 ? genericSummaryOf(mostUrgent(group).alert.annotations) : '';
   const facts = {
     name,
     severity,

@@ -112,7 +112,7 @@ describe('the heading of the HTML email', () => {
     ['a message', { message: 'Too many' }, 'Too many'],
     ['a description', { description: 'Too many' }, 'Too many'],
     ['no label dump', { description: 'Too many\n  VALUE = 3\n  LABELS = map[]' }, 'Too many'],
-    ['the annotation that names the object', { summary: 'Bad', message: 'On a' }, 'On a'],
+    ['the summary, even if it omits the object', { summary: 'Bad', message: 'On a' }, 'Bad'],
     ['the name of an alert without annotations', {}, 'Errors'],
   ])('leads with %s', (_, annotations, headline) => {
     expect(linesOf({ alerts: [annotated({ pod: 'a' }, annotations)] })[0]).toBe(headline);
