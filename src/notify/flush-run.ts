@@ -66,8 +66,12 @@ export class FlushRun {
   /** Times the flush out after `timeoutMs`, unless it has been allowed longer. */
   allow(timeoutMs: number, clock: Clock): void {
     const deadlineMs = clock.monotonic() + timeoutMs;
-    if (deadlineMs <= this.#deadlineMs || this.#hasTimedOut) return;
-    this.#deadlineMs = deadlineMs;
+    if (deadlineMs > this.#deadlineMs) this.#setTimeout(timeoutMs, clock);
+  }
+
+  #setTimeout(timeoutMs: number, clock: Clock): void {
+    if (this.#hasTimedOut) return;
+    this.#deadlineMs = clock.monotonic() + timeoutMs;
     this.#timer?.cancel();
     this.#timer = clock.after(timeoutMs, () => this.#timeOut(clock));
   }
@@ -80,9 +84,18 @@ export class FlushRun {
   /**
    * Ends the waits for `min_interval` after `delayMs`, or later when the other integrations have finished. Until then the next
    * flush cannot begin, so a notification that left its queue would miss its turn.
+   *
+   * The flush's timeout is extended only until retries are canceled. After that nothing waits, and the extension would only
+   * let a hanging request delay the next flush.
    */
   endIntervalWaits(delayMs: number, clock: Clock): void {
+    if (this.areRetriesCanceled) return;
+    const deadlineMs = this.#deadlineMs;
     this.allow(delayMs, clock);
+    this.onRetriesCanceled(() => {
+      if (deadlineMs < this.#deadlineMs)
+        this.#setTimeout(Math.max(0, deadlineMs - clock.monotonic()), clock);
+    });
     this.#intervalWaitTimer?.cancel();
     this.#intervalWaitTimer = clock.after(delayMs, () => {
       void Promise.allSettled(this.#unlimited).then(() => this.retire(new FlushDeadline()));
