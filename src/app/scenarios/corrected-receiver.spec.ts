@@ -23,6 +23,8 @@ async function rejectPage(): Promise<Engine> {
   return engine;
 }
 
+const pages = ({ notified }: Engine): string[] => notified.filter((line) => line.includes('pager'));
+
 describe.each([
   ['reload', (engine: Engine, next: Files) => engine.reload(next).then(() => engine)],
   ['restart', (engine: Engine, next: Files) => engine.restart(next)],
@@ -44,15 +46,25 @@ describe.each([
     await before.until('02:03:00');
     const engine = await load(before, replaced);
     await engine.until('02:10:00');
-    const pages = engine.notified.filter((line) => line.includes('pager'));
-    expect(pages).toEqual(['02:01:00 pager A', '02:06:00 pager A B']);
+    expect(pages(engine)).toEqual(['02:01:00 pager A', '02:06:00 pager A B']);
+  });
+
+  it('keeps the group_wait of an alert that follows a failed resolution', async () => {
+    const before = await rejectPage();
+    before.cut('pager');
+    await before.until('02:06:00');
+    before.resolve('A');
+    await before.until('02:11:00');
+    before.fire('B');
+    await before.until('02:11:10');
+    before.cut('pager', false);
+    const engine = await load(before, files());
+    await engine.until('02:20:00');
+    expect(pages(engine)).toEqual(['02:11:30 pager -A B']);
   });
 });
 
 describe('after the alert of a failed notification has resolved, a reload', () => {
-  const pages = ({ notified }: Engine): string[] =>
-    notified.filter((line) => line.includes('pager'));
-
   it('does not end its group before the next flush', async () => {
     const engine = await rejectPage();
     engine.resolve('A');
@@ -72,19 +84,5 @@ describe('after the alert of a failed notification has resolved, a reload', () =
     await engine.reload({});
     await engine.until('02:20:00');
     expect(pages(engine)).toEqual(['02:05:30 pager A', '02:11:00 pager -A']);
-  });
-
-  it('keeps the group_wait of the next alert', async () => {
-    const engine = await rejectPage();
-    engine.cut('pager');
-    await engine.until('02:06:00');
-    engine.resolve('A');
-    await engine.until('02:11:00');
-    engine.fire('B');
-    await engine.until('02:11:10');
-    engine.cut('pager', false);
-    await engine.reload({});
-    await engine.until('02:20:00');
-    expect(pages(engine)).toEqual(['02:11:30 pager -A B']);
   });
 });
