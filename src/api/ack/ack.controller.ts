@@ -1,6 +1,7 @@
 import { Body, Controller, Get, Headers, HttpCode, Param, Post, Query, Res } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
 import type { Alert } from '../../alerts/alert.ts';
+import { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
 import { isManualPage } from '../../alerts/sources/manual-page.ts';
 import { Clock } from '../../base/clock.ts';
 import { CodedError } from '../../base/errors.ts';
@@ -66,6 +67,7 @@ const STATUS: Readonly<Record<AckError, number>> = {
   noNote: 400,
   limit: 400,
   saveFailed: 500,
+  unavailable: 503,
 };
 
 interface Exchange {
@@ -98,6 +100,7 @@ export class AckController {
     private readonly config: ActiveConfig,
     private readonly audit: Audit,
     private readonly storage: StorageStatus,
+    private readonly completeness: StateCompleteness,
     private readonly clock: Clock,
     private readonly slices: TimeSlices,
     logger: Logger,
@@ -249,7 +252,8 @@ export class AckController {
       form.includeNew === true ? this.incidents.planner({ groups, seenAtMs }) : undefined;
     const request = { fingerprints: form.alerts, seenAtMs, by, comment, forMs, inclusionsOf };
     const result = await this.service.acknowledgeByLink(alerts, request);
-    if (result === undefined) return { error: 'nothingToAcknowledge' };
+    if (result === undefined)
+      return { error: this.completeness.defersToOwner ? 'unavailable' : 'nothingToAcknowledge' };
     const { acknowledgement, isNew } = result;
     // After a double tap, the browser shows the response to the second request.
     if (!isNew) return { id: acknowledgement.id };
@@ -337,6 +341,7 @@ export class AckController {
       forMs: this.config.current.acknowledgeForMs,
       values,
       isUnsaved: this.storage.unsaved !== undefined,
+      mayLackAlerts: this.completeness.defersToOwner,
     };
   }
 

@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { CompletenessModule } from '../../alerts/completeness/completeness.module.ts';
 import { ConfigModule } from '../../config/config.module.ts';
 import { CallsModule } from '../../notify/calls/calls.module.ts';
 import { ExplainModule } from '../../explain/explain.module.ts';
@@ -25,6 +26,7 @@ import { LinkResults } from './link-results.ts';
     AcknowledgementsModule,
     AuditModule,
     CallsModule,
+    CompletenessModule,
     ConfigModule,
     ExplainModule,
     InclusionsModule,

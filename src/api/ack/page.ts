@@ -65,6 +65,8 @@ export interface AckSubject extends Selectable {
   readonly pages: readonly Alert[];
   /** Whether the replica has changes that it could not save. */
   readonly isUnsaved: boolean;
+  /** Whether the owner of the data directory may have other firing alerts of the link's groups. */
+  readonly mayLackAlerts: boolean;
 }
 
 export function ackPage({ language, nowMs, notice, about }: AckView): string {
@@ -98,8 +100,12 @@ ${open.length === 0 ? undefined : acknowledgeForm(about, texts, { nowMs, isUrgen
 }
 
 /** Undefined if only muted alerts are unacknowledged, which have their own heading. */
-function status({ open, acknowledged }: AckSubject, texts: AckTexts): Markup | undefined {
+function status(
+  { open, acknowledged, mayLackAlerts }: AckSubject,
+  texts: AckTexts,
+): Markup | undefined {
   if (open.length > 0) return undefined;
+  if (mayLackAlerts) return markup`<p>${texts.statusUnknown}</p>`;
   return acknowledged.length === 0
     ? markup`<p>${texts.allResolved} <a href="${WEB_UI}/notifications">${texts.viewHistory}</a></p>`
     : markup`<p>${texts.allAcknowledged}</p>`;

@@ -19,7 +19,8 @@ export type AckError =
   | 'notResolved'
   | 'noNote'
   | 'limit'
-  | 'saveFailed';
+  | 'saveFailed'
+  | 'unavailable';
 
 /** The texts of the page. Durations are passed in already formatted. */
 export interface AckTexts {
@@ -60,6 +61,7 @@ export interface AckTexts {
   readonly resolved: string;
   readonly allAcknowledged: string;
   readonly allResolved: string;
+  readonly statusUnknown: string;
   readonly name: string;
   readonly comment: string;
   readonly button: string;
@@ -125,6 +127,8 @@ const EN: AckTexts = {
   resolved: 'Page resolved.',
   allAcknowledged: 'All firing alerts are acknowledged.',
   allResolved: 'These alerts have resolved.',
+  statusUnknown:
+    'Alert status unknown: this server is waiting for the data directory, and may lack firing alerts. Reload this page shortly.',
   name: 'Your name',
   comment: 'Comment (optional)',
   button: 'Acknowledge',
@@ -161,6 +165,7 @@ const EN: AckTexts = {
     noNote: 'Enter a note to add.',
     limit: 'Not saved: there are too many acknowledgements or updates. Use the web UI.',
     saveFailed: 'Could not save the change. Try again.',
+    unavailable: 'Not acknowledged: this server may lack these alerts. Try again shortly.',
   },
   underMinute: 'less than 1 min',
   units: [' d', ' h', ' min'],
@@ -206,6 +211,7 @@ const ZH: AckTexts = {
   resolved: '呼叫已标记为恢复。',
   allAcknowledged: '所有触发中的告警均已确认。',
   allResolved: '这些告警已恢复。',
+  statusUnknown: '告警状态未知：此服务器正在等待数据目录，可能缺少触发中的告警。请稍后刷新此页面。',
   name: '你的姓名',
   comment: '备注（可选）',
   button: '确认',
@@ -239,6 +245,7 @@ const ZH: AckTexts = {
     noNote: '请填写要添加的备注。',
     limit: '未保存：确认或更新的数量已达上限，请使用 Web 界面。',
     saveFailed: '保存失败，请重试。',
+    unavailable: '尚未确认：此服务器可能缺少这些告警，请稍后重试。',
   },
   underMinute: '不到 1 分钟',
   units: [' 天', ' 小时', ' 分钟'],
