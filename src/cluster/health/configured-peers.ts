@@ -40,7 +40,7 @@ export class ConfiguredPeers {
     this.#isFirstJoinPending = peers.length > 0;
   }
 
-  /** Whether no configured peer was ever reached. False for a replica that lists only itself. */
+  /** Whether this replica is configured with peers other than itself, but has never been connected to another member. */
   get isUnjoined(): boolean {
     return !this.#hasReachedPeer && (this.#isFirstJoinPending || this.unreachable.length > 0);
   }
@@ -77,8 +77,6 @@ export class ConfiguredPeers {
     const address = formatEndpoint(endpoint);
     if (error === undefined) {
       this.#joinFailures.delete(address);
-      // A join that adds no member has reached this replica at another of its addresses.
-      this.#hasReachedPeer ||= this.#memberAddresses.size > 1 && this.#addresses().has(address);
     } else {
       const previous = this.#joinFailures.get(address);
       this.#joinFailures.set(address, withAttempt(previous, error, this.#clock.monotonic()));
@@ -92,6 +90,7 @@ export class ConfiguredPeers {
 
   updateMembers(members: readonly ClusterMember[]): void {
     this.#memberAddresses = new Set(members.map(({ endpoint }) => formatEndpoint(endpoint)));
+    this.#hasReachedPeer ||= this.#memberAddresses.size > 1;
     this.#reconcile();
   }
 
@@ -108,10 +107,9 @@ export class ConfiguredPeers {
       });
   }
 
-  /** Counts the addresses of members as reached, and forgets those that are no longer configured. */
+  /** Forgets the join failures of addresses that belong to a member, or are no longer configured. */
   #reconcile(): void {
     const configured = this.#addresses();
-    this.#hasReachedPeer ||= [...configured].some((each) => this.#memberAddresses.has(each));
     for (const address of this.#joinFailures.keys())
       if (!configured.has(address) || this.#memberAddresses.has(address))
         this.#joinFailures.delete(address);

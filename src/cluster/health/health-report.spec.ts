@@ -218,6 +218,18 @@ describe('configured peers', () => {
     expect(a.configuredPeers.isUnjoined).toBe(false);
   });
 
+  it('do not leave a replica unjoined if it rejoins while its only seed is down', async () => {
+    const c = start('c', 3, [ip(1)]);
+    const [seed] = await startPair([ip(1)]);
+    await clock.advance(15_000);
+    await seed.close();
+    await shutDown(c);
+    const c2 = start('c2', 3, [ip(1)]);
+    await clock.advance(MINUTE_MS);
+    expect(health(c2)).toMatchObject({ state: 'degraded', members: [{}, {}] });
+    expect(c2.configuredPeers.isUnjoined).toBe(false);
+  });
+
   it('may list only the replica itself, also with an IP family that it does not listen on', async () => {
     dns.set('self', [ip(1), 'fd00::1']);
     const a = start('a', 1, ['self']);
