@@ -22,7 +22,7 @@ export interface LiveIncident {
   readonly key: string;
   readonly chain: Chain;
   readonly source: AggregationGroup;
-  /** Whether its group has survived a reload or restart. */
+  /** Whether it has survived a reload or restart, together with its group. */
   readonly isContinued: boolean;
   facts: Incident;
   /** The facts that the record has. */

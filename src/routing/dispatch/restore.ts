@@ -69,7 +69,7 @@ function* createSavedGroups(
     const duplicate = registry.index.get(route.index, saved.labels);
     if (duplicate !== undefined && !created.delete(duplicate)) return;
     const running = registry.create(route, saved.labels, flusher);
-    if (saved.report !== undefined) running.group.markFlushed();
+    if (saved.report !== undefined) running.group.markRestored();
     created.set(running, saved);
   });
   return created;
