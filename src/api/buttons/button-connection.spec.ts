@@ -122,7 +122,7 @@ describe('a connection to ntfy', () => {
     ]);
   });
 
-  it('sends a reply with a button after the limit is reached', async () => {
+  it('limits replies with a button separately from the others', async () => {
     const { stream, presses } = await connect();
     stream(OPEN, message('token', 100));
     const reply = (token?: string) =>
@@ -132,6 +132,8 @@ describe('a connection to ntfy', () => {
       );
     for (let i = 0; i < 10; i++) await reply();
     expect([await reply(), await reply('remaining')]).toMatchObject([undefined, { kind: 'sent' }]);
+    for (let i = 1; i < 10; i++) await reply('remaining');
+    expect(await reply('remaining')).toBeUndefined();
   });
 
   it('translates the button of a reply', async () => {

@@ -5,8 +5,9 @@ import type { PressReply } from './listener.ts';
 const MAX_REPLIES_PER_HOUR = 10;
 
 /**
- * Limits the replies to each ntfy topic, because they count against the same rate limit as pages. Confirmations are
- * exempt: a message causes at most one. So are replies with a button, without which the remaining alerts would escalate.
+ * Limits the replies to each topic or chat, because they count against the same rate limit as pages. Confirmations are
+ * exempt: a message causes at most one. Replies with a button are counted separately, so that other replies cannot
+ * displace them.
  */
 export class ReplyLimit {
   #hour = 0;
@@ -14,12 +15,13 @@ export class ReplyLimit {
 
   /** Counts the reply, and returns whether it may be sent. */
   admit(destination: string, { isAcknowledged, token }: PressReply, clock: Clock): boolean {
-    if (isAcknowledged || token !== undefined) return true;
+    if (isAcknowledged) return true;
     const hour = Math.floor(clock.monotonic() / HOUR_MS);
     if (hour !== this.#hour) this.#counts.clear();
     this.#hour = hour;
-    const count = (this.#counts.get(destination) ?? 0) + 1;
-    this.#counts.set(destination, count);
+    const key = `${token === undefined ? 'text' : 'button'} ${destination}`;
+    const count = (this.#counts.get(key) ?? 0) + 1;
+    this.#counts.set(key, count);
     return count <= MAX_REPLIES_PER_HOUR;
   }
 }

@@ -1,9 +1,10 @@
-import { sleep } from '../../../base/clock.ts';
+import { type Clock, sleep } from '../../../base/clock.ts';
 import { withTimeout } from '../../../base/timeout.ts';
 import type { HttpConfig } from '../../../http-client/config/schema.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
 import { CLOSED, isForChannel, type PressReply } from '../../buttons/listener.ts';
 import type { ButtonListener, ListenerSession, Press } from '../../buttons/listener.ts';
+import { ReplyLimit } from '../../buttons/reply-limit.ts';
 import type { ChatButtons } from '../../buttons/services.ts';
 import { attempt } from '../../http/attempt.ts';
 import { readSecret } from '../../http/read-secret.ts';
@@ -39,6 +40,7 @@ export class TelegramListener implements ButtonListener {
   readonly #config: ChatButtons;
   /** Confirms the last batch. Undefined after an empty one, because Telegram may restart the IDs after a quiet week. */
   #offset: number | undefined;
+  readonly #replyLimit = new ReplyLimit();
 
   constructor(config: ChatButtons) {
     this.http = config.http;
@@ -68,7 +70,7 @@ export class TelegramListener implements ButtonListener {
         .map((update) => objectAt(update, 'callback_query'))
         .filter((each) => each !== undefined);
       // The offset advances only after the write, so a successor repeats a press instead of losing it.
-      await Promise.all(queries.map((each) => onPress(pressOf(each, call))));
+      await Promise.all(queries.map((each) => onPress(this.#pressOf(each, call, deps.clock))));
       const last = updates.at(-1);
       this.#offset = last && Number(last['update_id']) + 1;
       if (last === undefined) await sleep(deps.clock, EMPTY_POLL_PAUSE_MS, signal);
@@ -99,27 +101,29 @@ export class TelegramListener implements ButtonListener {
         }),
       );
   }
-}
 
-function pressOf(query: Reply, call: CallMethod): Press {
-  const from = objectAt(query, 'from') ?? {};
-  const name = textAt(from, 'username') || textAt(from, 'first_name');
-  return {
-    token: textAt(query, 'data'),
-    user: { name, id: String(from['id']) },
-    reply: async (reply, signal) => {
-      const answer = {
-        callback_query_id: query['id'],
-        text: truncateRunes(reply.text, ANSWER_LIMIT),
-        show_alert: true,
-      };
-      const result = await call('answerCallbackQuery', answer, signal);
-      const message = chatMessageOf(reply, objectAt(query, 'message') ?? {});
-      // A query that has waited for a failover is too old to answer, so the chat gets its confirmation in any case.
-      const isPosted = isForChannel(reply) || (reply.isAcknowledged && result.kind === 'failed');
-      return isPosted ? call('sendMessage', message, signal) : result;
-    },
-  };
+  #pressOf(query: Reply, call: CallMethod, clock: Clock): Press {
+    const from = objectAt(query, 'from') ?? {};
+    const name = textAt(from, 'username') || textAt(from, 'first_name');
+    return {
+      token: textAt(query, 'data'),
+      user: { name, id: String(from['id']) },
+      reply: async (reply, signal) => {
+        const answer = {
+          callback_query_id: query['id'],
+          text: truncateRunes(reply.text, ANSWER_LIMIT),
+          show_alert: true,
+        };
+        const result = await call('answerCallbackQuery', answer, signal);
+        const message = chatMessageOf(reply, objectAt(query, 'message') ?? {});
+        // A query that has waited for a failover is too old to answer, so the chat gets its confirmation in any case.
+        const isPosted = isForChannel(reply) || (reply.isAcknowledged && result.kind === 'failed');
+        return isPosted && this.#replyLimit.admit(String(message['chat_id']), reply, clock)
+          ? call('sendMessage', message, signal)
+          : result;
+      },
+    };
+  }
 }
 
 /** The parameters of `sendMessage` for a reply to the pressed message, in the same forum topic. */
