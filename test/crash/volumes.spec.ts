@@ -52,7 +52,9 @@ function faulty(fault: 'no-shared-memory' | 'no-locks' | 'hung-fsync' | 'read-er
   const library = join(root, 'faulty-volume.so');
   const source = join(import.meta.dirname, 'faulty-volume.c');
   execFileSync('gcc', ['-shared', '-fPIC', '-o', library, source]);
-  return { env: { LD_PRELOAD: library, FAULTY_VOLUME: storage, VOLUME_FAULT: fault } };
+  // Keeps faketime's library, so that the server has the same date as the test.
+  const libraries = `${library} ${process.env['LD_PRELOAD'] ?? ''}`;
+  return { env: { LD_PRELOAD: libraries, FAULTY_VOLUME: storage, VOLUME_FAULT: fault } };
 }
 
 async function silence({ url }: Server, alertname: string): Promise<void> {
