@@ -17,7 +17,7 @@ const receiver = (name: string, sinkOrigin: string): string => `
 
 /** The scenario of release 7eb5aa8f: the on-call scenario, and two calls with a status URL. */
 export const CALL_OUTCOMES_SCENARIO: Scenario = {
-  alerts: [...ON_CALL_SCENARIO.alerts, ...CALLING_ALERTS.map(alertNamed)],
+  alerts: [...ON_CALL_SCENARIO.alerts, ...CALLING_ALERTS.map((name) => alertNamed(name))],
 
   config: (sinkOrigin) =>
     ON_CALL_SCENARIO.config(sinkOrigin).replace(

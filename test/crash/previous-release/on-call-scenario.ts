@@ -19,7 +19,7 @@ export function alertNamed(alertname: string, labels: object = {}): object {
 
 /** The scenario of release 4c4b4514. Dave covers Alice's absence, and Bob is the backup. */
 export const ON_CALL_SCENARIO: Scenario = {
-  alerts: ALERT_NAMES.map(alertNamed),
+  alerts: ALERT_NAMES.map((name) => alertNamed(name)),
 
   config: (sinkOrigin) => `
 route:
