@@ -84,6 +84,11 @@ describe('a compact message', () => {
     expect(titleWith('resolved')).toBe(`[FIRING:1, RESOLVED:1] Down (${lower})`);
   });
 
+  it.each(['none', 'Critical'])('is titled critical beside the severity %s', (other) => {
+    const alerts = [alert({ severity: 'critical' }), alert({ severity: other })];
+    expect(render(aNotification({ alerts }))[0]).toBe('[FIRING:2] Down (critical)');
+  });
+
   it.each(['severity', 'priority'])('shows the %s once in the title', (label) => {
     const alerts = [alert({ [label]: 'P1' })];
     const groupLabels = Pairs.of({ [label]: 'P1' });
