@@ -151,6 +151,14 @@ describe('following the advice', () => {
     expect(emailOf(loadClean(inEmail(`text: '${value}'`))).text).toBe(value);
   });
 
+  it.each(['[prod]', '{prod}'])(
+    'to quote %s, whose key has no example, keeps the text',
+    (value) => {
+      expect(findingsOf(inEmail(`hello: ${value}`))).toContain('quote it');
+      expect(emailOf(loadClean(inEmail(`hello: '${value}'`))).hello).toBe(value);
+    },
+  );
+
   it('for an integration that is not in a list defines it', () => {
     expect(emailOf(followAdvice(inReceiver, 'email_configs: a@x')).to).toBe('ops@example.org');
     expect(urlsOf(followAdvice(inReceiver, 'webhook_configs: { url: "http://a" }'))).toEqual([

@@ -44,12 +44,16 @@ const EXAMPLES: readonly KeyExample[] = [
   { key: /^templates$/, value: "['templates/*.tmpl']" },
 ];
 
-/** For keys without an example, by the end of the error message. None suggests quoting a list, which loads with another meaning. */
+/** For keys without an example, by the end of the error message. Quoting a real list would load with another meaning. */
 const SHAPES = [
   ['!!map into a list', 'start each list item on its own line with "- "'],
   ['into a list', 'put the items in [ ], separated by commas'],
   ['!!seq into a mapping', 'expected "key: value" lines, without "- " before them'],
-  ['into string', 'expected a single value'],
+  ['!!seq into string', 'expected a single value; quote it only if "[" is part of the text'],
+  [
+    '!!map into string',
+    'expected a single value; quote it only if "{" or ": " is part of the text',
+  ],
 ] as const;
 
 /** A path without its list indices, such as `route.routes.matchers`. */
