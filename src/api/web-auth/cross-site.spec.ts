@@ -25,6 +25,15 @@ describe('a state-changing request', () => {
       'the web UI behind a proxy that drops the host',
       { ...HOST, origin: 'http://a.b', 'x-tocsin-same-origin': '1' },
     ],
+    [
+      'the web UI behind a proxy that drops the port',
+      {
+        ...HOST,
+        origin: 'http://a.b:8080',
+        'x-forwarded-host': 'a.b',
+        'x-tocsin-same-origin': '1',
+      },
+    ],
     ['our page over HTTP/2', { ':authority': 'a.b', origin: 'https://a.b' }],
     ['our page with the default port', { host: 'a.b:443', origin: 'https://a.b' }],
   ])('is allowed from %s', (_, headers) => {
@@ -47,6 +56,15 @@ describe('a state-changing request', () => {
         ...HOST,
         origin: 'https://a.b',
         'sec-fetch-site': 'cross-site',
+        'x-tocsin-same-origin': '1',
+      },
+    ],
+    [
+      'another site, behind a proxy that forwards the host and allows all CORS headers',
+      {
+        ...HOST,
+        origin: 'http://evil.example',
+        'x-forwarded-host': 'a.b',
         'x-tocsin-same-origin': '1',
       },
     ],

@@ -32,17 +32,20 @@ export function isCrossSite(
   if (origin === undefined) return true;
   if (origin === trusted.own || trusted.others.has(origin)) return false;
   if (site !== undefined) return true;
-  // Browsers send `Sec-Fetch-Site` only to secure origins, and a reverse proxy may have replaced the host.
-  return headers[SAME_ORIGIN_HEADER] === undefined && !isOwnHost(origin, headers);
+  // Browsers send `Sec-Fetch-Site` only to secure origins.
+  return !isOwnHost(origin, headers);
 }
 
 function isOwnHost(origin: string, headers: RequestHeaders): boolean {
   if (!URL.canParse(origin)) return false;
-  const { protocol, host } = new URL(origin);
+  const { protocol, host, hostname } = new URL(origin);
   if (host === '') return false;
-  const forwarded = String(headers['x-forwarded-host'] ?? '').split(',');
-  return [headers.host ?? headers[':authority'] ?? '', ...forwarded].some((each) => {
-    const url = `${protocol}//${each.trim()}`;
-    return URL.canParse(url) && new URL(url).host === host;
-  });
+  const parse = (name = ''): URL | null => URL.parse(`${protocol}//${name.trim()}`);
+  const forwarded = headers['x-forwarded-host']?.toString().split(',').map(parse) ?? [];
+  const known = [parse(headers.host ?? headers[':authority']), ...forwarded];
+  if (known.some((each) => each?.host === host)) return true;
+  if (headers[SAME_ORIGIN_HEADER] === undefined) return false;
+  // A reverse proxy has replaced the host or dropped its port. A forwarded name must still match, because the proxy's
+  // CORS settings may let any site send the header.
+  return forwarded.length === 0 || forwarded.some((each) => each?.hostname === hostname);
 }
