@@ -155,7 +155,7 @@ describe('following the advice', () => {
     'to quote %s, whose key has no example, keeps the text',
     (value) => {
       expect(findingsOf(inEmail(`hello: ${value}`))).toContain('quote it');
-      expect(emailOf(loadClean(inEmail(`hello: '${value}'`))).hello).toBe(value);
+      expect(emailOf(loadClean(inEmail(`hello: '${value}'`))).smtp.hello).toBe(value);
     },
   );
 
