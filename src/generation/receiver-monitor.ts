@@ -20,13 +20,27 @@ export class ReceiverMonitor {
     private readonly clock: Clock,
   ) {
     router.onFlush((flush, report) => this.#health.record(flush, report));
-    receiverHealthMetrics(registry, this, slices);
+    receiverHealthMetrics(registry, { receiverHealth: () => this.#healthForMetrics() }, slices);
   }
 
   /** The health of each integration that a route uses, in the order of the configuration. */
   *receiverHealth(): Steps<readonly IntegrationHealth[]> {
-    const all = yield* this.#health.at(this.clock.now(), this.router.generation);
+    const { generation } = this.router;
+    const all: IntegrationHealth[] = [];
+    for (const each of yield* this.#health.at(this.clock.now(), generation)) {
+      // The log survives a restart, and the failure of the replica that sent.
+      const loggedAtMs = generation.pipeline.log.lastNotifiedAtMs(each.integration);
+      const isLater = loggedAtMs > (each.lastSuccessAtMs ?? 0);
+      all.push(isLater ? { ...each, lastSuccessAtMs: loggedAtMs } : each);
+      yield;
+    }
     return all.map((each) => this.#withContactFailure(this.#withUnreportedCall(each)));
+  }
+
+  /** Metrics only report failures, so a scrape does not search the notification log for the last success. */
+  *#healthForMetrics(): Steps<readonly IntegrationHealth[]> {
+    const all = yield* this.#health.at(this.clock.now(), this.router.generation);
+    return all.map((each) => this.#withContactFailure(each));
   }
 
   #withUnreportedCall(health: IntegrationHealth): IntegrationHealth {

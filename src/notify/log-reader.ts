@@ -106,7 +106,8 @@ export class LogReader {
       (each) => each.integration === integration,
     );
     let lastMs = -Infinity;
-    for (const entry of target?.log.entries() ?? []) {
+    // With the newest groups first, most entries need only the comparison of their time.
+    for (const entry of [...(target?.log.entries() ?? [])].reverse()) {
       const atMs = entry.notifiedAtMs ?? entry.timestampMs;
       if (atMs <= lastMs || !confirmedEntry(entry) || inheritanceOf(entry)) continue;
       if (isUndeliveredCall(callOf(entry, this.#deps)?.outcome)) continue;

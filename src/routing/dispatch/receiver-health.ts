@@ -10,7 +10,6 @@ export interface IntegrationHealth {
   readonly integration: Integration;
   /** Undefined unless the integration has been failing long enough to be reported. */
   readonly failingSinceMs: number | undefined;
-  /** Includes the notification log, which survives a restart and the failure of the replica that sent. */
   readonly lastSuccessAtMs: number | undefined;
   readonly lastError: string | undefined;
   /** Set while a notification waits for a pause that its destination has requested. */
@@ -69,20 +68,14 @@ export class ReceiverHealth {
         found.get(problem.integration)?.push(problem);
       yield;
     }
-    const loggedAtMs = new Map<Integration, number>();
-    for (const integration of integrations) {
-      loggedAtMs.set(integration, source.pipeline.log.lastNotifiedAtMs(integration));
-      yield;
-    }
     return integrations.map((integration) => {
       const state = this.#states.get(nameOf(integration)) ?? {};
       const problems = (found.get(integration) ?? []).sort((a, b) => a.sinceMs - b.sinceMs);
       const isFailing = problems.some(({ isReportable }) => isReportable);
-      const successMs = Math.max(state.lastSuccessAtMs ?? 0, loggedAtMs.get(integration) ?? 0);
       return {
         integration,
         failingSinceMs: isFailing ? problems[0]?.sinceMs : undefined,
-        lastSuccessAtMs: successMs > 0 ? successMs : undefined,
+        lastSuccessAtMs: state.lastSuccessAtMs,
         lastError: lastErrorOf(problems, state),
         pausedUntilMs: source.pipeline.states.pausedUntilMs(integration),
         attemptStartedAtMs: source.pipeline.states.slowest(integration)?.startedAtMs,
