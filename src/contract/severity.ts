@@ -11,6 +11,8 @@ const SCALE: readonly (readonly [Severity, string])[] = [
   ['warning', 'warning warn medium ticket p2 sev2 警告 一般 中'],
   ['info', 'minor low notice p3 sev3 次要 低'],
   ['info', 'info information informational 提示 提醒 信息 通知'],
+  ['none', 'p4 sev4'],
+  ['none', 'debug p5 sev5'],
 ];
 
 export interface ParsedSeverity {

@@ -41,6 +41,10 @@ function emailOf(group: Notification): string {
 it.each([
   ['critical', 'error'],
   ['P0', 'P1'],
+  ['P2', 'P4'],
+  ['P4', 'P5'],
+  ['sev2', 'sev4'],
+  ['warning', 'debug'],
   ['major', 'warning'],
   ['紧急', '严重'],
   ['严重告警', '一般告警'],
@@ -88,8 +92,8 @@ describe('an unknown severity', () => {
   });
 
   it('follows a critical alert', () => {
-    expect(groupTitle(groupOf('critical', 'debug'))).toBe(
-      '[FIRING:2] HostDown, CertExpiry (critical, debug)',
+    expect(groupTitle(groupOf('critical', 'urgent'))).toBe(
+      '[FIRING:2] HostDown, CertExpiry (critical, urgent)',
     );
   });
 
