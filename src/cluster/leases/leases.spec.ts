@@ -95,6 +95,18 @@ describe.each(TRANSPORTS)('a replica with a slow peer over %s', (transport) => {
     expect(hasEnded).toBe(true);
   });
 
+  it('does not extend the wait for a peer whose batches first fail during the query', async () => {
+    const { network, lease } = await start(500, 0);
+    network.fault = () => 'lose-batch';
+    // The peer's last renewal must precede the query, or the query is repeated.
+    await network.clock.advance(100);
+
+    let hasEnded = false;
+    void lease.acquire(new AbortController().signal).then(() => (hasEnded = true));
+    await network.clock.advance(4000);
+    expect(hasEnded).toBe(true);
+  });
+
   it.each([
     ['lets its lease lapse', 0, 15_000, ['key']],
     ['keeps its lease while lagging', 500, 15_000, []],
