@@ -68,6 +68,15 @@ describe('a state-changing request', () => {
         'x-tocsin-same-origin': '1',
       },
     ],
+    [
+      'another port, behind a proxy that forwards the port and allows all CORS headers',
+      {
+        ...HOST,
+        origin: 'http://a.b:3000',
+        'x-forwarded-host': 'a.b:8080',
+        'x-tocsin-same-origin': '1',
+      },
+    ],
     ['no host at all', { origin: 'https://a.b' }],
     ['what is no origin', { host: '', origin: 'file://' }],
   ])('is rejected from %s', (_, headers) => {

@@ -45,7 +45,7 @@ function isOwnHost(origin: string, headers: RequestHeaders): boolean {
   const known = [parse(headers.host ?? headers[':authority']), ...forwarded];
   if (known.some((each) => each?.host === host)) return true;
   if (headers[SAME_ORIGIN_HEADER] === undefined) return false;
-  // A reverse proxy has replaced the host or dropped its port. A forwarded name must still match, because the proxy's
+  // A reverse proxy has replaced the host or dropped its port. Whatever it forwards must still match, because its
   // CORS settings may let any site send the header.
-  return forwarded.length === 0 || forwarded.some((each) => each?.hostname === hostname);
+  return forwarded.length === 0 || forwarded.some((each) => each?.host === hostname);
 }
