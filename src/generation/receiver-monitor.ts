@@ -20,27 +20,21 @@ export class ReceiverMonitor {
     private readonly clock: Clock,
   ) {
     router.onFlush((flush, report) => this.#health.record(flush, report));
-    receiverHealthMetrics(registry, { receiverHealth: () => this.#healthForMetrics() }, slices);
+    receiverHealthMetrics(registry, this, slices);
   }
 
   /** The health of each integration that a route uses, in the order of the configuration. */
   *receiverHealth(): Steps<readonly IntegrationHealth[]> {
-    const { generation } = this.router;
-    const all: IntegrationHealth[] = [];
-    for (const each of yield* this.#health.at(this.clock.now(), generation)) {
-      // The log survives a restart, and the failure of the replica that sent.
-      const loggedAtMs = generation.pipeline.log.lastNotifiedAtMs(each.integration);
-      const isLater = loggedAtMs > (each.lastSuccessAtMs ?? 0);
-      all.push(isLater ? { ...each, lastSuccessAtMs: loggedAtMs } : each);
-      yield;
-    }
-    return all.map((each) => this.#withContactFailure(this.#withUnreportedCall(each)));
+    const all = yield* this.#health.at(this.clock.now(), this.router.generation);
+    return all
+      .map((each) => this.#withLoggedSuccess(each))
+      .map((each) => this.#withContactFailure(this.#withUnreportedCall(each)));
   }
 
-  /** Metrics only report failures, so a scrape does not search the notification log for the last success. */
-  *#healthForMetrics(): Steps<readonly IntegrationHealth[]> {
-    const all = yield* this.#health.at(this.clock.now(), this.router.generation);
-    return all.map((each) => this.#withContactFailure(each));
+  /** The notification log survives a restart, and the failure of the replica that sent. */
+  #withLoggedSuccess(health: IntegrationHealth): IntegrationHealth {
+    const atMs = this.router.generation.pipeline.log.lastNotifiedAtMs(health.integration);
+    return atMs > (health.lastSuccessAtMs ?? 0) ? { ...health, lastSuccessAtMs: atMs } : health;
   }
 
   #withUnreportedCall(health: IntegrationHealth): IntegrationHealth {

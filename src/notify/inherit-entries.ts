@@ -4,17 +4,10 @@ import { isUndeliveredCall } from '../contract/call-outcomes.ts';
 import type { PipelineDependencies } from './dependencies.ts';
 import { deliveryOf } from './log/alert-delivery.ts';
 import { mayShowFiring } from './log/delivery-state.ts';
-import { type LogEntry, loggedCallId, withCallId } from './log/log-entry.ts';
+import { inheritanceOf, withInheritance } from './log/inheritance-note.ts';
+import { loggedCallId, withCallId } from './log/log-entry.ts';
 import type { SentNotification } from './log/receiver-log.ts';
-import type { LogEvidence } from './flush-trace.ts';
 import type { Target } from './pending-notification.ts';
-
-/** Receiver data key: the time of an inherited entry. The next notification's entry has another time. */
-const INHERITED_AT = 'tocsin_inherited';
-/** Receiver data key: the `groupName` that it was inherited from. */
-const INHERITED_FROM = 'tocsin_inherited_from';
-/** Receiver data key: set if it combines several entries. */
-const COMBINED = 'tocsin_combined';
 
 /** The notification log entries of one receiver or escalation step, for one group. */
 export interface EntrySource {
@@ -59,31 +52,15 @@ export function inheritEntry(
   // Prometheus resends resolved alerts for 15 minutes.
   const isReported = (each: bigint): boolean =>
     !mayShowFiring(previous.delivery, each) && deliveryOf(existing, each).listedAs === undefined;
-  const data = existing
-    ? new Map(existing.receiverData).set(COMBINED, 1n)
-    : withCallId(new Map(), callId);
+  const data = existing?.receiverData ?? withCallId(new Map(), callId);
+  const inheritance = { inheritedFrom: groupName, isCombined: existing !== undefined };
   const entry: SentNotification = {
     firing: [...(existing?.firing ?? []), ...listed],
     resolved: [...(existing?.resolved ?? []), ...previous.resolved.filter(isReported)],
     marks: [...previous.delivery.marks].filter(([each]) => marked.has(each) || isReported(each)),
     retention: 'everything',
-    receiverData: new Map(data)
-      .set(INHERITED_AT, BigInt(Math.ceil(atMs)))
-      .set(INHERITED_FROM, groupName),
+    receiverData: withInheritance(data, inheritance, atMs),
     expiryMs: Math.max(previous.expiresAtMs, existing?.expiresAtMs ?? 0) - atMs,
   };
   void log.record(groupKey, entry, atMs);
-}
-
-export function inheritanceOf({
-  receiverData,
-  notifiedAtMs,
-  timestampMs,
-}: LogEntry): Pick<LogEvidence, 'inheritedFrom' | 'isCombined'> | undefined {
-  const isInherited = Number(receiverData.get(INHERITED_AT)) >= (notifiedAtMs ?? timestampMs);
-  if (!isInherited) return undefined;
-  return {
-    inheritedFrom: String(receiverData.get(INHERITED_FROM)),
-    isCombined: receiverData.has(COMBINED),
-  };
 }

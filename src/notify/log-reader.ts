@@ -3,9 +3,9 @@ import type { LabelSet } from '../labels/label-set.ts';
 import type { PipelineDependencies } from './dependencies.ts';
 import type { LogEvidence } from './flush-trace.ts';
 import type { Flush } from './flush.ts';
-import { inheritanceOf } from './inherit-entries.ts';
 import { deliveryOf, lastFiringAtMs, listedStatusOf } from './log/alert-delivery.ts';
-import { confirmedEntry, type LogEntry, loggedCallId } from './log/log-entry.ts';
+import { inheritanceOf } from './log/inheritance-note.ts';
+import { type LogEntry, loggedCallId } from './log/log-entry.ts';
 import { senderOf } from './log/sender-note.ts';
 import { mayShowPredicate } from './decision/mute-action.ts';
 import type { Integration } from './notifier.ts';
@@ -100,21 +100,14 @@ export class LogReader {
     });
   }
 
-  /** When any replica last notified the integration, in any group; -Infinity if the log has no notification. */
+  /** When any replica last notified the integration, in any group; -Infinity if none has, or if that call did not ring. */
   lastNotifiedAtMs(integration: Integration): number {
     const target = this.#targetsOf(integration.receiver).find(
       (each) => each.integration === integration,
     );
-    let lastMs = -Infinity;
-    // With the newest groups first, most entries need only the comparison of their time.
-    for (const entry of [...(target?.log.entries() ?? [])].reverse()) {
-      const atMs = entry.notifiedAtMs ?? entry.timestampMs;
-      if (atMs <= lastMs || !confirmedEntry(entry) || inheritanceOf(entry)) continue;
-      if (isUndeliveredCall(callOf(entry, this.#deps)?.outcome)) continue;
-      // Without `send_resolved`, a resolution is logged but not sent.
-      lastMs = Math.max(lastMs, integration.sendResolved ? atMs : lastFiringAtMs(entry));
-    }
-    return lastMs;
+    const last = target?.log.lastNotification(integration.sendResolved);
+    if (last === undefined) return -Infinity;
+    return isUndeliveredCall(callOf(last.entry, this.#deps)?.outcome) ? -Infinity : last.atMs;
   }
 
   /** The group's entries for the on-call members that the flush is not addressed to. */

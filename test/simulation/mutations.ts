@@ -351,6 +351,6 @@ function otherMethods(log: IntegrationLog): Omit<IntegrationLog, 'query'> {
     markUnconfirmed: (groupKey, attempt, nowMs) => log.markUnconfirmed(groupKey, attempt, nowMs),
     writeAhead: (groupKey, attempt, nowMs) => log.writeAhead(groupKey, attempt, nowMs),
     prolong: (groupKey, expiryMs, nowMs) => log.prolong(groupKey, expiryMs, nowMs),
-    entries: () => log.entries(),
+    lastNotification: (sendResolved) => log.lastNotification(sendResolved),
   };
 }

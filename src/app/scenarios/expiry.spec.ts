@@ -1,12 +1,10 @@
-import { afterEach, describe, expect, it, jest } from '@jest/globals';
-import { Registry } from '@prometheus-io/client';
+import { afterEach, describe, expect, it } from '@jest/globals';
 import { AlertStore } from '../../alerts/alert-store.ts';
 import { isExpired } from '../../alerts/expiry.ts';
 import { finish } from '../../base/time-slices.ts';
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
 import { TimelineService } from '../../explain/timeline/timeline.service.ts';
 import { ReceiverMonitor } from '../../generation/receiver-monitor.ts';
-import { Router } from '../../generation/router.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
 import { LabelInterner } from '../../labels/interner.ts';
 import type { Notifier } from '../../notify/notifier.ts';
@@ -115,13 +113,4 @@ it("reports the last alert and a receiver's last notification on every replica",
     expect(health?.lastSuccessAtMs).toBeGreaterThan(startsAtMs);
   }
   expect(notified).toEqual(['firing']);
-});
-
-it('does not search the notification log for a scrape', async () => {
-  await fire('gossip');
-  const { app } = a.parts;
-  const search = jest.spyOn(app.get(Router).generation.pipeline.log, 'lastNotifiedAtMs');
-  const [metrics] = await Promise.all([app.get(Registry).metrics(), cluster.advance(1000)]);
-  expect(metrics).toContain('tocsin_integration_undelivered_alerts');
-  expect(search).not.toHaveBeenCalled();
 });

@@ -14,6 +14,7 @@ import {
   encodeMeshEntry,
   logRecordKey,
 } from '../../state/records/wire/mesh-entry.ts';
+import { withInheritance } from './inheritance-note.ts';
 import { NotificationLog } from './notification-log.ts';
 import type { LogJournal, ReceiverLog, SentNotification } from './receiver-log.ts';
 import { NotificationLogMetrics } from './notification-log.metrics.ts';
@@ -100,9 +101,43 @@ describe('an entry from a skewed clock', () => {
 
     clocks.observe(peer, clock.now() - 45_000);
     expect(ageMs()).toBe(5000);
+    expect(log.of(RECEIVER).lastNotification(true)?.atMs).toBe(clock.now() - 5000);
     // The peer's clock is corrected later.
     clocks.observe(peer, clock.now());
     expect(ageMs()).toBe(5000);
+  });
+});
+
+describe("an integration's last notification", () => {
+  it('is the latest of the restored, merged and recorded entries', async () => {
+    const log = open().of(RECEIVER);
+    const sentAt = (atMs: number) => aRecord({ groupKey: `${atMs}`, timestampNs: msToNs(atMs) });
+    log.restore(sentAt(NOW - 20), NOW);
+    log.restore(sentAt(NOW - 30), NOW);
+    expect(log.lastNotification(true)?.atMs).toBe(NOW - 20);
+    log.merge(sentAt(NOW - 10), msToNs(NOW));
+    expect(log.lastNotification(true)?.atMs).toBe(NOW - 10);
+    await record(log, NOW);
+    expect(log.lastNotification(true)?.atMs).toBe(NOW);
+  });
+
+  it('ignores empty, inherited and renewed entries', async () => {
+    const log = open().of(RECEIVER);
+    await record(log, NOW);
+    await log.renew('g', 0, NOW + 1);
+    await record(log, NOW + 2, []);
+    const inheritance = { inheritedFrom: 'other', isCombined: false };
+    await record(log, NOW + 3, [1n], {
+      receiverData: withInheritance(new Map(), inheritance, NOW + 3),
+    });
+    expect(log.lastNotification(true)?.atMs).toBe(NOW);
+  });
+
+  it('keeps its age across a clock step', async () => {
+    const log = open().of(RECEIVER);
+    await record(log, NOW);
+    log.onClockStep(-500);
+    expect(log.lastNotification(true)?.atMs).toBe(NOW - 500);
   });
 });
 
