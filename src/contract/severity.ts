@@ -2,7 +2,7 @@
 export const SEVERITIES = ['critical', 'warning', 'info', 'none'] as const;
 export type Severity = (typeof SEVERITIES)[number];
 
-/** The known label values, most severe first. The values of one row are equally severe. */
+/** The label values that have a level, most severe first. The values of one row are equally severe. */
 const SCALE: readonly (readonly [Severity, string])[] = [
   ['critical', 'emergency disaster fatal p0 灾难 致命 紧急'],
   ['critical', 'critical crit page alert p1 sev1 严重'],
@@ -11,13 +11,14 @@ const SCALE: readonly (readonly [Severity, string])[] = [
   ['warning', 'warning warn medium ticket p2 sev2 警告 一般 中'],
   ['info', 'minor low notice p3 sev3 次要 低'],
   ['info', 'info information informational 提示 提醒 信息 通知'],
-  ['none', 'p4 sev4'],
-  ['none', 'debug p5 sev5'],
 ];
+
+/** The rows that are less severe than an unknown or missing value. Their level is `none`. */
+const LOWEST = ['p4 sev4', 'debug p5 sev5', 'none'];
 
 export interface ParsedSeverity {
   readonly level: Severity;
-  /** Lower is more severe. An unknown value sorts after the known ones, although it may be more severe. */
+  /** Lower is more severe. An unknown value sorts after those with a level, although it may be more severe. */
   readonly rank: number;
   readonly isKnown: boolean;
 }
@@ -27,9 +28,11 @@ const UNSET: ParsedSeverity = { level: 'none', rank: SCALE.length + 1, isKnown: 
 
 const WORDS: ReadonlyMap<string, ParsedSeverity> = new Map([
   ['', UNSET],
-  ['none', UNSET],
   ...SCALE.flatMap(([level, words], rank) =>
     words.split(' ').map((word) => [word, { level, rank, isKnown: true }] as const),
+  ),
+  ...LOWEST.flatMap((words, row) =>
+    words.split(' ').map((word) => [word, { ...UNSET, rank: UNSET.rank + 1 + row }] as const),
   ),
 ]);
 

@@ -50,11 +50,18 @@ it.each([
   ['严重告警', '一般告警'],
   ['警告', '提示'],
   ['very high', 'none'],
+  ['very high', 'debug'],
+  ['sev0', 'sev4'],
+  ['P5', 'none'],
   ['告警', ''],
 ])('the severity %j leads %j', (major, minor) => {
   const group = groupOf(major, minor);
   expect(groupTitle(group)).toBe(`[FIRING:2] HostDown (${major})`);
   expect(emailOf(group)).toContain('>Host is down</title>');
+});
+
+it.each(['P4', 'debug'])('an alert without a severity leads %j', (minor) => {
+  expect(groupTitle(groupOf('', minor))).toBe('[FIRING:2] HostDown');
 });
 
 describe('an unknown severity', () => {
