@@ -33,13 +33,19 @@ it.each([
   expect(detector.current).toEqual(expected);
 });
 
-it('reports the lag of one long turn, however often it is asked, and for ten seconds afterwards', () => {
+it.each([
+  ['no lag for one long turn', [0], []],
+  ['no lag for long turns that are far apart', [0, 70_000], []],
+  ['lag during a second long turn, and for ten seconds afterwards', [0, 30_000], [30_800, 40_900]],
+])('reports %s, however often it is asked', (_, turnsAtMs, expected) => {
   let atMs = 0;
   const stalls = new StallDetector({ monotonic: () => atMs });
+  const isBlocked = (): boolean =>
+    turnsAtMs.some((fromMs) => atMs > fromMs && atMs < fromMs + 1000);
   const laggingAtMs = [];
-  for (; atMs < 20_000; atMs += 100) {
-    if (atMs === 0 || atMs >= 1000) stalls.check();
+  for (; atMs < 90_000; atMs += 100) {
+    if (!isBlocked()) stalls.check();
     if (stalls.isLagging) laggingAtMs.push(atMs);
   }
-  expect([laggingAtMs[0], laggingAtMs.at(-1)]).toEqual([800, 10_900]);
+  expect([...laggingAtMs.slice(0, 1), ...laggingAtMs.slice(-1)]).toEqual(expected);
 });

@@ -10,6 +10,8 @@ const STALL_MS = 5000;
 const RECOVERY_MS = 2000;
 /** How long a busy replica may take to read the requests that have queued up during a stall. */
 const BACKLOG_MS = 10_000;
+/** Two late checks within this time show a shortage of CPU. It spans the quiet `group_wait` between posts and pages. */
+const LAG_MEMORY_MS = 60_000;
 
 /** A stall whose requests may still be unread. */
 export interface Stall {
@@ -27,6 +29,7 @@ export class StallDetector {
   #lag = { fromMs: 0, toMs: -Infinity, totalMs: 0 };
   #backlog = { fromMs: 0, toMs: -Infinity };
   #resumedAtMs = -Infinity;
+  #laggingUntilMs = -Infinity;
 
   constructor(clock: Pick<Clock, 'monotonic'>) {
     this.#clock = clock;
@@ -43,11 +46,14 @@ export class StallDetector {
     };
   }
 
-  /** Whether the process has recently been late, even by less than a stall. Its messages may then be late too. */
+  /**
+   * Whether the process has recently been late more than once, even by less than a stall. It is then short of CPU, and its
+   * messages may be late too. A single pause, as for a reload, is no evidence of that.
+   */
   get isLagging(): boolean {
     // Does not call `check`: frequent calls within one long turn of the event loop would hide its lag.
     const nowMs = this.#clock.monotonic();
-    return this.#lagAt(nowMs) >= MIN_LAG_MS || nowMs < this.#lag.toMs + BACKLOG_MS;
+    return nowMs < this.#laggingUntilMs || this.#isLateAgain(nowMs);
   }
 
   /** The first call starts the detection. */
@@ -55,6 +61,7 @@ export class StallDetector {
     const nowMs = this.#clock.monotonic();
     const previousMs = this.#checkedAtMs ?? nowMs;
     const lagMs = this.#lagAt(nowMs);
+    if (this.#isLateAgain(nowMs)) this.#laggingUntilMs = nowMs + BACKLOG_MS;
     this.#checkedAtMs = nowMs;
     if (lagMs < MIN_LAG_MS) return;
     if (lagMs > STALL_MS) this.#resumedAtMs = nowMs;
@@ -73,6 +80,11 @@ export class StallDetector {
   /** Without checks, idle time would count as lag. */
   stop(): void {
     this.#checkedAtMs = undefined;
+  }
+
+  #isLateAgain(nowMs: number): boolean {
+    const lagMs = this.#lagAt(nowMs);
+    return lagMs >= MIN_LAG_MS && nowMs - lagMs < this.#lag.toMs + LAG_MEMORY_MS;
   }
 
   #lagAt(nowMs: number): number {

@@ -64,6 +64,8 @@ describe.each(TRANSPORTS)('a replica with a slow peer over %s', (transport) => {
     for (const cluster of [a, b]) cluster.start();
     await network.clock.advance(2000);
     clock.lagMs = lagMs;
+    // A replica lags from its second late check.
+    await network.clock.advance(2000);
     a.leases.create('key', 'g').begin('attempt');
     await network.clock.advance(2000);
     network.fault = (from) => (from === 'a' ? batchMs : 'none');
