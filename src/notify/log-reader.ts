@@ -100,7 +100,7 @@ export class LogReader {
     });
   }
 
-  /** When any replica last notified the integration, in any group; -Infinity if none has, or if that call did not ring. */
+  /** When any replica last notified the integration, in any group; -Infinity if unknown, or if that call did not ring. */
   lastNotifiedAtMs(integration: Integration): number {
     const target = this.#targetsOf(integration.receiver).find(
       (each) => each.integration === integration,

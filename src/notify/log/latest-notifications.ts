@@ -11,20 +11,26 @@ export interface LoggedNotification {
 export class LatestNotifications {
   #any: LoggedNotification | undefined;
   #firing: LoggedNotification | undefined;
+  /** The time of the latest entry that no longer says when its group was notified as firing. */
+  #unknownUntilMs = -Infinity;
 
   constructor(entries: Iterable<LogEntry> = []) {
     for (const entry of entries) this.add(entry);
   }
 
-  /** Without `send_resolved`, a resolution is logged but not sent, so only firing alerts count. */
+  /** Undefined if unknown. Without `send_resolved`, a resolution is logged but not sent, so only firing alerts count. */
   get(sendResolved: boolean): LoggedNotification | undefined {
-    return sendResolved ? this.#any : this.#firing;
+    if (sendResolved) return this.#any;
+    return this.#firing && this.#firing.atMs >= this.#unknownUntilMs ? this.#firing : undefined;
   }
 
   add(entry: LogEntry): void {
     if (!confirmedEntry(entry) || inheritanceOf(entry)) return;
-    this.#any = later(this.#any, { atMs: entry.notifiedAtMs ?? entry.timestampMs, entry });
-    this.#firing = later(this.#firing, { atMs: lastFiringAtMs(entry), entry });
+    const atMs = entry.notifiedAtMs ?? entry.timestampMs;
+    this.#any = later(this.#any, { atMs, entry });
+    const firingAtMs = lastFiringAtMs(entry);
+    if (firingAtMs > -Infinity) this.#firing = later(this.#firing, { atMs: firingAtMs, entry });
+    else this.#unknownUntilMs = Math.max(this.#unknownUntilMs, atMs);
   }
 }
 

@@ -133,6 +133,16 @@ describe("an integration's last notification", () => {
     expect(log.lastNotification(true)?.atMs).toBe(NOW);
   });
 
+  it('is unknown without send_resolved, if a resolved group may have been notified later', async () => {
+    const log = open().of(RECEIVER);
+    const lists = { firing: BigUint64Array.of(), resolved: BigUint64Array.of(2n) };
+    log.restore(aRecord({ groupKey: 'resolved', ...lists }), NOW);
+    log.restore(aRecord({ timestampNs: msToNs(NOW - 20) }), NOW);
+    expect(log.lastNotification(false)).toBeUndefined();
+    await record(log, NOW + 1);
+    expect(log.lastNotification(false)?.atMs).toBe(NOW + 1);
+  });
+
   it('keeps its age across a clock step', async () => {
     const log = open().of(RECEIVER);
     await record(log, NOW);
