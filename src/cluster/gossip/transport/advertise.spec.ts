@@ -147,6 +147,7 @@ describe('a host with a VPN, a local bridge and a public address', () => {
 it.each([
   ['a second network card', ['10.1.0.2/16', '10.2.0.2/24 eth1'], '10.1.0.2', '10.1.0.2'],
   ['a VPN beside eth1', ['10.1.0.2/16 eth1', '10.8.0.1/32 wg0'], '10.1.0.2', '10.1.0.2'],
+  ['a full-tunnel VPN', ['10.1.0.2/24', '10.8.0.2/24 tun0'], '10.8.0.2', '10.1.0.2'],
   ['only IPv6', ['fd00::2/64', 'fd7a::1/128 wg0'], 'fd00::2', 'fd00::2'],
   ['a Docker Swarm overlay', ['10.0.0.11/24', '172.18.0.3/16 eth1'], '172.18.0.3', '10.0.0.11'],
 ])('chooses an address without a peer, on a host with %s', async (_, cidrs, defaultRoute, host) => {
