@@ -134,6 +134,18 @@ it('reads a directory in use, and loads it once it is free', async () => {
   },
 );
 
+it('leaves a released lock to another container after an overlap of five minutes', async () => {
+  const owner = new DatabaseSync(lockFile(dirname(stateFile(directory))));
+  owner.exec('BEGIN EXCLUSIVE');
+  const storage = await opened();
+  let nowMs = 0;
+  const wait = new LockWait(storage, { monotonic: () => nowMs });
+  nowMs = 300_000;
+  owner.close();
+  await expect(wait.load()).rejects.toThrow('has released');
+  await storage.store.close();
+});
+
 it('leaves a released lock to an owner in the same network namespace', async () => {
   const owner = await opened();
   const storage = await opened();
