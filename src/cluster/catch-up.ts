@@ -67,6 +67,11 @@ export class CatchUp {
     await sleep(this.#options.clock, CATCH_UP_TIMEOUT_MS, either);
   }
 
+  /** Runs every task with every peer. Never rejects. */
+  async fetchFromPeers(): Promise<void> {
+    await Promise.all(this.#options.link.peers.map((peer) => this.#catchUpWith(peer)));
+  }
+
   async #run(): Promise<void> {
     const { link, clock } = this.#options;
     const endMs = clock.monotonic() + DISCOVERY_TIMEOUT_MS;
@@ -74,7 +79,7 @@ export class CatchUp {
       clock.monotonic() < endMs && link.unlinkedMembers.some(({ kind }) => kind === 'unknown');
     while (!this.isDone && isDiscovering())
       await sleep(clock, DISCOVERY_POLL_MS, this.#done.signal);
-    await Promise.all(link.peers.map((peer) => this.#catchUpWith(peer)));
+    await this.fetchFromPeers();
   }
 
   async #catchUpWith(peer: string): Promise<void> {

@@ -59,6 +59,8 @@ export class TestCluster {
   isReceiverDown = false;
   readonly #registries: Registry[] = [];
   readonly #files: Files;
+  /** The timers that have come due on each paused replica. */
+  readonly #overdue = new Map<string, (() => void)[]>();
   #skippedMs = 0;
 
   constructor(
@@ -83,6 +85,18 @@ export class TestCluster {
     return this.network.clock.advance(ms);
   }
 
+  /** Stops a replica's timers and traffic until the returned function is called. */
+  pause(name: string): () => void {
+    const overdue: (() => void)[] = [];
+    this.#overdue.set(name, overdue);
+    this.network.isolated.add(name);
+    return () => {
+      this.#overdue.delete(name);
+      this.network.isolated.delete(name);
+      for (const run of overdue) run();
+    };
+  }
+
   /** The byte counters of a peer link channel, as metric lines. */
   async linkTraffic(channel: string): Promise<string[]> {
     const texts = await Promise.all(this.#registries.map((each) => each.metrics()));
@@ -97,7 +111,8 @@ export class TestCluster {
     const clock = new WatchedClock({
       now: () => this.nowMs + skewMs,
       monotonic: () => base.monotonic() + this.#skippedMs,
-      after: (delayMs, run) => base.after(delayMs, run),
+      after: (delayMs, run) =>
+        base.after(delayMs, () => this.#overdue.get(name)?.push(run) ?? run()),
     });
     clock.watch = () => undefined;
     const { cluster, registry } = this.network.create(name, undefined, clock);

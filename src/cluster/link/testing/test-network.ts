@@ -68,8 +68,8 @@ export class TestNetwork {
         this.#withFaults(
           name,
           this.#transport === 'gossip'
-            ? this.#createMemberlist(name, meta, { delegate, logger })
-            : this.#createReplicas(name, { delegate, logger }),
+            ? this.#createMemberlist(name, meta, { delegate, logger, clock })
+            : this.#createReplicas(name, { delegate, logger, clock }),
         ),
     });
     return { cluster, logger, registry };
@@ -89,7 +89,6 @@ export class TestNetwork {
       { name, endpoint, meta, label: '' },
       {
         ...deps,
-        clock: this.clock,
         random: new SeededRandom(this.#names.indexOf(name)),
         transport: this.#gossip.transport(endpoint),
       },
@@ -109,7 +108,7 @@ export class TestNetwork {
     const address = this.#address(name);
     const replicas = new Replicas(
       { name, address },
-      { ...deps, clock, post, hasReadDatabase: () => true },
+      { ...deps, post, hasReadDatabase: () => true },
     );
     const pollDatabase = (): void => {
       if (this.#httpServers.get(name) !== replicas) return;
@@ -175,6 +174,7 @@ export function clusterOptions(
 interface SharedDeps {
   readonly delegate: ClusterDelegate;
   readonly logger: MemoryLogger;
+  readonly clock: Clock;
 }
 
 function delay(clock: Clock, delayMs: number): Promise<void> {
