@@ -120,9 +120,10 @@ export class Logins {
   #recordRejection({ successes, backoffs }: Account, scope: string, error: SmtpError): void {
     const rejections = backoffs.get(scope)?.rejections ?? 0;
     const prompt = successes > 0 ? PROMPT_PAUSES_MS : [];
+    // A server that requires STARTTLS has not checked the password, so that pause does not grow.
+    const maxMs = isStartTlsRequired(error) ? FIRST_PAUSE_MS : MAX_PAUSE_MS;
     const pauseMs =
-      prompt[rejections] ??
-      Math.min(MAX_PAUSE_MS, FIRST_PAUSE_MS * 2 ** (rejections - prompt.length));
+      prompt[rejections] ?? Math.min(maxMs, FIRST_PAUSE_MS * 2 ** (rejections - prompt.length));
     const until = toTimestamp(this.#clock.now() + pauseMs);
     backoffs.set(scope, {
       rejections: rejections + 1,
@@ -151,7 +152,7 @@ export class Logins {
  * credentials. Other 5xx codes may also concern the connection, and other 4xx codes indicate a server problem.
  */
 function backoffScope(error: SmtpError, { connection }: LoginKey): string | undefined {
-  if (isConnectionLimit(error) || isStartTlsRequired(error)) return undefined;
+  if (isConnectionLimit(error)) return undefined;
   const { replyCode = 0, message } = error;
   if (replyCode === 535 || /too many/i.test(message)) return WHOLE_ACCOUNT;
   return replyCode >= 500 ? connection : undefined;

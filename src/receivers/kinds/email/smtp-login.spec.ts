@@ -138,8 +138,11 @@ describe('logging in', () => {
 });
 
 describe('receivers that share a mailbox', () => {
-  function sendingTo(port: number): (settings: Partial<SmtpConfig>) => Promise<unknown> {
-    const deps = { logins: new Logins(new ManualClock()) };
+  function sendingTo(
+    port: number,
+    clock = new ManualClock(),
+  ): (settings: Partial<SmtpConfig>) => Promise<unknown> {
+    const deps = { logins: new Logins(clock) };
     return (settings) => sending(port, { auth: aLogin(), ...settings }, deps).send(aMail(), signal);
   }
 
@@ -172,16 +175,33 @@ describe('receivers that share a mailbox', () => {
     expect(lines.filter((line) => line.startsWith('AUTH'))).toHaveLength(1);
   });
 
-  it.each(['AUTH', 'MAIL'])('are not paused if %s requires STARTTLS', async (command) => {
+  it.each(['AUTH', 'MAIL'])('name require_tls if %s requires STARTTLS', async (command) => {
     const response = '530 Must issue a STARTTLS command first';
     const server = await startTestServer({
       auth: 'PLAIN',
       respond: (line) => (line.startsWith(command) ? response : undefined),
     });
-    await expect(sendingTo(server.port)({ requireTls: false })).rejects.toMatchObject({
-      message: expect.stringContaining(`${response} (set 'require_tls' to true)`),
-      pauseMs: undefined,
+    await expect(sendingTo(server.port)({ requireTls: false })).rejects.toThrow(
+      `${response} (set 'require_tls' to true)`,
+    );
+  });
+
+  it('log in once a minute while the server requires STARTTLS', async () => {
+    let attempts = 0;
+    const server = await startTestServer({
+      auth: 'PLAIN',
+      respond: (line) =>
+        line.startsWith('AUTH') && ++attempts > 0
+          ? '530 Must issue a STARTTLS command first'
+          : undefined,
     });
+    const clock = new ManualClock();
+    const send = sendingTo(server.port, clock);
+    for (let elapsedMs = 0; elapsedMs < 300_000; elapsedMs += 30_000) {
+      await expect(send({ requireTls: false })).rejects.toThrow('530');
+      await clock.advance(30_000);
+    }
+    expect(attempts).toBe(5);
   });
 });
 
