@@ -28,9 +28,8 @@ describe('a state-changing request', () => {
     [
       'the web UI behind a proxy that drops the port',
       {
-        ...HOST,
+        host: 'a.b',
         origin: 'http://a.b:8080',
-        'x-forwarded-host': 'a.b',
         'x-tocsin-same-origin': '1',
       },
     ],
@@ -64,6 +63,15 @@ describe('a state-changing request', () => {
       {
         ...HOST,
         origin: 'http://evil.example',
+        'x-forwarded-host': 'a.b',
+        'x-tocsin-same-origin': '1',
+      },
+    ],
+    [
+      'another port, behind a proxy on port 80 that allows all CORS headers',
+      {
+        ...HOST,
+        origin: 'http://a.b:3000',
         'x-forwarded-host': 'a.b',
         'x-tocsin-same-origin': '1',
       },

@@ -38,14 +38,13 @@ export function isCrossSite(
 
 function isOwnHost(origin: string, headers: RequestHeaders): boolean {
   if (!URL.canParse(origin)) return false;
-  const { protocol, host, hostname } = new URL(origin);
+  const { protocol, host } = new URL(origin);
   if (host === '') return false;
   const parse = (name = ''): URL | null => URL.parse(`${protocol}//${name.trim()}`);
   const forwarded = headers['x-forwarded-host']?.toString().split(',').map(parse) ?? [];
   const known = [parse(headers.host ?? headers[':authority']), ...forwarded];
   if (known.some((each) => each?.host === host)) return true;
-  if (headers[SAME_ORIGIN_HEADER] === undefined) return false;
-  // A reverse proxy has replaced the host or dropped its port. Whatever it forwards must still match, because its
-  // CORS settings may let any site send the header.
-  return forwarded.length === 0 || forwarded.some((each) => each?.host === hostname);
+  // A reverse proxy may have replaced the host. If it forwards one, that must match, because its CORS settings may let
+  // any site send the header.
+  return forwarded.length === 0 && headers[SAME_ORIGIN_HEADER] !== undefined;
 }
