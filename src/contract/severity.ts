@@ -14,7 +14,7 @@ const SCALE: readonly (readonly [Severity, string])[] = [
 ];
 
 /** The rows that are less severe than an unknown or missing value. Their level is `none`. */
-const LOWEST = ['p4 sev4', 'debug p5 sev5', 'none'];
+const LOWEST = ['trivial lowest p4 sev4', 'debug p5 sev5', 'none ok'];
 
 export interface ParsedSeverity {
   readonly level: Severity;
@@ -28,6 +28,7 @@ const UNSET: ParsedSeverity = { level: 'none', rank: SCALE.length + 1, isKnown: 
 
 const WORDS: ReadonlyMap<string, ParsedSeverity> = new Map([
   ['', UNSET],
+  ['unknown', UNSET],
   ...SCALE.flatMap(([level, words], rank) =>
     words.split(' ').map((word) => [word, { level, rank, isKnown: true }] as const),
   ),
