@@ -53,6 +53,7 @@ describe('command parsing', () => {
   it.each([
     [[], 'missing subcommand: expected "tocsin debug echo", try --help'],
     [['ecko'], `unknown subcommand 'ecko': expected "tocsin debug echo", try --help`],
+    [[':9093'], `unknown subcommand ':9093': expected "tocsin debug echo", try --help`],
     [['echo', '--coment=secret'], "unknown flag '--coment', did you mean --comment?"],
     [['echo', '--no-tag'], "unknown flag '--no-tag', did you mean --tag?"],
     [['echo', '--url http://u:secret@host'], "unknown flag '--url ...', try --help"],
