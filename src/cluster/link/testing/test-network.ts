@@ -121,7 +121,7 @@ export class TestNetwork {
         address: this.#address(each),
         leaseMs: untilMs - nowMs,
       }));
-      replicas.listed(rows, nowMs);
+      replicas.listed(rows, deps.clock.monotonic());
     };
     const [start, stop] = [replicas.start.bind(replicas), replicas.stop.bind(replicas)];
     replicas.start = (scheduler) => {
