@@ -67,7 +67,7 @@ export class CatchUp {
     await sleep(this.#options.clock, CATCH_UP_TIMEOUT_MS, either);
   }
 
-  /** Runs every task with every peer. Never rejects. */
+  /** Runs every task with every peer, at startup and again after a long pause. Never rejects. */
   async fetchFromPeers(): Promise<void> {
     await Promise.all(this.#options.link.peers.map((peer) => this.#catchUpWith(peer)));
   }

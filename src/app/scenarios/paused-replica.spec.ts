@@ -31,6 +31,7 @@ describe.each(TRANSPORTS)('a replica that resumes after a long pause (%s)', (tra
     const resume = cluster.pause('b');
     post(a, 0);
     await cluster.advance(60_000);
+    // Delays the peer link, which carries the resolutions, beyond the next flush.
     cluster.network.fault = () => 2500;
     resume();
     await cluster.advance(60_000);

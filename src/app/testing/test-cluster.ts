@@ -112,7 +112,11 @@ export class TestCluster {
       now: () => this.nowMs + skewMs,
       monotonic: () => base.monotonic() + this.#skippedMs,
       after: (delayMs, run) =>
-        base.after(delayMs, () => this.#overdue.get(name)?.push(run) ?? run()),
+        base.after(delayMs, () => {
+          const overdue = this.#overdue.get(name);
+          if (overdue === undefined) run();
+          else overdue.push(run);
+        }),
     });
     clock.watch = () => undefined;
     const { cluster, registry } = this.network.create(name, undefined, clock);
