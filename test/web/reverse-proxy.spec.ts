@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { HOUR_MS } from '../../src/base/duration.ts';
-import { SAME_ORIGIN_HEADER } from '../../src/contract/same-origin.ts';
 import { eventually } from '../support/eventually.ts';
 import { getJson, httpRequest } from '../support/http.ts';
 import { nginx, spawnNginx } from '../support/nginx.ts';
@@ -57,7 +56,7 @@ async function start(
 async function postFrom(pageUrl: string, url: string, body: string): Promise<void> {
   const { page } = await browser.open(pageUrl);
   const json = { 'content-type': 'application/json' };
-  const marked = { ...json, [SAME_ORIGIN_HEADER]: '1' };
+  const marked = { ...json, 'x-forwarded-host': new URL(pageUrl).host };
   const requests = [
     {},
     { headers: json },

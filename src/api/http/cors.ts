@@ -5,7 +5,7 @@ import { V2_PREFIX } from './routes.ts';
 
 /** The defaults of Alertmanager's CORS library. */
 const METHODS = new Set(['GET', 'POST', 'HEAD', 'OPTIONS']);
-/** Request headers allowed in addition to the CORS-safelisted ones. Never add `SAME_ORIGIN_HEADER`. */
+/** Request headers allowed in addition to the CORS-safelisted ones. Never add `X-Forwarded-Host`: the CSRF check trusts it. */
 const HEADERS = new Set(['accept', 'content-type', 'x-requested-with']);
 const VARY_PREFLIGHT = 'Origin, Access-Control-Request-Method, Access-Control-Request-Headers';
 

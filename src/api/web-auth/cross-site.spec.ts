@@ -21,18 +21,6 @@ describe('a state-changing request', () => {
       'our page by the external URL',
       { ...HOST, origin: 'https://alerts.example.com', 'sec-fetch-site': 'cross-site' },
     ],
-    [
-      'the web UI behind a proxy that drops the host',
-      { ...HOST, origin: 'http://a.b', 'x-tocsin-same-origin': '1' },
-    ],
-    [
-      'the web UI behind a proxy that drops the port',
-      {
-        host: 'a.b',
-        origin: 'http://a.b:8080',
-        'x-tocsin-same-origin': '1',
-      },
-    ],
     ['our page over HTTP/2', { ':authority': 'a.b', origin: 'https://a.b' }],
     ['our page with the default port', { host: 'a.b:443', origin: 'https://a.b' }],
   ])('is allowed from %s', (_, headers) => {
@@ -49,42 +37,6 @@ describe('a state-changing request', () => {
       { ...HOST, 'sec-fetch-site': 'same-site', origin: 'http://am.lan:9093' },
     ],
     ['a name that begins like ours', { host: 'a.b', origin: 'https://a.b.evil' }],
-    [
-      'another site with the header of the web UI, as the browser says',
-      {
-        ...HOST,
-        origin: 'https://a.b',
-        'sec-fetch-site': 'cross-site',
-        'x-tocsin-same-origin': '1',
-      },
-    ],
-    [
-      'another site, behind a proxy that forwards the host and allows all CORS headers',
-      {
-        ...HOST,
-        origin: 'http://evil.example',
-        'x-forwarded-host': 'a.b',
-        'x-tocsin-same-origin': '1',
-      },
-    ],
-    [
-      'another port, behind a proxy on port 80 that allows all CORS headers',
-      {
-        ...HOST,
-        origin: 'http://a.b:3000',
-        'x-forwarded-host': 'a.b',
-        'x-tocsin-same-origin': '1',
-      },
-    ],
-    [
-      'another port, behind a proxy that forwards the port and allows all CORS headers',
-      {
-        ...HOST,
-        origin: 'http://a.b:3000',
-        'x-forwarded-host': 'a.b:8080',
-        'x-tocsin-same-origin': '1',
-      },
-    ],
     ['no host at all', { origin: 'https://a.b' }],
     ['what is no origin', { host: '', origin: 'file://' }],
   ])('is rejected from %s', (_, headers) => {

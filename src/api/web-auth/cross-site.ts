@@ -1,5 +1,4 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { SAME_ORIGIN_HEADER } from '../../contract/same-origin.ts';
 
 const SAFE = new Set(['GET', 'HEAD', 'OPTIONS']);
 
@@ -16,8 +15,8 @@ export type RequestHeaders = IncomingHttpHeaders & { readonly [':authority']?: s
 
 /**
  * CSRF protection: whether a state-changing request comes from another site. Browsers attach cached credentials and
- * client certificates to requests from any page. Other clients send neither `Origin` nor `Sec-Fetch-Site`, and a page
- * cannot omit or forge these headers or add `X-Forwarded-Host`.
+ * client certificates to requests from any page. Other clients send neither `Origin` nor `Sec-Fetch-Site`. A page cannot
+ * omit or forge these headers, and needs a CORS preflight to add `X-Forwarded-Host` for another origin.
  */
 export function isCrossSite(
   method: string | undefined,
@@ -31,20 +30,17 @@ export function isCrossSite(
   if (site === 'same-origin' || site === 'none') return false;
   if (origin === undefined) return true;
   if (origin === trusted.own || trusted.others.has(origin)) return false;
-  if (site !== undefined) return true;
-  // Browsers send `Sec-Fetch-Site` only to secure origins.
-  return !isOwnHost(origin, headers);
+  // Browsers send `Sec-Fetch-Site` only to secure origins; without it, compare the hosts.
+  return site !== undefined || !isOwnHost(origin, headers);
 }
 
 function isOwnHost(origin: string, headers: RequestHeaders): boolean {
   if (!URL.canParse(origin)) return false;
   const { protocol, host } = new URL(origin);
   if (host === '') return false;
-  const parse = (name = ''): URL | null => URL.parse(`${protocol}//${name.trim()}`);
-  const forwarded = headers['x-forwarded-host']?.toString().split(',').map(parse) ?? [];
-  const known = [parse(headers.host ?? headers[':authority']), ...forwarded];
-  if (known.some((each) => each?.host === host)) return true;
-  // A reverse proxy may have replaced the host. If it forwards one, that must match, because its CORS settings may let
-  // any site send the header.
-  return forwarded.length === 0 && headers[SAME_ORIGIN_HEADER] !== undefined;
+  const forwarded = String(headers['x-forwarded-host'] ?? '').split(',');
+  return [headers.host ?? headers[':authority'] ?? '', ...forwarded].some((each) => {
+    const url = `${protocol}//${each.trim()}`;
+    return URL.canParse(url) && new URL(url).host === host;
+  });
 }

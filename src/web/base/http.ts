@@ -1,5 +1,4 @@
 import { withoutErrorPage } from '../../contract/error-page.ts';
-import { SAME_ORIGIN_HEADER } from '../../contract/same-origin.ts';
 import { withoutJson } from './error-text.ts';
 import { currentPreferences } from './preferences.ts';
 
@@ -124,7 +123,7 @@ async function request(
       credentials: 'same-origin',
       ...init,
       // Without `accept`, oauth2-proxy starts a sign-in for each poll, which invalidates one in another tab.
-      headers: { accept: 'application/json', [SAME_ORIGIN_HEADER]: '1', ...init.headers },
+      headers: { accept: 'application/json', ...hostHeader(), ...init.headers },
       // Following a redirect to another origin would look like a network failure.
       redirect: 'manual',
       signal: controller.signal,
@@ -144,6 +143,14 @@ async function request(
     window.clearTimeout(timer);
     signal?.removeEventListener('abort', cancel);
   }
+}
+
+/**
+ * Names the page's host for the server's CSRF check. On plain HTTP, browsers send no `Sec-Fetch-Site`, and a reverse
+ * proxy may replace `Host`. Another origin would need a CORS preflight to send this header.
+ */
+function hostHeader(): Record<string, string> {
+  return window.isSecureContext ? {} : { 'x-forwarded-host': window.location.host };
 }
 
 function isHtml({ headers }: Response): boolean {
