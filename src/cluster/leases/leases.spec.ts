@@ -66,10 +66,11 @@ describe.each(TRANSPORTS)('a replica with a slow peer over %s', (transport) => {
     clock.lagMs = lagMs;
     // A replica lags from its second late check.
     await network.clock.advance(2000);
-    a.leases.create('key', 'g').begin('attempt');
+    const peerLease = a.leases.create('key', 'g');
+    peerLease.begin('attempt');
     await network.clock.advance(2000);
     network.fault = (from) => (from === 'a' ? batchMs : 'none');
-    return { network, lapsed, lease: b.leases.create('key', 'g') };
+    return { network, clock, lapsed, peerLease, lease: b.leases.create('key', 'g') };
   }
 
   it.each([
@@ -107,6 +108,23 @@ describe.each(TRANSPORTS)('a replica with a slow peer over %s', (transport) => {
     void lease.acquire(new AbortController().signal).then(() => (hasEnded = true));
     await network.clock.advance(4000);
     expect(hasEnded).toBe(true);
+  });
+
+  it('repeats a query after a long pause, although the response is in time', async () => {
+    const { network, clock, peerLease, lease } = await start(500, 0);
+    peerLease.end();
+    await network.clock.advance(1000);
+    network.fault = (from) => (from === 'a' ? 9000 : 'none');
+    const isAcquired = lease.acquire(new AbortController().signal);
+    // The pause begins once the peer has responded, and delays the response.
+    await network.clock.advance(600);
+    clock.lagMs = 9000;
+    network.fault = () => 'none';
+    await network.clock.advance(8000);
+    peerLease.begin('attempt');
+    clock.lagMs = 0;
+    await network.clock.advance(5000);
+    expect(await isAcquired).toBe(false);
   });
 
   it.each([
