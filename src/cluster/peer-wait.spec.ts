@@ -131,18 +131,21 @@ it.each([
   expect(await secondsOfWait()).toBe(held);
 });
 
-it('repeated pauses share the state exchange in progress, unless it is outdated', async () => {
-  let exchanges = 0;
-  const resync = (): Promise<void> => new Promise(() => exchanges++);
+it.each([
+  ['short pauses share the state exchange in progress', [4, 4, 4], ['pause']],
+  ['an exchange is shared for 15 seconds', [4, 4, 4, 4], ['pause', 'pause']],
+  ['a stall starts its own exchange', [4, 7, 7], ['pause', 'stall', 'stall']],
+])('%s', async (_, pauseSeconds, expected) => {
+  const exchanges: string[] = [];
+  const resync = (isStall: boolean): Promise<void> =>
+    new Promise(() => exchanges.push(isStall ? 'stall' : 'pause'));
   pauses = new PauseDetector({ clock, graceMs: GRACE, resync });
   pauses.heartbeat();
-  const counts = [];
-  for (const seconds of [5, 5, 5, 120]) {
-    await clock.advance(seconds * SECOND);
+  for (const seconds of pauseSeconds) {
+    await clock.advance((1 + seconds) * SECOND);
     pauses.heartbeat();
-    counts.push(exchanges);
   }
-  expect(counts).toEqual([1, 1, 1, 2]);
+  expect(exchanges).toEqual(expected);
 });
 
 it('a replica that pauses constantly still sends', async () => {

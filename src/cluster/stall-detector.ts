@@ -5,7 +5,7 @@ export const STALL_CHECK_INTERVAL_MS = 400;
 /** A check that is later than this shows that the process was paused or blocked. */
 const MIN_LAG_MS = 400;
 /** After this much lag, clients may have timed out and sent their requests to a peer. */
-const STALL_MS = 5000;
+export const STALL_MS = 5000;
 /** Running for this long without lag ends a stall. */
 const RECOVERY_MS = 2000;
 /** How long a busy replica may take to read the requests that have queued up during a stall. */

@@ -48,7 +48,8 @@ describe.each(TRANSPORTS)('a replica that resumes after a long pause (%s)', (tra
     post(b, 240_000);
     const resumedAtMs = cluster.nowMs;
     await cluster.advance(30_000);
-    expect(cluster.pages[0]?.atMs).toBeLessThan(resumedAtMs + 1000);
+    expect(cluster.pages).toHaveLength(NAMES.length);
+    expect(cluster.pages.at(-1)?.atMs).toBeLessThan(resumedAtMs + 2000);
   });
 
   it('pages within 15 seconds if its peer does not respond', async () => {
