@@ -80,12 +80,17 @@ describeWithProgram('behind a default nginx proxy on plain HTTP', 'nginx', nginx
     const { server, url } = await start();
     const { page } = await browser.open(`${url}/#/silences/new`);
     expect(await page.evaluate(() => isSecureContext)).toBe(false);
+    const methodsWithHost = new Set<string>();
+    page.on('request', (request) => {
+      if ('x-forwarded-host' in request.headers()) methodsWithHost.add(request.method());
+    });
     await page.getByRole('combobox').fill('alertname="DiskFull"');
     await page.getByLabel('Created by').fill('grace');
     await page.getByLabel('Comment').fill('proxied');
     await page.locator('button[type=submit]').click();
     await page.waitForURL(/#\/silences\/[\da-f]{8}-/);
     expect(await getJson(`${server.url}/api/v2/silences`)).toMatchObject([{ comment: 'proxied' }]);
+    expect([...methodsWithHost]).toEqual(['POST']);
     await page.close();
   });
 

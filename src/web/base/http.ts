@@ -52,7 +52,8 @@ export async function putJson(path: string, body: unknown): Promise<void> {
 
 /** @throws ApiError */
 export async function sendDelete(path: string): Promise<void> {
-  await request(path, { method: 'DELETE', headers: authorHeader() }, WRITE_TIMEOUT_MS);
+  const headers = { ...authorHeader(), ...hostHeader() };
+  await request(path, { method: 'DELETE', headers }, WRITE_TIMEOUT_MS);
 }
 
 /** Whether the server responds with 404. @throws ApiError for any other failure. */
@@ -78,7 +79,7 @@ export function absoluteUrl(path: string): string {
 }
 
 function jsonRequest(method: string, body: unknown): RequestOptions {
-  const headers = { 'content-type': 'application/json', ...authorHeader() };
+  const headers = { 'content-type': 'application/json', ...authorHeader(), ...hostHeader() };
   return { method, headers, body: JSON.stringify(body) };
 }
 
@@ -88,6 +89,14 @@ function authorHeader(): Readonly<Record<string, string>> {
   // `encodeURIComponent` throws on a lone surrogate.
   const wellFormed = name.replace(/\p{Surrogate}/gu, '\uFFFD');
   return name === '' ? {} : { 'x-tocsin-author': encodeURIComponent(wellFormed) };
+}
+
+/**
+ * Names the page's host for the server's CSRF check. On plain HTTP, browsers send no `Sec-Fetch-Site`, and a reverse
+ * proxy may replace `Host`. Another origin would need a CORS preflight to send this header.
+ */
+function hostHeader(): Readonly<Record<string, string>> {
+  return window.isSecureContext ? {} : { 'x-forwarded-host': window.location.host };
 }
 
 /** Encodes parameters in the given order. Spaces become `%20`, so that `+` is never ambiguous. */
@@ -123,7 +132,7 @@ async function request(
       credentials: 'same-origin',
       ...init,
       // Without `accept`, oauth2-proxy starts a sign-in for each poll, which invalidates one in another tab.
-      headers: { accept: 'application/json', ...hostHeader(), ...init.headers },
+      headers: { accept: 'application/json', ...init.headers },
       // Following a redirect to another origin would look like a network failure.
       redirect: 'manual',
       signal: controller.signal,
@@ -143,14 +152,6 @@ async function request(
     window.clearTimeout(timer);
     signal?.removeEventListener('abort', cancel);
   }
-}
-
-/**
- * Names the page's host for the server's CSRF check. On plain HTTP, browsers send no `Sec-Fetch-Site`, and a reverse
- * proxy may replace `Host`. Another origin would need a CORS preflight to send this header.
- */
-function hostHeader(): Record<string, string> {
-  return window.isSecureContext ? {} : { 'x-forwarded-host': window.location.host };
 }
 
 function isHtml({ headers }: Response): boolean {
