@@ -35,6 +35,8 @@ describe('an open failure', () => {
     'paused-replica-reads-an-old-heartbeat.json': 'late',
     'rollout-does-not-wait-for-settling.json': 'late',
     'route-edit-drops-the-resolution-of-a-step.json': 'lost',
+    'first-replica-crashes-before-it-ends-an-incident.json': 'early escalation',
+    'alert-fires-again-during-the-first-replicas-flush.json': 'early escalation',
     'hanging-request-uses-the-turn-of-an-sms.json': 'late',
     'group-in-its-peer-wait-misses-a-turn.json': 'lost',
     'reload-ends-a-waiting-group-early.json': 'early notification',
