@@ -54,12 +54,11 @@ export class ExplainService {
     const source = {
       groups: this.groups.memoized(),
       acknowledgements: this.acknowledgements,
-      completeness: this.completeness,
       nowMs: this.clock.now(),
       alert: this.store.get(labels),
     };
     const current = await this.slices.run(explain(labels, source));
-    const hold = holdField(current, source);
+    const hold = await this.slices.run(holdField(labels, source, this.completeness));
     const [flushes, timeline] = await Promise.all([
       this.#withFlushes(current),
       this.timelines.timeline(labels),

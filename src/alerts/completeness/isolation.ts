@@ -4,6 +4,8 @@ import type { AlertStore } from '../alert-store.ts';
 
 /** How often `IsolationDetector.check` must be called. */
 export const ISOLATION_CHECK_INTERVAL_MS = 1000;
+/** Peers that become unreachable together are declared dead within this time of each other. */
+const JOINT_LOSS_MS = 60_000;
 
 /**
  * The time from the loss of a replica's last peer until it hears a peer or a sender. It cannot tell whether they have failed
@@ -13,6 +15,8 @@ export interface Isolation {
   readonly fromMs: number;
   readonly toMs: number;
   readonly isOngoing: boolean;
+  /** Whether the death of one peer would explain it. False if a second peer or the database was lost too. */
+  readonly mayBePeerFailure: boolean;
 }
 
 /** Remembers the latest isolation. */
@@ -21,8 +25,10 @@ export class IsolationDetector {
   readonly #store: Pick<AlertStore, 'subscribe'>;
   readonly #clock: Clock;
   #isAlone = false;
+  /** When this replica last had more than one peer. Monotonic. */
+  #hadSeveralPeersAtMs = -Infinity;
   /** Monotonic. `toMs` is undefined while it lasts. */
-  #latest: { readonly fromMs: number; toMs?: number } | undefined;
+  #latest: { readonly fromMs: number; toMs?: number; mayBePeerFailure: boolean } | undefined;
   #unsubscribe: (() => void) | undefined;
 
   constructor(connection: ClusterConnection, store: Pick<AlertStore, 'subscribe'>, clock: Clock) {
@@ -33,20 +39,31 @@ export class IsolationDetector {
 
   get latest(): Isolation | undefined {
     if (this.#latest === undefined) return undefined;
-    const { fromMs, toMs } = this.#latest;
+    const { fromMs, toMs, mayBePeerFailure } = this.#latest;
     return {
       fromMs: wallTimeOf(fromMs, this.#clock),
       toMs: toMs === undefined ? this.#clock.now() : wallTimeOf(toMs, this.#clock),
       isOngoing: toMs === undefined,
+      mayBePeerFailure,
     };
   }
 
   check(): void {
+    if (this.#connection.size > 2) this.#hadSeveralPeersAtMs = this.#clock.monotonic();
     const isAlone = this.#hasLostAllPeers();
-    if (isAlone === this.#isAlone) return;
+    if (isAlone && !this.#isAlone) this.#begin();
+    if (!isAlone && this.#isAlone) this.#end();
     this.#isAlone = isAlone;
-    if (isAlone) this.#begin();
-    else this.#end();
+    const latest = this.#latest;
+    if (latest !== undefined && latest.toMs === undefined && this.#hasLostSeveral())
+      latest.mayBePeerFailure = false;
+  }
+
+  /** While the database is reachable, it has the log entries of any number of lost peers. */
+  #hasLostSeveral(): boolean {
+    const { database } = this.#connection;
+    if (database !== undefined) return database.state.status.kind !== 'ready';
+    return this.#clock.monotonic() < this.#hadSeveralPeersAtMs + JOINT_LOSS_MS;
   }
 
   #hasLostAllPeers(): boolean {
@@ -59,7 +76,7 @@ export class IsolationDetector {
   }
 
   #begin(): void {
-    this.#latest = { fromMs: this.#clock.monotonic() };
+    this.#latest = { fromMs: this.#clock.monotonic(), mayBePeerFailure: true };
     this.#unsubscribe = this.#store.subscribe(
       'state completeness',
       (_alerts, _replaced, origin) => {

@@ -9,6 +9,7 @@ import type { DatabaseCluster } from '../../cluster/database/database-cluster.ts
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
 import { ExplainService } from '../../explain/explain.service.ts';
 import type { FailureReason, Notifier } from '../../notify/notifier.ts';
+import type { DatabaseStatus, SharedState } from '../../state/shared/shared-state.ts';
 import { type ClusterReplica, TestCluster } from '../testing/test-cluster.ts';
 
 const MINUTE = 60_000;
@@ -21,6 +22,7 @@ interface Setup {
   readonly sendResolved?: boolean;
   readonly extensions?: string;
   readonly generatorUrl?: string;
+  readonly hasThirdReplica?: boolean;
   /** Why an attempt at a failing receiver fails. */
   readonly reason?: FailureReason;
 }
@@ -50,6 +52,7 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]`;
       return cluster.start(name, { notifierOf });
     };
     const [a, b] = [await start('a'), await start('b')];
+    if (setup.hasThirdReplica === true) await start('c');
     await cluster.advance(15_000);
     const startsAtMs = cluster.nowMs;
     const post = (replicas: readonly ClusterReplica[], sinceMs = startsAtMs): void => {
@@ -134,7 +137,9 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]`;
       const { cluster, a, b, resendFor } = await startPair();
       const { app, clock } = b.parts;
       // The replicas of a `TestCluster` have no `DatabaseCluster`.
-      const connection = new ClusterConnection(b.parts.cluster, stub<DatabaseCluster>({}));
+      const state: { status: DatabaseStatus } = { status: { kind: 'ready' } };
+      const database = stub<DatabaseCluster>({ state: state as SharedState });
+      const connection = new ClusterConnection(b.parts.cluster, database);
       const detector = new IsolationDetector(connection, app.get(AlertStore), clock);
       await resendFor(1, [a, b]);
       detector.check();
@@ -144,7 +149,10 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]`;
       await cluster.advance(59_000);
       detector.check();
       expect([b.parts.cluster.order.size, b.firingNames]).toEqual([2, NAMES]);
-      expect(detector.latest).toMatchObject({ isOngoing: true });
+      expect(detector.latest).toMatchObject({ isOngoing: true, mayBePeerFailure: true });
+      state.status = { kind: 'away', sinceMs: clock.now(), reason: 'timeout' };
+      detector.check();
+      expect(detector.latest).toMatchObject({ mayBePeerFailure: false });
     });
 
   it('resolves on time if a replica without peers still hears a sender', async () => {
@@ -188,28 +196,42 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]`;
     },
   );
 
-  it('does not page the fallback of a step that a peer has delivered', async () => {
+  it.each([
+    ['the only peer for a minute', { minutes: 1 }],
+    ['two peers for three minutes', { minutes: 3, hasThirdReplica: true }],
+  ])('pages no fallback of a delivered step after losing %s', async (_, { minutes, ...setup }) => {
     const { cluster, a, b, resendFor, unreachable, sent } = await startPair({
       extensions: FALLBACK,
+      ...setup,
     });
     await cluster.advance(2000);
     cluster.network.isolated.add('b');
     unreachable.add('b chat').add('b phone');
-    await resendFor(2, [a]);
+    await resendFor(minutes, [a]);
     cluster.network.isolated.delete('b');
     unreachable.clear();
     await resendFor(3, [a, b]);
     expect(new Set(sent())).toEqual(new Set(each('firing')));
   });
 
-  it('pages the fallback 20 seconds after the next post if the only peer dies', async () => {
-    const { cluster, a, b, resendFor, unreachable, sent } = await startPair({
-      extensions: FALLBACK,
-    });
+  it('pages the fallback 40 seconds late if the only peer dies and no sender posts', async () => {
+    const { cluster, a, unreachable, sent } = await startPair({ extensions: FALLBACK });
     unreachable.add('a chat').add('b chat');
     await cluster.advance(15_000);
     await a.kill();
-    await resendFor(1, [b]);
+    await cluster.advance(79_000);
+    expect(sent()).toEqual([]);
+    await cluster.advance(2000);
+    expect(sent()).toEqual(NAMES.map((name) => `phone ${name} firing`));
+  });
+
+  it('pages the fallback 20 seconds after the next post if the only peer dies', async () => {
+    const { cluster, a, b, post, unreachable, sent } = await startPair({ extensions: FALLBACK });
+    unreachable.add('a chat').add('b chat');
+    await cluster.advance(15_000);
+    await a.kill();
+    await cluster.advance(45_000);
+    post([b]);
     await cluster.advance(19_000);
     expect(sent()).toEqual([]);
     await cluster.advance(2000);
@@ -223,13 +245,13 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]`;
       await cluster.advance(10_000);
       return (await explained).hold;
     };
+    // group_wait, the fallback's `after`, and the hold.
+    const until = new Date(cluster.nowMs + 10_000 + 45_000 + 40_000).toISOString();
     unreachable.add('a chat').add('b chat');
     await cluster.advance(15_000);
     expect(await explainHold()).toBeUndefined();
     await a.kill();
     await cluster.advance(MINUTE);
-    const fromMs = b.parts.app.get(StateCompleteness).isolation?.fromMs ?? NaN;
-    const until = new Date(fromMs + 5 * MINUTE).toISOString();
     expect(await explainHold()).toEqual({ delays: 'fallback', cause: 'isolation', until });
   });
 

@@ -10,16 +10,15 @@ import type { Route } from '../../routing/tree/route.ts';
 import { advance, type PendingStep } from './advance.ts';
 import type { Link, Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
+import type { DueTime } from './due-time.ts';
 import { arrivalOf, type Incident, NO_INCIDENT, UNANSWERED_TIMER } from './incident.ts';
 import type { Incidents } from './incidents.ts';
 import { arrivalsAt, type LiveIncident } from './live-incident.ts';
 import { isSkipped, notifiesAuthor } from './requester.ts';
 import { type FiringAlert, isStepMuted, situationOf } from './read-situation.ts';
 
-export interface UpcomingEscalation {
+export interface UpcomingEscalation extends DueTime {
   readonly rule: EscalationRule;
-  /** Wall-clock milliseconds. */
-  readonly dueMs: number;
   readonly alerts: number;
 }
 
@@ -57,7 +56,7 @@ export class EscalationView {
     const pending = forecasts.get(incident) ?? (yield* this.#pending(incident));
     forecasts.set(incident, pending);
     const upcoming: UpcomingEscalation[] = [];
-    for (const { link, dueMs, alerts } of pending) {
+    for (const { link, dueMs, hold, alerts } of pending) {
       const { from, to, rule } = link;
       if (from.route !== group.route && chain[0].route !== group.route) continue;
       if (isStepMuted(to, this.#deps.muters, dueMs)) continue;
@@ -69,7 +68,7 @@ export class EscalationView {
         const { route } = arrivalOf(facts, each, gapEndedAtMs) ? from : chain[0];
         if (route === group.route && !isSkipped(to, each.alert, this.#deps)) count++;
       });
-      if (count > 0) upcoming.push({ rule, dueMs, alerts: count });
+      if (count > 0) upcoming.push({ rule, dueMs, hold, alerts: count });
     }
     return upcoming.sort((a, b) => a.dueMs - b.dueMs);
   }
