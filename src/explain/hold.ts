@@ -13,10 +13,11 @@ export function* holdField(
   completeness: StateCompleteness,
 ): Steps<Pick<ExplainResponse, 'hold'>> {
   const resolution = alert && completeness.holdOf(alert);
-  if (resolution !== undefined) return { hold: holdView('resolution', resolution) };
   for (const route of groups.routes.of(labels)) {
     const live = groups.get(route, route.groupLabels(labels));
-    if (live === undefined) continue;
+    // An alert leaves its groups once its resolution is sent or muted.
+    if (live?.group.has(labels) !== true) continue;
+    if (resolution !== undefined) return { hold: holdView('resolution', resolution) };
     for (const { hold } of yield* groups.upcoming(live.group, (each) => each === labels))
       if (hold !== undefined) return { hold: holdView('fallback', hold) };
   }

@@ -59,10 +59,8 @@ export class IsolationDetector {
       latest.mayBePeerFailure = false;
   }
 
-  /** While the database is reachable, it has the log entries of any number of lost peers. */
   #hasLostSeveral(): boolean {
-    const { database } = this.#connection;
-    if (database !== undefined) return database.state.status.kind !== 'ready';
+    if (this.#connection.database?.state.status.kind === 'away') return true;
     return this.#clock.monotonic() < this.#hadSeveralPeersAtMs + JOINT_LOSS_MS;
   }
 

@@ -22,6 +22,7 @@ interface Setup {
   readonly sendResolved?: boolean;
   readonly extensions?: string;
   readonly generatorUrl?: string;
+  readonly groupInterval?: string;
   readonly hasThirdReplica?: boolean;
   /** Why an attempt at a failing receiver fails. */
   readonly reason?: FailureReason;
@@ -29,11 +30,11 @@ interface Setup {
 
 describe.each(TRANSPORTS)('isolation (%s)', (transport) => {
   async function startPair(setup: Setup = {}) {
-    const { sendResolved = true, extensions = '', reason = 'other' } = setup;
+    const { sendResolved = true, extensions = '', reason = 'other', groupInterval = '30s' } = setup;
     const { generatorUrl = 'http://prometheus/graph?g0.expr=up' } = setup;
     const hook = `webhook_configs: [{ url: 'http://hook/', send_resolved: ${sendResolved} }]`;
     const main = `
-route: { receiver: chat, group_by: [alertname], group_wait: 10s, group_interval: 30s }
+route: { receiver: chat, group_by: [alertname], group_wait: 10s, group_interval: ${groupInterval} }
 receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]`;
     const cluster = new TestCluster(transport, { main, extensions });
     const sent: string[] = [];
@@ -52,7 +53,7 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]`;
       return cluster.start(name, { notifierOf });
     };
     const [a, b] = [await start('a'), await start('b')];
-    if (setup.hasThirdReplica === true) await start('c');
+    const c = setup.hasThirdReplica === true ? await start('c') : undefined;
     await cluster.advance(15_000);
     const startsAtMs = cluster.nowMs;
     const post = (replicas: readonly ClusterReplica[], sinceMs = startsAtMs): void => {
@@ -67,7 +68,7 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]`;
       }
     };
     post([a, b]);
-    return { cluster, a, b, post, resendFor, unreachable, sent: () => sent.toSorted() };
+    return { cluster, a, b, c, post, resendFor, unreachable, sent: () => sent.toSorted() };
   }
 
   const each = (...suffixes: string[]): string[] =>
@@ -178,15 +179,24 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]`;
     expect(sent()).toEqual(each('firing', 'resolved'));
   });
 
+  it('resolves the alert of a script on time if the only peer dies', async () => {
+    const { cluster, a, b, resendFor, sent } = await startPair({ generatorUrl: '' });
+    await resendFor(1, [a, b]);
+    await a.kill();
+    await cluster.advance(4 * MINUTE + 35_000);
+    expect(sent()).toEqual(each('firing', 'resolved'));
+  });
+
   it.each([true, false])(
-    'pages the alert of a script that returns during the hold, with send_resolved: %s',
+    'holds the alert of a script if two peers die, and pages it when it returns, with send_resolved: %s',
     async (sendResolved) => {
-      const { cluster, a, b, post, resendFor, sent } = await startPair({
+      const { cluster, a, b, c, post, resendFor, sent } = await startPair({
         sendResolved,
         generatorUrl: '',
+        hasThirdReplica: true,
       });
       await resendFor(1, [a, b]);
-      await a.kill();
+      await Promise.all([a.kill(), c?.kill()]);
       await cluster.advance(10 * MINUTE);
       post([b]);
       await cluster.advance(11_000);
@@ -195,6 +205,31 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]`;
       expect(sent()).toEqual(each('firing', 'firing'));
     },
   );
+
+  it('sends a held resolution when the hold ends between two flushes', async () => {
+    const { cluster, a, b, resendFor, sent } = await startPair({ groupInterval: '10m' });
+    await resendFor(1, [a, b]);
+    await a.kill();
+    await cluster.advance(10 * MINUTE);
+    b.post({ labels: { alertname: 'E' }, startsAtMs: cluster.nowMs, endsAtMs: cluster.nowMs });
+    await cluster.advance(4 * MINUTE + 30_000);
+    expect(sent()).toEqual(each('firing', 'resolved'));
+  });
+
+  it('gives a new alert its own escalation timer while another one is held', async () => {
+    const extensions = FALLBACK.replace('delivered, after: 45s', 'acknowledged, after: 10m');
+    const { cluster, a, b, resendFor, sent } = await startPair({ extensions });
+    await resendFor(1, [a, b]);
+    await a.kill();
+    await cluster.advance(20 * MINUTE);
+    const times = { startsAtMs: cluster.nowMs, endsAtMs: cluster.nowMs + 60 * MINUTE };
+    b.post({ labels: { alertname: 'A', instance: 'new' }, ...times });
+    const calls = (): string[] => sent().filter((line) => line.startsWith('phone'));
+    await cluster.advance(10 * MINUTE);
+    expect(calls()).toEqual([]);
+    await cluster.advance(15_000);
+    expect(calls()).toEqual(['phone A firing']);
+  });
 
   it.each([
     ['the only peer for a minute', { minutes: 1 }],

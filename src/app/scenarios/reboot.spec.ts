@@ -108,7 +108,7 @@ describe.each([true, false])('after a reboot, with send_resolved: %s', (sendReso
     await host.until(14);
     host.fire('B');
     await host.until(28);
-    expect(host.engine.notified).toContain('02:14:30 chat A B');
+    expect(host.engine.notified).toContain(`02:14:30 chat ${sendResolved ? 'A B' : 'B'}`);
     expect(host.engine.notified.filter((line) => line.includes('phone'))).toEqual([
       '02:26:30 phone B',
     ]);
@@ -133,9 +133,20 @@ describe.each([true, false])('after a reboot, with send_resolved: %s', (sendReso
     host.fire('A');
     await host.until(61);
     expect(host.engine.notified.slice(1)).toEqual([
-      ...(sendResolved ? ['02:20:00 chat -A'] : []),
+      ...(sendResolved ? ['02:13:00 chat -A'] : []),
       '03:00:30 chat A',
     ]);
+  });
+
+  it('a cured alert pages when it fires again beside one that began during the hold', async () => {
+    const host = await rebootDuringIncident({ sendResolved });
+    await host.until(13);
+    host.fire('B');
+    await host.until(60);
+    const count = host.engine.notified.length;
+    host.fire('A');
+    await host.until(61);
+    expect(host.engine.notified.slice(count)).toEqual([expect.stringMatching(/ chat A B$/)]);
   });
 
   it('a cured alert pages when it fires after the hold', async () => {
@@ -233,6 +244,24 @@ describe('after a reboot', () => {
     expect(host.engine.notified.slice(1)).toEqual(['02:20:00 chat -A', '02:21:30 chat A']);
   });
 
+  it('a resolution that a silence has released is retried by the next flush', async () => {
+    const host = await rebootDuringIncident();
+    await host.until(12);
+    await host.engine.silence('alertname', 'A', 30 * MINUTE);
+    host.engine.rejectNotifications('chat');
+    await host.until(14);
+    host.engine.acceptNotifications('chat');
+    await host.until(16);
+    expect(host.engine.notified.slice(1)).toEqual(['02:15:00 chat -A']);
+  });
+
+  it('the hold ends on time beside a firing alert', async () => {
+    const host = await rebootDuringIncident({ groupInterval: '7m' }, ['A', 'B']);
+    host.fire('B');
+    await host.until(21);
+    expect(host.engine.notified.slice(1)).toEqual(['02:20:00 chat -A B']);
+  });
+
   it('a muted alert that has expired does not withhold the resolution of another', async () => {
     const host = await rebootDuringIncident({ muteAction: 'send_resolved_when_muted' }, ['A', 'B']);
     await host.engine.silence('alertname', 'A', 60 * MINUTE);
@@ -261,6 +290,16 @@ describe('after a reboot', () => {
       until: '2026-03-02T02:20:00.000Z',
     });
     expect(routes[0]?.group?.integrations[0]?.next).toBe('held');
+  });
+
+  it('Explain names no hold once the resolution is sent', async () => {
+    const host = await rebootDuringIncident();
+    await host.until(11);
+    const { engine } = host;
+    await engine.silence('alertname', 'A', 30 * MINUTE);
+    await host.until(13);
+    const explained = engine.app.get(ExplainService).explain({ labels: { alertname: 'A' } });
+    expect((await engine.settle(explained)).hold).toBeUndefined();
   });
 
   it('Explain does not start the escalation timer of a new alert during the hold', async () => {

@@ -246,6 +246,10 @@ export class Engine {
     this.#machine.broken.set(receiver, 'no such channel');
   }
 
+  acceptNotifications(receiver: string): void {
+    this.#machine.broken.delete(receiver);
+  }
+
   /** Makes every request to a receiver end without a response. */
   loseResponses(receiver: string): void {
     this.#machine.broken.set(receiver, 'timeout');

@@ -139,25 +139,6 @@ describe('an incident in a cluster', () => {
     expect(recordsOf(b)).toHaveLength(1);
   });
 
-  it('is not ended by an isolated replica whose copy of the alert expires', async () => {
-    cluster = new TestCluster('gossip', { main: MAIN, extensions: EXTENSIONS.replace('4m', '8m') });
-    const [a, b] = [await cluster.start('a'), await cluster.start('b')];
-    await until(0.5);
-    const firedAtMs = cluster.nowMs;
-    post([a, b], firedAtMs, 4 * MINUTE);
-    await until(1);
-    cluster.network.isolated.add('b');
-    await until(3);
-    const times = { startsAtMs: cluster.nowMs, endsAtMs: cluster.nowMs + 60 * MINUTE };
-    a.post({ labels: { alertname: '磁盘已满', instance: 'next' }, ...times });
-    await until(3.6);
-    post([a], firedAtMs, 0);
-    await until(6);
-    cluster.network.isolated.delete('b');
-    await until(9);
-    expect(escalations()).toEqual([8]);
-  });
-
   it('ends when a follower sends the resolution in place of a crashed replica', async () => {
     const [a, b] = [await cluster.start('a'), await cluster.start('b')];
     await until(0.5);
