@@ -86,13 +86,13 @@ function sectionOf(first: EmailAlert, others: readonly EmailAlert[]): EmailSecti
 
 type NamedAlert = Omit<EmailLine, 'own'>;
 
-/** Lists the labels that differ. In a long section, the exporter's are omitted, unless two lines would then be equal. */
+/** Lists the labels that differ. In a long section, redundant ones are omitted, unless two lines would then be equal. */
 function withLabelNames(alerts: readonly EmailAlert[], common: Pairs): readonly NamedAlert[] {
   const name = (withReporter: boolean): readonly NamedAlert[] =>
     alerts.map((alert) => {
       const { locationLabels, reporterLabels } = subjectOf(alert);
       const isShown = (name: string): boolean =>
-        withReporter || !reporterLabels.includes(name) || locates(name, alert.labels);
+        withReporter || !reporterLabels.includes(name) || !isRedundant(name, alert.labels);
       const labelNames = [...new Set([...locationLabels, ...alert.labels.names])].filter(
         (each) => !common.has(each) && isShown(each),
       );
@@ -107,10 +107,10 @@ function withLabelNames(alerts: readonly EmailAlert[], common: Pairs): readonly 
   return distinct.size === alerts.length ? brief : name(true);
 }
 
-/** Whether a label of the exporter also says where the alert's object is, as the `instance` of cAdvisor on a Docker host does. */
-function locates(name: string, labels: Pairs): boolean {
-  if (name === 'instance') return !['node', 'pod', 'namespace'].some((each) => labels.has(each));
-  return name === 'prometheus';
+/** Whether a label of the exporter only repeats what another label of the line says. Any other may name the affected system. */
+function isRedundant(name: string, labels: Pairs): boolean {
+  if (name === 'instance') return labels.has('node') || labels.has('uid');
+  return name === 'uid';
 }
 
 /** The prose annotations, other than the `common` ones, that differ only in their label dumps or in the labels of the lines. */

@@ -280,6 +280,22 @@ describe('the sections of the HTML email', () => {
     expect(sectionsOf(alerts)[0]?.join()).toContain('instance=host-3');
   });
 
+  it.each([
+    ['job', (i: number) => ({ job: `blackbox-${i}`, instance: `host-${i}` })],
+    [
+      'pod',
+      (i: number) => ({
+        job: 'shop/redis',
+        pod: `redis-${i}-exporter`,
+        instance: `10.0.0.${i}:9121`,
+      }),
+    ],
+  ])("list the exporter's %s if it differs", (name, labelsOf) => {
+    const labels = PODS.map((_, i): Record<string, string> => labelsOf(i));
+    const text = sectionsOf(labels.map((each) => alertOf(each)))[0]?.join();
+    for (const each of labels) expect(text).toContain(`${name}=${each[name]}`);
+  });
+
   it('keep a text with a value on the line of its alert', () => {
     const alerts = PODS.map((pod, i) => alertOf({ pod }, { description: `${pod} uses ${i}0%` }));
     expect(sectionsOf(alerts)[0]).toEqual(
