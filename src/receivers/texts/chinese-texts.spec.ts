@@ -73,6 +73,19 @@ describe.each([
     { ...GROUP, alerts: Array.from({ length: 501 }, (_, i) => alert('firing', i)) },
   ],
   ['a digest', { ...GROUP, digest: [{ ...GROUP, language: undefined }] }],
+  [
+    'a digest of a group with two alert names',
+    {
+      ...GROUP,
+      digest: [
+        {
+          ...GROUP,
+          alerts: [...ALERTS, aFlushedAlert('firing', { alertname: '磁盘已满' })],
+          language: undefined,
+        },
+      ],
+    },
+  ],
   ['an acknowledgement', announcement({ kind: 'acknowledged' })],
   ['a takeover', announcement({ kind: 'acknowledged' }, { takenOverFrom: '李雷', remainingMs: 1 })],
   ['an expiry', announcement({ kind: 'ended' })],

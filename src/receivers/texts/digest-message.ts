@@ -71,7 +71,7 @@ export function groupLine(group: Notification, options: GroupLineOptions, t: Tra
   const state = endsInExpiry(group) ? 'expired' : stateOf(mostUrgent(group), group);
   const severities = headline.leads.map(({ labels }) => severityName(labels, t));
   const mark = state === 'unacknowledged' ? severities.join(', ') : t.states[state];
-  const name = truncateRunes(groupName(group), NAME_LENGTH) || t.digest.allAlerts;
+  const name = truncateRunes(groupName(group, t), NAME_LENGTH) || t.digest.allAlerts;
   const summary = options.withSummary
     ? truncateRunes(leadSummaries(headline, group.groupLabels), SUMMARY_LENGTH)
     : '';

@@ -135,24 +135,25 @@ export function groupTitle(notification: Notification): string {
   const isGroupLabel = SEVERITY_LABELS.some((name) => groupLabels.get(name) === severity);
   const suffix = severity === '' || isGroupLabel ? '' : ` (${severity})`;
   const page = leadingPageMessage(notification);
-  const name = page === '' ? groupName(notification) : page + otherNamesMark(notification);
+  const t = translationOf(notification);
+  const name = page === '' ? groupName(notification, t) : page + otherNamesMark(notification, t);
   return truncateRunes(`[${counts}] ${name}${suffix}`, TITLE_LENGTH).trim();
 }
 
 /** The headline's name, and the values of the other group labels: `DiskFull eu-1`, or `DiskFull +2 more, eu-1`. */
-export function groupName(notification: Notification): string {
+export function groupName(notification: Notification, t: Translation): string {
   const { groupLabels } = notification;
   const others = [...groupLabels.entries()].filter(([name]) => name !== 'alertname');
   const name = groupLabels.get('alertname') || headlineOf(notification).name;
-  const mark = otherNamesMark(notification);
+  const mark = otherNamesMark(notification, t);
   const separator = mark !== '' && others.length > 0 ? ',' : '';
   return [name + mark + separator, ...others.map(([, value]) => value)].join(' ').trim();
 }
 
 /** ` +2 more`; empty if the headline names all alerts. */
-function otherNamesMark(notification: Notification): string {
+function otherNamesMark(notification: Notification, t: Translation): string {
   const count = countOtherNames(notification, headlineOf(notification));
-  return count === 0 ? '' : ` ${translationOf(notification).otherNames(count)}`;
+  return count === 0 ? '' : ` ${t.otherNames(count)}`;
 }
 
 export function ackUrlOf({ routeLabels }: Notification): string | undefined {
