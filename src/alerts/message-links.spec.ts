@@ -98,8 +98,13 @@ describe('the severities of a silence link', () => {
   it.each<[readonly Labels[], readonly string[]]>([
     [[info, warning], ['pod']],
     [[{ priority: 'P3' }, { priority: 'P2' }], ['pod']],
-    [[{}, {}], []],
+    [[{}, {}], ['pod']],
   ])('are never omitted by the short link of %j', (alerts, omitted) => {
     expect(linksOf(alerts)[1]?.getAll('omit')).toEqual(omitted);
+  });
+
+  it('are added to that of the first alert by the short link, except one above the headline', () => {
+    const [, short] = linksOf([{ severity: 'critical' }, info, warning, {}], 1);
+    expect(short?.getAll('severity')).toEqual(['info']);
   });
 });
