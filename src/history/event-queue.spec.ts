@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
+import { HEAP_LIMIT_BYTES } from '../base/memory/heap-shares.ts';
 import { QueueLimit } from '../base/memory/queue-limit.ts';
 import { ManualClock } from '../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
@@ -16,6 +17,8 @@ describe('EventQueue', () => {
   let queue: EventQueue;
   let written: HistoryEvent[];
   let attempts: number;
+  /** The number of events in each part of each attempt. */
+  let partSizes: number[][];
   let failure: (batch: readonly HistoryEvent[]) => Error | undefined;
 
   beforeEach(() => {
@@ -24,10 +27,13 @@ describe('EventQueue', () => {
     registry = new Registry();
     written = [];
     attempts = 0;
+    partSizes = [];
     failure = () => undefined;
     const append = (parts: Iterable<readonly HistoryEvent[]>): Promise<{ isNew: boolean }> => {
       attempts++;
-      const batch = [...parts].flat();
+      const built = [...parts];
+      partSizes.push(built.map((part) => part.length));
+      const batch = built.flat();
       const error = failure(batch);
       if (error !== undefined) return Promise.reject(error);
       written.push(...batch);
@@ -162,17 +168,20 @@ describe('EventQueue', () => {
 
   it('counts alerts in full once the alert store has released them', async () => {
     failure = () => new Error('connection refused');
-    queue.add(
-      1000,
-      1000,
-      () => events,
-      () => 50_000,
-    );
+    queue.add(1000, 1000, () => events, 50_000);
     await clock.advance(65_000);
     queue.reweigh();
     await clock.advance(65_000);
     queue.reweigh();
     expect([await lost(), queue.size]).toEqual([1000, 0]);
+  });
+
+  it('limits the parts and batches of large alerts to a share of the heap', async () => {
+    const large = events.slice(0, 100);
+    for (const event of large) queue.add(1, 1, () => [event], HEAP_LIMIT_BYTES / 1024);
+    await queue.flush();
+    expect(partSizes).toEqual([Array(32).fill(2), Array(18).fill(2)]);
+    expect(written).toEqual(large);
   });
 
   it('shrinks a batch that is too large to write in time', async () => {

@@ -1,5 +1,5 @@
 import type { Clock, Timer } from '../base/clock.ts';
-import { HeapShareLog, heapShareBytes } from '../base/memory/heap-shares.ts';
+import { HEAP_LIMIT_BYTES, HeapShareLog, heapShareBytes } from '../base/memory/heap-shares.ts';
 import type { Logger } from '../base/logger.ts';
 import { QueueLimit } from '../base/memory/queue-limit.ts';
 import { RejectedDataError } from '../state/write-errors.ts';
@@ -12,8 +12,12 @@ import { WriteDelay } from './write-delay.ts';
 
 /** Events built and passed to the store in one turn of the event loop. */
 const PART_SIZE = 500;
+/** A part copies the text of its alerts. A larger copy would outlive the young generation, and fill a nearly full heap with garbage. */
+const PART_BYTES = HEAP_LIMIT_BYTES / 512;
 /** In an alert storm, large batches take less than half the work of small ones, because fingerprints scatter across the index. */
 const MAX_BATCH = 5000;
+/** The SQLite worker thread holds a copy of the whole batch, which counts towards the memory limit. */
+const MAX_BATCH_BYTES = HEAP_LIMIT_BYTES / 16;
 const FIRST_RETRY_MS = 1000;
 const MAX_RETRY_MS = 10_000;
 const DROP_LOG_INTERVAL_MS = 60_000;
@@ -28,8 +32,8 @@ interface Entry {
   readonly count: number;
   /** Approximate bytes held while queued. */
   readonly weight: number;
-  /** The weight once the alert store no longer holds the same objects. */
-  readonly weighAlone?: (() => number) | undefined;
+  /** The weight including objects that the alert store holds too. Defaults to `weight`. */
+  readonly fullWeight?: number | undefined;
   /** Whether a caller waits for them. */
   readonly isUrgent?: boolean;
   /** Whether they only repeat an earlier event. */
@@ -112,8 +116,8 @@ export class EventQueue {
   }
 
   /** Queues `count` events, which hold `weight` bytes, to be written within a second or after a storm. */
-  add(count: number, weight: number, make: Entry['make'], weighAlone?: () => number): void {
-    this.#push({ make, count, weight, weighAlone });
+  add(count: number, weight: number, make: Entry['make'], fullWeight?: number): void {
+    this.#push({ make, count, weight, fullWeight });
     this.#delay.add(count);
   }
 
@@ -127,10 +131,9 @@ export class EventQueue {
   /** Call it when the alert store has released alerts, which the queue may now hold alone. */
   reweigh(): void {
     this.#waiting = this.#waiting.slice(this.#from).map((entry) => {
-      if (entry.weighAlone === undefined) return entry;
-      const weight = entry.weighAlone();
-      this.#weight += weight - entry.weight;
-      return { ...entry, weight, weighAlone: undefined };
+      if (entry.fullWeight === undefined) return entry;
+      this.#weight += entry.fullWeight - entry.weight;
+      return { ...entry, weight: entry.fullWeight, fullWeight: undefined };
     });
     this.#from = 0;
     this.#enforceLimit();
@@ -276,13 +279,14 @@ export class EventQueue {
     for (const waiting of taken) this.#measure(waiting, -1);
     // A caller waits for urgent events, so their batch stays small.
     const limit = Math.min(taken.length > 0 ? PART_SIZE : MAX_BATCH, this.#batchLimit);
-    for (let count = taken.length; count < limit;) {
+    for (let count = taken.length, bytes = 0; count < limit && bytes < MAX_BATCH_BYTES;) {
       const next = this.#waiting[this.#from];
       // Only a first entry may exceed the limit; otherwise halving could return the same batch.
       if (next === undefined || (taken.length > 0 && count + next.count > limit)) break;
       this.#next();
       taken.push(next);
       count += next.count;
+      bytes += fullWeightOf(next);
     }
     return taken;
   }
@@ -314,6 +318,10 @@ export class EventQueue {
   }
 }
 
+function fullWeightOf({ weight, fullWeight }: Entry): number {
+  return fullWeight ?? weight;
+}
+
 function makeEvents(make: Entry['make']): readonly HistoryEvent[] {
   try {
     return make();
@@ -335,11 +343,14 @@ function splitEntry(entry: Entry): readonly Entry[] {
 
 function* partsOf(waiting: readonly Entry[]): Iterable<readonly HistoryEvent[]> {
   let part: HistoryEvent[] = [];
-  for (const { make } of waiting) {
-    part.push(...makeEvents(make));
-    if (part.length < PART_SIZE) continue;
+  let bytes = 0;
+  for (const entry of waiting) {
+    part.push(...makeEvents(entry.make));
+    bytes += fullWeightOf(entry);
+    if (part.length < PART_SIZE && bytes < PART_BYTES) continue;
     yield part;
     part = [];
+    bytes = 0;
   }
   if (part.length > 0) yield part;
 }

@@ -94,6 +94,8 @@ export interface FiringQuery extends Span {
    * A shared store ignores this.
    */
   readonly byFingerprint?: boolean;
+  /** Returns an empty object for the annotations, which can be many times larger than the rest of a row. */
+  readonly omitsAnnotations?: boolean;
 }
 
 /** Filter for audit log entries. */

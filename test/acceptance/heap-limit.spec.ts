@@ -54,6 +54,8 @@ it('rejects new alerts at the heap limit, and restarts with a smaller heap and i
   const smaller = await start(112);
   expect(await getJson(`${smaller.url}/api/v2/silences`)).toHaveLength(1);
   expect(await getJson(`${smaller.url}/api/v2/alerts?filter=instance%3D0-0`)).toHaveLength(1);
+  // The history is read and written after startup, and a shutdown waits for the writes.
+  expect(await smaller.program.stop(60_000)).toEqual({ code: 0, signal: null });
 }, 120_000);
 
 it('starts with more stored silences than its whole heap, and deletes none of them', async () => {

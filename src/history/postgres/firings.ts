@@ -9,18 +9,18 @@ const SCAN_ROWS = 2000;
 const BELOW_CURSOR = '(starts, id) < ($1::bigint, $2::bigint)';
 const NEXT_ROWS = 'ORDER BY starts DESC, id DESC LIMIT $5';
 
-/** $1, $2: cursor; $3: start of the range; $4: required label substrings; $5: rows to scan. */
+/** $1, $2: cursor; $3: start of the range; $4: required label substrings; $5: rows to scan; $6: whether to omit annotations. */
 const find = (step: string): string => `
 WITH step AS MATERIALIZED (${step}),
 found AS (SELECT * FROM step s
   WHERE NOT EXISTS (SELECT FROM unnest($4::text[]) AS fragment WHERE position(fragment IN s.labels) = 0))
-SELECT last.*, found.* FROM (
+SELECT last.*, id, fingerprint, starts, ends, labels, url, CASE WHEN $6 THEN '{}' ELSE annotations END AS annotations FROM (
   SELECT (SELECT count(*) FROM step) AS stepped, starts AS floor_starts, id AS floor_id FROM step ORDER BY starts, id LIMIT 1) last
   LEFT JOIN found ON true ORDER BY starts DESC, id DESC`;
 
-/** $6: fingerprint. */
+/** $7: fingerprint. */
 const OF_ALERT = find(`
-SELECT * FROM tocsin.firing WHERE fingerprint = $6 AND ${BELOW_CURSOR} AND (ends IS NULL OR ends >= $3::bigint) ${NEXT_ROWS}`);
+SELECT * FROM tocsin.firing WHERE fingerprint = $7 AND ${BELOW_CURSOR} AND (ends IS NULL OR ends >= $3::bigint) ${NEXT_ROWS}`);
 
 const STARTED_IN_RANGE = find(
   `SELECT * FROM tocsin.firing WHERE ${BELOW_CURSOR} AND starts >= $3::bigint ${NEXT_ROWS}`,
@@ -38,7 +38,7 @@ export async function findFirings(
   run: Run,
   query: FiringQuery,
 ): Promise<Page<RecordedFiring, string>> {
-  const { fingerprint, conditions, before, limit } = query;
+  const { fingerprint, conditions, before, limit, omitsAnnotations = false } = query;
   const fromMs = clampTime(query.fromMs);
   const cursor = parseCursor(before) ?? {
     starts: clampTime(query.toMs),
@@ -46,7 +46,8 @@ export async function findFirings(
   };
   const isInRange = cursor.starts > fromMs || (cursor.starts === fromMs && cursor.id > 0);
   const scanRows = conditions.length > 0 ? SCAN_ROWS : limit;
-  const values = [cursor.starts, cursor.id, fromMs, labelSubstrings(conditions), scanRows];
+  const substrings = labelSubstrings(conditions);
+  const values = [cursor.starts, cursor.id, fromMs, substrings, scanRows, omitsAnnotations];
   const rows = await (fingerprint === undefined
     ? run(isInRange ? STARTED_IN_RANGE : STARTED_EARLIER, values)
     : run(OF_ALERT, [...values, fingerprint]));

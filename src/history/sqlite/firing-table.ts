@@ -105,6 +105,12 @@ export class FiringTable {
   }
 
   query(query: FiringQuery, isTimeUp: () => boolean): Page<RecordedFiring, string> {
+    const page = this.#find(query, isTimeUp);
+    if (query.omitsAnnotations !== true) return page;
+    return { ...page, rows: page.rows.map((row) => ({ ...row, annotations: '{}' })) };
+  }
+
+  #find(query: FiringQuery, isTimeUp: () => boolean): Page<RecordedFiring, string> {
     const { fromMs, fingerprint, byFingerprint = false, limit } = query;
     // One alert has few periods. Of all alerts, those that started before the range are found by their end.
     const splitMs = fingerprint === undefined ? clampTime(fromMs) : -MAX_TIME_MS;

@@ -19,9 +19,9 @@ import { type StoreUnderTest, t } from './store-under-test.ts';
 
 /** For each filter of a query, a value that excludes `EVENTS`. A new filter does not compile without one. */
 type Excluding<Query> = {
-  readonly [Key in Exclude<keyof Query, 'before' | 'limit' | 'byFingerprint'>]: NonNullable<
-    Query[Key]
-  >;
+  readonly [
+    Key in Exclude<keyof Query, 'before' | 'limit' | 'byFingerprint' | 'omitsAnnotations'>
+  ]: NonNullable<Query[Key]>;
 };
 
 const EVENTS = [fires(1, t), flushed('a', t, [1]), ends(1, t + 1), did('a', t)];

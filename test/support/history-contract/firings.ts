@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { FiringQuery } from '../../../src/history/history-store.ts';
-import { ends, fingerprint, fires } from '../../../src/history/testing/events.ts';
+import { ends, EVERY_FIRING, fingerprint, fires } from '../../../src/history/testing/events.ts';
 import { type StoreUnderTest, t } from './store-under-test.ts';
 
 export function firingsContract(history: StoreUnderTest): void {
@@ -15,6 +15,18 @@ export function firingsContract(history: StoreUnderTest): void {
         ['A1', 0, 10],
       ]);
     });
+
+    it.each([{}, { fromMs: t + 5 }, { fingerprint: fingerprint(1) }])(
+      'can be listed without annotations (filter %#)',
+      async (filter) => {
+        await history.append(fires(1, t));
+        const query = { ...EVERY_FIRING, ...filter };
+        const { rows } = await history.store.firings(query);
+        expect(rows).toMatchObject([{ annotations: fires(1, t).annotations }]);
+        const omitted = await history.store.firings({ ...query, omitsAnnotations: true });
+        expect(omitted.rows).toEqual([{ ...rows[0], annotations: '{}' }]);
+      },
+    );
 
     it('are unchanged by late duplicates, including their firing start time', async () => {
       await history.append(fires(1, t), ends(1, t + 10), fires(1, t + 20));
