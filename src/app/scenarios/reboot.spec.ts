@@ -149,6 +149,15 @@ describe.each([true, false])('after a reboot, with send_resolved: %s', (sendReso
     expect(host.engine.notified.slice(count)).toEqual([expect.stringMatching(/ chat A B$/)]);
   });
 
+  it('a silence of the whole group neither resolves nor repeats the alert that still fires', async () => {
+    const host = await rebootDuringIncident({ sendResolved }, ['A', 'B']);
+    host.fire('B');
+    await host.until(12);
+    for (const name of ['A', 'B']) await host.engine.silence('alertname', name, 20 * MINUTE);
+    await host.until(40);
+    expect(host.engine.notified.slice(1)).toEqual(sendResolved ? ['02:13:00 chat -A B'] : []);
+  });
+
   it('a cured alert pages when it fires after the hold', async () => {
     const host = await rebootDuringIncident({ sendResolved });
     await host.until(22);
@@ -253,6 +262,18 @@ describe('after a reboot', () => {
     host.engine.acceptNotifications('chat');
     await host.until(16);
     expect(host.engine.notified.slice(1)).toEqual(['02:15:00 chat -A']);
+  });
+
+  it('a hold that ends during a notification is followed by its resolution', async () => {
+    const host = await rebootDuringIncident();
+    await host.until(19);
+    host.engine.slowDown('chat', 40_000);
+    host.fire('B');
+    await host.until(22);
+    expect(host.engine.notified.slice(1)).toEqual([
+      expect.stringMatching(/ chat A B$/),
+      expect.stringMatching(/ chat -A B$/),
+    ]);
   });
 
   it('the hold ends on time beside a firing alert', async () => {
