@@ -15,7 +15,7 @@ export interface Isolation {
   readonly fromMs: number;
   readonly toMs: number;
   readonly isOngoing: boolean;
-  /** Whether the death of one peer would explain it. False if a second peer or the database was lost too. */
+  /** Whether the death of one peer would explain it. False if a second peer was lost too. */
   readonly mayBePeerFailure: boolean;
 }
 
@@ -28,7 +28,8 @@ export class IsolationDetector {
   /** When this replica last had more than one peer. Monotonic. */
   #hadSeveralPeersAtMs = -Infinity;
   /** Monotonic. `toMs` is undefined while it lasts. */
-  #latest: { readonly fromMs: number; toMs?: number; mayBePeerFailure: boolean } | undefined;
+  #latest:
+    { readonly fromMs: number; toMs?: number; readonly mayBePeerFailure: boolean } | undefined;
   #unsubscribe: (() => void) | undefined;
 
   constructor(connection: ClusterConnection, store: Pick<AlertStore, 'subscribe'>, clock: Clock) {
@@ -51,17 +52,10 @@ export class IsolationDetector {
   check(): void {
     if (this.#connection.size > 2) this.#hadSeveralPeersAtMs = this.#clock.monotonic();
     const isAlone = this.#hasLostAllPeers();
-    if (isAlone && !this.#isAlone) this.#begin();
-    if (!isAlone && this.#isAlone) this.#end();
+    if (isAlone === this.#isAlone) return;
     this.#isAlone = isAlone;
-    const latest = this.#latest;
-    if (latest !== undefined && latest.toMs === undefined && this.#hasLostSeveral())
-      latest.mayBePeerFailure = false;
-  }
-
-  #hasLostSeveral(): boolean {
-    if (this.#connection.database?.state.status.kind === 'away') return true;
-    return this.#clock.monotonic() < this.#hadSeveralPeersAtMs + JOINT_LOSS_MS;
+    if (isAlone) this.#begin();
+    else this.#end();
   }
 
   #hasLostAllPeers(): boolean {
@@ -74,7 +68,8 @@ export class IsolationDetector {
   }
 
   #begin(): void {
-    this.#latest = { fromMs: this.#clock.monotonic(), mayBePeerFailure: true };
+    const fromMs = this.#clock.monotonic();
+    this.#latest = { fromMs, mayBePeerFailure: fromMs > this.#hadSeveralPeersAtMs + JOINT_LOSS_MS };
     this.#unsubscribe = this.#store.subscribe(
       'state completeness',
       (_alerts, _replaced, origin) => {

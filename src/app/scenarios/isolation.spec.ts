@@ -9,7 +9,6 @@ import type { DatabaseCluster } from '../../cluster/database/database-cluster.ts
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
 import { ExplainService } from '../../explain/explain.service.ts';
 import type { FailureReason, Notifier } from '../../notify/notifier.ts';
-import type { DatabaseStatus, SharedState } from '../../state/shared/shared-state.ts';
 import { type ClusterReplica, TestCluster } from '../testing/test-cluster.ts';
 
 const MINUTE = 60_000;
@@ -138,9 +137,7 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]`;
       const { cluster, a, b, resendFor } = await startPair();
       const { app, clock } = b.parts;
       // The replicas of a `TestCluster` have no `DatabaseCluster`.
-      const state: { status: DatabaseStatus } = { status: { kind: 'ready' } };
-      const database = stub<DatabaseCluster>({ state: state as SharedState });
-      const connection = new ClusterConnection(b.parts.cluster, database);
+      const connection = new ClusterConnection(b.parts.cluster, stub<DatabaseCluster>({}));
       const detector = new IsolationDetector(connection, app.get(AlertStore), clock);
       await resendFor(1, [a, b]);
       detector.check();
@@ -151,9 +148,6 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]`;
       detector.check();
       expect([b.parts.cluster.order.size, b.firingNames]).toEqual([2, NAMES]);
       expect(detector.latest).toMatchObject({ isOngoing: true, mayBePeerFailure: true });
-      state.status = { kind: 'away', sinceMs: clock.now(), reason: 'timeout' };
-      detector.check();
-      expect(detector.latest).toMatchObject({ mayBePeerFailure: false });
     });
 
   it('resolves on time if a replica without peers still hears a sender', async () => {
