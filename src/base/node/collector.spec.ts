@@ -86,8 +86,8 @@ it.each([
 it.each([
   ['no limit', undefined, { maxYoungBytes: 8 * MIB, savesMemory: false }],
   ['512 MiB', 512 * MIB, { maxYoungBytes: 8 * MIB, savesMemory: false }],
-  ['256 MiB', 256 * MIB, { maxYoungBytes: 4 * MIB, savesMemory: true }],
-  ['128 MiB', 128 * MIB, { maxYoungBytes: 2 * MIB, savesMemory: true }],
+  ['256 MiB', 256 * MIB, { maxYoungBytes: 2 * MIB, savesMemory: true }],
+  ['128 MiB', 128 * MIB, { maxYoungBytes: MIB, savesMemory: true }],
 ])('sizes the heap for a container with %s', (_, limitBytes, policy) => {
   expect(heapPolicy(limitBytes, '--max-old-space-size=2048')).toEqual(policy);
 });
