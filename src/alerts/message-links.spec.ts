@@ -103,8 +103,15 @@ describe('the severities of a silence link', () => {
     expect(linksOf(alerts)[1]?.getAll('omit')).toEqual(omitted);
   });
 
-  it('are added to that of the first alert by the short link, except one above the headline', () => {
-    const [, short] = linksOf([{ severity: 'critical' }, info, warning, {}], 1);
-    expect(short?.getAll('severity')).toEqual(['info']);
+  it.each<[readonly Labels[], number, Labels]>([
+    [[warning, warning], 0, {}],
+    [[{}, {}], 0, {}],
+    [[{ severity: 'critical' }, info, warning], 1, { severity: 'info|warning' }],
+    [[warning, {}], 0, { severity: '|warning', priority: '' }],
+    [[{ priority: 'P3' }, { priority: 'P2' }], 0, { severity: '', priority: 'P2|P3' }],
+  ])('are patterns in the short link of %j if they differ', (alerts, acknowledged, expected) => {
+    const [, short = []] = linksOf(alerts, acknowledged);
+    const patterns = [...short].filter(([name]) => name === 'severity' || name === 'priority');
+    expect(Object.fromEntries(patterns)).toEqual(expected);
   });
 });
