@@ -13,6 +13,8 @@ export function* holdField(
   completeness: StateCompleteness,
 ): Steps<Pick<ExplainResponse, 'hold'>> {
   const resolution = alert && completeness.holdOf(alert);
+  // Only an isolation holds a fallback.
+  if (resolution === undefined && completeness.isolation === undefined) return {};
   for (const route of groups.routes.of(labels)) {
     const live = groups.get(route, route.groupLabels(labels));
     // An alert leaves its groups once its resolution is sent or muted.
