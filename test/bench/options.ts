@@ -83,8 +83,9 @@ export function benchOptions(args: readonly string[]): BenchOptions {
   const unknown = parts.find((name) => !known.some((row) => selects(name, row)));
   if (unknown !== undefined)
     throw new Error(`--only=${unknown}: no such row, stage or server; see --list --all`);
-  const wanted = parts.length > 0 ? parts : SUMMARY_ROWS;
-  const rows = known.filter((row) => values.all || wanted.some((name) => selects(name, row)));
+  const defaults = values.all ? known.map(({ id }) => id) : SUMMARY_ROWS;
+  const wanted = parts.length > 0 ? parts : defaults;
+  const rows = known.filter((row) => wanted.some((name) => selects(name, row)));
   return {
     servers: servers.length === 0 ? available : servers,
     stages: [...new Set(rows.map((row) => row.stage))],
