@@ -31,7 +31,6 @@ describe('an open failure', () => {
     'call-lists-an-alert-that-was-acknowledged-again.json': 'acknowledged escalation',
     'paused-replica-reads-an-old-heartbeat.json': 'late',
     'route-edit-drops-the-resolution-of-a-step.json': 'lost',
-    'hanging-request-uses-the-turn-of-an-sms.json': 'late',
     'group-in-its-peer-wait-misses-a-turn.json': 'lost',
     'reload-ends-a-waiting-group-early.json': 'early notification',
   };

@@ -1,7 +1,7 @@
 import { Backoff } from '../../base/backoff.ts';
 import type { Clock, Timer } from '../../base/clock.ts';
 import type { Random } from '../../base/random.ts';
-import type { SharedInterval } from '../../cluster/shared-intervals.ts';
+import type { SharedInterval } from '../../cluster/intervals/shared-interval.ts';
 import type { RateLimit, SendFailure, SendResult } from '../notifier.ts';
 import type { FlushRun } from '../flush-run.ts';
 import { isRateLimited, isRetryable, RETRY_BACKOFF } from '../attempts/retry-rules.ts';

@@ -1,9 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import { TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
-import { Clock } from '../../base/clock.ts';
+import { Clock, wallTimeOf } from '../../base/clock.ts';
 import { Random } from '../../base/random.ts';
 import { ClusterConnection } from '../../cluster/cluster-connection.ts';
-import { SharedIntervals } from '../../cluster/shared-intervals.ts';
+import { Reservations } from '../../cluster/intervals/reservations.ts';
+import {
+  SharedInterval,
+  type SharedIntervalDeps,
+} from '../../cluster/intervals/shared-interval.ts';
 import { Calls } from '../calls/calls.ts';
 import {
   type Destination,
@@ -25,8 +29,7 @@ const EVICTION_CHECKS = 2;
 /** The queues of all destinations. They survive configuration reloads. */
 @Injectable()
 export class Destinations implements DestinationQueues {
-  readonly #deps: QueueDeps;
-  readonly #intervals: SharedIntervals;
+  readonly #deps: QueueDeps & SharedIntervalDeps;
   /** Least recently used or checked first. */
   readonly #queues = new Map<string | Notifier, DestinationQueue>();
 
@@ -36,8 +39,9 @@ export class Destinations implements DestinationQueues {
     random: Random,
     private readonly calls?: Calls,
   ) {
-    this.#deps = { clock, random, replicas: () => connection.size };
-    this.#intervals = new SharedIntervals(connection.cluster, clock);
+    const { cluster } = connection;
+    const reservations = new Reservations(cluster, clock);
+    this.#deps = { clock, random, cluster, reservations, replicas: () => connection.size };
     calls?.onChange(() => {
       for (const queue of this.#queues.values()) queue.onCallChange();
     });
@@ -57,10 +61,16 @@ export class Destinations implements DestinationQueues {
   queuedUntilMs({ minInterval, isCall }: Integration, sinceMs: number): number {
     // A waiting call is dropped if its alerts resolve, so only its fallback would report them.
     if (minInterval === undefined || isCall === true) return -Infinity;
-    const endMs = this.#intervals.endMs(minInterval.destinationKey);
+    const { reservations, clock } = this.#deps;
+    const endMs = wallTimeOf(reservations.of(minInterval.destinationKey).acceptedUntilMs, clock);
     // If an interval has begun since, the notification has had its turn.
     const beganMs = endMs - minInterval.everyMs;
     return sinceMs < endMs && beganMs < sinceMs + TIME_TOLERANCE_MS ? endMs : -Infinity;
+  }
+
+  onFailover(integrations: readonly Integration[], listener: () => void): () => void {
+    const keys = integrations.flatMap(({ minInterval }) => minInterval?.destinationKey ?? []);
+    return this.#deps.reservations.onFailover(keys, listener);
   }
 
   enter(integration: Integration, notification: Notification, run: FlushRun): QueueTicket {
@@ -95,7 +105,9 @@ export class Destinations implements DestinationQueues {
   ): DestinationQueue {
     const limit = destination?.rateLimit;
     const shared =
-      minInterval && limit && this.#intervals.of(minInterval.destinationKey, limit.everyMs);
+      minInterval &&
+      limit &&
+      new SharedInterval(this.#deps, minInterval.destinationKey, limit.everyMs);
     const { calls } = this;
     const lineFreeInMs =
       calls && phoneLine !== undefined ? () => calls.freeInMs(phoneLine) : undefined;

@@ -1,24 +1,44 @@
 import { resolvedSinceOf } from '../../alerts/alert.ts';
-import type { Clock } from '../../base/clock.ts';
 import type { Ordering } from '../../cluster/sending-order.ts';
-import type { Peers } from '../dependencies.ts';
+import type { Peers, PipelineDependencies } from '../dependencies.ts';
 import { claimKeyOf, type Flush } from '../flush.ts';
 import type { FlushRun } from '../flush-run.ts';
+import type { Integration } from '../notifier.ts';
 import type { DueFlush } from '../pending-notification.ts';
 import type { MuteResult } from './mute.ts';
 import { WaitBudget } from '../attempts/wait-budget.ts';
+
+type WaitDependencies = Pick<PipelineDependencies, 'clock' | 'destinations'> & {
+  readonly peers: Peers;
+};
+
+/**
+ * Selects the sending order of a receiver's groups. With `min_interval`, they all have the same one, because the replica
+ * that makes the next request must have all waiting groups in its queue.
+ */
+export function orderingOf(integrations: readonly Integration[]): Ordering {
+  return integrations.some(({ minInterval }) => minInterval) ? 'by name' : 'by group';
+}
 
 /**
  * The wait stage: gives earlier replicas time to notify, then reads what a pause has left unread. The flush's timeout
  * starts in between, so that neither settling nor the peer wait can use it up.
  */
 export async function waitForPeers(
-  { peers, clock }: { readonly peers: Peers; readonly clock: Clock },
+  { peers, clock, destinations }: WaitDependencies,
   flush: Flush,
   run: FlushRun,
-  ordering: Ordering,
+  integrations: readonly Integration[],
 ): Promise<void> {
-  await peers.wait(claimKeyOf(flush), run.wait, ordering);
+  const ordering = orderingOf(integrations);
+  if (ordering === 'by group') await peers.wait(claimKeyOf(flush), run.wait, ordering);
+  else {
+    // A group that is still waiting at a failover would miss this replica's turn of `min_interval`.
+    const failover = new AbortController();
+    const unsubscribe = destinations.onFailover(integrations, () => failover.abort());
+    await peers.wait(claimKeyOf(flush), AbortSignal.any([run.wait, failover.signal]), ordering);
+    unsubscribe();
+  }
   run.allow(flush.timeoutMs, clock);
   if (!peers.isUpToDate())
     await new WaitBudget(run, clock).spend(run.wait, (signal) => peers.catchUp(signal));

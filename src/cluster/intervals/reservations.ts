@@ -1,0 +1,115 @@
+import * as z from 'zod/mini';
+import type { Clock } from '../../base/clock.ts';
+import { HOUR_MS } from '../../base/duration.ts';
+import { jsonCodec } from '../../base/encoding/json-codec.ts';
+import type { Channel } from '../link/channel.ts';
+import type { PeerLink } from '../link/peer-link.ts';
+import type { SendingOrder } from '../sending-order.ts';
+
+/** The longest reservation for a request without a response. A longer one shows that the request was accepted. */
+export const IN_FLIGHT_MS = 10_000;
+/** Time for an earlier replica to announce its request. Acquiring its leases takes 3 seconds if a peer is silent. */
+export const TURN_MS = 4000;
+const MAX_DESTINATIONS = 10_000;
+
+const announcementSchema = z.object({
+  key: z.string().check(z.maxLength(64)),
+  /** A duration instead of a time, so that clock skew has no effect. */
+  forMs: z.number().check(z.lte(HOUR_MS)),
+  /** Set if the request has failed or is presumed to hang. 0.11.0 neither sends nor reads it. */
+  hasFailed: z.optional(z.boolean()),
+});
+const announcementCodec = jsonCodec(announcementSchema);
+
+/** Times are monotonic. */
+interface Reservation {
+  readonly untilMs: number;
+  /** Excludes the requests in flight, which may fail. */
+  readonly acceptedUntilMs: number;
+  /** Whether the latest request has failed on the replica that directly precedes this one. */
+  readonly isFailover: boolean;
+}
+
+const NO_RESERVATION: Reservation = {
+  untilMs: -Infinity,
+  acceptedUntilMs: -Infinity,
+  isFailover: false,
+};
+
+/** Tells the peers for how long a request reserves a destination that has `min_interval`. See README.md. */
+export class Reservations {
+  readonly #order: SendingOrder | undefined;
+  readonly #clock: Clock;
+  readonly #channel: Channel | undefined;
+  /** By destination; least recently reserved first. */
+  readonly #reservations = new Map<string, Reservation>();
+  readonly #failoverListeners = new Set<() => void>();
+
+  /** Create it before the cluster starts. */
+  constructor(
+    cluster: { readonly link: PeerLink; readonly order: SendingOrder } | undefined,
+    clock: Clock,
+  ) {
+    this.#order = cluster?.order;
+    this.#clock = clock;
+    this.#channel = cluster?.link.channel('intervals', {
+      priority: 'high',
+      // A message that arrives late extends the reservation by its delay.
+      ttlMs: IN_FLIGHT_MS,
+      onMessage: (data, from) => {
+        const { key, forMs, hasFailed = false } = announcementCodec.decode(data);
+        // An Alertmanager ignores leases, so beside one, only the peer wait prevents duplicates.
+        const isFailover = hasFailed && cluster.order.byGroup && cluster.order.isNextAfter(from);
+        this.#reserve(key, forMs, isFailover);
+        if (isFailover) for (const listener of this.#failoverListeners) listener();
+      },
+      onPeerJoined: (peer) => {
+        for (const [key, { untilMs }] of this.#reservations) {
+          const forMs = untilMs - clock.monotonic();
+          if (forMs > 0) this.#channel?.send(peer, announcementCodec.encode({ key, forMs }));
+        }
+      },
+    });
+  }
+
+  of(key: string): Reservation {
+    return this.#reservations.get(key) ?? NO_RESERVATION;
+  }
+
+  /** `key` is sent to the peers, so it must be a hash. */
+  announce(announcement: z.infer<typeof announcementSchema>): void {
+    this.#reserve(announcement.key, announcement.forMs, false);
+    this.#channel?.broadcast(announcementCodec.encode(announcement));
+  }
+
+  /**
+   * Calls `listener` when this replica is about to take over one of the destinations from a failed request, which may be
+   * immediately. Returns a function that unsubscribes.
+   */
+  onFailover(keys: readonly string[], listener: () => void): () => void {
+    const check = (): void => {
+      if (keys.some((key) => this.#isFailingOver(key))) listener();
+    };
+    check();
+    this.#failoverListeners.add(check);
+    return () => this.#failoverListeners.delete(check);
+  }
+
+  /** A failover lasts until this replica's turn. */
+  #isFailingOver(key: string): boolean {
+    const { isFailover, untilMs } = this.of(key);
+    const turnAtMs = untilMs + (this.#order?.position ?? 0) * TURN_MS;
+    return isFailover && this.#clock.monotonic() <= turnAtMs;
+  }
+
+  #reserve(key: string, forMs: number, isFailover: boolean): void {
+    const reserved = this.#reservations;
+    const known = this.of(key);
+    const untilMs = Math.max(known.untilMs, this.#clock.monotonic() + forMs);
+    const acceptedUntilMs = forMs > IN_FLIGHT_MS ? untilMs : known.acceptedUntilMs;
+    reserved.delete(key);
+    reserved.set(key, { untilMs, acceptedUntilMs, isFailover });
+    const [oldest = key] = reserved.keys();
+    if (reserved.size > MAX_DESTINATIONS) reserved.delete(oldest);
+  }
+}
