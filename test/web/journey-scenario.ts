@@ -22,6 +22,10 @@ const engine = process.argv[2] as Engine;
 const directory = process.argv[3] ?? '';
 
 async function type(browser: WebDriverSession, selector: string, keys: string): Promise<void> {
+  // WebDriver does not scroll to a field that is in the viewport, even if the sticky buttons of a phone cover it.
+  await browser.evaluate(
+    `document.querySelector('${selector}')?.scrollIntoView({ block: 'center' })`,
+  );
   await browser.click(selector);
   await browser.press(keys);
 }
