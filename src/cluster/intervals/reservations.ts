@@ -16,24 +16,24 @@ const announcementSchema = z.object({
   key: z.string().check(z.maxLength(64)),
   /** A duration instead of a time, so that clock skew has no effect. */
   forMs: z.number().check(z.lte(HOUR_MS)),
-  /** Set if the request has failed or is presumed to hang. 0.11.0 neither sends nor reads it. */
-  hasFailed: z.optional(z.boolean()),
+  /** Why the turn passes to the next replica. 0.11.0 neither sends nor reads it. */
+  failover: z.optional(z.enum(['failed', 'overdue'])),
 });
 const announcementCodec = jsonCodec(announcementSchema);
+type Announcement = z.infer<typeof announcementSchema>;
 
 /** Times are monotonic. */
 interface Reservation {
   readonly untilMs: number;
   /** Excludes the requests in flight, which may fail. */
   readonly acceptedUntilMs: number;
-  /** Whether the latest request has failed on the replica that directly precedes this one. */
-  readonly isFailover: boolean;
+  /** Set if the latest request has passed the turn to this replica. */
+  readonly failover?: Announcement['failover'];
 }
 
 const NO_RESERVATION: Reservation = {
   untilMs: -Infinity,
   acceptedUntilMs: -Infinity,
-  isFailover: false,
 };
 
 /** Tells the peers for how long a request reserves a destination that has `min_interval`. See README.md. */
@@ -57,11 +57,11 @@ export class Reservations {
       // A message that arrives late extends the reservation by its delay.
       ttlMs: IN_FLIGHT_MS,
       onMessage: (data, from) => {
-        const { key, forMs, hasFailed = false } = announcementCodec.decode(data);
+        const { key, forMs, failover } = announcementCodec.decode(data);
         // An Alertmanager ignores leases, so beside one, only the peer wait prevents duplicates.
-        const isFailover = hasFailed && cluster.order.byGroup && cluster.order.isNextAfter(from);
-        this.#reserve(key, forMs, isFailover);
-        if (isFailover) for (const listener of this.#failoverListeners) listener();
+        const isNext = cluster.order.byGroup && cluster.order.isNextAfter(from);
+        this.#reserve({ key, forMs, failover: isNext ? failover : undefined });
+        if (failover !== undefined) for (const listener of this.#failoverListeners) listener();
       },
       onPeerJoined: (peer) => {
         for (const [key, { untilMs }] of this.#reservations) {
@@ -77,8 +77,8 @@ export class Reservations {
   }
 
   /** `key` is sent to the peers, so it must be a hash. */
-  announce(announcement: z.infer<typeof announcementSchema>): void {
-    this.#reserve(announcement.key, announcement.forMs, false);
+  announce(announcement: Announcement): void {
+    this.#reserve({ ...announcement, failover: undefined });
     this.#channel?.broadcast(announcementCodec.encode(announcement));
   }
 
@@ -88,27 +88,27 @@ export class Reservations {
    */
   onFailover(keys: readonly string[], listener: () => void): () => void {
     const check = (): void => {
-      if (keys.some((key) => this.#isFailingOver(key))) listener();
+      if (keys.some((key) => this.failoverOf(key) !== undefined)) listener();
     };
     check();
     this.#failoverListeners.add(check);
     return () => this.#failoverListeners.delete(check);
   }
 
-  /** A failover lasts until this replica's turn. */
-  #isFailingOver(key: string): boolean {
-    const { isFailover, untilMs } = this.of(key);
-    const turnAtMs = untilMs + (this.#order?.position ?? 0) * TURN_MS;
-    return isFailover && this.#clock.monotonic() <= turnAtMs;
+  /** A failover lasts until the next request, or the end of this replica's turn. */
+  failoverOf(key: string): Announcement['failover'] {
+    const { failover, untilMs } = this.of(key);
+    const turnEndMs = untilMs + ((this.#order?.position ?? 0) + 1) * TURN_MS;
+    return this.#clock.monotonic() < turnEndMs ? failover : undefined;
   }
 
-  #reserve(key: string, forMs: number, isFailover: boolean): void {
+  #reserve({ key, forMs, failover }: Announcement): void {
     const reserved = this.#reservations;
     const known = this.of(key);
     const untilMs = Math.max(known.untilMs, this.#clock.monotonic() + forMs);
     const acceptedUntilMs = forMs > IN_FLIGHT_MS ? untilMs : known.acceptedUntilMs;
     reserved.delete(key);
-    reserved.set(key, { untilMs, acceptedUntilMs, isFailover });
+    reserved.set(key, { untilMs, acceptedUntilMs, failover });
     const [oldest = key] = reserved.keys();
     if (reserved.size > MAX_DESTINATIONS) reserved.delete(oldest);
   }

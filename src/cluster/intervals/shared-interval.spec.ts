@@ -6,6 +6,8 @@ import { SharedInterval } from './shared-interval.ts';
 const SECOND = 1000;
 const KEY = 'gateway';
 
+const blocksNobody = (): boolean => false;
+
 let network: TestNetwork;
 
 function start(name: string, intervalMs: number) {
@@ -48,7 +50,7 @@ describe.each(TRANSPORTS)('SharedInterval over %s', (transport) => {
 
   it('reserves the interval after an accepted request, and then gives each replica a turn', async () => {
     const [a, b, c] = await startThree();
-    const end = a.interval.begin();
+    const end = a.interval.begin(blocksNobody);
     await network.clock.advance(20 * SECOND);
     end(true);
     expect(await secondsUntilTurn(a)).toBe(40);
@@ -59,16 +61,17 @@ describe.each(TRANSPORTS)('SharedInterval over %s', (transport) => {
 
   it('announces a failed request to the next replica only', async () => {
     const [a, b, c] = await startThree();
-    a.interval.begin()(false);
+    a.interval.begin(blocksNobody)(false);
     expect(await secondsUntilTurn(b)).toBe(14);
     expect([a.failovers, b.failovers, c.failovers]).toEqual([0, 1, 0]);
+    expect(b.interval.isTakeover).toBe(false);
   });
 
-  it('reports a failover to new listeners until the turn of the replica', async () => {
+  it('reports a failover to new listeners until the turn of the replica has ended', async () => {
     const [a, b] = await startThree();
     const calls: string[] = [];
-    a.interval.begin()(false);
-    await network.clock.advance(13 * SECOND);
+    a.interval.begin(blocksNobody)(false);
+    await network.clock.advance(17 * SECOND);
     b.reservations.onFailover([KEY], () => calls.push('before'));
     b.reservations.onFailover(['other'], () => calls.push('other'));
     await network.clock.advance(2 * SECOND);
@@ -78,7 +81,7 @@ describe.each(TRANSPORTS)('SharedInterval over %s', (transport) => {
 
   it('gives the next replica its turn when the leases of a hanging request are overdue', async () => {
     const [a, b] = await startThree(30 * SECOND);
-    const end = a.interval.begin();
+    const end = a.interval.begin(blocksNobody);
     expect(await secondsUntilTurn(b)).toBe(30);
     expect(await secondsUntilTurn(a)).toBe(4);
     end(false);
@@ -86,23 +89,45 @@ describe.each(TRANSPORTS)('SharedInterval over %s', (transport) => {
     expect(b.failovers).toBe(1);
   });
 
+  it('takes over a hanging request after 15 seconds if other groups are waiting', async () => {
+    const [a, b, c] = await startThree();
+    a.interval.begin(() => true);
+    expect(await secondsUntilTurn(b)).toBe(15);
+    expect([b.interval.isTakeover, c.interval.isTakeover]).toEqual([true, false]);
+  });
+
+  it('ends a takeover if the slow request is accepted first', async () => {
+    const [a, b] = await startThree();
+    const end = a.interval.begin(() => true);
+    await network.clock.advance(12 * SECOND);
+    end(true);
+    expect(await secondsUntilTurn(b)).toBe(52);
+    expect(b.interval.isTakeover).toBe(false);
+  });
+
+  it('does not delay the next request beside one that is slower than the interval', async () => {
+    const [a] = await startThree(5 * SECOND);
+    a.interval.begin(() => true);
+    expect(await secondsUntilTurn(a)).toBe(5);
+  });
+
   it('reserves no more than the interval for a hanging request', async () => {
     const [a, b] = await startThree(5 * SECOND);
-    a.interval.begin();
+    a.interval.begin(blocksNobody);
     expect(await secondsUntilTurn(b)).toBe(9);
   });
 
   it('reserves nothing for retries until a peer has had a request accepted', async () => {
     const [a, b] = await startThree();
-    a.interval.begin()(false);
+    a.interval.begin(blocksNobody)(false);
     await secondsUntilTurn(b);
-    const endRetry = a.interval.begin();
+    const endRetry = a.interval.begin(blocksNobody);
     await network.clock.advance(5 * SECOND);
     expect(b.interval.delayMs()).toBe(0);
     endRetry(false);
-    b.interval.begin()(true);
+    b.interval.begin(blocksNobody)(true);
     await secondsUntilTurn(a);
-    a.interval.begin();
+    a.interval.begin(blocksNobody);
     expect(await secondsUntilTurn(b)).toBe(30);
   });
 });
@@ -113,7 +138,7 @@ describe('SharedInterval beside an Alertmanager', () => {
     const [a, b] = await startThree();
     network.create('z', new Uint8Array()).cluster.start();
     await network.clock.advance(5 * SECOND);
-    a.interval.begin()(false);
+    a.interval.begin(blocksNobody)(false);
     await secondsUntilTurn(b);
     expect(b.failovers).toBe(0);
   });

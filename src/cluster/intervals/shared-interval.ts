@@ -46,15 +46,20 @@ export class SharedInterval {
     return Math.max(0, leftMs + position * TURN_MS, this.#yieldsUntilMs - nowMs);
   }
 
-  /** Announces a request. */
-  begin(): EndRequest {
+  /** Whether this replica's turn replaces a peer's request that is presumed to hang, and so ignores its leases. */
+  get isTakeover(): boolean {
+    return this.#deps.reservations.failoverOf(this.#key) === 'overdue';
+  }
+
+  /** Announces a request. `isBlocking` returns whether other groups are waiting for the destination. */
+  begin(isBlocking: () => boolean): EndRequest {
     const { reservations, clock } = this.#deps;
     const key = this.#key;
     const startMs = clock.monotonic();
     // Without these conditions, the retries of a failing replica could reserve a short interval forever.
     if (this.#unacceptedSinceMs === undefined)
       reservations.announce({ key, forMs: Math.min(this.#intervalMs, IN_FLIGHT_MS) });
-    const endWatch = this.#isNewTurn ? this.#watch(startMs) : undefined;
+    const endWatch = this.#isNewTurn ? this.#watch(startMs, isBlocking) : undefined;
     this.#unacceptedSinceMs = startMs;
     return (isAccepted) => {
       endWatch?.(isAccepted);
@@ -71,29 +76,37 @@ export class SharedInterval {
     return sinceMs === undefined || this.#deps.reservations.of(this.#key).acceptedUntilMs > sinceMs;
   }
 
-  /**
-   * Renews a request's reservation until it ends or is presumed to hang, and announces its failure once. The next
-   * replica's turn then begins when its wait for the request's leases ends.
-   */
-  #watch(startMs: number): EndRequest | undefined {
+  /** Renews a request's reservation until it ends or is presumed to hang, and announces a failover at most once. */
+  #watch(startMs: number, isBlocking: () => boolean): EndRequest | undefined {
     const { reservations, clock, cluster } = this.#deps;
     if (cluster === undefined || cluster.order.size < 2) return undefined;
     const key = this.#key;
+    const intervalEndMs = startMs + this.#intervalMs;
+    // The next replica's turn then begins when it would stop waiting for the request's leases.
     const overdueAtMs = startMs + cluster.leases.overdueAfterMs - TURN_MS;
-    const limitMs = Math.min(overdueAtMs, startMs + this.#intervalMs);
-    let isOverdue = false;
+    const isSlow = (): boolean => clock.monotonic() >= startMs + IN_FLIGHT_MS;
+    let hasFailedOver = false;
+    const failOver = (failover: 'failed' | 'overdue'): void => {
+      hasFailedOver = true;
+      // Negative once the interval has ended, so that a late failure delays nobody.
+      const forMs = Math.min(0, intervalEndMs - clock.monotonic());
+      reservations.announce({ key, forMs, failover });
+      if (isSlow()) this.#yieldsUntilMs = reservations.of(key).untilMs + 2 * TURN_MS;
+    };
     const renew = (): void => {
       const nowMs = clock.monotonic();
-      const untilMs = Math.min(nowMs + 2 * RENEW_INTERVAL_MS, limitMs);
-      isOverdue = nowMs >= overdueAtMs;
-      this.#yieldsUntilMs = untilMs + 2 * TURN_MS;
-      reservations.announce({ key, forMs: untilMs - nowMs, hasFailed: isOverdue });
-      if (!isOverdue) timer = clock.after(Math.min(RENEW_INTERVAL_MS, overdueAtMs - nowMs), renew);
+      if (nowMs >= overdueAtMs || (isSlow() && nowMs < intervalEndMs && isBlocking())) {
+        failOver('overdue');
+        return;
+      }
+      const untilMs = Math.min(nowMs + 2 * RENEW_INTERVAL_MS, overdueAtMs, intervalEndMs);
+      reservations.announce({ key, forMs: untilMs - nowMs });
+      timer = clock.after(Math.min(RENEW_INTERVAL_MS, overdueAtMs - nowMs), renew);
     };
     let timer = clock.after(RENEW_INTERVAL_MS, renew);
     return (isAccepted) => {
       timer.cancel();
-      if (!isAccepted && !isOverdue) reservations.announce({ key, forMs: 0, hasFailed: true });
+      if (!isAccepted && !hasFailedOver) failOver('failed');
     };
   }
 }

@@ -96,6 +96,10 @@ export class DestinationQueue {
     return this.#waitList.activeCount > 0;
   }
 
+  get hasReadyEntries(): boolean {
+    return this.#waitList.readyCount > 0;
+  }
+
   /** The end of the pause that the service requested, on the wall clock. Undefined without one. */
   get pausedUntilMs(): number | undefined {
     const leftMs = this.#adaptiveLimiter.pausedForMs(this.#clock.monotonic());

@@ -2,15 +2,17 @@ import { beforeEach, describe, expect, it } from '@jest/globals';
 import { Registry } from '@prometheus-io/client';
 import type { MuteDecision } from '../../alerts/muting.ts';
 import { type Clock, sleep } from '../../base/clock.ts';
+import { stub } from '../../base/testing/stub.ts';
 import type { Lease } from '../../cluster/leases/lease.ts';
 import { FIRST_REPLICA } from '../../cluster/testing/first-replica.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
-import type { Peers } from '../dependencies.ts';
+import type { DestinationQueues, Peers } from '../dependencies.ts';
 import type { Flush } from '../flush.ts';
 import { FlushDeadline, FlushRun } from '../flush-run.ts';
 import { nameOf } from '../notifier.ts';
 import { failing, instances, integration, PipelineLab, SENT } from '../testing/pipeline-lab.ts';
 import { WaitBudget } from '../attempts/wait-budget.ts';
+import { waitForPeers } from './wait.ts';
 
 const SECOND = 1000;
 
@@ -208,6 +210,27 @@ describe('in a cluster', () => {
       expect(target.received.map(instances)).toEqual(expected);
     },
   );
+
+  it('ends the wait at a failover, but not the flush', async () => {
+    const { clock } = lab;
+    const minInterval = { everyMs: 60 * SECOND, destinationKey: 'sms' };
+    const destinations = stub<DestinationQueues>({
+      onFailover: (_integrations, listener) => {
+        const timer = clock.after(5 * SECOND, listener);
+        return () => timer.cancel();
+      },
+    });
+    const flush = { ...lab.flush(lab.firing('1')), peerWaitMs: 15 * SECOND };
+    const run = new FlushRun(flush.nowMs, false);
+    const startMs = clock.monotonic();
+    const deps = { clock, destinations, peers: lab.position(15) };
+    const waited = waitForPeers(deps, flush, run, [integration([SENT], { minInterval })]).then(
+      () => clock.monotonic() - startMs,
+    );
+    await clock.advance(15 * SECOND);
+    expect(await waited).toBe(5 * SECOND);
+    expect(run.deadlineMs - startMs).toBe(flush.peerWaitMs + flush.timeoutMs);
+  });
 
   describe('after the wait', () => {
     /** Alert 2 joins the group during the wait. */

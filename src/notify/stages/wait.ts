@@ -25,23 +25,37 @@ export function orderingOf(integrations: readonly Integration[]): Ordering {
  * starts in between, so that neither settling nor the peer wait can use it up.
  */
 export async function waitForPeers(
-  { peers, clock, destinations }: WaitDependencies,
+  deps: WaitDependencies,
   flush: Flush,
   run: FlushRun,
   integrations: readonly Integration[],
 ): Promise<void> {
-  const ordering = orderingOf(integrations);
-  if (ordering === 'by group') await peers.wait(claimKeyOf(flush), run.wait, ordering);
-  else {
-    // A group that is still waiting at a failover would miss this replica's turn of `min_interval`.
-    const failover = new AbortController();
-    const unsubscribe = destinations.onFailover(integrations, () => failover.abort());
-    await peers.wait(claimKeyOf(flush), AbortSignal.any([run.wait, failover.signal]), ordering);
-    unsubscribe();
-  }
-  run.allow(flush.timeoutMs, clock);
+  const { peers, clock } = deps;
+  const skippedMs = await waitForPosition(deps, flush, run, integrations);
+  // A shorter wait for a peer's leases would duplicate its slow requests to the receiver's other integrations.
+  run.allow(flush.timeoutMs + skippedMs, clock);
   if (!peers.isUpToDate())
     await new WaitBudget(run, clock).spend(run.wait, (signal) => peers.catchUp(signal));
+}
+
+/** Ends early at a failover, so that the group is queued for this replica's turn of `min_interval`. Resolves to the time skipped. */
+async function waitForPosition(
+  { peers, clock, destinations }: WaitDependencies,
+  flush: Flush,
+  run: FlushRun,
+  integrations: readonly Integration[],
+): Promise<number> {
+  const ordering = orderingOf(integrations);
+  if (ordering === 'by group') {
+    await peers.wait(claimKeyOf(flush), run.wait, ordering);
+    return 0;
+  }
+  const endMs = clock.monotonic() + (flush.peerWaitMs ?? 0);
+  const failover = new AbortController();
+  const unsubscribe = destinations.onFailover(integrations, () => failover.abort());
+  await peers.wait(claimKeyOf(flush), AbortSignal.any([run.wait, failover.signal]), ordering);
+  unsubscribe();
+  return failover.signal.aborted ? Math.max(0, endMs - clock.monotonic()) : 0;
 }
 
 /**
