@@ -103,7 +103,7 @@ export const SERVICE_STAGES: readonly Stage[] = SCENARIOS.map((scenario) => ({
 
 function labelOf({ isWarm = false, isLight = false }: Scenario): string {
   if (isWarm) return 'Warm';
-  return isLight ? 'Below saturation' : 'At saturation';
+  return isLight ? 'Light load' : 'Heavy load';
 }
 
 function idOf({
