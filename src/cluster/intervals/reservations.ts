@@ -6,7 +6,7 @@ import type { Channel } from '../link/channel.ts';
 import type { PeerLink } from '../link/peer-link.ts';
 import type { SendingOrder } from '../sending-order.ts';
 
-/** The longest reservation for a request without a response. A longer one shows that the request was accepted. */
+/** The longest announcement for a request without a response. A longer one shows that the request was accepted. */
 export const IN_FLIGHT_MS = 10_000;
 /** Time for an earlier replica to announce its request. Acquiring its leases takes 3 seconds if a peer is silent. */
 export const TURN_MS = 4000;

@@ -64,7 +64,7 @@ describe.each(TRANSPORTS)('SharedInterval over %s', (transport) => {
     a.interval.begin(blocksNobody)(false);
     expect(await secondsUntilTurn(b)).toBe(14);
     expect([a.failovers, b.failovers, c.failovers]).toEqual([0, 1, 0]);
-    expect(b.interval.isTakeover).toBe(false);
+    expect(b.interval.replacesOverdueRequest).toBe(false);
   });
 
   it('reports a failover to new listeners until the turn of the replica has ended', async () => {
@@ -93,7 +93,10 @@ describe.each(TRANSPORTS)('SharedInterval over %s', (transport) => {
     const [a, b, c] = await startThree();
     a.interval.begin(() => true);
     expect(await secondsUntilTurn(b)).toBe(15);
-    expect([b.interval.isTakeover, c.interval.isTakeover]).toEqual([true, false]);
+    expect([b.interval.replacesOverdueRequest, c.interval.replacesOverdueRequest]).toEqual([
+      true,
+      false,
+    ]);
   });
 
   it('ends a takeover if the slow request is accepted first', async () => {
@@ -102,7 +105,7 @@ describe.each(TRANSPORTS)('SharedInterval over %s', (transport) => {
     await network.clock.advance(12 * SECOND);
     end(true);
     expect(await secondsUntilTurn(b)).toBe(52);
-    expect(b.interval.isTakeover).toBe(false);
+    expect(b.interval.replacesOverdueRequest).toBe(false);
   });
 
   it('does not delay the next request beside one that is slower than the interval', async () => {

@@ -3,7 +3,7 @@ import type { Leases } from '../leases/leases.ts';
 import type { SendingOrder } from '../sending-order.ts';
 import { IN_FLIGHT_MS, type Reservations, TURN_MS } from './reservations.ts';
 
-/** How often a request without a response renews its reservation, each time for twice as long. */
+/** How often a request without a response renews its reservation. A renewal lasts two of these intervals. */
 const RENEW_INTERVAL_MS = 1000;
 
 export interface SharedIntervalDeps {
@@ -47,19 +47,19 @@ export class SharedInterval {
   }
 
   /** Whether this replica's turn replaces a peer's request that is presumed to hang, and so ignores its leases. */
-  get isTakeover(): boolean {
+  get replacesOverdueRequest(): boolean {
     return this.#deps.reservations.failoverOf(this.#key) === 'overdue';
   }
 
-  /** Announces a request. `isBlocking` returns whether other groups are waiting for the destination. */
-  begin(isBlocking: () => boolean): EndRequest {
+  /** Announces a request. It is overdue sooner if other groups are waiting for the destination. */
+  begin(hasWaitingGroups: () => boolean): EndRequest {
     const { reservations, clock } = this.#deps;
     const key = this.#key;
     const startMs = clock.monotonic();
     // Without these conditions, the retries of a failing replica could reserve a short interval forever.
     if (this.#unacceptedSinceMs === undefined)
       reservations.announce({ key, forMs: Math.min(this.#intervalMs, IN_FLIGHT_MS) });
-    const endWatch = this.#isNewTurn ? this.#watch(startMs, isBlocking) : undefined;
+    const endWatch = this.#isNewTurn ? this.#watch(startMs, hasWaitingGroups) : undefined;
     this.#unacceptedSinceMs = startMs;
     return (isAccepted) => {
       endWatch?.(isAccepted);
@@ -77,7 +77,7 @@ export class SharedInterval {
   }
 
   /** Renews a request's reservation until it ends or is presumed to hang, and announces a failover at most once. */
-  #watch(startMs: number, isBlocking: () => boolean): EndRequest | undefined {
+  #watch(startMs: number, hasWaitingGroups: () => boolean): EndRequest | undefined {
     const { reservations, clock, cluster } = this.#deps;
     if (cluster === undefined || cluster.order.size < 2) return undefined;
     const key = this.#key;
@@ -95,7 +95,7 @@ export class SharedInterval {
     };
     const renew = (): void => {
       const nowMs = clock.monotonic();
-      if (nowMs >= overdueAtMs || (isSlow() && nowMs < intervalEndMs && isBlocking())) {
+      if (nowMs >= overdueAtMs || (isSlow() && nowMs < intervalEndMs && hasWaitingGroups())) {
         failOver('overdue');
         return;
       }
