@@ -10,6 +10,7 @@ const FILES: Readonly<Record<string, string>> = {
   '/templates/b.tmpl': '{{ define "b" }}{{ template "a" . }}!{{ end }}',
   '/broken.tmpl': 'x\n{{ if }}',
   '/data.json': '{"status":"firing","Alerts":[{"startsAt":"2024-05-01T12:00:00Z"}],"other":1}',
+  '/changed.json': '{"alerts":[{"fingerprint":"a"},{"fingerprint":"b","changed":true}]}',
   '/list.json': '{"alerts":{}}',
 };
 
@@ -35,6 +36,19 @@ describe('tocsin template render', () => {
       'a template of a file over sample data',
       ['--template.text={{ template "b" . }}'],
       '<alertstatus> 2026-01-01 00:05:00 +0000 UTC!',
+    ],
+    [
+      'all sample alerts as changed',
+      ['--template.text={{ len .Alerts.Changed }} {{ len .Alerts.Changed.Firing }}'],
+      '2 1',
+    ],
+    [
+      'the alerts that a file marks as changed',
+      [
+        '--template.data=/changed.json',
+        '--template.text={{ range .Alerts.Changed }}{{ .Fingerprint }}{{ end }}',
+      ],
+      'b',
     ],
     [
       'HTML',

@@ -33,6 +33,16 @@ describe('in a cluster', () => {
     expect(target.received).toEqual([]);
   });
 
+  it('does not count the alerts that a peer has notified as changed', async () => {
+    const target = integration();
+    const [known, added] = [lab.firing('1'), lab.firing('2')];
+    const handled = lab.pipeline([target], {}, lab.position(15)).handle(lab.flush(known, added));
+    await lab.sentElsewhere('1');
+    await lab.clock.advance(15 * SECOND);
+    await handled;
+    expect(target.received.map(({ changed }) => changed)).toEqual([[added]]);
+  });
+
   it('omits from a retry the alerts that a peer has sent as resolved', async () => {
     const target = integration([failing(true), SENT]);
     const handled = lab

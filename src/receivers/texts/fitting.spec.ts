@@ -49,6 +49,28 @@ const upTo =
   (text) =>
     text.length <= limit;
 
+describe('a message of the changed alerts that exceeds the size limit', () => {
+  const unchanged = Array.from({ length: 100 }, (_, i) => alert(`old-${i}`, 'critical'));
+  const changed = Array.from({ length: 100 }, (_, i) =>
+    alert(`new-${i}`, i === 70 ? 'warning' : 'info'),
+  );
+  const notification = aNotification({ alerts: [...unchanged, ...changed], changed });
+  const template = `{{ len .Alerts.Changed.Firing }} ${LIST.replace('.Alerts', '.Alerts.Changed')}`;
+
+  it('lists the most urgent changed alerts, although the unchanged ones are more urgent', () => {
+    const { text } = renderWith(notification, (texts) => texts.message(template, upTo(300)));
+    expect(text).toMatch(/^100 (<new-\d+ firing>\n){5,}… and \d+ more/);
+    expect(text).toContain('<new-70 firing>');
+  });
+
+  it('truncates the values of a changed alert that does not fit alone', () => {
+    const long = alert('x'.repeat(1000), 'info');
+    const group = aNotification({ alerts: [...unchanged, long], changed: [long] });
+    const { text } = renderWith(group, (texts) => texts.message(template, upTo(300)));
+    expect(text).toMatch(/^1 <x+… firing>\n/);
+  });
+});
+
 describe('a message that exceeds the size limit', () => {
   const many = Array.from({ length: 500 }, (_, i) =>
     alert(`host-${i}`, i === 321 ? 'critical' : 'warning', i % 2 === 0 ? 'resolved' : 'firing'),

@@ -40,6 +40,7 @@ function readAlert(json: unknown, local: Location): PlainAlert {
     endsAt: fields.time('endsAt'),
     generatorUrl: fields.text('generatorURL'),
     fingerprint: fields.text('fingerprint'),
+    isChanged: fields.isTrue('changed'),
   };
 }
 
@@ -66,6 +67,11 @@ class Fields {
     if (value === undefined) return '';
     if (typeof value === 'string') return value.toWellFormed();
     throw wrongType(value, `${this.#path}.${name}`, 'a string');
+  }
+
+  /** Rejects no value, because `amtool` ignores Tocsin's keys. */
+  isTrue(name: string): boolean {
+    return this.#get(name) === true;
   }
 
   list(name: string): readonly unknown[] | undefined {

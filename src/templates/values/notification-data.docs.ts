@@ -25,7 +25,12 @@ export const DATA_DOCS: Readonly<Record<string, TypeDocs>> = {
   },
   Alerts: {
     intro: 'A list of [`Alert`](#alert).',
-    members: { Firing: 'The firing alerts.', Resolved: 'The resolved alerts.' },
+    members: {
+      Firing: 'The firing alerts.',
+      Resolved: 'The resolved alerts.',
+      Changed:
+        'The alerts whose status this integration has not yet accepted. In a repeat, or if that is unknown, all alerts. [Tocsin only](../guides/templates.md#list-only-the-changed-alerts).',
+    },
   },
   Alert: {
     intro:

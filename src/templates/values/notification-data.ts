@@ -1,16 +1,17 @@
 import { ZERO_TIME_MS } from '../../alerts/alert.ts';
 import type { Alert } from '../../alerts/alert.ts';
-import type { NotifiedAlert, NotifiedAlerts } from '../../alerts/urgency.ts';
+import { byUrgency, type NotifiedAlert, type NotifiedAlerts } from '../../alerts/urgency.ts';
 import { quoteMeta } from '../../base/encoding/go-quote.ts';
 import type { TimeDetail } from '../../base/time/time-format.ts';
 import { commonPairs } from '../../labels/common-pairs.ts';
 import type { Pairs } from '../../labels/pairs.ts';
-import { BOOL, named, pointerTo, sliceOf, STRING, structOf } from '../engine/types.ts';
-import type { Method, SliceType, StructType } from '../engine/types.ts';
-import { GoMap, GoPointer, GoSlice, GoStruct, PartialSlice } from '../engine/values.ts';
+import { BOOL, named, pointerTo, STRING, structOf } from '../engine/types.ts';
+import type { SliceType, StructType } from '../engine/types.ts';
+import { GoMap, GoPointer, GoSlice, GoStruct } from '../engine/values.ts';
 import type { Value } from '../engine/values.ts';
 import { GoTime } from '../time/go-time.ts';
 import { fixedZone, UTC } from '../../base/zones/location.ts';
+import { AlertLists, alertsOf } from './alert-lists.ts';
 import { KV, labelEntries, labelMap, PairsMap } from './label-values.ts';
 import type { Localized } from '../translations/translations.ts';
 import type { TimeValues } from './time-values.ts';
@@ -23,6 +24,8 @@ export interface TemplateInput extends NotifiedAlerts, Localized {
   readonly routeLabels: Pairs;
   /** The notification reason; empty if not known yet. */
   readonly reason: string;
+  /** The alerts whose status is new to the integration. Empty or absent if that is unknown, and in a repeat. */
+  readonly changed?: readonly NotifiedAlert[];
   /** The IANA time zone of the default email. */
   readonly timeZone?: string | undefined;
   /** The people who did not answer before an escalation, as an English sentence for Alertmanager's default templates. */
@@ -52,6 +55,8 @@ export interface PlainAlert {
   readonly endsAt: GoTime;
   readonly generatorUrl: string;
   readonly fingerprint: string;
+  /** Selects the alert for `.Alerts.Changed`. Not part of webhook payloads. */
+  readonly isChanged?: boolean;
 }
 
 /** Undefined is Go's nil map, which prints as `null` in JSON. */
@@ -111,15 +116,15 @@ export class DataBuilder {
   readonly #times: TimeValues;
   readonly #externalUrl: string;
   readonly #alert: StructType;
-  readonly #alerts: SliceType;
+  readonly #lists: AlertLists;
   readonly #data: StructType;
 
   constructor(times: TimeValues, externalUrl: string) {
     this.#times = times;
     this.#externalUrl = externalUrl;
     this.#alert = alertType(times.type);
-    this.#alerts = alertsType(this.#alert);
-    this.#data = dataType(this.#alerts);
+    this.#lists = new AlertLists(this.#alert);
+    this.#data = dataType(this.#lists.type);
   }
 
   get type(): StructType {
@@ -133,12 +138,12 @@ export class DataBuilder {
    */
   ofNotification(input: TemplateInput, routeLabelsRendered: boolean = true): GoPointer {
     const { alerts } = input;
+    const items = alerts.map((each) => this.#ofAlert(each));
     const data = this.#struct(routeLabelsRendered, {
       Receiver: quoteMeta(input.receiver.toWellFormed()),
       Status: alerts.some(({ status }) => status === 'firing') ? 'firing' : 'resolved',
-      Alerts: new GoSlice(
-        this.#alerts,
-        alerts.map((each) => this.#ofAlert(each)),
+      Alerts: this.#lists.of(items, () =>
+        changedPositions(input).map((position) => items[position]),
       ),
       NotificationReason: input.reason,
       GroupLabels: new PairsMap(input.groupLabels),
@@ -152,14 +157,20 @@ export class DataBuilder {
 
   /**
    * A copy with only the alerts at `positions`. The status and common pairs still describe all
-   * alerts. `counts` selects what `len` reports for the alert lists.
+   * alerts. `counts` selects what `len` reports for the alert lists. `.Alerts.Changed` keeps the same
+   * number of its own most urgent alerts, because none of them may be at `positions`.
    */
   withAlerts(data: Value, positions: readonly number[], counts: 'all' | 'listed'): Value {
     if (!(data instanceof NotificationData)) return data;
     const fields = fieldsOf(data);
-    const all = new GoSlice(this.#alerts, alertsOf(fields['Alerts']));
-    const listed = positions.map((position) => all.at(position));
-    const chosen = counts === 'all' ? new PartialSlice(all, listed) : new GoSlice(all.type, listed);
+    const all = fields['Alerts'];
+    const items = alertsOf(all);
+    const at = (position: number): Value => items[position];
+    const chosen = this.#lists.of(
+      positions.map(at),
+      () => changedPositions(data.input, positions.length).map(at),
+      counts === 'all' && all instanceof GoSlice ? all : undefined,
+    );
     return new NotificationData(
       new GoStruct(this.#data, { ...fields, Alerts: chosen }),
       data.input,
@@ -185,14 +196,9 @@ export class DataBuilder {
       });
     };
     const fields = fieldsOf(data);
-    const alerts = fields['Alerts'];
-    const items = alertsOf(alerts).map(mapAlert);
     const mapped = new GoStruct(this.#data, {
       ...fields,
-      Alerts:
-        alerts instanceof PartialSlice
-          ? new PartialSlice(alerts.whole, items)
-          : new GoSlice(this.#alerts, items),
+      Alerts: this.#lists.map(fields['Alerts'], mapAlert),
       GroupLabels: mapPairs(fields['GroupLabels']),
       CommonLabels: mapPairs(fields['CommonLabels']),
       CommonAnnotations: mapPairs(fields['CommonAnnotations']),
@@ -203,10 +209,12 @@ export class DataBuilder {
   /** Builds the data as a struct, not a pointer, like `amtool template render`. */
   ofPlain(plain: PlainData): GoStruct {
     const alerts = plain.alerts?.map((alert) => this.#ofPlainAlert(alert));
+    const isChanged = (_: Value, position: number): boolean =>
+      plain.alerts?.[position]?.isChanged === true;
     return this.#struct(false, {
       Receiver: plain.receiver,
       Status: plain.status,
-      Alerts: new GoSlice(this.#alerts, alerts),
+      Alerts: this.#lists.of(alerts, () => alerts?.filter(isChanged) ?? []),
       NotificationReason: plain.notificationReason,
       GroupLabels: labelMapOf(plain.groupLabels),
       CommonLabels: labelMapOf(plain.commonLabels),
@@ -281,6 +289,16 @@ class AlertFields {
   }
 }
 
+/** The ascending positions of the `limit` most urgent changed alerts. `max_alerts` may have removed some from `alerts`. */
+function changedPositions(input: TemplateInput, limit = Infinity): readonly number[] {
+  const changed = new Set(input.changed);
+  const alerts = input.alerts.filter((each) => changed.has(each));
+  const listed = new Set(
+    alerts.length > limit ? byUrgency({ ...input, alerts }).slice(0, limit) : alerts,
+  );
+  return input.alerts.flatMap((each, position) => (listed.has(each) ? position : []));
+}
+
 function labelMapOf(labels: PlainLabels): Value {
   return labels === undefined ? new GoMap(KV, undefined) : labelMap(labels);
 }
@@ -305,33 +323,6 @@ function alertType(time: StructType): StructType {
       { name: 'Fingerprint', type: STRING, json: 'fingerprint' },
     ]),
   );
-}
-
-function alertsType(alert: StructType): SliceType {
-  const plain = sliceOf(alert);
-  const withStatus = (wanted: string): Method => ({
-    params: [],
-    result: plain,
-    call: (self: Value) => {
-      const select = (alerts: Value): readonly Value[] =>
-        alertsOf(alerts).filter((each) => statusOf(each) === wanted);
-      return self instanceof PartialSlice
-        ? new PartialSlice(new GoSlice(plain, select(self.whole)), select(self))
-        : new GoSlice(plain, select(self));
-    },
-  });
-  return named('template.Alerts', plain, () => ({
-    Firing: withStatus('firing'),
-    Resolved: withStatus('resolved'),
-  }));
-}
-
-function alertsOf(value: Value): readonly Value[] {
-  return value instanceof GoSlice ? value.items : [];
-}
-
-function statusOf(alert: Value): Value {
-  return alert instanceof GoStruct ? alert.fields['Status'] : undefined;
 }
 
 function dataType(alerts: SliceType): StructType {
