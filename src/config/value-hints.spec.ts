@@ -101,7 +101,8 @@ describe('following the advice', () => {
     const names = ['alertname', 'instance'];
     const { route } = followAdvice(inRoute, `group_by: ${value}`);
     expect(new RouteTree(route).root.routes[0]?.options.groupBy).toEqual(new Set(names));
-    const inRule: File = (setting) => atTop(`inhibit_rules: [{ ${setting} }]`);
+    const inRule: File = (setting) =>
+      atTop(`inhibit_rules: [{ source_matchers: [a=1], ${setting} }]`);
     expect(followAdvice(inRule, `equal: ${value}`).inhibitRules[0]?.equal).toEqual(names);
   });
 
@@ -192,7 +193,11 @@ describe('following the advice', () => {
   });
 
   it.each([
-    ['inhibit_rules:\n  equal: [a]', 'on its own line with "- "', 'inhibit_rules:\n- equal: [a]'],
+    [
+      'inhibit_rules:\n  equal: [a]',
+      'on its own line with "- "',
+      'inhibit_rules:\n- equal: [a]\n  source_matchers: [b=1]',
+    ],
     ['global:\n- resolve_timeout: 1m', 'without "- "', 'global:\n  resolve_timeout: 1m'],
     ['global: { resolve_timeout: [1m] }', 'a single value', 'global: { resolve_timeout: 1m }'],
     [

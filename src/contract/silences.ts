@@ -93,6 +93,15 @@ export const silenceDetailSchema = model('SilenceDetail', 'A silence with its au
 }));
 export type SilenceDetail = Infer<typeof silenceDetailSchema>;
 
+const contradictionSchema = model(
+  'MatcherContradiction',
+  'A label whose matchers no value satisfies, so that the silence can mute nothing.',
+  () => ({
+    label: string(),
+    suggestion: optional(string(), 'One matcher that accepts each of the listed values.'),
+  }),
+);
+
 export const previewResponseSchema = model(
   'PreviewResponse',
   'The alerts that a silence would mute.',
@@ -100,6 +109,7 @@ export const previewResponseSchema = model(
     alerts: integer('Number of matching alerts.'),
     of: integer('Number of firing alerts.'),
     matchesEverything: boolean('Whether every matcher accepts arbitrary values.'),
+    contradiction: optional(contradictionSchema),
     unseen: optional(
       integer(),
       'Number of matching alerts outside the `seen` list. They come first in `page`.',

@@ -59,6 +59,23 @@ const summary = async (page: Page): Promise<string> =>
   (await page.locator('.when-summary').innerText()).replace(/\s+/g, ' ');
 
 describe('a silence', () => {
+  it('with contradictory matchers gets a warning and a suggestion, and can be saved', async () => {
+    const page = await open('#/silences/new');
+    const warning = page.locator('.contradiction-warning');
+    await type(page, 'instance="db-1", instance="db-2"');
+    await warning.getByText('instance=~"db-1|db-2"').waitFor();
+    await type(page, '');
+    await warning.waitFor({ state: 'detached' });
+    await type(page, 'instance="db-1"');
+    await page.getByRole('combobox').press('Enter');
+    await type(page, 'instance="db-2"');
+    await page.getByRole('combobox').press('Enter');
+    await warning.getByText('no value of instance satisfies all its matchers').waitFor();
+    await sign(page, 'contradiction');
+    await save(page);
+    expect(await stored('contradiction')).toHaveLength(1);
+  });
+
   it('is saved as it is previewed, whether its matchers are chips or still text', async () => {
     const page = await open('#/silences/new');
     await type(page, 'cluster="us-east-1"');

@@ -6,7 +6,7 @@ const GOOD = `
 route: { receiver: w }
 receivers: [{ name: w }]
 templates: [a.tmpl]
-inhibit_rules: [{ equal: [a] }]
+inhibit_rules: [{ source_matchers: [b=1], equal: [a] }]
 `;
 
 const firstFiringTitle = (sendResolved: boolean): string => `route: { receiver: w }

@@ -1,9 +1,12 @@
+import { type Contradiction, findContradiction } from '../../labels/matchers/contradiction.ts';
 import { AMTOOL_FLAGS, parseTimeFlag } from '../amtool/flags.ts';
 import { MATCHER_ARGS, parseMatcherArgs, parsePairs } from '../amtool/matchers.ts';
 import { parseDurationFlag, postSilence } from '../amtool/silence.ts';
 import { withClient } from '../api-client.ts';
 import { defineCommand, UsageError } from '../command.ts';
 import { currentUser } from '../current-user.ts';
+import { shellQuote } from '../replay/shell-quote.ts';
+import { printable } from '../text.ts';
 
 /** `tocsin silence add`. */
 export const silenceAdd = defineCommand({
@@ -40,8 +43,9 @@ export const silenceAdd = defineCommand({
     const startMs = parseTimeFlag('start', flags.start) ?? Date.now();
     const endMs = parseTimeFlag('end', flags.end) ?? startMs + parseDurationFlag(flags.duration);
     if (endMs < startMs) throw new UsageError('invalid --end: expected a time after the start');
+    const matchers = parseMatcherArgs(args);
     const silence = {
-      matchers: parseMatcherArgs(args).map(({ name, operator, value }) => ({
+      matchers: matchers.map(({ name, operator, value }) => ({
         name,
         value,
         isRegex: operator.endsWith('~'),
@@ -55,6 +59,15 @@ export const silenceAdd = defineCommand({
     };
     const id = await withClient(flags, context, (client) => postSilence(client, silence));
     context.io.out(`${id}\n`);
+    const contradiction = findContradiction(matchers);
+    if (contradiction !== undefined) context.io.err(contradictionWarning(contradiction));
     return 0;
   },
 });
+
+function contradictionWarning({ label, suggestion }: Contradiction): string {
+  const problem = `no value of label ${JSON.stringify(label)} satisfies all its matchers`;
+  const remedy =
+    suggestion === undefined ? '' : ` To match any of the values, use ${shellQuote(suggestion)}.`;
+  return `${printable(`Warning: this silence mutes nothing: ${problem}.${remedy}`)}\n`;
+}

@@ -104,9 +104,60 @@ describe('time_intervals_not_inherited', () => {
   });
 });
 
-describe('inhibit_rule_unscoped', () => {
-  const withRule = (rule: string): string => `${withRoutes('{}')}inhibit_rules:\n  - ${rule}\n`;
+const withRule = (rule: string): string => `${withRoutes('{}')}inhibit_rules:\n  - ${rule}\n`;
 
+describe('inhibit_rule_ineffective', () => {
+  it.each([
+    [
+      'source_matchers: [a=1], target_matchers: [instance=x, instance=y]',
+      'no value of label "instance" satisfies all target matchers; to match any of the values, use instance=~"x|y"',
+    ],
+    [
+      'source_match: { a: 1 }, source_match_re: { a: 2|3 }, target_matchers: [b=1]',
+      'no value of label "a" satisfies all source matchers; to match any of the values, use a=~"1|2|3"',
+    ],
+    [
+      'source_matchers: [a=1, a!=1], target_matchers: [b=1]',
+      'no value of label "a" satisfies all source matchers; fix the matchers',
+    ],
+    [
+      'source_matchers: [alertname=A], target_matchers: [alertname=B], equal: [job, alertname]',
+      'its sources and targets never have the same value of label "alertname"; remove that label from equal',
+    ],
+    ...['source_match: { a: 1 }, target_matchers: [a=1]', 'equal: [job]'].map((rule) => [
+      rule,
+      'its sources and targets are the same alerts, which do not inhibit each other; add a matcher that tells them apart',
+    ]),
+  ])('reports { %s }', (rule, reason) => {
+    expect(findings(withRule(`{ ${rule} }`))).toEqual([
+      `a.yml:7 inhibit_rule_ineffective: inhibit rule mutes nothing: ${reason}`,
+    ]);
+  });
+
+  it.each([
+    'source_matchers: [severity=critical], target_matchers: [severity=warning], equal: [alertname]',
+    'source_matchers: [a=1], target_matchers: [a=~1|2]',
+    'source_matchers: [a=~1|2], target_matchers: [a=~2|3], equal: [b]',
+  ])('accepts { %s }', (rule) => {
+    expect(findings(withRule(`{ ${rule} }`))).toEqual([]);
+  });
+});
+
+describe('inhibit_rule_no_source', () => {
+  it('reports a rule that lets any alert mute its targets', () => {
+    expect(findings(withRule('{ target_matchers: [a=1], equal: [job] }'))).toEqual([
+      expect.stringContaining(
+        'a.yml:7 inhibit_rule_no_source: inhibit rule has no source matchers',
+      ),
+    ]);
+  });
+
+  it("accepts kube-prometheus-stack's default rule", () => {
+    expect(findings(withRule("target_matchers: ['alertname = InfoInhibitor']"))).toEqual([]);
+  });
+});
+
+describe('inhibit_rule_unscoped', () => {
   it('reports a rule that mutes all other alerts', () => {
     expect(findings(withRule('source_matchers: [a=1]'))).toEqual([
       'a.yml:7 inhibit_rule_unscoped: inhibit rule has neither target matchers nor equal: one source alert mutes every alert that is not a source; add target_matchers or equal',
@@ -154,7 +205,8 @@ describe('matcher_suspect', () => {
   );
 
   it('covers inhibition rules and the extensions file, and reports an anchor once', () => {
-    const rule = 'inhibit_rules: [{ source_match: &m { a: x.* }, target_match: *m }]';
+    const rule =
+      'inhibit_rules: [{ source_match: &m { a: x.* }, target_match: *m, target_matchers: [b=1] }]';
     const expected = `expected_alerts: [{ name: e, matchers: ["a='x'"] }]`;
     expect(findings(withRoutes('{}') + rule, extensions(expected))).toEqual([
       expect.stringMatching(/^a.yml:6 matcher_suspect/),

@@ -291,6 +291,9 @@ export const en = {
   'draft.matchesEmpty': 'At least one matcher must require a non-empty value',
   'draft.matchesAll': 'This silences every alert, including future ones',
   'draft.sure': 'Yes, silence everything',
+  'draft.contradiction':
+    'This silence cannot mute anything: no value of {label} satisfies all its matchers.',
+  'draft.contradictionRemedy': 'To match any of the values, use one matcher:',
   'draft.noCreator': 'Enter your name',
   'draft.noComment': 'Enter a reason',
   'draft.endsBeforeStart': 'The end must be after the start',

@@ -288,6 +288,8 @@ export const zh: Texts = {
   'draft.matchesEmpty': '至少一个匹配器须匹配非空值',
   'draft.matchesAll': '这会静默所有告警，包括将来的告警',
   'draft.sure': '是的，静默全部',
+  'draft.contradiction': '此静默不会生效：{label} 的任何值都无法同时满足所有匹配器。',
+  'draft.contradictionRemedy': '要匹配其中任意一个值，请改用一个匹配器：',
   'draft.noCreator': '请填写姓名',
   'draft.noComment': '请写明原因，供他人日后查看',
   'draft.endsBeforeStart': '结束早于开始',

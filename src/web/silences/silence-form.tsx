@@ -12,6 +12,7 @@ import { Form, useTried } from '../ui/form/form.tsx';
 import { type Editor, EditQuestion, useEdit } from '../ui/form/use-edit.tsx';
 import { Time } from '../ui/time.tsx';
 import { WarningBox } from '../ui/warning-box.tsx';
+import { ContradictionWarning } from './contradiction-warning.tsx';
 import {
   draftFromSilence,
   matchersOfDraft,
@@ -22,7 +23,7 @@ import {
 } from './draft.ts';
 import { Preview } from './preview.tsx';
 import { TextFields } from './text-fields.tsx';
-import { useAffected } from './use-affected.ts';
+import { type Affected, useAffected } from './use-affected.ts';
 import { useSave } from './use-save.ts';
 import { MatcherFields } from './matcher-fields.tsx';
 import { When } from './when.tsx';
@@ -88,7 +89,7 @@ export function SilenceForm(props: SilenceFormProps): ReactElement {
         {start.typed !== '' && draft.typed === start.typed && (
           <WarningBox>{t('draft.invalidLink')}</WarningBox>
         )}
-        <Fields {...props} editor={editor} />
+        <Fields {...props} editor={editor} affected={affected} />
       </Form>
       <section className="silence-preview" aria-label={t('preview.title')}>
         <h2>{t('preview.title')}</h2>
@@ -113,7 +114,11 @@ function Fields({
   hasScopes,
   alert,
   editor: { values: draft, current, change },
-}: SilenceFormProps & { readonly editor: Editor<Draft> }): ReactElement {
+  affected,
+}: SilenceFormProps & {
+  readonly editor: Editor<Draft>;
+  readonly affected: Affected;
+}): ReactElement {
   const t = useT();
   const tried = useTried();
   const [confirmedAll, setConfirmedAll] = useState(false);
@@ -134,6 +139,7 @@ function Fields({
         problem={errorFor('noMatchers', 'matchesEmpty')}
         onChange={change}
       />
+      <ContradictionWarning {...affected} />
       {(problems.includes('matchesAll') || confirmedAll) && (
         <WarningBox>
           <strong>{t('draft.matchesAll')}</strong>

@@ -9,7 +9,7 @@ import { matchersOfDraft, type Draft } from './draft.ts';
 const SHOWN = 50;
 const DELAY_MS = 200;
 
-interface Affected {
+export interface Affected {
   readonly preview: ReturnType<typeof usePreview>;
   readonly matchers: readonly Matcher[];
   /** Whether the matchers have changed since the preview was fetched. */

@@ -4,6 +4,7 @@ import { CodedError, messageOf, stackOf } from '../../../base/errors.ts';
 import { Logger } from '../../../base/logger.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
+import { findContradiction } from '../../../labels/matchers/contradiction.ts';
 import { createMatcher } from '../../../labels/matchers/matcher.ts';
 import { PlannedSilenceReconciler } from '../../../muting/planned-silences/reconciler.ts';
 import type { Upcoming } from '../../../muting/planned-silences/upcoming.ts';
@@ -73,7 +74,9 @@ export class SilencesService {
       parseField(`matchers.${index}`, () => createMatcher(operator, name, value.toWellFormed())),
     );
     const list = seen && (await this.alerts.list(toListParams(seen)));
-    return this.slices.run(this.lookup.preview(compiled, limit, list?.alerts));
+    const preview = await this.slices.run(this.lookup.preview(compiled, limit, list?.alerts));
+    const contradiction = findContradiction(compiled);
+    return { ...preview, ...(contradiction && { contradiction }) };
   }
 
   async expire(ids: readonly string[], caller: Caller): Promise<readonly ExpireResult[]> {
