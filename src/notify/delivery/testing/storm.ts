@@ -7,7 +7,8 @@ import type { Random } from '../../../base/random.ts';
 import { SeededRandom } from '../../../base/testing/seeded-random.ts';
 import { stub } from '../../../base/testing/stub.ts';
 import { testFlags } from '../../../base/testing/test-flags.ts';
-import type { ClusterConnection } from '../../../cluster/cluster-connection.ts';
+import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
+import type { Cluster } from '../../../cluster/cluster.ts';
 import type { LabelSet } from '../../../labels/label-set.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import type { Integration, Notification, Notifier } from '../../notifier.ts';
@@ -15,6 +16,8 @@ import { Destinations } from '../destinations.ts';
 import type { Flush, FlushReport, Muters } from '../../flush.ts';
 import { NotificationPipeline } from '../../notification-pipeline.ts';
 import { NotifyMetrics } from '../../notify.metrics.ts';
+import { NotificationLeaseLog } from '../../log/lease-log.ts';
+import { NotificationLogMetrics } from '../../log/notification-log.metrics.ts';
 import type { NotificationLog } from '../../log/notification-log.ts';
 import { memoryLog } from '../../testing/memory-log.ts';
 
@@ -24,7 +27,11 @@ export interface StormOptions {
   readonly random?: Random;
   /** The `digest` setting of the integrations. */
   readonly digest?: boolean;
+  /** Other settings of the integrations. */
+  readonly settings?: Partial<Integration>;
   readonly muters?: Muters;
+  /** Makes this one replica of a cluster, which must not have started. It learns of its peers' notifications through leases. */
+  readonly cluster?: Cluster;
   /** Number of replicas in the cluster. */
   readonly replicas?: number;
   /** Decides when a due flush starts; immediately by default. */
@@ -42,6 +49,7 @@ export class Storm {
   readonly #intervalMs: number;
   readonly #schedule: NonNullable<StormOptions['schedule']>;
   readonly #pipeline: NotificationPipeline;
+  readonly #cluster: Cluster | undefined;
 
   constructor(
     clock: ManualClock,
@@ -54,6 +62,13 @@ export class Storm {
     this.#alerts = new AlertBuilder(clock.now());
     this.#intervalMs = intervalMs;
     this.#schedule = options.schedule ?? ((start) => void start());
+    const { cluster, replicas = 1 } = options;
+    this.#cluster = cluster;
+    const connection = cluster
+      ? new ClusterConnection(cluster)
+      : stub<ClusterConnection>({ size: replicas });
+    const logMetrics = new NotificationLogMetrics(new Registry());
+    if (cluster) new NotificationLeaseLog(this.log, logMetrics, connection, clock, this.logger);
     const integrations = Object.entries(receivers).map(([receiver, notifiers]) => {
       const items = notifiers.map((notifier, index): Integration => ({
         name: 'webhook',
@@ -63,6 +78,7 @@ export class Storm {
         sendResolved: true,
         digest,
         notifier,
+        ...options.settings,
       }));
       return [receiver, items] as const;
     });
@@ -72,11 +88,8 @@ export class Storm {
       logger: this.logger,
       metrics: new NotifyMetrics(this.registry, testFlags()),
       notificationLog: this.log,
-      destinations: new Destinations(
-        stub<ClusterConnection>({ size: options.replicas ?? 1 }),
-        clock,
-        random,
-      ),
+      destinations: new Destinations(connection, clock, random),
+      peers: cluster?.peers,
       hash: hashOf,
     });
   }
@@ -110,6 +123,8 @@ export class Storm {
     const flush: Flush = {
       nowMs: this.#clock.now(),
       timeoutMs: this.#intervalMs,
+      peerWaitMs:
+        this.#cluster?.peers.waitMs(keyOf(group), this.#pipeline.orderingOf(receiver)) ?? 0,
       groupKey: keyOf(group),
       groupLabels: Pairs.of({ alertname: group }),
       routeLabels: Pairs.empty,
@@ -138,7 +153,7 @@ export function groups(count: number, prefix = 'g'): string[] {
 /** The name of a notification's group. */
 export const groupOf = ({ groupLabels }: Notification): string => groupLabels.get('alertname');
 
-function keyOf(group: string): string {
+export function keyOf(group: string): string {
   return `{}:{alertname="${group}"}`;
 }
 
