@@ -8,6 +8,9 @@ export const ZERO_TIME_MS = -62_135_596_800_000;
 /** An alert that expires within this time comes from a sender that resends it, as Prometheus does. */
 export const MAX_RESENT_LIFETIME_MS = 3_600_000;
 
+/** How long Prometheus resends a resolution. */
+export const RESOLVED_RETENTION_MS = 15 * 60_000;
+
 /** Timestamps closer than this count as equal: each replica fills in missing ones from its own clock. */
 export const TIME_TOLERANCE_MS = 1000;
 

@@ -1,3 +1,4 @@
+import { RESOLVED_RETENTION_MS } from '../../alerts/alert.ts';
 import type { Clock, Timer } from '../../base/clock.ts';
 import { MINUTE_MS } from '../../base/duration.ts';
 import type { Firing } from '../../cli/replay/recording.ts';
@@ -6,8 +7,6 @@ import { FIRING_MS, type VirtualServer } from '../virtual/virtual-server.ts';
 
 /** Prometheus's default `--rules.alert.resend-delay`. */
 const RESEND_DELAY_MS = MINUTE_MS;
-/** How long Prometheus resends a resolution. */
-const RESOLVED_RETENTION_MS = 15 * MINUTE_MS;
 
 /** Resends resolutions as Prometheus does, because they can recreate a group and so shift the flushes of other alerts. */
 export class Sender {

@@ -464,6 +464,28 @@ describe('after a reload', () => {
 });
 
 describe('after a crash', () => {
+  it.each([
+    ['02:11:00', ['crash']],
+    ['02:30:00', []],
+  ])('at %s, the timeline of an alert that resolved at 02:01 has the gaps %j', async (at, gaps) => {
+    const before = await start();
+    before.fire('A B');
+    await before.until('02:01:00');
+    before.resolve('A');
+    await before.until('02:06:00');
+    // Prometheus resends the resolution, so the group's last notification lists it again.
+    const [startsAtMs, endsAtMs] = [
+      Date.parse('2026-03-02T02:00Z'),
+      Date.parse('2026-03-02T02:01Z'),
+    ];
+    before.post('A', { startsAtMs, endsAtMs });
+    before.resolve('B');
+    await before.until(at);
+    expect(before.notified.at(-1)).toBe('02:10:30 pager -A -B');
+    const timeline = await timelineOf(await before.crash(10_000), 'A');
+    expect(timeline.gaps.map(({ reason }) => reason)).toEqual(gaps);
+  });
+
   it('keeps the timeline, the list rows and the receiver health', async () => {
     const before = await start(`receiver: chat, ${SIBLINGS}`);
     before.rejectNotifications('pager');
