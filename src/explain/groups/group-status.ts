@@ -142,10 +142,10 @@ function integrationStatus(
     (each) => each.integration === name && each.index === index,
   );
   const { repeatIntervalMs, groupIntervalMs } = group.route.options;
+  // The decision can bring a repeat forward, for example for a later firing of a listed alert.
+  const waitMs = reason === 'repeat interval elapsed' ? 0 : repeatIntervalMs + 1;
   const dueMs =
-    last === undefined
-      ? Infinity
-      : Math.max(notifiedAtMs(last) + repeatIntervalMs + 1, pausedUntilMs);
+    last === undefined ? Infinity : Math.max(notifiedAtMs(last) + waitMs, pausedUntilMs);
   const repeatAtMs = Math.min(firstFlushAtMs(dueMs, nextFlushAtMs, groupIntervalMs), restartAtMs);
   const isPaused =
     reason === 'none' &&
