@@ -89,7 +89,23 @@ it.each([
   ['256 MiB', 256 * MIB, { maxYoungBytes: 2 * MIB, savesMemory: true }],
   ['128 MiB', 128 * MIB, { maxYoungBytes: MIB, savesMemory: true }],
 ])('sizes the heap for a container with %s', (_, limitBytes, policy) => {
-  expect(heapPolicy(limitBytes, '--max-old-space-size=2048')).toEqual(policy);
+  expect(heapPolicy(limitBytes, '--max-old-space-size=2048')).toMatchObject(policy);
+});
+
+const MAGLEV_PROGRAM = `
+import { enableSteadyStateGc, heapPolicy } from ${JSON.stringify(join(import.meta.dirname, 'collector.ts'))};
+enableSteadyStateGc(heapPolicy(Number(process.argv[1]), ''));
+console.log(%IsMaglevEnabled());
+`;
+
+it('disables the Maglev compiler only in a container below 256 MiB', () => {
+  const outputs = [128, 256].map((limitMib) => {
+    const args = ['--maglev', '--allow-natives-syntax', '--input-type=module', '--eval'];
+    return execFileSync(process.execPath, [...args, MAGLEV_PROGRAM, String(limitMib * MIB)], {
+      encoding: 'utf8',
+    });
+  });
+  expect(outputs).toEqual(['false\n', 'true\n']);
 });
 
 it.each(['--max-semi-space-size=32', '--trace-gc --min_semi_space_size=16'])(
