@@ -12,9 +12,8 @@ export function* holdField(
   { alert, groups }: ExplainSource,
   completeness: StateCompleteness,
 ): Steps<Pick<ExplainResponse, 'hold'>> {
+  if (completeness.isolation === undefined) return {};
   const resolution = alert && completeness.holdOf(alert);
-  // Only an isolation holds a fallback.
-  if (resolution === undefined && completeness.isolation === undefined) return {};
   for (const route of groups.routes.of(labels)) {
     const live = groups.get(route, route.groupLabels(labels));
     // An alert leaves its groups once its resolution is sent or muted.
@@ -26,6 +25,6 @@ export function* holdField(
   return {};
 }
 
-function holdView(delays: HoldView['delays'], { cause, limitMs }: Hold): HoldView {
-  return { delays, cause, until: toTimestamp(limitMs) };
+function holdView(delays: HoldView['delays'], { limitMs }: Hold): HoldView {
+  return { delays, cause: 'isolation', until: toTimestamp(limitMs) };
 }

@@ -63,7 +63,6 @@ export const timelineTexts = {
 
   'hold.resolution': 'The resolution is on hold until {until} at the latest.',
   'hold.fallback': 'The fallback is on hold until {until} at the latest.',
-  'hold.restart': 'Prometheus may have restarted too, and the alert may be pending again.',
   'hold.isolation': 'This replica has heard neither a peer nor a sender.',
   'expiry.badge': 'no longer reported',
   'expiry.title': 'Expired: no longer reported',

@@ -64,7 +64,6 @@ export const timelineTexts: Readonly<Record<keyof typeof english, string>> = {
 
   'hold.resolution': '恢复通知已暂缓，最迟至 {until}。',
   'hold.fallback': '备用通知已暂缓，最迟至 {until}。',
-  'hold.restart': 'Prometheus 可能也已重启，告警可能再次处于等待状态。',
   'hold.isolation': '此副本未收到任何其他副本或发送方的消息。',
   'expiry.badge': '已停止上报',
   'expiry.title': '已过期：停止上报',
