@@ -56,7 +56,7 @@ export interface Alert {
   /** Whether a restart has moved `endsAtMs`, which then says nothing about the lifetime that the sender gives. */
   readonly isEndExtended?: boolean;
   /**
-   * Set on a firing alert from Prometheus that was restored from disk: when it was last received. Routine resends are not
+   * Set on a firing alert from a rule evaluator that was restored from disk: when it was last received. Routine resends are not
    * stored, so for a resent alert this is the end of the previous process.
    */
   readonly receivedBeforeRestartMs?: number | undefined;

@@ -5,7 +5,7 @@ import type { AlertRow, AlertTimes, FoundAlert, ProcessRun } from '../../state/c
 import { crashedByMs } from '../../state/change-queue.ts';
 import { type Alert, MAX_RESENT_LIFETIME_MS, versionOf, ZERO_TIME_MS } from '../alert.ts';
 import { endAfterStep } from '../end-after-step.ts';
-import { isPrometheusUrl } from '../expiry.ts';
+import { isFromRuleEvaluator } from '../expiry.ts';
 import { firingOf, shiftedFiring } from '../firing/firing.ts';
 import { ID_ANNOTATION } from '../source-identity.ts';
 
@@ -84,6 +84,8 @@ export function alertOf(
     hasEnded = false,
   ] = JSON.parse(times.detail ?? '[]') as Details;
   const endsAtMs = endAfterDowntime(row, lives, nowMs);
+  const awaitsResend =
+    endsAtMs > nowMs && isFromRuleEvaluator({ generatorUrl: row.url, timeout: times.timeout });
   const receivedBeforeRestartMs =
     (times.resent ? lives.at(-1)?.aliveMs : undefined) ?? times.updated;
   return {
@@ -100,7 +102,7 @@ export function alertOf(
     firing: shiftedFiring({ sinceMs, afterMs, hasEnded }, Math.min(0, nowMs - sinceMs)),
     ...(version !== times.updated && { version }),
     ...(endsAtMs > times.ends && { isEndExtended: true }),
-    ...(endsAtMs > nowMs && isPrometheusUrl(row.url) && { receivedBeforeRestartMs }),
+    ...(awaitsResend && { receivedBeforeRestartMs }),
   };
 }
 

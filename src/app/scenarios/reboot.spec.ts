@@ -1,7 +1,7 @@
 // The host of Prometheus and Tocsin reboots. Prometheus then needs each rule's `for` again before it resends an alert.
 import { describe, expect, it } from '@jest/globals';
 import type { Alert } from '../../alerts/alert.ts';
-import { lastReceiptIfExpired } from '../../alerts/expiry.ts';
+import { isExpired, lastReceiptIfExpired } from '../../alerts/expiry.ts';
 import { AlertBuilder } from '../../alerts/testing/builders.ts';
 import { LabelInterner } from '../../labels/interner.ts';
 import { Engine } from '../testing/engine.ts';
@@ -12,7 +12,7 @@ const CONFIG = `
 route: { receiver: chat, group_wait: 30s, group_interval: 1m }
 receivers: [{ name: chat, webhook_configs: [{ url: 'http://hook/' }] }]`;
 
-type Sender = Pick<Alert, 'generatorUrl'>;
+type Sender = Partial<Pick<Alert, 'generatorUrl' | 'timeout'>>;
 
 class Host {
   engine: Engine;
@@ -84,6 +84,21 @@ describe('after a reboot', () => {
     const [receiptMs] = notifications.at(-1)?.alerts.map(lastReceiptIfExpired) ?? [];
     expect(receiptMs).toBeGreaterThanOrEqual(Date.parse('2026-03-02T02:04:00Z'));
     expect(receiptMs).toBeLessThanOrEqual(Date.parse('2026-03-02T02:05:00Z'));
+  });
+
+  it.each([
+    ['vmalert', 'no longer reported', { generatorUrl: 'http://vmalert/vmalert/alert?group_id=1' }],
+    ['a script', 'resolved', { generatorUrl: '' }],
+    [
+      'a webhook',
+      'resolved',
+      { generatorUrl: 'http://grafana/alerting/grafana/a/view', timeout: true },
+    ],
+  ])('an expired alert from %s is %s', async (_, shownAs, sender) => {
+    const host = await rebootDuringIncident(sender);
+    await host.until(12);
+    const alerts = host.engine.notifications[1]?.alerts;
+    expect(alerts?.map(isExpired)).toEqual([shownAs !== 'resolved']);
   });
 
   it.each(['A', 'B'])('alert %s opens a new incident after that expiry', async (name) => {
