@@ -9,7 +9,7 @@ import type { ExplainSource } from './explain.ts';
 /** The hold on an alert's resolution or fallback, if this server may have missed a resend or a peer's notification. */
 export function* holdField(
   labels: LabelSet,
-  { alert, groups }: ExplainSource,
+  { alert, groups, nowMs }: ExplainSource,
   completeness: StateCompleteness,
 ): Steps<Pick<ExplainResponse, 'hold'>> {
   if (completeness.isolation === undefined) return {};
@@ -18,7 +18,12 @@ export function* holdField(
     const live = groups.get(route, route.groupLabels(labels));
     // An alert leaves its groups once its resolution is sent or muted.
     if (live?.group.has(labels) !== true) continue;
-    if (resolution !== undefined) return { hold: holdView('resolution', resolution) };
+    // A notification that was due anyway may have reported the resolution.
+    if (
+      resolution &&
+      groups.preview(live, nowMs).integrations.some(({ reason }) => reason === 'held')
+    )
+      return { hold: holdView('resolution', resolution) };
     for (const { hold } of yield* groups.upcoming(live.group, (each) => each === labels))
       if (hold !== undefined) return { hold: holdView('fallback', hold) };
   }

@@ -38,6 +38,8 @@ export interface DispatcherOptions {
   readonly storedAlert: (labels: LabelSet) => Alert | undefined;
   /** Called with each alert whose resolution a flush reports. */
   readonly endFiring: (alert: Alert) => void;
+  /** Ends the hold on an expired alert's resolution. */
+  readonly endHold?: (alert: Alert) => void;
   /** No group flushes before this monotonic time (`--dispatch.start-delay`). */
   readonly notBeforeMs: number;
   /** The longest peer wait, which is added to the flush timeout. */

@@ -1,0 +1,142 @@
+// The only peer and the only sender are unreachable, so the replica holds the resolution of its expired alerts.
+import { describe, expect, it } from '@jest/globals';
+import { AlertStore } from '../../alerts/alert-store.ts';
+import { AlertBuilder } from '../../alerts/testing/builders.ts';
+import { ExplainService } from '../../explain/explain.service.ts';
+import { LabelInterner } from '../../labels/interner.ts';
+import { Silences } from '../../muting/silences/silences.ts';
+import { equal } from '../../muting/silences/testing/a-silence.ts';
+import type { Notifier } from '../../notify/notifier.ts';
+import { msToNs } from '../../state/records/records.ts';
+import { TestCluster } from '../testing/test-cluster.ts';
+
+const MINUTE = 60_000;
+const CONFIG = `
+route: { receiver: chat, group_wait: 10s, group_interval: 2m, repeat_interval: 20m }
+receivers:
+  - { name: chat, webhook_configs: [{ url: 'http://hook/' }] }
+  - { name: phone, webhook_configs: [{ url: 'http://hook/' }] }`;
+const ESCALATION = `
+receivers: [{ name: chat, follow_ups: [{ unless: acknowledged, after: 20s, receiver: phone }] }]`;
+
+/** Pages `A`, and holds its resolution. `lasting` names alerts that fire for two hours without a resend. */
+async function startHold({ extensions = '', lasting = [] as string[] } = {}) {
+  const cluster = new TestCluster('gossip', { main: CONFIG, extensions });
+  const sent: string[] = [];
+  const failing = new Set<string>();
+  const notifierOf = (receiver: string): Notifier => ({
+    notify: ({ alerts }) => {
+      if (failing.has(receiver))
+        return Promise.resolve({
+          kind: 'failed',
+          retry: false,
+          reason: 'other',
+          message: 'failed',
+        });
+      const names = alerts.map(
+        ({ alert, status }) => (status === 'firing' ? '' : '-') + alert.labels.get('alertname'),
+      );
+      sent.push([receiver, ...names].join(' '));
+      return Promise.resolve({ kind: 'sent' });
+    },
+  });
+  const [peer, replica] = [
+    await cluster.start('a', { notifierOf }),
+    await cluster.start('b', { notifierOf }),
+  ];
+  const { app } = replica.parts;
+  await cluster.advance(15_000);
+  /** Posts one batch. */
+  const post = (names: readonly string[], lifetimeMs = 4 * MINUTE): void => {
+    const { nowMs } = cluster;
+    const builder = new AlertBuilder(nowMs, app.get(LabelInterner));
+    const fields = {
+      startsAtMs: nowMs,
+      endsAtMs: nowMs + lifetimeMs,
+      generatorUrl: '/graph?g0.expr=up',
+    };
+    app.get(AlertStore).put(
+      names.map((alertname) => builder.alert({ labels: { alertname }, ...fields })),
+      nowMs,
+    );
+  };
+  const explainHold = async () => {
+    const explained = app.get(ExplainService).explain({ labels: { alertname: 'A' } });
+    await cluster.advance(10_000);
+    return (await explained).hold;
+  };
+  const silence = async (alertname: string): Promise<void> => {
+    const { nowMs } = cluster;
+    const times = { startsAtNs: msToNs(nowMs), endsAtNs: msToNs(nowMs + 60 * MINUTE) };
+    const fields = { id: '', createdBy: 'ann', comment: '', annotations: {}, ...times };
+    const saved = app
+      .get(Silences)
+      .set({ ...fields, matcherSets: [[equal('alertname', alertname)]] }, nowMs);
+    await cluster.advance(5000);
+    await saved;
+  };
+  post(['A']);
+  post(lasting, 120 * MINUTE);
+  await cluster.advance(MINUTE);
+  await peer.kill();
+  await cluster.advance(10 * MINUTE);
+  expect(await explainHold()).toMatchObject({ delays: 'resolution' });
+  sent.length = 0;
+  return { cluster, post, explainHold, silence, sent, failing };
+}
+
+describe('a held resolution', () => {
+  it('is sent before the page of a new alert, which opens a new incident', async () => {
+    const { cluster, post, sent } = await startHold();
+    post(['B']);
+    await cluster.advance(9000);
+    expect(sent).toEqual(['chat -A']);
+    await cluster.advance(2000);
+    expect(sent).toEqual(['chat -A', 'chat B']);
+  });
+
+  it('is sent to an escalation step before the new alert reaches it', async () => {
+    const { cluster, post, sent } = await startHold({ extensions: ESCALATION });
+    post(['B']);
+    await cluster.advance(MINUTE);
+    expect(sent.filter((line) => line.startsWith('phone'))).toEqual(['phone -A', 'phone B']);
+  });
+
+  it('is not sent if the batch of a new alert resends the held one', async () => {
+    const { cluster, post, sent } = await startHold();
+    post(['B', 'A']);
+    await cluster.advance(MINUTE);
+    expect(sent).toEqual(['chat A B']);
+  });
+
+  it('is sent when a silence begins, which must not swallow the next page', async () => {
+    const { cluster, silence, sent } = await startHold();
+    await silence('A');
+    await cluster.advance(3 * MINUTE);
+    expect(sent).toEqual(['chat -A']);
+  });
+
+  it('is retried if it fails after a silence has begun', async () => {
+    const { cluster, silence, sent, failing } = await startHold();
+    await silence('A');
+    failing.add('chat');
+    await cluster.advance(3 * MINUTE);
+    failing.clear();
+    await cluster.advance(3 * MINUTE);
+    expect(sent).toEqual(['chat -A']);
+  });
+
+  it('does not make a silenced alert of its group page', async () => {
+    const { cluster, silence, sent } = await startHold({ lasting: ['B'] });
+    for (const name of ['A', 'B']) await silence(name);
+    await cluster.advance(40 * MINUTE);
+    expect(sent).toEqual([]);
+  });
+
+  it('is listed in a repeat, after which Explain names no hold', async () => {
+    const { cluster, explainHold, sent } = await startHold({ lasting: ['B'] });
+    await cluster.advance(12 * MINUTE);
+    expect(sent).toEqual(['chat -A B']);
+    expect(await explainHold()).toBeUndefined();
+  });
+});
