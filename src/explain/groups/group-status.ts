@@ -133,7 +133,7 @@ function integrationStatus(
     step,
   }: IntegrationPreview & { readonly step: StepSummary | undefined },
   { alerts }: FlushPreview,
-  { group, nextFlushAtMs }: LiveGroup,
+  { group, nextFlushAtMs, flushingSinceMs }: LiveGroup,
   { pausedUntilMs, restartAtMs, awaitsEscalation }: RepeatLimits,
 ): IntegrationStatus {
   const { name, index, sendResolved } = integration;
@@ -142,10 +142,11 @@ function integrationStatus(
     (each) => each.integration === name && each.index === index,
   );
   const { repeatIntervalMs, groupIntervalMs } = group.route.options;
-  // The decision can bring a repeat forward, for example for a later firing of a listed alert.
-  const waitMs = reason === 'repeat interval elapsed' ? 0 : repeatIntervalMs + 1;
-  const dueMs =
-    last === undefined ? Infinity : Math.max(notifiedAtMs(last) + waitMs, pausedUntilMs);
+  // A change that the next flush reports restarts the interval.
+  const reportsChange = reason === 'new alerts added' || reason === 'some alerts resolved';
+  const sinceMs =
+    reportsChange && flushingSinceMs === undefined ? nextFlushAtMs : last && notifiedAtMs(last);
+  const dueMs = Math.max((sinceMs ?? Infinity) + repeatIntervalMs + 1, pausedUntilMs);
   const repeatAtMs = Math.min(firstFlushAtMs(dueMs, nextFlushAtMs, groupIntervalMs), restartAtMs);
   const isPaused =
     reason === 'none' &&
