@@ -1,4 +1,4 @@
-import type { Clock } from '../../base/clock.ts';
+import { type Clock, sleep } from '../../base/clock.ts';
 import { type FlushRun, RESPONSE_MS } from '../flush-run.ts';
 
 const MAX_WAIT_MS = 60_000;
@@ -23,10 +23,21 @@ export class WaitBudget {
     return this.#leftMs <= 0;
   }
 
+  /** The longest delay for `postpone`, which leaves the peers time to respond to the lease request. Can be negative. */
+  get spareMs(): number {
+    return Math.min(this.#leftMs, this.#availableMs) - RESPONSE_MS;
+  }
+
+  /** Postpones the attempt, and then refills the budget. Under load, a shortened lease wait would end in duplicates. */
+  async postpone(delayMs: number, canceled: AbortSignal): Promise<void> {
+    await sleep(this.#clock, delayMs, canceled);
+    this.#refill();
+  }
+
   /** Resets the budget after a failed attempt. A retry that waits until the flush times out is left to the next flush. */
   renew(): void {
     this.#isRetry = true;
-    this.#leftMs = Math.max(RESPONSE_MS, this.#availableMs);
+    this.#refill();
   }
 
   /** Runs `wait` with a signal that aborts when the budget is spent, or with `canceled`. Skips it if nothing is left. */
@@ -49,6 +60,10 @@ export class WaitBudget {
     unsubscribe?.();
     this.#leftMs = spent.signal.aborted ? 0 : endMs - this.#clock.monotonic();
     return result;
+  }
+
+  #refill(): void {
+    this.#leftMs = Math.max(RESPONSE_MS, this.#availableMs);
   }
 
   get #availableMs(): number {

@@ -1,7 +1,7 @@
 import { Registry } from '@prometheus-io/client';
 import { AlertBuilder } from '../../../alerts/testing/builders.ts';
+import type { Clock } from '../../../base/clock.ts';
 import { HOUR_MS } from '../../../base/duration.ts';
-import type { ManualClock } from '../../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../../base/testing/memory-logger.ts';
 import type { Random } from '../../../base/random.ts';
 import { SeededRandom } from '../../../base/testing/seeded-random.ts';
@@ -44,7 +44,7 @@ export class Storm {
   readonly logger = new MemoryLogger();
   readonly registry = new Registry();
   readonly log: NotificationLog;
-  readonly #clock: ManualClock;
+  readonly #clock: Clock;
   readonly #alerts: AlertBuilder;
   readonly #intervalMs: number;
   readonly #schedule: NonNullable<StormOptions['schedule']>;
@@ -52,7 +52,7 @@ export class Storm {
   readonly #cluster: Cluster | undefined;
 
   constructor(
-    clock: ManualClock,
+    clock: Clock,
     receivers: Readonly<Record<string, readonly Notifier[]>>,
     options: StormOptions = {},
   ) {
