@@ -9,11 +9,15 @@ export interface Arrival {
 
 const HEAD_END = Buffer.from('\r\n\r\n');
 const OK = Buffer.from('HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok');
+const UNAVAILABLE = Buffer.from('HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n');
 
 /** A minimal webhook receiver: finds the end of each request, records the time and returns 200. */
 export class FastSink {
   readonly port: number;
   arrivals: Arrival[] = [];
+  /** The number of 503 responses since the last `clear`. */
+  rejected = 0;
+  #failsUntilMs = -Infinity;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
   #watch: { readonly count: number; readonly resolve: () => void } | undefined;
@@ -53,8 +57,15 @@ export class FastSink {
     });
   }
 
+  /** Responds with 503 until this `performance.now()`, or the next `clear`. */
+  failUntil(atMs: number): void {
+    this.#failsUntilMs = atMs;
+  }
+
   clear(): void {
     this.arrivals = [];
+    this.rejected = 0;
+    this.#failsUntilMs = -Infinity;
     this.#watch = undefined;
   }
 
@@ -80,8 +91,7 @@ export class FastSink {
         held = [all];
         need = size?.total ?? have + 1;
         if (size === undefined || have < size.total) return;
-        this.#arrived(all.subarray(size.head, size.total));
-        socket.write(OK);
+        socket.write(this.#respond(all.subarray(size.head, size.total)));
         held = have === size.total ? [] : [all.subarray(size.total)];
         have -= size.total;
         need = 0;
@@ -89,13 +99,18 @@ export class FastSink {
     });
   }
 
-  #arrived(body: Buffer): void {
+  #respond(body: Buffer): Buffer {
+    if (performance.now() < this.#failsUntilMs) {
+      this.rejected++;
+      return UNAVAILABLE;
+    }
     this.arrivals.push({ at: performance.now(), body });
     const watch = this.#watch;
     if (watch !== undefined && this.arrivals.length >= watch.count) {
       this.#watch = undefined;
       watch.resolve();
     }
+    return OK;
   }
 }
 

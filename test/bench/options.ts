@@ -37,7 +37,8 @@ export const USAGE = `Usage: npm run bench -- [options]
   --baseline=DIR       Also compare with this built checkout of Tocsin.
   --node-args="ARGS"   Pass options to Tocsin's Node.js, such as --cpu-prof.
 
-The "overload" stage runs each number of groups under each CPU limit:
+The storm and the receiver outage of "overload" run each number of groups
+under each CPU limit:
 
   --groups=N[,N]       Groups in the storm. Default: 2000.
   --millicores=N[,N]   CPU limit of each replica. Default: 100,250.

@@ -1,21 +1,23 @@
 // A storm in a cluster whose replicas are short of CPU.
 import { cpus } from 'node:os';
 import { Ledger, type Notification } from '../network/ledger.ts';
-import type { Timing } from './bench-server.ts';
+import type { BenchServer, Timing } from './bench-server.ts';
 import { Cgroup } from './cgroup.ts';
 import { median, quantile } from './checks.ts';
+import type { FastSink } from './fast-sink.ts';
 import { type Episode, sendStorm, stormEpisodes } from './overload-workload.ts';
 import { clusterTimings, meanCpuSeconds, untilJoined } from './replicas.ts';
 import type { Row } from './rows.ts';
-import { MIB, type Stage, type StageContext, withServers } from './stages.ts';
+import { byRow, MIB, type Stage, type StageContext, withServers } from './stages.ts';
 
 const REPLICAS = 3;
 const GROUP_WAIT_SECONDS = 30;
 const GROUP_INTERVAL_SECONDS = 60;
 /** The default, because a shorter one would cause duplicates. */
 const PEER_TIMEOUT_SECONDS = 15;
+export const PEER_WAIT_SECONDS = (REPLICAS - 1) * PEER_TIMEOUT_SECONDS;
 /** How long after its flush a page is still on time: the longest peer wait, and the contract's 5 seconds. */
-const ALLOWANCE_SECONDS = (REPLICAS - 1) * PEER_TIMEOUT_SECONDS + 5;
+const ALLOWANCE_SECONDS = PEER_WAIT_SECONDS + 5;
 /** A cluster whose peer link has collapsed sends about one duplicate per group. */
 const MAX_DUPLICATES_PER_GROUP = 0.1;
 
@@ -23,10 +25,10 @@ const TIMING: Timing = {
   groupWait: `${GROUP_WAIT_SECONDS}s`,
   groupInterval: `${GROUP_INTERVAL_SECONDS}s`,
   groupBy: ['alertname', 'volume'],
-  // The CPU limits can add up to more than one core.
-  cores: `0-${cpus().length - 1}`,
-  readyPollMs: 500,
 };
+
+/** A container may run on any core, and the CPU limits can add up to more than one. */
+export const ON_ALL_CORES = { cores: `0-${cpus().length - 1}`, readyPollMs: 500 };
 
 const MEASURES = {
   median: { title: 'median first page', unit: 's' },
@@ -49,25 +51,30 @@ export interface Overload {
 }
 
 export function overloadRows(overload: Overload): Row[] {
-  const { groups, millicores, memoryMib } = overload;
   return Object.entries(MEASURES).map(([measure, { title, unit }]) => ({
     id: `${idOf(overload)}.${measure}`,
     stage: idOf(overload),
-    title: `In ${memoryMib} MiB and ${millicores}m, ${groups.toLocaleString('en-GB')} groups: ${title}`,
+    title: `${overloadTitle(overload)}: ${title}`,
     unit,
     digits: unit === 's' ? 1 : 0,
   }));
 }
 
+export function overloadTitle({ groups, millicores, memoryMib }: Overload): string {
+  return `In ${memoryMib} MiB and ${millicores}m, ${groups.toLocaleString('en-GB')} groups`;
+}
+
 export function overloadStage(overload: Overload): Stage {
+  const { groups } = overload;
   const id = idOf(overload);
-  const byRow = (values: Partial<Record<Measure, number>>): Record<string, number> =>
-    Object.fromEntries(Object.entries(values).map(([name, value]) => [`${id}.${name}`, value]));
-  const duplicates = Math.floor(overload.groups * MAX_DUPLICATES_PER_GROUP);
+  const duplicates = Math.floor(groups * MAX_DUPLICATES_PER_GROUP);
   return {
     id,
-    limits: byRow({ lost: 0, false: 0, dropped: 0, duplicates }),
-    run: async (context) => byRow(await measure(context, overload)),
+    limits: byRow(id, { lost: 0, false: 0, dropped: 0, duplicates }),
+    run: (context) =>
+      withLimitedReplicas(context, overload, TIMING, async (servers) =>
+        byRow(id, await measure(servers, context.sink, groups)),
+      ),
   };
 }
 
@@ -75,33 +82,44 @@ function idOf({ millicores, groups }: Overload): string {
   return `overload.${millicores}.${groups}`;
 }
 
-async function measure(
+/** Runs `use` with a cluster whose replicas each have a cgroup. The CPU limit applies once the cluster has settled. */
+export async function withLimitedReplicas<T>(
   context: StageContext,
-  { groups, millicores, memoryMib }: Overload,
-): Promise<Record<Measure, number>> {
+  { millicores, memoryMib }: Overload,
+  timing: Timing,
+  use: (servers: readonly BenchServer[]) => Promise<T>,
+): Promise<T> {
   using cleanup = new DisposableStack();
   const cgroups = Array.from({ length: REPLICAS }, () =>
     cleanup.use(new Cgroup('cpu', 'memory')).limitMemory(memoryMib * MIB),
   );
   const timings = await clusterTimings(
-    cgroups.map(({ command }) => ({ ...TIMING, wrapper: command })),
+    cgroups.map(({ command }) => ({ ...ON_ALL_CORES, ...timing, wrapper: command })),
     PEER_TIMEOUT_SECONDS * 1000,
   );
   return await withServers(context, timings, async (servers) => {
     await untilJoined(servers);
     for (const cgroup of cgroups) cgroup.limitCpu(millicores);
-    const episodes = stormEpisodes(groups);
-    const ledger = new Ledger();
-    const ports = servers.map(({ port }) => port);
-    const cpuBefore = meanCpuSeconds(servers);
-    const dropped = await sendStorm(episodes, ports, ledger);
-    const cpu = meanCpuSeconds(servers) - cpuBefore;
-    for (const { at, body } of context.sink.arrivals) {
-      const payload = JSON.parse(body.toString()) as Notification['payload'];
-      ledger.received({ atMs: performance.timeOrigin + at, headers: {}, payload });
-    }
-    return { ...notificationFigures(episodes, ledger), dropped, cpu };
+    return use(servers);
   });
+}
+
+async function measure(
+  servers: readonly BenchServer[],
+  sink: FastSink,
+  groups: number,
+): Promise<Record<Measure, number>> {
+  const episodes = stormEpisodes(groups);
+  const ledger = new Ledger();
+  const ports = servers.map(({ port }) => port);
+  const cpuBefore = meanCpuSeconds(servers);
+  const dropped = await sendStorm(episodes, ports, ledger);
+  const cpu = meanCpuSeconds(servers) - cpuBefore;
+  for (const { at, body } of sink.arrivals) {
+    const payload = JSON.parse(body.toString()) as Notification['payload'];
+    ledger.received({ atMs: performance.timeOrigin + at, headers: {}, payload });
+  }
+  return { ...notificationFigures(episodes, ledger), dropped, cpu };
 }
 
 function notificationFigures(

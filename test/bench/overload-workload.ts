@@ -117,7 +117,7 @@ function alertOf(episode: Episode, startMs: number, seconds: number): BenchAlert
 }
 
 /** Prometheus's queue for one target: one request at a time, without retries. An overflow drops the oldest alerts. */
-class SendQueue {
+export class SendQueue {
   readonly #url: string;
   readonly #agent = new Agent({ keepAlive: true });
   #queued: BenchAlert[] = [];

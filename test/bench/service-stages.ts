@@ -4,14 +4,13 @@ import { fixturePath } from '../../src/receivers/testing/certificates.ts';
 import { eventually } from '../support/eventually.ts';
 import { batches, type BenchAlert, benchAlerts } from './alerts.ts';
 import type { BenchServer, Timing } from './bench-server.ts';
-import { expectEqual, expectNotifications, median, quantile } from './checks.ts';
-import type { Arrival } from './fast-sink.ts';
+import { expectEqual, expectNotifications, median, quantile, seriesOf } from './checks.ts';
 import { HttpsSink } from './https-sink.ts';
 import { MailSink } from './mail-sink.ts';
 import { residentBytes } from './proc.ts';
 import { PEER_TIMEOUT_MS, withReplicas } from './replicas.ts';
 import type { Row } from './rows.ts';
-import { CONNECTIONS, MIB, settled, type Stage } from './stages.ts';
+import { byRow, CONNECTIONS, MIB, settled, type Stage } from './stages.ts';
 import { pour } from './wire.ts';
 
 const STORM_SECONDS = 4;
@@ -37,8 +36,9 @@ const WEBHOOKS = (['http2', 'http1'] as const).flatMap((protocol) =>
   [100, 500].map((latencyMs) => ({ protocol, latencyMs })),
 );
 
+/** All have the same rate, so that the CPU per notification of a server and a cluster can be compared. */
 const LIGHT_SCENARIOS: readonly Scenario[] = [
-  { protocol: 'http2', latencyMs: 100, replicas: 1, groupsPerSecond: 50, isLight: true },
+  { protocol: 'http2', latencyMs: 100, replicas: 1, groupsPerSecond: 20, isLight: true },
   { protocol: 'http2', latencyMs: 100, replicas: 3, groupsPerSecond: 20, isLight: true },
   { protocol: 'smtp', latencyMs: 100, replicas: 1, groupsPerSecond: 20, isLight: true },
 ];
@@ -92,9 +92,7 @@ export const SERVICE_STAGES: readonly Stage[] = SCENARIOS.map((scenario) => ({
       const figures = await withReplicas(context, Array<Timing>(replicas).fill(timing), (servers) =>
         measure(scenario, servers, sink),
       );
-      return Object.fromEntries(
-        Object.entries(figures).map(([name, value]) => [`${idOf(scenario)}.${name}`, value]),
-      );
+      return byRow(idOf(scenario), figures);
     } finally {
       sink.close();
     }
@@ -181,8 +179,4 @@ async function measure(
     connections: sink.connections,
     duplicates: sink.arrivals.length - first.size,
   };
-}
-
-function seriesOf({ body }: Arrival): number {
-  return Number(/series\W+s(\d+)/.exec(body.toString('latin1'))?.[1]);
 }
