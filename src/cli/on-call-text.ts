@@ -20,7 +20,7 @@ const PROBLEMS: Readonly<Record<NonNullable<OverrideView['problem']>, string>> =
   memberLeft: 'ignored: not a member',
   memberLeaving: 'ends early: the member leaves the schedule',
   personNotFound: 'ignored: the replaced person is not in the schedule',
-  shiftMoved: 'ineffective: the swapped shift has moved',
+  shiftMoved: 'the swapped shift has moved, but the swap can still change the backup; cancel it',
 };
 
 /** A summary line, then one line per override and check. */

@@ -51,6 +51,11 @@ describe('tocsin on-call', () => {
     ]);
   });
 
+  it('says that a swap whose shift has moved can still change the backup', async () => {
+    const schedules = [{ ...EMPTY, overrides: [{ ...OVERRIDE, problem: 'shiftMoved' }] }];
+    expect((await run('on-call', { schedules })).out).toContain('can still change the backup');
+  });
+
   it('names no backup whom nothing pages', async () => {
     const schedules = [{ ...EMPTY, member: 'bob', next: 'alice' }];
     expect((await run('on-call', { schedules })).out).toBe('web: bob\n');

@@ -72,7 +72,8 @@ export const onCallTexts = {
   'onCall.problem.memberLeft': 'Ignored: the member is no longer in the schedule',
   'onCall.problem.memberLeaving': 'Ends early: the member is leaving the schedule',
   'onCall.problem.personNotFound': 'Ignored: the replaced person is no longer in the schedule',
-  'onCall.problem.shiftMoved': 'Ineffective: the swapped shift has moved',
+  'onCall.problem.shiftMoved':
+    'The swapped shift has moved, but the swap can still change the backup. Undo it.',
   'onCall.cancel.override': 'Delete',
   'onCall.cancel.swap': 'Undo swap',
   'onCall.cancel.absence': 'Delete absence',

@@ -68,7 +68,7 @@ export const onCallTexts = {
   'onCall.problem.memberLeft': '已忽略：该成员已不在值班表中',
   'onCall.problem.memberLeaving': '将提前结束：该成员即将离开值班表',
   'onCall.problem.personNotFound': '已忽略：被替班人已不在值班表中',
-  'onCall.problem.shiftMoved': '已失效：所交换的班次已变动',
+  'onCall.problem.shiftMoved': '所交换的班次已变动，但此换班仍可能改变备班人员，请撤销。',
   'onCall.cancel.override': '删除',
   'onCall.cancel.swap': '撤销换班',
   'onCall.cancel.absence': '删除缺勤',
