@@ -58,7 +58,7 @@ function formatOverride(override: OverrideView): string {
   ].join('');
 }
 
-function formatPeople({ member, replaces }: OverrideView): string {
+export function formatPeople({ member, replaces }: OverrideView): string {
   if (replaces === undefined) return member;
   return member === replaces ? `${member} is absent` : `${member} replaces ${replaces}`;
 }

@@ -1,5 +1,7 @@
 import { parsePromDuration } from '../base/duration.ts';
 import { parseTimestamp } from '../base/time/timestamp.ts';
+import { timestampOf } from '../base/zones/local-time.ts';
+import type { Location } from '../base/zones/location.ts';
 import { UsageError } from './command.ts';
 
 const CLOCK_TIME = /^([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d))?$/;
@@ -35,9 +37,12 @@ export function parseTimeRange({ from, to }: TimeRangeFlags, nowMs: number): Tim
   };
 }
 
-/** Parses RFC 3339, or a local date with an optional time. For times that may lie in the future. @throws UsageError */
-export function parseDateFlag(flag: string, text: string): number {
-  const ms = parseDate(text);
+/**
+ * Parses RFC 3339, or a date with an optional time in `zone`, by default the local one. For times that may lie in the future.
+ * @throws UsageError
+ */
+export function parseDateFlag(flag: string, text: string, zone?: Location): number {
+  const ms = parseDate(text, zone);
   if (ms !== undefined) return ms;
   throw new UsageError(
     `invalid ${flag} ${JSON.stringify(text)}: expected a valid time such as 2027-02-01T09:00:00Z or "2027-02-01 09:00"`,
@@ -86,11 +91,14 @@ function parseClockTime(text: string, nowMs: number, afterMs?: number): number |
   return onDay(0) > afterMs ? onDay(0) : onDay(1);
 }
 
-function parseDate(text: string): number | undefined {
+function parseDate(text: string, zone?: Location): number | undefined {
   if (!DATE.test(text)) return undefined;
   // A date alone would be read as UTC.
   const time = text.slice(11).replace(' ', '') || '00:00';
-  return parseTimestamp(`${text.slice(0, 10)}T${time}`);
+  const timestamp = `${text.slice(0, 10)}T${time}`;
+  if (zone === undefined || /[Z+-]/i.test(time)) return parseTimestamp(timestamp);
+  const localMs = parseTimestamp(`${timestamp}Z`);
+  return localMs === undefined ? undefined : timestampOf(localMs, zone);
 }
 
 function parseAgo(text: string, nowMs: number): number | undefined {

@@ -1,6 +1,6 @@
 import { toTimestamp } from '../../base/time/time-format.ts';
 import { formatTable } from '../amtool/table.ts';
-import { jsonLine, printable } from '../text.ts';
+import { jsonLine, printable, terminalWidth } from '../text.ts';
 import { optionalTimestamp } from './recording-file.ts';
 import { type Block, blocksOf, type Item, notTested } from './report.ts';
 import type { Report } from './verdict.ts';
@@ -8,8 +8,6 @@ import type { Report } from './verdict.ts';
 const MAX_LINE_LENGTH = 1000;
 /** Of all lists and tables together. GitHub limits a comment to 65,536 characters. */
 const MAX_REPORT_LENGTH = 60_000;
-/** Chinese, Japanese and Korean characters and their punctuation take two columns. */
-const WIDE_CHARACTER = /[\p{Script=Han}\u3000-\u30ff\uac00-\ud7a3\uff01-\uff60]/gu;
 
 export const REPORT_FORMATS = {
   text: (report: Report): string => render(report, toText),
@@ -59,10 +57,6 @@ function toText(block: Block): string {
       );
     }
   }
-}
-
-function terminalWidth(text: string): number {
-  return Array.from(text).length + (text.match(WIDE_CHARACTER) ?? []).length;
 }
 
 function toMarkdown(block: Block): string {

@@ -1,0 +1,220 @@
+import { chmod, lstat, mkdtemp, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { type CliResult, runTestCli } from '../testing/run-cli.ts';
+
+const MAIN = `route: { receiver: ops }
+receivers: [{ name: ops, webhook_configs: [{ url: 'http://localhost/' }] }]
+`;
+const ROTATION = "{ start: '2020-01-06T09:00', every: 1w, members: [ann, ben, 王芳] }";
+const EXTENSIONS = `people: [{ name: ann }, { name: ben }, { name: 王芳 }, { name: eve }]
+contact_methods: [{ name: push, webhook_configs: [{ url: 'http://localhost/\${person.name}' }] }]
+schedules:
+  - name: ops
+    location: Asia/Shanghai
+    rotations:
+      - ${ROTATION}
+receivers: [{ name: ops, escalation: { schedule: ops, steps: [{ by: push }] } }]
+`;
+/** A handover that stays in the future. In the schedule's time zone, it is the first one at or after this time. */
+const FROM = '--from=2200-01-06T09:00';
+
+let directory: string;
+let file: string;
+
+beforeEach(async () => {
+  directory = await mkdtemp(join(tmpdir(), 'tocsin-membership-'));
+  file = join(directory, 'extensions.yml');
+  await writeFile(join(directory, 'main.yml'), MAIN);
+  await writeFile(file, EXTENSIONS);
+});
+
+afterEach(() => rm(directory, { recursive: true }));
+
+async function run(command: string, response?: object): Promise<CliResult> {
+  const files = [`--config.file=${join(directory, 'main.yml')}`, `--config.extensions=${file}`];
+  const url = response === undefined ? '--url=' : '--url=http://localhost:9093';
+  const result = await runTestCli(['on-call', ...command.split(' '), FROM, url, ...files], {
+    fetch: async () => Response.json(response),
+  });
+  return { ...result, out: result.out.replaceAll(file, 'FILE') };
+}
+
+describe('tocsin on-call join', () => {
+  it('prints the shifts and the diff, and changes nothing without --write', async () => {
+    expect((await run('join ops eve')).out)
+      .toBe(`eve joins ops on Mon 2200-01-06 09:00 (Asia/Shanghai).
+
+Shifts, without overrides:
+  From                  Before  After
+  Mon 2199-12-30 09:00  ben     ben
+  Mon 2200-01-06 09:00  王芳    王芳
+  Mon 2200-01-13 09:00  ann     ann
+  Mon 2200-01-20 09:00  ben     ben
+  Mon 2200-01-27 09:00  王芳    eve    changed
+  Mon 2200-02-03 09:00  ann     王芳   changed
+
+--- FILE
++++ FILE
+@@ -6,3 +6,4 @@
+     rotations:
+-      - { start: '2020-01-06T09:00', every: 1w, members: [ann, ben, 王芳] }
++      - { start: '2020-01-06T09:00', end: '2200-01-06T09:00', every: 1w, members: [ann, ben, 王芳] }
++      - { start: '2200-01-06T09:00', every: 1w, members: [王芳, ann, ben, eve] }
+ receivers: [{ name: ops, escalation: { schedule: ops, steps: [{ by: push }] } }]
+
+To check overrides and swaps, add --url.
+
+Preview only: FILE is unchanged. To save the change, add --write.
+`);
+    expect(await readFile(file, 'utf8')).toBe(EXTENSIONS);
+  });
+
+  it.each([
+    ['UTF-8 with a byte order mark', (text: string) => Buffer.from(`\ufeff${text}`)],
+    ['UTF-16', (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le')],
+  ])('writes %s through a symlink, and keeps the file mode', async (_title, encode) => {
+    await run('join ops eve --write');
+    const expected = await readFile(file, 'utf8');
+    expect(expected).toContain('eve] }');
+    const target = join(directory, 'target.yml');
+    await writeFile(target, encode(EXTENSIONS), { mode: 0o640 });
+    await rm(file);
+    await symlink(target, file);
+    expect((await run('join ops eve --write')).out).toContain('Saved FILE. Reload Tocsin before');
+    expect(await readFile(target)).toEqual(encode(expected));
+    expect([(await lstat(file)).isSymbolicLink(), (await stat(target)).mode & 0o777]).toEqual([
+      true,
+      0o640,
+    ]);
+  });
+
+  it('does not write a read-only file', async () => {
+    await chmod(file, 0o444);
+    expect(await run('join ops eve --write')).toMatchObject({
+      code: 1,
+      err: expect.stringContaining('it is read-only'),
+    });
+    expect(await readFile(file, 'utf8')).toBe(EXTENSIONS);
+  });
+
+  it('does not write a result that would not load', async () => {
+    const text = EXTENSIONS.replace(
+      ROTATION,
+      [
+        ...Array<string>(99).fill(ROTATION.replace('every', "end: '2021-01-01T00:00', every")),
+        ROTATION,
+      ].join('\n      - '),
+    );
+    await writeFile(file, text);
+    expect((await run('join ops eve --write')).err).toMatch(/would not load:\n.*expected 1 to 100/);
+    expect(await readFile(file, 'utf8')).toBe(text);
+  });
+
+  it.each([
+    ['join opps eve', 'unknown schedule "opps": expected one of ops'],
+    [
+      'join ops evee',
+      'unknown person "evee": add them to people in the extensions file first, or did you mean "eve"?',
+    ],
+    ['leave ops eve', '"eve" is in no rotation of schedule "ops": expected one of ann, ben, 王芳'],
+  ])('rejects %s', async (command, message) => {
+    expect(await run(command)).toEqual({ code: 1, out: '', err: `tocsin: error: ${message}\n` });
+  });
+});
+
+describe('tocsin on-call leave', () => {
+  const week = (day: number): object => ({
+    startsAt: new Date(Date.UTC(2200, 0, day, 1)).toISOString(),
+    endsAt: new Date(Date.UTC(2200, 0, day + 7, 1)).toISOString(),
+  });
+  const acknowledgement = (id: string, by: string): object => ({
+    id,
+    by,
+    at: '2199-12-31T00:00:00Z',
+    firing: 1,
+    page: [{ labels: { alertname: id, instance: 'db-1' } }],
+  });
+  const SERVER = {
+    schedules: [
+      {
+        name: 'ops',
+        overrides: [
+          {
+            id: 'early',
+            member: 'ben',
+            startsAt: '2199-01-01T00:00:00Z',
+            endsAt: '2199-01-02T00:00:00Z',
+          },
+          { id: 'cover', member: 'ben', ...week(13) },
+          { id: 's.1', swap: 's', member: '王芳', replaces: 'ann', ...week(13) },
+          { id: 's.2', swap: 's', member: 'ann', replaces: '王芳', ...week(27) },
+        ],
+      },
+    ],
+    acknowledgements: [
+      acknowledgement('Owned', 'ben (call)'),
+      acknowledgement('Paged', 'ann'),
+      acknowledgement('Other', 'ann'),
+    ],
+    page: [{ alerts: [{ acknowledged: { id: 'Paged' } }] }],
+  };
+
+  it("lists the affected overrides and swaps, and the leaver's incidents", async () => {
+    const { out } = await run('leave ops ben', SERVER);
+    expect(out.slice(out.indexOf('Affected'))).toBe(`Affected overrides and swaps:
+  Override cover
+    ben from Mon 2200-01-13 09:00 until Mon 2200-01-20 09:00
+      No longer applies: ben leaves on Mon 2200-01-06 09:00.
+    To cancel it: tocsin on-call cancel ops cover
+  Swap s
+    王芳 replaces ann from Mon 2200-01-13 09:00 until Mon 2200-01-20 09:00
+      Unaffected.
+    ann replaces 王芳 from Mon 2200-01-27 09:00 until Mon 2200-02-03 09:00
+      From Mon 2200-01-27 09:00, the rotation has ann on call instead of 王芳.
+    To cancel it: tocsin on-call cancel ops s
+
+Acknowledged incidents of ben:
+  Owned instance="db-1"
+    acknowledged Tue 2199-12-31 08:00, owner ben (call)
+  Paged instance="db-1"
+    acknowledged Tue 2199-12-31 08:00, owner ann
+
+You can delete ben from people after Mon 2200-01-06 09:00, once their acknowledged incidents have resolved.
+Otherwise, those incidents page the next person on call. Run this command again to check.
+
+Preview only: FILE is unchanged. To save the change, add --write.
+`);
+  });
+
+  it('allows the deletion only after the last shift, and without acknowledged incidents', async () => {
+    const idle = { ...SERVER, acknowledgements: [] };
+    expect((await run('leave ops ben', idle)).out).toContain(
+      'delete ben from people after Mon 2200',
+    );
+    const successor = "{ start: '2021-01-04T09:00', every: 1w, members: [ann, 王芳] }";
+    await writeFile(
+      file,
+      EXTENSIONS.replace(
+        ROTATION,
+        `${ROTATION.replace('every', "end: '2021-01-04T09:00', every")}\n      - ${successor}`,
+      ),
+    );
+    expect((await run('leave ops ben', SERVER)).out).toContain(
+      'once their acknowledged incidents have resolved',
+    );
+    expect((await run('leave ops ben', idle)).out).toContain('You can delete ben from people now.');
+  });
+
+  it('names the other uses of the person', async () => {
+    const text = EXTENSIONS.replace(
+      '{ by: push }',
+      '{ by: push }, { after: 5m, by: push, to: ben }',
+    );
+    await writeFile(file, text.replace('    rotations', '    substitutes: [ben]\n    rotations'));
+    expect((await run('leave ops ben')).out).toContain(
+      'Do not delete ben from people: ben is still a substitute of ops and named in an escalation step of ops.',
+    );
+  });
+});
