@@ -10,6 +10,8 @@ const MAX_VERBATIM_ALERTS = 3;
 const MAX_PLACEHOLDERS = 10;
 /** The last line of a label dump, which repeats the alert's labels. */
 const LABELS_LINE = /\n *LABELS ?[=:] ?(?:map\[|\{).*/;
+/** Such as Grafana's `__values__` and `__alert_rule_uid__`. */
+const INTERNAL_NAME = /^__.+__$/;
 
 /** The description of an alert, or the part of it that a section or a line shows. Missing texts are empty. */
 export interface AlertDetails {
@@ -25,6 +27,12 @@ export interface AlertDetails {
 
 export interface EmailAlert extends AlertDetails {
   readonly state: 'unacknowledged' | 'acknowledged' | 'expired' | 'resolved';
+  /** See `newAlertsOf`. */
+  readonly isNew: boolean;
+  /** The date of `period`; empty if it spans several days. */
+  readonly day: string;
+  /** `period` without its date. */
+  readonly periodInDay: string;
 }
 
 /** Alerts with the same state, name and severity. */
@@ -47,13 +55,19 @@ export interface EmailLine {
 
 /** The sections are in the order of their first alerts. */
 export function emailSections(alerts: readonly EmailAlert[]): readonly EmailSection[] {
-  const sections = Map.groupBy(alerts, ({ state, labels }) =>
-    JSON.stringify([state, labels.get('alertname'), severityLabelOf(labels)]),
-  );
-  return [...sections.values()].flatMap(([first, ...others]) => {
+  return [...Map.groupBy(alerts, sectionKeyOf).values()].flatMap(([first, ...others]) => {
     if (first === undefined) return [];
     return others.length === 0 ? { first, shared: first, lines: [] } : sectionOf(first, others);
   });
+}
+
+export function sectionKeyOf({ state, labels }: Pick<EmailAlert, 'state' | 'labels'>): string {
+  return JSON.stringify([state, labels.get('alertname'), severityLabelOf(labels)]);
+}
+
+/** Whether the email displays a label or annotation with this name. Silence links use all labels. */
+export function isVisibleName(name: string): boolean {
+  return !INTERNAL_NAME.test(name);
 }
 
 function sectionOf(first: EmailAlert, others: readonly EmailAlert[]): EmailSection {
@@ -62,12 +76,14 @@ function sectionOf(first: EmailAlert, others: readonly EmailAlert[]): EmailSecti
   const named = withLabelNames(alerts, labels);
   const common = commonPairs(alerts.map((each) => each.annotations));
   const prose = commonProse(named, common);
-  const commonText = (field: 'period' | 'expiry' | 'source'): string =>
+  const commonText = (field: 'period' | 'day' | 'expiry' | 'source'): string =>
     others.every((each) => each[field] === first[field]) ? first[field] : '';
+  const [period, day] = [commonText('period'), commonText('day')];
+  const ownPeriod = day === '' ? 'period' : 'periodInDay';
   const shared = {
     labels,
     annotations: Pairs.of({ ...common.toRecord(), ...prose.toRecord() }),
-    period: commonText('period'),
+    period: period || day,
     expiry: commonText('expiry'),
     source: commonText('source'),
   };
@@ -76,7 +92,7 @@ function sectionOf(first: EmailAlert, others: readonly EmailAlert[]): EmailSecti
     labelNames,
     own: {
       annotations: ownAnnotations(alert.annotations, common, prose),
-      period: shared.period === '' ? alert.period : '',
+      period: period === '' ? alert[ownPeriod] : '',
       expiry: shared.expiry === '' ? alert.expiry : '',
       source: shared.source === '' ? alert.source : '',
     },
@@ -94,7 +110,7 @@ function withLabelNames(alerts: readonly EmailAlert[], common: Pairs): readonly 
       const isShown = (name: string): boolean =>
         withReporter || !reporterLabels.includes(name) || !isRedundant(name, alert.labels);
       const labelNames = [...new Set([...locationLabels, ...alert.labels.names])].filter(
-        (each) => !common.has(each) && isShown(each),
+        (each) => !common.has(each) && isVisibleName(each) && isShown(each),
       );
       return { alert, labelNames };
     });

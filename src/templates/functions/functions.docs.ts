@@ -38,7 +38,9 @@ export const FUNCTION_DOCS: Readonly<Record<string, string>> = {
   tocsinSilenceLink: INTERNAL,
   tocsinSilenceFilter: INTERNAL,
   tocsinFacts: INTERNAL,
+  tocsinOverview: INTERNAL,
   tocsinSections: INTERNAL,
+  tocsinVisible: INTERNAL,
   tocsinCaptions: INTERNAL,
   tocsinSplitLabelDump: INTERNAL,
 };

@@ -15,6 +15,7 @@ export const EN = {
     viewAcknowledgements: 'View acknowledgements',
     sentBy: 'Sent by',
     firing: 'Firing',
+    new: 'New',
     acknowledged: 'Acknowledged',
     resolved: 'Resolved',
     expired: 'No longer reported',
@@ -26,6 +27,7 @@ export const EN = {
   /** The state or severity of an alert, within a line. */
   states: {
     firing: 'firing',
+    new: 'new',
     acknowledged: 'acknowledged',
     resolved: 'resolved',
     expired: 'no longer reported',
@@ -43,6 +45,7 @@ export const EN = {
   sentenceSeparator: '. ',
 
   time: (time: GoTime): string => formatTime(time, 'Monday 2 January 15:04 MST'),
+  day: (time: GoTime): string => formatTime(time, 'Monday 2 January'),
   since: (start: string): string => `Since ${start}`,
   period: (start: string, end: string): string => `From ${start} to ${end}`,
   expiry: (time: string): string =>

@@ -1,4 +1,5 @@
 import { formatTime } from '../time/format.ts';
+import type { GoTime } from '../time/go-time.ts';
 import type { Translation } from './en.ts';
 
 /** Simplified Chinese, with the terms of the web UI. */
@@ -14,6 +15,7 @@ export const ZH: Translation = {
     viewAcknowledgements: '查看确认',
     sentBy: '来自',
     firing: '触发中',
+    new: '新增',
     acknowledged: '已确认',
     resolved: '已恢复',
     expired: '已停止上报',
@@ -22,6 +24,7 @@ export const ZH: Translation = {
   tags: { firing: '触发中', resolved: '已恢复', expired: '已过期' },
   states: {
     firing: '触发中',
+    new: '新增',
     acknowledged: '已确认',
     resolved: '已恢复',
     expired: '已停止上报',
@@ -36,7 +39,8 @@ export const ZH: Translation = {
   onCall: (people) => `值班：${people}`,
   sentenceSeparator: '。',
 
-  time: (time) => formatTime(time, `1月2日周${'日一二三四五六'.charAt(time.weekday)} 15:04 MST`),
+  time: (time) => `${day(time)} ${formatTime(time, '15:04 MST')}`,
+  day,
   since: (start) => `开始于 ${start}`,
   period: (start, end) => `${start} 至 ${end}`,
   expiry: (time) => `最后一次收到：${time}。未收到恢复消息，发送方可能已宕机。`,
@@ -84,4 +88,8 @@ function escalationReason(reason: string): string {
 
 function lasting(duration: string | undefined): string {
   return duration === undefined ? '恢复前有效' : `${duration} 后失效`;
+}
+
+function day(time: GoTime): string {
+  return formatTime(time, `1月2日周${'日一二三四五六'.charAt(time.weekday)}`);
 }

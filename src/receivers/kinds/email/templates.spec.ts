@@ -332,7 +332,106 @@ describe('the sections of the HTML email', () => {
   });
 });
 
+describe('the HTML email of a large group', () => {
+  type Alerts = TemplateInput['alerts'];
+  const alertsOf = (
+    count: number,
+    alertname: string,
+    severity: string,
+    status: 'firing' | 'resolved' = 'firing',
+  ): Alerts =>
+    Array.from({ length: count }, (_, i) =>
+      aFlushedAlert(status, { alertname, severity, pod: `${alertname}-${i}` }),
+    );
+  const warnings = alertsOf(4, 'NotReady', 'warning');
+  const critical = alertsOf(1, '<Full>', 'critical');
+  const resolved = alertsOf(2, 'Slow', 'critical', 'resolved');
+  const alerts = [...resolved, ...warnings, ...critical];
+  const linesOf = (changes: Partial<TemplateInput>): readonly string[] =>
+    (mail((sample) => ({ ...sample, alerts, ...changes })).split('</head>')[1] ?? '')
+      .replaceAll('</td><td>', ' ')
+      .replace(/<[^>]*>/g, '')
+      .replaceAll('&#183;', '·')
+      .split('\n')
+      .filter((line) => line !== '');
+  const overviewOf = (changes: Partial<TemplateInput>): readonly string[] => {
+    const lines = linesOf(changes);
+    const end = lines.findIndex((line) => /^(Firing|触发中)/.test(line));
+    const start = lines.findIndex((line) => /^(View alerts|查看告警)/.test(line));
+    return lines.slice(start + 1, end).filter((line) => line !== 'it is down');
+  };
+
+  it('begins with the names and counts, most urgent first', () => {
+    expect(overviewOf({})).toEqual([
+      '1 &lt;Full&gt; critical',
+      '4 NotReady warning',
+      '2 Slow resolved',
+    ]);
+  });
+
+  it('counts the alerts beyond 15 names', () => {
+    const many = Array.from({ length: 17 }, (_, i) => alertsOf(2, `Rule${i}`, 'info')).flat();
+    expect(overviewOf({ alerts: many }).slice(14)).toEqual(['2 Rule14 info', ' … and 4 more']);
+  });
+
+  it.each([
+    ['a small group', [...warnings, ...critical]],
+    ['alerts with one name', alertsOf(50, 'NotReady', 'warning')],
+  ])('has no such list for %s', (_, group) => {
+    expect(overviewOf({ alerts: group })).toEqual([]);
+  });
+
+  it('marks the new alerts in a later message, but not in its subject', () => {
+    const changed = [...resolved, ...warnings.slice(2, 3), ...critical];
+    expect(linesOf({ changed }).filter((line) => /new/i.test(line))).toEqual([
+      '5 firing (2 new), 2 resolved · critical · &lt;Full&gt; &#43;6 more',
+      '1 &lt;Full&gt; critical 1 new',
+      '4 NotReady warning 1 new',
+      'Firing · critical · &lt;Full&gt; New',
+      'New pod=NotReady-2 Silence',
+    ]);
+    expect(overviewOf({ changed, language: 'zh' })[1]).toBe('4 NotReady warning 1 条新增');
+    expect(mail((sample) => ({ ...sample, alerts, changed }), 'subject')).toBe(
+      mail((sample) => ({ ...sample, alerts }), 'subject'),
+    );
+  });
+
+  it.each([
+    ['a first message', alerts],
+    ['a repeat', []],
+  ])('marks nothing in %s', (_, changed) => {
+    expect(linesOf({ changed }).join()).not.toMatch(/new/i);
+  });
+
+  it('shows the date of a section once, unless its alerts began on different days', () => {
+    const timesOf = (...hours: number[]): readonly string[] => {
+      const group = warnings.slice(0, hours.length).map(({ alert, status }, i) => ({
+        status,
+        alert: { ...alert, startsAtMs: NOW_MS + (hours[i] ?? 0) * 3_600_000 },
+      }));
+      return linesOf({ alerts: group }).flatMap((line) => /.*(January|UTC)/.exec(line)?.[0] ?? []);
+    };
+    expect(timesOf(2, 1)).toEqual(['Thursday 1 January', 'Since 02:00 UTC', 'Since 01:00 UTC']);
+    expect(timesOf(25, 1)).toEqual([
+      'Since Friday 2 January 01:00 UTC',
+      'Since Thursday 1 January 01:00 UTC',
+    ]);
+  });
+});
+
 describe('the HTML email', () => {
+  it.each([1, 2, 7])('omits names like __values__ from %i alerts, except in links', (count) => {
+    const alerts = Array.from({ length: count }, (_, i) => {
+      const labels = { alertname: `A${i >> 1}`, pod: `p${i}`, __org__: '1', __uid__: `u${i}` };
+      const { alert, status } = aFlushedAlert('firing', { ...labels, __rule__: `r${i >> 1}` });
+      const annotations = Pairs.of({ __values__: `${i}`, __panel__: `${i >> 1}`, __orgId__: '1' });
+      return { status, alert: { ...alert, annotations } };
+    });
+    const html = mail((sample) => ({ ...sample, groupLabels: Pairs.of({ __org__: '1' }), alerts }));
+    expect(html.replace(/<[^>]*>/g, '')).not.toContain('__');
+    expect(decodeURIComponent(hrefs(html).join())).toContain('__uid__="u0"');
+  });
+
   it("shows times in the schedule's zone, or else in UTC, whatever offset the sender used", () => {
     const { alert, status } = aFlushedAlert('firing');
     const startsAtDetail = { offsetMinutes: 480, nanos: 0 };

@@ -25,6 +25,10 @@ const isUrl = (value: string): string => `match "^https?://\\\\S+$" ${value}`;
 const RESOLVED_CELL =
   '<td class="rule resolved" style="color: #5a6270; background-color: #eef7f1;">';
 
+/** Marks an alert, or a count of alerts, that earlier messages did not list. */
+const newMark = (text: string): string =>
+  `<strong style="padding: 1px 4px; border-radius: 4px; font-size: 12px; white-space: nowrap; color: #1c1f24; background-color: #ffd866;">${text}</strong>`;
+
 const COLOR = [
   `{{ if $facts.expired }}${EMAIL_COLORS.expired}`,
   `{{ else if not .Alerts.Firing }}${EMAIL_COLORS.good}`,
@@ -47,7 +51,7 @@ ${emailHeadline(
 {{- with or $facts.severity .CommonLabels.severity }} &#183; {{ printf "%.50s" . | tocsinText }}{{ end }}
 {{- with $facts.name }} &#183; {{ printf "%.150s" . | tocsinText }}{{ with $facts.otherNames }} {{ . }}{{ end }}{{ end -}}
 </div>
-{{- $common := .CommonLabels }}{{ $group := .GroupLabels }}
+{{- $common := tocsinVisible .CommonLabels }}{{ $group := tocsinVisible .GroupLabels }}
 {{- if $facts.pageMessage }}{{ $common = $common.Remove (stringSlice "page_id") }}{{ $group = $group.Remove (stringSlice "page_id") }}{{ end }}
 {{- range .Alerts }}
 {{- $location := tocsinLocationNames .Labels $common 4 }}
@@ -72,8 +76,22 @@ ${emailLink('{{ $captions.silence }}', '{{ . }}')}
 {{- end }}
 ${emailLink('{{ $captions.viewAlerts }}', '{{ template "__alertmanagerURL" . }}')}`;
 
+/** The names and counts of a large group. */
+const OVERVIEW = `
+{{- with tocsinOverview . }}
+<tr><td style="padding: 8px 12px;">
+<table role="presentation" class="value" width="100%" cellpadding="0" cellspacing="0" border="0" style="color: #1c1f24; font-size: 14px; line-height: 22px;">
+{{- range . }}
+<tr><td align="right" width="1%" style="padding-right: 8px; white-space: nowrap;"><strong>{{ .count }}</strong></td><td>{{ printf "%.150s" .name | tocsinText }}
+{{- with .state }} <small class="small">{{ printf "%.50s" . | tocsinText }}</small>{{ end }}
+{{- with .added }} ${newMark('{{ . }}')}{{ end }}</td></tr>
+{{- end }}
+</table>
+</td></tr>
+{{- end }}`;
+
 /** At most 500 firing and 500 resolved alerts are listed: 500 take a megabyte, and mail servers reject much larger messages. */
-const ROWS = `
+const ROWS = `${OVERVIEW}
 {{- $prose := list }}
 {{- range stringSlice ${PROSE} }}{{ with index $.CommonAnnotations . }}
 {{- if ne . (printf "%.150s" $headline) }}{{ $prose = append $prose . }}{{ end }}
@@ -95,10 +113,10 @@ const ROWS = `
 {{- end }}
 <tr><td class="rule">
 <table role="presentation" class="value" width="100%" cellpadding="0" cellspacing="0" border="0" style="table-layout: fixed; color: #1c1f24; font-size: 12px; line-height: 18px;">
-{{- range (.CommonAnnotations.Remove (stringSlice ${PROSE} "${ID_ANNOTATION}")).SortedPairs }}
+{{- range ((tocsinVisible .CommonAnnotations).Remove (stringSlice ${PROSE} "${ID_ANNOTATION}")).SortedPairs }}
 <tr><td class="name">{{ tocsinText .Name }}</td><td class="prose">{{ template "__tocsin_email_annotation" .Value }}</td></tr>
 {{- end }}
-{{- range .CommonLabels.SortedPairs }}
+{{- range (tocsinVisible .CommonLabels).SortedPairs }}
 <tr><td class="name">{{ tocsinText .Name }}</td><td>{{ tocsinText .Value }}</td></tr>
 {{- end }}
 </table>
@@ -107,10 +125,14 @@ const ROWS = `
 /** For a section of one alert, or a line. */
 const SILENCE_URL = '{{ $.shared.url }}/#/silences/new?filter={{ tocsinSilenceFilter .labels }}';
 
+/** An annotation other than prose. A URL becomes a link with the annotation's name, because it would take several lines. */
+const ANNOTATION = `<div class="small prose">{{ if ${isUrl('.Value')} }}<a href="{{ .Value }}">{{ if eq .Name "runbook_url" }}{{ $captions.runbook }}{{ else }}{{ tocsinText .Name }}{{ end }}</a>{{ else }}{{ tocsinText .Name }}: {{ tocsinText .Value }}{{ end }}</div>`;
+
 /** One alert of a section: the labels that identify it and its links, then whatever else differs. */
 const LINE = `
 {{- $line := . }}
 <div style="padding-top: 6px;">
+{{- if .isNew }}${newMark('{{ $captions.new }}')} {{ end }}
 {{- range $i, $name := .labelNames }}{{ if $i }}, {{ end }}{{ tocsinText . }}=<strong>{{ index $line.labels . | tocsinText }}</strong>{{ else }}&#8212;{{ end }}
 {{- if $isFiring }} <a href="${SILENCE_URL}" style="white-space: nowrap;">{{ $captions.silence }}</a>{{ end }}
 {{- with .source }} <a href="{{ . }}">{{ $captions.source }}</a>{{ end -}}
@@ -118,8 +140,8 @@ const LINE = `
 {{- range stringSlice ${PROSE} }}{{ with index $line.annotations . }}
 {{ template "__tocsin_email_prose" . }}
 {{- end }}{{ end }}
-{{- range (.annotations.Remove (stringSlice ${PROSE} "${ID_ANNOTATION}")).SortedPairs }}
-<div class="small prose">{{ if ${isUrl('.Value')} }}<a href="{{ .Value }}">{{ tocsinText .Name }}</a>{{ else }}{{ tocsinText .Name }}: {{ tocsinText .Value }}{{ end }}</div>
+{{- range ((tocsinVisible .annotations).Remove (stringSlice ${PROSE} "${ID_ANNOTATION}")).SortedPairs }}
+${ANNOTATION}
 {{- end }}
 {{- with .period }}
 <div class="small">{{ . }}</div>
@@ -141,7 +163,7 @@ const HTML = emailLayout({
 
 /**
  * The default HTML email, Tocsin's own design. The first screen of a phone shows what is wrong, where, and the actions.
- * The `emailSections` follow, most urgent first, and what all alerts share comes last.
+ * A large group's `emailOverview` and the `emailSections` follow, most urgent first, and what all alerts share comes last.
  */
 export const templates = `
 {{ define "email.default.subject" }}${SUBJECT}{{ end }}
@@ -153,8 +175,8 @@ ${HTML}{{ end }}
 
 {{ define "__tocsin_email_section" }}
 {{- $section := .section }}
-{{- $labels := $section.labels.Remove .shared.labels }}
-{{- $annotations := $section.annotations.Remove .shared.annotations }}
+{{- $labels := $section.labels.Remove .shared.labels | tocsinVisible }}
+{{- $annotations := $section.annotations.Remove .shared.annotations | tocsinVisible }}
 {{- $prominent := 2 }}{{ if $section.lines }}{{ $prominent = 0 }}{{ end }}
 {{- $location := tocsinLocationNames $section.firstLabels $labels $prominent }}
 {{- $captions := .shared.captions }}
@@ -169,6 +191,7 @@ ${HTML}{{ end }}
 <tr><td class="rule">
 <strong>{{ if eq $section.state "acknowledged" }}{{ $captions.acknowledged }}{{ else }}{{ $captions.firing }}{{ end }}
 {{- end }}{{ with $labels.severity }} &#183; {{ tocsinText . }}{{ end }}{{ with $labels.alertname }} &#183; {{ tocsinText . }}{{ end }}{{ with $section.lines }} ({{ len . }}){{ end }}</strong>
+{{- if $section.isNew }} ${newMark('{{ $captions.new }}')}{{ end }}
 {{- with $section.expiry }}
 <div>{{ . }}</div>
 {{- end }}
@@ -179,7 +202,7 @@ ${HTML}{{ end }}
 {{ template "__tocsin_email_prose" . }}
 {{- end }}{{ end }}
 {{- range ($annotations.Remove (stringSlice ${PROSE} "${ID_ANNOTATION}")).SortedPairs }}
-<div class="small prose">{{ tocsinText .Name }}: {{ template "__tocsin_email_annotation" .Value }}</div>
+${ANNOTATION}
 {{- end }}
 {{- with (($labels.Remove $location).Remove (stringSlice "alertname" "severity")).SortedPairs }}
 <div class="small">{{ range $i, $pair := . }}{{ if $i }}, {{ end }}{{ tocsinText .Name }}={{ tocsinText .Value }}{{ end }}</div>
