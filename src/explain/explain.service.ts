@@ -22,6 +22,7 @@ import { HistoryService } from './history/history.service.ts';
 import { PastAlerts, pastAlertView } from './history/past-alerts.ts';
 import { TimelineService } from './timeline/timeline.service.ts';
 import { holdField } from './hold.ts';
+import { inhibitionField } from './inhibition.ts';
 import { explain } from './explain.ts';
 
 const MAX_LABELS = 200;
@@ -63,7 +64,12 @@ export class ExplainService {
       this.#withFlushes(current),
       this.timelines.timeline(labels),
     ]);
-    const response = { ...current, ...hold, ...flushes, ...(timeline && { timeline }) };
+    const explained = { ...current, ...hold, ...flushes, ...(timeline && { timeline }) };
+    const inhibition = await inhibitionField(labels, explained, {
+      inhibitor: source.groups.routes.inhibitor,
+      labelsOf: (fingerprints) => this.#knownLabels(fingerprints),
+    });
+    const response = { ...explained, ...inhibition };
     return response.fires ? response : { ...response, ...(await this.#candidates(labels)) };
   }
 
@@ -72,6 +78,15 @@ export class ExplainService {
       throw new CodedError('invalid', 'invalid request: expected either labels or a fingerprint');
     if (fingerprint === undefined) return this.#intern(labels ?? {});
     return this.alerts.labelsOf(fingerprint);
+  }
+
+  /** Omits the resolved alerts that the history does not have, also while it is unavailable. */
+  async #knownLabels(fingerprints: readonly string[]): Promise<readonly LabelSet[]> {
+    const stored = await this.slices.run(this.alerts.findAll(fingerprints));
+    const found = await Promise.all(
+      fingerprints.map(async (id) => stored.get(id) ?? this.past.last(id).catch(() => undefined)),
+    );
+    return found.flatMap((alert) => (alert === undefined ? [] : [alert.labels]));
   }
 
   #intern(labels: Labels): LabelSet {

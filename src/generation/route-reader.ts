@@ -10,13 +10,15 @@ export class RouteReader {
   /** The tree's routes followed by the escalation routes. */
   readonly all: readonly Route[];
   readonly muters: Muters;
+  readonly inhibitor: Generation['inhibitor'];
   readonly #dispatcher: Dispatcher;
   readonly #onCall: Generation['onCall'];
 
-  constructor({ dispatcher, muters, onCall }: Generation) {
+  constructor({ dispatcher, muters, inhibitor, onCall }: Generation) {
     this.tree = dispatcher.routes;
     this.all = dispatcher.allRoutes;
     this.muters = muters;
+    this.inhibitor = inhibitor;
     this.#dispatcher = dispatcher;
     this.#onCall = onCall;
   }

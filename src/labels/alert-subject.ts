@@ -1,4 +1,4 @@
-import type { Pairs } from './pairs.ts';
+import { Pairs } from './pairs.ts';
 import { EXPORTED_PREFIX, reporterLabelsOf } from './reporter-labels.ts';
 
 /** Kubernetes objects whose names are unique only within a namespace. */
@@ -99,6 +99,12 @@ export function subjectOf({ labels, annotations }: Described): AlertSubject {
     summary,
     isObjectOmitted: !values.every((value) => mentions(summary, value)),
   };
+}
+
+/** `KubePodCrashLooping · shop/cart-0`. Empty if the alert has neither a name nor an object. */
+export function alertTitle(labels: Pairs): string {
+  const { qualifiedObject } = subjectOf({ labels, annotations: Pairs.empty });
+  return [labels.get('alertname'), qualifiedObject].filter((part) => part !== '').join(' · ');
 }
 
 /** The summary as its author ranked it. The alerts of one rule often share it. */

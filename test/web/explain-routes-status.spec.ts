@@ -110,7 +110,7 @@ describe('the Explain page', () => {
       .getByRole('link', { name: /^Explain/ })
       .click();
     await page.locator('.verdict', { hasText: verdict }).waitFor();
-    await page.locator('.muted-now').getByRole('link').click();
+    await page.locator('.muted-now, .inhibition').getByRole('link').click();
     await page.getByRole('heading', { level: 1 }).waitFor();
     await page.close();
   });

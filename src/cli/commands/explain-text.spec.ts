@@ -1,5 +1,7 @@
 import { expect, it } from '@jest/globals';
-import { formatOutcome } from './explain-text.ts';
+import { stub } from '../../base/testing/stub.ts';
+import type { ExplainResponse } from '../../contract/explain.ts';
+import { formatInhibition, formatOutcome } from './explain-text.ts';
 
 it.each([
   ['settled elsewhere', 'slack[0] sent by peer (all alerts resolved)'],
@@ -16,4 +18,27 @@ it.each([
   [{ kind: 'skipped', alreadySent: true }, 'slack[0] already sent'],
 ] as const)('names the sender of %j if it is known', (fields, text) => {
   expect(formatOutcome({ integration: 'slack', index: 0, reason: 'none', ...fields })).toBe(text);
+});
+
+it('prints an inhibit rule with its equal values and sources', () => {
+  const rule = {
+    index: 2,
+    name: 'node-down',
+    sourceMatchers: ['alertname="NodeDown"'],
+    targetMatchers: ['severity="warning"'],
+    equal: [
+      { name: 'cluster', value: 'eu' },
+      { name: 'nod', value: '' },
+    ],
+    sources: [{ fingerprint: '0f', title: 'NodeDown · db-1' }],
+  };
+  const inhibition = { active: true, rules: [rule], otherSources: 3 };
+  expect(formatInhibition(stub<ExplainResponse>({ inhibition })).split('\n')).toEqual([
+    'Inhibited by inhibit_rules[2] (node-down):',
+    '  {alertname="NodeDown"} inhibits {severity="warning"}',
+    '  equal: cluster="eu", nod (missing in both)',
+    '  source: NodeDown · db-1 (fingerprint 0f)',
+    '  and 3 other sources',
+    '',
+  ]);
 });

@@ -1,4 +1,5 @@
 import type { ExplainRequest, ExplainResponse } from '../../contract/explain.ts';
+import { withoutListedSources } from '../../contract/listed-sources.ts';
 import { personTimeline } from '../../contract/person-timeline.ts';
 import { onCallNames } from '../../contract/recipient-names.ts';
 import { messageOf } from '../../base/errors.ts';
@@ -20,6 +21,7 @@ import {
   formatCandidates,
   formatLabels,
   formatHold,
+  formatInhibition,
   formatReceivers,
   formatRoute,
   formatSteps,
@@ -132,12 +134,14 @@ function formatChoice(explanation: ExplainResponse): string {
   return `${formatCandidates(explanation)}Use --exact to explain these labels without any others.\n`;
 }
 
-export function formatExplanation(explanation: ExplainResponse, person?: string): string {
+export function formatExplanation(response: ExplainResponse, person?: string): string {
+  const explanation = withoutListedSources(response);
   const { routes, timeline, labels } = explanation;
   const summary = [
     `${formatState(explanation)}\n`,
     formatHold(explanation),
     formatReceivers(explanation),
+    formatInhibition(explanation),
     person === undefined ? '' : formatUnpaged(explanation, person),
     formatAcknowledgement(explanation),
     formatCandidates(explanation),

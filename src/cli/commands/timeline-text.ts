@@ -233,7 +233,11 @@ function formatCondition({ unless, afterMs, requestedBy }: EscalationCause): str
   return `not ${unless} for ${formatPromDuration(afterMs)}`;
 }
 
-function formatMute({ by, ids, names = [] }: TimelineMute): string {
-  const sources = ids.map((id, i) => (names[i] ? `${id} (${names[i]})` : id));
+function formatMute({ by, ids, names = [], titles = [] }: TimelineMute): string {
+  if (by === 'inhibition' && ids.length === 0) return 'inhibited';
+  const sources = ids.map((id, i) => {
+    const name = titles[i] || names[i];
+    return name ? `${id} (${name})` : id;
+  });
   return `${MUTES[by]} ${sources.join(', ') || 'several sources'}`;
 }

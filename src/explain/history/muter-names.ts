@@ -2,6 +2,7 @@ import type { AuditDetail } from '../../contract/audit.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Logger } from '../../base/logger.ts';
 import type { ClusterHistory } from '../../history/cluster/cluster-history.ts';
+import { alertTitle } from '../../labels/alert-subject.ts';
 import type { Silences } from '../../muting/silences/silences.ts';
 import type { FlushMute, FlushView } from '../../contract/history.ts';
 import type { PastAlerts } from './past-alerts.ts';
@@ -17,25 +18,38 @@ export interface MuterSources {
   readonly logger: Logger;
 }
 
-type Mute = Pick<FlushMute, 'by' | 'ids' | 'names'>;
+type Mute = Pick<FlushMute, 'by' | 'ids' | 'names' | 'titles'>;
+
+interface Description {
+  readonly name: string;
+  /** Only an inhibiting alert has one. */
+  readonly title?: string;
+}
+
+const UNKNOWN: Description = { name: '' };
 
 /** Adds descriptions of the silences or inhibiting alerts, even if they no longer exist. */
 export type MuterNamer = <T extends Mute>(mute: T) => Promise<T>;
 
 /** Use one per response: it caches and limits its lookups. */
 export function muterNamer(sources: MuterSources): MuterNamer {
-  const names = new Map<string, Promise<string>>();
-  const nameOf = ({ by }: Mute, id: string): Promise<string> => {
+  const names = new Map<string, Promise<Description>>();
+  const nameOf = ({ by }: Mute, id: string): Promise<Description> => {
     const known = names.get(id);
     if (known !== undefined) return known;
     const isLookedUp = names.size < MAX_LOOKUPS && (by === 'silence' || by === 'inhibition');
-    const found = isLookedUp ? lookUp(by, id, sources) : Promise.resolve('');
+    const found = isLookedUp ? lookUp(by, id, sources) : Promise.resolve(UNKNOWN);
     names.set(id, found);
     return found;
   };
   return async (mute) => {
     const found = await Promise.all(mute.ids.map((id) => nameOf(mute, id)));
-    return found.some((name) => name !== '') ? { ...mute, names: found } : mute;
+    if (found.every(({ name }) => name === '')) return mute;
+    return {
+      ...mute,
+      names: found.map(({ name }) => name),
+      ...(mute.by === 'inhibition' && { titles: found.map(({ title = '' }) => title) }),
+    };
   };
 }
 
@@ -52,24 +66,27 @@ export async function withMuterNames(
   );
 }
 
-/** Returns an empty string if the ID is unknown. */
+/** Returns an empty name if the ID is unknown. */
 async function lookUp(
   by: 'silence' | 'inhibition',
   id: string,
   { silences, history, past, clock, logger }: MuterSources,
-): Promise<string> {
+): Promise<Description> {
   try {
-    if (by === 'inhibition') return labelsText((await past.last(id))?.labels.toRecord() ?? {});
+    if (by === 'inhibition') {
+      const labels = (await past.last(id))?.labels;
+      return labels ? { name: labelsText(labels.toRecord()), title: alertTitle(labels) } : UNKNOWN;
+    }
     const record = silences.get(id, clock.now())?.record;
-    if (record !== undefined) return silenceText(record);
+    if (record !== undefined) return { name: silenceText(record) };
     const anyTime = { fromMs: -Infinity, toMs: Infinity, before: undefined };
     const anyUser = { by: undefined, actions: undefined };
     const { rows } = await history.audit({ ...anyTime, ...anyUser, target: id, limit: 1 });
     const { before, after = before } = JSON.parse(rows[0]?.detail ?? '{}') as AuditDetail;
-    return silenceText(after ?? {});
+    return { name: silenceText(after ?? {}) };
   } catch (error) {
     logger.debug('failed to look up silence or inhibiting alert', { id, err: error });
-    return '';
+    return UNKNOWN;
   }
 }
 

@@ -331,6 +331,10 @@ describe('the decision', () => {
                 expect(idsOf(inhibitor, labels, step.look)).toEqual(wanted);
                 const rule = inhibitor.ruleFor(labels, step.look);
                 expect(rule !== undefined).toBe(wanted.length > 0);
+                const byPair = [...held.values()]
+                  .filter((each) => !isResolvedAt(each, step.look))
+                  .filter((each) => inhibitor.ruleBetween(each.labels, labels) !== undefined);
+                expect(byPair.map((each) => each.labels.fingerprint).sort()).toEqual(wanted);
               }
             }
           }

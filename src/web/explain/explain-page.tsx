@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { ReactElement } from 'react';
 import type { ExplainResponse } from '../../contract/explain.ts';
+import { withoutListedSources } from '../../contract/listed-sources.ts';
 import { recipientKey } from '../../contract/recipient-names.ts';
 import { AcknowledgedNow } from '../acknowledgements/acknowledge-button.tsx';
 import { explainHref } from '../alerts/alerts-url.ts';
@@ -21,6 +22,7 @@ import { UnavailablePeers } from '../ui/unavailable-peers.tsx';
 import { Candidates } from './candidates.tsx';
 import { ExplainedRouteView } from './explained-route.tsx';
 import { OnHold } from './hold.tsx';
+import { Inhibition } from './inhibition.tsx';
 import { ExplainSummary } from './explain-summary.tsx';
 import { MutedNow, Steps } from './steps.tsx';
 import '../routes/routes.css';
@@ -110,8 +112,9 @@ function ExplainResult({
   );
 }
 
-function Explained({ response, entered }: ExplainedProps): ReactElement {
+function Explained({ response: original, entered }: ExplainedProps): ReactElement {
   const t = useT();
+  const response = withoutListedSources(original);
   const routes = useRoutes();
   const { timeline, unavailablePeers = [] } = response;
   const otherLabels = Object.entries(response.labels).filter(
@@ -126,6 +129,7 @@ function Explained({ response, entered }: ExplainedProps): ReactElement {
       <section className="card">
         <ExplainSummary response={response} />
         {response.hold !== undefined && <OnHold hold={response.hold} />}
+        {response.inhibition !== undefined && <Inhibition of={response.inhibition} />}
         <MutedNow response={response} />
         {response.acknowledged !== undefined && (
           <AcknowledgedNow alert={response} by={response.acknowledged} />

@@ -73,10 +73,13 @@ function Step({ step }: { readonly step: RouteStep }): ReactElement {
   );
 }
 
-/** The silences and inhibitions that currently apply. */
+/** The silences and inhibitions that currently apply, except those that `Inhibition` shows. */
 export function MutedNow({ response }: { readonly response: ExplainResponse }): ReactElement {
   const t = useT();
-  if (response.muted.length === 0)
+  const mutes = response.muted.filter(
+    ({ by }) => by !== 'inhibition' || response.inhibition === undefined,
+  );
+  if (response.muted.length === 0 && response.inhibition === undefined)
     return (
       <p className="muted-now">
         <Icon name="bell" size={14} /> {t('explain.notMuted')}
@@ -84,7 +87,7 @@ export function MutedNow({ response }: { readonly response: ExplainResponse }): 
     );
   return (
     <>
-      {response.muted.map((mute) => (
+      {mutes.map((mute) => (
         <p key={mute.by} className="muted-now">
           <Icon name={mute.by === 'silence' ? 'bell-off' : 'shield'} size={14} />
           {t(`mute.${mute.by}`)} <MuteIds mute={mute} />

@@ -7,12 +7,13 @@ import { useT } from '../i18n/i18n.tsx';
 /** `silenced by ada: storage is being replaced`, with links to silences and inhibiting alerts. */
 export function MutedBy({ of }: { readonly of: TimelineMute }): ReactElement {
   const t = useT();
-  const { by, ids, names = [] } = of;
+  const { by, ids, names = [], titles = [] } = of;
+  if (by === 'inhibition' && ids.length === 0) return <>{t('mutedBy.inhibited')}</>;
   return (
     <>
       {t(`mutedBy.${by}`)} {ids.length === 0 && t('mutedBy.several')}
       {ids.map((id, i) => {
-        const name = visibleText(names[i] || id);
+        const name = visibleText(titles[i] || names[i] || id);
         const href = hrefOf(by, id);
         return (
           <span key={id}>
