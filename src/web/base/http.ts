@@ -158,7 +158,7 @@ function isHtml({ headers }: Response): boolean {
   return headers.get('content-type')?.includes('html') === true;
 }
 
-function messageOf(error: unknown): string {
+export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 

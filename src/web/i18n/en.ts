@@ -270,6 +270,15 @@ export const en = {
   'scope.firing': 'Firing now: {names}',
   'scope.any': 'Also silences future alerts with any value of: {labels}',
   'scope.wider': 'Wider scope: also silences current and future alerts with any value of: {labels}',
+  'second.instance': 'Also silence instance {name}',
+  'second.node': 'Also silence node {name}',
+  'second.alerts': 'Alert labels show that it is the same machine. This mutes {n} more alerts:',
+  'second.alerts_one': 'Alert labels show that it is the same machine. This mutes 1 more alert:',
+  'second.none': 'Alert labels show that it is the same machine. It has no other firing alerts.',
+  'second.matchers': 'Creates a second silence:',
+  'second.title': 'Second silence',
+  'second.failed':
+    'The first silence was created, but not the second, which the form now shows: {error}',
   'scope.narrow': 'Only some of them: add a label',
   'scope.reason': 'I’m on it',
 

@@ -22,8 +22,9 @@ import {
   type DraftProblem,
 } from './draft.ts';
 import { Preview } from './preview.tsx';
+import { SecondSilenceOffer } from './second-silence.tsx';
 import { TextFields } from './text-fields.tsx';
-import { type Affected, useAffected } from './use-affected.ts';
+import { type Affected, useAddedBySecond, useAffected } from './use-affected.ts';
 import { useSave } from './use-save.ts';
 import { MatcherFields } from './matcher-fields.tsx';
 import { When } from './when.tsx';
@@ -61,7 +62,8 @@ export function SilenceForm(props: SilenceFormProps): ReactElement {
   const { values: draft, current, question, forget } = editor;
   const affected = useAffected(draft, from);
   const isNew = draft.id === undefined && question === undefined;
-  const createLabel = useCreateLabel(draft, affected.isOld ? 0 : affected.preview.data?.alerts);
+  const added = useAddedBySecond(draft);
+  const createLabel = useCreateLabel(draft, added ? [affected, added] : [affected]);
   const leave = (to: () => void) => (): void => {
     forget();
     to();
@@ -94,17 +96,26 @@ export function SilenceForm(props: SilenceFormProps): ReactElement {
       <section className="silence-preview" aria-label={t('preview.title')}>
         <h2>{t('preview.title')}</h2>
         <Preview {...affected} />
+        {added !== undefined && (
+          <>
+            <h2 className="second-preview">{t('second.title')}</h2>
+            <Preview {...added} />
+          </>
+        )}
       </section>
     </div>
   );
 }
 
-/** States the effect, if the silence affects any `alerts` at once. */
-function useCreateLabel(draft: Draft, alerts = 0): string {
+/** States the effect, if the silences affect any alerts at once. */
+function useCreateLabel(draft: Draft, previews: readonly Affected[]): string {
   const t = useT();
   const language = useLanguage();
   const nowMs = useNow();
   const { startMs, endMs } = timesOf(draft, nowMs);
+  const alerts = previews.some(({ isOld }) => isOld)
+    ? 0
+    : previews.reduce((sum, { preview }) => sum + (preview.data?.alerts ?? 0), 0);
   if (alerts === 0 || startMs > nowMs || endMs <= startMs) return t('silences.create');
   return t('silences.createFor', { n: alerts, time: formatDuration(endMs - startMs, language) });
 }
@@ -140,6 +151,7 @@ function Fields({
         onChange={change}
       />
       <ContradictionWarning {...affected} />
+      {draft.id === undefined && <SecondSilenceOffer draft={draft} onChange={change} />}
       {(problems.includes('matchesAll') || confirmedAll) && (
         <WarningBox>
           <strong>{t('draft.matchesAll')}</strong>

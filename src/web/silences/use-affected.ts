@@ -4,7 +4,7 @@ import { parseHash } from '../base/hash-route.ts';
 import type { Matcher } from '../base/matchers.ts';
 import { usePreview } from '../queries/silences.ts';
 import { useDebounced } from '../ui/use-debounced.ts';
-import { matchersOfDraft, type Draft } from './draft.ts';
+import { matchersOfDraft, secondOfDraft, type Draft } from './draft.ts';
 
 const SHOWN = 50;
 const DELAY_MS = 200;
@@ -27,4 +27,11 @@ export function useAffected(draft: Draft, from: string | undefined): Affected {
   const listing = useListing(readAlertsView(parseHash(from ?? '').params));
   const preview = usePreview(matchers, SHOWN, from === undefined ? undefined : listing);
   return { preview, matchers, isOld: wanted !== previewed || preview.isPlaceholderData };
+}
+
+/** Fetches the further alerts that the draft's second silence would mute; undefined if it has none. */
+export function useAddedBySecond(draft: Draft): Affected | undefined {
+  const matchers = secondOfDraft(draft)?.added;
+  const preview = usePreview(matchers ?? [], SHOWN);
+  return matchers && { preview, matchers, isOld: preview.isPending || preview.isPlaceholderData };
 }

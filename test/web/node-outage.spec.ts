@@ -1,0 +1,150 @@
+// A failing node with kube-prometheus's rules: its alerts name it by `node` or by `instance`, and they inhibit those of another node.
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { getJson } from '../support/http.ts';
+import { TestBrowser } from './browser.ts';
+import { type PostedAlert, World } from './world.ts';
+
+type Labels = PostedAlert['labels'];
+
+const alertOf = (alertname: string, labels: Labels): PostedAlert => ({
+  labels: { alertname, cluster: 'eu-1', namespace: 'monitoring', severity: 'warning', ...labels },
+});
+const stateMetrics = (node: string): Labels => ({
+  job: 'kube-state-metrics',
+  instance: '10.42.0.4:8080',
+  node,
+});
+const nodeExporter = (address: string, mountpoint: string): Labels => ({
+  job: 'node-exporter',
+  instance: `${address}:9100`,
+  pod: `kps-prometheus-node-exporter-${address.slice(-1)}`,
+  mountpoint,
+});
+
+const FULL = 'NodeFilesystemAlmostOutOfSpace';
+const SOURCE = alertOf(FULL, { ...nodeExporter('10.0.1.3', '/var'), severity: 'critical' });
+const TARGET = alertOf(FULL, nodeExporter('10.0.1.30', '/'));
+const ALERTS = [
+  alertOf('KubeNodeNotReady', stateMetrics('worker-3')),
+  alertOf('KubeNodeUnreachable', stateMetrics('worker-3')),
+  alertOf('KubeletPlegDurationHigh', {
+    job: 'kubelet',
+    instance: '10.0.1.3:10250',
+    node: 'worker-3',
+  }),
+  SOURCE,
+  alertOf('NodeFilesystemFilesFillingUp', nodeExporter('10.0.1.3', '/')),
+  alertOf('KubeNodePressure', stateMetrics('worker-4')),
+  TARGET,
+];
+
+jest.setTimeout(60_000);
+let browser: TestBrowser;
+let world: World;
+
+beforeEach(async () => {
+  browser = new TestBrowser();
+  world = await World.start({
+    config: (sink) => `route: { receiver: team, group_by: [namespace], group_wait: 100ms }
+inhibit_rules:
+  - { source_matchers: [alertname=Watchdog], target_matchers: [severity=info] }
+  - source_matchers: [severity=critical]
+    target_matchers: [severity=~"warning|info"]
+    equal: [namespace, alertname, zone]
+receivers: [{ name: team, webhook_configs: [{ url: "${sink.url('/team')}" }] }]`,
+  });
+  await world.post(ALERTS);
+  await world.sink.waitUntil((all) => all.length > 0, 30_000);
+}, 60_000);
+
+afterEach(async () => {
+  await browser.close();
+  await world.stop();
+});
+
+async function open(hash: string): Promise<Page> {
+  return (await browser.open(world.at(hash), { phone: true })).page;
+}
+
+describe('Explain', () => {
+  it('names the inhibit rule, its equal values and the source, once, also after the alerts have ended', async () => {
+    const page = await open('#/explain?labels=instance%3D%2210.0.1.30:9100%22');
+    const text = async (): Promise<string> =>
+      (await page.locator('.inhibition').innerText()).replace(/\s+/g, ' ');
+    await page.locator('.timeline-text', { hasText: 'inhibited' }).waitFor();
+    expect(await text()).toMatch(
+      /^ ?Inhibited by \w+ · 10\.0\.1\.3:9100 \(\/var\) Rule inhibit_rules\[1\] .*namespace.*monitoring.*zone \(missing in both\)$/,
+    );
+    expect((await page.locator('main').innerText()).match(/10\.0\.1\.3:/g)).toHaveLength(1);
+    expect(await page.locator('main').evaluate(({ scrollWidth }) => scrollWidth)).toBe(390);
+
+    const endsAt = new Date().toISOString();
+    await world.post([SOURCE, TARGET].map((alert) => ({ ...alert, endsAt })));
+    await page.reload();
+    await page.locator('.candidate').click();
+    expect(await text()).toMatch(/Was inhibited by .*\(\/var\) Current rule inhibit_rules\[1\]/);
+  });
+});
+
+describe('the silence form', () => {
+  const silenced = async (): Promise<readonly string[]> => {
+    const alerts = await getJson(`${world.server.url}/api/v2/alerts?active=false&inhibited=false`);
+    return (alerts as PostedAlert[]).map(({ labels }) => labels['alertname'] ?? '').sort();
+  };
+  async function openForm(filter: string): Promise<Page> {
+    const page = await open(`#/silences/new?filter=${encodeURIComponent(filter)}`);
+    await page.getByLabel('Created by').fill('ada');
+    await page.getByLabel('Comment').fill('Reboot');
+    return page;
+  }
+  const OF_NODE = ['KubeNodeNotReady', 'KubeNodeUnreachable', 'KubeletPlegDurationHigh'];
+  const OF_MACHINE = [...OF_NODE, FULL, 'NodeFilesystemFilesFillingUp'];
+
+  it("lists the alerts of a node's address, but does not silence them unasked", async () => {
+    const page = await openForm('{cluster="eu-1",node="worker-3"}');
+    await page.getByLabel('Also silence instance 10.0.1.3').waitFor();
+    expect(await page.locator('.second-silence li').allInnerTexts()).toEqual([
+      `${FULL} critical · 10.0.1.3:9100 (/var)`,
+      'NodeFilesystemFilesFillingUp warning · 10.0.1.3:9100 (/)',
+    ]);
+    await page.getByRole('button', { name: 'Silence 3 alerts for 2h' }).click();
+    await page.locator('.facts').waitFor();
+    expect(await silenced()).toEqual(OF_NODE);
+  });
+
+  it.each([
+    ['node="worker-3"', 'Also silence instance 10.0.1.3'],
+    ['instance="10.0.1.3:9100"', 'Also silence node worker-3'],
+  ])('adds the other address to %s on request', async (filter, offer) => {
+    const page = await openForm(filter);
+    await page.getByLabel(offer).check();
+    await page.getByRole('button', { name: 'Silence 5 alerts for 2h' }).click();
+    await page.getByText('2 silences created').waitFor();
+    expect(await silenced()).toEqual(OF_MACHINE);
+  });
+
+  it('retries only the second silence if that one fails', async () => {
+    const page = await openForm('node="worker-3"');
+    let posts = 0;
+    await page.route('**/api/v2/silences', (route) =>
+      ++posts === 2 ? route.fulfill({ status: 503, body: 'busy' }) : route.continue(),
+    );
+    await page.getByLabel('Also silence instance').check();
+    await page.getByRole('button', { name: 'Silence 5 alerts for 2h' }).click();
+    await page.getByText('The first silence was created, but not the second').waitFor();
+    await page.getByRole('button', { name: 'Silence 2 alerts for 2h' }).click();
+    await page.locator('.facts').waitFor();
+    expect(await silenced()).toEqual(OF_MACHINE);
+    expect(await getJson(`${world.server.url}/api/v2/silences`)).toHaveLength(2);
+  });
+
+  it('drops the second silence when the matchers change', async () => {
+    const page = await openForm('node="worker-3"');
+    await page.getByLabel('Also silence instance').check();
+    await page.getByRole('combobox', { name: 'Matchers' }).fill('job=kubelet');
+    await page.getByRole('button', { name: 'Silence 1 alert for 2h' }).click();
+    await page.locator('.facts').waitFor();
+    expect(await silenced()).toEqual(['KubeletPlegDurationHigh']);
+  });
+});
