@@ -11,6 +11,8 @@ const SOURCES = [
   'vite.config.ts',
   'scripts/{build-web,render-manual}.ts',
   'docs/guides/heartbeat-monitoring.md',
+  'docs/guides/history.md',
+  'docs/guides/silences.md',
   'package-lock.json',
 ];
 

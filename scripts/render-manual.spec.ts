@@ -28,8 +28,8 @@ describe('renderPage', () => {
   });
 
   it('reports the line of unsupported syntax', async () => {
-    await expect(renderPage('docs/page.md', '# A\n\n![b](c.png)')).rejects.toThrow(
-      'docs/page.md:3: unsupported Markdown (image)',
+    await expect(renderPage('docs/page.md', '# A\n\n<b>c</b>')).rejects.toThrow(
+      'docs/page.md:3: unsupported Markdown (html)',
     );
   });
 });

@@ -40,9 +40,9 @@ export const renderManual: Plugin = {
 };
 
 /**
- * Relative links become plain text, because the web UI does not include their targets.
+ * Relative links become plain text, and images are omitted, because the web UI does not include their targets.
  *
- * @throws Error for images, raw HTML and other syntax that the web UI cannot show
+ * @throws Error for raw HTML and other syntax that the web UI cannot show
  */
 export async function renderPage(path: string, markdown: string): Promise<RenderedPage> {
   const root = (await parsers.markdown.parse(markdown, {} as ParserOptions)) as MarkdownNode;
@@ -61,6 +61,8 @@ function render(node: MarkdownNode, path: string): RenderedNode | RenderedNode[]
   switch (type) {
     case 'text':
       return children;
+    case 'image':
+      return [];
     case 'heading':
       return { tag: `h${depth}`, children };
     case 'code':

@@ -37,6 +37,29 @@ it('opens the heartbeat guide as a page, below a route prefix', async () => {
   await page.close();
 });
 
+it.each([
+  ['Silences', 'Silence a node'],
+  ['Explain and history', 'Explain an alert'],
+])('opens the guide "%s" from the help dialog', async (name, heading) => {
+  const world = await World.start();
+  cleanup.defer(() => world.stop());
+  const { page, pageErrors } = await browser.open(world.at('#/alerts'), { phone: true });
+  await page.getByText('No firing alerts').waitFor();
+  await page.keyboard.press('?');
+  const dialog = page.getByRole('dialog');
+  const submit = dialog.locator('.keys > div', { hasText: 'Submit a form' });
+  const key = await submit.locator('kbd').last().boundingBox();
+  const text = await submit.locator('dd').boundingBox();
+  expect((key?.x ?? 0) + (key?.width ?? Infinity)).toBeLessThan(text?.x ?? 0);
+
+  await dialog.getByRole('link', { name }).click();
+  await dialog.waitFor({ state: 'hidden' });
+  await page.getByRole('heading', { name: heading }).waitFor();
+  expect(await page.locator('main').evaluate(({ scrollWidth }) => scrollWidth)).toBe(390);
+  expect(pageErrors).toEqual([]);
+  await page.close();
+});
+
 it('does not suggest a heartbeat if one is monitored', async () => {
   const files = new AccessFiles(
     `expected_alerts: [{ name: prometheus, matchers: ['alertname="Watchdog"'] }]`,

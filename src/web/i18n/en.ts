@@ -116,6 +116,9 @@ export const en = {
   'help.status': 'Status',
   'help.zone': 'Local time or UTC',
   'help.help': 'This help',
+  'help.guides': 'Guides',
+  'help.guide.silences': 'Silences',
+  'help.guide.history': 'Explain and history',
   'help.matchers': 'How to write a filter',
   'help.matchersText':
     'Separate matchers with commas; all must match. A missing label counts as empty.',
@@ -359,7 +362,7 @@ export const en = {
   'explain.emptyText':
     'See which routes match, who is notified and when, and what mutes it. The ? next to an alert opens this page.',
   'explain.candidates': '{n} firing alerts match. Which one?',
-  'explain.past': 'Select a resolved alert.',
+  'explain.past': 'Select an alert that has ended.',
   'explain.refused': '{n} other routes did not match',
   'explain.exact': 'Explain an alert with these labels only',
   'explain.fires': 'firing',

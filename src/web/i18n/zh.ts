@@ -117,6 +117,9 @@ export const zh: Texts = {
   'help.status': '状态',
   'help.zone': '本地时间或 UTC',
   'help.help': '本帮助',
+  'help.guides': '指南（英文）',
+  'help.guide.silences': '静默',
+  'help.guide.history': '通知排查与历史',
   'help.matchers': '过滤器的写法',
   'help.matchersText':
     '过滤器由一个或多个以逗号分隔的匹配器组成，必须全部匹配。告警没有的标签视为空值。',
@@ -354,7 +357,7 @@ export const zh: Texts = {
   'explain.emptyText':
     '这里会显示由哪条路由接收及其原因、通知谁和何时通知，以及是什么使其未通知。在告警列表中点击问号即可到达此处。',
   'explain.candidates': '有 {n} 条触发中的告警匹配，是哪一条？',
-  'explain.past': '请选择一条已恢复的告警。',
+  'explain.past': '请选择一条已结束的告警。',
   'explain.refused': '另有 {n} 个路由不匹配',
   'explain.exact': '仅按这些标签排查',
   'explain.fires': '正在触发',

@@ -1,6 +1,8 @@
 import { createElement } from 'react';
 import type { ReactElement, ReactNode } from 'react';
 import { page as heartbeatMonitoring } from '../../../docs/guides/heartbeat-monitoring.md';
+import { page as history } from '../../../docs/guides/history.md';
+import { page as silences } from '../../../docs/guides/silences.md';
 import type { HashRoute } from '../base/hash-route.ts';
 import { usePageTitle } from '../base/page-title.ts';
 import { useT } from '../i18n/i18n.tsx';
@@ -11,6 +13,8 @@ import './manual.css';
 
 const PAGES: Readonly<Record<ManualTopic, RenderedPage>> = {
   'heartbeat-monitoring': heartbeatMonitoring,
+  history,
+  silences,
 };
 
 /** A page of the manual. It is bundled, so that help works without internet access. */

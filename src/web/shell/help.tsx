@@ -1,6 +1,7 @@
 import { Kbd } from '@mantine/core';
 import type { ReactElement } from 'react';
 import { useT, type TextKey } from '../i18n/i18n.tsx';
+import { manualHref } from '../manual/manual-links.ts';
 import { Dialog } from '../ui/dialog.tsx';
 
 const KEYS: readonly (readonly [keys: readonly string[], text: TextKey])[] = [
@@ -25,7 +26,9 @@ const KEYS: readonly (readonly [keys: readonly string[], text: TextKey])[] = [
   [['?'], 'help.help'],
 ];
 
-/** Keyboard shortcuts and filter syntax. */
+const GUIDES = ['silences', 'history'] as const;
+
+/** Keyboard shortcuts, filter syntax and links to guides. */
 export function HelpDialog({
   opened,
   onClose,
@@ -63,6 +66,16 @@ export function HelpDialog({
         <li>
           <code>team!~&quot;a|b&quot;</code> {t('help.notPattern')}
         </li>
+      </ul>
+      <h3>{t('help.guides')}</h3>
+      <ul className="examples">
+        {GUIDES.map((topic) => (
+          <li key={topic}>
+            <a href={manualHref(topic)} onClick={onClose}>
+              {t(`help.guide.${topic}`)}
+            </a>
+          </li>
+        ))}
       </ul>
     </Dialog>
   );
