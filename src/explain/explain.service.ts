@@ -16,12 +16,13 @@ import { ActiveGroups } from '../generation/active-groups.ts';
 import type { AlertView } from '../contract/alert-view.ts';
 import type { Labels } from '../contract/common.ts';
 import type { ExplainRequest, ExplainResponse } from '../contract/explain.ts';
+import type { StatusResponse } from '../contract/status.ts';
 import { AlertLookup } from './alert-lookup.ts';
 import { unavailablePeersField } from './history/unavailable-peers.ts';
 import { HistoryService } from './history/history.service.ts';
 import { PastAlerts, pastAlertView } from './history/past-alerts.ts';
 import { TimelineService } from './timeline/timeline.service.ts';
-import { holdField } from './hold.ts';
+import { heldAlertsField, holdField } from './hold.ts';
 import { inhibitionField } from './inhibition.ts';
 import { explain } from './explain.ts';
 
@@ -71,6 +72,10 @@ export class ExplainService {
     });
     const response = { ...explained, ...inhibition };
     return response.fires ? response : { ...response, ...(await this.#candidates(labels)) };
+  }
+
+  heldAlerts(): Promise<Pick<StatusResponse, 'heldAlerts'>> {
+    return this.slices.run(heldAlertsField(this.store, this.completeness));
   }
 
   async #labelsOf({ labels, fingerprint }: ExplainRequest): Promise<LabelSet> {

@@ -76,3 +76,22 @@ it('does not suggest a heartbeat if one is monitored', async () => {
   expect(await page.getByRole('link', LINK).count()).toBe(0);
   await page.close();
 });
+
+it('links the held alerts from an empty alert list', async () => {
+  const world = await World.start();
+  cleanup.defer(() => world.stop());
+  const { page } = await browser.open(world.at('#/silences'));
+  const heldAlerts = { count: 1, page: [{ fingerprint: '00ab', title: 'DiskFull · db-1' }] };
+  await page.route('**/api/ext/v1/status', async (route) => {
+    const status = (await (await route.fetch()).json()) as object;
+    await route.fulfill({ json: { ...status, heldAlerts } });
+  });
+  await page.goto(world.at('#/alerts'));
+  await page.reload();
+  await page.getByText('1 alert is no longer reported').waitFor();
+  expect(await page.getByRole('link', { name: 'DiskFull · db-1' }).getAttribute('href')).toBe(
+    '#/explain?fingerprint=00ab',
+  );
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+  await page.close();
+});

@@ -65,6 +65,11 @@ async function startHold({ extensions = '', lasting = [] as string[] } = {}) {
     await cluster.advance(10_000);
     return (await explained).hold;
   };
+  const heldAlerts = async () => {
+    const found = app.get(ExplainService).heldAlerts();
+    await cluster.advance(1000);
+    return (await found).heldAlerts;
+  };
   const silence = async (alertname: string): Promise<void> => {
     const { nowMs } = cluster;
     const times = { startsAtNs: msToNs(nowMs), endsAtNs: msToNs(nowMs + 60 * MINUTE) };
@@ -82,7 +87,7 @@ async function startHold({ extensions = '', lasting = [] as string[] } = {}) {
   await cluster.advance(10 * MINUTE);
   expect(await explainHold()).toMatchObject({ delays: 'resolution' });
   sent.length = 0;
-  return { cluster, post, explainHold, silence, sent, failing };
+  return { cluster, post, explainHold, heldAlerts, silence, sent, failing };
 }
 
 describe('a held resolution', () => {
@@ -93,6 +98,14 @@ describe('a held resolution', () => {
     expect(sent).toEqual(['chat -A']);
     await cluster.advance(2000);
     expect(sent).toEqual(['chat -A', 'chat B']);
+  });
+
+  it('is in the status until the hold ends', async () => {
+    const { cluster, heldAlerts } = await startHold();
+    await cluster.advance(20 * MINUTE);
+    expect(await heldAlerts()).toMatchObject({ count: 1, page: [{ title: 'A' }] });
+    await cluster.advance(10 * MINUTE);
+    expect(await heldAlerts()).toBeUndefined();
   });
 
   it('is sent to an escalation step before the new alert reaches it', async () => {

@@ -1,12 +1,14 @@
 import { Button } from '@mantine/core';
 import type { ReactElement } from 'react';
 import type { AlertsResponse } from '../../contract/alerts.ts';
+import type { StatusResponse } from '../../contract/status.ts';
+import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { notificationsHref } from '../notifications/notifications-url.ts';
 import { useStatus } from '../queries/server.ts';
 import { LastAlert } from '../status/last-alert.tsx';
 import { Empty } from '../ui/states.tsx';
-import { STATES, type AlertsView } from './alerts-url.ts';
+import { explainAlertHref, STATES, type AlertsView } from './alerts-url.ts';
 
 /**
  * Empty state: nothing is firing, all alerts are in hidden states, or nothing matches the filter.
@@ -62,6 +64,7 @@ function NothingFiring(): ReactElement {
   const { data } = useStatus();
   return (
     <Empty icon="bell" title={t('empty.noAlerts')}>
+      {data?.heldAlerts && <HeldAlerts of={data.heldAlerts} />}
       {data && (
         <div className="soft">
           {t('empty.lastAlert')}
@@ -69,6 +72,25 @@ function NothingFiring(): ReactElement {
         </div>
       )}
     </Empty>
+  );
+}
+
+function HeldAlerts({
+  of: { count, page },
+}: {
+  readonly of: NonNullable<StatusResponse['heldAlerts']>;
+}): ReactElement {
+  const t = useT();
+  return (
+    <div>
+      {t('empty.held', { n: count })}
+      {page.map(({ fingerprint, title }) => (
+        <div key={fingerprint}>
+          <a href={explainAlertHref(fingerprint)}>{visibleText(title)}</a>
+        </div>
+      ))}
+      {count > page.length && t('preview.more', { n: count - page.length })}
+    </div>
   );
 }
 

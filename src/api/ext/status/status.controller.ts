@@ -10,6 +10,7 @@ import { ChangedFiles } from '../../../config/changed-files.ts';
 import { ConfigDrift } from '../../../config/config-drift.ts';
 import { ConfigReloader } from '../../../config/reloader.ts';
 import { AlertLookup } from '../../../explain/alert-lookup.ts';
+import { ExplainService } from '../../../explain/explain.service.ts';
 import { Silences } from '../../../muting/silences/silences.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
 import type { DatabaseStatus } from '../../../state/shared/shared-state.ts';
@@ -28,6 +29,7 @@ export class StatusController {
     private readonly store: AlertStore,
     private readonly silences: Silences,
     private readonly historyService: HistoryService,
+    private readonly explain: ExplainService,
     private readonly groups: ActiveGroups,
     private readonly config: ActiveConfig,
     private readonly reloader: ConfigReloader,
@@ -84,6 +86,7 @@ export class StatusController {
       ...(buttons.length > 0 && { buttons }),
       alerts: this.alerts.firing().length,
       ...(lastReceivedAtMs !== undefined && { lastAlertAt: toTimestamp(lastReceivedAtMs) }),
+      ...(await this.explain.heldAlerts()),
       groups: [...this.groups.current.all()].length,
       silences: this.silences.countByState(nowMs),
       history: await this.historyService.sizeIfAvailable(),
