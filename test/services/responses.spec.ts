@@ -53,6 +53,22 @@ it.each([
   expect(report.integrations).toMatchObject([{ kind: outcome }]);
 });
 
+it.each([
+  ['feishu', { code: null, StatusCode: 0 }, 'sent'],
+  ['feishu', { code: '', StatusCode: 19001 }, 'failed'],
+  ['rocketchat', { success: null, ok: true }, 'sent'],
+  ['rocketchat', { success: false, error: null }, 'failed'],
+  ['telegram', { ok: null, success: true }, 'sent'],
+  ['telegram', { ok: false, error_code: null, description: null, parameters: null }, 'failed'],
+  ['dingtalk', { errcode: 0, errmsg: null }, 'sent'],
+  ['dingtalk', { errcode: 310000, errmsg: '' }, 'failed'],
+])('%s: treats the empty fields of %j as absent, and ends as %s', async (kind, body, outcome) => {
+  const lab = new Lab(caseOf(kind));
+  lab.fault = () => Promise.resolve(json(200, body));
+  const report = await lab.notify(alerts(1, lab.clock.now()), { forMs: 300_000 });
+  expect(report.integrations).toMatchObject([{ kind: outcome }]);
+});
+
 it('pushover: waits five seconds before it repeats a failed request', async () => {
   const lab = new Lab(caseOf('pushover'));
   const times: number[] = [];

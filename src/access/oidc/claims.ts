@@ -2,11 +2,14 @@ export type Claims = Readonly<Record<string, unknown>> & { readonly sub: string 
 
 /**
  * Reads a claim by name or by dotted path, such as `realm_access.roles`. Names may contain dots themselves, as URLs
- * and client IDs do, so the longest matching name wins at each level. A null claim counts as absent.
+ * and client IDs do, so the longest matching name wins at each level. Null and an empty string count as absent.
  */
 export function readClaim(claims: unknown, path: string): unknown {
   if (!isObject(claims)) return undefined;
-  if (Object.hasOwn(claims, path)) return claims[path] ?? undefined;
+  if (Object.hasOwn(claims, path)) {
+    const value = claims[path];
+    return value === null || value === '' ? undefined : value;
+  }
   return Object.keys(claims)
     .filter((name) => path.startsWith(`${name}.`))
     .sort((a, b) => b.length - a.length)

@@ -5,6 +5,7 @@ import { loadLazyModule } from '../../base/node/lazy-module.ts';
 import type { Secret } from '../../base/secret.ts';
 import type { HttpClients } from '../../http-client/http-clients.ts';
 import type { HttpSender } from '../../http-client/http-sender.ts';
+import { parsedObject } from '../../http-client/reply.ts';
 import { senderFetch } from '../../http-client/sender-fetch.ts';
 import type { OidcConfig } from '../schema.ts';
 import type { Claims } from './claims.ts';
@@ -117,11 +118,23 @@ export class OidcClient {
     const metadata = { [sdk.clockTolerance]: CLOCK_TOLERANCE_SECONDS };
     return sdk.discovery(issuer, config.clientId, metadata, clientAuth(clientSecret), {
       timeout: TIMEOUT_SECONDS,
-      [sdk.customFetch]: (url, request) => send(url, request as RequestInit),
+      [sdk.customFetch]: async (url, request) =>
+        normalizeResponse(await send(url, request as RequestInit)),
       // eslint-disable-next-line @typescript-eslint/no-deprecated -- the schema allows HTTP only on loopback
       execute: issuer.protocol === 'http:' ? [sdk.allowInsecureRequests] : [],
     });
   }
+}
+
+/**
+ * Removes the empty fields of a JSON response, such as `"refresh_token": null`, which openid-client rejects. As in Go, a
+ * token without a type is a bearer token.
+ */
+async function normalizeResponse(response: Response): Promise<Response> {
+  const fields = parsedObject(await response.clone().text());
+  if (fields === undefined) return response;
+  const defaults = 'access_token' in fields && { token_type: 'Bearer' };
+  return new Response(JSON.stringify({ ...defaults, ...fields }), response);
 }
 
 /**

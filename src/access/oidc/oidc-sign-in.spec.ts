@@ -82,6 +82,34 @@ async function signIn(scenario: Scenario): Promise<Outcome> {
   };
 }
 
+describe.each([null, ''])('a provider that sends %j for unused fields', (empty) => {
+  const idToken = { groups: ['sre'] };
+
+  it.each(['refresh_token', 'scope', 'expires_in', 'token_type', 'error'])(
+    'signs in a user despite %s in the token response',
+    async (field) => {
+      expect(await signIn({ idToken, token: { [field]: empty } })).toMatchObject({ canView: true });
+    },
+  );
+
+  it('is not asked for UserInfo without an endpoint', async () => {
+    const metadata = { userinfo_endpoint: empty, id_token_signing_alg_values_supported: [] };
+    expect(await signIn({ idToken, metadata })).toMatchObject({ canView: true, warnings: [] });
+  });
+
+  it('is asked for the claims that are empty in the ID token', async () => {
+    const outcome = await signIn({
+      idToken: { groups: empty, preferred_username: 'ann' },
+      userInfo: idToken,
+    });
+    expect(outcome.canView).toBe(true);
+  });
+
+  it('does not sign in a user without an ID token', async () => {
+    expect(await signIn({ idToken, token: { id_token: empty } })).toMatchObject({ canView: false });
+  });
+});
+
 describe('provider claims', () => {
   it.each<[string, string, Scenario]>([
     [

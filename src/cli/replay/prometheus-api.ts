@@ -14,15 +14,21 @@ const LOOKBACK_MS = 5 * MINUTE_MS;
 
 const labelsSchema = z.record(z.string(), z.string());
 
+/** Go servers may serialize an empty list as null. */
+function list<T>(item: z.ZodMiniType<T>): z.ZodMiniType<T[]> {
+  return z.pipe(
+    z.nullable(z.array(item)),
+    z.transform((items) => items ?? []),
+  );
+}
+
 const matrixSchema = z.object({
-  result: z.array(
-    z.object({ metric: labelsSchema, values: z.array(z.tuple([z.number(), z.string()])) }),
-  ),
+  result: list(z.object({ metric: labelsSchema, values: list(z.tuple([z.number(), z.string()])) })),
 });
 
 const rulesSchema = z.object({
-  groups: z.array(
-    z.object({ interval: z.number(), rules: z.array(z.object({ name: z.string() })) }),
+  groups: list(
+    z.object({ interval: z.nullish(z.number()), rules: list(z.object({ name: z.string() })) }),
   ),
 });
 
@@ -67,9 +73,12 @@ export class PrometheusApi {
   async ruleIntervalsMs(): Promise<ReadonlyMap<string, readonly number[]>> {
     const data = await this.#getOptional('rules?type=alert', rulesSchema);
     const intervalsMs = new Map<string, readonly number[]>();
-    for (const { interval, rules } of data?.groups.filter((each) => each.interval > 0) ?? [])
+    for (const { interval, rules } of data?.groups ?? []) {
+      const intervalMs = secondsToMs(interval ?? 0);
+      if (intervalMs <= 0) continue;
       for (const { name } of rules)
-        intervalsMs.set(name, [...new Set(intervalsMs.get(name)).add(secondsToMs(interval))]);
+        intervalsMs.set(name, [...new Set(intervalsMs.get(name)).add(intervalMs)]);
+    }
     return intervalsMs;
   }
 
@@ -121,7 +130,7 @@ export class PrometheusApi {
       data,
       warnings: z.nullish(z.array(z.string())),
       // Set by a VictoriaMetrics cluster with an unavailable storage node.
-      isPartial: z.optional(z.boolean()),
+      isPartial: z.nullish(z.boolean()),
     });
     const body = schema.safeParse(await this.#client.request('GET', `/api/v1/${path}`)).data;
     if (body === undefined)

@@ -1,5 +1,4 @@
 import { STATUS_CODES } from 'node:http';
-import * as z from 'zod/mini';
 import type { Clock } from '../../base/clock.ts';
 import type { Random } from '../../base/random.ts';
 import { requestError } from '../http-error.ts';
@@ -7,6 +6,7 @@ import type { HttpResponse, HttpSender } from '../http-sender.ts';
 import { basicAuthorization } from '../header-values.ts';
 import { signedJwt } from './jwt.ts';
 import type { OAuth2 } from '../config/schema.ts';
+import { parsedObject, type Reply, textAt, valueAt, withoutEmptyFields } from '../reply.ts';
 import { goQuery } from '../url-parts.ts';
 
 /** A token, formatted for the `Authorization` header. */
@@ -101,48 +101,38 @@ function signAssertion(
   return signedJwt({ alg: config.signatureAlgorithm, kid }, claims, keyPem);
 }
 
-/** Numbers may be strings, and always are in form-encoded responses. */
-const TokenResponse = z.object({
-  access_token: z.optional(z.string()),
-  token_type: z.optional(z.string()),
-  expires_in: z.nullish(z.union([z.number(), z.string()])),
-  error: z.optional(z.string()),
-});
-
 function readToken(response: HttpResponse, nowMs: number): Token {
-  const parsed = TokenResponse.safeParse(fields(response));
+  const reply = parseTokenResponse(response);
   const failed = response.status < 200 || response.status > 299;
-  const error = parsed.success ? parsed.data.error : undefined;
+  const error = valueAt(reply ?? {}, 'error');
   if (failed || error !== undefined)
     throw requestError('http_oauth2', failureText(response.status, error));
-  if (!parsed.success) throw requestError('http_oauth2', 'oauth2: cannot parse the token response');
-  const { access_token: token = '', token_type: type = '', expires_in: expiresIn } = parsed.data;
+  const token = reply && (valueAt(reply, 'access_token') ?? '');
+  if (reply === undefined || typeof token !== 'string')
+    throw requestError('http_oauth2', 'oauth2: cannot parse the token response');
   if (token === '')
     throw requestError('http_oauth2', 'oauth2: server response missing access_token');
-  const seconds = Math.trunc(Number(expiresIn ?? 0));
+  const type = textAt(reply, 'token_type');
+  // Numbers may be strings, and always are in form-encoded responses.
+  const seconds = Math.trunc(Number(valueAt(reply, 'expires_in') ?? 0));
   return {
     header: `${TOKEN_TYPES[type.toLowerCase()] ?? type} ${token}`,
     expiresAtMs: seconds > 0 ? nowMs + seconds * 1000 : undefined,
   };
 }
 
-function fields(response: HttpResponse): unknown {
-  const type = String(response.headers['content-type'] ?? '')
+function parseTokenResponse({ headers, body }: HttpResponse): Reply | undefined {
+  const type = String(headers['content-type'] ?? '')
     .split(';', 1)[0]
     ?.trim()
     .toLowerCase();
-  if (type === 'application/x-www-form-urlencoded' || type === 'text/plain') {
-    return Object.fromEntries(new URLSearchParams(response.body));
-  }
-  try {
-    return JSON.parse(response.body) as unknown;
-  } catch {
-    return undefined;
-  }
+  return type === 'application/x-www-form-urlencoded' || type === 'text/plain'
+    ? withoutEmptyFields(Object.fromEntries(new URLSearchParams(body)))
+    : parsedObject(body);
 }
 
 /** Includes the error code only if it is short ASCII text (RFC 6749, 5.2). */
-function failureText(status: number, error: string | undefined): string {
-  if (error !== undefined && /^[\w .:-]{1,64}$/.test(error)) return `oauth2: "${error}"`;
+function failureText(status: number, error: unknown): string {
+  if (typeof error === 'string' && /^[\w .:-]{1,64}$/.test(error)) return `oauth2: "${error}"`;
   return `oauth2: cannot fetch token: ${status} ${STATUS_CODES[status] ?? ''}`.trimEnd();
 }

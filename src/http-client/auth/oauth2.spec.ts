@@ -166,7 +166,41 @@ describe('client credentials', () => {
     expect(headers(server)).toEqual(['MAC f orm']);
   });
 
+  it.each([
+    { error: null, error_description: null, token_type: null, expires_in: null },
+    { error: '', error_description: '', token_type: '', expires_in: '' },
+    { access_token: null, Access_Token: 't1', Token_Type: 'bearer' },
+  ])('accept a token response with %j, as Go does', async (fields) => {
+    const [tokens, server] = [await tokenServer(fields), await startTestServer()];
+    await sending(config(tokens)).send(post(server.origin));
+    expect(headers(server)).toEqual(['Bearer t1']);
+  });
+
+  it('accept a form-encoded token response with an empty error', async () => {
+    const tokens = await startTestServer((_request, response) =>
+      response.setHeader('content-type', 'text/plain').end('access_token=t1&error='),
+    );
+    const server = await startTestServer();
+    await sending(config(tokens)).send(post(server.origin));
+    expect(headers(server)).toEqual(['Bearer t1']);
+  });
+
   it.each<[string, Responder, string]>([
+    [
+      'an error beside a token and null fields',
+      (_r, response) => response.end('{"access_token":"t","token_type":null,"error":"denied"}'),
+      'oauth2: "denied"',
+    ],
+    [
+      'an error object beside a token',
+      (_r, response) => response.end('{"access_token":"t","error":{"code":1}}'),
+      'oauth2: cannot fetch token: 200 OK',
+    ],
+    [
+      'a rejection with a null error',
+      (_r, response) => response.writeHead(401).end('{"access_token":"t","error":null}'),
+      'oauth2: cannot fetch token: 401 Unauthorized',
+    ],
     [
       'a rejection with an error code',
       (_r, response) =>

@@ -1,5 +1,5 @@
 import type { HttpResponse } from '../../http-client/http-sender.ts';
-import { objectAt, parsedObject } from './reply.ts';
+import { objectAt, parsedObject } from '../../http-client/reply.ts';
 
 /**
  * The longest pause without a rate-limit response. A longer time is usually that of a whole bucket or day, or the

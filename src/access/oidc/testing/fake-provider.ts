@@ -12,6 +12,9 @@ export interface ProviderResponses {
   /** Claims in addition to those of a valid ID token for the user `u1` and the client `tocsin`. */
   readonly idToken?: object;
   readonly userInfo?: object;
+  /** Fields that replace those of the discovery document and of the token response. */
+  readonly metadata?: object;
+  readonly token?: object;
   readonly authorizationError?: Readonly<Record<string, string>>;
   readonly tokenError?: JsonResponse;
   readonly userInfoError?: JsonResponse;
@@ -48,7 +51,14 @@ export class FakeProvider implements HttpSender {
   }
 
   #respond(url: string): JsonResponse {
-    const { issuer = ISSUER, userInfo, tokenError, userInfoError } = this.#responses;
+    const {
+      issuer = ISSUER,
+      userInfo,
+      metadata,
+      token,
+      tokenError,
+      userInfoError,
+    } = this.#responses;
     const endpoints = {
       authorization_endpoint: `${ISSUER}/authorize`,
       token_endpoint: `${ISSUER}/token`,
@@ -56,9 +66,10 @@ export class FakeProvider implements HttpSender {
     };
     if (url === endpoints.userinfo_endpoint)
       return userInfoError ?? { status: 200, body: { sub: 'u1', ...userInfo } };
-    if (url !== endpoints.token_endpoint) return { status: 200, body: { issuer, ...endpoints } };
+    if (url !== endpoints.token_endpoint)
+      return { status: 200, body: { issuer, ...endpoints, ...metadata } };
     const body = { token_type: 'Bearer', access_token: 'a', id_token: this.#idToken(issuer) };
-    return tokenError ?? { status: 200, body };
+    return tokenError ?? { status: 200, body: { ...body, ...token } };
   }
 
   #idToken(iss: string): string {

@@ -4,7 +4,7 @@ import type { ReceiverDeps } from '../../deps.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import type { HttpResponse, RequestContent } from '../../../http-client/http-sender.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
-import { listAt, parsedObject, textAt } from '../../http/reply.ts';
+import { listAt, parsedObject, textAt } from '../../../http-client/reply.ts';
 import { withIntegrationTimeout } from '../../../http-client/integration-timeout.ts';
 import type { Texts } from '../../templating.ts';
 import { withOmittedAlerts } from '../webhook/omitted-alerts.ts';

@@ -4,7 +4,13 @@ import { attempt, type Attempt } from '../../http/attempt.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import type { HttpSender } from '../../../http-client/http-sender.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
-import { objectAt, objectsAt, parsedObject, type Reply, textAt } from '../../http/reply.ts';
+import {
+  objectAt,
+  objectsAt,
+  parsedObject,
+  type Reply,
+  textAt,
+} from '../../../http-client/reply.ts';
 import { finalFailure } from '../../http/retry.ts';
 import { withWarnings } from '../../http/with-warnings.ts';
 import { statusOf } from '../../payload/status.ts';

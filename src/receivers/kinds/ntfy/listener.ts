@@ -8,7 +8,7 @@ import type { ButtonListener, ListenerSession, PressReply } from '../../buttons/
 import { ReplyLimit } from '../../buttons/reply-limit.ts';
 import type { NtfyButtons } from '../../buttons/services.ts';
 import { attempt } from '../../http/attempt.ts';
-import { parsedObject, textAt } from '../../http/reply.ts';
+import { parsedObject, textAt } from '../../../http-client/reply.ts';
 import { finalFailure } from '../../http/retry.ts';
 import { buttonAction } from './payload.ts';
 

@@ -4,7 +4,7 @@ import { readSecret } from '../../http/read-secret.ts';
 import type { HttpResponse } from '../../../http-client/http-sender.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
 import { Corrector } from '../../http/corrector.ts';
-import { listAt, parsedObject, textAt } from '../../http/reply.ts';
+import { listAt, parsedObject, textAt } from '../../../http-client/reply.ts';
 import { finalFailure } from '../../http/retry.ts';
 import { withIntegrationTimeout } from '../../../http-client/integration-timeout.ts';
 import { type PagerdutyEvent, pagerdutyEvent } from './payload.ts';

@@ -5,7 +5,7 @@ import { Corrector } from '../../http/corrector.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import type { HttpResponse } from '../../../http-client/http-sender.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
-import { parsedObject, textAt, valueAt } from '../../http/reply.ts';
+import { parsedObject, textAt, valueAt } from '../../../http-client/reply.ts';
 import { extendUrl, withSlash } from '../../../http-client/url-parts.ts';
 import { type RocketchatMessage, rocketchatPayload } from './payload.ts';
 import type { RocketchatConfig } from './schema.ts';

@@ -8,7 +8,7 @@ import type { ButtonListener, ListenerSession } from '../../buttons/listener.ts'
 import type { ChatButtons } from '../../buttons/services.ts';
 import { attempt } from '../../http/attempt.ts';
 import { readSecret } from '../../http/read-secret.ts';
-import { objectAt, objectsAt, type Reply, textAt } from '../../http/reply.ts';
+import { objectAt, objectsAt, type Reply, textAt } from '../../../http-client/reply.ts';
 import { SLACK_MARKUP } from './markup.ts';
 import { BUTTON_ACTION_ID, buttonAttachment } from './payload.ts';
 import type * as SocketMode from './socket-mode.ts';

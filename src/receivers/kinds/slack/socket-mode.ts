@@ -10,7 +10,7 @@ import { redactText } from '../../../http-client/redact-text.ts';
 import { REDACTED } from '../../../http-client/redact-url.ts';
 import type { SendResult } from '../../../notify/notifier.ts';
 import { CLOSED } from '../../buttons/listener.ts';
-import type { Reply } from '../../http/reply.ts';
+import type { Reply } from '../../../http-client/reply.ts';
 
 /** For `apps.connections.open`, the WebSocket handshake and Slack's `hello` together. */
 const CONNECT_TIMEOUT_MS = 30_000;

@@ -8,7 +8,13 @@ import { ReplyLimit } from '../../buttons/reply-limit.ts';
 import type { ChatButtons } from '../../buttons/services.ts';
 import { attempt } from '../../http/attempt.ts';
 import { readSecret } from '../../http/read-secret.ts';
-import { objectAt, objectsAt, parsedObject, type Reply, textAt } from '../../http/reply.ts';
+import {
+  objectAt,
+  objectsAt,
+  parsedObject,
+  type Reply,
+  textAt,
+} from '../../../http-client/reply.ts';
 import { finalFailure } from '../../http/retry.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
 import { breakMentions } from '../../texts/markup.ts';

@@ -11,7 +11,7 @@ import type { HttpResponse } from '../../../http-client/http-sender.ts';
 import { withIntegrationTimeout } from '../../../http-client/integration-timeout.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
 import { pauseInBody } from '../../http/pause.ts';
-import { objectAt, parsedObject, textAt } from '../../http/reply.ts';
+import { objectAt, parsedObject, textAt } from '../../../http-client/reply.ts';
 import { reasonOfStatus } from '../../http/retry.ts';
 import { withWarnings } from '../../http/with-warnings.ts';
 import { telegramPayload, telegramText, withoutMarkup } from './payload.ts';

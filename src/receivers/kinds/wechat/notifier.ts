@@ -4,7 +4,7 @@ import type { ReceiverDeps } from '../../deps.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import type { HttpResponse, HttpSender } from '../../../http-client/http-sender.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
-import { parsedObject, type Reply, textAt, valueAt } from '../../http/reply.ts';
+import { parsedObject, type Reply, textAt, valueAt } from '../../../http-client/reply.ts';
 import { extendUrl } from '../../../http-client/url-parts.ts';
 import { AccessToken } from './access-token.ts';
 import { wechatMessage } from './payload.ts';

@@ -1,14 +1,27 @@
 /** A JSON response object with unvalidated values. */
 export type Reply = Readonly<Record<string, unknown>>;
 
-/** Undefined if the body is not a JSON object. As in Go, `null` is an object without fields. */
+/**
+ * Parses a JSON object without its empty fields; undefined for any other body. As in Go, `null` is an object without
+ * fields.
+ */
 export function parsedObject(body: string): Reply | undefined {
   try {
     const parsed: unknown = JSON.parse(body) ?? {};
-    return isObject(parsed) ? parsed : undefined;
+    return isObject(parsed) ? withoutEmptyFields(parsed) : undefined;
   } catch {
     return undefined;
   }
+}
+
+/**
+ * Omits the top-level fields that are null, an empty string or an empty list. Many services serialize their unused
+ * fields that way, and Go's clients treat them as absent.
+ */
+export function withoutEmptyFields(reply: Reply): Reply {
+  const isEmpty = (value: unknown): boolean =>
+    value === null || value === '' || (Array.isArray(value) && value.length === 0);
+  return Object.fromEntries(Object.entries(reply).filter(([, value]) => !isEmpty(value)));
 }
 
 /** Ignores the case of `key` if there is no exact match, as Go's JSON decoder does. */
