@@ -69,6 +69,26 @@ it.each([
   expect(report.integrations).toMatchObject([{ kind: outcome }]);
 });
 
+it.each([
+  ['links', `<a href="http://prometheus.test/graph?g0.expr=${'x'.repeat(700)}">Graph</a>`, 12],
+  ['markup', '<b></b>'.repeat(100), 40],
+])('telegram: sends a large group with long %s in one request', async (_name, html, listed) => {
+  const base = caseOf('telegram');
+  const message = `{{ range .Alerts }}<i>alert</i> ${html}\n{{ end }}`;
+  const lab = new Lab({ ...base, item: { ...base.item, message } });
+  const bodies: unknown[] = [];
+  lab.fault = ({ body }, respond) => {
+    bodies.push(body);
+    return Promise.resolve(respond());
+  };
+  const report = await lab.notify(alerts(50, lab.clock.now()));
+  expect(report.integrations).toMatchObject([{ kind: 'sent' }]);
+  expect(bodies).toEqual([expect.stringContaining('"parse_mode":"HTML"')]);
+  const text = lab.service.shown[0]?.text ?? '';
+  expect(text.match(/^alert /gm)?.length).toBeGreaterThanOrEqual(listed);
+  expect(text).toMatch(/\d+ more/);
+});
+
 it('pushover: waits five seconds before it repeats a failed request', async () => {
   const lab = new Lab(caseOf('pushover'));
   const times: number[] = [];

@@ -1,12 +1,19 @@
 import { goJson } from '../../../base/encoding/go-json.ts';
 import { BUTTON_LABEL } from '../../buttons/with-button.ts';
-import { withinCharacters } from '../../payload/fits.ts';
+import { withinBytes, withinCharacters } from '../../payload/fits.ts';
 import type { Texts } from '../../templating.ts';
 import { telegramMarkup } from './markup.ts';
 import type { TelegramConfig } from './schema.ts';
 
-/** In characters, excluding markup. Source: `sendMessage` in Telegram's Bot API documentation. */
-const MESSAGE_LIMIT = 4096;
+/** Excluding markup. Source: `sendMessage` in Telegram's Bot API documentation. */
+const TEXT_FITS = withinCharacters(4096);
+/** Including markup. Source: `Client::get_formatted_text` in tdlib/telegram-bot-api. */
+const HTML_FITS = withinBytes(32_768);
+/**
+ * The URLs of all links. Telegram rejects about 9,500 bytes of entities, and the retry as plain text would lose every
+ * link and mention. Source: a maintainer in tdlib/telegram-bot-api#165.
+ */
+const LINKS_FIT = withinBytes(9000);
 
 /** A message text and its parse mode. */
 export interface TelegramText {
@@ -40,14 +47,20 @@ export function buttonMarkup(token: string): string {
 }
 
 export function telegramText(config: TelegramConfig, texts: Texts): TelegramText {
-  const fits = withinCharacters(MESSAGE_LIMIT);
   const { parseMode } = config;
   const layout = { markup: telegramMarkup(parseMode) };
   const text =
     parseMode === 'HTML'
-      ? texts.htmlMessage(config.message, (html) => fits(withoutTags(html)), layout)
-      : texts.message(config.message, fits, layout);
+      ? texts.htmlMessage(config.message, htmlFits, layout)
+      : texts.message(config.message, TEXT_FITS, layout);
   return { text, parseMode };
+}
+
+/** Only HTML needs the limits in bytes: a text in another mode is measured with its markup. */
+function htmlFits(html: string): boolean {
+  if (!HTML_FITS(html)) return false;
+  const urls = Array.from(html.matchAll(/<a\s+href=([^<>]*)>/gi), ([, url]) => url);
+  return LINKS_FIT(withoutTags(urls.join(''))) && TEXT_FITS(withoutTags(html));
 }
 
 /** Strips the markup, for a retry after Telegram fails to parse it. */

@@ -22,7 +22,8 @@ const MOVED: ReadonlyMap<string, number> = new Map([['-42', -1000042]]);
 /**
  * `sendMessage` of Telegram's bot API. Source: its documentation (4,096 characters after entities parsing, formatting in
  * HTML, Markdown and MarkdownV2, `parameters` with `retry_after` and `migrate_to_chat_id`) and its FAQ (one message a second
- * in a chat, 20 a minute in a group).
+ * in a chat, 20 a minute in a group). The limits in bytes are from tdlib/telegram-bot-api: `Client::get_formatted_text`, and
+ * issue 165.
  */
 export function telegram(nowMs: () => number): Service {
   const shown: Shown[] = [];
@@ -45,7 +46,13 @@ export function telegram(nowMs: () => number): Service {
         const description = 'Bad Request: group chat was upgraded to a supergroup chat';
         return errorResponse(400, description, { migrate_to_chat_id: movedTo });
       }
-      const parsed = parse(textOf(message, 'text'), textOf(message, 'parse_mode'));
+      const text = textOf(message, 'text');
+      if (Buffer.byteLength(text) > 32_768)
+        return errorResponse(400, 'Bad Request: text is too long');
+      const urls = Array.from(text.matchAll(/href="([^"]*)"/g), ([, href = '']) => parseHtml(href));
+      if (Buffer.byteLength(urls.join('')) > 9500)
+        return errorResponse(400, 'Bad Request: ENTITIES_TOO_LONG');
+      const parsed = parse(text, textOf(message, 'parse_mode'));
       if (parsed === undefined) {
         return errorResponse(
           400,
