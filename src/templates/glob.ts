@@ -7,7 +7,7 @@ export interface TemplateFiles {
   list(directory: string): Promise<readonly string[] | undefined>;
   exists(path: string): Promise<boolean>;
   /** Rejects with an error that names the path. */
-  read(path: string): Promise<string>;
+  read(path: string): Promise<Uint8Array>;
 }
 
 /**

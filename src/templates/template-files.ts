@@ -1,3 +1,4 @@
+import { decodeTextLossy, type EncodingProblem } from '../base/encoding/decode-text.ts';
 import { CodedError, messageOf } from '../base/errors.ts';
 import { glob } from './glob.ts';
 import type { TemplateFiles } from './glob.ts';
@@ -8,6 +9,8 @@ export interface TemplateSource {
   /** The base name, which is also the template name of the text outside `define` blocks. */
   readonly name: string;
   readonly text: string;
+  /** Set if `text` has replacement characters for invalid bytes. Alertmanager loads such a file too. */
+  readonly encodingProblem?: EncodingProblem | undefined;
 }
 
 /**
@@ -22,8 +25,8 @@ export async function readTemplateFiles(
   const sources: TemplateSource[] = [];
   for (const pattern of patterns) {
     for (const path of await expandPattern(pattern, files)) {
-      const text = await readFile(path, files);
-      sources.push({ path, name: path.slice(path.lastIndexOf('/') + 1), text });
+      const { text, problem: encodingProblem } = decodeTextLossy(await readFile(path, files));
+      sources.push({ path, name: path.slice(path.lastIndexOf('/') + 1), text, encodingProblem });
     }
   }
   return sources;
@@ -37,7 +40,7 @@ async function expandPattern(pattern: string, files: TemplateFiles): Promise<rea
   }
 }
 
-async function readFile(path: string, files: TemplateFiles): Promise<string> {
+async function readFile(path: string, files: TemplateFiles): Promise<Uint8Array> {
   try {
     return await files.read(path);
   } catch (error) {

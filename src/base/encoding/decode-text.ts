@@ -3,35 +3,57 @@ import { CodedError } from '../errors.ts';
 
 const ADVICE = 'save the file as UTF-8';
 
-/**
- * Decodes a file as UTF-8, or as UTF-16 if it has that byte order mark. Other encodings are
- * rejected, because a wrong guess would silently change names and passwords. PEM files are exempt,
- * since their comments are ignored. Errors name `path` but never show file contents. @throws
- * CodedError `text_encoding`
- */
-export function decodeText(bytes: Uint8Array, path: string): string {
-  const [first, second] = bytes;
-  if (first === 0xff && second === 0xfe) return decodeUtf16(bytes, 'utf-16le', path);
-  if (first === 0xfe && second === 0xff) return decodeUtf16(bytes, 'utf-16be', path);
-  if (bytes.length > 1 && (first === 0 || second === 0)) {
-    throw encodingError(
-      path,
-      `invalid encoding: looks like UTF-16 without a byte order mark; ${ADVICE}`,
-    );
-  }
-  const text = new TextDecoder().decode(bytes);
-  if (isUtf8(bytes) || /^-----BEGIN /m.test(text)) return text;
-  const before = text.slice(0, firstInvalidIndex(text, bytes)).split(/\r\n?|\n/);
-  const location = `${before.length}:${(before.at(-1) ?? '').length + 1}`;
-  const guess = 'invalid UTF-8 (possibly Windows-1252 or a similar encoding)';
-  throw encodingError(`${path}:${location}`, `${guess}; ${ADVICE}`);
+/** Why a file is not valid text. Never includes file contents. */
+export interface EncodingProblem {
+  readonly message: string;
+  /** The first invalid byte, 1-based. Absent if the whole file is affected. */
+  readonly position?: { readonly line: number; readonly column: number };
 }
 
-function decodeUtf16(bytes: Uint8Array, encoding: string, path: string): string {
+export interface DecodedText {
+  readonly text: string;
+  readonly problem?: EncodingProblem;
+}
+
+/**
+ * Decodes a file as UTF-8, or as UTF-16 if it has that byte order mark. Other encodings are
+ * rejected, because a wrong guess would silently change names and passwords. Errors name `path`.
+ * @throws CodedError `text_encoding`
+ */
+export function decodeText(bytes: Uint8Array, path: string): string {
+  const { text, problem } = decodeTextLossy(bytes);
+  if (problem === undefined) return text;
+  const { message, position } = problem;
+  const location = position === undefined ? path : `${path}:${position.line}:${position.column}`;
+  throw new CodedError('text_encoding', `${location}: ${message}`);
+}
+
+/**
+ * Like `decodeText`, but replaces invalid bytes with U+FFFD, and returns the problem. A PEM file has none, since its
+ * comments are ignored.
+ */
+export function decodeTextLossy(bytes: Uint8Array): DecodedText {
+  const [first, second] = bytes;
+  if (first === 0xff && second === 0xfe) return decodeUtf16(bytes, 'utf-16le');
+  if (first === 0xfe && second === 0xff) return decodeUtf16(bytes, 'utf-16be');
+  const text = new TextDecoder().decode(bytes);
+  if (bytes.length > 1 && (first === 0 || second === 0)) {
+    const message = `invalid encoding: looks like UTF-16 without a byte order mark; ${ADVICE}`;
+    return { text, problem: { message } };
+  }
+  if (isUtf8(bytes) || /^-----BEGIN /m.test(text)) return { text };
+  const before = text.slice(0, firstInvalidIndex(text, bytes)).split(/\r\n?|\n/);
+  const position = { line: before.length, column: (before.at(-1) ?? '').length + 1 };
+  const message = `invalid UTF-8 (possibly Windows-1252 or a similar encoding); ${ADVICE}`;
+  return { text, problem: { message, position } };
+}
+
+function decodeUtf16(bytes: Uint8Array, encoding: string): DecodedText {
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return { text: new TextDecoder(encoding, { fatal: true }).decode(bytes) };
   } catch {
-    throw encodingError(path, `invalid UTF-16 after the byte order mark; ${ADVICE}`);
+    const message = `invalid UTF-16 after the byte order mark; ${ADVICE}`;
+    return { text: new TextDecoder(encoding).decode(bytes), problem: { message } };
   }
 }
 
@@ -47,8 +69,4 @@ function firstInvalidIndex(text: string, bytes: Uint8Array): number {
     at = next;
   }
   return at;
-}
-
-function encodingError(location: string, reason: string): CodedError {
-  return new CodedError('text_encoding', `${location}: ${reason}`);
 }

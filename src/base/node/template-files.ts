@@ -1,5 +1,4 @@
-import { lstat, readdir } from 'node:fs/promises';
-import { readTextFile } from './text-file.ts';
+import { lstat, readdir, readFile } from 'node:fs/promises';
 
 /** File system access for template globs. */
 export class NodeTemplateFiles {
@@ -23,7 +22,7 @@ export class NodeTemplateFiles {
   }
 
   /** Rejects with an error that names the path. */
-  read(path: string): Promise<string> {
-    return readTextFile(path);
+  read(path: string): Promise<Uint8Array> {
+    return readFile(path);
   }
 }

@@ -1,3 +1,6 @@
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { type CliResult, runTestCli } from '../testing/run-cli.ts';
 import { checkConfig } from './check-config.ts';
@@ -175,6 +178,21 @@ wrong.yml:2:11: receivers[0].name: receiver "other" is not in good.yml: declare 
   it('tries templates on resolved alerts only with send_resolved', async () => {
     expect((await check('--strict', 'firing.yml')).code).toBe(0);
     expect((await check('resolved.yml')).out).toContain('[template_may_fail]');
+  });
+
+  it('accepts a template file with invalid bytes, with a warning that can be ignored', async () => {
+    using directory = mkdtempDisposableSync(join(tmpdir(), 'tocsin-check-'));
+    const template = join(directory.path, 'a.tmpl');
+    writeFileSync(template, Buffer.from([0x61, 0xff]));
+    const command = checkConfig(async () => GOOD.replace('a.tmpl', template));
+    const table = { 'check-config': () => Promise.resolve(command) };
+    const run = (...args: string[]): Promise<CliResult> =>
+      runTestCli(['check-config', 'good.yml', ...args], { table });
+    expect(await run()).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(/warning: .*a\.tmpl:1:2: .*\[template_encoding\]/),
+    });
+    expect((await run('--strict', '--ignore=template_encoding')).code).toBe(0);
   });
 
   it('reads standard input for a hyphen', async () => {

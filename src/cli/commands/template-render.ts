@@ -1,5 +1,6 @@
 import { machineZone } from '../../base/node/machine-zone.ts';
 import { NodeClock } from '../../base/node/node-clock.ts';
+import { decodeText } from '../../base/encoding/decode-text.ts';
 import { NodeTemplateFiles } from '../../base/node/template-files.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { Location } from '../../base/zones/location.ts';
@@ -78,7 +79,7 @@ async function render(request: RenderRequest, environment: RenderEnvironment): P
   const data =
     request.dataFile === undefined
       ? library.plainData(defaultRenderData(clock.now(), library.zones.local))
-      : library.jsonData(await files.read(request.dataFile));
+      : library.jsonData(decodeText(await files.read(request.dataFile), request.dataFile));
   return request.isHtml
     ? library.executeHtml(request.text, data)
     : library.executeText(request.text, data);

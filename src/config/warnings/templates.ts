@@ -1,10 +1,24 @@
 import type { Steps } from '../../base/time-slices.ts';
 import { sampleNotifications, withoutResolved } from '../../templates/sample-data.ts';
+import type { TemplateSource } from '../../templates/template-files.ts';
 import type { TemplateLibrary, TemplateWarning } from '../../templates/template-library.ts';
 import type { Config } from '../config.ts';
 import type { Locators } from '../problem-locator.ts';
 import type { ConfigWarning } from '../problem.ts';
 import { type InlineTemplate, inlineTemplates } from '../template-texts.ts';
+
+/** Warns about each template file with invalid bytes, once even if several patterns match it. */
+export function templateEncodingWarnings(
+  sources: readonly TemplateSource[],
+): readonly ConfigWarning[] {
+  const problems = new Map(sources.map(({ path, encodingProblem }) => [path, encodingProblem]));
+  return [...problems].flatMap(([file, problem]) => {
+    if (problem === undefined) return [];
+    const { line = 1, column = 1 } = problem.position ?? {};
+    const message = `template text may be garbled: ${problem.message}, or remove it`;
+    return { code: 'template_encoding', message, file, line, column, path: '' };
+  });
+}
 
 /** Executes the receivers' templates on sample alerts and returns one warning per failure. */
 export function* templateWarnings(

@@ -26,7 +26,7 @@ export function fileTree(
     read: async (path) => {
       const text = texts[resolve(path)];
       if (text === undefined) throw new Error(`ENOENT: no such file or directory, open '${path}'`);
-      return text;
+      return Buffer.from(text);
     },
   };
 }

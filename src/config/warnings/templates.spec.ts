@@ -1,0 +1,32 @@
+import { describe, expect, it } from '@jest/globals';
+import { readTemplateFiles, type TemplateSource } from '../../templates/template-files.ts';
+import { templateEncodingWarnings } from './templates.ts';
+
+function read(bytes: Uint8Array): Promise<readonly TemplateSource[]> {
+  const files = { list: async () => ['a.tmpl'], exists: async () => true, read: async () => bytes };
+  return readTemplateFiles(['a.tmpl', '*.tmpl'], files);
+}
+
+describe('a template file', () => {
+  it.each([
+    ['half of an emoji', Buffer.from('a\nb\xed\xb4\x94{{ . }}', 'latin1'), 2, 2],
+    ['Chinese in GBK', Buffer.from('\xb8\xe6\xbe\xaf{{ . }}', 'latin1'), 1, 1],
+    ['the header of a macOS metadata file', Buffer.from('\0\x05\x16\x07{{ . }}'), 1, 1],
+    ['invalid UTF-16', Buffer.from('\ufeff\ud83d{{ . }}', 'utf16le'), 1, 1],
+  ])('with %s loads with one warning', async (_name, bytes, line, column) => {
+    const sources = await read(bytes);
+    expect(sources[0]?.text).toContain('{{ . }}');
+    expect(templateEncodingWarnings(sources)).toMatchObject([
+      { code: 'template_encoding', file: 'a.tmpl', line, column },
+    ]);
+  });
+
+  it.each([
+    ['UTF-8 with a literal replacement character', Buffer.from('告警\ufffd')],
+    ['UTF-16', Buffer.from('\ufeff告警\ufffd', 'utf16le')],
+  ])('in %s loads without a warning', async (_name, bytes) => {
+    const sources = await read(bytes);
+    expect(sources[0]?.text).toBe('告警\ufffd');
+    expect(templateEncodingWarnings(sources)).toEqual([]);
+  });
+});
