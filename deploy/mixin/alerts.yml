@@ -236,6 +236,15 @@ groups:
           summary: Tocsin is rejecting alerts.
           description: '{{ $labels.instance }} is rejecting {{ $value | humanize }} alerts per second that are invalid or over a limit. The response to the sender has the reason.'
 
+      - alert: TocsinAlertPostsRejected
+        expr: rate(tocsin_alert_posts_rejected_total[5m]) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: Tocsin is rejecting the posts of a misconfigured sender.
+          description: '{{ $labels.instance }} is rejecting posts of alerts (reason {{ $labels.reason }}), so they are not notified. Search its log for "alerts rejected", which names the sender and the remedy.'
+
       - alert: TocsinHeapLimitReached
         # increase() misses rejections before the first scrape, such as those of stored alerts at startup.
         expr: |

@@ -266,6 +266,22 @@ tests:
         exp_samples:
           - { labels: '{alertname="TocsinSendersRefused", instance="a"}', value: 1 }
 
+  - name: rejected posts warn only if they continue, unlike a short scan
+    interval: 1m
+    input_series:
+      - series: tocsin_alert_posts_rejected_total{job="tocsin", instance="a", reason="path"}
+        values: 0+1x60
+      - series: tocsin_alert_posts_rejected_total{job="tocsin", instance="b", reason="body"}
+        values: 0x10 0+50x8 400x40
+    promql_expr_test:
+      - expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
+        eval_time: 22m
+        exp_samples:
+          - {
+              labels: '{alertname="TocsinAlertPostsRejected", instance="a", severity="warning"}',
+              value: 1,
+            }
+
   - name: a single rejection at the heap limit alerts immediately
     interval: 1m
     input_series:

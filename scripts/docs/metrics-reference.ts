@@ -1,5 +1,6 @@
 import { Registry } from '@prometheus-io/client';
 import { HttpMetrics } from '../../src/api/http/http.metrics.ts';
+import { RejectedPostsMetrics } from '../../src/api/ingestion/rejected-posts.metrics.ts';
 import { configOf, createTestApp } from '../../src/app/testing/test-app.ts';
 import { flagsOf } from '../../src/app/virtual/virtual-app.ts';
 import { ManualClock } from '../../src/base/testing/manual-clock.ts';
@@ -91,6 +92,7 @@ async function serverMetrics(...flags: readonly string[]): Promise<Metric[]> {
     notifiers: new NotifierAdapter(),
   });
   new HttpMetrics(registry);
+  new RejectedPostsMetrics(registry);
   new StorageMetrics(registry);
   return declaredMetrics(registry);
 }

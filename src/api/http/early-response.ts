@@ -92,11 +92,13 @@ function checkForm(headers: IncomingHttpHeaders): EarlyResponse | undefined {
     : textResponse(415, 'Unsupported Media Type\n');
 }
 
+export function hasBody(headers: IncomingHttpHeaders): boolean {
+  return Number(headers['content-length'] ?? 0) > 0 || headers['transfer-encoding'] !== undefined;
+}
+
 /** Like go-openapi, checks `Content-Type` if there is a body and `Accept` otherwise. */
 function checkJson(headers: IncomingHttpHeaders): EarlyResponse | undefined {
-  const hasBody =
-    Number(headers['content-length'] ?? 0) > 0 || headers['transfer-encoding'] !== undefined;
-  if (!hasBody) {
+  if (!hasBody(headers)) {
     if (acceptsJson(headers.accept)) return undefined;
     return jsonError(406, `unsupported media type requested, only [${JSON_TYPE}] are available`);
   }
