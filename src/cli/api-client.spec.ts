@@ -8,7 +8,9 @@ import { type CliResult, runTestCli } from './testing/run-cli.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'tocsin-client-'));
 const authorizations: (string | undefined)[] = [];
+let author: string | string[] | undefined;
 const server = createServer(({ headers }, response) => {
+  author = headers['x-tocsin-author'];
   authorizations.push(headers.authorization);
   response.end('{"integrations":[]}');
 });
@@ -72,6 +74,12 @@ describe('--http.config.file', () => {
     ]);
     expect(code).toBe(0);
     expect(authorizations).toEqual([`Basic ${Buffer.from('me:secret').toString('base64')}`]);
+  });
+
+  it('can name an author instead of the OS user', async () => {
+    const file = fileWith('http_headers: { X-Tocsin-Author: { values: [deploy-job] } }');
+    await run(['test', `--http.config.file=${file}`, `--url=${url}`, 'team']);
+    expect(author).toBe('deploy-job');
   });
 
   it.each([

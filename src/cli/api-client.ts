@@ -4,7 +4,9 @@ import { processEnvironment } from '../base/node/runtime.ts';
 import { readTextFile } from '../base/node/text-file.ts';
 import { SECRET_TOKEN } from '../base/secret.ts';
 import { withoutErrorPage } from '../contract/error-page.ts';
+import { AUTHOR_HEADER, authorHeader } from './author-header.ts';
 import { type CommandContext, type Flags, type FlagValues, UsageError } from './command.ts';
+import { currentUser } from './current-user.ts';
 import type { CliIo } from './io.ts';
 import { parseJsonList } from './json-list.ts';
 import { printable } from './text.ts';
@@ -92,9 +94,12 @@ export async function withClient<T>(
   const configFile = flags['http.config.file'];
   if (configFile === '') throw new UsageError('--http.config.file requires a value');
   const http = await context.openHttpClient(configFile);
+  // A second value would be appended to the configured one.
+  const namesUser = server === TOCSIN && http.configuredHeaders?.has(AUTHOR_HEADER) !== true;
+  const author = namesUser ? currentUser() : '';
   try {
     return await use(
-      createClient(url, authorization, withWarnings(http.fetch, context.io), server),
+      createClient(url, { authorization, author }, withWarnings(http.fetch, context.io), server),
     );
   } finally {
     await http.close();
@@ -141,9 +146,15 @@ function bearerHeader(text: string, origin: string): string {
   throw new UsageError(`invalid token in ${origin}: expected printable ASCII without spaces`);
 }
 
+interface ClientIdentity {
+  readonly authorization: string | undefined;
+  /** The user that the audit log names for an unauthenticated change; empty if unknown. */
+  readonly author: string;
+}
+
 function createClient(
   url: URL,
-  authorization: string | undefined,
+  { authorization, author }: ClientIdentity,
   send: typeof fetch,
   server: ServerKind,
 ): ListClient {
@@ -165,6 +176,7 @@ function createClient(
       headers: {
         ...(body !== undefined && { 'content-type': 'application/json' }),
         ...(authorization !== undefined && { authorization }),
+        ...(method !== 'GET' && authorHeader(author)),
       },
       signal: AbortSignal.timeout(TIMEOUT_MS),
       ...(body !== undefined && { body: JSON.stringify(body) }),

@@ -13,6 +13,8 @@ const MAX_RESPONSE_BYTES = 500 * 1024 * 1024;
 /** A `fetch` that applies an `http_config`. */
 export interface HttpClient {
   readonly fetch: typeof fetch;
+  /** The names in `http_headers`, in lower case. */
+  readonly configuredHeaders?: ReadonlySet<string>;
   readonly close: () => Promise<void>;
 }
 
@@ -20,7 +22,11 @@ export interface HttpClient {
 export async function openHttpClient(file: string | undefined, io: CliIo): Promise<HttpClient> {
   const config = file === undefined ? DEFAULT_HTTP_CONFIG : await readConfig(file, io);
   const sender = createHttpSender(config, nodeSenderDeps(new NodeClock(), new NodeRandom()));
-  return { fetch: streamingFetch(sender, MAX_RESPONSE_BYTES), close: () => sender.close() };
+  return {
+    fetch: streamingFetch(sender, MAX_RESPONSE_BYTES),
+    configuredHeaders: new Set(Object.keys(config.httpHeaders).map((name) => name.toLowerCase())),
+    close: () => sender.close(),
+  };
 }
 
 async function readConfig(file: string, io: CliIo): Promise<HttpConfig> {

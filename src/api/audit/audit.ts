@@ -84,18 +84,22 @@ export class Audit {
     });
   }
 
-  /** Runs `change` and records each silence that it creates, updates or expires. */
+  /**
+   * Runs `change` and records each silence that it creates, updates or expires. `edited` is the stored silence that the
+   * request edits or recreates.
+   */
   async recordSilenceChanges<T>(
     caller: Caller,
     change: (listener: SilenceListener) => Promise<T>,
+    edited?: SilenceRecord,
   ): Promise<T> {
     const writes: Promise<void>[] = [];
-    let edited: SilenceRecord | undefined;
+    let original = edited;
     const result = await change((record, kind, previous) => {
       // An edit that replaces a silence expires the old one first.
-      edited ??= previous;
+      original ??= previous;
       // Editing or expiring keeps `createdBy`, which then says nothing about who made the request.
-      const isNamed = kind !== 'expire silence' && record.createdBy !== edited?.createdBy;
+      const isNamed = kind !== 'expire silence' && record.createdBy !== original?.createdBy;
       const claimedUser = isNamed ? record.createdBy : '';
       writes.push(
         this.record(caller, { ...silenceOperation(record, kind, previous), claimedUser }),

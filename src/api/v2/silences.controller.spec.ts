@@ -196,4 +196,25 @@ describe('the audit', () => {
       'silence changed by bob',
     ]);
   });
+
+  it('prefers the signed-in user to the author header', async () => {
+    const audited: AuditEvent[] = [];
+    const history = stub<History>({ audited: async (event) => void audited.push(event) });
+    const audit = new Audit(history, testFlags(), new ManualClock(NOW), new MemoryLogger());
+    const identity = { kind: 'basic', id: 'bob', name: 'bob', groups: [] } as const;
+    await audit.record(
+      { identity, address: undefined, authorHeader: 'ann' },
+      { action: 'silence expired', target: 's1' },
+    );
+    expect(audited).toMatchObject([{ by: 'bob' }]);
+  });
+
+  it('attributes a recreated silence to the author header, not to its first creator', async () => {
+    const { controller, audited } = open();
+    const caller = anonymousCaller({ 'x-tocsin-author': 'ann' });
+    await controller.post(BODY, caller);
+    await controller.expire('s1', caller, stub<FastifyReply>({}));
+    await controller.post(JSON.stringify({ ...JSON.parse(BODY), id: 's1' }), caller);
+    expect(audited.at(-1)).toMatchObject({ action: 'silence created', target: 's2', by: 'ann' });
+  });
 });

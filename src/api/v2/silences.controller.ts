@@ -67,8 +67,10 @@ export class SilencesController {
       const nowMs = this.clock.now();
       const posted = decodeSilence(body ?? '', nowMs);
       const silence = this.authorizer.authorizeSet(caller, posted, nowMs);
-      const id = await this.audit.recordSilenceChanges(caller, (listener) =>
-        this.silences.set(silence, nowMs, listener),
+      const id = await this.audit.recordSilenceChanges(
+        caller,
+        (listener) => this.silences.set(silence, nowMs, listener),
+        this.silences.get(silence.id, nowMs)?.record,
       );
       return Buffer.from(`{"silenceID":"${id}"}\n`);
     } catch (error) {

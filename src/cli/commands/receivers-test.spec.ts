@@ -1,5 +1,8 @@
+import { userInfo } from 'node:os';
 import { describe, expect, it } from '@jest/globals';
 import { type CliResult, runTestCli } from '../testing/run-cli.ts';
+
+const AUTHOR = { 'x-tocsin-author': encodeURIComponent(userInfo().username) };
 
 interface Result extends CliResult {
   /** The URL and headers of each request. */
@@ -34,13 +37,15 @@ describe('tocsin receivers test', () => {
     [['t', '--alertmanager.url=http://x'], 'http://x/api/ext/v1/receivers/t/test'],
     [['t', '--url=http://x', '--web.route-prefix=/am'], 'http://x/am/api/ext/v1/receivers/t/test'],
   ])('with %j requests %s', async (args, url) => {
-    expect((await run(['test', ...args])).requests).toEqual([[url, {}]]);
+    expect((await run(['test', ...args])).requests).toEqual([[url, AUTHOR]]);
   });
 
   it('sends the URL credentials as basic auth', async () => {
     const { requests } = await run(['test', 't', '--url=http://me:p%40ss%@x']);
     const authorization = `Basic ${Buffer.from('me:p@ss%').toString('base64')}`;
-    expect(requests).toEqual([['http://x/api/ext/v1/receivers/t/test', { authorization }]]);
+    expect(requests).toEqual([
+      ['http://x/api/ext/v1/receivers/t/test', { authorization, ...AUTHOR }],
+    ]);
   });
 
   it('shows a line for each integration', async () => {
