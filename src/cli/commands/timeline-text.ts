@@ -5,6 +5,7 @@ import type { Recipient } from '../../contract/recipients.ts';
 import type {
   IntegrationDelivery,
   ReceiverDelivery,
+  ResolutionSetting,
   Timeline,
   TimelineEvent,
   TimelineGap,
@@ -41,15 +42,16 @@ const CALLS: Readonly<Record<CallOutcome, string>> = {
   acknowledged: 'answered and acknowledged',
 };
 
-const PREVIOUS_FIRING =
-  'the last resolution was muted or not sent, so the receiver still has the previous firing';
+const ADVICE: Readonly<Record<ResolutionSetting, string>> = {
+  send_resolved: 'enable send_resolved',
+  mute_action: 'set mute_action: send_resolved_when_muted on the receiver',
+};
 
 const CAUSES: Readonly<
-  Record<NonNullable<ReceiverDelivery['cause' | 'skipCause' | 'canceledBy']>, string>
+  Record<NonNullable<ReceiverDelivery['cause' | 'canceledBy']> | 'omitted', string>
 > = {
   'resolved before flush': 'resolved before its first flush',
   'incomplete history': 'the history is incomplete',
-  'previous firing': `${PREVIOUS_FIRING}; set mute_action: send_resolved_when_muted on the receiver, and enable send_resolved`,
   omitted: 'omitted from the notification by max_alerts or a size limit',
   acknowledgement: 'canceled by an acknowledgement',
   escalation: 'skipped, because the recipient escalated the alert',
@@ -83,7 +85,10 @@ function formatState(delivery: ReceiverDelivery): string {
   const { notifiedAt, error = '', muted, dueAt, integrations } = delivery;
   const cause = delivery.skipCause ?? delivery.canceledBy ?? delivery.cause;
   const at = notifiedAt === undefined ? '' : ` at ${localRfc3339(notifiedAt)}`;
-  const reason = cause === undefined ? '' : `: ${CAUSES[cause]}`;
+  const reason =
+    cause === undefined
+      ? ''
+      : `: ${cause === 'previous firing' ? formatPreviousFiring(delivery) : CAUSES[cause]}`;
   switch (delivery.state) {
     case 'sent':
       return `notified${at}`;
@@ -109,6 +114,17 @@ function formatState(delivery: ReceiverDelivery): string {
     case 'no integrations':
       return 'not notified: the receiver has no integrations';
   }
+}
+
+function formatPreviousFiring({
+  betweenFlushes = false,
+  missingSettings = [],
+}: Pick<ReceiverDelivery, 'betweenFlushes' | 'missingSettings'>): string {
+  const cause = betweenFlushes
+    ? 'the alert resolved and fired again between two flushes'
+    : 'the last resolution was muted or not sent';
+  const advice = missingSettings.map((setting) => ADVICE[setting]).join(', and ');
+  return `${cause}, so the receiver still has the previous firing${advice && `; ${advice}`}`;
 }
 
 /** One line per event, followed by the periods that may lack events. */
@@ -166,7 +182,7 @@ function formatEvent(event: TimelineEvent): string {
     case 'muted':
       return `${muted === undefined ? kind : formatMute(muted)} for ${receivers.join(', ')}${end}`;
     case 'deduplicated':
-      return `not sent to ${recipient}: ${PREVIOUS_FIRING}`;
+      return `not sent to ${recipient}: ${formatPreviousFiring(event)}`;
     case 'escalated':
       return formatEscalation(event, recipient) + user;
     case 'handover':

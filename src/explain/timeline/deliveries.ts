@@ -8,13 +8,18 @@ import {
   INTEGRATION_STATES,
   type IntegrationDelivery,
   type ReceiverDelivery,
+  RESOLUTION_SETTINGS,
 } from '../../contract/timeline.ts';
 import type { AttemptInProgress } from '../../notify/attempts/send-states.ts';
 import { parseIntegrationName } from '../../notify/notifier.ts';
 import { problemCause, type DeliveryProblem } from '../../routing/dispatch/delivery-problems.ts';
 import { attemptField } from '../views.ts';
 import { type Attempt, type IntegrationId, integrationKey, kindOf } from './attempts.ts';
-import type { InheritedEntry } from './inherited-entries.ts';
+import {
+  type InheritedEntry,
+  missingSettingsOf,
+  type ResolutionOptions,
+} from './inherited-entries.ts';
 
 type State = IntegrationDelivery['state'];
 
@@ -32,6 +37,8 @@ export interface RoutedReceiver {
   readonly nextFlushAtMs: number | undefined;
   /** The group's delivery problems that affect this alert. */
   readonly problems?: readonly DeliveryProblem[];
+  /** Undefined for an integration that is no longer configured. */
+  readonly optionsOf?: (id: IntegrationId) => ResolutionOptions | undefined;
   /** The slow attempt of an integration, if it lists this alert. */
   readonly slowAttempt?: (id: IntegrationId) => AttemptInProgress | undefined;
   /** Predicts whether that flush notifies an integration. Its cost grows with the size of the group. */
@@ -149,6 +156,7 @@ function recipientDelivery(
     ...problemFields(state, routed),
     ...(cause !== undefined && { cause }),
     ...(skipCause !== undefined && { skipCause }),
+    ...(skipCause === 'previous firing' && mergePreviousFiringFields(integrations)),
     ...(canceledBy !== undefined && { canceledBy }),
     ...(escalation !== undefined && { escalation }),
   };
@@ -216,8 +224,38 @@ function integrationDelivery(id: IntegrationId, evidence: Evidence): Integration
   if (state === 'not sent' && listed.length < sent.length)
     return { ...delivery(state), skipCause: 'omitted' };
   if (inherited !== undefined && isDeduplicated(id, state, evidence))
-    return { ...delivery('not sent', inherited), skipCause: 'previous firing' };
+    return { ...delivery('not sent', inherited), ...previousFiringFields(id, inherited, evidence) };
   return delivery(state);
+}
+
+type PreviousFiringFields = Pick<
+  IntegrationDelivery,
+  'skipCause' | 'betweenFlushes' | 'missingSettings'
+>;
+
+function previousFiringFields(
+  id: IntegrationId,
+  entry: InheritedEntry,
+  { routed }: Evidence,
+): PreviousFiringFields {
+  const [options] = routed.flatMap(({ optionsOf }) => optionsOf?.(id) ?? []);
+  return {
+    skipCause: 'previous firing',
+    ...(entry.resolution === 'between flushes' && { betweenFlushes: true }),
+    missingSettings: options === undefined ? [] : missingSettingsOf(entry, options),
+  };
+}
+
+function mergePreviousFiringFields(
+  integrations: readonly IntegrationDelivery[],
+): PreviousFiringFields {
+  const skipped = integrations.filter(({ skipCause }) => skipCause === 'previous firing');
+  return {
+    ...(skipped.every((each) => each.betweenFlushes) && { betweenFlushes: true }),
+    missingSettings: RESOLUTION_SETTINGS.filter((setting) =>
+      skipped.some(({ missingSettings }) => missingSettings?.includes(setting)),
+    ),
+  };
 }
 
 /** Whether an inherited log entry, and nothing else, prevents or prevented the notification. */

@@ -159,7 +159,9 @@ export function deduplicationEvents({
       attempts.filter(({ atMs }) => atMs <= flush.lastAtMs).map(integrationKey),
     );
     if (entries.every((entry) => attempted.has(integrationKey(entry)))) return [];
-    return [{ kind: 'deduplicated', at: toTimestamp(flush.atMs), receiver } as const];
+    const event = { kind: 'deduplicated', at: toTimestamp(flush.atMs), receiver } as const;
+    const betweenFlushes = entries.every(({ resolution }) => resolution === 'between flushes');
+    return [{ ...event, ...(betweenFlushes && { betweenFlushes }) }];
   });
 }
 

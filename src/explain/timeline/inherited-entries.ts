@@ -1,4 +1,6 @@
+import type { ResolutionSetting } from '../../contract/timeline.ts';
 import type { AlertFact } from '../../history/timeline/alert-fact.ts';
+import type { Integration } from '../../notify/notifier.ts';
 
 type LoggedFact = Extract<AlertFact, { kind: 'logged' }>;
 
@@ -6,7 +8,11 @@ type LoggedFact = Extract<AlertFact, { kind: 'logged' }>;
 export interface InheritedEntry extends LoggedFact {
   /** False if the entry belongs to this firing, whose start comes from a sender with a fast clock. */
   readonly isPreviousFiring: boolean;
+  /** What became of the previous firing's resolution. Undefined if the history does not show it. */
+  readonly resolution?: 'between flushes' | 'muted' | 'not muted' | undefined;
 }
+
+export type ResolutionOptions = Pick<Integration, 'sendResolved' | 'muteAction'>;
 
 /** Oldest first. */
 export function entriesBefore(
@@ -29,4 +35,35 @@ export function precedesResolution(entry: LoggedFact, previous: readonly AlertFa
       kind === 'flushed' && receiver === entry.receiver && status === 'resolved',
   );
   return resolutions.length === 0 || resolutions.some(({ atMs }) => entry.atMs < atMs);
+}
+
+/**
+ * How the receiver's group last flushed a resolution between an entry and `untilMs`, the end of the current firing. Without
+ * such a flush, a history that `isComplete` proves that the alert fired again before the next flush.
+ */
+export function resolutionAfter(
+  entry: LoggedFact,
+  facts: readonly AlertFact[],
+  { untilMs, isComplete }: { readonly untilMs: number; readonly isComplete: boolean },
+): InheritedEntry['resolution'] {
+  const last = facts
+    .filter((fact) => fact.kind === 'flushed')
+    .filter(({ receiver, status }) => receiver === entry.receiver && status === 'resolved')
+    .filter(({ atMs }) => atMs > entry.atMs && atMs < untilMs)
+    .sort((a, b) => a.atMs - b.atMs)
+    .at(-1);
+  if (last === undefined) return isComplete ? 'between flushes' : undefined;
+  return last.muted === undefined ? 'not muted' : 'muted';
+}
+
+/** The settings that an integration lacks, and without which it cannot get such a resolution. */
+export function missingSettingsOf(
+  { resolution }: InheritedEntry,
+  { sendResolved, muteAction = 'ignore' }: ResolutionOptions,
+): readonly ResolutionSetting[] {
+  if (resolution === 'between flushes') return [];
+  return [
+    ...(sendResolved ? [] : (['send_resolved'] as const)),
+    ...(muteAction === 'ignore' && resolution !== 'not muted' ? (['mute_action'] as const) : []),
+  ];
 }

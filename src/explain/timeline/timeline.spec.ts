@@ -401,6 +401,87 @@ describe('an alert that fires again after a muted resolution', () => {
     expect(await eventsOf(engine, 'A')).toEqual(['02:06:00 fired', '02:06:30 sent pager']);
   });
 
+  describe('gets advice', () => {
+    const MUTE_ACTION = (receiver: string): string =>
+      `receivers: [{ name: ${receiver}, mute_action: send_resolved_when_muted }]`;
+
+    async function adviceOf(engine: Engine): Promise<object> {
+      const { receivers, skipped } = await timelineOf(engine, 'A');
+      const { skipCause, betweenFlushes, missingSettings } = receivers[0] ?? {};
+      expect([skipCause, skipped?.[0]?.betweenFlushes]).toEqual([
+        'previous firing',
+        betweenFlushes,
+      ]);
+      return { betweenFlushes, missingSettings };
+    }
+
+    // B keeps the group firing, so the log entry still lists A after its resolution.
+    it.each([
+      ['pager', '', true, ['mute_action']],
+      ['pager', MUTE_ACTION('pager'), true, []],
+      ['firing-only', '', true, ['send_resolved', 'mute_action']],
+      ['firing-only', MUTE_ACTION('firing-only'), true, ['send_resolved']],
+      ['firing-only', '', false, ['send_resolved']],
+    ])(
+      'on only the missing settings of %s with "%s" (resolution muted: %s)',
+      async (receiver, extensions, isMuted, missingSettings) => {
+        const engine = await start(`receiver: ${receiver}`, { extensions });
+        engine.fire('A');
+        engine.fire('B');
+        await engine.until('02:01:00');
+        if (isMuted) await engine.silence('alertname', 'A', 280_000);
+        engine.resolve('A');
+        await engine.until('02:06:00');
+        engine.fire('A');
+        await engine.until('02:11:00');
+        expect(await adviceOf(engine)).toEqual({ missingSettings });
+      },
+    );
+
+    it('on no setting that a reload has set', async () => {
+      const engine = await refire();
+      engine.fire('A');
+      await engine.until('02:07:00');
+      await engine.reload({ extensions: MUTE_ACTION('pager') });
+      expect(await adviceOf(engine)).toEqual({ missingSettings: [] });
+    });
+
+    it('on the muted resolution if the sender dates the start before that flush', async () => {
+      const engine = await refire();
+      const nowMs = engine.clock.now();
+      engine.post('A', { startsAtMs: nowMs - 240_000, endsAtMs: nowMs + HOUR_MS });
+      await engine.until('02:07:00');
+      expect(await adviceOf(engine)).toEqual({ missingSettings: ['mute_action'] });
+    });
+
+    it('without a claim about the flushes if the history has a gap there', async () => {
+      const before = await start('receiver: pager');
+      before.fire('A');
+      await before.until('02:01:00');
+      before.resolve('A');
+      await before.until('02:01:30');
+      const engine = await before.crash(10_000);
+      await engine.until('02:02:00');
+      engine.fire('A');
+      await engine.until('02:06:00');
+      expect(await adviceOf(engine)).toEqual({ missingSettings: ['mute_action'] });
+    });
+
+    it.each(['pager', 'firing-only'])(
+      'on no setting of %s if it resolved and fired again between two flushes',
+      async (receiver) => {
+        const engine = await start(`receiver: ${receiver}`);
+        engine.fire('A');
+        await engine.until('02:01:00');
+        engine.resolve('A');
+        await engine.until('02:02:00');
+        engine.fire('A');
+        await engine.until('02:06:00');
+        expect(await adviceOf(engine)).toEqual({ betweenFlushes: true, missingSettings: [] });
+      },
+    );
+  });
+
   it('is not confused with an alert from a sender whose clock is ahead', async () => {
     const engine = await start();
     for (const [sent, checked, resolved] of [

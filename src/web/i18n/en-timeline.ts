@@ -32,9 +32,11 @@ export const timelineTexts = {
 
   'cause.previous firing':
     'The last resolution was muted or not sent, so the receiver still has the previous firing.',
+  'cause.between flushes':
+    'The alert resolved and fired again between two flushes, so the receiver still has the previous firing.',
   'cause.omitted': 'The notification exceeded max_alerts or a size limit.',
-  'remedy.previous firing':
-    'Set mute_action: send_resolved_when_muted on the receiver, and enable send_resolved.',
+  'remedy.send_resolved': 'Enable send_resolved.',
+  'remedy.mute_action': 'Set mute_action: send_resolved_when_muted on the receiver.',
   'remedy.omitted': 'Raise max_alerts, or add labels to group_by.',
 
   'deliveryState.sent': 'Notified',

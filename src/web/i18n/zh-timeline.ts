@@ -33,9 +33,10 @@ export const timelineTexts: Readonly<Record<keyof typeof english, string>> = {
   'delivery.now': '当前',
 
   'cause.previous firing': '上一次的恢复通知被屏蔽或未发送，接收者仍保留着上一次触发。',
+  'cause.between flushes': '告警在同一个分组间隔内恢复后再次触发，接收者仍保留着上一次触发。',
   'cause.omitted': '通知超出了 max_alerts 或大小限制。',
-  'remedy.previous firing':
-    '请为接收者设置 mute_action: send_resolved_when_muted，并启用 send_resolved。',
+  'remedy.send_resolved': '请启用 send_resolved。',
+  'remedy.mute_action': '请为接收者设置 mute_action: send_resolved_when_muted。',
   'remedy.omitted': '请调大 max_alerts，或在 group_by 中添加标签。',
 
   'deliveryState.sent': '已通知',

@@ -51,7 +51,7 @@ export function Delivery({ of, isFiring }: DeliveryProps): ReactElement {
 
 function Sentence({ of, isFiring }: DeliveryProps): ReactElement {
   const t = useT();
-  const { state, error, groupError, pausedUntil, muted, skipCause, integrations, call } = of;
+  const { state, error, groupError, pausedUntil, muted, integrations, call } = of;
   const [tone, icon] = deliveryStyle(of);
   const [attemptStartedAt] = integrations.flatMap((each) => each.attemptStartedAt ?? []).sort();
   return (
@@ -71,11 +71,7 @@ function Sentence({ of, isFiring }: DeliveryProps): ReactElement {
               .join(' · ')}
           </span>
         )}
-        {skipCause !== undefined && (
-          <span className="delivery-note">
-            {t(`cause.${skipCause}`)} <span className="soft">{t(`remedy.${skipCause}`)}</span>
-          </span>
-        )}
+        <SkipCause of={of} />
         {call !== undefined && state !== 'failed' && (
           <span className="delivery-note soft">
             {t('delivery.lastCall', { outcome: t(`call.${call}`) })}
@@ -101,6 +97,20 @@ function Sentence({ of, isFiring }: DeliveryProps): ReactElement {
           </span>
         )}
       </span>
+    </span>
+  );
+}
+
+/** Why no notification listed the alert, and which settings would change that. */
+function SkipCause({ of }: Pick<DeliveryProps, 'of'>): ReactElement | null {
+  const t = useT();
+  const { skipCause, betweenFlushes = false, missingSettings = [] } = of;
+  if (skipCause === undefined) return null;
+  const remedies = skipCause === 'omitted' ? [skipCause] : missingSettings;
+  return (
+    <span className="delivery-note">
+      {t(betweenFlushes ? 'cause.between flushes' : `cause.${skipCause}`)}{' '}
+      <span className="soft">{remedies.map((each) => t(`remedy.${each}`)).join(' ')}</span>
     </span>
   );
 }

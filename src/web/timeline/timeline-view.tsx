@@ -209,7 +209,8 @@ function Details({
   const hasReason = status === 'firing' && !(isEscalation && reason === 'first notification');
   const wasAccepted = kind === 'sent' || kind === 'omitted';
   const facts = [
-    kind === 'deduplicated' && t('cause.previous firing'),
+    kind === 'deduplicated' &&
+      t(of.betweenFlushes === true ? 'cause.between flushes' : 'cause.previous firing'),
     kind === 'omitted' && t('cause.omitted'),
     escalation && escalationText(escalation),
     of.resumed === true
