@@ -1,14 +1,22 @@
 import { goJson } from '../../../base/encoding/go-json.ts';
-import { withinCharacters } from '../../payload/fits.ts';
+import { withinBytes, withinCharacters } from '../../payload/fits.ts';
 import { statusOf } from '../../payload/status.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
 import { unlessEmpty } from '../../payload/unless-empty.ts';
 import type { PayloadOf } from '../../http/webhook-url.ts';
+import type { Fits } from '../../templating.ts';
 import { MARKDOWN } from '../../texts/markup.ts';
 import type { DiscordConfig } from './schema.ts';
 
 /** In characters. Source: Discord's documentation of embeds and messages. */
 const LIMITS = { title: 256, message: 4096, content: 2000 };
+/**
+ * Discord responds with 500 to a description of 4,096 three-byte characters. The exact limit is undocumented, so this
+ * leaves a margin. Source: discord/discord-api-docs#7628.
+ */
+const MAX_MESSAGE_BYTES = 9000;
+const MESSAGE_FITS: Fits = (text) =>
+  withinBytes(MAX_MESSAGE_BYTES)(text) && withinCharacters(LIMITS.message)(text);
 const COLORS = { firing: 0x992d22, resolved: 0x2ecc71, expired: 0xe67e22 };
 const MARKUP = { ...MARKDOWN, mentions: /<@[!&]?\d+>|@everyone|@here/g };
 
@@ -16,7 +24,7 @@ export const discordPayload: PayloadOf<DiscordConfig> = (config, notification, t
   const title = truncateRunes(texts.title(config.title, MARKUP), LIMITS.title);
   const content = truncateRunes(texts.mentionText(config.content, MARKUP), LIMITS.content);
   const layout = { markup: MARKUP, title: config.title };
-  const description = texts.message(config.message, withinCharacters(LIMITS.message), layout);
+  const description = texts.message(config.message, MESSAGE_FITS, layout);
   const message = {
     content,
     embeds: [

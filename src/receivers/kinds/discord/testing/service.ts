@@ -16,7 +16,8 @@ import { type ServiceSetup, WEBHOOK_URL } from '../../../testing/service-setup.t
 /**
  * Source: Discord's documentation of "Execute Webhook" (only `wait` confirms that a message was saved), embeds (title
  * 256, description 4,096, total 6,000 characters) and rate limits (5 messages in 2 seconds per webhook; `retry_after`
- * in the body as well as the headers).
+ * in the body as well as the headers). The 500 for a description of 12,288 bytes is from discord/discord-api-docs#7628; the
+ * mock rounds that size down.
  */
 function discord(nowMs: () => number): Service {
   const bucket = new TokenBucket(5, 400, nowMs);
@@ -45,6 +46,8 @@ function discord(nowMs: () => number): Service {
       descriptions.some((description) => charactersIn(description) > 4096) ||
       charactersIn([...titles, ...descriptions].join('')) > 6000;
     if (isTooLong) return json(400, { message: 'Invalid Form Body', code: 50035 });
+    if (descriptions.some((description) => Buffer.byteLength(description) > 10_000))
+      return json(500, { message: '500: Internal Server Error', code: 0 });
     show({ destination: url.pathname, text });
     return url.searchParams.get('wait') === 'true'
       ? json(200, { id: '1', content })
