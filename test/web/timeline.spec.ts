@@ -130,7 +130,8 @@ describe('the timeline of an alert', () => {
     const { page } = await browser.open(world.at(`#/explain?labels=${text}`));
     const chat = async (): Promise<ExplainedRoute | undefined> => {
       const url = `${world.server.url}/api/ext/v1/explain?label=alertname=BackupFailed`;
-      return ((await getJson(url)) as ExplainResponse).routes.at(-1);
+      const { routes } = (await getJson(url)) as ExplainResponse;
+      return routes.find(({ receiver }) => receiver === 'chat');
     };
     await shows(page.locator('.delivery'), /^chat was notified/);
     const id = await world.silence(backup);
