@@ -546,7 +546,7 @@ describe('after a reload', () => {
 
 describe('after a crash', () => {
   it.each([
-    ['02:11:00', ['crash']],
+    ['02:15:00', ['crash']],
     ['02:30:00', []],
   ])('at %s, the timeline of an alert that resolved at 02:01 has the gaps %j', async (at, gaps) => {
     const before = await start();
