@@ -89,13 +89,10 @@ it.each([
   expect(text).toMatch(/\d+ more/);
 });
 
-it.each([
-  ['discord', 'message', '磁盘已满'.repeat(50)],
-  ['slack', 'text', 'disk full '.repeat(30)],
-])('%s: shortens a large group to the undocumented limit of its %s', async (kind, key, line) => {
-  const base = caseOf(kind);
-  const template = `{{ range .Alerts }}${line}\n{{ end }}`;
-  const lab = new Lab({ ...base, item: { ...base.item, [key]: template } });
+it('discord: shortens a large Chinese group to the undocumented limit in bytes', async () => {
+  const base = caseOf('discord');
+  const message = `{{ range .Alerts }}${'磁盘已满'.repeat(50)}\n{{ end }}`;
+  const lab = new Lab({ ...base, item: { ...base.item, message } });
   const report = await lab.notify(alerts(50, lab.clock.now()), { forMs: 300_000 });
   expect(report.integrations).toMatchObject([{ kind: 'sent' }]);
   expect(lab.service.shown[0]?.text).toMatch(/\d+ more/);

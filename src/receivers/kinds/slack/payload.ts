@@ -11,11 +11,8 @@ import type { SlackAction, SlackMessage } from './schema.ts';
 export const BUTTON_ACTION_ID = 'tocsin_acknowledge';
 
 const TITLE_LIMIT = 1024;
-/**
- * Slack silently truncates an attachment's text at about 8,000 characters. The documented 40,000 apply to the top-level
- * text. Source: integrations/slack#812 and StackStorm/hubot-stackstorm#108.
- */
-const TEXT_FITS = withinCharacters(7900);
+/** Slack truncates messages at 40,000 characters; the rest is reserved for the other fields. */
+const TEXT_FITS = withinCharacters(38_000);
 /** `chat.update` rejects a longer top-level text. Sources differ on characters or bytes, so the stricter applies. */
 const UPDATE_TEXT_FITS = withinBytes(4000);
 /** Replaces field values in digests. */

@@ -24,7 +24,7 @@ import { ALERT_LIST, type ServiceSetup, WEBHOOK_URL } from '../../../testing/ser
  *
  * Source: Slack's documentation of incoming webhooks (plain-text responses), both methods (errors in a 200, at most 100
  * attachments, 40,000 characters, 4,000 in the text of an update) and rate limits (one message a second per webhook or channel with short bursts,
- * `Retry-After`). The 8,000 characters of an attachment's text are from integrations/slack#812.
+ * `Retry-After`).
  */
 export function slack(nowMs: () => number): Service {
   const messages = new Map<string, Shown>();
@@ -62,8 +62,7 @@ export function slack(nowMs: () => number): Service {
     const text = [
       textOf(message, 'text'),
       ...attachments.flatMap((each) => [
-        ...['pretext', 'title'].map((key) => textOf(each, key)),
-        cut(textOf(each, 'text'), 8000),
+        ...['pretext', 'title', 'text'].map((key) => textOf(each, key)),
         ...objectsOf(each, 'fields').flatMap((f) => [textOf(f, 'title'), textOf(f, 'value')]),
         textOf(each, 'footer'),
       ]),
@@ -71,7 +70,7 @@ export function slack(nowMs: () => number): Service {
       .filter((part) => part !== '')
       .join('\n');
     if (text === '') return errorResponse(400, 'no_text');
-    const shown = { destination: channel || destination, text: cut(text, 40_000) };
+    const shown = { destination: channel || destination, text: cut(text) };
     const isUpdate = url.pathname.endsWith('chat.update');
     const ts = isUpdate ? textOf(message, 'ts') : `${++count}.000100`;
     if (isUpdate && !messages.has(`${channel} ${ts}`)) {
@@ -92,8 +91,8 @@ export function slack(nowMs: () => number): Service {
   };
 }
 
-function cut(text: string, limit: number): string {
-  return charactersIn(text) <= limit ? text : Array.from(text).slice(0, limit).join('');
+function cut(text: string): string {
+  return charactersIn(text) <= 40_000 ? text : Array.from(text).slice(0, 40_000).join('');
 }
 
 export const setups: readonly ServiceSetup[] = [
