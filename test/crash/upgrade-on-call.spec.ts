@@ -28,6 +28,7 @@ describe.each([
   'cea77c7a',
   'b54208af',
   'c38ffcb8',
+  '26065c05',
 ] as const)('after an upgrade from %s', (release) => {
   const scenario = SCENARIOS[release];
   const root = mkdtempSync(join(tmpdir(), 'tocsin-upgrade-'));
@@ -93,7 +94,7 @@ describe.each([
       ]);
     });
 
-  if (['d73956ee', 'cea77c7a', 'b54208af', 'c38ffcb8'].includes(release))
+  if (['d73956ee', 'cea77c7a', 'b54208af', 'c38ffcb8', '26065c05'].includes(release))
     it('test calls still count against the hourly limit', async () => {
       expect(await requestTestCall(victim.url)).toContain('at most 10 tests per hour');
     });

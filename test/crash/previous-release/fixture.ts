@@ -19,11 +19,12 @@ export const SCENARIOS = {
   cea77c7a: BUTTON_SCENARIO,
   b54208af: BUTTON_SCENARIO,
   c38ffcb8: BUTTON_SCENARIO,
+  '26065c05': BUTTON_SCENARIO,
 } as const;
 export type Release = keyof typeof SCENARIOS;
 export const RELEASES = Object.keys(SCENARIOS) as readonly Release[];
 /** The commit with which mixed clusters and rollback are promised and tested. */
-export const PREVIOUS_RELEASE: Release = 'c38ffcb8';
+export const PREVIOUS_RELEASE: Release = '26065c05';
 export type Backend = 'sqlite' | 'postgres';
 
 export const EXTERNAL_URL = 'https://alerts.example.org';
