@@ -82,6 +82,10 @@ export const overrideViewSchema = model(
     replaces: optional(string(), 'The absent person whose duties `member` takes.'),
     startsAt: timestamp(),
     endsAt: timestamp(),
+    createdAt: optional(
+      timestamp(),
+      'Of overlapping overrides, the newest applies. Absences rank last, the oldest first. Only in the list of schedules.',
+    ),
     createdBy: string('Empty if unknown.'),
     comment: string(),
     swap: optional(string(), 'The ID of the swap that the override is half of.'),

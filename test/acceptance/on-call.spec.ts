@@ -123,6 +123,13 @@ describe('an on-call schedule on three replicas', () => {
     expect((await as('admin')('PUT', `${EXT}/schedules/web/overrides/x`, body)).status).toBe(200);
   });
 
+  it('lists overlapping overrides with the creation times that decide their precedence', async () => {
+    const { schedules } = await read<SchedulesResponse>(`${EXT}/schedules`);
+    const createdAtMs = (id: string): number =>
+      Date.parse(schedules[1]?.overrides.find((each) => each.id === id)?.createdAt ?? '');
+    expect(createdAtMs('x')).toBeGreaterThan(createdAtMs('swap'));
+  });
+
   it('pages the new member once at a handover, and audits the override once', async () => {
     await post(inHours(1));
     await notified(1);

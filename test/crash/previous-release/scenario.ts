@@ -26,10 +26,12 @@ export async function listFields(
   return items.map((item) => JSON.stringify(fields.map((field) => item[field]))).sort();
 }
 
-/** The chosen fields of each schedule. Releases up to 0.5.0 did not repeat the schedule's name in each override. */
+/** The chosen fields of each schedule. An override had no `schedule` up to 0.5.0, and no `createdAt` up to 0.12.0. */
 export async function scheduleFields(url: string, fields: readonly string[]): Promise<string[]> {
   const schedules = await listFields(`${url}/api/ext/v1/schedules`, 'schedules', fields);
-  return schedules.map((text) => text.replaceAll('{"schedule":"ops",', '{'));
+  return schedules.map((text) =>
+    text.replaceAll('{"schedule":"ops",', '{').replaceAll(/,"createdAt":"[^"]+"/g, ''),
+  );
 }
 
 /** The topics that every release stores. */

@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { pageLabels } from '../../../alerts/sources/manual-page.ts';
 import { Clock } from '../../../base/clock.ts';
 import { DAY_MS, HOUR_MS } from '../../../base/duration.ts';
+import { toTimestamp } from '../../../base/time/time-format.ts';
 import { TimeSlices } from '../../../base/time-slices.ts';
 import { ShiftNotices } from '../../../on-call/messages/notices/shift-notices.ts';
 import {
@@ -138,12 +139,13 @@ export class SchedulesService {
   #overrideViews(name: string): readonly OverrideView[] {
     const roster = this.roster.current;
     const swaps = swapIds(this.overrides.of(name));
-    return this.overrides.pending(name).map((each) =>
-      overrideView(each, {
+    return this.overrides.pending(name).map((each) => ({
+      ...overrideView(each, {
         swap: swaps.get(each),
         problem: roster.problemOf(each, this.clock.now()),
       }),
-    );
+      createdAt: toTimestamp(each.recordedAtMs ?? each.createdAtMs),
+    }));
   }
 }
 
