@@ -20,7 +20,8 @@ const PROBLEMS: Readonly<Record<NonNullable<OverrideView['problem']>, string>> =
   memberLeft: 'ignored: not a member',
   memberLeaving: 'ends early: the member leaves the schedule',
   personNotFound: 'ignored: the replaced person is not in the schedule',
-  shiftMoved: 'the swapped shift has moved, but the swap can still change the backup; cancel it',
+  shiftMoved:
+    'the swapped shift has moved, but the swap can still change the backup or who is on call; cancel it',
 };
 
 /** A summary line, then one line per override and check. */
@@ -52,10 +53,21 @@ function formatOverride(override: OverrideView): string {
   const { id, createdBy, comment, ignored, problem = ignored && 'memberLeft' } = override;
   return [
     `override ${id}: ${formatPeople(override)} ${formatPeriod(override)}`,
-    problem === undefined ? '' : ` (${PROBLEMS[problem]})`,
+    problem === undefined ? '' : ` (${describeProblem(problem, override)})`,
     createdBy === '' ? '' : `, by ${createdBy}`,
     comment === '' ? '' : `: ${comment}`,
   ].join('');
+}
+
+/** The replaced person stays off duty even if their replacement leaves. */
+export function describeProblem(
+  problem: keyof typeof PROBLEMS,
+  { member, replaces }: OverrideView,
+): string {
+  if (replaces === undefined || (problem !== 'memberLeft' && problem !== 'memberLeaving'))
+    return PROBLEMS[problem];
+  const when = problem === 'memberLeft' ? 'is no longer a member, so' : 'leaves, and then';
+  return `${member} ${when} the next available member replaces ${replaces}`;
 }
 
 export function formatPeople({ member, replaces }: OverrideView): string {
@@ -83,8 +95,10 @@ export function formatEffect({
   return lines.map((line) => `${printable(line)}\n`).join('') + formatConflicts(conflicts);
 }
 
+/** Omits past conflicts, because an override cannot change the past. */
 export function formatConflicts(conflicts: readonly ScheduleConflict[] = []): string {
   return conflicts
+    .filter(({ endsAt }) => Date.parse(endsAt) > Date.now())
     .map(
       (each) =>
         `Warning: ${printable(describeConflict(each))}\n  ${printable(suggestCover(each))}\n`,

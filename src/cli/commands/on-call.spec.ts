@@ -85,12 +85,27 @@ describe('tocsin on-call', () => {
     const duties = ['db', 'db 2'].map((schedule) => ({ schedule, duty: 'onCall', member: 'bob' }));
     const cover = { schedule: 'db 2', members: ['carol', 'dave'] };
     const conflict = { receivers: ['ops'], person: 'bob', onlyPerson: true, duties, cover };
-    const conflicts = [{ ...conflict, startsAt: FROM, endsAt: TO }];
+    const endsAt = '2200-01-01T00:00:00.000Z';
+    const conflicts = [{ ...conflict, startsAt: FROM, endsAt }];
     expect((await run('on-call db', { shifts: [], conflicts })).out.split('\n')).toEqual([
-      `Warning: an unanswered page of ops reaches only bob from ${localTime(FROM)} until ${localTime(TO)}: bob is on call in db and on call in db 2`,
-      `  carol or dave could cover: tocsin on-call override 'db 2' carol --from=${FROM} --to=${TO}`,
+      `Warning: an unanswered page of ops reaches only bob from ${localTime(FROM)} until ${localTime(endsAt)}: bob is on call in db and on call in db 2`,
+      `  carol or dave could cover: tocsin on-call override 'db 2' carol --from=${FROM} --to=${endsAt}`,
       '',
     ]);
+  });
+
+  it('suggests no override for a past conflict', async () => {
+    const cover = { schedule: 'db', members: ['carol'] };
+    const period = { startsAt: '2020-01-01T00:00:00Z', endsAt: '2020-01-02T00:00:00Z' };
+    const conflicts = [{ receivers: ['ops'], person: 'bob', duties: [], cover, ...period }];
+    expect((await run('on-call db --at=2020-01-01', { shifts: [], conflicts })).out).toBe('');
+  });
+
+  it('does not call a cover ignored when its member has left', async () => {
+    const overrides = [{ ...OVERRIDE, replaces: 'ann', problem: 'memberLeft' }];
+    expect((await run('on-call', { schedules: [{ ...EMPTY, overrides }] })).out).toContain(
+      '(bob is no longer a member, so the next available member replaces ann)',
+    );
   });
 
   it('shows backups, unreachable members and a shift without a known end', async () => {
