@@ -32,13 +32,23 @@ beforeEach(async () => {
 
 afterEach(() => rm(directory, { recursive: true }));
 
-async function run(command: string, response?: object): Promise<CliResult> {
+/** `unacknowledged` is the page of unacknowledged alerts. The other fields are the response to any request. */
+async function run(
+  command: string,
+  response?: Record<string, unknown> & { unacknowledged?: object[] },
+): Promise<CliResult & { urls: string[] }> {
+  const urls: string[] = [];
   const files = [`--config.file=${join(directory, 'main.yml')}`, `--config.extensions=${file}`];
   const url = response === undefined ? '--url=' : '--url=http://localhost:9093';
   const result = await runTestCli(['on-call', ...command.split(' '), FROM, url, ...files], {
-    fetch: async () => Response.json(response),
+    fetch: async (input) => {
+      const { url: requested } = new Request(input);
+      urls.push(requested);
+      const page = response?.unacknowledged ?? [];
+      return Response.json(requested.includes('acknowledged=false') ? { page } : response);
+    },
   });
-  return { ...result, out: result.out.replaceAll(file, 'FILE') };
+  return { ...result, urls, out: result.out.replaceAll(file, 'FILE') };
 }
 
 describe('tocsin on-call join', () => {
@@ -90,6 +100,19 @@ Preview only: FILE is unchanged. To save the change, add --write.
     ]);
   });
 
+  it('lists the rotations that it skips', async () => {
+    const others = [
+      "{ start: '2020-01-01T09:00', members: [ann] }",
+      "{ start: '2200-02-01T09:00', end: '2200-02-08T09:00', every: 1d, members: [ann, ben] }",
+    ];
+    await writeFile(file, EXTENSIONS.replace(ROTATION, [ROTATION, ...others].join('\n      - ')));
+    expect((await run('join ops eve')).out.split('\n').slice(1, 4)).toEqual([
+      'eve does not join the default rotation of ann, which has no handovers.',
+      'eve does not join the default rotation of ann, ben, which ends on Sat 2200-02-08 09:00.',
+      '',
+    ]);
+  });
+
   it('does not write a read-only file', async () => {
     await chmod(file, 0o444);
     expect(await run('join ops eve --write')).toMatchObject({
@@ -120,12 +143,17 @@ Preview only: FILE is unchanged. To save the change, add --write.
     ],
     ['leave ops eve', '"eve" is in no rotation of schedule "ops": expected one of ann, ben, 王芳'],
   ])('rejects %s', async (command, message) => {
-    expect(await run(command)).toEqual({ code: 1, out: '', err: `tocsin: error: ${message}\n` });
+    expect(await run(command)).toMatchObject({
+      code: 1,
+      out: '',
+      err: `tocsin: error: ${message}\n`,
+    });
   });
 });
 
 describe('tocsin on-call leave', () => {
   const week = (day: number): object => ({
+    schedule: 'ops',
     startsAt: new Date(Date.UTC(2200, 0, day, 1)).toISOString(),
     endsAt: new Date(Date.UTC(2200, 0, day + 7, 1)).toISOString(),
   });
@@ -140,8 +168,10 @@ describe('tocsin on-call leave', () => {
     schedules: [
       {
         name: 'ops',
+        members: ['ann', '王芳'],
         overrides: [
           {
+            schedule: 'ops',
             id: 'early',
             member: 'ben',
             startsAt: '2199-01-01T00:00:00Z',
@@ -161,50 +191,135 @@ describe('tocsin on-call leave', () => {
     page: [{ alerts: [{ acknowledged: { id: 'Paged' } }] }],
   };
 
-  it("lists the affected overrides and swaps, and the leaver's incidents", async () => {
+  const withOverrides = (...overrides: object[]): Record<string, unknown> => ({
+    ...SERVER,
+    schedules: [{ name: 'ops', members: ['ann', '王芳'], overrides }],
+  });
+  const IDLE = { ...withOverrides(), acknowledgements: [] };
+  const STALE = { ...IDLE, schedules: [{ name: 'ops', members: ['ann', 'ben'], overrides: [] }] };
+  const writeWithoutBen = (): Promise<void> =>
+    writeFile(
+      file,
+      EXTENSIONS.replace(
+        ROTATION,
+        `${ROTATION.replace('every', "end: '2021-01-04T09:00', every")}
+      - { start: '2021-01-04T09:00', every: 1w, members: [ann, 王芳] }`,
+      ),
+    );
+
+  it("lists who is on call during the affected overrides, and the leaver's incidents", async () => {
     const { out } = await run('leave ops ben', SERVER);
-    expect(out.slice(out.indexOf('Affected'))).toBe(`Affected overrides and swaps:
+    expect(out.slice(out.indexOf('Affected')))
+      .toBe(`Affected or outdated overrides, and who is on call with the new rotations:
   Override cover
     ben from Mon 2200-01-13 09:00 until Mon 2200-01-20 09:00
-      No longer applies: ben leaves on Mon 2200-01-06 09:00.
+      (ignored: not a member)
+      From                  Until                 On call  If canceled
+      Mon 2200-01-13 09:00  Mon 2200-01-27 09:00  王芳     王芳
     To cancel it: tocsin on-call cancel ops cover
   Swap s
     王芳 replaces ann from Mon 2200-01-13 09:00 until Mon 2200-01-20 09:00
-      Unaffected.
+      From                  Until                 On call  If canceled
+      Mon 2200-01-13 09:00  Mon 2200-01-20 09:00  王芳     ann
     ann replaces 王芳 from Mon 2200-01-27 09:00 until Mon 2200-02-03 09:00
-      From Mon 2200-01-27 09:00, the rotation has ann on call instead of 王芳.
+      (the swapped shift has moved, but the swap can still change the backup or who is on call; cancel it)
+      From                  Until                 On call  If canceled
+      Mon 2200-01-27 09:00  Mon 2200-02-03 09:00  ann      ann
     To cancel it: tocsin on-call cancel ops s
 
-Acknowledged incidents of ben:
+Open incidents that ben owns, was paged for, or is on duty for:
   Owned instance="db-1"
     acknowledged Tue 2199-12-31 08:00, owner ben (call)
   Paged instance="db-1"
     acknowledged Tue 2199-12-31 08:00, owner ann
+  An incident that has paged ben stays listed until it resolves, even after a takeover.
 
-You can delete ben from people after Mon 2200-01-06 09:00, once their acknowledged incidents have resolved.
-Otherwise, those incidents page the next person on call. Run this command again to check.
+You can delete ben from people after Mon 2200-01-06 09:00, once their incidents have resolved. Run this command again to check.
+Otherwise, they get no resolved notification, and acknowledged incidents can page the next person on call.
 
 Preview only: FILE is unchanged. To save the change, add --write.
 `);
   });
 
-  it('allows the deletion only after the last shift, and without acknowledged incidents', async () => {
-    const idle = { ...SERVER, acknowledgements: [] };
-    expect((await run('leave ops ben', idle)).out).toContain(
+  it('shows that a swap with the leaver still replaces the other member, also when repeated', async () => {
+    const server = withOverrides(
+      { id: 's.1', swap: 's', member: 'ben', replaces: 'ann', ...week(13) },
+      { id: 's.2', swap: 's', member: 'ann', replaces: 'ben', ...week(20) },
+    );
+    for (const { out } of [
+      await run('leave ops ben --write', server),
+      await run('leave ops ben', server),
+    ]) {
+      expect(out).toMatch(/Mon 2200-01-13 09:00 +Mon 2200-01-20 09:00 +王芳 +ann/);
+      expect(out).toContain('(the swapped shift has moved');
+    }
+  });
+
+  it('shows who takes over the cover of an absence, and does not suggest canceling it', async () => {
+    const absence = { id: 'a', absence: true, comment: 'on holiday' };
+    const server = withOverrides({ ...absence, member: 'ben', replaces: 'ann', ...week(13) });
+    const { out } = await run('leave ops ben', server);
+    expect(out.slice(out.indexOf('  Absence'), out.indexOf('\nOpen'))).toBe(`  Absence a
+    ben replaces ann from Mon 2200-01-13 09:00 until Mon 2200-01-20 09:00
+      (ben is no longer a member, so the next available member replaces ann)
+      From                  Until                 On call
+      Mon 2200-01-13 09:00  Mon 2200-01-27 09:00  王芳
+    To choose another replacement for ann: tocsin on-call override ops MEMBER --replaces=ann --from=2200-01-13T01:00:00.000Z --to=2200-01-20T01:00:00.000Z --id=a --comment='on holiday'
+`);
+  });
+
+  it('applies overlapping overrides in the order of their creation', async () => {
+    const server = withOverrides(
+      { id: 'old', member: 'ann', ...week(20), createdAt: '2020-01-02T00:00:00Z' },
+      { id: 'new', member: '王芳', ...week(19), createdAt: '2020-01-03T00:00:00Z' },
+    );
+    expect((await run('leave ops ben', server)).out).toMatch(
+      /Mon 2200-01-20 09:00 +Sun 2200-01-26 09:00 +王芳 +王芳/,
+    );
+  });
+
+  it('allows the deletion only after the last shift, and without open incidents', async () => {
+    expect((await run('leave ops ben', IDLE)).out).toContain(
       'delete ben from people after Mon 2200',
     );
-    const successor = "{ start: '2021-01-04T09:00', every: 1w, members: [ann, 王芳] }";
+    await writeWithoutBen();
+    const { out } = await run('leave ops ben', SERVER);
+    expect(out).toContain('Open incidents that ben owns or was paged for:');
+    expect(out).toContain('once their incidents have resolved');
+    const unacknowledged = [{ alerts: [{ labels: { alertname: 'Disk' } }], counts: { total: 2 } }];
+    expect((await run('leave ops ben', { ...IDLE, unacknowledged })).out).toMatch(
+      /Disk and 1 more alert\n +not acknowledged\n.*once their incidents have resolved/s,
+    );
+  });
+
+  it('waits for the next flush of the routes that page, before it allows the deletion', async () => {
+    const routes = '[{ group_interval: 10m }, { receiver: digest, group_interval: 1h }]';
     await writeFile(
-      file,
-      EXTENSIONS.replace(
-        ROTATION,
-        `${ROTATION.replace('every', "end: '2021-01-04T09:00', every")}\n      - ${successor}`,
+      join(directory, 'main.yml'),
+      MAIN.replace('ops }', `ops, routes: ${routes} }`).replace(
+        '[{ name',
+        '[{ name: digest }, { name',
       ),
     );
-    expect((await run('leave ops ben', SERVER)).out).toContain(
-      'once their acknowledged incidents have resolved',
+    await writeWithoutBen();
+    expect((await run('leave ops ben', IDLE)).out).toContain(
+      'Wait 10m (group_interval), in case a resolved notification is pending. Then you can delete ben from people.',
     );
-    expect((await run('leave ops ben', idle)).out).toContain('You can delete ben from people now.');
+  });
+
+  it('asks for a reload instead of allowing the deletion while the server has the old file', async () => {
+    await writeWithoutBen();
+    const { out } = await run('leave ops ben', STALE);
+    expect(out.slice(out.indexOf('The server'))).toBe(
+      'The server has not loaded this file: there, ben remains a member of ops.\nReload Tocsin, and run this command again.\n',
+    );
+  });
+
+  it('notices a missing reload before the handover', async () => {
+    expect((await run('leave ops ben --write', STALE)).out).not.toContain('has not loaded');
+    const { out, urls } = await run('leave ops ben', STALE);
+    expect(urls[0]).toContain('at=2200-01-06T01:00');
+    expect(out).toContain('The server has not loaded this file');
   });
 
   it('names the other uses of the person', async () => {

@@ -11,7 +11,7 @@ const ARGS = [
 export const onCallJoin = defineCommand({
   summary: "Add a person to a schedule's rotations in the extensions file.",
   description:
-    'Ends each rotation at a handover, and writes its successor. Prints the shifts before and after, and the diff. With a server URL, also lists the affected overrides and swaps.',
+    'Ends each rotation at a handover, and writes its successor. Skips and lists temporary rotations and those without handovers. Prints the shifts before and after, and the diff. With a server URL, also lists the affected overrides and swaps.',
   args: ARGS,
   flags: MEMBERSHIP_FLAGS,
   examples: ['tocsin on-call join db erin --config.extensions=extensions.yml --write'],
@@ -22,7 +22,7 @@ export const onCallJoin = defineCommand({
 export const onCallLeave = defineCommand({
   summary: "Remove a person from a schedule's rotations in the extensions file.",
   description:
-    "Works like join, and reports when the person can be deleted. With a server URL, also lists the person's acknowledged incidents. Run it again to repeat that check.",
+    'Works like join on every rotation that has the person, and reports when they can be deleted. With a server URL, also lists their open incidents. Run it again to repeat that check, and to check that the server has reloaded.',
   args: ARGS,
   flags: MEMBERSHIP_FLAGS,
   examples: [

@@ -26,6 +26,7 @@ import { parseDateFlag } from '../times.ts';
 import { editRotations } from './edit-rotations.ts';
 import { EditableFile } from './editable-file.ts';
 import type { MEMBERSHIP_FLAGS } from './flags.ts';
+import { formatOverrides } from './override-report.ts';
 import {
   formatDeletion,
   formatNextStep,
@@ -37,9 +38,9 @@ import {
 } from './report.ts';
 import {
   fetchIncidents,
-  fetchOverrides,
+  fetchSchedules,
   formatIncidents,
-  formatOverrides,
+  formatMissingReload,
 } from './server-report.ts';
 import { unifiedDiff } from './unified-diff.ts';
 
@@ -77,11 +78,12 @@ export async function changeMembership(
   const change = { kind, person, fromMs: Math.max(fromMs, nowMs + 1), chainNames: flags.rotation };
   const others = [...roster.schedules.values()].filter((each) => each !== schedule);
   const plan = planMembership(schedule, change, others);
-  const after = plan.changes.length === 0 ? before : applyPlan(plan, before, file.path, load);
-  const outcome = { kind, person, nowMs, changes: plan.changes, before, after };
+  const { changes, skipped } = plan;
+  const after = changes.length === 0 ? before : applyPlan(plan, before, file.path, load);
+  const outcome = { kind, person, nowMs, changes, skipped, before, after };
   const sections = [
     formatSummary(outcome),
-    ...plan.changes.map((each) => formatShifts(each, outcome)),
+    ...changes.map((each) => formatShifts(each, outcome)),
     after === before ? '' : unifiedDiff(file.path, before.text, after.text),
     formatOverlap(plan.overlap, schedule) + formatNewWarnings(before, after),
     ...(await serverSections(outcome, flags, context)),
@@ -215,10 +217,13 @@ async function serverSections(
   if (url === '')
     return [
       isLeave ? formatDeletion(outcome, undefined) : '',
-      `To check ${isLeave ? 'overrides, swaps and acknowledged incidents' : 'overrides and swaps'}, add --url.\n`,
+      `To check ${isLeave ? 'overrides, swaps and open incidents' : 'overrides and swaps'}, add --url.\n`,
     ];
   return withClient({ ...flags, 'alertmanager.url': url }, context, async (client) => {
-    const overrides = formatOverrides(await fetchOverrides(client, outcome), outcome);
+    const schedules = await fetchSchedules(client, outcome);
+    const missingReload = formatMissingReload(schedules, outcome);
+    if (missingReload !== '') return [missingReload];
+    const overrides = formatOverrides(schedules, outcome);
     if (!isLeave) return [overrides];
     const incidents = await fetchIncidents(client, outcome);
     return [

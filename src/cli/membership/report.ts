@@ -1,4 +1,5 @@
 // The text output of `tocsin on-call join` and `leave`. Times are in the schedule's time zone, as in the file.
+import { formatPromDuration } from '../../base/duration.ts';
 import { toTimestamp } from '../../base/time/time-format.ts';
 import { localTimeOf } from '../../base/zones/local-time.ts';
 import type { Config } from '../../config/config.ts';
@@ -7,9 +8,11 @@ import type {
   MembershipChange,
   Overlap,
 } from '../../on-call/schedules/membership/membership-plan.ts';
+import type { RotationChain } from '../../on-call/schedules/membership/rotation-chain.ts';
 import type { Roster } from '../../on-call/schedules/roster.ts';
 import { contains } from '../../on-call/schedules/rotation.ts';
 import type { Schedule } from '../../on-call/schedules/schedule.ts';
+import { RouteTree } from '../../routing/tree/route.ts';
 import { formatTable } from '../amtool/table.ts';
 import { printable, terminalWidth } from '../text.ts';
 
@@ -27,6 +30,7 @@ export interface Version {
 export interface Outcome extends Pick<MembershipChange, 'kind' | 'person'> {
   readonly nowMs: number;
   readonly changes: readonly ChainChange[];
+  readonly skipped: readonly RotationChain[];
   readonly before: Version;
   readonly after: Version;
 }
@@ -46,7 +50,19 @@ export function formatLines(lines: readonly string[]): string {
 export function formatSummary(outcome: Outcome): string {
   return formatLines([
     outcome.changes.length > 0 ? describeChange(outcome) : `No change: ${describeState(outcome)}`,
+    ...outcome.skipped.map((chain) => describeSkipped(chain, outcome.person)),
   ]);
+}
+
+function describeSkipped(
+  { name, rotations, period, schedule }: RotationChain,
+  person: string,
+): string {
+  const reason =
+    period.endsAtMs < Infinity
+      ? `ends on ${formatTime(period.endsAtMs, schedule)}`
+      : 'has no handovers';
+  return `${person} does not join the ${name} rotation of ${rotations.at(-1)?.config.members.join(', ')}, which ${reason}.`;
 }
 
 function describeChange({ kind, person, nowMs, changes, after: { schedule } }: Outcome): string {
@@ -131,7 +147,8 @@ export function formatOverlap(overlap: Overlap | undefined, schedule: Schedule):
 
 /**
  * When the leaver can be deleted. Deleting a person hides their entries in the notification log, so the next person on call
- * would be paged for their acknowledged alerts. `incidents` is undefined if no server was queried.
+ * would be paged for their acknowledged alerts, and they would get no resolved notification. `incidents` is undefined if no
+ * server was queried.
  */
 export function formatDeletion(
   { person, nowMs, after }: Outcome,
@@ -156,16 +173,30 @@ export function formatDeletion(
   const when = leavesAtMs > nowMs ? ` after ${formatTime(leavesAtMs, after.schedule)},` : '';
   const lines =
     when === '' && incidents === 0
-      ? [`You can delete ${subject} now.`]
+      ? [
+          `Wait ${formatPromDuration(resolutionDelayMs(after))} (group_interval), in case a resolved notification is pending. Then you can delete ${subject}.`,
+        ]
       : [
-          `You can delete ${subject}${when} once their acknowledged incidents have resolved.`,
-          'Otherwise, those incidents page the next person on call. Run this command again to check.',
+          `You can delete ${subject}${when} once their incidents have resolved. Run this command again to check.`,
+          'Otherwise, they get no resolved notification, and acknowledged incidents can page the next person on call.',
         ];
   if (after.schedule.config.hasCalendarFeeds)
     lines.push(
       `To revoke their calendar feed URLs, change calendar_revision of ${after.schedule.config.name}.`,
     );
   return formatLines(lines);
+}
+
+/** The longest time until the next flush of a group that can notify a member. The API does not list resolved groups. */
+function resolutionDelayMs({ config, roster }: Version): number {
+  const paging = new Set(
+    config.receivers
+      .filter(({ name, followUps = [] }) => roster.receivers.has(name) || followUps.length > 0)
+      .map(({ name }) => name),
+  );
+  return new RouteTree(config.route).routes
+    .filter(({ options }) => paging.has(options.receiver))
+    .reduce((max, { options }) => Math.max(max, options.groupIntervalMs), 0);
 }
 
 export function formatNextStep(

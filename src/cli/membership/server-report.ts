@@ -1,17 +1,13 @@
-// The overrides, swaps and incidents on a running server that a join or leave affects.
-import { finish } from '../../base/time-slices.ts';
+// The state of a running server that a join or leave depends on: its schedules, and the leaver's incidents.
+import { toTimestamp } from '../../base/time/time-format.ts';
 import type {
   AcknowledgementsResponse,
   AcknowledgementView,
 } from '../../contract/acknowledgements.ts';
 import type { AlertsResponse } from '../../contract/alerts.ts';
-import type { OverrideView, SchedulesResponse } from '../../contract/schedules.ts';
+import type { SchedulesResponse, ScheduleView } from '../../contract/schedules.ts';
 import { Directory } from '../../on-call/people/directory.ts';
-import { type DutyChange, dutyChanges } from '../../on-call/schedules/duty-changes.ts';
-import type { Period } from '../../on-call/schedules/rotation.ts';
 import { type ApiClient, expectObject } from '../api-client.ts';
-import { formatPeople } from '../on-call-text.ts';
-import { shellQuote } from '../replay/shell-quote.ts';
 import { labelPairs, pluralize } from '../text.ts';
 import { formatLines, formatTime, type Outcome } from './report.ts';
 
@@ -19,133 +15,110 @@ const API = '/api/ext/v1';
 /** The most alerts of a group that the API returns. */
 const MAX_ALERTS = 500;
 
-/** The schedule's current and future overrides. */
-export async function fetchOverrides(
+/** Firing alerts that share an acknowledgement, or have none. */
+interface Incident {
+  /** Of the first alert. */
+  readonly labels: Readonly<Record<string, string>> | undefined;
+  readonly firing: number;
+  readonly acknowledgement?: AcknowledgementView;
+}
+
+/** The server's schedules, with their members at `settledAtMs`. */
+export async function fetchSchedules(
   client: ApiClient,
-  { after }: Outcome,
-): Promise<readonly OverrideView[]> {
+  outcome: Outcome,
+): Promise<readonly ScheduleView[]> {
   const { schedules } = expectObject<SchedulesResponse>(
-    await client.request('GET', `${API}/schedules`),
+    await client.request('GET', `${API}/schedules?at=${toTimestamp(settledAtMs(outcome))}`),
     'schedules',
   );
-  const { name } = after.schedule.config;
-  const schedule = schedules.find((each) => each.name === name);
-  if (schedule !== undefined) return schedule.overrides;
+  const { name } = outcome.after.schedule.config;
+  if (schedules.some((each) => each.name === name)) return schedules;
   throw new Error(
     `the server has no schedule ${JSON.stringify(name)}; check --alertmanager.url, or omit it`,
   );
 }
 
-/** The acknowledgements that the person owns, and those of alerts that the person was notified of. */
+/** The time from which the file no longer changes which schedules have the person. */
+function settledAtMs({ person, nowMs, after }: Outcome): number {
+  const ends = Array.from(after.roster.schedules.values(), (each) => each.leavesAtMs(person));
+  return Math.max(nowMs, ...ends.filter(Number.isFinite));
+}
+
+/** Empty if the server agrees with the file about the person, or if this command has yet to change the file. */
+export function formatMissingReload(schedules: readonly ScheduleView[], outcome: Outcome): string {
+  const { person, changes, after } = outcome;
+  if (changes.length > 0) return '';
+  const differences = schedules.flatMap(({ name, members }) => {
+    const stays = after.roster.schedules.get(name)?.leavesAtMs(person) === Infinity;
+    if (members.includes(person) === stays) return [];
+    return `${stays ? 'is not' : 'remains'} a member of ${name}`;
+  });
+  if (differences.length === 0) return '';
+  return formatLines([
+    `The server has not loaded this file: there, ${person} ${differences.join(' and ')}.`,
+    'Reload Tocsin, and run this command again.',
+  ]);
+}
+
+/** The acknowledgements that the person owns, and the alerts that they were notified of or are on duty for. */
 export async function fetchIncidents(
   client: ApiClient,
   { person, after }: Outcome,
-): Promise<readonly AcknowledgementView[]> {
+): Promise<readonly Incident[]> {
   const { acknowledgements } = expectObject<AcknowledgementsResponse>(
     await client.request('GET', `${API}/acknowledgements`),
     'acknowledgements',
   );
-  const query = `person=${encodeURIComponent(person)}&acknowledged=true&group_by=&alerts=${MAX_ALERTS}`;
-  const { page } = expectObject<AlertsResponse>(
-    await client.request('GET', `${API}/alerts?${query}`),
-    'page',
-  );
+  const fetchAlerts = async (query: string): Promise<AlertsResponse> =>
+    expectObject<AlertsResponse>(
+      await client.request(
+        'GET',
+        `${API}/alerts?person=${encodeURIComponent(person)}&group_by=&${query}`,
+      ),
+      'page',
+    );
+  const { page } = await fetchAlerts(`acknowledged=true&alerts=${MAX_ALERTS}`);
   const notified = new Set(
     page.flatMap(({ alerts }) => alerts.map(({ acknowledged }) => acknowledged?.id)),
   );
+  const unacknowledged = await fetchAlerts('acknowledged=false&alerts=1');
   const directory = new Directory(after.config);
-  return acknowledgements.filter(
-    ({ id, by }) => notified.has(id) || directory.isAuthor(person, by),
-  );
+  return [
+    ...acknowledgements
+      .filter(({ id, by }) => notified.has(id) || directory.isAuthor(person, by))
+      .map((each) => ({
+        labels: each.page[0]?.labels,
+        firing: each.firing,
+        acknowledgement: each,
+      })),
+    ...unacknowledged.page.map(({ alerts, counts }) => ({
+      labels: alerts[0]?.labels,
+      firing: counts.total,
+    })),
+  ];
 }
 
-export function formatIncidents(
-  incidents: readonly AcknowledgementView[],
-  { person, after }: Outcome,
-): string {
-  if (incidents.length === 0) return formatLines([`${person} has no acknowledged incidents.`]);
-  const lines = incidents.flatMap(({ by, at, firing, page: [first] }) => {
-    const { alertname = '', ...labels } = first?.labels ?? {};
+export function formatIncidents(incidents: readonly Incident[], outcome: Outcome): string {
+  const { person, nowMs, after } = outcome;
+  if (incidents.length === 0) return formatLines([`${person} has no open incidents.`]);
+  const lines = incidents.flatMap(({ labels, firing, acknowledgement }) => {
+    const { alertname = '', ...others } = labels ?? {};
     const more = firing > 1 ? ` and ${pluralize(firing - 1, 'more alert')}` : '';
     return [
-      `  ${first === undefined ? 'No firing alerts' : [alertname, ...labelPairs(labels)].join(' ')}${more}`,
-      `    acknowledged ${formatTime(Date.parse(at), after.schedule)}, owner ${by}`,
+      `  ${labels === undefined ? 'No firing alerts' : [alertname, ...labelPairs(others)].join(' ')}${more}`,
+      acknowledgement === undefined
+        ? '    not acknowledged'
+        : `    acknowledged ${formatTime(Date.parse(acknowledgement.at), after.schedule)}, owner ${acknowledgement.by}`,
     ];
   });
-  return formatLines([`Acknowledged incidents of ${person}:`, ...lines]);
-}
-
-/** Lists both halves of a swap if either is affected, because they are canceled together. */
-export function formatOverrides(overrides: readonly OverrideView[], outcome: Outcome): string {
-  const { schedule } = outcome.after;
-  const lines = [...Map.groupBy(overrides, ({ id, swap = id }) => swap)].flatMap(([id, parts]) => {
-    const effects = parts.map((override) => effectOn(override, outcome));
-    if (effects.every((effect) => effect === undefined)) return [];
-    const isAbsence = parts.some(({ absence }) => absence);
-    const type = parts.some(({ swap }) => swap !== undefined) ? 'Swap' : 'Override';
-    // An absence follows the person to their new shifts.
-    const advice =
-      isAbsence && !parts.some((each) => isCutShort(each, outcome))
-        ? 'The absence also applies to the new shifts.'
-        : `To cancel it: tocsin on-call cancel ${[schedule.config.name, id].map(shellQuote).join(' ')}`;
-    return [
-      `  ${isAbsence ? 'Absence' : type} ${id}`,
-      ...parts.flatMap((override, i) => {
-        const { startsAtMs, endsAtMs } = periodOf(override);
-        const period = `from ${formatTime(startsAtMs, schedule)} until ${formatTime(endsAtMs, schedule)}`;
-        return [`    ${formatPeople(override)} ${period}`, `      ${effects[i] ?? 'Unaffected.'}`];
-      }),
-      `    ${advice}`,
-    ];
-  });
-  if (lines.length > 0) return formatLines(['Affected overrides and swaps:', ...lines]);
-  return outcome.changes.length === 0 ? '' : 'No overrides or swaps are affected.\n';
-}
-
-/** Undefined if the override has the same effect before and after the change. */
-function effectOn(override: OverrideView, outcome: Outcome): string | undefined {
-  const { member } = override;
-  const { schedule } = outcome.after;
-  if (isCutShort(override, outcome)) {
-    const leavesAtMs = schedule.leavesAtMs(member);
-    if (leavesAtMs === -Infinity) return `No longer applies: ${member} is not a member.`;
-    const effect = leavesAtMs <= periodOf(override).startsAtMs ? 'No longer applies' : 'Ends early';
-    return `${effect}: ${member} leaves on ${formatTime(leavesAtMs, schedule)}.`;
-  }
-  const change = firstDutyChange(override, outcome);
-  if (change === undefined) return undefined;
-  const { duty, before = 'nobody', after = 'nobody', startsAtMs } = change;
-  const role = duty === 'onCall' ? 'on call' : 'as the backup';
-  return `From ${formatTime(startsAtMs, schedule)}, the rotation has ${after} ${role} instead of ${before}.`;
-}
-
-/** Whether the override puts the leaver on call after they have left. */
-function isCutShort(override: OverrideView, { person, after }: Outcome): boolean {
-  const { member, replaces } = override;
-  return (
-    member === person &&
-    member !== replaces &&
-    after.schedule.leavesAtMs(member) < periodOf(override).endsAtMs
+  // The API also returns the alerts that the person is on duty for, even if they were never paged.
+  const canBePaged = [...after.roster.schedules.values()].some(
+    (each) => each.leavesAtMs(person) > nowMs || each.namedPeople.includes(person),
   );
-}
-
-/** The first changed shift that the override covers, or else the first such backup duty. */
-function firstDutyChange(
-  override: OverrideView,
-  { before, after }: Outcome,
-): DutyChange | undefined {
-  const { replaces } = override;
-  const period = periodOf(override);
-  const { changes } = finish(
-    dutyChanges(before.schedule.segments(period, []), after.schedule.segments(period, []), []),
-  );
-  const covered = changes.filter(
-    (change) => replaces === undefined || [change.before, change.after].includes(replaces),
-  );
-  const coversBackup = replaces !== undefined && after.roster.pagesBackup(after.schedule);
-  return covered.find(({ duty }) => duty === 'onCall') ?? (coversBackup ? covered[0] : undefined);
-}
-
-function periodOf({ startsAt, endsAt }: OverrideView): Period {
-  return { startsAtMs: Date.parse(startsAt), endsAtMs: Date.parse(endsAt) };
+  return formatLines([
+    `Open incidents that ${person} owns${canBePaged ? ', was paged for, or is on duty for' : ' or was paged for'}:`,
+    ...lines,
+    `  An incident that has paged ${person} stays listed until it resolves, even after a takeover.`,
+  ]);
 }

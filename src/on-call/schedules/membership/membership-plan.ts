@@ -35,6 +35,8 @@ export interface MembershipPlan {
   readonly rotations: readonly ListedRotation[];
   /** Empty if no rotation has to change. */
   readonly changes: readonly ChainChange[];
+  /** The current and future chains that a join leaves without the person, except those that `chainNames` excludes. */
+  readonly skipped: readonly RotationChain[];
   /** Set if the rotations could not be kept staggered without giving someone two turns in a row. */
   readonly overlap: Overlap | undefined;
 }
@@ -102,7 +104,16 @@ function changeChains(
     .flatMap((chain) => current(chain).rotations)
     .sort((a, b) => a.index - b.index);
   const changes = all.flatMap((chain) => changed.get(chain) ?? []);
-  return { rotations, changes, overlap: findOverlap(changes) };
+  const skipped = requestedChains(all, change).filter(
+    (chain) =>
+      change.kind === 'join' &&
+      !current(chain).rotations.some(
+        ({ config }) =>
+          config.members.includes(change.person) &&
+          periodOf(config, chain.schedule.zone).endsAtMs > change.fromMs,
+      ),
+  );
+  return { rotations, changes, skipped, overlap: findOverlap(changes) };
 }
 
 /** Compares the first turn of each new or changed rotation, if it has the same members and shift length as the other chain. */
@@ -127,9 +138,10 @@ function findOverlap(changes: readonly ChainChange[]): Overlap | undefined {
   return undefined;
 }
 
-function selectChains(
+/** The chains that have not ended by `fromMs`, and match `chainNames`. */
+function requestedChains(
   all: readonly RotationChain[],
-  { kind, person, fromMs, chainNames }: MembershipChange,
+  { fromMs, chainNames }: MembershipChange,
 ): readonly RotationChain[] {
   const running = all.filter(({ period }) => period.endsAtMs > fromMs);
   const names = [...new Set(running.map(({ name }) => name))];
@@ -138,7 +150,15 @@ function selectChains(
     throw rejection(
       `invalid --rotation ${JSON.stringify(unknown)}: expected one of ${names.join(', ')}`,
     );
-  const named = running.filter(({ name }) => chainNames.length === 0 || chainNames.includes(name));
+  return running.filter(({ name }) => chainNames.length === 0 || chainNames.includes(name));
+}
+
+function selectChains(
+  all: readonly RotationChain[],
+  change: MembershipChange,
+): readonly RotationChain[] {
+  const { kind, person, chainNames } = change;
+  const named = requestedChains(all, change);
   if (kind === 'leave') return named;
   // A temporary rotation, as for a holiday, gets no new member.
   const lasting = named.filter(
