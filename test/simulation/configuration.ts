@@ -64,6 +64,10 @@ export function getsDigests(integration: string): boolean {
   return integration.endsWith('/0');
 }
 
+export function editsMessages({ settings }: Configured, integration: string): boolean {
+  return integration === TEAM_INTEGRATIONS[0] && settings.editsMessages === true;
+}
+
 /** The `min_interval` of an integration that sends messages, or 0. */
 export function minIntervalMs({ settings }: Configured, integration: string | undefined): number {
   return integration === AUDIT_INTEGRATION ? (settings.minIntervalMs ?? 0) : 0;

@@ -80,6 +80,8 @@ export interface ReceiverRequest {
   readonly resolved: readonly string[];
   /** The `value` annotation by alert ID: the time of the rule evaluation. */
   readonly values?: Readonly<Record<string, number>>;
+  /** Whether it edits a chat's earlier message. */
+  readonly isEdit?: boolean;
   readonly errorStatus?: ErrorStatus | undefined;
 }
 

@@ -62,7 +62,7 @@ export class Testbed {
       random.fork('pager'),
       timeline,
       this.faults.active,
-      plan.settings.maxResponseMs,
+      plan.settings,
     );
     const environment = {
       network,

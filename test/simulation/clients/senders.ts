@@ -3,10 +3,16 @@ import { EPOCH_MS } from '../engine/machine-clock.ts';
 import { SeededRandom } from '../engine/seeded-random.ts';
 import { containing, type Interval } from '../intervals.ts';
 import type { Post } from '../observations.ts';
-import { labelsOf, type Plan, type Sender, type SourceAlertSpec } from '../plan/plan.ts';
+import {
+  labelsOf,
+  type Plan,
+  restartsOf,
+  type Sender,
+  type SourceAlertSpec,
+} from '../plan/plan.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Testbed } from '../testbed.ts';
-import { EVALUATION_MS, type PostedAlert, Prometheus } from '../world/prometheus.ts';
+import { type PostedAlert, Ruler } from '../world/ruler.ts';
 import { postAlerts, postToSource } from './api.ts';
 import { type Handler, LoadBalancer } from './load-balancer.ts';
 
@@ -18,7 +24,7 @@ const HEARTBEAT_SENDER: Sender = {
   resendMs: 20_000,
 };
 
-/** Prometheus and the source. Records every post and its response. */
+/** The rule evaluators and the source. Records every post and its response. */
 export class Senders {
   readonly posts: Post[] = [];
   readonly #plan: Plan;
@@ -33,15 +39,15 @@ export class Senders {
 
   start(): void {
     const { senders, sourceAlerts, heartbeatOutages } = this.#plan;
-    for (const sender of senders) this.#startPrometheus(sender, []);
-    if (heartbeatOutages.length > 0) this.#startPrometheus(HEARTBEAT_SENDER, heartbeatOutages);
+    for (const sender of senders) this.#startRuler(sender, []);
+    if (heartbeatOutages.length > 0) this.#startRuler(HEARTBEAT_SENDER, heartbeatOutages);
     for (const spec of sourceAlerts) void this.#runSource(spec);
   }
 
-  /** Prometheus does not retry a failed request. */
-  #startPrometheus(sender: Sender, outages: readonly Interval[]): void {
+  /** A rule evaluator does not retry a failed request. */
+  #startRuler(sender: Sender, outages: readonly Interval[]): void {
     const { schedule, replicas } = this.#testbed;
-    const { seed, settings, disruptions } = this.#plan;
+    const { seed, settings } = this.#plan;
     const zone = replicas.filter(({ number }) => sender.zone?.includes(number) ?? true);
     const post = (alerts: readonly PostedAlert[]): void => {
       if (containing(outages, schedule.nowMs) !== undefined) return;
@@ -60,10 +66,10 @@ export class Senders {
             postAlerts(process, body, request),
           );
     };
-    const prometheus = new Prometheus(sender, schedule, post);
-    prometheus.start(new SeededRandom(seed, sender.name).between(0, EVALUATION_MS));
-    for (const { kind, atMs, downMs } of disruptions)
-      if (kind === 'reboot') schedule.at(atMs, () => prometheus.restart(downMs));
+    const ruler = new Ruler(sender, schedule, post);
+    ruler.start(new SeededRandom(seed, sender.name).between(0, ruler.evaluationMs));
+    for (const down of restartsOf(this.#plan, sender))
+      schedule.at(down[0], () => ruler.restart(down));
   }
 
   /** Posts each change in order, and retries it until it gets a 200. */

@@ -3,7 +3,7 @@ import type { Downtime } from '../observations.ts';
 import { partitionsOf } from '../oracle/fault-periods.ts';
 import { alertsOf, type Plan } from '../plan/plan.ts';
 import type { Attempt } from '../world/pager.ts';
-import { EVALUATION_MS } from '../world/prometheus.ts';
+import { DEFAULT_EVALUATION_MS } from '../world/ruler.ts';
 
 /** The on-call receiver, whose own integration is notified in a gap. */
 export const GAP = 'team';
@@ -68,7 +68,7 @@ interface DuePage {
 /** A page is due in every shift that overlaps a firing until the deadline. */
 function duePages(run: Run, shift: Duty): DuePage[] {
   const { settings, endMs } = run.plan;
-  const flushMs = EVALUATION_MS + settings.groupWaitMs + settings.groupIntervalMs;
+  const flushMs = DEFAULT_EVALUATION_MS + settings.groupWaitMs + settings.groupIntervalMs;
   return alertsOf(run.plan).flatMap(({ id, firing }) =>
     firing.flatMap(([firedAtMs, resolvedAtMs]) => {
       const deadlineMs = deadlineOf(run, Math.max(shift.fromMs, firedAtMs + flushMs));

@@ -1,7 +1,6 @@
 // The faults of a plan.
-import type { StorageFault } from '../../../src/state/testing/storage-faults.ts';
 import type { SeededRandom } from '../engine/seeded-random.ts';
-import type { Fault } from '../world/faults.ts';
+import type { Connection, Fault } from '../world/faults.ts';
 import type { Feature } from './features.ts';
 import type { Disruption } from './plan.ts';
 import { ACTIVE_MS, MINUTE, SECOND } from './time.ts';
@@ -10,7 +9,8 @@ export interface Cluster {
   readonly replicas: number;
   /** Whether each feature may add only one fault. */
   readonly hasOneFault: boolean;
-  readonly mayLoseDisk: boolean;
+  readonly database: boolean;
+  readonly has: (feature: Feature) => boolean;
   readonly integrations: readonly string[];
 }
 
@@ -22,13 +22,13 @@ type Generators<T, Context> = Partial<
 export const DISRUPTIONS: Generators<Disruption, Cluster> = {
   crashes: (random, cluster) =>
     Array.from({ length: cluster.hasOneFault ? 1 : random.integer(1, 2) }, () => ({
-      kind: 'crash',
+      kind: cluster.has('reboots') ? 'reboot' : 'crash',
       atMs: random.between(30 * SECOND, ACTIVE_MS),
       replica: anyReplica(random, cluster),
       downMs: random.between(SECOND, 90 * SECOND),
-      losesDisk: random.chance(0.5) && cluster.mayLoseDisk,
+      losesDisk: random.chance(0.5) && cluster.has('lost-disks'),
     })),
-  'request-crashes': (random, { hasOneFault, mayLoseDisk }) =>
+  'request-crashes': (random, { hasOneFault, has }) =>
     Array.from({ length: hasOneFault ? 1 : 3 }, () => ({
       kind: 'request crash',
       atMs: random.between(30 * SECOND, 4 * MINUTE),
@@ -37,15 +37,15 @@ export const DISRUPTIONS: Generators<Disruption, Cluster> = {
       // Spans the commit of the log entry and the release of the lease, but rarely a gossip round.
       delayMs: random.between(0, 40),
       downMs: random.between(SECOND, random.pick([5, 90]) * SECOND),
-      losesDisk: random.chance(0.5) && mayLoseDisk,
+      losesDisk: random.chance(0.5) && has('lost-disks'),
     })),
-  rollouts: (random, { mayLoseDisk }) => [
+  rollouts: (random, { has }) => [
     {
       kind: 'rollout',
       atMs: random.between(MINUTE, 5 * MINUTE),
       downMs: random.between(SECOND, 10 * SECOND),
       pauseMs: random.pick([0, 10, 30]) * SECOND,
-      losesDisk: mayLoseDisk,
+      losesDisk: has('lost-disks'),
     },
   ],
 };
@@ -58,11 +58,13 @@ interface DisruptedCluster extends Cluster {
 
 export const FAULTS: Generators<Fault, DisruptedCluster> = {
   partitions: (random, cluster) => [
-    {
-      kind: random.pick(['partition', 'partition', 'one-way partition']),
-      ...faultWindow(random),
-      side: [anyReplica(random, cluster)],
-    },
+    cluster.has('cut-offs')
+      ? cutOff(random, cluster)
+      : {
+          kind: random.pick(['partition', 'partition', 'one-way partition']),
+          ...faultWindow(random),
+          side: [anyReplica(random, cluster)],
+        },
   ],
   'long-partition': (random, cluster) => [
     {
@@ -79,8 +81,15 @@ export const FAULTS: Generators<Fault, DisruptedCluster> = {
       rate: random.pick([0.05, 0.2, 0.5]),
     },
   ],
-  'slow-network': (random) => [
-    { kind: 'network is slow', atMs: 0, forMs: ACTIVE_MS, maxMs: random.between(100, 300) },
+  'slow-network': (random, cluster) => [
+    cluster.has('throttling')
+      ? {
+          kind: 'throttling',
+          ...faultWindow(random, 3 * MINUTE),
+          msPerKib: random.between(10, 120),
+          ...oneOrAllReplicas(random, cluster),
+        }
+      : { kind: 'network is slow', atMs: 0, forMs: ACTIVE_MS, maxMs: random.between(100, 300) },
   ],
   'unreachable-replica': (random, cluster) => [
     {
@@ -90,12 +99,17 @@ export const FAULTS: Generators<Fault, DisruptedCluster> = {
     },
   ],
   'receiver-outages': (random, cluster) => [
-    { kind: 'receiver fails', ...faultWindow(random), ...oneOrAllReplicas(random, cluster) },
+    {
+      kind: 'receiver fails',
+      ...outageWindow(random, 90 * SECOND),
+      ...oneOrAllReplicas(random, cluster),
+      isUnreachable: random.chance(0.2),
+    },
   ],
   'failing-integration': (random, { integrations }) => [
     {
       kind: 'receiver fails',
-      ...faultWindow(random, 3 * MINUTE),
+      ...outageWindow(random, 3 * MINUTE),
       integration: random.pick(integrations),
     },
   ],
@@ -165,7 +179,7 @@ export const FAULTS: Generators<Fault, DisruptedCluster> = {
   // Read errors or a late mount, from each crash until after the restart.
   'late-disks': (random, { disruptions }) =>
     disruptions
-      .filter((each) => each.kind === 'crash')
+      .filter((each) => 'replica' in each)
       .map(({ replica, atMs, downMs }) => ({
         kind: 'disk fault',
         fault: { kind: random.pick(['unreadable', 'unmounted'] as const) },
@@ -183,13 +197,29 @@ export const FAULTS: Generators<Fault, DisruptedCluster> = {
   'database-faults': (random, { downAtMs }) => [
     random.chance(0.15)
       ? { kind: 'database rolls back', ...faultWindow(random, 10 * SECOND) }
-      : { kind: 'database fault', ...storageFault(random, downAtMs) },
+      : {
+          kind: 'database fault',
+          ...storageFault(random, downAtMs),
+          ...(random.chance(0.2) && { fault: { kind: 'unreadable' } }),
+        },
   ],
   'clock-steps': (random, cluster) => [{ ...wrongClock(random, cluster), ...faultWindow(random) }],
   // As on a host without NTP.
   'clock-skew': (random, cluster) => [{ ...wrongClock(random, cluster), atMs: 0, forMs: Infinity }],
   'failing-gateway': failingGateway,
 };
+
+/** May outlast an alert's lifetime, so that the replica has to decide what an expiry means. */
+function cutOff(random: SeededRandom, cluster: Cluster): Fault {
+  const others: Connection[] = ['senders', 'senders', 'receivers'];
+  if (cluster.database) others.push('database');
+  return {
+    kind: 'cut-off',
+    ...faultWindow(random, 4 * MINUTE),
+    replica: anyReplica(random, cluster),
+    from: ['peers', ...new Set(others.filter(() => random.chance(0.5)))],
+  };
+}
 
 /**
  * During a partition, the receivers' gateway forwards only the requests of the isolated replica, and loses their
@@ -212,19 +242,11 @@ function failingGateway(random: SeededRandom, { replicas }: Cluster): Fault[] {
 }
 
 /** Begins at a random time, before the first startup, or when a replica is down. */
-function storageFault(
-  random: SeededRandom,
-  downAtMs: readonly number[],
-): Window & { readonly fault: StorageFault } {
+function storageFault(random: SeededRandom, downAtMs: readonly number[]) {
   const slow = { kind: 'slow', delayMs: random.pick([0.5, 2, 5, 20]) * SECOND } as const;
   const runningMs = random.between(30 * SECOND, 5 * MINUTE);
   return {
-    fault: random.pick<StorageFault>([
-      { kind: 'full' },
-      { kind: 'read-only' },
-      { kind: 'hung' },
-      slow,
-    ]),
+    fault: random.pick([{ kind: 'full' }, { kind: 'read-only' }, { kind: 'hung' }, slow] as const),
     atMs: random.pick([runningMs, runningMs, 0, random.pick([runningMs, ...downAtMs])]),
     forMs: random.between(30 * SECOND, 3 * MINUTE),
   };
@@ -239,6 +261,15 @@ function faultWindow(random: SeededRandom, maxMs = 90 * SECOND): Window {
   return {
     atMs: random.between(30 * SECOND, 5 * MINUTE),
     forMs: random.between(10 * SECOND, maxMs),
+  };
+}
+
+/** Half of a receiver's outages are so short that a flush's retries outlast them. */
+function outageWindow(random: SeededRandom, maxMs: number): Window {
+  const short = random.fork('short');
+  return {
+    ...faultWindow(random, maxMs),
+    ...(short.chance(0.5) && { forMs: short.between(2 * SECOND, 15 * SECOND) }),
   };
 }
 

@@ -2,6 +2,7 @@ import type { SeededRandom } from '../engine/seeded-random.ts';
 
 /** How likely a seed is to use each part of the workload. */
 const WORKLOAD = {
+  stories: 0.1,
   'single-server': 0.1,
   'two-replicas': 0.1,
   'five-replicas': 0.03,
@@ -9,6 +10,10 @@ const WORKLOAD = {
   'long-run': 0,
   'short-intervals': 0.1,
   'no-resolved': 0.3,
+  'edited-messages': 0.4,
+  vmalert: 0.15,
+  'script-sender': 0.15,
+  'sender-restarts': 0.15,
   'balanced-prometheus': 0.4,
   'second-prometheus': 0.2,
   'skewed-sender': 0.15,
@@ -35,6 +40,10 @@ const WORKLOAD = {
   'call-outcomes': 0.5,
   incidents: 0.5,
   'route-edits': 0.4,
+  // These change a fault: a crash into a reboot, a partition into a cut-off, and a slow network into a slow process.
+  reboots: 0.3,
+  'cut-offs': 0.3,
+  throttling: 0.3,
   'lost-disks': 0.6,
   'late-disks': 0.3,
 } as const;
@@ -47,6 +56,24 @@ const ONE_FAULT_WORKLOAD = {
   // It adds a second fault to a crash.
   'late-disks': 0,
 } as const;
+
+/** What differs for a seed with stories. They replace most other alerts, and small deployments run many more of them. */
+const STORY_WORKLOAD = {
+  'single-server': 0.75,
+  'two-replicas': 0.7,
+  'default-intervals': 0.15,
+  'long-run': 0,
+  'slow-receivers': 0.5,
+  'no-resolved': 0.5,
+  sources: 0.1,
+  refiring: 0,
+  'immediate-refiring': 0,
+  heartbeats: 0.1,
+  silences: 0.5,
+  incidents: 0.3,
+  reboots: 0.6,
+  'cut-offs': 0.6,
+} as const satisfies Partial<Record<keyof typeof WORKLOAD, number>>;
 
 /** How likely each fault is in a seed with several. In a seed with one, this is its weight. */
 const FAULTS = {
@@ -77,6 +104,10 @@ const FAULTS = {
 } as const;
 
 type FaultFeature = keyof typeof FAULTS;
+
+/** Stories with one fault mostly get those that every deployment has. */
+const STORY_FAULTS = { ...FAULTS, crashes: 2, 'receiver-outages': 1, 'failing-integration': 1 };
+
 export type Feature = keyof typeof WORKLOAD | FaultFeature;
 
 const FAULT_FEATURES = Object.keys(FAULTS) as readonly FaultFeature[];
@@ -141,11 +172,15 @@ export function chooseFeatures(
     if (feature.startsWith('database') && !database) return false;
     return !(features.includes('single-server') && CLUSTER_FEATURES.includes(feature));
   };
-  const workload = hasOneFault(seed) ? ONE_FAULT_WORKLOAD : WORKLOAD;
-  for (const [feature, probability] of Object.entries(workload) as [Feature, number][]) {
-    const isDrawn = random.fork(`uses ${feature}`).chance(probability) || added.includes(feature);
-    if (isDrawn && isPossible(feature)) features.push(feature);
-  }
+  const isDrawn = (feature: Feature, probability: number): boolean =>
+    (random.fork(`uses ${feature}`).chance(probability) || added.includes(feature)) &&
+    isPossible(feature);
+  const workload = {
+    ...(hasOneFault(seed) ? ONE_FAULT_WORKLOAD : WORKLOAD),
+    ...(isDrawn('stories', WORKLOAD.stories) && STORY_WORKLOAD),
+  };
+  for (const [feature, probability] of Object.entries(workload) as [Feature, number][])
+    if (isDrawn(feature, probability)) features.push(feature);
   const faults = FAULT_FEATURES.filter(isPossible);
   const required = faults.filter((each) => added.includes(each));
   const choice = random.fork('faults');
@@ -155,17 +190,22 @@ export function chooseFeatures(
     ...features,
     ...oneOf(
       faults.filter((each) => !COMBINED.includes(each)),
+      features.includes('stories') ? STORY_FAULTS : FAULTS,
       choice,
     ),
   ];
 }
 
-function oneOf(faults: readonly FaultFeature[], random: SeededRandom): FaultFeature[] {
+function oneOf(
+  faults: readonly FaultFeature[],
+  weights: Readonly<Record<FaultFeature, number>>,
+  random: SeededRandom,
+): FaultFeature[] {
   let left = random.between(
     0,
-    faults.reduce((sum, each) => sum + FAULTS[each], 0),
+    faults.reduce((sum, each) => sum + weights[each], 0),
   );
-  for (const fault of faults) if ((left -= FAULTS[fault]) < 0) return [fault];
+  for (const fault of faults) if ((left -= weights[fault]) < 0) return [fault];
   return [];
 }
 

@@ -15,6 +15,8 @@ export interface Settings {
   readonly acknowledgeForMs?: number;
   /** Sets `send_resolved: false` for the team's second integration. */
   readonly omitsResolved?: boolean;
+  /** Whether the team's first integration edits its group's message. */
+  readonly editsMessages?: boolean;
   /** Sets `mute_action: send_resolved_when_muted` for the team. */
   readonly resolvesWhenMuted?: boolean;
   /** A mute time interval of the route of `Metric` alerts, in whole minutes. */
@@ -35,36 +37,44 @@ export interface Settings {
   readonly gossipsAlone?: boolean;
 }
 
-/** An alert, and when its condition is true. */
+/** An alert, and its problems. */
 export interface AlertSpec {
   /** `alertname/cluster/instance`. The first two are its group. */
   readonly id: string;
   readonly severity: 'critical' | 'warning';
+  /** When its problem exists. The first one may have begun before the run. */
   readonly firing: readonly Interval[];
-  /** The rule's `for`, which Prometheus waits again after a reboot. `firing` already includes the first wait. */
+  /** The rule's `for`: how long a problem is pending before its alert fires. */
   readonly forMs?: number;
 }
 
-/** A Prometheus server. */
+/** A firing alert expires after this many resend delays. */
+export const RESENDS_PER_LIFETIME = 4;
+
+/** A rule evaluator, which resends its alerts. */
 export interface Sender {
   readonly name: string;
+  /** Decides the `generatorURL`, and whether a restart restores `for`. Undefined for a script, which does neither. */
+  readonly program?: 'prometheus' | 'vmalert';
   readonly alerts: readonly AlertSpec[];
   /** `--rules.alert.resend-delay`. */
   readonly resendMs: number;
+  /** `evaluation_interval`. Five seconds by default. */
+  readonly evaluationMs?: number;
+  /** When it is down, apart from the reboots. */
+  readonly restarts?: readonly Interval[];
   /** Offset of its clock from virtual time. */
   readonly skewMs?: number;
   /** Whether every firing of an alert has the `startsAt` of the first. */
   readonly reusesStartsAt?: boolean;
   /** Whether each post has a new `value` annotation, as with `{{ $value }}` in a rule. */
   readonly changesAnnotations?: boolean;
-  /** Whether its alerts have the `generatorURL` by which a server recognizes Prometheus. */
-  readonly sendsGeneratorUrl?: boolean;
   /** The replicas that it posts to without a load balancer. Undefined means all. */
   readonly zone?: readonly number[];
 }
 
 /** An alert of a source that posts each change once. */
-export interface SourceAlertSpec extends AlertSpec {
+export interface SourceAlertSpec extends Omit<AlertSpec, 'forMs'> {
   readonly sendsStartsAt?: boolean;
   /** Fires again this long after the team was notified of a resolution, if that is earlier than planned. */
   readonly refiresAfterMs?: number;
@@ -116,7 +126,7 @@ export type Disruption = {
   readonly losesDisk?: boolean;
 } & (
   | { readonly kind: 'crash'; readonly replica: number }
-  /** A crash of the replica together with every Prometheus server, as if they shared a host. */
+  /** A crash of the replica together with every sender, as if they shared a host. */
   | { readonly kind: 'reboot'; readonly replica: number }
   /** Kills the sender of the next notification with this status, `delayMs` after its request or its response. */
   | {
@@ -154,6 +164,12 @@ export interface Plan {
 export function alertsOf({ senders, sourceAlerts }: Plan): AlertSpec[] {
   const all = [...senders.flatMap(({ alerts }) => alerts), ...sourceAlerts];
   return [...new Map(all.map((spec) => [spec.id, spec])).values()];
+}
+
+/** When a sender is down, by itself or in a reboot. */
+export function restartsOf({ disruptions }: Plan, { restarts = [] }: Sender): Interval[] {
+  const reboots = disruptions.filter(({ kind }) => kind === 'reboot');
+  return [...restarts, ...reboots.map(({ atMs, downMs }): Interval => [atMs, atMs + downMs])];
 }
 
 /** `alertname/cluster`. */

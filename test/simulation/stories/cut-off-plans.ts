@@ -52,7 +52,7 @@ export function* cutOffPlans(): Generator<[name: string, plan: Plan]> {
       replicas,
       database,
       settings: { ...SETTINGS, isBalanced },
-      senders: [{ name: 'p0', alerts: alerts(), resendMs: RESEND_MS, sendsGeneratorUrl: true }],
+      senders: [{ name: 'p0', program: 'prometheus', alerts: alerts(), resendMs: RESEND_MS }],
       faults: [{ kind: 'cut-off', atMs: CUT_OFF_AT_MS, forMs: CUT_OFF_MS, replica, from }],
       endMs: END_MS,
     });

@@ -6,8 +6,9 @@ import { completePlan } from '../plan/saved-plan.ts';
 import { MINUTE, SECOND } from '../plan/time.ts';
 
 const REBOOT_AT_MS = 8 * MINUTE;
-const FOR_MINUTES = [0, 2, 5, 10];
-/** The alerts expire about 13 minutes into a plan. Each has a step or a repeat that falls due in the next ten. */
+/** Prometheus restores only the last. */
+const FOR_MINUTES = [0, 2, 5, 9, 10];
+/** The alerts expire about 13 minutes into a plan. Each has a step or a repeat that falls due in the next ten, while its rule may be pending. */
 const FIRING_FROM_MINUTES = [1, 4, 7];
 
 const SETTINGS: Settings = {
@@ -50,7 +51,7 @@ export function* rebootPlans(): Generator<[name: string, plan: Plan]> {
           ...deployment,
           seed: new SeededRandom(1, name).integer(1, 1e9),
           settings,
-          senders: [{ name: 'p0', alerts, resendMs: MINUTE, sendsGeneratorUrl: true }],
+          senders: [{ name: 'p0', program: 'prometheus', alerts, resendMs: MINUTE }],
           disruptions: [{ kind: 'reboot', replica: 0, atMs: REBOOT_AT_MS, downMs }],
         });
         yield [name, plan];
@@ -62,7 +63,7 @@ function alertsUntil(endMs: number): AlertSpec[] {
     FIRING_FROM_MINUTES.map((fromMinutes): AlertSpec => ({
       id: `For${forMinutes}m/c${fromMinutes}/i0`,
       severity: 'critical',
-      firing: [[fromMinutes * MINUTE, endMs]],
+      firing: [[(fromMinutes - forMinutes) * MINUTE, endMs]],
       forMs: forMinutes * MINUTE,
     })),
   );
@@ -71,8 +72,8 @@ function alertsUntil(endMs: number): AlertSpec[] {
     {
       id: `${INHIBITING_ALERT_NAME}/c${cluster}/i0`,
       severity: 'warning',
-      firing: [[MINUTE, endMs]],
-      forMs: 10 * MINUTE,
+      firing: [[-8 * MINUTE, endMs]],
+      forMs: 9 * MINUTE,
     },
     {
       id: `${METRIC_ALERT_NAME}/c${cluster}/i0`,

@@ -64,7 +64,9 @@ export function* storyPlans(batches = Infinity): Generator<[name: string, plan: 
       const plan = completePlan({
         ...deployment,
         seed: random.integer(1, 1e9),
-        senders: [{ name: 'p0', alerts: batch.flatMap(alertsOf), resendMs: MINUTE }],
+        senders: [
+          { name: 'p0', program: 'prometheus', alerts: batch.flatMap(alertsOf), resendMs: MINUTE },
+        ],
         endMs: END_MS,
       });
       yield [`${name}/${String(i + 1).padStart(2, '0')}`, stretched(plan, stretch)];

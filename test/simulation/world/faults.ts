@@ -47,7 +47,10 @@ export type Fault = { readonly atMs: number; readonly forMs: number } &
       }
     /** A replacement disk has the same fault. */
     | { readonly kind: 'disk fault'; readonly replica?: number; readonly fault: StorageFault }
-    | { readonly kind: 'database fault'; readonly fault: StorageFault }
+    | {
+        readonly kind: 'database fault';
+        readonly fault: Exclude<StorageFault, { kind: 'unmounted' }>;
+      }
     /** When the fault ends, the database loses everything written since it began. */
     | { readonly kind: 'database rolls back' }
   );

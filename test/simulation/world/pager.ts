@@ -1,12 +1,15 @@
 import { TokenBucket } from '../../../src/receivers/testing/service.ts';
 import type { Clock } from '../../../src/base/clock.ts';
-import type { Notification, SendResult } from '../../../src/notify/notifier.ts';
+import type { Notification, ReceiverData, SendResult } from '../../../src/notify/notifier.ts';
 import type { LabelSet } from '../../../src/labels/label-set.ts';
+import { editsMessages } from '../configuration.ts';
 import type { MachineClock } from '../engine/machine-clock.ts';
 import type { Schedule } from '../engine/schedule.ts';
 import type { SeededRandom } from '../engine/seeded-random.ts';
 import type { ErrorStatus } from '../observations.ts';
+import type { Settings } from '../plan/plan.ts';
 import type { Timeline } from '../timeline.ts';
+import { chatMessageOf } from './chat.ts';
 import { affects, affectsIntegration, type Fault } from './faults.ts';
 
 export interface Sender {
@@ -30,6 +33,7 @@ export interface Attempt {
   readonly resolved: readonly string[];
   /** The `value` annotation of each alert that has one. */
   readonly values: Readonly<Record<string, number>>;
+  readonly isEdit: boolean;
   /** The status of an error response. */
   errorStatus?: ErrorStatus;
   /** When the receiver accepted it, if ever. */
@@ -45,6 +49,7 @@ type Stage = 'request' | 'delivery' | 'response';
 
 /** Burst size of a rate-limited integration. */
 const BURST = 3;
+const DEFAULT_MAX_RESPONSE_MS = 60;
 
 const REJECTED: SendResult = {
   kind: 'failed',
@@ -69,6 +74,7 @@ interface Request {
   /** Set on arrival. 0 if the request is accepted. */
   retryAfterMs: number;
   readonly callId: string | undefined;
+  readonly receiverData: ReceiverData | undefined;
 }
 
 /** Simulates all receivers. A healthy one responds within `maxResponseMs`. */
@@ -82,16 +88,16 @@ export class Pager {
   readonly #schedule: Schedule;
   readonly #random: SeededRandom;
   readonly #timeline: Timeline;
-  readonly #maxResponseMs: number;
+  readonly #settings: Settings;
 
   constructor(
     schedule: Schedule,
     random: SeededRandom,
     timeline: Timeline,
     faults: ReadonlySet<Fault>,
-    maxResponseMs = 60,
+    settings: Settings,
   ) {
-    this.#maxResponseMs = maxResponseMs;
+    this.#settings = settings;
     this.#faults = faults;
     this.#schedule = schedule;
     this.#random = random;
@@ -127,10 +133,12 @@ export class Pager {
     const groups = notification.digest ?? [notification];
     // The groups of a step's digest have the name of the team's receiver.
     const { receiver } = notification;
-    const attempts = groups.map((group) =>
-      this.#createAttempt(sender, index, { ...group, receiver }),
-    );
     const integration = `${receiver}/${index}`;
+    const isChat = editsMessages({ settings: this.#settings }, integration);
+    const { isEdit = false, receiverData } = isChat ? chatMessageOf(notification) : {};
+    const attempts = groups.map((group) =>
+      this.#createAttempt(sender, { integration, isEdit }, group),
+    );
     const faults = [...this.#faults].filter(
       (each) => affects(each, sender.replica) && affectsIntegration(each, integration),
     );
@@ -143,9 +151,17 @@ export class Pager {
     const isDown = kinds.has('receiver fails');
     if (isDown && isPhone && this.#random.chance(0.5)) kinds.delete('receiver fails');
     const isUnreachable = faults.some((each) => 'isUnreachable' in each && each.isUnreachable);
-    const request: Request = { attempts, kinds, isUnreachable, retryAfterMs: 0, callId };
+    const request: Request = {
+      attempts,
+      kinds,
+      isUnreachable,
+      retryAfterMs: 0,
+      callId,
+      receiverData,
+    };
     const requestMs = this.#random.between(2, 60);
-    const responseMs = this.#random.between(2, this.#maxResponseMs) + slowMs;
+    const { maxResponseMs = DEFAULT_MAX_RESPONSE_MS } = this.#settings;
+    const responseMs = this.#random.between(2, maxResponseMs) + slowMs;
     this.#emit('request', attempts);
     if (kinds.has('receiver hangs')) return this.#respond(request, sender, Infinity, signal);
     this.#schedule.after(requestMs, () => {
@@ -179,7 +195,7 @@ export class Pager {
     afterMs: number,
     signal: AbortSignal,
   ): Promise<SendResult> {
-    const { attempts, kinds, callId } = request;
+    const { attempts, kinds, callId, receiverData } = request;
     return new Promise((resolve) => {
       const end = (result: SendResult, errorStatus?: ErrorStatus): void => {
         signal.removeEventListener('abort', onAbort);
@@ -199,7 +215,11 @@ export class Pager {
         else if (request.retryAfterMs > 0) end(rateLimited(request.retryAfterMs), 429);
         else {
           for (const each of attempts) each.respondedMs = this.#schedule.nowMs;
-          end({ kind: 'sent', ...(callId !== undefined && { callId }) });
+          end({
+            kind: 'sent',
+            ...(callId !== undefined && { callId }),
+            ...(receiverData && { receiverData }),
+          });
           this.#emit('response', attempts);
         }
       });
@@ -213,14 +233,19 @@ export class Pager {
     this.#emit('delivery', [attempt]);
   }
 
-  #createAttempt(sender: Sender, index: number, notification: Notification): Attempt {
-    const { receiver, groupKey, reason, alerts, idempotencyKey } = notification;
+  #createAttempt(
+    sender: Sender,
+    { integration, isEdit }: Pick<Attempt, 'integration' | 'isEdit'>,
+    notification: Notification,
+  ): Attempt {
+    const { groupKey, reason, alerts, idempotencyKey } = notification;
     const named = (wanted: 'firing' | 'resolved'): string[] =>
       alerts.filter(({ status }) => status === wanted).map(({ alert }) => alertId(alert.labels));
     const attempt: Attempt = {
       number: this.attempts.length,
       sender,
-      integration: `${receiver}/${index}`,
+      integration,
+      isEdit,
       groupKey,
       reason,
       idempotencyKey,
@@ -238,10 +263,10 @@ export class Pager {
       closedMs: undefined,
     };
     this.attempts.push(attempt);
-    const { integration, firing, resolved } = attempt;
+    const { firing, resolved } = attempt;
     this.#timeline.add(
       sender.name,
-      'send',
+      isEdit ? 'edit' : 'send',
       `#${attempt.number} to ${integration} ${groupKey}: ${reason}; firing [${firing.join(' ')}] resolved [${resolved.join(' ')}]`,
     );
     return attempt;
