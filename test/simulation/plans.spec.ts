@@ -32,6 +32,7 @@ describe('an open failure', () => {
     'paused-replica-reads-an-old-heartbeat.json': 'late',
     'route-edit-drops-the-resolution-of-a-step.json': 'lost',
     'group-in-its-peer-wait-misses-a-turn.json': 'lost',
+    'alert-fires-again-while-its-resolution-fails.json': 'swallowed page',
     'reload-ends-a-waiting-group-early.json': 'early notification',
   };
 
@@ -61,9 +62,11 @@ describe('a plan', () => {
   it('is reduced to what its violation needs', async () => {
     const { overrides } =
       MUTATIONS.find(({ name }) => name === 'a failed send counts as sent') ?? {};
-    const only = ['single-server', 'sources', 'heartbeats', 'receiver-outages', 'crashes'] as const;
+    const only = ['single-server', 'sources', 'heartbeats', 'crashes'] as const;
     const runMutated = (plan: Plan) => run(plan, overrides);
-    const reduced = await shrink(await runMutated(generatePlan(1, { only })), runMutated);
+    const outage = { kind: 'receiver fails', atMs: 30_000, forMs: 200_000 } as const;
+    const plan = { ...generatePlan(1, { only }), faults: [outage] };
+    const reduced = await shrink(await runMutated(plan), runMutated);
     const { faults, disruptions, heartbeatOutages } = reduced.observations.plan;
     expect(faults.map(({ kind }) => kind)).toEqual(['receiver fails']);
     expect([...disruptions, ...heartbeatOutages]).toEqual([]);

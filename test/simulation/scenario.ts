@@ -3,6 +3,7 @@ import { type AlertHash, createAlertHash } from '../../src/labels/alert-hash.ts'
 import { LabelSet } from '../../src/labels/label-set.ts';
 import { finalState, pastAlerts, timelinesOf } from './clients/api.ts';
 import { startCallProvider } from './clients/call-provider.ts';
+import { failedFlushes } from './clients/history.ts';
 import { Orchestrator } from './clients/orchestrator.ts';
 import { Senders } from './clients/senders.ts';
 import { User } from './clients/user.ts';
@@ -122,15 +123,18 @@ async function readTimelines({ replicas, schedule, pager }: Testbed): Promise<Ti
       return (await Promise.all(own.map((labels) => timelinesOf(process, labels)))).flat();
     }),
   );
+  const failures = Promise.all(processes.slice(0, 1).map(failedFlushes));
   const state = { isDone: false };
-  const done = reading.finally(() => (state.isDone = true));
+  const done = Promise.all([reading, failures]).finally(() => (state.isDone = true));
   while (!state.isDone) await schedule.runUntil(schedule.nowMs + READ_STEP_MS);
   const requests = pager.attempts.map((each) => ({
     ...requestOf(each),
     respondedMs: each.respondedMs,
   }));
+  const [timelines, failed] = await done;
   return {
-    timelines: (await done).flat(),
+    timelines: timelines.flat(),
+    failedFlushes: failed.flat(),
     deliveries: pager.attempts.flatMap(deliveryOf),
     requests,
   };
@@ -152,6 +156,7 @@ function requestOf(attempt: Attempt): ReceiverRequest {
     firing,
     resolved,
     values: attempt.values,
+    isEdit: attempt.isEdit,
     errorStatus: attempt.errorStatus,
   };
 }

@@ -73,7 +73,7 @@ function acknowledgedEscalation(
     isUnreplicated(evidence, sinceMs, delivery) ||
     correctsResolution(evidence, alert, sinceMs, delivery);
   const cause = isCutOff ? 'partition' : undefined;
-  return [{ kind: 'acknowledged escalation', atMs, sinceMs, message, cause }];
+  return [{ kind: 'acknowledged escalation', atMs, sinceMs, id: alert.id, message, cause }];
 }
 
 /** Whether the alert had already escalated, and a partition resolved it falsely after `sinceMs`. */
@@ -104,7 +104,7 @@ function rejections(
       if (!covers(alert.firing.certainly, during)) return [];
       const message = `r${replica} did not acknowledge firing ${alert.id}`;
       const cause = conditions.isPartitioned(during) ? 'partition' : undefined;
-      return [{ kind: 'acknowledgement rejected', atMs: sentMs, message, cause }];
+      return [{ kind: 'acknowledgement rejected', atMs: sentMs, id: alert.id, message, cause }];
     },
   );
 }

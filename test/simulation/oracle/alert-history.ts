@@ -4,7 +4,7 @@ import { HEARTBEAT_ID, HEARTBEAT_MISSING_ID, HEARTBEAT_TIMEOUT_MS } from '../con
 import { containing, type Interval, overlaps, union, without } from '../intervals.ts';
 import type { Post } from '../observations.ts';
 import { INHIBITING_ALERT_NAME } from '../plan/alerts.ts';
-import { alertsOf, groupOf, type Plan } from '../plan/plan.ts';
+import { alertsOf, groupOf, type Plan, restartsOf } from '../plan/plan.ts';
 import { type Acknowledged, acknowledgedPeriods } from './acknowledged-periods.ts';
 import type { Conditions } from './conditions.ts';
 import type { Circumstances } from './evidence.ts';
@@ -26,12 +26,14 @@ export interface AlertHistory {
   /** When it may have fired again. While two senders disagree, that is whenever a firing post follows a resolution. */
   readonly refiringsMs: readonly number[];
   /**
-   * When it has expired while its sender may be restarting, so that its resolution may be withheld. It is not firing then:
+   * When it has expired on an isolated replica, so that its resolution may be withheld. It is not firing then:
    * it starts no step or repeat, and inhibits nothing.
    */
   readonly held: readonly Interval[];
   /** The periods of `held` that a resend ends. For the receivers, the firing continues through them. */
   readonly bridged: readonly Interval[];
+  /** When its problem outlasts a restart of its sender, which has not fired it again yet. */
+  readonly interrupted: readonly Interval[];
   readonly muted: Periods;
   readonly acknowledged: Acknowledged;
   /** The part of `firing.certainly` in which a running replica could know of the alert and reach the receivers. */
@@ -73,6 +75,7 @@ export function alertHistories(circumstances: Circumstances): AlertHistory[] {
     return {
       ...alert,
       escalates: severity === 'critical' && plan.settings.escalation !== undefined,
+      interrupted: interruptionsOf(alert.id, postsById.get(alert.id) ?? [], plan),
       muted: mutePeriods(groupOf(alert.id), inhibitor?.firing, circumstances),
       acknowledged: acknowledgedPeriods(alert.id, alert.firing, circumstances),
     };
@@ -210,6 +213,24 @@ function holdsOf(
     if (firing && acceptedMs < limitMs) bridged.push(period);
   }
   return { held, bridged };
+}
+
+function interruptionsOf(id: string, posts: readonly Post[], plan: Plan): Interval[] {
+  const periods = plan.senders.flatMap((sender) => {
+    const problems = sender.alerts.find((each) => each.id === id)?.firing ?? [];
+    const own = posts.filter(({ senderName }) => senderName === sender.name);
+    return restartsOf(plan, sender).flatMap(([fromMs]): Interval[] => {
+      const [, endMs] = containing(problems, fromMs) ?? [];
+      const wasFiring = own.findLast(({ sentMs }) => sentMs <= fromMs)?.firing === true;
+      const next = own.find(
+        ({ sentMs, acceptedMs }) => sentMs > fromMs && acceptedMs !== undefined,
+      );
+      return wasFiring && endMs !== undefined
+        ? [[fromMs, Math.min(endMs, next?.acceptedMs ?? Infinity)]]
+        : [];
+    });
+  });
+  return union(periods);
 }
 
 function laterStarts(periods: readonly Interval[]): number[] {

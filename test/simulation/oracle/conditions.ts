@@ -29,9 +29,7 @@ import {
 const MAX_CALL_MS = 120_000;
 const FAILED_CALL_PAUSE_MS = 60_000;
 
-/** How long a restarted server holds the resolution of an expired alert: Prometheus may need a rule's `for` again. */
-const REBOOT_HOLD_MS = 10 * MINUTE;
-/** How long a replica that hears neither a peer nor a sender holds it. */
+/** How long a replica that hears neither a peer nor a sender holds the resolution of an expired alert. */
 const ISOLATION_HOLD_MS = 30 * MINUTE;
 
 /** What the replicas could know and do, given the injected faults. */
@@ -94,8 +92,12 @@ export class Conditions {
     return allFaultPeriods({ ...this.#plan, faults }, []);
   }
 
-  /** Whether a replica hears neither a peer nor a sender, and must therefore hold the resolutions of expired alerts. */
+  /**
+   * Whether a replica hears neither a peer nor a sender, and must therefore hold the resolutions of expired alerts. One of two
+   * replicas cannot tell that from its peer's death, and a script may signal a recovery by stopping.
+   */
   isIsolated(replica: number, atMs: number): boolean {
+    if (this.#plan.replicas === 2 && !this.#hasOnlyRuleEvaluators) return false;
     const isolations = this.cutOffs(
       (each) => each.replica === replica && loses(each, 'peers') && loses(each, 'senders'),
     );
@@ -103,16 +105,23 @@ export class Conditions {
     return atMs < fromMs + ISOLATION_HOLD_MS;
   }
 
+  get #hasOnlyRuleEvaluators(): boolean {
+    return this.#plan.senders.every(({ program }) => program !== undefined);
+  }
+
   /** How long after a firing post has expired every running replica may withhold the resolution. */
   holdMs(post: Post): number {
     const { replicas, disruptions } = this.#plan;
-    const lifetime: Interval = [post.sentMs, this.expiryMs(post)];
-    if (post.sender !== 'prometheus') return 0;
-    if (this.#restartDuring(lifetime) !== undefined) return REBOOT_HOLD_MS;
+    // Until the flush that reports it, an expiry can still be held.
+    const unreported: Interval = [
+      post.sentMs,
+      this.expiryMs(post) + this.#plan.settings.groupIntervalMs,
+    ];
+    if (post.sender !== 'prometheus' || !this.#hasOnlyRuleEvaluators) return 0;
     // The survivor has lost its only peer and its senders, which it cannot tell from a loss of its own network.
     const isAlone =
       replicas === 2 &&
-      disruptions.some(({ kind, atMs }) => kind === 'reboot' && containing([lifetime], atMs));
+      disruptions.some(({ kind, atMs }) => kind === 'reboot' && containing([unreported], atMs));
     return isAlone ? ISOLATION_HOLD_MS : 0;
   }
 

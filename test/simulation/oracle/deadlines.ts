@@ -117,7 +117,9 @@ export function overdue(
     );
     if (atMs === undefined) return [];
     const message = `${integration} was not notified of ${status} ${alert.id}, pending since ${clockTime(period[0])}`;
-    return [{ kind: isDeliveredAt(period[1]) ? 'late' : 'lost', atMs, message, status }];
+    return [
+      { kind: isDeliveredAt(period[1]) ? 'late' : 'lost', atMs, id: alert.id, message, status },
+    ];
   });
 }
 

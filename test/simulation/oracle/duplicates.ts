@@ -4,7 +4,13 @@ import { containing, covers, type Interval, overlapsAny } from '../intervals.ts'
 import type { Delivery, ReceiverRequest } from '../observations.ts';
 import { acknowledgedMs, isUnreplicated } from './acknowledgements.ts';
 import { SLACK_MS } from './contract.ts';
-import { deliveriesOf, describeDelivery, type Evidence, groupMembers } from './evidence.ts';
+import {
+  deliveriesOf,
+  describeDelivery,
+  type Evidence,
+  firstAlertOf,
+  groupMembers,
+} from './evidence.ts';
 import { REPLICATION_MS } from './fault-periods.ts';
 import type { Cause, Finding } from './finding.ts';
 
@@ -29,23 +35,31 @@ function judgeDelivery(
   const previous = earlier.at(-1);
   if (previous === undefined || hasNews(evidence, earlier, delivery)) return [];
   const { atMs } = delivery;
+  const id = firstAlertOf(delivery);
   const message = `${describeDelivery(delivery)} repeats #${previous.number}`;
   const cause = causeOf(evidence, earlier, previous, delivery);
   if (!isRepeatDue(evidence, previous, delivery)) {
     const isKeyMissing = lacksKey(evidence, earlier, previous, delivery);
     return [
-      { kind: 'duplicate', atMs, message, cause },
-      ...(isKeyMissing ? [{ kind: 'new idempotency key', atMs, message } as const] : []),
+      { kind: 'duplicate', atMs, id, message, cause },
+      ...(isKeyMissing ? [{ kind: 'new idempotency key', atMs, id, message } as const] : []),
     ];
   }
-  const firing = evidence.alerts.filter(({ id }) => delivery.firing.includes(id));
+  const firing = evidence.alerts.filter((each) => delivery.firing.includes(each.id));
   const sinceMs = Math.max(
     ...firing.map((alert) => acknowledgedMs(evidence, alert, delivery) ?? Infinity),
   );
   if (sinceMs === Infinity) return [];
   const isCutOff = isUnreplicated(evidence, sinceMs, delivery);
   return [
-    { kind: 'acknowledged repeat', atMs, sinceMs, message, cause: isCutOff ? 'partition' : cause },
+    {
+      kind: 'acknowledged repeat',
+      atMs,
+      sinceMs,
+      id,
+      message,
+      cause: isCutOff ? 'partition' : cause,
+    },
   ];
 }
 
@@ -70,7 +84,7 @@ function unbounded(
   );
   return excess === undefined
     ? []
-    : [{ kind: 'unbounded duplicates', atMs: excess.atMs, message: excess.message }];
+    : [{ kind: 'unbounded duplicates', atMs: excess.atMs, id: excess.id, message: excess.message }];
 }
 
 /** Whether an alert has another status than the receiver last saw, may have fired again since, or pages again. */

@@ -3,7 +3,7 @@ import { isAudit, hasSteps, minIntervalMs, routedIntegrations } from '../configu
 import { type Interval, overlapsAny } from '../intervals.ts';
 import type { Delivery } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
-import { describeDelivery, type Evidence, groupMembers } from './evidence.ts';
+import { describeDelivery, type Evidence, firstAlertOf, groupMembers } from './evidence.ts';
 import type { Finding } from './finding.ts';
 
 export function checkEarlyNotifications(evidence: Evidence): Finding[] {
@@ -14,8 +14,8 @@ export function checkEarlyNotifications(evidence: Evidence): Finding[] {
   const groups = Map.groupBy(routed, (each) => `${each.integration} ${each.groupKey}`);
   return [...groups.values()].flatMap((group) =>
     group.flatMap((delivery, i): Finding[] => {
-      const { atMs, firing, resolved } = delivery;
-      const alert = alerts.find(({ id }) => id === (firing[0] ?? resolved[0]));
+      const { atMs } = delivery;
+      const alert = alerts.find(({ id }) => id === firstAlertOf(delivery));
       if (alert === undefined) return [];
       const members = groupMembers(evidence, alert);
       const previous = group[i - 1];
@@ -28,7 +28,7 @@ export function checkEarlyNotifications(evidence: Evidence): Finding[] {
       const timer =
         previous === undefined ? 'group_wait' : `group_interval after #${previous.number}`;
       const message = `${describeDelivery(delivery)} lists ${alert.id} before ${timer}`;
-      return [{ kind: 'early notification', atMs, message }];
+      return [{ kind: 'early notification', atMs, id: alert.id, message }];
     }),
   );
 }

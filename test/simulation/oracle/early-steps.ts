@@ -47,8 +47,10 @@ export function checkEarlySteps(evidence: Evidence): Finding[] {
         if (isDue || isRelisted) return [];
         const message = `${describeDelivery(delivery)} escalates ${alert.id}`;
         const sinceMs = timersSinceMs(evidence, level, delivery);
-        const cause = isUninformed(evidence, alert, delivery) ? 'partition' : undefined;
-        return [{ kind: 'early escalation', atMs, sinceMs, message, cause }];
+        const isExcused =
+          isUninformed(evidence, alert, delivery) || hasFalsePage(evidence, alert, [sinceMs, atMs]);
+        const cause = isExcused ? 'partition' : undefined;
+        return [{ kind: 'early escalation', atMs, sinceMs, id: alert.id, message, cause }];
       }),
     ),
   );
@@ -86,6 +88,18 @@ function isUninformed(
       sentMs < atMs &&
       atMs <= conditions.replicatedMs(sentMs) &&
       copies.every((each) => conditions.areSeparated(each.replica, replica, [sentMs, sentMs])),
+  );
+}
+
+/** Whether a partitioned replica has paged the alert while it was not firing. A timer starts with the page, true or not. */
+function hasFalsePage(evidence: Evidence, { id, firing }: AlertHistory, timers: Interval): boolean {
+  const page = deliveriesOf(evidence, 'team/0', id).findLast(({ atMs }) =>
+    containing([timers], atMs),
+  );
+  return (
+    page?.firing.includes(id) === true &&
+    containing(firing.possibly, page.atMs) === undefined &&
+    evidence.conditions.isPartitioned([page.atMs, page.atMs])
   );
 }
 

@@ -151,6 +151,10 @@ export function reportsOthers(
   return wasShown(id) && resolved.some(wasShown);
 }
 
+export function firstAlertOf({ firing, resolved }: ReceiverRequest): string | undefined {
+  return firing[0] ?? resolved[0];
+}
+
 export function describeDelivery({ number, replica, integration }: ReceiverRequest): string {
   return `#${number} from r${replica} to ${integration}`;
 }

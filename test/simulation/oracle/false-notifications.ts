@@ -22,7 +22,8 @@ export function checkFalseNotifications(evidence: Evidence): Finding[] {
         alert === undefined ? 'falsely firing' : contradiction(evidence, delivery, alert, recently);
       if (kind === undefined) return [];
       const cause = kind === 'muted' ? undefined : causeOf(evidence, delivery, id, recently);
-      return [{ kind, atMs, sinceMs, message: `${describeDelivery(delivery)} lists ${id}`, cause }];
+      const message = `${describeDelivery(delivery)} lists ${id}`;
+      return [{ kind, atMs, sinceMs, id, delivery, message, cause }];
     });
   });
 }
@@ -34,10 +35,18 @@ function contradiction(
   recently: Interval,
 ): FindingKind | undefined {
   const { id, firing, muted } = alert;
-  if (delivery.resolved.includes(id))
-    return covers([...firing.certainly, ...alert.bridged], recently)
-      ? 'falsely resolved'
-      : undefined;
+  if (delivery.resolved.includes(id)) {
+    // A hold may end soon after the peer has returned.
+    const isAlone = evidence.downtimes.some(({ fromMs, toMs }) =>
+      covers([[fromMs, toMs]], recently),
+    );
+    const continuing = [
+      ...firing.certainly,
+      ...alert.interrupted,
+      ...(isAlone ? alert.bridged : []),
+    ];
+    return covers(continuing, recently) ? 'falsely resolved' : undefined;
+  }
   if (!overlapsAny(recently, firing.possibly) && !isOnlyNotice(evidence, delivery, alert))
     return 'falsely firing';
   if (covers(muted.certainly, recently)) return 'muted';
@@ -101,7 +110,7 @@ function carryOverMs(plan: Plan, integration: string): number {
 }
 
 /**
- * A partition excuses a replica only if the alert's latest post did not reach its side. It never excuses the resolution of an
+ * A partition excuses a replica only if the alert's latest post did not reach its side. It never excuses an expiry on an
  * isolated replica, or a firing notification whose resolution the replica can read in the database.
  */
 function causeOf(
@@ -112,13 +121,17 @@ function causeOf(
 ): Cause | undefined {
   const { posts, downtimes, conditions } = evidence;
   const { replica, atMs, resolved } = delivery;
-  const shouldKnow = resolved.includes(id)
-    ? conditions.isIsolated(replica, atMs)
-    : ignoresLoggedResolution(evidence, delivery, recently);
-  if (shouldKnow) return undefined;
   const accepted = posts.filter(
     (each) => each.id === id && (each.acceptedMs ?? Infinity) < recently[0],
   );
+  const isExpiry =
+    accepted.findLast(
+      (each) => !conditions.areSeparated(each.replica, replica, [each.sentMs, each.sentMs]),
+    )?.firing !== false;
+  const shouldKnow = resolved.includes(id)
+    ? isExpiry && conditions.isIsolated(replica, atMs)
+    : ignoresLoggedResolution(evidence, delivery, recently);
+  if (shouldKnow) return undefined;
   const latestMs = accepted.at(-1)?.sentMs ?? Infinity;
   const hasLostDisk = downtimes.some(
     (each) => each.replica === replica && latestMs < (each.emptyStartMs ?? 0) && each.fromMs < atMs,

@@ -106,6 +106,7 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
         kind: announcedMs.includes(toMs) ? 'late step' : 'lost step',
         atMs: missed[0],
         sinceMs: fromMs,
+        id: incident.members[0]?.alert.id,
         message: `${incident.name} did not reach ${integration}, due at ${clockTime(dueMs)}`,
       },
     ];
@@ -167,7 +168,7 @@ function omissions(evidence: Evidence, { members }: Incident, { integration }: S
       })
       .map(({ alert }): Finding => {
         const message = `${describeDelivery(delivery)} omits open ${alert.id}`;
-        return { kind: 'incomplete step', atMs, message };
+        return { kind: 'incomplete step', atMs, id: alert.id, message };
       });
   });
 }
@@ -186,7 +187,7 @@ function certainlyWaiting(
 
 /** An incident continues until the flush that reports a resolution. With faults, the time of that flush is unknown. */
 function flushedMs(evidence: Evidence, alert: AlertHistory, endMs: number): number {
-  const { contract, acknowledgements } = evidence;
+  const { contract, conditions, acknowledgements } = evidence;
   const next: Delivery | undefined = deliveriesOf(evidence, 'team/0', alert.id).find(
     ({ atMs }) => atMs > endMs,
   );
@@ -196,6 +197,8 @@ function flushedMs(evidence: Evidence, alert: AlertHistory, endMs: number): numb
     contract.skewMs > 0 ||
     contract.isFaulty([SETTLE_MS + 1, next.atMs]) ||
     overlapsAny(during, alert.muted.possibly) ||
+    // A route edit drops the resolution, and a later group may list its resend.
+    conditions.hasRouteEdit(during) ||
     // The timers stop as soon as all firing alerts are acknowledged.
     acknowledgements.some(
       ({ ids, sentMs }) => sentMs < next.atMs && ids.map(groupOf).includes(groupOf(alert.id)),

@@ -27,7 +27,8 @@ export function checkMissing(evidence: Evidence): Finding[] {
   ]);
 }
 
-function unmuted({ notifiable, muted }: AlertHistory): Interval[] {
+/** When an alert is certainly firing, unmuted and known to a replica that can send it. */
+export function unmuted({ notifiable, muted }: AlertHistory): Interval[] {
   return notifiable.flatMap((period) => without(period, muted.possibly));
 }
 
@@ -98,7 +99,7 @@ function missingEpisodes(evidence: Evidence, alert: AlertHistory, integration: s
       overlapsAny(pending, contract.combined);
     if (isReported || isExcused) return [];
     const message = `${integration} was never notified that ${alert.id} fired from ${clockTime(fromMs)} to ${clockTime(toMs)}`;
-    return [{ kind: 'lost', atMs: deadlineMs, message }];
+    return [{ kind: 'lost', atMs: deadlineMs, id: alert.id, message }];
   });
 }
 
@@ -116,7 +117,12 @@ function missingContested(evidence: Evidence, alert: AlertHistory, integration: 
         return [];
       const message = `${integration} was not notified of firing ${alert.id}, contested since ${clockTime(fromMs)}`;
       return [
-        { kind: overlapsAny([fromMs, toMs], shown) ? 'late' : 'lost', atMs: deadlineMs, message },
+        {
+          kind: overlapsAny([fromMs, toMs], shown) ? 'late' : 'lost',
+          atMs: deadlineMs,
+          id: alert.id,
+          message,
+        },
       ];
     });
 }
@@ -140,7 +146,7 @@ function missingRepeats(evidence: Evidence, alert: AlertHistory, integration: st
     .flatMap((period): Finding[] => {
       const atMs = missedDeadlineMs(evidence, integration, period);
       const message = `${integration} got no repeat of ${alert.id}, due since ${clockTime(period[0])}`;
-      return atMs === undefined ? [] : [{ kind: 'missing repeat', atMs, message }];
+      return atMs === undefined ? [] : [{ kind: 'missing repeat', atMs, id: alert.id, message }];
     });
 }
 

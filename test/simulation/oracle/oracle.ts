@@ -1,5 +1,6 @@
 import { overlapsAny } from '../intervals.ts';
 import type { Observations } from '../observations.ts';
+import { acceptedCostOf } from './accepted-costs.ts';
 import { checkAcknowledgements } from './acknowledgements.ts';
 import { alertHistories } from './alert-history.ts';
 import { checkAvailability } from './availability.ts';
@@ -13,6 +14,7 @@ import { checkFalseNotifications } from './false-notifications.ts';
 import type { Finding, FindingKind } from './finding.ts';
 import { checkLateSteps } from './late-steps.ts';
 import { checkMissing } from './missing.ts';
+import { checkPages } from './pages.ts';
 import { checkResolutions } from './resolutions.ts';
 import { checkRetries } from './retries.ts';
 import { checkTimelines, type TimelineReading } from './timelines.ts';
@@ -22,6 +24,7 @@ import { checkTimelines, type TimelineReading } from './timelines.ts';
  * them. They only postpone the deadlines of the others.
  */
 const TRANSIENT: readonly FindingKind[] = [
+  'swallowed page',
   'falsely resolved',
   'falsely firing',
   'muted',
@@ -45,6 +48,7 @@ export function judge(observations: Observations, timelines?: TimelineReading): 
   const evidence = { ...observations, contract, conditions, alerts };
   const checks = [
     checkMissing,
+    checkPages,
     checkResolutions,
     checkRetries,
     checkEarlyNotifications,
@@ -59,8 +63,11 @@ export function judge(observations: Observations, timelines?: TimelineReading): 
   const findings = checks.flatMap((check) => check(evidence));
   // A timeline's timestamps are on the clocks of the replicas that recorded them.
   if (timelines !== undefined && contract.skewMs === 0)
-    findings.push(...checkTimelines(observations, timelines));
-  return findings.map((each) => underSeveralFaults(each, contract)).sort((a, b) => a.atMs - b.atMs);
+    findings.push(...checkTimelines(evidence, timelines));
+  return findings
+    .map((each) => ({ ...each, cause: each.cause ?? acceptedCostOf(each, evidence) }))
+    .map((each) => underSeveralFaults(each, contract))
+    .sort((a, b) => a.atMs - b.atMs);
 }
 
 function underSeveralFaults(finding: Finding, { combined }: Contract): Finding {

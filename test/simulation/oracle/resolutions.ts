@@ -35,7 +35,12 @@ function missingResolved(evidence: Evidence, alert: AlertHistory, integration: s
   const wrong = shown
     .filter((period) => !isUnrecorded(evidence, deliveries, period))
     .flatMap((period) =>
-      without(period, [...firing, ...alert.held, ...unnoticed(evidence, alert.id, falselyFiring)]),
+      without(period, [
+        ...firing,
+        ...alert.held,
+        ...alert.interrupted,
+        ...unnoticed(evidence, alert.id, falselyFiring),
+      ]),
     )
     .filter((period) => !wasRegrouped(evidence, integration, deliveries, period))
     .flatMap((period) =>

@@ -4,7 +4,7 @@ import { containing, covers, type Interval, overlapsAny } from '../intervals.ts'
 import type { ReceiverRequest } from '../observations.ts';
 import { loses } from '../world/faults.ts';
 import { MAX_BACKOFF_MS, SLACK_MS } from './contract.ts';
-import { describeDelivery, type Evidence, shownFiring } from './evidence.ts';
+import { describeDelivery, type Evidence, firstAlertOf, shownFiring } from './evidence.ts';
 import type { Finding } from './finding.ts';
 import { certainlyOpen } from './missing.ts';
 
@@ -53,7 +53,15 @@ function missingRetries(evidence: Evidence, requests: readonly ReceiverRequest[]
       )
         return [];
       const message = `${describeDelivery(failed)} was not retried`;
-      return [{ kind: 'missing retry', atMs: deadlineMs, sinceMs: atMs, message }];
+      return [
+        {
+          kind: 'missing retry',
+          atMs: deadlineMs,
+          sinceMs: atMs,
+          id: firstAlertOf(failed),
+          message,
+        },
+      ];
     });
 }
 

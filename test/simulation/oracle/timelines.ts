@@ -1,3 +1,4 @@
+import type { FlushView } from '../../../src/contract/history.ts';
 import type { Recipient } from '../../../src/contract/recipients.ts';
 import type {
   IntegrationDelivery,
@@ -9,6 +10,7 @@ import { containing, type Interval, overlapsAny, without } from '../intervals.ts
 import { EPOCH_MS } from '../engine/machine-clock.ts';
 import { alertId } from '../world/pager.ts';
 import type { Delivery, Downtime, Observations } from '../observations.ts';
+import type { Evidence } from './evidence.ts';
 import { faultPeriods, isStall, losesWrites, partitionsOf } from './fault-periods.ts';
 import type { Finding } from './finding.ts';
 
@@ -26,13 +28,14 @@ type Status = NonNullable<TimelineEvent['status']>;
 /** The timelines that the replicas returned at the end, and all deliveries until the last of those responses. */
 export interface TimelineReading {
   readonly timelines: readonly Timeline[];
+  readonly failedFlushes: readonly FlushView[];
   readonly deliveries: readonly Delivery[];
   /** The deliveries, and the calls that the provider accepted although they did not ring. */
   readonly requests: readonly Delivery[];
 }
 
 /** Compares the timelines with what the receivers got. */
-export function checkTimelines(observations: Observations, reading: TimelineReading): Finding[] {
+export function checkTimelines(observations: Evidence, reading: TimelineReading): Finding[] {
   const byAlert = Map.groupBy(reading.timelines, ({ labels }) => alertIdOf(labels));
   const settled = reading.deliveries.filter(
     ({ atMs }) =>
@@ -43,6 +46,7 @@ export function checkTimelines(observations: Observations, reading: TimelineRead
       ...falseClaims(timeline, reading.requests),
       ...falseGaps(timeline, observations),
     ]),
+    ...reading.failedFlushes.flatMap((flush) => falseFailure(flush, observations)),
     ...settled.flatMap((delivery) =>
       (['firing', 'resolved'] as const).flatMap((status) =>
         delivery[status].flatMap((id) =>
@@ -75,8 +79,22 @@ function falseClaims(timeline: Timeline, deliveries: readonly Delivery[]): Findi
     );
     if (length >= count) return [];
     const message = `${id}: ${count} ${status} notifications to ${integrationOf(event)}, but it got ${length}`;
-    return [{ kind: 'timeline claims a delivery', atMs: virtualMs(event.at), message }];
+    return [{ kind: 'timeline claims a delivery', atMs: virtualMs(event.at), id, message }];
   });
+}
+
+/** Without a fault, no request fails, so no flush does. */
+function falseFailure(
+  { at, alerts, integrations }: FlushView,
+  { contract, conditions }: Evidence,
+): Finding[] {
+  const atMs = virtualMs(at);
+  const flush: Interval = [atMs - contract.boundMs, atMs + contract.boundMs];
+  if (!contract.isHealthy(flush) || conditions.hasRouteEdit(flush)) return [];
+  const ids = alerts.map(({ labels }) => alertIdOf(labels));
+  const errors = integrations.flatMap(({ message }) => message ?? []);
+  const message = `the flush of ${ids.join(' ')} is listed as failed: ${errors.join('; ')}`;
+  return [{ kind: 'history invents a failure', atMs, id: ids[0], message }];
 }
 
 /**
@@ -92,7 +110,7 @@ function denial(
 ): Finding[] {
   const finding = (problem: string): Finding[] => {
     const message = `${id}: #${number} to ${integration} (${status}) ${problem}`;
-    return [{ kind: 'timeline denies a delivery', atMs, message }];
+    return [{ kind: 'timeline denies a delivery', atMs, id, message }];
   };
   const [fromMs, toMs] = [respondedMs ?? atMs, respondedMs ?? atMs + MAX_RESPONSE_MS];
   const candidates = timelines.filter(

@@ -1,0 +1,36 @@
+// The costs that a release has accepted, each by name. A comparison of revisions counts them, and does not fail on them.
+import { containing, overlapsAny } from '../intervals.ts';
+import type { AlertHistory } from './alert-history.ts';
+import type { Evidence } from './evidence.ts';
+import type { Finding } from './finding.ts';
+
+type Covers = (finding: Finding, alert: AlertHistory, evidence: Evidence) => boolean;
+
+const ACCEPTED_COSTS = {
+  // The alert expires while its rule is pending, is "no longer reported", and pages again. Holding its resolution cost pages.
+  'for starts again after a restart': ({ kind, delivery }, { interrupted }, { conditions }) =>
+    kind === 'falsely resolved' &&
+    delivery !== undefined &&
+    overlapsAny([conditions.earliestFlushMs(delivery), delivery.atMs], interrupted),
+
+  // Listing a held alert as firing caused false and silenced pages.
+  'held alert in a message that is due anyway': ({ kind, delivery }, { held }, { conditions }) =>
+    kind === 'falsely resolved' &&
+    delivery !== undefined &&
+    delivery.firing.length + delivery.resolved.length > 1 &&
+    (conditions.isIsolated(delivery.replica, delivery.atMs) ||
+      containing(held, delivery.atMs) !== undefined),
+} satisfies Record<string, Covers>;
+
+export type AcceptedCost = keyof typeof ACCEPTED_COSTS;
+
+const NAMES = Object.keys(ACCEPTED_COSTS) as readonly AcceptedCost[];
+
+export function acceptedCostOf(finding: Finding, evidence: Evidence): AcceptedCost | undefined {
+  const alert = evidence.alerts.find(({ id }) => id === finding.id);
+  return alert && NAMES.find((name) => ACCEPTED_COSTS[name](finding, alert, evidence));
+}
+
+export function isAcceptedCost(cause: string | undefined): cause is AcceptedCost {
+  return NAMES.some((name) => name === cause);
+}

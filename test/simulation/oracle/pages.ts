@@ -1,0 +1,176 @@
+// Whether a new problem wakes a person. A message that only lists it may be the update of an open incident.
+import {
+  editsMessages,
+  minIntervalMs,
+  routedIntegrations,
+  sendsResolved,
+} from '../configuration.ts';
+import { containing, type Interval, overlapsAny, union, within, without } from '../intervals.ts';
+import type { Delivery, ReceiverRequest } from '../observations.ts';
+import type { Plan } from '../plan/plan.ts';
+import { clockTime } from '../timeline.ts';
+import type { AlertHistory } from './alert-history.ts';
+import { missedDeadlineMs } from './deadlines.ts';
+import {
+  deliveriesOf,
+  describeDelivery,
+  type Evidence,
+  firstAlertOf,
+  groupMembers,
+} from './evidence.ts';
+import type { Cause, Finding } from './finding.ts';
+import { unmuted } from './missing.ts';
+
+/** What one integration got for one group. */
+interface Channel {
+  readonly integration: string;
+  readonly members: readonly AlertHistory[];
+  readonly deliveries: readonly Delivery[];
+  readonly rejections: readonly ReceiverRequest[];
+}
+
+export function checkPages(evidence: Evidence): Finding[] {
+  return channelsOf(evidence).flatMap((channel) => [
+    ...swallowedPages(evidence, channel),
+    ...inventedResolutions(evidence, channel),
+  ]);
+}
+
+/** An SMS gateway has no incidents, and `min_interval` may combine two problems in one message. */
+function channelsOf(evidence: Evidence): Channel[] {
+  const { plan, alerts, deliveries, rejections } = evidence;
+  const keyOf = (each: ReceiverRequest): string => `${each.integration} ${each.groupKey}`;
+  const rejected = Map.groupBy(rejections, keyOf);
+  return [...Map.groupBy(deliveries, keyOf)].flatMap(([key, group]): Channel[] => {
+    const [first] = group;
+    const { integration = '' } = first ?? {};
+    const alert = first && alerts.find(({ id }) => id === firstAlertOf(first));
+    const isRouted = routedIntegrations(plan).includes(integration);
+    if (alert === undefined || !isRouted || minIntervalMs(plan, integration) > 0) return [];
+    const members = groupMembers(evidence, alert);
+    return [{ integration, members, deliveries: group, rejections: rejected.get(key) ?? [] }];
+  });
+}
+
+/**
+ * Whether a message with firing alerts wakes a person. A chat does unless it edits its message. A receiver without
+ * resolutions always does. Any other keeps one incident per group key, as PagerDuty and Opsgenie do.
+ */
+function wakes(plan: Plan, delivery: Delivery, previous: Delivery): boolean {
+  if (editsMessages(plan, delivery.integration)) return delivery.isEdit !== true;
+  return !sendsResolved(plan, delivery.integration) || previous.firing.length === 0;
+}
+
+/** A problem that begins after a flush has seen the end of its group's problems must wake a person. */
+function swallowedPages(evidence: Evidence, channel: Channel): Finding[] {
+  const { plan, conditions } = evidence;
+  const { integration, members, deliveries } = channel;
+  const problems = union(
+    members.flatMap(({ firing, bridged, interrupted }) => [
+      ...firing.possibly,
+      ...bridged,
+      ...interrupted,
+    ]),
+  );
+  return problems.slice(1).flatMap(([fromMs, toMs], i): Finding[] => {
+    const paged = deliveries.findLast(({ atMs, firing }) => atMs < fromMs && firing.length > 0);
+    if (paged === undefined) return [];
+    const quiet: Interval = [Math.max(problems[i]?.[1] ?? 0, paged.atMs), fromMs];
+    // A route edit replaces the group, so the next page has another key.
+    if (!isFlushed(evidence, channel, quiet) || conditions.hasRouteEdit([paged.atMs, toMs]))
+      return [];
+    const next = deliveries.findIndex(({ atMs, firing }) => atMs >= fromMs && firing.length > 0);
+    const [previous = paged, page] = next < 0 ? [deliveries.at(-1)] : deliveries.slice(next - 1);
+    const finding = (atMs: number, what: string): Finding => ({
+      kind: 'swallowed page',
+      atMs,
+      sinceMs: quiet[0],
+      id: paged.firing[0],
+      message: `${what} for a problem that began at ${clockTime(fromMs)}, after ${paged.firing.join(' ')} had ended`,
+      cause: causeOf(evidence, channel, [quiet[0], atMs]),
+    });
+    // `checkMissing` reports an alert that the receiver does not show as firing.
+    const overdueMs = members
+      .filter(({ id }) => previous.firing.includes(id))
+      .flatMap((alert) => within(unmuted(alert), [fromMs, Math.min(toMs, page?.atMs ?? toMs)]))
+      .flatMap((period) => missedDeadlineMs(evidence, integration, period) ?? []);
+    if (overdueMs.length > 0)
+      return [finding(Math.min(...overdueMs), `${integration} got no message`)];
+    if (page === undefined || wakes(plan, page, previous)) return [];
+    const isOfProblem = conditions.earliestFlushMs(page) < toMs;
+    return isOfProblem ? [finding(page.atMs, `${describeDelivery(page)} woke nobody`)] : [];
+  });
+}
+
+/** Whether a flush has certainly seen that nothing fires: it has made a request, or its deadline has passed. */
+function isFlushed(evidence: Evidence, channel: Channel, quiet: Interval): boolean {
+  const { integration, members, deliveries, rejections } = channel;
+  const isRequested = [...deliveries, ...rejections].some(
+    ({ firing, atMs, beganMs = atMs }) => firing.length === 0 && containing([quiet], beganMs),
+  );
+  const known: Interval = [evidence.conditions.replicatedMs(quiet[0]), quiet[1]];
+  return (
+    isRequested ||
+    without(
+      known,
+      members.flatMap(({ held }) => held),
+    ).some((period) => missedDeadlineMs(evidence, integration, period) !== undefined)
+  );
+}
+
+/** The cases in which Alertmanager leaves the incident open too. `during` lasts from the end of its problems to the finding. */
+function causeOf(evidence: Evidence, channel: Channel, during: Interval): Cause | undefined {
+  const { plan, conditions } = evidence;
+  const { integration, members } = channel;
+  const resolvesWhenMuted =
+    plan.settings.resolvesWhenMuted === true &&
+    integration.startsWith('team/') &&
+    sendsResolved(plan, integration);
+  if (!resolvesWhenMuted && members.some(({ muted }) => overlapsAny(during, muted.possibly)))
+    return 'muted resolution';
+  if (mayHaveGivenUp(evidence, channel, during)) return 'failed resolution';
+  return conditions.isPartitioned(during) ? 'partition' : undefined;
+}
+
+/** A flush retries for one `group_interval`, and not at all after a permanent error. */
+function mayHaveGivenUp(
+  { plan, conditions }: Evidence,
+  { integration, rejections }: Channel,
+  during: Interval,
+): boolean {
+  const failures = rejections.filter(({ atMs }) => containing([during], atMs));
+  const [first] = failures;
+  if (first === undefined) return false;
+  if (failures.some(({ errorStatus }) => errorStatus === 400)) return true;
+  const flushMs = first.firing.length === 0 ? first.atMs : during[0];
+  const lastMs = failures.at(-1)?.atMs ?? first.atMs;
+  const [fromMs, toMs] = containing(conditions.receiverOutages(integration), lastMs) ?? [
+    first.atMs,
+    lastMs,
+  ];
+  // Alertmanager's backoff is at most three quarters of the time since the first failure, and 750 ms.
+  const retryMs = toMs + 0.75 * (toMs - fromMs) + 750;
+  return Math.min(retryMs, during[1]) >= flushMs + plan.settings.groupIntervalMs;
+}
+
+/** Without a fault, a receiver gets no resolution for a problem of which it was never notified. */
+function inventedResolutions(evidence: Evidence, channel: Channel): Finding[] {
+  const { contract, conditions } = evidence;
+  const { integration, members, deliveries } = channel;
+  return deliveries.flatMap((delivery, i): Finding[] => {
+    const { firing, resolved, atMs } = delivery;
+    // As in Alertmanager, the resolution of an open incident also lists the alerts that fired between two flushes.
+    if (firing.length > 0 || (deliveries[i - 1]?.firing.length ?? 0) > 0) return [];
+    const listed = members.filter(({ id }) => resolved.includes(id));
+    const isInvented = listed.every(({ id, firing: { possibly } }) => {
+      const [firedMs = 0] = possibly.findLast(([fromMs]) => fromMs < atMs) ?? [];
+      const since: Interval = [firedMs, atMs];
+      const isKnown = deliveriesOf(evidence, integration, id).some((each) =>
+        containing([since], each.atMs),
+      );
+      return !isKnown && contract.isHealthy(since) && !conditions.hasRouteEdit(since);
+    });
+    const message = `${describeDelivery(delivery)} resolves ${resolved.join(' ')}, which was never paged`;
+    return isInvented ? [{ kind: 'invented resolution', atMs, id: resolved[0], message }] : [];
+  });
+}
