@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from '@jest/globals';
 
 const PLAN = 'test/simulation/plans/mutations/group-wait-is-halved.json';
+const MUTATION = '--mutation=group_wait is halved';
 
 function simulate(...args: string[]) {
   const command = [
@@ -23,20 +24,21 @@ describe('npm run simulate', () => {
     expect(status).toBe(2);
   });
 
-  it('passes if a revision sends the same notifications', () => {
-    const { status, stdout } = simulate(PLAN, '--revision', 'HEAD', '--compare', 'HEAD');
-    expect(stdout).toMatch(/^1 runs, 0 failed/);
+  it('finds nothing between a revision and itself', () => {
+    const { status, stdout } = simulate(PLAN, '--revision=HEAD', '--compare=HEAD', '--diff=HEAD');
+    expect(stdout).toMatch(/^\nstories that differ from HEAD:\n {2}none\n1 runs, 0 failed/);
     expect(status).toBe(0);
   });
 
+  it('prints each kind of violation that only the newer revision has, with its story', () => {
+    const { status, stdout } = simulate(PLAN, '--compare=HEAD', MUTATION, '--shrink');
+    expect(stdout).toContain('worse than HEAD: early notification, without a fault');
+    expect(stdout).toMatch(/problem .* begins\n \+ .* → team.*[^]*\n - .* → team/);
+    expect(status).toBe(1);
+  });
+
   it('prints the notifications that differ from a revision', () => {
-    const { status, stdout } = simulate(
-      PLAN,
-      '--compare',
-      'HEAD',
-      '--mutation',
-      'group_wait is halved',
-    );
+    const { status, stdout } = simulate(PLAN, '--diff=HEAD', MUTATION);
     expect(stdout).toMatch(/differs from HEAD\n[-+~] /);
     expect(status).toBe(1);
   });

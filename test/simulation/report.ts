@@ -1,3 +1,5 @@
+import type { Finding } from './oracle/finding.ts';
+import { alertsOf, groupOf } from './plan/plan.ts';
 import { encodePlan } from './plan/saved-plan.ts';
 import type { Outcome } from './scenario.ts';
 import { clockTime, printTimeline } from './timeline.ts';
@@ -11,10 +13,15 @@ export class Report {
   #runs = 0;
 
   add(name: string, { observations, violations, tolerated }: Outcome, hasFailed: boolean): void {
-    const { posts, acknowledgements, deliveries, calls, downtimes } = observations;
+    const { plan, posts, acknowledgements, deliveries, calls, downtimes } = observations;
     this.#runs++;
     if (hasFailed) this.failed.push(name);
     else if (violations.length > 0) this.#known.push(name);
+    const groups = new Set(alertsOf(plan).map(({ id }) => groupOf(id)));
+    this.#count(
+      plan.replicas === 1 ? 'stories on one server' : 'stories in a cluster',
+      groups.size,
+    );
     this.#count('alerts posted', posts.length);
     this.#count('acknowledgements', acknowledgements.length);
     this.#count('calls', calls.length);
@@ -39,6 +46,12 @@ export class Report {
   }
 }
 
+export function printViolations(violations: readonly Finding[]): string {
+  return violations
+    .map(({ atMs, kind, message }) => `!! ${clockTime(atMs)} ${kind}: ${message}`)
+    .join('\n');
+}
+
 /** A run's violations and its plan. `withTimeline` adds its events and the tolerated findings. */
 export function printOutcome(
   { observations, violations, tolerated, timeline }: Outcome,
@@ -52,7 +65,7 @@ export function printOutcome(
   ];
   return [
     ...(withTimeline ? details() : []),
-    ...violations.map(({ atMs, kind, message }) => `!! ${clockTime(atMs)} ${kind}: ${message}`),
+    ...(violations.length > 0 ? [printViolations(violations)] : []),
     encodePlan(observations.plan),
   ].join('\n');
 }

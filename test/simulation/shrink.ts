@@ -18,6 +18,7 @@ const SETTINGS = [
   'escalation',
   'acknowledgeForMs',
   'omitsResolved',
+  'editsMessages',
   'resolvesWhenMuted',
   'muteInterval',
   'continues',
@@ -37,7 +38,7 @@ export async function shrink(
   const [violation] = failed.violations;
   if (violation === undefined) return failed;
   // A shortened run cannot tell a late notification from a lost one.
-  const kindOf = ({ kind }: Finding): string => kind.replace('late', 'lost');
+  const kindOf = ({ kind, status }: Finding): string => `${kind.replace('late', 'lost')} ${status}`;
   let smallest = failed;
   const attempt = async (edit: Edit): Promise<void> => {
     const { plan } = smallest.observations;
@@ -56,6 +57,7 @@ export async function shrink(
     withoutEvents,
     simplifications,
     withoutAlerts,
+    withoutProblems,
     withoutEvents,
   ])
     for (const edit of editsOf(smallest)) await attempt(edit);
@@ -78,19 +80,35 @@ function endingAt(plan: Plan, limitMs: number): Plan {
   };
 }
 
-/** First the group that the violation names, if any, and then each alert name in turn. */
+/** First the violation's group, then the groups of its cluster, which can inhibit it, and then each alert name in turn. */
 function onlyOneGroup({ observations: { plan }, violations }: Outcome): Edit[] {
   const ids = alertsOf(plan).map(({ id }) => id);
-  const named = ids.find((id) => violations[0]?.message.includes(groupOf(id))) ?? '';
+  const { id: named = '' } = violations[0] ?? {};
+  const clusterOf = (id: string): string | undefined => id.split('/')[1];
   const names = new Set(ids.map((id) => id.slice(0, id.indexOf('/') + 1)));
   return [
     keeping((id) => groupOf(id) === groupOf(named)),
+    keeping((id) => clusterOf(id) === clusterOf(named)),
     ...Array.from(names, (name) => keeping((id) => !id.startsWith(name))),
   ];
 }
 
 function withoutAlerts({ observations: { plan } }: Outcome): Edit[] {
   return alertsOf(plan).map((spec) => keeping((id) => id !== spec.id));
+}
+
+function withoutProblems({ observations: { plan } }: Outcome): Edit[] {
+  return alertsOf(plan).flatMap(({ id, firing }) =>
+    firing.map(
+      ([startMs]): Edit =>
+        (current) =>
+          withAlerts(current, (spec) =>
+            spec.id === id
+              ? { ...spec, firing: spec.firing.filter(([fromMs]) => fromMs !== startMs) }
+              : spec,
+          ),
+    ),
+  );
 }
 
 function withoutEvents({ observations }: Outcome): Edit[] {
@@ -118,10 +136,13 @@ function simplifications(): Edit[] {
       ...plan,
       senders: plan.senders.slice(0, 1).map((each) => withoutKey(each, 'zone')),
     }),
-    ...(['skewMs', 'reusesStartsAt', 'changesAnnotations'] as const).map((key): Edit => (plan) => ({
-      ...plan,
-      senders: plan.senders.map((each) => withoutKey(each, key)),
-    })),
+    ...(['skewMs', 'restarts', 'reusesStartsAt', 'changesAnnotations'] as const).map(
+      (key): Edit =>
+        (plan) => ({
+          ...plan,
+          senders: plan.senders.map((each) => withoutKey(each, key)),
+        }),
+    ),
     ...SETTINGS.map((key): Edit => (plan) => ({
       ...plan,
       settings: withoutKey(plan.settings, key),
@@ -130,10 +151,15 @@ function simplifications(): Edit[] {
 }
 
 function keeping(isKept: (id: string) => boolean): Edit {
-  return (plan) => ({
-    ...withAlerts(plan, (spec) => (isKept(spec.id) ? spec : { ...spec, firing: [] })),
-    acknowledgements: plan.acknowledgements.filter(({ id }) => id === undefined || isKept(id)),
-  });
+  return (plan) => {
+    const kept = withAlerts(plan, (spec) => (isKept(spec.id) ? spec : { ...spec, firing: [] }));
+    const groups = alertsOf(kept).map(({ id }) => groupOf(id));
+    return {
+      ...kept,
+      silences: plan.silences.filter(({ group }) => groups.includes(group)),
+      acknowledgements: plan.acknowledgements.filter(({ id }) => id === undefined || isKept(id)),
+    };
+  };
 }
 
 /** Drops the alerts that never fire after the change. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from '@jest/globals';
 import type { Finding, FindingKind } from '../oracle/finding.ts';
 import { namedPlans } from '../stories/story-plans.ts';
-import { checkAgainstRelease, KnownFailures } from './known-failures.ts';
+import { isLostPage, KnownFailures } from './known-failures.ts';
 
 function violations(...kinds: FindingKind[]): Finding[] {
   return kinds.map((kind) => ({ kind, atMs: 0, message: '' }));
@@ -41,24 +41,13 @@ describe('KnownFailures', () => {
   });
 });
 
-describe('checkAgainstRelease', () => {
-  const late = violations('late');
-  const lostResolution: Finding = { kind: 'lost', status: 'resolved', atMs: 0, message: '' };
-
+describe('isLostPage', () => {
   it.each([
-    ['passes a plan without violations', [], [], undefined],
-    ['passes a plan that the release also fails', late, late, undefined],
-    ['fails a regression', late, [], 'the previous release passes this plan'],
-    [
-      'fails a page that the release also loses',
-      violations('lost'),
-      violations('lost'),
-      'lost page',
-    ],
-    ['fails a lost escalation step', violations('late', 'lost step'), late, 'lost page'],
-    ['does not count a resolution as a page', [lostResolution], [lostResolution], undefined],
-  ])('%s', async (_title, found, released, expected) => {
-    const runRelease = () => Promise.resolve({ violations: released });
-    expect(await checkAgainstRelease(found, runRelease)).toBe(expected);
+    [{ kind: 'lost', status: 'firing' }, true],
+    [{ kind: 'lost step' }, true],
+    [{ kind: 'lost', status: 'resolved' }, false],
+    [{ kind: 'late', status: 'firing' }, false],
+  ] as const)('of %j is %s', (finding, expected) => {
+    expect(isLostPage({ ...finding, atMs: 0, message: '' })).toBe(expected);
   });
 });

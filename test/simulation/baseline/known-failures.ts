@@ -1,4 +1,4 @@
-// Decides which violations fail a run. Each check returns the reason, or undefined if the run passes.
+// Decides which violations fail a run.
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Finding, FindingKind } from '../oracle/finding.ts';
 
@@ -17,7 +17,7 @@ export class KnownFailures {
     return [...this.#kinds.keys()];
   }
 
-  /** Fails on any difference from the list, so that a fixed plan cannot fail again unnoticed. */
+  /** Returns why a run fails, or undefined. Any difference from the list does, so that a fixed plan cannot fail again unnoticed. */
   check(name: string, violations: readonly Finding[]): string | undefined {
     const expected = printKinds(this.#kinds.get(name) ?? []);
     const actual = printKinds(kindsOf(violations));
@@ -33,18 +33,7 @@ export class KnownFailures {
   }
 }
 
-/** Fails on a lost page, or on any violation if the previous release has none in the same plan. */
-export async function checkAgainstRelease(
-  violations: readonly Finding[],
-  runRelease: () => Promise<{ readonly violations: readonly Finding[] }>,
-): Promise<string | undefined> {
-  if (violations.length === 0) return undefined;
-  if (violations.some(isLostPage)) return 'lost page';
-  const release = await runRelease();
-  return release.violations.length === 0 ? 'the previous release passes this plan' : undefined;
-}
-
-function isLostPage({ kind, status }: Finding): boolean {
+export function isLostPage({ kind, status }: Finding): boolean {
   return kind === 'lost step' || (kind === 'lost' && status !== 'resolved');
 }
 
