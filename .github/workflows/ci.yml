@@ -33,7 +33,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           # These groups take earlier releases from the history.
-          fetch-depth: ${{ !contains(fromJSON('["compatibility", "extended", "upgrade"]'), matrix.group) && 1 || 0 }}
+          fetch-depth: ${{ !contains(fromJSON('["compatibility", "simulation", "extended", "upgrade"]'), matrix.group) && 1 || 0 }}
       - uses: mamba-org/setup-micromamba@v3
         if: contains(fromJSON('["checks", "extended", "external"]'), matrix.group)
         with:

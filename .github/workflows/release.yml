@@ -50,9 +50,22 @@ jobs:
       groups: '["extended"]'
       timeout-minutes: 90
 
+  # Each run takes 600 seeds that no earlier run has used.
+  comparison:
+    needs: packages
+    runs-on: ubuntu-26.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # The previous release runs from the history.
+          fetch-depth: 0
+          persist-credentials: false
+      - run: npm run simulate -- --compare previous --with stories --seed $((20000000 + 600 * GITHUB_RUN_NUMBER)) --runs 600
+
   # Only the jobs below can write, and they run no code of npm dependencies.
   image:
-    needs: [packages, ci, extended]
+    needs: [packages, ci, extended, comparison]
     runs-on: ubuntu-26.04
     timeout-minutes: 30
     permissions:

@@ -42,6 +42,18 @@ jobs:
           fetch-depth: 0
       - run: npm run simulate -- --triage --seed $((100000 + 2000 * GITHUB_RUN_NUMBER + ${{ matrix.offset }})) --runs 500 ${{ matrix.flags }}
 
+  # Each run takes 600 seeds that no earlier run has used.
+  comparison:
+    runs-on: ubuntu-26.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # The previous release runs from the history.
+          fetch-depth: 0
+          persist-credentials: false
+      - run: npm run simulate -- --compare previous --with stories --seed $((10000000 + 600 * GITHUB_RUN_NUMBER)) --runs 600
+
   stories:
     runs-on: ubuntu-26.04
     timeout-minutes: 120
