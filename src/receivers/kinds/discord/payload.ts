@@ -11,8 +11,8 @@ import type { DiscordConfig } from './schema.ts';
 /** In characters. Source: Discord's documentation of embeds and messages. */
 const LIMITS = { title: 256, message: 4096, content: 2000 };
 /**
- * Discord responds with 500 to a description of 4,096 three-byte characters. The exact limit is undocumented, so this
- * leaves a margin. Source: discord/discord-api-docs#7628.
+ * Discord responds with 500 to a description of more than about 9,960 bytes. That limit is undocumented, so this leaves
+ * a margin. Sources: discord/discord-api-docs#7628 and go-gitea/gitea#34084.
  */
 const MAX_MESSAGE_BYTES = 9000;
 const MESSAGE_FITS: Fits = (text) =>
