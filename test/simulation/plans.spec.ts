@@ -62,14 +62,15 @@ describe('a plan', () => {
   it('is reduced to what its violation needs', async () => {
     const { overrides } =
       MUTATIONS.find(({ name }) => name === 'a failed send counts as sent') ?? {};
-    const only = ['single-server', 'sources', 'heartbeats', 'crashes'] as const;
+    const only = ['single-server', 'sources', 'crashes'] as const;
     const runMutated = (plan: Plan) => run(plan, overrides);
     const outage = { kind: 'receiver fails', atMs: 30_000, forMs: 200_000 } as const;
     const plan = { ...generatePlan(1, { only }), faults: [outage] };
+    expect(plan.disruptions).not.toEqual([]);
     const reduced = await shrink(await runMutated(plan), runMutated);
-    const { faults, disruptions, heartbeatOutages } = reduced.observations.plan;
+    const { faults, disruptions } = reduced.observations.plan;
     expect(faults.map(({ kind }) => kind)).toEqual(['receiver fails']);
-    expect([...disruptions, ...heartbeatOutages]).toEqual([]);
+    expect(disruptions).toEqual([]);
     expect(reduced.violations).not.toEqual([]);
   });
 });

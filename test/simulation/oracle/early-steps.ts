@@ -91,16 +91,14 @@ function isUninformed(
   );
 }
 
-/** Whether a partitioned replica has paged the alert while it was not firing. A timer starts with the page, true or not. */
+/** Whether a partitioned replica has flushed a page while the alert was not firing. A timer starts with that flush, true or not. */
 function hasFalsePage(evidence: Evidence, { id, firing }: AlertHistory, timers: Interval): boolean {
   const page = deliveriesOf(evidence, 'team/0', id).findLast(({ atMs }) =>
     containing([timers], atMs),
   );
-  return (
-    page?.firing.includes(id) === true &&
-    containing(firing.possibly, page.atMs) === undefined &&
-    evidence.conditions.isPartitioned([page.atMs, page.atMs])
-  );
+  if (page?.firing.includes(id) !== true) return false;
+  const flush: Interval = [evidence.conditions.earliestFlushMs(page), page.atMs];
+  return without(flush, firing.possibly).some((each) => evidence.conditions.isPartitioned(each));
 }
 
 /** Whether the step had already announced this firing, and a replica has since reported it as resolved. */
