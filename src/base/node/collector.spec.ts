@@ -51,7 +51,8 @@ console.log(JSON.stringify({ growth, hasSameFlags: tag === cachedDataVersionTag(
 `;
 
 it('does not grow the young generation during a restore, and keeps the code cache valid', () => {
-  const args = ['--input-type=module', '--eval', RESTORE_PROGRAM];
+  // During incremental marking, V8 allocates beyond the young generation's size for a while.
+  const args = ['--no-incremental-marking', '--input-type=module', '--eval', RESTORE_PROGRAM];
   const output = execFileSync(process.execPath, args, { encoding: 'utf8' });
   const { growth, hasSameFlags } = JSON.parse(output) as Record<string, unknown>;
   expect(growth).toBeLessThan(1.5);
