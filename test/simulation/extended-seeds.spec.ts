@@ -16,7 +16,10 @@ describe.each([
 ])('keeps the contracts with %s,', (transport, database) => {
   it.each(SEEDS.slice(25))('seed %i', async (seed) => {
     const open = OPEN_FAILURES[`${transport} ${seed}`];
-    if (open === undefined) return expect(await failureOf(seed, database)).toBe('');
+    if (open === undefined) {
+      expect(await failureOf(seed, database)).toBe('');
+      return;
+    }
     const { violations } = await run(generatePlan(seed, { database }));
     expect(new Set(violations.map(({ kind }) => kind))).toEqual(new Set([open]));
   });

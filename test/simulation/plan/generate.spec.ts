@@ -11,8 +11,11 @@ const program = ts.createProgram([file], { strict: true, types: [], lib: ['lib.e
 const checker = program.getTypeChecker();
 
 function planType(): ts.Type {
-  const module = checker.getSymbolAtLocation(program.getSourceFile(file)!)!;
-  return checker.getDeclaredTypeOfSymbol(checker.tryGetMemberInModuleExports('Plan', module)!);
+  const source = program.getSourceFile(file);
+  const module = source && checker.getSymbolAtLocation(source);
+  const symbol = module && checker.tryGetMemberInModuleExports('Plan', module);
+  if (symbol === undefined) throw new Error(`${file} does not export Plan`);
+  return checker.getDeclaredTypeOfSymbol(symbol);
 }
 
 /** The fields and union members of a type that none of the values has. An optional field must also be absent in one. */
@@ -26,8 +29,8 @@ function unreached(type: ts.Type, values: readonly unknown[], path: string): str
         `${path}(${checker.typeToString(kindOf(member) ?? member)})`,
       ),
     );
-  if (checker.isArrayLikeType(type))
-    return unreached(type.getNumberIndexType()!, values.flat(), `${path}[]`);
+  const element = checker.isArrayLikeType(type) ? type.getNumberIndexType() : undefined;
+  if (element !== undefined) return unreached(element, values.flat(), `${path}[]`);
   if (!(type.flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection))) return [];
   return type.getProperties().flatMap((field) =>
     unreached(
