@@ -211,8 +211,10 @@ describe('the alerts page', () => {
     await lines(page, 'slow').locator('[data-main]').click();
     const panel = page.locator('.panel');
     // The panel links the inhibiting alert twice, and the links load independently.
-    await panel.getByRole('link', { name: 'ClusterDown', exact: true }).waitFor();
-    await panel.getByRole('link', { name: /^ClusterDown \{/ }).waitFor();
+    await panel
+      .getByRole('link', { name: /^ClusterDown/ })
+      .nth(1)
+      .waitFor();
     await panel.getByRole('link', { name: /^disk ordered/ }).click();
     await page.getByRole('heading', { level: 1, name: /^Silence/ }).waitFor();
     await page.close();
