@@ -36,11 +36,12 @@ export function decodeTextLossy(bytes: Uint8Array): DecodedText {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return decodeUtf16(bytes, 'utf-16le');
   if (first === 0xfe && second === 0xff) return decodeUtf16(bytes, 'utf-16be');
-  const text = new TextDecoder().decode(bytes);
   if (bytes.length > 1 && (first === 0 || second === 0)) {
+    const { text } = decodeUtf16(bytes, first === 0 ? 'utf-16be' : 'utf-16le');
     const message = `invalid encoding: looks like UTF-16 without a byte order mark; ${ADVICE}`;
     return { text, problem: { message } };
   }
+  const text = new TextDecoder().decode(bytes);
   if (isUtf8(bytes) || /^-----BEGIN /m.test(text)) return { text };
   const before = text.slice(0, firstInvalidIndex(text, bytes)).split(/\r\n?|\n/);
   const position = { line: before.length, column: (before.at(-1) ?? '').length + 1 };
