@@ -87,6 +87,6 @@ function remedyOf(reason: RejectedPostReason, routePrefix: string): string {
     case 'content_type':
       return 'set the header Content-Type: application/json';
     case 'body':
-      return 'post a JSON array of alerts, with strings as label values, within the size limits';
+      return 'correct the logged error; the body must be a JSON array of alerts, within the size limits';
   }
 }
