@@ -34,6 +34,7 @@ describe('an open failure', () => {
     'group-in-its-peer-wait-misses-a-turn.json': 'lost',
     'alert-fires-again-while-its-resolution-fails.json': 'swallowed page',
     'reload-ends-a-waiting-group-early.json': 'early notification',
+    'alert-joins-a-resolution-in-its-peer-wait.json': 'early notification',
     'new-alert-ends-the-wait-of-a-resolution.json': 'history invents a failure',
   };
 
