@@ -55,7 +55,7 @@ describe('a rejected post of alerts', () => {
     ['content_type', 'Content-Type: application/json', [{ type: 'text/plain' }]],
     [
       'body',
-      'post a JSON array of alerts',
+      'the body must be a JSON array of alerts',
       [
         { body: '[{"labels":{"port":5432}}]' },
         { body: '{"labels":{}}' },
