@@ -24,7 +24,7 @@ describe('a saved plan', () => {
 });
 
 describe('an open failure', () => {
-  const kinds: Readonly<Record<string, string>> = {
+  const kinds: Readonly<Record<string, string | readonly string[]>> = {
     'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',
     'acknowledgement-overtakes-a-new-alert.json': 'late step',
     'alert-fires-between-the-flushes-of-two-replicas.json': 'falsely firing',
@@ -36,12 +36,13 @@ describe('an open failure', () => {
     'reload-ends-a-waiting-group-early.json': 'early notification',
     'alert-joins-a-resolution-in-its-peer-wait.json': 'early notification',
     'new-alert-ends-the-wait-of-a-resolution.json': 'history invents a failure',
+    'spacing-outlasts-a-rate-limit.json': ['history invents a failure', 'late'],
   };
 
   // When one of these passes, move its plan to the regression tests.
-  it.each(readdirSync(new URL('open/', PLANS)))('%s has only its violation', async (file) => {
+  it.each(readdirSync(new URL('open/', PLANS)))('%s has only its violations', async (file) => {
     const { violations } = await run(savedPlan(`open/${file}`));
-    expect(new Set(violations.map(({ kind }) => kind))).toEqual(new Set([kinds[file]]));
+    expect(new Set(violations.map(({ kind }) => kind))).toEqual(new Set([kinds[file]].flat()));
   });
 });
 
