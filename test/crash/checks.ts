@@ -1,5 +1,7 @@
 import type { AlertHash } from '../../src/labels/alert-hash.ts';
 import { Pairs } from '../../src/labels/pairs.ts';
+import { decodeDelivery } from '../../src/notify/log/delivery-note.ts';
+import { mayShowFiring, showsFiring } from '../../src/notify/log/delivery-state.ts';
 import type { LogRecord } from '../../src/state/records/records.ts';
 import { getJson } from '../support/http.ts';
 import type { Delivery, WebhookPayload } from '../support/webhook-sink.ts';
@@ -118,24 +120,39 @@ export function overdue(model: Model, hearsay: Hearsay, killedAtMs: number): str
  * lost its timer would notify immediately at startup, because its alerts are old.
  */
 export class Pace {
-  readonly #lastMs = new Map<string, number>();
+  readonly #last = new Map<string, Delivery>();
+  /** When each process was killed, by its port. The sink can read a process's last request after that. */
+  readonly #killsMs = new Map<string, number>();
 
-  /** Deliveries that followed the previous one too soon. `killsMs` lists when the server was killed. */
-  tooSoon(deliveries: readonly Delivery[], killsMs: readonly number[]): string[] {
+  killed(url: string, atMs: number): void {
+    this.#killsMs.set(new URL(url).port, atMs);
+  }
+
+  /** Describes the deliveries that followed the previous one too soon. */
+  tooSoon(deliveries: readonly Delivery[]): string[] {
     const faults: string[] = [];
-    for (const { payload, atMs } of deliveries) {
-      const { groupKey } = payload;
+    for (const delivery of deliveries) {
+      const { groupKey } = delivery.payload;
       if (!groupKey.includes('speed="slow"')) continue;
-      const lastMs = this.#lastMs.get(groupKey) ?? -Infinity;
-      this.#lastMs.set(groupKey, atMs);
-      // A crash right after a flush loses its completion, so the group flushes again immediately.
-      const isKnown = !killsMs.some((killMs) => killMs > lastMs && killMs < lastMs + RECORDED_MS);
-      const distanceMs = atMs - lastMs;
-      if (isKnown && distanceMs < SLOW_WAIT_MS - PACE_TOLERANCE_MS)
-        faults.push(`${groupKey} spoke ${distanceMs} ms after it had spoken`);
+      const last = this.#last.get(groupKey);
+      this.#last.set(groupKey, delivery);
+      if (last === undefined || this.#mayRepeat(last, delivery)) continue;
+      const distanceMs = delivery.atMs - last.atMs;
+      if (distanceMs < SLOW_WAIT_MS - PACE_TOLERANCE_MS)
+        faults.push(`${groupKey} notified again after ${distanceMs} ms`);
     }
     return faults;
   }
+
+  /** A crash right after a flush loses its completion, so the next process flushes the group immediately. */
+  #mayRepeat(last: Delivery, next: Delivery): boolean {
+    const killMs = this.#killsMs.get(portOf(last)) ?? Infinity;
+    return portOf(next) !== portOf(last) && killMs < last.atMs + RECORDED_MS;
+  }
+}
+
+function portOf({ payload }: Delivery): string {
+  return new URL(payload.externalURL).port;
 }
 
 /** Deliveries of alerts that were silenced before they were posted. */
@@ -153,15 +170,20 @@ export interface Notified {
   readonly resolved: ReadonlySet<string>;
 }
 
-/** The stored notification log, by group key. */
+/**
+ * The stored notification log, by group key. Omits an alert that an attempt during the crash listed with the other status:
+ * the receiver may show that status, so the alert must be sent again.
+ */
 export function notifiedByLog(log: readonly LogRecord[]): ReadonlyMap<string, Notified> {
   const texts = (hashes: BigUint64Array): ReadonlySet<string> =>
     new Set(Array.from(hashes, String));
   return new Map(
-    log.map(({ groupKey, firing, resolved }) => [
-      groupKey,
-      { firing: texts(firing), resolved: texts(resolved) },
-    ]),
+    log.map((record) => {
+      const state = decodeDelivery(record, record.timestampNs);
+      const firing = texts(record.firing.filter((hash) => showsFiring(state, hash)));
+      const resolved = texts(record.resolved.filter((hash) => !mayShowFiring(state, hash)));
+      return [record.groupKey, { firing, resolved }];
+    }),
   );
 }
 

@@ -62,8 +62,6 @@ describe(`a server killed at random moments (${rounds} rounds, TOCSIN_CRASH_SEED
   const model = new Model();
   const hearsay = new Hearsay();
   const pace = new Pace();
-  /** The times of the most recent kills. */
-  let killsMs: readonly number[] = [];
   let previous: PreviousProcess = { bornAtMs: Date.now(), killedAtMs: 0, deliveries: [] };
   const cleanup = new AsyncDisposableStack();
   let sink: WebhookSink;
@@ -101,6 +99,7 @@ describe(`a server killed at random moments (${rounds} rounds, TOCSIN_CRASH_SEED
     load.end();
     await running;
     model.killed(killedAtMs);
+    pace.killed(victim.url, killedAtMs);
     return killedAtMs;
   }
 
@@ -127,14 +126,13 @@ describe(`a server killed at random moments (${rounds} rounds, TOCSIN_CRASH_SEED
     const after = sink.deliveries.splice(0);
     hearsay.hear(after);
     const faults = [
-      ...pace.tooSoon(after, killsMs),
+      ...pace.tooSoon(after),
       ...overdue(model, hearsay, killedAtMs),
       ...brokenSilences(after, model),
       ...notifiedTwice(after, notified['by the log'], hash),
       ...notifiedTwice(after, notified['by arrivals'], hash),
     ];
     // Even if this round failed, the next one must start from its notifications.
-    killsMs = [...killsMs, killedAtMs].slice(-10);
     previous = { bornAtMs: model.bornAtMs, killedAtMs, deliveries: after };
     const entries = readStream(await victim.exportLog());
     const log = Array.from(entries, ({ message }) => decodeMeshEntry(message));
