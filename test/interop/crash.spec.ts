@@ -9,6 +9,14 @@ const LIMIT_MS = 200_000;
  * one more for every two `--cluster.peer` flags above six, even repeated ones.
  */
 const PEER_FLAG_REPEATS = 16;
+/**
+ * Alertmanager 0.25 accepts a push/pull before it has loaded its silences, and drops the state ("unknown state key").
+ * The next one would take up to two minutes.
+ */
+const RESTART_FLAGS: Readonly<Record<Kind, readonly string[]>> = {
+  alertmanager: ['--cluster.pushpull-interval=5s'],
+  tocsin: [],
+};
 
 /** Starts a replica that joins the running ones, and whose log entries reach every survivor of a crash. */
 function join(cluster: InteropCluster, kind: Kind): Promise<Replica> {
@@ -45,8 +53,9 @@ describe('a replica that is killed', () => {
         await cluster.notifyOnce(['Before']);
         const { gossip } = await killFirst(cluster);
         const meanwhile = [await cluster.silenceFrom(0), await cluster.silenceFrom(1)];
+        const flags = [...cluster.flags, ...RESTART_FLAGS[victim]];
         // It has no peers configured, so the others must reconnect to its previous address.
-        await cluster.start(victim, { storage, gossip, peers: [] });
+        await cluster.start(victim, { storage, gossip, flags, peers: [] });
         await cluster.together();
         await cluster.allHave('active', [before, ...meanwhile]);
         await cluster.post(['During']);
