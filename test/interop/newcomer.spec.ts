@@ -3,7 +3,8 @@ import { eventually } from '../support/eventually.ts';
 import { InteropCluster } from './cluster.ts';
 import { type Kind, WAIT_MS } from './replica.ts';
 
-const LIMIT_MS = 150_000;
+/** Each wait has its own limit. Creating the silences has none, and takes minutes at the low priority of this suite in CI. */
+const LIMIT_MS = 600_000;
 const SILENCES = 5000;
 /** Leaves only the push/pull of the join. */
 const NO_PERIODIC_SYNC = '--cluster.pushpull-interval=24h';
