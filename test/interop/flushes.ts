@@ -27,6 +27,17 @@ export function untilFlushed(
   return eventually(() => replicas.every(hasFlushed), `flushes of ${labelValue}`, TIMEOUT_MS);
 }
 
+/** Waits until every replica has started at least `count` flushes of the group. */
+export function untilFlushesStarted(
+  replicas: readonly Replica[],
+  labelValue: string,
+  count: number,
+): Promise<void> {
+  const hasStarted = (replica: Replica): boolean =>
+    flushTimesMs(replica, labelValue).length >= count;
+  return eventually(() => replicas.every(hasStarted), `flushes of ${labelValue}`, TIMEOUT_MS);
+}
+
 /** Waits until no replica has more than `remaining` groups. Alertmanager updates this gauge every 30 seconds. */
 export async function untilGroupsDeleted(
   replicas: readonly Replica[],

@@ -3,7 +3,12 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { getJson, postJson } from '../support/http.ts';
 import { InteropCluster } from './cluster.ts';
-import { flushTimesMs, untilGroupsDeleted, untilPeerWaitsEnded } from './flushes.ts';
+import {
+  flushTimesMs,
+  untilFlushesStarted,
+  untilGroupsDeleted,
+  untilPeerWaitsEnded,
+} from './flushes.ts';
 import type { Kind } from './replica.ts';
 
 /** A repeat comes with a flush: after 12 s. */
@@ -64,8 +69,10 @@ receivers: [{ name: chat, ${hook} }, { name: phone, ${hook} }]
     // A escalates once and repeats at its receiver. B does neither.
     await sink.waitUntil((all) => all.length === 5, 60_000);
     expect(notified(2)).toEqual(['chat A firing', 'chat A firing', 'phone A firing']);
+    // If only the third replica's flush saw the resolution, its peer wait would end at the first one's next flush.
+    const flushesPerGroup = Math.max(...replicas.map((each) => flushTimesMs(each, 'A').length));
+    for (const name of ['A', 'B']) await untilFlushesStarted(replicas, name, flushesPerGroup);
     // After its peer wait, Alertmanager notifies with the alerts as they were when the wait began.
-    const flushesPerGroup = Math.max(...replicas.map((each) => flushTimesMs(each, 'B').length));
     for (const replica of replicas.filter(({ kind }) => kind === 'alertmanager'))
       await untilPeerWaitsEnded(replica, 2 * flushesPerGroup);
     const before = sink.deliveries.length;
