@@ -3,7 +3,7 @@ import { eventually } from '../support/eventually.ts';
 import { InteropCluster } from './cluster.ts';
 import { type Kind, WAIT_MS } from './replica.ts';
 
-/** Each wait has its own limit. Creating the silences has none, and takes minutes at the low priority of this suite in CI. */
+/** Each wait has its own limit. Creating the silences has none, and can take minutes on a busy machine. */
 const LIMIT_MS = 600_000;
 const SILENCES = 5000;
 /** Leaves only the push/pull of the join. */
