@@ -1,7 +1,6 @@
 import type { AlertHash } from '../../src/labels/alert-hash.ts';
 import { Pairs } from '../../src/labels/pairs.ts';
 import { decodeDelivery } from '../../src/notify/log/delivery-note.ts';
-import { mayShowFiring, showsFiring } from '../../src/notify/log/delivery-state.ts';
 import type { LogRecord } from '../../src/state/records/records.ts';
 import { getJson } from '../support/http.ts';
 import type { Delivery, WebhookPayload } from '../support/webhook-sink.ts';
@@ -139,7 +138,7 @@ export class Pace {
       if (last === undefined || this.#mayRepeat(last, delivery)) continue;
       const distanceMs = delivery.atMs - last.atMs;
       if (distanceMs < SLOW_WAIT_MS - PACE_TOLERANCE_MS)
-        faults.push(`${groupKey} notified again after ${distanceMs} ms`);
+        faults.push(`${groupKey} was notified too soon, after ${distanceMs} ms`);
     }
     return faults;
   }
@@ -179,10 +178,13 @@ export function notifiedByLog(log: readonly LogRecord[]): ReadonlyMap<string, No
     new Set(Array.from(hashes, String));
   return new Map(
     log.map((record) => {
-      const state = decodeDelivery(record, record.timestampNs);
-      const firing = texts(record.firing.filter((hash) => showsFiring(state, hash)));
-      const resolved = texts(record.resolved.filter((hash) => !mayShowFiring(state, hash)));
-      return [record.groupKey, { firing, resolved }];
+      // Reads the stored marks directly: `showsFiring` is among the code under test.
+      const { marks, groupResolvedUntil } = decodeDelivery(record, record.timestampNs);
+      const firing = record.firing.filter(
+        (hash) => groupResolvedUntil === 0 && (marks.get(hash)?.resolvedUntil ?? 0) === 0,
+      );
+      const resolved = record.resolved.filter((hash) => (marks.get(hash)?.firingUntil ?? 0) === 0);
+      return [record.groupKey, { firing: texts(firing), resolved: texts(resolved) }];
     }),
   );
 }
