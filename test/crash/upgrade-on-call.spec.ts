@@ -29,6 +29,7 @@ describe.each([
   'b54208af',
   'c38ffcb8',
   '26065c05',
+  '9987ba76',
 ] as const)('after an upgrade from %s', (release) => {
   const scenario = SCENARIOS[release];
   const root = mkdtempSync(join(tmpdir(), 'tocsin-upgrade-'));
@@ -94,7 +95,7 @@ describe.each([
       ]);
     });
 
-  if (['d73956ee', 'cea77c7a', 'b54208af', 'c38ffcb8', '26065c05'].includes(release))
+  if (['d73956ee', 'cea77c7a', 'b54208af', 'c38ffcb8', '26065c05', '9987ba76'].includes(release))
     it('test calls still count against the hourly limit', async () => {
       expect(await requestTestCall(victim.url)).toContain('at most 10 tests per hour');
     });

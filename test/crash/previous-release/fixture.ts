@@ -20,11 +20,12 @@ export const SCENARIOS = {
   b54208af: BUTTON_SCENARIO,
   c38ffcb8: BUTTON_SCENARIO,
   '26065c05': BUTTON_SCENARIO,
+  '9987ba76': BUTTON_SCENARIO,
 } as const;
 export type Release = keyof typeof SCENARIOS;
 export const RELEASES = Object.keys(SCENARIOS) as readonly Release[];
 /** The commit with which mixed clusters and rollback are promised and tested. */
-export const PREVIOUS_RELEASE: Release = '26065c05';
+export const PREVIOUS_RELEASE: Release = '9987ba76';
 export type Backend = 'sqlite' | 'postgres';
 
 export const EXTERNAL_URL = 'https://alerts.example.org';
