@@ -1,6 +1,8 @@
 /** Imports point downward: a directory may import only the layers below its own. */
 const layers = [
-  ['app', 'main.ts'],
+  ['main.ts', 'load-server.ts', 'server-bundle.ts'],
+  ['tools'],
+  ['app'],
   ['cli', 'web'],
   ['api'],
   ['config'],
@@ -40,6 +42,8 @@ const layers = [
 ];
 
 const TEST_CODE = '\\.spec\\.ts$|/testing/';
+/** The tools are commands, so the command table loads them, and the context has the types of their entry points. */
+const COMMAND_REGISTRY = '^src/cli/(command-table|command)\\.ts$';
 const directories = layers.flat();
 
 /** Matches a directory without those of its subdirectories that have a layer of their own. */
@@ -55,7 +59,7 @@ const layerRules = layers.flatMap((layer, depth) =>
     return {
       name: `layer-${directory}`,
       severity: 'error',
-      from: { path: patternOf(directory), pathNot: TEST_CODE },
+      from: { path: patternOf(directory), pathNot: [TEST_CODE, COMMAND_REGISTRY] },
       to: { path: '^src/', pathNot: [...own, ...below].map(patternOf) },
     };
   }),
@@ -63,7 +67,7 @@ const layerRules = layers.flatMap((layer, depth) =>
 
 /** Algorithms, values, schemas and commands; see docs/internals/decisions/0001-pure-core.md. */
 const PLAIN_TYPESCRIPT = [
-  '^src/(cli|templates|routing/tree|receivers/kinds|muting/time-intervals|contract)/',
+  '^src/(cli|tools|templates|routing/tree|receivers/kinds|muting/time-intervals|contract)/',
   '^src/base/(?!(provide|uuid-generator)\\.ts$)',
   '^src/labels/(?!(labels\\.module|interner)\\.ts$)',
   '^src/cluster/(?!(cluster\\.module|records/records(\\.metrics|\\.module)?)\\.ts$)',
@@ -116,6 +120,19 @@ module.exports = {
       to: { path: 'node_modules/@nestjs/' },
     },
     ...layerRules,
+    {
+      name: 'layer-command-registry',
+      severity: 'error',
+      from: { path: COMMAND_REGISTRY },
+      to: { path: '^src/', pathNot: '^src/(cli|tools)/' },
+    },
+    {
+      name: 'no-tools-in-server',
+      comment: 'The layers alone would allow an import by way of the command registry.',
+      severity: 'error',
+      from: { path: '^src/app/(serve|options/serve-command)\\.ts$' },
+      to: { path: '^src/tools/', reachable: true },
+    },
     {
       name: 'only-web-imports-web',
       severity: 'error',

@@ -75,6 +75,7 @@ export default tseslint.config(
       'src/**/*.spec.ts',
       'src/main.ts',
       'src/cli/**',
+      'src/tools/{membership/change-membership,replay/record-command}.ts',
       'scripts/**',
       'test/**',
     ],

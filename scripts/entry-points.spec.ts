@@ -4,9 +4,12 @@ import { build } from 'esbuild';
 
 // dependency-cruiser cannot check this, because its reachability includes type-only imports.
 it('does not load NestJS for a command or a worker thread', async () => {
-  const entryPoints = globSync(['src/main.ts', 'src/cli/commands/*.ts', 'src/**/*-thread.ts'], {
-    exclude: ['**/*.spec.ts', '**/testing/**'],
-  });
+  const entryPoints = globSync(
+    ['src/main.ts', 'src/cli/commands/*.ts', 'src/tools/*/*command{,s}.ts', 'src/**/*-thread.ts'],
+    {
+      exclude: ['**/*.spec.ts', '**/testing/**'],
+    },
+  );
   const { metafile } = await build({
     entryPoints,
     bundle: true,

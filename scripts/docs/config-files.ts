@@ -1,7 +1,7 @@
 import { webConfigDocs } from '../../src/api/web-auth/web-config.docs.ts';
 import { webConfigSchema } from '../../src/api/web-auth/web-config.ts';
-import { testFileDocs } from '../../src/app/config-test/schema.docs.ts';
-import { testFileSchema } from '../../src/app/config-test/schema.ts';
+import { testFileDocs } from '../../src/tools/config-test/schema.docs.ts';
+import { testFileSchema } from '../../src/tools/config-test/schema.ts';
 import { clusterTlsDocs } from '../../src/app/cluster-tls.docs.ts';
 import { clusterTlsSchema } from '../../src/app/cluster-tls.ts';
 import { extensionsSchema } from '../../src/config/extend-config.ts';

@@ -6,9 +6,9 @@ export type CommandTable = Readonly<Record<string, () => Promise<Command>>>;
 /** All commands, in the order of the help. They load lazily, so that none pays for the imports of another. */
 export const COMMANDS: CommandTable = {
   'check-config': async () => (await import('./commands/check-config.ts')).checkConfig(),
-  test: async () => (await import('./commands/test.ts')).testCommand,
-  'replay record': async () => (await import('./commands/replay-record.ts')).replayRecord,
-  'replay compare': async () => (await import('./commands/replay-compare.ts')).replayCompare,
+  test: async () => (await import('../tools/config-test/command.ts')).testCommand,
+  'replay record': async () => (await import('../tools/replay/record-command.ts')).replayRecord,
+  'replay compare': async () => (await import('../tools/replay/compare-command.ts')).replayCompare,
   explain: async () => (await import('./commands/explain.ts')).explain,
   'config routes show': async () => (await import('./commands/config-routes.ts')).configRoutesShow,
   'config routes test': async () => (await import('./commands/config-routes.ts')).configRoutesTest,
@@ -28,8 +28,8 @@ export const COMMANDS: CommandTable = {
   'on-call swap': async () => (await import('./commands/on-call.ts')).onCallSwap,
   'on-call absence': async () => (await import('./commands/on-call.ts')).onCallAbsence,
   'on-call cancel': async () => (await import('./commands/on-call.ts')).onCallCancel,
-  'on-call join': async () => (await import('./commands/on-call-membership.ts')).onCallJoin,
-  'on-call leave': async () => (await import('./commands/on-call-membership.ts')).onCallLeave,
+  'on-call join': async () => (await import('../tools/membership/commands.ts')).onCallJoin,
+  'on-call leave': async () => (await import('../tools/membership/commands.ts')).onCallLeave,
   history: async () => (await import('./commands/history.ts')).history,
   audit: async () => (await import('./commands/audit.ts')).audit,
   'receivers test': async () => (await import('./commands/receivers-test.ts')).receiversTest,

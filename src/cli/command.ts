@@ -1,7 +1,7 @@
-import type { TestFileRunner } from './config-test.ts';
+import type { TestFileRunner } from '../tools/config-test/runner.ts';
 import type { HttpClient } from './http-client.ts';
 import type { CliIo } from './io.ts';
-import type { Replayer } from './replay/replayer.ts';
+import type { Replayer } from '../tools/replay/replayer.ts';
 import type { StateCopier } from './state-copy.ts';
 
 /** The dependencies of commands, supplied by main.ts or by a test. */

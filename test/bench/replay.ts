@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DAY_MS, MINUTE_MS } from '../../src/base/duration.ts';
 import { SeededRandom } from '../../src/base/testing/seeded-random.ts';
-import { formatRecording } from '../../src/cli/replay/recording-file.ts';
-import type { Firing } from '../../src/cli/replay/recording.ts';
+import { formatRecording } from '../../src/tools/replay/recording/recording-file.ts';
+import type { Firing } from '../../src/tools/replay/recording/recording.ts';
 import { tocsinProgram } from '../support/servers.ts';
 
 const FROM_MS = Date.parse('2026-01-05T00:00:00Z');
