@@ -15,6 +15,8 @@ export interface Failure {
 const CAUSES: readonly (readonly [RegExp, ConnectionFailure['cause']])[] = [
   [/^gossip-dns$/, 'dns'],
   [/^gossip-udp$/, 'udp'],
+  [/^link-not-admitted$/, 'not-admitted'],
+  [/^link-not-admitted-by-peer$/, 'not-admitted-by-peer'],
   [/^ECONNREFUSED$/, 'refused'],
   [/-timeout$|^(ETIMEDOUT|EHOSTUNREACH|ENETUNREACH|ABORT_ERR)$/, 'no-response'],
   [/^(gossip-broken-off|ECONNRESET|EPIPE)$/, 'closed'],

@@ -42,7 +42,7 @@ function Missing({ of, self }: Props<MissingPeer>): ReactElement {
   if (state === 'awaited') return <p className="soft">{t('cluster.awaited', { name })}</p>;
   return (
     <Problem title={t(`cluster.${state}`, { name })}>
-      <FailureDetails of={failure} self={self} />
+      <FailureDetails of={failure} peer={address} self={self} />
     </Problem>
   );
 }
@@ -54,8 +54,8 @@ function MemberProblems({ of, self }: Props<MemberHealth>): ReactElement {
   return (
     <>
       {failure !== undefined && (
-        <Problem title={t(failure.cause === 'udp' ? 'cluster.noUdp' : 'cluster.failing', { name })}>
-          <FailureDetails of={failure} self={self} />
+        <Problem title={t(failureTitle(failure), { name })}>
+          <FailureDetails of={failure} peer={of.address} self={self} />
         </Problem>
       )}
       {clockSkewMs !== undefined && (
@@ -80,12 +80,25 @@ function MemberProblems({ of, self }: Props<MemberHealth>): ReactElement {
   );
 }
 
-function FailureDetails({ of, self }: Props<ConnectionFailure>): ReactElement {
+function failureTitle({ cause }: ConnectionFailure) {
+  if (cause === 'not-admitted' || cause === 'not-admitted-by-peer')
+    return `cluster.${cause}` as const;
+  return cause === 'udp' ? 'cluster.noUdp' : 'cluster.failing';
+}
+
+function FailureDetails({
+  of,
+  peer,
+  self,
+}: Props<ConnectionFailure> & { readonly peer: string }): ReactElement {
   const t = useT();
   return (
     <>
       <div>
-        {t(self.hasDatabase ? 'remedy.database' : `remedy.${of.cause}`, { address: self.address })}
+        {t(self.hasDatabase ? 'remedy.database' : `remedy.${of.cause}`, {
+          address: self.address,
+          peer,
+        })}
       </div>
       <div className="soft">
         {t('cluster.since')} <Time at={of.since} /> (<Age at={of.since} /> {t('ago')})
