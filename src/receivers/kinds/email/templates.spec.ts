@@ -432,6 +432,20 @@ describe('the HTML email', () => {
     expect(decodeURIComponent(hrefs(html).join())).toContain('__uid__="u0"');
   });
 
+  it.each([
+    [{ __values__: '{"B":97.5,"C":1}' }, 'values: B=97.5, C=1'],
+    [{ __value_string__: '[ metric=load value=10 ]' }, 'values: [ metric=load value=10 ]'],
+    [{ __values__: '{"B":97.5}', summary: 'The disk is full' }, undefined],
+  ])('shows the value of a Grafana alert only without a summary: %j', (given, expected) => {
+    for (const pods of [['a'], ['a', 'b']]) {
+      const alerts = pods.map((pod) => {
+        const { alert, status } = aFlushedAlert('firing', { alertname: 'DiskFull', pod });
+        return { status, alert: { ...alert, annotations: Pairs.of(given) } };
+      });
+      expect(/values: [^<]*/.exec(mail((sample) => ({ ...sample, alerts })))?.[0]).toBe(expected);
+    }
+  });
+
   it("shows times in the schedule's zone, or else in UTC, whatever offset the sender used", () => {
     const { alert, status } = aFlushedAlert('firing');
     const startsAtDetail = { offsetMinutes: 480, nanos: 0 };
