@@ -44,6 +44,8 @@ export interface HttpResponse {
   readonly isPartial?: boolean;
   /** Set if a redirect dropped the content of the request, so that this is the response to something else. */
   readonly isDiverted?: boolean;
+  /** Set if that redirect asked for a sign-in, which shows that the request was not handled. */
+  readonly isSignInPage?: boolean;
 }
 
 /** Maximum bytes kept of a response. Some services echo the entire message. */

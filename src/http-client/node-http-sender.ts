@@ -7,6 +7,7 @@ import type { HttpRequest, HttpResponse, HttpSender } from './http-sender.ts';
 import { isKeyError, withoutKey } from './idempotency-key.ts';
 import { redactText } from './redact-text.ts';
 import { hasSameContent, headersFor, type Hop, nextHop } from './redirects.ts';
+import { type Diversion, isSignInPage } from './sign-in-page.ts';
 import type { Targets } from './targets.ts';
 import type { TlsTransports } from './transport/tls-transports.ts';
 import type { Transport } from './transport/transport.ts';
@@ -71,16 +72,19 @@ export class NodeHttpSender implements HttpSender {
       body: request.body,
       leftHost: false,
     };
+    let diversion: Diversion | undefined;
     for (let requestCount = 1; ; requestCount++) {
       const configured = this.#configuredAuthorization(hop, request);
       const response = await (configured === undefined
         ? this.#sendOnce(hop, request, undefined)
         : this.#sendAuthorized(hop, request, configured));
       const next = this.#deps.followRedirects ? nextHop(hop, request.url, response) : undefined;
-      if (next === undefined)
-        return requestCount === 1 || hasSameContent(request, hop)
-          ? response
-          : { ...response, isDiverted: true };
+      if (next === undefined) {
+        if (diversion === undefined || hasSameContent(request, hop)) return response;
+        const isSignIn = isSignInPage(diversion, { url: hop.url, body: response.body });
+        return { ...response, isDiverted: true, isSignInPage: isSignIn };
+      }
+      if (!hasSameContent(request, next)) diversion ??= { from: hop.url, to: next.url };
       if (requestCount >= MAX_REQUESTS)
         throw requestError('http_redirect', `stopped after ${MAX_REQUESTS} redirects`);
       hop = next;

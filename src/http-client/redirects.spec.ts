@@ -24,6 +24,23 @@ describe('nextHop', () => {
     });
   });
 
+  it.each([
+    [301, 'http://a.example/hook?x=1', 'https://a.example/hook?x=1', 'POST'],
+    [301, 'https://a.example/hook', 'https://b.example/hook', 'POST'],
+    [301, 'https://a.example/hook', '/hook/', 'POST'],
+    [302, 'https://a.example/hook', 'https://a.example:8443/hook', 'POST'],
+    [302, 'http://a.example/', 'https://a.example/', 'POST'],
+    [302, 'https://a.example/', 'https://b.example/', 'GET'],
+    [302, 'https://a.example/hook', '/hook/', 'GET'],
+    [302, 'https://a.example/hook', '/hook', 'GET'],
+    [301, 'https://a.example/hook', '/hook?done=1', 'GET'],
+    [301, 'https://a.example/hook', 'http://a.example/hook', 'GET'],
+    [303, 'http://a.example/hook', 'https://a.example/hook', 'GET'],
+  ])('follows %i from %s to %s with %s', (status, url, location, method) => {
+    const body = method === 'POST' ? 'body' : '';
+    expect(next({ ...post, url }, status, location)).toMatchObject({ method, body });
+  });
+
   it.each([200, 300, 304, 305, 400])('does not follow %i, regardless of Location', (status) => {
     expect(next(post, status, '/next')).toBeUndefined();
   });

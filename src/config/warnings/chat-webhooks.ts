@@ -49,7 +49,7 @@ const CHAT_SERVICES = [
   },
 ] as const;
 
-/** Warns about a webhook without `payload` that posts to a chat service. Some report the error in a 200 response, which looks like a delivery. */
+/** Warns about a webhook without `payload` that posts to a chat service. */
 export function chatWebhookWarnings({ receiver, path }: ReceiverAt): readonly UnlocatedWarning[] {
   return receiver.integrations.flatMap(({ kind, config, index }) => {
     if (kind !== 'webhook' || config.payload !== undefined) return [];

@@ -5,8 +5,8 @@ export const REDIRECTED =
   'redirected to a page that did not receive the message, such as a login page: check the URL and the credentials';
 
 /**
- * Marks a success after such a redirect. It is not a failure, because some hosts, such as Google Apps Script, process the
- * request and then redirect to its result. They would receive the notification again at every flush.
+ * Marks a success after such a redirect, unless it asked for a sign-in. Some hosts, such as Google Apps Script, process
+ * the request and then redirect to its result. After a failure, they would receive the notification again at every flush.
  */
 export const REDIRECT_WARNING: NotificationWarning = {
   code: 'other',

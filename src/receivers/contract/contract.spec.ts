@@ -107,6 +107,12 @@ describe.each(cases)('the receiver %s over %s', (kind, protocol, sample) => {
     expectNoSecret(text);
   });
 
+  it('fails if a redirect asks for a sign-in', async () => {
+    const form = '<html><form><input type="password"></form></html>';
+    const server = await redirecting(302, (_request, response) => response.end(form));
+    expect(await notify(server.origin)).toMatchObject({ kind: 'failed' });
+  });
+
   it('succeeds like Alertmanager if the host accepts the request and then redirects', async () => {
     const result = await notify((await redirecting(303, good)).origin);
     // Alertmanager lacks these two integrations.

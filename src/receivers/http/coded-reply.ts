@@ -21,7 +21,9 @@ export interface ReplyCodes extends ReplyKeys {
 }
 
 /** The options of `attempt` that interpret such responses. */
-export function codedReplies(codes: ReplyCodes): Pick<Attempt, 'interpret' | 'isRateLimited'> {
+export function codedReplies(
+  codes: ReplyCodes,
+): Required<Pick<Attempt, 'interpret' | 'isRateLimited'>> {
   return {
     interpret: (response) => interpretReply(response, codes),
     isRateLimited: (response) => {

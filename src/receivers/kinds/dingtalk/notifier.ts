@@ -1,5 +1,5 @@
 import { attempt } from '../../http/attempt.ts';
-import { codedReplies } from '../../http/coded-reply.ts';
+import { DINGTALK_REPLIES } from '../../http/robot-replies.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import { isConfigured } from '../../../http-client/config/secret-source.ts';
@@ -9,13 +9,6 @@ import { dingtalkMessage, dingtalkSignature } from './payload.ts';
 import type { DingtalkConfig } from './schema.ts';
 
 const API_URL = 'https://oapi.dingtalk.com/';
-/** Source: the codes in the documentation of DingTalk's custom robots. */
-const REPLIES = codedReplies({
-  codeKey: 'errcode',
-  messageKey: 'errmsg',
-  limited: [130101, 410100],
-  busy: [-1],
-});
 
 /** A rate-limited robot is blocked for up to ten minutes; retry sooner in case the block is shorter. */
 const DEFAULT_PAUSE_MS = 60_000;
@@ -33,7 +26,7 @@ export function createDingtalkSend(config: DingtalkConfig, deps: ReceiverDeps): 
       url,
       body,
       signal,
-      ...REPLIES,
+      ...DINGTALK_REPLIES,
       secrets: [secret],
       defaultPauseMs: DEFAULT_PAUSE_MS,
     });

@@ -56,6 +56,39 @@ describe('a webhook', () => {
     );
   });
 
+  it.each([
+    [
+      '/robot/send?access_token=a',
+      '{"errcode":310000,"errmsg":"no keyword"}',
+      { retry: false, message: 'errcode 310000: no keyword' },
+    ],
+    [
+      '/cgi-bin/webhook/send?key=a',
+      '{"errcode":45009,"errmsg":"limit"}',
+      { retry: true, reason: 'rateLimited' },
+    ],
+    ['/open-apis/bot/v2/hook/a', '{"code":19002,"msg":"params error"}', { retry: false }],
+    ['/robot/send?access_token=a', '{"errcode":0,"errmsg":"ok"}', { kind: 'sent' }],
+    ['/robot/send?access_token=a', '{"errcode":200}', { kind: 'sent' }],
+    ['/robot/send?access_token=a', 'queued', { kind: 'sent' }],
+    ['/hook', '{"code":10000,"errcode":10000}', { kind: 'sent' }],
+  ])('at %s reads the response %s as %j', async (path, body, expected) => {
+    const server = await startTestServer((_request, response) => response.end(body));
+    const notifier = building({ url: new Secret(server.origin + path) });
+    expect(await notifier.notify(aNotification(), signal)).toMatchObject(expected);
+  });
+
+  it('succeeds once if the service redirects to a result page that requires a sign-in', async () => {
+    const server = await startTestServer(({ url }, response) => {
+      if (url === '/login')
+        response.writeHead(200, { 'content-type': 'text/html' }).end('<input type="password">');
+      else response.writeHead(302, { location: url === '/hook' ? '/tickets/42' : '/login' }).end();
+    });
+    const notifier = building({ url: new Secret(`${server.origin}/hook`) });
+    expect(await notifier.notify(aNotification(), signal)).toMatchObject({ kind: 'sent' });
+    expect(server.received.map(({ method }) => method)).toEqual(['POST', 'GET', 'GET']);
+  });
+
   it('sends the idempotency key, unless http_headers sets that header', async () => {
     const server = await startTestServer();
     const url = new Secret(server.origin);

@@ -55,6 +55,7 @@ describe('wechat', () => {
 
   it.each([
     ['an unknown user', '{"errcode":40003,"errmsg":"invalid userid"}', false],
+    ['an empty code', '{"errcode":"","errmsg":"upstream unavailable"}', true],
     ['a busy system', '{"errcode":-1,"errmsg":"system busy"}', true],
   ])('fails on %s', async (_name, reply, retry) => {
     const sender = new ScriptedSender(tokenOf('token-one'), reply);

@@ -1,5 +1,5 @@
 import { attempt } from '../../http/attempt.ts';
-import { codedReplies } from '../../http/coded-reply.ts';
+import { WECOM_REPLIES } from '../../http/robot-replies.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import { isConfigured } from '../../../http-client/config/secret-source.ts';
@@ -9,13 +9,6 @@ import { wecomRobotMessage } from './payload.ts';
 import type { WecomRobotConfig } from './schema.ts';
 
 const API_URL = 'https://qyapi.weixin.qq.com/';
-/** Source: the global error codes in WeCom's documentation. */
-const REPLIES = codedReplies({
-  codeKey: 'errcode',
-  messageKey: 'errmsg',
-  limited: [45009, 45033],
-  busy: [-1],
-});
 
 /**
  * A robot may send 20 messages a minute, and the response does not say when to retry. Source: WeCom's group robot
@@ -30,7 +23,13 @@ export function createWecomRobotSend(
   return async (sender, notification, signal) => {
     const body = templating.render(notification, (texts) => wecomRobotMessage(config, texts));
     const url = await urlOf(config, readText);
-    return attempt(sender, { url, body, signal, ...REPLIES, defaultPauseMs: DEFAULT_PAUSE_MS });
+    return attempt(sender, {
+      url,
+      body,
+      signal,
+      ...WECOM_REPLIES,
+      defaultPauseMs: DEFAULT_PAUSE_MS,
+    });
   };
 }
 
