@@ -62,7 +62,7 @@ Commands: ${commands.map(({ name }) => `[${code(name)}](#${slug(name)})`).join('
 Without a command, \`tocsin\` runs the server. In a checkout, run \`npm run build\` and use \`dist/tocsin\`.
 
 - Write values as \`--flag=value\` or \`--flag value\`. A value that starts with a hyphen requires the first form.
-- \`--no-flag\` cancels an earlier boolean \`--flag\`, and the reverse.
+- \`--no-flag\` cancels an earlier boolean \`--flag\`, and the reverse. Otherwise, only a flag marked as repeatable can be repeated.
 - Text output shows times in the local time zone (\`TZ\`), with the offset. JSON and CSV output use UTC. Use those in scripts.
 - Matchers and labels can also be one quoted list: \`'{team="db", severity="critical"}'\`.
 - \`alert\`, \`silence\` and \`config routes\` take amtool's arguments and print its formats, including its time zones. They do not read amtool's configuration file,

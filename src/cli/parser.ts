@@ -32,6 +32,8 @@ function flagValue(
   { valueName, choices, repeatable, variable, default: defaultValue }: Flag,
   given: readonly string[],
 ): boolean | string | readonly string[] | undefined {
+  if (!repeatable && given.filter((arg) => nameOf(arg) === `--${name}`).length > 1)
+    throw new UsageError(`flag '${name}' cannot be repeated`);
   if (valueName === undefined) return given.includes(`--${name}`);
   const prefix = `--${name}=`;
   const values = given
@@ -43,12 +45,16 @@ function flagValue(
       throw new UsageError(`invalid --${name} ${JSON.stringify(value)}: ${expected}`);
     }
   const fallback = (variable && processEnvironment()[variable]) || defaultValue;
-  return repeatable ? values : (values.at(-1) ?? fallback);
+  return repeatable ? values : (values[0] ?? fallback);
+}
+
+function nameOf(arg: string): string {
+  return arg.replace(/=.*/s, '');
 }
 
 function checkKnownFlags(given: readonly string[], names: readonly string[]): void {
   const known = names.map((name) => `--${name}`);
-  const unknown = given.map((arg) => arg.replace(/=.*/s, '')).find((arg) => !known.includes(arg));
+  const unknown = given.map(nameOf).find((arg) => !known.includes(arg));
   if (unknown !== undefined)
     throw new UsageError(
       `unknown flag '${redactArgument(unknown)}'${didYouMean(unknown, [...known, '--help']) ?? ''}`,

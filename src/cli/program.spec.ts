@@ -60,6 +60,9 @@ describe('command parsing', () => {
     [['echo', '--zzz'], "unknown flag '--zzz', try --help"],
     [['echo', '--comment', '--json'], '--comment requires a value, try --help'],
     [['echo', '--dry-run.all=no'], '--dry-run.all does not take a value, try --help'],
+    [['echo', '--comment=a', '-c', 'b'], "flag 'comment' cannot be repeated, try --help"],
+    [['echo', '--json', '--format=text'], "flag 'format' cannot be repeated, try --help"],
+    [['echo', '-d', '--dry-run.all'], "flag 'dry-run.all' cannot be repeated, try --help"],
     [['echo', '--format=xml'], 'invalid --format "xml": expected one of text, json, try --help'],
     [['echo', 'a', 'b'], 'too many arguments: expected 1 argument but got 2: a, b, try --help'],
   ])('rejects %j with exit code 2', async (args, message) => {
