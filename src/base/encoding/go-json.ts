@@ -27,6 +27,11 @@ export class RawJson {
   constructor(text: string) {
     this.text = text;
   }
+
+  /** `JSON.stringify` accepts only a raw scalar, and throws for an object or a list. */
+  toJSON(): unknown {
+    return (JSON as JSON & { rawJSON(text: string): unknown }).rawJSON(this.text);
+  }
 }
 
 /**

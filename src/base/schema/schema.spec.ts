@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { RawJson } from '../encoding/go-json.ts';
 import { Secret } from '../secret.ts';
 import {
   goDuration,
@@ -140,8 +141,8 @@ describe('collections are parsed', () => {
   });
 
   it('as JSON data if any value is allowed', () => {
-    expect(read(anything(), { a: [yes, number(5n)], b: { c: NULL } })).toEqual({
-      a: [true, 5],
+    expect(read(anything(), { a: [yes, number(2n ** 63n)], b: { c: NULL } })).toEqual({
+      a: [true, new RawJson('9223372036854775808')],
       b: { c: null },
     });
   });

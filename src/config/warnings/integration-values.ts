@@ -3,9 +3,8 @@ import type { UnlocatedWarning } from '../problem-locator.ts';
 import type { ScalarAt } from '../scalars.ts';
 import { TEMPLATE_ACTION } from './variables.ts';
 
-/** The keys that take any YAML and send it as JSON. Elsewhere, the key's type decides how a scalar is read. */
-const JSON_KEY =
-  /^(?:http_configs\.json|webhook_configs\.payload|pagerduty_configs\.details|jira_configs\.fields)$/;
+/** Alertmanager's keys that take any YAML and send it as JSON. Elsewhere, the key's type decides how a scalar is read. */
+const JSON_KEY = /^(?:webhook_configs\.payload|pagerduty_configs\.details|jira_configs\.fields)$/;
 /** The keys of request URLs. Pushover's `url` is a link in the message. */
 const URL_KEY = /^(?!pushover_)\w+\.(?:api_|webhook_)?url$/;
 
@@ -27,8 +26,7 @@ export function integrationValueWarnings({ scalar, path }: ScalarAt): readonly U
   return [];
 }
 
-/** For example `+1555` (1555), `0123` (83), `NO` (false), or an ID with more digits than a double holds. */
+/** For example `+1555` (1555), `0123` (83) or `NO` (false). */
 function changesInJson({ text, value }: Scalar): boolean {
-  if (typeof value === 'string' || value === null) return false;
-  return JSON.stringify(typeof value === 'bigint' ? Number(value) : value) !== text.toLowerCase();
+  return typeof value !== 'string' && value !== null && String(value) !== text.toLowerCase();
 }

@@ -340,9 +340,9 @@ function integrationFindings(kind: string, settings: string): readonly string[] 
 
 describe('json_value_changed', () => {
   const inJson = (value: string): readonly string[] =>
-    integrationFindings('http', `url: "http://x", json: { to: [${value}] }`);
+    integrationFindings('webhook', `url: "http://x", payload: { to: [${value}] }`);
 
-  it.each(['+15555550100', '02055501234', '089', '1234567890123456789', '1.10', '12e3', 'NO'])(
+  it.each(['+15555550100', '02055501234', '089', '123456789012345678901234', '1.10', '12e3', 'NO'])(
     'reports %s without quoting it',
     (value) => {
       expect(inJson(value)).toEqual([expect.stringMatching(/^b.yml:4 json_value_changed/)]);
@@ -350,15 +350,21 @@ describe('json_value_changed', () => {
     },
   );
 
-  it.each(['"+15555550100"', '15555550100', '0', '-1.5', 'True', 'null', '~', '2026-03-01'])(
-    'accepts %s',
-    (value) => {
-      expect(inJson(value)).toEqual([]);
-    },
-  );
+  it.each([
+    '"+15555550100"',
+    '1234567890123456789',
+    '0',
+    '-1.5',
+    'True',
+    'null',
+    '~',
+    '2026-03-01',
+  ])('accepts %s', (value) => {
+    expect(inJson(value)).toEqual([]);
+  });
 
   it.each([
-    ['webhook', 'url: "http://x", payload: { to: +1 }', 1],
+    ['http', 'url: "http://x", json: { to: +1 }', 0],
     ['pagerduty', 'routing_key: k, details: { to: +1 }', 1],
     ['jira', 'api_url: "http://x", project: P, issue_type: Bug, fields: { to: +1 }', 1],
     ['http', 'url: "http://x", send_resolved: no, form: { to: +1, json: +1 }', 0],
@@ -402,7 +408,6 @@ contact_methods:
   expect(findings(main, extensions(text))).toEqual([
     expect.stringMatching(/^b.yml:5 service_ends/),
     expect.stringMatching(/^b.yml:7 url_fragment/),
-    expect.stringMatching(/^b.yml:8 json_value_changed/),
     expect.stringMatching(/^b.yml:9 group_label_empty: .GroupLabels.b .* this contact method/),
   ]);
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { fc } from '../../base/testing/properties.ts';
 import { goJson } from '../../base/encoding/go-json.ts';
+import { plainValue } from '../../base/schema/scalar.ts';
 import { readYaml } from '../../base/yaml/document.ts';
 import { renderData } from './rendered-data.ts';
 
@@ -10,6 +11,11 @@ function render(value: unknown): string {
 }
 
 describe('renderData', () => {
+  it('keeps every digit of a configured 64-bit integer', () => {
+    const written = '[1234567890123456789,-9223372036854775808]';
+    expect(render(plainValue(readYaml(written).tree ?? []))).toBe(written);
+  });
+
   it.each<[string, unknown, string]>([
     ['a text', 'a {{x}}', '"a X"'],
     ['a number', '{{ x }}12', '"{{ x }}12"'],

@@ -1,4 +1,4 @@
-import type { GoJson } from '../../base/encoding/go-json.ts';
+import { type GoJson, RawJson } from '../../base/encoding/go-json.ts';
 import { isTreeMap, Scalar } from '../../base/schema/scalar.ts';
 import type { Tree } from '../../base/schema/scalar.ts';
 
@@ -23,7 +23,8 @@ export interface DataRendering {
  */
 export function renderData(value: unknown, rendering: DataRendering): GoJson {
   if (typeof value === 'string') return valueOf(rendering.value(value), rendering.readYaml);
-  if (typeof value !== 'object' || value === null) return (value ?? null) as GoJson;
+  if (typeof value !== 'object' || value === null || value instanceof RawJson)
+    return (value ?? null) as GoJson;
   if (Array.isArray(value)) return value.map((item) => renderData(item, rendering));
   return new Map(
     Object.entries(value).map(

@@ -1,6 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
+import { object, readTree } from '../../../base/schema/schema.ts';
 import { Secret } from '../../../base/secret.ts';
 import { stub } from '../../../base/testing/stub.ts';
+import { readYaml } from '../../../base/yaml/document.ts';
 import type { HttpSender } from '../../../http-client/http-sender.ts';
 import { Pairs } from '../../../labels/pairs.ts';
 import type {
@@ -58,6 +60,23 @@ async function send(
 }
 
 describe('an http request', () => {
+  it.each([
+    ['+15555550100', '"+15555550100"'],
+    ['0123456701', '"0123456701"'],
+    ['NO', '"NO"'],
+    ['1234567890123456789', '1234567890123456789'],
+    ['1.10', '1.10'],
+    ['5', '5'],
+    ['"5"', '"5"'],
+    ['True', 'true'],
+    ['~', 'null'],
+  ])('sends %s in json as %s', async (written, sent) => {
+    const { tree } = readYaml(`{ json: { a: [${written}] } }`);
+    const settings = readTree(object(http.schema.shape()), tree);
+    const { body } = await send({ json: 'value' in settings && settings.value?.['json'] });
+    expect(body).toBe(`{"a":[${sent}]}`);
+  });
+
   it('keeps rendered strings as strings, and other JSON values as they are', async () => {
     const json = { to: '+15555550100', text: ['{{ .Text }}'], count: 1, on: true, none: null };
     const { body = '' } = await send({ json, message: 'DiskFull: 97' });
