@@ -12,15 +12,20 @@ import { AuditModule } from '../audit/audit.module.ts';
 import { IncidentActionsApiModule } from '../ext/incident-actions/incident-actions.module.ts';
 import { SourcesApiModule } from '../ext/sources/sources.module.ts';
 import { StorageStatusModule } from '../storage-status.module.ts';
+import { AckResponses } from './ack-responses.ts';
+import { AckSubjects } from './ack-subjects.ts';
 import { AckController } from './ack.controller.ts';
 import { AnswersMetrics } from './answers.metrics.ts';
 import { AnswersService } from './answers.service.ts';
 import { CallAcknowledger } from './call-acknowledger.ts';
 import { CallStatuses } from './call-statuses.ts';
 import { CheckConfirmations } from './check-confirmations.ts';
+import { LinkAcknowledgements } from './link-acknowledgements.ts';
 import { LinkEscalations } from './link-escalations.ts';
 import { LinkPages } from './link-pages.ts';
+import { LinkReader } from './link-reader.ts';
 import { LinkResults } from './link-results.ts';
+import { LinkSubmissions } from './link-submissions.ts';
 
 @Module({
   imports: [
@@ -40,9 +45,14 @@ import { LinkResults } from './link-results.ts';
   ],
   controllers: [AckController],
   providers: [
+    AckResponses,
+    AckSubjects,
+    LinkAcknowledgements,
     LinkEscalations,
     LinkPages,
+    LinkReader,
     LinkResults,
+    LinkSubmissions,
     AnswersMetrics,
     AnswersService,
     CallAcknowledger,
