@@ -35,7 +35,6 @@ describe('an open failure', () => {
     'alert-fires-again-while-its-resolution-fails.json': 'swallowed page',
     'reload-ends-a-waiting-group-early.json': 'early notification',
     'alert-joins-a-resolution-in-its-peer-wait.json': 'early notification',
-    'new-alert-ends-the-wait-of-a-resolution.json': 'history invents a failure',
     'spacing-outlasts-a-rate-limit.json': ['history invents a failure', 'late'],
   };
 

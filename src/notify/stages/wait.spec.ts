@@ -389,6 +389,18 @@ describe('in a cluster', () => {
     expect(await handled).toMatchObject({ integrations: [{ kind: 'sent' }] });
   });
 
+  it('postpones a superseded flush without reporting a failure', async () => {
+    const superseded = new AbortController();
+    const handled = lab
+      .pipeline([integration()], {}, lab.position(15))
+      .handle({ ...lab.flush(lab.firing('1')), superseded: superseded.signal });
+    await lab.clock.advance(SECOND);
+    superseded.abort();
+    const { success, integrations, undelivered } = await handled;
+    expect([success, undelivered?.size]).toEqual([false, 1]);
+    expect(integrations).toMatchObject([{ kind: 'skipped', reason: 'first notification' }]);
+  });
+
   it('ends the peer wait at shutdown, but finishes attempts in flight', async () => {
     const sending = integration([failing(true), SENT]);
     const subject = lab.pipeline([sending], {}, lab.position(0));
@@ -400,7 +412,8 @@ describe('in a cluster', () => {
     subject.beginShutdown();
     waiting.beginShutdown();
     expect(await given).toMatchObject({
-      integrations: [{ kind: 'failed', attempts: 0, failure: 'contextCanceled' }],
+      success: false,
+      integrations: [{ kind: 'skipped', reason: 'first notification' }],
     });
     expect(await lab.counter('notifications_failed_total')).toBe(0);
     await lab.clock.advance(SECOND);
