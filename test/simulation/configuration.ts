@@ -81,6 +81,15 @@ export function sendsResolved(plan: Plan, integration: string): boolean {
   );
 }
 
+/** Whether the integration has `mute_action: send_resolved_when_muted`, which needs `send_resolved`. */
+export function resolvesWhenMuted(plan: Plan, integration: string): boolean {
+  return (
+    plan.settings.resolvesWhenMuted === true &&
+    integration.startsWith('team/') &&
+    sendsResolved(plan, integration)
+  );
+}
+
 /** The main file before or after the route edit, as JSON, which is valid YAML. */
 export function configText(plan: Plan, isEdited: boolean): string {
   const { settings, routeEdit } = plan;
@@ -179,10 +188,10 @@ function smsReceivers(plan: Plan): object[] {
 }
 
 function escalationKeys({ settings }: Plan): Record<string, unknown> & { receivers: object[] } {
-  const { escalation, resolvesWhenMuted } = settings;
+  const { escalation } = settings;
   const team = {
     name: 'team',
-    ...(resolvesWhenMuted && { mute_action: 'send_resolved_when_muted' }),
+    ...(settings.resolvesWhenMuted && { mute_action: 'send_resolved_when_muted' }),
   };
   if (escalation === undefined) return { receivers: [team] };
   const step = { after: `${escalation.afterMs}ms`, matchers: ['severity="critical"'] };

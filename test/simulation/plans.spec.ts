@@ -27,7 +27,6 @@ describe('an open failure', () => {
   const kinds: Readonly<Record<string, string | readonly string[]>> = {
     'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',
     'acknowledgement-overtakes-a-new-alert.json': 'late step',
-    'alert-fires-between-the-flushes-of-two-replicas.json': 'falsely firing',
     'call-lists-an-alert-that-was-acknowledged-again.json': 'acknowledged escalation',
     'paused-replica-reads-an-old-heartbeat.json': 'late',
     'route-edit-drops-the-resolution-of-a-step.json': 'lost',

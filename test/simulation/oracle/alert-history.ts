@@ -9,7 +9,7 @@ import { type Acknowledged, acknowledgedPeriods } from './acknowledged-periods.t
 import type { Conditions } from './conditions.ts';
 import type { Circumstances } from './evidence.ts';
 import { REPLICATION_MS } from './fault-periods.ts';
-import { mutePeriods } from './mute-periods.ts';
+import { mutePeriods, offHoursOf } from './mute-periods.ts';
 
 /** From `heartbeat-monitoring.md`: replicas share heartbeats, and check for missing ones, every quarter of the timeout. */
 const HEARTBEAT_LAG_MS = HEARTBEAT_TIMEOUT_MS / 4;
@@ -35,6 +35,8 @@ export interface AlertHistory {
   /** When its problem outlasts a restart of its sender, which has not fired it again yet. */
   readonly interrupted: readonly Interval[];
   readonly muted: Periods;
+  /** The part of `muted.possibly` that is due to its route's time interval, which also withholds resolutions. */
+  readonly offHours: readonly Interval[];
   readonly acknowledged: Acknowledged;
   /** The part of `firing.certainly` in which a running replica could know of the alert and reach the receivers. */
   readonly notifiable: readonly Interval[];
@@ -77,6 +79,7 @@ export function alertHistories(circumstances: Circumstances): AlertHistory[] {
       escalates: severity === 'critical' && plan.settings.escalation !== undefined,
       interrupted: interruptionsOf(alert.id, postsById.get(alert.id) ?? [], plan),
       muted: mutePeriods(groupOf(alert.id), inhibitor?.firing, circumstances),
+      offHours: offHoursOf(groupOf(alert.id), circumstances),
       acknowledged: acknowledgedPeriods(alert.id, alert.firing, circumstances),
     };
   });
@@ -135,7 +138,7 @@ function isOldAndRemote(resolution: Post, post: Post): boolean {
  */
 function firingPeriods(
   posts: readonly Post[],
-  { plan, contract: { skew }, conditions }: Circumstances,
+  { plan, deliveries, contract: { skew }, conditions }: Circumstances,
 ): FiringHistory {
   const certainly: Interval[] = [];
   const possibly: Interval[] = [];
@@ -148,6 +151,8 @@ function firingPeriods(
       .map((each) => [each, sharedMs(each, conditions)]),
   );
   for (const [i, post] of posts.entries()) {
+    // As in Alertmanager, a resolution from a clock that is ahead is a firing until its `endsAt`.
+    if (!hasEnded(post, 0) && !post.firing) possibly.push([post.sentMs, post.endsAtMs]);
     if (!post.firing) continue;
     const isOwn = ({ senderName }: Post): boolean => senderName === post.senderName;
     // Another sender's earlier request may still be replicating, and take effect after this one.
@@ -182,10 +187,17 @@ function firingPeriods(
   }
   const { held, bridged } = holdsOf(posts, conditions);
   const afterGapsMs = [...laterStarts(union(possibly)), ...afterExpiries(posts)];
+  // A hold also ends when the peer returns. If the alert is then resolved, its next post is a new firing.
+  const unreported = bridged.filter(
+    (hold) =>
+      !deliveries.some(
+        ({ atMs, resolved }) => resolved.includes(posts[0]?.id ?? '') && containing([hold], atMs),
+      ),
+  );
   return {
     firing: { certainly: union(certainly), possibly: union(possibly) },
     refiringsMs: [
-      ...afterGapsMs.filter((atMs) => !containing(bridged, atMs)),
+      ...afterGapsMs.filter((atMs) => !containing(unreported, atMs)),
       ...afterResolutions(posts),
     ],
     held,

@@ -10,7 +10,7 @@ import {
 } from '../intervals.ts';
 import type { Call, Delivery, Downtime, Observations, Post } from '../observations.ts';
 import { RELOAD_SPACING_MS } from '../plan/incidents.ts';
-import type { Plan } from '../plan/plan.ts';
+import { type Plan, restartsOf } from '../plan/plan.ts';
 import { MINUTE } from '../plan/time.ts';
 import { affects, affectsIntegration, type CutOff, type Fault, loses } from '../world/faults.ts';
 import { type Contract, SLACK_MS } from './contract.ts';
@@ -111,7 +111,7 @@ export class Conditions {
 
   /** How long after a firing post has expired every running replica may withhold the resolution. */
   holdMs(post: Post): number {
-    const { replicas, disruptions } = this.#plan;
+    const { replicas, senders } = this.#plan;
     // Until the flush that reports it, an expiry can still be held.
     const unreported: Interval = [
       post.sentMs,
@@ -119,10 +119,12 @@ export class Conditions {
     ];
     if (post.sender !== 'prometheus' || !this.#hasOnlyRuleEvaluators) return 0;
     // The survivor has lost its only peer and its senders, which it cannot tell from a loss of its own network.
-    const isAlone =
-      replicas === 2 &&
-      disruptions.some(({ kind, atMs }) => kind === 'reboot' && containing([unreported], atMs));
-    return isAlone ? ISOLATION_HOLD_MS : 0;
+    const isAlone = this.#downtimes.some(({ fromMs, toMs }) =>
+      senders.every((sender) =>
+        overlapsAny(unreported, within(restartsOf(this.#plan, sender), [fromMs, toMs])),
+      ),
+    );
+    return replicas === 2 && isAlone ? ISOLATION_HOLD_MS : 0;
   }
 
   /**

@@ -9,6 +9,9 @@ import { allFaultPeriods, faultPeriods, SETTLE_MS } from './fault-periods.ts';
 /** The contracts' allowance for replication, coordination and the request. */
 export const SLACK_MS = 5000;
 
+/** The repeat interval counts from the send, and requests differ in latency. */
+export const LATENCY_MS = 500;
+
 /** Alertmanager's retry backoff grows to a minute, with 50% jitter. */
 export const MAX_BACKOFF_MS = 90_000;
 

@@ -24,10 +24,11 @@ export function flushWaitMs(evidence: Evidence, alert: AlertHistory, atMs: numbe
   const { groupWaitMs } = plan.settings;
   const postedMs = atMs - REPLICATION_MS;
   if (!alert.firing.certainly.some(([fromMs]) => fromMs === atMs)) return contract.flushMs;
-  const holders = groupMembers(evidence, alert).map((each) =>
-    mayBeInGroup(evidence, each, [postedMs, atMs]),
-  );
-  if (holders.includes('all')) return contract.flushMs;
+  const members = groupMembers(evidence, alert);
+  const holders = members.map((each) => mayBeInGroup(evidence, each, [postedMs, atMs]));
+  const others = members.filter((each) => each !== alert);
+  if (holders.includes('all') || skipsGroupWait(evidence, others, [postedMs, atMs]))
+    return contract.flushMs;
   // A route edit during that wait creates another group. As in Alertmanager, it has its own `group_wait`.
   const edits = conditions.routeEdit ? [conditions.routeEdit] : [];
   const [, createdMs = atMs] = within(edits, [atMs, atMs + groupWaitMs])[0] ?? [];
@@ -35,6 +36,21 @@ export function flushWaitMs(evidence: Evidence, alert: AlertHistory, atMs: numbe
   if (!holders.includes('some')) return newGroupMs;
   // The replica that creates the group may be the last in the sending order.
   return Math.min(newGroupMs + contract.peerWaitMs, contract.flushMs);
+}
+
+/** As in Alertmanager, an alert whose `startsAt` is older than `group_wait` flushes its new group at once, without later ones. */
+function skipsGroupWait(
+  { posts, plan }: Evidence,
+  alerts: readonly AlertHistory[],
+  during: Interval,
+): boolean {
+  return posts.some(
+    ({ id, firing, sentMs, startsAtMs = Infinity }) =>
+      firing &&
+      containing([during], sentMs) !== undefined &&
+      startsAtMs + plan.settings.groupWaitMs < during[1] &&
+      alerts.some((each) => each.id === id),
+  );
 }
 
 /**

@@ -3,19 +3,17 @@ import { escalationIntegrations, minIntervalMs, sendsResolved } from '../configu
 import { containing, covers, type Interval, overlapsAny } from '../intervals.ts';
 import type { Delivery, ReceiverRequest } from '../observations.ts';
 import { acknowledgedMs, isUnreplicated } from './acknowledgements.ts';
-import { SLACK_MS } from './contract.ts';
+import { LATENCY_MS, SLACK_MS } from './contract.ts';
 import {
   deliveriesOf,
   describeDelivery,
   type Evidence,
   firstAlertOf,
   groupMembers,
+  isRepeatDue,
 } from './evidence.ts';
 import { REPLICATION_MS } from './fault-periods.ts';
 import type { Cause, Finding } from './finding.ts';
-
-/** The repeat interval counts from the send, and requests differ in latency. */
-const LATENCY_MS = 500;
 
 export function checkDuplicates(evidence: Evidence): Finding[] {
   const groups = Map.groupBy(evidence.deliveries, (each) => `${each.integration} ${each.groupKey}`);
@@ -61,10 +59,6 @@ function judgeDelivery(
       cause: isCutOff ? 'partition' : cause,
     },
   ];
-}
-
-function isRepeatDue({ plan }: Evidence, previous: Delivery, { atMs, firing }: Delivery): boolean {
-  return firing.length > 0 && atMs >= previous.atMs + plan.settings.repeatIntervalMs - LATENCY_MS;
 }
 
 /** Whatever the faults, only retries after an unknown outcome come more often than once per replica and flush. */

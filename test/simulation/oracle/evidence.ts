@@ -5,7 +5,7 @@ import { INCIDENT_ALERT_NAME } from '../plan/incidents.ts';
 import { groupOf } from '../plan/plan.ts';
 import type { AlertHistory } from './alert-history.ts';
 import type { Conditions } from './conditions.ts';
-import type { Contract } from './contract.ts';
+import { type Contract, LATENCY_MS } from './contract.ts';
 
 /** The observations, and what every check derives from them. */
 export interface Evidence extends Circumstances {
@@ -64,27 +64,23 @@ export function notifiedPeriods(
   return periodsOf(deliveriesOf(evidence, integration, alert.id), alert.id, endsMs);
 }
 
-/**
- * Without escalation, as in Alertmanager, an alert is new again only after its whole group has resolved unmuted.
- * `mute_action` does not apply to an integration without resolutions.
- */
+/** Without escalation, as in Alertmanager, an alert is new again only after its whole group has resolved. */
 function unsentResolutionsMs(
   evidence: Evidence,
-  { id, escalates, firing, muted }: AlertHistory,
+  { id, escalates, firing }: AlertHistory,
 ): number[] {
   const { contract, conditions } = evidence;
   const unreliable = [...conditions.receiverOutages('team/0'), ...contract.combined];
   return deliveriesOf(evidence, 'team/0', id)
     .filter((each) => each.resolved.includes(id) && (escalates || each.firing.length === 0))
     .map((each): Interval => [conditions.earliestFlushMs(each), each.atMs])
-    .filter((flush) => escalates || !overlapsAny(flush, muted.possibly))
     .filter(([fromMs, toMs]) => !overlapsAny([fromMs - contract.boundMs, toMs], unreliable))
     .filter(([, toMs]) => !containing(firing.possibly, toMs))
     .map(([, toMs]) => toMs);
 }
 
 /**
- * When the alert's whole group has certainly been flushed as resolved and unmuted, at an integration with `min_interval`. Its
+ * When the alert's whole group has certainly been flushed as resolved, at an integration with `min_interval`. Its
  * flushes are independent of the team's, and its last message can come after the resolution.
  */
 function closedGroupsMs(evidence: Evidence, integration: string, alert: AlertHistory): number[] {
@@ -96,7 +92,7 @@ function closedGroupsMs(evidence: Evidence, integration: string, alert: AlertHis
   const unreliable = [
     ...conditions.receiverOutages(integration),
     ...contract.combined,
-    ...members.flatMap(({ muted }) => muted.possibly),
+    ...alert.offHours,
   ];
   const quiet = without([0, plan.endMs], union(members.flatMap(({ firing }) => firing.possibly)));
   return quiet.flatMap(([fromMs, toMs]) => {
@@ -139,16 +135,35 @@ export function announcementsOf(
   );
 }
 
-/** The resolution of another alert lists this one if the step shows it as firing, also while it awaits a restart. */
+/** The resolution or repeat of another alert lists this one if the step shows it as firing, also while it awaits a restart. */
 export function reportsOthers(
   evidence: Evidence,
   { id }: AlertHistory,
   delivery: Delivery,
 ): boolean {
-  const { integration, resolved, atMs } = delivery;
+  const { integration, firing, resolved, atMs } = delivery;
   const wasShown = (each: string): boolean =>
     containing(shownFiring(evidence, integration, each), atMs - 1) !== undefined;
-  return wasShown(id) && resolved.some(wasShown);
+  if (!wasShown(id)) return false;
+  const previous = deliveriesOf(evidence, integration, id).findLast((each) => each.atMs < atMs);
+  const isRepeated = (other: AlertHistory): boolean =>
+    other.id !== id &&
+    firing.includes(other.id) &&
+    containing(notifiedPeriods(evidence, integration, other), atMs - 1) !== undefined;
+  return (
+    resolved.some(wasShown) ||
+    (previous !== undefined &&
+      isRepeatDue(evidence, previous, delivery) &&
+      evidence.alerts.some(isRepeated))
+  );
+}
+
+export function isRepeatDue(
+  { plan }: Evidence,
+  previous: Delivery,
+  { atMs, firing }: Delivery,
+): boolean {
+  return firing.length > 0 && atMs >= previous.atMs + plan.settings.repeatIntervalMs - LATENCY_MS;
 }
 
 export function firstAlertOf({ firing, resolved }: ReceiverRequest): string | undefined {

@@ -6,6 +6,7 @@ import type { Plan } from '../plan/plan.ts';
 import { MINUTE } from '../plan/time.ts';
 import { loses } from '../world/faults.ts';
 import type { AlertHistory } from './alert-history.ts';
+import { SLACK_MS } from './contract.ts';
 import { deliveriesOf, describeDelivery, type Evidence } from './evidence.ts';
 import { REPLICATION_MS } from './fault-periods.ts';
 import type { Cause, Finding, FindingKind } from './finding.ts';
@@ -91,15 +92,20 @@ function isOnlyNotice(
   if (escalationIntegrations(plan).includes(integration) && containing(held, atMs)) return false;
   const [fromMs, toMs] = firing.possibly.findLast(([startMs]) => startMs < atMs) ?? [0, 0];
   const firedMs = Math.max(fromMs, ...refiringsMs.filter((each) => each < atMs));
-  const isKnown = deliveriesOf(evidence, integration, id).some(
-    (each) => firedMs < each.atMs && each.atMs < atMs && each.respondedMs !== undefined,
-  );
+  // A resolution from a flush just before the alert fired again is about the previous firing.
+  const isKnown = deliveriesOf(evidence, integration, id)
+    .filter((each) => each.atMs < atMs && each.respondedMs !== undefined)
+    .some(
+      (each) => firedMs < (each.firing.includes(id) ? each.atMs : conditions.earliestFlushMs(each)),
+    );
   const outages = sendsResolved(plan, integration) ? [] : conditions.receiverOutages(integration);
   const [acceptedMs] = without([toMs, Infinity], outages).findLast(
     ([startMs]) => startMs <= atMs,
   ) ?? [toMs];
   const deadlineMs = contract.deadlineMs(acceptedMs) + minIntervalMs(plan, integration);
-  return !isKnown && atMs <= Math.max(deadlineMs, toMs + carryOverMs(plan, integration));
+  // As in Alertmanager, a follower sends what only its flush saw, after the peer wait.
+  const waitMs = Math.max(contract.peerWaitMs + SLACK_MS, carryOverMs(plan, integration));
+  return !isKnown && atMs <= Math.max(deadlineMs, toMs + waitMs);
 }
 
 /** From `internals/limits.md`: without `send_resolved`, an alert that waits for `min_interval` is sent for this long after its end. */

@@ -10,7 +10,7 @@ import {
   without,
 } from '../intervals.ts';
 import { clockTime } from '../timeline.ts';
-import { escalationIntegrations } from '../configuration.ts';
+import { escalationIntegrations, isPhone } from '../configuration.ts';
 import type { Delivery } from '../observations.ts';
 import { groupOf } from '../plan/plan.ts';
 import type { AlertHistory } from './alert-history.ts';
@@ -56,7 +56,9 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
   const { integration, previous, afterMs } = step;
   const members = incident.members.map(({ alert, belongs }) => ({
     alert,
-    waiting: within(certainlyWaiting(evidence, alert, integration), belongs.certainly),
+    waiting: within(certainlyWaiting(evidence, alert, integration), belongs.certainly).map(
+      (period) => withProgress(evidence, alert, period),
+    ),
   }));
   const startsMs = members.flatMap(({ alert, waiting }) =>
     turnsOf(evidence, previous, alert)
@@ -92,10 +94,11 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
     const deadlines = without([dueMs, toMs], closed).flatMap((open) => {
       // An alert that fires again waits for a flush, but a call starts as soon as the phone is free.
       const flushMs = open[0] === dueMs ? dueMs : contract.deadlineMs(open[0]) + contract.skewMs;
-      return without(open, outages).map(([freeMs, endMs]): Interval => [
-        Math.max(flushMs, stepDeadlineMs(evidence, freeMs)),
-        endMs,
-      ]);
+      return without(open, outages).map(([freeMs, endMs]): Interval => {
+        const isRepeated = hasFailedCall(evidence, incident, integration, [fromMs, freeMs]);
+        const sentMs = isRepeated ? contract.deadlineMs(freeMs) : stepDeadlineMs(evidence, freeMs);
+        return [Math.max(flushMs, sentMs), endMs];
+      });
     });
     const missed = deadlines.find(
       ([deadlineMs, endMs]) => deadlineMs < Math.min(endMs, plan.endMs),
@@ -111,6 +114,36 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
       },
     ];
   });
+}
+
+/** "Route edit": each alert keeps its own progress. One that no flush has seen has none, so a split starts its timer. */
+function withProgress(evidence: Evidence, alert: AlertHistory, waiting: Interval): Interval {
+  const { plan, conditions } = evidence;
+  const [editMs = Infinity, editedMs = Infinity] = conditions.routeEdit ?? [];
+  const isUnseen =
+    plan.routeEdit?.kind === 'split' &&
+    containing([waiting], editMs) !== undefined &&
+    containing(notifiedPeriods(evidence, 'team/0', alert), editMs) === undefined;
+  return isUnseen ? [editedMs, waiting[1]] : waiting;
+}
+
+/** From `calls.md`: a call that the provider accepted, but that did not ring, is repeated at a flush with its own alerts. */
+function hasFailedCall(
+  { plan, rejections }: Evidence,
+  { members }: Incident,
+  integration: string,
+  during: Interval,
+): boolean {
+  return (
+    isPhone(plan, integration) &&
+    rejections.some(
+      (each) =>
+        each.integration === integration &&
+        each.errorStatus === undefined &&
+        containing([during], each.atMs) !== undefined &&
+        members.some(({ alert }) => each.firing.includes(alert.id)),
+    )
+  );
 }
 
 /** Until its turn in a restarted escalation, a later step lists the alert only beside the resolutions of others. */
@@ -134,8 +167,9 @@ function stepDeadlineMs({ contract, conditions }: Evidence, dueMs: number): numb
 }
 
 /** A step announces all open alerts, so that one answer stops the incident. */
-function omissions(evidence: Evidence, { members }: Incident, { integration }: Step): Finding[] {
-  const { contract, conditions } = evidence;
+function omissions(evidence: Evidence, incident: Incident, { integration }: Step): Finding[] {
+  const { contract, conditions, deliveries } = evidence;
+  const { members } = incident;
   const announcements = new Set(
     members.flatMap(({ alert, belongs }) =>
       announcementsOf(evidence, integration, alert).filter(
@@ -146,9 +180,13 @@ function omissions(evidence: Evidence, { members }: Incident, { integration }: S
     ),
   );
   return [...announcements].flatMap((delivery) => {
-    const { atMs, firing } = delivery;
+    const { atMs, firing, groupKey } = delivery;
     // A retry lists the alerts for which the step was reached. So does a call that has waited for the phone.
-    if (!contract.isHealthy([atMs, atMs])) return [];
+    const previous = deliveries.findLast(
+      (each) => each.integration === integration && each.groupKey === groupKey && each.atMs < atMs,
+    );
+    const isRepeated = hasFailedCall(evidence, incident, integration, [previous?.atMs ?? 0, atMs]);
+    if (isRepeated || !contract.isHealthy([atMs, atMs])) return [];
     const flushMs = conditions.earliestFlushMs(delivery);
     const [engagedMs = flushMs] =
       union(conditions.receiverOutages(integration), SLACK_MS).find((each) =>

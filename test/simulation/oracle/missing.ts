@@ -43,14 +43,11 @@ function missingFiring(
   const falselyResolved = deliveriesOf(evidence, integration, id).filter(
     ({ resolved, atMs }) => resolved.includes(id) && containing(firing.certainly, atMs),
   );
-  // A restart is due only while the alert has no new acknowledgement.
-  const reacknowledged = acknowledged.possibly.filter(([, toMs]) =>
-    acknowledged.restarts.some(([fromMs]) => fromMs < toMs),
+  // Escalation starts over only for an unacknowledged alert. Alertmanager sends nothing for one that is already listed.
+  const answered = (alert.escalates ? acknowledged.possibly : []).flatMap((period) =>
+    within(shownFiring(evidence, integration, id), period),
   );
-  const restarted = reacknowledged.flatMap((period) =>
-    without(period, without(period, shownFiring(evidence, integration, id))),
-  );
-  const excluded = [...notified, ...restarted, ...unnoticed(evidence, id, falselyResolved)];
+  const excluded = [...notified, ...answered, ...unnoticed(evidence, id, falselyResolved)];
   const wrong = due.flatMap((period) => without(period, excluded));
   return overdue(evidence, { integration, alert, status: 'firing' }, wrong, (atMs) =>
     notified.some(([fromMs]) => fromMs === atMs),

@@ -49,6 +49,13 @@ export function mutePeriods(
   };
 }
 
+/** When the time interval of a group's route may mute it, on any replica's clock. */
+export function offHoursOf(group: string, { plan, contract }: Circumstances): Interval[] {
+  const { muteInterval } = plan.settings;
+  if (muteInterval === undefined || !group.startsWith(`${METRIC_ALERT_NAME}/`)) return [];
+  return [[muteInterval[0] - contract.skewMs, muteInterval[1] + contract.skewMs]];
+}
+
 function plannedPeriods(
   { during, change }: PlannedSilence,
   { plan, downtimes }: Circumstances,

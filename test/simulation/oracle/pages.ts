@@ -2,6 +2,7 @@
 import {
   editsMessages,
   minIntervalMs,
+  resolvesWhenMuted,
   routedIntegrations,
   sendsResolved,
 } from '../configuration.ts';
@@ -105,9 +106,17 @@ function swallowedPages(evidence: Evidence, channel: Channel): Finding[] {
 /** Whether a flush has certainly seen that nothing fires: it has made a request, or its deadline has passed. */
 function isFlushed(evidence: Evidence, channel: Channel, quiet: Interval): boolean {
   const { integration, members, deliveries, rejections } = channel;
-  const isRequested = [...deliveries, ...rejections].some(
-    ({ firing, atMs, beganMs = atMs }) => firing.length === 0 && containing([quiet], beganMs),
-  );
+  const { flushMs, peerWaitMs } = evidence.contract;
+  const isQuiet = ({ firing, atMs, beganMs = atMs }: ReceiverRequest): boolean =>
+    firing.length === 0 && containing([quiet], beganMs) !== undefined;
+  // A retry has the current statuses, although its flush began while an alert was firing.
+  const isRetry = ({ atMs }: ReceiverRequest): boolean =>
+    rejections.some(
+      (each) =>
+        each.firing.length > 0 && each.atMs < atMs && atMs < each.atMs + flushMs + peerWaitMs,
+    );
+  const isRequested =
+    deliveries.some(isQuiet) || rejections.some((each) => isQuiet(each) && !isRetry(each));
   const known: Interval = [evidence.conditions.replicatedMs(quiet[0]), quiet[1]];
   return (
     isRequested ||
@@ -122,11 +131,8 @@ function isFlushed(evidence: Evidence, channel: Channel, quiet: Interval): boole
 function causeOf(evidence: Evidence, channel: Channel, during: Interval): Cause | undefined {
   const { plan, conditions } = evidence;
   const { integration, members } = channel;
-  const resolvesWhenMuted =
-    plan.settings.resolvesWhenMuted === true &&
-    integration.startsWith('team/') &&
-    sendsResolved(plan, integration);
-  if (!resolvesWhenMuted && members.some(({ muted }) => overlapsAny(during, muted.possibly)))
+  const isWithheld = sendsResolved(plan, integration) && !resolvesWhenMuted(plan, integration);
+  if (isWithheld && members.some(({ offHours }) => overlapsAny(during, offHours)))
     return 'muted resolution';
   if (mayHaveGivenUp(evidence, channel, during)) return 'failed resolution';
   return conditions.isPartitioned(during) ? 'partition' : undefined;

@@ -1,13 +1,12 @@
 // Lost and late resolved notifications.
-import { integrationsOf, sendsResolved } from '../configuration.ts';
+import { integrationsOf, resolvesWhenMuted, sendsResolved } from '../configuration.ts';
 import { MAX_COMMIT_MS } from '../engine/disk.ts';
 import { containing, type Interval, overlapsAny, union, without } from '../intervals.ts';
 import type { Delivery } from '../observations.ts';
 import { isReplacedKey } from '../plan/incidents.ts';
-import { groupOf } from '../plan/plan.ts';
 import type { AlertHistory } from './alert-history.ts';
 import { missedDeadlineMs, overdue, unnoticed } from './deadlines.ts';
-import { deliveriesOf, type Evidence, shownFiring } from './evidence.ts';
+import { deliveriesOf, type Evidence, groupMembers, shownFiring } from './evidence.ts';
 import type { Finding } from './finding.ts';
 
 /** The simulated disk's longest commit, after one that is in progress. */
@@ -96,7 +95,7 @@ function wasRegrouped(
   );
 }
 
-/** As in Alertmanager, an alert that is muted when its resolution is flushed sends no resolved notification. */
+/** Whether the alert may have been muted when its resolution was flushed. */
 function wasMuted(
   evidence: Evidence,
   alert: AlertHistory,
@@ -109,14 +108,32 @@ function wasMuted(
   return overlapsAny([Math.min(endedMs, fromMs), flushedMs], alert.muted.possibly);
 }
 
-/** With `mute_action`, the resolution is due once no alert of the group fires. */
+/**
+ * A muted resolution is due once no alert of the group fires. Only `mute_action` sends it during a time interval, and keeps
+ * the alerts that ended before the last one. Otherwise, any message that closes the group will do.
+ */
 function resolvedWhenMuted(
-  { plan, alerts }: Evidence,
-  { id }: AlertHistory,
+  evidence: Evidence,
+  alert: AlertHistory,
   integration: string,
   period: Interval,
 ): Interval[] {
-  if (plan.settings.resolvesWhenMuted !== true || !integration.startsWith('team/')) return [];
-  const group = alerts.filter((each) => groupOf(each.id) === groupOf(id));
-  return without(period, union(group.flatMap(({ firing }) => firing.possibly)));
+  const members = groupMembers(evidence, alert);
+  const problems = union(
+    members.flatMap(({ firing, held, interrupted }) => [
+      ...knownFiring(evidence, firing.possibly),
+      ...held,
+      ...interrupted,
+    ]),
+  );
+  if (resolvesWhenMuted(evidence.plan, integration)) return without(period, problems);
+  const closesMs = members
+    .flatMap(({ id }) => deliveriesOf(evidence, integration, id))
+    .filter(({ atMs, firing }) => atMs > period[0] && firing.length === 0)
+    .map(({ atMs }) => atMs);
+  return without(period, [...problems, ...alert.offHours, [Math.min(...closesMs), Infinity]]);
+}
+
+function knownFiring({ conditions }: Evidence, periods: readonly Interval[]): Interval[] {
+  return periods.map(([fromMs, toMs]) => [fromMs, conditions.replicatedMs(toMs)]);
 }
