@@ -1,7 +1,7 @@
 import { isUndeliveredCall } from '../contract/call-outcomes.ts';
 import type { LabelSet } from '../labels/label-set.ts';
 import type { SendStates } from './attempts/send-states.ts';
-import type { PipelineDependencies } from './dependencies.ts';
+import type { IntegrationLog, PipelineDependencies } from './dependencies.ts';
 import type { LogEvidence } from './flush-trace.ts';
 import type { Flush } from './flush.ts';
 import { deliveryOf, lastFiringAtMs, listedStatusOf } from './log/alert-delivery.ts';
@@ -9,7 +9,7 @@ import { inheritanceOf } from './log/inheritance-note.ts';
 import { type LogEntry, loggedCallId } from './log/log-entry.ts';
 import { senderOf } from './log/sender-note.ts';
 import { mayShowPredicate } from './decision/mute-action.ts';
-import type { Integration } from './notifier.ts';
+import { type Integration, parseIntegrationName } from './notifier.ts';
 import { omittedPredicate } from './omitted-alerts.ts';
 import type { FlushShift } from './paging.ts';
 import { muteActionOf, type Subject, type Target } from './pending-notification.ts';
@@ -117,11 +117,22 @@ export class LogReader {
     return isUndeliveredCall(callOf(last.entry, this.#deps)?.outcome) ? -Infinity : last.atMs;
   }
 
-  /** The group's entries for the on-call members that the flush is not addressed to. */
-  entriesOfOtherMembers({ route, groupKey, paging }: Flush): readonly LogEntry[] {
-    return this.#targetsOf(route.receiver)
-      .filter(({ integration }) => integration.member !== paging?.shift?.member)
-      .flatMap(({ log }) => log.query(groupKey) ?? []);
+  /** The logs of the on-call members that the flush is not addressed to, including people who have been deleted. */
+  logsOfOtherMembers({ route: { receiver }, paging }: Flush): readonly IntegrationLog[] {
+    const shift = paging?.shift;
+    if (shift === undefined) return [];
+    const names = this.#targetsOf(receiver).map(
+      ({ integration }) => integration.stepId ?? receiver,
+    );
+    return [...new Set(names)]
+      .flatMap((name) => this.#deps.notificationLog.allOf(name))
+      .filter(
+        ({ integrationName }) => parseIntegrationName(integrationName).person !== shift.member,
+      );
+  }
+
+  entriesOfOtherMembers(flush: Flush): readonly LogEntry[] {
+    return this.logsOfOtherMembers(flush).flatMap((log) => log.query(flush.groupKey) ?? []);
   }
 
   /** The last notification of a group to each integration that has had one. */

@@ -277,6 +277,21 @@ describe.each(['follow_ups', 'steps'] as const)('with %s', (style) => {
   });
 });
 
+it('deleting the person on call hands over their acknowledged alert without a page', async () => {
+  const team = await Team.start('steps', 1);
+  await team.until(2);
+  await team.acknowledge(12 * 60);
+  await team.until(3);
+  team.files.extensions = team.files.extensions
+    .replace('{ name: alice },', '')
+    .replace('alice,bob,carol', 'bob');
+  await team.reload();
+  expect(await team.until(5)).toEqual(['03 bob-chat handover (1)']);
+  await team.restart();
+  // A log entry expires after twice the repeat_interval of four hours.
+  expect(await team.until(10 * 60)).toEqual([]);
+});
+
 it('inserting a first step is no handover', async () => {
   const team = await Team.start('steps', 1);
   await team.until(3);

@@ -235,7 +235,7 @@ Open incidents that ben owns, was paged for, or is on duty for:
   An incident that has paged ben stays listed until it resolves, even after a takeover.
 
 You can delete ben from people after Mon 2200-01-06 09:00, once their incidents have resolved. Run this command again to check.
-Otherwise, they get no resolved notification, and acknowledged incidents can page the next person on call.
+Otherwise, they get no resolved notification.
 
 Preview only: FILE is unchanged. To save the change, add --write.
 `);

@@ -143,9 +143,8 @@ export function formatOverlap(overlap: Overlap | undefined, schedule: Schedule):
 }
 
 /**
- * When the leaver can be deleted. Deleting a person hides their entries in the notification log, so the next person on call
- * would be paged for their acknowledged alerts, and they would get no resolved notification. `incidents` is undefined if no
- * server was queried.
+ * When the leaver can be deleted, after which they get no resolved notification. `incidents` is undefined if no server was
+ * queried.
  */
 export function formatDeletion(
   { person, nowMs, after }: Outcome,
@@ -175,7 +174,7 @@ export function formatDeletion(
         ]
       : [
           `You can delete ${subject}${when} once their incidents have resolved. Run this command again to check.`,
-          'Otherwise, they get no resolved notification, and acknowledged incidents can page the next person on call.',
+          'Otherwise, they get no resolved notification.',
         ];
   if (after.schedule.config.hasCalendarFeeds)
     lines.push(
