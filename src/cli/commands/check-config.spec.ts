@@ -127,6 +127,7 @@ wrong.yml:2:11: receivers[0].name: receiver "other" is not in good.yml: declare 
     [['--strict', 'shadowed.yml'], 1, true],
     [['--strict', '--ignore=service_ends,route_unreachable', 'shadowed.yml'], 0, false],
     [['--strict', 'good.yml'], 0, false],
+    [['--strict', '--ignore=step_holds_later_steps', 'good.yml'], 0, false],
     [['--strict', '--ignore=file_empty,repeat_beyond_retention', 'good.yml'], 0, false],
   ])('with %j exits with %i', async (args, code, warns) => {
     const result = await check(...args);

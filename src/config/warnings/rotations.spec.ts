@@ -29,9 +29,9 @@ it.each([
   ['seven members on weekends', [during('weekend', DAILY)], ['rotation_member_unused']],
   ['seven members on weekdays', [DAILY, during('weekend')], ['rotation_member_unused']],
   ['seven members on all days', [DAILY], []],
-  ['an interval without a location', [during('utc')], ['rotation_interval_zone']],
+  ['an interval without a location', [during('utc')], []],
   ['an interval that ends at 23:59', [during('evening')], ['rotation_interval_end']],
-  ['an ended rotation', [{ ...during('utc'), end: '2027-01-05T00:00' }, WEEKLY], []],
+  ['an ended rotation', [{ ...during('evening'), end: '2027-01-05T00:00' }, WEEKLY], []],
 ])('checks a schedule with %s', (_, rotations, codes) => {
   const text = JSON.stringify({ schedules: [{ name: 'db', location: 'Asia/Tokyo', rotations }] });
   const extensions = { text, file: 'extensions.yml' };

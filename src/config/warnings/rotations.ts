@@ -100,18 +100,10 @@ function unusedMembers({
   return { code: 'rotation_member_unused', message };
 }
 
-function* intervalFindings({ config, schedule, rotation }: Subject): Generator<Finding> {
+function* intervalFindings({ config, rotation }: Subject): Generator<Finding> {
   for (const name of rotation.activeTimeIntervals) {
     const intervals = config.timeIntervals.get(name) ?? [];
     const subject = `time interval ${JSON.stringify(name)}`;
-    if (
-      !schedule.location.endsWith('UTC') &&
-      intervals.some(({ location }) => location === undefined)
-    )
-      yield {
-        code: 'rotation_interval_zone',
-        message: `${subject} is in UTC, not in the schedule's time zone; add "location: ${schedule.location}" to it`,
-      };
     const early = intervals
       .flatMap(({ times }) => times ?? [])
       .find(({ endMinute }) => endMinute % 60 === 59);

@@ -312,7 +312,7 @@ it('points from subject and body to the keys of email_configs', () => {
   expect(() => findings(text)).toThrow(/did you mean headers.Subject\?\n.*did you mean text\?/);
 });
 
-it('documents exactly the codes that --ignore accepts', () => {
+it('documents exactly the codes that are reported', () => {
   const page = new URL('../../../docs/reference/warnings.md', import.meta.url);
   const rows = readFileSync(page, 'utf8').matchAll(/^\| `([a-z_]+)` \|/gm);
   expect(Array.from(rows, ([, code]) => code).sort()).toEqual(WARNING_CODES);

@@ -7,7 +7,6 @@ import { scalarsOf } from '../scalars.ts';
 import { buttonWarnings } from './buttons.ts';
 import { chatWebhookWarnings } from './chat-webhooks.ts';
 import { addressWarnings, globalSenderWarnings } from './email-addresses.ts';
-import { escalationWarnings } from './escalation.ts';
 import { groupLabelWarnings, type RoutesBySection } from './group-labels.ts';
 import { inhibitRuleWarnings } from './inhibit-rules.ts';
 import { integrationValueWarnings } from './integration-values.ts';
@@ -86,7 +85,6 @@ export function* warningsOf(
     ...minIntervalWarnings(inExtensionsFile, config.receivers),
     ...droppedAlertWarnings(inExtensionsFile),
     ...buttonWarnings(inExtensionsFile, config),
-    ...escalationWarnings(receivers.extensions, config, routes),
     ...(yield* scalarWarnings(extensions, mode, bySection)),
   ];
   return {

@@ -8,7 +8,7 @@ import type { AggregationGroup } from '../../routing/dispatch/aggregation-group.
 import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
 import type { Route } from '../../routing/tree/route.ts';
 import { advance, type PendingStep } from './advance.ts';
-import type { Link, Step } from './chain.ts';
+import { isSkippedWhenMuted, type Link, type Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
 import type { DueTime } from './due-time.ts';
 import { arrivalOf, type Incident, NO_INCIDENT, UNANSWERED_TIMER } from './incident.ts';
@@ -43,7 +43,8 @@ export class EscalationView {
 
   /**
    * The steps that follow the group's step unless something changes, earliest first. An alert that has not reached that
-   * step yet counts for the first step's group. A step that a time interval will mute is omitted.
+   * step yet counts for the first step's group. A step that a time interval will mute is replaced
+   * by the one that follows it, if any.
    */
   *upcoming(
     group: AggregationGroup,
@@ -56,10 +57,13 @@ export class EscalationView {
     const pending = forecasts.get(incident) ?? (yield* this.#pending(incident));
     forecasts.set(incident, pending);
     const upcoming: UpcomingEscalation[] = [];
-    for (const { link, dueMs, hold, alerts } of pending) {
-      const { from, to, rule } = link;
+    for (const timer of pending) {
+      const next = this.#firstUnmuted(timer);
+      if (next === undefined) continue;
+      const { from } = timer.link;
+      const { link, dueMs, hold, alerts } = next;
+      const { to, rule } = link;
       if (from.route !== group.route && chain[0].route !== group.route) continue;
-      if (isStepMuted(to, this.#deps.muters, dueMs)) continue;
       const facts = incident.facts.get(from.id);
       const gapEndedAtMs = this.#deps.onCall.gapEndedAtMs(from.route.options.receiver);
       let count = 0;
@@ -90,11 +94,14 @@ export class EscalationView {
       const linksFrom = (step: Step): readonly Link[] =>
         linksOf(step, alert)
           .filter(({ to }) => !isPassed(to))
-          .flatMap((link) => (isOwn(link.to) ? linksFrom(link.to) : link));
+          .flatMap((link) => {
+            if (isOwn(link.to)) return linksFrom(link.to);
+            if (!this.#isMuted(link.to)) return link;
+            return isSkippedWhenMuted(link.to) ? linksFrom(link.to) : [];
+          });
       return chain
         .filter(isReached)
         .flatMap(linksFrom)
-        .filter(({ to }) => !this.#isMuted(to))
         .sort((a, b) => a.rule.afterMs - b.rule.afterMs)[0]?.to;
     };
     let next = nextAfter(
@@ -112,10 +119,14 @@ export class EscalationView {
   /** The route, and the steps that follow it with `after: 0s`. */
   sentWith(route: Route, alert: Pick<Alert, 'labels'>): readonly Route[] {
     const step = this.#deps.chains.find(route)?.step;
-    const later = (step === undefined ? [] : linksOf(step, alert))
-      .filter(({ rule, to }) => rule.afterMs === 0 && !this.#isMuted(to))
-      .flatMap(({ to }) => this.sentWith(to.route, alert));
-    return [...new Set([route, ...later])];
+    const following = (from: Step): readonly Step[] =>
+      linksOf(from, alert)
+        .filter(({ rule }) => rule.afterMs === 0)
+        .flatMap(({ to }) => {
+          if (!this.#isMuted(to)) return [to, ...following(to)];
+          return isSkippedWhenMuted(to) ? following(to) : [];
+        });
+    return [...new Set([route, ...(step ? following(step) : []).map((each) => each.route)])];
   }
 
   /** Whether the route's current recipient is the user `by`. */
@@ -159,6 +170,16 @@ export class EscalationView {
     const situation = situationOf(incident, undefined, this.#groups, this.#deps);
     yield;
     return advance(chain, facts, { ...situation, isDryRun: true }).pending;
+  }
+
+  /** The step that a timer will page: its own, or a later one if time intervals will mute that. */
+  #firstUnmuted(timer: PendingStep<FiringAlert>): PendingStep<FiringAlert> | undefined {
+    const { to } = timer.link;
+    if (!isStepMuted(to, this.#deps.muters, timer.dueMs)) return timer;
+    const link = to.outgoing.find(({ skipsMutedStep }) => skipsMutedStep);
+    if (link === undefined) return undefined;
+    const alerts = timer.alerts.filter(({ labels }) => matchesAll(link.rule.matchers, labels));
+    return this.#firstUnmuted({ ...timer, link, alerts, dueMs: timer.dueMs + link.rule.afterMs });
   }
 
   #isMuted(step: Step): boolean {

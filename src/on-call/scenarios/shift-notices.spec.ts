@@ -33,7 +33,7 @@ inhibit_rules:
   - { source_matchers: [alertname=OnCallShift], target_matchers: [alertname=B] }
 time_intervals:
   - { name: late, time_intervals: [{ times: [{ start_time: '07:55', end_time: '20:00' }] }] }
-  - { name: evening, time_intervals: [{ times: [{ start_time: '18:00', end_time: '20:00' }] }] }`;
+  - { name: evening, time_intervals: [{ times: [{ start_time: '18:00', end_time: '20:00' }], location: UTC }] }`;
 const WEEKLY = "start: '2026-03-16T09:00', every: 1w, members: [alice, bob, carol]";
 const REMINDER = '{ name: reminder, before: 3d, by: email }';
 const HANDOVER = '{ name: handover, receiver: ops }';

@@ -30,7 +30,7 @@ export class Rotation {
     this.#config = config;
     this.#zone = zone;
     this.#period = periodOf(config, zone);
-    this.#spans = names.length === 0 ? undefined : timeIntervals.spans(names);
+    this.#spans = names.length === 0 ? undefined : timeIntervals.spans(names, zone.name);
   }
 
   /** Undefined if the rotation is inactive. Consecutive calls within a turn return the same object. */

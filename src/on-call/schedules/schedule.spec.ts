@@ -29,7 +29,7 @@ function rotation(
 function scheduleOf(location: string, ...rotations: RotationConfig[]): Schedule {
   const night: TimeInterval = {
     times: [{ startMinute: 0, endMinute: 6 * 60 + 10 }],
-    location,
+    location: undefined,
     weekdays: undefined,
     daysOfMonth: undefined,
     months: undefined,
@@ -45,6 +45,19 @@ function scheduleOf(location: string, ...rotations: RotationConfig[]): Schedule 
   };
   return new Schedule(config, new Map([['night', [night]]]), zones);
 }
+
+it("reads a rotation's time intervals in the schedule's time zone", () => {
+  const schedule = scheduleOf(
+    'Asia/Shanghai',
+    rotation('2027-01-01T09:00', 'a'),
+    rotation('2027-01-01T09:00', 'c', { activeTimeIntervals: ['night'] }),
+  );
+  expect(shifts(schedule, '2027-01-02T12:00', '2027-01-03T00:00')).toEqual([
+    '01-02T12:00 a -',
+    '01-02T16:00 c a',
+    '01-02T22:10 a -',
+  ]);
+});
 
 function override(member: string, from: string, to: string, createdAtMs = 0): Override {
   const times = {

@@ -9,7 +9,8 @@ const rotationDocs: SectionDocs = {
     end: 'Local time at which the rotation ends.',
     every: 'Length of a shift in whole days, such as `1d` or `1w`. Required with several members.',
     members: required('Receiver names, in the order of their shifts.'),
-    active_time_intervals: 'Names of time intervals outside which the rotation is inactive.',
+    active_time_intervals:
+      "Names of time intervals outside which the rotation is inactive. Those without a `location` are in the schedule's.",
   },
 };
 
