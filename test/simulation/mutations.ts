@@ -18,7 +18,7 @@ import type { Settings } from './plan/plan.ts';
 /** Hooks that inject bugs into a replica, to verify that the oracle detects them. */
 export interface Overrides {
   readonly clock: (machine: Clock) => Clock;
-  readonly log: (log: IntegrationLogs, clock: Clock) => IntegrationLogs;
+  readonly log: (log: Pick<IntegrationLogs, 'of'>, clock: Clock) => Pick<IntegrationLogs, 'of'>;
   readonly silences: (silences: AlertMuter) => AlertMuter;
   readonly notifier: (notifier: Notifier, clock: Clock) => Notifier;
   readonly peers: (clock: Clock) => Partial<PeerPosition>;
@@ -345,6 +345,7 @@ function withStaleReads(log: IntegrationLog, clock: Clock): IntegrationLog {
 
 function otherMethods(log: IntegrationLog): Omit<IntegrationLog, 'query'> {
   return {
+    integrationName: log.integrationName,
     retentionMs: log.retentionMs,
     record: (groupKey, record, nowMs) => log.record(groupKey, record, nowMs),
     markUndelivered: (groupKey, alerts, nowMs) => log.markUndelivered(groupKey, alerts, nowMs),
