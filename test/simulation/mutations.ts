@@ -228,7 +228,7 @@ export const MUTATIONS: readonly Mutation[] = [
     mergeSilence: () => false,
   }),
   mutation('an attempt is not written to disk first', 'late', { writesAhead: false }),
-  mutation('a released lease carries no log entry', 'lost', { mergesReleasedEntries: false }),
+  mutation('a released lease carries no log entry', 'duplicate', { mergesReleasedEntries: false }),
   mutation('alerts escalate too late', 'late step', { settings: scalingEscalation(1.25) }),
   mutation('the history reports failed attempts as sent', 'timeline claims a delivery', {
     history: replacingOutcome('failed', 'sent'),
