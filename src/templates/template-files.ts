@@ -9,7 +9,7 @@ export interface TemplateSource {
   /** The base name, which is also the template name of the text outside `define` blocks. */
   readonly name: string;
   readonly text: string;
-  /** Set if `text` has replacement characters for invalid bytes. Alertmanager loads such a file too. */
+  /** Only a warning, because Alertmanager loads such a file too. */
   readonly encodingProblem?: EncodingProblem | undefined;
 }
 
@@ -30,6 +30,14 @@ export async function readTemplateFiles(
     }
   }
   return sources;
+}
+
+/**
+ * Whether a file has NUL characters and no action, as in UTF-16 without a byte order mark. It defines nothing, and a call by its
+ * file name must fail instead of sending garbled text.
+ */
+export function isBinary(text: string): boolean {
+  return text.includes('\0') && !text.includes('}}');
 }
 
 async function expandPattern(pattern: string, files: TemplateFiles): Promise<readonly string[]> {

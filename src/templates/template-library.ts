@@ -13,7 +13,7 @@ import { HtmlTemplateSet } from './html/template-set.ts';
 import { renderAll, RouteLabelRenderer } from './route-labels.ts';
 import type { RenderedRouteLabels } from './route-labels.ts';
 import { SHARED_TEMPLATES } from './shared-templates.ts';
-import type { TemplateSource } from './template-files.ts';
+import { isBinary, type TemplateSource } from './template-files.ts';
 import { templateFingerprint } from './template-fingerprint.ts';
 import { calledTemplates, undefinedReferences } from './undefined-references.ts';
 import { readJsonData } from './values/json-data.ts';
@@ -89,7 +89,8 @@ export class TemplateLibrary {
     this.#options = options;
     this.#times = new TimeValues(this.zones);
     this.#data = new DataBuilder(this.#times, options.externalUrl);
-    for (const { path, name, text } of sources) this.#addFile(path, name, text);
+    for (const { path, name, text } of sources)
+      if (!isBinary(text)) this.#addFile(path, name, text);
   }
 
   /** Parsed lazily, so that configurations without custom templates start faster. */
