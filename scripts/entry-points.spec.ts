@@ -3,7 +3,7 @@ import { expect, it } from '@jest/globals';
 import { build } from 'esbuild';
 
 // dependency-cruiser cannot check this, because its reachability includes type-only imports.
-it('does not load NestJS for a command or a worker thread', async () => {
+it('does not load NestJS, string-width or diff at the start of a command or a worker thread', async () => {
   const entryPoints = globSync(
     ['src/main.ts', 'src/cli/commands/*.ts', 'src/tools/*/*command{,s}.ts', 'src/**/*-thread.ts'],
     {
@@ -30,5 +30,7 @@ it('does not load NestJS for a command or a worker thread', async () => {
       if (kind !== 'dynamic-import' && !chains.has(path)) chains.set(path, `${chain} > ${path}`);
 
   expect(chains.has('src/config/load.ts')).toBe(true);
-  expect([...chains.values()].filter((chain) => chain.includes('@nestjs/'))).toEqual([]);
+  expect(
+    [...chains.values()].filter((chain) => /> (@nestjs\/|(string-width|diff)$)/.test(chain)),
+  ).toEqual([]);
 });

@@ -52,6 +52,15 @@ async function run(
 }
 
 describe('tocsin on-call join', () => {
+  it.each([
+    ['Thai', 'สมศักดิ์', 5],
+    ['a combining mark', 'Zoe\u0308', 3],
+  ])('aligns a name with %s by its width on a terminal', async (_script, name, columns) => {
+    await writeFile(file, EXTENSIONS.replaceAll('王芳', name));
+    const padding = ' '.repeat('Before  '.length - columns);
+    expect((await run('join ops eve')).out).toContain(`09:00  ${name}${padding}eve`);
+  });
+
   it('prints the shifts and the diff, and changes nothing without --write', async () => {
     expect((await run('join ops eve')).out)
       .toBe(`eve joins ops on Mon 2200-01-06 09:00 (Asia/Shanghai).

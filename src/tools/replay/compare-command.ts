@@ -21,7 +21,6 @@ import {
 import { parsePairs } from './pair-flag.ts';
 import { withProgress } from './progress.ts';
 import { readRecording } from './recording/recording-file.ts';
-import { REPORT_FORMATS } from './report/report-formats.ts';
 import { failsStrict, failureOf, type Report } from './report/verdict.ts';
 import { printable } from '../../cli/text.ts';
 import { localTimeZone } from '../../cli/times.ts';
@@ -96,6 +95,8 @@ export const replayCompare = defineCommand({
       io.err(`tocsin: error: ${formatError(error).split('\n').map(printable).join('\n')}\n`);
       return 2;
     }
+    // Lazy, because the help and `replay record` load this file too, and string-width is slow to load.
+    const { REPORT_FORMATS } = await import('./report/report-formats.ts');
     io.out(REPORT_FORMATS[flags.format](report));
     const failure = failureOf(report, flags.strict);
     if (failure !== undefined) throw new Error(failure);
