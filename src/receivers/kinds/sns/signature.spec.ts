@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { signed } from './signature.ts';
 
-/** From AWS's published test suite, or signed by Alertmanager 0.34 with that suite's keys. */
+/** From AWS's published test suite, or signed by Alertmanager 0.34 or the AWS SDK with that suite's keys. */
 interface Vector {
   readonly name: string;
   readonly method: string;
