@@ -11,7 +11,7 @@ interface ReplyKeys {
 /** Describes a service that reports the outcome as a numeric code in the response body. 0 means success. */
 export interface ReplyCodes extends ReplyKeys {
   /** The keys of the service's earlier format, which apply if `codeKey` is missing. */
-  readonly legacyKeys?: ReplyKeys;
+  readonly fallbackKeys?: ReplyKeys;
   /** Codes that mean "rate limited", whatever the HTTP status. */
   readonly limited: readonly number[];
   /** Codes with several meanings, which mean "rate limited" only if the message says "too many". */
@@ -35,7 +35,7 @@ export function codedReplies(
 
 function interpretReply({ body }: HttpResponse, codes: ReplyCodes): SendResult {
   const reply = parsedObject(body) ?? {};
-  const { codeKey, messageKey } = codes.codeKey in reply ? codes : (codes.legacyKeys ?? codes);
+  const { codeKey, messageKey } = codes.codeKey in reply ? codes : (codes.fallbackKeys ?? codes);
   const code = reply[codeKey];
   if (typeof code !== 'number') return unrecognizedResponse(body, { retry: false });
   if (code === 0) return { kind: 'sent' };
