@@ -42,6 +42,16 @@ jobs:
           fetch-depth: 0
       - run: npm run simulate -- --triage --seed $((100000 + 2000 * GITHUB_RUN_NUMBER + ${{ matrix.offset }})) --runs 500 ${{ matrix.flags }}
 
+  # Each run takes 1,000 odd seeds, which have at most one fault, that no earlier run has used.
+  one-fault:
+    runs-on: ubuntu-26.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: npm run simulate -- --with stories --seed $((30000001 + 2000 * GITHUB_RUN_NUMBER)) --step 2 --runs 1000 --max-failures 5
+
   # Each run takes 600 seeds that no earlier run has used.
   comparison:
     runs-on: ubuntu-26.04

@@ -24,6 +24,18 @@ describe('npm run simulate', () => {
     expect(status).toBe(2);
   });
 
+  it('allows --max-failures plans to fail, unless one loses a page', () => {
+    expect(simulate(PLAN, PLAN, MUTATION, '--max-failures=2').status).toBe(0);
+    expect(simulate(PLAN, PLAN, MUTATION, '--max-failures=1').status).toBe(1);
+    const { status, stdout } = simulate(
+      'test/simulation/plans/mutations/a-failed-send-counts-as-sent.json',
+      '--mutation=a failed send counts as sent',
+      '--max-failures=1',
+    );
+    expect(stdout).toContain('lost a page or a step: ');
+    expect(status).toBe(1);
+  });
+
   it('finds nothing between a revision and itself', () => {
     const { status, stdout } = simulate(PLAN, '--revision=HEAD', '--compare=HEAD', '--diff=HEAD');
     expect(stdout).toMatch(/^\nstories that differ from HEAD:\n {2}none\n1 runs, 0 failed/);

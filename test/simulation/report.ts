@@ -1,3 +1,4 @@
+import { isLostPage } from './baseline/known-failures.ts';
 import type { Finding } from './oracle/finding.ts';
 import { alertsOf, groupOf } from './plan/plan.ts';
 import { encodePlan } from './plan/saved-plan.ts';
@@ -7,6 +8,8 @@ import { clockTime, printTimeline } from './timeline.ts';
 /** Counts the traffic, the violations by kind and the tolerated findings by cause, over many runs. */
 export class Report {
   readonly failed: string[] = [];
+  /** The failed runs that lost a page or a step. */
+  readonly lostPages: string[] = [];
   /** The runs whose violations are known, and did not fail them. */
   readonly #known: string[] = [];
   readonly #counts = new Map<string, number>();
@@ -17,6 +20,7 @@ export class Report {
     this.#runs++;
     if (hasFailed) this.failed.push(name);
     else if (violations.length > 0) this.#known.push(name);
+    if (hasFailed && violations.some(isLostPage)) this.lostPages.push(name);
     const groups = new Set(alertsOf(plan).map(({ id }) => groupOf(id)));
     this.#count(
       plan.replicas === 1 ? 'stories on one server' : 'stories in a cluster',
@@ -38,6 +42,7 @@ export class Report {
       ...Array.from(this.#counts, ([name, count]) => `  ${name}: ${count}`).sort(),
       ...(this.#known.length > 0 ? [`known failures: ${this.#known.join(' ')}`] : []),
       ...(this.failed.length > 0 ? [`failed: ${this.failed.join(' ')}`] : []),
+      ...(this.lostPages.length > 0 ? [`lost a page or a step: ${this.lostPages.join(' ')}`] : []),
     ].join('\n');
   }
 

@@ -1,6 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Finding } from '../oracle/finding.ts';
-import { findingsOnlyIn } from './comparison.ts';
+import { generatePlan } from '../plan/generate.ts';
+import type { Plan } from '../plan/plan.ts';
+import type { Outcome } from '../scenario.ts';
+import { Comparison, findingsOnlyIn } from './comparison.ts';
 
 const LOST: Finding = {
   kind: 'lost',
@@ -26,5 +29,21 @@ describe('a finding of the newer revision', () => {
     ['only as late', { kind: 'late' }],
   ])('is a regression if the older revision has one %s', (_, older) => {
     expect(findingsOnlyIn([LOST], [{ ...LOST, ...older }])).toEqual([LOST]);
+  });
+});
+
+describe('a violation that other latencies do not reproduce', () => {
+  const original = generatePlan(1, { only: [] });
+  const outcomeOf = (plan: Plan, violations: readonly Finding[] = []) =>
+    ({ observations: { plan }, violations, tolerated: [] }) as unknown as Outcome;
+  const pass = (plan: Plan) => Promise.resolve(outcomeOf(plan));
+
+  it('is reported separately, and does not fail the run', async () => {
+    const comparison = new Comparison('old', pass, pass);
+    const newer = outcomeOf(original, [{ ...LOST, message: 'no page' }]);
+    expect(await comparison.add('seed-1', newer)).toBe(false);
+    expect((await comparison.report(false).next()).value).toBe(
+      '\n=== not in old, but depends on latencies\nseed-1: lost firing, without a fault\n!! 00:01.000 lost: no page',
+    );
   });
 });

@@ -51,6 +51,8 @@ export class Comparison {
   readonly #runOlder: Runner;
   readonly #runNewer: Runner;
   readonly #regressions = new Map<string, Example[]>();
+  /** The violations that only the newer revision had, but not with other latencies. They fail no run, and need a reader. */
+  readonly #unconfirmed: string[] = [];
   /** The stories in which only the newer revision has a cost, or only the older one a violation. */
   readonly #counts = new Map<string, number>();
 
@@ -80,7 +82,10 @@ export class Comparison {
     for (const [label, violations] of suspects) {
       const examples = this.#regressions.get(label) ?? [];
       if (examples.length === 0 && !(await this.#isReproducible(plan, violations))) {
-        this.#count(violations, () => `depends on latencies: ${label}, in ${name}`);
+        this.#count(violations, (each) => `depends on latencies: ${kindOf(each)}`);
+        this.#unconfirmed.push(
+          `${name}: ${label}\n${printViolations(violations.slice(0, MAX_PRINTED_VIOLATIONS))}`,
+        );
         continue;
       }
       isWorse = true;
@@ -111,7 +116,7 @@ export class Comparison {
     return false;
   }
 
-  /** Yields the simplest example of each regression, and then the counts. */
+  /** Yields the simplest example of each regression, the findings that depend on latencies, and then the counts. */
   async *report(reduces: boolean): AsyncGenerator<string> {
     for (const [label, examples] of [...this.#regressions].sort(([a], [b]) => a.localeCompare(b))) {
       const [simplest] = examples.toSorted((a, b) => sizeOf(a) - sizeOf(b));
@@ -129,6 +134,10 @@ export class Comparison {
         ...(reduces ? [printStory(older.observations, newer.observations), encodePlan(plan)] : []),
       ].join('\n');
     }
+    if (this.#unconfirmed.length > 0)
+      yield [`\n=== not in ${this.#revision}, but depends on latencies`, ...this.#unconfirmed].join(
+        '\n',
+      );
     const counts = Array.from(this.#counts, ([label, count]) => `  ${label}: ${count}`).sort();
     yield [
       `\nstories that differ from ${this.#revision}:`,

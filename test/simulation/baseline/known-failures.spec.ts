@@ -45,6 +45,7 @@ describe('isLostPage', () => {
   it.each([
     [{ kind: 'lost', status: 'firing' }, true],
     [{ kind: 'lost step' }, true],
+    [{ kind: 'swallowed page' }, true],
     [{ kind: 'lost', status: 'resolved' }, false],
     [{ kind: 'late', status: 'firing' }, false],
   ] as const)('of %j is %s', (finding, expected) => {

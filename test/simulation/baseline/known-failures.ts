@@ -34,7 +34,9 @@ export class KnownFailures {
 }
 
 export function isLostPage({ kind, status }: Finding): boolean {
-  return kind === 'lost step' || (kind === 'lost' && status !== 'resolved');
+  return (
+    kind === 'lost step' || kind === 'swallowed page' || (kind === 'lost' && status !== 'resolved')
+  );
 }
 
 function kindsOf(violations: readonly Finding[]): FindingKind[] {
