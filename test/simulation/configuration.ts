@@ -1,7 +1,8 @@
 import { EPOCH_MS } from './engine/machine-clock.ts';
+import type { Interval } from './intervals.ts';
 import { INHIBITING_ALERT_NAME, METRIC_ALERT_NAME } from './plan/alerts.ts';
 import { groupsByCluster, INCIDENT_ALERT_NAME } from './plan/incidents.ts';
-import type { Plan } from './plan/plan.ts';
+import type { Plan, Settings } from './plan/plan.ts';
 
 export const SOURCE_NAME = 'events';
 export const HEARTBEAT_ID = 'Watchdog/h0/i0';
@@ -81,6 +82,27 @@ export function sendsResolved(plan: Plan, integration: string): boolean {
   );
 }
 
+/** Whether `send_resolved` is false only by default, so that an alert that ends undelivered is sent once, as resolved. */
+export function reportsMissed(plan: Plan, integration: string): boolean {
+  return (
+    plan.settings.leavesResolvedUnset === true &&
+    integration === TEAM_INTEGRATIONS[1] &&
+    !sendsResolved(plan, integration)
+  );
+}
+
+/** The time interval and `repeat_interval` of an integration's own step, if it has them. */
+export function stepOptionsOf(
+  plan: Plan,
+  integration: string,
+): Pick<Settings, 'stepMuteInterval' | 'stepRepeatMs'> {
+  return hasSteps(plan) && integration === escalationIntegrations(plan)[0] ? plan.settings : {};
+}
+
+export function repeatIntervalMs(plan: Plan, integration: string): number {
+  return stepOptionsOf(plan, integration).stepRepeatMs ?? plan.settings.repeatIntervalMs;
+}
+
 /** Whether the integration has `mute_action: send_resolved_when_muted`, which needs `send_resolved`. */
 export function resolvesWhenMuted(plan: Plan, integration: string): boolean {
   return (
@@ -104,9 +126,14 @@ export function configText(plan: Plan, isEdited: boolean): string {
     ],
     group_by: ['alertname', ...(groupsByCluster(routeEdit, isEdited) ? ['cluster'] : [])],
   };
-  const [start_time, end_time] = (settings.muteInterval ?? []).map((ms) =>
-    timestampOf(ms).slice(11, 16),
-  );
+  const team = reportsMissed(plan, TEAM_INTEGRATIONS[1])
+    ? {
+        slack_configs: [
+          { api_url: 'http://team/0', send_resolved: true },
+          { api_url: 'http://team/1' },
+        ],
+      }
+    : { webhook_configs: TEAM_INTEGRATIONS.map(webhook) };
   const metrics = {
     matchers: [`alertname="${METRIC_ALERT_NAME}"`],
     mute_time_intervals: ['quiet'],
@@ -129,8 +156,9 @@ export function configText(plan: Plan, isEdited: boolean): string {
         ...(settings.continues ? audited : others),
       ],
     },
-    time_intervals: settings.muteInterval && [
-      { name: 'quiet', time_intervals: [{ times: [{ start_time, end_time }] }] },
+    time_intervals: [
+      ...timeIntervals('quiet', settings.muteInterval),
+      ...timeIntervals('off-duty', settings.stepMuteInterval),
     ],
     inhibit_rules: [
       {
@@ -141,13 +169,19 @@ export function configText(plan: Plan, isEdited: boolean): string {
     ],
     receivers: [
       { name: 'discard' },
-      { name: 'team', webhook_configs: TEAM_INTEGRATIONS.map(webhook) },
+      { name: 'team', ...team },
       ...['ops', 'phone', 'lead', 'audit'].map((name) => ({
         name,
         webhook_configs: minIntervalMs(plan, `${name}/0`) > 0 ? [] : [webhook(`${name}/0`)],
       })),
     ],
   });
+}
+
+function timeIntervals(name: string, interval: Interval | undefined): object[] {
+  if (interval === undefined) return [];
+  const [start_time, end_time] = interval.map((ms) => timestampOf(ms).slice(11, 16));
+  return [{ name, time_intervals: [{ times: [{ start_time, end_time }] }] }];
 }
 
 /** The extensions file before or after the rollout. */
@@ -188,7 +222,7 @@ function smsReceivers(plan: Plan): object[] {
 }
 
 function escalationKeys({ settings }: Plan): Record<string, unknown> & { receivers: object[] } {
-  const { escalation } = settings;
+  const { escalation, stepMuteInterval, stepRepeatMs } = settings;
   const team = {
     name: 'team',
     ...(settings.resolvesWhenMuted && { mute_action: 'send_resolved_when_muted' }),
@@ -209,7 +243,12 @@ function escalationKeys({ settings }: Plan): Record<string, unknown> & { receive
   const rotation = { start: '2025-12-31T09:00', every: '1w', members: ['ann', 'ben'] };
   const steps = [
     { receiver: 'team' },
-    { ...step, by: 'call' },
+    {
+      ...step,
+      by: 'call',
+      ...(stepMuteInterval && { mute_time_intervals: ['off-duty'] }),
+      ...(stepRepeatMs !== undefined && { repeat_interval: `${stepRepeatMs}ms` }),
+    },
     { after: step.after, by: 'call', to: 'backup' },
   ];
   const call = {

@@ -17,6 +17,9 @@ const LISTS = [
 const SETTINGS = [
   'escalation',
   'acknowledgeForMs',
+  'stepMuteInterval',
+  'stepRepeatMs',
+  'leavesResolvedUnset',
   'omitsResolved',
   'editsMessages',
   'resolvesWhenMuted',
@@ -136,7 +139,7 @@ function simplifications(): Edit[] {
       ...plan,
       senders: plan.senders.slice(0, 1).map((each) => withoutKey(each, 'zone')),
     }),
-    ...(['skewMs', 'restarts', 'reusesStartsAt', 'changesAnnotations'] as const).map(
+    ...(['skewMs', 'evalDelayMs', 'restarts', 'reusesStartsAt', 'changesAnnotations'] as const).map(
       (key): Edit =>
         (plan) => ({
           ...plan,

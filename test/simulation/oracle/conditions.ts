@@ -1,4 +1,4 @@
-import { CALL_INTERVAL_MS, getsDigests, isPhone } from '../configuration.ts';
+import { CALL_INTERVAL_MS, getsDigests, isPhone, stepOptionsOf } from '../configuration.ts';
 import {
   containing,
   type Interval,
@@ -230,8 +230,16 @@ export class Conditions {
       ...this.periodsOf('receiver rejects', undefined, integration),
       ...this.#serverOutages(),
       ...this.#rateLimitPeriods(integration),
+      ...this.offDuty(integration),
       ...(isPhone(this.#plan, integration) ? this.#linePeriods(integration) : []),
     ]);
+  }
+
+  /** When an integration's step may be outside its time intervals, on any replica's clock. */
+  offDuty(integration: string): Interval[] {
+    const { stepMuteInterval } = stepOptionsOf(this.#plan, integration);
+    const { skewMs } = this.#contract;
+    return stepMuteInterval ? [[stepMuteInterval[0] - skewMs, stepMuteInterval[1] + skewMs]] : [];
   }
 
   /**

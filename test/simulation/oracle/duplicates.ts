@@ -11,6 +11,7 @@ import {
   firstAlertOf,
   groupMembers,
   isRepeatDue,
+  reportsOthers,
 } from './evidence.ts';
 import { REPLICATION_MS } from './fault-periods.ts';
 import type { Cause, Finding } from './finding.ts';
@@ -102,7 +103,8 @@ function hasNews(evidence: Evidence, earlier: readonly Delivery[], delivery: Del
     const restarts = alert?.acknowledged.ends ?? [];
     return (
       hasRefired === true ||
-      (mayRestart && overlapsAny([earliestRestartMs(evidence, last), delivery.atMs], restarts))
+      (mayRestart &&
+        overlapsAny([earliestRestartMs(evidence, id, earlier), delivery.atMs], restarts))
     );
   });
 }
@@ -131,10 +133,17 @@ function isStillListed(
   );
 }
 
-/** After a restart, a later step gets resolutions before its turn. They list the firing alerts, but do not page. */
-function earliestRestartMs({ plan }: Evidence, { integration, atMs, resolved }: Delivery): number {
-  const delays = resolved.length > 0 ? escalationIntegrations(plan).indexOf(integration) + 1 : 0;
-  return atMs - delays * (plan.settings.escalation?.afterMs ?? 0);
+/** After a restart, a later step gets the resolutions and repeats of other alerts before its turn. They list this one too. */
+function earliestRestartMs(evidence: Evidence, id: string, earlier: readonly Delivery[]): number {
+  const { plan, alerts } = evidence;
+  const alert = alerts.find((each) => each.id === id);
+  const listings = earlier.filter(({ firing }) => firing.includes(id));
+  const last = listings.at(-1);
+  if (alert === undefined || last === undefined) return Infinity;
+  const level = escalationIntegrations(plan).indexOf(last.integration);
+  const delays = last.resolved.length > 0 ? level + 1 : 0;
+  const turn = listings.findLast((each) => level < 0 || !reportsOthers(evidence, alert, each));
+  return Math.min(last.atMs - delays * (plan.settings.escalation?.afterMs ?? 0), turn?.atMs ?? 0);
 }
 
 /** An integration without resolutions is notified again after one that the team got, which is judged by itself. */

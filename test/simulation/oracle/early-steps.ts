@@ -9,7 +9,7 @@ import {
   within,
   without,
 } from '../intervals.ts';
-import { escalationIntegrations } from '../configuration.ts';
+import { escalationIntegrations, isPhone } from '../configuration.ts';
 import type { Delivery } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
 import { REPLICATION_MS } from './fault-periods.ts';
@@ -44,8 +44,10 @@ export function checkEarlySteps(evidence: Evidence): Finding[] {
         );
         const isRelisted =
           isCorrection(evidence, alert, delivery) || reportsOthers(evidence, alert, delivery);
-        if (isDue || isRelisted) return [];
         const message = `${describeDelivery(delivery)} escalates ${alert.id}`;
+        if (!isRelisted && isOffDuty(evidence, delivery))
+          return [{ kind: 'muted', atMs, id: alert.id, message }];
+        if (isDue || isRelisted) return [];
         const sinceMs = timersSinceMs(evidence, level, delivery);
         const isExcused =
           isUninformed(evidence, alert, delivery) || hasFalsePage(evidence, alert, [sinceMs, atMs]);
@@ -53,6 +55,27 @@ export function checkEarlySteps(evidence: Evidence): Finding[] {
         return [{ kind: 'early escalation', atMs, sinceMs, id: alert.id, message, cause }];
       }),
     ),
+  );
+}
+
+/** Whether a step is first notified of its group outside its time intervals. One that was reached before may still be retried. */
+function isOffDuty(
+  { conditions, contract, deliveries, plan }: Evidence,
+  delivery: Delivery,
+): boolean {
+  const { integration, groupKey, atMs } = delivery;
+  const [fromMs = Infinity, toMs = 0] = conditions.offDuty(integration)[0] ?? [];
+  const isFirst =
+    delivery ===
+    deliveries.find((each) => each.integration === integration && each.groupKey === groupKey);
+  const mayHaveWaited =
+    fromMs > 0 && (isPhone(plan, integration) || !contract.isHealthy([fromMs, atMs]));
+  return (
+    isFirst &&
+    !mayHaveWaited &&
+    contract.skewMs === 0 &&
+    !conditions.hasRouteEdit([fromMs, atMs]) &&
+    covers([[fromMs, toMs]], [conditions.earliestFlushMs(delivery), atMs])
   );
 }
 

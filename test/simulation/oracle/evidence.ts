@@ -1,4 +1,4 @@
-import { isAudit, minIntervalMs, sendsResolved } from '../configuration.ts';
+import { isAudit, minIntervalMs, repeatIntervalMs, sendsResolved } from '../configuration.ts';
 import { containing, type Interval, overlapsAny, union, without } from '../intervals.ts';
 import type { Delivery, Observations, ReceiverRequest } from '../observations.ts';
 import { INCIDENT_ALERT_NAME } from '../plan/incidents.ts';
@@ -161,9 +161,10 @@ export function reportsOthers(
 export function isRepeatDue(
   { plan }: Evidence,
   previous: Delivery,
-  { atMs, firing }: Delivery,
+  { atMs, firing, integration }: Delivery,
 ): boolean {
-  return firing.length > 0 && atMs >= previous.atMs + plan.settings.repeatIntervalMs - LATENCY_MS;
+  const dueMs = previous.atMs + repeatIntervalMs(plan, integration);
+  return firing.length > 0 && atMs >= dueMs - LATENCY_MS;
 }
 
 export function firstAlertOf({ firing, resolved }: ReceiverRequest): string | undefined {

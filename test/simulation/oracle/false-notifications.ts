@@ -1,5 +1,11 @@
 // Notifications that contradict what the senders posted, or that should have been muted.
-import { escalationIntegrations, isPhone, minIntervalMs, sendsResolved } from '../configuration.ts';
+import {
+  escalationIntegrations,
+  isPhone,
+  minIntervalMs,
+  resolvesWhenMuted,
+  sendsResolved,
+} from '../configuration.ts';
 import { containing, covers, type Interval, overlapsAny, without } from '../intervals.ts';
 import type { Delivery } from '../observations.ts';
 import type { Plan } from '../plan/plan.ts';
@@ -46,12 +52,26 @@ function contradiction(
       ...alert.interrupted,
       ...(isAlone ? alert.bridged : []),
     ];
-    return covers(continuing, recently) ? 'falsely resolved' : undefined;
+    if (covers(continuing, recently)) return 'falsely resolved';
+    return isAtNight(evidence, delivery, alert, recently) ? 'muted' : undefined;
   }
   if (!overlapsAny(recently, firing.possibly) && !isOnlyNotice(evidence, delivery, alert))
     return 'falsely firing';
   if (covers(muted.certainly, recently)) return 'muted';
   return hasStaleAnnotation(evidence, delivery, alert, recently) ? 'stale annotation' : undefined;
+}
+
+/** A time interval withholds resolutions from all but services that keep incidents, and no simulated integration is one. */
+function isAtNight(
+  { plan, contract }: Evidence,
+  { integration }: Delivery,
+  { offHours }: AlertHistory,
+  [fromMs, toMs]: Interval,
+): boolean {
+  const marginMs = 2 * contract.skewMs;
+  return (
+    !resolvesWhenMuted(plan, integration) && covers(offHours, [fromMs - marginMs, toMs + marginMs])
+  );
 }
 
 /** Without a fault, a notification has the annotations of the latest post to its replica, or newer ones. */

@@ -16,6 +16,7 @@ export type FindingKind =
   | 'falsely resolved'
   | 'falsely firing'
   | 'invented resolution'
+  | 'unwanted resolution'
   | 'muted'
   | 'early escalation'
   | 'acknowledged escalation'

@@ -45,8 +45,20 @@ export function checkLateSteps(evidence: Evidence): Finding[] {
   return incidentsOf(evidence).flatMap((incident) =>
     steps.flatMap((step) => [
       ...overdueTimers(evidence, incident, step),
+      ...heldByStepHours(evidence, incident, step),
       ...omissions(evidence, incident, step),
     ]),
+  );
+}
+
+/** A step outside its hours is not notified, so the next one is timed from the team. Faults can move the step in between. */
+function heldByStepHours(evidence: Evidence, incident: Incident, step: Step): Finding[] {
+  const { contract, conditions } = evidence;
+  if (conditions.offDuty(step.previous).length === 0) return [];
+  const fromTeam = { ...step, previous: 'team/0', afterMs: 2 * step.afterMs };
+  return overdueTimers(evidence, incident, fromTeam).filter(
+    ({ sinceMs = 0, atMs }) =>
+      contract.isHealthy([sinceMs, atMs]) && !conditions.hasRouteEdit([sinceMs, atMs]),
   );
 }
 
@@ -95,8 +107,10 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
       // An alert that fires again waits for a flush, but a call starts as soon as the phone is free.
       const flushMs = open[0] === dueMs ? dueMs : contract.deadlineMs(open[0]) + contract.skewMs;
       return without(open, outages).map(([freeMs, endMs]): Interval => {
-        const isRepeated = hasFailedCall(evidence, incident, integration, [fromMs, freeMs]);
-        const sentMs = isRepeated ? contract.deadlineMs(freeMs) : stepDeadlineMs(evidence, freeMs);
+        const awaitsFlush =
+          hasFailedCall(evidence, incident, integration, [fromMs, freeMs]) ||
+          overlapsAny([dueMs, freeMs], conditions.offDuty(integration));
+        const sentMs = awaitsFlush ? contract.deadlineMs(freeMs) : stepDeadlineMs(evidence, freeMs);
         return [Math.max(flushMs, sentMs), endMs];
       });
     });
@@ -104,6 +118,12 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
       ([deadlineMs, endMs]) => deadlineMs < Math.min(endMs, plan.endMs),
     );
     if (missed === undefined) return [];
+    // A call that waits for the phone is dropped once its alerts are acknowledged. Later alerts have a new timer.
+    const reaching = members.filter(({ waiting }) => containing(waiting, dueMs) !== undefined);
+    const isAnswered = reaching.every(({ alert }) =>
+      overlapsAny([dueMs, missed[0]], alert.acknowledged.possibly),
+    );
+    if (reaching.length > 0 && isAnswered) return [];
     return [
       {
         kind: announcedMs.includes(toMs) ? 'late step' : 'lost step',

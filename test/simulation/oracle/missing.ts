@@ -1,16 +1,25 @@
 // Lost and late notifications of firing alerts. Several faults only postpone their deadlines.
 import {
   escalationIntegrations,
+  isPhone,
   minIntervalMs,
+  reportsMissed,
   routedIntegrations,
   sendsResolved,
+  stepOptionsOf,
 } from '../configuration.ts';
 import { containing, type Interval, overlapsAny, within, without } from '../intervals.ts';
 import { clockTime } from '../timeline.ts';
 import type { AlertHistory } from './alert-history.ts';
 import { MAX_BACKOFF_MS } from './contract.ts';
 import { flushWaitMs, missedDeadlineMs, overdue, unnoticed } from './deadlines.ts';
-import { deliveriesOf, type Evidence, notifiedPeriods, shownFiring } from './evidence.ts';
+import {
+  deliveriesOf,
+  type Evidence,
+  notifiedPeriods,
+  reportsOthers,
+  shownFiring,
+} from './evidence.ts';
 import { REPLICATION_MS } from './fault-periods.ts';
 import type { Finding } from './finding.ts';
 
@@ -24,6 +33,7 @@ export function checkMissing(evidence: Evidence): Finding[] {
       ...missingRepeats(evidence, alert, integration),
     ]),
     ...missingEscalations(evidence, alert),
+    ...escalationIntegrations(plan).flatMap((each) => missingStepRepeats(evidence, alert, each)),
   ]);
 }
 
@@ -91,7 +101,7 @@ function missingEpisodes(evidence: Evidence, alert: AlertHistory, integration: s
     );
     const isExcused =
       isRejected ||
-      (mayHaveTimedOut && !sendsResolved(plan, integration)) ||
+      (mayHaveTimedOut && !sendsResolved(plan, integration) && !reportsMissed(plan, integration)) ||
       overlapsAny([toMs, deadlineMs], alert.muted.possibly) ||
       overlapsAny(pending, contract.combined);
     if (isReported || isExcused) return [];
@@ -145,6 +155,37 @@ function missingRepeats(evidence: Evidence, alert: AlertHistory, integration: st
       const message = `${integration} got no repeat of ${alert.id}, due since ${clockTime(period[0])}`;
       return atMs === undefined ? [] : [{ kind: 'missing repeat', atMs, id: alert.id, message }];
     });
+}
+
+/** From `guides/escalation.md`: a step repeats at its own interval, at most a quarter late, until it is acknowledged. */
+function missingStepRepeats(
+  evidence: Evidence,
+  alert: AlertHistory,
+  integration: string,
+): Finding[] {
+  const { contract, conditions, plan } = evidence;
+  const { stepRepeatMs } = stepOptionsOf(plan, integration);
+  if (stepRepeatMs === undefined) return [];
+  const deliveries = deliveriesOf(evidence, integration, alert.id);
+  return deliveries.flatMap((delivery, i): Finding[] => {
+    const { atMs: lastMs, closedMs = lastMs, firing } = delivery;
+    const [, openMs = 0] =
+      containing(certainlyOpen(alert), conditions.earliestFlushMs(delivery)) ?? [];
+    if (!firing.includes(alert.id) || reportsOthers(evidence, alert, delivery)) return [];
+    const dueMs = conditions.endWithDowntimeMs([
+      closedMs,
+      closedMs + stepRepeatMs + contract.skewMs,
+    ]);
+    // A call waits for the phone, and a fault or a reload moves the flushes.
+    const since: Interval = [lastMs, dueMs + contract.boundMs];
+    const isSteady =
+      !isPhone(plan, integration) && contract.isHealthy(since) && !conditions.hasRouteEdit(since);
+    const overdueMs = Math.min(openMs, deliveries[i + 1]?.atMs ?? Infinity);
+    const waitMs = isSteady ? stepRepeatMs / 4 : contract.flushMs;
+    const atMs = missedDeadlineMs(evidence, integration, [dueMs, overdueMs], waitMs);
+    const message = `${integration} got no repeat of ${alert.id}, due since ${clockTime(dueMs)}`;
+    return atMs === undefined ? [] : [{ kind: 'missing repeat', atMs, id: alert.id, message }];
+  });
 }
 
 /** When an alert is certainly firing, unmuted and unacknowledged. */

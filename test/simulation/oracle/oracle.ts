@@ -28,6 +28,7 @@ const TRANSIENT: readonly FindingKind[] = [
   'falsely resolved',
   'falsely firing',
   'muted',
+  'unwanted resolution',
   'duplicate',
   'new idempotency key',
   'acknowledgement rejected',

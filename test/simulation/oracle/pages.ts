@@ -2,6 +2,7 @@
 import {
   editsMessages,
   minIntervalMs,
+  reportsMissed,
   resolvesWhenMuted,
   routedIntegrations,
   sendsResolved,
@@ -34,6 +35,7 @@ export function checkPages(evidence: Evidence): Finding[] {
   return channelsOf(evidence).flatMap((channel) => [
     ...swallowedPages(evidence, channel),
     ...inventedResolutions(evidence, channel),
+    ...unwantedResolutions(evidence, channel),
   ]);
 }
 
@@ -88,7 +90,7 @@ function swallowedPages(evidence: Evidence, channel: Channel): Finding[] {
       sinceMs: quiet[0],
       id: paged.firing[0],
       message: `${what} for a problem that began at ${clockTime(fromMs)}, after ${paged.firing.join(' ')} had ended`,
-      cause: causeOf(evidence, channel, [quiet[0], atMs]),
+      cause: causeOf(evidence, channel, [quiet[0], atMs], fromMs),
     });
     // `checkMissing` reports an alert that the receiver does not show as firing.
     const overdueMs = members
@@ -128,21 +130,30 @@ function isFlushed(evidence: Evidence, channel: Channel, quiet: Interval): boole
 }
 
 /** The cases in which Alertmanager leaves the incident open too. `during` lasts from the end of its problems to the finding. */
-function causeOf(evidence: Evidence, channel: Channel, during: Interval): Cause | undefined {
+function causeOf(
+  evidence: Evidence,
+  channel: Channel,
+  during: Interval,
+  problemMs: number,
+): Cause | undefined {
   const { plan, conditions } = evidence;
   const { integration, members } = channel;
   const isWithheld = sendsResolved(plan, integration) && !resolvesWhenMuted(plan, integration);
   if (isWithheld && members.some(({ offHours }) => overlapsAny(during, offHours)))
     return 'muted resolution';
-  if (mayHaveGivenUp(evidence, channel, during)) return 'failed resolution';
+  if (mayHaveGivenUp(evidence, channel, during, problemMs)) return 'failed resolution';
   return conditions.isPartitioned(during) ? 'partition' : undefined;
 }
 
-/** A flush retries for one `group_interval`, and not at all after a permanent error. */
+/**
+ * A flush retries for one `group_interval`, and not at all after a permanent error. The next flush sends the resolution
+ * again, unless it finds the new problem.
+ */
 function mayHaveGivenUp(
   { plan, conditions }: Evidence,
   { integration, rejections }: Channel,
   during: Interval,
+  problemMs: number,
 ): boolean {
   const failures = rejections.filter(({ atMs }) => containing([during], atMs));
   const [first] = failures;
@@ -156,7 +167,34 @@ function mayHaveGivenUp(
   ];
   // Alertmanager's backoff is at most three quarters of the time since the first failure, and 750 ms.
   const retryMs = toMs + 0.75 * (toMs - fromMs) + 750;
-  return Math.min(retryMs, during[1]) >= flushMs + plan.settings.groupIntervalMs;
+  return (
+    Math.min(retryMs, during[1]) >= Math.max(flushMs + plan.settings.groupIntervalMs, problemMs)
+  );
+}
+
+/** Without `send_resolved`, a resolution may only stand in for a firing that the integration has missed. */
+function unwantedResolutions(evidence: Evidence, channel: Channel): Finding[] {
+  const { plan, contract } = evidence;
+  const { integration, members, deliveries } = channel;
+  if (sendsResolved(plan, integration)) return [];
+  return deliveries.flatMap((delivery) =>
+    members.flatMap(({ id, firing, refiringsMs }): Finding[] => {
+      const { atMs, resolved } = delivery;
+      if (!resolved.includes(id)) return [];
+      const [startMs = 0] = firing.possibly[0] ?? [];
+      const firingsMs = [startMs, ...refiringsMs.filter((each) => each < atMs)];
+      const lastPage = deliveriesOf(evidence, integration, id).findLast(
+        (each) => each.atMs < atMs && each.firing.includes(id) && each.respondedMs !== undefined,
+      );
+      const sinceMs = lastPage ? evidence.conditions.earliestFlushMs(lastPage) : -Infinity;
+      const mayBeMissed = firingsMs.some(
+        (firedMs) => firedMs > sinceMs && !contract.isHealthy([firedMs, atMs]),
+      );
+      if (mayBeMissed && reportsMissed(plan, integration)) return [];
+      const message = `${describeDelivery(delivery)} resolves ${id} without send_resolved`;
+      return [{ kind: 'unwanted resolution', atMs, id, message }];
+    }),
+  );
 }
 
 /** Without a fault, a receiver gets no resolution for a problem of which it was never notified. */

@@ -10,6 +10,7 @@ const WORKLOAD = {
   'long-run': 0,
   'short-intervals': 0.1,
   'no-resolved': 0.3,
+  'unset-resolved': 0.5,
   'edited-messages': 0.4,
   vmalert: 0.15,
   'script-sender': 0.15,
@@ -38,6 +39,8 @@ const WORKLOAD = {
   escalation: 0.6,
   'escalation-steps': 0.5,
   'call-outcomes': 0.5,
+  'step-hours': 0.3,
+  'step-repeats': 0.3,
   incidents: 0.5,
   'route-edits': 0.4,
   // These change a fault: a crash into a reboot, a partition into a cut-off, and a slow network into a slow process.
@@ -127,6 +130,9 @@ const REQUIRES: Partial<Record<Feature, Feature>> = {
   'ending-acknowledgements': 'acknowledgements',
   'escalation-steps': 'escalation',
   'call-outcomes': 'escalation-steps',
+  'step-hours': 'escalation-steps',
+  'step-repeats': 'escalation-steps',
+  'unset-resolved': 'no-resolved',
   incidents: 'escalation',
   'route-edits': 'incidents',
 };

@@ -15,6 +15,12 @@ export interface Settings {
   readonly acknowledgeForMs?: number;
   /** Sets `send_resolved: false` for the team's second integration. */
   readonly omitsResolved?: boolean;
+  /** Makes the team a chat whose default that is, and leaves `send_resolved` unset. Needs `omitsResolved`. */
+  readonly leavesResolvedUnset?: boolean;
+  /** A mute time interval of the step after the team's in `escalation.steps`, in whole minutes. */
+  readonly stepMuteInterval?: Interval;
+  /** The `repeat_interval` of that step. */
+  readonly stepRepeatMs?: number;
   /** Whether the team's first integration edits its group's message. */
   readonly editsMessages?: boolean;
   /** Sets `mute_action: send_resolved_when_muted` for the team. */
@@ -61,6 +67,8 @@ export interface Sender {
   readonly resendMs: number;
   /** `evaluation_interval`. Five seconds by default. */
   readonly evaluationMs?: number;
+  /** vmalert's `-rule.evalDelay`: how far it dates the start and the resolution of an alert back. */
+  readonly evalDelayMs?: number;
   /** When it is down, apart from the reboots. */
   readonly restarts?: readonly Interval[];
   /** Offset of its clock from virtual time. */

@@ -81,6 +81,7 @@ function momentsOf(plan: Plan): number[] {
     ...senders.flatMap(({ restarts = [] }) => restarts.flat()),
     ...expiries,
     ...(settings.muteInterval ?? []),
+    ...(settings.stepMuteInterval ?? []),
     ...(routeEdit?.reloadAtMs === undefined ? [] : [routeEdit.reloadAtMs]),
   ]
     .filter((atMs) => atMs > 0 && atMs < plan.endMs)

@@ -48,8 +48,9 @@ function behaviourOf(has: SenderOptions['has'], resendMs: number): Omit<Sender, 
     reusesStartsAt: has('reused-starts-at'),
     changesAnnotations: has('changed-annotations'),
   };
-  // By default, vmalert posts every alert at each evaluation.
-  if (has('vmalert')) return { ...common, program: 'vmalert', evaluationMs: resendMs };
+  // By default, vmalert posts every alert at each evaluation, which it dates back.
+  if (has('vmalert'))
+    return { ...common, program: 'vmalert', evaluationMs: resendMs, evalDelayMs: 30 * SECOND };
   return {
     ...common,
     ...(!has('script-sender') && { program: 'prometheus' }),

@@ -122,10 +122,11 @@ export class Ruler {
   }
 
   #posted({ spec, state, firedAtMs = 0, resolvedAtMs }: Rule, nowMs: number): PostedAlert {
-    const { program, resendMs, skewMs = 0, changesAnnotations } = this.#sender;
+    const { program, resendMs, skewMs = 0, evalDelayMs = 0, changesAnnotations } = this.#sender;
     const firing = state === 'firing';
-    const startsAtMs = firedAtMs + skewMs;
-    const endsAtMs = (firing ? nowMs + RESENDS_PER_LIFETIME * resendMs : resolvedAtMs) + skewMs;
+    const startsAtMs = firedAtMs - evalDelayMs + skewMs;
+    const endsAtMs =
+      (firing ? nowMs + RESENDS_PER_LIFETIME * resendMs : resolvedAtMs - evalDelayMs) + skewMs;
     return {
       id: spec.id,
       firing,
