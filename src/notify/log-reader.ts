@@ -8,11 +8,11 @@ import { deliveryOf, lastFiringAtMs, listedStatusOf } from './log/alert-delivery
 import { inheritanceOf } from './log/inheritance-note.ts';
 import { type LogEntry, loggedCallId } from './log/log-entry.ts';
 import { senderOf } from './log/sender-note.ts';
-import { mayShowPredicate } from './decision/mute-action.ts';
+import { mayShowPredicate, muteActionOf } from './decision/mute-action.ts';
 import { type Integration, parseIntegrationName } from './notifier.ts';
 import { omittedPredicate } from './omitted-alerts.ts';
 import type { FlushShift } from './paging.ts';
-import { muteActionOf, type Subject, type Target } from './pending-notification.ts';
+import type { Subject, Target } from './pending-notification.ts';
 
 type ReaderDeps = PipelineDependencies & { readonly states: SendStates };
 type EvidenceDeps = Pick<PipelineDependencies, 'hash' | 'calls'>;
@@ -100,7 +100,7 @@ export class LogReader {
       if (listedAs === 'firing') return { status: 'firing', timestampMs };
       const unlisted = { status: 'unlisted', timestampMs } as const;
       // With this action, an alert that is listed as resolved may only have been muted.
-      if (muteActionOf(target) === 'treat_mute_as_resolved') return unlisted;
+      if (muteActionOf(target.integration) === 'treat_mute_as_resolved') return unlisted;
       if (listedAs === 'resolved')
         return { status: 'resolved', timestampMs, resolvedAtMs: timestampMs };
       return !mayShowFiring && resolvedAtMs > -Infinity ? { ...unlisted, resolvedAtMs } : unlisted;

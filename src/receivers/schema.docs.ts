@@ -96,8 +96,8 @@ const escalationDocs: SectionDocs = {
 
 const deliveryKeys: KeysDocs = {
   mute_action: {
-    text: 'Whether [muted alerts send resolved notifications](../guides/maintenance-windows.md#send-resolved-notifications-for-silenced-alerts).',
-    defaultText: '`ignore`',
+    text: 'When [muted alerts send resolved notifications](../guides/maintenance-windows.md#send-resolved-notifications-for-silenced-alerts).',
+    defaultText: 'When the group ends',
   },
   digest: {
     text: 'Combine queued notifications into [digests](delivery.md#digests) during an alert storm.',

@@ -47,11 +47,11 @@ async function startHold({ extensions = '', lasting = [] as string[] } = {}) {
   const { app } = replica.parts;
   await cluster.advance(15_000);
   /** Posts one batch. */
-  const post = (names: readonly string[], lifetimeMs = 4 * MINUTE): void => {
+  const post = (names: readonly string[], lifetimeMs = 4 * MINUTE, ageMs = 0): void => {
     const { nowMs } = cluster;
     const builder = new AlertBuilder(nowMs, app.get(LabelInterner));
     const fields = {
-      startsAtMs: nowMs,
+      startsAtMs: nowMs - ageMs,
       endsAtMs: nowMs + lifetimeMs,
       generatorUrl: '/graph?g0.expr=up',
     };
@@ -122,18 +122,36 @@ describe('a held resolution', () => {
     expect(sent).toEqual(['chat A B']);
   });
 
-  it('is sent when a silence begins, which must not swallow the next page', async () => {
+  it('of a silenced alert is sent when the hold ends', async () => {
     const { cluster, silence, sent } = await startHold();
     await silence('A');
-    await cluster.advance(3 * MINUTE);
+    await cluster.advance(20 * MINUTE);
+    expect(sent).toEqual([]);
+    await cluster.advance(4 * MINUTE);
     expect(sent).toEqual(['chat -A']);
+  });
+
+  it('of a silenced alert is sent before the page of a new alert', async () => {
+    const { cluster, post, silence, sent } = await startHold();
+    await silence('A');
+    await cluster.advance(3 * MINUTE);
+    post(['B']);
+    await cluster.advance(11_000);
+    expect(sent).toEqual(['chat -A', 'chat B']);
+  });
+
+  it('is not sent for a new alert that began before the held one expired', async () => {
+    const { cluster, post, sent } = await startHold();
+    post(['B'], 4 * MINUTE, 9 * MINUTE);
+    await cluster.advance(11_000);
+    expect(sent).toEqual(['chat -A B']);
   });
 
   it('is retried if it fails after a silence has begun', async () => {
     const { cluster, silence, sent, failing } = await startHold();
     await silence('A');
     failing.add('chat');
-    await cluster.advance(3 * MINUTE);
+    await cluster.advance(25 * MINUTE);
     failing.clear();
     await cluster.advance(3 * MINUTE);
     expect(sent).toEqual(['chat -A']);

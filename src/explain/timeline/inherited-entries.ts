@@ -59,11 +59,16 @@ export function resolutionAfter(
 /** The settings that an integration lacks, and without which it cannot get such a resolution. */
 export function missingSettingsOf(
   { resolution }: InheritedEntry,
-  { sendResolved, muteAction = 'ignore' }: ResolutionOptions,
+  { sendResolved, muteAction }: ResolutionOptions,
 ): readonly ResolutionSetting[] {
   if (resolution === 'between flushes') return [];
+  // By default, a muted resolution is sent once its group has ended, so only a recorded mute shows that the setting would help.
+  const lacksMuteAction =
+    muteAction === undefined
+      ? resolution === 'muted'
+      : muteAction === 'ignore' && resolution !== 'not muted';
   return [
     ...(sendResolved ? [] : (['send_resolved'] as const)),
-    ...(muteAction === 'ignore' && resolution !== 'not muted' ? (['mute_action'] as const) : []),
+    ...(lacksMuteAction ? (['mute_action'] as const) : []),
   ];
 }

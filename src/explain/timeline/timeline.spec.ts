@@ -347,7 +347,9 @@ describe('an alert that fires again with its old start', () => {
 });
 
 describe('an alert that fires again after a muted resolution', () => {
-  async function refire(extensions = ''): Promise<Engine> {
+  async function refire(
+    extensions = 'receivers: [{ name: pager, mute_action: ignore }]',
+  ): Promise<Engine> {
     const engine = await start('receiver: pager', { extensions });
     engine.fire('A');
     await engine.until('02:01:00');
@@ -391,10 +393,14 @@ describe('an alert that fires again after a muted resolution', () => {
     expect(await rowStates(engine)).toEqual(['pager not sent']);
   });
 
-  it('is notified with send_resolved_when_muted', async () => {
-    const engine = await refire(
+  it.each([
+    ['by default', ''],
+    [
+      'with send_resolved_when_muted',
       'receivers: [{ name: pager, mute_action: send_resolved_when_muted }]',
-    );
+    ],
+  ])('is notified %s', async (_, extensions) => {
+    const engine = await refire(extensions);
     engine.fire('A');
     await engine.until('02:07:00');
     expect(await statesOf(engine, 'A')).toEqual(['pager sent 02:06:30']);
@@ -464,7 +470,7 @@ describe('an alert that fires again after a muted resolution', () => {
       await engine.until('02:02:00');
       engine.fire('A');
       await engine.until('02:06:00');
-      expect(await adviceOf(engine)).toEqual({ missingSettings: ['mute_action'] });
+      expect(await adviceOf(engine)).toEqual({ missingSettings: [] });
     });
 
     it.each(['pager', 'firing-only'])(

@@ -17,7 +17,7 @@ interface Deps {
  * Makes the group's other flushes wait for a request, for that integration only, because they would send a duplicate:
  * - A late attempt. It is awaited until it ends, by as many flushes as that takes.
  * - A digest that is still in flight after the flush of one of its groups has timed out.
- * - A resolution for `mute_action`, which is due in all sibling routes that share the group key.
+ * - The resolution of a muted group, which is due in all sibling routes that share the group key.
  */
 export function addAwaitedRequest(
   subject: Subject,

@@ -9,10 +9,10 @@ export interface MuteResult {
   /** All alerts of the group, including muted ones. */
   readonly all: readonly FlushedAlert[];
   /**
-   * A time interval mutes this route, but not a sibling, as with a day route and a night route. The
-   * receiver still gets the alerts, so `mute_action` does not apply.
+   * What the route's time intervals say. With `sibling active`, they mute this route but not another with the same
+   * receiver, as with a day route and a night route, so the receiver still gets the alerts.
    */
-  readonly isSentBySibling: boolean;
+  readonly schedule: 'active' | 'muted' | 'sibling active';
 }
 
 /**
@@ -23,16 +23,19 @@ export function applyMuters(flush: Flush, muters: Muters): MuteResult {
   const { route, alerts: all, nowMs } = flush;
   const muted: MutedRecord[] = [];
   let alerts = muteAlerts(muters.inhibition, all, nowMs, muted);
-  const decision = alerts.length > 0 ? muters.timeIntervals?.decide(route, nowMs) : undefined;
-  if (decision?.kind === 'muted') {
+  const decision = muters.timeIntervals?.decide(route, nowMs);
+  if (decision?.kind === 'muted' && alerts.length > 0) {
     muted.push({ labels: undefined, by: decision.by, ids: decision.ids, alerts: alerts.length });
     alerts = [];
   }
+  const schedule = decision?.kind === 'muted' ? mutedScheduleOf(flush, muters) : 'active';
+  return { alerts: muteAlerts(muters.silences, alerts, nowMs, muted), muted, all, schedule };
+}
+
+function mutedScheduleOf(flush: Flush, { timeIntervals }: Muters): MuteResult['schedule'] {
   const isActive = (sibling: FlushRoute): boolean =>
-    muters.timeIntervals?.decide(sibling, nowMs).kind === 'active';
-  const isSentBySibling =
-    decision?.kind === 'muted' && flush.siblingRoutes?.().some(isActive) === true;
-  return { alerts: muteAlerts(muters.silences, alerts, nowMs, muted), muted, all, isSentBySibling };
+    timeIntervals?.decide(sibling, flush.nowMs).kind === 'active';
+  return flush.siblingRoutes?.().some(isActive) === true ? 'sibling active' : 'muted';
 }
 
 export function countMuted(muted: readonly MutedRecord[], metrics: NotifyMetrics): void {

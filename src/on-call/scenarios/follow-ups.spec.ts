@@ -347,6 +347,8 @@ const CASES: Readonly<Record<string, Case>> = {
     notified: [
       '02:00:30 chat A',
       '02:17:30 phone A',
+      '02:20:30 chat -A',
+      '02:22:30 phone -A',
       '02:33:30 chat A',
       '02:50:30 phone A',
       '03:20:30 lead A',

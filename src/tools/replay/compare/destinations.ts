@@ -53,7 +53,7 @@ export function destinationsOf(
   name: string,
   resolve: TemplateResolver,
 ): readonly Destination[] {
-  const { contact, muteAction = 'ignore', digest = true, compact = false } = receiver;
+  const { contact, muteAction, digest = true, compact = false } = receiver;
   return receiver.integrations.flatMap((integration) => {
     const { kind, index, sendResolved } = integration;
     const path = integrationPath(kind, index);
@@ -62,7 +62,8 @@ export function destinationsOf(
     const all = JSON.parse(canonicalJson(settingsOf(integration), resolve)) as GivenSettings;
     const shared = {
       ...Object.fromEntries(Object.entries(all).filter(([key]) => !listKeys.includes(key))),
-      ...{ send_resolved: sendResolved, mute_action: muteAction, digest },
+      ...{ send_resolved: sendResolved, digest },
+      ...(muteAction && { mute_action: muteAction }),
       ...(hasCompactForm(kind) && { compact }),
     };
     const base = {
