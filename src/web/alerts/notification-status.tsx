@@ -71,7 +71,7 @@ function Problem({
   const n = state === 'not sent' ? omitted : undelivered;
   const reasons = [
     n !== undefined && total > 1 && t('alerts.inGroup', { n }),
-    state === 'not sent' && t(omitted === undefined ? 'cause.previous firing' : 'cause.omitted'),
+    state === 'not sent' && t(omitted === undefined ? 'who.previousFiring' : 'cause.omitted'),
     error !== undefined &&
       visibleText(failureReason(error).replace(/^unexpected status code/, 'HTTP')),
     pausedUntil !== undefined && `${t('health.pausedUntil')} ${clock(pausedUntil)}`,
