@@ -20,7 +20,10 @@ beforeAll(async () => {
   directory = await mkdtemp(join(tmpdir(), 'tocsin-timeline-'));
   const extensions = join(directory, 'extensions.yml');
   const rule = '{ unless: delivered, after: 1s, receiver: lead }';
-  await writeFile(extensions, `receivers: [{ name: pager, follow_ups: [${rule}] }]`);
+  await writeFile(
+    extensions,
+    `receivers: [{ name: pager, follow_ups: [${rule}] }, { name: chat, mute_action: ignore }]`,
+  );
   world = await World.start({
     flags: [`--config.extensions=${extensions}`],
     config: (sink) => `

@@ -58,6 +58,17 @@ async function waitForPosition(
   return failover.signal.aborted ? Math.max(0, endMs - clock.monotonic()) : 0;
 }
 
+/** See `DueFlush.hasBecomeFirst`. */
+export function hasBecomeFirst(
+  peers: Peers,
+  flush: Flush,
+  integrations: readonly Integration[],
+): boolean {
+  return (
+    (flush.peerWaitMs ?? 0) > 0 && peers.waitMs(claimKeyOf(flush), orderingOf(integrations)) === 0
+  );
+}
+
 /**
  * Corrects a flush that began after a pause with `current`, the group's alerts after catching up. An alert that had resolved
  * before the flush began was firing only in this replica's outdated copy, so it is owed no page.
