@@ -6,7 +6,8 @@ import type { KindSchema } from './kind-schema.ts';
 
 /** The keys that all HTTP integrations have. */
 export const commonKeys = {
-  send_resolved: 'Also notify when alerts resolve.',
+  send_resolved:
+    'Also notify when alerts resolve. Unless it is set to `false`, an alert that resolves before it could be delivered is sent once.',
   http_config: {
     text: 'HTTP client settings. Replaces the global settings entirely.',
     defaultText: '`global.http_config`',

@@ -124,3 +124,60 @@ describe('an alert that fires and resolves while its receiver is down', () => {
     expect(await recover(engine)).toEqual([]);
   });
 });
+
+describe('an integration whose send_resolved is false by default', () => {
+  const slack = (settings = ''): Promise<Engine> => {
+    const receivers = `[{ name: chat, slack_configs: [{ api_url: http://chat, ${settings} }] }]`;
+    const files = { main: `route: { receiver: chat }\nreceivers: ${receivers}`, extensions: '' };
+    return Engine.start(files, '2026-03-02T02:00:00Z');
+  };
+
+  /** From 02:01, `name` fires for ten minutes while the receiver is down. */
+  async function miss(engine: Engine, name: string): Promise<Engine> {
+    await engine.until('02:01:00');
+    engine.cut('chat');
+    engine.fire(name);
+    await engine.until('02:11:00');
+    engine.resolve(name);
+    await engine.until('02:21:00');
+    return engine;
+  }
+
+  it('gets a missed alert once, and its next firing', async () => {
+    const engine = await miss(await slack(), 'A');
+    expect(await recover(engine)).toEqual(['chat -A']);
+    expect(engine.notifications[0]?.missed?.size).toBe(1);
+    engine.fire('A');
+    expect(await recover(engine)).toEqual(['chat -A', 'chat A']);
+  });
+
+  it('gets it after a crash', async () => {
+    const engine = await (await miss(await slack(), 'A')).crash(10_000);
+    expect(await recover(engine)).toEqual(['chat -A']);
+  });
+
+  it('gets nothing with an explicit send_resolved: false', async () => {
+    expect(await recover(await miss(await slack('send_resolved: false'), 'A'))).toEqual([]);
+  });
+
+  it('gets it beside the firing alerts, but not the resolution of a delivered one', async () => {
+    const engine = await slack();
+    engine.fire('B C');
+    await miss(engine, 'A');
+    engine.resolve('C');
+    await engine.until('02:26:00');
+    expect(await recover(engine)).toEqual(['chat B C', 'chat -A B']);
+  });
+
+  it('is paged for an alert that fires again while the missed one is retried', async () => {
+    const engine = await slack();
+    engine.fire('B');
+    await miss(engine, 'A');
+    engine.resolve('B');
+    await engine.until('02:32:00');
+    await engine.silence('alertname', 'A', HOUR);
+    engine.fire('B');
+    await engine.until('02:33:00');
+    expect(await recover(engine)).toEqual(['chat B', 'chat B']);
+  });
+});

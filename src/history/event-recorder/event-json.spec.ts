@@ -14,6 +14,7 @@ import { RouteTree } from '../../routing/tree/route.ts';
 import { aRoute } from '../../routing/tree/testing/builders.ts';
 import type { EventData, EventGroup } from './event.ts';
 import { eventJson, type EventOrigin } from './event-json.ts';
+import { FlushTrace } from '../../notify/flush-trace.ts';
 import { FlushEvents } from './flush-events.ts';
 
 /** Events recorded from Alertmanager 0.34, with timestamps truncated to milliseconds. */
@@ -185,11 +186,10 @@ describe('FlushEvents', () => {
   };
   const lines = (): unknown[] => events.map(([data, atMs]) => written(data, atMs));
 
-  function open(integrations: readonly Integration[] = [webhook]): void {
+  function open(): void {
     events = [];
     flushes = new FlushEvents({
       routes: tree.routes,
-      integrations: new Map([['all', integrations]]),
       ruleFor: () => rule,
       silence: (id) => (id === silence.id ? silence : undefined),
       record: (data, atMs = at('02:23.456')) => void events.push([data, atMs]),
@@ -238,11 +238,16 @@ describe('FlushEvents', () => {
     expect(lines()).toEqual([golden[8]]);
   });
 
-  it('omits resolved alerts if send_resolved is false', () => {
-    open([{ ...webhook, sendResolved: false }]);
-    record(flushOf([critical, warning], at('02:23.450'), [critical]), {
-      integrations: [sentAt(at('02:23.464'), 'first notification')],
-    });
+  it('lists only the alerts that the integration was sent', () => {
+    open();
+    const trace = new FlushTrace();
+    trace.attempted(webhook, [{ alert: warning, status: 'firing' }], { kind: 'sent' }, 0);
+    record(
+      { ...flushOf([critical, warning], at('02:23.450'), [critical]), trace },
+      {
+        integrations: [sentAt(at('02:23.464'), 'first notification')],
+      },
+    );
     expect(events.map(([data]) => data)).toMatchObject([
       { notification: { alerts: [{ alert: warning }], unmuted: [{}, {}] } },
     ]);

@@ -1,6 +1,5 @@
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { InhibitRuleConfig } from '../../muting/inhibition/schema.ts';
-import type { Integration } from '../../notify/notifier.ts';
 import {
   type Flush,
   type FlushReport,
@@ -14,8 +13,6 @@ import type { EventData, EventGroup } from './event.ts';
 /** Dependencies of {@link FlushEvents}, valid for one configuration. */
 export interface FlushContext {
   readonly routes: readonly Route[];
-  /** Keyed by the name of the receiver. */
-  readonly integrations: ReadonlyMap<string, readonly Integration[]>;
   /** The inhibition rule that mutes an alert. */
   readonly ruleFor: (labels: LabelSet, nowMs: number) => InhibitRuleConfig | undefined;
   readonly silence: (id: string) => SilenceRecord | undefined;
@@ -71,7 +68,12 @@ export class FlushEvents {
     for (const outcome of integrations) {
       const { kind, integration, index, reason } = outcome;
       if (kind !== 'sent' || !shouldNotify(reason)) continue;
-      const wantsAll = this.#integration(flush, integration, index)?.sendResolved !== false;
+      const sent = flush.trace?.attempts.findLast(
+        (each) =>
+          each.outcome === 'sent' &&
+          each.integration.name === integration &&
+          each.integration.index === index,
+      );
       const notification = {
         group,
         groupUuid: state.uuid,
@@ -79,18 +81,12 @@ export class FlushEvents {
         reason,
         integration,
         index,
-        alerts: wantsAll ? unmuted : unmuted.filter(({ status }) => status === 'firing'),
+        alerts: sent?.alerts ?? unmuted,
         unmuted,
         muted: [...mutedLabels],
       };
       this.#deps.record({ kind: 'notification', notification }, outcome.finishedAtMs);
     }
-  }
-
-  #integration({ route }: Flush, name: string, index: number): Integration | undefined {
-    return this.#deps.integrations
-      .get(route.receiver)
-      ?.find((each) => each.name === name && each.index === index);
   }
 
   /** Alertmanager has no event for alerts muted by time intervals. */
