@@ -34,7 +34,6 @@ describe('an open failure', () => {
     'alert-fires-again-while-its-resolution-fails.json': 'swallowed page',
     'reload-ends-a-waiting-group-early.json': 'early notification',
     'alert-joins-a-resolution-in-its-peer-wait.json': 'early notification',
-    'spacing-outlasts-a-rate-limit.json': ['history invents a failure', 'late'],
   };
 
   // When one of these passes, move its plan to the regression tests.
