@@ -30,7 +30,6 @@ describe('an open failure', () => {
     'call-lists-an-alert-that-was-acknowledged-again.json': 'acknowledged escalation',
     'paused-replica-reads-an-old-heartbeat.json': 'late',
     'route-edit-drops-the-resolution-of-a-step.json': 'lost',
-    'group-in-its-peer-wait-misses-a-turn.json': 'lost',
     'alert-fires-again-while-its-resolution-fails.json': 'swallowed page',
     'reload-ends-a-waiting-group-early.json': 'early notification',
     'alert-joins-a-resolution-in-its-peer-wait.json': 'early notification',

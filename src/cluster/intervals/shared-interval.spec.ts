@@ -79,6 +79,18 @@ describe.each(TRANSPORTS)('SharedInterval over %s', (transport) => {
     expect(calls).toEqual(['before']);
   });
 
+  it('ends the peer waits of a follower once before its turn', async () => {
+    const [a, b] = await startThree();
+    const calls: string[] = [];
+    a.reservations.onFailover([KEY], () => calls.push('first'));
+    b.reservations.onFailover([KEY], () => calls.push('follower'));
+    b.reservations.onFailover(['other'], () => calls.push('other'));
+    expect([a.interval.takeOver(), b.interval.takeOver()]).toEqual([false, true]);
+    expect([calls, b.interval.delayMs()]).toEqual([['follower'], 100]);
+    await network.clock.advance(100);
+    expect([b.interval.takeOver(), b.interval.delayMs()]).toEqual([false, 0]);
+  });
+
   it('gives the next replica its turn when the leases of a hanging request are overdue', async () => {
     const [a, b] = await startThree(30 * SECOND);
     const end = a.interval.begin(blocksNobody);

@@ -5,6 +5,8 @@ import { IN_FLIGHT_MS, type Reservations, TURN_MS } from './reservations.ts';
 
 /** How often a request without a response renews its reservation. A renewal lasts two of these intervals. */
 const RENEW_INTERVAL_MS = 1000;
+/** Time for the flushes whose peer wait a takeover has ended to reach the queue. */
+const TAKEOVER_MS = 100;
 
 export interface SharedIntervalDeps {
   readonly reservations: Reservations;
@@ -25,6 +27,7 @@ export class SharedInterval {
   #unacceptedSinceMs: number | undefined;
   /** The end of the next replica's turn after a slow request. An earlier retry would keep its groups from that turn. */
   #yieldsUntilMs = -Infinity;
+  #takeoverAtMs = -Infinity;
 
   constructor(deps: SharedIntervalDeps, key: string, intervalMs: number) {
     this.#deps = deps;
@@ -43,7 +46,20 @@ export class SharedInterval {
     // The position may change until the reservation ends.
     if (leftMs > 0) return leftMs;
     const position = cluster?.order.position ?? 0;
-    return Math.max(0, leftMs + position * TURN_MS, this.#yieldsUntilMs - nowMs);
+    const heldUntilMs = Math.max(this.#yieldsUntilMs, this.#takeoverAtMs + TAKEOVER_MS);
+    return Math.max(0, leftMs + position * TURN_MS, heldUntilMs - nowMs);
+  }
+
+  /**
+   * Ends the peer waits of the destination's groups, which would otherwise miss the turn that this replica is about to take.
+   * Returns whether that delays the request. It does so once per turn, because flushes may keep arriving.
+   */
+  takeOver(): boolean {
+    const { reservations, clock } = this.#deps;
+    const nowMs = clock.monotonic();
+    if (nowMs < this.#takeoverAtMs + TURN_MS || !reservations.takeOver(this.#key)) return false;
+    this.#takeoverAtMs = nowMs;
+    return true;
   }
 
   /** Whether this replica's turn replaces a peer's request that is presumed to hang, and so ignores its leases. */
