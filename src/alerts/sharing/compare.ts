@@ -1,5 +1,11 @@
 // Compares a peer's summary with the local state of an alert. `SharedAlerts` applies the result.
-import { type Alert, isResolvedAt, MAX_RESENT_LIFETIME_MS, versionOf } from '../alert.ts';
+import {
+  type Alert,
+  isResolvedAt,
+  MAX_RESENT_LIFETIME_MS,
+  TIME_TOLERANCE_MS,
+  versionOf,
+} from '../alert.ts';
 import { isSameFiring, updatedFiring } from '../firing/firing.ts';
 import { predates } from '../firing/sender-times.ts';
 import { type AlertSummary, isSameTime, supersedes } from './alert-summary.ts';
@@ -90,8 +96,11 @@ export function isEndedBy(
   { existing, isUnconfirmed, nowMs }: LocalState,
 ): boolean {
   if (existing === undefined || isResolvedAt(existing, nowMs)) return false;
-  // A restored copy outlives the peers' copies of the same version, because the downtime is added to its end.
-  return isUnconfirmed ? end.version >= versionOf(existing) : end.version > versionOf(existing);
+  if (!isUnconfirmed) return end.version > versionOf(existing);
+  // A restored copy outlives the peers' copies of the same message, because the downtime is added to its end. They may have
+  // received it slightly earlier.
+  const toleranceMs = end.status === 'expired' ? TIME_TOLERANCE_MS : 0;
+  return end.version >= versionOf(existing) - toleranceMs;
 }
 
 /** Whether to store the body of a peer's ended alert. Otherwise, only its summary is merged. */
