@@ -38,6 +38,10 @@ export class IsolationDetector {
     this.#clock = clock;
   }
 
+  get isAlone(): boolean {
+    return this.#isAlone;
+  }
+
   get latest(): Isolation | undefined {
     if (this.#latest === undefined) return undefined;
     const { fromMs, toMs, mayBePeerFailure } = this.#latest;

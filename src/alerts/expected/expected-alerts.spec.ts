@@ -47,6 +47,7 @@ class Replica {
     { keep: () => undefined, save: () => Promise.resolve(true), remove: () => undefined },
     (sender) => this.published.push(sender),
   );
+  readonly completeness = { defersToOwner: false, reachesNoPeer: false };
   readonly builder: AlertBuilder;
 
   constructor(clock: ManualClock, held = new AlertBuilder(clock.now())) {
@@ -59,7 +60,7 @@ class Replica {
       this.store,
       recordsWith(this.senders),
       new ClusterConnection(),
-      stub<StateCompleteness>({ defersToOwner: false }),
+      stub<StateCompleteness>(this.completeness),
       held.interner,
       new ExpectedMetrics(registry),
       stub<Scheduler>({ every: () => undefined }),
@@ -109,6 +110,21 @@ beforeEach(() => {
 });
 
 describe('an expected alert', () => {
+  it('states that the replica reaches no peer, for as long as that is true', async () => {
+    const summaries = (): string[] =>
+      Array.from(replica.store.values(), ({ annotations }) => annotations.get('summary'));
+    const missing = 'Heartbeat prom from cluster="eu" missing for 5m. The sender may be down';
+    replica.watchdog('eu');
+    replica.completeness.reachesNoPeer = true;
+    await replica.minutes(6);
+    expect(summaries()).toContain(
+      `${missing}, or this Tocsin replica may be cut off: it reaches no peer.`,
+    );
+    replica.completeness.reachesNoPeer = false;
+    await replica.minutes(1);
+    expect(summaries()).toContain(`${missing}.`);
+  });
+
   it('fires with the sender labels when missing, and resolves when it returns', async () => {
     await replica.minutes(10, () => ['eu', 'us'].forEach((cluster) => replica.watchdog(cluster)));
     expect(replica.missing).toEqual([]);

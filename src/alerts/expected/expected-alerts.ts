@@ -323,7 +323,10 @@ export class ExpectedAlerts implements Reloadable<ExpectedAlertsConfig> {
     const senderText = Object.entries(sender.labels)
       .map(([label, value]) => `${label}="${value}"`)
       .join(', ');
-    const summary = `Heartbeat ${name}${senderText === '' ? '' : ` from ${senderText}`} missing for ${formatPromDuration(forMs)}. The sender may be down.`;
+    const cause = this.completeness.reachesNoPeer
+      ? 'The sender may be down, or this Tocsin replica may be cut off: it reaches no peer.'
+      : 'The sender may be down.';
+    const summary = `Heartbeat ${name}${senderText === '' ? '' : ` from ${senderText}`} missing for ${formatPromDuration(forMs)}. ${cause}`;
     const given = { ...labels, ...sender.labels, alertname: MISSING_ALERT_NAME, expected: name };
     const filled = Object.entries(given).filter(([, value]) => value !== '');
     const alert: Alert = {
