@@ -5,8 +5,10 @@ import { hasNotified } from '../../notify/flush-trace.ts';
 import type { GroupOperations } from '../../routing/dispatch/group-extension.ts';
 import type { Step } from './chain.ts';
 import type { EscalationDeps } from './deps.ts';
+import { arrivalOf } from './incident.ts';
 import { arrivalsAt, type LiveIncident } from './live-incident.ts';
-import { isStepMuted } from './read-situation.ts';
+import { type FiringAlert, isStepMuted } from './read-situation.ts';
+import type { Situation } from './situation.ts';
 
 /**
  * The aggregation groups of later steps, which notify like any other. Each holds the alerts that have reached its step,
@@ -73,6 +75,23 @@ export class StepGroups {
       this.#groups.flushSoon(live.group);
   }
 
+  /**
+   * "Mute": flushes a step that is paused for an open alert, or has yet to deliver one. A mute also ends retries, and the step's
+   * own flush can be a `group_interval` away.
+   */
+  resume({ source, facts }: LiveIncident, step: Step, situation: Situation<FiringAlert>): void {
+    const live = this.#groups.find(step.route, source.labels);
+    const state = situation.stateOf(step);
+    if (live === undefined || live.flushingSinceMs !== undefined) return;
+    const isWaiting = (alert: FiringAlert): boolean => {
+      if (alert.isMuted || alert.isAcknowledged) return false;
+      const arrival = arrivalOf(facts.get(step.id), alert, state.gapEndedAtMs);
+      if (arrival?.kind === 'paused') return true;
+      return arrival !== undefined && !state.isOutsideIntervals && !state.isDelivered(alert);
+    };
+    if (situation.alerts.some(isWaiting)) this.#groups.flushSoon(live.group);
+  }
+
   /** Returns a test of whether a later step's group holds an alert. */
   groupTest({ chain, source }: LiveIncident): (stepId: string, fingerprint: string) => boolean {
     let grouped: ReadonlySet<string> | undefined;
@@ -97,10 +116,10 @@ export class StepGroups {
 
   #dueTest(incident: LiveIncident, step: Step): (alert: Alert) => boolean {
     const { acknowledgements, clock } = this.#deps;
-    const arrivalOf = arrivalsAt(incident, step, this.#deps);
+    const arrivalAtStep = arrivalsAt(incident, step, this.#deps);
     const nowMs = clock.now();
     return (alert) =>
-      arrivalOf(alert) !== undefined && acknowledgements.of(alert, nowMs) === undefined;
+      arrivalAtStep(alert) !== undefined && acknowledgements.of(alert, nowMs) === undefined;
   }
 
   /**
