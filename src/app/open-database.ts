@@ -1,5 +1,4 @@
 import type { RequestListener } from 'node:http';
-import type { Registry } from '@prometheus-io/client';
 import type { Clock } from '../base/clock.ts';
 import { formatEndpoint } from '../base/endpoint.ts';
 import type { Logger } from '../base/logger.ts';
@@ -13,7 +12,12 @@ import { makeUlid } from '../cluster/gossip/transport/ulid.ts';
 import { countedDatabase, registerDatabaseMetrics } from '../state/shared/counted-database.ts';
 import type { Storage } from '../state/storage.ts';
 import { DatabaseCluster } from '../cluster/database/database-cluster.ts';
-import { openCluster, openGossipAddress, ownMemberInfo } from './open-cluster.ts';
+import {
+  openCluster,
+  type OpenClusterDeps,
+  openGossipAddress,
+  ownMemberInfo,
+} from './open-cluster.ts';
 import type { Options } from './options.ts';
 import { replicaClient, replicaHandler, REPLICAS_PATH } from '../cluster/database/replica-http.ts';
 
@@ -28,10 +32,7 @@ export async function openClusterConnection(
   return new ClusterConnection(cluster, undefined, cluster && openGossipAddress(options));
 }
 
-interface Deps {
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly registry: Registry;
+interface Deps extends OpenClusterDeps {
   readonly storage: Storage;
   /** Whether the web server has TLS. */
   readonly isSecure: boolean;

@@ -87,7 +87,7 @@ describe.each(TRANSPORTS)('records over the peer link (%s)', (transport) => {
     network.batches.splice(0);
     await network.clock.advance(SYNC_INTERVAL_MS);
     expect(b.notes.get('missed')).toEqual(aNote('missed'));
-    expect(network.batches.reduce((sum, { bytes }) => sum + bytes, 0)).toBeLessThan(4000);
+    expect(network.batches.reduce((sum, { data }) => sum + data.length, 0)).toBeLessThan(4000);
   });
 
   it('compares records in time slices', async () => {

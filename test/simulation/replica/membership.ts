@@ -53,6 +53,8 @@ export function openCluster(options: MembershipOptions): Cluster {
       resolveTimeoutMs: 15_000,
       reconnectIntervalMs: 10_000,
       reconnectTimeoutMs: 6 * 3_600_000,
+      // The name is unique to the process.
+      linkKeys: { sessionKey: Buffer.from(name), sharedSecret: () => 'same files' },
     },
     {
       clock,

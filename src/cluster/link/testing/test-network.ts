@@ -10,6 +10,7 @@ import { Replicas } from '../../database/replicas.ts';
 import { Memberlist } from '../../gossip/memberlist.ts';
 import { type ClusterDelegate, type Membership, OWN_META } from '../../membership.ts';
 import { MemoryNetwork, PERFECT_LINK } from '../../gossip/transport/testing/memory-network.ts';
+import type { LinkKeys } from '../credentials.ts';
 
 export const TRANSPORTS = ['gossip', 'database'] as const;
 
@@ -28,7 +29,11 @@ export type BatchFault = 'none' | 'lose-batch' | 'lose-receipt' | 'time-out' | n
 export class TestNetwork {
   readonly clock = new ManualClock();
   /** Every attempt to send a link batch. */
-  readonly batches: { from: string; to: string; bytes: number }[] = [];
+  readonly batches: { from: string; to: string; data: Uint8Array }[] = [];
+  /** Addresses by host name. Any other name resolves to itself. */
+  readonly dns = new Map<string, readonly string[]>();
+  /** Destination NAT for gossip streams: the real host by the dialed one. */
+  readonly forwarded = new Map<string, string>();
   /** Replicas that can neither reach nor be reached by other replicas and the database. */
   readonly isolated = new Set<string>();
   /** Affects the link only, so membership stays intact. */
@@ -39,6 +44,7 @@ export class TestNetwork {
   readonly #gossip = new MemoryNetwork({ clock: this.clock, random: new SeededRandom(1) });
   readonly #httpServers = new Map<string, Replicas>();
   readonly #leases = new Map<string, number>();
+  readonly #random = new SeededRandom(2);
   readonly #names: string[] = [];
 
   constructor(transport: (typeof TRANSPORTS)[number]) {
@@ -58,12 +64,17 @@ export class TestNetwork {
     const registry = new Registry();
     const peers =
       this.#transport === 'gossip' ? this.#names.map((each) => this.#endpoint(each)) : [];
-    const options = { ...clusterOptions(name, this.#endpoint(name), peers), ...this.options };
+    const linkKeys = this.#transport === 'gossip' ? this.linkKeys(() => 'shared') : undefined;
+    const options = {
+      ...clusterOptions(name, this.#endpoint(name), peers),
+      linkKeys,
+      ...this.options,
+    };
     const cluster = new Cluster(options, {
       clock,
       logger,
       metrics: new ClusterMetrics(registry, name),
-      resolver: { addresses: (host) => Promise.resolve([host]) },
+      resolver: { addresses: (host) => Promise.resolve(this.dns.get(host) ?? [host]) },
       membership: (delegate) =>
         this.#withFaults(
           name,
@@ -73,6 +84,11 @@ export class TestNetwork {
         ),
     });
     return { cluster, logger, registry };
+  }
+
+  /** Keys for one process. */
+  linkKeys(sharedSecret: LinkKeys['sharedSecret']): LinkKeys {
+    return { sessionKey: this.#random.bytes(32), sharedSecret };
   }
 
   #endpoint(name: string): Endpoint {
@@ -85,12 +101,16 @@ export class TestNetwork {
 
   #createMemberlist(name: string, meta: Uint8Array, deps: SharedDeps): Membership {
     const endpoint = this.#endpoint(name);
+    const transport = this.#gossip.transport(endpoint);
+    const request = transport.request.bind(transport);
+    transport.request = (to, ...args) =>
+      request({ ...to, host: this.forwarded.get(to.host) ?? to.host }, ...args);
     return new Memberlist(
       { name, endpoint, meta, label: '' },
       {
         ...deps,
         random: new SeededRandom(this.#names.indexOf(name)),
-        transport: this.#gossip.transport(endpoint),
+        transport,
       },
     );
   }
@@ -139,7 +159,7 @@ export class TestNetwork {
   #withFaults(from: string, membership: Membership): Membership {
     const exchange = membership.exchange.bind(membership);
     membership.exchange = async (member, data, timeoutMs) => {
-      this.batches.push({ from, to: member.name, bytes: data.length });
+      this.batches.push({ from, to: member.name, data });
       const fault = this.fault(from, member.name, data.length);
       if (fault === 'time-out') await delay(this.clock, timeoutMs);
       if (fault === 'lose-batch' || fault === 'time-out') throw new Error('batch lost');
