@@ -24,21 +24,14 @@ describe('a saved plan', () => {
 });
 
 describe('an open failure', () => {
-  const kinds: Readonly<Record<string, string | readonly string[]>> = {
+  const kinds: Readonly<Record<string, string>> = {
     'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',
-    'acknowledgement-overtakes-a-new-alert.json': 'late step',
-    'call-lists-an-alert-that-was-acknowledged-again.json': 'acknowledged escalation',
-    'paused-replica-reads-an-old-heartbeat.json': 'late',
-    'route-edit-drops-the-resolution-of-a-step.json': 'lost',
-    'alert-fires-again-while-its-resolution-fails.json': 'swallowed page',
-    'reload-ends-a-waiting-group-early.json': 'early notification',
-    'alert-joins-a-resolution-in-its-peer-wait.json': 'early notification',
   };
 
   // When one of these passes, move its plan to the regression tests.
   it.each(readdirSync(new URL('open/', PLANS)))('%s has only its violations', async (file) => {
     const { violations } = await run(savedPlan(`open/${file}`));
-    expect(new Set(violations.map(({ kind }) => kind))).toEqual(new Set([kinds[file]].flat()));
+    expect(new Set(violations.map(({ kind }) => kind))).toEqual(new Set([kinds[file]]));
   });
 });
 

@@ -3,7 +3,13 @@ import { escalationIntegrations } from '../configuration.ts';
 import { containing, covers, type Interval } from '../intervals.ts';
 import type { Delivery } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
-import { announcementsOf, deliveriesOf, describeDelivery, type Evidence } from './evidence.ts';
+import {
+  announcementsOf,
+  deliveriesOf,
+  describeDelivery,
+  type Evidence,
+  shownFiring,
+} from './evidence.ts';
 import { REPLICATION_MS } from './fault-periods.ts';
 import type { Finding } from './finding.ts';
 
@@ -68,12 +74,23 @@ function acknowledgedEscalation(
   const { atMs } = delivery;
   const message = `${describeDelivery(delivery)} escalates ${alert.id}`;
   const sinceMs = acknowledgedMs(evidence, alert, delivery);
-  if (sinceMs === undefined) return [];
+  if (sinceMs === undefined || isOnlyListed(evidence, alert, delivery)) return [];
   const isCutOff =
     isUnreplicated(evidence, sinceMs, delivery) ||
     correctsResolution(evidence, alert, sinceMs, delivery);
   const cause = isCutOff ? 'partition' : undefined;
   return [{ kind: 'acknowledged escalation', atMs, sinceMs, id: alert.id, message, cause }];
+}
+
+/** As in Alertmanager, a message that is due for another alert still lists those that the step shows as firing. */
+function isOnlyListed(evidence: Evidence, { id }: AlertHistory, delivery: Delivery): boolean {
+  const { integration, atMs, firing } = delivery;
+  return (
+    containing(shownFiring(evidence, integration, id), atMs - 1) !== undefined &&
+    evidence.alerts.some(
+      (each) => firing.includes(each.id) && acknowledgedMs(evidence, each, delivery) === undefined,
+    )
+  );
 }
 
 /** Whether the alert had already escalated, and a partition resolved it falsely after `sinceMs`. */

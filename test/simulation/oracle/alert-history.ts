@@ -280,9 +280,12 @@ function missingHeartbeat(
       post.sentMs + HEARTBEAT_TIMEOUT_MS,
     ]),
   ).filter(([, toMs]) => toMs > firstMs + HEARTBEAT_LAG_MS);
+  // A paused replica cannot know how long a heartbeat has waited in its socket.
+  const readMs = ({ replica, sentMs }: Post): number =>
+    containing(conditions.periodsOf('freeze', replica), sentMs)?.[1] ?? sentMs;
   const overdue = without(
     [firstMs, Infinity],
-    heartbeats.map(({ sentMs }) => [sentMs, sentMs + HEARTBEAT_TIMEOUT_MS + HEARTBEAT_LAG_MS]),
+    heartbeats.map((post) => [post.sentMs, readMs(post) + HEARTBEAT_TIMEOUT_MS + HEARTBEAT_LAG_MS]),
   );
   // A replica reports no sender as missing until the timeout has elapsed since its own startup.
   const startups = union(

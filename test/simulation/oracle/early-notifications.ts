@@ -24,7 +24,9 @@ export function checkEarlyNotifications(evidence: Evidence): Finding[] {
           ? isBeforeGroupWait(evidence, members, delivery)
           : isBeforeGroupInterval(evidence, members, previous, delivery);
       const during: Interval = [conditions.earliestFlushMs(previous ?? delivery), atMs];
-      if (!isEarly || !contract.isHealthy(during) || conditions.hasRouteEdit(during)) return [];
+      // As in Alertmanager, a reload flushes every group, which ends a resolved one. Its message may still wait for `min_interval`.
+      const sinceFlush: Interval = [during[0] - minIntervalMs(plan, delivery.integration), atMs];
+      if (!isEarly || !contract.isHealthy(during) || conditions.hasRouteEdit(sinceFlush)) return [];
       const timer =
         previous === undefined ? 'group_wait' : `group_interval after #${previous.number}`;
       const message = `${describeDelivery(delivery)} lists ${alert.id} before ${timer}`;

@@ -23,7 +23,7 @@ import {
   notifiedPeriods,
   reportsOthers,
 } from './evidence.ts';
-import { SETTLE_MS } from './fault-periods.ts';
+import { REPLICATION_MS, SETTLE_MS } from './fault-periods.ts';
 import type { Finding } from './finding.ts';
 import { type Incident, incidentsOf } from './incidents.ts';
 import { certainlyOpen } from './missing.ts';
@@ -69,7 +69,7 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
   const members = incident.members.map(({ alert, belongs }) => ({
     alert,
     waiting: within(certainlyWaiting(evidence, alert, integration), belongs.certainly).map(
-      (period) => withProgress(evidence, alert, period),
+      (period) => withProgress(evidence, alert, afterOvertaking(evidence, incident, period)),
     ),
   }));
   const startsMs = members.flatMap(({ alert, waiting }) =>
@@ -134,6 +134,21 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
       },
     ];
   });
+}
+
+/** Replicas cannot order a post and an acknowledgement that are within the replication delay, so either order is right. */
+function afterOvertaking(
+  { plan, acknowledgements }: Evidence,
+  { members }: Incident,
+  [fromMs, toMs]: Interval,
+): Interval {
+  const concurrent = acknowledgements.findLast(
+    ({ ids, sentMs }) =>
+      plan.replicas > 1 &&
+      containing([[fromMs, fromMs + REPLICATION_MS]], sentMs) !== undefined &&
+      members.some(({ alert }) => ids.includes(alert.id)),
+  );
+  return [concurrent === undefined ? fromMs : concurrent.sentMs + 1, toMs];
 }
 
 /** "Route edit": each alert keeps its own progress. One that no flush has seen has none, so a split starts its timer. */

@@ -41,7 +41,7 @@ function missingResolved(evidence: Evidence, alert: AlertHistory, integration: s
         ...unnoticed(evidence, alert.id, falselyFiring),
       ]),
     )
-    .filter((period) => !wasRegrouped(evidence, integration, deliveries, period))
+    .filter((period) => !wasRegrouped(evidence, alert, integration, deliveries, period))
     .flatMap((period) =>
       wasMuted(evidence, alert, integration, period)
         ? resolvedWhenMuted(evidence, alert, integration, period)
@@ -81,18 +81,23 @@ function isUnrecorded(
     );
 }
 
-/** As in Alertmanager, a route edit replaces the group before it has sent the resolution. */
+/**
+ * As in Alertmanager, a route edit replaces the group before it has sent the resolution. A step's new group takes over only
+ * the firings that had reached it.
+ */
 function wasRegrouped(
   { plan, conditions }: Evidence,
+  { refiringsMs }: AlertHistory,
   integration: string,
   deliveries: readonly Delivery[],
   [fromMs, toMs]: Interval,
 ): boolean {
-  const { groupKey = '' } = deliveries.findLast(({ atMs }) => atMs <= fromMs) ?? {};
+  const { groupKey = '', atMs: lastMs = 0 } =
+    deliveries.findLast(({ atMs }) => atMs <= fromMs) ?? {};
   const [editMs = Infinity] = conditions.routeEdit ?? [];
-  return (
-    integration.startsWith('team/') && isReplacedKey(plan.routeEdit, groupKey) && editMs < toMs
-  );
+  const isDropped =
+    integration.startsWith('team/') || refiringsMs.some((atMs) => lastMs < atMs && atMs < fromMs);
+  return isDropped && isReplacedKey(plan.routeEdit, groupKey) && editMs < toMs;
 }
 
 /** Whether the alert may have been muted when its resolution was flushed. */
