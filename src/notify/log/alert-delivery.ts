@@ -12,7 +12,7 @@ export interface AlertDelivery {
   readonly mayShowFiring: boolean;
   /** The last request that may have reached the receiver listed it as resolved. */
   readonly mayShowResolved: boolean;
-  /** A flush on some replica saw it firing and failed to notify it. */
+  /** A flush on some replica saw it firing, and failed to notify it or queued it for `min_interval`. */
   readonly isUndelivered: boolean;
   /** When the last confirmed request with this status began, on the local wall clock; -Infinity if none is known. */
   readonly firingAtMs: number;
@@ -42,6 +42,11 @@ export function deliveryOf(entry: LogEntry | undefined, hash: bigint): AlertDeli
     firingAtMs: localTimeOf(entry, mark.firingFrom),
     resolvedAtMs: localTimeOf(entry, mark.resolvedFrom),
   };
+}
+
+/** Whether `isUndelivered` applies to any alert. */
+export function hasUndelivered(entry: LogEntry | undefined): boolean {
+  return entry?.delivery.marks.values().some(({ due }) => due > 0) === true;
 }
 
 /** When a confirmed request last listed any alert as firing, on the local wall clock; -Infinity if none is known. */
