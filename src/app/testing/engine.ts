@@ -49,6 +49,8 @@ interface Machine {
   readonly latenciesMs: Map<string, number>;
   /** The `max_alerts` of a receiver, by its name. */
   readonly maxAlerts: Map<string, number>;
+  /** The rate limit of a receiver, by its name. `dueMs` is monotonic. */
+  readonly rateLimits: Map<string, { readonly everyMs: number; dueMs: number }>;
   readonly notified: string[];
   readonly notifications: Notification[];
   /** Whether the process is the first replica of a cluster, rather than alone. */
@@ -114,6 +116,7 @@ export class Engine {
       broken: new Map(),
       latenciesMs: new Map(),
       maxAlerts: new Map(),
+      rateLimits: new Map(),
       notified: [],
       notifications: [],
       hasPeers,
@@ -237,6 +240,11 @@ export class Engine {
     this.#machine.latenciesMs.set(receiver, latencyMs);
   }
 
+  /** Makes the receiver accept one request per `everyMs`, and ask the others to pause until then. */
+  limitRate(receiver: string, everyMs: number): void {
+    this.#machine.rateLimits.set(receiver, { everyMs, dueMs: -Infinity });
+  }
+
   limitAlerts(receiver: string, maxAlerts: number): void {
     this.#machine.maxAlerts.set(receiver, maxAlerts);
   }
@@ -299,7 +307,8 @@ export class Engine {
   }
 
   #notifier(receiver: string): Notifier {
-    const { broken, latenciesMs, maxAlerts, notified, notifications, clock } = this.#machine;
+    const { broken, latenciesMs, maxAlerts, rateLimits, notified, notifications, clock } =
+      this.#machine;
     return {
       notify: async (notification, signal) => {
         const message = this.#isDead ? 'no answer' : broken.get(receiver);
@@ -307,6 +316,13 @@ export class Engine {
           return { kind: 'failed', retry: true, reason: 'other', message, isOutcomeUnknown: true };
         if (message !== undefined)
           return { kind: 'failed', retry: message === 'no answer', reason: 'other', message };
+        const limit = rateLimits.get(receiver);
+        if (limit !== undefined) {
+          const pauseMs = limit.dueMs - clock.monotonic();
+          if (pauseMs > 0)
+            return { kind: 'failed', retry: true, reason: 'rateLimited', message: '429', pauseMs };
+          limit.dueMs = clock.monotonic() + limit.everyMs;
+        }
         const alerts = notification.alerts.map(
           ({ alert, status }) =>
             `${status === 'resolved' ? '-' : ''}${alert.labels.get('alertname')}`,

@@ -20,6 +20,7 @@ import type { FlushRun } from '../flush-run.ts';
 import type { DestinationQueues } from '../dependencies.ts';
 import { DestinationQueue, type QueueDeps } from './destination-queue.ts';
 import { QueueTicket } from './queue-ticket.ts';
+import type { Priority } from './wait-list.ts';
 
 /** Above this number, unused queues are evicted even if they hold rate-limit or failure state. */
 const MAX_QUEUES = 10_000;
@@ -79,14 +80,13 @@ export class Destinations implements DestinationQueues {
     const queue = this.#queueOf(integration, destination);
     const group = `${notification.groupKey} ${nameOf(integration)}`;
     const isEdit = destination?.isEdit === true;
-    // Edits cannot be combined, so a backlog of them would delay the first message of other groups.
-    const isFiring = !isEdit && notification.alerts.some(({ status }) => status === 'firing');
+    const priority = priorityOf(integration, notification, isEdit);
     const allowsDigest = digest && !isEdit && destination?.readBy === 'people';
     const scope = integration.phoneLine ?? integration;
     const audience = allowsDigest
       ? { integration, scope, readers: destination.readers }
       : undefined;
-    return new QueueTicket(queue, queue.enter(group, isFiring, audience), run, integration);
+    return new QueueTicket(queue, queue.enter(group, priority, audience), run, integration);
   }
 
   #queueOf(integration: Integration, destination: Destination | undefined): DestinationQueue {
@@ -123,4 +123,14 @@ export class Destinations implements DestinationQueues {
       if (queue.isInUse() || !(isFull || queue.isIdle())) this.#queues.set(key, queue);
     }
   }
+}
+
+function priorityOf(
+  { sendResolved }: Integration,
+  { alerts }: Notification,
+  isEdit: boolean,
+): Priority {
+  if (!alerts.some(({ status }) => status === 'firing')) return sendResolved ? 'update' : 'missed';
+  // Edits cannot be combined, so a backlog of them would delay the first message of other groups.
+  return isEdit ? 'update' : 'page';
 }
