@@ -46,6 +46,8 @@ export class WaitBudget {
     wait: (signal: AbortSignal) => Promise<T>,
   ): Promise<T | undefined> {
     if (this.isSpent) return undefined;
+    // A pause has outlasted the flush, whose overdue timeout would end the wait before any message is read.
+    if (this.#run.deadlineMs <= this.#clock.monotonic()) this.#run.allow(RESPONSE_MS, this.#clock);
     const spent = new AbortController();
     const endMs = this.#clock.monotonic() + this.#leftMs;
     const onSpent = (): void => {
