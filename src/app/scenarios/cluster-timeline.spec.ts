@@ -80,6 +80,28 @@ receivers: [{ name: chat, ${HOOK} }, { name: pager, ${HOOK} }]`,
     await Promise.all([a, emptyDisk, renamed].map((each) => each.kill()));
   });
 
+  it('covers the last minutes of a replica that nobody saw leave, as after a restore', async () => {
+    const cluster = new TestCluster('gossip');
+    const { clock } = cluster.network;
+    const history = memoryHistory(clock);
+    const lost = [
+      await cluster.start('a', { history }),
+      await cluster.start('b', { history: memoryHistory(clock) }),
+    ];
+    await cluster.advance(300_000);
+    const fromMs = cluster.nowMs;
+    for (const replica of lost) await replica.kill();
+    const restored = await cluster.start('a', { history });
+    await cluster.advance(60_000);
+    const service = restored.parts.app.get(HistoryService);
+    const { departedPeers } = await settle(
+      cluster,
+      service.audit({ ...ANY_AUDIT, fromMs, limit: 1 }),
+    );
+    expect(departedPeers).toMatchObject([{ name: 'b' }]);
+    await restored.kill();
+  });
+
   it('names the sender of a notification, also after it has died with its history', async () => {
     const cluster = new TestCluster('gossip');
     const start = async (name: string): Promise<ClusterReplica> => {

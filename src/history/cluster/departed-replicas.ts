@@ -13,6 +13,7 @@ export interface DepartedReplica {
   readonly name: string;
   /** Known only while this process remembers the member. */
   readonly displayName: string | undefined;
+  /** If no peer saw it leave, the latest time at which it may have been a member. */
   readonly lastSeenMs: number;
 }
 
@@ -20,8 +21,13 @@ export interface DepartedReplica {
 const runSchema = z.object({ name: z.string(), startedAtMs: z.number() });
 type Run = z.infer<typeof runSchema>;
 
-/** `isOwn`: the run wrote to this store. Otherwise it was a peer until `atMs`. */
-const knownRunSchema = z.object({ run: runSchema, isOwn: z.boolean(), atMs: z.number() });
+/** `isOwn`: the run wrote to this store. Otherwise it was a peer at `atMs`, and left then if `hasLeft`. */
+const knownRunSchema = z.object({
+  run: runSchema,
+  isOwn: z.boolean(),
+  hasLeft: z.optional(z.boolean()),
+  atMs: z.number(),
+});
 type KnownRun = z.infer<typeof knownRunSchema>;
 
 const MARKER_PREFIX = 'replica ';
@@ -60,6 +66,8 @@ export class DepartedReplicas {
       },
       onPeerLeft: (peer) => {
         mark();
+        const run = peers.get(peer);
+        if (run !== undefined) this.#record({ run, isOwn: false, hasLeft: true }, clock.now());
         peers.delete(peer);
       },
     });
@@ -86,12 +94,13 @@ export class DepartedReplicas {
   #mark(self: Run, peers: readonly Run[]): void {
     const nowMs = this.clock.now();
     this.#cached = undefined;
-    for (const run of [self, ...peers]) {
-      const isOwn = run === self;
-      const detail = JSON.stringify({ run, isOwn });
-      const atMs = isOwn ? nowMs + OWN_MARGIN_MS : nowMs;
-      this.history.recordMarker({ kind: 'marker', key: MARKER_PREFIX + detail, atMs, detail });
-    }
+    this.#record({ run: self, isOwn: true }, nowMs + OWN_MARGIN_MS);
+    for (const run of peers) this.#record({ run, isOwn: false }, nowMs);
+  }
+
+  #record(known: Omit<KnownRun, 'atMs'>, atMs: number): void {
+    const detail = JSON.stringify(known);
+    this.history.recordMarker({ kind: 'marker', key: MARKER_PREFIX + detail, atMs, detail });
   }
 
   async #knownRuns(): Promise<readonly KnownRun[]> {
@@ -112,7 +121,14 @@ export class DepartedReplicas {
     const known = cluster.results.flatMap(({ result }) => result).sort((a, b) => a.atMs - b.atMs);
     const present = new Set(known.filter(({ isOwn }) => isOwn).map(({ run }) => idOf(run)));
     const missing = known.filter(({ run }) => !present.has(idOf(run)));
-    const lastSeen = new Map(missing.map(({ run, atMs }) => [run.name, atMs]));
+    const left = new Set(missing.filter(({ hasLeft }) => hasLeft).map(({ run }) => idOf(run)));
+    const nowMs = this.clock.now();
+    const lastSeen = new Map(
+      missing.map(({ run, atMs }) => [
+        run.name,
+        left.has(idOf(run)) ? atMs : Math.min(atMs + RENEWAL_MS, nowMs),
+      ]),
+    );
     return Array.from(lastSeen, ([name, lastSeenMs]) => ({
       name,
       displayName: this.connection.cluster?.directory.displayNameOf(name),

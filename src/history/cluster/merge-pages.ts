@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { fingerprintCursorOf, parseCursor } from '../firing-cursor.ts';
 import type { Page, RecordedFiring } from '../history-store.ts';
 
@@ -15,7 +16,16 @@ export interface PageOrder<Row, Cursor> {
 
 /** IDs are derived from the time of the entry. Two replicas can assign the same one. */
 export function idOrder<Row extends { readonly id: number }>(): PageOrder<Row, number> {
-  return { cursorOf: ({ id }) => id, compare: (a, b) => b - a };
+  return { cursorOf: ({ id }) => id, compare: (a, b) => b - a, deduplicate: withoutCopies };
+}
+
+/** Replicas that were restored from the same backup have the same rows. */
+function withoutCopies<Row extends { readonly id: number }>(rows: readonly Row[]): readonly Row[] {
+  const isCopy = (a: Row, b: Row): boolean =>
+    isDeepStrictEqual({ ...a, replica: undefined }, { ...b, replica: undefined });
+  return [...Map.groupBy(rows, ({ id }) => id).values()].flatMap((alike) =>
+    alike.filter((row, index) => !alike.slice(0, index).some((other) => isCopy(row, other))),
+  );
 }
 
 export const FIRING_ORDER: PageOrder<RecordedFiring, string> = {
