@@ -109,8 +109,8 @@ ${commands.map(commandSection).join('\n\n')}
 
 ## Environment variables
 
-With \`TOCSIN_EXPORT_ON_SHUTDOWN=true\`, the server [writes Alertmanager's files](../operations/storage.md#import-and-export-alertmanager-state)
-at each clean shutdown.
+\`TOCSIN_EXPORT_ON_SHUTDOWN\` turns the [export of Alertmanager's files](../operations/storage.md#import-and-export-alertmanager-state) on or
+off. By default, it is on if the data directory has such files.
 
 Node.js variables apply, such as \`NODE_OPTIONS=--max-old-space-size=2048\` (heap limit in MiB) and \`NODE_EXTRA_CA_CERTS\`.
 To speed up startup, Tocsin caches compiled code in \`dist/.compile-cache\` if that directory is writable.

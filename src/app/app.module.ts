@@ -15,6 +15,7 @@ import { InclusionsModule } from '../on-call/messages/inclusions/inclusions.modu
 import { InhibitionModule } from '../muting/inhibition/inhibition.module.ts';
 import { PlannedSilencesModule } from '../muting/planned-silences/planned-silences.module.ts';
 import { SilencesModule } from '../muting/silences/silences.module.ts';
+import { NotificationLogModule } from '../notify/log/notification-log.module.ts';
 import { NotifyModule } from '../notify/notify.module.ts';
 import { ReceiversModule } from '../receivers/receivers.module.ts';
 import { RelayModule } from '../receivers/relay/relay.module.ts';
@@ -23,6 +24,7 @@ import { GenerationModule } from '../generation/generation.module.ts';
 import { StateModule } from '../state/state.module.ts';
 import { TracingModule } from '../telemetry/tracing/tracing.module.ts';
 import { type Adapters, AdaptersModule } from './adapters.module.ts';
+import { AlertmanagerExporter } from './alertmanager-exporter.ts';
 
 @Module({
   imports: [
@@ -34,6 +36,7 @@ import { type Adapters, AdaptersModule } from './adapters.module.ts';
     SourcesModule,
     ExpectedAlertsModule,
     NotifyModule,
+    NotificationLogModule,
     SilencesModule,
     PlannedSilencesModule,
     InhibitionModule,
@@ -48,6 +51,7 @@ import { type Adapters, AdaptersModule } from './adapters.module.ts';
     ExplainModule,
     ConfigModule,
   ],
+  providers: [AlertmanagerExporter],
 })
 export class AppModule {
   /** Without the API, construction takes half as long. That matters to `tocsin test`, which does it for each test. */

@@ -19,8 +19,8 @@ import { Router } from '../generation/router.ts';
 import { ChangeQueue } from '../state/change-queue.ts';
 import { Storage } from '../state/storage.ts';
 import { Tracing } from '../telemetry/tracing/tracing.ts';
+import { AlertmanagerExporter } from './alertmanager-exporter.ts';
 import { withExampleHint } from './example-config.ts';
-import { exportOnShutdown } from './export-on-shutdown.ts';
 import { trackHistoryOutage } from './history-outage.ts';
 import { watchAlertmanagerFiles } from './import-files.ts';
 import { mergeState, repairHistory, restoreState } from './restore-state.ts';
@@ -132,7 +132,9 @@ async function closeStores(app: Application, timeoutMs: number): Promise<Shutdow
   const deadlineMs = clock.monotonic() + timeoutMs;
   const state = queue.stop();
   const exported = state.then(() =>
-    exportOnShutdown(app, Math.max(0, deadlineMs - EXPORT_MARGIN_MS - clock.monotonic())),
+    app
+      .get(AlertmanagerExporter)
+      .stop(Math.max(0, deadlineMs - EXPORT_MARGIN_MS - clock.monotonic())),
   );
   const closing = Promise.all([
     state,

@@ -51,7 +51,7 @@ describe.each(['25', '34'] as const)('the data directory of Alertmanager 0.%s', 
     const found = start();
     expect(found.silences.length).toBeGreaterThan(0);
     expect(found.log.length).toBeGreaterThan(0);
-    expect(start()).toEqual({ silences: [], log: [], markers: found.markers });
+    expect(start()).toEqual({ silences: [], log: [], rewritten: [], markers: found.markers });
 
     const { store } = await openTestState(directory);
     await store.commit([

@@ -105,6 +105,8 @@ export interface StoredState extends StoredRecords {
   readonly numbers: ReadonlyMap<string, number>;
   /** Previous runs, oldest first. */
   readonly lives: readonly ProcessRun[];
+  /** Set by the import if Alertmanager has notified for these alerts since the last run. */
+  readonly hasAlertmanagerRun?: boolean;
 }
 
 export const NOTHING_STORED: StoredState = {

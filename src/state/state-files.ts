@@ -20,3 +20,8 @@ export function lmdbStateFile(storagePath: string): string {
 export function exportedFile(storagePath: string): string {
   return join(stateDirectory(storagePath), 'exported');
 }
+
+/** One of Alertmanager's files, as it was before an export replaced it. */
+export function importedFile(storagePath: string, name: string): string {
+  return join(stateDirectory(storagePath), `${name}.imported`);
+}

@@ -66,14 +66,12 @@ if (original === undefined) {
       program: ServerProgram,
       data: string,
       use: (url: string) => Promise<void>,
-      env: Readonly<Record<string, string>> = {},
     ): Promise<void> {
       const port = await freePort();
       const url = `http://127.0.0.1:${port}`;
       const child = new ChildProgram({
         name: program.name,
         command: program.command,
-        env,
         args: [
           ...program.args,
           `--config.file=${join(directory, 'config.yml')}`,
@@ -139,11 +137,15 @@ if (original === undefined) {
       });
     });
 
-    it('keeps the state in a rollback without a manual export, with TOCSIN_EXPORT_ON_SHUTDOWN', async () => {
-      const env = { TOCSIN_EXPORT_ON_SHUTDOWN: 'true' };
+    it('keeps the state in a rollback without a manual export', async () => {
       let shown: Shown | undefined;
       const change = async (url: string): Promise<void> => {
         await silence(url, 'muted at last', 'made at last');
+        const [id] =
+          Object.entries(await silencesOf(url)).find(
+            ([, [, comment]]) => comment === 'made there',
+          ) ?? [];
+        await httpRequest(`${url}/api/v2/silence/${id}`, { method: 'DELETE' });
         await expectNothingRepeated(url, 'fourth news');
         shown = await silencesOf(url);
       };
@@ -152,8 +154,8 @@ if (original === undefined) {
         await fire(url, 'fourth news');
         await expectNothingRepeated(url, 'fifth news');
       };
-      await serving(tocsinProgram(), 'ours', change, env);
-      await serving(original, 'ours', check, env);
+      await serving(tocsinProgram(), 'ours', change);
+      await serving(original, 'ours', check);
     });
   });
 }

@@ -16,7 +16,6 @@ export interface AlertmanagerSpec {
   readonly forceEnableClusterMode?: boolean;
   readonly additionalConfigString?: string;
   readonly resources?: object;
-  readonly containers?: readonly { readonly env: readonly object[] }[];
 }
 
 /** The `minReadySeconds` that several replicas keep after the migration. */
@@ -26,12 +25,6 @@ export function lastingMinReadySeconds(guide: 'manifests' | 'operator'): number 
       ? section(MIGRATION_GUIDE, 'Kubernetes manifests')
       : section(HELM_GUIDE, 'Migrate from Alertmanager');
   return Number(/(?:keep|and set) `minReadySeconds: (\d+)`/.exec(text)?.[1] ?? 0);
-}
-
-/** The environment variables that "Kubernetes manifests" adds to the container. */
-export function manifestVariables(): readonly object[] {
-  const [yaml = '[]'] = codeBlocks(section(MIGRATION_GUIDE, 'Kubernetes manifests'), 'yaml');
-  return parse(yaml) as readonly object[];
 }
 
 function tocsinValues(): AlertmanagerSpec {

@@ -6,7 +6,6 @@ import {
   backupCommands,
   exportCommands,
   lastingMinReadySeconds,
-  manifestVariables,
   migrationValues,
   preparationValues,
   rollbackValues,
@@ -50,7 +49,7 @@ async function migrateDeployment({ trial, namespace, images }: Context): Promise
     await namespace.apply(deployment({ ...settings, replicas: 1 }));
     await trial.rollout(`deployments/${NAME}`);
   };
-  const tocsin = { image: images.tocsin, env: manifestVariables() };
+  const tocsin = { image: images.tocsin };
   await trial.install('start Alertmanager', () => apply({ image: images.alertmanager }));
   await trial.step('migrate', () => apply({ ...tocsin, delaySeconds: START_DELAY_SECONDS }));
   await trial.step('restart without the delay', () => apply(tocsin));
@@ -68,7 +67,6 @@ async function migrateSingleReplica({ trial, namespace, images }: Context): Prom
   };
   const tocsin = {
     image: images.tocsin,
-    env: manifestVariables(),
     // As the chart renders a boolean in `extraArgs`.
     extraArgs: ['--no-web.cors-wildcard=true'],
   };
@@ -86,7 +84,7 @@ async function migrateChart({ trial, namespace, images }: Context): Promise<void
     await namespace.apply(chartStatefulSet({ ...settings, replicas: 2, isPersistent: false }));
     await trial.rollout(`statefulsets/${NAME}`);
   };
-  const tocsin = { image: images.tocsin, env: manifestVariables() };
+  const tocsin = { image: images.tocsin };
   const delay = { delaySeconds: START_DELAY_SECONDS, minReadySeconds: START_DELAY_SECONDS };
   await trial.install('start Alertmanager', () => apply({ image: images.alertmanager }));
   await trial.step('migrate', () => apply({ ...tocsin, ...delay }));
@@ -106,7 +104,6 @@ async function migrateOperator({ trial, namespace, images }: Context): Promise<v
       replicas: spec.replicas ?? 1,
       delaySeconds: seconds,
       minReadySeconds: seconds,
-      env: spec.containers?.[0]?.env,
       forceEnableClusterMode: spec.forceEnableClusterMode ?? false,
       // The names that the template adds to `additionalArgs`.
       extraArgs: (spec.additionalConfigString?.match(/(?<="name" ")[^"]+/g) ?? []).map(

@@ -12,7 +12,6 @@ export interface Settings {
   readonly delaySeconds?: number | undefined;
   /** Applies only to a StatefulSet. */
   readonly minReadySeconds?: number | undefined;
-  readonly env?: readonly object[] | undefined;
   readonly extraArgs?: readonly string[];
   readonly resources?: object | undefined;
 }
@@ -119,7 +118,7 @@ function statefulSet(
 }
 
 function workloadSpec(
-  { image, replicas, delaySeconds, extraArgs = [], env = [], resources }: Settings,
+  { image, replicas, delaySeconds, extraArgs = [], resources }: Settings,
   container: Container,
   volumes: readonly object[],
 ): object {
@@ -132,7 +131,6 @@ function workloadSpec(
     env: [
       { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
       { name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
-      ...env,
     ],
     resources: resources ?? { requests: { cpu: '100m' }, limits: { memory: '256Mi' } },
     volumeMounts: [

@@ -17,7 +17,7 @@ const HEAP_LIMIT = 'heap limit';
 
 export type StoredAlerts = Pick<
   StoredState,
-  'alerts' | 'alertCount' | 'groups' | 'lives' | 'numbers'
+  'alerts' | 'alertCount' | 'groups' | 'lives' | 'numbers' | 'hasAlertmanagerRun'
 >;
 
 export interface RestoreTarget {
@@ -31,7 +31,7 @@ export interface RestoreTarget {
 export interface SkippedAlerts {
   /** Number of alerts that exceeded the heap limit. */
   readonly dropped: number;
-  /** Number of alerts that expired during a long downtime. */
+  /** Number of alerts that may have resolved during the downtime; see `isStale`. */
   readonly stale: number;
 }
 
@@ -54,7 +54,7 @@ export function* readStoredAlerts(
   const bytesPerAlert = dispatchBytesPerAlert(stored, hasFitted);
   let [count, dropped, stale] = [0, 0, 0];
   const parse = (row: FoundAlert): Alert | undefined => {
-    if (isStale(row, lives, nowMs)) {
+    if (isStale(row, stored, nowMs)) {
       stale++;
       return undefined;
     }
@@ -78,7 +78,9 @@ export function* readStoredAlerts(
   if (dropped > 0) heapLimit.recordRejected('storage', dropped);
   if (stale > 0)
     logger.warn(
-      'stored alerts expired during a long downtime; waiting for senders to resend them',
+      stored.hasAlertmanagerRun === true
+        ? 'stored alerts are outdated because Alertmanager has run since; waiting for senders to resend them'
+        : 'stored alerts expired during a long downtime; waiting for senders to resend them',
       {
         alerts: stale,
       },

@@ -9,7 +9,7 @@ import { STORAGE_PATH_FLAG } from '../common-flags.ts';
 export const importCommand = defineCommand({
   summary: "Import Alertmanager's silences and notification log.",
   description:
-    'Validates the files and copies them to the data directory. Tocsin merges them at its next startup: existing state is kept, and the newer version of a silence wins.',
+    'Validates the files and copies them to the data directory. Tocsin merges them at its next startup: the newer version of a silence wins. After a downtime longer than --data.retention, silences that the files lack are expired.',
   args: [{ syntax: '<directory>', description: "Alertmanager's --storage.path." }],
   flags: {
     'storage.path': STORAGE_PATH_FLAG,
