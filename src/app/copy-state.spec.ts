@@ -1,39 +1,138 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { MemoryLogger } from '../base/testing/memory-logger.ts';
 import { runTestCli } from '../cli/testing/run-cli.ts';
+import { historyFile, SqliteHistory } from '../history/sqlite/sqlite-history.ts';
+import { did } from '../history/testing/events.ts';
+import { encodeAlertmanagerFiles, writeAlertmanagerFiles } from '../state/alertmanager-files.ts';
+import { readRecords } from '../state/export-state.ts';
+import { importAlertmanagerFiles } from '../state/import-alertmanager.ts';
+import { stateDirectory, stateFile } from '../state/state-files.ts';
 import { aSilence } from '../state/testing/changes.ts';
 import { openTestState } from '../state/testing/open-test-state.ts';
 import { copyState } from './copy-state.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'tocsin-copy-'));
-afterAll(() => rmSync(root, { recursive: true }));
+let root: string;
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'tocsin-copy-'));
+});
+afterEach(() => rmSync(root, { recursive: true }));
 
-async function createStore(name: string, versions: Record<string, bigint>): Promise<string> {
-  const directory = join(root, name);
-  const { store } = await openTestState(directory);
-  const silences = Object.entries(versions).map(([id, updatedAtNs]) =>
-    aSilence(id, { updatedAtNs }),
+const path = (name: string): string => join(root, name);
+
+/** Leaves the directory as a server with these silences would, and adds audit entries. */
+async function serve(
+  name: string,
+  versions: Record<string, bigint>,
+  ...actions: string[]
+): Promise<void> {
+  const { store } = await openTestState(path(name));
+  const silences = Object.entries(versions).map(
+    ([id, updatedAtNs]) => ({ kind: 'silence', record: aSilence(id, { updatedAtNs }) }) as const,
   );
-  await store.commit([silences.map((record) => ({ kind: 'silence', record }) as const)]);
+  await store.commit([[{ kind: 'cleared' }, { kind: 'alive', atMs: 1 }, ...silences]]);
   await store.close();
-  return directory;
+  if (actions.length === 0) return;
+  const limits = { retentionMs: Infinity, maxBytes: 2 ** 30, maxFlushes: 100 };
+  const options = { path: historyFile(path(name)), limits, sliceMs: Infinity };
+  const history = new SqliteHistory(options, new MemoryLogger());
+  await history.append([actions.map((action) => did(action, 7))]);
+  await history.close();
 }
 
 async function copy(from: string, to: string): Promise<string> {
-  const { out } = await runTestCli(['state', 'copy', `--from=${from}`, `--to=${to}`], {
-    copyState,
-  });
-  return out;
+  const args = ['state', 'copy', `--from=${path(from)}`, `--to=${path(to)}`];
+  const { out, err } = await runTestCli(args, { copyState });
+  return err + out;
 }
 
-it('reports how many newer records a restore keeps', async () => {
-  const backup = await createStore('backup', { changed: 1n, same: 1n, outdated: 2n, lost: 1n });
-  const data = await createStore('data', { changed: 2n, same: 1n, outdated: 1n, added: 1n });
+function silencesOf(name: string): string[] {
+  return Array.from(readRecords(path(name), () => undefined).silences, ({ id }) => id).sort();
+}
 
-  const restored = await copy(backup, data);
-  expect(restored).toContain('Found 4 records; copied 2\n');
-  expect(restored).toContain('Kept 1 newer record in the destination.');
-  expect(await copy(data, backup)).not.toContain('Kept');
+describe('a backup', () => {
+  it('replaces the previous one, so that a deleted silence stays deleted', async () => {
+    await serve('data', { kept: 1n, deleted: 1n }, 'old');
+    await copy('data', 'backup');
+    rmSync(historyFile(path('data')));
+    await serve('data', { kept: 1n }, 'new');
+    await copy('data', 'backup');
+    expect(await copy('backup', 'restored')).toContain('Found 1 history entries');
+    expect(silencesOf('restored')).toEqual(['kept']);
+  });
+
+  it('of a server with history but no records can be restored', async () => {
+    await serve('data', {}, 'reload');
+    await copy('data', 'backup');
+    expect(await copy('backup', 'restored')).toBe(
+      'Found 0 records; copied 0\nFound 1 history entries; copied 1\n',
+    );
+  });
+
+  it('that fails leaves the previous one intact, or none', async () => {
+    await serve('data', { first: 1n }, 'reload');
+    await copy('data', 'backup');
+    await serve('data', { second: 1n });
+    writeFileSync(historyFile(path('data')), 'not a database');
+    expect(await copy('data', 'backup')).toContain('tocsin: error');
+    expect(await copy('backup', 'restored')).toContain('Found 1 history entries');
+    expect(silencesOf('restored')).toEqual(['first']);
+    expect(readdirSync(stateDirectory(path('backup')))).not.toContain('partial');
+
+    await copy('data', 'other');
+    expect(await copy('other', 'restored')).toContain('state store not found');
+  });
+
+  const halve = (file: string): void => truncateSync(file, statSync(file).size / 2);
+  it.each([
+    ['without history.db', historyFile, rmSync, 'incomplete backup'],
+    ['with a part of history.db', historyFile, halve, 'incomplete backup'],
+    ['without state.db', stateFile, rmSync, 'state store not found'],
+    ['with a part of state.db', stateFile, halve, 'is corrupt'],
+  ])('%s is rejected before anything is restored', async (_name, fileOf, damage, error) => {
+    await serve('data', { a: 1n }, 'reload');
+    await copy('data', 'backup');
+    damage(fileOf(path('backup')));
+    expect(await copy('backup', 'restored')).toContain(error);
+    expect(readdirSync(root)).not.toContain('restored');
+  });
+
+  it('can be taken of a restored server whose history has changed', async () => {
+    await serve('data', { a: 1n }, 'reload');
+    await copy('data', 'restored');
+    await serve('restored', { a: 1n }, 'x'.repeat(100_000));
+    expect(await copy('restored', 'backup')).toContain('Found 2 history entries');
+  });
+});
+
+describe('a restore', () => {
+  it("into a server's directory merges, and reports how many newer records it keeps", async () => {
+    await serve('backup', { changed: 1n, same: 1n, outdated: 2n, lost: 1n });
+    await serve('data', { changed: 2n, same: 1n, outdated: 1n, added: 1n });
+    const restored = await copy('backup', 'data');
+    expect(restored).toContain('Found 4 records; copied 2\n');
+    expect(restored).toContain('Kept 1 newer record in the destination.');
+    expect(silencesOf('data')).toEqual(['added', 'changed', 'lost', 'outdated', 'same']);
+  });
+
+  it('keeps the history of a server that has lost its state.db', async () => {
+    await serve('backup', { a: 1n });
+    await serve('data', {}, 'reload');
+    rmSync(stateFile(path('data')));
+    await copy('backup', 'data');
+    expect(await copy('data', 'other')).toMatch(/Found 1 records.*Found 1 history entries/s);
+  });
+
+  it("is not followed by an import of Alertmanager's old files", async () => {
+    await serve('backup', { a: 1n });
+    await serve('data', {});
+    await writeAlertmanagerFiles(path('data'), encodeAlertmanagerFiles([aSilence('expired')], []));
+    rmSync(stateDirectory(path('data')), { recursive: true });
+    await copy('backup', 'data');
+    const stored = readRecords(path('data'), () => undefined);
+    const options = { ...stored, directory: path('data'), isSalvaged: false };
+    expect(importAlertmanagerFiles(options, new MemoryLogger()).silences).toEqual([]);
+  });
 });

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Registry } from '@prometheus-io/client';
 import { CodedError, messageOf } from '../base/errors.ts';
@@ -5,10 +6,14 @@ import type { Logger } from '../base/logger.ts';
 import { NodeClock } from '../base/node/node-clock.ts';
 import { ReplacedFile } from '../base/node/replaced-file.ts';
 import type { StateCopier, StateCopy } from '../cli/state-copy.ts';
+import type { Copied } from '../history/copy-history.ts';
 import { copyStoredHistory } from '../history/copy-stored-history.ts';
+import { historyFile } from '../history/sqlite/sqlite-history.ts';
 import { ACKNOWLEDGEMENT_KIND } from '../on-call/acknowledgements/acknowledgement-kind.ts';
-import type { StoredRecords } from '../state/change.ts';
+import { expectCompleteBackup, writeBackup } from '../state/backup.ts';
+import type { Change, StoredRecords, StoredState } from '../state/change.ts';
 import { readRecords } from '../state/export-state.ts';
+import { markersOfPresentFiles } from '../state/import-alertmanager.ts';
 import { openStorage } from '../state/open-storage.ts';
 import { isConnectionString } from '../state/postgres/connection-string.ts';
 import { parseDatabaseUrl } from '../state/postgres/database-url.ts';
@@ -16,6 +21,7 @@ import { compareVersions, type EncodedRecord, recordKey } from '../state/records
 import { encodeRecord, encodeStored, putEncodedChange } from '../state/records/record-changes.ts';
 import { KnownVersions } from '../state/shared/known-versions.ts';
 import type { SharedDatabase } from '../state/shared/shared-database.ts';
+import type { Opening } from '../state/state-store.ts';
 import { StorageMetrics } from '../state/storage.metrics.ts';
 import { ACKNOWLEDGEMENTS_FILE, readAcknowledgementsFile } from './legacy/acknowledgements-file.ts';
 
@@ -29,21 +35,33 @@ interface RecordStore {
   read(): Promise<readonly EncodedRecord[]>;
   /** The records must be newer than the stored ones. */
   write(records: readonly EncodedRecord[]): Promise<void>;
+  /** Set if the store is new or a backup. A merge would keep the silences that the source has expired and deleted. */
+  readonly replace?: (
+    records: readonly EncodedRecord[],
+    copyHistory: HistoryCopier,
+  ) => Promise<Copied>;
   close(): Promise<void>;
 }
 
-/** Copies the records that the target lacks or has in an older version, then the history, which may be large. */
+type HistoryCopier = (to: string) => Promise<Copied>;
+
+/** Replaces a backup. Into any other store, merges the records, then the history, which may be large. */
 export const copyState: StateCopier = async ({ from, to, unread, reached }) => {
   const found = await readSource(from, unread);
+  const copyHistory: HistoryCopier = (store) => copyStoredHistory(from, store, reached);
   const target = await (isConnectionString(to) ? openDatabase(to) : openDirectory(to, unread));
   try {
+    if (target.replace !== undefined) {
+      const history = await target.replace(found, copyHistory);
+      return { records: { found: found.length, copied: found.length }, keptNewer: 0, history };
+    }
     const known = new KnownVersions();
     const existing = await target.read();
     known.add(existing);
     const { records } = known.pendingWritesFor(found.map((record) => ({ kind: 'put', record })));
     await target.write(records);
     const keptNewer = countSuperseded(found, existing);
-    const history = await copyStoredHistory(from, to, reached);
+    const history = await copyHistory(to);
     return { records: { found: found.length, copied: records.length }, keptNewer, history };
   } finally {
     await target.close();
@@ -59,9 +77,13 @@ function countSuperseded(records: readonly EncodedRecord[], by: readonly Encoded
 
 /** A server may be running on the source. */
 async function readSource(from: string, unread: OnUnreadable): Promise<readonly EncodedRecord[]> {
-  if (!isConnectionString(from)) return recordsOf(from, readRecords(from, unread), unread);
-  const database = await openDatabase(from);
-  return database.read().finally(() => database.close());
+  if (isConnectionString(from)) {
+    const database = await openDatabase(from);
+    return database.read().finally(() => database.close());
+  }
+  const stored = readRecords(from, unread);
+  expectCompleteBackup(stored, historyFile(from));
+  return recordsOf(from, stored, unread);
 }
 
 async function openDatabase(url: string): Promise<RecordStore> {
@@ -106,21 +128,38 @@ async function openDirectory(directory: string, unread: OnUnreadable): Promise<R
   }
   report = unread;
   for (const what of early) unread(what);
+  const stored = opening.take();
+  const changesOf = (records: readonly EncodedRecord[]): Change[] =>
+    records.flatMap((record) => {
+      try {
+        return [putEncodedChange(record)];
+      } catch (error) {
+        unread(`${recordKey(record)}: ${messageOf(error)}`);
+        return [];
+      }
+    });
+  const replace: RecordStore['replace'] = (records, copyInto) => {
+    // Alertmanager's files may be left from the state that a restore discards.
+    const markers = Array.from(markersOfPresentFiles(directory), ([name, value]): Change => ({
+      kind: 'number',
+      name,
+      value,
+    }));
+    const changes = [...changesOf(records), ...markers];
+    return writeBackup(directory, store, changes, { fileOf: historyFile, copyInto });
+  };
   return {
-    read: () => Promise.resolve(recordsOf(directory, opening.take(), unread)),
-    write: async (records) => {
-      const changes = records.flatMap((record) => {
-        try {
-          return [putEncodedChange(record)];
-        } catch (error) {
-          unread(`${recordKey(record)}: ${messageOf(error)}`);
-          return [];
-        }
-      });
-      if (changes.length > 0) await store.commit([changes]);
-    },
+    read: () => Promise.resolve(recordsOf(directory, stored, unread)),
+    write: (records) => store.commit([changesOf(records)]),
+    ...(!mayBelongToServer(directory, opening, stored) && { replace }),
     close: () => store.close(),
   };
+}
+
+/** A server that has lost its state.db still has its history. */
+function mayBelongToServer(directory: string, { how }: Opening, { lives }: StoredState): boolean {
+  if (how === 'new') return existsSync(historyFile(directory));
+  return lives.length > 0 || how === 'salvaged' || how === 'taken-over';
 }
 
 /** The latest version of each record, including acknowledgements that no server has imported yet. */

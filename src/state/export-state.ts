@@ -57,7 +57,7 @@ export async function exportState({ from, to, force, unread }: ExportOptions): P
 export function readRecords(
   directory: string,
   unread: ExportOptions['unread'],
-): StoredRecords & Pick<StoredState, 'numbers'> {
+): StoredRecords & Pick<StoredState, 'numbers' | 'lives'> {
   const path = stateFile(directory);
   const lmdbPath = lmdbStateFile(directory);
   if (!existsSync(path) && existsSync(lmdbPath))

@@ -49,7 +49,13 @@ withPostgres(() => {
     const { store } = await openTestState(path('old'));
     const silences = Array.from({ length: 1200 }, (_, i) => aSilence(`s${i}`));
     const changes = silences.map((record) => ({ kind: 'silence', record }) as const);
-    await store.commit([changes, [{ kind: 'notification', record: aNotification('g') }]]);
+    await store.commit([
+      changes,
+      [
+        { kind: 'notification', record: aNotification('g') },
+        { kind: 'alive', atMs: 5 },
+      ],
+    ]);
     await store.close();
     // As release ac3e5e2 stores it.
     const file = new ReplacedFile(join(path('old'), 'tocsin', 'acknowledgements'));

@@ -4,14 +4,17 @@ import { localTime } from '../times.ts';
 
 /** `tocsin state copy`. */
 export const stateCopy = defineCommand({
-  summary: 'Copy state between data directories and PostgreSQL.',
+  summary: 'Back up, restore, or copy state between data directories and PostgreSQL.',
   description:
-    'Copies all shared records, such as silences, the notification log and acknowledgements, then history and the audit log. A store is a --storage.path directory or a --storage.url. Existing records are kept, and the newer version wins. Run the command again to resume an interrupted copy. Servers may keep running, except on a destination directory.',
+    'Copies all shared records, such as silences, the notification log and acknowledgements, then history and the audit log. A store is a --storage.path directory or a --storage.url. A directory that no server has run on, such as a backup, is replaced once the copy is complete. Any other store keeps its records, and the newer version wins; run the command again to resume an interrupted copy. Servers may keep running, except on a destination directory.',
   flags: {
     from: { valueName: 'store', description: 'Source store.', required: true },
     to: { valueName: 'store', description: 'Destination store.', required: true },
   },
-  examples: ['tocsin state copy --from=data/ --to=postgres://tocsin@db:5432/tocsin'],
+  examples: [
+    'tocsin state copy --from=/var/lib/tocsin --to=/var/backups/tocsin',
+    'tocsin state copy --from=data/ --to=postgres://tocsin@db:5432/tocsin',
+  ],
   run: async ({ from, to }, _args, { io, copyState }) => {
     if (from === '' || to === '') throw new UsageError('--from and --to must not be empty');
     if (from === to) throw new UsageError('--from and --to must be different stores');
