@@ -1,4 +1,4 @@
-import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
@@ -61,4 +61,25 @@ it.each([
   ['EACCES', undefined, undefined, undefined],
 ])('the cure for %s, of user %s, as user %s', (code, owner, as, cure) => {
   expect(remedyFor(code, '/d', { owner, user: as })).toBe(cure);
+});
+
+describe('the permissions of the data directory', () => {
+  const modeOf = (path: string): string => (statSync(path).mode & 0o7777).toString(8);
+
+  it('exclude other users from a new one', async () => {
+    const path = join(directory, 'data', 'tocsin');
+    await prepareDirectory(path);
+    expect(modeOf(path)).toMatch(/0$/);
+  });
+
+  it.each([
+    ['755', '750'],
+    ['2775', '2770'],
+    ['700', '700'],
+    ['777', '777'],
+  ])('change from %s to %s', async (before, after) => {
+    chmodSync(directory, before);
+    await prepareDirectory(directory);
+    expect(modeOf(directory)).toBe(after);
+  });
 });
