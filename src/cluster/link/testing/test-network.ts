@@ -64,12 +64,7 @@ export class TestNetwork {
     const registry = new Registry();
     const peers =
       this.#transport === 'gossip' ? this.#names.map((each) => this.#endpoint(each)) : [];
-    const linkKeys = this.#transport === 'gossip' ? this.linkKeys(() => 'shared') : undefined;
-    const options = {
-      ...clusterOptions(name, this.#endpoint(name), peers),
-      linkKeys,
-      ...this.options,
-    };
+    const options = { ...clusterOptions(name, this.#endpoint(name), peers), ...this.options };
     const cluster = new Cluster(options, {
       clock,
       logger,
@@ -86,7 +81,7 @@ export class TestNetwork {
     return { cluster, logger, registry };
   }
 
-  /** Keys for one process. */
+  /** Keys for one process. Set them in `options` to enable admission. */
   linkKeys(sharedSecret: LinkKeys['sharedSecret']): LinkKeys {
     return { sessionKey: this.#random.bytes(32), sharedSecret };
   }
