@@ -16,17 +16,22 @@ export function LoadBalancing({
   // `safe` says nothing about peers that are missing or cannot be reached.
   if (of.safe && clusterHealth?.state === 'degraded') return null;
   if (of.safe) return <p className="soft">{t('loadBalancing.safe')}</p>;
+  // Sending every alert to every member would page both teams, so `OtherSites` has its own advice.
+  if (of.obstacles.some(({ reason }) => reason === 'other-site')) return null;
   return (
     <div className="warning-box" role="status">
       <Icon name="alert" />
       <div>
         <strong>{t('loadBalancing.unsafe')}</strong>
         {of.unjoined && <div>{t('loadBalancing.unjoined')}</div>}
-        {of.obstacles.map(({ reason, member = t('loadBalancing.self') }) => (
-          <div key={`${reason} ${member}`}>
-            {t(`loadBalancing.${reason}`, { member: displayNameOf(member, status) })}
-          </div>
-        ))}
+        {of.obstacles.map(
+          ({ reason, member = t('loadBalancing.self') }) =>
+            reason !== 'other-site' && (
+              <div key={`${reason} ${member}`}>
+                {t(`loadBalancing.${reason}`, { member: displayNameOf(member, status) })}
+              </div>
+            ),
+        )}
       </div>
     </div>
   );
