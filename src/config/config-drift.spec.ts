@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
+import type { AlertSharing } from '../alerts/sharing/alert-sharing.ts';
 import { MINUTE_MS } from '../base/duration.ts';
 import { ClockScheduler } from '../base/scheduler.ts';
 import { MemoryLogger } from '../base/testing/memory-logger.ts';
@@ -27,6 +28,7 @@ function start(name: string, clusterShareAlerts = true): { main: number; extensi
   const scheduler = new ClockScheduler(clock, logger);
   const drift = new ConfigDrift(
     stub<ConfigReloader>({ hashes }),
+    stub<AlertSharing>({ otherSitePeers: [] }),
     new ClusterConnection(cluster),
     scheduler,
     testFlags({ clusterShareAlerts }),

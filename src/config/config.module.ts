@@ -3,6 +3,7 @@ import { AccessControl } from '../access/access-control.ts';
 import { AccessModule } from '../access/access.module.ts';
 import { ExpectedAlertsModule } from '../alerts/expected/expected-alerts.module.ts';
 import { ExpectedAlerts } from '../alerts/expected/expected-alerts.ts';
+import { AlertSharingModule } from '../alerts/sharing/alert-sharing.module.ts';
 import { SourcesModule } from '../alerts/sources/sources.module.ts';
 import { Sources } from '../alerts/sources/sources.ts';
 import { provide } from '../base/provide.ts';
@@ -21,6 +22,7 @@ import { Announcer } from '../on-call/messages/announcements/announcer.ts';
 import { NoticeDispatcher } from '../on-call/messages/notices/notice-dispatcher.ts';
 import { NoticesModule } from '../on-call/messages/notices/notices.module.ts';
 import { Handovers } from '../on-call/messages/handovers.ts';
+import { DestinationMonitor } from '../generation/destination-monitor.ts';
 import { Router } from '../generation/router.ts';
 import { GenerationModule } from '../generation/generation.module.ts';
 import { TracingModule } from '../telemetry/tracing/tracing.module.ts';
@@ -44,6 +46,7 @@ const RELOADABLE = [
   Announcer,
   Tracing,
   EventRecording,
+  DestinationMonitor,
   Router,
   Handovers,
   NoticeDispatcher,
@@ -57,6 +60,7 @@ const RELOADABLE = [
   imports: [
     AccessModule,
     AcknowledgementsModule,
+    AlertSharingModule,
     AnnouncementsModule,
     EventRecorderModule,
     ExpectedAlertsModule,

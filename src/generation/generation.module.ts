@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { AlertsModule } from '../alerts/alerts.module.ts';
+import { AlertSharingModule } from '../alerts/sharing/alert-sharing.module.ts';
 import { RecordsModule } from '../cluster/records/records.module.ts';
 import { Clock } from '../base/clock.ts';
 import { Logger } from '../base/logger.ts';
@@ -21,6 +22,7 @@ import { ActiveRoster } from './active-roster.ts';
 import { ActiveRoutes } from './active-routes.ts';
 import { CallTriggers } from './call-triggers.ts';
 import { ClusterReceiverHealth } from './cluster-receiver-health.ts';
+import { DestinationMonitor } from './destination-monitor.ts';
 import { EscalationTriggers } from './escalation-triggers.ts';
 import { FlushStages } from './flush-stages.ts';
 import { GenerationBuilder } from './generation-builder.ts';
@@ -36,6 +38,7 @@ import { RoutingMetrics } from './routing.metrics.ts';
   imports: [
     AcknowledgementsModule,
     AlertsModule,
+    AlertSharingModule,
     EscalationModule,
     InhibitionModule,
     LabelsModule,
@@ -58,6 +61,7 @@ import { RoutingMetrics } from './routing.metrics.ts';
     ActiveRoutes,
     ReceiverMonitor,
     ClusterReceiverHealth,
+    DestinationMonitor,
     RoutingMaintenance,
     EscalationTriggers,
     CallTriggers,
@@ -78,6 +82,7 @@ import { RoutingMetrics } from './routing.metrics.ts';
     ActiveRoster,
     ActiveRoutes,
     ClusterReceiverHealth,
+    DestinationMonitor,
     ReceiverMonitor,
     ReceiverTester,
     EscalationModule,

@@ -6,6 +6,7 @@ import { isSameFiring, shiftedFiring } from '../firing/firing.ts';
 import { ID_ANNOTATION, storedIdentity } from '../source-identity.ts';
 import type { SourceAlertIndex } from '../source-alert-index.ts';
 import { summarize } from './alert-summary.ts';
+import type { DeclinedAlerts } from './declined-alerts.ts';
 import { type AlertCopy, isOversized } from './protocol.ts';
 import { VERSION_TOLERANCE_MS } from '../firing/message-version.ts';
 import type { SharedAlerts } from './shared-alerts.ts';
@@ -17,7 +18,9 @@ const END_RETENTION_MS = 7 * 24 * 3_600_000;
 export interface SourceAlertRecordsOptions {
   readonly records: RecordCollection<SourceAlertRecord>;
   readonly alerts: SharedAlerts;
+  readonly declined: Pick<DeclinedAlerts, 'merge'>;
   readonly index: SourceAlertIndex;
+  readonly hasOtherSite: () => boolean;
   readonly mayBePartitioned: () => boolean;
   readonly clock: Clock;
   readonly clocks: Pick<PeerClocks, 'ownId' | 'isSkewed' | 'skewOfClockMs'>;
@@ -125,7 +128,7 @@ export class SourceAlertRecords {
   }
 
   #apply(record: SourceAlertRecord): void {
-    const { alerts, clock, clocks } = this.#options;
+    const { alerts, declined, clock, clocks } = this.#options;
     const { summary, body, endedIdentity, expiresAtMs, clockId } = record;
     const nowMs = clock.now();
     const skewMs = clocks.skewOfClockMs(clockId) ?? 0;
@@ -136,7 +139,7 @@ export class SourceAlertRecords {
     } else if (summary.endsAtMs > nowMs) {
       // The same version from the link is preferred, because its clock skew is always known.
       if (summary.version > (alerts.summary(summary.key)?.version ?? -Infinity))
-        alerts.merge(record, skewMs);
+        declined.merge(record, skewMs);
     }
     this.#noteEnd(record);
     this.#endOtherLabelSets(endedIdentity ?? body?.annotations[ID_ANNOTATION] ?? '');
@@ -144,12 +147,12 @@ export class SourceAlertRecords {
 
   /**
    * Resolves the alerts of an identity that are older than its latest end. A recovery may have other labels than its
-   * problem, and reach a replica that has not seen the problem.
+   * problem, and reach a replica that has not seen the problem. Another site's source may use the same identities.
    */
   #endOtherLabelSets(identity: string): void {
-    const { alerts, index, clock } = this.#options;
+    const { alerts, index, hasOtherSite, clock } = this.#options;
     const version = this.#endedIdentities.get(identity);
-    if (version === undefined) return;
+    if (version === undefined || hasOtherSite()) return;
     const nowMs = clock.now();
     for (const alert of index.withIdentity(identity)) {
       // Versions of different label sets are ordered only as well as the replicas' clocks agree.

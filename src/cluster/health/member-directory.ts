@@ -27,7 +27,7 @@ interface Entry {
 
 export type KnownMember = Readonly<Entry>;
 
-/** The current and recently departed members, for display. Reconnects and notifications do not depend on it. */
+/** The current and recently departed members, for display and to recognize a rollout. Reconnects do not depend on it. */
 export class MemberDirectory {
   readonly #clock: Clock;
   readonly #isStarting: () => boolean;

@@ -96,7 +96,7 @@ export class StatusController {
   #clusterFields(): Pick<StatusResponse, 'clusterHealth' | 'loadBalancing'> {
     const { cluster } = this.cluster;
     if (cluster === undefined) return {};
-    const { obstacles } = this.sharing;
+    const { obstacles, declinedCount } = this.sharing;
     const { isUnjoined } = cluster.configuredPeers;
     return {
       clusterHealth: healthReport({
@@ -107,6 +107,7 @@ export class StatusController {
       loadBalancing: {
         safe: obstacles.length === 0 && !isUnjoined,
         obstacles,
+        ...(declinedCount > 0 && { declinedAlerts: declinedCount }),
         ...(isUnjoined && { unjoined: true }),
       },
     };

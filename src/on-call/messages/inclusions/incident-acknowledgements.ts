@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { AlertStore } from '../../../alerts/alert-store.ts';
 import { type Alert, alertName, firingSinceOf, isResolvedAt } from '../../../alerts/alert.ts';
 import { StateCompleteness } from '../../../alerts/completeness/state-completeness.ts';
+import { AlertSharing } from '../../../alerts/sharing/alert-sharing.ts';
 import { Clock } from '../../../base/clock.ts';
 import { CodedError } from '../../../base/errors.ts';
 import { Scheduler } from '../../../base/scheduler.ts';
@@ -60,6 +61,7 @@ export class IncidentAcknowledgements {
     private readonly router: Router,
     private readonly groups: ActiveGroups,
     private readonly completeness: StateCompleteness,
+    private readonly sharing: AlertSharing,
     private readonly clock: Clock,
     scheduler: Scheduler,
   ) {
@@ -210,20 +212,27 @@ export class IncidentAcknowledgements {
     if (!this.completeness.hasRecords || !this.completeness.isInformed) return;
     for (const watched of this.#watched.values()) {
       const { incidents } = watched.routing;
-      if (incidents.length > 0 && incidents.every((each) => this.#alertsOf(each).length > 0))
-        watched.missingSinceMs = undefined;
+      const isOpen =
+        (incidents.length > 0 && incidents.every((each) => this.#alertsOf(each).length > 0)) ||
+        this.#coveredAlerts(watched).some((each) => this.sharing.isDeclined(each));
+      if (isOpen) watched.missingSinceMs = undefined;
       else if (watched.missingSinceMs === undefined) watched.missingSinceMs = this.clock.now();
       else this.#end(watched, watched.missingSinceMs);
     }
   }
 
   /** Whether the acknowledgement covers an alert that this server has not received, which may still be firing. */
-  #lacksCoveredAlert({ id }: Watched): boolean {
-    const acknowledgement = this.acknowledgements.get(id);
-    if (acknowledgement === undefined) return false;
+  #lacksCoveredAlert(watched: Watched): boolean {
     const stored = new Set(Array.from(this.store.values(), ({ labels }) => labels.fingerprint));
+    return this.#coveredAlerts(watched).some((each) => !stored.has(each));
+  }
+
+  /** Fingerprints. */
+  #coveredAlerts({ id }: Watched): readonly string[] {
+    const acknowledgement = this.acknowledgements.get(id);
+    if (acknowledgement === undefined) return [];
     const included = includedFirings(acknowledgement).map(([fingerprint]) => fingerprint);
-    return [...acknowledgement.alerts, ...included].some((each) => !stored.has(each));
+    return [...acknowledgement.alerts, ...included];
   }
 
   #alertsOf({ route, labels }: Incident): readonly Alert[] {

@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { AlertsModule } from '../../../alerts/alerts.module.ts';
 import { CompletenessModule } from '../../../alerts/completeness/completeness.module.ts';
+import { AlertSharingModule } from '../../../alerts/sharing/alert-sharing.module.ts';
 import { RecordsModule } from '../../../cluster/records/records.module.ts';
 import { GenerationModule } from '../../../generation/generation.module.ts';
 import { LabelsModule } from '../../../labels/labels.module.ts';
@@ -13,6 +14,7 @@ import { IncidentAcknowledgements } from './incident-acknowledgements.ts';
   imports: [
     AcknowledgementsModule,
     AlertsModule,
+    AlertSharingModule,
     CompletenessModule,
     RecordsModule,
     LabelsModule,

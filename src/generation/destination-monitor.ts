@@ -1,0 +1,64 @@
+import { Injectable } from '@nestjs/common';
+import { AlertSharing } from '../alerts/sharing/alert-sharing.ts';
+import { Clock, settlesWithin } from '../base/clock.ts';
+import { MINUTE_MS } from '../base/duration.ts';
+import { rereadTextFile } from '../base/node/text-file.ts';
+import type { Commit, Reloadable } from '../base/reloadable.ts';
+import { Scheduler } from '../base/scheduler.ts';
+import { destinationFiles, destinationsDigest } from './destinations-digest.ts';
+import type { RoutingConfig } from './generation-builder.ts';
+
+/** Secret files are rotated without a reload. */
+const READ_INTERVAL_MS = MINUTE_MS;
+/** A hung file system must not block startup or a reload. */
+const READ_TIMEOUT_MS = 5000;
+
+interface Destinations {
+  readonly digest: string;
+  /** The last content that could be read, by path. */
+  readonly files: Map<string, string>;
+  isReading: boolean;
+}
+
+/** Tells alert sharing where this replica sends alerts, so that it can recognize the peers of other sites. */
+@Injectable()
+export class DestinationMonitor implements Reloadable<RoutingConfig> {
+  #current: Destinations | undefined;
+
+  constructor(
+    private readonly sharing: AlertSharing,
+    private readonly clock: Clock,
+    scheduler: Scheduler,
+  ) {
+    if (!sharing.comparesDestinations) return;
+    scheduler.every('destination files', READ_INTERVAL_MS, async () => {
+      const current = this.#current;
+      if (current === undefined || current.files.size === 0 || current.isReading) return;
+      await readFiles(current);
+      if (current === this.#current) this.#apply(current);
+    });
+  }
+
+  async prepare({ config }: RoutingConfig): Promise<Commit> {
+    if (!this.sharing.comparesDestinations) return () => undefined;
+    const files = new Map(destinationFiles(config).map((path) => [path, '']));
+    const next = { digest: destinationsDigest(config), files, isReading: false };
+    await settlesWithin(this.clock, READ_TIMEOUT_MS, readFiles(next));
+    return () => this.#apply(next);
+  }
+
+  #apply(destinations: Destinations): void {
+    this.#current = destinations;
+    this.sharing.setDestinations(JSON.stringify([destinations.digest, ...destinations.files]));
+  }
+}
+
+/** One at a time, because each hung read occupies a thread of Node's pool. Never rejects. */
+async function readFiles(destinations: Destinations): Promise<void> {
+  destinations.isReading = true;
+  for (const path of destinations.files.keys()) {
+    const text = await rereadTextFile(path);
+    if (text !== undefined) destinations.files.set(path, text.trim());
+  }
+  destinations.isReading = false;
+}
