@@ -5,7 +5,7 @@ import { eventually } from '../support/eventually.ts';
 import { getJson, httpRequest } from '../support/http.ts';
 import { freePort } from '../support/ports.ts';
 import { TestBrowser } from './browser.ts';
-import { World } from './world.ts';
+import { configOf, World } from './world.ts';
 
 interface Status {
   readonly cluster: { readonly peers: readonly unknown[] };
@@ -16,20 +16,26 @@ const browser = new TestBrowser();
 let worlds: World[];
 
 /** Starts two replicas. Probes are rare, so that a killed peer stays a member. */
-async function startPair(peerFlags: readonly string[] = []): Promise<[World, World]> {
+async function startPair(
+  peerFlags: readonly string[] = [],
+  { isSameSite = true } = {},
+): Promise<[World, World]> {
   const [first, second] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
-  const start = async (flags: readonly string[]): Promise<World> => {
-    const world = await World.start({ flags: ['--cluster.probe-interval=10m', ...flags] });
+  const start = async (flags: readonly string[], config = configOf): Promise<World> => {
+    const world = await World.start({ config, flags: ['--cluster.probe-interval=10m', ...flags] });
     worlds.push(world);
     return world;
   };
   const world = await start([`--cluster.listen-address=${first}`]);
-  const peer = await start([
-    `--cluster.listen-address=${second}`,
-    `--cluster.peer=${first}`,
-    '--cluster.peer-name=replica-2',
-    ...peerFlags,
-  ]);
+  const peer = await start(
+    [
+      `--cluster.listen-address=${second}`,
+      `--cluster.peer=${first}`,
+      '--cluster.peer-name=replica-2',
+      ...peerFlags,
+    ],
+    (sink) => configOf(isSameSite ? world.sink : sink),
+  );
   await eventually(
     async () => {
       const { cluster } = (await getJson(`${world.server.url}/api/v2/status`)) as Status;
@@ -123,6 +129,18 @@ describe('the web UI of a cluster', () => {
 
     const warning = page.getByRole('status').filter({ hasText: 'Load balancing is not safe' });
     expect(await warning.innerText()).toContain('replica-2 runs with alert sharing turned off.');
+    await page.close();
+  });
+
+  it('names a member of another site, and counts its alerts', async () => {
+    const [world, peer] = await startPair([], { isSameSite: false });
+    await peer.post([{ labels: { alertname: 'DiskFull' } }]);
+
+    const { page } = await browser.open(world.at('#/status'));
+
+    const note = page.getByRole('status').filter({ hasText: '1 firing alert of another site' });
+    expect(await note.innerText({ timeout: WAIT_MS })).toContain('replica-2 has different routes');
+    expect(await page.getByText('Send every alert to every member').count()).toBe(0);
     await page.close();
   });
 

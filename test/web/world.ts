@@ -109,7 +109,7 @@ export class World {
   }
 }
 
-function configOf(sink: WebhookSink): string {
+export function configOf(sink: WebhookSink): string {
   return `route:
   receiver: team
   group_by: [alertname, cluster]
