@@ -1,13 +1,14 @@
 // Runs Prometheus and a post-once source against three replicas behind HAProxy, and counts wrong notifications.
 //
-//     npm test -- load-balancer             # as root, on Linux; four minutes for each of 23 cases
+//     npm test -- load-balancer             # as root, on Linux; four minutes for each of 25 cases
 //     npm test -- load-balancer --cluster=gossip --fault=rollout --verbose
 //     npm test -- load-balancer --fault=upgrade [--from=/path/to/dist/tocsin]
 //
 // `upgrade` replaces the previous release with this build and rolls back, while incidents escalate and the receivers
 // fail twice. Without --from, it builds that release from Git history.
 // Alertmanager does not support a load balancer, so there the senders post to every replica.
-// Fails if Tocsin loses an alert or a page, or sends any wrong notification with a fault in `HARMLESS_FAULTS`.
+// Fails if Tocsin loses an alert, a page or an acknowledgement, or sends any wrong notification with a fault in `HARMLESS_FAULTS`.
+import { randomUUID } from 'node:crypto';
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -17,6 +18,11 @@ import { buildPreviousRelease } from '../crash/previous-release/build.ts';
 import { Postgres } from '../support/postgres.ts';
 import type { ServerProgram } from '../support/servers.ts';
 import { WebhookSink } from '../support/webhook-sink.ts';
+import {
+  ACKNOWLEDGED_RECEIVER,
+  ACKNOWLEDGED_ROUTE,
+  AcknowledgedAlerts,
+} from './acknowledged-alerts.ts';
 import { startLoadBalancer } from './haproxy.ts';
 import {
   INCIDENT_FIGURES,
@@ -49,6 +55,7 @@ const HARMLESS_FAULTS = ['none', 'rollout', 'receiver-outage'];
 
 const FIGURES = {
   ...LEDGER_FIGURES,
+  lostAcknowledgements: 'Acknowledged alerts that a replica lacks, or shows as unacknowledged',
   dropped: 'Alerts that Prometheus failed to send',
   retried: 'Requests that the source had to retry',
   rejected: 'Requests that the receivers rejected',
@@ -64,6 +71,7 @@ const { values: options } = parseArgs({
       default: [
         'none',
         'rollout',
+        'edited-rollout',
         'kill',
         'pause',
         'partition',
@@ -85,6 +93,7 @@ interface Testbed {
   readonly program: ServerProgram;
   readonly sink: WebhookSink;
   readonly postgres: Postgres | undefined;
+  readonly acknowledged: AcknowledgedAlerts;
 }
 
 type Fault = (testbed: Testbed) => Promise<unknown>;
@@ -92,6 +101,7 @@ type Fault = (testbed: Testbed) => Promise<unknown>;
 const FAULTS: Readonly<Record<string, Fault>> = {
   none: () => Promise.resolve(),
   rollout: whileFiringAndResolving(rollOut),
+  'edited-rollout': whileFiringAndResolving(rollOutEditedReceiver),
   kill: whileFiringAndResolving(async ({ replicas, program, sink }) => {
     // Strikes in the middle of a burst of notifications.
     const count = sink.deliveries.length + 50;
@@ -140,6 +150,20 @@ async function rollOut({ lab, replicas, program }: Testbed): Promise<void> {
   }
 }
 
+/** Like `rollOut`, but the replacements have another password for the webhook, and the last old replica is killed. */
+async function rollOutEditedReceiver(testbed: Testbed): Promise<void> {
+  const { lab, replicas, program, sink, acknowledged } = testbed;
+  const urls = lab.hosts().map((host) => replicas.url(host));
+  replicas.config = config(sink.url(), randomUUID());
+  for (const host of lab.hosts()) {
+    await acknowledged.add(urls);
+    const old = replicas.on(host);
+    await (host === lab.count ? replicas.kill(old) : replicas.stop(old));
+    replicas.eraseDisk(host);
+    await replicas.startOn(host, program);
+  }
+}
+
 async function failReceivers({ sink }: Testbed): Promise<void> {
   sink.respond = () => 503;
   await wait(RECEIVER_DOWNTIME_MS);
@@ -167,7 +191,7 @@ function whileFiringAndResolving(fault: Fault): Fault {
   };
 }
 
-function config(webhookUrl: string): string {
+function config(webhookUrl: string, password = 'initial'): string {
   return `
 route:
   receiver: sink
@@ -175,10 +199,12 @@ route:
   group_wait: 10s
   group_interval: 30s
   repeat_interval: 12h
-  routes: [${INCIDENT_ROUTE}]
+  routes: [${INCIDENT_ROUTE}, ${ACKNOWLEDGED_ROUTE}]
 receivers:
-  - { name: sink, webhook_configs: [{ url: "${webhookUrl}" }] }
+  - name: sink
+    webhook_configs: [{ url: "${webhookUrl}", http_config: { basic_auth: { username: tocsin, password: "${password}" } } }]
   - { name: ${INCIDENT_RECEIVER}, webhook_configs: [{ url: "${webhookUrl}fallback" }] }
+  - { name: ${ACKNOWLEDGED_RECEIVER} }
 `;
 }
 
@@ -206,7 +232,8 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
   const program = programNamed(isTocsin ? 'tocsin' : 'alertmanager');
   await replicas.startAll(isUpgrade ? previousRelease() : program);
 
-  let urls = lab.hosts().map((host) => replicas.url(host));
+  const replicaUrls = lab.hosts().map((host) => replicas.url(host));
+  let urls = replicaUrls;
   if (isTocsin) {
     const haproxy = await startLoadBalancer(urls);
     cleanup.defer(async () => {
@@ -218,6 +245,7 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
   const workload = new Workload({ groups: Number(options.groups), urls, sourceApi, ledger });
   cleanup.defer(() => workload.stop());
   await workload.start();
+  const acknowledged = new AcknowledgedAlerts();
   const incidents = new Incidents(urls[0] ?? '');
   sink.onDelivery = (delivery) => {
     if (delivery.status === 200) (delivery.path === '/' ? ledger : incidents).received(delivery);
@@ -226,7 +254,9 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
   await Promise.all([
     workload.run(),
     isUpgrade && incidents.run(FAULT_DELAY_MS + 2 * FIRING_MS),
-    wait(FAULT_DELAY_MS).then(() => fault({ lab, replicas, program, sink, postgres })),
+    wait(FAULT_DELAY_MS).then(() =>
+      fault({ lab, replicas, program, sink, postgres, acknowledged }),
+    ),
   ]);
   await wait(DRAIN_MS);
   for (const page of incidents.lost) console.log(`Lost: ${page}`);
@@ -237,6 +267,7 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
   return {
     ...ledger.figures,
     ...incidents.figures,
+    lostAcknowledgements: isTocsin ? await acknowledged.countLost(replicaUrls) : 0,
     dropped: await workload.droppedAlerts(),
     retried: workload.failedSourceRequests,
     rejected: sink.deliveries.filter(({ status }) => status !== 200).length,
@@ -245,7 +276,7 @@ async function measure(cluster: string, faultName: string): Promise<Figures> {
 
 function isAcceptable(fault: string, figures: Figures): boolean {
   const wrong = figures.duplicates + figures.falselyResolved + figures.falselyFiring;
-  const lost = figures.lost + figures.lostPages;
+  const lost = figures.lost + figures.lostPages + figures.lostAcknowledgements;
   return lost === 0 && (wrong === 0 || !HARMLESS_FAULTS.includes(fault));
 }
 
@@ -264,7 +295,7 @@ await insideNetwork(async () => {
   for (const cluster of options.cluster)
     for (const fault of options.fault) {
       if (fault.startsWith('database-') && cluster !== 'postgres') continue;
-      if (fault === 'upgrade' && cluster === 'alertmanager') continue;
+      if (['upgrade', 'edited-rollout'].includes(fault) && cluster === 'alertmanager') continue;
       const figures = await measure(cluster, fault);
       columns.set(`${cluster}, ${fault}`, figures);
       console.log(`\n${markdownTable<string>(rows, columns)}`);

@@ -18,7 +18,7 @@ export class Cluster {
   readonly started: Replica[] = [];
   /** For files that the replicas share. */
   readonly directory = mkdtempSync(join(tmpdir(), 'tocsin-cluster-'));
-  readonly config: string;
+  config: string;
   flags: readonly string[];
 
   /** The defaults of every replica. */
