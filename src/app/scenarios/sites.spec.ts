@@ -9,6 +9,7 @@ import { ConfigReloader } from '../../config/reloader.ts';
 import type { Notifier } from '../../notify/notifier.ts';
 import { AcknowledgementsService } from '../../on-call/acknowledgements/acknowledgements.service.ts';
 import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
+import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import { stopApplication } from '../lifecycle.ts';
 import { type ClusterReplica, type ReplicaOptions, TestCluster } from '../testing/test-cluster.ts';
 
@@ -64,8 +65,12 @@ async function stop({ parts }: ClusterReplica): Promise<void> {
   await Promise.all([stopApplication(parts.app), cluster.advance(5000)]);
 }
 
-async function acknowledge({ parts, firing: alerts }: ClusterReplica): Promise<void> {
-  const request = { alerts, by: 'ann', via: 'api', comment: '', forMs: 0 } as const;
+async function acknowledge(
+  { parts, firing: alerts }: ClusterReplica,
+  includeNew = false,
+): Promise<void> {
+  const inclusionsOf = includeNew ? parts.app.get(IncidentAcknowledgements).planner() : undefined;
+  const request = { alerts, by: 'ann', via: 'api', comment: '', forMs: 0, inclusionsOf } as const;
   const saved = parts.app.get(AcknowledgementsService).acknowledge(request);
   await Promise.all([saved, cluster.advance(1000)]);
 }
@@ -121,6 +126,17 @@ describe('two sites', () => {
       'east: Disk resolved',
       'west: Load firing',
     ]);
+  });
+
+  it("do not end each other's acknowledgements of new alerts", async () => {
+    const [east] = await startSites();
+    fire(east, ['Disk']);
+    await cluster.advance(MINUTE);
+    await acknowledge(east, true);
+    await cluster.advance(6 * MINUTE);
+    east.post({ labels: { alertname: 'Disk', instance: 'db-2' } });
+    await cluster.advance(MINUTE);
+    expect(acknowledgedNames(east)).toEqual(['Disk', 'Disk']);
   });
 
   it('stay apart while one restarts, although it offers no restored alert', async () => {
