@@ -26,7 +26,7 @@ async function startPair(
     worlds.push(world);
     return world;
   };
-  const world = await start([`--cluster.listen-address=${first}`]);
+  const world = await start([`--cluster.listen-address=${first}`, `--cluster.peer=${second}`]);
   const peer = await start(
     [
       `--cluster.listen-address=${second}`,
