@@ -246,6 +246,11 @@ describe('--web.route-prefix', () => {
     expect((await httpRequest(`${server.url}/api/v2/nope`)).status).toBe(404);
   });
 
+  it.each(['/ui', '/ui/'])('redirects %s to the web UI', async (path) => {
+    const response = await httpRequest(server.url + path);
+    expect([response.status, response.headers.location]).toEqual([302, '/foo/']);
+  });
+
   it('redirects / to the prefix and serves nothing outside it', async () => {
     const root = new URL('/', server.url).toString();
     const response = await httpRequest(root);
