@@ -74,6 +74,36 @@ export interface Texts {
   readonly isExpiry?: boolean;
   /** The message must not mention anyone. */
   readonly isAnnouncement?: true;
+  /** Set after the service has rejected the message. The request must omit every part that a page can do without. */
+  readonly isEssential?: true;
+  /** Generates texts instead of rendering the templates, and a title for a `detail`. Absent without the fallback. */
+  replacements?(cause: ReplacementCause): ContentTexts;
+}
+
+/** The texts that describe the alerts. */
+export type ContentTexts = Pick<
+  Texts,
+  'message' | 'htmlMessage' | 'title' | 'preview' | 'detail' | 'mentionText'
+>;
+
+export type ReplacementCause = 'blank' | 'rejected';
+
+/**
+ * Renders a text that the service requires, with the plain-text fallback if it is blank. Pass `isMissing` if markup
+ * does not count, or another field can take its place.
+ */
+export function nonBlank(
+  texts: Texts,
+  render: (texts: ContentTexts) => string,
+  isMissing: (text: string) => boolean = isBlank,
+): string {
+  const text = render(texts);
+  const replacements = isMissing(text) ? texts.replacements?.('blank') : undefined;
+  return replacements === undefined ? text : render(replacements);
+}
+
+export function isBlank(text: string): boolean {
+  return !/\S/.test(text);
 }
 
 /** Completes texts that render every secondary field with `detail`. */

@@ -55,7 +55,11 @@ function configOf({ kind, item, extensions: more }: ServiceCase): Config {
 }
 
 /** The real template engine with the default templates. */
-export function templatingOf(clock: ManualClock, logger = new MemoryLogger()): NotificationTexts {
+export function templatingOf(
+  clock: ManualClock,
+  logger = new MemoryLogger(),
+  fallback = true,
+): NotificationTexts {
   const library = new TemplateLibrary(DEFAULT_TEMPLATES, [], {
     clock,
     localZone: () => UTC,
@@ -68,7 +72,7 @@ export function templatingOf(clock: ManualClock, logger = new MemoryLogger()): N
     logger,
     failures: NOTHING_COUNTED,
     omittedAlerts: NOTHING_COUNTED,
-    fallback: true,
+    fallback,
   });
 }
 
@@ -83,13 +87,16 @@ export class Lab {
   readonly #integration: Integration | undefined;
   readonly #pipeline: NotificationPipeline;
 
-  /** With `peers`, acts as one replica of a cluster. */
-  constructor(each: ServiceCase, overrides: Pick<PipelineDependencies, 'peers'> = {}) {
+  /** With `peers`, acts as one replica of a cluster. `fallback` is `--templates.fallback`. */
+  constructor(
+    each: ServiceCase,
+    { fallback, ...overrides }: Pick<PipelineDependencies, 'peers'> & { fallback?: boolean } = {},
+  ) {
     this.clock = each.kind === 'email' ? new StreamClock() : new ManualClock();
     this.service = each.service(() => this.clock.now());
     const config = configOf(each);
     const { clock, logger } = this;
-    const templating = templatingOf(clock, logger);
+    const templating = templatingOf(clock, logger, fallback);
     const fault: Fault = (request, respond) => this.fault(request, respond);
     const mail = new MemoryMail(this.service, clock, fault);
     const deps = receiverDeps({ clock, readText: noFile }, templating);

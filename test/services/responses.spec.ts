@@ -46,9 +46,10 @@ it.each([
   ['wecom_robot', 403, { errcode: 45009, errmsg: 'api freq out of limit' }, 'sent'],
 ])('%s: after %i %j the notification ends as %s', async (kind, status, body, outcome) => {
   const lab = new Lab(caseOf(kind));
-  let requests = 0;
+  // Every request of the first attempt fails, including a corrected one.
+  const startMs = lab.clock.now();
   lab.fault = (_request, respond) =>
-    Promise.resolve(requests++ === 0 ? json(status, body) : respond());
+    Promise.resolve(lab.clock.now() === startMs ? json(status, body) : respond());
   const report = await lab.notify(alerts(1, lab.clock.now()), { forMs: 120_000 });
   expect(report.integrations).toMatchObject([{ kind: outcome }]);
 });

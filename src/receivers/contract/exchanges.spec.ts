@@ -107,6 +107,13 @@ function notificationOf({ receiver, status }: Exchange): Notification {
   };
 }
 
+/** Unlike Alertmanager, Tocsin reopens a Jira issue before it updates it. */
+function inOurOrder({ status, requests }: Exchange): readonly Request[] {
+  const isReopened = status === 'firing' && requests.at(-1)?.url.endsWith('/transitions') === true;
+  if (!isReopened) return requests;
+  return requests.toSorted((a, b) => Number(a.method === 'PUT') - Number(b.method === 'PUT'));
+}
+
 const kinds = readdirSync(new URL('../kinds', import.meta.url)).filter(
   (kind) => exchangesOf(kind).length > 0,
 );
@@ -140,7 +147,7 @@ describe.each(cases)(
         expect(await integration?.notifier.notify(notificationOf(each), signal)).toMatchObject({
           kind: 'sent',
         });
-        const expected = each.requests.map((request) => ({
+        const expected = inOurOrder(each).map((request) => ({
           ...request,
           body: expanded(request.body),
         }));

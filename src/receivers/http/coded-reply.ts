@@ -18,6 +18,8 @@ export interface ReplyCodes extends ReplyKeys {
   readonly ambiguous?: readonly number[];
   /** Codes of temporary server errors. */
   readonly busy: readonly number[];
+  /** Codes that a corrected message would get too. Any other permanent error may be about the content. */
+  readonly uncorrectable?: readonly number[];
 }
 
 /** The options of `attempt` that interpret such responses. */
@@ -43,9 +45,11 @@ function interpretReply({ body }: HttpResponse, codes: ReplyCodes): SendResult {
   const isLimited =
     codes.limited.includes(code) ||
     (codes.ambiguous?.includes(code) === true && /too many/i.test(message));
+  const retry = isLimited || codes.busy.includes(code);
   return {
     kind: 'failed',
-    retry: isLimited || codes.busy.includes(code),
+    retry,
+    ...(!retry && codes.uncorrectable?.includes(code) !== true && { isContentRejected: true }),
     reason: isLimited ? 'rateLimited' : 'clientError',
     message: `${codeKey} ${code}: ${message}`,
   };

@@ -35,8 +35,13 @@ describe.each<[SendingKind, string, GivenSettings, string]>([
   ['opsgenie', 'priority', { ...OPSGENIE, priority: 'high' }, '"high"'],
   ['opsgenie', 'tags', { ...OPSGENIE, tags: LONG }, LONG],
   ['opsgenie', 'details', { ...OPSGENIE, details: { log: LONG } }, LONG],
-  ['rocketchat', 'text', { token: KEY, token_id: KEY, api_url: API_URL, text: LONG }, LONG],
-])('%s: a value of %s that the original service rejects', (kind, _key, settings, value) => {
+  [
+    'rocketchat',
+    'text',
+    { token: KEY, token_id: KEY, api_url: API_URL, title_link: API_URL, text: LONG },
+    LONG,
+  ],
+])('%s: a value of %s that the original service rejects', (kind, key, settings, value) => {
   it('is sent as written to a service that accepts it', async () => {
     const { notify, contained } = notifierOf(kind, settings, ACCEPTED);
     expect(await notify()).toMatchObject({ kind: 'sent' });
@@ -45,8 +50,8 @@ describe.each<[SendingKind, string, GivenSettings, string]>([
 
   it('is corrected after a rejection, with a warning', async () => {
     const { notify, contained } = notifierOf(kind, settings, REJECTED, ACCEPTED);
-    const warnings = [{ detail: expect.stringContaining('status code 400') }];
-    expect(await notify()).toMatchObject({ kind: 'sent', warnings });
+    const detail = expect.stringMatching(`omitted ${key} after a rejection: .*status code 400`);
+    expect(await notify()).toMatchObject({ kind: 'sent', warnings: [{ detail }] });
     expect(contained(value)).toEqual([true, false]);
   });
 
@@ -60,6 +65,7 @@ describe.each<[SendingKind, string, GivenSettings, string]>([
 it.each<[string, string, Scripted]>([
   ['that needs no correction', 'info', REJECTED],
   ['that fails on the server', 'P1', [500, '']],
+  ['to a wrong address', 'P1', [404, '']],
   ['with wrong credentials', 'P1', [401, '']],
 ])('does not resend a request %s', async (_name, severity, response) => {
   const { notify, contained } = notifierOf('pagerduty', { routing_key: KEY, severity }, response);
@@ -69,13 +75,7 @@ it.each<[string, string, Scripted]>([
 
 it.each([404, 502])('sends values as written after a corrected request got %i', async (status) => {
   const settings = { routing_key: KEY, severity: 'P1' };
-  const { notify, contained } = notifierOf(
-    'pagerduty',
-    settings,
-    [404, ''],
-    [status, ''],
-    ACCEPTED,
-  );
+  const { notify, contained } = notifierOf('pagerduty', settings, REJECTED, [status, ''], ACCEPTED);
   expect([(await notify()).kind, (await notify()).kind]).toEqual(['failed', 'sent']);
   expect(contained('"P1"')).toEqual([true, false, true]);
 });
@@ -86,4 +86,21 @@ it('warns about corrections that a rate limit has delayed', async () => {
   await notify();
   const warnings = [{ detail: expect.stringContaining('status code 400') }];
   expect(await notify()).toMatchObject({ kind: 'sent', warnings });
+});
+
+it('corrects a value from the start once that alone has made a request succeed', async () => {
+  const settings = { ...OPSGENIE, priority: 'high' };
+  const { notify, contained } = notifierOf('opsgenie', settings, REJECTED, ACCEPTED, ACCEPTED);
+  await notify();
+  const detail = 'corrected or omitted priority because of an earlier rejection';
+  expect(await notify()).toMatchObject({ kind: 'sent', warnings: [{ detail }] });
+  expect(contained('"high"')).toEqual([true, false, false]);
+});
+
+it('sends values as written again if either of two may have caused the rejection', async () => {
+  const settings = { ...OPSGENIE, priority: 'high', tags: LONG };
+  const { notify, contained } = notifierOf('opsgenie', settings, REJECTED, ACCEPTED, ACCEPTED);
+  await notify();
+  await notify();
+  expect(contained(LONG)).toEqual([true, false, true]);
 });

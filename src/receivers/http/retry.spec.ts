@@ -41,6 +41,7 @@ describe('resultOfStatus', () => {
       retry,
       reason,
       message: `unexpected status code ${status}: why`,
+      ...(status === 400 && { isContentRejected: true }),
     });
   });
 

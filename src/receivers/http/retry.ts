@@ -1,5 +1,5 @@
 import { summarizeError } from '../../base/errors.ts';
-import type { FailureReason, SendResult } from '../../notify/notifier.ts';
+import type { FailureReason, SendFailure, SendResult } from '../../notify/notifier.ts';
 import { ABORTED, HttpError, OVERDUE } from '../../http-client/http-sender.ts';
 
 /** Maximum characters of a response in an error message. */
@@ -9,6 +9,9 @@ export const TOO_MANY_REQUESTS = 429;
 
 /** Bad Gateway and Gateway Timeout: the service behind the gateway may have accepted the request. */
 const GATEWAY_STATUSES: ReadonlySet<number> = new Set([502, 504]);
+
+/** Bad Request, Content Too Large and Unprocessable Content. Other client errors concern the address or the account. */
+const CONTENT_STATUSES: ReadonlySet<number> = new Set([400, 413, 422]);
 
 /** Error codes that can occur after the request was written, unlike those of DNS, connect and TLS. */
 const INTERRUPTED =
@@ -31,7 +34,7 @@ export function resultOfStatus(
   return {
     kind: 'failed',
     retry: hundreds === 5 || status === TOO_MANY_REQUESTS || retryCodes.includes(status),
-    reason: reasonOfStatus(status),
+    ...causeOfStatus(status),
     message: `unexpected status code ${status}${shown === '' ? '' : `: ${shown}`}`,
     ...(GATEWAY_STATUSES.has(status) && { isOutcomeUnknown: true }),
   };
@@ -42,8 +45,13 @@ export function truncateDetails(details: string): string {
   return details.length > DETAILS_LIMIT ? `${details.slice(0, DETAILS_LIMIT)}…` : details;
 }
 
+export function causeOfStatus(status: number): Pick<SendFailure, 'reason' | 'isContentRejected'> {
+  const reason = reasonOfStatus(status);
+  return CONTENT_STATUSES.has(status) ? { reason, isContentRejected: true } : { reason };
+}
+
 /** The `reason` label for a status code. Source: `GetFailureReasonFromStatusCode` of Alertmanager. */
-export function reasonOfStatus(status: number): FailureReason {
+function reasonOfStatus(status: number): FailureReason {
   if (status === 401 || status === 403) return 'authError';
   if (status === TOO_MANY_REQUESTS) return 'rateLimited';
   switch (Math.trunc(status / 100)) {

@@ -3,6 +3,7 @@ import type { Secret } from '../../base/secret.ts';
 import type { Notification, Notifier, RateLimit } from '../../notify/notifier.ts';
 import { attempt, type Attempt } from './attempt.ts';
 import type { ReceiverDeps } from '../deps.ts';
+import { Corrector } from './corrector.ts';
 import { type DestinationParts, destinationsOf } from './destination.ts';
 import { readSecret } from './read-secret.ts';
 import { HttpNotifier, type SendFunction } from './http-notifier.ts';
@@ -51,11 +52,15 @@ export function webhookNotifier<Config extends WebhookAddress & { readonly http:
 ): Notifier {
   const { http, webhookUrl, webhookUrlFile } = config;
   const { templating, readText } = deps;
+  const corrector = new Corrector(templating);
   const notify: SendFunction = async (sender, notification, signal) => {
-    const body = templating.render(notification, (texts) => payload(config, notification, texts));
     const given = await readSecret('webhook_url', webhookUrl, webhookUrlFile, readText);
     const url = query === undefined ? given : withQuery(given, query);
-    return attempt(sender, { url, body, signal, ...options });
+    return corrector.send(
+      notification,
+      (texts) => payload(config, notification, texts),
+      (body) => attempt(sender, { url, body, signal, ...options }),
+    );
   };
   const destination: DestinationParts = {
     parts: [webhookUrl, webhookUrlFile],

@@ -4,6 +4,7 @@ import { messageOf } from '../../base/errors.ts';
 import { ManualClock } from '../../base/testing/manual-clock.ts';
 import { MemoryLogger } from '../../base/testing/memory-logger.ts';
 import { UTC } from '../../base/zones/location.ts';
+import { asRendered } from '../http/corrector.ts';
 import { DEFAULT_TEMPLATES } from '../kinds.ts';
 import { mailTexts } from '../kinds/email/mail-texts.ts';
 import type { EmailConfig } from '../kinds/email/schema.ts';
@@ -12,7 +13,7 @@ import { opsgenieRequests } from '../kinds/opsgenie/payload.ts';
 import { opsgenieSchema } from '../kinds/opsgenie/schema.ts';
 import { mattermostSchema } from '../kinds/mattermost/schema.ts';
 import { slackSchema } from '../kinds/slack/schema.ts';
-import { slackPayload } from '../kinds/slack/payload.ts';
+import { serializeBody, slackPayload } from '../kinds/slack/payload.ts';
 import { snsPublication } from '../kinds/sns/payload.ts';
 import { snsSchema } from '../kinds/sns/schema.ts';
 import { telegramText } from '../kinds/telegram/payload.ts';
@@ -156,7 +157,7 @@ describe('the fallback keeps', () => {
     ['text', ['pretext']],
   ])("Slack's formatting only for the operator's text, if the %s fails", async (key, expected) => {
     const { message } = configOf(slackSchema, { api_url: URL_OF_HOOK, [key]: BROKEN });
-    const { result } = await making((texts) => slackPayload(message, texts).serialize());
+    const { result } = await making((texts) => serializeBody(slackPayload(message, texts)));
     expect(JSON.parse(String(result))).toHaveProperty('attachments.0.mrkdwn_in', expected);
   });
 
@@ -172,12 +173,12 @@ describe('the fallback omits', () => {
     [
       'slack',
       (texts: Texts) =>
-        slackPayload(configOf(slackSchema, WITH_CHANNEL).message, texts).serialize(),
+        serializeBody(slackPayload(configOf(slackSchema, WITH_CHANNEL).message, texts)),
     ],
     [
       'mattermost',
       (texts: Texts) =>
-        mattermostPayload(configOf(mattermostSchema, WITH_HOOK).message, texts).body,
+        mattermostPayload(configOf(mattermostSchema, WITH_HOOK).message, texts, asRendered).body,
     ],
   ])('the channel of %s, whose webhooks have a default', async (_kind, build) => {
     const { result, outcome } = await making(build);
@@ -195,7 +196,9 @@ describe('the fallback omits', () => {
         { ...nobody, name: '{{ .GroupLabels.alertname }}' },
       ],
     });
-    const { result } = await making((texts) => opsgenieRequests(config, aNotification(), texts));
+    const { result } = await making((texts) =>
+      opsgenieRequests(config, aNotification(), texts, asRendered),
+    );
     const [request] = result as ReturnType<typeof opsgenieRequests>;
     expect(JSON.parse(request?.body ?? '')).toMatchObject({
       responders: [{ name: 'Down', type: 'team' }],
@@ -239,7 +242,9 @@ describe('the remaining recipients are notified if the template of one fails', (
       topic_arn: 'arn:aws:sns:eu-central-1:1:t',
       attributes: { [BROKEN]: 'x', good: 'y' },
     });
-    const { result } = await making((texts) => snsPublication(config, aNotification(), texts).body);
+    const { result } = await making(
+      (texts) => snsPublication(config, aNotification(), texts, asRendered).body,
+    );
     expect(result).toContain('MessageAttributes.entry.1.Name=good');
     expect(result).not.toContain('entry.2');
   });
@@ -257,7 +262,7 @@ it.each([
 ])('Telegram gets a truncated fallback that is escaped for %s', async (parse_mode, start) => {
   const settings = { bot_token: new Secret('t'), chat_id: 1, message: BROKEN, parse_mode };
   const config = configOf(telegramSchema, settings);
-  const { result } = await making((texts) => telegramText(config, texts).text, { alerts: 30 });
+  const { result } = await making((texts) => telegramText(config, texts, '').text, { alerts: 30 });
   expect(String(result).slice(0, start.length)).toBe(start);
   expect(result).toContain(REASON);
   expect(result).toMatch(/\n… and \d+ more$/);

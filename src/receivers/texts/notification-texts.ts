@@ -62,13 +62,12 @@ export class NotificationTexts implements Templating {
         templates.truncateDetails(DETAIL_VALUE_LENGTH);
         result = build(fallback ?? texts);
       }
-      if (fallback?.failure !== undefined)
-        this.#reportFailure(notification, fallback.failure, 'plain');
+      this.#reportFailures(notification, fallback?.failures ?? [], 'plain');
       if (templates.isTruncated) this.#reportTruncation(notification);
       if (templates.omitted > 0) this.#reportOmitted(notification, templates.omitted);
       return result;
     } catch (error) {
-      if (isTemplateError(error)) this.#reportFailure(notification, error, 'unsent');
+      if (isTemplateError(error)) this.#reportFailures(notification, [error], 'unsent');
       throw error;
     }
   }
@@ -81,12 +80,15 @@ export class NotificationTexts implements Templating {
     }
   }
 
-  #reportFailure(
+  /** The history lists every error. The log and the metric have one per notification. */
+  #reportFailures(
     { receiver, groupKey, addWarning }: Notification,
-    error: Error,
+    errors: readonly Error[],
     outcome: keyof typeof FAILURE_MESSAGES,
   ): void {
-    addWarning?.({ code: 'template_failed', detail: error.message });
+    const [error] = errors;
+    if (error === undefined) return;
+    for (const { message } of errors) addWarning?.({ code: 'template_failed', detail: message });
     const { logger, failures } = this.#options;
     failures.inc({ receiver, outcome });
     logger.error(FAILURE_MESSAGES[outcome], {

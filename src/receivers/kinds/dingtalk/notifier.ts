@@ -1,4 +1,5 @@
 import { attempt } from '../../http/attempt.ts';
+import { Corrector } from '../../http/corrector.ts';
 import { DINGTALK_REPLIES } from '../../http/robot-replies.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { readSecret } from '../../http/read-secret.ts';
@@ -15,21 +16,19 @@ const DEFAULT_PAUSE_MS = 60_000;
 
 export function createDingtalkSend(config: DingtalkConfig, deps: ReceiverDeps): SendFunction {
   const { clock, readText, templating } = deps;
+  const corrector = new Corrector(templating);
   return async (sender, notification, signal) => {
-    const body = templating.render(notification, (texts) => dingtalkMessage(config, texts));
     const address = await addressOf(config, readText);
     const { value, file } = config.secret;
     const secret = await readSecret('secret', value, file, readText);
     const url =
       secret === '' ? address : extendUrl(address, '', dingtalkSignature(secret, clock.now()));
-    return attempt(sender, {
-      url,
-      body,
-      signal,
-      ...DINGTALK_REPLIES,
-      secrets: [secret],
-      defaultPauseMs: DEFAULT_PAUSE_MS,
-    });
+    const request = { url, signal, secrets: [secret], defaultPauseMs: DEFAULT_PAUSE_MS };
+    return corrector.send(
+      notification,
+      (texts) => dingtalkMessage(config, texts),
+      (body) => attempt(sender, { ...request, ...DINGTALK_REPLIES, body }),
+    );
   };
 }
 

@@ -1,7 +1,7 @@
 import { createHmac } from 'node:crypto';
 import { goJson } from '../../../base/encoding/go-json.ts';
 import { withinBody } from '../../payload/fits.ts';
-import type { Texts } from '../../templating.ts';
+import { isBlank, nonBlank, type Texts } from '../../templating.ts';
 import { BASIC_MARKDOWN, PLAIN_TEXT } from '../../texts/markup.ts';
 import type { DingtalkConfig } from './schema.ts';
 
@@ -21,7 +21,11 @@ export function dingtalkMessage(config: DingtalkConfig, texts: Texts): string {
   };
   const all = [...mobiles, ...users].map((name) => `@${name}`).join(' ');
   // The title appears only in the push notification and the chat list.
-  const title = texts.preview(config.title);
+  const title = nonBlank(
+    texts,
+    (each) => each.preview(config.title),
+    (text) => config.messageType === 'markdown' && isBlank(text),
+  );
   const serialize = (text: string): string => {
     if (config.messageType === 'text') {
       const content = all === '' ? text : `${text}\n${all}`;
@@ -31,7 +35,12 @@ export function dingtalkMessage(config: DingtalkConfig, texts: Texts): string {
     return printed({ msgtype: 'markdown', markdown: { title, text: text + calls }, at });
   };
   const layout = { markup: MARKUP[config.messageType] };
-  return serialize(texts.message(config.message, withinBody(BODY_LIMIT, serialize), layout));
+  const message = nonBlank(
+    texts,
+    (each) => each.message(config.message, withinBody(BODY_LIMIT, serialize), layout),
+    (text) => isBlank(text + all),
+  );
+  return serialize(message);
 }
 
 function printed(message: Parameters<typeof goJson>[0]): string {

@@ -2,9 +2,9 @@ import { goJson } from '../../../base/encoding/go-json.ts';
 import { withinBytes, withinCharacters } from '../../payload/fits.ts';
 import { statusOf } from '../../payload/status.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
-import { unlessEmpty } from '../../payload/unless-empty.ts';
+import { unlessEmpty, unlessEssential } from '../../payload/unless-empty.ts';
 import type { PayloadOf } from '../../http/webhook-url.ts';
-import type { Fits } from '../../templating.ts';
+import { type Fits, isBlank, nonBlank } from '../../templating.ts';
 import { MARKDOWN } from '../../texts/markup.ts';
 import type { DiscordConfig } from './schema.ts';
 
@@ -24,7 +24,11 @@ export const discordPayload: PayloadOf<DiscordConfig> = (config, notification, t
   const title = truncateRunes(texts.title(config.title, MARKUP), LIMITS.title);
   const content = truncateRunes(texts.mentionText(config.content, MARKUP), LIMITS.content);
   const layout = { markup: MARKUP, title: config.title };
-  const description = texts.message(config.message, MESSAGE_FITS, layout);
+  const description = nonBlank(
+    texts,
+    (each) => each.message(config.message, MESSAGE_FITS, layout),
+    (text) => isBlank(content + title + text),
+  );
   const message = {
     content,
     embeds: [
@@ -34,8 +38,8 @@ export const discordPayload: PayloadOf<DiscordConfig> = (config, notification, t
         color: COLORS[texts.isExpiry === true ? 'expired' : statusOf(notification)],
       },
     ],
-    username: unlessEmpty(config.username),
-    avatar_url: unlessEmpty(config.avatarUrl),
+    username: unlessEssential(texts, unlessEmpty(config.username)),
+    avatar_url: unlessEssential(texts, unlessEmpty(config.avatarUrl)),
   };
   return `${goJson(message)}\n`;
 };

@@ -1,4 +1,6 @@
-import { type Fits, type Texts, unlessItFails } from '../../templating.ts';
+import { asRendered, type Correct } from '../../http/corrector.ts';
+import { type Fits, isBlank, type Texts, unlessItFails } from '../../templating.ts';
+import { hasActions } from '../../texts/template-texts.ts';
 import { quotedPrintable } from './quoted-printable.ts';
 import type { EmailConfig } from './schema.ts';
 
@@ -10,8 +12,16 @@ export interface MailTexts {
   readonly html: string;
 }
 
+interface MailOptions {
+  readonly maxBytes?: number;
+  readonly correct?: Correct;
+}
+
 const ADDRESS_HEADERS = new Set(['To', 'From', 'Cc', 'Bcc', 'Reply-To', 'Sender']);
 const PRIORITY_HEADERS = new Set(['Importance', 'Priority', 'X-Priority']);
+
+/** The essential message omits the templates of other headers. */
+const ESSENTIAL_HEADERS = new Set(['From', 'To', 'Subject', ...PRIORITY_HEADERS]);
 
 /** The fraction of the size limit reserved for headers. */
 const HEADERS_SHARE = 0.1;
@@ -20,7 +30,11 @@ const HEADERS_SHARE = 0.1;
  * Renders the templates in `config` for an email of at most `maxBytes`.
  * @throws CodedError
  */
-export function mailTexts(config: EmailConfig, texts: Texts, maxBytes = Infinity): MailTexts {
+export function mailTexts(
+  config: EmailConfig,
+  texts: Texts,
+  { maxBytes = Infinity, correct = asRendered }: MailOptions = {},
+): MailTexts {
   const parts = [config.text, config.html].filter((template) => template !== '').length;
   const fits = fitsInto((maxBytes * (1 - HEADERS_SHARE)) / parts);
   const header = (name: string, template: string): string => {
@@ -33,8 +47,12 @@ export function mailTexts(config: EmailConfig, texts: Texts, maxBytes = Infinity
     to: recipients(config.to, texts),
     headers: Object.fromEntries(
       Object.entries(config.headers).flatMap(([name, value]) => {
+        const isOptional = hasActions(value) && !ESSENTIAL_HEADERS.has(name);
+        if (isOptional && texts.isEssential === true) return [];
         const made = unlessItFails(texts, () => header(name, value));
-        return made === undefined ? [] : [[name, made]];
+        if (made === undefined) return [];
+        // Amazon SES rejects an empty address.
+        return correct(`headers.${name}`, true, !isBlank(made)) ? [[name, made]] : [];
       }),
     ),
     text: config.text === '' ? '' : texts.message(config.text, fits),

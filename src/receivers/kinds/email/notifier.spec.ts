@@ -369,7 +369,7 @@ describe('the notifier contract for email', () => {
     ['MAIL', { retry: true, reason: 'other' }],
     ['RCPT', { retry: true, reason: 'other' }],
     ['DATA', { retry: true, reason: 'other' }],
-    ['mail', { retry: true, reason: 'other' }],
+    ['mail', { retry: true, reason: 'other', isContentRejected: true }],
   ])(
     'fails with a short, redacted message if the server rejects %s: %j',
     async (stage, failure) => {

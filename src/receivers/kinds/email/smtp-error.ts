@@ -7,6 +7,7 @@ import { type Rejection, SmtpError } from './smtp-sender.ts';
 type NodemailerError = SMTPConnection.SMTPError;
 
 export const SEND_STEP = 'send mail';
+const DELIVERY_STEP = 'delivery failure';
 
 /** Maximum characters of a server response in an error message. */
 const TEXT_LIMIT = 2048;
@@ -68,6 +69,11 @@ export function isInterrupted({ replyCode, message }: SmtpError): boolean {
   return replyCode === undefined && message.startsWith(`${SEND_STEP}:`);
 }
 
+/** Whether the server rejected the message permanently after it had received it, as for an invalid header. */
+export function isMessageRejected({ replyCode = 0, message }: SmtpError): boolean {
+  return replyCode >= 500 && message.startsWith(`${DELIVERY_STEP}:`);
+}
+
 /** The error for a step that was aborted. */
 export function abortedError(fallbackStep: string, signal: AbortSignal): SmtpError {
   return new SmtpError(`${fallbackStep}: ${messageOf(signal.reason)}`, { retry: true });
@@ -99,7 +105,7 @@ function stepOf({ command = '', code, response }: NodemailerError): string | und
     case 'RCPT TO':
       return 'send RCPT command';
     case 'DATA':
-      return code === 'EMESSAGE' ? 'delivery failure' : 'send DATA command';
+      return code === 'EMESSAGE' ? DELIVERY_STEP : 'send DATA command';
     default:
       return undefined;
   }

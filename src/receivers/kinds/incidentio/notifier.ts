@@ -1,6 +1,7 @@
 import { Secret } from '../../../base/secret.ts';
 import { attempt } from '../../http/attempt.ts';
 import type { ReceiverDeps } from '../../deps.ts';
+import { Corrector } from '../../http/corrector.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import type { HttpResponse, RequestContent } from '../../../http-client/http-sender.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
@@ -17,32 +18,35 @@ export function createIncidentioSend(config: IncidentioConfig, deps: ReceiverDep
   const given = config.url === undefined ? undefined : new Secret(config.url);
   const payload = new IncidentioPayload({ maxAlerts, externalUrl });
   const templates = Object.entries(config.metadata);
-  const renderMetadata = (texts: Texts): Metadata =>
-    Object.fromEntries(templates.map(([key, template]) => [key, texts.detail(template)]));
+  const renderMetadata = (texts: Texts): Metadata | undefined =>
+    templates.length === 0 || texts.isEssential === true
+      ? undefined
+      : Object.fromEntries(templates.map(([key, template]) => [key, texts.detail(template)]));
+  const corrector = new Corrector(templating);
   return async (sender, notification, signal) => {
     const url = await readSecret('url', given, urlFile, readText);
-    const metadata =
-      templates.length === 0 ? undefined : templating.render(notification, renderMetadata);
-    let listed = notification.alerts;
-    const body = (): RequestContent => {
-      const serialized = payload.serialize(notification, metadata);
-      listed = serialized.listed;
-      return { bytes: serialized.body };
-    };
-    const result = await withIntegrationTimeout(
-      clock,
-      { kind: 'incident.io', timeoutMs },
-      signal,
-      (limited) =>
-        attempt(sender, {
-          url,
-          body,
-          signal: limited,
-          notificationSignal: signal,
-          describe,
-        }),
-    );
-    return withOmittedAlerts(result, notification, listed);
+    return corrector.send(notification, renderMetadata, async (metadata) => {
+      let listed = notification.alerts;
+      const body = (): RequestContent => {
+        const serialized = payload.serialize(notification, metadata);
+        listed = serialized.listed;
+        return { bytes: serialized.body };
+      };
+      const result = await withIntegrationTimeout(
+        clock,
+        { kind: 'incident.io', timeoutMs },
+        signal,
+        (limited) =>
+          attempt(sender, {
+            url,
+            body,
+            signal: limited,
+            notificationSignal: signal,
+            describe,
+          }),
+      );
+      return withOmittedAlerts(result, notification, listed);
+    });
   };
 }
 

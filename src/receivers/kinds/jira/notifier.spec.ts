@@ -43,18 +43,27 @@ describe('jira', () => {
   ])('%s', async (_name, category, status, id) => {
     const transitions = '{"transitions":[{"id":"11","name":"Close"},{"id":"12","name":"Open"}]}';
     const moving = id === undefined ? [] : [transitions, NOTHING];
-    const sender = new ScriptedSender(found(category), NOTHING, ...moving);
+    // A workflow may forbid edits of closed issues.
+    const inOrder = <T>(update: T, transition: readonly T[]): readonly T[] =>
+      status === 'firing' ? [...transition, update] : [update, ...transition];
+    const sender = new ScriptedSender(found(category), ...inOrder<Scripted>(NOTHING, moving));
     const settings = { reopen_transition: 'Open', resolve_transition: 'Close' };
     expect(await sendNotification(sender, settings, status)).toMatchObject({ kind: 'sent' });
     const moved = ['GET', 'POST'].map((method) => `${method} /rest/api/2/issue/OPS-7/transitions`);
     expect(lines(sender)).toEqual([
       'POST /rest/api/2/search',
-      'PUT /rest/api/2/issue/OPS-7',
-      ...(id === undefined ? [] : moved),
+      ...inOrder('PUT /rest/api/2/issue/OPS-7', id === undefined ? [] : moved),
     ]);
-    if (id !== undefined) {
-      expect(JSON.parse(sender.requests.at(-1)?.body ?? '')).toEqual({ transition: { id } });
-    }
+    if (id !== undefined)
+      expect(sender.requests.map(({ body }) => body)).toContain(`{"transition":{"id":"${id}"}}\n`);
+  });
+
+  it('reopens an issue once, although its update needs a correction', async () => {
+    const transitions = '{"transitions":[{"id":"12","name":"Open"}]}';
+    const sender = new ScriptedSender(found('done'), transitions, NOTHING, [400, '{}'], NOTHING);
+    const settings = { reopen_transition: 'Open', priority: ' ' };
+    expect(await sendNotification(sender, settings)).toMatchObject({ kind: 'sent' });
+    expect(sender.requests.map(({ method }) => method).join()).toBe('POST,GET,POST,PUT,PUT');
   });
 
   it.each<[string, GivenSettings, string]>([
@@ -125,7 +134,7 @@ describe('jira', () => {
     ],
     [
       'an unknown transition',
-      [found('done'), NOTHING, '{"transitions":[]}'],
+      [found('done'), '{"transitions":[]}'],
       false,
       "can't find transition Open for issue OPS-7",
     ],

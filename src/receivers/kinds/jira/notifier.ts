@@ -3,6 +3,7 @@ import type { ReceiverData, SendResult } from '../../../notify/notifier.ts';
 import { attempt, type Attempt } from '../../http/attempt.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import type { HttpSender } from '../../../http-client/http-sender.ts';
+import { type BuildRequest, Corrector } from '../../http/corrector.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
 import {
   objectAt,
@@ -16,7 +17,7 @@ import { withWarnings } from '../../http/with-warnings.ts';
 import { statusOf } from '../../payload/status.ts';
 import { goJson } from '../../../base/encoding/go-json.ts';
 import { apiUrl, searchBody, searchUrl } from './api.ts';
-import { groupLabel, issueBody, jiraIssue } from './payload.ts';
+import { groupLabel, issueBody, type JiraIssue, jiraIssue } from './payload.ts';
 import type { JiraConfig } from './schema.ts';
 
 const HEADERS = { 'content-type': 'application/json', 'accept-language': 'en' };
@@ -35,33 +36,49 @@ type Step<T> =
   | { readonly kind: 'done'; readonly value: T }
   | { readonly kind: 'failed'; readonly result: SendResult };
 
-type Request = Pick<Attempt, 'url' | 'method' | 'body' | 'needsFullBody'>;
+interface Request extends Pick<Attempt, 'url' | 'method' | 'body' | 'needsFullBody'> {
+  /** The body has the issue's fields. A correction changes no other request. */
+  readonly hasFields?: true;
+}
 
-/** Finds the group's issue, creates or updates it, and applies the configured transition. */
+/**
+ * Finds the group's issue, and creates or updates it. A workflow may forbid edits of closed issues, so an issue is reopened
+ * before the update and resolved after it.
+ */
 export function createJiraSend(config: JiraConfig, deps: ReceiverDeps): SendFunction {
+  const corrector = new Corrector(deps.templating);
   return async (sender, notification, signal) => {
-    const issue = deps.templating.render(notification, (texts) =>
-      jiraIssue(config, notification, texts, deps.readYaml),
-    );
     const isFiring = statusOf(notification) === 'firing';
     const client = new JiraClient(config, sender, signal);
-    const createdId = notification.receiverData?.get(ISSUE_ID_KEY);
-    const search = {
-      project: issue.project,
-      label: groupLabel(notification),
-      isFiring,
-      createdId: typeof createdId === 'string' ? createdId : undefined,
+    const findAndReopen = async (project: string): Promise<Step<FoundIssue | undefined>> => {
+      const createdId = notification.receiverData?.get(ISSUE_ID_KEY);
+      const search = {
+        project,
+        label: groupLabel(notification),
+        isFiring,
+        createdId: typeof createdId === 'string' ? createdId : undefined,
+      };
+      const found = await client.find(searchBody(config, search));
+      if (found.kind === 'failed' || found.value === undefined || !isFiring) return found;
+      const result = await client.applyTransition(found.value, isFiring);
+      return result.kind === 'failed' ? { kind: 'failed', result } : found;
     };
-    const found = await client.find(searchBody(config, search));
-    if (found.kind === 'failed') return found.result;
-    const existing = found.value;
-    // Never create an issue for a resolved group.
-    let result: SendResult = { kind: 'sent' };
-    if (existing !== undefined) {
-      result = await client.update(existing.key, issueBody(issue.updated));
-      if (result.kind === 'sent') result = await client.applyTransition(existing, isFiring);
-    } else if (isFiring)
-      result = await client.create(issueBody(issue.created), notification.receiverData);
+    const build: BuildRequest<JiraIssue> = (texts, correct) =>
+      jiraIssue(config, notification, texts, { readYaml: deps.readYaml, correct });
+    // Kept for a corrected request, because a second search may still report the reopened issue as closed.
+    let found: Step<FoundIssue | undefined> | undefined;
+    const result = await corrector.send(notification, build, async (issue) => {
+      found ??= await findAndReopen(issue.project);
+      if (found.kind === 'failed') return found.result;
+      const existing = found.value;
+      if (existing === undefined)
+        return isFiring
+          ? client.create(issueBody(issue.created), notification.receiverData)
+          : { kind: 'sent' };
+      const updated = await client.update(existing.key, issueBody(issue.updated));
+      if (updated.kind === 'failed' || isFiring) return updated;
+      return client.applyTransition(existing, isFiring);
+    });
     return withWarnings(result, client.warnings);
   };
 }
@@ -94,7 +111,7 @@ class JiraClient {
   /** Adds the new issue's ID to `data`. */
   async create(body: string, data: ReceiverData = new Map()): Promise<SendResult> {
     let id = '';
-    const request = { url: apiUrl(this.#config, 'issue'), body };
+    const request = { url: apiUrl(this.#config, 'issue'), body, hasFields: true } as const;
     const result = await this.#send('failed to create the issue', request, (response) => {
       id = textAt(parsedObject(response.body) ?? {}, 'id');
       return { kind: 'sent' };
@@ -105,7 +122,7 @@ class JiraClient {
 
   update(key: string, body: string): Promise<SendResult> {
     const url = apiUrl(this.#config, `issue/${key}`);
-    return this.#send('failed to update the issue', { url, body, method: 'PUT' });
+    return this.#send('failed to update the issue', { url, body, method: 'PUT', hasFields: true });
   }
 
   /** Reopens the issue of a firing group or resolves that of a resolved group, if configured and needed. */
@@ -141,7 +158,7 @@ class JiraClient {
 
   async #send(
     what: string,
-    request: Request,
+    { hasFields, ...request }: Request,
     interpret: Attempt['interpret'] = () => ({ kind: 'sent' }),
   ): Promise<SendResult> {
     const result = await attempt(this.#sender, {
@@ -150,7 +167,13 @@ class JiraClient {
       signal: this.#signal,
       interpret,
     });
-    if (result.kind === 'failed') return { ...result, message: `${what}: ${result.message}` };
+    if (result.kind === 'failed') {
+      const { isContentRejected, ...failure } = {
+        ...result,
+        message: `${what}: ${result.message}`,
+      };
+      return hasFields && isContentRejected ? { ...failure, isContentRejected } : failure;
+    }
     this.warnings.push(...(result.warnings ?? []));
     return result;
   }

@@ -1,13 +1,17 @@
 import { type GoJson, goJson, RawJson } from '../../../base/encoding/go-json.ts';
 import { compareBytewise } from '../../../base/compare.ts';
+import { objectsAt, parsedObject } from '../../../http-client/reply.ts';
 import type { Notification } from '../../../notify/notifier.ts';
+import type { Correct } from '../../http/corrector.ts';
 import { withinCharacters } from '../../payload/fits.ts';
 import { groupKeyHash } from '../../payload/group-key-hash.ts';
 import { oneLine } from '../../payload/one-line.ts';
 import { plainTitle } from '../../payload/plain-title.ts';
 import { type ReadYaml, renderData } from '../../payload/rendered-data.ts';
-import type { Texts } from '../../templating.ts';
+import { detailsOf } from '../../payload/unless-empty.ts';
+import { isBlank, nonBlank, type Texts } from '../../templating.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
+import { hasActions } from '../../texts/template-texts.ts';
 import { usesRichText } from './api.ts';
 import type { JiraConfig } from './schema.ts';
 
@@ -33,10 +37,12 @@ export function jiraIssue(
   config: JiraConfig,
   notification: Notification,
   texts: Texts,
-  readYaml: ReadYaml,
+  { readYaml, correct }: { readonly readYaml: ReadYaml; readonly correct: Correct },
 ): JiraIssue {
   const project = texts.required(config.project);
-  const title = texts.detail(config.summary.template, plainTitle(notification));
+  const title = nonBlank(texts, (each) =>
+    each.detail(config.summary.template, plainTitle(notification)),
+  );
   const summary = truncateRunes(oneLine(title), LIMITS.summary);
   const description = descriptionOf(config, texts);
   const common: Fields = new Map([
@@ -44,13 +50,9 @@ export function jiraIssue(
     ['labels', labelsOf(config, notification, texts)],
     ['project', { key: project }],
   ]);
-  const priority = texts.detail(config.priority);
-  const value = (template: string): string => texts.detail(template);
-  const custom: Fields = new Map(
-    Object.entries(config.fields).map(([name, configured]) => {
-      return [name, renderData(configured, { key: value, value, readYaml })] as const;
-    }),
-  );
+  const requested = detailsOf(texts)(config.priority) ?? '';
+  const priority = correct('priority', requested, requested.trim());
+  const custom = customFields(config, texts, readYaml, correct);
   const withTexts = (hasSummary: boolean, hasDescription: boolean): Fields =>
     new Map([
       ...common,
@@ -65,6 +67,31 @@ export function jiraIssue(
     created: withTexts(true, true),
     updated: withTexts(config.summary.enableUpdate, config.description.enableUpdate),
   };
+}
+
+/**
+ * Jira rejects most fields with a blank value. The essential message keeps only the fields without templates, which a
+ * project may require, and `security`, which limits who can see the issue.
+ */
+function customFields(
+  config: JiraConfig,
+  texts: Texts,
+  readYaml: ReadYaml,
+  correct: Correct,
+): Fields {
+  const entries = Object.entries(config.fields).flatMap(([name, configured]) => {
+    const outputs: string[] = [];
+    const value = (template: string): string => {
+      const text = texts.detail(template);
+      if (hasActions(template)) outputs.push(text);
+      return text;
+    };
+    const rendered = renderData(configured, { key: value, value, readYaml });
+    const isOptional = name !== 'security' && outputs.length > 0;
+    const isSuspect = isOptional && (texts.isEssential === true || outputs.some(isBlank));
+    return correct(`fields.${name}`, true, !isSuspect) ? [[name, rendered] as const] : [];
+  });
+  return new Map(entries);
 }
 
 function present(name: string, value: GoJson | undefined): readonly (readonly [string, GoJson])[] {
@@ -85,27 +112,32 @@ function labelsOf(config: JiraConfig, notification: Notification, texts: Texts):
 
 /** Text, or an Atlassian document for API version 3; undefined if empty. */
 function descriptionOf(config: JiraConfig, texts: Texts): GoJson | undefined {
+  const { template } = config.description;
   const fits = withinCharacters(LIMITS.description);
-  const text = texts.message(config.description.template, fits);
-  if (!usesRichText(config)) return text || undefined;
-  const document = text.trim();
-  if (document === '') return undefined;
-  return isJson(document) ? new RawJson(document) : paragraph(document);
+  if (!usesRichText(config)) return texts.message(template, fits) || undefined;
+  // The limit counts the serialized document.
+  const text = texts.message(template, (each) => fits(JSON.stringify(documentOf(each)))).trim();
+  if (text === '') return undefined;
+  return parsedObject(text) === undefined ? (documentOf(text) as GoJson) : new RawJson(text);
 }
 
-/** Wraps plain text in a document. Alertmanager fails the notification instead. */
+/**
+ * The template's document, or else one with its text, where Alertmanager fails the notification. The line that counts
+ * omitted alerts follows the template's output, so it becomes the document's last paragraph.
+ */
+function documentOf(output: string): object {
+  const text = output.trim();
+  const whole = parsedObject(text);
+  if (whole !== undefined) return whole;
+  const lastLine = text.lastIndexOf('\n');
+  const document = lastLine < 0 ? undefined : parsedObject(text.slice(0, lastLine));
+  if (document === undefined) return { version: 1, type: 'doc', content: [paragraph(text)] };
+  const content = [...objectsAt(document, 'content'), paragraph(text.slice(lastLine + 1))];
+  return { ...document, content };
+}
+
 function paragraph(text: string): GoJson {
-  const content = [{ type: 'text', text }];
-  return { version: 1, type: 'doc', content: [{ type: 'paragraph', content }] };
-}
-
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
+  return { type: 'paragraph', content: [{ type: 'text', text }] };
 }
 
 /** The request body for creating or updating an issue. */

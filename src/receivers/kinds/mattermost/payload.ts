@@ -1,4 +1,5 @@
 import { type GoJson, goJson } from '../../../base/encoding/go-json.ts';
+import type { Correct } from '../../http/corrector.ts';
 import { withinBody, withinCharacters } from '../../payload/fits.ts';
 import { type Fits, type Texts, unlessItFails } from '../../templating.ts';
 import { attributesOf, detailsOf, unlessEmpty, unlessNone } from '../../payload/unless-empty.ts';
@@ -17,14 +18,23 @@ const MARKUP: Markup = {
   mentions: SLACK_MENTIONS,
 };
 
+/** The types that an integration may post. Source: `Post.IsValid` in Mattermost's server. */
+const VALID_TYPE = /^(?:custom_.*|slack_attachment|me|)$/;
+
 /** The request body and its target channel. */
 export interface MattermostBody {
   readonly channel: string;
   readonly body: string;
+  /** The message is persistent, or has a type that Mattermost may not know. */
+  readonly hasDoubtfulOption: boolean;
 }
 
 /** If no attachments are configured, the message itself becomes one. */
-export function mattermostPayload(message: MattermostMessage, texts: Texts): MattermostBody {
+export function mattermostPayload(
+  message: MattermostMessage,
+  texts: Texts,
+  correct: Correct,
+): MattermostBody {
   const detail = detailsOf(texts);
   const attribute = attributesOf(texts);
   // Without a channel, the webhook's default applies.
@@ -36,10 +46,11 @@ export function mattermostPayload(message: MattermostMessage, texts: Texts): Mat
     icon_url: attribute(message.icon_url),
     icon_emoji: attribute(message.icon_emoji),
   };
+  const type = detail(message.type);
   const rest = {
-    type: detail(message.type),
+    type: correct('type', type, VALID_TYPE.test(type ?? '') ? type : undefined),
     props: unlessEmpty(message.props?.card ?? '') && { card: detail(message.props?.card) },
-    priority: priorityOf(message, texts),
+    priority: priorityOf(message, texts, correct),
   };
   const attachments = own.map((each) => ({
     ...attachmentOf(each, texts),
@@ -57,7 +68,12 @@ export function mattermostPayload(message: MattermostMessage, texts: Texts): Mat
   const fitsText = withinCharacters(TEXT_LIMIT);
   const fits: Fits = (text) => (only !== undefined || fitsText(text)) && fitsBody(text);
   const layout = { markup: MARKUP, title: only === undefined ? '' : (message.title ?? '') };
-  return { channel, body: serialize(texts.message(message.text ?? '', fits, layout)) };
+  return {
+    channel,
+    body: serialize(texts.message(message.text ?? '', fits, layout)),
+    hasDoubtfulOption:
+      rest.priority?.persistent_notifications === true || !VALID_TYPE.test(rest.type ?? ''),
+  };
 }
 
 /** Renders everything but the text, which keeps its position among the keys. */
@@ -87,7 +103,9 @@ function attachmentOf(
     author_icon: detail(given.author_icon),
     title: unlessEmpty(texts.title(given.title ?? '', BASIC_MARKDOWN)),
     title_link: detail(given.title_link),
-    fields: unlessNone(fields),
+    fields: unlessNone(
+      texts.isEssential === true ? fields.filter(({ value }) => value !== undefined) : fields,
+    ),
     thumb_url: detail(given.thumb_url),
     footer: detail(given.footer),
     footer_icon: detail(given.footer_icon),
@@ -99,15 +117,19 @@ function mentionText(template: string | undefined, texts: Texts): string | undef
   return unlessEmpty(texts.mentionText(template ?? '', MARKUP));
 }
 
-/** Keeps only combinations that Mattermost accepts. An invalid priority becomes `standard`, which allows no options. */
-function priorityOf({ priority: given }: MattermostMessage, texts: Texts): GoJson | undefined {
+/**
+ * Keeps only combinations that Mattermost accepts. An invalid priority becomes `standard`, which allows no options. Only
+ * the server knows whether a message can be persistent: outside a direct message, it must mention a few members of the
+ * channel. Source: `CreatePost` in its server.
+ */
+function priorityOf({ priority: given }: MattermostMessage, texts: Texts, correct: Correct) {
   if (given === undefined || (given.priority ?? '') === '') return undefined;
   const requested = texts.attribute(given.priority ?? '', 'important').toLowerCase();
   const priority = requested === 'urgent' || requested === 'important' ? requested : 'standard';
+  const isPersistent = given.persistent_notifications === true && priority === 'urgent';
   return {
     priority,
     requested_ack: (given.requested_ack === true && priority !== 'standard') || undefined,
-    persistent_notifications:
-      (given.persistent_notifications === true && priority === 'urgent') || undefined,
+    persistent_notifications: correct('persistent_notifications', isPersistent, false) || undefined,
   };
 }

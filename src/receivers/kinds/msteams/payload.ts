@@ -2,6 +2,7 @@ import { goJson } from '../../../base/encoding/go-json.ts';
 import { withinBody } from '../../payload/fits.ts';
 import { statusOf } from '../../payload/status.ts';
 import type { PayloadOf } from '../../http/webhook-url.ts';
+import { isBlank, nonBlank } from '../../templating.ts';
 import { BASIC_MARKDOWN, type Markup } from '../../texts/markup.ts';
 import type { MsteamsConfig } from './schema.ts';
 
@@ -30,5 +31,10 @@ export const msteamsPayload: PayloadOf<MsteamsConfig> = (config, notification, t
     return `${goJson(card)}\n`;
   };
   const layout = { markup: TEAMS_MARKUP, title: config.title };
-  return serialize(texts.message(config.text, withinBody(TEAMS_LIMIT, serialize), layout));
+  const message = nonBlank(
+    texts,
+    (each) => each.message(config.text, withinBody(TEAMS_LIMIT, serialize), layout),
+    (text) => isBlank(summary + text),
+  );
+  return serialize(message);
 };

@@ -3,6 +3,7 @@ import type { Notification } from '../../../notify/notifier.ts';
 import { translationOf } from '../../../templates/translations/translations.ts';
 import { withinBody, withinBytes } from '../../payload/fits.ts';
 import { statusOf } from '../../payload/status.ts';
+import { detailsOf, unlessEssential } from '../../payload/unless-empty.ts';
 import { isShiftNotice } from '../../shift-notice.ts';
 import type { Texts } from '../../templating.ts';
 import { alertsLink } from '../../texts/alerts-link.ts';
@@ -58,12 +59,14 @@ export function ntfyPayload(
   const end = texts.isExpiry === true ? 'expired' : 'resolved';
   const { priority, tag } = APPEARANCE[isResolved ? end : worstSeverity(notification.alerts)];
   const { alertsUrl, buttons } = linksOf(notification, externalUrl);
+  const tags = unlessEssential(texts, config.tags);
+  const clickUrl = detailsOf(texts)(config.clickUrl) ?? '';
   const fields = {
     topic,
     title: truncateRunes(escapeText(texts.title(config.title).trim()), MAX_TITLE_LENGTH),
     priority: parsePriority(texts.attribute(config.priority)) ?? priority,
-    tags: config.tags === undefined ? [tag] : renderTags(config.tags, texts),
-    click: [texts.detail(config.clickUrl).trim(), alertsUrl].map(escapeUrl).find(isUsableUrl),
+    tags: tags === undefined ? [tag] : renderTags(tags, texts),
+    click: [clickUrl.trim(), alertsUrl].map(escapeUrl).find(isUsableUrl),
     actions: buttons
       .map(({ text, url = '' }) => ({ action: 'view', label: text, url: escapeUrl(url) }))
       .filter(({ url }) => isUsableUrl(url)),

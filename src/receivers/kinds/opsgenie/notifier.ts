@@ -3,7 +3,7 @@ import { attempt } from '../../http/attempt.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
-import { Corrector } from '../../http/corrector.ts';
+import { type BuildRequest, Corrector } from '../../http/corrector.ts';
 import { withWarnings } from '../../http/with-warnings.ts';
 import { type OpsgenieRequest, opsgenieRequests } from './payload.ts';
 import type { OpsgenieConfig } from './schema.ts';
@@ -16,15 +16,14 @@ interface Rendered {
 /** Creates, updates and closes one alert per group. Stops at the first failed request. */
 export function createOpsgenieSend(config: OpsgenieConfig, deps: ReceiverDeps): SendFunction {
   const { readText, templating } = deps;
-  const corrector = new Corrector();
+  const corrector = new Corrector(templating);
   return async (sender, notification, signal) => {
     const given = await readSecret('api_key', config.apiKey, config.apiKeyFile, readText);
-    const render = (isCorrected: boolean): Rendered =>
-      templating.render(notification, (texts) => ({
-        requests: opsgenieRequests(config, notification, texts, isCorrected),
-        key: texts.required(given),
-      }));
-    return corrector.send(render, async ({ key, requests }) => {
+    const build: BuildRequest<Rendered> = (texts, correct) => ({
+      requests: opsgenieRequests(config, notification, texts, correct),
+      key: texts.required(given),
+    });
+    return corrector.send(notification, build, async ({ key, requests }) => {
       const headers = { 'content-type': 'application/json', authorization: `GenieKey ${key}` };
       const warnings: NotificationWarning[] = [];
       for (const request of requests) {

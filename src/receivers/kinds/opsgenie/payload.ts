@@ -1,11 +1,13 @@
 import { type GoJson, goJson } from '../../../base/encoding/go-json.ts';
 import { commonPairs } from '../../../labels/common-pairs.ts';
 import type { Notification } from '../../../notify/notifier.ts';
+import type { Correct } from '../../http/corrector.ts';
 import { withinCharacters } from '../../payload/fits.ts';
 import { groupKeyHash } from '../../payload/group-key-hash.ts';
 import { plainTitle } from '../../payload/plain-title.ts';
 import { statusOf } from '../../payload/status.ts';
-import { type Texts, unlessItFails } from '../../templating.ts';
+import { unlessEmpty, unlessEssential, unlessNone } from '../../payload/unless-empty.ts';
+import { isBlank, nonBlank, type Texts, unlessItFails } from '../../templating.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
 import { extendUrl } from '../../../http-client/url-parts.ts';
 import type { OpsgenieConfig, OpsgenieResponder } from './schema.ts';
@@ -34,42 +36,47 @@ export interface OpsgenieRequest {
 }
 
 /**
- * The requests for a notification, in order: close the alert, or create it and optionally update it. With
- * `isCorrected`, the secondary fields are limited to what OpsGenie accepts too.
+ * The requests for a notification, in order: close the alert, or create it and optionally update it. The
+ * essential message keeps the fields that routing rules can match.
  */
 export function opsgenieRequests(
   config: OpsgenieConfig,
   notification: Notification,
   texts: Texts,
-  isCorrected = false,
+  correct: Correct,
 ): readonly OpsgenieRequest[] {
   const alias = groupKeyHash(notification);
   const ofAlias = (what: string): string =>
     extendUrl(config.apiUrl, `v2/alerts/${alias}/${what}`, { identifierType: 'alias' });
-  const limit = (name: keyof typeof LIMITS): number => (isCorrected ? LIMITS[name] : Infinity);
-  const source = truncateRunes(texts.detail(config.source, 'Alertmanager'), limit('source'));
+  const limited = (key: 'source' | 'note' | 'entity', text: string): string =>
+    correct(key, text, truncateRunes(text, LIMITS[key]));
+  const source = limited('source', texts.detail(config.source, 'Alertmanager'));
   if (statusOf(notification) === 'resolved') {
     return [request('POST', ofAlias('close'), { source })];
   }
-  const message = truncateRunes(
-    texts.detail(config.message, plainTitle(notification)),
-    LIMITS.message,
-  );
+  const title = nonBlank(texts, (each) => each.detail(config.message, plainTitle(notification)));
+  const message = truncateRunes(title, LIMITS.message);
   const fits = withinCharacters(LIMITS.description);
   const description = texts.message(config.description, fits) || undefined;
   const priority = texts.detail(config.priority);
+  const details = detailsOf(config, notification, texts);
+  const responders = respondersOf(config, texts);
+  const tags = texts.detail(config.tags);
+  const actions = texts.detail(unlessEssential(texts, config.actions) ?? '');
   const alert = {
     alias,
     message,
     description,
-    details: limitDetails(detailsOf(config, notification, texts), limit('details')),
+    details: correct('details', details, limitDetails(details, LIMITS.details)),
     source,
-    responders: respondersOf(config, texts),
-    tags: parts(texts.detail(config.tags), limit('tags'), limit('tag')),
-    note: truncateRunes(texts.detail(config.note), limit('note')) || undefined,
-    priority: isCorrected ? validPriority(priority) : priority || undefined,
-    entity: truncateRunes(texts.detail(config.entity), limit('entity')) || undefined,
-    actions: parts(texts.detail(config.actions), limit('actions'), limit('action')),
+    responders: unlessNone(
+      correct('responders', responders, responders.filter(isValid)).map(printed),
+    ),
+    tags: correct('tags', parts(tags), parts(tags, LIMITS.tags, LIMITS.tag)),
+    note: unlessEmpty(limited('note', texts.detail(unlessEssential(texts, config.note) ?? ''))),
+    priority: correct('priority', unlessEmpty(priority), validPriority(priority)),
+    entity: unlessEmpty(limited('entity', texts.detail(config.entity))),
+    actions: correct('actions', parts(actions), parts(actions, LIMITS.actions, LIMITS.action)),
   };
   const create = request('POST', extendUrl(config.apiUrl, 'v2/alerts'), alert);
   if (!config.updateAlerts) return [create];
@@ -98,8 +105,8 @@ function detailsOf(
   return details;
 }
 
-function respondersOf(config: OpsgenieConfig, texts: Texts): GoJson | undefined {
-  const responders = config.responders.flatMap((given) => {
+function respondersOf(config: OpsgenieConfig, texts: Texts): readonly OpsgenieResponder[] {
+  return config.responders.flatMap((given) => {
     const rendered = unlessItFails(texts, () => renderedResponder(given, texts));
     if (rendered === undefined) return [];
     const { id, name, username, type } = rendered;
@@ -107,11 +114,15 @@ function respondersOf(config: OpsgenieConfig, texts: Texts): GoJson | undefined 
     if (id === '' && name === '' && username === '' && type === '') return [];
     if (type === 'teams') {
       const teams = parts(name) ?? [];
-      return teams.map((team) => printed({ id: '', name: team, username: '', type: 'team' }));
+      return teams.map((team) => ({ id: '', name: team, username: '', type: 'team' }));
     }
-    return [printed(rendered)];
+    return [rendered];
   });
-  return responders.length === 0 ? undefined : responders;
+}
+
+/** Source: "Create alert" in OpsGenie's documentation. */
+function isValid({ id, name, username, type }: OpsgenieResponder): boolean {
+  return /^(?:team|user|escalation|schedule)$/i.test(type) && !isBlank(id + name + username);
 }
 
 function renderedResponder(given: OpsgenieResponder, texts: Texts): OpsgenieResponder {

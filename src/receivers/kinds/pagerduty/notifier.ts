@@ -3,7 +3,7 @@ import type { ReceiverDeps } from '../../deps.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import type { HttpResponse } from '../../../http-client/http-sender.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
-import { Corrector } from '../../http/corrector.ts';
+import { type BuildRequest, Corrector } from '../../http/corrector.ts';
 import { listAt, parsedObject, textAt } from '../../../http-client/reply.ts';
 import { finalFailure } from '../../http/retry.ts';
 import { withIntegrationTimeout } from '../../../http-client/integration-timeout.ts';
@@ -20,15 +20,13 @@ const KEY = { 1: 'service', 2: 'routing' };
 export function createPagerdutySend(config: PagerdutyConfig, deps: ReceiverDeps): SendFunction {
   const { clock, readText, readYaml, templating } = deps;
   const name = KEY[config.version];
-  const corrector = new Corrector();
+  const corrector = new Corrector(templating);
   return async (sender, notification, signal) => {
     const given = await readSecret(`${name}_key`, config.key, config.keyFile, readText);
     const own = { kind: 'pagerduty', timeoutMs: config.timeoutMs };
-    const render = (isCorrected: boolean): PagerdutyEvent =>
-      templating.render(notification, (texts) =>
-        pagerdutyEvent({ config, notification, texts, key: given, readYaml, isCorrected }),
-      );
-    return corrector.send(render, async ({ key, body }) => {
+    const build: BuildRequest<PagerdutyEvent> = (texts, correct) =>
+      pagerdutyEvent({ config, notification, texts, key: given, readYaml, correct });
+    return corrector.send(notification, build, async ({ key, body }) => {
       if (key === '') return finalFailure(`${name} key cannot be empty`);
       return withIntegrationTimeout(clock, own, signal, (limited) =>
         attempt(sender, {

@@ -1,5 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { Secret } from '../../../base/secret.ts';
+import { asRendered } from '../../http/corrector.ts';
 import { configOf } from '../../testing/configs.ts';
 import type { Fits } from '../../templating.ts';
 import { aFlushedAlert, aNotification } from '../../testing/notifications.ts';
@@ -30,7 +31,7 @@ it.each([
     texts,
     key: 'k',
     readYaml,
-    isCorrected: false,
+    correct: asRendered,
   });
   const { payload } = JSON.parse(body) as { payload: { custom_details: Record<string, string> } };
   expect(payload.custom_details).toMatchObject({ long: 'as many as fit', other: 'short' });
@@ -59,7 +60,7 @@ it.each([
     texts,
     key: 'k',
     readYaml,
-    isCorrected: true,
+    correct: (_key, _rendered, valid) => valid,
   });
   expect(JSON.parse(event.body)).toMatchObject({ payload: { severity: sent } });
 });

@@ -2,11 +2,13 @@ import { highestSeverity, severityLabelOf } from '../../../alerts/severity.ts';
 import { leadingAlerts } from '../../../alerts/urgency.ts';
 import { type GoJson, goJson } from '../../../base/encoding/go-json.ts';
 import type { Notification } from '../../../notify/notifier.ts';
+import type { Correct } from '../../http/corrector.ts';
 import { groupKeyHash } from '../../payload/group-key-hash.ts';
 import { plainTitle } from '../../payload/plain-title.ts';
 import { type ReadYaml, renderData } from '../../payload/rendered-data.ts';
 import { statusOf } from '../../payload/status.ts';
-import type { Texts } from '../../templating.ts';
+import { detailsOf, unlessNone } from '../../payload/unless-empty.ts';
+import { type ContentTexts, isBlank, nonBlank, type Texts } from '../../templating.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
 import type { PagerdutyConfig } from './schema.ts';
 
@@ -29,8 +31,7 @@ export interface EventParts {
   /** The unrendered template. */
   readonly key: string;
   readonly readYaml: ReadYaml;
-  /** Whether to replace a severity that PagerDuty rejects. */
-  readonly isCorrected: boolean;
+  readonly correct: Correct;
 }
 
 export interface PagerdutyEvent {
@@ -44,6 +45,7 @@ export function pagerdutyEvent(parts: EventParts): PagerdutyEvent {
   const key = texts.required(parts.key);
   const event = config.version === 1 ? eventV1(parts, key) : eventV2(parts, key);
   const serialize = (details: Details): string => `${goJson(event(details))}\n`;
+  if (texts.isEssential === true) return { key, body: serialize(new Map()) };
   const details = wholeDetails(parts);
   const body = details && serialize(details);
   if (body !== undefined && Buffer.byteLength(body) <= EVENT_LIMIT) return { key, body };
@@ -89,17 +91,19 @@ function eventV1(parts: EventParts, key: string): (details: Details) => GoJson {
     service_key: key,
     incident_key: groupKeyHash(notification),
     event_type: isFiring ? 'trigger' : 'resolve',
-    description: summaryOf(parts) || undefined,
+    description: summaryOf(parts, '') || undefined,
     event_action: '',
     payload: null,
     client: (isFiring && texts.detail(config.client, 'Alertmanager')) || undefined,
-    client_url: (isFiring && texts.detail(config.clientUrl)) || undefined,
+    client_url: isFiring ? detailsOf(texts)(config.clientUrl) : undefined,
   };
   return (details) => ({ ...event, details: details.size === 0 ? undefined : details });
 }
 
 function eventV2(parts: EventParts, key: string): (details: Details) => GoJson {
-  const { config, notification, texts } = parts;
+  const { config, notification, texts, correct } = parts;
+  const source = texts.detail(config.source, 'Alertmanager') || 'Alertmanager';
+  const severity = texts.detail(config.severity, 'error');
   const event = {
     routing_key: key,
     dedup_key: groupKeyHash(notification),
@@ -107,16 +111,16 @@ function eventV2(parts: EventParts, key: string): (details: Details) => GoJson {
   };
   const payload = {
     // PagerDuty requires all three of these fields.
-    summary: summaryOf(parts) || plainTitle(notification),
-    source: texts.detail(config.source, 'Alertmanager') || 'Alertmanager',
-    severity: severityFor(parts),
+    summary: summaryOf(parts, plainTitle(notification)),
+    source: correct('source', source, isBlank(source) ? 'Alertmanager' : source),
+    severity: correct('severity', severity, validSeverity(severity, notification)),
     class: texts.detail(config.class) || undefined,
     component: texts.detail(config.component) || undefined,
     group: texts.detail(config.group) || undefined,
   };
   const extraFields = {
     client: texts.detail(config.client, 'Alertmanager') || undefined,
-    client_url: texts.detail(config.clientUrl) || undefined,
+    client_url: detailsOf(texts)(config.clientUrl),
     images: imagesOf(parts),
     links: linksOf(parts),
   };
@@ -128,9 +132,7 @@ function eventV2(parts: EventParts, key: string): (details: Details) => GoJson {
 }
 
 /** The correction of an invalid or empty severity, as in a mixed group, is that of the most severe alert. */
-function severityFor({ config, notification, texts, isCorrected }: EventParts): string {
-  const given = texts.detail(config.severity, 'error');
-  if (!isCorrected) return given;
+function validSeverity(given: string, notification: Notification): string {
   const usual = given.trim().toLowerCase();
   if (SEVERITIES.includes(usual)) return usual;
   const labels = leadingAlerts({ alerts: notification.alerts }).map(({ alert }) => alert.labels);
@@ -140,24 +142,39 @@ function severityFor({ config, notification, texts, isCorrected }: EventParts): 
   return worst === 'none' ? 'error' : worst;
 }
 
-function summaryOf({ config, texts }: EventParts): string {
-  return truncateRunes(texts.message(config.description), SUMMARY_LIMIT);
+/** Only an event that triggers an incident requires a summary. */
+function summaryOf({ config, notification, texts }: EventParts, ifEmpty: string): string {
+  const render = (each: ContentTexts): string => each.message(config.description) || ifEmpty;
+  const summary = statusOf(notification) === 'firing' ? nonBlank(texts, render) : render(texts);
+  return truncateRunes(summary, SUMMARY_LIMIT);
 }
 
-function imagesOf({ config, texts }: EventParts): GoJson | undefined {
+function imagesOf({ config, texts, correct }: EventParts): GoJson | undefined {
   const images = config.images
     .map(({ src, alt, href }) => ({
-      src: texts.detail(src),
+      src: detailsOf(texts)(src) ?? '',
       alt: texts.detail(alt),
       href: texts.detail(href),
     }))
     .filter(({ src }) => src !== '');
-  return images.length === 0 ? undefined : images;
+  return unlessNone(
+    correct(
+      'images',
+      images,
+      images.filter(({ src }) => !isBlank(src)),
+    ),
+  );
 }
 
-function linksOf({ config, texts }: EventParts): GoJson | undefined {
+function linksOf({ config, texts, correct }: EventParts): GoJson | undefined {
   const links = config.links
-    .map(({ href, text }) => ({ href: texts.detail(href), text: texts.detail(text) }))
+    .map(({ href, text }) => ({ href: detailsOf(texts)(href) ?? '', text: texts.detail(text) }))
     .filter(({ href }) => href !== '');
-  return links.length === 0 ? undefined : links;
+  return unlessNone(
+    correct(
+      'links',
+      links,
+      links.filter(({ href }) => !isBlank(href)),
+    ),
+  );
 }

@@ -1,5 +1,6 @@
 import { attempt } from '../../http/attempt.ts';
 import type { ReceiverDeps } from '../../deps.ts';
+import { Corrector } from '../../http/corrector.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
 import { pushoverMessage } from './payload.ts';
@@ -12,16 +13,18 @@ const MIN_BACKOFF_MS = 5000;
 
 export function createPushoverSend(config: PushoverConfig, deps: ReceiverDeps): SendFunction {
   const { readText, templating } = deps;
+  const corrector = new Corrector(templating);
   return async (sender, notification, signal) => {
     const [token, userKey] = await Promise.all([
       readSecret('token', config.token, config.tokenFile, readText),
       readSecret('user_key', config.userKey, config.userKeyFile, readText),
     ]);
-    const { form, secrets } = templating.render(notification, (texts) =>
-      pushoverMessage(config, notification, texts, { token, userKey }),
+    const result = await corrector.send(
+      notification,
+      (texts) => pushoverMessage(config, notification, texts, { token, userKey }),
+      ({ form, secrets }) =>
+        attempt(sender, { url: API_URL, body: form, headers: HEADERS, signal, secrets }),
     );
-    const request = { url: API_URL, body: form, headers: HEADERS, signal, secrets };
-    const result = await attempt(sender, request);
     if (result.kind === 'sent') return result;
     // A 429 means that the monthly quota is exhausted, and retrying gets the client address blocked.
     return result.reason === 'rateLimited'

@@ -1,6 +1,7 @@
 import type { Notification } from '../../../notify/notifier.ts';
 import { withinCharacters } from '../../payload/fits.ts';
 import { statusOf } from '../../payload/status.ts';
+import { attributesOf, detailsOf } from '../../payload/unless-empty.ts';
 import type { Texts } from '../../templating.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
 import { goQuery } from '../../../http-client/url-parts.ts';
@@ -29,6 +30,7 @@ export function pushoverMessage(
   const user = texts.required(keys.userKey);
   // Priority 2 ignores quiet hours and repeats until it is acknowledged in the app.
   const fallback = statusOf(notification) === 'firing' ? '2' : '0';
+  const [detail, attribute] = [detailsOf(texts), attributesOf(texts)];
   const form = goQuery({
     token,
     user,
@@ -36,13 +38,13 @@ export function pushoverMessage(
     ...(config.html && { html: '1' }),
     ...(config.monospace && { monospace: '1' }),
     message: messageOf(config, texts),
-    url: truncateRunes(texts.detail(config.url), LIMITS.url),
-    url_title: truncateRunes(texts.detail(config.urlTitle), LIMITS.urlTitle),
+    url: truncateRunes(detail(config.url) ?? '', LIMITS.url),
+    url_title: truncateRunes(detail(config.urlTitle) ?? '', LIMITS.urlTitle),
     priority: priorityOf(texts.attribute(config.priority, fallback), fallback),
     retry: String(Math.max(Math.trunc(config.retryMs / 1000), REPEATS.retry)),
     expire: String(Math.min(Math.trunc(config.expireMs / 1000), REPEATS.expire)),
-    device: texts.attribute(config.device),
-    sound: texts.attribute(config.sound),
+    device: attribute(config.device) ?? '',
+    sound: attribute(config.sound) ?? '',
     ...(config.ttlMs >= 1000 && { ttl: seconds(config.ttlMs) }),
   });
   return { form, secrets: [token, user] };

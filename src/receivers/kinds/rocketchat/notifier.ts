@@ -1,7 +1,7 @@
 import type { SendResult } from '../../../notify/notifier.ts';
 import { attempt, unrecognizedResponse } from '../../http/attempt.ts';
 import type { ReceiverDeps } from '../../deps.ts';
-import { Corrector } from '../../http/corrector.ts';
+import { type BuildRequest, Corrector } from '../../http/corrector.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import type { HttpResponse } from '../../../http-client/http-sender.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
@@ -13,10 +13,10 @@ import type { RocketchatConfig } from './schema.ts';
 export function createRocketchatSend(config: RocketchatConfig, deps: ReceiverDeps): SendFunction {
   const { readText, templating } = deps;
   const url = extendUrl(withSlash(config.apiUrl), 'api/v1/chat.postMessage');
-  const corrector = new Corrector();
+  const corrector = new Corrector(templating);
+  const build: BuildRequest<RocketchatMessage> = (texts, correct) =>
+    rocketchatPayload(config, texts, correct);
   return async (sender, notification, signal) => {
-    const render = (isCorrected: boolean): RocketchatMessage =>
-      templating.render(notification, (texts) => rocketchatPayload(config, texts, isCorrected));
     const token = await readSecret('token', config.token, config.tokenFile, readText);
     const id = await readSecret('token_id', config.tokenId, config.tokenIdFile, readText);
     const headers = {
@@ -25,7 +25,7 @@ export function createRocketchatSend(config: RocketchatConfig, deps: ReceiverDep
       'x-user-id': id,
     };
     const secrets = [token, id];
-    return corrector.send(render, ({ channel, body }) => {
+    return corrector.send(notification, build, ({ channel, body }) => {
       const prefix = `channel ${JSON.stringify(channel)}`;
       return attempt(sender, { url, body, signal, headers, prefix, secrets, interpret });
     });
@@ -40,5 +40,5 @@ function interpret({ body }: HttpResponse): SendResult {
   if (reply === undefined || isSuccess === undefined)
     return unrecognizedResponse(body, { retry: reply === undefined });
   const message = `error response from Rocketchat: ${textAt(reply, 'error')}`;
-  return { kind: 'failed', retry: false, reason: 'clientError', message };
+  return { kind: 'failed', retry: false, reason: 'clientError', isContentRejected: true, message };
 }

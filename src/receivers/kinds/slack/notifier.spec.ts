@@ -12,7 +12,7 @@ import { failingTemplating } from '../../testing/templating.ts';
 import { type Responder, startServer, type TestServer } from '../../testing/test-server.ts';
 import { Opened, turns } from '../../testing/using.ts';
 import { slack } from './index.ts';
-import { slackPayload } from './payload.ts';
+import { serializeBody, slackPayload } from './payload.ts';
 import { slackSchema } from './schema.ts';
 
 const opened = new Opened();
@@ -421,7 +421,7 @@ describe('a Slack notification', () => {
         { type: 'button', text: 'stay', url: 'http://x' },
       ],
     });
-    expect(JSON.parse(slackPayload(config.message, texts).serialize())).toEqual({
+    expect(JSON.parse(serializeBody(slackPayload(config.message, texts)))).toEqual({
       channel: '#a',
       attachments: [
         {

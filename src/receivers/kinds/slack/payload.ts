@@ -4,7 +4,13 @@ import { type Texts, unlessItFails } from '../../templating.ts';
 import { withinBytes, withinCharacters } from '../../payload/fits.ts';
 import { longestPrefix } from '../../texts/most-that-fit.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
-import { attributesOf, detailsOf, unlessEmpty, unlessNone } from '../../payload/unless-empty.ts';
+import {
+  attributesOf,
+  detailsOf,
+  unlessEmpty,
+  unlessEssential,
+  unlessNone,
+} from '../../payload/unless-empty.ts';
 import { SLACK_MARKUP } from './markup.ts';
 import type { SlackAction, SlackMessage } from './schema.ts';
 
@@ -33,7 +39,9 @@ export interface Target extends Posted {
 /** A rendered message that can be posted, replace an earlier one, or reply to it. */
 export interface SlackBody {
   readonly channel: string;
-  serialize(target?: Target): string;
+  readonly options: Readonly<Record<string, GoJson | undefined>>;
+  readonly text: string;
+  readonly attachments: readonly GoJson[];
 }
 
 /** A message with one attachment in Slack's legacy format, and a second one if it has a button. */
@@ -52,14 +60,18 @@ export function slackPayload(message: SlackMessage, texts: Texts, button?: Butto
     icon_url: attribute(message.icon_url),
     link_names: message.link_names === true || undefined,
   };
-  const serialize = (target?: Target): string => {
-    const to = unlessEmpty(target?.channel ?? channel);
-    const timestampKey = target?.action === 'reply' ? 'thread_ts' : 'ts';
-    const shown = target?.action === 'update' ? longestPrefix(text, UPDATE_TEXT_FITS) : text;
-    const content = { text: unlessEmpty(shown), attachments };
-    return `${goJson({ channel: to, [timestampKey]: target?.timestamp, ...options, ...content })}\n`;
-  };
-  return { channel, serialize };
+  return { channel, options, text, attachments };
+}
+
+export function serializeBody(
+  { channel, options, text, attachments }: SlackBody,
+  target?: Target,
+): string {
+  const to = unlessEmpty(target?.channel ?? channel);
+  const timestampKey = target?.action === 'reply' ? 'thread_ts' : 'ts';
+  const shown = target?.action === 'update' ? longestPrefix(text, UPDATE_TEXT_FITS) : text;
+  const content = { text: unlessEmpty(shown), attachments };
+  return `${goJson({ channel: to, [timestampKey]: target?.timestamp, ...options, ...content })}\n`;
 }
 
 type Attachment = Readonly<Record<string, GoJson | undefined>> & { readonly fallback: string };
@@ -95,9 +107,11 @@ function attachmentOf(message: SlackMessage, texts: Texts): Attachment {
     text: body,
     fallback: texts.preview(message.fallback ?? '', SLACK_MARKUP),
     callback_id: texts.detail(message.callback_id ?? ''),
-    fields: unlessNone(fields),
+    fields: unlessNone(
+      texts.isEssential === true ? fields.filter(({ value }) => value !== undefined) : fields,
+    ),
     actions: unlessNone(
-      (message.actions ?? []).flatMap((action) =>
+      (unlessEssential(texts, message.actions) ?? []).flatMap((action) =>
         action === undefined ? [] : actionOf(action, texts),
       ),
     ),

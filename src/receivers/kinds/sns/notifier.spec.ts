@@ -53,7 +53,7 @@ describe('sns', () => {
   it('retries throttling, which AWS reports with status 400', async () => {
     const reply = '<E><Error><Code>Throttling</Code><Message>Rate &lt;x&gt;</Message></Error></E>';
     const sender = new ScriptedSender([400, reply]);
-    expect(await notify(sender, 'eu-west-1')).toEqual({
+    expect(await notify(sender, 'eu-west-1')).toMatchObject({
       kind: 'failed',
       retry: true,
       reason: 'rateLimited',

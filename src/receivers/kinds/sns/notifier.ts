@@ -2,13 +2,14 @@ import type { SendResult } from '../../../notify/notifier.ts';
 import { attempt } from '../../http/attempt.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import type { HttpResponse, HttpSender } from '../../../http-client/http-sender.ts';
+import { type BuildRequest, Corrector } from '../../http/corrector.ts';
 import type { SendFunction } from '../../http/http-notifier.ts';
 import { finalFailure, resultOfError } from '../../http/retry.ts';
 import { AwsIdentityCache } from './aws-identity.ts';
 import type { AwsIdentity } from './aws-sdk.ts';
 import { isPermanentFailure } from './credentials-error.ts';
 import { snsEndpoint } from './endpoints.ts';
-import { snsPublication } from './payload.ts';
+import { type SnsPublication, snsPublication } from './payload.ts';
 import type { SnsConfig } from './schema.ts';
 import { signed } from './signature.ts';
 import { elementText } from './xml.ts';
@@ -19,22 +20,28 @@ const FORM = { 'content-type': 'application/x-www-form-urlencoded' };
 export function createSnsSend(config: SnsConfig, deps: ReceiverDeps): SendFunction {
   const { clock, environment, templating } = deps;
   const identities = new AwsIdentityCache(config.sigv4, deps);
+  const corrector = new Corrector(templating);
   return async (sender, notification, signal) => {
-    const { apiUrl, body } = templating.render(notification, (texts) =>
-      snsPublication(config, notification, texts),
-    );
-    let identity: AwsIdentity;
-    try {
-      identity = await identities.get(sender, signal);
-    } catch (error) {
-      return isPermanentFailure(error) ? finalFailure(error) : resultOfError(error, signal);
-    }
-    const { keys, region } = identity;
-    const url = apiUrl === '' ? snsEndpoint(region, environment) : apiUrl;
-    const scope = { region, service: 'sns', nowMs: clock.now() };
-    const headers = signed({ method: 'POST', url, headers: FORM, body }, keys, scope);
-    const secrets = [keys.secretAccessKey, keys.sessionToken ?? '', headers['authorization'] ?? ''];
-    return publish(sender, { url, headers, body, signal, secrets });
+    const build: BuildRequest<SnsPublication> = (texts, correct) =>
+      snsPublication(config, notification, texts, correct);
+    return corrector.send(notification, build, async ({ apiUrl, body }) => {
+      let identity: AwsIdentity;
+      try {
+        identity = await identities.get(sender, signal);
+      } catch (error) {
+        return isPermanentFailure(error) ? finalFailure(error) : resultOfError(error, signal);
+      }
+      const { keys, region } = identity;
+      const url = apiUrl === '' ? snsEndpoint(region, environment) : apiUrl;
+      const scope = { region, service: 'sns', nowMs: clock.now() };
+      const headers = signed({ method: 'POST', url, headers: FORM, body }, keys, scope);
+      const secrets = [
+        keys.secretAccessKey,
+        keys.sessionToken ?? '',
+        headers['authorization'] ?? '',
+      ];
+      return publish(sender, { url, headers, body, signal, secrets });
+    });
   };
 }
 

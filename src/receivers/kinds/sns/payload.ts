@@ -2,9 +2,10 @@ import { createHash } from 'node:crypto';
 import { compareBytewise } from '../../../base/compare.ts';
 import { keyForBody } from '../../../notify/attempts/idempotency.ts';
 import type { Notification } from '../../../notify/notifier.ts';
+import type { Correct } from '../../http/corrector.ts';
 import { groupKeyHash } from '../../payload/group-key-hash.ts';
 import { oneLine } from '../../payload/one-line.ts';
-import { type Texts, unlessItFails } from '../../templating.ts';
+import { nonBlank, type Texts, unlessItFails } from '../../templating.ts';
 import { truncateRunes } from '../../payload/truncate.ts';
 import { goQuery } from '../../../http-client/url-parts.ts';
 import type { SnsConfig } from './schema.ts';
@@ -15,26 +16,48 @@ import type { SnsConfig } from './schema.ts';
  */
 const LIMITS = { message: 256 * 1024, sms: 1600, subject: 99 };
 
+/** Source: "Message attribute items and validation" in the SNS documentation. */
+const ATTRIBUTE_NAME = /^[\w-]+(?:\.[\w-]+)*$/;
+
 /** The form body of a `Publish` request, and its target if configured. */
+export interface SnsPublication {
+  readonly apiUrl: string;
+  readonly body: string;
+}
+
 export function snsPublication(
   config: SnsConfig,
   notification: Notification,
   texts: Texts,
-): { readonly apiUrl: string; readonly body: string } {
+  correct: Correct,
+): SnsPublication {
   const topicArn = texts.required(config.topicArn ?? '');
-  const given = attributesOf(config, texts);
+  // Even the essential message has them, because subscriptions filter on attributes.
+  const rendered = attributesOf(config, texts);
+  const given = correct(
+    'attributes',
+    rendered,
+    rendered.filter(([name]) => ATTRIBUTE_NAME.test(name)),
+  );
   const maxBytes =
     config.phoneNumber === undefined ? LIMITS.message - sizeOf([...given, TRUNCATED]) : LIMITS.sms;
   const rejected: string[] = [];
-  const message = texts.message(config.message, (text) => {
-    const fits = Buffer.byteLength(text) <= maxBytes;
-    if (!fits) rejected.push(text);
-    return fits;
-  });
+  const fits = (text: string): boolean => {
+    const isWithinLimit = Buffer.byteLength(text) <= maxBytes;
+    if (!isWithinLimit) rejected.push(text);
+    return isWithinLimit;
+  };
+  const message = nonBlank(
+    texts,
+    (each) => each.message(config.message, fits),
+    (text) => text === '',
+  );
   const attributes = rejected.length > 0 ? [...given, TRUNCATED] : given;
   const isFifo = topicArn.endsWith('.fifo');
   const subject =
-    config.subject === '' ? '' : subjectOf(texts.detail(config.subject, 'Alertmanager'));
+    config.subject === '' || texts.isEssential === true
+      ? ''
+      : subjectOf(texts.detail(config.subject, 'Alertmanager'));
   const body = goQuery({
     Action: 'Publish',
     Version: '2010-03-31',

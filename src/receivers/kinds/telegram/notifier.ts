@@ -3,8 +3,9 @@ import { CodedError, summarizeError } from '../../../base/errors.ts';
 import { withTimeout } from '../../../base/timeout.ts';
 import type { ReceiverData, SendResult } from '../../../notify/notifier.ts';
 import { attempt, unrecognizedResponse } from '../../http/attempt.ts';
-import { withButton } from '../../buttons/with-button.ts';
+import { type SendWithButton, withButton } from '../../buttons/with-button.ts';
 import type { ReceiverDeps } from '../../deps.ts';
+import { Corrector } from '../../http/corrector.ts';
 import { readSecret } from '../../http/read-secret.ts';
 import type { ReadText } from '../../../http-client/file-texts.ts';
 import type { HttpResponse } from '../../../http-client/http-sender.ts';
@@ -12,9 +13,11 @@ import { withIntegrationTimeout } from '../../../http-client/integration-timeout
 import type { SendFunction } from '../../http/http-notifier.ts';
 import { pauseInBody } from '../../http/pause.ts';
 import { objectAt, parsedObject, textAt } from '../../../http-client/reply.ts';
-import { reasonOfStatus } from '../../http/retry.ts';
+import { causeOfStatus } from '../../http/retry.ts';
 import { withWarnings } from '../../http/with-warnings.ts';
-import { telegramPayload, telegramText, withoutMarkup } from './payload.ts';
+import type { Texts } from '../../templating.ts';
+import { groupLink } from '../../texts/alerts-link.ts';
+import { telegramPayload, type TelegramText, telegramText, withoutMarkup } from './payload.ts';
 import type { TelegramConfig } from './schema.ts';
 
 /** Notification log key for the chat's new ID after a migration. */
@@ -38,8 +41,11 @@ export function createTelegramSend(config: TelegramConfig, deps: ReceiverDeps): 
   // Cached: a rate-limited chat allows one request at a time, so a notification that had to rediscover the ID would
   // never succeed.
   const moved = new Map<string, string>();
-  return withButton('telegram', deps.buttons, async (sender, notification, signal, button) => {
-    let message = templating.render(notification, (texts) => telegramText(config, texts));
+  const post = async (
+    rendered: TelegramText,
+    ...[sender, notification, signal, button]: Parameters<SendWithButton>
+  ): Promise<SendResult> => {
+    let message = rendered;
     const buttonToken = button?.();
     let token: string;
     let chatId: string;
@@ -82,6 +88,12 @@ export function createTelegramSend(config: TelegramConfig, deps: ReceiverDeps): 
         message = withoutMarkup(message);
       } else return { ...result, retry: true };
     }
+  };
+  const corrector = new Corrector(templating);
+  return withButton('telegram', deps.buttons, (sender, notification, ...rest) => {
+    const build = (texts: Texts): TelegramText =>
+      telegramText(config, texts, groupLink(deps.externalUrl, notification));
+    return corrector.send(notification, build, (text) => post(text, sender, notification, ...rest));
   });
 }
 
@@ -117,7 +129,7 @@ function interpret({ body }: HttpResponse): SendResult {
   return {
     kind: 'failed',
     retry: true,
-    reason: reasonOfStatus(code),
+    ...causeOfStatus(code),
     message: `telegram: ${textAt(reply, 'description')} (${code})`,
     ...(pauseMs !== undefined && { pauseMs }),
   };

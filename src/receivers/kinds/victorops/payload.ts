@@ -4,6 +4,7 @@ import { withinCharacters } from '../../payload/fits.ts';
 import { groupKeyHash } from '../../payload/group-key-hash.ts';
 import { plainTitle } from '../../payload/plain-title.ts';
 import { statusOf } from '../../payload/status.ts';
+import { unlessEssential } from '../../payload/unless-empty.ts';
 import type { Texts } from '../../templating.ts';
 import type { VictoropsConfig } from './schema.ts';
 
@@ -27,7 +28,7 @@ export function victoropsEvent(
     ['state_message', texts.message(config.stateMessage, withinCharacters(MESSAGE_LIMIT))],
     ['monitoring_tool', texts.detail(config.monitoringTool, 'Alertmanager')],
   ]);
-  for (const [name, value] of Object.entries(config.customFields)) {
+  for (const [name, value] of Object.entries(unlessEssential(texts, config.customFields) ?? {})) {
     event.set(name, texts.detail(value));
   }
   return `${goJson(event)}\n`;

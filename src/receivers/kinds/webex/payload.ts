@@ -1,6 +1,6 @@
 import { goJson } from '../../../base/encoding/go-json.ts';
 import { withinBytes } from '../../payload/fits.ts';
-import type { Texts } from '../../templating.ts';
+import { nonBlank, type Texts } from '../../templating.ts';
 import { unlessEmpty } from '../../payload/unless-empty.ts';
 import { MARKDOWN, type Markup } from '../../texts/markup.ts';
 import type { WebexConfig } from './schema.ts';
@@ -15,6 +15,8 @@ const MARKUP: Markup = {
 };
 
 export function webexPayload({ message, roomId }: WebexConfig, texts: Texts): string {
-  const markdown = texts.message(message, withinBytes(MESSAGE_LIMIT), { markup: MARKUP });
+  const markdown = nonBlank(texts, (each) =>
+    each.message(message, withinBytes(MESSAGE_LIMIT), { markup: MARKUP }),
+  );
   return `${goJson({ markdown, roomId: unlessEmpty(texts.required(roomId)) })}\n`;
 }

@@ -1,4 +1,5 @@
 import { attempt } from '../../http/attempt.ts';
+import { Corrector } from '../../http/corrector.ts';
 import { WECOM_REPLIES } from '../../http/robot-replies.ts';
 import type { ReceiverDeps } from '../../deps.ts';
 import { readSecret } from '../../http/read-secret.ts';
@@ -20,16 +21,15 @@ export function createWecomRobotSend(
   config: WecomRobotConfig,
   { readText, templating }: Pick<ReceiverDeps, 'readText' | 'templating'>,
 ): SendFunction {
+  const corrector = new Corrector(templating);
   return async (sender, notification, signal) => {
-    const body = templating.render(notification, (texts) => wecomRobotMessage(config, texts));
     const url = await urlOf(config, readText);
-    return attempt(sender, {
-      url,
-      body,
-      signal,
-      ...WECOM_REPLIES,
-      defaultPauseMs: DEFAULT_PAUSE_MS,
-    });
+    const request = { url, signal, defaultPauseMs: DEFAULT_PAUSE_MS };
+    return corrector.send(
+      notification,
+      (texts) => wecomRobotMessage(config, texts),
+      (body) => attempt(sender, { ...request, ...WECOM_REPLIES, body }),
+    );
   };
 }
 

@@ -1,6 +1,6 @@
 import { goJson } from '../../../base/encoding/go-json.ts';
 import { withinBytes } from '../../payload/fits.ts';
-import type { Texts } from '../../templating.ts';
+import { nonBlank, type Texts } from '../../templating.ts';
 import { WECOM_MARKUP } from '../wechat/markup.ts';
 import type { WecomRobotConfig } from './schema.ts';
 
@@ -14,12 +14,17 @@ export function wecomRobotMessage(config: WecomRobotConfig, texts: Texts): strin
   if (config.messageType === 'markdown') {
     const mentions = users.length === 0 ? '' : `\n${users.map(mention).join(' ')}`;
     const fits = withinBytes(LIMITS.markdown - Buffer.byteLength(mentions));
-    const content = texts.message(config.message, fits, layout) + mentions;
+    const content = nonBlank(
+      texts,
+      (each) => each.message(config.message, fits, layout) + mentions,
+    );
     return `${goJson({ msgtype: 'markdown', markdown: { content } })}\n`;
   }
   const mobiles = texts.mentionList(config.mentionedMobileList);
   const message = {
-    content: texts.message(config.message, withinBytes(LIMITS.text), layout),
+    content: nonBlank(texts, (each) =>
+      each.message(config.message, withinBytes(LIMITS.text), layout),
+    ),
     mentioned_list: users.length === 0 ? undefined : users,
     mentioned_mobile_list: mobiles.length === 0 ? undefined : mobiles,
   };

@@ -13,7 +13,7 @@ import type { ServiceSetup } from '../../../testing/service-setup.ts';
 
 /**
  * A DingTalk custom robot. Source: its documentation: 20,000-byte bodies, 20 messages a minute (then blocked for ten
- * minutes), and mentions only if the number appears in the text.
+ * minutes), a required text and Markdown title, and mentions only if the number appears in the text.
  */
 function dingtalk(nowMs: () => number): Service {
   const bucket = new TokenBucket(20, 3000, nowMs);
@@ -27,7 +27,9 @@ function dingtalk(nowMs: () => number): Service {
     const type = textOf(message, 'msgtype');
     const part = objectOf(message, type);
     const text = textOf(part, type === 'text' ? 'content' : 'text');
-    if (text === '') return errcode(40035, '缺少参数 content');
+    if (text.trim() === '') return errcode(40035, '缺少参数 content');
+    if (type === 'markdown' && textOf(part, 'title').trim() === '')
+      return errcode(40035, '缺少参数 title');
     if (Buffer.byteLength(body) > 20_000)
       return errcode(460101, 'message too long, exceed 20000 bytes');
     const called = textsOf(objectOf(message, 'at'), 'atMobiles').filter((name) =>

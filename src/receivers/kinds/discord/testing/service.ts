@@ -17,7 +17,7 @@ import { type ServiceSetup, WEBHOOK_URL } from '../../../testing/service-setup.t
  * Source: Discord's documentation of "Execute Webhook" (only `wait` confirms that a message was saved), embeds (title
  * 256, description 4,096, total 6,000 characters) and rate limits (5 messages in 2 seconds per webhook; `retry_after`
  * in the body as well as the headers). The 500 for a description of 12,288 bytes is from discord/discord-api-docs#7628; the
- * mock rounds that size down.
+ * mock rounds that size down. The error for an empty embed is from lovvskillz/python-discord-webhook#155.
  */
 function discord(nowMs: () => number): Service {
   const bucket = new TokenBucket(5, 400, nowMs);
@@ -38,7 +38,10 @@ function discord(nowMs: () => number): Service {
     const titles = embeds.map((each) => textOf(each, 'title'));
     const descriptions = embeds.map((each) => textOf(each, 'description'));
     const text = joined([content, ...titles, ...descriptions]);
-    if (text === '') return json(400, { message: 'Cannot send an empty message', code: 50006 });
+    if (text.trim() === '')
+      return json(400, { message: 'Cannot send an empty message', code: 50006 });
+    if (embeds.some((each) => (textOf(each, 'title') + textOf(each, 'description')).trim() === ''))
+      return json(400, { embeds: ['0'] });
     const isTooLong =
       charactersIn(content) > 2000 ||
       embeds.length > 10 ||

@@ -6,7 +6,8 @@ const LINE_BYTES = 998;
 
 /**
  * Validates a complete message; the envelope is in the `from` and `to` headers. Source: RFC 5322 3.6 (`Date` and one
- * `From` are required) and 2.3 (no bare CR or LF); Exim's `message_linelength_limit` rejects longer lines.
+ * `From` are required) and 2.3 (no bare CR or LF); Exim's `message_linelength_limit` rejects longer lines, and Amazon SES an
+ * empty address (hanami/hanami-mailer#125).
  */
 export function mail(): Service {
   const errorResponse = (why: string): ServiceResponse => plain(400, why);
@@ -17,6 +18,8 @@ export function mail(): Service {
     if (names.includes(undefined)) return errorResponse('a line among the headers is none');
     if (names.filter((name) => name === 'from').length !== 1)
       return errorResponse('one From, please');
+    if (fields.some((field) => /^(cc|reply-to|return-path):\s*$/i.test(field)))
+      return errorResponse('Transaction failed: Empty address');
     if (!names.includes('date')) return errorResponse('no Date');
     if (/[\r\n]/.test(body.replaceAll('\r\n', ''))) return errorResponse('a line feed by itself');
     if (body.split('\r\n').some((line) => Buffer.byteLength(line) > LINE_BYTES)) {

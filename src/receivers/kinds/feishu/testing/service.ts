@@ -20,7 +20,7 @@ function feishu(nowMs: () => number): Service {
       textOf(message, 'msg_type') === 'text'
         ? textOf(objectOf(message, 'content'), 'text')
         : JSON.stringify(objectOf(message, 'card'));
-    if (text === '' || text === '{}') return json(200, { code: 9499, msg: 'Bad Request' });
+    if (text.trim() === '' || text === '{}') return json(200, { code: 9499, msg: 'Bad Request' });
     if (Buffer.byteLength(body) > 20 * 1024) return json(200, { code: 9499, msg: 'Bad Request' });
     show({ destination: url.pathname, text });
     return json(200, { code: 0, msg: 'success', data: {} });

@@ -16,6 +16,7 @@ function chat(nowMs: () => number): Service {
   return posting(({ url, body }, show) => {
     if (bucket.take() > 0) return json(429, { error: 'too many requests' });
     const text = textOf(jsonObject(body), 'text');
+    if (text === '') return json(400, { error: 'message cannot be empty' });
     if (charactersIn(text) > 4000) return json(413, { error: 'message too long' });
     show({ destination: url.pathname, text });
     return json(200, {});

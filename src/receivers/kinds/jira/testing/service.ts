@@ -3,6 +3,8 @@ import {
   json,
   type JsonObject,
   jsonObject,
+  objectOf,
+  objectsOf,
   plain,
   type Service,
   type ServiceResponse,
@@ -14,6 +16,8 @@ import type { ServiceSetup } from '../../../testing/service-setup.ts';
 /** The indexing delay of Jira Cloud's search. */
 const SEARCH_LAG_MS = 60_000;
 
+const PRIORITIES = ['Highest', 'High', 'Medium', 'Low', 'Lowest'];
+
 interface Issue extends Shown {
   readonly id: number;
   readonly labels: readonly string[];
@@ -23,7 +27,8 @@ interface Issue extends Shown {
 /**
  * Jira Cloud. Source: its REST API documentation ("Create issue": 255-character summaries without line breaks, labels
  * without spaces; "Search for issues using JQL enhanced search": new issues are indexed late unless listed in
- * `reconcileIssues`).
+ * `reconcileIssues`), and the schema of the Atlassian Document Format, in which a text node is not empty. That the limit of
+ * a description counts its JSON is from users' reports.
  */
 function jiraCloud(nowMs: () => number): Service {
   const issues: Issue[] = [];
@@ -47,6 +52,26 @@ function jiraCloud(nowMs: () => number): Service {
       const fields = (request?.['fields'] ?? {}) as JsonObject;
       const summary = textOf(fields, 'summary');
       const labels = (fields['labels'] ?? []) as readonly string[];
+      if ('summary' in fields && summary.trim() === '')
+        return wrong({ summary: 'You must specify a summary of the issue.' });
+      if (
+        'priority' in fields &&
+        !PRIORITIES.includes(textOf(objectOf(fields, 'priority'), 'name'))
+      )
+        return wrong({ priority: 'Specify the Priority (id or name) in the string format' });
+      if (objectsOf(fields, 'components').some((each) => textOf(each, 'name').trim() === ''))
+        return wrong({ components: 'Component name is not valid' });
+      const { description } = fields;
+      if (url.pathname.includes('/api/3/') && description !== undefined) {
+        const document = JSON.stringify(description);
+        if (document.length > 32_767)
+          return json(400, { errorMessages: ['CONTENT_LIMIT_EXCEEDED'] });
+        if (
+          textOf(objectOf(fields, 'description'), 'type') !== 'doc' ||
+          document.includes('"text":""')
+        )
+          return json(400, { errorMessages: ['INVALID_INPUT'] });
+      }
       if (/[\r\n]/.test(summary))
         return wrong({ summary: 'The summary is invalid because it contains newline characters.' });
       if (charactersIn(summary) > 255)

@@ -3,6 +3,7 @@ import {
   joined,
   json,
   jsonObject,
+  objectOf,
   objectsOf,
   plain,
   posting,
@@ -14,7 +15,8 @@ import { ALERT_LIST, type ServiceSetup, WEBHOOK_URL } from '../../../testing/ser
 /**
  * Source: Mattermost's incoming webhook documentation (plain-text `ok`) and its settings `MaximumPayloadSizeBytes`
  * (larger bodies than 300,000 bytes are rejected) and `PostMessageMaxRunesV2` (longer texts than 16,383 characters are
- * split).
+ * split). In its server, `CreateWebhookPost` responds with 500 if `CreatePost` finds that a persistent notification does
+ * not mention one to five members, or that the type is unknown.
  */
 function mattermost(): Service {
   return posting(({ url, body }, show) => {
@@ -29,7 +31,14 @@ function mattermost(): Service {
         ...objectsOf(each, 'fields').flatMap((f) => [textOf(f, 'title'), textOf(f, 'value')]),
       ]),
     ]);
-    if (text === '') return json(400, { message: 'Unable to parse incoming data, no text' });
+    if (text === '' && attachments.length === 0)
+      return json(400, { id: 'web.incoming_webhook.text.app_error' });
+    const { size: mentions } = new Set(text.match(/(?<!\w)@(?!all\b|here\b|channel\b)\w+/g));
+    const isPersistent = objectOf(message, 'priority')['persistent_notifications'] === true;
+    const isInvalid =
+      (isPersistent && (mentions === 0 || mentions > 5)) ||
+      !/^(slack_attachment|me|custom_.*)?$/.test(textOf(message, 'type'));
+    if (isInvalid) return json(500, { id: 'web.incoming_webhook.general.app_error' });
     show({ destination: textOf(message, 'channel') || url.pathname, text });
     return plain(200, 'ok');
   });

@@ -27,7 +27,7 @@ function teamsConnector(nowMs: () => number): Service {
     if (bucket.take() > 0) return failed(429);
     const card = jsonObject(body);
     if (card === undefined) return plain(400, 'Bad payload received by generic incoming webhook.');
-    if (textOf(card, 'summary') === '' && textOf(card, 'text') === '') {
+    if ((textOf(card, 'summary') + textOf(card, 'text')).trim() === '') {
       return plain(400, 'Summary or Text is required.');
     }
     if (Buffer.byteLength(body) > 24_000) return failed(413);

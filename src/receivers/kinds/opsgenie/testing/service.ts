@@ -2,7 +2,9 @@ import {
   byKey,
   charactersIn,
   json,
+  type JsonObject,
   jsonObject,
+  objectsOf,
   type Service,
   textOf,
   TokenBucket,
@@ -38,7 +40,8 @@ function opsgenie(nowMs: () => number): Service {
     const details = JSON.stringify(alert?.['details'] ?? {}).length;
     const priority = textOf(alert, 'priority');
     const isWrong =
-      textOf(alert, 'message') === '' ||
+      textOf(alert, 'message').trim() === '' ||
+      objectsOf(alert, 'responders').some((each) => !isResponder(each)) ||
       tooLong.length > 0 ||
       tags.length > 20 ||
       tags.some((tag) => charactersIn(tag) > 50) ||
@@ -53,6 +56,14 @@ function opsgenie(nowMs: () => number): Service {
     });
     return json(202, { result: 'Request will be processed' });
   });
+}
+
+function isResponder(responder: JsonObject): boolean {
+  const identity = ['id', 'name', 'username'].map((key) => textOf(responder, key)).join('');
+  const isKnownType = ['team', 'user', 'escalation', 'schedule'].includes(
+    textOf(responder, 'type'),
+  );
+  return isKnownType && identity.trim() !== '';
 }
 
 export const setups: readonly ServiceSetup[] = [

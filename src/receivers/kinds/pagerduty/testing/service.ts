@@ -4,6 +4,7 @@ import {
   json,
   type JsonObject,
   jsonObject,
+  objectsOf,
   plain,
   type Service,
   textOf,
@@ -13,7 +14,7 @@ import type { ServiceSetup } from '../../../testing/service-setup.ts';
 
 /**
  * PagerDuty Events API v2. Source: "Send an event" in its documentation and its API schema: 202, three required payload
- * fields, four severities, a 1,024-character summary, 512 KB, 429.
+ * fields, a link's `href` and an image's `src`, four severities, a 1,024-character summary, 512 KB, 429.
  */
 function pagerduty(nowMs: () => number): Service {
   const bucket = new TokenBucket(120, 500, nowMs);
@@ -26,10 +27,18 @@ function pagerduty(nowMs: () => number): Service {
     if (textOf(event, 'routing_key') === '') errors.push("'routing_key' is missing");
     if (action === 'trigger') {
       for (const name of ['summary', 'source', 'severity']) {
-        if (textOf(payload, name) === '') errors.push(`'payload.${name}' is missing or blank`);
+        if (textOf(payload, name).trim() === '')
+          errors.push(`'payload.${name}' is missing or blank`);
       }
       if (!['critical', 'error', 'warning', 'info'].includes(textOf(payload, 'severity'))) {
         errors.push("'payload.severity' is invalid (must be one of the following: 'critical', …)");
+      }
+      for (const [list, key] of [
+        ['links', 'href'],
+        ['images', 'src'],
+      ] as const) {
+        if (objectsOf(event, list).some((each) => textOf(each, key).trim() === ''))
+          errors.push(`'${list}.${key}' is missing or blank`);
       }
       if (charactersIn(textOf(payload, 'summary')) > 1024)
         errors.push("'payload.summary' is too long");

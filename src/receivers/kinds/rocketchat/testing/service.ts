@@ -2,6 +2,7 @@ import { type ChatFormat, ESCAPED, mentionIn } from '../../../testing/chat-forma
 import {
   joined,
   json,
+  type JsonObject,
   jsonObject,
   objectsOf,
   posting,
@@ -45,12 +46,29 @@ function rocketchat(nowMs: () => number): Service {
     if (texts.some((text) => text.length > 5000)) {
       return json(400, { success: false, error: 'error-message-size-exceeded' }, limits);
     }
+    const problem = attachments.map(validateAttachment).find((each) => each !== undefined);
+    if (problem !== undefined) return json(400, { success: false, error: problem }, limits);
     show({
       destination: channel,
       text: joined([...attachments.map((e) => textOf(e, 'title')), ...texts]),
     });
     return json(200, { success: true, channel }, limits);
   });
+}
+
+/** Source: the function of this name in Rocket.Chat's `sendMessage.ts`. */
+function validateAttachment(attachment: JsonObject): string | undefined {
+  const urls = [
+    ...['title_link', 'image_url', 'thumb_url'].map((key) => attachment[key]),
+    ...objectsOf(attachment, 'actions').map((action) => action['url']),
+  ];
+  if (urls.some((url) => typeof url === 'string' && !/^(https?:\/\/|data:)/.test(url)))
+    return 'Invalid href value provided';
+  const isIncomplete = (field: JsonObject): boolean =>
+    textOf(field, 'title') === '' || textOf(field, 'value') === '';
+  return objectsOf(attachment, 'fields').some(isIncomplete)
+    ? 'Invalid attachment field, title and value is required'
+    : undefined;
 }
 
 export const setups: readonly ServiceSetup[] = [

@@ -9,7 +9,7 @@ import type { ServiceSetup } from '../../../testing/service-setup.ts';
 
 /**
  * Amazon SNS topics. Source: the `Publish` API reference and quotas: 262,144 bytes including attribute names, types and
- * values; subjects under 100 characters without control characters; no empty attributes. FIFO topics accept but drop a
+ * values; subjects under 100 characters without control characters; no empty message or attributes; attribute names of letters, digits, `_`, `-` and `.`. FIFO topics accept but drop a
  * message whose deduplication ID was seen within five minutes.
  */
 function sns(nowMs: () => number): Service {
@@ -25,6 +25,9 @@ function sns(nowMs: () => number): Service {
     const attributes = [...form].filter(([name]) => name.startsWith('MessageAttributes.'));
     if (attributes.some(([, value]) => value === ''))
       return errorResponse('message attribute value must not be empty');
+    if (attributes.some(([name, value]) => name.endsWith('.Name') && /[^\w.-]/.test(value)))
+      return errorResponse('Invalid non-alphanumeric character in the message attribute name');
+    if (get('Message') === '') return errorResponse('Invalid parameter: Empty message');
     const subject = form.get('Subject');
     if (
       subject !== null &&
@@ -33,8 +36,7 @@ function sns(nowMs: () => number): Service {
       return errorResponse('Subject');
     }
     const size = [get('Message'), ...attributes.map(([, value]) => value)].join('');
-    if (get('Message') === '' || Buffer.byteLength(size) > 262_144)
-      return errorResponse('Message too long');
+    if (Buffer.byteLength(size) > 262_144) return errorResponse('Message too long');
     if (get('TopicArn').endsWith('.fifo')) {
       const id = get('MessageDeduplicationId');
       const last = seen.get(id) ?? -Infinity;

@@ -21,7 +21,10 @@ function webex(nowMs: () => number): Service {
     const [markdown, roomId] = [textOf(message, 'markdown'), textOf(message, 'roomId')];
     if (roomId === '')
       return json(400, { message: 'One of the following must be non-null: roomId' });
-    if (markdown === '') return json(400, { message: 'Message text or file is required' });
+    if (markdown.trim() === '')
+      return json(400, {
+        message: 'One of the following must be non-empty: text, file, or meetingId',
+      });
     if (Buffer.byteLength(markdown) > 7439) {
       return json(400, { message: 'Message length limited to 7439 bytes' });
     }

@@ -27,7 +27,7 @@ function wechat(): Service {
     const type = textOf(message, 'msgtype');
     const content = textOf(objectOf(message, type), 'content');
     if (unknown.length === people.length) return errcode(81013, 'user & party & tag all invalid');
-    if (content === '') return errcode(44004, 'empty content');
+    if (content.trim() === '') return errcode(44004, 'empty content');
     if (Buffer.byteLength(content) > 2048) return errcode(40058, 'content exceed max length');
     show({ destination: people.join('|'), text: content });
     return json(200, { errcode: 0, errmsg: 'ok', invaliduser: unknown.join('|') });

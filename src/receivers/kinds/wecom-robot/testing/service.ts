@@ -21,7 +21,7 @@ function wecomRobot(nowMs: () => number): Service {
     const message = jsonObject(body);
     const type = textOf(message, 'msgtype');
     const content = textOf(objectOf(message, type), 'content');
-    if (content === '') return errcode(44004, 'empty content');
+    if (content.trim() === '') return errcode(44004, 'empty content');
     if (Buffer.byteLength(content) > (type === 'text' ? 2048 : 4096)) {
       return errcode(40058, `${type}.content exceed max length`);
     }
