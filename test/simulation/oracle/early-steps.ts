@@ -12,6 +12,7 @@ import {
 import { escalationIntegrations, isPhone } from '../configuration.ts';
 import type { Delivery } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
+import { missedDeadlineMs } from './deadlines.ts';
 import { REPLICATION_MS } from './fault-periods.ts';
 import {
   announcementsOf,
@@ -163,10 +164,10 @@ function reachable(
     waiting: waitingFor(integration),
     afterMs,
   }));
-  // Mutes apply to whole groups. The timers notice it at the next flush that contains an alert.
+  // Mutes apply to whole groups. The timers notice it at the next flush that contains an alert, so not during a downtime.
   const paused = open.flatMap(([startMs, endMs]) =>
     (members[0]?.alert.muted.certainly ?? []).map(([fromMs, toMs]): Interval => [
-      Math.max(fromMs, startMs) + contract.flushMs + REPLICATION_MS,
+      missedDeadlineMs(evidence, 'team/0', [Math.max(fromMs, startMs), Infinity]) ?? Infinity,
       Math.min(toMs, endMs),
     ]),
   );
