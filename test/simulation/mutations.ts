@@ -252,6 +252,22 @@ export const MUTATIONS: readonly Mutation[] = [
   mutation('a new group waits for group_interval', 'late', {
     settings: ({ groupIntervalMs }) => ({ groupWaitMs: groupIntervalMs }),
   }),
+  mutation('a group that ends while muted stays open', 'lost', { appliesMuteAction: false }),
+  mutation('a time interval withholds no resolution', 'muted', {
+    settings: () => ({ resolvesWhenMuted: true }),
+  }),
+  mutation('a missed alert is never reported', 'lost', {
+    settings: () => ({ leavesResolvedUnset: false }),
+  }),
+  mutation('an explicit send_resolved is ignored', 'unwanted resolution', {
+    settings: () => ({ leavesResolvedUnset: true }),
+  }),
+  mutation('a step repeats half an interval late', 'missing repeat', {
+    settings: ({ stepRepeatMs = 0 }) => ({ stepRepeatMs: 1.5 * stepRepeatMs }),
+  }),
+  mutation('a step is muted an hour late', 'muted', {
+    settings: () => ({ stepMuteInterval: [3_600_000, 7_200_000] }),
+  }),
   mutation('group_wait is halved', 'early notification', {
     settings: ({ groupWaitMs }) => ({ groupWaitMs: groupWaitMs / 2 }),
   }),
