@@ -122,8 +122,8 @@ export class TemplateLibrary {
   }
 
   /** A copy of `data` with only the alerts at `positions`, for messages with a size limit. See `DataBuilder`. */
-  withAlerts(data: Value, positions: readonly number[], counts: 'all' | 'listed'): Value {
-    return this.#data.withAlerts(data, positions, counts);
+  withAlerts(...args: Parameters<DataBuilder['withAlerts']>): Value {
+    return this.#data.withAlerts(...args);
   }
 
   /** A copy of `data` with label values, annotation values and generator URLs replaced by `map`. */

@@ -39,3 +39,32 @@ describe('.Alerts.Changed', () => {
     );
   });
 });
+
+describe('"N more" in a message about 60 changed alerts among 200', () => {
+  const alerts = Array.from({ length: 200 }, (_, i) =>
+    aFlushedAlert(i < 140 ? 'firing' : 'resolved', { alertname: 'Down', host: `db${i}` }),
+  );
+  const group = aNotification({ alerts, changed: alerts.slice(140) });
+  const list = (source: string): string => `{{ range ${source} }}- {{ .Labels.host }}\n{{ end }}`;
+
+  it.each([
+    ['the changed ones', list('.Alerts.Changed.Resolved'), 60],
+    [
+      'the changed ones, with facts about all',
+      `{{ (index .Alerts 0).Labels.alertname }} {{ len .Alerts }}\n${list('.Alerts.Changed')}`,
+      60,
+    ],
+    ['all', list('.Alerts'), 200],
+    [
+      'all, and marks for the changed ones',
+      `{{ range .Alerts.Changed }}*{{ end }}\n${list('.Alerts')}`,
+      200,
+    ],
+  ])('completes a list of %s', (_name, template, total) => {
+    const text = templating.render(group, (texts) =>
+      texts.message(template, ({ length }) => length <= 300),
+    );
+    const more = Number(/… and (\d+) more/.exec(text)?.[1]);
+    expect(text.split('- db').length - 1 + more).toBe(total);
+  });
+});

@@ -18,13 +18,19 @@ export interface CompactOptions {
 
 /**
  * Renders a group in at most 12 lines. To fit a size limit, it shortens and then drops the silence link, then alerts
- * down to one, then the runbook link, the people on call and the expiry note, then the count of the others. The last
+ * down to one, then the runbook link, the people on call and the notes on missed and expired alerts, then the count of the others. The last
  * alert is reduced to its headline before it is dropped.
  */
 export function compactMessage(group: GroupSummary, options: CompactOptions): string {
   const { alerts } = group;
   const withoutSilence = { ...group, silenceUrls: [] };
-  const withoutRunbook = { ...withoutSilence, runbookUrl: undefined, onCall: [], expiry: '' };
+  const withoutRunbook = {
+    ...withoutSilence,
+    runbookUrl: undefined,
+    onCall: [],
+    missed: '',
+    expiry: '',
+  };
   const candidates = [
     group,
     { ...group, silenceUrls: group.silenceUrls.slice(1) },
@@ -71,7 +77,7 @@ function render(group: GroupSummary, { markup, withTitle }: CompactOptions): str
     literal(truncateRunes(group.summary, SUMMARY_LENGTH), markup),
     ...group.alerts.map((alert) => literal(alertLine(alert, t), markup)),
     formatLinks([more], markup),
-    literal(group.expiry ?? '', markup),
+    literal(joinWords([group.missed, group.expiry ?? ''], t.sentenceSeparator), markup),
     formatLinks(links, markup),
   ];
   // Services reject an empty text.

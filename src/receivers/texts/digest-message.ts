@@ -15,6 +15,7 @@ import { truncateRunes } from '../payload/truncate.ts';
 import type { EMAIL_COLORS } from './email-layout.ts';
 import { escalationReasonOf } from './escalation-text.ts';
 import { groupName, statusCounts } from './group-summary.ts';
+import { missedTextOf } from './missed-text.ts';
 
 /** Maximum characters of the summary in a group's line. */
 const SUMMARY_LENGTH = 120;
@@ -76,10 +77,12 @@ export function groupLine(group: Notification, options: GroupLineOptions, t: Tra
     ? truncateRunes(leadSummaries(headline, group.groupLabels), SUMMARY_LENGTH)
     : '';
   const escalation = options.withEscalation ? escalationReasonOf(group, t) : '';
+  const missed = missedTextOf(group, t);
   return [
     `• ${mark}: ${name}${alertCount(group, t)}`,
     summary && `: ${summary}`,
     escalation && ` (${escalation})`,
+    missed && t.sentenceSeparator + missed,
   ].join('');
 }
 

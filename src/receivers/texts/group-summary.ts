@@ -15,6 +15,7 @@ import { unlessEmpty } from '../payload/unless-empty.ts';
 import { ACK_URL } from './ack-url.ts';
 import { groupLink } from './alerts-link.ts';
 import { escalationOf } from './escalation-text.ts';
+import { missedTextOf } from './missed-text.ts';
 
 /** Further alerts are only counted, which keeps a message within 12 lines. */
 const MAX_ALERTS = 5;
@@ -30,6 +31,8 @@ export interface GroupSummary {
   readonly title: string;
   /** Empty unless the notification is an escalation. */
   readonly escalation: string;
+  /** Names the alerts that could not be delivered in time, if any. */
+  readonly missed: string;
   /** Such as `alice (platform)`. Empty in a message to a person. */
   readonly onCall: readonly string[];
   /** The note on expired alerts. Added by `compactTexts`, which has the time zones. */
@@ -95,6 +98,7 @@ export function summarizeGroup(notification: Notification, externalUrl: string):
     translation: t,
     title: groupTitle(notification),
     escalation: escalationOf(notification),
+    missed: missedTextOf(notification, t),
     onCall: lead === undefined || person !== undefined ? [] : (responders?.onCall(lead) ?? []),
     summary: describesAll ? summary : '',
     headline: [mark, leadSummaries(headline, groupLabels)].filter((part) => part !== '').join(': '),

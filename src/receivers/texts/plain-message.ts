@@ -2,10 +2,12 @@ import { byUrgency, mostUrgent, type NotifiedAlerts, stateOf } from '../../alert
 import { genericSummaryOf, subjectOf } from '../../labels/alert-subject.ts';
 import type { Pairs } from '../../labels/pairs.ts';
 import type { Notification } from '../../notify/notifier.ts';
+import { translationOf } from '../../templates/translations/translations.ts';
 import type { Fits } from '../templating.ts';
 import { escalationOf } from './escalation-text.ts';
 import { ackUrlOf } from './group-summary.ts';
 import { formatLinks, joinLines, literal, type Markup } from './markup.ts';
+import { missedTextOf } from './missed-text.ts';
 import { longestPrefix, mostThatFit } from './most-that-fit.ts';
 import { type TruncateValue, withValuesThatFit } from './truncate-values.ts';
 
@@ -63,6 +65,7 @@ function plainLines(
   return [
     `${head} ${about}`.trim(),
     escalationOf(notification),
+    missedTextOf(notification, translationOf(notification)),
     // Near the start, because services truncate long messages.
     `Sent as plain text because its template ${truncateProblem(problem)}`,
     ...list('Firing', { alerts: firing, acknowledged }, maxAlerts, truncate),

@@ -51,6 +51,9 @@ export const EN = {
   expiry: (time: string): string =>
     `Last received ${time}, without a recovery. The sender may be down.`,
 
+  missed: (alerts: string): string =>
+    `Could not be delivered in time, and already ended: ${alerts}`,
+
   escalation: {
     /** `reason` is the route label `follow_up`, which is always in English. */
     from: (receiver: string, reason: string): string => `Escalated from ${receiver}: ${reason}`,

@@ -45,6 +45,8 @@ export const ZH: Translation = {
   period: (start, end) => `${start} 至 ${end}`,
   expiry: (time) => `最后一次收到：${time}。未收到恢复消息，发送方可能已宕机。`,
 
+  missed: (alerts) => `未能及时送达，现已结束：${alerts}`,
+
   escalation: {
     from: (receiver, reason) => `由 ${receiver} 升级：${escalationReason(reason)}`,
     unanswered: (people) => `${people} 未响应`,

@@ -47,6 +47,9 @@ ${emailHeadline(
 {{- if .RouteLabels.follow_up_of }}
 <div style="font-weight: bold;">{{ with $facts.escalation }}{{ . }}{{ else }}{{ template "__tocsin_escalation" . }}{{ end }}</div>
 {{- end }}
+{{- with $facts.missed }}
+<div style="font-weight: bold;">{{ tocsinText . }}</div>
+{{- end }}
 <div>{{ $facts.counts }}
 {{- with or $facts.severity .CommonLabels.severity }} &#183; {{ printf "%.50s" . | tocsinText }}{{ end }}
 {{- with $facts.name }} &#183; {{ printf "%.150s" . | tocsinText }}{{ with $facts.otherNames }} {{ . }}{{ end }}{{ end -}}

@@ -2,6 +2,7 @@ import {
   ALERTMANAGER,
   defineTemplates,
   ifEscalated,
+  ifMissed,
   LINK,
   SUBJECT,
 } from '../../../templates/shared-templates.ts';
@@ -13,5 +14,7 @@ export const templates = defineTemplates({
   'rocketchat.default.emoji': '',
   'rocketchat.default.iconurl': '',
   'rocketchat.default.text':
-    ifEscalated('', '\n') + '{{ with .RouteLabels.ack_url }}[Acknowledge]({{ . }}){{ end }}',
+    ifMissed('', '\n') +
+    ifEscalated('', '\n') +
+    '{{ with .RouteLabels.ack_url }}[Acknowledge]({{ . }}){{ end }}',
 });

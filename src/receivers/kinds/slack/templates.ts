@@ -3,6 +3,7 @@ import {
   COLOR,
   defineTemplates,
   ifEscalated,
+  ifMissed,
   LINK,
   SUBJECT,
 } from '../../../templates/shared-templates.ts';
@@ -18,7 +19,9 @@ export const templates = defineTemplates({
   'slack.default.iconemoji': '',
   'slack.default.iconurl': '',
   'slack.default.text':
-    ifEscalated('', '\n') + '{{ with .RouteLabels.ack_url }}<{{ . }}|Acknowledge>{{ end }}',
+    ifMissed('', '\n') +
+    ifEscalated('', '\n') +
+    '{{ with .RouteLabels.ack_url }}<{{ . }}|Acknowledge>{{ end }}',
   'slack.default.footer': '',
   'slack.default.color': COLOR,
 });
