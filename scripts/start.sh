@@ -9,4 +9,4 @@ case " $* " in
   *' --config.file'[=\ ]'config/tocsin.yml '*) node scripts/start-inbox.ts $$ "$@" & ;;
 esac
 # The server replaces this shell, so it receives npm's signals and determines the exit code.
-exec node dist/main.js --no-web.cors-wildcard "$@"
+exec node dist/main.js "$@"

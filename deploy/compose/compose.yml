@@ -16,7 +16,6 @@ x-tocsin: &tocsin
   command:
     - --config.file=/etc/alertmanager/alertmanager.yml
     - --storage.path=/alertmanager
-    - --no-web.cors-wildcard
     - --cluster.peer=tocsin-1:9094
     - --cluster.peer=tocsin-2:9094
     - --cluster.peer=tocsin-3:9094

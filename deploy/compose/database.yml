@@ -6,7 +6,6 @@ x-tocsin: &tocsin
   command:
     - --config.file=/etc/alertmanager/alertmanager.yml
     - --storage.path=/alertmanager
-    - --no-web.cors-wildcard
     - --storage.url=postgres://tocsin:tocsin@postgres:5432/tocsin
 
 services:

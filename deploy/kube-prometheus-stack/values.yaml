@@ -14,12 +14,6 @@ alertmanager:
     replicas: 3
     # For the migration and for a rollback: new pods send nothing until Prometheus has resent its alerts. Afterwards, set it to 30.
     minReadySeconds: 135
-    # Adds --no-web.cors-wildcard before your additionalArgs, so that other websites cannot read alerts. The chart evaluates
-    # this template before it renders that list. If you set additionalConfigString yourself, append your text here.
-    additionalConfigString: |-
-      {{- $spec := .Values.alertmanager.alertmanagerSpec }}
-      {{- $args := prepend ($spec.additionalArgs | default list) (dict "name" "no-web.cors-wildcard") }}
-      {{- $_ := set $spec "additionalArgs" $args }}
     resources:
       requests: { cpu: 250m, memory: 256Mi }
       limits: { memory: 512Mi }

@@ -50,10 +50,7 @@ export async function startDemo(
   const config = (options.editConfig?.(files.main) ?? files.main)
     .replaceAll(`127.0.0.1:${DEFAULT_PORTS.smtpPort}`, inbox.smtpAddress)
     .replaceAll(`http://127.0.0.1:${DEFAULT_PORTS.httpPort}`, inbox.url);
-  const flags = [
-    `--config.extensions=${await writeExtensions(cleanup, files.extensions)}`,
-    '--no-web.cors-wildcard',
-  ];
+  const flags = [`--config.extensions=${await writeExtensions(cleanup, files.extensions)}`];
   const cluster = cleanup.use(new DemoCluster(members, config, flags));
   const alerts = cleanup.use(new AlertSender(cluster));
   const phones = new Phones();

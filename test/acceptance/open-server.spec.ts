@@ -26,13 +26,12 @@ async function start(flags: readonly string[]): Promise<Server> {
 const logs = (server: Server, text: string): Promise<unknown> =>
   eventually(() => server.program.output.includes(text), text);
 
-it('warns at startup that access control was removed, and that websites can read alerts', async () => {
+it('warns at startup that access control was removed', async () => {
   const guarded = await start(files.flags);
   await guarded.stop();
-  expect(guarded.program.output).not.toMatch(/access control is disabled|Any website/);
+  expect(guarded.program.output).not.toContain('access control is disabled');
   const open = await start([]);
-  await logs(open, 'level=WARN msg="Any website can read alerts');
-  expect(open.program.output).toContain('level=WARN msg="access control is disabled');
+  await logs(open, 'level=WARN msg="access control is disabled');
 });
 
 it('warns about an ignored document in the web configuration', async () => {
@@ -43,15 +42,18 @@ it('warns about an ignored document in the web configuration', async () => {
   );
 });
 
-it('allows only the listed origin with --no-web.cors-wildcard', async () => {
-  const karma = 'http://karma.example.org';
-  const server = await start(['--no-web.cors-wildcard', `--web.allow-origin=${karma}`]);
-  const allowed = async (origin: string): Promise<unknown> => {
-    const { headers } = await httpRequest(`${server.url}/api/v2/alerts`, { headers: { origin } });
-    return headers['access-control-allow-origin'];
-  };
-  expect([await allowed(karma), await allowed('https://other.example')]).toEqual([
-    karma,
-    undefined,
-  ]);
-});
+it.each([[[]], [['--no-web.cors-wildcard']]])(
+  'allows only the listed origin with flags %j',
+  async (flags) => {
+    const karma = 'http://karma.example.org';
+    const server = await start([...flags, `--web.allow-origin=${karma}`]);
+    const allowed = async (origin: string): Promise<unknown> => {
+      const { headers } = await httpRequest(`${server.url}/api/v2/alerts`, { headers: { origin } });
+      return headers['access-control-allow-origin'];
+    };
+    expect([await allowed(karma), await allowed('https://other.example')]).toEqual([
+      karma,
+      undefined,
+    ]);
+  },
+);

@@ -132,10 +132,13 @@ describe('a cross-origin page', () => {
       expect((await post(path, { ...ALICE, ...headers }, '[]')).status).toBe(403);
   });
 
-  it('can still read', async () => {
+  it('gets no CORS header, so a browser hides the response from it', async () => {
     const headers = { ...ALICE, origin: 'https://evil.example' };
     const response = await to('/api/v2/alerts', { headers });
-    expect([response.status, response.headers['access-control-allow-origin']]).toEqual([200, '*']);
+    expect([response.status, response.headers['access-control-allow-origin']]).toEqual([
+      200,
+      undefined,
+    ]);
   });
 
   it('can make changes if --web.allow-origin allows it', async () => {

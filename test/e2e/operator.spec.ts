@@ -71,7 +71,6 @@ function operatorArgs({ name, webPort, gossipPort }: Pod, pods: readonly Pod[]):
     `--cluster.peer-name=${name}`,
     '--cluster.label=monitoring/main',
     '--cluster.reconnect-timeout=5m',
-    '--no-web.cors-wildcard',
     ...alertmanagerSpec.additionalArgs.map(
       (arg) => `--${arg.name}=${arg.value.replace(MOUNT, root)}`,
     ),

@@ -14,7 +14,6 @@ export interface AlertmanagerSpec {
   readonly replicas?: number;
   readonly minReadySeconds?: number | undefined;
   readonly forceEnableClusterMode?: boolean;
-  readonly additionalConfigString?: string;
   readonly resources?: object;
 }
 

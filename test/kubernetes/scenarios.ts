@@ -105,10 +105,6 @@ async function migrateOperator({ trial, namespace, images }: Context): Promise<v
       delaySeconds: seconds,
       minReadySeconds: seconds,
       forceEnableClusterMode: spec.forceEnableClusterMode ?? false,
-      // The names that the template adds to `additionalArgs`.
-      extraArgs: (spec.additionalConfigString?.match(/(?<="name" ")[^"]+/g) ?? []).map(
-        (name) => `--${name}`,
-      ),
       resources: spec.resources,
     });
     await namespace.apply(objects);

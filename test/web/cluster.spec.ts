@@ -122,6 +122,23 @@ describe('the web UI of a cluster', () => {
     await page.close();
   });
 
+  it('names a member that is not admitted, with the flag that admits it', async () => {
+    const [own, other] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
+    const world = await World.start({ flags: [`--cluster.listen-address=${own}`] });
+    worlds.push(world);
+    // Each world has its own receiver URL, so the files differ.
+    const flags = [`--cluster.listen-address=${other}`, `--cluster.peer=${own}`];
+    worlds.push(await World.start({ flags: [...flags, '--cluster.peer-name=visitor'] }));
+
+    const { page } = await browser.open(world.at('#/status'));
+
+    const problem = page
+      .locator('.cluster-problem')
+      .filter({ hasText: 'Member visitor is not admitted' });
+    expect(await problem.innerText({ timeout: WAIT_MS })).toContain(`add --cluster.peer=${other}`);
+    await page.close();
+  });
+
   it('names the member that makes load balancing unsafe', async () => {
     const [world] = await startPair(['--no-cluster.share-alerts']);
 

@@ -45,7 +45,6 @@ spec:
             - --config.file=/etc/tocsin/tocsin.yml
             - --config.extensions=/etc/tocsin/extensions.yml
             - --storage.path=/alertmanager
-            - --no-web.cors-wildcard
             - --cluster.listen-address=[$(POD_IP)]:9094
             - --cluster.advertise-address=[$(POD_IP)]:9094
             - --cluster.peer=tocsin-peers:9094

@@ -43,7 +43,6 @@ spec:
             - --config.file=/etc/tocsin/tocsin.yml
             - --config.extensions=/etc/tocsin/extensions.yml
             - --storage.path=/alertmanager
-            - --no-web.cors-wildcard
             - --storage.url=postgres://tocsin@postgres:5432/tocsin?passfile=/etc/tocsin/database/pgpass
             - --cluster.advertise-address=[$(POD_IP)]:9093
           env:

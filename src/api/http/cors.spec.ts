@@ -26,7 +26,7 @@ function preflight(policy: CorsPolicy, origin: string, method: string, requested
 }
 
 describe.each<[string, Partial<CorsFlags>]>([
-  ['the default wildcard', {}],
+  ['--web.cors-wildcard', {}],
   ['--web.allow-origin=*', { webAllowOrigins: ['*'] }],
 ])('%s', (_, flags) => {
   it.each([
@@ -59,7 +59,7 @@ describe('an origin in --web.allow-origin', () => {
     ]);
   });
 
-  it('is the only one allowed with --no-web.cors-wildcard or access control', () => {
+  it('is the only one allowed without --web.cors-wildcard, or with access control', () => {
     for (const policy of [policyOf({ ...flags, webCorsWildcard: false }), policyOf(flags, true)]) {
       expect(preflight(policy, KARMA, 'GET')).toBe(`${KARMA} with credentials`);
       expect(preflight(policy, OTHER, 'GET')).toBe('denied');

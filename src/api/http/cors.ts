@@ -38,7 +38,7 @@ export function compileOriginPattern(pattern: string): (origin: string) => boole
 export class CorsPolicy {
   readonly #listed: readonly string[];
   readonly #patterns: readonly ((origin: string) => boolean)[];
-  readonly #hasDefaultWildcard: boolean;
+  readonly #hasWildcard: boolean;
   readonly #hasAccessControl: () => boolean;
 
   constructor(
@@ -47,7 +47,7 @@ export class CorsPolicy {
   ) {
     this.#listed = flags.webAllowOrigins;
     this.#patterns = flags.webCorsOrigins.map(compileOriginPattern);
-    this.#hasDefaultWildcard = flags.webCorsWildcard && flags.webCorsOrigins.length === 0;
+    this.#hasWildcard = flags.webCorsWildcard && flags.webCorsOrigins.length === 0;
     this.#hasAccessControl = hasAccessControl;
   }
 
@@ -94,6 +94,6 @@ export class CorsPolicy {
   }
 
   #allowsAnyOrigin(): boolean {
-    return (this.#hasDefaultWildcard && !this.#hasAccessControl()) || this.#listed.includes('*');
+    return (this.#hasWildcard && !this.#hasAccessControl()) || this.#listed.includes('*');
   }
 }
