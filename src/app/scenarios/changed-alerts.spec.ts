@@ -79,6 +79,24 @@ describe('.Alerts.Changed', () => {
     expect(lastChanged(engine)).toBe('C');
   });
 
+  it('has an alert that has fired again without send_resolved, which alone sends nothing', async () => {
+    const engine = await start({
+      ...FILES,
+      main: FILES.main.replace('receiver: chat', 'receiver: phone'),
+    });
+    engine.resolve('B');
+    await engine.until('02:06:00');
+    engine.fire('B');
+    await engine.until('02:11:00');
+    expect(engine.notified).toHaveLength(1);
+    engine.fire('C');
+    await engine.until('02:16:00');
+    expect(lastChanged(engine, 'phone')).toBe('B C');
+    engine.fire('D');
+    await engine.until('02:21:00');
+    expect(lastChanged(engine, 'phone')).toBe('D');
+  });
+
   it('has an alert that pages an escalation step again, although its resolution was not sent', async () => {
     const engine = await start({
       ...FILES,
