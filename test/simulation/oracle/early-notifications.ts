@@ -1,6 +1,6 @@
 // Notifications before `group_wait` or `group_interval` has elapsed. Escalation steps have timers of their own.
 import { isAudit, hasSteps, minIntervalMs, routedIntegrations } from '../configuration.ts';
-import { type Interval, overlapsAny } from '../intervals.ts';
+import { containing, type Interval, overlapsAny } from '../intervals.ts';
 import type { Delivery } from '../observations.ts';
 import type { AlertHistory } from './alert-history.ts';
 import { describeDelivery, type Evidence, firstAlertOf, groupMembers } from './evidence.ts';
@@ -60,6 +60,9 @@ function isBeforeGroupInterval(
   { atMs, replica, integration, firing }: Delivery,
 ): boolean {
   if (previous.replica !== replica || previous.firing.length === 0) return false;
+  // Another replica's flush may have ended the group while that message waited.
+  const hasEnded = members.every((each) => !containing(each.firing.certainly, previous.atMs));
+  if (plan.replicas > 1 && hasEnded) return false;
   const isStep = hasSteps(plan) && !isAudit(integration);
   if (isStep && firing.some((id) => !previous.firing.includes(id))) return false;
   const flushMs = conditions.earliestFlushMs(previous) - minIntervalMs(plan, integration);
