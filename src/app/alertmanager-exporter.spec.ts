@@ -57,7 +57,7 @@ async function start(exportOnShutdown?: boolean, { isLoaded = true } = {}): Prom
     clock: new WatchedClock(clock),
     config: { load: () => Promise.resolve(config) },
     notifiers: new NotifierAdapter(),
-    flags: Object.assign({}, flagsOf(), { exportOnShutdown }),
+    flags: { ...flagsOf(), exportOnShutdown },
     storage: Object.assign(storageOf(disk, store), { directory }),
     logger,
     hasApi: false,
