@@ -1,6 +1,7 @@
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { AlertSharing } from '../../alerts/sharing/alert-sharing.ts';
 import { zabbix } from '../../alerts/sources/testing/messages.ts';
@@ -11,6 +12,7 @@ import { AcknowledgementsService } from '../../on-call/acknowledgements/acknowle
 import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import { stopApplication } from '../lifecycle.ts';
+import type { Files } from '../testing/engine.ts';
 import { type ClusterReplica, type ReplicaOptions, TestCluster } from '../testing/test-cluster.ts';
 
 const MINUTE = 60_000;
@@ -32,7 +34,7 @@ function mainFile(webhook: string): string {
   return `
 route: { receiver: team, group_by: [alertname], group_wait: 5s, group_interval: 30s }
 inhibit_rules: [{ source_matchers: ['alertname="Outage"'], target_matchers: ['alertname=~"Disk.*"'] }]
-receivers: [{ name: team, webhook_configs: [{ ${webhook} }] }]`;
+receivers: [{ name: team, webhook_configs: [{ ${webhook} }] }, { name: manager }]`;
 }
 
 /** Starts a replica whose only receiver pages `team`. */
@@ -48,11 +50,8 @@ function start(name: string, team: string, options: ReplicaOptions = {}): Promis
   return cluster.start(name, { files, notifier, ...options });
 }
 
-async function startSites(options?: ReplicaOptions): Promise<[ClusterReplica, ClusterReplica]> {
-  const sites = [
-    await start('east', 'east', options),
-    await start('west', 'west', options),
-  ] as const;
+async function startSites(): Promise<[ClusterReplica, ClusterReplica]> {
+  const sites = [await start('east', 'east'), await start('west', 'west')] as const;
   await cluster.advance(15_000);
   return [...sites];
 }
@@ -129,7 +128,14 @@ describe('two sites', () => {
   });
 
   it("do not end each other's acknowledgements of new alerts", async () => {
-    const [east] = await startSites();
+    const extensions =
+      'receivers: [{ name: team, follow_ups: [{ unless: acknowledged, after: 1h, receiver: manager }] }]';
+    const filesOf = (team: string): Files => ({
+      main: mainFile(`url: 'http://pager/${team}'`),
+      extensions,
+    });
+    const east = await start('east', 'east', { files: filesOf('east') });
+    await start('west', 'west', { files: filesOf('west') });
     fire(east, ['Disk']);
     await cluster.advance(MINUTE);
     await acknowledge(east, true);
@@ -221,7 +227,10 @@ describe('two sites', () => {
     const replicas: ClusterReplica[] = [];
     for (const [name, team] of Object.entries({ a: 'east', b: 'east', c: 'west' })) {
       writeFileSync(path, `http://pager/${team}`);
-      replicas.push(await start(name, team, { files }));
+      const starting = start(name, team, { files });
+      // Startup needs turns of the virtual clock after it has read the file in real time.
+      while ((await Promise.race([starting, wait(1)])) === undefined) await cluster.advance(0);
+      replicas.push(await starting);
     }
     await cluster.advance(15_000);
     const others = replicas.map((each) => sharingOf(each).otherSitePeers.toSorted());
