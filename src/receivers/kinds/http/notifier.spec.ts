@@ -212,6 +212,14 @@ describe('.Thread', () => {
     expect(await threadAt(1)).toBe(await threadAt(2));
   });
 
+  it('ignores other text in the notification log', async () => {
+    const { result } = await send({ json: '{{ .Thread }}' }, { alerts: [a] });
+    const recorded = (result.kind === 'sent' && result.receiverData) || [];
+    const receiverData = new Map([...recorded, ['thread', 'x&to=other']]);
+    const { body } = await send({ json: '{{ .Thread }}' }, { alerts: [a], receiverData });
+    expect(body).toMatch(/^"?[0-9a-f]{64}"?$/);
+  });
+
   it('of a digest does not replace the threads of its groups', async () => {
     const digest = [aNotification(), aNotification({ groupKey: 'b' })];
     const { result } = await send({ json: '{{ .Thread }}' }, { digest });

@@ -8,7 +8,7 @@ import { configOf } from '../../testing/configs.ts';
 import { aNotification } from '../../testing/notifications.ts';
 import { receiverDeps } from '../../testing/samples.ts';
 import { failingTemplating } from '../../testing/templating.ts';
-import { startServer, type TestServer } from '../../testing/test-server.ts';
+import { type Received, startServer, type TestServer } from '../../testing/test-server.ts';
 import { Opened } from '../../testing/using.ts';
 import { telegram } from './index.ts';
 import { telegramSchema } from './schema.ts';
@@ -172,5 +172,29 @@ it('fails with a retry when a request exceeds the timeout', async () => {
     kind: 'failed',
     retry: true,
     message: expect.stringContaining('configured telegram timeout reached (5s)'),
+  });
+});
+
+describe('a group that has become a supergroup', () => {
+  const migrated = { ok: false, error_code: 400, parameters: { migrate_to_chat_id: -1007 } };
+
+  it('is followed as Telegram reports, whatever the notification log says', async () => {
+    const chatOf = ({ body }: Received): string =>
+      String((JSON.parse(body) as { chat_id: unknown }).chat_id);
+    const server = opened.add(
+      await startServer({
+        respond: (request, response) =>
+          chatOf(request) === '-7'
+            ? response.writeHead(400).end(JSON.stringify(migrated))
+            : response.end(JSON.stringify(OK)),
+      }),
+    );
+    const settings = { api_url: server.origin, bot_token: new Secret('12:ab'), chat_id: -7 };
+    const notifier = telegram.build(configOf(telegramSchema, settings), receiverDeps());
+    opened.add({ close: async () => notifier.close?.() });
+    const notification = aNotification({ receiverData: new Map([['movedToChat', '-7 99']]) });
+    await notifier.notify(notification, new AbortController().signal);
+    await notifier.notify(notification, new AbortController().signal);
+    expect(server.received.map(chatOf)).toEqual(['-7', '-1007', '-1007']);
   });
 });

@@ -1,7 +1,7 @@
 import type { NotificationWarning } from '../../../contract/history.ts';
 import { CodedError, summarizeError } from '../../../base/errors.ts';
 import { withTimeout } from '../../../base/timeout.ts';
-import type { ReceiverData, SendResult } from '../../../notify/notifier.ts';
+import type { SendResult } from '../../../notify/notifier.ts';
 import { attempt, unrecognizedResponse } from '../../http/attempt.ts';
 import { type SendWithButton, withButton } from '../../buttons/with-button.ts';
 import type { ReceiverDeps } from '../../deps.ts';
@@ -20,8 +20,6 @@ import { groupLink } from '../../texts/alerts-link.ts';
 import { telegramPayload, type TelegramText, telegramText, withoutMarkup } from './payload.ts';
 import type { TelegramConfig } from './schema.ts';
 
-/** Notification log key for the chat's new ID after a migration. */
-const MOVED_TO = 'movedToChat';
 /** Allows one immediate retry without markup and one with a migrated chat ID. */
 const MAX_REQUESTS = 3;
 /** The flush's timeout does not abort a request, so it needs its own. Equal to that of an SMTP response. */
@@ -39,11 +37,11 @@ export function createTelegramSend(config: TelegramConfig, deps: ReceiverDeps): 
       ? withIntegrationTimeout(clock, timeout, signal, run)
       : withTimeout(clock, DEFAULT_TIMEOUT_MS, 'no response within 5 minutes', signal, run);
   // Cached: a rate-limited chat allows one request at a time, so a notification that had to rediscover the ID would
-  // never succeed.
+  // never succeed. Not in the notification log, where a forged entry would redirect notifications to any chat.
   const moved = new Map<string, string>();
   const post = async (
     rendered: TelegramText,
-    ...[sender, notification, signal, button]: Parameters<SendWithButton>
+    ...[sender, , signal, button]: Parameters<SendWithButton>
   ): Promise<SendResult> => {
     let message = rendered;
     const buttonToken = button?.();
@@ -55,9 +53,8 @@ export function createTelegramSend(config: TelegramConfig, deps: ReceiverDeps): 
     } catch (error) {
       return { kind: 'failed', retry: true, reason: 'other', ...summarizeError(error) };
     }
-    const { receiverData = new Map() } = notification;
     const configured = chatId;
-    chatId = moved.get(configured) ?? movedChat(receiverData, configured) ?? configured;
+    chatId = moved.get(configured) ?? configured;
     const url = `${config.apiUrl}/bot${token}/sendMessage`;
     const warnings: NotificationWarning[] = [];
     for (let left = MAX_REQUESTS; ; left--) {
@@ -74,11 +71,7 @@ export function createTelegramSend(config: TelegramConfig, deps: ReceiverDeps): 
           describe: (response) => describe(response, seen),
         }),
       );
-      if (result.kind === 'sent') {
-        const data = new Map([...receiverData, [MOVED_TO, `${configured} ${chatId}`]]);
-        const sent = chatId === configured ? result : { ...result, receiverData: data };
-        return withWarnings(sent, warnings);
-      }
+      if (result.kind === 'sent') return withWarnings(result, warnings);
       if (left > 1 && seen.movedTo !== undefined && seen.movedTo !== chatId) {
         chatId = seen.movedTo;
         moved.set(configured, chatId);
@@ -101,13 +94,6 @@ export function createTelegramSend(config: TelegramConfig, deps: ReceiverDeps): 
 interface FixableError {
   movedTo?: string;
   isMarkup?: boolean;
-}
-
-/** The migrated chat ID, if an earlier notification recorded one. */
-function movedChat(data: ReceiverData, configured: string): string | undefined {
-  const noted = data.get(MOVED_TO);
-  const [from, to] = typeof noted === 'string' ? noted.split(' ') : [];
-  return from === configured ? to : undefined;
 }
 
 /** @throws CodedError if the file is unreadable or does not contain an integer */
