@@ -16,8 +16,9 @@ export function answerIdOfCall(callId: string): string {
 
 /** The URL that receives the outcome of a call to `line`, and the ID that it reports on. */
 export function statusUrlOf(answerUrl: string, line: string): { url: string; callId: string } {
-  const suffix = hash('sha256', line).slice(0, SUFFIX_LENGTH);
   const token = answerUrl.slice(answerUrl.lastIndexOf('/') + 1);
+  // `line` is a hash of credentials, and the ID is gossiped. Without the token, it cannot be used to test guesses.
+  const suffix = hash('sha256', `${token} ${line}`).slice(0, SUFFIX_LENGTH);
   return { url: `${answerUrl}?call=${suffix}`, callId: answerIdOf(token) + suffix };
 }
 
