@@ -58,6 +58,12 @@ describe('resolvePeers', () => {
     expect(found.unresolved).toEqual([]);
   });
 
+  it('writes an IPv6 address as members advertise it, and keeps a zone', async () => {
+    const peers = ['FD00:0:0:0:0:0:0:1', '::ffff:10.0.0.9', 'fe80::1%eth0'].map(peer);
+    const found = await resolvePeers(peers, names, clock, 15_000, signal);
+    expect(hosts(found)).toEqual(['fd00::1', '10.0.0.9', 'fe80::1%eth0']);
+  });
+
   it('reports unresolved names and continues', async () => {
     const found = await resolvePeers(
       [peer('nowhere'), peer('10.0.0.9')],

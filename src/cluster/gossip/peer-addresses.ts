@@ -1,8 +1,10 @@
+import { isIPv6 } from 'node:net';
 import type { Clock } from '../../base/clock.ts';
 import type { Resolver } from '../../base/dns/resolver.ts';
 import { type Endpoint, splitHostPort } from '../../base/endpoint.ts';
 import { CodedError, messageOf } from '../../base/errors.ts';
 import { withTimeout } from '../../base/timeout.ts';
+import { canonicalAddress } from './wire/address.ts';
 
 /** A `host:port` from a flag. Unlike in an `Endpoint`, the host may be a DNS name. */
 export interface HostPort {
@@ -47,7 +49,7 @@ export async function resolvePeers(
     withTimeout(clock, timeoutMs, 'resolve timeout exceeded', signal, (limited) =>
       resolver.addresses(peer.host, limited),
     ).then(
-      (hosts) => ({ peer, hosts }),
+      (hosts) => ({ peer, hosts: hosts.map(asAdvertised) }),
       (error: unknown) => ({ peer, hosts: [], error: messageOf(error) }),
     );
   const endpoints = new Map<string, Endpoint>();
@@ -58,4 +60,9 @@ export async function resolvePeers(
     if (error !== undefined) unresolved.push({ peer, error });
   }
   return { lookups, endpoints: [...endpoints.values()], unresolved };
+}
+
+/** Members are compared with configured addresses as text. An address with a zone stays, because dialing needs the zone. */
+function asAdvertised(host: string): string {
+  return isIPv6(host) && !host.includes('%') ? canonicalAddress(host) : host;
 }
