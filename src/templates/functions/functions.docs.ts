@@ -42,5 +42,6 @@ export const FUNCTION_DOCS: Readonly<Record<string, string>> = {
   tocsinSections: INTERNAL,
   tocsinVisible: INTERNAL,
   tocsinCaptions: INTERNAL,
+  tocsinMissed: INTERNAL,
   tocsinSplitLabelDump: INTERNAL,
 };
