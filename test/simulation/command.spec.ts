@@ -28,8 +28,8 @@ describe('npm run simulate', () => {
     expect(simulate(PLAN, PLAN, MUTATION, '--max-failures=2').status).toBe(0);
     expect(simulate(PLAN, PLAN, MUTATION, '--max-failures=1').status).toBe(1);
     const { status, stdout } = simulate(
-      'test/simulation/plans/mutations/a-failed-send-counts-as-sent.json',
-      '--mutation=a failed send counts as sent',
+      'test/simulation/plans/mutations/a-missed-alert-is-never-reported.json',
+      '--mutation=a missed alert is never reported',
       '--max-failures=1',
     );
     expect(stdout).toContain('lost a page or a step: ');

@@ -138,7 +138,7 @@ function isOldAndRemote(resolution: Post, post: Post): boolean {
  */
 function firingPeriods(
   posts: readonly Post[],
-  { plan, deliveries, contract: { skew }, conditions }: Circumstances,
+  { plan, deliveries, downtimes, contract: { skew }, conditions }: Circumstances,
 ): FiringHistory {
   const certainly: Interval[] = [];
   const possibly: Interval[] = [];
@@ -187,12 +187,12 @@ function firingPeriods(
   }
   const { held, bridged } = holdsOf(posts, conditions);
   const afterGapsMs = [...laterStarts(union(possibly)), ...afterExpiries(posts)];
-  // A hold also ends when the peer returns. If the alert is then resolved, its next post is a new firing.
+  // A hold also ends within the alert's lifetime after the peer's return. Its next post is then a new firing.
+  const { id = '', sentMs = 0, endsAtMs = 0 } = posts[0] ?? {};
   const unreported = bridged.filter(
     (hold) =>
-      !deliveries.some(
-        ({ atMs, resolved }) => resolved.includes(posts[0]?.id ?? '') && containing([hold], atMs),
-      ),
+      downtimes.some(({ toMs }) => hold[1] <= toMs + endsAtMs - sentMs) &&
+      !deliveries.some(({ atMs, resolved }) => resolved.includes(id) && containing([hold], atMs)),
   );
   return {
     firing: { certainly: union(certainly), possibly: union(possibly) },

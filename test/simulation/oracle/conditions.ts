@@ -74,6 +74,12 @@ export class Conditions {
     return restart?.startMs ?? earliestMs;
   }
 
+  /** When a call may have begun to wait for the phone. Other notifications do not wait. */
+  queuedSinceMs({ integration, atMs }: Delivery): number {
+    if (!isPhone(this.#plan, integration)) return atMs;
+    return containing(union(this.#linePeriods(integration), SLACK_MS), atMs)?.[0] ?? atMs;
+  }
+
   /** When faults of a kind affect one replica, or without `replica` all of them. Likewise for `integration`. */
   periodsOf(kind: Fault['kind'], replica?: number, integration = ''): Interval[] {
     const alone = this.#plan.replicas === 1 ? 0 : -1;

@@ -95,6 +95,13 @@ function hasNews(evidence: Evidence, earlier: readonly Delivery[], delivery: Del
     if (isFiring && hasUnsentResolution(evidence, id, [last.atMs, delivery.atMs], delivery))
       return true;
     const alert = alerts.find((each) => each.id === id);
+    // As in Alertmanager, an alert is new again after a message of its group has omitted it, because it was muted.
+    if (
+      isFiring &&
+      last !== previous &&
+      overlapsAny([last.atMs, previous.atMs], alert?.muted.possibly ?? [])
+    )
+      return true;
     const sinceMs = conditions.earliestFlushMs(last);
     const hasRefired = alert?.refiringsMs.some(
       (fromMs) => sinceMs < fromMs && fromMs < delivery.atMs && (!isFiring || last.atMs < fromMs),
@@ -143,7 +150,8 @@ function earliestRestartMs(evidence: Evidence, id: string, earlier: readonly Del
   const level = escalationIntegrations(plan).indexOf(last.integration);
   const delays = last.resolved.length > 0 ? level + 1 : 0;
   const turn = listings.findLast((each) => level < 0 || !reportsOthers(evidence, alert, each));
-  return Math.min(last.atMs - delays * (plan.settings.escalation?.afterMs ?? 0), turn?.atMs ?? 0);
+  const turnMs = turn === undefined ? 0 : evidence.conditions.queuedSinceMs(turn);
+  return Math.min(last.atMs - delays * (plan.settings.escalation?.afterMs ?? 0), turnMs);
 }
 
 /** An integration without resolutions is notified again after one that the team got, which is judged by itself. */

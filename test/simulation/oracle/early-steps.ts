@@ -209,7 +209,11 @@ function possiblyWaiting(
     const [, endMs = startMs] = containing(episodes, startMs) ?? [];
     // A notification just after a new firing may still be about the previous one.
     const announced = listings
-      .filter((each) => !restartsMs.includes(startMs) || !reportsOthers(evidence, alert, each))
+      .filter(
+        (each) =>
+          !restartsMs.includes(startMs) ||
+          (!reportsOthers(evidence, alert, each) && conditions.queuedSinceMs(each) > startMs),
+      )
       .find(
         (each) => (startMs === firstMs ? each.atMs : conditions.earliestFlushMs(each)) > startMs,
       );

@@ -124,6 +124,10 @@ function overdueTimers(evidence: Evidence, incident: Incident, step: Step): Find
       overlapsAny([dueMs, missed[0]], alert.acknowledged.possibly),
     );
     if (reaching.length > 0 && isAnswered) return [];
+    // Likewise, a step that was reached outside its hours is paged only for those of its alerts that are still open.
+    const timer: Interval = [dueMs - afterMs, missed[0]];
+    const isDeferred = overlapsAny(timer, conditions.offDuty(integration));
+    if (isDeferred && !members.some(({ waiting }) => covers(waiting, timer))) return [];
     return [
       {
         kind: announcedMs.includes(toMs) ? 'late step' : 'lost step',

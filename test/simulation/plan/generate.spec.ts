@@ -63,7 +63,10 @@ describe('the generator', () => {
 
   it('would miss a sender that no plan has', () => {
     const plans = PLANS.filter(({ senders }) => senders[0]?.program !== 'vmalert');
-    expect(unreached(planType(), plans, 'plan')).toEqual(['plan.senders[].program("vmalert")']);
+    expect(unreached(planType(), plans, 'plan')).toEqual([
+      'plan.senders[].program("vmalert")',
+      'plan.senders[].evalDelayMs(number)',
+    ]);
   });
 
   it('uses Prometheus in most plans', () => {
