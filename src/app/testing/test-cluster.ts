@@ -151,7 +151,8 @@ export class TestCluster {
       },
     });
     if (httpSender !== undefined) app.get(HttpClients).create = () => httpSender;
-    await Promise.all([startApplication(app), base.advance(0)]);
+    await base.complete(startApplication(app));
+    await base.advance(0);
     return new ClusterReplica({ app, cluster, clock, disk, storage });
   }
 }
