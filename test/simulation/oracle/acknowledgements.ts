@@ -84,13 +84,12 @@ function acknowledgedEscalation(
 
 /** As in Alertmanager, a message that is due for another alert still lists those that the step shows as firing. */
 function isOnlyListed(evidence: Evidence, { id }: AlertHistory, delivery: Delivery): boolean {
-  const { integration, atMs, firing } = delivery;
-  return (
-    containing(shownFiring(evidence, integration, id), atMs - 1) !== undefined &&
-    evidence.alerts.some(
-      (each) => firing.includes(each.id) && acknowledgedMs(evidence, each, delivery) === undefined,
-    )
-  );
+  const { integration, atMs, firing, resolved } = delivery;
+  const wasShown = (each: string): boolean =>
+    containing(shownFiring(evidence, integration, each), atMs - 1) !== undefined;
+  const isOpen = (each: AlertHistory): boolean =>
+    firing.includes(each.id) && acknowledgedMs(evidence, each, delivery) === undefined;
+  return wasShown(id) && (resolved.some(wasShown) || evidence.alerts.some(isOpen));
 }
 
 /** Whether the alert had already escalated, and a partition resolved it falsely after `sinceMs`. */
