@@ -81,7 +81,8 @@ export class Destinations implements DestinationQueues {
     const group = `${notification.groupKey} ${nameOf(integration)}`;
     const isEdit = destination?.isEdit === true;
     const priority = priorityOf(integration, notification, isEdit);
-    const allowsDigest = digest && !isEdit && destination?.readBy === 'people';
+    const isSentAlone = !digest || isEdit || notification.kind === 'test';
+    const allowsDigest = !isSentAlone && destination?.readBy === 'people';
     const scope = integration.phoneLine ?? integration;
     const audience = allowsDigest
       ? { integration, scope, readers: destination.readers }
