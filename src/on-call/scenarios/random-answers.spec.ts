@@ -18,8 +18,8 @@ const FLUSH_MS = MINUTE_MS + TICK_MS;
 /** How long a call can wait for the line after its flush. */
 const QUEUE_MS = 2 * MINUTE_MS;
 const STEPS = [
-  '[{ by: email }, { after: 0s, by: call, repeat_interval: 2m }, { after: 3m, by: call, to: backup }]',
-  '[{ by: call }, { after: 2m, by: call, to: backup, repeat_interval: 2m }]',
+  '[{ by: email }, { after: 0s, by: call, repeat_interval: 2m30s }, { after: 3m, by: call, to: backup }]',
+  '[{ by: call }, { after: 2m, by: call, to: backup, repeat_interval: 2m30s }]',
 ];
 
 /** One firing. Its `instance` label is never reused. */
