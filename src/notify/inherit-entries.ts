@@ -4,8 +4,8 @@ import { isUndeliveredCall } from '../contract/call-outcomes.ts';
 import type { PipelineDependencies } from './dependencies.ts';
 import { deliveryOf } from './log/alert-delivery.ts';
 import { mayShowFiring } from './log/delivery-state.ts';
-import { inheritanceOf, withInheritance } from './log/inheritance-note.ts';
-import { loggedCallId, withCallId } from './log/log-entry.ts';
+import { loggedCallId } from './log/log-entry.ts';
+import { NOTES } from './log/notes.ts';
 import type { SentNotification } from './log/receiver-log.ts';
 import type { Target } from './pending-notification.ts';
 
@@ -31,7 +31,8 @@ export function inheritEntry(
   const existing = log.query(groupKey);
   const notifiedAtMs = previous.notifiedAtMs ?? previous.timestampMs;
   // A notification under the new key has reported any earlier resolution, although Prometheus still resends it.
-  const reportedAtMs = existing && !inheritanceOf(existing) ? existing.timestampMs : -Infinity;
+  const reportedAtMs =
+    existing && !NOTES.inheritance.read(existing) ? existing.timestampMs : -Infinity;
   const isCovered = (alert: Alert): boolean => {
     const delivery = deliveryOf(previous, hash(alert.labels));
     return firingOf(alert).hasEnded
@@ -52,14 +53,14 @@ export function inheritEntry(
   // Prometheus resends resolved alerts for 15 minutes.
   const isReported = (each: bigint): boolean =>
     !mayShowFiring(previous.delivery, each) && deliveryOf(existing, each).listedAs === undefined;
-  const data = existing?.receiverData ?? withCallId(new Map(), callId);
   const inheritance = { inheritedFrom: groupName, isCombined: existing !== undefined };
   const entry: SentNotification = {
     firing: [...(existing?.firing ?? []), ...listed],
     resolved: [...(existing?.resolved ?? []), ...previous.resolved.filter(isReported)],
     marks: [...previous.delivery.marks].filter(([each]) => marked.has(each) || isReported(each)),
     retention: 'everything',
-    receiverData: withInheritance(data, inheritance, atMs),
+    receiverData: existing?.receiverData ?? new Map(),
+    notes: existing === undefined ? { callId, inheritance } : { inheritance },
     expiryMs: Math.max(previous.expiresAtMs, existing?.expiresAtMs ?? 0) - atMs,
   };
   void log.record(groupKey, entry, atMs);

@@ -5,12 +5,11 @@ import type { IntegrationLog, PipelineDependencies } from './dependencies.ts';
 import type { LogEvidence } from './flush-trace.ts';
 import type { Flush } from './flush.ts';
 import { deliveryOf, lastFiringAtMs, listedStatusOf } from './log/alert-delivery.ts';
-import { inheritanceOf } from './log/inheritance-note.ts';
 import { type LogEntry, loggedCallId } from './log/log-entry.ts';
-import { senderOf } from './log/sender-note.ts';
+import { NOTES } from './log/notes.ts';
 import { mayShowPredicate, muteActionOf } from './decision/mute-action.ts';
 import { type Integration, parseIntegrationName } from './notifier.ts';
-import { omittedPredicate } from './omitted-alerts.ts';
+import { omittedPredicate } from './log/omitted-alerts.ts';
 import type { FlushShift } from './paging.ts';
 import type { Subject, Target } from './pending-notification.ts';
 
@@ -181,9 +180,9 @@ function entryEvidence(integration: Integration, entry: LogEntry, deps: Evidence
   return {
     integration,
     atMs,
-    sender: senderOf(entry),
+    sender: NOTES.sender.read(entry),
     isUnconfirmed,
-    ...inheritanceOf(entry),
+    ...NOTES.inheritance.read(entry),
     call,
     statusOf,
     pagedAtMs,

@@ -2,7 +2,7 @@
 // with its stored response, even if that is an error.
 import type { Random } from '../../base/random.ts';
 import { contentDigest, identifyAttempt, replacementKey } from './idempotency.ts';
-import type { AttemptIdentity } from '../log/unconfirmed.ts';
+import type { AttemptIdentity } from '../log/notes.ts';
 import type { Notification, SendFailure } from '../notifier.ts';
 import type { Subject } from '../pending-notification.ts';
 import type { SendStates } from './send-states.ts';

@@ -1,7 +1,7 @@
 import { createHash, hash } from 'node:crypto';
 import type { Random } from '../../base/random.ts';
 import { confirmedEntry, type LogEntry } from '../log/log-entry.ts';
-import type { AttemptIdentity } from '../log/unconfirmed.ts';
+import type { AttemptIdentity } from '../log/notes.ts';
 import type { Notification } from '../notifier.ts';
 import type { Subject } from '../pending-notification.ts';
 

@@ -1,6 +1,6 @@
 import { lastFiringAtMs } from './alert-delivery.ts';
-import { inheritanceOf } from './inheritance-note.ts';
 import { confirmedEntry, type LogEntry } from './log-entry.ts';
+import { NOTES } from './notes.ts';
 
 export interface LoggedNotification {
   readonly atMs: number;
@@ -25,7 +25,7 @@ export class LatestNotifications {
   }
 
   add(entry: LogEntry): void {
-    if (!confirmedEntry(entry) || inheritanceOf(entry)) return;
+    if (!confirmedEntry(entry) || NOTES.inheritance.read(entry)) return;
     const atMs = entry.notifiedAtMs ?? entry.timestampMs;
     this.#any = later(this.#any, { atMs, entry });
     const firingAtMs = lastFiringAtMs(entry);

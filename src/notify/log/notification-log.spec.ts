@@ -14,7 +14,6 @@ import {
   encodeMeshEntry,
   logRecordKey,
 } from '../../state/records/wire/mesh-entry.ts';
-import { withInheritance } from './inheritance-note.ts';
 import { NotificationLog } from './notification-log.ts';
 import type { LogJournal, ReceiverLog, SentNotification } from './receiver-log.ts';
 import { NotificationLogMetrics } from './notification-log.metrics.ts';
@@ -128,7 +127,7 @@ describe("an integration's last notification", () => {
     await record(log, NOW + 2, []);
     const inheritance = { inheritedFrom: 'other', isCombined: false };
     await record(log, NOW + 3, [1n], {
-      receiverData: withInheritance(new Map(), inheritance, NOW + 3),
+      notes: { inheritance },
     });
     expect(log.lastNotification(true)?.atMs).toBe(NOW);
   });

@@ -6,7 +6,7 @@ import { ClusterConnection } from '../../../cluster/cluster-connection.ts';
 import { isUndeliveredCall } from '../../../contract/call-outcomes.ts';
 import { Calls } from '../../../notify/calls/calls.ts';
 import { encodeAttempt, leaseKeyOf } from '../../../notify/log/lease-log.ts';
-import { loggedCallId, withCallId } from '../../../notify/log/log-entry.ts';
+import { loggedCallId } from '../../../notify/log/log-entry.ts';
 import { NotificationLog } from '../../../notify/log/notification-log.ts';
 import type { Integration, Notification, SendResult } from '../../../notify/notifier.ts';
 import type { IntegrationConfig } from '../../../receivers/schema.ts';
@@ -88,7 +88,12 @@ export class NoticeSender {
         signal,
       );
       if (result?.kind !== 'sent') return result;
-      const sent = { ...entry, firing: SENT, receiverData: withCallId(new Map(), result.callId) };
+      const sent = {
+        ...entry,
+        firing: SENT,
+        receiverData: new Map(),
+        notes: { callId: result.callId },
+      };
       await this.log.of(receiver).record(groupKey, sent, this.clock.now());
       return result;
     } finally {
