@@ -35,7 +35,7 @@ export class OnCallPolicy implements RecipientPolicy {
     this.#recipient = recipient;
   }
 
-  dropsUnsent({ flushed: { alert }, hash }: Candidate, isDelayedByReceiver: boolean): boolean {
+  dropsUndelivered({ flushed: { alert }, hash }: Candidate, isDelayedByReceiver: boolean): boolean {
     const { isCall, sendResolved, otherMembers } = this.#recipient;
     const cause = this.#paging.step?.cause;
     const isUnanswered = cause?.unless === 'acknowledged';
@@ -55,11 +55,11 @@ export class OnCallPolicy implements RecipientPolicy {
    */
   select(candidates: readonly Candidate[]): Listing {
     const firing = candidates.filter(({ isFiring }) => isFiring);
-    const unsent = firing.filter(({ delivery }) => !delivery.mayShowFiring);
-    const isWithheld = this.#isHandoverAcknowledged(firing, unsent);
+    const unnotified = firing.filter(({ delivery }) => !delivery.mayShowFiring);
+    const isWithheld = this.#isHandoverAcknowledged(firing, unnotified);
     const omitted = isWithheld
-      ? unsent
-      : (this.#omittedFromCall(firing) ?? unsent.filter((each) => this.isCanceled(each)));
+      ? unnotified
+      : (this.#omittedFromCall(firing) ?? unnotified.filter((each) => this.isCanceled(each)));
     const excluded = new Set(omitted);
     return { listed: candidates.filter((each) => !excluded.has(each)), omitted, isWithheld };
   }
@@ -138,15 +138,15 @@ export class OnCallPolicy implements RecipientPolicy {
   }
 
   /**
-   * Whether all firing alerts are acknowledged, and other members may have received all the unsent ones. An alert that was
+   * Whether all firing alerts are acknowledged, and other members may have received all the unnotified ones. An alert that was
    * acknowledged before any member was notified still notifies, as for any other receiver.
    */
-  #isHandoverAcknowledged(firing: readonly Candidate[], unsent: readonly Candidate[]): boolean {
-    if (unsent.length === 0) return false;
+  #isHandoverAcknowledged(firing: readonly Candidate[], unnotified: readonly Candidate[]): boolean {
+    if (unnotified.length === 0) return false;
     const { otherMembers, isAcknowledged } = this.#recipient;
     const tests = otherMembers.map(mayShowPredicate);
     return (
-      unsent.every(({ hash }) => tests.some((mayShow) => mayShow(hash))) &&
+      unnotified.every(({ hash }) => tests.some((mayShow) => mayShow(hash))) &&
       firing.every(({ flushed }) => isAcknowledged(flushed.alert))
     );
   }

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { MINUTE_MS } from '../../base/duration.ts';
 import { stub } from '../../base/testing/stub.ts';
 import type { Integration } from '../notifier.ts';
-import { carryOverMsOf } from './unsent-alerts.ts';
+import { carryOverMsOf } from './undelivered.ts';
 
 const every = (minutes: number): Integration['minInterval'] => ({
   everyMs: minutes * MINUTE_MS,
