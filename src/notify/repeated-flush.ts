@@ -1,4 +1,5 @@
 import type { Flush, FlushReport, MutedRecord } from './flush.ts';
+import { owedFor } from './obligations.ts';
 
 /**
  * Whether a flush only repeated its group's previous one: it had the same alerts, muted them for the same reasons, and
@@ -18,8 +19,8 @@ export function isRepeatedFlush({ previous }: Flush, report: FlushReport): boole
   );
 }
 
-function isComplete({ success, undelivered }: FlushReport): boolean {
-  return success && undelivered === undefined;
+function isComplete({ success, obligations }: FlushReport): boolean {
+  return success && owedFor('undelivered', obligations).length === 0;
 }
 
 function isSameMute({ labels, by, ids }: MutedRecord, other: MutedRecord | undefined): boolean {

@@ -5,6 +5,7 @@ import type { FlushReport } from '../flush.ts';
 import type { NotificationPipeline } from '../notification-pipeline.ts';
 import { failing, instances, integration, PipelineLab, SENT } from '../testing/pipeline-lab.ts';
 import type { FakeIntegration } from '../testing/pipeline-lab.ts';
+import { owedFor } from '../obligations.ts';
 
 let lab: PipelineLab;
 let silenced: Set<string>;
@@ -28,8 +29,8 @@ function notifying(
 }
 
 /** The resolved alerts that the group keeps. */
-const awaitedBy = ({ awaitedResolved }: FlushReport): readonly string[] =>
-  Array.from(awaitedResolved ?? [], (labels) => labels.get('instance'));
+const awaitedBy = ({ obligations }: FlushReport): readonly string[] =>
+  Array.from(owedFor('deferred', obligations)[0]?.alerts ?? [], (labels) => labels.get('instance'));
 
 const flush = (subject: NotificationPipeline, ...alerts: FlushedAlert[]): Promise<FlushReport> =>
   lab.handle(subject, lab.flush(...alerts));

@@ -13,6 +13,7 @@ import {
   PipelineLab,
   SENT,
 } from '../testing/pipeline-lab.ts';
+import { alsoUndelivered } from '../obligations.ts';
 
 interface Replica {
   readonly log: NotificationLog;
@@ -130,8 +131,8 @@ describe('an undelivered alert that resolves before a shutdown', () => {
     await lab.clock.advance(100);
     alerts = [resolvedNow('1')];
     if (isSentByPeer) {
-      const undelivered = new Map([['r/webhook[0]', new Set([lab.firing('1').alert.labels])]]);
-      await b.pipeline.handle({ ...lab.flush(...alerts), undelivered });
+      const { labels } = lab.firing('1').alert;
+      await b.pipeline.handle(alsoUndelivered(lab.flush(...alerts), 'r/webhook[0]', [labels]));
       exchangeLogs();
     }
     pipeline.retire();

@@ -13,6 +13,7 @@ import { nameOf } from '../notifier.ts';
 import { failing, instances, integration, PipelineLab, SENT } from '../testing/pipeline-lab.ts';
 import { WaitBudget } from '../attempts/wait-budget.ts';
 import { waitForPeers } from './wait.ts';
+import { alsoUndelivered, owedFor } from '../obligations.ts';
 
 const SECOND = 1000;
 
@@ -212,9 +213,10 @@ describe('in a cluster', () => {
       const times = { startsAtMs: endsAtMs - 60 * SECOND, endsAtMs, updatedAtMs: endsAtMs };
       const alert = { ...lab.resolved('1').alert, ...times };
       const flush = {
-        ...lab.flush({ alert, status: 'resolved' }),
+        ...alsoUndelivered(lab.flush({ alert, status: 'resolved' }), nameOf(target), [
+          alert.labels,
+        ]),
         peerWaitMs: 15 * SECOND,
-        undelivered: new Map([[nameOf(target), new Set([alert.labels])]]),
       };
       await lab.handle(lab.pipeline([target], {}, lab.position(15)), flush, 20 * SECOND);
       expect(target.received.map(instances)).toEqual(expected);
@@ -396,8 +398,8 @@ describe('in a cluster', () => {
       .handle({ ...lab.flush(lab.firing('1')), superseded: superseded.signal });
     await lab.clock.advance(SECOND);
     superseded.abort();
-    const { success, integrations, undelivered } = await handled;
-    expect([success, undelivered?.size]).toEqual([false, 1]);
+    const { success, integrations, obligations } = await handled;
+    expect([success, owedFor('undelivered', obligations).length]).toEqual([false, 1]);
     expect(integrations).toMatchObject([{ kind: 'skipped', reason: 'first notification' }]);
   });
 

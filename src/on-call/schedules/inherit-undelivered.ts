@@ -1,8 +1,9 @@
 import { firingSinceOf } from '../../alerts/alert.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
-import type { Flush, Undelivered } from '../../notify/flush.ts';
+import type { Flush } from '../../notify/flush.ts';
 import type { LogReader } from '../../notify/log-reader.ts';
 import { type Integration, nameOf } from '../../notify/notifier.ts';
+import { alsoUndelivered, owedFor, undeliveredTo } from '../../notify/obligations.ts';
 import type { Recipient } from './flush-plan.ts';
 
 /**
@@ -14,28 +15,27 @@ export function inheritUndelivered(
   integrations: readonly Integration[],
   member: Recipient,
   log: LogReader,
-): Undelivered {
-  const undelivered = new Map(flush.undelivered);
-  const current = integrations.filter((each) => each.member === member);
-  const previous = [...undelivered].filter(([name]) => !current.map(nameOf).includes(name));
-  if (previous.length === 0) return undelivered;
+): Flush {
+  const current = integrations.filter((each) => each.member === member).map(nameOf);
+  const previous = owedFor('undelivered', flush.obligations).filter(
+    ({ integration }) => !current.includes(integration),
+  );
+  if (previous.length === 0) return flush;
 
   const withoutResolved = integrations.filter((each) => !each.sendResolved).map(nameOf);
   const notified = notifiedAlerts(flush, log);
-  for (const name of current.map(nameOf)) {
-    const inherited = previous.flatMap(([from, alerts]) =>
-      withoutResolved.includes(from) || withoutResolved.includes(name)
+  const inheritedBy = (name: string): readonly LabelSet[] =>
+    previous.flatMap(({ integration, alerts }) =>
+      withoutResolved.includes(integration) || withoutResolved.includes(name)
         ? [...alerts].filter((labels) => !notified.has(labels))
         : [...alerts],
     );
-    undelivered.set(name, new Set([...(undelivered.get(name) ?? []), ...inherited]));
-  }
-  return undelivered;
+  return current.reduce((owing, name) => alsoUndelivered(owing, name, inheritedBy(name)), flush);
 }
 
 /** Uses the times of the entries, because an entry stops listing an alert as firing when it resolves. */
 function notifiedAlerts(
-  { alerts, route, groupKey, undelivered }: Flush,
+  { alerts, route, groupKey, obligations }: Flush,
   log: LogReader,
 ): ReadonlySet<LabelSet> {
   const entries = log.evidence(route.receiver, groupKey);
@@ -43,7 +43,7 @@ function notifiedAlerts(
     entries.some(
       ({ integration, atMs }) =>
         atMs >= firingSinceOf(alert) &&
-        undelivered?.get(nameOf(integration))?.has(alert.labels) !== true,
+        undeliveredTo(nameOf(integration), obligations)?.alerts.has(alert.labels) !== true,
     ),
   );
   return new Set(notified.map(({ alert }) => alert.labels));

@@ -6,6 +6,7 @@ import type { Flush, FlushPreview, FlushReport } from '../../notify/flush.ts';
 import type { NotificationPipeline } from '../../notify/notification-pipeline.ts';
 import type { NotifiedFiring } from '../../notify/log-reader.ts';
 import type { Integration } from '../../notify/notifier.ts';
+import { deferred } from '../../notify/obligations.ts';
 import { flushFor, planFlush, type Recipient, resolutionFlush } from './flush-plan.ts';
 import { inheritUndelivered } from './inherit-undelivered.ts';
 import { type OwnerDeps, ownerResolutions, owing } from './owner-resolutions.ts';
@@ -52,13 +53,10 @@ export class OnCallStage {
         : Pairs.of({ on_call: member, ...flush.routeLabels.toRecord() });
     const timeZone = this.roster.receivers.get(flush.route.receiver)?.schedule.zone.name;
     const integrations = this.#deps.integrations.get(flush.route.receiver) ?? [];
-    const undelivered =
-      flush.undelivered && inheritUndelivered(flush, integrations, member, this.#deps.pipeline.log);
     return {
-      ...flush,
+      ...inheritUndelivered(flush, integrations, member, this.#deps.pipeline.log),
       routeLabels,
       paging: { ...flush.paging, shift: { member, sinceMs }, timeZone },
-      ...(undelivered && { undelivered }),
     };
   }
 
@@ -175,10 +173,10 @@ export class OnCallStage {
     const reports = await Promise.all(flushes.map((each) => pipeline.handle(each)));
     // A resolution was not sent if one of the member's alerts has fired again.
     const { waiting } = planFlush({ ...flush, alerts }, pipeline.log);
-    const awaited = [...plan.waiting, ...waiting].flatMap(([member, resolved]) =>
+    const owed = [...plan.waiting, ...waiting].flatMap(([member, resolved]) =>
       this.#integrationsOf(receiver, member).some((each) => each.sendResolved) ? resolved : [],
     );
-    return mergeReports(flush, reports, awaited);
+    return mergeReports(flush, reports, owed);
   }
 
   /** The current member's flush comes first. An integration takes part in only one. */
@@ -210,20 +208,14 @@ export class OnCallStage {
 function mergeReports(
   { nowMs }: Flush,
   reports: readonly FlushReport[],
-  awaited: readonly LabelSet[],
+  waiting: readonly LabelSet[],
 ): FlushReport {
-  const awaitedResolved = new Set([
-    ...awaited,
-    ...reports.flatMap((each) => [...(each.awaitedResolved ?? [])]),
-  ]);
-  const undelivered = new Map(reports.flatMap((each) => [...(each.undelivered ?? [])]));
+  const obligations = [...reports.flatMap((each) => each.obligations ?? []), ...deferred(waiting)];
   return {
     nowMs,
     success: reports.every(({ success }) => success),
     muted: reports[0]?.muted ?? [],
     integrations: reports.flatMap(({ integrations }) => integrations),
-    ...(awaitedResolved.size > 0 && { awaitedResolved }),
-    ...(reports[0]?.held && { held: reports[0].held }),
-    ...(undelivered.size > 0 && { undelivered }),
+    ...(obligations.length > 0 && { obligations }),
   };
 }

@@ -4,6 +4,7 @@ import type { Flush } from '../../notify/flush.ts';
 import { escalationChain, type EscalationRules } from '../../notify/escalation-rule.ts';
 import type { LogReader } from '../../notify/log-reader.ts';
 import { type FlushedAlert, type Integration, nameOf } from '../../notify/notifier.ts';
+import { alsoUndelivered } from '../../notify/obligations.ts';
 import type { Directory } from '../people/directory.ts';
 
 export interface OwnerDeps {
@@ -49,10 +50,9 @@ export function owing(
   alerts: readonly FlushedAlert[],
   integrations: readonly Integration[],
 ): Flush {
-  const undelivered = new Map(flush.undelivered);
   const labels = alerts.map(({ alert }) => alert.labels);
   // Without `send_resolved`, an undelivered alert could be carried over as firing.
-  for (const name of integrations.filter((each) => each.sendResolved).map(nameOf))
-    undelivered.set(name, new Set([...(undelivered.get(name) ?? []), ...labels]));
-  return { ...flush, undelivered, undeliveredAtMs: flush.undeliveredAtMs ?? flush.nowMs };
+  return integrations
+    .filter((each) => each.sendResolved)
+    .reduce((next, each) => alsoUndelivered(next, nameOf(each), labels), flush);
 }

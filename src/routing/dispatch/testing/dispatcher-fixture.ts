@@ -10,6 +10,7 @@ import { RouteTree } from '../../tree/route.ts';
 import { aRoute, type RouteOverrides } from '../../tree/testing/builders.ts';
 import { DispatchMetrics } from '../dispatch.metrics.ts';
 import { Dispatcher } from '../dispatcher.ts';
+import { deferred } from '../../../notify/obligations.ts';
 
 const SECOND = 1000;
 
@@ -69,7 +70,13 @@ export class DispatcherFixture {
       flushed.push(`${seconds}s ${flush.groupKey} ${alerts.join(' ')}`);
       const success = succeed(flush.route.receiver);
       if (durationMs > 0) await new Promise<void>((resolve) => clock.after(durationMs, resolve));
-      return { nowMs: flush.nowMs, success, muted: [], integrations: [], awaitedResolved };
+      return {
+        nowMs: flush.nowMs,
+        success,
+        muted: [],
+        integrations: [],
+        obligations: deferred([...awaitedResolved]),
+      };
     };
     const dispatcher = new Dispatcher({
       routes: new RouteTree(aRoute(route), steps),
