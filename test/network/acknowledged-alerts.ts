@@ -41,9 +41,10 @@ export class AcknowledgedAlerts {
 }
 
 async function waitForAlert(url: string, id: string): Promise<string | undefined> {
-  for (const endMs = Date.now() + SHARING_TIMEOUT_MS; Date.now() < endMs; await wait(RETRY_MS)) {
+  for (const endMs = Date.now() + SHARING_TIMEOUT_MS; Date.now() < endMs;) {
     const fingerprint = await fingerprintOf(url, id);
     if (fingerprint !== undefined) return fingerprint;
+    await wait(RETRY_MS);
   }
   return undefined;
 }
