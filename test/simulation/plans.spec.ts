@@ -26,7 +26,6 @@ describe('a saved plan', () => {
 describe('an open failure', () => {
   const kinds: Readonly<Record<string, string>> = {
     'source-recovers-across-a-partition-with-skewed-clocks.json': 'lost',
-    'follower-pages-an-alert-that-was-reported-as-missed.json': 'falsely firing',
   };
 
   // When one of these passes, move its plan to the regression tests.
