@@ -112,12 +112,10 @@ function isOnlyNotice(
   if (escalationIntegrations(plan).includes(integration) && containing(held, atMs)) return false;
   const [fromMs, toMs] = firing.possibly.findLast(([startMs]) => startMs < atMs) ?? [0, 0];
   const firedMs = Math.max(fromMs, ...refiringsMs.filter((each) => each < atMs));
-  // A resolution from a flush just before the alert fired again is about the previous firing.
+  // A resolution that arrives before the firing has ended is about the previous one.
   const isKnown = deliveriesOf(evidence, integration, id)
     .filter((each) => each.atMs < atMs && each.respondedMs !== undefined)
-    .some(
-      (each) => firedMs < (each.firing.includes(id) ? each.atMs : conditions.earliestFlushMs(each)),
-    );
+    .some((each) => each.atMs > (each.firing.includes(id) ? firedMs : toMs));
   const outages = sendsResolved(plan, integration) ? [] : conditions.receiverOutages(integration);
   const [acceptedMs] = without([toMs, Infinity], outages).findLast(
     ([startMs]) => startMs <= atMs,

@@ -88,6 +88,9 @@ function missingEpisodes(evidence: Evidence, alert: AlertHistory, integration: s
     const deadlineMs = missedDeadlineMs(evidence, integration, [fromMs, Infinity], waitMs);
     // `missingFiring` judges an alert that outlasts its deadline.
     if (deadlineMs === undefined || toMs <= flushedMs || toMs > deadlineMs) return [];
+    // As in Alertmanager, no flush sees it if the only server is paused from before that flush until after its end.
+    const pauses = plan.replicas === 1 ? conditions.periodsOf('freeze') : [];
+    if (pauses.some(([startMs, endMs]) => startMs < fromMs + waitMs && toMs < endMs)) return [];
     const pending: Interval = [fromMs, deadlineMs];
     const failures = within(failing, pending);
     const mayBeResolved = failures.length > 0 || minIntervalMs(plan, integration) > 0;
