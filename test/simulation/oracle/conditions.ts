@@ -10,7 +10,7 @@ import {
 } from '../intervals.ts';
 import type { Call, Delivery, Downtime, Observations, Post } from '../observations.ts';
 import { RELOAD_SPACING_MS } from '../plan/incidents.ts';
-import { type Plan, restartsOf } from '../plan/plan.ts';
+import { type Plan, RESENDS_PER_LIFETIME, restartsOf } from '../plan/plan.ts';
 import { MINUTE } from '../plan/time.ts';
 import { affects, affectsIntegration, type CutOff, type Fault, loses } from '../world/faults.ts';
 import { type Contract, SLACK_MS } from './contract.ts';
@@ -31,6 +31,7 @@ const FAILED_CALL_PAUSE_MS = 60_000;
 
 /** How long a replica that hears neither a peer nor a sender holds the resolution of an expired alert. */
 const ISOLATION_HOLD_MS = 30 * MINUTE;
+const HOLD_GRACE_MS = 20_000;
 
 /** What the replicas could know and do, given the injected faults. */
 export class Conditions {
@@ -109,6 +110,12 @@ export class Conditions {
     );
     const [fromMs = -Infinity] = containing(isolations, atMs) ?? [];
     return atMs < fromMs + ISOLATION_HOLD_MS;
+  }
+
+  /** The longest time for which a hold outlasts the isolation: an alert's lifetime, and the time to hear from the peers. */
+  get holdAfterIsolationMs(): number {
+    const resendMs = Math.max(...this.#plan.senders.map((each) => each.resendMs));
+    return RESENDS_PER_LIFETIME * resendMs + HOLD_GRACE_MS;
   }
 
   get #hasOnlyRuleEvaluators(): boolean {

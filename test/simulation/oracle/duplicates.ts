@@ -246,9 +246,11 @@ function repairs(
   const settledMs = Math.max(
     ...[previous, rival].map(({ atMs, closedMs = atMs }) => conditions.knownToAllMs(closedMs)),
   );
+  // A replica that was isolated holds the resolutions of expired alerts for up to one more lifetime.
+  const isHeld = delivery.resolved.length > 0 && conditions.isIsolated(delivery.replica, previous.atMs);
   return (
     delivery.atMs <=
-    contract.deadlineMs(settledMs, { isContested: true }) +
+    contract.deadlineMs(settledMs + (isHeld ? conditions.holdAfterIsolationMs : 0), { isContested: true }) +
       minIntervalMs(evidence.plan, delivery.integration)
   );
 }

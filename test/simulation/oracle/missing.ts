@@ -8,7 +8,8 @@ import {
   sendsResolved,
   stepOptionsOf,
 } from '../configuration.ts';
-import { containing, type Interval, overlapsAny, within, without } from '../intervals.ts';
+import { containing, covers, type Interval, overlapsAny, within, without } from '../intervals.ts';
+import type { Delivery } from '../observations.ts';
 import { clockTime } from '../timeline.ts';
 import type { AlertHistory } from './alert-history.ts';
 import { MAX_BACKOFF_MS } from './contract.ts';
@@ -48,20 +49,46 @@ function missingFiring(
   integration: string,
   due: readonly Interval[],
 ): Finding[] {
-  const { id, firing, acknowledged } = alert;
+  const { id, acknowledged } = alert;
   const notified = notifiedPeriods(evidence, integration, alert);
-  const falselyResolved = deliveriesOf(evidence, integration, id).filter(
-    ({ resolved, atMs }) => resolved.includes(id) && containing(firing.certainly, atMs),
-  );
   // Escalation starts over only for an unacknowledged alert. Alertmanager sends nothing for one that is already listed.
   const answered = (alert.escalates ? acknowledged.possibly : []).flatMap((period) =>
     within(shownFiring(evidence, integration, id), period),
   );
-  const excluded = [...notified, ...answered, ...unnoticed(evidence, id, falselyResolved)];
+  const excluded = [...notified, ...answered, ...unknownResolutions(evidence, alert, integration)];
   const wrong = due.flatMap((period) => without(period, excluded));
   return overdue(evidence, { integration, alert, status: 'firing' }, wrong, (atMs) =>
     notified.some(([fromMs]) => fromMs === atMs),
   );
+}
+
+/**
+ * When a partition keeps every replica from knowing that a page is due: one side has sent a resolution, and the side that
+ * has the alert firing knows only of the earlier page.
+ */
+function unknownResolutions(
+  evidence: Evidence,
+  { id, firing }: AlertHistory,
+  integration: string,
+): Interval[] {
+  const { conditions } = evidence;
+  const deliveries = deliveriesOf(evidence, integration, id);
+  const posts = evidence.posts.filter((each) => each.id === id && each.acceptedMs !== undefined);
+  const isMissedByNext = ({ atMs }: Delivery): boolean => {
+    const next = posts.find((each) => each.firing && each.sentMs > atMs);
+    if (next === undefined) return false;
+    const isKnown = (replica: number, sinceMs: number): boolean =>
+      !conditions.areSeparated(replica, next.replica, [sinceMs, sinceMs]);
+    const last = posts.findLastIndex((each) => each.firing && each.sentMs <= atMs);
+    const resolutions = posts.slice(last + 1, posts.indexOf(next));
+    const known = deliveries.findLast((each) => each.atMs < next.sentMs && isKnown(each.replica, each.atMs));
+    return known?.firing.includes(id) === true && !resolutions.some(({ replica, sentMs }) => isKnown(replica, sentMs));
+  };
+  const wrong = deliveries.filter(
+    (each) =>
+      each.resolved.includes(id) && (containing(firing.certainly, each.atMs) !== undefined || isMissedByNext(each)),
+  );
+  return unnoticed(evidence, id, wrong);
 }
 
 /**
@@ -104,6 +131,7 @@ function missingEpisodes(evidence: Evidence, alert: AlertHistory, integration: s
     );
     const isExcused =
       isRejected ||
+      covers(unknownResolutions(evidence, alert, integration), [fromMs, toMs]) ||
       (mayHaveTimedOut && !sendsResolved(plan, integration) && !reportsMissed(plan, integration)) ||
       overlapsAny([toMs, deadlineMs], alert.muted.possibly) ||
       overlapsAny(pending, contract.combined);

@@ -42,6 +42,7 @@ function missingResolved(evidence: Evidence, alert: AlertHistory, integration: s
       ]),
     )
     .filter((period) => !wasRegrouped(evidence, alert, integration, deliveries, period))
+    .filter(([fromMs]) => !wasClosedWhileMuted(evidence, alert, integration, fromMs))
     .flatMap((period) =>
       wasMuted(evidence, alert, integration, period)
         ? resolvedWhenMuted(evidence, alert, integration, period)
@@ -113,6 +114,22 @@ function wasMuted(
   return overlapsAny([Math.min(endedMs, fromMs), flushedMs], alert.muted.possibly);
 }
 
+/** A message that closed the group has also ended its muted alerts. As in Alertmanager, a flap after that is not reported. */
+function wasClosedWhileMuted(
+  evidence: Evidence,
+  alert: AlertHistory,
+  integration: string,
+  atMs: number,
+): boolean {
+  if (resolvesWhenMuted(evidence.plan, integration)) return false;
+  const last = deliveriesOf(evidence, integration, alert.id).findLast((each) => each.atMs <= atMs);
+  const { atMs: lastMs = Infinity } = last ?? {};
+  return closingsMs(evidence, alert, integration).some(
+    (closedMs) =>
+      lastMs < closedMs && closedMs <= atMs && overlapsAny([lastMs, closedMs], alert.muted.possibly),
+  );
+}
+
 /**
  * A muted resolution is due once no alert of the group fires. Only `mute_action` sends it during a time interval, and keeps
  * the alerts that ended before the last one. Otherwise, any message that closes the group will do.
@@ -123,20 +140,23 @@ function resolvedWhenMuted(
   integration: string,
   period: Interval,
 ): Interval[] {
-  const members = groupMembers(evidence, alert);
   const problems = union(
-    members.flatMap(({ firing, held, interrupted }) => [
+    groupMembers(evidence, alert).flatMap(({ firing, held, interrupted }) => [
       ...knownFiring(evidence, firing.possibly),
       ...held,
       ...interrupted,
     ]),
   );
   if (resolvesWhenMuted(evidence.plan, integration)) return without(period, problems);
-  const closesMs = members
-    .flatMap(({ id }) => deliveriesOf(evidence, integration, id))
-    .filter(({ atMs, firing }) => atMs > period[0] && firing.length === 0)
-    .map(({ atMs }) => atMs);
+  const closesMs = closingsMs(evidence, alert, integration).filter((atMs) => atMs > period[0]);
   return without(period, [...problems, ...alert.offHours, [Math.min(...closesMs), Infinity]]);
+}
+
+function closingsMs(evidence: Evidence, alert: AlertHistory, integration: string): number[] {
+  return groupMembers(evidence, alert)
+    .flatMap(({ id }) => deliveriesOf(evidence, integration, id))
+    .filter(({ firing }) => firing.length === 0)
+    .map(({ atMs }) => atMs);
 }
 
 function knownFiring({ conditions }: Evidence, periods: readonly Interval[]): Interval[] {
