@@ -1,7 +1,4 @@
-import type { accessTexts as english } from './en-access.ts';
-
-/** Simplified Chinese messages of sign-in and permissions. */
-export const accessTexts: Readonly<Record<keyof typeof english, string>> = {
+export const access = {
   'access.account': '账号',
   'access.anonymous': '未登录',
   'access.signIn': '登录',

@@ -1,5 +1,6 @@
-export const actionTexts = {
+export const incidentActions = {
   'action.by': '你的姓名',
+
   'escalate.button': '立即升级',
   'escalate.title': '升级此告警？',
   'escalate.groupTitle': '升级此分组？',
@@ -13,8 +14,8 @@ export const actionTexts = {
   'escalate.others': '该确认还包含另外 {n} 条告警。',
   'escalate.others_one': '该确认还包含另外 1 条告警。',
   'escalate.outdated': '未升级：告警或下一个步骤已变化，请核对后重试。',
-  'escalation.together': '同时',
   'escalate.done': '正在升级至 {who}',
+
   'pageTeam.button': '呼叫团队',
   'pageTeam.title': '呼叫 {team}',
   'pageTeam.first': '立即通知 {who}。',
@@ -28,8 +29,4 @@ export const actionTexts = {
   'pageTeam.rejected.inhibition': '无法呼叫此团队：呼叫会被其他告警抑制。',
   'pageTeam.rejected.mute_time_interval': '无法呼叫此团队：其路由当前处于屏蔽时段。',
   'pageTeam.rejected.active_time_interval': '无法呼叫此团队：其路由当前不在生效时段。',
-  'resolve.pageText': '结束此呼叫及其升级。',
-  'timeline.fired.by': '{who} 发起呼叫',
-  'timeline.escalated.by': '{who} 手动升级至 {receiver}',
-  'escalatedFrom.requested': '由 {from} 升级：{who} 手动升级',
 };

@@ -1,7 +1,4 @@
-import type { clusterTexts as english } from './en-cluster.ts';
-
-/** Simplified Chinese messages about the cluster. */
-export const clusterTexts: Readonly<Record<keyof typeof english, string>> = {
+export const cluster = {
   'cluster.unavailablePeers': '结果可能不完整：副本 {names} 未响应。',
   'cluster.departedPeers': '{at} 之前的结果可能不完整：{n} 个副本已带着历史记录离开集群。',
   'cluster.departedPeers_one': '{at} 之前的结果可能不完整：副本 {names} 已带着历史记录离开集群。',

@@ -1,7 +1,4 @@
-import type { timelineTexts as english } from './en-timeline.ts';
-
-/** Simplified Chinese messages of the alert timeline and of delivery states. */
-export const timelineTexts: Readonly<Record<keyof typeof english, string>> = {
+export const timeline = {
   'delivery.sent': '已通知，时间',
   'delivery.partly sent': '部分已通知，时间',
   'delivery.resolved only': '只收到了恢复通知，时间',
@@ -24,20 +21,18 @@ export const timelineTexts: Readonly<Record<keyof typeof english, string>> = {
   'delivery.groupError': '该分组的上一次通知失败：',
   'delivery.paused': '尚未收到通知',
   'delivery.lastCall': '最近一次呼叫：{outcome}',
+  'delivery.now': '当前',
+
   'call.queued': '已排队，尚无结果',
   'call.failed': '无法接通',
   'call.busy': '占线',
   'call.unanswered': '无人接听',
   'call.answered': '已接听，未确认',
   'call.acknowledged': '已接听并确认',
-  'delivery.now': '当前',
 
   'cause.previous firing': '上一次的恢复通知被屏蔽或未发送，接收者仍保留着上一次触发。',
   'cause.between flushes': '告警在同一个分组间隔内恢复后再次触发，接收者仍保留着上一次触发。',
   'cause.omitted': '通知超出了 max_alerts 或大小限制。',
-  'remedy.send_resolved': '请启用 send_resolved。',
-  'remedy.mute_action': '请为接收者设置 mute_action: send_resolved_when_muted。',
-  'remedy.omitted': '请调大 max_alerts，或在 group_by 中添加标签。',
 
   'deliveryState.sent': '已通知',
   'deliveryState.partly sent': '部分已通知',
@@ -57,6 +52,10 @@ export const timelineTexts: Readonly<Record<keyof typeof english, string>> = {
   'mutedBy.silence': '已被静默',
   'mutedBy.inhibition': '已被抑制',
   'mutedBy.inhibited': '已被抑制',
+  'mutedBy.mute_time_interval': '处于屏蔽时段',
+  'mutedBy.active_time_interval': '不在通知时段',
+  'mutedBy.several': '多个来源',
+
   'inhibition.past': '当时的抑制来源',
   'inhibition.rule': '规则',
   'inhibition.currentRule': '当前规则',
@@ -66,19 +65,21 @@ export const timelineTexts: Readonly<Record<keyof typeof english, string>> = {
   'inhibition.noEqual': '不比较任何标签。',
   'inhibition.missing': '{name}（双方都没有）',
   'inhibition.others': '其他来源告警：{n} 条',
-  'mutedBy.mute_time_interval': '处于屏蔽时段',
-  'mutedBy.active_time_interval': '不在通知时段',
-  'mutedBy.several': '多个来源',
 
+  'escalatedFrom.requested': '由 {from} 升级：{who} 手动升级',
   'escalatedFrom.acknowledged': '由 {from} 升级：{after}内未确认',
   'escalatedFrom.delivered': '由 {from} 升级：{after}内未送达',
 
   'hold.resolution': '恢复通知已暂缓，最迟至 {until}。',
   'hold.fallback': '备用通知已暂缓，最迟至 {until}。',
   'hold.isolation': '此副本未收到任何其他副本或发送方的消息。',
+
   'expiry.badge': '已停止上报',
   'expiry.title': '已过期：停止上报',
   'expiry.text': '最后一次收到：{at}。未收到恢复消息，发送方可能已宕机。',
+
+  'timeline.fired.by': '{who} 发起呼叫',
+  'timeline.escalated.by': '{who} 手动升级至 {receiver}',
   'timeline.title': '时间线',
   'timeline.previous': '上一次触发',
   'timeline.notPaged': '没有通知 {name} 的记录。',
@@ -130,9 +131,19 @@ export const timelineTexts: Readonly<Record<keyof typeof english, string>> = {
   'gap.limit': '分组的发送记录或告警过多',
   'gap.unavailable': '历史记录暂不可用',
 
-  'who.not sent': '再次触发未通知：',
-  'who.partial': '部分送达：',
-  'alert.firedBetween': '触发于 {from} 至 {to}（{duration}）',
-  'who.unknown': '送达结果未知：',
+  'outcome.skipped': '没有变化',
+  'outcome.settled elsewhere': '已由其他副本通知',
+  'outcome.inProgress': '发送中',
+  'outcome.sent': '已发送',
+  'outcome.sentBy': '由 {name} 发送',
+  'outcome.alreadySent': '此前已发送',
+  'outcome.alreadySentBy': '此前已由 {name} 发送',
+  'outcome.unwanted': '未发送（send_resolved 已关闭）',
+  'outcome.failed': '失败',
+  'outcome.attempts': '尝试 {n} 次',
   'outcome.unknown': '结果未知',
+
+  'remedy.send_resolved': '请启用 send_resolved。',
+  'remedy.mute_action': '请为接收者设置 mute_action: send_resolved_when_muted。',
+  'remedy.omitted': '请调大 max_alerts，或在 group_by 中添加标签。',
 };

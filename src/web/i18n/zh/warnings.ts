@@ -1,7 +1,5 @@
-import type { warningTexts as english } from './en-warnings.ts';
-
-/** Simplified Chinese messages of the configuration warnings. Each has a remedy, because the server's is in English. */
-export const warningTexts: Readonly<Record<keyof typeof english, string>> = {
+export const warnings = {
+  'warnings.buttons_unusable': '确认按钮无法使用。请检查 acknowledge 中该服务的地址和令牌。',
   'warnings.title': '{n} 条配置警告',
   'warnings.title_one': '1 条配置警告',
   'warnings.omitted': '另有 {n} 条未显示。请运行 tocsin check-config 或查看服务器日志。',

@@ -1,5 +1,4 @@
-/** English messages of the alert timeline and of delivery states. */
-export const timelineTexts = {
+export const timeline = {
   'delivery.sent': 'was notified at',
   'delivery.partly sent': 'was partly notified at',
   'delivery.resolved only': 'received only the resolution, at',
@@ -22,22 +21,20 @@ export const timelineTexts = {
   'delivery.groupError': 'The last notification of its group failed:',
   'delivery.paused': 'has not been notified yet',
   'delivery.lastCall': 'Last call: {outcome}',
+  'delivery.now': 'Now',
+
   'call.queued': 'queued, no outcome reported',
   'call.failed': 'could not connect',
   'call.busy': 'line busy',
   'call.unanswered': 'no answer',
   'call.answered': 'answered, not acknowledged',
   'call.acknowledged': 'answered and acknowledged',
-  'delivery.now': 'Now',
 
   'cause.previous firing':
     'The last resolution was muted or not sent, so the receiver still has the previous firing.',
   'cause.between flushes':
     'The alert resolved and fired again between two flushes, so the receiver still has the previous firing.',
   'cause.omitted': 'The notification exceeded max_alerts or a size limit.',
-  'remedy.send_resolved': 'Enable send_resolved.',
-  'remedy.mute_action': 'Set mute_action: send_resolved_when_muted on the receiver.',
-  'remedy.omitted': 'Raise max_alerts, or add labels to group_by.',
 
   'deliveryState.sent': 'Notified',
   'deliveryState.partly sent': 'Partly notified',
@@ -57,6 +54,10 @@ export const timelineTexts = {
   'mutedBy.silence': 'silenced by',
   'mutedBy.inhibition': 'inhibited by',
   'mutedBy.inhibited': 'inhibited',
+  'mutedBy.mute_time_interval': 'muted during',
+  'mutedBy.active_time_interval': 'muted outside',
+  'mutedBy.several': 'several sources',
+
   'inhibition.past': 'Was inhibited by',
   'inhibition.rule': 'Rule',
   'inhibition.currentRule': 'Current rule',
@@ -66,19 +67,21 @@ export const timelineTexts = {
   'inhibition.noEqual': 'No labels are compared.',
   'inhibition.missing': '{name} (missing in both)',
   'inhibition.others': 'Other source alerts: {n}',
-  'mutedBy.mute_time_interval': 'muted during',
-  'mutedBy.active_time_interval': 'muted outside',
-  'mutedBy.several': 'several sources',
 
+  'escalatedFrom.requested': 'Escalated from {from}: requested by {who}',
   'escalatedFrom.acknowledged': 'Escalated from {from}: not acknowledged for {after}',
   'escalatedFrom.delivered': 'Escalated from {from}: not delivered for {after}',
 
   'hold.resolution': 'The resolution is on hold until {until} at the latest.',
   'hold.fallback': 'The fallback is on hold until {until} at the latest.',
   'hold.isolation': 'This replica has heard neither a peer nor a sender.',
+
   'expiry.badge': 'no longer reported',
   'expiry.title': 'Expired: no longer reported',
   'expiry.text': 'Last received {at}. No recovery was received; the sender may be down.',
+
+  'timeline.fired.by': 'Paged by {who}',
+  'timeline.escalated.by': 'Escalated to {receiver} by {who}',
   'timeline.title': 'Timeline',
   'timeline.previous': 'Previous firing',
   'timeline.notPaged': 'No notification to {name} is recorded.',
@@ -131,9 +134,19 @@ export const timelineTexts = {
   'gap.limit': 'the groups have too many flushes or alerts',
   'gap.unavailable': 'the history is unavailable',
 
-  'who.not sent': 'New firing not notified:',
-  'who.partial': 'Partly delivered:',
-  'alert.firedBetween': 'fired {from} to {to} ({duration})',
-  'who.unknown': 'Delivery unknown:',
+  'outcome.skipped': 'no change',
+  'outcome.settled elsewhere': 'sent by peer',
+  'outcome.inProgress': 'in progress',
+  'outcome.sent': 'sent',
+  'outcome.sentBy': 'sent by {name}',
+  'outcome.alreadySent': 'already sent',
+  'outcome.alreadySentBy': 'already sent by {name}',
+  'outcome.unwanted': 'not sent (send_resolved is off)',
+  'outcome.failed': 'failed',
+  'outcome.attempts': '{n} attempts',
   'outcome.unknown': 'Outcome unknown',
+
+  'remedy.send_resolved': 'Enable send_resolved.',
+  'remedy.mute_action': 'Set mute_action: send_resolved_when_muted on the receiver.',
+  'remedy.omitted': 'Raise max_alerts, or add labels to group_by.',
 } as const;

@@ -1,5 +1,5 @@
-/** English messages of the configuration warnings. The server's message follows each title and has the remedy. */
-export const warningTexts = {
+export const warnings = {
+  'warnings.buttons_unusable': 'Acknowledge buttons will not work',
   'warnings.title': '{n} configuration warnings',
   'warnings.title_one': '1 configuration warning',
   'warnings.omitted': '{n} more not shown. Run tocsin check-config, or see the server log.',
@@ -31,4 +31,4 @@ export const warningTexts = {
   'warnings.schedule_conflict': 'Escalation pages the same person twice',
   'warnings.schedule_gap': 'Nobody on call',
   'warnings.undefined_name': 'Undefined reference',
-};
+} as const;

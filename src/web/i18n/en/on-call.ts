@@ -1,5 +1,4 @@
-export const onCallTexts = {
-  'nav.onCall': 'On call',
+export const onCall = {
   'onCall.none': 'No on-call schedules are configured',
   'onCall.now': 'On call now',
   'onCall.nobody': 'Nobody on call',

@@ -1,9 +1,4 @@
-import { timelineTexts } from './en-timeline.ts';
-
-/** English messages of the alert and notification pages. */
-export const alertTexts = {
-  ...timelineTexts,
-
+export const alerts = {
   'state.title': 'States',
   'state.active': 'Active',
   'state.silenced': 'Silenced',
@@ -21,6 +16,7 @@ export const alertTexts = {
   'list.waiting': 'List paused · show {n} changes',
   'list.gone': 'No longer in this list',
   'list.waiting_one': 'List paused · show 1 change',
+
   'alerts.list': 'Alerts by group',
   'alerts.filter': 'Filter alerts',
   'alerts.filters': 'Filters',
@@ -54,6 +50,10 @@ export const alertTexts = {
   'links.copied': 'Copied',
 
   'around.title': 'Also started around',
+
+  'day.monday': 'Monday',
+  'day.sunday': 'Sunday',
+  'day.saturday': 'Saturday',
   'day.fired': 'Fired {n} times in 24 hours, for {time}',
   'day.fired_one': 'Fired once in 24 hours, for {time}',
 
@@ -69,9 +69,11 @@ export const alertTexts = {
   'severity.warning': 'Warning',
   'severity.info': 'Info',
   'severity.none': 'Other',
+
   'sections.new': 'new or growing',
   'sections.earlier': 'older than 15 minutes',
   'sections.other': 'Other',
+
   'order.title': 'Order',
   'order.severity': 'Worst first',
   'order.newest': 'Newest first',
@@ -94,13 +96,18 @@ export const alertTexts = {
   'who.acknowledged': 'Acknowledged by {who}',
   'who.acknowledgedSome': '{n} of {of} acknowledged by {who}',
   'who.inhibited': '{n} inhibited',
+  'who.not sent': 'New firing not notified:',
+  'who.partial': 'Partly delivered:',
+  'who.unknown': 'Delivery unknown:',
 
+  'resolve.pageText': 'Ends the page and its escalation.',
   'resolve.button': 'Resolve',
   'resolve.title': 'Resolve this alert?',
   'resolve.text':
     'Use this if {source} will not report a recovery. Receivers are notified as for any resolved alert. The alert fires again if {source} sends it again.',
   'resolve.confirm': 'Resolve alert',
   'resolve.done': 'Alert resolved',
+
   'warning.alerts_omitted': 'Message too large: {n} alerts omitted',
   'warning.alerts_omitted_one': 'Message too large: 1 alert omitted',
   'warning.values_truncated': 'Message too large: long labels and annotations truncated',
@@ -115,6 +122,7 @@ export const alertTexts = {
   'unanswered.for': 'Unacknowledged for',
   'unanswered.someFor': '{n} of {of} unacknowledged for',
   'unanswered.noEscalation': 'No further escalation is pending',
+
   'followUp.next': 'Next:',
   'followUp.in': 'in',
   'followUp.acknowledged': 'unless acknowledged',
@@ -130,92 +138,6 @@ export const alertTexts = {
   'selection.first': 'Select first {n}',
   'selection.clear': 'Clear',
   'selection.help': 'Select or deselect a row',
-
-  'acknowledge.failed': 'Could not acknowledge {n} groups.',
-  'acknowledge.failed_one': 'Could not acknowledge 1 group.',
-  'acknowledge.new': '({n} new)',
-  'acknowledge.title': 'Acknowledge {n} alerts',
-  'acknowledge.title_one': 'Acknowledge 1 alert',
-  'acknowledge.text':
-    'Acknowledging stops repeat notifications and escalation. New alerts still notify.',
-  'acknowledge.added': 'Includes {n} more alerts than the list showed.',
-  'acknowledge.added_one': 'Includes 1 more alert than the list showed.',
-  'acknowledge.noneLeft': 'These alerts are no longer in the list, or are already acknowledged.',
-  'acknowledge.includeMuted': 'Include {n} muted alerts',
-  'acknowledge.includeMuted_one': 'Include 1 muted alert',
-  'acknowledge.includeMutedText':
-    'Otherwise, muted alerts notify if they still fire when the mute ends.',
-  'acknowledge.includeNew': 'Include new alerts with the same name and severity',
-  'acknowledge.includeNewText':
-    'They notify the first step but do not escalate, until the acknowledgement or this incident ends.',
-  'acknowledge.includesNew': 'Includes new alerts of this incident with {labels}',
-  'acknowledge.includesNoMore': 'No longer includes new alerts',
-  'acknowledge.includedCount': '{n} new alerts included',
-  'acknowledge.includedCount_one': '1 new alert included',
-  'acknowledge.included': 'included as a new alert',
-  'acknowledge.by': 'Acknowledged by',
-  'acknowledge.comment': 'Comment (optional)',
-  'acknowledge.confirm': 'Acknowledge for {time}',
-  'acknowledge.confirmOpen': 'Acknowledge until resolved',
-  'acknowledge.untilResolved': 'until resolved',
-  'acknowledge.until': 'until {at}',
-  'acknowledge.since': 'Acknowledged by {who} at {at}, until {until}',
-  'acknowledge.openSince': 'Acknowledged by {who} at {at}, until resolved',
-  'acknowledge.done': '{n} alerts acknowledged',
-  'acknowledge.done_one': 'Alert acknowledged',
-  'acknowledge.withdraw': 'Withdraw for {n} alerts',
-  'acknowledge.withdraw_one': 'Withdraw',
-  'acknowledge.withdrawn': 'Acknowledgement withdrawn',
-  'acknowledge.notWithdrawn': 'Not withdrawn, because {who} has taken it over: {name}',
-  'acknowledge.withdrawnAt': 'withdrawn at',
-  'handover.open': 'Take over or extend',
-  'handover.title': 'Take over, extend or add a note',
-  'handover.text':
-    'Applies to all {n} alerts of this acknowledgement. Escalation does not restart.',
-  'handover.text_one': 'Escalation does not restart.',
-  'handover.extend': 'Ends at {at}. Extend from now (optional)',
-  'handover.name': 'Your name',
-  'handover.note': 'Note (optional)',
-  'handover.save': 'Save',
-  'handover.takeOver': 'Take over',
-  'handover.saved': 'Acknowledgement updated',
-  'handover.takenOver': 'Acknowledgement taken over',
-  'handover.ended': 'This acknowledgement has ended',
-  'handover.since': 'Taken over by {who} at {at}, until {until}',
-  'handover.openSince': 'Taken over by {who} at {at}, until resolved',
-  'handover.takenOverBy': 'Taken over from {from} by {who}',
-  'handover.extendedBy': 'Extended by {who}',
-  'handover.noteBy': 'Note by {who}',
-  'acknowledgement.active': 'Active',
-  'acknowledgement.ended': 'Ended',
-  'acknowledgement.over': 'lapsed or resolved',
-  'acknowledgement.none.active': 'Nothing is acknowledged',
-  'acknowledgement.none.ended': 'No acknowledgement has ended recently',
-
-  'firings.rows': 'Rows',
-  'firings.byFiring': 'By firing',
-  'firings.byNotification': 'By notification',
-  'firings.none': 'No firings found',
-  'firings.acknowledged': 'Acknowledged by {who} after {duration}',
-  'firings.unacknowledged': 'No acknowledgement recorded',
-  'firings.incomplete': 'The history may be incomplete',
-  'notifications.filter': 'Filter notifications',
-  'notifications.latest': 'Latest',
-  'notifications.today': 'Today',
-  'notifications.lastNight': 'Last night',
-  'notifications.failed': 'Failed',
-  'notifications.muted': 'Muted',
-  'notifications.mutedText': 'Show what a silence, an inhibition or a time interval muted',
-  'notifications.sent': 'Sent',
-  'notifications.some': '{n} of {of}:',
-  'notifications.times': '{n}× since',
-  'notifications.started': 'started',
-  'notifications.oneGroup': 'One group only',
-  'notifications.ofGroup': 'All notifications of this group',
-  'notifications.groupNow': 'Its alerts now',
-  'notifications.none': 'No notifications found',
-  'notifications.older': 'Show older',
-  'notifications.begins': 'The history begins',
 
   'groupBy.by': 'by',
   'groupBy.title': 'Group by',
@@ -248,15 +170,13 @@ export const alertTexts = {
   'group.paused': 'waiting …',
   'group.nextFlush': 'Next check in',
   'group.noIntegrations': 'No integrations: nobody is notified',
+
   'timer.groupWaitMs': 'wait {time}',
   'timer.groupIntervalMs': 'interval {time}',
   'timer.repeatIntervalMs': 'repeat {time}',
 
   'integration.never': 'Not notified yet',
   'integration.notified': 'Last group notification:',
-  'count.firing': '{n} firing',
-  'count.expired': '{n} no longer reported',
-  'count.resolved': '{n} resolved',
   'integration.failing': '{n} failed attempts in',
   'integration.failing_one': 'Failing for',
   'integration.failed': 'Failed after {n} attempts',
@@ -267,8 +187,13 @@ export const alertTexts = {
   'integration.unconfirmed': 'No confirmed notification',
   'integration.repeats': 'Repeats in',
 
+  'count.firing': '{n} firing',
+  'count.expired': '{n} no longer reported',
+  'count.resolved': '{n} resolved',
+
   'restartedBy.acknowledgement end': 'Acknowledgement ended',
   'restartedBy.handover': 'Handover',
+
   'reason.first notification': 'First notification',
   'reason.new alerts added': 'New alerts',
   'reason.some alerts resolved': 'Some alerts resolved',
@@ -293,4 +218,6 @@ export const alertTexts = {
   'panel.history': 'Recent history',
   'panel.unknown': 'Alert not found',
   'panel.over': 'This alert is no longer firing.',
+
+  'alert.firedBetween': 'fired {from} to {to} ({duration})',
 } as const;

@@ -1,5 +1,6 @@
-export const actionTexts = {
+export const incidentActions = {
   'action.by': 'Your name',
+
   'escalate.button': 'Escalate now',
   'escalate.title': 'Escalate this alert?',
   'escalate.groupTitle': 'Escalate this group?',
@@ -14,8 +15,8 @@ export const actionTexts = {
   'escalate.others_one': 'That acknowledgement also covers 1 other alert.',
   'escalate.outdated':
     'Not escalated: the alert or its next step has changed. Review it and try again.',
-  'escalation.together': 'at the same time',
   'escalate.done': 'Escalating to {who}',
+
   'pageTeam.button': 'Page team',
   'pageTeam.title': 'Page {team}',
   'pageTeam.first': 'Notifies {who} now.',
@@ -30,8 +31,4 @@ export const actionTexts = {
   'pageTeam.rejected.mute_time_interval': 'Cannot page this team: its route is muted at this time.',
   'pageTeam.rejected.active_time_interval':
     'Cannot page this team: its route is inactive at this time.',
-  'resolve.pageText': 'Ends the page and its escalation.',
-  'timeline.fired.by': 'Paged by {who}',
-  'timeline.escalated.by': 'Escalated to {receiver} by {who}',
-  'escalatedFrom.requested': 'Escalated from {from}: requested by {who}',
-};
+} as const;

@@ -1,5 +1,4 @@
-export const onCallTexts = {
-  'nav.onCall': '值班',
+export const onCall = {
   'onCall.none': '尚未配置值班表',
   'onCall.now': '当前值班',
   'onCall.nobody': '无人值班',

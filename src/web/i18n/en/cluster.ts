@@ -1,5 +1,4 @@
-/** English messages about the cluster. */
-export const clusterTexts = {
+export const cluster = {
   'cluster.unavailablePeers': 'Results may be incomplete: no response from {names}.',
   'cluster.departedPeers':
     'Results before {at} may be incomplete: {n} replicas have left with their history.',

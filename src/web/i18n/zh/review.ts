@@ -1,4 +1,4 @@
-export const reviewTexts = {
+export const review = {
   'review.filter': '筛选回顾',
   'review.placeholder': '按标签筛选，例如 team=db',
   'review.period': '时间范围：',
@@ -30,4 +30,4 @@ export const reviewTexts = {
   'review.unknownAcknowledgements': '部分确认所涉及的告警未知，未计入统计。',
   'review.legend':
     '只统计已送达且包含触发中告警的通知，包括重复通知和升级通知。一条通知包含多行的告警时，每行各计一次，合计只计一次。',
-} as const;
+};

@@ -1,4 +1,4 @@
-export const reviewTexts = {
+export const review = {
   'review.filter': 'Filter the review',
   'review.placeholder': 'Filter by labels, such as team=db',
   'review.period': 'Period:',

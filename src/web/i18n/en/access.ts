@@ -1,5 +1,4 @@
-/** English messages of sign-in and permissions. */
-export const accessTexts = {
+export const access = {
   'access.account': 'Account',
   'access.anonymous': 'Not signed in',
   'access.signIn': 'Sign in',
