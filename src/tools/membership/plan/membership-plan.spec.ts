@@ -142,8 +142,13 @@ describe('planMembership', () => {
   });
 
   it.each<[RotationConfig[], string, string]>([
-    [[rotation('a')], 'leave a', '"a" is the last member of rotations[0]'],
-    [[rotation('a', { everyMs: undefined })], 'leave a', '"a" is the last member of rotations[0]'],
+    [[rotation('a')], 'leave a', '"a" is the last member of rotations[0]; let another person join'],
+    [[rotation('a', { everyMs: undefined })], 'leave a', 'rotations[0]; replace the name'],
+    [
+      [rotation('a b'), rotation('a', { endLocalMs: START_MS + WEEK_MS * 3 })],
+      'leave a',
+      '"a" is the last member of rotations[1]; replace the name',
+    ],
     [[rotation('a', { everyMs: undefined })], 'join x', 'add a shift length'],
     [[rotation('a b', { endLocalMs: START_MS + WEEK_MS })], 'join x', 'no rotation has a handover'],
     [[rotation('a b'), rotation('c d', WEEKEND)], 'join x', '--rotation=weekend (c, d)'],

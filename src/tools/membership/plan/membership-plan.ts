@@ -247,10 +247,15 @@ function checkChangeable(
     throw rejection(
       `rotations[${index}] has no handovers; add a shift length to it, such as "every: 1w"`,
     );
-  if (kind === 'leave' && config.members.every((member) => member === person))
-    throw rejection(
-      `${JSON.stringify(person)} is the last member of rotations[${index}]; let another person join it first, or end or delete that rotation`,
-    );
+  if (kind === 'join' || config.members.some((member) => member !== person)) return;
+  // A join skips temporary rotations, and those without handovers.
+  const isJoinable = config.everyMs !== undefined && config.endLocalMs === undefined;
+  const advice = isJoinable
+    ? 'let another person join it first'
+    : 'replace the name in its members';
+  throw rejection(
+    `${JSON.stringify(person)} is the last member of rotations[${index}]; ${advice}, or end or delete that rotation`,
+  );
 }
 
 /** A successor without an `end` on its predecessor is in another chain, so the turns at its start could not be continued. */
