@@ -25,9 +25,19 @@ const bannedSyntax = [
   },
   { selector: 'ExportDefaultDeclaration', message: 'use named exports.' },
 ];
+const bannedInPages = [
+  ...bannedSyntax,
+  {
+    selector: "JSXAttribute[name.name='dangerouslySetInnerHTML']",
+    message: 'Alert text is untrusted: let React escape it.',
+  },
+];
+const wallClockReads = [
+  "MemberExpression[object.name='Date'][property.name='now']",
+  "NewExpression[callee.name='Date'][arguments.length=0]",
+];
 const bannedClock = [
-  { selector: "MemberExpression[object.name='Date'][property.name='now']", message: clock },
-  { selector: "NewExpression[callee.name='Date'][arguments.length=0]", message: clock },
+  ...wallClockReads.map((selector) => ({ selector, message: clock })),
   {
     selector: "MemberExpression[object.name='Math'][property.name='random']",
     message: 'take a Random (src/base/random.ts).',
@@ -100,18 +110,25 @@ export default tseslint.config(
     },
   },
   {
-    // The browser's own clock and requests; `base/http.ts` alone makes the latter.
+    // The browser's own timers and requests; `base/http.ts` alone makes the latter.
     files: ['src/web/**', 'scripts/*/page/**'],
     extends: [reactHooks.configs.flat['recommended-latest']],
     rules: {
       'no-restricted-globals': 'off',
+      'no-restricted-syntax': ['error', ...bannedInPages],
+    },
+  },
+  {
+    files: ['src/web/**'],
+    ignores: ['src/web/base/now.ts'],
+    rules: {
       'no-restricted-syntax': [
         'error',
-        ...bannedSyntax,
-        {
-          selector: "JSXAttribute[name.name='dangerouslySetInnerHTML']",
-          message: 'Alert text is untrusted: let React escape it.',
-        },
+        ...bannedInPages,
+        ...wallClockReads.map((selector) => ({
+          selector,
+          message: "use serverNow or useNow (base/now.ts): the browser's clock may be wrong.",
+        })),
       ],
     },
   },

@@ -5,6 +5,8 @@ import type { MatcherView } from './common.ts';
  * first view needs no extra request.
  */
 export interface PageDefaults {
+  /** The server's time when it sent the page. `GET /changes` keeps the web UI's clock in step afterwards. */
+  readonly nowMs?: number;
   /** Defaults to the browser's language. */
   readonly language?: 'en' | 'zh';
   readonly views: readonly SharedView[];

@@ -40,11 +40,14 @@ afterAll(async () => {
 describe('the web UI shows', () => {
   it('a warning on every page during a database outage, and the cause on the status page', async () => {
     const { page } = await browser.open('about:blank');
-    await page.clock.install();
+    // The server's clock is a minute further on.
+    await page.route('**/v1/changes', async (route) => {
+      const changes = (await (await route.fetch()).json()) as object;
+      await route.fulfill({ json: { ...changes, now: new Date(Date.now() + 61_000) } });
+    });
     await page.goto(world.at('#/alerts'));
     await page.locator('.alert').first().waitFor();
     const line = page.getByRole('alert').filter({ hasText: 'Changes not saved to the database' });
-    await page.clock.fastForward(61_000);
     await line.getByText(/for 1m · they are in effect, but only on this server/).waitFor();
     await line.getByRole('link', { name: 'Show status' }).click();
     await page.getByText(/^unavailable \(.*ECONNREFUSED/).waitFor();

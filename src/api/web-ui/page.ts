@@ -42,6 +42,7 @@ export interface PageOptions {
   /** The `page` section of the active configuration. */
   readonly config: () => PageConfig | undefined;
   readonly hasSchedules?: () => boolean;
+  readonly now?: () => number;
 }
 
 /** Serves the web UI from memory, so no request can reach the file system. */
@@ -106,7 +107,7 @@ export class Page {
     const visible = access?.canView === false ? { language: config?.language } : config;
     const features = this.#options.hasSchedules?.() === true && { hasSchedules: true };
     const defaults = escapeAttribute(
-      JSON.stringify({ ...defaultsOf(visible), ...features, access }),
+      JSON.stringify({ ...defaultsOf(visible), ...features, access, nowMs: this.#options.now?.() }),
     );
     return {
       headers: {

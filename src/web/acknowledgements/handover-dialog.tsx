@@ -5,6 +5,7 @@ import type {
   AcknowledgementsResponse,
   AcknowledgementView,
 } from '../../contract/acknowledgements.ts';
+import { serverNow } from '../base/now.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { updateAcknowledgement, useAcknowledgements } from '../queries/acknowledgements.ts';
@@ -28,7 +29,7 @@ export function HandoverDialog({ of }: { readonly of: AcknowledgementView }): Re
   const t = useT();
   const clock = useClockText();
   const by = useAuthor();
-  const [openedAtMs] = useState(Date.now);
+  const [openedAtMs] = useState(serverNow);
   const [comment, setComment] = useState('');
   const [forMs, setForMs] = useState<number>();
   const opened = { ...of, hasEnded: false };

@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react';
 import type { AlertDetail } from '../../contract/alerts.ts';
 import { severityOf } from '../../contract/severity.ts';
+import { useNow } from '../base/now.ts';
 import { usePreferences } from '../base/preferences.ts';
 import { formatDuration } from '../base/time.ts';
 import { usePastAlerts } from '../queries/history.ts';
@@ -23,10 +24,11 @@ export function DayStrip({ of }: { readonly of: AlertDetail }): ReactElement | n
   const t = useT();
   const language = useLanguage();
   const { zone } = usePreferences();
+  const nowMs = useNow();
   const { fingerprint, labels, isOver = false, endsAt } = of;
   const past = usePastAlerts({ fingerprint, limit: MAX_PERIODS });
   if (past.data === undefined || past.isPlaceholderData) return null;
-  const toMs = isOver ? Date.parse(endsAt) : past.dataUpdatedAt;
+  const toMs = isOver ? Date.parse(endsAt) : nowMs;
   const { spans, totalMs } = firedWithin(past.data.alerts, toMs);
   if (spans.length === 0) return null;
   const n = spans.length;

@@ -1,35 +1,48 @@
 import { useSyncExternalStore } from 'react';
+import { pageDefaults } from './page-defaults.ts';
+import { Store } from './store.ts';
 
-/** One timer for the whole page, so that all countdowns update in a single render. */
-class Ticker {
-  #nowMs = Date.now();
-  #timer: number | undefined;
-  readonly #listeners = new Set<() => void>();
+/** Uses `Date.now` only to measure elapsed time, because `performance.now` stops while a device sleeps. */
+class ServerClock {
+  #offsetMs = pageDefaults.nowMs === undefined ? 0 : pageDefaults.nowMs - Date.now();
 
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    this.#timer ??= window.setInterval(this.#tick, 1000);
-    return () => {
-      this.#listeners.delete(listener);
-      if (this.#listeners.size > 0) return;
-      window.clearInterval(this.#timer);
-      this.#timer = undefined;
-    };
-  };
+  readonly now = (): number => Date.now() + this.#offsetMs;
 
-  readonly nowMs = (): number => this.#nowMs;
-
-  readonly #tick = (): void => {
-    // Skip updates while the tab is hidden.
-    if (document.hidden) return;
-    this.#nowMs = Date.now();
-    for (const listener of this.#listeners) listener();
-  };
+  /**
+   * Adjusts the clock by a response that has just arrived. The server read `serverMs` after the request was sent,
+   * so a clock between that and `roundTripMs` later is right, and a slow response does not set it back.
+   */
+  sync(serverMs: number, roundTripMs: number): void {
+    const earliestMs = serverMs - Date.now();
+    this.#offsetMs = Math.max(earliestMs, Math.min(this.#offsetMs, earliestMs + roundTripMs));
+  }
 }
 
-const ticker = new Ticker();
+const clock = new ServerClock();
+const ticks = new Store(clock.now());
 
-/** The current time, updated every second. */
+/** One timer for the whole page, so that all countdowns update in a single render. */
+export function startClock(): void {
+  window.setInterval(() => {
+    if (!document.hidden) ticks.set(clock.now());
+  }, 1000);
+}
+
+/** The server's time, in milliseconds since the epoch. The browser's clock may be wrong. */
+export const serverNow = clock.now;
+
+/** `serverNow`, updated every second. */
 export function useNow(): number {
-  return useSyncExternalStore(ticker.subscribe, ticker.nowMs);
+  return useSyncExternalStore(ticks.subscribe, ticks.current);
+}
+
+/** Makes a request, and sets the clock by the `now` of its response. */
+export async function withClockSync<T extends { readonly now: string }>(
+  request: () => Promise<T>,
+): Promise<T> {
+  const sentAtMs = performance.now();
+  const response = await request();
+  clock.sync(Date.parse(response.now), Math.ceil(performance.now() - sentAtMs));
+  ticks.set(clock.now());
+  return response;
 }

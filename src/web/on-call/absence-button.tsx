@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { ReactElement } from 'react';
 import type { ScheduleView } from '../../contract/schedules.ts';
 import { ActionButton } from '../access/action.tsx';
+import { serverNow } from '../base/now.ts';
 import { randomId } from '../base/random-id.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
@@ -35,7 +36,7 @@ export function AbsenceButton({ schedules }: AbsenceProps): ReactElement {
 function AbsenceDialog({ schedules }: AbsenceProps): ReactElement {
   const t = useT();
   const [id] = useState(randomId);
-  const [openedAtMs] = useState(Date.now);
+  const [openedAtMs] = useState(serverNow);
   const people = [...new Set(schedules.flatMap(peopleOf))].sort();
   const [draft, setDraft] = useState({
     person: useOwnName(people) ?? people[0] ?? '',

@@ -7,6 +7,7 @@ import type {
   ScheduleView,
   ShiftView,
 } from '../../contract/schedules.ts';
+import { serverNow } from '../base/now.ts';
 import { randomId } from '../base/random-id.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { useT } from '../i18n/i18n.tsx';
@@ -42,7 +43,7 @@ interface Draft extends DraftPeriod, Editable {
 export function OverrideDialog(props: DialogProps): ReactElement {
   const { schedule, shift, override } = props;
   const t = useT();
-  const [openedAtMs] = useState(Date.now);
+  const [openedAtMs] = useState(serverNow);
   const [newId] = useState(randomId);
   const ownName = useOwnName(schedule.members);
   const [opened] = useState(() =>

@@ -1,3 +1,4 @@
+import { serverNow } from '../base/now.ts';
 import { usePreferences } from '../base/preferences.ts';
 import { formatDayAndTime } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
@@ -10,7 +11,7 @@ export function usePeriodText(): (period: Period) => string {
   return ({ startsAt, endsAt, continues }) => {
     // The API cuts the current shift at the time of the request, which is not its start.
     const start =
-      Date.parse(startsAt) <= Date.now()
+      Date.parse(startsAt) <= serverNow()
         ? t('when.now')
         : formatDayAndTime(startsAt, language, zone);
     const end = formatDayAndTime(endsAt, language, zone);

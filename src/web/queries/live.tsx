@@ -3,7 +3,7 @@ import { createContext, useContext, useEffect, useMemo, useRef } from 'react';
 import type { ReactElement, ReactNode } from 'react';
 import type { ChangesResponse } from '../../contract/status.ts';
 import { ApiError, getJson } from '../base/http.ts';
-import { useNow } from '../base/now.ts';
+import { serverNow, useNow, withClockSync } from '../base/now.ts';
 import { usePreferences } from '../base/preferences.ts';
 import { EXT } from './client.ts';
 
@@ -11,7 +11,7 @@ import { EXT } from './client.ts';
 export interface Connection {
   /** `live`: a recent poll succeeded; `late`: a response is overdue. */
   readonly kind: 'connecting' | 'live' | 'late' | 'paused' | 'lost';
-  /** Wall time of the last response; 0 if there was none. */
+  /** The server's time of the last response; 0 if there was none. */
   readonly lastResponseAtMs: number;
   readonly problem?: string;
   /** The HTTP status of the failed poll; 0 if no response arrived. */
@@ -48,7 +48,8 @@ const AFFECTED_QUERIES = {
 
 const CHANGES_QUERY = queryOptions({
   queryKey: ['changes'],
-  queryFn: ({ signal }) => getJson<ChangesResponse>(`${EXT}/changes`, {}, signal),
+  queryFn: ({ signal }) =>
+    withClockSync(() => getJson<ChangesResponse>(`${EXT}/changes`, {}, signal)),
   retry: false,
 });
 
@@ -64,15 +65,15 @@ export function LiveProvider({ children }: { readonly children: ReactNode }): Re
       state.status === 'error' ? RETRY_MS : paused ? false : refreshSeconds * 1000,
   });
   useInvalidation(changes.data, paused);
-  useRetryOnReconnect(changes.dataUpdatedAt);
-  const { isError, error, dataUpdatedAt, isSuccess } = changes;
+  const { isError, error, data, isSuccess } = changes;
+  const lastResponseAtMs = data === undefined ? 0 : Date.parse(data.now);
+  useRetryOnReconnect(lastResponseAtMs);
   const connection = useMemo<Connection>(() => {
     const status = error instanceof ApiError ? error.status : 0;
-    if (isError)
-      return { kind: 'lost', lastResponseAtMs: dataUpdatedAt, problem: error.message, status };
+    if (isError) return { kind: 'lost', lastResponseAtMs, problem: error.message, status };
     if (!isSuccess) return { kind: 'connecting', lastResponseAtMs: 0 };
-    return { kind: paused ? 'paused' : 'live', lastResponseAtMs: dataUpdatedAt };
-  }, [isError, error, isSuccess, dataUpdatedAt, paused]);
+    return { kind: paused ? 'paused' : 'live', lastResponseAtMs };
+  }, [isError, error, isSuccess, lastResponseAtMs, paused]);
   return <ConnectionContext value={connection}>{children}</ConnectionContext>;
 }
 
@@ -118,7 +119,7 @@ function useInvalidation(changes: ChangesResponse | undefined, paused: boolean):
     if (changes === undefined) return;
     const last = before.current;
     before.current = changes;
-    const nowMs = Date.now();
+    const nowMs = serverNow();
     const isFullRefresh =
       last?.process !== changes.process || nowMs - fullAtMs.current >= FULL_REFRESH_MS;
     if (isFullRefresh) fullAtMs.current = nowMs;

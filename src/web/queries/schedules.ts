@@ -9,6 +9,7 @@ import type {
   SwapRequest,
 } from '../../contract/schedules.ts';
 import { getJson, postJson, putJson, sendDelete } from '../base/http.ts';
+import { serverNow } from '../base/now.ts';
 import { EXT } from './client.ts';
 import { useRefreshInterval } from './server.ts';
 
@@ -33,7 +34,7 @@ export function useShifts(schedule: string, isLong: boolean): UseQueryResult<Shi
     // The swap form keeps the first result, so it must not be a cached one from before a change.
     gcTime: 0,
     queryFn: ({ signal }) => {
-      const to = isLong ? new Date(Date.now() + LONG_PERIOD_MS).toISOString() : undefined;
+      const to = isLong ? new Date(serverNow() + LONG_PERIOD_MS).toISOString() : undefined;
       return getJson<ShiftsResponse>(`${pathOf(schedule)}/shifts`, { to }, signal);
     },
   });
@@ -45,7 +46,7 @@ export function usePastShifts(schedule: string): UseQueryResult<ShiftsResponse> 
     queryKey: ['schedules', schedule, 'past'],
     refetchInterval: useRefreshInterval(),
     queryFn: ({ signal }) => {
-      const nowMs = Date.now();
+      const nowMs = serverNow();
       const [from, to] = [nowMs - LONG_PERIOD_MS, nowMs].map((ms) => new Date(ms).toISOString());
       return getJson<ShiftsResponse>(`${pathOf(schedule)}/shifts`, { from, to }, signal);
     },

@@ -2,6 +2,7 @@ import { useRef } from 'react';
 import type { ReactElement } from 'react';
 import { ActionButton } from '../access/action.tsx';
 import type { SilenceView } from '../../contract/silences.ts';
+import { serverNow } from '../base/now.ts';
 import { HOUR_MS } from '../base/time.ts';
 import { expireSilences, fetchSilence, saveSilence } from '../queries/silences.ts';
 import { useT } from '../i18n/i18n.tsx';
@@ -33,14 +34,14 @@ export function ExtendButton({ silence }: { readonly silence: SilenceView }): Re
   const undo = useAction(async ({ from, to }: Extension) => {
     const found = await current();
     if (found.endsAt !== to) throw new Error(t('extend.changed', { name }));
-    await (Date.parse(from) > Date.now() ? setEnd(found, from) : expireSilences([found.id]));
+    await (Date.parse(from) > serverNow() ? setEnd(found, from) : expireSilences([found.id]));
     return t('extend.undone', { at: clock(from), name });
   });
   const extend = useAction(async () => {
     const found = await current();
     const to = new Date(Date.parse(found.endsAt) + HOUR_MS).toISOString();
     await setEnd(found, to);
-    const atMs = Date.now();
+    const atMs = serverNow();
     const before = last.current;
     const isRepeat = before?.to === found.endsAt && atMs - before.atMs < UNDO_MS;
     const extension = { from: isRepeat ? before.from : found.endsAt, to, atMs };

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { ReactElement } from 'react';
 import { SilenceLimits } from '../access/silence-limits.tsx';
 import type { Matcher } from '../base/matchers.ts';
+import { serverNow } from '../base/now.ts';
 import { formatDuration } from '../base/time.ts';
 import { useLanguage, useT } from '../i18n/i18n.tsx';
 import { saveSilence } from '../queries/silences.ts';
@@ -39,8 +40,8 @@ export function SilenceGroupsDialog(source: BatchSource<GroupSilence>): ReactEle
   const create = ({ matchers }: GroupSilence): Promise<string> =>
     saveSilence({
       matchers,
-      startsAt: new Date().toISOString(),
-      endsAt: new Date(Date.now() + durationMs).toISOString(),
+      startsAt: new Date(serverNow()).toISOString(),
+      endsAt: new Date(serverNow() + durationMs).toISOString(),
       createdBy,
       comment: comment.trim(),
       annotations: {},

@@ -1,6 +1,7 @@
 import { silenceHref } from '../alerts/alerts-url.ts';
 import { goTo } from '../base/hash-route.ts';
 import { messageOf } from '../base/http.ts';
+import { serverNow } from '../base/now.ts';
 import { changePreferences } from '../base/preferences.ts';
 import { saveSilence } from '../queries/silences.ts';
 import { useT } from '../i18n/i18n.tsx';
@@ -16,7 +17,7 @@ export function useSave({ current, latest, change, forget }: Editor<Draft>): () 
   return async () => {
     const formHash = window.location.hash;
     const draft = await latest();
-    const nowMs = Date.now();
+    const nowMs = serverNow();
     const { startMs, endMs } = timesOf(draft, nowMs);
     const { id, annotations } = draft;
     const [createdBy, comment] = [draft.createdBy.trim(), draft.comment.trim()];

@@ -1,3 +1,4 @@
+import { serverNow } from '../../base/now.ts';
 import type { Edit } from './edit.ts';
 
 const KEY = 'tocsin edit';
@@ -15,7 +16,7 @@ interface StoredEdit {
 export function readEdit<Values>(formId: string): Edit<Values> | undefined {
   try {
     const stored = JSON.parse(window.sessionStorage.getItem(KEY) ?? 'null') as StoredEdit | null;
-    if (stored?.formId !== formId || Date.now() - stored.atMs > MAX_AGE_MS) return undefined;
+    if (stored?.formId !== formId || serverNow() - stored.atMs > MAX_AGE_MS) return undefined;
     const [changes, seen] = stored.fields.map((pairs) =>
       Object.fromEntries(pairs.map(([name, value]) => [name, value ?? undefined])),
     );
@@ -29,7 +30,7 @@ export function storeEdit<Values>(formId: string, edit: Edit<Values> | undefined
   try {
     const fields = edit && [edit.changes, edit.seen].map((each) => Object.entries(each));
     if (fields === undefined) window.sessionStorage.removeItem(KEY);
-    else window.sessionStorage.setItem(KEY, JSON.stringify({ formId, atMs: Date.now(), fields }));
+    else window.sessionStorage.setItem(KEY, JSON.stringify({ formId, atMs: serverNow(), fields }));
   } catch {
     // Without session storage, edits are not restored.
   }
