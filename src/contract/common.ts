@@ -31,12 +31,41 @@ export type MutedBy = (typeof MUTE_REASONS)[number];
 /** Where an acknowledgement was made. `page` is the web UI. */
 export const ACKNOWLEDGEMENT_CHANNELS = ['page', 'link', 'api', 'chat'] as const;
 
+const errorReasonSchema = model(
+  'ErrorReason',
+  'The cause of a rejected schedule change, for translation.',
+  () => ({
+    type: oneOf([
+      'absent',
+      'covered',
+      'ended',
+      'leaves',
+      'noDuty',
+      'noShift',
+      'notMember',
+      'onCall',
+      'pastEnd',
+      'samePerson',
+      'tooFar',
+      'tooLong',
+      'tooMany',
+      'unavailable',
+    ]),
+    name: optional(string(), 'The person concerned.'),
+    other: optional(string(), 'Their replacement.'),
+    at: optional(timestamp()),
+    n: optional(integer(), 'A limit, in days.'),
+  }),
+);
+export type ErrorReason = Infer<typeof errorReasonSchema>;
+
 export const errorResponseSchema = model(
   'ErrorResponse',
   'The body of every error response.',
   () => ({
     code: integer('The HTTP status code.'),
     message: string('Names the invalid input. The wording may change.'),
+    reason: optional(errorReasonSchema),
   }),
 );
 export type ErrorResponse = Infer<typeof errorResponseSchema>;

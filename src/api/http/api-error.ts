@@ -1,4 +1,5 @@
 import { CodedError, type ErrorSummary, withStack } from '../../base/errors.ts';
+import type { ErrorReason } from '../../contract/common.ts';
 
 /**
  * An error response. Alertmanager has two formats: its handlers return a JSON string, and go-openapi returns
@@ -9,17 +10,23 @@ export class ApiError extends CodedError {
   /** The `code` field; undefined if the body is a JSON string. */
   readonly bodyCode: number | undefined;
   readonly headers: Readonly<Record<string, string>>;
+  readonly reason: ErrorReason | undefined;
 
   private constructor(
     status: number,
     bodyCode: number | undefined,
     message: string,
-    { headers = {}, ...options }: ErrorOptions & { headers?: ApiError['headers'] } = {},
+    {
+      headers = {},
+      reason,
+      ...options
+    }: ErrorOptions & Partial<Pick<ApiError, 'headers' | 'reason'>> = {},
   ) {
     super('api', message, options);
     this.status = status;
     this.bodyCode = bodyCode;
     this.headers = headers;
+    this.reason = reason;
   }
 
   /** An error whose body is a JSON string. */
@@ -37,6 +44,10 @@ export class ApiError extends CodedError {
     return new ApiError(status, status, message, withStack(stack));
   }
 
+  withReason(reason: ErrorReason | undefined): ApiError {
+    return new ApiError(this.status, this.bodyCode, this.message, { reason });
+  }
+
   withRetryAfter(seconds: number): ApiError {
     const headers = { 'retry-after': `${seconds}` };
     return new ApiError(this.status, this.bodyCode, this.message, { headers });
@@ -45,6 +56,6 @@ export class ApiError extends CodedError {
   get body(): string {
     return this.bodyCode === undefined
       ? `${JSON.stringify(this.message)}\n`
-      : JSON.stringify({ code: this.bodyCode, message: this.message });
+      : JSON.stringify({ code: this.bodyCode, message: this.message, reason: this.reason });
   }
 }

@@ -1,3 +1,4 @@
+import type { ErrorReason, ErrorResponse } from '../../contract/common.ts';
 import { withoutErrorPage } from '../../contract/error-page.ts';
 import { withoutJson } from './error-text.ts';
 import { currentPreferences } from './preferences.ts';
@@ -5,11 +6,13 @@ import { currentPreferences } from './preferences.ts';
 /** A failed request. `status` is 0 if no response arrived, and 401 for a redirect. */
 export class ApiError extends Error {
   readonly status: number;
+  readonly reason: ErrorReason | undefined;
 
-  constructor(status: number, message: string) {
+  constructor(status: number, message: string, reason?: ErrorReason) {
     super(message);
     this.name = 'ApiError';
     this.status = status;
+    this.reason = reason;
   }
 }
 
@@ -140,7 +143,7 @@ async function request(
     // The API does not redirect these requests, but an authenticating proxy does when its session expires.
     if (response.type === 'opaqueredirect')
       throw new ApiError(401, 'request redirected: reload the page to sign in again');
-    if (!response.ok) throw new ApiError(response.status, await errorMessageOf(response));
+    if (!response.ok) throw new ApiError(response.status, ...(await errorOf(response)));
     // A proxy can respond with a sign-in or maintenance page, and status 200.
     if (isHtml(response))
       throw new ApiError(502, 'unexpected HTML response: check the proxy, or reload the page');
@@ -163,16 +166,16 @@ export function messageOf(error: unknown): string {
 }
 
 /** The API returns errors as a JSON string, as `{code, message}` or as plain text. A proxy returns HTML. */
-async function errorMessageOf(response: Response): Promise<string> {
+async function errorOf(response: Response): Promise<[string, (ErrorReason | undefined)?]> {
   const status = `HTTP ${response.status} ${response.statusText}`.trim();
-  if (isHtml(response)) return status;
+  if (isHtml(response)) return [status];
   const text = (await response.text().catch(() => '')).trim();
   try {
-    const body: unknown = JSON.parse(text);
-    if (typeof body === 'string') return body;
-    if (typeof body === 'object' && body !== null && 'message' in body) return String(body.message);
+    const body = JSON.parse(text) as string | Partial<ErrorResponse> | null;
+    if (typeof body === 'string') return [body];
+    if (typeof body?.message === 'string') return [body.message, body.reason];
   } catch {
     // Not JSON: use the plain text.
   }
-  return withoutJson(withoutErrorPage(text)).slice(0, 2000) || status;
+  return [withoutJson(withoutErrorPage(text)).slice(0, 2000) || status];
 }
