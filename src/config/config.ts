@@ -3,6 +3,7 @@ import type { ReceiverConfig } from '../receivers/schema.ts';
 import type { GivenRoute } from '../routing/tree/schema.ts';
 import type { NamedTimeInterval, TimeInterval } from '../muting/time-intervals/schema.ts';
 import type { EventRecorderConfig } from '../history/event-recorder/schema.ts';
+import type { Origin } from './extension-files/origins.ts';
 import type * as sections from './extensions.ts';
 import type { GlobalConfig } from './global.ts';
 import type { ConfigWarning } from './problem.ts';
@@ -39,7 +40,9 @@ export type SectionValues = {
 
 /** The contents of the extensions file. */
 export interface ConfigExtensions extends SectionValues {
+  /** The path of the file or directory. */
   readonly file: string;
+  readonly origin: Origin;
   /** References to receivers and time intervals that the main file lacks. Empty unless `skipUndefinedReferences` is set. */
   readonly skippedReferences: readonly ConfigWarning[];
 }

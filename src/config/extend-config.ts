@@ -1,7 +1,7 @@
-import { dirname, isAbsolute, join as joinPath } from 'node:path';
+import { isAbsolute, join as joinPath } from 'node:path';
 import { object, readTree, reportUnder } from '../base/schema/schema.ts';
 import type { Fields, Issue, Report, Schema, Shape } from '../base/schema/schema.ts';
-import { readYaml } from '../base/yaml/document.ts';
+import type { Steps } from '../base/time-slices.ts';
 import { createMatcherParser } from '../labels/matchers/matcher-parser.ts';
 import type { MatcherMode, MatcherParser } from '../labels/matchers/matcher-parser.ts';
 import { checkLinkKey } from '../receivers/calls/check-link-key.ts';
@@ -20,16 +20,11 @@ import { expandContacts } from '../on-call/people/contacts.ts';
 import { expandSteps } from '../on-call/people/steps.ts';
 import type { Config, SectionValues } from './config.ts';
 import { type EnvExpander, expandedValueMessage } from './expand-env.ts';
+import { type ExtensionsDocument, parseExtensions } from './extension-files/extensions-document.ts';
+import { directoryOf, type ExtensionsText, pathOf } from './extension-files/texts.ts';
 import type { ExtensionSection, SectionContext } from './extension-section.ts';
 import * as sections from './extensions.ts';
-import { ProblemLocator } from './problem-locator.ts';
-import { ConfigError, type ConfigWarning } from './problem.ts';
-
-export interface FileText {
-  readonly text: string;
-  /** The file's path, for error messages and for resolving relative paths. */
-  readonly file: string;
-}
+import { byPosition, ConfigError, type ConfigWarning } from './problem.ts';
 
 /** The options that the main file was loaded with. */
 interface MainOptions {
@@ -49,24 +44,23 @@ export function extensionsSchema(parser: MatcherParser): Schema<Fields<Shape> | 
 }
 
 /**
- * Applies the extensions file to `config`. `marshalled` is unchanged.
+ * Applies the extensions files to `config`. `marshalled` is unchanged.
  * @throws ConfigError with all problems found
  */
-export function extendConfig(
+export function* extendConfig(
   config: Config,
   { file: mainFile, mode, expander, nowMs, skipUndefinedReferences = false }: MainOptions,
-  { text, file }: FileText,
-): {
+  texts: ExtensionsText,
+): Steps<{
   readonly config: Config;
   readonly warnings: readonly ConfigWarning[];
-  readonly locator: ProblemLocator;
+  readonly locator: ExtensionsDocument;
   /** In the order of the file, including those that were skipped as undefined. */
   readonly receivers: Config['receivers'];
-} {
-  const document = readYaml(text, expander?.expand);
-  const locator = new ProblemLocator(file, document, expander);
-  locator.checkDocument();
-  const result = readTree(extensionsSchema(createMatcherParser(mode)), document.tree);
+}> {
+  const schema = extensionsSchema(createMatcherParser(mode));
+  const locator = yield* parseExtensions(texts, schema, expander);
+  const result = readTree(schema, locator.tree);
   const issues: Issue[] = [...result.issues];
   const report: Report = (message, { code = 'invalid', path = [], known = [] } = {}) =>
     issues.push({ code, message, path, known });
@@ -78,14 +72,20 @@ export function extendConfig(
     else report(message, details);
   };
   const given = ('value' in result ? result.value : undefined) ?? {};
-  const join = pathResolver(dirname(file));
+  const join = pathResolver(directoryOf(texts));
   const values = resolveSections(given, { main: config, mainFile, join, report }, reportReference);
   const defined = definedReceivers(values.receivers, config);
-  const extensions = { ...values, receivers: defined, file, skippedReferences };
+  const extensions = {
+    ...values,
+    receivers: defined,
+    file: pathOf(texts),
+    origin: locator.origin,
+    skippedReferences,
+  };
   const contacts = expandContacts(values.people, values.contactMethods, {
     inheritance: { ...config.global, join },
     report,
-    lineOf: (path) => locator.lineOf(path),
+    locationOf: (path) => locator.locationOf(path),
     redact: expandedValueMessage,
   });
   const receivers = expandSteps(
@@ -105,10 +105,8 @@ export function extendConfig(
   if (issues.length === 0) checkOnCall(onCall, reportReference);
   if (issues.length === 0) checkSteps(onCall, reportReference);
   if (issues.length === 0) checkNotices(onCall, reportReference);
-  if (issues.length > 0) {
-    const problems = issues.map((issue) => locator.problem(issue));
-    throw new ConfigError(problems.sort((a, b) => a.line - b.line || a.column - b.column));
-  }
+  if (issues.length > 0)
+    throw new ConfigError(issues.map((issue) => locator.problem(issue)).sort(byPosition));
   const warnings = [
     ...followUpWarnings(values.receivers, receivers).map((warning) => ({
       ...warning,

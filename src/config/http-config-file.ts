@@ -2,7 +2,7 @@ import { dirname, isAbsolute, join } from 'node:path';
 import { readTree } from '../base/schema/schema.ts';
 import { httpConfig, joinHttpPaths } from '../http-client/config/http-config-schema.ts';
 import { DEFAULT_HTTP_CONFIG, type HttpConfig } from '../http-client/config/schema.ts';
-import type { FileText } from './extend-config.ts';
+import type { FileText } from './extension-files/texts.ts';
 import { ProblemLocator } from './problem-locator.ts';
 import { ConfigError, formatWarning } from './problem.ts';
 import { readYaml } from '../base/yaml/document.ts';

@@ -14,7 +14,9 @@ import type { Position, YamlDocument, YamlProblem } from '../base/yaml/source.ts
 /** The locator of each configuration file. */
 export interface Locators {
   readonly main: ProblemLocator;
-  readonly extensions: ProblemLocator | undefined;
+  /** Its paths are those of the merged files. */
+  readonly extensions:
+    (Pick<ProblemLocator, 'warning'> & { readonly files: readonly ProblemLocator[] }) | undefined;
 }
 
 /** A warning with a path, but no line and column yet. */
@@ -57,17 +59,22 @@ export class ProblemLocator {
     return this.#expander !== undefined;
   }
 
-  lineOf(path: Path): number {
-    return this.#locate(path, false).line;
+  lineOf(path: Path, atKey = false): number {
+    return this.#locate(path, atKey).line;
   }
 
-  /** @throws ConfigError for syntax errors, and for an ignored `access` section, which would leave the server open */
+  /** @throws ConfigError with the `documentProblems` */
   checkDocument(): void {
+    const problems = this.documentProblems();
+    if (problems.length > 0) throw new ConfigError(problems);
+  }
+
+  /** Syntax errors, or an ignored `access` section, which would leave the server open. */
+  documentProblems(): readonly ConfigProblem[] {
     const { problems, ignored } = this.document;
-    if (problems.length > 0)
-      throw new ConfigError(problems.map((problem) => this.#syntaxProblem(problem)));
+    if (problems.length > 0) return problems.map((problem) => this.#syntaxProblem(problem));
     const offset = ignored?.keys.get('access');
-    if (offset !== undefined) throw new ConfigError([this.#ignoredAt(offset, IGNORED_ACCESS)]);
+    return offset === undefined ? [] : [this.#ignoredAt(offset, IGNORED_ACCESS)];
   }
 
   documentWarnings(): readonly ConfigWarning[] {

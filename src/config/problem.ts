@@ -66,6 +66,11 @@ function withoutSecrets(error: unknown, hint: string): unknown {
   );
 }
 
+export function byPosition(a: ConfigWarning, b: ConfigWarning): number {
+  if (a.file !== b.file) return a.file < b.file ? -1 : 1;
+  return a.line - b.line || a.column - b.column;
+}
+
 /** `file:line:column: path: message`. */
 export function formatProblem({ file, line, column, path, message }: ConfigProblem): string {
   const where = path === '' ? '' : `${path}: `;

@@ -9,6 +9,7 @@ import {
 } from '../receivers/schema.ts';
 import type { TextToCheck } from '../templates/template-library.ts';
 import type { Config } from './config.ts';
+import { formatOrigin, type Origin } from './extension-files/origins.ts';
 import type { Locators } from './problem-locator.ts';
 import { formatPath, type Path } from './problem.ts';
 
@@ -59,7 +60,7 @@ interface ReceiverAt {
   readonly receiver: ReceiverConfig;
   readonly path: Path;
   /** Undefined for the main file. */
-  readonly extensionsFile: string | undefined;
+  readonly origin: Origin | undefined;
 }
 
 function receiversOf({ receivers, extensions }: Config): readonly ReceiverAt[] {
@@ -78,21 +79,20 @@ function receiversOf({ receivers, extensions }: Config): readonly ReceiverAt[] {
         integrations: [],
       },
   );
-  const at = (section: string, list: readonly ReceiverConfig[], extensionsFile?: string) =>
-    list.map((receiver, index) => ({ receiver, path: [section, index], extensionsFile }));
+  const at = (section: string, list: readonly ReceiverConfig[], origin?: Origin) =>
+    list.map((receiver, index) => ({ receiver, path: [section, index], origin }));
   return [
     ...at('receivers', own),
-    ...at('receivers', extensions?.receivers ?? [], extensions?.file),
-    ...at('contact_methods', methods, extensions?.file),
+    ...at('receivers', extensions?.receivers ?? [], extensions?.origin),
+    ...at('contact_methods', methods, extensions?.origin),
   ];
 }
 
 function textsOf(
-  { receiver, path: receiverPath, extensionsFile }: ReceiverAt,
+  { receiver, path: receiverPath, origin }: ReceiverAt,
   extractor: Extractor,
 ): InlineTemplate[] {
-  const file = extensionsFile === undefined ? 'main' : 'extensions';
-  const prefix = extensionsFile === undefined ? '' : `${extensionsFile}: `;
+  const file = origin === undefined ? 'main' : 'extensions';
   return receiver.integrations.flatMap((integration) => {
     const { kind, index, sendResolved } = integration;
     const path = [...receiverPath, listKey(kind), index];
@@ -108,7 +108,7 @@ function textsOf(
           ...found,
           file,
           sendResolved,
-          location: prefix + formatPath(found.path),
+          location: origin ? formatOrigin(origin, found.path) : formatPath(found.path),
         }))
     );
   });

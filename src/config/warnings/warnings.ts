@@ -2,7 +2,7 @@ import type { Steps } from '../../base/time-slices.ts';
 import type { MatcherMode } from '../../labels/matchers/matcher-parser.ts';
 import type { Config } from '../config.ts';
 import type { Locators, ProblemLocator, UnlocatedWarning } from '../problem-locator.ts';
-import { type ConfigWarning, formatPath } from '../problem.ts';
+import { byPosition, type ConfigWarning, formatPath } from '../problem.ts';
 import { scalarsOf } from '../scalars.ts';
 import { buttonWarnings } from './buttons.ts';
 import { chatWebhookWarnings } from './chat-webhooks.ts';
@@ -85,10 +85,13 @@ export function* warningsOf(
     ...minIntervalWarnings(inExtensionsFile, config.receivers),
     ...droppedAlertWarnings(inExtensionsFile),
     ...buttonWarnings(inExtensionsFile, config),
-    ...(yield* scalarWarnings(extensions, mode, bySection)),
-  ];
+  ].map((each) => extensions.warning(each));
+  for (const file of extensions.files)
+    for (const each of yield* scalarWarnings(file, mode, bySection))
+      inExtensions.push(file.warning(each));
+  const ignored = extensions.files.flatMap((file) => file.documentWarnings());
   return {
-    warnings: [...warnings, ...locate(inExtensions, extensions), ...extensions.documentWarnings()],
+    warnings: [...warnings, ...withoutRepeats(inExtensions), ...ignored],
     notes: [...notes, ...locate(teamsConnectorNotes(inExtensionsFile), extensions)],
   };
 }
@@ -140,15 +143,19 @@ function unreachableWarning(route: UnreachableRoute, locator: ProblemLocator): U
   };
 }
 
-/** Reports a mistake in an anchored value once, not once per alias. */
 function locate(
   warnings: readonly UnlocatedWarning[],
-  locator: ProblemLocator,
+  locator: Pick<ProblemLocator, 'warning'>,
 ): readonly ConfigWarning[] {
+  return withoutRepeats(warnings.map((each) => locator.warning(each)));
+}
+
+/** Reports a mistake in an anchored value once, not once per alias. */
+function withoutRepeats(warnings: readonly ConfigWarning[]): readonly ConfigWarning[] {
   const unique = new Map<string, ConfigWarning>();
-  for (const warning of warnings.map((each) => locator.warning(each))) {
-    const key = `${warning.line}:${warning.column} ${warning.message}`;
+  for (const warning of warnings) {
+    const key = `${warning.file}:${warning.line}:${warning.column} ${warning.message}`;
     if (!unique.has(key)) unique.set(key, warning);
   }
-  return [...unique.values()].sort((a, b) => a.line - b.line || a.column - b.column);
+  return [...unique.values()].sort(byPosition);
 }

@@ -18,7 +18,7 @@ interface ContactContext {
   readonly inheritance: Inheritance;
   /** Paths are relative to the extensions file. */
   readonly report: Report;
-  readonly lineOf: (path: Issue['path']) => number;
+  readonly locationOf: (path: Issue['path']) => string;
   /** The message for an invalid value, without the value. */
   readonly redact: (code: string, message: string, reference: string) => string;
 }
@@ -64,9 +64,9 @@ function expandMethod(
     );
     const report: Report = (message, details) => {
       invalid.add(person);
-      const line = context.lineOf(['people', index]);
+      const location = context.locationOf(['people', index]);
       context.report(
-        `contact method ${method.name} for person ${person} (line ${line}): ${message}`,
+        `contact method ${method.name} for person ${person} (${location}): ${message}`,
         details,
       );
     };

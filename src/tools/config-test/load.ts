@@ -5,10 +5,10 @@ import { type Issue, readTree } from '../../base/schema/schema.ts';
 import { readYaml } from '../../base/yaml/document.ts';
 import type { TestFileRequest } from './runner.ts';
 import type { Config } from '../../config/config.ts';
-import type { FileText } from '../../config/extend-config.ts';
+import { readExtensions } from '../../config/extension-files/read.ts';
 import { loadConfig, type LoadOptions } from '../../config/load.ts';
 import { ProblemLocator } from '../../config/problem-locator.ts';
-import { ConfigError, formatWarning } from '../../config/problem.ts';
+import { byPosition, ConfigError, formatWarning } from '../../config/problem.ts';
 import { createMatcherParser, matcherModeOf } from '../../labels/matchers/matcher-parser.ts';
 import { isDeclared } from '../../receivers/schema.ts';
 import { type ConfigFactory, offlineConfig } from '../../app/virtual/offline-config.ts';
@@ -37,17 +37,26 @@ export async function loadTestFile(request: TestFileRequest): Promise<LoadedTest
   if (!('value' in result)) throw errorOf(result.issues, locator);
   const { tests, ...given } = result.value;
 
-  const read = async (key: string, path: string): Promise<FileText> => {
+  const read = async <T>(
+    key: string,
+    path: string,
+    reader: (path: string) => Promise<T>,
+  ): Promise<T> => {
     const resolved = isAbsolute(path) ? path : join(dirname(file), path);
     try {
-      return { file: resolved, text: await readTextFile(resolved) };
+      return await reader(resolved);
     } catch (error) {
       throw errorOf([issueAt([key], messageOf(error))], locator);
     }
   };
-  const main = await read('config', given.config);
+  const main = await read('config', given.config, async (path) => ({
+    file: path,
+    text: await readTextFile(path),
+  }));
   const extensions =
-    given.extensions === undefined ? undefined : await read('extensions', given.extensions);
+    given.extensions === undefined
+      ? undefined
+      : await read('extensions', given.extensions, readExtensions);
   const config = loadTestedConfig({ ...main, extensions, mode, env: given.env });
   const issues = checkTests(tests, {
     receivers: new Set(
@@ -91,5 +100,5 @@ function issueAt(path: Issue['path'], message: string): Issue {
 
 function errorOf(issues: readonly Issue[], locator: ProblemLocator): ConfigError {
   const problems = issues.map((issue) => locator.problem(issue));
-  return new ConfigError(problems.sort((a, b) => a.line - b.line || a.column - b.column));
+  return new ConfigError(problems.sort(byPosition));
 }

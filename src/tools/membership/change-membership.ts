@@ -5,6 +5,14 @@ import { machineZone } from '../../base/node/machine-zone.ts';
 import { readTextFile } from '../../base/node/text-file.ts';
 import { Zones } from '../../base/zones/zones.ts';
 import type { Config } from '../../config/config.ts';
+import { originOf } from '../../config/extension-files/origins.ts';
+import { readExtensions } from '../../config/extension-files/read.ts';
+import {
+  type ExtensionsText,
+  type FileText,
+  filesOf,
+  mapFiles,
+} from '../../config/extension-files/texts.ts';
 import { loadConfig, type LoadOptions } from '../../config/load.ts';
 import { type ConfigWarning, formatWarning } from '../../config/problem.ts';
 import { rotationWarnings } from '../../config/warnings/rotations.ts';
@@ -24,9 +32,9 @@ import { envToExpand } from '../../cli/common-flags.ts';
 import { parseFeaturesFlag } from '../../cli/features-flag.ts';
 import { parseDateFlag } from '../../cli/times.ts';
 import { editRotations } from './edit-rotations.ts';
-import { EditableFile } from './editable-file.ts';
 import type { MEMBERSHIP_FLAGS } from './flags.ts';
 import { formatOverrides } from './override-report.ts';
+import { replaceText } from './replace-text.ts';
 import {
   formatDeletion,
   formatNextStep,
@@ -47,7 +55,8 @@ import { unifiedDiff } from './unified-diff.ts';
 type MembershipFlags = FlagValues<typeof MEMBERSHIP_FLAGS>;
 
 interface LoadedVersion extends Version {
-  readonly text: string;
+  /** The file that has the schedule. */
+  readonly source: FileText & { readonly scheduleIndex: number };
   readonly warnings: readonly ConfigWarning[];
 }
 
@@ -61,7 +70,7 @@ export async function changeMembership(
   if (flags['config.extensions'] === '')
     throw new UsageError('--config.extensions requires a value');
   const nowMs = Date.now();
-  const file = await EditableFile.read(flags['config.extensions']);
+  const extensions = await readExtensions(flags['config.extensions']);
   const main = {
     file: flags['config.file'],
     text: await readMainFile(flags['config.file']),
@@ -69,9 +78,16 @@ export async function changeMembership(
     env: envToExpand(flags),
     nowMs,
   };
+  const before = loadVersion({ ...main, extensions }, name);
+  const { file } = before.source;
   const load = (text: string): LoadedVersion =>
-    loadVersion({ ...main, extensions: { file: file.path, text } }, name);
-  const before = load(file.text);
+    loadVersion(
+      {
+        ...main,
+        extensions: mapFiles(extensions, (each) => (each.file === file ? { file, text } : each)),
+      },
+      name,
+    );
   const { schedule, roster } = before;
   checkPerson(kind, person, before);
   const fromMs = flags.from === undefined ? 0 : parseDateFlag('--from', flags.from, schedule.zone);
@@ -79,19 +95,19 @@ export async function changeMembership(
   const others = [...roster.schedules.values()].filter((each) => each !== schedule);
   const plan = planMembership(schedule, change, others);
   const { changes, skipped } = plan;
-  const after = changes.length === 0 ? before : applyPlan(plan, before, file.path, load);
+  const after = changes.length === 0 ? before : applyPlan(plan, before, load);
   const outcome = { kind, person, nowMs, changes, skipped, before, after };
   const sections = [
     formatSummary(outcome),
     ...changes.map((each) => formatShifts(each, outcome)),
-    after === before ? '' : unifiedDiff(file.path, before.text, after.text),
+    after === before ? '' : unifiedDiff(file, before.source.text, after.source.text),
     formatOverlap(plan.overlap, schedule) + formatNewWarnings(before, after),
     ...(await serverSections(outcome, flags, context)),
   ];
   context.io.out(sections.filter((section) => section !== '').join('\n'));
   if (after === before) return 0;
-  if (flags.write) await file.save(after.text);
-  context.io.out(`\n${formatNextStep(outcome, file.path, flags.write)}`);
+  if (flags.write) await replaceText(file, before.source.text, after.source.text);
+  context.io.out(`\n${formatNextStep(outcome, file, flags.write)}`);
   return 0;
 }
 
@@ -104,7 +120,7 @@ async function readMainFile(path: string): Promise<string> {
 
 /** @throws CodedError if the files do not load, or lack the schedule */
 function loadVersion(
-  options: LoadOptions & Required<Pick<LoadOptions, 'nowMs'>>,
+  options: LoadOptions & { readonly nowMs: number; readonly extensions: ExtensionsText },
   name: string,
 ): LoadedVersion {
   const loaded = loadConfig(options);
@@ -112,7 +128,7 @@ function loadVersion(
   const zones = new Zones(machineZone);
   const roster = new Roster(config, zones, { revision: 0, of: () => [] });
   const schedule = roster.schedules.get(name);
-  if (schedule === undefined) {
+  if (schedule === undefined || config.extensions === undefined) {
     const names = [...roster.schedules.keys()];
     const advice =
       names.length === 0
@@ -123,8 +139,11 @@ function loadVersion(
   const warnings = [scheduleGapWarnings, rotationWarnings, scheduleConflictWarnings].flatMap(
     (check) => check(loaded, zones, options.nowMs),
   );
-  const text = options.extensions?.text ?? '';
-  return { config, roster, schedule, text, warnings: [...loaded.warnings, ...warnings] };
+  const index = [...roster.schedules.values()].indexOf(schedule);
+  const { file, path } = originOf(config.extensions.origin, ['schedules', index]);
+  const text = filesOf(options.extensions).find((each) => each.file === file)?.text ?? '';
+  const source = { file, text, scheduleIndex: Number(path[1]) };
+  return { config, roster, schedule, source, warnings: [...loaded.warnings, ...warnings] };
 }
 
 function checkPerson(
@@ -171,11 +190,9 @@ function canBeMember(
 /** Edits the text, and checks that it loads with the planned rotations. */
 function applyPlan(
   { rotations }: MembershipPlan,
-  { text, roster, schedule }: LoadedVersion,
-  file: string,
+  { source: { file, text, scheduleIndex }, schedule }: LoadedVersion,
   load: (text: string) => LoadedVersion,
 ): LoadedVersion {
-  const scheduleIndex = [...roster.schedules.values()].indexOf(schedule);
   const edited = editRotations(
     { file, text },
     { scheduleIndex, before: schedule.config.rotations, after: rotations },

@@ -1,4 +1,14 @@
-import { chmod, lstat, mkdtemp, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import {
+  chmod,
+  lstat,
+  mkdir,
+  mkdtemp,
+  readFile,
+  rm,
+  stat,
+  symlink,
+  writeFile,
+} from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
@@ -107,6 +117,19 @@ Preview only: FILE is unchanged. To save the change, add --write.
       true,
       0o640,
     ]);
+  });
+
+  it('edits only the file of a directory that has the schedule', async () => {
+    await run('join ops eve --write');
+    const expected = await readFile(file, 'utf8');
+    const other = `schedules: [{ name: db, location: UTC, rotations: [{ start: '2020-01-06T09:00', members: [ann] }] }]\n`;
+    file = join(directory, 'teams');
+    await mkdir(file);
+    await writeFile(join(file, 'db.yml'), other);
+    await writeFile(join(file, 'ops.yml'), EXTENSIONS);
+    expect((await run('join ops eve --write')).out).toContain('Saved FILE/ops.yml.');
+    expect(await readFile(join(file, 'ops.yml'), 'utf8')).toBe(expected);
+    expect(await readFile(join(file, 'db.yml'), 'utf8')).toBe(other);
   });
 
   it('lists the rotations that it skips', async () => {

@@ -6,7 +6,7 @@ import { toTimestamp } from '../../base/time/time-format.ts';
 import { readYaml } from '../../base/yaml/document.ts';
 import { styleOf } from '../../base/yaml/scalar-style.ts';
 import { nodeAt, type YamlDocument } from '../../base/yaml/source.ts';
-import type { FileText } from '../../config/extend-config.ts';
+import type { FileText } from '../../config/extension-files/texts.ts';
 import type { ListedRotation } from './plan/rotation-chain.ts';
 import type { RotationConfig } from '../../on-call/schedules/schema.ts';
 import { type Entry, flowValue, UnsafeEditError, YamlEditor } from './yaml-editor.ts';

@@ -6,7 +6,8 @@ import { readTextFile } from '../../../base/node/text-file.ts';
 import { VirtualClock } from '../../../base/time/virtual-clock.ts';
 import type { ConfigPaths, ReplayRequest } from '../replayer.ts';
 import type { Config } from '../../../config/config.ts';
-import type { FileText } from '../../../config/extend-config.ts';
+import { readExtensions } from '../../../config/extension-files/read.ts';
+import { type FileText, filesOf } from '../../../config/extension-files/texts.ts';
 import { loadConfig, type LoadedConfig, type LoadOptions } from '../../../config/load.ts';
 import {
   type ConfigWarning,
@@ -74,8 +75,10 @@ export async function loadReplayConfig(
   { features, env, renames, recording }: ReplayRequest,
 ): Promise<ReplayConfig> {
   const options = {
-    ...(await read(paths.main)),
-    extensions: paths.extensions === undefined ? undefined : await read(paths.extensions),
+    file: paths.main,
+    text: await read(paths.main, readTextFile),
+    extensions:
+      paths.extensions === undefined ? undefined : await read(paths.extensions, readExtensions),
     mode: matcherModeOf(features),
     env,
   };
@@ -152,16 +155,19 @@ function load(options: LoadOptions): LoadedConfig {
 /** Loads the files as if they were in the working directory, so that a relative path is equal in two checkouts. */
 function loadAsWritten({ extensions, ...main }: LoadOptions): Config {
   const moved = ({ file, text }: FileText): FileText => ({ file: basename(file), text });
-  return load({ ...main, ...moved(main), extensions: extensions && moved(extensions) }).config;
+  const inWorkingDirectory = extensions && {
+    directory: '.',
+    files: filesOf(extensions).map(moved),
+  };
+  return load({ ...main, ...moved(main), extensions: inWorkingDirectory }).config;
 }
 
-async function read(file: string): Promise<FileText> {
-  const text = await readTextFile(file).catch((error: unknown) => {
+function read<T>(file: string, reader: (path: string) => Promise<T>): Promise<T> {
+  return reader(file).catch((error: unknown) => {
     throw new Error(
       `failed to read the configuration ${JSON.stringify(file)}: ${messageOf(error)}`,
     );
   });
-  return { file, text };
 }
 
 /** These create alerts or send messages, so a mistake in them loses pages that no recording shows. */
