@@ -74,6 +74,8 @@ export const shell = {
   'failure.title': 'Request failed',
   'failure.unreachable': 'Can’t reach the server',
 
+  'form.noResponse':
+    'No response from the server, so the result is unknown. You can safely try again.',
   'edit.changed': 'Someone changed this while the form was open.',
   'edit.continue': 'Continue anyway',
 

@@ -74,6 +74,7 @@ export const shell = {
   'failure.title': '请求失败',
   'failure.unreachable': '服务器没有响应',
 
+  'form.noResponse': '服务器没有响应，结果未知。可以放心重试。',
   'edit.changed': '表单打开期间，此项已被他人修改。',
   'edit.continue': '仍要继续',
 

@@ -1,10 +1,10 @@
-import { createContext, useContext, useState } from 'react';
+import { createContext, useContext, useRef, useState } from 'react';
 import type { KeyboardEvent, ReactElement, ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { useT } from '../../i18n/i18n.tsx';
 import { showToast } from '../../shell/toasts.tsx';
 import { Dialog, useCloseDialog } from '../dialog.tsx';
-import { type Action, useActionMutation } from './use-action.ts';
+import { type Action, useActionMutation, useErrorText } from './use-action.ts';
 
 /** Keeps a form open without an error message, because the form itself shows the reason. */
 export class NotSaved extends Error {}
@@ -35,20 +35,27 @@ export function Form(
   const t = useT();
   const [form, setForm] = useState<HTMLFormElement | null>(null);
   const [tried, setTried] = useState(false);
+  const textOf = useErrorText();
+  // `isPending` changes only with a later render, which the second click of a double click can precede.
+  const isSubmitted = useRef(false);
   const { mutate, isPending, error } = useActionMutation((failure) => {
-    if (form?.isConnected !== true && failure.message !== '') showToast('bad', failure.message);
+    if (form?.isConnected !== true && failure.message !== '') showToast('bad', textOf(failure));
     // The form renders the reason once the query cache has notified it.
     else window.setTimeout(() => focusBlocker(form));
   });
   const submit = (action: Action): void => {
     flushSync(() => setTried(true));
-    if (focusBlocker(form) || isDisabled || isPending) return;
-    mutate(async () => {
-      const text = await action();
-      // Close before the refetch, which would request the preview of a deleted object.
-      flushSync(() => onDone?.());
-      return text ?? undefined;
-    });
+    if (focusBlocker(form) || isDisabled || isSubmitted.current) return;
+    isSubmitted.current = true;
+    mutate(
+      async () => {
+        const text = await action();
+        // Close before the refetch, which would request the preview of a deleted object.
+        flushSync(() => onDone?.());
+        return text ?? undefined;
+      },
+      { onSettled: () => (isSubmitted.current = false) },
+    );
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Escape' && !event.nativeEvent.isComposing)
@@ -68,7 +75,7 @@ export function Form(
       }}
     >
       <TriedContext value={tried}>{props.children}</TriedContext>
-      {error !== null && !(error instanceof NotSaved) && <FormError>{error.message}</FormError>}
+      {error !== null && !(error instanceof NotSaved) && <FormError>{textOf(error)}</FormError>}
       <div className="actions form-buttons">
         <button
           type="submit"

@@ -1,5 +1,7 @@
 import { type UseMutationResult, useMutation, useQueryClient } from '@tanstack/react-query';
 import { useId } from 'react';
+import { ApiError } from '../../base/http.ts';
+import { useT } from '../../i18n/i18n.tsx';
 import { showToast } from '../../shell/toasts.tsx';
 
 /** Makes a change on the server. May resolve to the text of a toast. */
@@ -21,10 +23,18 @@ export function useActionMutation(
   });
 }
 
+/** Replaces the browser's own words for a missing response, such as "Failed to fetch". */
+export function useErrorText(): (error: Error) => string {
+  const t = useT();
+  return (error) =>
+    error instanceof ApiError && error.status === 0 ? t('form.noResponse') : error.message;
+}
+
 /** The click handler of a button that acts without a form. An error becomes a toast. */
 export function useAction<Args extends unknown[] = []>(
   action: (...args: Args) => ReturnType<Action>,
 ): (...args: Args) => void {
-  const { mutate } = useActionMutation(({ message }) => showToast('bad', message));
+  const textOf = useErrorText();
+  const { mutate } = useActionMutation((error) => showToast('bad', textOf(error)));
   return (...args) => mutate(() => action(...args));
 }

@@ -5,6 +5,7 @@ import { visibleText } from '../../base/safe-link.ts';
 import { settleEach } from '../../base/settle-each.ts';
 import { useT } from '../../i18n/i18n.tsx';
 import { FormError } from './form.tsx';
+import { useErrorText } from './use-action.ts';
 
 /** The subject of one request of a bulk action. */
 export interface BatchItem {
@@ -63,7 +64,8 @@ export function useBatch<Item extends BatchItem>({ load, onSent }: BatchSource<I
 
 export function BatchLoading({ error }: { readonly error: Error | null }): ReactElement {
   const t = useT();
-  if (error !== null) return <FormError>{error.message}</FormError>;
+  const textOf = useErrorText();
+  if (error !== null) return <FormError>{textOf(error)}</FormError>;
   return (
     <p className="dialog-text soft" role="status">
       {t('loading')}
@@ -80,13 +82,14 @@ export function BatchList<Item extends BatchItem>({
   readonly children: (item: Item) => ReactNode;
 }): ReactElement {
   const t = useT();
+  const textOf = useErrorText();
   return (
     <ul className="dialog-text dialog-groups" tabIndex={0} aria-label={t('selection.title')}>
       {items.map((item) => (
         <li key={item.id}>
           <span>{visibleText(item.name)}</span>
           {children(item)}
-          {item.error !== undefined && <span className="bad">{item.error.message}</span>}
+          {item.error !== undefined && <span className="bad">{textOf(item.error)}</span>}
         </li>
       ))}
     </ul>

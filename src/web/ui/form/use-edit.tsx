@@ -1,6 +1,7 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { ReactElement, ReactNode } from 'react';
+import { ApiError } from '../../base/http.ts';
 import { useT } from '../../i18n/i18n.tsx';
 import { WarningBox } from '../warning-box.tsx';
 import {
@@ -37,6 +38,11 @@ export interface Editor<Values> {
   readonly accept: () => void;
   /** Fetches the object again, and returns what to save. @throws NotSaved if that raises a question */
   readonly latest: () => Promise<Values>;
+  /**
+   * Runs `request` with the result of `latest`. If its outcome is unknown, the form stops following the object, whose next
+   * change may be the user's own, and a retry repeats the request.
+   */
+  readonly save: <Result>(request: (values: Values) => Promise<Result>) => Promise<Result>;
   readonly isRestored: boolean;
   /** Deletes the stored changes. */
   readonly forget: () => void;
@@ -53,23 +59,35 @@ export function useEdit<Values extends Editable, Data>(
   const [edit, setEdit] = useState(() => restored ?? startEdit(opened, dependsOn));
   const valuesOf = (data: Data | undefined): Values =>
     source === undefined || data === undefined ? opened : source.select(data);
-  const current = valuesOf(source?.query.data);
+  const [attempted, setAttempted] = useState<Values>();
+  const current = attempted ?? valuesOf(source?.query.data);
   const update = (to: (before: Edit<Values>) => Edit<Values>): void =>
     setEdit((before) => {
       const after = to(before);
       if (storageId !== undefined) storeEdit(storageId, after);
       return after;
     });
+  const refetch = async (): Promise<Values> => {
+    const fresh =
+      attempted ?? valuesOf((await source?.query.refetch({ throwOnError: true }))?.data);
+    if (questionOf(edit, fresh) !== undefined) throw new NotSaved();
+    return fresh;
+  };
   return {
     current,
     values: { ...current, ...edit.changes },
     change: (changes) => update((before) => withChanges(before, current, changes)),
     question: questionOf(edit, current),
     accept: () => update((before) => accepted(before, current)),
-    latest: async () => {
-      const fresh = valuesOf((await source?.query.refetch({ throwOnError: true }))?.data);
-      if (questionOf(edit, fresh) !== undefined) throw new NotSaved();
-      return { ...fresh, ...edit.changes };
+    latest: async () => ({ ...(await refetch()), ...edit.changes }),
+    save: async (request) => {
+      const fresh = await refetch();
+      setAttempted(fresh);
+      return request({ ...fresh, ...edit.changes }).catch((error: unknown) => {
+        const { status = 0 } = error instanceof ApiError ? error : {};
+        if (status >= 400 && status < 500) setAttempted(undefined);
+        throw error;
+      });
     },
     isRestored: restored !== undefined,
     forget: () => {
