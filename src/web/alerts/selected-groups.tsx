@@ -6,7 +6,7 @@ import type { AlertGroup, AlertsResponse } from '../../contract/alerts.ts';
 import { isBroad } from '../base/matchers.ts';
 import { settleEach } from '../base/settle-each.ts';
 import { useT } from '../i18n/i18n.tsx';
-import { firstUnacknowledgedGroups } from '../queries/alerts.ts';
+import { fetchGroups, MAX_PAGE_SIZE } from '../queries/alerts.ts';
 import { fetchPreview } from '../queries/silences.ts';
 import { type GroupSilence, SilenceGroupsDialog } from '../silences/silence-groups-dialog.tsx';
 import { showDialog } from '../ui/dialog.tsx';
@@ -17,9 +17,6 @@ import { groupMatchers } from './alerts-url.ts';
 import type { Item } from './items.ts';
 import { nameOfGroup } from './location.ts';
 import { ListContext } from './view-context.ts';
-
-/** Each group takes up to two requests, and becomes a separate acknowledgement or silence. */
-const MAX_SELECT_ALL = 200;
 
 export const SelectionContext = createContext<Selection<ChosenGroup> | undefined>(undefined);
 
@@ -62,9 +59,7 @@ export function SelectedGroups({
   const rows = [...selection.rows.values()];
   const loadAll = async (): Promise<readonly ChosenGroup[]> => {
     const isComplete = response.page.length === response.groups;
-    const groups = isComplete
-      ? response.page
-      : await firstUnacknowledgedGroups(listing, MAX_SELECT_ALL);
+    const groups = isComplete ? response.page : await fetchGroups(listing);
     return groups.filter((group) => denial({ group }) === undefined).map(chosen);
   };
   return (
@@ -72,7 +67,7 @@ export function SelectedGroups({
       selection={selection}
       summary={t('selection.count', { n: rows.length })}
       total={response.groups}
-      limit={MAX_SELECT_ALL}
+      limit={MAX_PAGE_SIZE}
       loadAll={loadAll}
     >
       <button

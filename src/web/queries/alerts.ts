@@ -148,13 +148,12 @@ function pageOf(
   };
 }
 
-/** @throws ApiError */
-export async function firstUnacknowledgedGroups(
-  listing: AlertListing,
-  limit: number,
-): Promise<readonly AlertGroup[]> {
-  const acknowledged = listing.acknowledged ?? false;
-  const query = { ...listingQuery({ ...listing, acknowledged }), limit, alerts: ALERTS_WITH_GROUP };
+/** The API's maximum page size. */
+export const MAX_PAGE_SIZE = 500;
+
+/** The first `MAX_PAGE_SIZE` rows of a list. @throws ApiError */
+export async function fetchGroups(listing: AlertListing): Promise<readonly AlertGroup[]> {
+  const query = { ...listingQuery(listing), limit: MAX_PAGE_SIZE, alerts: ALERTS_WITH_GROUP };
   return (await getJson<AlertsResponse>(`${EXT}/alerts`, query)).page;
 }
 
@@ -191,9 +190,6 @@ export function useGroupPages(
     })),
   });
 }
-
-/** The API's maximum page size. */
-const MAX_PAGE_SIZE = 500;
 
 /** A group's unacknowledged alerts that match any of the `scopes`, most severe and newest first. @throws ApiError */
 export async function unacknowledgedIn(
