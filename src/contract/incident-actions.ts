@@ -14,7 +14,8 @@ import {
   string,
 } from './schema.ts';
 
-export const MAX_ESCALATED_ALERTS = 100;
+/** As many as one acknowledgement can cover. */
+export const MAX_ESCALATED_ALERTS = 10_000;
 
 const by = described(
   z.optional(z.string().check(z.maxLength(100))),

@@ -33,8 +33,9 @@ export class LinkEscalations {
     const alerts = linked.alerts
       .filter(({ labels }) => form.alerts.has(labels.fingerprint))
       .slice(0, MAX_ESCALATED_ALERTS);
+    const selected = new Set(alerts);
     const authorize = (affected: readonly Alert[]): void => {
-      if (affected.some((each) => !alerts.includes(each) && !linked.muted.has(each.labels)))
+      if (affected.some((each) => !selected.has(each) && !linked.muted.has(each.labels)))
         throw new CodedError('conflict', 'a link cannot end the acknowledgement of other alerts');
     };
     try {

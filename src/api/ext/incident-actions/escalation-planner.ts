@@ -53,14 +53,20 @@ export class EscalationPlanner {
     private readonly clock: Clock,
   ) {}
 
-  get escalationRoutes(): readonly Route[] {
-    return this.groups.current.routes.all.filter(({ isEscalation }) => isEscalation);
+  /** The routes of the steps that any of the alerts can reach. */
+  escalationRoutes(alerts: readonly Alert[]): readonly Route[] {
+    const { all, tree } = this.groups.current.routes;
+    const matched = new Set(alerts.flatMap(({ labels }) => tree.match(labels)));
+    return all.filter(({ source }) => source !== undefined && matched.has(source));
   }
 
   /** `by` is undefined if the requester is unknown. */
   *plan(selected: readonly Alert[], by: string | undefined): Steps<Plan> {
     const nowMs = this.clock.now();
-    const own = (yield* this.#routed(selected)).map((each) => this.#escalated(each, by));
+    const own: RouteEffect[] = [];
+    yield* forEachInSteps(yield* this.#routed(selected), (each) =>
+      own.push(this.#escalated(each, by)),
+    );
     const alerts = escalatedAlerts(own);
     const labelSets = new Set(alerts.map(({ labels }) => labels));
     const all = [...new Set(alerts.flatMap((alert) => this.requests.acknowledgementsOf(alert)))];
@@ -84,7 +90,7 @@ export class EscalationPlanner {
       for (const route of this.#restartedSteps(each, undefined)) withRequester.add(route);
     });
     const skipped = [...withRequester].filter((route) => !restarted.has(route));
-    const requested = this.escalationRoutes.filter((route) =>
+    const requested = this.escalationRoutes(alerts).filter((route) =>
       alerts.some((alert) => this.requests.isDue({ alert, route })),
     );
     const recipientsAt = (routes: Iterable<Route>): EscalationPreview['recipients'] =>

@@ -76,7 +76,7 @@ export class EscalationsService {
   /** Whether the preview was confirmed on any replica, and the acknowledgements that it listed have ended. */
   wasApplied(alerts: readonly Alert[], preview: string): boolean {
     const seen = parsePreviewId(alerts, preview);
-    const routes = this.planner.escalationRoutes;
+    const routes = this.planner.escalationRoutes(seen.alerts);
     const requests = seen.alerts
       .flatMap((alert) => routes.flatMap((route) => this.requests.find({ alert, route }) ?? []))
       .filter(({ digest }) => digest === seen.digest);
