@@ -26,6 +26,7 @@ const STATUS: Readonly<Record<AckError, number>> = {
   noneSelected: 400,
   tooLong: 400,
   nothingToAcknowledge: 409,
+  firedAgain: 409,
   noIncident: 409,
   nothingToUndo: 409,
   nothingToUpdate: 409,

@@ -7,15 +7,14 @@ import { StorageStatus } from '../storage-status.ts';
 import type { FormValues } from './form.ts';
 import { LinkAcknowledgements } from './link-acknowledgements.ts';
 import { LinkEscalations } from './link-escalations.ts';
-import { LinkReader } from './link-reader.ts';
-import type { LinkedAlerts } from './linked-alerts.ts';
+import { type LinkedAlerts, LinkedAlertsLookup } from './linked-alerts.ts';
 import type { AckSubject } from './page.ts';
 
 /** Collects the state that the acknowledgement page shows. */
 @Injectable()
 export class AckSubjects {
   constructor(
-    private readonly reader: LinkReader,
+    private readonly lookup: LinkedAlertsLookup,
     private readonly acknowledgements: LinkAcknowledgements,
     private readonly escalations: LinkEscalations,
     private readonly storage: StorageStatus,
@@ -25,14 +24,14 @@ export class AckSubjects {
 
   /** `changedId` is the acknowledgement that the user has just created or undone. */
   async of(linked: LinkedAlerts, values: FormValues, changedId?: string): Promise<AckSubject> {
-    const { labels, alerts, muted, groups } = linked;
+    const { labels, alerts, muted } = linked;
     const view = this.acknowledgements.view(linked, values.by, changedId);
     const group = { labels, alerts: alerts.map((alert) => ({ alert })) };
     const { differing } = await this.slices.run(groupFacts({ facts: new Map() }, group));
     return {
       ...view,
       labels,
-      ended: alerts.length === 0 ? await this.reader.endedAlertsOf(groups) : [],
+      ended: alerts.length === 0 ? await this.lookup.ended(linked) : undefined,
       escalation: await this.escalations.preview(alerts, values.by),
       pages: alerts.filter(isManualPage),
       muted,

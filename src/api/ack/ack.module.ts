@@ -4,6 +4,7 @@ import { CompletenessModule } from '../../alerts/completeness/completeness.modul
 import { ConfigModule } from '../../config/config.module.ts';
 import { CallsModule } from '../../notify/calls/calls.module.ts';
 import { ExplainModule } from '../../explain/explain.module.ts';
+import { NotificationLogModule } from '../../notify/log/notification-log.module.ts';
 import { AcknowledgementsModule } from '../../on-call/acknowledgements/acknowledgements.module.ts';
 import { InclusionsModule } from '../../on-call/messages/inclusions/inclusions.module.ts';
 import { NoticesModule } from '../../on-call/messages/notices/notices.module.ts';
@@ -26,6 +27,8 @@ import { LinkPages } from './link-pages.ts';
 import { LinkReader } from './link-reader.ts';
 import { LinkResults } from './link-results.ts';
 import { LinkSubmissions } from './link-submissions.ts';
+import { LinkedAlertsLookup } from './linked-alerts.ts';
+import { NotifiedGroups } from './notified-groups.ts';
 
 @Module({
   imports: [
@@ -39,6 +42,7 @@ import { LinkSubmissions } from './link-submissions.ts';
     InclusionsModule,
     IncidentActionsApiModule,
     NoticesModule,
+    NotificationLogModule,
     GenerationModule,
     SourcesApiModule,
     StorageStatusModule,
@@ -53,6 +57,8 @@ import { LinkSubmissions } from './link-submissions.ts';
     LinkReader,
     LinkResults,
     LinkSubmissions,
+    LinkedAlertsLookup,
+    NotifiedGroups,
     AnswersMetrics,
     AnswersService,
     CallAcknowledger,

@@ -1,4 +1,4 @@
-import { type Alert, displayedStartOf } from '../../alerts/alert.ts';
+import { type Alert, displayedStartOf, isResolvedAt } from '../../alerts/alert.ts';
 import { runbookLink } from '../../alerts/message-links.ts';
 import { isManualPage } from '../../alerts/sources/manual-page.ts';
 import { STATE_OF } from '../../explain/alert-states.ts';
@@ -40,7 +40,10 @@ export function alertDetails(
   const badges = muted
     .get(labels)
     ?.map(({ by }) => markup`<span class="badge">${texts.states[STATE_OF[by]]}</span> `);
-  return markup`<span>${badges}<b>${isPage ? summary : labels.get('alertname')}</b> <em>${level}</em> <small>${texts.since(formatElapsed(nowMs - displayedStartOf(alert), texts))}</small>
+  const age = isResolvedAt(alert, nowMs)
+    ? texts.endedAgo(formatElapsed(nowMs - alert.endsAtMs, texts))
+    : texts.since(formatElapsed(nowMs - displayedStartOf(alert), texts));
+  return markup`<span>${badges}<b>${isPage ? summary : labels.get('alertname')}</b> <em>${level}</em> <small>${age}</small>
 <span class="summary">${isPage ? annotations.get('description') : summary}</span>
 <span class="labels">${pairs(labels, displayedLabels(alertSubject, isDistinctive, MAX_LABELS))}</span>
 <span class="links">${runbookAnchor}<a href="${WEB_UI}/alerts/${fingerprintOf(alert)}">${texts.viewAlert}</a></span></span>`;

@@ -1,19 +1,20 @@
 import { Injectable } from '@nestjs/common';
 import { type Alert, isResolvedAt } from '../../alerts/alert.ts';
-import { lastReceiptMs } from '../../alerts/expiry.ts';
+import { StateCompleteness } from '../../alerts/completeness/state-completeness.ts';
 import { firingOf } from '../../alerts/firing/firing.ts';
 import { Clock } from '../../base/clock.ts';
 import { MINUTE_MS } from '../../base/duration.ts';
 import { Logger } from '../../base/logger.ts';
-import { TimeSlices } from '../../base/time-slices.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
 import type { Acknowledgement } from '../../on-call/acknowledgements/acknowledgement.ts';
 import { AcknowledgementsService } from '../../on-call/acknowledgements/acknowledgements.service.ts';
 import { type AnsweredCall, AnswerLinks } from '../../on-call/acknowledgements/answer-links.ts';
+import { linkedGroup } from '../../on-call/acknowledgements/links.ts';
 import { IncidentAcknowledgements } from '../../on-call/messages/inclusions/incident-acknowledgements.ts';
 import { ActiveGroups } from '../../generation/active-groups.ts';
 import { acknowledgementState, Audit, type AuditedCaller } from '../audit/audit.ts';
-import { linkedAlerts, linkedGroupOf } from './linked-alerts.ts';
+import { LinkedAlertsLookup } from './linked-alerts.ts';
+import { groupKeysOf } from './notified-groups.ts';
 
 /** The default `group_interval`. With a longer one, a press on a resolved alert could cover a new outage. */
 const MAX_FLAP_MS = 5 * MINUTE_MS;
@@ -37,6 +38,8 @@ interface Acknowledged {
   readonly resolvedCount: number;
   /** How many of `alerts` are no longer reported. */
   readonly expiredCount: number;
+  /** False after key 2 if a route edit has replaced the incident that the call offered. */
+  readonly includesNew: boolean;
 }
 
 type Handled =
@@ -60,7 +63,8 @@ export class CallAcknowledger {
     private readonly config: ActiveConfig,
     private readonly audit: Audit,
     private readonly clock: Clock,
-    private readonly slices: TimeSlices,
+    private readonly lookup: LinkedAlertsLookup,
+    private readonly completeness: StateCompleteness,
     private readonly logger: Logger,
   ) {}
 
@@ -77,8 +81,12 @@ export class CallAcknowledger {
     const current = open.filter((alert) => this.links.isCurrent(call, alert));
     if (current.length === 0 && unknown > 0) return { outcome: 'unavailable' };
     if (current.length === 0 && open.some(isFiring)) return { outcome: 'stale' };
+    const groups = this.#byGroup(call, current);
+    const includesNew =
+      call.includeNew &&
+      groups.every((alerts) => this.incidents.plan(alerts, { groups: call.groups }).length > 0);
     const results = await Promise.all(
-      this.#byGroup(call, current).map((alerts) => this.#save(call, alerts, caller)),
+      groups.map((alerts) => this.#save({ ...call, includeNew: includesNew }, alerts, caller)),
     );
     const saved = results.flat();
     if (saved.length === 0 && current.length > 0) return { outcome: 'failed' };
@@ -86,10 +94,17 @@ export class CallAcknowledger {
     const remaining = await this.#remainingAlerts(call, open.filter(isFiring));
     const others = { alerts: remaining, count: remaining.length + unknown };
     const ended = (saved.length > 0 ? saved : known).filter((alert) => !isFiring(alert));
-    const expiredCount = ended.filter((alert) => lastReceiptMs(alert) !== undefined).length;
+    const expiredCount = ended.filter((alert) => this.completeness.hasExpired(alert)).length;
     const resolvedCount = ended.length - expiredCount;
     if (saved.length > 0)
-      return { outcome: 'acknowledged', alerts: saved, resolvedCount, expiredCount, others };
+      return {
+        outcome: 'acknowledged',
+        alerts: saved,
+        resolvedCount,
+        expiredCount,
+        includesNew,
+        others,
+      };
     const owner = acknowledged[0]?.[0].by;
     if (owner === undefined) return { outcome: 'resolved', expiredCount, others };
     return { outcome: 'already_acknowledged', owner, others };
@@ -106,8 +121,12 @@ export class CallAcknowledger {
 
   /** Each incident of a combined call gets its own acknowledgement, so that it can be escalated or withdrawn alone. */
   #byGroup(call: AnsweredCall, alerts: readonly Alert[]): readonly (readonly Alert[])[] {
-    const groupOf = (alert: Alert): string | undefined =>
-      linkedGroupOf(alert, call.groups, this.groups.current);
+    const { tree } = this.groups.current.routes;
+    const groupOf = (alert: Alert): string | undefined => {
+      const keys = groupKeysOf(alert, tree);
+      // A route edit may have moved the alert out of the call's groups.
+      return keys.find((key) => call.groups.has(linkedGroup(key))) ?? keys[0];
+    };
     return [...Map.groupBy(alerts, groupOf).values()];
   }
 
@@ -142,14 +161,12 @@ export class CallAcknowledger {
     }
   }
 
-  /** The unacknowledged alerts of the call's groups, most severe first. A route edit may have moved `announced` out of them. */
+  /** The unacknowledged alerts of the call's groups, most severe first. The notification log may lack `announced`. */
   async #remainingAlerts(
     call: AnsweredCall,
     announced: readonly Alert[],
   ): Promise<readonly Alert[]> {
-    const { alerts, muted } = await this.slices.run(
-      linkedAlerts(call.groups, this.groups.current, this.clock.now()),
-    );
+    const { alerts, muted } = await this.lookup.firing(call.groups);
     const byLabels = new Map([...alerts, ...announced].map((alert) => [alert.labels, alert]));
     const unmuted = [...byLabels.values()].filter(({ labels }) => !muted.has(labels));
     return this.service.byAcknowledgement(unmuted).open;

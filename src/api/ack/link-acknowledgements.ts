@@ -64,8 +64,12 @@ export class LinkAcknowledgements {
       form.includeNew === true ? this.incidents.planner({ groups, seenAtMs }) : undefined;
     const request = { fingerprints: form.alerts, seenAtMs, by, comment, forMs, inclusionsOf };
     const result = await this.service.acknowledgeByLink(alerts, request);
-    if (result === undefined)
+    if (result === undefined) {
+      const { open } = this.service.byAcknowledgement(alerts);
+      if (open.some(({ labels }) => form.alerts.has(labels.fingerprint)))
+        return { error: 'firedAgain' };
       return { error: this.completeness.defersToOwner ? 'unavailable' : 'nothingToAcknowledge' };
+    }
     const { acknowledgement, isNew } = result;
     // After a double tap, the browser shows the response to the second request.
     if (!isNew) return { id: acknowledgement.id };

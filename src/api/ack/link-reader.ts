@@ -1,13 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { AlertStore } from '../../alerts/alert-store.ts';
-import type { Alert } from '../../alerts/alert.ts';
 import { Clock } from '../../base/clock.ts';
-import { TimeSlices } from '../../base/time-slices.ts';
 import { ActiveGroups } from '../../generation/active-groups.ts';
 import { AckLinks } from '../../on-call/acknowledgements/links.ts';
 import { linkedPerson } from '../../on-call/acknowledgements/with-ack-link.ts';
 import type { QueryValues } from '../http/query-string.ts';
-import { endedAlerts, linkedAlerts, type LinkedAlerts } from './linked-alerts.ts';
+import { type LinkedAlerts, LinkedAlertsLookup } from './linked-alerts.ts';
 
 /** Looks up the alerts and the person that an acknowledgement link refers to. */
 @Injectable()
@@ -15,26 +12,18 @@ export class LinkReader {
   constructor(
     private readonly links: AckLinks,
     private readonly groups: ActiveGroups,
-    private readonly store: AlertStore,
+    private readonly lookup: LinkedAlertsLookup,
     private readonly clock: Clock,
-    private readonly slices: TimeSlices,
   ) {}
 
   isValid(token: string): boolean {
     return this.links.read(token, this.clock.now()).kind === 'good';
   }
 
-  /** Returns the alerts of a link, or why the link is invalid. Scans all groups. */
+  /** Returns the alerts of a link, or why the link is invalid. */
   async alertsOf(token: string): Promise<LinkedAlerts | 'unknown' | 'expired'> {
-    const nowMs = this.clock.now();
-    const link = this.links.read(token, nowMs);
-    if (link.kind !== 'good') return link.kind;
-    return this.slices.run(linkedAlerts(link.groups, this.groups.current, nowMs));
-  }
-
-  endedAlertsOf(groups: ReadonlySet<string>): Promise<readonly Alert[]> {
-    const stored = this.store.snapshot();
-    return this.slices.run(endedAlerts(groups, stored, this.groups.current, this.clock.now()));
+    const link = this.links.read(token, this.clock.now());
+    return link.kind === 'good' ? this.lookup.firing(link.groups) : link.kind;
   }
 
   personOf(query: QueryValues): string | undefined {

@@ -3,7 +3,6 @@ import {
   openInclusions,
 } from '../../on-call/acknowledgements/acknowledgement.ts';
 import type { Alert } from '../../alerts/alert.ts';
-import { lastReceiptMs } from '../../alerts/expiry.ts';
 import { severityOf } from '../../alerts/severity.ts';
 import type { EscalationPreview } from '../../contract/incident-actions.ts';
 import { recipientName } from '../../contract/recipient-names.ts';
@@ -14,6 +13,7 @@ import { spokenAuthor } from '../../receivers/calls/speech.ts';
 import { alertDetails, fingerprintOf, pairs, WEB_UI } from './alert-details.ts';
 import { MAX_COMMENT_LENGTH } from './form.ts';
 import { htmlDocument, nameField, unsavedWarning } from './layout.ts';
+import type { EndedAlerts } from './linked-alerts.ts';
 import { type Markup, markup } from './markup.ts';
 import {
   acknowledgeForm,
@@ -33,8 +33,8 @@ import {
 
 /** Further ones are collapsed, so that a phone shows the full count without scrolling. */
 const EXPANDED_ACKNOWLEDGEMENTS = 2;
-/** Alerts listed under each acknowledgement. */
-const MAX_ACKNOWLEDGED = 3;
+/** Alerts listed under each acknowledgement, or as ended. */
+const MAX_LISTED = 3;
 /** The most recent notes of each acknowledgement. */
 const MAX_NOTES = 5;
 
@@ -55,8 +55,8 @@ export interface AckView {
 export interface AckSubject extends Selectable {
   /** Acknowledgements with their firing alerts, newest first. */
   readonly acknowledged: readonly (readonly [Acknowledgement, readonly Alert[]])[];
-  /** The ended alerts that the store still holds. Empty while an alert is firing. */
-  readonly ended: readonly Alert[];
+  /** Undefined while an alert is firing. */
+  readonly ended: EndedAlerts | undefined;
   /** The firing alerts of each acknowledgement by its ID, including those of other groups. */
   readonly covered: ReadonlyMap<string, readonly Alert[]>;
   /** IDs of the acknowledgements that get an undo button. */
@@ -95,7 +95,7 @@ function subject(about: AckSubject, texts: AckTexts, nowMs: number): Markup {
   const { labels, open } = about;
   const isUrgent = needsAnswer(about);
   return markup`<p class="group">${pairs(labels, labels.names)}</p>
-${isUrgent ? selection(about, texts, nowMs) : status(about, texts)}
+${isUrgent ? selection(about, texts, nowMs) : status(about, texts, nowMs)}
 ${acknowledgementList(about, texts, nowMs)}${escalationForm(about, texts)}${resolveForm(about, texts)}
 ${mutedSelection(about, texts, nowMs)}
 ${open.length === 0 ? undefined : acknowledgeForm(about, texts, { nowMs, isUrgent })}
@@ -103,22 +103,30 @@ ${open.length === 0 ? undefined : acknowledgeForm(about, texts, { nowMs, isUrgen
 }
 
 /** Undefined if only muted alerts are unacknowledged, which have their own heading. */
-function status(
-  { open, acknowledged, ended, mayLackAlerts }: AckSubject,
-  texts: AckTexts,
-): Markup | undefined {
+function status(about: AckSubject, texts: AckTexts, nowMs: number): Markup | undefined {
+  const { open, ended, mayLackAlerts } = about;
   if (open.length > 0) return undefined;
   if (mayLackAlerts) return markup`<p>${texts.statusUnknown}</p>`;
-  return acknowledged.length === 0
-    ? markup`<p>${endText(ended, texts)} <a href="${WEB_UI}/notifications">${texts.viewHistory}</a></p>`
-    : markup`<p>${texts.allAcknowledged}</p>`;
+  if (ended === undefined) return markup`<p>${texts.allAcknowledged}</p>`;
+  const { status: end, alerts, expiredCount } = ended;
+  const text = end === 'expired' ? texts.expired(expiredCount) : texts.ended[end];
+  return markup`<p>${text} <a href="${WEB_UI}/notifications">${texts.viewHistory}</a></p>${end === 'unknown' ? undefined : alertList(alerts, about, texts, nowMs)}`;
 }
 
-/** An all-clear only if the ended alerts are known, and none of them has expired. */
-function endText(ended: readonly Alert[], texts: AckTexts): string {
-  if (ended.length === 0) return texts.allEnded;
-  const expired = ended.filter((alert) => lastReceiptMs(alert) !== undefined).length;
-  return expired > 0 ? texts.expired(expired) : texts.allResolved;
+function alertList(
+  alerts: readonly Alert[],
+  about: AckSubject,
+  texts: AckTexts,
+  nowMs: number,
+): Markup {
+  const listed = alerts
+    .slice(0, MAX_LISTED)
+    .map(
+      (alert) =>
+        markup`<div class="alert ${severityOf(alert.labels)}">${alertDetails(alert, about, texts, nowMs)}</div>`,
+    );
+  const omitted = alerts.length - listed.length;
+  return markup`${listed}${omitted === 0 ? undefined : markup`<p class="quiet">${texts.more(omitted)}</p>`}`;
 }
 
 function acknowledgementList(
@@ -169,15 +177,7 @@ function acknowledgementItem(
   const undo = about.undoable.has(id)
     ? markup`<form method="post" class="undo"><input type="hidden" name="by" value="${by}"><button name="undo" value="${id}">${undoLabel}</button></form>`
     : undefined;
-  const listed = alerts
-    .slice(0, MAX_ACKNOWLEDGED)
-    .map(
-      (alert) =>
-        markup`<div class="alert ${severityOf(alert.labels)}">${alertDetails(alert, about, texts, nowMs)}</div>`,
-    );
-  const omitted = alerts.length - listed.length;
-  const more = omitted === 0 ? undefined : markup`<p class="quiet">${texts.more(omitted)}</p>`;
-  return markup`<li><b>${by}</b> ${details}${inclusion === '' ? undefined : markup`<p class="quiet">${inclusion}</p>`}${quote}${undo}${handoverForms(acknowledgement, about, texts)}${listed}${more}</li>`;
+  return markup`<li><b>${by}</b> ${details}${inclusion === '' ? undefined : markup`<p class="quiet">${inclusion}</p>`}${quote}${undo}${handoverForms(acknowledgement, about, texts)}${alertList(alerts, about, texts, nowMs)}</li>`;
 }
 
 /**
@@ -206,8 +206,9 @@ function escalationForm(
 ): Markup | undefined {
   const { id, alerts, recipients, acknowledgements, restarted = [] } = escalation;
   if (recipients.length === 0) return undefined;
+  const escalated = new Set(alerts);
   const isOther = (alert: Alert): boolean =>
-    !muted.has(alert.labels) && !alerts.includes(fingerprintOf(alert));
+    !muted.has(alert.labels) && !escalated.has(fingerprintOf(alert));
   if (acknowledgements.some((each) => covered.get(each.id)?.some(isOther)))
     return markup`<p class="quiet">${texts.escalateInWebUi}</p>`;
   const names = recipients.map(recipientName).join(', ');

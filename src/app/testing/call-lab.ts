@@ -6,6 +6,7 @@ import { Secret } from '../../base/secret.ts';
 import { stub } from '../../base/testing/stub.ts';
 import type { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
 import { ActiveConfig } from '../../config/active-config.ts';
+import { ConfigReloader } from '../../config/reloader.ts';
 import { Acknowledgements } from '../../on-call/acknowledgements/acknowledgements.ts';
 import { AnswerLinks } from '../../on-call/acknowledgements/answer-links.ts';
 import { AckLinks } from '../../on-call/acknowledgements/links.ts';
@@ -57,20 +58,22 @@ export class CallLab {
   losesResponses = false;
   readonly #replicas = new Map<ReplicaName, ClusterReplica>();
 
-  private constructor(cluster: TestCluster) {
+  /** Each reload reads them again. */
+  readonly #files: { main: string };
+
+  private constructor(cluster: TestCluster, files: { main: string }) {
     this.cluster = cluster;
+    this.#files = files;
   }
 
   static async start(
     transport: (typeof TRANSPORTS)[number],
     options: CallLabOptions = {},
   ): Promise<CallLab> {
-    const cluster = new TestCluster(transport, {
-      main: mainOf(options),
-      extensions: extensionsOf(options),
-    });
+    const files = { main: mainOf(options), extensions: extensionsOf(options) };
+    const cluster = new TestCluster(transport, files);
     cluster.skip(Date.parse('2036-01-07T23:50:00Z') - cluster.nowMs);
-    const lab = new CallLab(cluster);
+    const lab = new CallLab(cluster, files);
     for (const name of REPLICAS) {
       const notifierOf = (receiver: string): Notifier => lab.#notifier(name, receiver);
       lab.#replicas.set(name, await cluster.start(name, { notifierOf }));
@@ -84,6 +87,15 @@ export class CallLab {
     const replica = this.#replicas.get(name);
     if (replica === undefined) throw new Error(`replica ${name} has not started`);
     return replica;
+  }
+
+  async reload(editMain: (text: string) => string): Promise<void> {
+    this.#files.main = editMain(this.#files.main);
+    const reloads = this.#replicas
+      .values()
+      .map(({ parts }) => parts.app.get(ConfigReloader).reload());
+    await this.cluster.network.clock.complete(Promise.all(reloads));
+    this.useKeys('first');
   }
 
   useKeys(...keys: readonly string[]): void {

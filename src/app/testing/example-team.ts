@@ -7,11 +7,13 @@ import { DAY_MS, MINUTE_MS } from '../../base/duration.ts';
 import { Secret } from '../../base/secret.ts';
 import { stub } from '../../base/testing/stub.ts';
 import { TRANSPORTS } from '../../cluster/link/testing/test-network.ts';
+import { ConfigReloader } from '../../config/reloader.ts';
 import { TimelineService } from '../../explain/timeline/timeline.service.ts';
 import type { Timeline } from '../../contract/timeline.ts';
 import { memoryHistory } from '../../history/memory-history.ts';
 import { AckLinks } from '../../on-call/acknowledgements/links.ts';
 import type { PostForm } from '../../receivers/calls/testing/mock-call.ts';
+import type { Files } from './engine.ts';
 import { MockTwilio } from './mock-twilio.ts';
 import { type ClusterReplica, TestCluster } from './test-cluster.ts';
 
@@ -34,10 +36,13 @@ export class ExampleTeam {
   readonly cluster: TestCluster;
   readonly twilio: MockTwilio;
   readonly replicas = new Map<string, ClusterReplica>();
+  /** Each reload reads them again. */
+  readonly #files: Files;
   #requests = 0;
 
-  private constructor(cluster: TestCluster) {
+  private constructor(cluster: TestCluster, files: Files) {
     this.cluster = cluster;
+    this.#files = files;
     const after: Clock['after'] = (delayMs, run) => cluster.network.clock.after(delayMs, run);
     this.twilio = new MockTwilio({ now: () => cluster.nowMs, after }, this.post);
   }
@@ -50,7 +55,8 @@ export class ExampleTeam {
   }: TeamOptions = {}): Promise<ExampleTeam> {
     const main = editMain(exampleFile('alertmanager.yml'));
     const extensions = edit(exampleFile('extensions.yml'));
-    const team = new ExampleTeam(new TestCluster(transport, { main, extensions }));
+    const files = { main, extensions };
+    const team = new ExampleTeam(new TestCluster(transport, files), files);
     // 520 weeks after the start of the rotation.
     team.cluster.skip(Date.parse('2035-12-25T12:00:00Z') - team.cluster.nowMs);
     const clock = { now: () => team.cluster.nowMs, monotonic: () => team.cluster.nowMs };
@@ -76,6 +82,16 @@ export class ExampleTeam {
     const replica = [...this.replicas.values()].at(index % this.replicas.size);
     if (replica === undefined) throw new Error('no replica is running');
     return replica;
+  }
+
+  /** Applies `edit` to both files, and reloads every replica. */
+  async reload(edit: (text: string) => string): Promise<void> {
+    const { main, extensions } = this.#files;
+    Object.assign(this.#files, { main: edit(main), extensions: edit(extensions) });
+    for (const { parts } of this.replicas.values()) {
+      await this.cluster.network.clock.complete(parts.app.get(ConfigReloader).reload());
+      parts.app.get(AckLinks).replace([new Secret('key')]);
+    }
   }
 
   async kill(name: string): Promise<void> {

@@ -3,6 +3,7 @@ import { Injectable, Optional } from '@nestjs/common';
 import * as z from 'zod/mini';
 import { heapShareBytes } from '../../base/memory/heap-shares.ts';
 import { jsonCodec } from '../../base/encoding/json-codec.ts';
+import { forEachInSteps, type Steps } from '../../base/time-slices.ts';
 import type { RecordCollection } from '../../cluster/records/record-collection.ts';
 import { Records } from '../../cluster/records/records.ts';
 import {
@@ -22,9 +23,9 @@ const SHARE_GROUPS = heapShareBytes('linkedGroups') / 40;
 const MIN_AGE_MS = 3_600_000;
 
 const recordSchema = z.looseObject({
-  /** A hash of `groups`, so that retries and replicas write the same record. */
+  /** A hash of `groups`, so that retries and replicas write the same record. For moved alerts, their `linkedGroup`. */
   id: z.string(),
-  /** From `linkedGroup`, or the fingerprints of a call's alerts. Empty in a tombstone. */
+  /** From `linkedGroup`, the fingerprints of a call's alerts, or the hashes of moved alerts. Empty in a tombstone. */
   groups: z.array(z.string()),
   changedAtMs: z.int(),
   expiresAtMs: z.int(),
@@ -46,7 +47,10 @@ export const DIGEST_GROUPS_KIND: RecordKind<DigestRecord> = {
   durability: 'disk',
 };
 
-/** The groups of each digest with an acknowledgement link, and the alerts of each call. A thousand do not fit into a URL. */
+/**
+ * The groups of each digest with an acknowledgement link, the alerts of each call, and those that a route edit has moved out of a
+ * linked group. A thousand do not fit into a URL.
+ */
 @Injectable()
 export class DigestGroups {
   readonly #records: RecordCollection<DigestRecord>;
@@ -69,6 +73,21 @@ export class DigestGroups {
     this.#put({ id, groups: sorted, changedAtMs: nowMs, expiresAtMs }, nowMs);
     this.#evict(nowMs);
     return id;
+  }
+
+  /** Adds to the lists with the given IDs. A list that gains nothing keeps its expiry. */
+  *extend(
+    lists: Iterable<readonly [string, string[]]>,
+    nowMs: number,
+    untilMs: number,
+  ): Steps<void> {
+    yield* forEachInSteps(lists, ([id, added]) => {
+      const known = this.get(id) ?? [];
+      const groups = [...new Set([...known, ...added])].sort();
+      if (groups.length > known.length)
+        this.#put({ id, groups, changedAtMs: nowMs, expiresAtMs: untilMs }, nowMs);
+    });
+    this.#evict(nowMs);
   }
 
   /** Undefined if the digest was deleted, or has not been replicated yet. */

@@ -3,6 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { Flags } from '../../base/flags/flags.ts';
 import type { Commit, Reloadable } from '../../base/reloadable.ts';
 import type { Secret } from '../../base/secret.ts';
+import type { Steps } from '../../base/time-slices.ts';
 import type { ButtonService } from '../../contract/buttons.ts';
 import { DIGEST_ID_LENGTH, DigestGroups } from './digest-groups.ts';
 
@@ -77,6 +78,17 @@ export class AckLinks implements Reloadable<LinksConfig> {
   digestUrlOf(groupKeys: readonly string[], nowMs: number): string | undefined {
     const id = this.digests.add(groupKeys.map(linkedGroup), nowMs, nowMs + LINK_TTL_MS);
     return this.#link(id, nowMs);
+  }
+
+  /** Keeps the hashes of the alerts that have left a group, by its key, until its last link has expired. */
+  addMovedAlerts(moved: ReadonlyMap<string, string[]>, nowMs: number): Steps<void> {
+    const lists = moved.entries().map(([key, hashes]) => [linkedGroup(key), hashes] as const);
+    return this.digests.extend(lists, nowMs, nowMs + LINK_TTL_MS + LINK_STEP_MS);
+  }
+
+  /** `group` comes from `linkedGroup`. */
+  movedAlertsOf(group: string): readonly string[] {
+    return this.digests.get(group) ?? [];
   }
 
   /** Whether a URL leads to the acknowledgement page. */

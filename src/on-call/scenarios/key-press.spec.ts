@@ -79,6 +79,14 @@ describe('key 2', () => {
     expect(recipientsOf(lab)).toEqual(['alice/call', 'alice/call']);
   });
 
+  it('acknowledges without including new alerts after a route edit has replaced the incident', async () => {
+    const lab = await pagedAgain();
+    const call = lab.answer(-1);
+    await lab.reload((main) => main.replace('[alertname]', '[severity]'));
+    expect(await call.press('2', lab.via())).toBe(ONE);
+    expect(lab.owners).toEqual({ 'db-2': 'alice (call)' });
+  });
+
   it('is not implied by key 1, and is still offered once the acknowledged alert is gone', async () => {
     const lab = await pagedAgain();
     expect(await lab.pressOne(-1)).toBe(ONE);
@@ -121,6 +129,15 @@ describe('key 2', () => {
 });
 
 describe('the scope of a key press', () => {
+  it('counts the other alerts of a group that a route edit has replaced', async () => {
+    const lab = await ringing(DISK);
+    await lab.post(['DiskFull/db-2']);
+    await lab.cluster.advance(MINUTE_MS);
+    await lab.reload((main) => main.replace('[alertname]', '[instance]'));
+    expect(await lab.pressOne()).toBe(`${ONE} 1 other alert is not acknowledged.`);
+    expect(lab.owners).toEqual(BY_ALICE);
+  });
+
   it('excludes an alert that fired during the call, even after the next call', async () => {
     const lab = await ringing(DISK);
     await lab.post(['DiskFull/db-2']);
