@@ -15,7 +15,7 @@ const PROBLEM_MESSAGES: Readonly<Record<OverrideProblem, string>> = {
   memberLeft: 'member is not in the schedule; ignoring override',
   memberLeaving: 'member is leaving the schedule; ignoring override after their last rotation ends',
   personNotFound: 'replaced person is not in the schedule; ignoring override',
-  shiftMoved: 'swapped shift has moved; override no longer covers it',
+  shiftMoved: 'swapped or covered shift has moved; override no longer covers it',
 };
 
 /** Flushes the groups of an on-call receiver as soon as its member changes. Must be committed after the router. */

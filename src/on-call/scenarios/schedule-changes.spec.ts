@@ -173,6 +173,22 @@ describe('an override', () => {
     expect(await metric()).not.toContain('"ops"');
   });
 
+  it.each(['cancel', 'delete'] as const)('can be removed twice with %s', async (method) => {
+    const { engine, changes, overrides } = await start();
+    await engine.override('ops', 'carol', DAY_MS);
+    const remove = (id: string): Promise<unknown> =>
+      engine.settle<unknown>(
+        method === 'cancel'
+          ? changes.cancel('ops', id, { caller })
+          : changes.delete('ops', id, caller),
+      );
+    const id = overrides.pending()[0]?.id ?? '';
+    await remove(id);
+    await remove(id);
+    expect(overrides.pending()).toEqual([]);
+    await expect(remove('unknown')).rejects.toMatchObject({ status: 404 });
+  });
+
   it('is kept as long as the history, after which its period is unknown', async () => {
     let { engine } = await start(['--history.retention=156h']);
     const atMs = engine.clock.now();

@@ -66,6 +66,14 @@ describe('a swap', () => {
     expect([on(1), on(8), overrides.pending()]).toEqual(['alice bob', 'bob carol', []]);
   });
 
+  it('stays deleted when its reverse is repeated', async () => {
+    const { swap, overrides } = setUp();
+    await swap('s', 'alice', 'bob');
+    await swap('back', 'bob', 'alice');
+    expect((await swap('back', 'bob', 'alice')).edits).toEqual([]);
+    expect(overrides.pending()).toEqual([]);
+  });
+
   it('can be reversed in part', async () => {
     const { swap, on } = setUp();
     await swap('s', 'alice', 'bob');
@@ -133,6 +141,23 @@ describe('an override', () => {
     ]);
   });
 
+  it('takes back one night of a cover, until it is deleted', async () => {
+    const { cover, cancel, on } = setUp();
+    await cover('week', 'dave', 'alice', 0, 7);
+    expect((await cover('night', 'alice', 'dave', 2, 3)).absences).toEqual([]);
+    expect([1, 2, 3].map((day) => on(day))).toEqual(['dave bob', 'alice bob', 'dave bob']);
+    await cancel('night');
+    expect(on(2)).toBe('dave bob');
+  });
+
+  it('does not take back an absence', async () => {
+    const { cover, absence } = setUp();
+    await absence('alice', ['dave'], 0, 7);
+    await expect(cover('night', 'alice', 'dave', 2, 3)).rejects.toMatchObject({
+      reason: { type: 'absent', name: 'alice', at: '2027-01-11T09:00:00.000Z' },
+    });
+  });
+
   it('has an effect if it replaces only a person whom a step names', async () => {
     const { effects } = await setUp().cover('x', 'dave', 'manager', 0, 1);
     expect(effects.get('ops')?.changes).toMatchObject([{ duty: 'step', after: 'dave' }]);
@@ -158,6 +183,26 @@ describe('an absence', () => {
     expect(finish(planner.cancellation('ops', 'away')).edits).toMatchObject([
       { after: { schedule: 'ops' } },
     ]);
+  });
+
+  it.each([
+    ['joins later', { ops: 'alice bob carol dave', web: 'alice erin' }, 'web', 'alice'],
+    ['joins instead', { ops: 'bob carol dave', web: 'alice erin' }, 'ops', 'alice'],
+    ['is in after a rename', { web: 'alice erin' }, 'web', 'alice'],
+    ['is in after a rename and its cleanup', { web: 'alice erin' }, 'ops', 'erin'],
+  ])('applies in a schedule that the person %s', async (_, rotations, canceledIn, afterwards) => {
+    const { absence, overrides } = setUp();
+    await absence('alice', ['dave'], 0, 3);
+    const roster = rosterOf(overrides, rotations);
+    const onCall = (): unknown =>
+      [...roster.schedules.values()]
+        .map((each) => [...roster.segments(each, days(1, 2))][0]?.member)
+        .at(-1);
+    expect(onCall()).toBe('erin');
+    await overrides.apply((snapshot) =>
+      finish(new ChangePlanner(roster, snapshot).cancellation(canceledIn, 'away')),
+    );
+    expect(onCall()).toBe(afterwards);
   });
 
   it('keeps a swap that the person has arranged', async () => {
@@ -188,7 +233,7 @@ it.each([
   [{ infra: 'alice bob carol dave' }, ['scheduleNotFound', 'scheduleNotFound', 'scheduleNotFound']],
   [{ ops: 'alice bob carol' }, [undefined, undefined, 'memberLeft']],
   [{ ops: 'alice bob dave' }, [undefined, undefined, 'personNotFound']],
-  [{ ops: 'alice carol bob dave' }, [undefined, 'shiftMoved', undefined]],
+  [{ ops: 'alice carol bob dave' }, [undefined, 'shiftMoved', 'shiftMoved']],
 ])('a reload to %j leaves the problems %j', async (rotations, expected) => {
   const { swap, cover, overrides } = setUp();
   await swap('s', 'alice', 'bob');

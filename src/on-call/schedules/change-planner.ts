@@ -1,5 +1,7 @@
 import { toTimestamp } from '../../base/time/time-format.ts';
 import type { Steps } from '../../base/time-slices.ts';
+import type { ErrorReason } from '../../contract/common.ts';
+import { type Absences, absencesOf, inheritedAbsences } from './absences.ts';
 import { type Conflicts, findConflicts, involves } from './conflicts.ts';
 import { type DutyChanges, dutyChanges, overlappingPairs } from './duty-changes.ts';
 import {
@@ -10,12 +12,12 @@ import {
   putEdit,
   withEdits,
 } from './override-edits.ts';
-import { isNewer, isPending, type Override } from './override-kind.ts';
+import { isPending, type Override, reverses } from './override-kind.ts';
 import type { OverrideSnapshot } from './overrides.ts';
-import type { Roster } from './roster.ts';
+import { replacesShift, type Roster } from './roster.ts';
 import { covers, overlaps, type Period } from './rotation.ts';
 import type { Schedule } from './schedule.ts';
-import { swapIds } from './swaps.ts';
+import { swapIds, yieldsTo } from './swaps.ts';
 
 /** A period of duty that `member` gives up. */
 type SwappedShift = Pick<OverrideDraft, 'member' | 'startsAtMs' | 'endsAtMs'>;
@@ -25,7 +27,10 @@ interface SwapDraft extends Pick<Override, 'id' | 'createdBy' | 'comment'> {
   readonly second: SwappedShift;
 }
 
-interface AbsenceDraft extends Omit<OverrideDraft, 'member' | 'replaces' | 'isAbsence'> {
+interface AbsenceDraft extends Omit<
+  OverrideDraft,
+  'member' | 'replaces' | 'isAbsence' | 'takesBack'
+> {
   readonly person: string;
   /** In each schedule, the first who is a member replaces the person. */
   readonly coveredBy: readonly string[];
@@ -49,21 +54,28 @@ export interface ChangePlan extends Conflicts {
 export class ChangePlanner {
   readonly #roster: Roster;
   readonly #snapshot: OverrideSnapshot;
+  readonly #absences: Absences;
+  /** By schedule name, with the inherited absences. */
+  readonly #overrides = new Map<string, readonly Override[]>();
 
   constructor(roster: Roster, snapshot: OverrideSnapshot) {
     this.#roster = roster;
     this.#snapshot = snapshot;
+    this.#absences = absencesOf([...snapshot.bySchedule.values()].flat(), roster.schedules);
   }
 
   *override(schedule: Schedule, draft: OverrideDraft): Steps<ChangePlan> {
-    const edit = putEdit(schedule, draft, this.#stored(schedule.config.name), this.#snapshot);
+    const edit = this.#overrideEdit(schedule, draft);
     const plan = yield* this.#plan([edit]);
     const absence = plan.absences.find((each) => covers(each, edit.after));
     if (absence !== undefined && edit.after !== edit.before)
-      throw invalid(`invalid member ${JSON.stringify(draft.member)}: ${describeAbsence(absence)}`);
+      throw invalid(
+        `invalid member ${JSON.stringify(draft.member)}: ${describeAbsence(absence)}`,
+        absenceReason(absence),
+      );
     // An edit may change only the comment, or extend an override into a period without duties.
     if (edit.before === undefined && !plan.hasEffect && !this.#repeatsAnother(edit.after))
-      throw invalid(`override has no effect: ${this.#whyNoEffect(edit.after)}`);
+      throw this.#noEffectError(edit.after);
     return plan;
   }
 
@@ -73,12 +85,16 @@ export class ChangePlanner {
     if (first.member === second.member || overlaps(this.#period(first), this.#period(second)))
       throw invalid('invalid swap: expected shifts of two members that do not overlap');
     const { name } = schedule.config;
+    const isRepeatedReversal = ({ reversedBy, member }: Override): boolean =>
+      reversedBy === id && member === first.member;
+    if (this.#stored(name).some(isRepeatedReversal)) return yield* this.#plan([]);
     const members = schedule.membersAt(this.#snapshot.nowMs);
     const edits: OverrideEdit[] = [];
     for (const [field, { member }] of Object.entries({ first, second }))
       if (!members.includes(member))
         throw invalid(
           `invalid ${field}.member ${JSON.stringify(member)}: expected one of ${members.join(', ')}`,
+          { type: 'notMember', name: member },
         );
     for (const [n, shift, { member }] of [
       [1, first, second] as const,
@@ -92,7 +108,7 @@ export class ChangePlanner {
     if (reversal.length > 0 && (yield* this.#swapProblem(schedule, draft, reversal)) === undefined)
       return yield* this.#plan(reversal);
     const problem = yield* this.#swapProblem(schedule, draft, edits);
-    if (problem !== undefined) throw invalid(problem);
+    if (problem !== undefined) throw problem;
     return yield* this.#plan(edits);
   }
 
@@ -103,13 +119,18 @@ export class ChangePlanner {
     const schedules = [...this.#roster.schedules.values()].filter((each) =>
       each.replaceableAt(nowMs).includes(person),
     );
-    if (schedules.length === 0) throw invalid(`invalid person ${name}: not in any schedule`);
+    if (schedules.length === 0)
+      throw invalid(`invalid person ${name}: not in any schedule`, {
+        type: 'notMember',
+        name: person,
+      });
     const candidates = new Set(schedules.flatMap((each) => each.membersAt(nowMs)));
     candidates.delete(person);
     const unknown = coveredBy.find((each) => !candidates.has(each));
     if (unknown !== undefined)
       throw invalid(
         `invalid coveredBy ${JSON.stringify(unknown)}: expected one of ${[...candidates].join(', ')}`,
+        { type: 'notMember', name: unknown },
       );
     const other = this.#pending().find(
       (each) => each.id === draft.id && (each.isAbsence !== true || each.replaces !== person),
@@ -133,7 +154,10 @@ export class ChangePlanner {
     }
     const plan = yield* this.#plan(edits);
     if (edits.every(({ before }) => before === undefined) && !plan.hasEffect)
-      throw invalid(`absence has no effect: ${name} has no shift or backup duty in this period`);
+      throw invalid(`absence has no effect: ${name} has no shift or backup duty in this period`, {
+        type: 'noDuty',
+        name: person,
+      });
     return plan;
   }
 
@@ -150,15 +174,58 @@ export class ChangePlanner {
       if (!isActiveAbsence(override)) return each === override;
       return each.id === id && isActiveAbsence(each) && each.replaces === override.replaces;
     };
-    return yield* this.#plan(
-      pending.filter(isPart).map((each) => deleteEdit(each, this.#snapshot.nowMs)),
-    );
+    return yield* this.#deletions(pending.filter(isPart));
   }
 
   /** Deletes one override, even if it is part of a swap or an absence. */
   *deletion(schedule: string, id: string): Steps<ChangePlan> {
     const found = this.#pending().filter((each) => each.schedule === schedule && each.id === id);
-    return yield* this.#plan(found.map((each) => deleteEdit(each, this.#snapshot.nowMs)));
+    return yield* this.#deletions(found);
+  }
+
+  /** Whether the override, or the swap, has been deleted. */
+  wasDeleted(schedule: string, id: string): boolean {
+    const swaps = swapIds(this.#stored(schedule));
+    return this.#stored(schedule).some(
+      (each) => each.isDeleted && (each.id === id || swaps.get(each) === id),
+    );
+  }
+
+  /** Stores the absences that are inherited from a deleted override, so that they remain in their schedules. */
+  *#deletions(deleted: readonly Override[]): Steps<ChangePlan> {
+    const { bySchedule, nowMs } = this.#snapshot;
+    const inherited = this.#pending().filter(
+      (each) =>
+        deleted.some(({ id, isAbsence }) => isAbsence === true && id === each.id) &&
+        !deleted.includes(each) &&
+        bySchedule.get(each.schedule)?.includes(each) !== true,
+    );
+    return yield* this.#plan([
+      ...deleted.map((each) => deleteEdit(each, nowMs)),
+      ...inherited.map((after) => ({ before: undefined, after })),
+    ]);
+  }
+
+  #overrideEdit(schedule: Schedule, draft: OverrideDraft): OverrideEdit {
+    const stored = this.#stored(schedule.config.name);
+    const takesBack = stored.some(
+      (each) =>
+        each.id !== draft.id &&
+        !each.isDeleted &&
+        reverses(draft, each) &&
+        overlaps(each, this.#period(draft)),
+    );
+    const edit = putEdit(
+      schedule,
+      { ...draft, ...(takesBack && { takesBack }) },
+      stored,
+      this.#snapshot,
+    );
+    const { before, after } = edit;
+    const isCover = after.replaces !== undefined && after.isAbsence !== true;
+    return after !== before && isCover && replacesShift(schedule, after, stored)
+      ? { ...edit, after: { ...after, coversShift: true } }
+      : edit;
   }
 
   /**
@@ -229,7 +296,7 @@ export class ChangePlanner {
     });
   }
 
-  /** The absences of an override's member. An older swap is not one. */
+  /** The absences of an override's member. An older swap, or a cover that it takes back, is not one. */
   #absencesDuring(override: Override, all: readonly Override[]): readonly Override[] {
     if (override.isDeleted || override.member === override.replaces) return [];
     const swaps = swapIds(all);
@@ -238,7 +305,7 @@ export class ChangePlanner {
         each.replaces === override.member &&
         isPending(each, this.#snapshot.nowMs) &&
         overlaps(each, override) &&
-        !(swaps.has(each) && isNewer(override, each)),
+        !yieldsTo(each, override, swaps),
     );
   }
 
@@ -256,20 +323,19 @@ export class ChangePlanner {
     );
   }
 
-  #whyNoEffect(override: Override): string {
+  #noEffectError(override: Override): Error {
     const { schedule, member, replaces } = override;
     const [absence] = this.#absencesDuring(override, this.#stored(schedule));
-    const reason =
-      replaces === undefined
-        ? `${JSON.stringify(member)} is already on call in this period`
-        : `${JSON.stringify(replaces)} has no shift or backup duty in this period`;
-    return absence === undefined
-      ? reason
-      : `${JSON.stringify(member)} is ${describeAbsence(absence)}`;
+    const name = absence === undefined ? (replaces ?? member) : member;
+    const prefix = `override has no effect: ${JSON.stringify(name)}`;
+    if (absence) return invalid(`${prefix} is ${describeAbsence(absence)}`, absenceReason(absence));
+    return replaces === undefined
+      ? invalid(`${prefix} is already on call in this period`, { type: 'onCall', name })
+      : invalid(`${prefix} has no shift or backup duty in this period`, { type: 'noDuty', name });
   }
 
   /** Deleting a swap instead of adding its reverse also restores the backups. */
-  #reversal(schedule: string, { first, second }: SwapDraft): readonly OverrideEdit[] {
+  #reversal(schedule: string, { id, first, second }: SwapDraft): readonly OverrideEdit[] {
     const { nowMs } = this.#snapshot;
     const swaps = swapIds(this.#stored(schedule));
     const gave = (half: Override, shift: SwappedShift): boolean =>
@@ -281,7 +347,10 @@ export class ChangePlanner {
     const pair = [...Map.groupBy(halves, (half) => swaps.get(half)).values()].find(
       ({ length }) => length === 2,
     );
-    return pair?.map((half) => deleteEdit(half, nowMs)) ?? [];
+    return (pair ?? []).map((half) => ({
+      before: half,
+      after: { ...deleteEdit(half, nowMs).after, reversedBy: id },
+    }));
   }
 
   /** Undefined if each member is on call in their period, and `edits` give all of that time to the other. */
@@ -289,7 +358,7 @@ export class ChangePlanner {
     schedule: Schedule,
     { id, first, second }: SwapDraft,
     edits: readonly OverrideEdit[],
-  ): Steps<string | undefined> {
+  ): Steps<Error | undefined> {
     const stored = this.#stored(schedule.config.name);
     const current = stored.filter((each) => each.id !== `${id}.1` && each.id !== `${id}.2`);
     const proposed = withEdits(stored, edits);
@@ -307,21 +376,35 @@ export class ChangePlanner {
         isOnCall = true;
         if (after.member === member) continue;
         const at = toTimestamp(Math.max(before.startsAtMs, after.startsAtMs));
-        return `invalid ${field}: ${JSON.stringify(member)} is absent or replaced at ${at}; shorten or delete that override`;
+        return invalid(
+          `invalid ${field}: ${JSON.stringify(member)} is absent or replaced at ${at}; shorten or delete that override`,
+          { type: 'unavailable', name: member, at },
+        );
       }
       if (!isOnCall)
-        return `invalid ${field}: ${JSON.stringify(shift.member)} is not on call in this period`;
+        return invalid(
+          `invalid ${field}: ${JSON.stringify(shift.member)} is not on call in this period`,
+          { type: 'noShift', name: shift.member },
+        );
     }
     return undefined;
   }
 
-  #stored(schedule: string): readonly Override[] {
-    return this.#snapshot.bySchedule.get(schedule) ?? [];
+  #stored(name: string): readonly Override[] {
+    const cached = this.#overrides.get(name);
+    if (cached !== undefined) return cached;
+    const own = this.#snapshot.bySchedule.get(name) ?? [];
+    const schedule = this.#roster.schedules.get(name);
+    const all = schedule ? [...own, ...inheritedAbsences(schedule, own, this.#absences)] : own;
+    this.#overrides.set(name, all);
+    return all;
   }
 
   #pending(): readonly Override[] {
     const { bySchedule, nowMs } = this.#snapshot;
-    return [...bySchedule.values()].flat().filter((each) => isPending(each, nowMs));
+    return [...new Set([...bySchedule.keys(), ...this.#roster.schedules.keys()])]
+      .flatMap((name) => this.#stored(name))
+      .filter((each) => isPending(each, nowMs));
   }
 
   /** The part that has not elapsed. */
@@ -332,6 +415,11 @@ export class ChangePlanner {
 
 function totalMs({ conflicts }: Conflicts): number {
   return conflicts.reduce((sum, { startsAtMs, endsAtMs }) => sum + endsAtMs - startsAtMs, 0);
+}
+
+function absenceReason({ member, replaces = '', endsAtMs, isAbsence }: Override): ErrorReason {
+  const type = isAbsence === true ? 'absent' : 'covered';
+  return { type, name: replaces, other: member, at: toTimestamp(endsAtMs) };
 }
 
 function describeAbsence({ id, member, replaces, endsAtMs }: Override): string {

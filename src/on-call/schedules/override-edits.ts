@@ -2,6 +2,7 @@ import { DAY_MS, HOUR_MS } from '../../base/duration.ts';
 import { CodedError } from '../../base/errors.ts';
 import { heapShareBytes, textBytes } from '../../base/memory/heap-shares.ts';
 import { toTimestamp } from '../../base/time/time-format.ts';
+import type { ErrorReason } from '../../contract/common.ts';
 import { isPending, type Override } from './override-kind.ts';
 import type { Schedule } from './schedule.ts';
 
@@ -18,7 +19,7 @@ const OVERRIDE_BYTES = 400;
 
 export interface OverrideDraft extends Pick<
   Override,
-  'id' | 'member' | 'replaces' | 'endsAtMs' | 'createdBy' | 'comment' | 'isAbsence'
+  'id' | 'member' | 'replaces' | 'endsAtMs' | 'createdBy' | 'comment' | 'isAbsence' | 'takesBack'
 > {
   /** Undefined, or a time in the past, means now. */
   readonly startsAtMs: number | undefined;
@@ -123,7 +124,7 @@ function startOf(draft: OverrideDraft, before: Override | undefined, nowMs: numb
 
 function hasSameContent(a: Override, b: Override): boolean {
   const fields = ['member', 'replaces', 'startsAtMs', 'endsAtMs', 'comment', 'isAbsence'] as const;
-  return fields.every((field) => a[field] === b[field]);
+  return a.takesBack === b.takesBack && fields.every((field) => a[field] === b[field]);
 }
 
 function checkMembers(
@@ -136,36 +137,50 @@ function checkMembers(
   const members = schedule.membersAt(nowMs);
   const name = JSON.stringify(member);
   if (!members.includes(member))
-    throw invalid(`invalid member ${name}: expected one of ${members.join(', ')}`);
+    throw invalid(`invalid member ${name}: expected one of ${members.join(', ')}`, {
+      type: 'notMember',
+      name: member,
+    });
   const leavesAtMs = schedule.leavesAtMs(member);
   if (leavesAtMs < endsAtMs)
     throw invalid(
       `invalid endsAt: the last rotation of ${name} ends at ${toTimestamp(leavesAtMs)}; end the override by then, or add the member to substitutes`,
+      { type: 'leaves', name: member, at: toTimestamp(leavesAtMs) },
     );
   const others = schedule.replaceableAt(nowMs).filter((each) => each !== member);
   if (replaces !== undefined && !others.includes(replaces))
     throw invalid(
       `invalid replaces ${JSON.stringify(replaces)}: expected another person of the schedule (${others.join(', ')})`,
+      { type: replaces === member ? 'samePerson' : 'notMember', name: replaces },
     );
 }
 
 function checkPeriod({ startsAtMs, endsAtMs, replaces }: Override, nowMs: number): void {
   if (endsAtMs <= Math.max(startsAtMs, nowMs))
-    throw invalid('invalid endsAt: expected a future time after startsAt');
+    throw invalid('invalid endsAt: expected a future time after startsAt', { type: 'pastEnd' });
   const maxDays = replaces === undefined ? MAX_DURATION_DAYS : MAX_ABSENCE_DAYS;
   // Calendar days last an hour longer when daylight saving time ends.
   if (endsAtMs - startsAtMs > maxDays * DAY_MS + HOUR_MS)
-    throw invalid(`invalid endsAt: an override lasts at most ${maxDays} days`);
+    throw invalid(`invalid endsAt: an override lasts at most ${maxDays} days`, {
+      type: 'tooLong',
+      n: maxDays,
+    });
   if (startsAtMs - nowMs > MAX_LEAD_DAYS * DAY_MS)
-    throw invalid(`invalid startsAt: expected at most ${MAX_LEAD_DAYS} days from now`);
+    throw invalid(`invalid startsAt: expected at most ${MAX_LEAD_DAYS} days from now`, {
+      type: 'tooFar',
+      n: MAX_LEAD_DAYS,
+    });
 }
 
 function checkCapacity(all: readonly Override[], id: string, nowMs: number): void {
   if (all.filter((each) => each.id !== id && isPending(each, nowMs)).length >= MAX_PENDING)
-    throw invalid(`too many overrides: a schedule has at most ${MAX_PENDING}; delete one`);
+    throw invalid(`too many overrides: a schedule has at most ${MAX_PENDING}; delete one`, {
+      type: 'tooMany',
+    });
   if (all.length >= MAX_STORED)
     throw invalid(
       `too many overrides: a schedule stores at most ${MAX_STORED}, including ended and deleted ones; extend an existing one`,
+      { type: 'tooMany' },
     );
 }
 
@@ -181,6 +196,7 @@ export function checkHeapShare(
   if (growth <= 0 || bytesOf(stored) + growth <= shareBytes) return;
   throw invalid(
     `too many overrides: the ${stored.length} of all schedules, including ended and deleted ones, fill their share of the heap; extend an existing one, or raise the server's memory limit`,
+    { type: 'tooMany' },
   );
 }
 
@@ -188,6 +204,16 @@ function bytesOf(overrides: readonly Override[]): number {
   return overrides.reduce((sum, { comment }) => sum + OVERRIDE_BYTES + textBytes(comment), 0);
 }
 
-export function invalid(message: string): CodedError {
-  return new CodedError(INVALID_OVERRIDE, message);
+export class InvalidOverrideError extends CodedError {
+  readonly reason: ErrorReason | undefined;
+
+  constructor(message: string, reason: ErrorReason | undefined) {
+    super(INVALID_OVERRIDE, message);
+    this.reason = reason;
+  }
+}
+
+/** Needs a `reason` if a form of the web UI can cause the error. */
+export function invalid(message: string, reason?: ErrorReason): CodedError {
+  return new InvalidOverrideError(message, reason);
 }

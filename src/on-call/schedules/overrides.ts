@@ -11,7 +11,7 @@ import {
   putEdit,
   recordsOf,
 } from './override-edits.ts';
-import { isPending, type Override, OVERRIDE_KIND } from './override-kind.ts';
+import { type Override, OVERRIDE_KIND, pendingOf } from './override-kind.ts';
 import { markKey, RETENTION_KIND, type RetentionMark } from './retention-kind.ts';
 import { LOOKBACK_MS } from './roster.ts';
 import type { Schedule } from './schedule.ts';
@@ -61,17 +61,19 @@ export class Overrides {
     this.#listeners.push(listener);
   }
 
-  /** Includes the overrides that have ended or been deleted. */
+  all(): Iterable<Override> {
+    return this.#records.values();
+  }
+
+  /** Includes the overrides that have ended or been deleted. `Roster.overridesOf` adds the inherited absences. */
   of(schedule: string): readonly Override[] {
     return [...this.#records.values()].filter((each) => each.schedule === schedule);
   }
 
   /** The current and future overrides, by start time. Defaults to all schedules. */
   pending(schedule?: string): readonly Override[] {
-    const nowMs = this.clock.now();
-    return (schedule === undefined ? [...this.#records.values()] : this.of(schedule))
-      .filter((each) => isPending(each, nowMs))
-      .sort((a, b) => a.startsAtMs - b.startsAtMs || a.createdAtMs - b.createdAtMs);
+    const all = schedule === undefined ? [...this.all()] : this.of(schedule);
+    return pendingOf(all, this.clock.now());
   }
 
   snapshot(): OverrideSnapshot {

@@ -4,19 +4,20 @@ import type { TimeInterval } from '../../muting/time-intervals/schema.ts';
 import { TimeMuter } from '../../muting/time-intervals/time-muter.ts';
 import type { OnCallConfig } from '../../receivers/on-call-schema.ts';
 import type { ReceiverConfig } from '../../receivers/schema.ts';
+import { type Absences, absencesOf, inheritedAbsences } from './absences.ts';
 import { type EscalationDuties, escalationDuties } from './escalation-duties.ts';
 import type { OnCallReceiver } from './on-call-receiver.ts';
 import { isNewer, type Override } from './override-kind.ts';
-import { contains, type Period } from './rotation.ts';
+import { contains, overlaps, type Period } from './rotation.ts';
 import { joinSegments, Schedule, type Segment } from './schedule.ts';
 import type { ScheduleConfig } from './schema.ts';
-import { swapIds } from './swaps.ts';
+import { isSwapId, swapIds } from './swaps.ts';
 
 /** How far back the start of a shift is searched. Equal to the default retention of the notification log. */
 export const LOOKBACK_MS = 5 * DAY_MS;
 const LOOKAHEAD_MS = DAY_MS;
-/** How far into a swapped period its shift is searched. */
-const SWAP_SEARCH_MS = 35 * DAY_MS;
+/** How far into a swapped or covered period its shift is searched. */
+const SHIFT_SEARCH_MS = 35 * DAY_MS;
 
 /** Why an override does not apply as it was saved. With `memberLeaving`, it applies until the member leaves. */
 export type OverrideProblem =
@@ -32,6 +33,8 @@ export interface RosterConfig {
 interface OverrideSource {
   readonly revision: number;
   of(schedule: string): readonly Override[];
+  /** The overrides of all schedules. Without it, no schedule inherits an absence. */
+  all?(): Iterable<Override>;
 }
 
 /** A period in which a receiver notifies one member. A start before the lookback is -Infinity; the end is at most a day ahead. */
@@ -54,8 +57,8 @@ export class Roster {
   readonly escalations: readonly EscalationDuties[];
   readonly #overrides: OverrideSource;
   readonly #shifts = new Map<string, Shift & { readonly revision: number }>();
-
-  readonly #movedSwaps = new Map<Schedule, { revision: number; halves: ReadonlySet<Override> }>();
+  readonly #moved = new Map<Schedule, { revision: number; overrides: ReadonlySet<Override> }>();
+  #absences: { readonly revision: number; readonly byPerson: Absences } | undefined;
 
   constructor(config: RosterConfig, zones: Zones, overrides: OverrideSource) {
     const { receivers, timeIntervals, extensions } = config;
@@ -94,14 +97,27 @@ export class Roster {
     );
   }
 
+  /** The overrides that apply to a schedule, including the ended and deleted ones. */
+  overridesOf(name: string): readonly Override[] {
+    const { revision } = this.#overrides;
+    const stored = this.#overrides.of(name);
+    const schedule = this.schedules.get(name);
+    if (schedule === undefined) return stored;
+    if (this.#absences?.revision !== revision) {
+      const byPerson = absencesOf(this.#overrides.all?.() ?? [], this.schedules);
+      this.#absences = { revision, byPerson };
+    }
+    return [...stored, ...inheritedAbsences(schedule, stored, this.#absences.byPerson)];
+  }
+
   segments(schedule: Schedule, period: Period): Iterable<Segment> {
-    return schedule.segments(period, this.#overrides.of(schedule.config.name));
+    return schedule.segments(period, this.overridesOf(schedule.config.name));
   }
 
   *coverage(
     schedule: Schedule,
     period: Period,
-    overrides = this.#overrides.of(schedule.config.name),
+    overrides = this.overridesOf(schedule.config.name),
   ): Generator<Coverage> {
     const receivers = [...this.receivers.values()].filter(
       (each) => each.schedule === schedule && each.config.person === undefined,
@@ -121,36 +137,32 @@ export class Roster {
 
   /** Undefined if a current or future override fits this configuration. */
   problemOf(override: Override, nowMs: number): OverrideProblem | undefined {
-    const { member, replaces, startsAtMs, endsAtMs } = override;
+    const { member, replaces, startsAtMs, endsAtMs, isAbsence } = override;
     const schedule = this.schedules.get(override.schedule);
     if (schedule === undefined) return 'scheduleNotFound';
     const leavesAtMs = member === replaces ? Infinity : schedule.leavesAtMs(member);
     if (leavesAtMs <= Math.max(startsAtMs, nowMs)) return 'memberLeft';
+    // An absence still applies in the person's other schedules, so canceling it would be wrong advice.
     if (replaces !== undefined && !schedule.replaceableAt(-Infinity).includes(replaces))
-      return 'personNotFound';
-    if (this.#movedSwapsOf(schedule).has(override)) return 'shiftMoved';
+      return isAbsence === true ? undefined : 'personNotFound';
+    if (this.#movedOf(schedule).has(override)) return 'shiftMoved';
     return leavesAtMs < endsAtMs ? 'memberLeaving' : undefined;
   }
 
-  /** The halves of swaps whose member no longer has the shift that they gave up. */
-  #movedSwapsOf(schedule: Schedule): ReadonlySet<Override> {
+  /** The covers and halves of swaps whose replaced person no longer has the shift. */
+  #movedOf(schedule: Schedule): ReadonlySet<Override> {
     const { revision } = this.#overrides;
-    const cached = this.#movedSwaps.get(schedule);
-    if (cached?.revision === revision) return cached.halves;
-    const all = this.#overrides.of(schedule.config.name);
-    const hasMoved = (half: Override): boolean => {
-      const { replaces, startsAtMs, endsAtMs } = half;
-      const period = { startsAtMs, endsAtMs: Math.min(endsAtMs, startsAtMs + SWAP_SEARCH_MS) };
-      const older = all.filter((each) => isNewer(half, each));
-      for (const { member } of schedule.segments(period, older))
-        if (member === replaces) return false;
-      return true;
-    };
-    const halves = new Set(
-      [...swapIds(all).keys()].filter((each) => !each.isDeleted && hasMoved(each)),
+    const cached = this.#moved.get(schedule);
+    if (cached?.revision === revision) return cached.overrides;
+    const all = this.overridesOf(schedule.config.name);
+    const swaps = swapIds(all);
+    const overrides = new Set(
+      all
+        .filter((each) => !each.isDeleted && (each.coversShift === true || swaps.has(each)))
+        .filter((each) => !replacesShift(schedule, each, all)),
     );
-    this.#movedSwaps.set(schedule, { revision, halves });
-    return halves;
+    this.#moved.set(schedule, { revision, overrides });
+    return overrides;
   }
 
   /** Undefined for a receiver without `on_call`. */
@@ -176,6 +188,22 @@ export class Roster {
     }
     return undefined;
   }
+}
+
+/** Whether the person whom `override` replaces would be on call in its period, given the older overrides. */
+export function replacesShift(
+  schedule: Schedule,
+  override: Override,
+  all: readonly Override[],
+): boolean {
+  const { replaces, startsAtMs, endsAtMs } = override;
+  const period = { startsAtMs, endsAtMs: Math.min(endsAtMs, startsAtMs + SHIFT_SEARCH_MS) };
+  // A swap is recognized only by both of its halves.
+  const older = all.filter(
+    (each) => isNewer(override, each) && (overlaps(each, period) || isSwapId(each.id)),
+  );
+  for (const { member } of schedule.segments(period, older)) if (member === replaces) return true;
+  return false;
 }
 
 /** Undefined if the receiver notifies its own integrations. */

@@ -5,6 +5,7 @@ import { machineZone } from '../../base/node/machine-zone.ts';
 import { finish } from '../../base/time-slices.ts';
 import { Zones } from '../../base/zones/zones.ts';
 import type { OverrideView, ScheduleView } from '../../contract/schedules.ts';
+import { absencesOf, inheritedAbsences } from '../../on-call/schedules/absences.ts';
 import { dutyChanges, overlappingPairs } from '../../on-call/schedules/duty-changes.ts';
 import type { Override } from '../../on-call/schedules/override-kind.ts';
 import { Roster } from '../../on-call/schedules/roster.ts';
@@ -24,7 +25,7 @@ const SHIFT_SEARCH_MS = 35 * DAY_MS;
 export function formatOverrides(schedules: readonly ScheduleView[], outcome: Outcome): string {
   const { nowMs, after } = outcome;
   const { schedule } = after;
-  const views = schedules.find(({ name }) => name === schedule.config.name)?.overrides ?? [];
+  const views = overrideViews(schedules, outcome);
   const records = new Map(views.map((view) => [view, recordOf(view)]));
   const stored = [...records].flatMap(([{ swap }, record]) =>
     swap === undefined ? [record] : [record, endedHalf(record)],
@@ -72,6 +73,24 @@ export function formatOverrides(schedules: readonly ScheduleView[], outcome: Out
   return outcome.changes.length === 0 ? '' : 'No overrides or swaps are affected.\n';
 }
 
+/** Includes the absences that the schedule inherits with the new rotations. */
+function overrideViews(
+  schedules: readonly ScheduleView[],
+  { after }: Outcome,
+): readonly OverrideView[] {
+  const { roster, schedule } = after;
+  const all = schedules.flatMap(({ overrides }) => overrides);
+  const own = all.filter((each) => each.schedule === schedule.config.name);
+  const absences = absencesOf(all.map(recordOf), roster.schedules);
+  const inherited = inheritedAbsences(schedule, own.map(recordOf), absences).flatMap(
+    ({ id, member }) => {
+      const source = all.find((each) => each.id === id && each.replaces === member);
+      return source ? { ...source, schedule: schedule.config.name, member } : [];
+    },
+  );
+  return [...own, ...inherited];
+}
+
 /** Has the precedence of the server's record. Only the list of schedules has `createdAt`. */
 function recordOf(view: OverrideView): Override {
   const { schedule, id, member, replaces, createdBy, comment, createdAt = view.startsAt } = view;
@@ -79,6 +98,7 @@ function recordOf(view: OverrideView): Override {
   return {
     ...{ schedule, id, member, createdBy, comment, recordedAtMs },
     ...(replaces !== undefined && { replaces }),
+    ...(view.absence && { isAbsence: true }),
     startsAtMs: Date.parse(view.startsAt),
     endsAtMs: Date.parse(view.endsAt),
     createdAtMs: view.absence === true ? -recordedAtMs : recordedAtMs,

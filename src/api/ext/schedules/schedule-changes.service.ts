@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { CodedError } from '../../../base/errors.ts';
 import { type Steps, TimeSlices } from '../../../base/time-slices.ts';
 import { parseTimestamp } from '../../../base/time/timestamp.ts';
 import type { AuditedState } from '../../../contract/audit.ts';
@@ -16,7 +15,7 @@ import type {
 import { ActiveRoster } from '../../../generation/active-roster.ts';
 import { type ChangePlan, ChangePlanner } from '../../../on-call/schedules/change-planner.ts';
 import {
-  INVALID_OVERRIDE,
+  InvalidOverrideError,
   type OverrideDraft,
   type OverrideEdit,
 } from '../../../on-call/schedules/override-edits.ts';
@@ -116,14 +115,15 @@ export class ScheduleChangesService {
     options: ChangeOptions,
   ): Promise<ChangePlan> {
     // The overrides of a renamed schedule can still be deleted.
-    if (this.overrides.pending(name).length === 0) scheduleNamed(this.roster.current, name);
+    if (this.overrides.of(name).length === 0) scheduleNamed(this.roster.current, name);
     this.#authorize(name, options);
     const plan = await this.#run((each) => each[type](name, id), options, {});
-    if (plan.edits.length > 0) return plan;
+    const planner = new ChangePlanner(this.roster.current, this.overrides.snapshot());
+    if (plan.edits.length > 0 || planner.wasDeleted(name, id)) return plan;
     throw ApiError.withCode(
       404,
       `schedule ${JSON.stringify(name)} has no current or future override ${JSON.stringify(id)}`,
-    );
+    ).withReason({ type: 'ended' });
   }
 
   async #run(
@@ -133,12 +133,12 @@ export class ScheduleChangesService {
   ): Promise<ChangePlan> {
     const planOf = async (snapshot: OverrideSnapshot): Promise<ChangePlan> => {
       const planner = new ChangePlanner(this.roster.current, snapshot);
-      const plan = await this.slices.run(steps(planner)).catch(throwApiError);
+      const plan = await this.slices.run(steps(planner));
       for (const { after } of plan.edits) this.#authorize(after.schedule, options);
       return plan;
     };
-    if (options.isPreview === true) return planOf(this.overrides.snapshot());
-    const plan = await this.overrides.apply(planOf);
+    if (options.isPreview === true) return planOf(this.overrides.snapshot()).catch(throwApiError);
+    const plan = await this.overrides.apply(planOf).catch(throwApiError);
     for (const edit of plan.edits) await this.#audit(edit, options.caller, createdBy ?? '');
     return plan;
   }
@@ -201,8 +201,8 @@ function parseTime(field: string, text: string): number {
 }
 
 function throwApiError(error: unknown): never {
-  if (error instanceof CodedError && error.code === INVALID_OVERRIDE)
-    throw ApiError.withCode(400, error.message);
+  if (error instanceof InvalidOverrideError)
+    throw ApiError.withCode(400, error.message).withReason(error.reason);
   throw error;
 }
 

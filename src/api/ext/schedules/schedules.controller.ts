@@ -37,7 +37,7 @@ const shiftsQuery = z.object({
 const swapId = overrideId.check(z.maxLength(126));
 
 const NO_SCHEDULE = 'No schedule has this name.';
-const NO_OVERRIDE = 'The schedule has no such current or future override.';
+const NO_OVERRIDE = 'The override does not exist, or has ended.';
 
 @ExtController('schedules')
 export class SchedulesController {
@@ -128,7 +128,7 @@ export class SchedulesController {
     summary: 'Swap two shifts',
     role: 'responder',
     description:
-      'Idempotent. Atomically creates the overrides `ID.1` and `ID.2`, in which the members replace each other. The exact reverse of a swap deletes that swap instead, and cannot be repeated.',
+      'Idempotent. Atomically creates the overrides `ID.1` and `ID.2`, in which the members replace each other. The exact reverse of a swap deletes that swap instead.',
     bodyLimits: EXT_BODY,
     response: swapResponseSchema,
     errors: { 404: NO_SCHEDULE },
@@ -164,7 +164,8 @@ export class SchedulesController {
   @Endpoint({
     summary: 'Cancel an override, a swap or an absence',
     role: 'responder',
-    description: 'Deletes both overrides of a swap, or those of an absence in all schedules.',
+    description:
+      'Idempotent. Deletes both overrides of a swap, or those of an absence in all schedules.',
     response: overridePreviewSchema,
     errors: { 404: NO_OVERRIDE },
   })
@@ -196,7 +197,8 @@ export class SchedulesController {
   @Endpoint({
     summary: 'Delete an override',
     role: 'responder',
-    description: 'The response is empty. To be warned of conflicts, cancel the override instead.',
+    description:
+      'Idempotent. The response is empty. To be warned of conflicts, cancel the override instead.',
     errors: { 404: NO_OVERRIDE },
   })
   remove(

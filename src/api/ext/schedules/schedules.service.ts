@@ -11,6 +11,7 @@ import {
   findConflicts,
   involves,
 } from '../../../on-call/schedules/conflicts.ts';
+import { pendingOf } from '../../../on-call/schedules/override-kind.ts';
 import { Overrides } from '../../../on-call/schedules/overrides.ts';
 import type { Roster } from '../../../on-call/schedules/roster.ts';
 import type { Schedule } from '../../../on-call/schedules/schedule.ts';
@@ -109,7 +110,7 @@ export class SchedulesService {
       findConflicts(
         roster.escalations.filter((each) => involves(each, name)),
         { ...known, ...(lastEnd !== undefined && { endsAtMs: Date.parse(lastEnd) }) },
-        (each) => this.overrides.of(each),
+        (each) => roster.overridesOf(each),
       ),
     );
     return { shifts, pagesBackup: roster.pagesBackup(schedule), ...conflictsField(conflicts) };
@@ -126,7 +127,7 @@ export class SchedulesService {
     if (cached?.key !== key) {
       const period = { startsAtMs, endsAtMs: startsAtMs + HOUR_MS + CONFLICT_HORIZON_MS };
       const found = this.slices.run(
-        findConflicts(roster.escalations, period, (name) => this.overrides.of(name)),
+        findConflicts(roster.escalations, period, (name) => roster.overridesOf(name)),
       );
       cached = { key, found };
       this.#conflicts.set(roster, cached);
@@ -138,8 +139,9 @@ export class SchedulesService {
 
   #overrideViews(name: string): readonly OverrideView[] {
     const roster = this.roster.current;
-    const swaps = swapIds(this.overrides.of(name));
-    return this.overrides.pending(name).map((each) => ({
+    const all = roster.overridesOf(name);
+    const swaps = swapIds(all);
+    return pendingOf(all, this.clock.now()).map((each) => ({
       ...overrideView(each, {
         swap: swaps.get(each),
         problem: roster.problemOf(each, this.clock.now()),
