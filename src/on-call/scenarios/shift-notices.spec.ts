@@ -311,6 +311,29 @@ describe('the last reminder', () => {
     expect(toBob(engine)).toEqual([FIRST, extended]);
   });
 
+  it.each([
+    ['3d', 'is canceled', deleteOverrides],
+    ['1h', 'is canceled', deleteOverrides],
+    ['1h', 'is absent', (engine: Engine) => engine.override('ops', 'bob', DAY_MS, 'alice')],
+    [
+      '3d',
+      'is removed from the file',
+      (engine: Engine) => engine.reload(filesOf([REMINDER], WEEKLY.replace('alice', 'carol'))),
+    ],
+  ])(
+    'with before: %s tells a member who is back because the cover %s',
+    async (before, _, change) => {
+      const files = filesOf([REMINDER.replace('3d', before)]);
+      const engine = await Engine.start(files, '2026-03-24T12:00:00Z');
+      await engine.override('ops', 'alice', 2 * DAY_MS);
+      await engine.clock.advance(5 * MINUTE_MS);
+      const count = toBob(engine).length;
+      await change(engine);
+      await engine.clock.advance(5 * MINUTE_MS);
+      expect(toBob(engine).slice(count)).toEqual([expect.stringMatching(/^bob is now on call/)]);
+    },
+  );
+
   it('is corrected at most six times', async () => {
     const engine = await Engine.start(filesOf([REMINDER]), SUNDAY);
     for (let i = 0; i < 5; i++) await swapAndUndo(engine);

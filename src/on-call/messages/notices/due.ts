@@ -61,7 +61,9 @@ export function newlyDue(state: NoticeState, intervals: TimeMuter): readonly Not
   const { name: notice, beforeMs, confirm } = config;
   // The check of an unreachable member becomes overdue, which warns the team of the gap.
   const eligible = shifts.filter(
-    (shift) => !isCovered(shift, state) && (!shift.isUnreachable || confirm !== undefined),
+    (shift) =>
+      (!isCovered(shift, state) || startsEarlier(shift, state)) &&
+      (!shift.isUnreachable || confirm !== undefined),
   );
   const allowed = allowedTimes(config, intervals);
   const isAllowed = allowed.isInside(nowMs);
@@ -80,6 +82,8 @@ export function newlyDue(state: NoticeState, intervals: TimeMuter): readonly Not
       return startsAtMs - beforeMs <= nowMs || isLastChance(shift, state, allowed) ? [record] : [];
     }
     if (nowMs - startsAtMs <= MAX_SHIFT_AGE_MS) return [record];
+    if (startsEarlier(shift, state))
+      return [startsAtMs > -Infinity ? record : { ...record, startsAtMs: nowMs }];
     const outdated = outdatedStartNotice(member, state);
     if (outdated === undefined) return [];
     return [startsAtMs > -Infinity ? record : { ...record, startsAtMs: outdated.startsAtMs }];
@@ -116,6 +120,13 @@ function isCovered(shift: MemberShift, { config, recentShifts }: NoticeState): b
   });
 }
 
+/** Whether the member's last reminder names a future start, at which this shift is already in progress. */
+function startsEarlier(shift: MemberShift, { config, records, nowMs }: NoticeState): boolean {
+  const last = latest(records.filter(({ member }) => member === shift.member));
+  if (!isReminder(config) || last === undefined || last.isCanceled) return false;
+  return last.startsAtMs > Math.max(nowMs, shift.startsAtMs) && contains(shift, last.startsAtMs);
+}
+
 function isReminder({ beforeMs, confirm }: NoticeConfig): boolean {
   return beforeMs > 0 && confirm === undefined;
 }
@@ -128,7 +139,7 @@ function isOutdated(record: NoticeRecord, shift: MemberShift, state: NoticeState
     const last = contains(shift, nowMs) ? outdatedStartNotice(shift.member, state) : undefined;
     return last !== undefined && last.dueAtMs < state.changedAtMs && config.confirm === undefined;
   }
-  if (record.isCanceled) return true;
+  if (record.isCanceled === true || startsEarlier(shift, state)) return true;
   const extensionMs = shift.continues ? 0 : shift.endsAtMs - record.endsAtMs;
   // The extension of a current shift is announced like a shift that starts at the previous end.
   if (shift.startsAtMs <= nowMs)

@@ -1,6 +1,7 @@
 import { DAY_MS } from '../../../base/duration.ts';
 import { localTimeOf } from '../../../base/zones/local-time.ts';
 import type { Location } from '../../../base/zones/location.ts';
+import type { Override } from '../../schedules/override-kind.ts';
 import { type Coverage, LOOKBACK_MS, type Roster } from '../../schedules/roster.ts';
 import type { Period } from '../../schedules/rotation.ts';
 import { joinSegments, type Schedule } from '../../schedules/schedule.ts';
@@ -17,7 +18,7 @@ export interface MemberShift extends Period {
   readonly isUnreachable: boolean;
   /** Who is on call just before. */
   readonly previous: string | undefined;
-  /** The time since the member's previous shift. Infinity if that ended before the lookback. */
+  /** The time since the member's previous shift. Infinity if that ended before the lookback, or a change of overrides ended the break. */
   readonly breakMs: number;
 }
 
@@ -33,6 +34,7 @@ export function memberShifts(
   };
   const shifts: MemberShift[] = [];
   const lastEndsMs = new Map<string, number>();
+  const changesMs = new Set(roster.overridesOf(schedule.config.name).flatMap(changeTimesMs));
   let previous: string | undefined;
   for (const segment of joinSegments(roster.coverage(schedule, searched), scheduledMember)) {
     const { startsAtMs, endsAtMs } = segment;
@@ -45,7 +47,9 @@ export function memberShifts(
         continues: endsAtMs === searched.endsAtMs,
         isUnreachable: segment.member === undefined,
         previous,
-        breakMs: breakMs(lastEndsMs.get(member), startsAtMs, schedule.zone),
+        breakMs: changesMs.has(startsAtMs)
+          ? Infinity
+          : breakMs(lastEndsMs.get(member), startsAtMs, schedule.zone),
       });
       lastEndsMs.set(member, endsAtMs);
     }
@@ -53,6 +57,14 @@ export function memberShifts(
     previous = segment.member;
   }
   return shifts.filter(({ endsAtMs }) => endsAtMs > period.startsAtMs);
+}
+
+/** When an override can start a shift that its member does not expect: at its start, and at an end that may have moved. */
+function changeTimesMs(override: Override): readonly number[] {
+  const { startsAtMs, endsAtMs, isDeleted, changedAtMs, createdAtMs, recordedAtMs } = override;
+  if (endsAtMs === startsAtMs) return [];
+  const wasChanged = isDeleted || changedAtMs > (recordedAtMs ?? createdAtMs);
+  return wasChanged ? [startsAtMs, endsAtMs] : [startsAtMs];
 }
 
 function scheduledMember({ member, unreachable }: Coverage): string | undefined {
