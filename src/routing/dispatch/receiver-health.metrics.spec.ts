@@ -6,7 +6,7 @@ import { LabelSet } from '../../labels/label-set.ts';
 import type { IntegrationHealth } from './receiver-health.ts';
 import { receiverHealthMetrics } from './receiver-health.metrics.ts';
 
-it('reports failing integrations at scrape time, counting critical alerts separately', async () => {
+it('reports only failing integrations at scrape time, counting critical alerts separately', async () => {
   const registry = new Registry();
   const failing: IntegrationHealth = {
     integration: { receiver: 'ops', name: 'slack' } as IntegrationHealth['integration'],
@@ -38,6 +38,8 @@ it('reports failing integrations at scrape time, counting critical alerts separa
     'tocsin_integration_undelivered_alerts{receiver="ops",integration="slack",critical="false"} 2',
   ]);
   expect(calls).toBe(1);
-  all = [];
+  all = [{ ...failing, undelivered: new Set() }];
+  expect(await lines()).toEqual([expect.stringContaining('failing_since')]);
+  all = [{ ...failing, failingSinceMs: undefined }];
   expect(await lines()).toEqual([]);
 });

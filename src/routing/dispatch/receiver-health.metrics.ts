@@ -33,19 +33,19 @@ export function receiverHealthMetrics(
   });
   new Gauge({
     name: 'tocsin_integration_undelivered_alerts',
-    help: 'Number of firing alerts that could not be delivered to the integration, by whether they are critical.',
+    help: 'Number of firing alerts that could not be delivered to the integration, by whether they are critical. Absent while there are none.',
     labelNames: [...LABELS, 'critical'],
     registers,
     async collect() {
       const found = await all();
       this.reset();
-      for (const each of found) {
-        const labels = labelsOf(each.integration);
+      for (const { integration, failingSinceMs, undelivered } of found) {
         // Alerting rules read this gauge, so it omits the failures that may be transient.
-        const undelivered = each.failingSinceMs === undefined ? [] : [...each.undelivered];
-        const critical = undelivered.filter((alert) => severityOf(alert) === 'critical').length;
+        if (failingSinceMs === undefined || undelivered.size === 0) continue;
+        const labels = labelsOf(integration);
+        const critical = [...undelivered].filter((each) => severityOf(each) === 'critical').length;
         this.inc({ ...labels, critical: 'true' }, critical);
-        this.inc({ ...labels, critical: 'false' }, undelivered.length - critical);
+        this.inc({ ...labels, critical: 'false' }, undelivered.size - critical);
       }
     },
   });
