@@ -5,6 +5,7 @@ import { globSync, statSync } from 'node:fs';
 const SOURCES = [
   'src/**/*.{ts,json,html}',
   'config/package/tocsin.yml',
+  'config/schema/openapi.json',
   'package-lock.json',
   'tsconfig*.json',
   'scripts/{bundle,swc}.ts',

@@ -1,6 +1,5 @@
 import { Module } from '@nestjs/common';
-import { RouteTableModule } from '../../http/route-table.module.ts';
 import { OpenApiController } from './openapi.controller.ts';
 
-@Module({ imports: [RouteTableModule], controllers: [OpenApiController] })
+@Module({ controllers: [OpenApiController] })
 export class OpenApiModule {}
