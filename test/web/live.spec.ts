@@ -57,6 +57,37 @@ describe('the connection', () => {
   });
 });
 
+describe('the Alerts page', () => {
+  it('fetches the configuration again after a reload, but not when alerts or replicas change', async () => {
+    // The clock belongs to the browser context, which other settings do not share.
+    const { page } = await browser.open('about:blank', { timeZone: 'UTC' });
+    await page.clock.install();
+    let changes = { process: 'a', alerts: 0, config: 1 };
+    let fetches = 0;
+    page.on('request', (request) => void (fetches += Number(request.url().endsWith('/routes'))));
+    await page.route('**/changes', async (route) => {
+      const real = (await (await route.fetch()).json()) as object;
+      await route.fulfill({ json: { ...real, ...changes } });
+    });
+    const poll = async (process: string, config: number): Promise<number> => {
+      changes = { process, config, alerts: changes.alerts + 1 };
+      const listed = page
+        .waitForResponse('**/changes')
+        .then(() => page.waitForResponse(/\/v1\/alerts\?/));
+      await page.clock.fastForward(11_000);
+      await listed;
+      return fetches;
+    };
+    await page.goto(world.at('#/alerts'));
+    await page.locator('.dot-live').waitFor();
+    await page.locator('.alert').first().waitFor();
+    expect([await poll('a', 1), await poll('b', 4), await poll('a', 1)]).toEqual([1, 2, 2]);
+    expect([await poll('b', 4), await poll('b', 5)]).toEqual([2, 3]);
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+    await page.close();
+  });
+});
+
 describe('the browser tab', () => {
   it('shows the page title, the number of critical alerts and connection errors', async () => {
     const page = await open('#/alerts?filter=team%3Dpayments');

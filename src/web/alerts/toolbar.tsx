@@ -5,7 +5,7 @@ import { parseSeverity, severityOf } from '../../contract/severity.ts';
 import { changePreferences, usePreferences } from '../base/preferences.ts';
 import { visibleText } from '../base/safe-link.ts';
 import { type AlertSelection, useLabelValues } from '../queries/alerts.ts';
-import { useRoutes } from '../queries/server.ts';
+import { useConfiguration } from '../queries/configuration.ts';
 import { formatMatcher } from '../base/matchers.ts';
 import { useCount, useT } from '../i18n/i18n.tsx';
 import { FilterToolbar } from '../ui/filter-toolbar.tsx';
@@ -111,7 +111,7 @@ function SeverityToggles({ view, selection, onChange }: ToolbarProps): ReactElem
 function StateToggles({ view, counts, onChange }: ToolbarProps): ReactElement {
   const t = useT();
   const count = useCount();
-  const hasTimeIntervals = (useRoutes().data?.timeIntervals.length ?? 0) > 0;
+  const hasTimeIntervals = (useConfiguration().data?.timeIntervals.length ?? 0) > 0;
   const offered = STATES.filter(
     (state) => state !== 'muted' || hasTimeIntervals || (counts?.muted ?? 0) > 0,
   );

@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
 import { formatMatcher } from '../base/matchers.ts';
 import type { AlertListing } from '../queries/alerts.ts';
-import { useRoutes } from '../queries/server.ts';
+import { useConfiguration } from '../queries/configuration.ts';
 import type { AlertsView } from './alerts-url.ts';
 
 /** Converts a view to API query parameters. */
 export function useListing(view: AlertsView): AlertListing {
-  const routes = useRoutes();
+  const configuration = useConfiguration();
   const { receiver } = view;
   // Existing links pass a receiver name, but the API expects a pattern.
-  const isName = routes.data?.receivers.some(({ name }) => name === receiver) ?? false;
+  const isName = configuration.data?.receivers.some(({ name }) => name === receiver) ?? false;
   const pattern = isName ? receiver?.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&') : receiver;
   return useMemo(() => listingOf(view, pattern), [view, pattern]);
 }

@@ -65,6 +65,7 @@ export function LiveProvider({ children }: { readonly children: ReactNode }): Re
       state.status === 'error' ? RETRY_MS : paused ? false : refreshSeconds * 1000,
   });
   useInvalidation(changes.data, paused);
+  useReloadInvalidation(changes.data, paused);
   const { isError, error, data, isSuccess } = changes;
   const lastResponseAtMs = data === undefined ? 0 : Date.parse(data.now);
   useRetryOnReconnect(lastResponseAtMs);
@@ -131,5 +132,18 @@ function useInvalidation(changes: ChangesResponse | undefined, paused: boolean):
       if (isFullRefresh || last[name] !== changes[name]) for (const key of keys) affected.add(key);
     }
     for (const key of affected) void client.invalidateQueries({ queryKey: [key] });
+  }, [changes, client, paused]);
+}
+
+/** Remembers the counter of each replica, because consecutive polls reach different ones behind a load balancer. */
+function useReloadInvalidation(changes: ChangesResponse | undefined, paused: boolean): void {
+  const client = useQueryClient();
+  const loadsByProcess = useRef(new Map<string, number>());
+  useEffect(() => {
+    const loads = loadsByProcess.current;
+    if (changes === undefined || paused || loads.get(changes.process) === changes.config) return;
+    // The first response arrives together with the initial data.
+    if (loads.size > 0) void client.invalidateQueries({ queryKey: ['configuration'] });
+    loads.set(changes.process, changes.config);
   }, [changes, client, paused]);
 }

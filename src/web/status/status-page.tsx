@@ -1,7 +1,8 @@
 import type { ReactElement } from 'react';
 import type { StatusResponse } from '../../contract/status.ts';
 import { visibleText } from '../base/safe-link.ts';
-import { useReloadFailures, useRoutes, useStatus } from '../queries/server.ts';
+import { useConfiguration } from '../queries/configuration.ts';
+import { useReloadFailures, useStatus } from '../queries/server.ts';
 import { useT } from '../i18n/i18n.tsx';
 import { ConfigWarnings } from '../routes/config-warnings.tsx';
 import { Fact } from '../ui/fact.tsx';
@@ -72,7 +73,7 @@ function ReloadFailures({ status }: { readonly status: StatusResponse }): readon
 
 /** The other configuration warnings are only on the Routes page. */
 function UnreadableFiles(): ReactElement {
-  const { warnings: all = [] } = useRoutes().data ?? {};
+  const { warnings: all = [] } = useConfiguration().data ?? {};
   const warnings = all.filter(({ code }) => code === 'file_unreadable' || code === 'file_empty');
   return <ConfigWarnings of={{ warnings, warningCount: warnings.length }} />;
 }

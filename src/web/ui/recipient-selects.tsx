@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { useT } from '../i18n/i18n.tsx';
-import { useRoutes } from '../queries/server.ts';
+import { useConfiguration } from '../queries/configuration.ts';
 import { ToolbarSelect } from './toolbar-select.tsx';
 
 /** Undefined fields select all. */
@@ -18,7 +18,7 @@ export function RecipientSelects({
   readonly onChange: (changes: Partial<RecipientFilter>) => void;
 }): ReactElement {
   const t = useT();
-  const { receivers = [], people = [] } = useRoutes().data ?? {};
+  const { receivers = [], people = [] } = useConfiguration().data ?? {};
   return (
     <>
       <NameSelect
