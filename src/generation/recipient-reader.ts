@@ -76,32 +76,37 @@ export class RecipientReader {
   membershipsOf(
     contact: string,
   ): readonly { readonly receiver: string; readonly person: string }[] {
-    return this.#uses(contact).map(({ receiver, person }) => ({
-      receiver: this.teamOf(receiver),
-      person,
-    }));
+    return this.#memberships()
+      .filter((each) => each.contact === contact)
+      .map(({ receiver, person }) => ({ receiver: this.teamOf(receiver), person }))
+      .toArray();
   }
 
-  /** The integrations of a receiver that is the contact of a schedule's member. */
-  contactIntegrations(contact: string): readonly Integration[] {
-    const [use] = this.#uses(contact);
-    return use === undefined ? [] : this.#generation.onCall.contactIntegrations(use.name);
+  /** The integrations of each declared receiver that a route reaches as the contact of a schedule's member. */
+  contactIntegrations(): ReadonlyMap<string, readonly Integration[]> {
+    const { receivers, integrations } = this.#generation;
+    const byContact = new Map<string, readonly Integration[]>();
+    for (const { receiver, person, contact } of this.#memberships()) {
+      if (!receivers.has(contact) || byContact.has(contact)) continue;
+      const own = integrations.get(receiver)?.filter(({ member }) => member === person);
+      if (own !== undefined) byContact.set(contact, own);
+    }
+    return byContact;
   }
 
-  /** A step reaches a member through a generated receiver, `name`, which stands for `MEMBER-METHOD` or else `MEMBER`. */
-  #uses(contact: string): readonly Record<'receiver' | 'person' | 'name', string>[] {
+  /** A step reaches a member through a generated receiver, which stands for the contact `MEMBER-METHOD` or else `MEMBER`. */
+  *#memberships(): Generator<Record<'receiver' | 'person' | 'contact', string>> {
     const { onCall, receivers } = this.#generation;
-    return [...onCall.roster.receivers].flatMap(([receiver, { contacts }]) => {
+    for (const [receiver, { contacts }] of onCall.roster.receivers) {
       const method = this.stepOf(receiver)?.method;
-      return [...contacts]
-        .filter(([person, name]) => {
-          if (method === undefined) return name === contact;
-          return (
-            contact === (receivers.has(`${person}-${method}`) ? `${person}-${method}` : person)
-          );
-        })
-        .map(([person, name]) => ({ receiver, person, name }));
-    });
+      for (const [person, name] of contacts) {
+        if (method === undefined) yield { receiver, person, contact: name };
+        else {
+          const specific = `${person}-${method}`;
+          yield { receiver, person, contact: receivers.has(specific) ? specific : person };
+        }
+      }
+    }
   }
 
   isStepTarget(receiver: string): boolean {

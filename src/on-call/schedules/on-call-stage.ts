@@ -108,15 +108,6 @@ export class OnCallStage {
     return integrations.some(({ isWithheld }) => isWithheld);
   }
 
-  /** The integrations of a receiver as an on-call receiver uses them. Empty unless it belongs to a member. */
-  contactIntegrations(contact: string): readonly Integration[] {
-    for (const [receiver, { contacts }] of this.roster.receivers)
-      for (const [member, name] of contacts)
-        if (name === contact && this.#deps.integrations.has(receiver))
-          return this.#integrationsOf(receiver, member);
-    return [];
-  }
-
   /** The integrations that a receiver notifies of firing alerts now. */
   activeIntegrations(receiver: string): readonly Integration[] {
     return this.#integrationsOf(receiver, this.#memberOf(receiver));

@@ -5,13 +5,17 @@ import { ActiveConfig } from '../../../config/active-config.ts';
 import { ActiveGroups } from '../../../generation/active-groups.ts';
 import { ActiveReceivers } from '../../../generation/active-receivers.ts';
 import { routesResponseSchema } from '../../../contract/routes.ts';
+import type { RouteTree } from '../../../routing/tree/route.ts';
 import { Endpoint } from '../../http/endpoint.ts';
 import { type ETagReply, NOT_MODIFIED, withETag } from '../common/etag.ts';
 import { ExtController } from '../common/ext-controller.ts';
-import { routesResponse } from './route-views.ts';
+import { type ConfiguredViews, configuredViews, routeTreeView } from './route-views.ts';
 
 @ExtController('routes')
 export class RoutesController {
+  /** Each configuration has its own tree. The key is weak, so that a reload frees the previous one. */
+  readonly #configured = new WeakMap<RouteTree, ConfiguredViews>();
+
   constructor(
     private readonly groups: ActiveGroups,
     private readonly receivers: ActiveReceivers,
@@ -31,12 +35,12 @@ export class RoutesController {
     @Headers('if-none-match') ifNoneMatch: string | undefined,
     @Res({ passthrough: true }) reply: ETagReply,
   ): Promise<Buffer | undefined> {
-    const response = routesResponse(
-      this.groups.current,
-      this.receivers,
-      this.config.current,
-      this.clock.now(),
-    );
+    const groups = this.groups.current;
+    const { tree } = groups.routes;
+    const configured =
+      this.#configured.get(tree) ?? configuredViews(groups, this.receivers, this.config.current);
+    this.#configured.set(tree, configured);
+    const response = { root: routeTreeView(groups, this.clock.now()), ...configured };
     return this.slices.run(withETag(response, ifNoneMatch, reply));
   }
 }
