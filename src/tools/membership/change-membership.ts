@@ -36,6 +36,7 @@ import type { MEMBERSHIP_FLAGS } from './flags.ts';
 import { formatOverrides } from './override-report.ts';
 import { replaceText } from './replace-text.ts';
 import {
+  departureOf,
   formatDeletion,
   formatNextStep,
   formatOverlap,
@@ -52,7 +53,9 @@ import {
 } from './server-report.ts';
 import { unifiedDiff } from './unified-diff.ts';
 
-type MembershipFlags = FlagValues<typeof MEMBERSHIP_FLAGS>;
+type MembershipFlags = FlagValues<typeof MEMBERSHIP_FLAGS> & {
+  readonly replaces?: string | undefined;
+};
 
 interface LoadedVersion extends Version {
   /** The file that has the schedule. */
@@ -89,14 +92,22 @@ export async function changeMembership(
       name,
     );
   const { schedule, roster } = before;
+  const { replaces } = flags;
   checkPerson(kind, person, before);
+  if (replaces !== undefined) checkPerson('leave', replaces, before);
   const fromMs = flags.from === undefined ? 0 : parseDateFlag('--from', flags.from, schedule.zone);
-  const change = { kind, person, fromMs: Math.max(fromMs, nowMs + 1), chainNames: flags.rotation };
+  const change = {
+    kind,
+    person,
+    replaces,
+    fromMs: Math.max(fromMs, nowMs + 1),
+    chainNames: flags.rotation,
+  };
   const others = [...roster.schedules.values()].filter((each) => each !== schedule);
   const plan = planMembership(schedule, change, others);
   const { changes, skipped } = plan;
   const after = changes.length === 0 ? before : applyPlan(plan, before, load);
-  const outcome = { kind, person, nowMs, changes, skipped, before, after };
+  const outcome = { kind, person, replaces, nowMs, changes, skipped, before, after };
   const sections = [
     formatSummary(outcome),
     ...changes.map((each) => formatShifts(each, outcome)),
@@ -230,23 +241,23 @@ async function serverSections(
   context: CommandContext,
 ): Promise<readonly string[]> {
   const { 'alertmanager.url': url = '' } = flags;
-  const isLeave = outcome.kind === 'leave';
+  const departure = departureOf(outcome);
   if (url === '')
     return [
-      isLeave ? formatDeletion(outcome, undefined) : '',
-      `To check ${isLeave ? 'overrides, swaps and open incidents' : 'overrides and swaps'}, add --url.\n`,
+      departure ? formatDeletion(departure, undefined) : '',
+      `To check ${departure ? 'overrides, swaps and open incidents' : 'overrides and swaps'}, add --url.\n`,
     ];
   return withClient({ ...flags, 'alertmanager.url': url }, context, async (client) => {
-    const schedules = await fetchSchedules(client, outcome);
-    const missingReload = formatMissingReload(schedules, outcome);
+    const schedules = await fetchSchedules(client, departure ?? outcome);
+    const missingReload = formatMissingReload(schedules, departure ?? outcome);
     if (missingReload !== '') return [missingReload];
     const overrides = formatOverrides(schedules, outcome);
-    if (!isLeave) return [overrides];
-    const incidents = await fetchIncidents(client, outcome);
+    if (departure === undefined) return [overrides];
+    const incidents = await fetchIncidents(client, departure);
     return [
       overrides,
-      formatIncidents(incidents, outcome),
-      formatDeletion(outcome, incidents.length),
+      formatIncidents(incidents, departure),
+      formatDeletion(departure, incidents.length),
     ];
   });
 }

@@ -183,6 +183,45 @@ Preview only: FILE is unchanged. To save the change, add --write.
   });
 });
 
+describe('tocsin on-call join --replaces', () => {
+  it("gives the newcomer the leaver's turns, and reports when the leaver can be deleted", async () => {
+    const { out } = await run('join ops eve --replaces=ann --write');
+    expect(out).toContain(`eve replaces ann in ops on Mon 2200-01-06 09:00 (Asia/Shanghai).
+
+Shifts, without overrides:
+  From                  Before  After
+  Mon 2199-12-30 09:00  ben     ben
+  Mon 2200-01-06 09:00  王芳    王芳
+  Mon 2200-01-13 09:00  ann     eve    changed
+  Mon 2200-01-20 09:00  ben     ben
+  Mon 2200-01-27 09:00  王芳    王芳
+`);
+    expect(out).toContain('You can delete ann from people after Mon 2200-01-06 09:00');
+    expect(await readFile(file, 'utf8')).toContain('members: [王芳, eve, ben] }');
+    expect((await run('join ops eve --replaces=ann')).out).toContain(
+      'No change: ann already leaves ops on Mon 2200-01-06 09:00',
+    );
+  });
+
+  it('hands a rotation without handovers over at the given time', async () => {
+    const only = "{ start: '2020-01-01T00:00', members: [ann] }";
+    await writeFile(file, EXTENSIONS.replace(ROTATION, only));
+    await run('join ops eve --replaces=ann --write');
+    expect(await readFile(file, 'utf8')).toContain(`end: '2200-01-06T09:00', members: [ann] }
+      - { start: '2200-01-06T09:00', members: [eve] }`);
+  });
+
+  it.each([
+    ['eve --replaces=fay', '"fay" is in no rotation of schedule "ops"'],
+    ['ben --replaces=ann', '"ben" is already a member of rotations[0]'],
+  ])('rejects %s', async (args, message) => {
+    expect(await run(`join ops ${args}`)).toMatchObject({
+      code: 1,
+      err: expect.stringContaining(message),
+    });
+  });
+});
+
 describe('tocsin on-call leave', () => {
   const week = (day: number): object => ({
     schedule: 'ops',

@@ -13,7 +13,10 @@ export const onCallJoin = defineCommand({
   description:
     'Ends each rotation at a handover, and writes its successor. Skips and lists temporary rotations and those without handovers. Prints the shifts before and after, and the diff. With a server URL, also lists the affected overrides and swaps.',
   args: ARGS,
-  flags: MEMBERSHIP_FLAGS,
+  flags: {
+    replaces: { valueName: 'name', description: 'Take every turn of this member, who leaves.' },
+    ...MEMBERSHIP_FLAGS,
+  },
   examples: ['tocsin on-call join db erin --config.extensions=extensions.yml --write'],
   run: async (flags, args, context) => (await load())('join', flags, args, context),
 });

@@ -24,7 +24,7 @@ export interface Version {
   readonly schedule: Schedule;
 }
 
-export interface Outcome extends Pick<MembershipChange, 'kind' | 'person'> {
+export interface Outcome extends Pick<MembershipChange, 'kind' | 'person' | 'replaces'> {
   readonly nowMs: number;
   readonly changes: readonly ChainChange[];
   readonly skipped: readonly RotationChain[];
@@ -44,9 +44,19 @@ export function formatLines(lines: readonly string[]): string {
   return lines.map((line) => `${/^ */.exec(line)?.[0] ?? ''}${printable(line)}\n`).join('');
 }
 
+/** The outcome for the person who leaves. Undefined for a join that replaces nobody. */
+export function departureOf(outcome: Outcome): Outcome | undefined {
+  const { kind, replaces } = outcome;
+  if (kind === 'leave') return outcome;
+  if (replaces === undefined) return undefined;
+  return { ...outcome, kind: 'leave', person: replaces, replaces: undefined };
+}
+
 export function formatSummary(outcome: Outcome): string {
   return formatLines([
-    outcome.changes.length > 0 ? describeChange(outcome) : `No change: ${describeState(outcome)}`,
+    outcome.changes.length > 0
+      ? describeChange(outcome)
+      : `No change: ${describeState(departureOf(outcome) ?? outcome)}`,
     ...outcome.skipped.map((chain) => describeSkipped(chain, outcome.person)),
   ]);
 }
@@ -62,11 +72,18 @@ function describeSkipped(
   return `${person} does not join the ${name} rotation of ${rotations.at(-1)?.config.members.join(', ')}, which ${reason}.`;
 }
 
-function describeChange({ kind, person, nowMs, changes, after: { schedule } }: Outcome): string {
+function describeChange({
+  kind,
+  person,
+  replaces,
+  nowMs,
+  changes,
+  after: { schedule },
+}: Outcome): string {
   const { name } = schedule.config;
   const startsAtMs = changes.map((each) => each.startsAtMs);
   if (kind === 'join')
-    return `${person} joins ${name} on ${formatZoned(Math.min(...startsAtMs), schedule)}.`;
+    return `${person} ${replaces === undefined ? 'joins' : `replaces ${replaces} in`} ${name} on ${formatZoned(Math.min(...startsAtMs), schedule)}.`;
   const leavesAtMs = schedule.leavesAtMs(person);
   if (leavesAtMs <= nowMs) return `${person} no longer joins ${name}.`;
   if (leavesAtMs < Infinity)

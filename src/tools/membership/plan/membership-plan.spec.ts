@@ -274,6 +274,47 @@ describe('random joins and leaves', () => {
       expect(sequences[1]).toEqual(sequences[0]);
   }
 
+  it("give a replacement exactly the leaver's later turns, in every rotation", () => {
+    fc.assert(
+      fc.property(
+        schedules,
+        fc.nat(40 * 48),
+        ({ location, timeOfDayMs, weekday, everyMs, size, layer, stagger }, halfHours) => {
+          const team = PEOPLE.slice(0, size);
+          const startLocalMs = START_MS + weekday * DAY_MS + timeOfDayMs;
+          const second = { ...HOLIDAY, everyMs: DAY_MS, activeTimeIntervals: [layer ?? ''] };
+          const before = scheduleOf(
+            [
+              rotation(team.join(' '), { startLocalMs, everyMs }),
+              ...(layer ? [rotation(team.toReversed().join(' '), second)] : []),
+            ],
+            location,
+          );
+          const replaces = team[stagger % size];
+          const fromMs = START_MS + halfHours * 30 * MINUTE_MS;
+          const after = apply(before, {
+            kind: 'join',
+            person: 'x',
+            replaces,
+            fromMs,
+            chainNames: [],
+          });
+          const turns = (schedule: Schedule): Pick<Turn, 'startsAtMs' | 'member'>[] =>
+            [...new Set([undefined, layer])]
+              .flatMap((each) => turnsOf(schedule, each, fromMs + 12 * everyMs))
+              .map(({ startsAtMs, member }) => ({ startsAtMs, member }));
+          expect(turns(after)).toEqual(
+            turns(before).map((turn) =>
+              turn.member === replaces && turn.startsAtMs >= fromMs
+                ? { ...turn, member: 'x' }
+                : turn,
+            ),
+          );
+        },
+      ),
+    );
+  });
+
   it('keep the past, the current shift, the handover times and the order, and give nobody two turns in a row', () => {
     fc.assert(
       fc.property(

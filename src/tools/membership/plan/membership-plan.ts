@@ -1,4 +1,5 @@
 // Computes the rotations of a schedule after a person joins or leaves it.
+import { MINUTE_MS } from '../../../base/duration.ts';
 import { CodedError } from '../../../base/errors.ts';
 import { localTimeOf, timestampOf } from '../../../base/zones/local-time.ts';
 import type { Location } from '../../../base/zones/location.ts';
@@ -17,6 +18,8 @@ import { chainsOf, type ListedRotation, RotationChain } from './rotation-chain.t
 export interface MembershipChange {
   readonly kind: 'join' | 'leave';
   readonly person: string;
+  /** For a join, the member who leaves and whose turns the person gets. */
+  readonly replaces?: string | undefined;
   /** Each rotation changes at its first handover at or after this time, which must be in the future. */
   readonly fromMs: number;
   /** The names of the chains to change. Empty selects those that the change applies to. */
@@ -60,7 +63,7 @@ export function planMembership(
   const foreignChains = otherSchedules.flatMap(chainsOf);
   const plan = changeChains(chains, selected, change, foreignChains);
   if (
-    change.kind === 'join' &&
+    addsTurn(change) &&
     plan.changes.length === 0 &&
     !selected.some((each) => lastOf(each)?.members.includes(change.person))
   )
@@ -71,6 +74,10 @@ export function planMembership(
   if (plan.overlap?.memberCount !== 2) return plan;
   const reversed = changeChains(chains, selected.toReversed(), change, foreignChains);
   return reversed.overlap === undefined ? reversed : plan;
+}
+
+function addsTurn({ kind, replaces }: MembershipChange): boolean {
+  return kind === 'join' && replaces === undefined;
 }
 
 function changeChains(
@@ -88,7 +95,12 @@ function changeChains(
       ...all.filter((each) => !pending.includes(each)).map(current),
       ...foreignChains,
     ];
-    const after = new RotationChain(schedule, changeChain(before, change, otherChains));
+    const after = new RotationChain(
+      schedule,
+      change.replaces === undefined
+        ? changeChain(before, change, otherChains)
+        : replaceMember(before, change.replaces, change),
+    );
     const first = after.rotations.find(
       ({ config, isNew }, i) => isNew || config.members !== before.rotations[i]?.config.members,
     );
@@ -106,7 +118,7 @@ function changeChains(
   const changes = all.flatMap((chain) => changed.get(chain) ?? []);
   const skipped = requestedChains(all, change).filter(
     (chain) =>
-      change.kind === 'join' &&
+      addsTurn(change) &&
       !current(chain).rotations.some(
         ({ config }) =>
           config.members.includes(change.person) &&
@@ -157,9 +169,9 @@ function selectChains(
   all: readonly RotationChain[],
   change: MembershipChange,
 ): readonly RotationChain[] {
-  const { kind, person, chainNames } = change;
+  const { person, chainNames } = change;
   const named = requestedChains(all, change);
-  if (kind === 'leave') return named;
+  if (!addsTurn(change)) return named;
   // A temporary rotation, as for a holiday, gets no new member.
   const lasting = named.filter(
     ({ name, period }) =>
@@ -224,6 +236,37 @@ function changeChain(
     predecessor = { before: config, after: changed.config };
   }
   return result;
+}
+
+/** Changes only the name, so that every other turn stays where it is. */
+function replaceMember(
+  { rotations, schedule: { zone } }: RotationChain,
+  leaver: string,
+  { person, fromMs }: MembershipChange,
+): readonly ListedRotation[] {
+  const replaced = (members: readonly string[]): readonly string[] =>
+    members.map((member) => (member === leaver ? person : member));
+  return rotations.flatMap((listed) => {
+    const { config, index } = listed;
+    // A permanent rotation without handovers would otherwise keep the leaver forever.
+    const nextMinuteLocalMs = Math.ceil(localTimeOf(fromMs, zone) / MINUTE_MS) * MINUTE_MS;
+    const handoverLocalMs =
+      firstHandover(config, fromMs, zone) ??
+      (config.endLocalMs === undefined ? nextMinuteLocalMs : undefined);
+    if (handoverLocalMs === undefined || !config.members.includes(leaver)) return listed;
+    if (config.members.includes(person))
+      throw rejection(
+        `${JSON.stringify(person)} is already a member of rotations[${index}]; choose a newcomer, or remove ${JSON.stringify(leaver)} with leave`,
+      );
+    if (handoverLocalMs === config.startLocalMs)
+      return { ...listed, config: { ...config, members: replaced(config.members) } };
+    const ended = { ...config, endLocalMs: handoverLocalMs };
+    const members = replaced(queueAtEnd(ended));
+    return [
+      { ...listed, config: ended },
+      { config: { ...config, startLocalMs: handoverLocalMs, members }, index, isNew: true },
+    ];
+  });
 }
 
 /** The local time of the first turn that starts at or after `fromMs`. Undefined if the rotation has none. */
