@@ -13,8 +13,8 @@ export const FORMAT_FLAG = {
 
 /** `--config.extensions`. */
 export const EXTENSIONS_FLAG = {
-  valueName: 'file',
-  description: 'Extensions file.',
+  valueName: 'path',
+  description: 'Extensions file or directory.',
   aliases: { '--extensions': '--config.extensions' },
 } as const satisfies Flag;
 

@@ -86,7 +86,7 @@ const testDocs: SectionDocs = {
 export const testFileDocs: SectionDocs = {
   keys: {
     config: required('Path of the main configuration file, relative to the test file.'),
-    extensions: 'Path of the extensions file, relative to the test file.',
+    extensions: 'Extensions file or directory, relative to the test file.',
     env: 'Variables to expand in both files, as with `--config.expand-env`. The environment of the process is never used.',
     tests: { ...required('The tests.'), section: testDocs },
   },

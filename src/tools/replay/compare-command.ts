@@ -32,8 +32,8 @@ const FLAGS = {
       'Configuration before the change. Without it, the report has only the counts and the firings that reach nobody.',
   },
   new: { valueName: 'file', description: 'Configuration after the change.', required: true },
-  'old.extensions': { valueName: 'file', description: 'Extensions file before the change.' },
-  'new.extensions': { valueName: 'file', description: 'Extensions file after the change.' },
+  'old.extensions': { valueName: 'path', description: 'Extensions before the change.' },
+  'new.extensions': { valueName: 'path', description: 'Extensions after the change.' },
   allow: {
     valueName: 'matchers',
     description:
