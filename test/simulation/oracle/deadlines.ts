@@ -27,10 +27,13 @@ export function flushWaitMs(evidence: Evidence, alert: AlertHistory, atMs: numbe
   const members = groupMembers(evidence, alert);
   const holders = members.map((each) => mayBeInGroup(evidence, each, [postedMs, atMs]));
   const others = members.filter((each) => each !== alert);
-  if (holders.includes('all') || skipsGroupWait(evidence, others, [postedMs, atMs]))
-    return contract.flushMs;
-  // A route edit during that wait creates another group. As in Alertmanager, it has its own `group_wait`.
+  // A route edit during the wait creates another group. As in Alertmanager, it has its own `group_wait`.
   const edits = conditions.routeEdit ? [conditions.routeEdit] : [];
+  if (holders.includes('all') || skipsGroupWait(evidence, others, [postedMs, atMs])) {
+    const [edit] = within(edits, [atMs, atMs + contract.flushMs]);
+    const waitsAgain = edit !== undefined && !skipsGroupWait(evidence, [alert], [atMs, edit[0]]);
+    return Math.max(contract.flushMs, waitsAgain ? edit[1] - atMs + groupWaitMs : 0);
+  }
   const [, createdMs = atMs] = within(edits, [atMs, atMs + groupWaitMs])[0] ?? [];
   const newGroupMs = createdMs - atMs + groupWaitMs;
   if (!holders.includes('some')) return newGroupMs;

@@ -27,7 +27,7 @@ export function checkRetries(evidence: Evidence): Finding[] {
   ];
 }
 
-/** Any replica may make the retry. A phone has pauses of its own. */
+/** Any replica may make the retry. A phone has pauses of its own, and a step is quiet outside its hours. */
 function missingRetries(evidence: Evidence, requests: readonly ReceiverRequest[]): Finding[] {
   const { plan, conditions, contract } = evidence;
   const cutOffs = conditions.cutOffs((each) => loses(each, 'peers'));
@@ -49,6 +49,7 @@ function missingRetries(evidence: Evidence, requests: readonly ReceiverRequest[]
         (next?.atMs ?? plan.endMs) <= deadlineMs ||
         // A group that an edit replaces during the peer wait makes only its first attempt.
         conditions.hasRouteEdit([atMs - contract.peerWaitMs, deadlineMs]) ||
+        overlapsAny(during, conditions.offDuty(failed.integration)) ||
         !isStillDue(evidence, failed, during)
       )
         return [];
