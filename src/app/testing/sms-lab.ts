@@ -105,7 +105,7 @@ receivers: [{ name: team, http_configs: [${hasChat ? `${sms}, { ${CHAT} }` : sms
       log.record = (groupKey, sent, nowMs) =>
         sent.start === undefined
           ? Promise.resolve()
-          : record(groupKey, { ...sent, receiverData: new Map() }, nowMs);
+          : record(groupKey, { ...sent, notes: {} }, nowMs);
     }
     return () => logs.forEach((log) => Reflect.deleteProperty(log, 'record'));
   }
