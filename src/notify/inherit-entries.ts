@@ -4,7 +4,7 @@ import { isUndeliveredCall } from '../contract/call-outcomes.ts';
 import type { PipelineDependencies } from './dependencies.ts';
 import { deliveryOf } from './log/alert-delivery.ts';
 import { mayShowFiring } from './log/delivery-state.ts';
-import { loggedCallId } from './log/log-entry.ts';
+import { loggedCallId, sentAtMs } from './log/log-entry.ts';
 import { NOTES } from './log/notes.ts';
 import type { SentNotification } from './log/receiver-log.ts';
 import type { Target } from './pending-notification.ts';
@@ -29,7 +29,7 @@ export function inheritEntry(
   const callId = loggedCallId(previous);
   if (callId !== undefined && isUndeliveredCall(calls?.outcomeOf(callId))) return;
   const existing = log.query(groupKey);
-  const notifiedAtMs = previous.notifiedAtMs ?? previous.timestampMs;
+  const notifiedAtMs = sentAtMs(previous);
   // A notification under the new key has reported any earlier resolution, although Prometheus still resends it.
   const reportedAtMs =
     existing && !NOTES.inheritance.read(existing) ? existing.timestampMs : -Infinity;

@@ -4,10 +4,15 @@ import type { SendStates } from './attempts/send-states.ts';
 import type { IntegrationLog, PipelineDependencies } from './dependencies.ts';
 import type { LogEvidence } from './flush-trace.ts';
 import type { Flush } from './flush.ts';
-import { deliveryOf, lastFiringAtMs, listedStatusOf } from './log/alert-delivery.ts';
-import { type LogEntry, loggedCallId } from './log/log-entry.ts';
+import {
+  deliveryOf,
+  lastFiringAtMs,
+  listedStatusOf,
+  mayShowPredicate,
+} from './log/alert-delivery.ts';
+import { type LogEntry, loggedCallId, sentAtMs } from './log/log-entry.ts';
 import { NOTES } from './log/notes.ts';
-import { mayShowPredicate, muteActionOf } from './decision/mute-action.ts';
+import { muteActionOf } from './decision/mute-action.ts';
 import { type Integration, parseIntegrationName } from './notifier.ts';
 import { omittedPredicate } from './log/omitted-alerts.ts';
 import type { FlushShift } from './paging.ts';
@@ -60,15 +65,9 @@ export class LogReader {
     const targets = this.#targetsOf(receiver).filter(
       ({ integration }) => only === undefined || integration.member === only.member,
     );
-    const logged = targets.flatMap(({ integration, log }) => {
-      const entry = log.query(groupKey);
-      return entry === undefined ? [] : { integration, entry };
-    });
-    const shown = logged.map(({ entry }) => mayShowPredicate(entry));
+    const shown = targets.flatMap(({ log }) => log.query(groupKey) ?? []).map(mayShowPredicate);
     const lines = targets.flatMap(({ integration }) => integration.phoneLine ?? []);
-    const entries = logged.map(({ integration, entry }) =>
-      entryEvidence(integration, entry, this.#deps),
-    );
+    const entries = targets.flatMap((each) => evidenceOf(each, groupKey, this.#deps));
     const isNotified = ({ integration }: Target, sinceMs: number): boolean =>
       entries.some((each) => each.integration === integration && each.atMs >= sinceMs);
     return {
@@ -156,10 +155,7 @@ function evidenceOf(
   deps: EvidenceDeps,
 ): LogEvidence[] {
   const entry = log.query(groupKey);
-  return entry === undefined ? [] : [entryEvidence(integration, entry, deps)];
-}
-
-function entryEvidence(integration: Integration, entry: LogEntry, deps: EvidenceDeps): LogEvidence {
+  if (entry === undefined) return [];
   const lastCall = callOf(entry, deps);
   // Without `send_resolved`, an entry without firing alerts was not sent, so its call is an earlier one.
   const call = integration.sendResolved || entry.firing.length > 0 ? lastCall : undefined;
@@ -169,23 +165,22 @@ function entryEvidence(integration: Integration, entry: LogEntry, deps: Evidence
     // Without send_resolved, the log also lists resolved alerts that were not sent.
     return integration.sendResolved || status === 'firing' ? status : undefined;
   };
-  const atMs = entry.notifiedAtMs ?? entry.timestampMs;
-  const isUnconfirmed = entry.unconfirmed !== undefined;
   // Lazy, because escalation reads evidence often and never needs this.
   let omitted: ((hash: bigint) => boolean) | undefined;
   const isOmitted = (labels: LabelSet): boolean =>
     (omitted ??= omittedPredicate(entry))(deps.hash(labels));
   const pagedAtMs = (): number =>
     isUndeliveredCall(lastCall?.outcome) ? -Infinity : lastFiringAtMs(entry);
-  return {
+  const evidence = {
     integration,
-    atMs,
+    atMs: sentAtMs(entry),
     sender: NOTES.sender.read(entry),
-    isUnconfirmed,
+    isUnconfirmed: entry.unconfirmed !== undefined,
     ...NOTES.inheritance.read(entry),
     call,
     statusOf,
     pagedAtMs,
     isOmitted,
   };
+  return [evidence];
 }

@@ -10,8 +10,8 @@ import type {
   OngoingFailure,
   FlushPreview,
   IntegrationPreview,
-  LastNotification,
 } from '../../notify/flush.ts';
+import { sentAtMs } from '../../notify/log/log-entry.ts';
 import { type GroupReader, idOf } from '../../generation/group-reader.ts';
 import type { StepSummary } from '../../generation/recipient-reader.ts';
 import type { GroupStatus, IntegrationStatus } from '../../contract/groups.ts';
@@ -145,7 +145,7 @@ function integrationStatus(
   // A change that the next flush reports restarts the interval.
   const reportsChange = reason === 'new alerts added' || reason === 'some alerts resolved';
   const sinceMs =
-    reportsChange && flushingSinceMs === undefined ? nextFlushAtMs : last && notifiedAtMs(last);
+    reportsChange && flushingSinceMs === undefined ? nextFlushAtMs : last && sentAtMs(last);
   const dueMs = Math.max((sinceMs ?? Infinity) + repeatIntervalMs + 1, pausedUntilMs);
   const repeatAtMs = Math.min(firstFlushAtMs(dueMs, nextFlushAtMs, groupIntervalMs), restartAtMs);
   const isPaused =
@@ -161,7 +161,7 @@ function integrationStatus(
       ? {}
       : {
           lastTold: {
-            at: toTimestamp(notifiedAtMs(last)),
+            at: toTimestamp(sentAtMs(last)),
             firing: last.firing.length,
             resolved: last.resolved.length,
           },
@@ -176,14 +176,6 @@ function integrationStatus(
     ...(dueMs === Infinity || awaitsEscalation ? {} : { nextRepeatAt: toTimestamp(repeatAtMs) }),
     ...(alerts.length === 0 ? {} : nextOf(isPaused ? 'acknowledged' : reason)),
   };
-}
-
-/** The time of the notification, which can precede the last update of its log entry. */
-function notifiedAtMs({
-  timestampMs,
-  notifiedAtMs: sentAtMs = timestampMs,
-}: LastNotification): number {
-  return sentAtMs;
 }
 
 function nextOf(reason: DedupReason): Pick<IntegrationStatus, 'next' | 'acknowledged'> {

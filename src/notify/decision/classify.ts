@@ -1,7 +1,8 @@
 // What each listed alert is to the integration.
 import { firingSinceOf } from '../../alerts/alert.ts';
 import type { FlushedAlert } from '../notifier.ts';
-import { type Candidate, type DecisionInput, notifiedAtMs } from './decision-input.ts';
+import type { Candidate } from './candidate.ts';
+import { type DecisionInput, notifiedAtMs } from './decision-input.ts';
 import { followsHiddenResolution, lateChanges } from './peer-rules.ts';
 import { isLaterFiringDue } from './repeats.ts';
 import type { Undelivered } from './undelivered.ts';

@@ -2,7 +2,7 @@ import { lifetimeMs, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { hasHash } from '../log/hash-list.ts';
-import type { LogEntry } from '../log/log-entry.ts';
+import { type LogEntry, sentAtMs } from '../log/log-entry.ts';
 import type { FlushedAlert } from '../notifier.ts';
 
 interface ClosingInput {
@@ -32,6 +32,6 @@ export function closesIncident(input: ClosingInput): boolean {
       status === 'firing' &&
       !ended.has(alert.labels) &&
       hasHash(last.firing, hash(alert.labels)) &&
-      hadBegunBy(firingOf(alert), last.notifiedAtMs ?? last.timestampMs),
+      hadBegunBy(firingOf(alert), sentAtMs(last)),
   );
 }

@@ -5,11 +5,10 @@ import {
   TIME_TOLERANCE_MS,
 } from '../../alerts/alert.ts';
 import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
-import type { Candidate, Listing, RecipientPolicy, Verdict } from './decision-input.ts';
+import type { Candidate } from './candidate.ts';
 import type { DedupReason, Flush } from '../flush.ts';
-import { deliveryOf } from '../log/alert-delivery.ts';
+import { deliveryOf, mayShowPredicate } from '../log/alert-delivery.ts';
 import type { LogEntry } from '../log/log-entry.ts';
-import { mayShowPredicate } from './mute-action.ts';
 import type { FlushedAlert } from '../notifier.ts';
 import type { Paging } from '../paging.ts';
 
@@ -23,8 +22,21 @@ interface Recipient {
   readonly isAcknowledged: (alert: Alert) => boolean;
 }
 
+export interface Listing {
+  readonly listed: readonly Candidate[];
+  readonly omitted: readonly Candidate[];
+  /** Whether alerts are omitted because they were acknowledged after another recipient was notified. */
+  readonly isWithheld: boolean;
+}
+
+export interface Verdict {
+  readonly reason: DedupReason;
+  /** Whether the log entry must be renewed, because a notification is suppressed while its alerts keep firing. */
+  readonly renewsEntry: boolean;
+}
+
 /** How acknowledgements, calls, escalation steps and handovers change a decision. Without them, it changes nothing. */
-export class OnCallPolicy implements RecipientPolicy {
+export class OnCallPolicy {
   readonly #paging: Partial<Paging>;
   readonly #flushedAtMs: number;
   readonly #recipient: Recipient;
@@ -35,6 +47,7 @@ export class OnCallPolicy implements RecipientPolicy {
     this.#recipient = recipient;
   }
 
+  /** Whether an alert that resolved before it was sent is dropped. Unless `isDelayedByReceiver`, it only waited for peers. */
   dropsUndelivered({ flushed: { alert }, hash }: Candidate, isDelayedByReceiver: boolean): boolean {
     const { isCall, sendResolved, otherMembers } = this.#recipient;
     const cause = this.#paging.step?.cause;
@@ -99,6 +112,7 @@ export class OnCallPolicy implements RecipientPolicy {
     return this.#recipient.isAcknowledged(firing.flushed.alert) || this.#awaitsTurn(firing);
   }
 
+  /** May suppress the notification, but never starts one. `all` includes the muted alerts. */
   review(reason: DedupReason, { listed, omitted }: Listing, all: readonly FlushedAlert[]): Verdict {
     // Skip a previous member while any alert fires: a notification would page them off duty, or close an incident that is
     // still open.

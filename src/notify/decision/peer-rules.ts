@@ -3,7 +3,8 @@ import { firingSinceOf, isResentRegularly } from '../../alerts/alert.ts';
 import { firingOf, isLaterFiring } from '../../alerts/firing/firing.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import type { FlushedAlert } from '../notifier.ts';
-import { type Candidate, candidateOf, type DecisionInput } from './decision-input.ts';
+import { type Candidate, candidateOf } from './candidate.ts';
+import type { DecisionInput } from './decision-input.ts';
 import { isPaged, type Undelivered } from './undelivered.ts';
 
 const NONE: ReadonlySet<LabelSet> = new Set();

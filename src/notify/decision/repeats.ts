@@ -3,7 +3,8 @@ import { firingOf, hadBegunBy } from '../../alerts/firing/firing.ts';
 import { DAY_MS } from '../../base/duration.ts';
 import { type DedupReason, flushSpanMs } from '../flush.ts';
 import type { FlushedAlert } from '../notifier.ts';
-import { type Candidate, candidateOf, type DecisionInput, notifiedAtMs } from './decision-input.ts';
+import { type Candidate, candidateOf } from './candidate.ts';
+import { type DecisionInput, notifiedAtMs } from './decision-input.ts';
 
 /** A longer repeat_interval, such as `1y`, is no reminder. It asks for one notification per firing. */
 const MAX_REMINDER_MS = 31 * DAY_MS;

@@ -1,5 +1,5 @@
 import type { PipelineDependencies } from '../dependencies.ts';
-import type { Flush, LastNotification } from '../flush.ts';
+import type { Flush } from '../flush.ts';
 
 /**
  * The alerts that a new replica has seen resolve. The log still lists one as firing if its resolution was muted or
@@ -25,12 +25,8 @@ export class SeenResolutions {
       if (status === 'resolved') this.#flushedAtMs.set(hash(alert.labels), nowMs);
   }
 
-  /**
-   * Whether the alert was seen resolved after `last`, or up to `carryOverMs` before it, because `last` may have carried it
-   * over. An earlier resolution may belong to an earlier firing.
-   */
-  hasSince(hash: bigint, last: LastNotification, carryOverMs: number): boolean {
-    const sinceMs = (last.notifiedAtMs ?? last.timestampMs) - carryOverMs;
+  /** Whether a flush after `sinceMs` had the alert as resolved. An earlier resolution may belong to an earlier firing. */
+  hasSince(hash: bigint, sinceMs: number): boolean {
     return (this.#flushedAtMs.get(hash) ?? -Infinity) > sinceMs;
   }
 }

@@ -1,6 +1,7 @@
 import { markOf, mayShowFiring, showsFiring } from './delivery-state.ts';
 import { hasHash } from './hash-list.ts';
-import { localTimeOf, type LogEntry } from './log-entry.ts';
+import { localTimeOf, type LogEntry, sentAtMs } from './log-entry.ts';
+import { NOTES } from './notes.ts';
 
 /** The delivery state of one alert of a group at one integration, according to the notification log. */
 export interface AlertDelivery {
@@ -51,7 +52,7 @@ export function hasUndelivered(entry: LogEntry | undefined): boolean {
 
 /** When a confirmed request last listed any alert as firing, on the local wall clock; -Infinity if none is known. */
 export function lastFiringAtMs(entry: LogEntry): number {
-  if (entry.firing.length > 0) return entry.notifiedAtMs ?? entry.timestampMs;
+  if (entry.firing.length > 0) return sentAtMs(entry);
   const times = Array.from(entry.delivery.marks.values(), ({ firingFrom }) => firingFrom);
   return localTimeOf(entry, Math.max(0, ...times));
 }
@@ -62,4 +63,17 @@ export function listedStatusOf(
 ): AlertDelivery['listedAs'] {
   if (hasHash(firing, hash)) return 'firing';
   return hasHash(resolved, hash) ? 'resolved' : undefined;
+}
+
+/** Returns a test for alerts that were notified as firing, including ones muted since. */
+export function notifiedFiringPredicate(last: LogEntry): (hash: bigint) => boolean {
+  if (last.firing.length === 0) return () => false;
+  const mutedFiring = new Set(NOTES.mutedFiring.read(last));
+  return (hash) => hasHash(last.firing, hash) || mutedFiring.has(hash);
+}
+
+/** Like `notifiedFiringPredicate`, but also covers unknown outcomes and displaced entries. */
+export function mayShowPredicate(last: LogEntry): (hash: bigint) => boolean {
+  const wasNotified = notifiedFiringPredicate(last);
+  return (hash) => wasNotified(hash) || mayShowFiring(last.delivery, hash);
 }

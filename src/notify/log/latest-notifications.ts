@@ -1,5 +1,5 @@
 import { lastFiringAtMs } from './alert-delivery.ts';
-import { confirmedEntry, type LogEntry } from './log-entry.ts';
+import { confirmedEntry, type LogEntry, sentAtMs } from './log-entry.ts';
 import { NOTES } from './notes.ts';
 
 export interface LoggedNotification {
@@ -26,7 +26,7 @@ export class LatestNotifications {
 
   add(entry: LogEntry): void {
     if (!confirmedEntry(entry) || NOTES.inheritance.read(entry)) return;
-    const atMs = entry.notifiedAtMs ?? entry.timestampMs;
+    const atMs = sentAtMs(entry);
     this.#any = later(this.#any, { atMs, entry });
     const firingAtMs = lastFiringAtMs(entry);
     if (firingAtMs > -Infinity) this.#firing = later(this.#firing, { atMs: firingAtMs, entry });

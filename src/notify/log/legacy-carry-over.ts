@@ -3,7 +3,7 @@
 import { type Alert, firingSinceOf, TIME_TOLERANCE_MS } from '../../alerts/alert.ts';
 import type { LabelSet } from '../../labels/label-set.ts';
 import { hasHash } from './hash-list.ts';
-import type { LogEntry } from './log-entry.ts';
+import { type LogEntry, sentAtMs } from './log-entry.ts';
 import { NOTES } from './notes.ts';
 
 /** Closes an entry without the note if the group has none of the firings that it lists. Does not change the log. */
@@ -13,7 +13,7 @@ export function closeLegacyEntry(
   hash: (labels: LabelSet) => bigint,
 ): LogEntry {
   if (NOTES.closesCarriedOver.read(entry)) return entry;
-  const latestStartMs = (entry.notifiedAtMs ?? entry.timestampMs) + TIME_TOLERANCE_MS;
+  const latestStartMs = sentAtMs(entry) + TIME_TOLERANCE_MS;
   const isOngoing = group.some(
     ({ alert }) =>
       firingSinceOf(alert) <= latestStartMs && hasHash(entry.firing, hash(alert.labels)),

@@ -70,6 +70,11 @@ export function noted(entry: LogEntry, changes: NoteChanges): LogEntry {
   return receiverData === entry.receiverData ? entry : { ...entry, receiverData };
 }
 
+/** When the notification was sent, which a renewal of its entry does not change. */
+export function sentAtMs({ notifiedAtMs, timestampMs }: LogEntry): number {
+  return notifiedAtMs ?? timestampMs;
+}
+
 export function loggedCallId(entry: LogEntry | undefined): string | undefined {
   return entry && NOTES.callId.read(entry);
 }
